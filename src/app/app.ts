@@ -137,8 +137,8 @@ function createChecker(
   { player, store, frames }: Pick<AppServices, 'player' | 'store' | 'frames'>,
   onChange: () => void,
 ): BackgroundChecker {
-  // A question or an incident plays briefly and fast, and shows no invariants. The first screen and
-  // the sandbox can play indefinitely, so their runs are checked during playback.
+  // A question or an incident plays briefly and fast, and shows no invariants, so it is checked once
+  // it pauses. The first screen and the sandbox can play indefinitely, so they cannot wait.
   const waitsForPause = (): boolean => {
     const { isLanding, question, story } = store.getState();
     return isLanding && story === null && question !== 'copies' && question !== 'own';

@@ -41,7 +41,7 @@ export class IncrementalRunReader<R extends EventConsumer> {
     this.#maxLookback = maxLookback;
   }
 
-  /** True if the last read reached its end, rather than stopping for `shouldStop`. */
+  /** True if the last read reached its end, and `shouldStop` did not interrupt it. */
   get isCaughtUp(): boolean {
     return this.#isCaughtUp;
   }

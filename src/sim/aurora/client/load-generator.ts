@@ -61,6 +61,7 @@ function setWorkload(
   const effects: Effect[] = [disarm('tick')];
   if (on || load.workload.on !== on) effects.push(note({ type: 'workload', on, perSecond }));
   if (on && perSecond > 0) effects.push(arm('tick', FIRST_TRANSACTION_DELAY_US, signal('TICK')));
+  // Only `workload` changes. A spread would give the object a new hidden class in V8.
   const { source, connections, replicas, writer, count } = load;
   return [{ workload, source, connections, replicas, writer, count }, effects];
 }

@@ -3,8 +3,7 @@ import type { Lsn } from '../../database/ids.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import { Lazy } from '../../engine/lazy.ts';
 import type { Mutable } from '../../engine/mutable.ts';
-import type { Replica, ReplicaSession } from './replica.ts';
-import { cloneReplicaSession } from './replica.ts';
+import { cloneReplicaSession, type Replica, type ReplicaSession } from './replica.ts';
 import type { TransactionControlResult } from './replica-variables.ts';
 
 /** SET statements. They are loaded lazily because the built-in workload sends none. */

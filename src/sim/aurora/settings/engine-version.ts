@@ -163,7 +163,7 @@ const RULE_INTRODUCED_IN = {
    * A statement that reads the newest row versions but logs nothing waits until those versions are
    * durable. See `sim/database/transactions/durability-wait.ts`.
    */
-  'results rest on durable commits': 7,
+  'results wait for durability': 7,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** True if the engine version includes the given behavior change. */

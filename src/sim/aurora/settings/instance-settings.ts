@@ -58,7 +58,7 @@ export const databaseOptionsFor = (
   undoLimit: maxUndoEntriesFor(settings.engine),
   cacheCapacityPages: settings.cachePages,
   checksUndoOrder: engineHasRule(settings.engine, 'rollback checks undo order'),
-  awaitsDurability: engineHasRule(settings.engine, 'results rest on durable commits'),
+  awaitsDurability: engineHasRule(settings.engine, 'results wait for durability'),
   evictsAsPrinted: hasMutation(settings.mutations, '2017-eviction-as-printed'),
   readsFreePages: engineHasRule(settings.engine, 'freed pages are read before reuse'),
   mysqlSemantics: engineHasRule(settings.engine, 'statements follow MySQL semantics'),

@@ -6,8 +6,7 @@ import type { Micros } from '../../engine/time.ts';
 import type { DiskJob, DiskRequest, WriteAckMessage } from '../messages/messages.ts';
 import type { BackgroundStep } from '../messages/messages-maintenance.ts';
 import type { LogRecord } from '../volume/record.ts';
-import type { Segment } from './segment.ts';
-import { backupWith } from './segment.ts';
+import { backupWith, type Segment } from './segment.ts';
 
 /**
  * A page is coalesced once it has more than this many unapplied records. The threshold is per page,

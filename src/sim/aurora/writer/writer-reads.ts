@@ -73,6 +73,7 @@ function startPageRead(
   const fencing = { epochs, ranges: writer.ranges };
   const sent = sendPageRead(writer.id, read, eligibleSegments(writer, read), atUs, fencing);
   effects.push(...sent.effects);
+  // Only `attempts` changes. The fields are listed instead of spread because this is a hot path.
   const { request, page, group, readPoint, tail, sinceUs, sessions } = read;
   const { attempts } = sent;
   replaceRead(writer, { request, page, group, readPoint, tail, attempts, sinceUs, sessions });

@@ -122,8 +122,8 @@ const hasTimedOut = ({ silentSinceUs }: ReplicaLink, atUs: Micros): boolean =>
   silentSinceUs !== null && atUs - silentSinceUs >= REPLICA_DETACH_TIMEOUT_US;
 
 /**
- * Returns the link with a new read point and `silentSinceUs`. The fields are listed instead of
- * spread because this is a hot path.
+ * Returns the link with a new `silentSinceUs`. The fields are listed instead of spread because this
+ * is a hot path.
  */
 const markSilent = (
   { id, readPoint, sequence, attached, feedback }: ReplicaLink,

@@ -9,8 +9,8 @@ import { continueStep, type StatementStep } from './mini-transaction.ts';
 
 /**
  * Moves a successful statement to its reply phase. In autocommit mode, the transaction commits
- * first. A write or locking read whose transaction has logged nothing first waits for the commits
- * that it may have seen.
+ * first. If a write or locking read has logged nothing in its transaction, it waits until the
+ * commits that it may have seen are durable.
  */
 export function finishStatement(
   db: Database,
@@ -21,8 +21,11 @@ export function finishStatement(
   const commits = session.txn !== null && !session.txn.explicit;
   const phase: StatementPhase = commits ? { kind: 'commit', nextPhase: reply } : reply;
   const next = withSession(db, withPhase(session, phase));
-  const mustWait = session.work?.phase.kind !== 'read' && !session.txn?.id;
-  return (mustWait && waitForEarlierCommits(next, session.id)) || continueStep(next);
+  const isSnapshotRead = session.work?.phase.kind === 'read';
+  // A transaction gets its ID with its first redo record.
+  const hasLogged = Boolean(session.txn?.id);
+  const wait = isSnapshotRead || hasLogged ? null : waitForEarlierCommits(next, session.id);
+  return wait ?? continueStep(next);
 }
 
 /**

@@ -10,11 +10,11 @@ export const newArray = <T>(): T[] => [null].slice(1) as T[];
 /** A shared empty array with storage for any values. */
 export const EMPTY: readonly never[] = newArray();
 
-/** Returns the same items in the standard storage, for a list that comes from elsewhere. */
+/** Copies an array that was built without these helpers into the storage that they use. */
 export const packed = <T>(items: readonly T[]): readonly T[] =>
   items.length === 0 ? EMPTY : [...items];
 
-/** Returns `items.map(transform)`. The storage of `map`'s result changes once it is optimized. */
+/** Like `items.map(transform)`, whose result changes storage once V8 optimizes the caller. */
 export function mapped<T, U>(items: readonly T[], transform: (item: T, index: number) => U): U[] {
   const results = items.slice() as unknown as U[];
   for (let i = 0; i < items.length; i++) results[i] = transform(items[i] as T, i);

@@ -154,19 +154,19 @@ describe('a vector', () => {
   });
 });
 
-it('appended equals a spread and leaves its input unchanged', () => {
-  for (const items of [[], [[1]], [[1], [2]]])
-    expect(appended(Object.freeze(items), [3])).toEqual([...items, [3]]);
-});
-
 describe('the array helpers', () => {
+  it('append like a spread and leave the input unchanged', () => {
+    for (const items of [[], [[1]], [[1], [2]]])
+      expect(appended(Object.freeze(items), [3])).toEqual([...items, [3]]);
+  });
+
   it('map like `Array.prototype.map` and leave the input unchanged', () => {
     const items = Object.freeze([1, 2, 3]);
     expect(mapped(items, (item, i) => `${i}:${item}`)).toEqual(['0:1', '1:2', '2:3']);
     expect(mapped(EMPTY, String)).toEqual([]);
   });
 
-  it('share only the empty array that is read-only', () => {
+  it('share an empty array only if it is read-only', () => {
     expect(newArray()).toEqual([]);
     expect(newArray()).not.toBe(EMPTY);
     expect(packed([])).toBe(EMPTY);

@@ -1,6 +1,6 @@
 /**
  * A view's history is built from up to tens of thousands of events. To keep the page responsive
- * when a view opens, the history is read in time slices, and is kept for the next opening.
+ * when a view opens, the history is read in time slices, and is cached until it opens again.
  */
 import { type ReactNode, useEffect, useState } from 'react';
 import { nextTask } from '../../../../app/clock/next-task.ts';
@@ -16,16 +16,19 @@ export interface ViewHistory<R extends EventConsumer = EventConsumer> {
   readonly read: 'readToPlayhead' | 'readToEdge';
 }
 
-const keptReaders = new WeakMap<RunPlayer, Map<ViewHistory, IncrementalRunReader<EventConsumer>>>();
+const cachedReaders = new WeakMap<
+  RunPlayer,
+  Map<ViewHistory, IncrementalRunReader<EventConsumer>>
+>();
 
 function useReader<R extends EventConsumer>(history: ViewHistory<R>): IncrementalRunReader<R> {
   const { player } = usePage();
   const [reader] = useState(() => {
-    const readers = keptReaders.get(player) ?? new Map();
-    const kept: IncrementalRunReader<R> = readers.get(history) ?? history.createReader();
-    keptReaders.set(player, readers.set(history, kept));
-    kept.resetIfFarBehind(player);
-    return kept;
+    const readers = cachedReaders.get(player) ?? new Map();
+    const cached: IncrementalRunReader<R> = readers.get(history) ?? history.createReader();
+    cachedReaders.set(player, readers.set(history, cached));
+    cached.resetIfFarBehind(player);
+    return cached;
   });
   return reader;
 }
@@ -37,13 +40,13 @@ export function useViewHistory<R extends EventConsumer>(history: ViewHistory<R>)
   return () => reader[history.read](player);
 }
 
-interface AfterReadingProps {
+interface HistoryLoaderProps {
   readonly history: ViewHistory;
   readonly children: ReactNode;
 }
 
 /** Reads a history in time slices, and then renders its children. */
-export function AfterReading({ history, children }: AfterReadingProps) {
+export function HistoryLoader({ history, children }: HistoryLoaderProps) {
   const { player, frames } = usePage();
   const reader = useReader(history);
   const readSlice = (): { readonly isRead: boolean } => {

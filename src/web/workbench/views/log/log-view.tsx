@@ -18,7 +18,7 @@ import { describeLogCursor } from '../../../../graphics/scene/log/log-text.ts';
 import { useAppState, usePage } from '../../hooks/page.ts';
 import { useRegisterZoomTarget } from '../../hooks/use-zoom-target.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
-import { AfterReading } from '../frame/view-history.tsx';
+import { HistoryLoader } from '../frame/view-history.tsx';
 import { LogViewPanel } from './log-panel.tsx';
 import { LOG_HISTORY, useLogHistory } from './use-log-history.ts';
 
@@ -32,9 +32,9 @@ const recordLsnOf = (selection: EntityRef | null): number | null =>
   selection?.kind === 'record' ? Number(selection.id) : null;
 
 export const LogView = () => (
-  <AfterReading history={LOG_HISTORY}>
+  <HistoryLoader history={LOG_HISTORY}>
     <LogGrid />
-  </AfterReading>
+  </HistoryLoader>
 );
 
 /**

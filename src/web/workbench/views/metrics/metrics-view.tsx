@@ -25,7 +25,7 @@ import { useAppState, usePage } from '../../hooks/page.ts';
 import { useApplyAct } from '../../hooks/use-run-action.ts';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
-import { AfterReading } from '../frame/view-history.tsx';
+import { HistoryLoader } from '../frame/view-history.tsx';
 import { CostSummary } from './cost-summary.tsx';
 import { MetricsPanel } from './metrics-panel.tsx';
 import { useCostEstimate } from './use-cost-estimate.ts';
@@ -35,9 +35,9 @@ import { useSeedRuns } from './use-seed-runs.ts';
 const KEYBOARD_HINT = 'Arrow keys move between points; Enter jumps to that time.';
 
 export const MetricsView = () => (
-  <AfterReading history={METRICS_HISTORY}>
+  <HistoryLoader history={METRICS_HISTORY}>
     <MetricsCharts />
-  </AfterReading>
+  </HistoryLoader>
 );
 
 /** Draws the charts on a shared time axis, with one chart expanded. */

@@ -30,7 +30,7 @@ import type { SpacetimeLayout } from '../../../../graphics/scene/spacetime/space
 import { useAppState, usePage, useRunSummary } from '../../hooks/page.ts';
 import { useRegisterZoomTarget } from '../../hooks/use-zoom-target.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
-import { AfterReading } from '../frame/view-history.tsx';
+import { HistoryLoader } from '../frame/view-history.tsx';
 import { findCursorStop, moveLaneCursor } from './keyboard-navigation.ts';
 import { SpacetimePanel } from './spacetime-panel.tsx';
 import { type SpacetimeReadout, useFindMessagePattern } from './use-find-pattern.ts';
@@ -48,9 +48,9 @@ const SCROLL_WIDTHS_BY_KEY: Readonly<Record<string, number>> = {
 };
 
 export const SpacetimeView = () => (
-  <AfterReading history={MESSAGE_HISTORY}>
+  <HistoryLoader history={MESSAGE_HISTORY}>
     <MessageDiagram />
-  </AfterReading>
+  </HistoryLoader>
 );
 
 /** Draws the run as a space-time diagram. Follows the current time until the user scrolls back. */

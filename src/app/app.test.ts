@@ -54,11 +54,29 @@ describe('the player summary in the store', () => {
       if (state.summary !== before.summary) refreshCount++;
     });
     frames.advance(2_000);
-    expect(refreshCount).toBeGreaterThan(15);
+    expect(refreshCount).toBeGreaterThan(10);
     expect(refreshCount).toBeLessThanOrEqual(20);
     app.player.pause();
     const { position, state } = app.store.getState().summary;
     expect([state, position]).toEqual(['paused', app.player.position()]);
+  });
+
+  it('refreshes twice a second while no event happens, but the clock still ticks ten times', async () => {
+    const { app, frames } = await createTestApp();
+    app.player.seek({ timeUs: 10_000, n: 0 });
+    app.player.setRate(1);
+    app.player.play();
+    const count = app.player.count();
+    let [refreshCount, tickCount] = [0, 0];
+    app.store.subscribe((state, before) => {
+      if (state.summary !== before.summary) refreshCount++;
+    });
+    app.onClockTick(() => tickCount++);
+    frames.advance(2_000);
+    expect(app.player.count()).toBe(count);
+    expect([3, 4]).toContain(refreshCount);
+    expect(tickCount).toBeGreaterThan(15);
+    expect(tickCount).toBeLessThanOrEqual(20);
   });
 
   it('marks computed events after the current position as future', async () => {

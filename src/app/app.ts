@@ -77,6 +77,8 @@ export interface AppServices {
   readonly api: ConsoleApiHandle;
   /** Supplies the data needed to render the timeline. */
   readonly timelineFeed: TimelineDataFeed;
+  /** Subscribes a display of the time to playback. Returns a function that unsubscribes. */
+  onClockTick(listener: () => void): () => void;
   /**
    * The frame scheduler that all rendering code should use, so that its frames are counted in
    * `frameStats()`.
@@ -212,6 +214,7 @@ export function createApp(
     story,
     questions,
     timelineFeed,
+    onClockTick: feed.onTick,
     frames,
     reducedMotion,
     onAnnouncement: announcements.subscribe,

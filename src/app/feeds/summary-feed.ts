@@ -20,6 +20,11 @@ import { createFilterPredicate } from './filter-match.ts';
 /** The minimum interval between summary refreshes during playback. */
 const PERIOD_MS = 100;
 /**
+ * The refresh interval while playback runs no event, which is most of the time at slow speeds. Each
+ * refresh runs the selectors of every component.
+ */
+const QUIET_PERIOD_MS = 500;
+/**
  * The refresh interval on the landing page. That page reads the player directly, so only screen
  * reader announcements depend on the summary.
  */
@@ -39,6 +44,7 @@ export interface SummaryFeedDeps {
 export class SummaryFeed {
   readonly #deps: SummaryFeedDeps;
   readonly #listeners = new Set<() => void>();
+  readonly #tickListeners = new Set<() => void>();
   readonly #selectStatus: ReturnType<typeof createStatusSelector>;
   /** A placeholder until the narration module loads, which happens after the first paint. */
   #narrate: NarrateEvent = () => [];
@@ -48,6 +54,7 @@ export class SummaryFeed {
   /** Lazily computes the event list rows around the current position. */
   #getWindow: () => NarrationWindow = () => ({ rows: [], clipped: false });
   #lastRefreshMs = Number.NEGATIVE_INFINITY;
+  #lastTickMs = Number.NEGATIVE_INFINITY;
 
   constructor(deps: SummaryFeedDeps) {
     this.#deps = deps;
@@ -92,6 +99,20 @@ export class SummaryFeed {
     this.#listeners.add(listener);
   }
 
+  /**
+   * Registers a listener for displays of the time. It is called after each refresh, and ten times a
+   * second in between while the run is playing. Returns a function that unsubscribes.
+   */
+  readonly onTick = (listener: () => void): (() => void) => {
+    this.#tickListeners.add(listener);
+    return () => this.#tickListeners.delete(listener);
+  };
+
+  #tick(nowMs: number): void {
+    this.#lastTickMs = nowMs;
+    for (const listener of this.#tickListeners) listener();
+  }
+
   refresh(): void {
     const { player, store, frames } = this.#deps;
     this.#lastRefreshMs = frames.now();
@@ -103,13 +124,14 @@ export class SummaryFeed {
     }
     store.getState().setSummary(this.#buildSummary());
     for (const listener of this.#listeners) listener();
+    this.#tick(this.#lastRefreshMs);
   }
 
   /** Refreshes immediately after a user action, and throttles refreshes caused by playback. */
   #onPlayerChange(): void {
     const { player, frames, store } = this.#deps;
     const { isLanding, story, summary } = store.getState();
-    const { state, interventions, rateUs } = summary;
+    const { state, interventions, rateUs, count } = summary;
     // While a story step is open, use the short interval even on the landing page, so that the
     // step's completion is detected promptly.
     const periodMs = isLanding && story === null ? LANDING_PERIOD_MS : PERIOD_MS;
@@ -118,7 +140,11 @@ export class SummaryFeed {
       player.state() !== state ||
       player.run().interventions !== interventions ||
       player.rateUs() !== rateUs;
-    if (isUrgent || frames.now() - this.#lastRefreshMs >= periodMs) this.refresh();
+    const nowMs = frames.now();
+    if (!isUrgent && nowMs - this.#lastTickMs < periodMs) return;
+    const isQuiet = !isUrgent && state === 'playing' && story === null && player.count() === count;
+    if (isQuiet && nowMs - this.#lastRefreshMs < QUIET_PERIOD_MS) this.#tick(nowMs);
+    else this.refresh();
   }
 
   #buildSummary(): PlayerSummary {

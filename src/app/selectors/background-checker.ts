@@ -34,6 +34,8 @@ export class BackgroundChecker {
   #checkedRun: Run | null = null;
   #verdict: CheckerVerdict = EMPTY_VERDICT;
   #cancelTimer: (() => void) | null = null;
+  /** The player's event count when the checker last caught up, or null if it is behind. */
+  #caughtUpAtCount: number | null = null;
 
   constructor(deps: CheckerDeps) {
     this.#deps = deps;
@@ -56,8 +58,9 @@ export class BackgroundChecker {
    * not compete with the user's action.
    */
   #onPlayerChange(): void {
-    if (this.#deps.player.state() === 'playing') {
-      this.#schedule();
+    const { player } = this.#deps;
+    if (player.state() === 'playing') {
+      if (player.count() !== this.#caughtUpAtCount) this.#schedule();
       return;
     }
     this.#cancelTimer?.();
@@ -89,6 +92,7 @@ export class BackgroundChecker {
       player.edge(),
       () => frames.now() >= deadlineMs,
     );
+    this.#caughtUpAtCount = isCaughtUp && playing ? player.count() : null;
     // During playback, the player's next frame starts another slice, so no timer is needed.
     if (!isCaughtUp && !playing) this.#schedule();
     const before = this.#verdict;

@@ -94,7 +94,10 @@ export class AddressBarSync {
     this.view = store.getState().tab;
     // Count startup as a write, so that encoding the URL does not compete with the initial load.
     this.#lastWrite = { key: '', atMs: frames.now() };
-    player.subscribe(() => this.#onChange());
+    player.subscribe(() => {
+      // Frames of playback do not change the URL, and a new speed also updates the store.
+      if (player.state() !== 'playing' || player.run() !== this.#run) this.#onChange();
+    });
     // The user may have changed the run before the link codec finished loading.
     if (player.canUndo()) this.#onChange();
     else this.#run = player.run();

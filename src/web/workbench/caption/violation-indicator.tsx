@@ -14,7 +14,7 @@ const ViolationsCard = lazyComponent(
  * are none.
  */
 export function ViolationIndicator() {
-  const { violations } = useRunSummary((summary) => summary.checker);
+  const violations = useRunSummary(({ checker }) => checker.violations);
   // A dismissed card stays closed until another invariant is violated.
   const [dismissedCount, setDismissedCount] = useState(0);
   if (violations.length === 0) return null;

@@ -4,7 +4,7 @@
  * summary of the run. Most other hooks in this folder build on these. `view-export.ts` lets the
  * current view supply images and data for export.
  */
-import { createContext, useContext } from 'react';
+import { createContext, useContext, useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import type { AppServices } from '../../../app/app.ts';
 import type { Command } from '../../../app/commands/command.ts';
@@ -40,6 +40,18 @@ export const useAppState = <T>(select: (state: AppState) => T): T =>
  */
 export const useRunSummary = <T>(select: (summary: PlayerSummary) => T): T =>
   useAppState((state) => select(state.summary));
+
+/**
+ * Calls `effect` after each render and whenever the displayed time should be updated, without
+ * re-rendering. A React commit for each tick of the clock would cost as much as drawing two frames.
+ */
+export function useClockEffect(effect: () => void): void {
+  const { onClockTick } = usePage();
+  useLayoutEffect(() => {
+    effect();
+    return onClockTick(effect);
+  });
+}
 
 /** Returns the cluster's state at the playhead, or null before the first run has opened. */
 export const useClusterView = (): ClusterView | null => useRunSummary((summary) => summary.view);

@@ -4,12 +4,10 @@ import { formatSpokenClockTime } from '../../../sim/aurora/narration/clock-text.
 import { usePage } from '../hooks/page.ts';
 import { hasBrowserModifier } from '../kit/modifiers.ts';
 import styles from './timeline.module.css';
-import type { TimeScale } from './timeline-scale.ts';
+import { useTimelineState } from './timeline-state.ts';
 
 interface HandlesProps {
   readonly loop: LoopRange;
-  readonly scale: TimeScale;
-  readonly edgeUs: number;
   readonly track: RefObject<HTMLElement | null>;
 }
 
@@ -43,8 +41,9 @@ const KEY_DELTAS: Readonly<Record<string, number>> = {
   End: 1,
 };
 
-function Handle({ loop, scale, edgeUs, track, end, label }: HandleProps) {
+function Handle({ loop, track, end, label }: HandleProps) {
   const { player } = usePage();
+  const { scale, edgeUs } = useTimelineState();
   const us = loop[end];
   const fraction = Math.min(1, scale.toFraction(us));
   const moveTo = (to: number): void => {

@@ -1,36 +1,10 @@
 import type { TimelineData } from '../../../analysis/history/timeline/timeline-history.ts';
 import type { AvailabilityLevel } from '../../../analysis/history/timeline/volume-status.ts';
-import type { LoopRange } from '../../../app/run/playback-bounds.ts';
 import type { ThemeColors } from '../../../graphics/scene/theme/tokens.ts';
 import { isFault } from '../../../scenario/acts/acts.ts';
-import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { ElementSize } from '../hooks/use-element-size.ts';
 import type { TimeScale } from './timeline-scale.ts';
-
-/**
- * The time span of an abandoned branch, from where it diverges from the current run to where the
- * user left it.
- */
-export interface AbandonedBranchSpan {
-  readonly id: number;
-  readonly title: string;
-  readonly fromUs: number;
-  readonly toUs: number;
-}
-
-/** The data needed to paint the timeline. */
-export interface TimelinePaintState {
-  readonly scale: TimeScale;
-  readonly edgeUs: number;
-  readonly nowUs: number;
-  readonly track: TimelineData | null;
-  readonly branches: readonly AbandonedBranchSpan[];
-  readonly loop: LoopRange | null;
-  /** The faults and commands that the user applied. */
-  readonly acts: readonly Intervention[];
-  /** True if the run makes no further progress without user action. */
-  readonly isStalled: boolean;
-}
+import type { TimelineState } from './timeline-state.ts';
 
 interface Lane {
   readonly top: number;
@@ -54,14 +28,11 @@ const LANES = {
 /** The spacing of hatch lines: one line plus its gap. */
 const HATCH_PX = 4;
 
-/**
- * Paints the timeline and its lanes. Called when the run summary changes, at most ten times per
- * second.
- */
+/** Paints the timeline and its lanes. */
 export function paintTimeline(
   context: CanvasRenderingContext2D,
   size: ElementSize,
-  state: TimelinePaintState,
+  state: TimelineState,
   colors: ThemeColors,
 ): void {
   context.clearRect(0, 0, size.width, size.height);
@@ -141,7 +112,7 @@ class LanePainter {
 /** The spacing of the dots that replace the rest of the track when the run is stalled. */
 const DOT_SPACING_PX = 10;
 
-function paintLine(painter: LanePainter, state: TimelinePaintState, colors: ThemeColors): void {
+function paintLine(painter: LanePainter, state: TimelineState, colors: ThemeColors): void {
   const { edgeUs, nowUs, loop, isStalled } = state;
   const { context, width } = painter;
   const { top, height } = LANES.track;

@@ -2,13 +2,16 @@
  * The playback bar: play, step and skip buttons, the timeline, the clock and the speed control. The
  * components read the run summary and control the `RunPlayer`, mostly through workbench commands.
  * `timeline-scale.ts` maps simulated time to a position on the timeline, either linearly or by key
- * event (an event that changes the caption). `paint-track.ts` draws the timeline's lanes on a
- * canvas, and `timeline-text.ts` describes them in text. The clock and speed menus load on demand.
+ * event (an event that changes the caption). `timeline-state.ts` gathers what the timeline shows,
+ * `paint-track.ts` draws its lanes on a canvas, and `timeline-text.ts` describes them in text. The
+ * clock and speed menus load on demand.
  */
 import { ChevronDown, ChevronsRight, Pause, Play, RotateCcw } from 'lucide-react';
+import { useRef } from 'react';
+import { setText } from '../../../graphics/host/dom.ts';
 import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
-import { useAppState, useCommand, useRunSummary } from '../hooks/page.ts';
+import { useAppState, useClockEffect, useCommand, usePage, useRunSummary } from '../hooks/page.ts';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import { CommandButton } from '../kit/command-button.tsx';
@@ -89,7 +92,6 @@ function PauseOnDots() {
 
 /** Shows the simulated time, and opens the time tools menu when clicked. */
 function ClockButton() {
-  const shownUs = useRunSummary((summary) => summary.shownUs);
   return (
     <LazyPopupTrigger
       popup={TimeToolsMenu}
@@ -101,8 +103,7 @@ function ClockButton() {
           aria-haspopup="menu"
         >
           <span>
-            {/* Not a live region, because a screen reader would announce the time continuously. */}
-            <span className={styles['digits']}>{formatClockTime(shownUs)}</span>
+            <ClockDigits />
             <SimulatedBadge />
           </span>
           <ChevronDown aria-hidden="true" />
@@ -110,6 +111,16 @@ function ClockButton() {
       }
     />
   );
+}
+
+/** Not a live region, because a screen reader would announce the time continuously. */
+function ClockDigits() {
+  const { player } = usePage();
+  const digits = useRef<HTMLSpanElement>(null);
+  useClockEffect(() => {
+    if (digits.current) setText(digits.current, formatClockTime(player.shownUs()));
+  });
+  return <span ref={digits} className={styles['digits']} />;
 }
 
 function SpeedButton() {

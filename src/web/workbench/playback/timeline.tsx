@@ -1,21 +1,17 @@
-import { type PointerEvent, useEffect, useMemo, useRef, useState } from 'react';
-import type { TimelineData } from '../../../analysis/history/timeline/timeline-history.ts';
-import { divergenceTimeUs } from '../../../app/selectors/timeline-data-reader.ts';
+import { type PointerEvent, type RefObject, useRef, useState } from 'react';
 import { resolveThemeColors } from '../../../graphics/scene/theme/palettes.ts';
-import {
-  formatClockTime,
-  formatSpokenClockTime,
-} from '../../../sim/aurora/narration/clock-text.ts';
-import { endOfInstant, type Micros } from '../../../sim/engine/time.ts';
-import { useAppState, usePage, useRunSummary } from '../hooks/page.ts';
+import { formatSpokenClockTime } from '../../../sim/aurora/narration/clock-text.ts';
+import { endOfInstant } from '../../../sim/engine/time.ts';
+import { useAppState, useClockEffect, usePage, useRunSummary } from '../hooks/page.ts';
 import { useElementSize } from '../hooks/use-element-size.ts';
 import { usePixelRatio } from '../hooks/use-media.ts';
 import { useTheme } from '../hooks/use-theme.ts';
 import { lazyComponent } from '../kit/lazy-component.tsx';
-import { type AbandonedBranchSpan, paintTimeline, type TimelinePaintState } from './paint-track.ts';
+import { paintTimeline } from './paint-track.ts';
 import styles from './timeline.module.css';
-import { keyEventScale, linearScale, type TimeScale, timelineEndUs } from './timeline-scale.ts';
-import { availabilityAt, describeAvailability, describeIncidentsAt } from './timeline-text.ts';
+import { readTimelineState, type TimelineState } from './timeline-state.ts';
+import { availabilityAt, describeAvailability } from './timeline-text.ts';
+import { TimelineTooltip } from './timeline-tooltip.tsx';
 
 const LoopHandles = lazyComponent(async () => (await import('./loop-handles.tsx')).LoopHandles);
 
@@ -24,23 +20,15 @@ const LoopHandles = lazyComponent(async () => (await import('./loop-handles.tsx'
  * pauses playback.
  */
 export function TimelineTrack() {
-  const { timelineFeed: feed } = usePage();
+  const page = usePage();
   const track = useRef<HTMLDivElement>(null);
-  const shownUs = useRunSummary((summary) => summary.shownUs);
-  const edgeUs = useRunSummary((summary) => summary.edge.timeUs);
   const loop = useRunSummary((summary) => summary.loop);
-  const acts = useRunSummary((summary) => summary.interventions);
-  const isStalled = useRunSummary(({ status }) => status.awaited !== null && !status.isAwaiting);
-  const branches = useAbandonedBranches();
-  const timeline = feed.data();
-  const scale = useScale(timeline, edgeUs, branches);
   const [hoverFraction, setHoverFraction] = useState<number | null>(null);
-  const scrub = useScrub(track, scale, edgeUs);
-  const paintState = useMemo(
-    () => ({ scale, edgeUs, nowUs: shownUs, track: timeline, branches, loop, acts, isStalled }),
-    [scale, edgeUs, shownUs, timeline, branches, loop, acts, isStalled],
-  );
-  const toPercent = (us: Micros): string => `${100 * Math.min(1, scale.toFraction(us))}%`;
+  const scrub = useScrub(track);
+  useClockEffect(() => {
+    const { caption } = page.store.getState().summary;
+    if (track.current) setSliderValue(track.current, readTimelineState(page), caption);
+  });
 
   const onPointerMove = (event: PointerEvent): void => {
     setHoverFraction(scrub.fractionAt(event.clientX));
@@ -51,175 +39,95 @@ export function TimelineTrack() {
     <div className={styles['line']} data-timeline>
       <div
         ref={track}
+        // biome-ignore lint/a11y/useAriaPropsForRole: `setSliderValue` sets the value.
         role="slider"
         tabIndex={0}
         aria-label="Time"
         aria-valuemin={0}
-        aria-valuemax={edgeUs}
-        aria-valuenow={Math.round(shownUs)}
-        aria-valuetext={useValueText(timeline, shownUs)}
         data-keys="timeline"
         className={styles['track']}
         onPointerDown={scrub.onPointerDown}
         onPointerMove={onPointerMove}
         onPointerLeave={() => setHoverFraction(null)}
       >
-        <TimelineCanvas container={track} state={paintState} />
-        <span className={styles['thumb']} style={{ insetInlineStart: toPercent(shownUs) }} />
+        <TimelinePicture container={track} />
         {hoverFraction === null ? null : (
           <span className={styles['tooltip']} style={{ '--at': `${100 * hoverFraction}%` }}>
-            <TimelineTooltip
-              us={scale.toUs(hoverFraction)}
-              edgeUs={edgeUs}
-              track={timeline}
-              branches={branches}
-            />
+            <TimelineTooltip fraction={hoverFraction} />
           </span>
         )}
       </div>
-      {loop ? <LoopHandles loop={loop} scale={scale} edgeUs={edgeUs} track={track} /> : null}
+      {loop ? <LoopHandles loop={loop} track={track} /> : null}
     </div>
   );
 }
 
 /**
- * Returns the time span of each abandoned branch, starting where it diverges from the current run.
+ * Sets the slider's value for screen readers. Its text is the time, the current caption, and any
+ * loss of availability.
  */
-function useAbandonedBranches(): readonly AbandonedBranchSpan[] {
-  const { player } = usePage();
-  const branches = useRunSummary((summary) => summary.branches);
-  const run = player.run();
-  return useMemo(
-    () =>
-      branches.map(({ id, title, run: branchRun, leftAt }) => ({
-        id,
-        title,
-        toUs: leftAt.timeUs,
-        fromUs: Math.min(leftAt.timeUs, divergenceTimeUs(branchRun, run)),
-      })),
-    [branches, run],
-  );
-}
-
-function useScale(
-  track: TimelineData | null,
-  edgeUs: Micros,
-  branches: readonly AbandonedBranchSpan[],
-): TimeScale {
-  const byKeyEvents = useAppState((state) => state.settings.timeScale === 'beats');
-  const farthestUs = Math.max(edgeUs, ...branches.map(({ toUs }) => toUs));
-  const endUs = timelineEndUs(farthestUs);
-  const keyEvents = byKeyEvents ? (track?.keyEvents ?? null) : null;
-  // `keyEvents` is mutated in place, so its count is used to detect changes.
-  const count = keyEvents?.count ?? 0;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `count` invalidates the memo when `keyEvents` grows.
-  return useMemo(
-    () => (keyEvents ? keyEventScale(keyEvents, edgeUs, farthestUs) : linearScale(endUs)),
-    [keyEvents, count, edgeUs, farthestUs, endUs],
-  );
-}
-
-/**
- * Returns the slider's text for screen readers: the time, the current caption, and any loss of
- * availability.
- */
-function useValueText(track: TimelineData | null, shownUs: number): string {
-  const sentence = useRunSummary((summary) => summary.caption);
-  const level = track && availabilityAt(track, shownUs);
+function setSliderValue(
+  slider: HTMLElement,
+  { track, nowUs, edgeUs }: TimelineState,
+  caption: string,
+): void {
+  const level = track && availabilityAt(track, nowUs);
   const availability =
     level && (level.writes !== 'available' || level.reads !== 'available')
       ? describeAvailability(level)
       : '';
-  return [formatSpokenClockTime(shownUs), sentence, availability]
+  slider.ariaValueMax = String(edgeUs);
+  slider.ariaValueNow = String(Math.round(nowUs));
+  slider.ariaValueText = [formatSpokenClockTime(nowUs), caption, availability]
     .filter((part) => part !== '')
     .join(', ');
 }
 
-interface TimelineTooltipProps {
-  readonly us: Micros;
-  readonly edgeUs: Micros;
-  readonly track: TimelineData | null;
-  readonly branches: readonly AbandonedBranchSpan[];
-}
-
-/**
- * Shows the hovered time, the latest event up to that time if it is among the recent events, and
- * the availability and incidents at that time.
- */
-function TimelineTooltip({ us, edgeUs, track, branches }: TimelineTooltipProps) {
-  const recentEvents = useRunSummary((summary) => summary.eventRows);
-  if (us > edgeUs) return <BranchTooltip us={us} branches={branches} />;
-  const last = recentEvents.findLast(({ position }) => position.timeUs <= us);
-  const level = track && availabilityAt(track, us);
-  return (
-    <>
-      <span className={styles['time']}>{formatClockTime(us)}</span>
-      {last ? <span className={styles['detail']}>{last.sentence}</span> : null}
-      {track ? (
-        <TooltipLine
-          text={level ? describeAvailability(level) || ALL_AVAILABLE_TEXT : DISCARDED_HISTORY_TEXT}
-        />
-      ) : null}
-      {track ? <TooltipLine text={describeIncidentsAt(track, us)} /> : null}
-    </>
-  );
-}
-
-const ALL_AVAILABLE_TEXT = 'All segments are available.';
-const DISCARDED_HISTORY_TEXT = 'History for this period has been discarded.';
-
-/**
- * The tooltip for times that the current run has not reached. Names the abandoned branch that
- * covers the time, if any.
- */
-function BranchTooltip({ us, branches }: Pick<TimelineTooltipProps, 'us' | 'branches'>) {
-  const branch = branches.find(({ fromUs, toUs }) => fromUs <= us && us <= toUs);
-  if (!branch) return <span className={styles['time']}>Not simulated yet</span>;
-  return (
-    <>
-      <span className={styles['time']}>{formatClockTime(us)}</span>
-      <TooltipLine text={`Other branch: ${branch.title}`} />
-    </>
-  );
-}
-
-const TooltipLine = ({ text }: { readonly text: string }) =>
-  text === '' ? null : <span className={styles['detail']}>{text}</span>;
-
-interface TimelineCanvasProps {
-  readonly container: React.RefObject<HTMLElement | null>;
-  readonly state: TimelinePaintState;
-}
-
-/**
- * The timeline's canvas. It is repainted when the run summary changes, at most ten times per
- * second.
- */
-function TimelineCanvas({ container, state }: TimelineCanvasProps) {
+/** The timeline's lanes and its thumb. */
+function TimelinePicture({ container }: { readonly container: RefObject<HTMLElement | null> }) {
+  const page = usePage();
   const canvas = useRef<HTMLCanvasElement>(null);
+  const thumb = useRef<HTMLSpanElement>(null);
   const size = useElementSize(container);
   const theme = useTheme();
   const ratio = usePixelRatio();
-  useEffect(() => {
+  useAppState(({ settings }) => settings.timeScale);
+  let paintedKey: unknown;
+  useClockEffect(() => {
     const context = canvas.current?.getContext('2d');
-    if (!context || !canvas.current || !size) return;
+    if (!context || !thumb.current || !size) return;
+    const state = readTimelineState(page);
+    const fraction = Math.min(1, state.scale.toFraction(state.nowUs));
     const [width, height] = [Math.round(size.width * ratio), Math.round(size.height * ratio)];
+    const { summary } = page.store.getState();
+    // During slow playback, most ticks run no event and move the thumb by less than a pixel.
+    const key =
+      summary.state === 'playing' ? `${summary.count} ${Math.round(fraction * width)}` : summary;
+    if (key === paintedKey) return;
+    paintedKey = key;
+    thumb.current.style.insetInlineStart = `${100 * fraction}%`;
     // Setting a canvas dimension clears the canvas and reallocates its buffer, so do it only when
     // the size has changed.
-    if (canvas.current.width !== width) canvas.current.width = width;
-    if (canvas.current.height !== height) canvas.current.height = height;
+    if (context.canvas.width !== width) context.canvas.width = width;
+    if (context.canvas.height !== height) context.canvas.height = height;
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
     paintTimeline(context, size, state, resolveThemeColors(theme));
-  }, [size, ratio, theme, state]);
-  return <canvas ref={canvas} className={styles['canvas']} />;
+  });
+  return (
+    <>
+      <canvas ref={canvas} className={styles['canvas']} />
+      <span ref={thumb} className={styles['thumb']} />
+    </>
+  );
 }
 
 /**
  * Returns pointer handlers for seeking; the command registry handles keyboard seeking. Scrubbing
  * runs at half speed when the pointer is 60 px or more from the track.
  */
-function useScrub(track: React.RefObject<HTMLElement | null>, scale: TimeScale, edgeUs: Micros) {
-  const { player } = usePage();
+function useScrub(track: RefObject<HTMLElement | null>) {
+  const page = usePage();
+  const { player } = page;
   // Track the drag position as a fraction of the width, not as a time. If it were a time, the drag
   // would get stuck where several key events share one timestamp.
   const last = useRef({ x: 0, fraction: 0 });
@@ -227,6 +135,7 @@ function useScrub(track: React.RefObject<HTMLElement | null>, scale: TimeScale, 
   const clamp = (fraction: number): number => Math.min(1, Math.max(0, fraction));
   const fractionAt = (x: number): number => clamp((x - box().left) / box().width);
   const seek = (fraction: number): void => {
+    const { scale, edgeUs } = readTimelineState(page);
     const us = Math.round(Math.min(edgeUs, scale.toUs(fraction)));
     player.seek(us >= edgeUs ? player.edge() : endOfInstant(us));
   };

@@ -30,3 +30,11 @@ it('joins lists', () => {
   expect(formatList(['A1', 'B1', 'C2'])).toBe('A1, B1, and C2');
   expect(formatList(['A1', 'B1'], 'disjunction')).toBe('A1 or B1');
 });
+
+it.each(['conjunction', 'disjunction'] as const)('formats a %s like Intl.ListFormat', (type) => {
+  const reference = new Intl.ListFormat('en-US', { type });
+  for (let length = 0; length <= 4; length++) {
+    const items = ['A1', 'B1', 'B2', 'C2'].slice(0, length);
+    expect(formatList(items, type)).toBe(reference.format(items));
+  }
+});

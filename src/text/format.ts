@@ -9,7 +9,6 @@ const LOCALE = 'en-US';
 
 let pluralRules: Intl.PluralRules | undefined;
 const numberFormats = new Map<string, Intl.NumberFormat>();
-const listFormats = new Map<Intl.ListFormatType, Intl.ListFormat>();
 
 const isSmallWholeNumber = (value: number): boolean =>
   Number.isInteger(value) && value >= 0 && value < 1_000;
@@ -58,11 +57,13 @@ export const spellCount = (count: number, one: string, other?: string): string =
  */
 export function formatList(
   items: Iterable<string>,
-  type: Intl.ListFormatType = 'conjunction',
+  type: 'conjunction' | 'disjunction' = 'conjunction',
 ): string {
-  const format = listFormats.get(type) ?? new Intl.ListFormat(LOCALE, { type });
-  listFormats.set(type, format);
-  return format.format(items);
+  // `Intl.ListFormat` gives the same text, but creating it drops several frames.
+  const all = [...items];
+  const word = type === 'conjunction' ? 'and' : 'or';
+  if (all.length < 3) return all.join(` ${word} `);
+  return `${all.slice(0, -1).join(', ')}, ${word} ${all.at(-1)}`;
 }
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

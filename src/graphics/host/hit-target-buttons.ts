@@ -85,8 +85,7 @@ export class HitTargetButtons<S extends HitTarget> {
   }
 
   show(targets: readonly S[]): void {
-    // Skip no-op updates, because even setting `hidden` again forces a style recalculation.
-    if (targets === this.#targets || targets.length + this.#targets.length === 0) return;
+    if (targets === this.#targets) return;
     this.#targets = targets;
     this.#render();
   }
@@ -95,7 +94,8 @@ export class HitTargetButtons<S extends HitTarget> {
     if (this.#rejectedId)
       this.#showDisabledReason(this.#targets.find(({ id }) => id === this.#rejectedId));
     const visible = this.#targets.filter(({ isDeferred }) => this.#hasInteracted || !isDeferred);
-    this.root.hidden = visible.length === 0;
+    // Unlike assigning `hidden`, this does not invalidate styles if nothing changes.
+    this.root.toggleAttribute('hidden', visible.length === 0);
     for (const hitTarget of visible) updateButton(this.#ensureButton(hitTarget), hitTarget);
     for (const [id, node] of this.#buttons) {
       if (visible.some((hitTarget) => hitTarget.id === id)) continue;

@@ -52,6 +52,7 @@ export class PictureHost<S extends HitTarget> {
    */
   #isStale = true;
   #isCovered = false;
+  #visibleHeightPx = Infinity;
   #errorAlert: HTMLElement | null = null;
   /** The current viewport. The object is replaced only when `onInvalidate` is called. */
   viewport: Viewport = {
@@ -162,9 +163,22 @@ export class PictureHost<S extends HitTarget> {
     }
     const { widthPx, heightPx } = this.viewport;
     const surface = this.#ensureSurface();
-    if (this.#isStale) surface.resize(widthPx, heightPx, this.#cssScale);
+    if (this.#isStale) {
+      const canvasHeightPx = Math.min(heightPx, this.#visibleHeightPx);
+      surface.canvas.style.blockSize = canvasHeightPx < heightPx ? `${canvasHeightPx}px` : '100%';
+      surface.resize(widthPx, canvasHeightPx, this.#cssScale);
+    }
     surface.paint(picture.scene, this.#isStale ? undefined : picture.dirty);
     this.#isStale = false;
+  }
+
+  /**
+   * Ends the canvas where other content starts to hide it. Without a GPU, the browser copies the
+   * whole canvas on every frame.
+   */
+  setVisibleHeight(heightPx: number): void {
+    this.#visibleHeightPx = heightPx;
+    this.#isStale = true;
   }
 
   /** Suspends painting while other content covers the canvas, and repaints when it is uncovered. */

@@ -198,6 +198,8 @@ export class LandingPage {
     this.#captionBox.root.style.insetBlockStart = `${captionY}px`;
     this.#story.style.insetBlockStart = `${captionY}px`;
     this.#fade.style.blockSize = `${heightPx - captionY + 20}px`;
+    // The fade is measured in rem, so leave room for it to be twice as long.
+    this.#host.setVisibleHeight(Math.ceil(captionY) + 28);
     this.#refresh();
   }
 

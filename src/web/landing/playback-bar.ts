@@ -23,7 +23,7 @@ const GROWTH_STEP_EVENTS = 100;
  * The minimum interval between updates of the clock and the slider during playback. Each update
  * triggers a layout, and a faster clock would be unreadable.
  */
-const TIME_REFRESH_MS = 100;
+export const TIME_REFRESH_MS = 100;
 
 const timelineLength = (events: number): number =>
   Math.max(

@@ -12,6 +12,7 @@ import {
 } from '../../../lessons/questions/question-text.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import landingStyles from '../landing.module.css';
+import { TIME_REFRESH_MS } from '../playback-bar.ts';
 import styles from './questions.module.css';
 
 /**
@@ -42,6 +43,7 @@ export class QuestionNavBar {
   #isSkipMode = false;
   #renderedKey = '';
   #nextButtonKey = '';
+  #timeRenderedMs = Number.NEGATIVE_INFINITY;
   /** The number of events that had been simulated when the question opened. */
   #startCount = 0;
 
@@ -95,6 +97,7 @@ export class QuestionNavBar {
 
   #setQuestion(name: QuestionScreenName, hasTimeline: boolean): void {
     this.#name = name;
+    this.#timeRenderedMs = Number.NEGATIVE_INFINITY;
     this.#startCount = this.#player.count();
     this.#isSkipMode = name === 'own';
     this.#clock.hidden = !this.#isSkipMode;
@@ -122,6 +125,9 @@ export class QuestionNavBar {
 
   #renderTime(): void {
     const player = this.#player;
+    const nowMs = performance.now();
+    if (player.isPlaying() && nowMs - this.#timeRenderedMs < TIME_REFRESH_MS) return;
+    this.#timeRenderedMs = nowMs;
     const count = player.count();
     const from = Math.min(this.#startCount, count);
     const length = Math.max(

@@ -58,6 +58,9 @@ import { listenForZoom } from './zoom-input.ts';
 /** The gap between the sandbox's SQL input and the client in the picture. */
 const SQL_GAP_PX = 12;
 
+/** The height over which the picture fades out above the caption, at the default font size. */
+const FADE_PX = 56;
+
 /** Detects a phone in landscape orientation, where the caption goes beside the picture. */
 const LANDSCAPE_BREAKPOINT = { minWidthPx: 600, maxHeightPx: 480 };
 
@@ -238,7 +241,9 @@ export class QuestionPage {
       captionPlacement === 'beside' ? '' : `${captionY}px`;
     this.#sql.root.style.insetBlockEnd = `calc(100% - ${singleClientY(this.#viewport) - SQL_GAP_PX}px)`;
     this.#fade.hidden = captionPlacement === 'beside';
-    this.#fade.style.blockSize = `${heightPx - captionY + 56}px`;
+    this.#fade.style.blockSize = `${heightPx - captionY + FADE_PX}px`;
+    // The fade is measured in rem, so leave room for it to be twice as long.
+    this.#host.setVisibleHeight(Math.ceil(captionY) + FADE_PX);
     this.paint();
   }
 

@@ -17,6 +17,7 @@ import { CLUSTER_SOURCE, type MetricSeries } from './record.ts';
 /** The states in which an instance's database engine is running. */
 const RUNNING_STATES = ['open', 'recovering', 'following', 'attaching'];
 const BILLING_PERIOD_S = 300;
+const METRIC_NAMES = Object.keys(CLOUDWATCH_METRICS) as MetricName[];
 
 /** Call `observe` with each event in order, and `sample` whenever the run reaches `nextSampleUs`. */
 export class CloudWatchCollector {
@@ -25,8 +26,8 @@ export class CloudWatchCollector {
   readonly #usage = new UsageMeter();
   /** The billed I/Os from the start of the run until the end of each second. */
   readonly #billed: { readonly reads: number; readonly writes: number }[] = [];
-  /** The values of each source, by second. A second in which it reported nothing is a hole. */
-  readonly #values = new Map<string, (MetricValues | undefined)[]>();
+  /** The values of each source and metric, by second, for the metrics that have reported a value. */
+  readonly #values = new Map<string, Map<MetricName, (number | null)[]>>();
 
   constructor(world: World) {
     this.#world = world;
@@ -62,24 +63,30 @@ export class CloudWatchCollector {
         AuroraReplicaLagMinimum: Math.min(...lags),
       });
     reports.set(CLUSTER_SOURCE, this.#sampleVolume(writer.groups.length));
-    for (const [source, values] of reports) {
-      const history = this.#values.get(source) ?? [];
-      history[second] = values;
-      this.#values.set(source, history);
-    }
+    this.#append(reports, second);
+  }
+
+  /** Adds the values of `second` to every history, or null where a source reported none. */
+  #append(reports: ReadonlyMap<string, MetricValues>, second: number): void {
+    for (const source of reports.keys())
+      if (!this.#values.has(source)) this.#values.set(source, new Map());
+    for (const [source, histories] of this.#values)
+      for (const name of METRIC_NAMES) {
+        const value = reports.get(source)?.[name] ?? null;
+        if (value !== null && !histories.has(name)) histories.set(name, Array(second).fill(null));
+        histories.get(name)?.push(value);
+      }
   }
 
   /** Returns a series for each metric and source that has reported at least one value. */
   series(): readonly MetricSeries[] {
-    return (Object.keys(CLOUDWATCH_METRICS) as MetricName[])
-      .flatMap((name) =>
-        [...this.#values].map(([source, history]) => ({
-          name,
-          source,
-          values: this.#billed.map((_, second) => history[second]?.[name] ?? null),
-        })),
-      )
-      .filter(({ values }) => values.some((value) => value !== null));
+    const series: MetricSeries[] = [];
+    for (const name of METRIC_NAMES)
+      for (const [source, histories] of this.#values) {
+        const values = histories.get(name)?.slice();
+        if (values) series.push({ name, source, values });
+      }
+    return series;
   }
 
   #meterOf(id: ActorId): InstanceMeter {

@@ -8,8 +8,8 @@ import { sceneColors } from '../../graphics/scene/theme/scene-colors.ts';
 import type { QuestionMoment, QuestionPicture, QuestionRenderer } from './question.ts';
 
 /**
- * The callbacks that produce a layered picture. `drawFront` runs on every frame; the others run
- * only when the moment, viewport, or theme changes.
+ * The callbacks that produce a layered picture. `drawSettled` and `drawFront` run on every frame;
+ * the others run only when the moment, viewport, or theme changes.
  */
 interface LayerCallbacks<Layout> {
   /** Computes the layout that is passed to the other callbacks. */
@@ -18,6 +18,11 @@ interface LayerCallbacks<Layout> {
   drawGround(pen: Pen, layout: Layout, viewport: QuestionViewport): void;
   /** Draws the middle layer, which any simulation event may change. */
   drawActors(pen: Pen, layout: Layout, moment: QuestionMoment, viewport: QuestionViewport): void;
+  /**
+   * Draws the finished parts of an animation, which depend on the displayed time but rarely change.
+   * They join the middle layer, in which only the items that change are repainted.
+   */
+  drawSettled?(pen: Pen, layout: Layout, display: LandingDisplayOptions): void;
   /** Draws the top layer, which is animated between events. */
   drawFront(pen: Pen, layout: Layout, moment: QuestionMoment, display: LandingDisplayOptions): void;
   hitTargets(
@@ -28,6 +33,13 @@ interface LayerCallbacks<Layout> {
   boxes(layout: Layout, moment: QuestionMoment): Readonly<Record<string, Rect>>;
   /** Returns a description of the picture for screen readers. */
   describe(moment: QuestionMoment, layout: Layout): string;
+  /**
+   * Lists everything that `drawGround` depends on, apart from the viewport and the theme. It is then
+   * called only if one of these values changes. This pays off if there are events in every frame.
+   */
+  groundInputs?(layout: Layout): readonly unknown[];
+  /** Like `groundInputs`, for `drawActors`, `hitTargets` and `boxes`. */
+  actorInputs?(layout: Layout, moment: QuestionMoment): readonly unknown[];
 }
 
 interface CachedLayers<Layout>
@@ -38,7 +50,15 @@ interface CachedLayers<Layout>
   readonly layout: Layout;
   readonly ground: readonly DisplayItem[];
   readonly actors: readonly DisplayItem[];
+  readonly groundInputs: Inputs;
+  readonly actorInputs: Inputs;
 }
+
+/** The values that a layer was drawn from, or undefined if the picture does not list them. */
+type Inputs = readonly unknown[] | undefined;
+
+const areSameInputs = (a: Inputs, b: Inputs): boolean =>
+  a !== undefined && a.length === b?.length && a.every((value, i) => value === b[i]);
 
 /**
  * Creates a renderer that draws a picture in three layers (`ground`, `actors`, and `front`) and
@@ -57,23 +77,42 @@ export function createLayeredRenderer<Layout>(
     const { theme } = display;
     const colors = sceneColors(theme);
     const layout = callbacks.layout(moment, viewport);
-    const isSameDisplay = cached?.viewport === viewport && cached.theme === theme;
-    const ground = new Pen(colors, measure);
-    callbacks.drawGround(ground, layout, viewport);
-    const actors = new Pen(colors, measure);
-    callbacks.drawActors(actors, layout, moment, viewport);
-    // Most events leave a layer unchanged. Reusing the cached array prevents a repaint.
-    const reuse = (layer: 'ground' | 'actors', { items }: Pen): readonly DisplayItem[] =>
-      cached && isSameDisplay && areItemListsEqual(cached[layer], items) ? cached[layer] : items;
+    const reusable = cached?.viewport === viewport && cached.theme === theme ? cached : null;
+    const drawLayer = (layer: 'ground' | 'actors', draw: (pen: Pen) => void) => {
+      const pen = new Pen(colors, measure);
+      draw(pen);
+      // Most events leave a layer unchanged. Reusing the cached array prevents a repaint.
+      return reusable && areItemListsEqual(reusable[layer], pen.items)
+        ? reusable[layer]
+        : pen.items;
+    };
+    const groundInputs = callbacks.groundInputs?.(layout);
+    const ground =
+      reusable && areSameInputs(reusable.groundInputs, groundInputs)
+        ? reusable.ground
+        : drawLayer('ground', (pen) => callbacks.drawGround(pen, layout, viewport));
+    const actorInputs = callbacks.actorInputs?.(layout, moment);
+    const { actors, hitTargets, boxes } =
+      reusable && areSameInputs(reusable.actorInputs, actorInputs)
+        ? reusable
+        : {
+            actors: drawLayer('actors', (pen) =>
+              callbacks.drawActors(pen, layout, moment, viewport),
+            ),
+            hitTargets: callbacks.hitTargets(layout, moment, viewport),
+            boxes: callbacks.boxes(layout, moment),
+          };
     return {
       moment,
       viewport,
       theme,
       layout,
-      ground: reuse('ground', ground),
-      actors: reuse('actors', actors),
-      hitTargets: callbacks.hitTargets(layout, moment, viewport),
-      boxes: callbacks.boxes(layout, moment),
+      ground,
+      groundInputs,
+      actors,
+      actorInputs,
+      hitTargets,
+      boxes,
       description: callbacks.describe(moment, layout),
     };
   };
@@ -88,9 +127,12 @@ export function createLayeredRenderer<Layout>(
     }
     const current = cached ?? buildLayers(moment, viewport, display);
     const colors = sceneColors(display.theme);
+    const settled = new Pen(colors, measure);
+    callbacks.drawSettled?.(settled, current.layout, display);
     const front = new Pen(colors, measure);
     callbacks.drawFront(front, current.layout, moment, display);
-    const { ground, actors, hitTargets, boxes, description } = current;
+    const { ground, hitTargets, boxes, description } = current;
+    const actors = callbacks.drawSettled ? [...current.actors, ...settled.items] : current.actors;
     const size = { width: viewport.widthPx, height: viewport.heightPx, background: colors.stage };
     return {
       scene: { ...size, ground, actors, front: front.items },

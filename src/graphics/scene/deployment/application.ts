@@ -41,14 +41,16 @@ function wireStyle({ colors }: Pen, { state }: PooledConnectionView): StrokeStyl
 /** Returns the points of a curve that leaves `from` and reaches `to` vertically. */
 function curvePoints(from: Point, to: Point, bend: number): readonly number[] {
   const bendY = from.y + (to.y - from.y) * bend;
-  return Array.from({ length: CURVE_STEPS + 1 }, (_, step) => {
+  const points: number[] = [];
+  for (let step = 0; step <= CURVE_STEPS; step++) {
     const t = step / CURVE_STEPS;
     const u = 1 - t;
-    return [
+    points.push(
       from.x + (to.x - from.x) * t * t * (3 - 2 * t),
       u * u * u * from.y + 3 * u * t * bendY + t * t * t * to.y,
-    ];
-  }).flat();
+    );
+  }
+  return points;
 }
 
 /**
@@ -126,6 +128,45 @@ function drawDns(pen: Pen, { dns, dnsTtlUs }: ApplicationView, box: Rect, isBrie
   });
 }
 
+const APPLICATION_TITLE = 'Application';
+
+const titleStyle = ({ isNarrow }: DeploymentLayout) =>
+  isNarrow ? { inset: 12, face: FONTS.smallTitle } : { inset: 22, face: FONTS.title };
+
+/**
+ * Draws the note at the right of the application's card. It is separate from `drawApplication`
+ * because the length of the queue can change on every frame.
+ */
+export function drawApplicationNote(
+  pen: Pen,
+  { waitingRequests }: ApplicationView,
+  layout: DeploymentLayout,
+  isBrief: boolean,
+): void {
+  if (!layout.application) return;
+  const { box } = layout.application;
+  const { inset, face } = titleStyle(layout);
+  const note = waitingRequests > 9 ? `${waitingRequests} queued` : isBrief ? '' : 'connections';
+  pen.withOwner('application', 1, () =>
+    pen.text('note', note, right(box) - inset, center(box).y, {
+      face: layout.isNarrow ? FONTS.tiny : FONTS.label,
+      fill: pen.colors.muted,
+      align: 'right',
+      maxWidth: box.w - 2 * inset - pen.measure(APPLICATION_TITLE, face.font) - 8,
+    }),
+  );
+}
+
+/** Lists the values that `drawApplication` and `drawConnections` read from the application. */
+export function applicationInputs(application: ApplicationView): readonly unknown[] {
+  const inputs: unknown[] = [application.dnsTtlUs];
+  for (const { endpoint, instance, state, error } of application.connections)
+    inputs.push(endpoint, instance, state, error);
+  for (const { endpoint, instances, cached } of application.dns)
+    inputs.push(endpoint, ...instances, cached);
+  return inputs;
+}
+
 /** Draws the application with the state of each pooled connection, and the DNS records. */
 export function drawApplication(
   pen: Pen,
@@ -145,19 +186,8 @@ export function drawApplication(
       stroke: colors.lineStrong,
       width: 1.25,
     });
-    const inset = layout.isNarrow ? 12 : 22;
-    const titleWidth = pen.text('title', 'Application', box.x + inset, y, {
-      face: layout.isNarrow ? FONTS.smallTitle : FONTS.title,
-      fill: colors.text,
-    });
-    const { waitingRequests } = application;
-    const note = waitingRequests > 9 ? `${waitingRequests} queued` : isBrief ? '' : 'connections';
-    pen.text('note', note, right(box) - inset, y, {
-      face: layout.isNarrow ? FONTS.tiny : FONTS.label,
-      fill: colors.muted,
-      align: 'right',
-      maxWidth: box.w - 2 * inset - titleWidth - 8,
-    });
+    const { inset, face } = titleStyle(layout);
+    pen.text('title', APPLICATION_TITLE, box.x + inset, y, { face, fill: colors.text });
   });
   const { radius, placed } = placeConnections(application, layout, box);
   placed.forEach(({ connection, port }, i) => {

@@ -77,6 +77,7 @@ function drawStorage(pen: Pen, view: ClusterView, layout: DeploymentLayout, isBr
     pen.text('storage', 'storage', right(lastZone) - 8, y + 24, { ...style, align: 'right' });
 }
 
+/** Draws everything but the application's note (`drawApplicationNote`). */
 export function drawDeployment(
   pen: Pen,
   view: ClusterView,

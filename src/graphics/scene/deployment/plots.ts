@@ -28,13 +28,23 @@ export interface PlotScale {
 }
 
 const DOT_PITCH_PX = 5;
+/**
+ * Hatching and dots are slow to paint, so they are drawn in tiles, of which a growing plot changes
+ * only the last. This width is a whole number of device pixels at the common pixel ratios.
+ */
+const TILE_PX = 20;
 const LINE_DASHES: readonly (readonly number[])[] = [[], [6, 3], [2, 3], [8, 3, 2, 3]];
 
-export const maxPlotValue = (data: PlotData): number =>
-  (data.kind === 'requests'
-    ? data.seconds.map(({ succeeded, failed, hanging }) => succeeded + failed + hanging)
-    : data.lines.flatMap(({ values }) => values)
-  ).reduce<number>((max, value) => Math.max(max, value ?? 0), 0);
+export function maxPlotValue(data: PlotData): number {
+  let max = 0;
+  if (data.kind === 'requests')
+    for (const { succeeded, failed, hanging } of data.seconds)
+      max = Math.max(max, succeeded + failed + hanging);
+  else
+    for (const { values } of data.lines)
+      for (const value of values) max = Math.max(max, value ?? 0);
+  return max;
+}
 
 /** Returns the style of a source's line. An instance has the same style in every plot. */
 export function lineStyle(colors: SceneColors, source: string) {
@@ -59,17 +69,21 @@ export const plotY = (box: Rect, { maxValue }: PlotScale, value: number): number
 export const plotX = (box: Rect, { lengthSeconds }: PlotScale, seconds: number): number =>
   box.x + (box.w * Math.min(seconds, lengthSeconds)) / lengthSeconds;
 
-/** Stacks the requests of each second: succeeded (solid), failed (hatched), hanging (dotted). */
-function drawRequests(
-  pen: Pen,
+/** A horizontal range of pixels in which the counts are constant. */
+interface RequestSpan {
+  readonly from: number;
+  to: number;
+  readonly counts: RequestCounts;
+}
+
+/** Merges equal neighbors, so that a steady load needs only a few shapes. */
+function requestSpans(
   seconds: readonly RequestCounts[],
   box: Rect,
   scale: PlotScale,
   untilSeconds: number,
-): void {
-  const { colors } = pen;
-  // Equal neighbors are merged, so that a steady load needs only a few shapes.
-  const spans: { from: number; to: number; counts: RequestCounts }[] = [];
+): readonly RequestSpan[] {
+  const spans: RequestSpan[] = [];
   seconds.slice(0, Math.ceil(untilSeconds)).forEach((counts, second) => {
     const to = Math.round(plotX(box, scale, Math.min(second + 1, untilSeconds)));
     const last = spans.at(-1);
@@ -83,31 +97,70 @@ function drawRequests(
       last.to = to;
     else spans.push({ from: last?.to ?? Math.round(box.x), to, counts });
   });
+  return spans;
+}
+
+/** Calls `draw` for each part of a span that lies within one tile. */
+function forEachTile({ from, to }: RequestSpan, draw: (left: number, right: number) => void): void {
+  for (let x = Math.floor(from / TILE_PX) * TILE_PX; x < to; x += TILE_PX)
+    draw(Math.max(x, from), Math.min(x + TILE_PX, to));
+}
+
+const pixelY = (box: Rect, scale: PlotScale, value: number): number =>
+  Math.round(plotY(box, scale, value));
+
+/** Fills the upper two bands of the stack of requests: failed (hatched) and hanging (dotted). */
+function drawRequestTextures(
+  pen: Pen,
+  spans: readonly RequestSpan[],
+  box: Rect,
+  scale: PlotScale,
+): void {
+  const { colors } = pen;
+  const tint = { fill: mixColors(colors.stage, colors.fail, 0.07) };
+  for (const span of spans) {
+    const { succeeded, failed } = span.counts;
+    if (failed === 0) continue;
+    const top = pixelY(box, scale, succeeded + failed);
+    forEachTile(span, (left, right) => {
+      const area = rect(left, top, right - left, pixelY(box, scale, succeeded) - top);
+      pen.rect(`failed-${left}`, 'mark', area, 0, tint);
+      pen.hatch(`hatch-${left}`, area, 0, colors.fail, 0.38, 7);
+    });
+  }
+  const dotted = { stroke: colors.lineStrong, width: 1.5, dash: [1, 4] };
+  for (const span of spans) {
+    const { succeeded, failed, hanging } = span.counts;
+    if (hanging === 0) continue;
+    const top = pixelY(box, scale, succeeded + failed + hanging);
+    forEachTile(span, (left, right) => {
+      const dots: number[] = [];
+      for (let x = Math.ceil(left / DOT_PITCH_PX) * DOT_PITCH_PX; x < right; x += DOT_PITCH_PX)
+        dots.push(x, top, x, pixelY(box, scale, succeeded + failed));
+      pen.lines(`hanging-${left}`, 'mark', dots, dotted);
+    });
+  }
+}
+
+/** Draws the upper edge of the failed requests, and the solid band of those that succeeded. */
+function drawRequestOutlines(
+  pen: Pen,
+  spans: readonly RequestSpan[],
+  box: Rect,
+  scale: PlotScale,
+): void {
+  const { colors } = pen;
   const endX = spans.at(-1)?.to;
   if (endX === undefined) return;
-  const y = (value: number): number => Math.round(plotY(box, scale, value));
+  const y = (value: number): number => pixelY(box, scale, value);
   const failedEdges: number[] = [];
-  const dots: number[] = [];
-  spans.forEach(({ from, to, counts: { succeeded, failed, hanging } }, i) => {
-    const failedTop = y(succeeded + failed);
-    if (failed > 0) {
-      const area = rect(from, failedTop, to - from, y(succeeded) - failedTop);
-      pen.rect(`failed-${i}`, 'mark', area, 0, {
-        fill: mixColors(colors.stage, colors.fail, 0.07),
-      });
-      pen.hatch(`hatch-${i}`, area, 0, colors.fail, 0.38, 7);
-      failedEdges.push(from, failedTop, to, failedTop);
-    }
-    if (hanging > 0)
-      for (let x = Math.ceil(from / DOT_PITCH_PX) * DOT_PITCH_PX; x < to; x += DOT_PITCH_PX)
-        dots.push(x, y(succeeded + failed + hanging), x, failedTop);
-  });
-  pen.lines('hanging', 'mark', dots, { stroke: colors.lineStrong, width: 1.5, dash: [1, 4] });
+  const edge: number[] = [];
+  for (const { from, to, counts } of spans) {
+    const { succeeded, failed } = counts;
+    if (failed > 0) failedEdges.push(from, y(succeeded + failed), to, y(succeeded + failed));
+    edge.push(from, y(succeeded), to, y(succeeded));
+  }
   pen.lines('failed', 'mark', failedEdges, { stroke: colors.failStroke, width: 1.25 });
-  const edge = spans.flatMap(({ from, to, counts }) => {
-    const top = y(counts.succeeded);
-    return [from, top, to, top];
-  });
   const outline = [...edge, endX, y(0), Math.round(box.x), y(0)];
   pen.poly('succeeded', 'mark', outline, { fill: mixColors(colors.stage, colors.ack, 0.2) }, true);
   pen.poly('succeeded-edge', 'mark', edge, { stroke: colors.ackStroke, width: 1.75 });
@@ -134,18 +187,34 @@ function drawLines(
   }
 }
 
-/** Draws a plot and its baseline, from the start of the run up to `untilSeconds`. */
-export function drawPlot(
+/** Draws a plot, or one of its layers, from the start of the run up to `untilSeconds`. */
+type DrawPlot = (
   pen: Pen,
   data: PlotData,
   box: Rect,
   scale: PlotScale,
-  untilSeconds = scale.lengthSeconds,
-): void {
+  untilSeconds: number,
+) => void;
+
+/** Draws the baseline and the textures. As the plot grows, only their last items change. */
+export const drawPlotBackground: DrawPlot = (pen, data, box, scale, untilSeconds) => {
   pen.lines('baseline', 'ruler', [box.x, bottom(box), box.x + box.w, bottom(box)], {
     stroke: pen.colors.wire,
     width: 1,
   });
-  if (data.kind === 'requests') drawRequests(pen, data.seconds, box, scale, untilSeconds);
+  if (data.kind === 'requests')
+    drawRequestTextures(pen, requestSpans(data.seconds, box, scale, untilSeconds), box, scale);
+};
+
+/** Draws the shapes that span the plot, all of which change as it grows. */
+export const drawPlotForeground: DrawPlot = (pen, data, box, scale, untilSeconds) => {
+  if (data.kind === 'requests')
+    drawRequestOutlines(pen, requestSpans(data.seconds, box, scale, untilSeconds), box, scale);
   else drawLines(pen, data.lines, box, scale, untilSeconds);
+};
+
+/** Draws the plot of a whole run. */
+export function drawPlot(pen: Pen, data: PlotData, box: Rect, scale: PlotScale): void {
+  drawPlotBackground(pen, data, box, scale, scale.lengthSeconds);
+  drawPlotForeground(pen, data, box, scale, scale.lengthSeconds);
 }

@@ -4,7 +4,14 @@ import type { Pen } from '../drawing/pen.ts';
 import { FONTS } from './fonts.ts';
 import type { IncidentLayout, StripLayout } from './incident-layout.ts';
 import { drawLegend } from './legend.ts';
-import { drawPlot, type PlotData, type PlotScale, plotX } from './plots.ts';
+import {
+  drawPlot,
+  drawPlotBackground,
+  drawPlotForeground,
+  type PlotData,
+  type PlotScale,
+  plotX,
+} from './plots.ts';
 
 interface StripMarker {
   readonly seconds: number;
@@ -144,6 +151,42 @@ export function drawEarlierStrips(pen: Pen, chart: StripChart, layout: IncidentL
   pen.withOwner('axis', 1, () => drawAxis(pen, chart, layout));
 }
 
+/** Lists the values that `drawEarlierStrips` depends on. A strip's markers change with its data. */
+export const earlierStripsInputs = (
+  { strips, scale, title, notes }: StripChart,
+  { markerY }: IncidentLayout,
+): readonly unknown[] => [
+  markerY,
+  scale.lengthSeconds,
+  scale.maxValue,
+  title,
+  ...notes,
+  ...strips.flatMap(({ name, outcome }) => [name, outcome]),
+  ...strips.slice(0, -1).map(({ data }) => data),
+];
+
+/** Markers ahead of the playhead are hidden until the attempt has been played to its end. */
+const visibleMarkers = ({ markers, outcome }: Strip, seconds: number): readonly StripMarker[] =>
+  markers.filter((each) => outcome || each.seconds <= seconds);
+
+/** Draws the parts of the current attempt that rarely change, which lie below `drawCurrentStrip`. */
+export function drawCurrentStripBackground(
+  pen: Pen,
+  { strips, scale }: StripChart,
+  layout: IncidentLayout,
+  seconds: number,
+): void {
+  const [strip, place] = [strips.at(-1), layout.strips.at(-1)];
+  if (!strip || !place) return;
+  const { plot } = place;
+  if (strip.outcome && seconds < scale.lengthSeconds)
+    pen.withOwner('unplayed', UNPLAYED_ALPHA, () => drawPlot(pen, strip.data, plot, scale));
+  pen.withOwner('strip', 1, () => {
+    drawPlotBackground(pen, strip.data, plot, scale, Math.min(seconds, scale.lengthSeconds));
+    drawMarkerLabels(pen, visibleMarkers(strip, seconds), place, scale, layout.markerY);
+  });
+}
+
 /** Draws the current attempt up to the playhead, which is at `seconds`. */
 export function drawCurrentStrip(
   pen: Pen,
@@ -155,13 +198,9 @@ export function drawCurrentStrip(
   if (!strip || !place) return;
   const { colors } = pen;
   const { plot } = place;
-  if (strip.outcome && seconds < scale.lengthSeconds)
-    pen.withOwner('unplayed', UNPLAYED_ALPHA, () => drawPlot(pen, strip.data, plot, scale));
   pen.withOwner('strip', 1, () => {
-    drawPlot(pen, strip.data, plot, scale, Math.min(seconds, scale.lengthSeconds));
-    const markers = strip.markers.filter((each) => strip.outcome || each.seconds <= seconds);
-    drawMarkerLines(pen, markers, plot, scale);
-    drawMarkerLabels(pen, markers, place, scale, layout.markerY);
+    drawPlotForeground(pen, strip.data, plot, scale, Math.min(seconds, scale.lengthSeconds));
+    drawMarkerLines(pen, visibleMarkers(strip, seconds), plot, scale);
     if (strips.length === 1) drawLegend(pen, strip.data, plot, scale, seconds);
   });
   const x = plotX(plot, scale, seconds);

@@ -1,4 +1,8 @@
 import type { OperationsRecord } from '../../../analysis/operations/record.ts';
+import {
+  applicationInputs,
+  drawApplicationNote,
+} from '../../../graphics/scene/deployment/application.ts';
 import type { DeploymentOptions } from '../../../graphics/scene/deployment/deployment-layout.ts';
 import {
   describeDeployment,
@@ -9,7 +13,9 @@ import { maxPlotValue, type PlotData } from '../../../graphics/scene/deployment/
 import {
   describeStrips,
   drawCurrentStrip,
+  drawCurrentStripBackground,
   drawEarlierStrips,
+  earlierStripsInputs,
   type StripChart,
 } from '../../../graphics/scene/deployment/strips.ts';
 import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
@@ -22,6 +28,7 @@ import type { Incident } from '../../incidents/incident.ts';
 import { createLayeredRenderer } from '../layered-renderer.ts';
 import { powerHitTargets } from '../power-hit-targets.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
+import { clusterStatusInputs } from '../status-inputs.ts';
 import type { Attempt } from './attempts.ts';
 import { findMilestones } from './milestones.ts';
 import { metricUnit, plotData } from './plot-data.ts';
@@ -105,10 +112,22 @@ export function createIncidentRenderer(
       };
     },
     drawGround: (pen, layout) => drawEarlierStrips(pen, layout.chart, layout),
+    groundInputs: (layout) => earlierStripsInputs(layout.chart, layout),
+    actorInputs: ({ chart }, { run, view }) => [
+      run,
+      chart.strips.length,
+      ...clusterStatusInputs(view),
+      ...(view.application ? applicationInputs(view.application) : []),
+    ],
     drawActors: (pen, { deployment, options }, { view }) =>
       drawDeployment(pen, view, deployment, options),
-    drawFront: (pen, layout, _, { shownUs }) =>
-      drawCurrentStrip(pen, layout.chart, layout, shownUs / 1e6),
+    drawSettled: (pen, layout, { shownUs }) =>
+      drawCurrentStripBackground(pen, layout.chart, layout, shownUs / 1e6),
+    drawFront: (pen, layout, { view: { application } }, { shownUs }) => {
+      const { chart, deployment, options } = layout;
+      if (application) drawApplicationNote(pen, application, deployment, options.isBrief ?? false);
+      drawCurrentStrip(pen, chart, layout, shownUs / 1e6);
+    },
     // One button always exists, so that the keyboard can reach the others.
     hitTargets: ({ deployment }, { view }) =>
       powerHitTargets(view, { ...deployment.nodes, ...deployment.instances }).map((target, i) => ({

@@ -138,11 +138,15 @@ function drawAuroraRoundTrips(pen: Pen, { axis, race }: RaceLayout, nowUs: numbe
   }
 }
 
-/** Draws MySQL's sequential hops, each starting where the previous one ends. */
-function drawMysqlHops(pen: Pen, { axis, race }: RaceLayout, nowUs: number): void {
+/** Draws some of MySQL's sequential hops, each starting where the previous one ends. */
+function drawMysqlHops(
+  pen: Pen,
+  axis: RaceTimeAxis,
+  hops: readonly MysqlCommitHop[],
+  nowUs: number,
+): void {
   const { colors } = pen;
-  for (const { block, step, fromUs, toUs } of race?.mysql.steps ?? []) {
-    if (nowUs <= fromUs) break;
+  for (const { block, step, fromUs, toUs } of hops) {
     const isAck = step === 'ack';
     const style: ArcStyle = {
       stroke: { stroke: colors.redoStroke, width: axis.narrow ? 2 : 2.75 },
@@ -281,6 +285,21 @@ const quorumMarkerHexagon = ({ axis, race }: RaceLayout): Hexagon => ({
   r: axis.markerRadius,
 });
 
+/** The state of the race at the displayed time. */
+function raceProgress({ race, startUs }: RaceLayout, shownUs: number) {
+  const nowUs = Math.max(0, shownUs - startUs);
+  const started = race?.mysql.steps.filter(({ fromUs }) => fromUs < nowUs) ?? [];
+  const activeHops = started.filter(({ toUs }) => nowUs < toUs);
+  const activeFromUs = activeHops[0]?.fromUs ?? nowUs;
+  return {
+    nowUs,
+    finishedHops: started.filter(({ toUs }) => toUs <= nowUs),
+    activeHops,
+    /** Aurora's arcs are drawn over MySQL's, so they settle only once the active hop is past them. */
+    isAuroraSettled: race?.aurora.trips.every(({ ackUs }) => ackUs <= activeFromUs) ?? false,
+  };
+}
+
 function describeRace(moment: QuestionMoment): string {
   const race = currentCommitRace(moment)?.race;
   if (!race)
@@ -299,6 +318,11 @@ export const createMysqlRenderer = (measure: MeasureText): QuestionRenderer =>
     layout: layoutRace,
     drawGround: drawTimeAxis,
     drawActors: () => {},
+    drawSettled: (pen, layout, { shownUs }) => {
+      const { nowUs, finishedHops, isAuroraSettled } = raceProgress(layout, shownUs);
+      drawMysqlHops(pen, layout.axis, finishedHops, nowUs);
+      if (isAuroraSettled) drawAuroraRoundTrips(pen, layout, nowUs);
+    },
     drawFront: (pen, layout, moment, { shownUs }) => {
       const { axis, race } = layout;
       if (!race) {
@@ -307,13 +331,13 @@ export const createMysqlRenderer = (measure: MeasureText): QuestionRenderer =>
         drawLatencyLabel(pen, axis, 'MySQL', null, false);
         return;
       }
-      const nowUs = Math.max(0, shownUs - layout.startUs);
-      drawMysqlHops(pen, layout, nowUs);
+      const { nowUs, activeHops, isAuroraSettled } = raceProgress(layout, shownUs);
+      drawMysqlHops(pen, axis, activeHops, nowUs);
       const firstBinlogHop = race.mysql.steps.find(({ block }) => block === 'binlog');
       if (firstBinlogHop && nowUs > firstBinlogHop.fromUs) {
         drawBinlogBracket(pen, axis, firstBinlogHop.fromUs, Math.min(nowUs, race.mysql.waitedUs));
       }
-      drawAuroraRoundTrips(pen, layout, nowUs);
+      if (!isAuroraSettled) drawAuroraRoundTrips(pen, layout, nowUs);
       drawQuorumMarker(pen, layout, moment, nowUs);
       for (const [name, { waitedUs }] of [
         ['Aurora', race.aurora],

@@ -1,5 +1,5 @@
 import { easeSinInOut } from 'd3-ease';
-import { interpolateNumber, quantize } from 'd3-interpolate';
+import { interpolateNumber } from 'd3-interpolate';
 import { scaleLinear } from 'd3-scale';
 import type { Point } from '../../../graphics/scene/drawing/display-list.ts';
 import type { QuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
@@ -113,8 +113,10 @@ export function arcPointsUpTo(axis: RaceTimeAxis, arc: RaceArc, us: number): rea
   // Sample at equal angles instead of equal times, so that the steep ends of the arc stay smooth.
   const angleFraction = Math.acos(1 - 2 * fraction) / Math.PI;
   const timeAt = interpolateNumber(fromUs, toUs);
-  return quantize((t) => {
-    const { x, y } = pointOnArc(axis, arc, timeAt(easeSinInOut(angleFraction * t)));
-    return [x, y];
-  }, ARC_SAMPLES + 1).flat();
+  const points: number[] = [];
+  for (let k = 0; k <= ARC_SAMPLES; k++) {
+    const { x, y } = pointOnArc(axis, arc, timeAt(easeSinInOut(angleFraction * (k / ARC_SAMPLES))));
+    points.push(x, y);
+  }
+  return points;
 }

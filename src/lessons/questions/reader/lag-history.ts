@@ -39,8 +39,7 @@ export interface ReplicaLagHistory {
 const findReplica = ({ view }: QuestionMoment): InstanceView | undefined =>
   view.instances.find((each) => each !== currentWriter(view));
 
-/** Builds the lag history from recent events. Returns null if the cluster has no replica. */
-export function replicaLagHistory(moment: QuestionMoment): ReplicaLagHistory | null {
+function readLagHistory(moment: QuestionMoment): ReplicaLagHistory | null {
   const replica = findReplica(moment);
   if (!replica) return null;
   const commits: CommitSample[] = [];
@@ -57,6 +56,15 @@ export function replicaLagHistory(moment: QuestionMoment): ReplicaLagHistory | n
     for (const note of notes) collect(note, timeUs);
   }
   return { replica, commits, advances };
+}
+
+/** Both the caption and the picture need the history of each moment. */
+const historyCache = new WeakMap<QuestionMoment, ReplicaLagHistory | null>();
+
+/** Returns the lag history, built from recent events. Returns null if the cluster has no replica. */
+export function replicaLagHistory(moment: QuestionMoment): ReplicaLagHistory | null {
+  if (!historyCache.has(moment)) historyCache.set(moment, readLagHistory(moment));
+  return historyCache.get(moment) ?? null;
 }
 
 export const formatUsAsMs = (us: Micros): string => `${(us / 1_000).toFixed(1)} ms`;

@@ -17,6 +17,7 @@ import { formatList, plural } from '../../../text/format.ts';
 import { createLayeredRenderer } from '../layered-renderer.ts';
 import { powerHitTargets } from '../power-hit-targets.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
+import { clusterStatusInputs } from '../status-inputs.ts';
 import { activeRepairsOf, downHostsInGroup } from './active-repairs.ts';
 import { drawGossipArc } from './gossip-arc.ts';
 import { lastCompletedRepair } from './last-repair.ts';
@@ -137,6 +138,14 @@ function describePicture(moment: QuestionMoment): string {
   return `A protection group of six segments. ${state}${repairs.join('')}${gossip}`;
 }
 
+function actorInputs(moment: QuestionMoment): readonly unknown[] {
+  const { view, group } = moment;
+  const inputs = [group.id, ...clusterStatusInputs(view), lastCompletedRepair(moment)?.gossipPeer];
+  for (const { segment, replacement } of group.places)
+    inputs.push(segment, replacement?.host, replacement?.source, replacement?.percent);
+  return inputs;
+}
+
 function drawCopyStream(
   pen: Pen,
   { ribbon, scale }: RepairLayout,
@@ -167,6 +176,7 @@ export const createRepairRenderer = (measure: MeasureText): QuestionRenderer =>
       if (ribbon) pen.withOwner('fills', 1, () => drawRibbon(pen, ribbon, width));
       drawMemberSets(pen, layout, moment, viewport);
     },
+    actorInputs: (_, moment) => actorInputs(moment),
     drawFront: (pen, layout, _, display) => drawCopyStream(pen, layout, display),
     boxes: entityBoxes,
     hitTargets: (layout, moment) => powerHitTargets(moment.view, entityBoxes(layout, moment)),

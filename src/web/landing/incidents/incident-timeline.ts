@@ -1,6 +1,7 @@
 import type { IncidentControls } from '../../../app/questions/incident-controls.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { createButton, createElement, createIcon, createSvg } from '../../../graphics/host/dom.ts';
+import { TIME_REFRESH_MS } from '../playback-bar.ts';
 import styles from './incident-page.module.css';
 
 export const createReplayIcon = (): SVGElement =>
@@ -13,6 +14,7 @@ export class IncidentTimeline {
   readonly #player: RunPlayer;
   readonly #controls: IncidentControls;
   #valueText = '';
+  #valueRenderedMs = Number.NEGATIVE_INFINITY;
   #label = '';
 
   constructor(player: RunPlayer, controls: IncidentControls) {
@@ -33,15 +35,21 @@ export class IncidentTimeline {
     return [this.playButton, this.slider];
   }
 
+  #renderSlider(seconds: number, max: number): void {
+    const text = `${seconds} of ${max} simulated seconds`;
+    const nowMs = performance.now();
+    const isTooSoon = this.#player.isPlaying() && nowMs - this.#valueRenderedMs < TIME_REFRESH_MS;
+    if (this.#valueText === text || isTooSoon) return;
+    this.#valueText = text;
+    this.#valueRenderedMs = nowMs;
+    Object.assign(this.slider, { max: String(max), value: String(seconds), ariaValueText: text });
+  }
+
   render(): void {
-    const { slider, playButton } = this;
+    const { playButton } = this;
     const endUs = this.#controls.endUs();
     const timeUs = this.#player.seekProgress()?.toUs ?? this.#player.shownUs();
-    const [seconds, max] = [Math.min(timeUs, endUs), endUs].map((us) => Math.round(us / 1e6));
-    const text = `${seconds} of ${max} simulated seconds`;
-    if (this.#valueText !== text)
-      Object.assign(slider, { max: String(max), value: String(seconds), ariaValueText: text });
-    this.#valueText = text;
+    this.#renderSlider(Math.round(Math.min(timeUs, endUs) / 1e6), Math.round(endUs / 1e6));
     const label = this.#player.isPlaying() ? 'Pause' : timeUs >= endUs ? 'Replay' : 'Play';
     if (this.#label === label) return;
     this.#label = label;

@@ -13,6 +13,7 @@ import type { Browser } from '@playwright/test';
 import { type PreviewServer, preview } from 'vite';
 import { launchBrowser } from './bench-page.ts';
 import { type Benchmark, type Build, runAlternating } from './benchmark.ts';
+import { BLANK_CANVAS_BENCHMARK } from './blank-canvas.ts';
 import { buildCommit, buildWorkingTree, resolveCommit } from './builds.ts';
 import { DRIVERS_BENCHMARK } from './drivers.ts';
 import { EMBED_BENCHMARKS } from './embeds.ts';
@@ -43,6 +44,7 @@ const program = new Command('npm run bench --')
 const options = program.opts();
 
 const pageBenchmarks = [
+  BLANK_CANVAS_BENCHMARK,
   ...LANDING_BENCHMARKS,
   ...WORKBENCH_BENCHMARKS,
   ...VIEW_BENCHMARKS,

@@ -43,8 +43,8 @@ async function sampleArticle(benchPage: BenchPage): Promise<readonly Sample[]> {
   await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
   // Wait for the embeds that the scroll brought near the viewport to finish loading.
   await page.waitForTimeout(4_000);
-  const hidden = await sampleMainThread(benchPage, `${NAME}, out of sight`);
-  return [playing, scrolling, { ...hidden, ratioTarget: { max: 0.25 } }];
+  // This row has no budget. Hidden embeds run no code, so it shows only the cost of measuring.
+  return [playing, scrolling, await sampleMainThread(benchPage, `${NAME}, out of sight`)];
 }
 
 export const EMBED_BENCHMARKS: readonly Benchmark[] = [

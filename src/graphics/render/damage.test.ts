@@ -35,6 +35,7 @@ describe('the bounds of an item', () => {
   const text = { ...base, kind: 'text', text: 'Äg', font: '', size: 20, fill: '', w: 60 } as const;
   it.each<[string, DisplayItem, ReturnType<typeof rect>]>([
     ['an absolute path', path('M-10,0L30,20Z'), rect(76, 96, 88, 48)],
+    ['horizontal and vertical lines', path('M0 0V-30H20'), rect(96, 36, 48, 68)],
     ['a relative path', path('M10 10h10v10h10'), rect(116, 116, 48, 28)],
     ['an arc', path('M10,0A10,10 0 1 1 10,1'), rect(116, 76, 48, 48)],
     ['right-aligned text', { ...text, align: 'right' }, rect(40, 78, 60, 28)],
@@ -50,6 +51,9 @@ describe('the bounds of an item', () => {
     ],
   ])('enclose %s', (_, item, painted) => {
     expect(encloses(itemBounds(item), painted)).toBe(true);
+  });
+  it('exclude the origin of a polygon that lies beside it', () => {
+    expect(itemBounds(path('M20,-30L40,-30L30,-10Z'))).toEqual(rect(134, 34, 52, 52));
   });
 });
 

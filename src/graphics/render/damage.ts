@@ -2,7 +2,7 @@
  * Finds the regions of a canvas that must be repainted. Bounds may be too large, which only costs
  * time, but never too small, which would leave stale pixels.
  */
-import type { DisplayItem, Rect } from '../scene/drawing/display-list.ts';
+import type { DisplayItem, PathItem, Rect } from '../scene/drawing/display-list.ts';
 import { overlaps } from '../scene/drawing/geometry.ts';
 import { isSameItem } from '../scene/drawing/same-items.ts';
 
@@ -12,22 +12,25 @@ const MARGIN_PX = 2;
 const MAX_REGIONS = 16;
 const MAX_CACHED_PATHS = 600;
 
-const pathRadii = new Map<string, number>();
+const pathExtents = new Map<string, Rect>();
 
-/** Returns an upper bound on how far an SVG path extends from its origin along either axis. */
-function pathRadius(d: string): number {
-  let radius = pathRadii.get(d);
-  if (radius === undefined) {
-    // A line or curve with absolute coordinates stays within its control points. Relative commands
-    // and arcs can extend as far as the sum of their numbers.
-    const isCumulative = /[AST]|[a-df-y]/.test(d);
-    radius = 0;
-    for (const number of d.match(/\d*\.?\d+(e-?\d+)?/g) ?? [])
-      radius = isCumulative ? radius + Number(number) : Math.max(radius, Number(number));
-    if (pathRadii.size > MAX_CACHED_PATHS) pathRadii.clear();
-    pathRadii.set(d, radius);
-  }
-  return radius;
+/** Returns x, y pairs whose bounding box contains an SVG path. */
+function findPathExtent(d: string): readonly number[] {
+  const numbers = d.match(/-?\d*\.?\d+(e-?\d+)?/g)?.map(Number) ?? [];
+  // A line or curve with absolute coordinates stays within its control points. Horizontal and
+  // vertical lines break the pairing of the numbers. Relative commands and arcs can extend as far as
+  // the sum of their numbers.
+  if (!/[AHSTVa-df-y]/.test(d)) return numbers;
+  const sizes = numbers.map(Math.abs);
+  const radius = /[ASTa-df-y]/.test(d) ? sizes.reduce((a, b) => a + b, 0) : Math.max(...sizes);
+  return [-radius, -radius, radius, radius];
+}
+
+function pathBounds({ d, x, y, scale }: PathItem, pad: number): Rect {
+  if (pathExtents.size > MAX_CACHED_PATHS) pathExtents.clear();
+  const box = pathExtents.get(d) ?? pointBounds(findPathExtent(d), 0);
+  pathExtents.set(d, box);
+  return padded(x + box.x * scale, y + box.y * scale, box.w * scale, box.h * scale, pad);
 }
 
 const padded = (x: number, y: number, w: number, h: number, pad: number): Rect => ({
@@ -67,7 +70,7 @@ export function itemBounds(item: DisplayItem): Rect {
     case 'glow':
       return padded(item.x, item.y, 0, 0, item.r + pad);
     case 'path':
-      return padded(item.x, item.y, 0, 0, pathRadius(item.d) * Math.abs(item.scale) + pad);
+      return pathBounds(item, pad);
     case 'text': {
       // Accents, descenders and overhangs extend beyond the em box.
       const { x, y, w, size, align } = item;

@@ -183,7 +183,7 @@ export type DisplayItem =
 
 /**
  * A display list in three layers, from bottom to top: `ground`, `actors` and `front`. Only `front`
- * depends on the displayed time.
+ * is expected to change on every frame.
  */
 export interface Scene {
   readonly width: number;

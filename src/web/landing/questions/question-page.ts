@@ -243,7 +243,9 @@ export class QuestionPage {
     this.#fade.hidden = captionPlacement === 'beside';
     this.#fade.style.blockSize = `${heightPx - captionY + FADE_PX}px`;
     // The fade is measured in rem, so leave room for it to be twice as long.
-    this.#host.setVisibleHeight(Math.ceil(captionY) + FADE_PX);
+    const visibleHeightPx = Math.ceil(captionY) + FADE_PX;
+    this.#host.setVisibleHeight(visibleHeightPx);
+    this.#animator.visibleHeightPx = visibleHeightPx;
     this.paint();
   }
 

@@ -43,6 +43,8 @@ export class TransitionAnimator {
   /** Reused across transitions, because allocating a canvas costs several frames. */
   #buffer: CanvasBuffer<HTMLCanvasElement> | null = null;
   #frameRequest = 0;
+  /** Other content hides the picture below this height, so the overlay ends there. */
+  visibleHeightPx = Infinity;
 
   /**
    * `onCoverChange` is called with true when the overlay covers the picture, and with false when it
@@ -59,7 +61,7 @@ export class TransitionAnimator {
     // After a rendering error the picture's canvas is replaced, so the overlay may need to be moved
     // back on top.
     if (canvas === this.#container.lastChild) return this.#buffer;
-    canvas.style.cssText = 'position:absolute;inset:0;inline-size:100%;block-size:100%';
+    canvas.style.cssText = 'position:absolute;inset:0;inline-size:100%';
     canvas.setAttribute('aria-hidden', 'true');
     this.#container.append(canvas);
     return this.#buffer;
@@ -73,11 +75,13 @@ export class TransitionAnimator {
     cancelAnimationFrame(this.#frameRequest);
     const buffer = this.#ensureOverlay();
     const { clientWidth, clientHeight } = this.#container;
+    const heightPx = Math.min(clientHeight, this.visibleHeightPx);
+    buffer.canvas.style.blockSize = `${(100 * heightPx) / clientHeight}%`;
     const pixelRatio = Math.min(MAX_PIXEL_RATIO, devicePixelRatio || 1) * RESOLUTION_SCALE;
     resizeCanvasBuffer(
       buffer,
       Math.round(clientWidth * pixelRatio),
-      Math.round(clientHeight * pixelRatio),
+      Math.round(heightPx * pixelRatio),
     );
     const paint = (progress: number): void =>
       this.#paint(buffer, transitionLayers(from, to(), easeTransition(progress)), pixelRatio);

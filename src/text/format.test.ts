@@ -8,9 +8,10 @@ it('formats numbers with thousands separators', () => {
   expect(formatNumber(12, { style: 'currency', currency: 'USD' })).toBe('$12.00');
 });
 
-it('matches Intl for the small numbers that bypass it', () => {
+it('matches Intl for the whole numbers that bypass it', () => {
   const rules = new Intl.PluralRules('en-US');
-  for (let n = 0; n < 1_100; n++) {
+  const large = [12_345, 999_999, 1_000_000, 1_234_567_890, Number.MAX_SAFE_INTEGER];
+  for (const n of [...Array(1_100).keys(), ...large]) {
     expect(plural(n, 'one', 'other')).toBe(rules.select(n));
     expect(formatNumber(n)).toBe(n.toLocaleString('en-US'));
   }

@@ -2,23 +2,22 @@
  * Formats plurals, lists and numbers in user-facing text.
  *
  * The locale is fixed, so a run produces the same text on every machine. The `Intl` formatters are
- * created on first use and bypassed for small integers, because creating the first one loads locale
- * data and would delay the first render.
+ * created on first use and bypassed for whole numbers, because creating the first one loads locale
+ * data, which takes as long as two frames.
  */
 const LOCALE = 'en-US';
 
 let pluralRules: Intl.PluralRules | undefined;
 const numberFormats = new Map<string, Intl.NumberFormat>();
 
-const isSmallWholeNumber = (value: number): boolean =>
-  Number.isInteger(value) && value >= 0 && value < 1_000;
+const isWholeNumber = (value: number): boolean => Number.isSafeInteger(value) && value >= 0;
 
 /**
  * Formats a quantity with thousands separators, such as "1,042". Do not use it for LSNs or page
  * numbers, which are identifiers.
  */
 export function formatNumber(value: number, options?: Intl.NumberFormatOptions): string {
-  if (!options && isSmallWholeNumber(value)) return `${value}`;
+  if (!options && isWholeNumber(value)) return `${value}`.replace(/\B(?=(\d{3})+$)/g, ',');
   const key = JSON.stringify(options ?? {});
   const format = numberFormats.get(key) ?? new Intl.NumberFormat(LOCALE, options);
   numberFormats.set(key, format);
@@ -30,7 +29,7 @@ export function formatNumber(value: number, options?: Intl.NumberFormatOptions):
  * `plural(1, 'is', 'are')`.
  */
 export function plural(count: number, one: string, other = `${one}s`): string {
-  if (isSmallWholeNumber(count)) return count === 1 ? one : other;
+  if (isWholeNumber(count)) return count === 1 ? one : other;
   pluralRules ??= new Intl.PluralRules(LOCALE);
   return pluralRules.select(count) === 'one' ? one : other;
 }

@@ -60,7 +60,8 @@ export class BackgroundChecker {
   #onPlayerChange(): void {
     const { player } = this.#deps;
     if (player.state() === 'playing') {
-      if (player.count() !== this.#caughtUpAtCount) this.#schedule();
+      if (player.count() !== this.#caughtUpAtCount || player.run() !== this.#checkedRun)
+        this.#schedule();
       return;
     }
     this.#cancelTimer?.();

@@ -1,5 +1,6 @@
 /** Benchmarks of the workbench's views, and of the most common interactions with them. */
 import type { Page } from '@playwright/test';
+import { mean } from 'd3-array';
 import { VIEW_TABS, type ViewTab } from '../../src/app/store/views.ts';
 import { type BenchPage, withApp } from './bench-page.ts';
 import type { Benchmark, Bound, Sample } from './benchmark.ts';
@@ -36,6 +37,36 @@ const viewBenchmark = (
 
 const pressViewKey = (page: Page, view: ViewTab): Promise<void> =>
   page.keyboard.press(String(1 + VIEW_TABS.findIndex(({ id }) => id === view)));
+
+/** Runs in the page. Resolves to the time from the next key press until a new canvas is painted. */
+async function timeNextPicture(): Promise<number> {
+  const findCanvas = () => document.querySelector('[role=tabpanel] canvas[data-surface]');
+  const previous = findCanvas();
+  const { timeStamp } = await new Promise<Event>((resolve) =>
+    addEventListener('keydown', resolve, { capture: true, once: true }),
+  );
+  do await new Promise(requestAnimationFrame);
+  while ([null, previous].includes(findCanvas()));
+  // A task that a frame callback queues runs just after the paint.
+  await new Promise((resolve) => setTimeout(resolve));
+  return performance.now() - timeStamp;
+}
+
+/**
+ * Opens each view for the first time. The next paint may show only the highlighted tab, so this
+ * waits for the view's picture.
+ */
+async function sampleFirstOpenings({ page }: BenchPage): Promise<readonly Sample[]> {
+  const timesMs: number[] = [];
+  for (const { id } of VIEW_TABS.slice(1)) {
+    const timeMs = page.evaluate(timeNextPicture);
+    await page.waitForTimeout(250);
+    await pressViewKey(page, id);
+    timesMs.push(await timeMs);
+  }
+  const value = mean(timesMs) ?? Number.NaN;
+  return [{ label: 'First opening of a view: mean time to its picture', unit: 'ms', value }];
+}
 
 /** Measures the frame rate while dragging the zoomed-in Fleet view at 128 TiB (13,108 groups). */
 async function sampleLargestFleet({ page }: BenchPage): Promise<readonly Sample[]> {
@@ -92,6 +123,7 @@ export const VIEW_BENCHMARKS: readonly Benchmark[] = [
     const pressNextKey = (i: number) => page.keyboard.press(String(1 + (i % VIEW_TABS.length)));
     return sampleInteraction(page, 'Change of view', pressNextKey, { max: 0.35 });
   }),
+  viewBenchmark('open', sampleFirstOpenings),
   viewBenchmark('kill', ({ page }) =>
     sampleInteraction(page, 'Kill a node', () => toggleNode(page), { max: 0.6 }),
   ),

@@ -303,6 +303,21 @@ test('stepping and the questions are still offered once writes stop', async ({ p
   await expect(caption(page)).not.toHaveText(/nodes left/);
 });
 
+test('after a pause between two events, the slider announces the time on the clock', async ({
+  page,
+}) => {
+  await page.goto('./');
+  await page.waitForFunction(() => window.redoscope?.ready.then(() => true));
+  await page.evaluate(async () => {
+    await window.redoscope!.seek(10_000);
+    await window.redoscope!.play(10);
+  });
+  await page.waitForFunction(() => window.redoscope!.time() > 10_002);
+  await page.getByRole('button', { name: 'Pause' }).click();
+  const text = await page.getByRole('slider').getAttribute('aria-valuetext');
+  await expect(page.getByText(text!, { exact: true })).toBeVisible();
+});
+
 test('an exported picture of the landing page includes its caption', async ({ page }) => {
   await page.goto('/');
   await nodeButton(page, 'A1').click();

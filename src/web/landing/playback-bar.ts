@@ -150,7 +150,7 @@ export class LandingPlaybackBar {
     const count = this.#player.count();
     const text = formatClockTime(this.#player.shownUs());
     setText(this.#clock, text);
-    const at = `${count}/${length}`;
+    const at = `${count}/${length}/${playing || text}`;
     if (this.#sliderKey === at) return;
     this.#sliderKey = at;
     this.#slider.max = String(length);

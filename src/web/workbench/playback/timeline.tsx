@@ -77,7 +77,7 @@ function setSliderValue(
       ? describeAvailability(level)
       : '';
   slider.ariaValueMax = String(edgeUs);
-  slider.ariaValueNow = String(Math.round(nowUs));
+  slider.ariaValueNow = String(Math.floor(nowUs));
   slider.ariaValueText = [formatSpokenClockTime(nowUs), caption, availability]
     .filter((part) => part !== '')
     .join(', ');

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -89,6 +89,18 @@ describe.skipIf(process.platform === 'win32')('Ctrl+C', () => {
     return { status, signal, stdout, stderr };
   }
 
+  /** Runs a script at the start of the CLI and of each worker. Only workers have `process.send`. */
+  function preload(script: string): void {
+    vi.stubEnv('NODE_OPTIONS', `--import=data:text/javascript,${encodeURIComponent(script)}`);
+    onTestFinished(() => void vi.unstubAllEnvs());
+  }
+
+  /** Fuzzes with one worker until a preloaded script ends the run. */
+  const fuzzWithOneWorker = () =>
+    spawnSync(process.execPath, [bundledCliPath(), ...'fuzz --endless --workers 1'.split(' ')], {
+      encoding: 'utf8',
+    });
+
   it('stops a run without a report, and leaves a readable trace', async () => {
     const path = join(folder, 'trace.jsonl');
     const outcome = await runAndInterrupt('run busy --until 3000s --trace', PROGRESS, path);
@@ -107,15 +119,28 @@ describe.skipIf(process.platform === 'win32')('Ctrl+C', () => {
   }, 120_000);
 
   it('stops fuzzing even if a worker is unresponsive', async () => {
-    // This script is preloaded into every process. It makes a worker loop forever on its first
-    // request.
-    const hang = `process.send && process.on('message', () => { console.error('stuck'); for (;;); })`;
-    const preload = `--import=data:text/javascript,${encodeURIComponent(hang)}`;
-    vi.stubEnv('NODE_OPTIONS', preload);
-    onTestFinished(() => void vi.unstubAllEnvs());
+    // The worker loops forever on its first request.
+    preload(`process.send && process.on('message', () => { console.error('stuck'); for (;;); })`);
     const outcome = await runAndInterrupt('fuzz --endless --workers 1', /^stuck$/m);
     expect(outcome.status).toBe(0);
     expect(JSON.parse(outcome.stdout).runs).toBe(0);
+  }, 120_000);
+
+  it('reports no crash if the signal ends a worker before it reaches the CLI', () => {
+    preload(`
+      const interrupt = () => process.kill(process.pid, 'SIGINT');
+      process.on(process.send ? 'message' : 'SIGCHLD', interrupt);`);
+    const outcome = fuzzWithOneWorker();
+    expect(outcome.stderr).not.toContain('crashed');
+    expect(outcome.status).toBe(0);
+    expect(JSON.parse(outcome.stdout).runs).toBe(0);
+  }, 120_000);
+
+  it('reports a crash if a signal ends only a worker', () => {
+    preload(`process.send && process.on('message', () => process.kill(process.pid, 'SIGINT'))`);
+    const outcome = fuzzWithOneWorker();
+    expect(outcome.stderr).toContain('A worker process crashed while running seeds 1 to 40.');
+    expect(outcome.status).toBe(2);
   }, 120_000);
 
   it('stops fuzzing and reports the completed seeds', async () => {

@@ -1,5 +1,6 @@
 import { fork } from 'node:child_process';
 import { availableParallelism } from 'node:os';
+import { setTimeout } from 'node:timers/promises';
 import type {
   BatchRequest,
   ThreadProvider,
@@ -11,6 +12,12 @@ import { FUZZ_EXPERIMENT } from '../fuzz-report.ts';
 
 /** The hidden subcommand that starts the CLI as a worker process. */
 export const WORKER_COMMAND = 'worker';
+
+/**
+ * How long to wait before reporting a worker's exit as a crash. Ctrl+C goes to every process in the
+ * group, and this process may see the worker's exit before it handles its own signal.
+ */
+const CRASH_REPORT_DELAY_MS = 500;
 
 /** The result of a batch request, and the CPU time that it took. */
 export interface WorkerResult {
@@ -51,14 +58,16 @@ export const childProcessThreads = (count: number | null = null): ThreadProvider
     const thread: WorkerThread = {
       onmessage: null,
       onerror: null,
-      postMessage: (request) => child.send(request),
+      // Sending fails only if the worker has exited, which the `exit` listener reports.
+      postMessage: (request) => child.send(request, () => undefined),
       terminate: () => {
         isActive = false;
         child.kill();
       },
     };
     child.on('message', (result) => thread.onmessage?.(result as WorkerResult));
-    child.on('exit', (code, signal) => {
+    child.on('exit', async (code, signal) => {
+      if (isActive) await setTimeout(CRASH_REPORT_DELAY_MS);
       if (isActive) thread.onerror?.(code ?? signal);
     });
     return thread;

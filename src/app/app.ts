@@ -169,7 +169,8 @@ export function createApp(
   const verdict = (): CheckerVerdict => checker.verdict;
   const feed: SummaryFeed = new SummaryFeed({ ...core, verdict });
   const story: StoryLoader = new StoryLoader({ ...core, verdict, reducedMotion, announce });
-  const questions = new QuestionController({ player, store, reducedMotion });
+  const beforeOpenRun = (): void => links.flushUrl();
+  const questions = new QuestionController({ ...core, reducedMotion, beforeOpenRun });
   const links = new LinkSync({ ...core, story, questions, address: platform.addressBar });
   const sqlRunner = new SqlRunner({ player, store, parse: platform.parse ?? parseSqlLazily });
   const actionPreview = new ActPreviewer({ ...core, announce });

@@ -37,6 +37,8 @@ interface QuestionControllerDeps {
   readonly player: RunPlayer;
   readonly store: AppStore;
   reducedMotion(): boolean;
+  /** Called before a question replaces the player's run. */
+  beforeOpenRun(): void;
 }
 
 const QUESTION_LOAD_ERROR =
@@ -236,6 +238,7 @@ export class QuestionController {
 
   #openRun({ run, at, rateUs }: QuestionOpening, question: Question | null): void {
     const { player } = this.#deps;
+    this.#deps.beforeOpenRun();
     this.#baseRateUs = rateUs;
     player.pause();
     player.setRate(rateUs);

@@ -74,8 +74,8 @@ export class AddressBarSync {
   #writeTokens = MAX_WRITE_BURST;
   /** The run that the URL currently encodes. */
   #run: Run | null = null;
-  /** True while the question or story step that the URL names is being opened. */
-  #isOpening = false;
+  /** The number of questions or story steps that are being opened because the URL names them. */
+  #openingCount = 0;
   #isPushScheduled = false;
   #isSuspended = false;
   /** True if the URL holds only part of the run and the user has been notified. */
@@ -103,12 +103,12 @@ export class AddressBarSync {
     else this.#run = player.run();
     // A page is hidden before it is unloaded, so save the position now in case the user returns.
     frames.onVisibilityChange(() => {
-      if (!frames.isVisible() && player.state() !== 'seeking') this.#write();
+      if (!frames.isVisible()) this.#write();
     });
     store.subscribe(({ isLanding }, before) => {
       // Write immediately, so that a reload right after switching to or from the landing page keeps
       // the choice.
-      if (isLanding !== before.isLanding && player.state() !== 'seeking') this.#write();
+      if (isLanding !== before.isLanding) this.#write();
       else this.#onChange();
     });
   }
@@ -127,11 +127,11 @@ export class AddressBarSync {
    * opens does not get a new history entry.
    */
   async whileOpening<T>(opening: () => Promise<T>): Promise<T> {
-    this.#isOpening = true;
+    this.#openingCount++;
     try {
       return await opening();
     } finally {
-      this.#isOpening = false;
+      this.#openingCount--;
       this.#run = this.#deps.player.run();
     }
   }
@@ -140,7 +140,7 @@ export class AddressBarSync {
   #hasSwitchedRun(): boolean {
     const { player, address } = this.#deps;
     const [urlRun, currentRun] = [this.#run, player.run()];
-    if (urlRun === null || urlRun === currentRun || this.#isOpening) return false;
+    if (urlRun === null || urlRun === currentRun || this.#openingCount > 0) return false;
     // An empty fragment means that the page has just loaded and there is no run to go back to.
     if (address.fragment() === '') return false;
     if (urlRun.scenario !== currentRun.scenario || urlRun.seed !== currentRun.seed) return true;
@@ -153,6 +153,14 @@ export class AddressBarSync {
    */
   restoreFragment(fragment: string): void {
     this.#deps.address.replace(fragment, this.view);
+  }
+
+  /**
+   * Writes the current state now. Call it before opening another run, because routine updates are
+   * delayed and Back would return to an earlier position.
+   */
+  flush(): void {
+    if (this.#run && this.#openingCount === 0 && this.#writeTokens >= 1) this.#write();
   }
 
   /** Stops updating the URL. Returns a function that resumes updates. */
@@ -188,10 +196,14 @@ export class AddressBarSync {
     ].join('|');
   }
 
+  /** The intermediate positions of a seek are not worth recording. */
+  #canWrite(): boolean {
+    return !this.#isSuspended && this.#deps.player.state() !== 'seeking';
+  }
+
   #onChange(): void {
     const { frames, player } = this.#deps;
-    // The intermediate positions of a seek are not worth recording.
-    if (player.state() === 'seeking' || this.#isSuspended) return;
+    if (!this.#canWrite()) return;
     if (this.#hasSwitchedRun()) {
       this.#scheduleRunPush();
       return;
@@ -221,13 +233,12 @@ export class AddressBarSync {
    * set its view state first.
    */
   #scheduleRunPush(): void {
-    const { frames, player } = this.#deps;
+    const { frames } = this.#deps;
     if (this.#isPushScheduled) return;
     this.#isPushScheduled = true;
     frames.after(this.#writeTokens >= 1 ? 0 : WRITE_INTERVAL_MS, () => {
       this.#isPushScheduled = false;
-      if (this.#hasSwitchedRun() && !this.#isSuspended && player.state() !== 'seeking')
-        this.#push(true);
+      if (this.#hasSwitchedRun() && this.#canWrite()) this.#push(true);
       else this.#onChange();
     });
   }
@@ -244,7 +255,7 @@ export class AddressBarSync {
 
   #write(): void {
     const { address, store } = this.#deps;
-    if (this.#isSuspended) return;
+    if (!this.#canWrite()) return;
     // An invalid link stays in the address bar until the user decides what to do with it.
     if (store.getState().linkProblem) return;
     if (this.#hasSwitchedRun()) {

@@ -57,6 +57,28 @@ describe('the latest state', () => {
       value: { link: { at: app.player.position(), play: true } },
     });
   });
+
+  it('is written before another question opens, so that Back returns to it', async () => {
+    const { app, address, frames } = await createPausedTestApp({ hash: '#q=writer' });
+    await vi.waitUntil(() => app.questions.question, { timeout: 30_000 });
+    frames.advance(2_000);
+    app.player.seek({ timeUs: app.player.position().timeUs + 500, n: 0 });
+    const at = app.player.position();
+    await app.questions.open('copies');
+    frames.advance(2_000);
+    expect(address.previousRunFragments.map((each) => decodeLink(each))).toMatchObject([
+      { value: { link: { at, ui: { q: 'writer' } } } },
+    ]);
+  });
+
+  it('is not written in the middle of a seek', async () => {
+    const { app, address, frames } = await createPausedTestApp();
+    app.player.seek({ timeUs: 3_000, n: 0 });
+    const before = address.hash;
+    vi.spyOn(app.player, 'state').mockReturnValue('seeking');
+    frames.advance(2_000);
+    expect(address.hash).toBe(before);
+  });
 });
 
 describe('views', () => {

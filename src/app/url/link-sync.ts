@@ -288,6 +288,11 @@ export class LinkSync {
     return this.#addressBar.suspend();
   }
 
+  /** Writes the current state to the address bar without the usual delay. */
+  flushUrl(): void {
+    this.#addressBar.flush();
+  }
+
   /** Starts playback once the current seek ends, or synchronously if there is none. */
   async #playAfterSeek(): Promise<void> {
     const { player } = this.#deps;

@@ -15,7 +15,7 @@ import type { RunPlayer } from './run-player.ts';
 const PLAYING_BUDGET_MS = 2;
 const IDLE_BUDGET_MS = 6;
 /** The number of events to simulate between deadline checks. */
-const CHUNK_SIZE = 64;
+const CHUNK_SIZE = 16;
 
 interface MysqlRunDeps {
   readonly player: RunPlayer;

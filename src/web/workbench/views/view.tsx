@@ -10,11 +10,10 @@ import type { ViewTab } from '../../../app/store/views.ts';
 import { useAppState, usePage } from '../hooks/page.ts';
 import { lazyComponent } from '../kit/lazy-component.tsx';
 import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
+import { ViewPlaceholder } from './frame/view-placeholder.tsx';
 import styles from './view.module.css';
 
-const Placeholder = () => <div className={styles['placeholder']} aria-busy />;
-
-const lazyView = (load: () => Promise<ComponentType>) => lazyComponent(load, Placeholder);
+const lazyView = (load: () => Promise<ComponentType>) => lazyComponent(load, ViewPlaceholder);
 
 const LAZY_VIEWS = {
   log: lazyView(async () => (await import('./log/log-view.tsx')).LogView),
@@ -55,7 +54,7 @@ export function preloadViewsWhenIdle(): () => void {
 
 const ViewTable = lazyComponent<{ readonly tab: ViewTab }>(
   async () => (await import('./view-table.tsx')).ViewTable,
-  Placeholder,
+  ViewPlaceholder,
 );
 
 /**
@@ -68,7 +67,7 @@ export function ViewContent({ tab }: { readonly tab: ViewTab }) {
   // A link can open this view directly, without ever mounting the cluster diagram that normally
   // signals readiness.
   useEffect(() => api.setReady(), [api]);
-  const Picture = tab === 'cluster' ? Placeholder : LAZY_VIEWS[tab];
+  const Picture = tab === 'cluster' ? ViewPlaceholder : LAZY_VIEWS[tab];
   return (
     <div className={styles['view']} key={`${tab} ${asTable}`}>
       <RegionErrorBoundary name="View">

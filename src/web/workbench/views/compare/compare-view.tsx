@@ -15,15 +15,26 @@ import {
 } from '../../../../graphics/scene/compare/picture.ts';
 import { useAppState, usePage, useRunSummary } from '../../hooks/page.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
+import { HistoryLoader } from '../frame/view-history.tsx';
+import { ViewPlaceholder } from '../frame/view-placeholder.tsx';
 import { ComparePanel } from './compare-panel.tsx';
 import { selectedTxnId, useComparedMoment } from './compared-moment.ts';
 import { barAtCursor, moveBarCursor } from './keyboard-navigation.ts';
-import { useComparedRuns } from './use-compared-runs.ts';
+import { COMMIT_HISTORY, useComparedRuns, useHasMysqlStarted } from './use-compared-runs.ts';
 
 const KEYBOARD_HINT = 'Arrow keys move between hops; Page Up and Page Down change the transaction.';
 
-/** Shows what one transaction waited for on Aurora and on mirrored MySQL. */
 export function CompareView() {
+  if (!useHasMysqlStarted()) return <ViewPlaceholder />;
+  return (
+    <HistoryLoader history={COMMIT_HISTORY}>
+      <CommitWaterfalls />
+    </HistoryLoader>
+  );
+}
+
+/** Shows what one transaction waited for on Aurora and on mirrored MySQL. */
+function CommitWaterfalls() {
   const { player, store } = usePage();
   const runs = useComparedRuns();
   const { mirrored, getCommits } = runs;

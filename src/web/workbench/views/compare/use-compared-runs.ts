@@ -1,9 +1,16 @@
-import { useLayoutEffect, useReducer, useState } from 'react';
+import { useEffect, useLayoutEffect, useReducer, useState } from 'react';
 import { AuroraCommitHistory } from '../../../../analysis/history/commits/aurora-commits.ts';
 import { MirroredMysqlRun } from '../../../../app/run/mysql-run.ts';
 import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
 import type { CommitHistories } from '../../../../graphics/scene/compare/commit-pairs.ts';
 import { type PageServices, usePage } from '../../hooks/page.ts';
+import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
+
+/** Aurora's commits, up to the furthest position computed. */
+export const COMMIT_HISTORY: ViewHistory<AuroraCommitHistory> = {
+  createReader: () => new IncrementalRunReader(() => new AuroraCommitHistory()),
+  read: 'readToEdge',
+};
 
 /** One MySQL simulation per player, so that its results survive switching to another view. */
 const mirroredRunCache = new WeakMap<PageServices['player'], MirroredMysqlRun>();
@@ -14,6 +21,21 @@ function getMirroredRun({ player, frames }: PageServices): MirroredMysqlRun {
   const created = new MirroredMysqlRun({ player, frames });
   mirroredRunCache.set(player, created);
   return created;
+}
+
+/**
+ * Starts the MySQL simulation, and returns true once its first time slice has run. That slice is
+ * slow, so the view waits for it instead of rendering in the same task.
+ */
+export function useHasMysqlStarted(): boolean {
+  const mirrored = getMirroredRun(usePage());
+  const [hasStarted, setHasStarted] = useState(false);
+  useEffect(() => {
+    const unsubscribe = mirrored.subscribe(() => undefined);
+    setHasStarted(true);
+    return unsubscribe;
+  }, [mirrored]);
+  return hasStarted;
 }
 
 /** The same run simulated on both Aurora and mirrored MySQL. */
@@ -31,7 +53,7 @@ export function useComparedRuns(): ComparedRuns {
   const page = usePage();
   const { player } = page;
   const mirrored = getMirroredRun(page);
-  const [reader] = useState(() => new IncrementalRunReader(() => new AuroraCommitHistory()));
+  const getAuroraCommits = useViewHistory(COMMIT_HISTORY);
   const [, forceUpdate] = useReducer((times: number) => times + 1, 0);
   // Subscribe before the picture does, so that the MySQL simulation has advanced by the time the
   // picture is drawn.
@@ -44,6 +66,6 @@ export function useComparedRuns(): ComparedRuns {
   );
   return {
     mirrored,
-    getCommits: () => ({ aurora: reader.readToEdge(player), mysql: mirrored.commits }),
+    getCommits: () => ({ aurora: getAuroraCommits(), mysql: mirrored.commits }),
   };
 }

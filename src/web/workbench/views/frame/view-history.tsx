@@ -8,7 +8,7 @@ import { TIME_SLICE_MS } from '../../../../app/clock/sliced-task.ts';
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import type { EventConsumer, IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
 import { usePage } from '../../hooks/page.ts';
-import styles from '../view.module.css';
+import { ViewPlaceholder } from './view-placeholder.tsx';
 
 /** Describes a history that a view's picture and its table share. */
 export interface ViewHistory<R extends EventConsumer = EventConsumer> {
@@ -65,5 +65,5 @@ export function HistoryLoader({ history, children }: HistoryLoaderProps) {
       isCanceled = true;
     };
   });
-  return isRead ? children : <div className={styles['placeholder']} aria-busy />;
+  return isRead ? children : <ViewPlaceholder />;
 }

@@ -11,25 +11,20 @@ declare global {
   }
 }
 
-/**
- * A panel that loads late requests a frame to scroll itself. An animation loop would request about
- * 120 in two seconds.
- */
-const MAX_ONE_OFF_FRAMES = 3;
-
 const readFrameRequests = (page: Page) => page.evaluate(() => window.frameRequests!);
 /**
  * Waits for the frame request count to stop changing, then returns it. Animations that were in
- * progress may still request a few frames.
+ * progress, and code that is still loading, may request a few more frames.
  */
 async function readSettledFrameRequests(page: Page): Promise<number> {
+  await page.waitForLoadState('networkidle');
   let last = -1;
   const isStill = async () => {
     const before = last;
     last = await readFrameRequests(page);
     return last === before;
   };
-  await expect.poll(isStill, { intervals: [300] }).toBe(true);
+  await expect.poll(isStill, { intervals: [2_000] }).toBe(true);
   return last;
 }
 const pauseButton = (page: Page) => page.getByRole('button', { name: 'Pause', exact: true });
@@ -62,7 +57,7 @@ test.beforeEach(async ({ page }) => {
   });
 });
 
-test('a paused page runs no animation loop', async ({ page }) => {
+test('a paused page requests no animation frames', async ({ page }) => {
   await openPage(page);
   await expect(pauseButton(page)).toBeVisible();
   await expect.poll(() => readFrameRequests(page)).toBeGreaterThan(5);
@@ -71,7 +66,7 @@ test('a paused page runs no animation loop', async ({ page }) => {
   const before = await readSettledFrameRequests(page);
   // A fixed wait is needed, because the test asserts that nothing happens during it.
   await page.waitForTimeout(2_000);
-  expect((await readFrameRequests(page)) - before).toBeLessThanOrEqual(MAX_ONE_OFF_FRAMES);
+  expect(await readFrameRequests(page)).toBe(before);
   expect(await page.evaluate(() => window.redoscope!.frameStats())).toMatchObject({
     requestedWhilePaused: 0,
   });
@@ -86,7 +81,7 @@ test('a hidden page stops playback and resumes from the same time', async ({ pag
   const timeUs = await page.evaluate(() => window.redoscope!.time());
   // A fixed wait is needed, because the test asserts that nothing happens during it.
   await page.waitForTimeout(2_000);
-  expect((await readFrameRequests(page)) - before).toBeLessThanOrEqual(MAX_ONE_OFF_FRAMES);
+  expect(await readFrameRequests(page)).toBe(before);
   expect(await page.evaluate(() => window.redoscope!.time())).toBe(timeUs);
   const resumedUs = await page.evaluate(async () => {
     window.setHidden!(false);

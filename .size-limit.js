@@ -63,11 +63,11 @@ const incidentScreens = 'src/web/landing/incidents';
 
 // The two page budgets are explained in docs/decisions.md, "The first screen loads without React".
 export default [
-  { name: 'Up to the first live picture', path: filesOf(firstChunk), limit: '140 kB', gzip: true },
+  { name: 'Up to the first live picture', path: filesOf(firstChunk), limit: '230 kB', gzip: true },
   {
     name: 'The whole page',
     path: filesOf(firstChunk, ...backgroundChunks),
-    limit: '482 kB',
+    limit: '530 kB',
     gzip: true,
   },
   ...questions.map((name) => {

@@ -12,6 +12,7 @@ import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { FrameStats, withFrameStats } from '../clock/frame-stats.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { type TimelineFactory, toRunTimeline } from '../run/run-timeline.ts';
+import { createStepSelection, type StepSelection } from '../stepping/step-selection.ts';
 import { type PlayerDeps, TimelinePlayer } from './player.ts';
 
 /** The callbacks that the app supplies to the player. */
@@ -29,6 +30,7 @@ export interface PlayerHandle {
    */
   readonly frames: FrameScheduler;
   readonly stats: FrameStats;
+  readonly stepSelection: StepSelection;
   /** True if views should show still frames instead of animating. */
   reducedMotion(): boolean;
   /** Replaces the hooks. The app calls this once its other services exist. */
@@ -86,6 +88,7 @@ export function createPlayer(
     player,
     frames,
     stats,
+    stepSelection: createStepSelection(),
     reducedMotion: () => hooks.reducedMotion(),
     setHooks: (newHooks) => {
       hooks = newHooks;

@@ -1,15 +1,8 @@
 import type { QuorumMeterView } from '../../../sim/aurora/view/view.ts';
 import { findHostView, isNodeReachable } from '../../../status/components/nodes.ts';
-import type { LandingMoment } from './landing-moment.ts';
+import type { AckTally, LandingMoment } from './landing-moment.ts';
 
-/** The acks that the hexagon shows. Captions and the screen-reader description use the same count. */
-export type AckTally = Omit<QuorumMeterView, 'lsn'> & {
-  /**
-   * Set if the last write is durable but too few nodes are left for a write quorum. In that case,
-   * `acked` is the number of healthy nodes instead of the number of acks.
-   */
-  readonly countsNodes?: true;
-};
+export type { AckTally };
 
 /**
  * True if the quorum meter still shows the previous write. The meter follows the last record sent,
@@ -24,6 +17,7 @@ const isMeterStale = (
   (durable || stepping === true);
 
 export function tallyAcks(moment: LandingMoment): AckTally {
+  if (moment.tally) return moment.tally;
   const { view, group, page, needed } = moment;
   const { meter, healthy, writesOk } = group;
   if (!meter || page || isMeterStale(meter, moment))

@@ -5,6 +5,7 @@ import type { LandingMoment } from './landing-moment.ts';
 import type { LandingLayout } from './layout.ts';
 
 const CHECK_PATH = 'M-3.6 0.2 -1 2.9 3.8 -2.3';
+const CROSS_PATH = 'M-3 -3 3 3M3 -3 -3 3';
 const DOT_RADIUS_PX = 8;
 
 /**
@@ -49,7 +50,8 @@ export function drawLandingClient(pen: Pen, moment: LandingMoment, layout: Landi
   const { colors } = pen;
   const { client, writer, narrow, short } = layout;
   const { x, y } = client;
-  const write = moment.page ? null : moment.write;
+  const { clientError } = moment;
+  const write = moment.page || clientError ? null : moment.write;
   const isWaiting = write !== null && moment.isStalled;
   pen.lines('way', 'edge', [x, y + DOT_RADIUS_PX, x, writer.y], {
     stroke: colors.wire,
@@ -59,12 +61,17 @@ export function drawLandingClient(pen: Pen, moment: LandingMoment, layout: Landi
   pen.circle('client', 'port', x, y, DOT_RADIUS_PX, {
     fill: isCommitted ? colors.ack : isWaiting ? colors.stage : colors.lineStrong,
     ...(isWaiting ? { stroke: colors.redoStroke, width: 2.5 } : {}),
+    ...(clientError ? { fill: colors.surface, stroke: colors.failStroke, width: 1.75 } : {}),
   });
   if (isCommitted)
     pen.path('heard', 'mark', CHECK_PATH, [x, y, 1], { stroke: colors.onAck, width: 1.8 });
   const face = narrow ? 'dense' : 'client';
   const labelStyle = { face, fill: colors.muted, align: 'right' } as const;
   pen.text('client-name', 'client', x - 17, y + 5, labelStyle);
+  if (clientError) {
+    pen.path('failed', 'mark', CROSS_PATH, [x, y, 1], { stroke: colors.failStroke, width: 1.6 });
+    pen.text('news', clientError, x + 17, y + 5, { face, fill: colors.failText });
+  }
   if (write) drawWriteStatus(pen, write, isWaiting, x + 17, y + 5, narrow || short);
   const card = layoutInstanceCard(moment, layout, pen.measure);
   if (card) drawInstanceCard(pen, card, layout);

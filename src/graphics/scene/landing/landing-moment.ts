@@ -1,8 +1,17 @@
 import type { PageReadLifecycle } from '../../../analysis/history/page-read-lifecycle.ts';
 import type { WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
-import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
+import type { ClusterView, GroupView, QuorumMeterView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn, Micros } from '../drawing/view-types.ts';
 import type { Theme } from '../theme/palettes.ts';
+
+/** The acks that the hexagon shows. Captions and the screen-reader description use the same count. */
+export type AckTally = Omit<QuorumMeterView, 'lsn'> & {
+  /**
+   * Set if the last write is durable but too few nodes are left for a write quorum. In that case,
+   * `acked` is the number of healthy nodes instead of the number of acks.
+   */
+  readonly countsNodes?: true;
+};
 
 /**
  * The state that the landing scene draws: one protection group, the latest write to it, and the
@@ -21,6 +30,13 @@ export interface LandingMoment {
   readonly selectedLsn: Lsn | null;
   /** True while the user is stepping through the write. The picture then also shows LSNs. */
   readonly stepping?: boolean;
+  /** A short label for the error that the client received, such as "error: connection lost". */
+  readonly clientError?: string | undefined;
+  /**
+   * The followed write's own acks, which replace the group's quorum meter. An ack still counts
+   * after its node fails.
+   */
+  readonly tally?: AckTally | undefined;
 }
 
 export interface LandingDisplayOptions {

@@ -82,23 +82,23 @@ export function drawQuorumHexagon(
   });
   for (const { slot, name, state, acked: isCounted } of slots) {
     pen.withOwner(`seat:${slot}`, 1, () => {
-      pen.path('sector', 'sector', sectorPath(slot, shape), [x, y, 1], slotStyle(state, colors));
+      // A node that failed after acknowledging keeps its fill, under the hatching and dashed edge.
+      const style = { ...slotStyle(state, colors), ...(isCounted && { fill: colors.ack }) };
+      pen.path('sector', 'sector', sectorPath(slot, shape), [x, y, 1], style);
       if (state === 'down') {
-        if (isCounted)
-          pen.path('kept', 'sector', sectorPath(slot, shape), [x, y, 1], { fill: colors.ack }, 0.2);
         const strokes = sectorHatchPath(slot, shape, 7);
         pen.path(
           'hatch',
           'state',
           strokes,
           [x, y, 1],
-          { stroke: colors.failStroke, width: 1 },
+          { stroke: isCounted ? colors.onAck : colors.failStroke, width: 1 },
           0.4,
         );
       }
       if (small) return;
       const at = sectorCenter(slot, shape);
-      const fill = slotLabelColor(state, colors);
+      const fill = slotLabelColor(isCounted ? 'acked' : state, colors);
       pen.text('name', name, x + at.x, y + at.y + 5, { face: 'name', fill, align: 'center' });
     });
   }

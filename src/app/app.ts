@@ -156,7 +156,7 @@ export function createApp(
   playing = createPlayer(platform.frames, DEFAULT_RUN, DEFAULT_PLAYER_HOOKS),
 ): AppServices {
   const store = createWiredStore(platform);
-  const { player, frames, stats } = playing;
+  const { player, frames, stats, stepSelection } = playing;
   const core = { player, store, frames };
   const announcements = new AnnouncementBus();
   const { announce } = announcements;
@@ -169,9 +169,21 @@ export function createApp(
   const verdict = (): CheckerVerdict => checker.verdict;
   const feed: SummaryFeed = new SummaryFeed({ ...core, verdict });
   const story: StoryLoader = new StoryLoader({ ...core, verdict, reducedMotion, announce });
-  const beforeOpenRun = (): void => links.flushUrl();
+  const beforeOpenRun = (): void => {
+    links.flushUrl();
+    stepSelection.setState(null);
+  };
+  store.subscribe(({ isLanding, story }, before) => {
+    if ((before.isLanding && !isLanding) || story !== null) stepSelection.setState(null);
+  });
   const questions = new QuestionController({ ...core, reducedMotion, beforeOpenRun });
-  const links = new LinkSync({ ...core, story, questions, address: platform.addressBar });
+  const links = new LinkSync({
+    ...core,
+    stepSelection,
+    story,
+    questions,
+    address: platform.addressBar,
+  });
   const sqlRunner = new SqlRunner({ player, store, parse: platform.parse ?? parseSqlLazily });
   const actionPreview = new ActPreviewer({ ...core, announce });
   playing.setHooks({

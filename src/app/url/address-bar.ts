@@ -1,6 +1,7 @@
 import type { Run } from '../../scenario/run.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import type { StepSelection } from '../stepping/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
 import type { ViewTab } from '../store/views.ts';
 import { linkUiFromState } from './link-ui.ts';
@@ -31,6 +32,7 @@ export interface UrlAdapter {
 
 interface AddressBarDeps {
   readonly player: RunPlayer;
+  readonly stepSelection: StepSelection;
   readonly store: AppStore;
   readonly frames: FrameScheduler;
   readonly address: UrlAdapter;
@@ -98,8 +100,9 @@ export class AddressBarSync {
       // Frames of playback do not change the URL, and a new speed also updates the store.
       if (player.state() !== 'playing' || player.run() !== this.#run) this.#onChange();
     });
+    this.#deps.stepSelection.subscribe(() => this.#onChange());
     // The user may have changed the run before the link codec finished loading.
-    if (player.canUndo()) this.#onChange();
+    if (player.canUndo() || this.#deps.stepSelection.getState() !== null) this.#onChange();
     else this.#run = player.run();
     // A page is hidden before it is unloaded, so save the position now in case the user returns.
     frames.onVisibilityChange(() => {
@@ -192,6 +195,7 @@ export class AddressBarSync {
       moment,
       player.rateUs(),
       uiState.isLanding,
+      this.#deps.stepSelection.getState(),
       ...Object.entries(linkUiFromState(uiState)),
     ].join('|');
   }

@@ -177,6 +177,20 @@ describe('a link', () => {
     expect(other.app.store.getState().fleet.scale).toBe(1_024);
   });
 
+  it('names the stepped write, unless it starts from the beginning or playing', async () => {
+    const { app } = await createPausedTestApp();
+    const { stepSelection } = app.playing;
+    app.store.getState().setLanding(true);
+    stepSelection.setState('w7');
+    const links = [
+      app.links.currentLink({ start: 'beginning' }),
+      app.links.currentLink({ include: { view: false, rate: false, theme: false } }),
+      app.links.currentLink({ start: 'playing' }),
+    ];
+    const steps = links.map((link) => app.links.open(link) && stepSelection.getState());
+    expect(steps).toEqual([null, 'w7', null]);
+  });
+
   it('can start playback when opened', async () => {
     const { app } = await createPausedTestApp();
     const link = app.links.currentLink({ start: 'playing' });

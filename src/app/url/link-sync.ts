@@ -6,6 +6,7 @@
  * converts the view state to and from link parameters. `AddressBarSync` keeps the URL and the
  * browser history current through a `UrlAdapter`, which `browser-url.ts` implements.
  */
+
 import {
   isOperationsScreen,
   parseQuestionScreenName,
@@ -27,11 +28,13 @@ import type { parseFleetLinkOptions } from '../browser/fleet-link-options.ts';
 import { showScenarioDescription } from '../browser/scenario-description.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import type { StepSelection } from '../stepping/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
 import type { ViewTab } from '../store/views.ts';
 import { parseStepFromUrl } from '../story/story-link.ts';
 import type { StoryLoader } from '../story/story-loader.ts';
 import { AddressBarSync, type UrlAdapter } from './address-bar.ts';
+import { stepFromLink, withStep } from './link-step.ts';
 import { applyLinkUi, linkUiFromState, sliderStepsFromLink, viewTabFromLink } from './link-ui.ts';
 
 /**
@@ -50,6 +53,7 @@ export interface LinkCodec {
 
 export interface LinkSyncDeps {
   readonly player: RunPlayer;
+  readonly stepSelection: StepSelection;
   readonly story: Pick<StoryLoader, 'open' | 'resumeFromLink' | 'close'>;
   readonly questions: {
     /**
@@ -213,11 +217,13 @@ export class LinkSync {
     const adjusted = fullRun ? [] : opened.value.adjusted;
     state.setLinkProblem(null);
     this.#addressBar.setOpenedRun(run, fullRun !== null);
+    this.#deps.stepSelection.setState(null);
     player.open(run, link.at ?? START_POSITION);
     this.#applyUi(link.ui, run);
     showScenarioDescription(store, run.scenario, link.at, link.ui);
     // This must follow `#applyUi`, because setting a workbench-only view leaves the landing page.
     state.setLanding(showsLandingPage(fragment, link.ui));
+    this.#deps.stepSelection.setState(stepFromLink(link.ui));
     if (link.play) void this.#playAfterSeek();
     const notice = codec.newerEngineWarning(madeWith);
     const fleet = codec.parseFleetLinkOptions(link.ui);
@@ -354,7 +360,14 @@ export class LinkSync {
       ...(include.theme ? { theme: this.#deps.store.getState().settings.theme } : {}),
     };
     if (!this.#codec) return '';
-    const link = this.#codec.encodeLink({ run: player.run(), at, play, title, ui });
+    const step = at === null || play ? null : this.#deps.stepSelection.getState();
+    const link = this.#codec.encodeLink({
+      run: player.run(),
+      at,
+      play,
+      title,
+      ui: withStep(ui, step),
+    });
     return this.#deps.store.getState().isLanding ? link + LANDING_PARAM : link;
   }
 

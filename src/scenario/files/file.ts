@@ -41,6 +41,8 @@ export interface SavedViewState {
   readonly rateUs: Micros | null;
   /** The public URL of the Redoscope site, or null if there is none. */
   readonly page: string | null;
+  /** The request that the stepper follows, if it is open. */
+  readonly step?: string | undefined;
 }
 
 const NO_VIEW_STATE: SavedViewState = { at: null, rateUs: null, page: null };
@@ -72,6 +74,7 @@ const fileSchema = v.strictObject({
   lab: v.optional(v.pipe(v.string(), v.maxLength(MAX_UI_VALUE_LENGTH)), ''),
   at: v.optional(v.string()),
   rateUs: v.optional(v.pipe(v.number(), v.minValue(1), v.maxValue(1e9))),
+  step: v.optional(v.pipe(v.string(), v.maxLength(MAX_UI_VALUE_LENGTH))),
   page: v.optional(v.pipe(v.string(), v.regex(/^https?:\/\//))),
 });
 
@@ -82,7 +85,7 @@ const fileSchema = v.strictObject({
 export function serializeScenarioFile(
   { scenario, seed, interventions }: Run,
   lab = '',
-  { at, rateUs, page } = NO_VIEW_STATE,
+  { at, rateUs, page, step } = NO_VIEW_STATE,
 ): string {
   const base = basePresetOf(scenario);
   const file: v.InferInput<typeof fileSchema> = {
@@ -98,6 +101,7 @@ export function serializeScenarioFile(
     ...(at === null ? {} : { at: formatPosition(at) }),
     ...(rateUs === null ? {} : { rateUs }),
     ...(page === null ? {} : { page }),
+    ...optionalField('step', step),
   };
   const text = JSON.stringify(file, null, 2);
   // Pretty-printing a run with many rows can exceed the size limit for reopening it, so fall back
@@ -183,9 +187,9 @@ function parseScenarioJson(text: string): Result<ParsedScenarioFile> {
   });
   if (!run.ok) return run;
   const adjusted = [...shape.value.adjustments, ...run.value.adjustments];
-  const { rateUs = null, page = null } = viewState;
+  const { rateUs = null, page = null, step } = viewState;
   const at = opensAt.value;
-  return ok({ run: run.value.value, adjusted, madeWith: engine, lab, at, rateUs, page });
+  return ok({ run: run.value.value, adjusted, madeWith: engine, lab, at, rateUs, page, step });
 }
 
 /**

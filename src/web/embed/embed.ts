@@ -7,6 +7,7 @@
  * `parent-messaging.ts` sends and receives the messages, `commands.ts` executes requests, and
  * `EmbedNotifier` emits events. See docs/embedding.md.
  */
+
 import { browserFrameScheduler } from '../../app/browser/browser.ts';
 import {
   createPlayer,
@@ -16,6 +17,7 @@ import {
 import { needsManualRecovery } from '../../app/selectors/manual-recovery.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
+import { stepFromLink, withStep } from '../../app/url/link-step.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import {
@@ -89,6 +91,7 @@ function startPlayback(
     typeof rate === 'number' && rate >= 1 && rate <= 1e9 ? rate : LANDING_SIM_US_PER_SECOND,
   );
   player.open(run, at ?? undefined, params.until?.timeUs);
+  playerHandle.stepSelection.setState(params.plays ? null : stepFromLink(ui));
   if (params.plays && !reducedMotion())
     onceVisible(document.body, async () => {
       // Seeking to a late start position can take more than one frame.
@@ -105,7 +108,8 @@ function mountStage(
 ): void {
   const { player } = playerHandle;
   const currentLink = (): string => {
-    const current = { ...link, run: player.run(), at: player.position() };
+    const ui = withStep(link.ui, playerHandle.stepSelection.getState());
+    const current = { ...link, ui, run: player.run(), at: player.position() };
     return `${browserUrl.base()}${encodeLink(current)}&simple=1`;
   };
   let selected = '';

@@ -8,8 +8,9 @@ import './standalone.css';
 import { prefersReducedMotion } from '../../app/browser/browser.ts';
 import { installConsoleApi } from '../../app/console/console-api.ts';
 import { APP_VERSION } from '../../app/console/version.ts';
-import type { RunPlayer } from '../../app/run/run-player.ts';
+import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { EMPTY_VERDICT } from '../../app/selectors/verdict.ts';
+import { withStep } from '../../app/url/link-step.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { followForcedDarkMode } from '../../graphics/host/forced-dark.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
@@ -36,8 +37,8 @@ const isSandboxedFrame = (): boolean => origin === 'null' && parent !== window;
  * Returns a link to the current position in the run. If `appUrl` is null, returns only the URL
  * fragment.
  */
-function buildCurrentLink(player: RunPlayer, appUrl: string | null): string {
-  const ui = { rate: player.rateUs() };
+function buildCurrentLink({ player, stepSelection }: PlayerHandle, appUrl: string | null): string {
+  const ui = withStep({ rate: player.rateUs() }, stepSelection.getState());
   const link = { run: player.run(), at: player.position(), play: false, title: '', ui };
   return `${appUrl ?? ''}${encodeLink(link)}&simple=1`;
 }
@@ -55,8 +56,9 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
     document.title = `${run.scenario.title}: Redoscope`;
     if (rateUs !== null) player.setRate(rateUs);
     player.open(run, at ?? START_POSITION);
+    playing.stepSelection.setState(saved.step ?? null);
   } else if (!prefersReducedMotion()) player.play();
-  const currentLink = (): string => buildCurrentLink(player, appUrl);
+  const currentLink = (): string => buildCurrentLink(playing, appUrl);
   const header = createElement('header', styles['header'], createBrandBlock());
   if (appUrl !== null && !isSandboxedFrame()) header.append(createOpenInAppLink(currentLink));
   const chrome = {

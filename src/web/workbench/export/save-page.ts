@@ -21,12 +21,14 @@ async function fetchPageTemplate(): Promise<string> {
 /** Saves the run as a self-contained web page that opens at the current position. */
 export async function saveStandalonePage({
   player,
+  playing,
   store,
-}: Pick<AppServices, 'player' | 'store'>): Promise<void> {
+}: Pick<AppServices, 'player' | 'playing' | 'store'>): Promise<void> {
   const { toast } = store.getState();
   const run = player.run();
   const at = player.position();
-  const viewState = { at, rateUs: player.rateUs(), page: findPublicBaseUrl(location.href) };
+  const step = playing.stepSelection.getState() ?? undefined;
+  const viewState = { at, step, rateUs: player.rateUs(), page: findPublicBaseUrl(location.href) };
   const page = await fetchPageTemplate().then(
     (template) => buildStandalonePage(template, run, viewState),
     () => err(LOAD_FAILED_TEXT),

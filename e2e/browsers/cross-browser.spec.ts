@@ -89,10 +89,14 @@ test('a shared link reproduces the same state in the browser and in Node', async
   await visitor.click('Kill B1');
   await visitor.expectText('#headline', FIVE_NODES_CAPTION);
   await visitor.click('Share');
-  await visitor.expectText('[role=dialog] h2', /./);
-  expect(await visitor.textOf('[role=dialog] h2')).toBe('Link copied');
+  await visitor.click('Copy link');
+  await visitor.expectText('[role=dialog] [role=status]', 'Copied.');
+  await visitor.click('QR code');
+  await expectPoll(() => visitor.count('[role=dialog] [role=img] svg')).toBe(1);
   const qrCodeSize = await visitor.evaluate(() => {
-    const { width, height } = document.querySelector('[role=dialog] svg')!.getBoundingClientRect();
+    const { width, height } = document
+      .querySelector('[role=dialog] [role=img] svg')!
+      .getBoundingClientRect();
     return Math.min(width, height);
   });
   expect(qrCodeSize).toBeGreaterThan(300);
@@ -102,8 +106,8 @@ test('a shared link reproduces the same state in the browser and in Node', async
   const readFingerprint = () =>
     visitor.evaluate(() => [window.redoscope!.hash(), window.redoscope!.position()]);
   const shared = await readFingerprint();
-  await visitor.click('Share');
-  await expectPoll(() => visitor.count('[role=dialog][hidden] input')).toBe(1);
+  await visitor.click('Close');
+  await expectPoll(() => visitor.count('[role=dialog] input')).toBe(0);
   await visitor.open(link);
   await visitor.expectText('#headline', FIVE_NODES_CAPTION);
   expect(await readFingerprint()).toEqual(shared);
@@ -130,6 +134,7 @@ test('the workbench renders every view and runs SQL', async ({ visitor, site }) 
 test('Share saves a PNG and a video with all of its frames', async ({ visitor, site }) => {
   await visitor.open(site.url + workbenchLink('cluster'));
   await visitor.click('Share');
+  await visitor.click('More options');
   await visitor.click('Picture');
   const picture = await visitor.download('PNG', /\.png$/);
   expect(picture.toString('latin1', 1, 4)).toBe('PNG');

@@ -1,4 +1,5 @@
 import { expect, expectAccessible, FIRST_VISIT, test } from '../fixtures.ts';
+import { openShareTab } from '../share-panel.ts';
 
 test.use({ ...FIRST_VISIT, permissions: ['clipboard-read', 'clipboard-write'] });
 
@@ -8,8 +9,7 @@ test('embed code can be configured by keyboard, previewed and copied', async ({
 }) => {
   await page.goto('/');
   await page.getByRole('button', { name: 'Kill B1' }).click();
-  await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Embed' }).click();
+  await openShareTab(page, 'Embed');
   await page.getByText('Preview').click();
   const preview = page.frameLocator('iframe[title=Preview]');
   const caption = preview.getByRole('heading');

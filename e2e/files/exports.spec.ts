@@ -15,17 +15,17 @@ import {
   seek,
   waitUntilSettled,
 } from '../page-api.ts';
+import { openShareTab, shareDialog } from '../share-panel.ts';
 import { clusterButton, openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
 
 const viewTab = (page: Page, name: string) =>
   page.getByRole('tablist', { name: 'Views' }).getByRole('tab', { name, exact: true });
-const shareDialog = (page: Page) => page.getByRole('dialog', { name: 'Share' });
 
 async function openTab(page: Page, name: 'Link' | 'Picture' | 'Data' | 'Web page'): Promise<void> {
   await waitUntilSettled(page);
-  if (!(await shareDialog(page).isVisible()))
-    await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await shareDialog(page).getByRole('tab', { name, exact: true }).click();
+  if (await shareDialog(page).isVisible())
+    await shareDialog(page).getByRole('tab', { name }).click();
+  else await openShareTab(page, name);
 }
 
 /** Expands a collapsed section of the Share dialog. */
@@ -337,6 +337,9 @@ test('pressing S in the Share dialog toggles the QR code', async ({ page }) => {
   await expect(shareDialog(page).getByRole('button', { name: 'Copy link' })).toBeFocused();
   await page.keyboard.press('s');
   await expect(code.locator('svg')).toBeVisible();
+  expect((await code.locator('svg').boundingBox())?.height).toBeGreaterThan(
+    0.6 * page.viewportSize()!.height,
+  );
   const close = await shareDialog(page).getByRole('button', { name: 'Close' }).boundingBox();
   expect(close?.height).toBeGreaterThanOrEqual(44);
   await expectAccessible(page);
@@ -369,6 +372,7 @@ test('a link includes only the chosen options, and the dialog lists them', async
     return opened.ok ? opened.value.link : null;
   };
   expect((await ui())?.ui).toMatchObject({ view: 'log', rate: 1_000 });
+  await dialog.getByRole('button', { name: 'More options' }).click();
   await expandRow(page, /^Include/);
   await dialog.getByLabel('view and selection').uncheck();
   await dialog.getByLabel('speed').uncheck();

@@ -2,15 +2,14 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { expect, expectAccessibleInBothThemes, test } from '../fixtures.ts';
 import { readFingerprint, seek } from '../page-api.ts';
+import { openShareTab, shareDialog } from '../share-panel.ts';
 import { openWarmedUpRun } from '../workbench-page.ts';
 
-const shareDialog = (page: Page) => page.getByRole('dialog', { name: 'Share' });
 const createButton = (page: Page) =>
   shareDialog(page).getByRole('button', { name: /^Create video/ });
 
 async function openVideo(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await shareDialog(page).getByRole('tab', { name: 'Video' }).click();
+  await openShareTab(page, 'Video');
   await expect(createButton(page)).toBeVisible();
 }
 
@@ -151,9 +150,7 @@ test('a video export can be canceled, and continues when the dialog is closed', 
 }) => {
   await openWarmedUpRun(page, { id: 'first-write' });
   await page.getByRole('button', { name: 'Simple view', exact: true }).click();
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await page.getByRole('button', { name: 'Picture' }).click();
-  await shareDialog(page).getByRole('tab', { name: 'Video' }).click();
+  await openShareTab(page, 'Video');
   await expectAccessibleInBothThemes(page);
   await setTimeRange(page, '2 ms', '60 ms');
   await createButton(page).click();
@@ -173,8 +170,7 @@ test('an unsupported browser and an invalid time range each show an explanation'
 }) => {
   await page.addInitScript(() => Reflect.deleteProperty(window, 'VideoEncoder'));
   await openWarmedUpRun(page);
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await shareDialog(page).getByRole('tab', { name: 'Video' }).click();
+  await openShareTab(page, 'Video');
   await expect(shareDialog(page)).toContainText('This browser cannot create videos');
   await expect(createButton(page)).toHaveCount(0);
   await setTimeRange(page, 'soon', '3 ms');
@@ -267,8 +263,7 @@ test('a video export with a stalled encoder can be canceled without an error', a
 test('shows an error if the video library fails to load', async ({ page, pageErrors }) => {
   await page.route('**/assets/src-*.js', (route) => route.abort());
   await openWarmedUpRun(page);
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await shareDialog(page).getByRole('tab', { name: 'Video' }).click();
+  await openShareTab(page, 'Video');
   await expect(page.getByText('The dialog could not be opened. Reload').first()).toBeVisible();
   expect(pageErrors.splice(0).filter((each) => !/ERR_FAILED|Failed to fetch/.test(each))).toEqual(
     [],

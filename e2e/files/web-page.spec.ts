@@ -6,6 +6,7 @@ import { DEFAULT_LINK, encodeLink } from '../../src/scenario/links/link.ts';
 import { findPreset } from '../../src/scenario/presets.ts';
 import { expect, expectAccessibleInBothThemes, test } from '../fixtures.ts';
 import { evaluateWhenSettled, openPage, openRun, readFingerprint, seek } from '../page-api.ts';
+import { openShareTab } from '../share-panel.ts';
 import { selectBySearch } from '../workbench-page.ts';
 
 const AT_US = 12_850;
@@ -51,9 +52,8 @@ async function saveWebPage(page: Page): Promise<string> {
   await openRun(page, { id: 'six-copies', title: TITLE });
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'B1' }));
   await seek(page, AT_US);
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await openShareTab(page, 'Web page');
   const dialog = page.getByRole('dialog', { name: 'Share' });
-  await dialog.getByRole('tab', { name: 'Web page' }).click();
   const saving = page.waitForEvent('download');
   await dialog.getByRole('button', { name: 'Save web page' }).click();
   const saved = await saving;

@@ -129,7 +129,9 @@ test('identifiers appear in the report, and nowhere else', async ({ page, contex
     const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
     return file.suggestedFilename() + (await readFile(await file.path(), 'latin1'));
   };
-  await button(page, 'Picture').click();
+  await expect(dialog).toContainText('This link opens this report, without your identifiers.');
+  await dialog.getByRole('button', { name: 'More options' }).click();
+  await dialog.getByRole('tab', { name: 'Picture' }).click();
   const svg = await download('SVG');
   expect(svg).toContain('first in line');
   traces.push(decoded(sharedLink), svg, await download('PNG'));

@@ -9,6 +9,7 @@ import {
   test,
 } from '../fixtures.ts';
 import { readStateWhilePlaying, waitUntilSettled } from '../page-api.ts';
+import { openShareTab } from '../share-panel.ts';
 
 test.use(FIRST_VISIT);
 
@@ -218,7 +219,7 @@ test('changing the write quorum shows the same simulated time under the new quor
   await expect(caption(page)).toHaveText('Four nodes left: just enough for a write quorum.');
 });
 
-test('Share copies a link immediately, and the link opens the same state', async ({
+test('Share shows a link beside the picture, and the link opens the same state', async ({
   page,
   context,
   openInNewContext,
@@ -229,9 +230,13 @@ test('Share copies a link immediately, and the link opens the same state', async
   await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
   await page.getByRole('button', { name: 'Share' }).click();
   const card = page.getByRole('dialog', { name: 'Share' });
-  await expect(card).toContainText('Link copied');
-  await expect(card).toContainText('with B2 down');
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await card.getByRole('button', { name: 'Copy link' }).click();
+  await expect(card).toContainText('This link opens this moment, with B2 down.');
+  await expect(
+    page.getByRole('button', { name: 'Play', exact: true, includeHidden: true }),
+  ).toBeVisible();
+  const picture = (await page.locator('#stage canvas').first().boundingBox())!;
+  expect(picture.x + picture.width).toBeLessThanOrEqual((await card.boundingBox())!.x);
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await expect(card.getByLabel('Link')).toHaveValue(link);
   await expectAccessible(page);
@@ -321,8 +326,7 @@ test('after a pause between two events, the slider announces the time on the clo
 test('an exported picture of the landing page includes its caption', async ({ page }) => {
   await page.goto('/');
   await nodeButton(page, 'A1').click();
-  await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByRole('button', { name: 'Picture' }).click();
+  await openShareTab(page, 'Picture');
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'SVG' }).click();
   const picture = readFileSync(await (await saved).path(), 'utf8');

@@ -153,6 +153,7 @@ test('markup in a link is shown as text, and its keys cannot pollute prototypes'
     if (each !== text) continue;
     await expect(page.getByRole('button', { name: /^Scenario: / })).toContainText('<img src=x');
     await page.keyboard.press('s');
+    await page.getByRole('button', { name: 'More options' }).click();
     await page.getByRole('dialog').locator('summary', { hasText: 'Include' }).click();
     await page.getByRole('dialog').getByText('What is in this link?').click();
     await expect(page.getByRole('dialog').getByText('<img src=x').first()).toBeAttached();

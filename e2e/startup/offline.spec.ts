@@ -52,6 +52,7 @@ test('after the first load, every view and the Share dialog work offline', async
   // The offline notice appears only in the Share dialog.
   await expect(dialog.getByText('Offline.', { exact: true })).toBeVisible();
   await expect(page.getByText(/Offline/)).toHaveCount(1);
+  await dialog.getByRole('button', { name: 'More options' }).click();
   await dialog.getByRole('tab', { name: 'Web page' }).click();
   const saved = page.waitForEvent('download');
   await dialog.getByRole('button', { name: 'Save web page' }).click();

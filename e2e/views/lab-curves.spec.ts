@@ -7,6 +7,7 @@ import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
 import { openPage } from '../page-api.ts';
+import { openShareTab } from '../share-panel.ts';
 import { readTableColumn } from '../workbench-page.ts';
 
 const openWithUi = (page: Page, ui: Record<string, string>) =>
@@ -46,8 +47,7 @@ test('the throughput experiment matches Node in its answer and its CSV export', 
     '300,000 (derived)',
     '600,000 (published)',
   ]);
-  await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByRole('tab', { name: 'Data' }).click();
+  await openShareTab(page, 'Data');
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Lab results as CSV' }).click();
   const saved = csvParse(readFileSync(await (await download).path(), 'utf8'));

@@ -12,6 +12,7 @@ import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
 import { openPage } from '../page-api.ts';
+import { openShareTab } from '../share-panel.ts';
 import { readTableColumn } from '../workbench-page.ts';
 
 const linkTo = (lab: string): string =>
@@ -89,8 +90,7 @@ test('the table matches the results in Node, and the CSV export has full precisi
       ),
     );
   await expectAccessible(page);
-  await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByRole('tab', { name: 'Data' }).click();
+  await openShareTab(page, 'Data');
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Lab results as CSV' }).click();
   const saved = csvParse(readFileSync(await (await download).path(), 'utf8'));

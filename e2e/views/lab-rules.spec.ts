@@ -16,6 +16,7 @@ import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import type { Run } from '../../src/scenario/run.ts';
 import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
 import { openPage, openRun, readState } from '../page-api.ts';
+import { openShareTab } from '../share-panel.ts';
 import { expandSection, readTableColumn } from '../workbench-page.ts';
 
 /** Short runs with frequent node failures. */
@@ -65,8 +66,7 @@ test('a linked experiment starts with 20 runs, and the full 60 match the results
     statistics.map(({ p99Us }) => formatLatencyWithInterval(p99Us)),
   );
   await expectAccessible(page);
-  await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByRole('tab', { name: 'Data' }).click();
+  await openShareTab(page, 'Data');
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Lab results as CSV' }).click();
   const rows = csvParse(readFileSync(await (await download).path(), 'utf8'));

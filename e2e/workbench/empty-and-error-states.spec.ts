@@ -8,6 +8,7 @@ import {
   seek,
   waitUntilSettled,
 } from '../page-api.ts';
+import { openShareTab } from '../share-panel.ts';
 import {
   advanceMs,
   captionRegion,
@@ -210,9 +211,8 @@ test('a protection group without records shows which pages will appear there', a
   await openRun(page, IDLE_SCENARIO);
   await tab(page, 'Log').click();
   await page.getByRole('combobox', { name: 'Protection group' }).selectOption('0');
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await openShareTab(page, 'Picture');
   const dialog = page.getByRole('dialog', { name: 'Share' });
-  await dialog.getByRole('tab', { name: 'Picture' }).click();
   const download = page.waitForEvent('download');
   await dialog.getByRole('button', { name: 'SVG', exact: true }).click();
   const stream = await (await download).createReadStream();

@@ -1,12 +1,16 @@
 import type { RunPlayer } from './run-player.ts';
 
-/** Pauses playback and returns a function that resumes it if it was playing before. */
-export function pauseTemporarily(
-  player: Pick<RunPlayer, 'isPlaying' | 'pause' | 'play' | 'state'>,
-): () => void {
-  const wasPlaying = player.isPlaying();
-  player.pause();
+/**
+ * Holds playback still, and returns a function that lets it continue. Unlike `pause`, this cancels
+ * nothing: a step or a seek still reaches its target, and `playUntil` keeps its condition.
+ */
+export function pauseTemporarily(player: RunPlayer): () => void {
+  if (player.state() === 'stepping') player.finishStep();
+  player.suspend();
+  // A seek that is in progress may start playback when it ends.
+  const unsubscribe = player.subscribe(() => player.suspend());
   return () => {
-    if (wasPlaying && player.state() === 'paused') player.play();
+    unsubscribe();
+    player.resume();
   };
 }

@@ -16,7 +16,7 @@ import { LIGHT_WORKLOAD } from '../../scenario/demonstrations/base-config.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import { landingCaption } from '../landing/landing-caption.ts';
 import { deriveLandingState } from '../landing/landing-state.ts';
-import { formatDownNodes } from '../landing/share-card.ts';
+import { downNodeNames } from '../workbench/dialogs/share/link-description.ts';
 import { entityDetails } from '../workbench/inspector/facts/entity-details.ts';
 import { entityAccessibleName } from '../workbench/stage/accessible-names.ts';
 import { clusterTableRows } from '../workbench/views/cluster-rows.ts';
@@ -151,12 +151,12 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
     },
   },
   {
-    name: 'share card: down nodes',
+    name: 'Share panel: down nodes',
     kinds: ['node', 'instance'],
     omits: 'all but down',
     textFor: ({ id, view }) => {
       const name = id === 'W' ? /writer/ : new RegExp(`\\b${id}\\b`);
-      return name.test(formatDownNodes(view)) ? 'dead' : '';
+      return name.test(downNodeNames(view).join()) ? 'dead' : '';
     },
   },
   {

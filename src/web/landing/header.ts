@@ -6,7 +6,7 @@ import type { PageShell } from './landing-page.ts';
 
 /** Callbacks through which the landing page opens other parts of the app. */
 export interface HeaderActions {
-  /** Copies a link to the current position and shows more sharing options. */
+  /** Opens the Share panel. */
   share(): void;
   openTools(): void;
   /** Opens the list of the twelve guided questions. */

@@ -28,6 +28,8 @@ class TermPopover {
   #isPinned = false;
   /** The term under the mouse, or the term whose definition is under the mouse. */
   #hovered: HTMLElement | null = null;
+  /** Dialogs suspend playback too, and a click in one must not resume it. */
+  #hasSuspended = false;
   #timer = 0;
   readonly #removalObserver = new MutationObserver(() => {
     if (this.#term?.isConnected === false) this.close();
@@ -50,6 +52,7 @@ class TermPopover {
     const key = term.dataset['term'] ?? '';
     if (!isTermKey(key)) throw new Error(`The glossary has no entry "${key}".`);
     this.#player.suspend();
+    this.#hasSuspended = true;
     this.#card = createDefinitionCard(key, this.#links);
     showDefinitionCard(this.#card, term);
     term.setAttribute('aria-describedby', DEFINITION_ELEMENT_ID);
@@ -60,7 +63,8 @@ class TermPopover {
   close(): void {
     clearTimeout(this.#timer);
     this.#hide();
-    this.#player.resume();
+    if (this.#hasSuspended) this.#player.resume();
+    this.#hasSuspended = false;
   }
 
   #hide(): void {

@@ -1,8 +1,6 @@
 import type { AppServices } from '../../../app/app.ts';
-import { pauseTemporarily } from '../../../app/run/pause-temporarily.ts';
 import { ALL_TOOLS_BUTTON_ID, createPageShell, type HeaderActions } from '../../landing/header.ts';
 import { SeekProgressBanner } from '../../landing/seek-progress-banner.ts';
-import type { ShareCard } from '../../landing/share-card.ts';
 import type { LandingApp } from '../../landing/start.ts';
 import type { ViewExportRegistry } from '../hooks/view-export.ts';
 import { focusWhenMounted } from './regions.ts';
@@ -22,40 +20,9 @@ export function syncLandingPage(
   first: LandingApp | undefined,
   loaded: Promise<void>,
 ): HeaderActions {
-  const { store, links, api, commands, questions } = app;
-  let card: ShareCard | null = null;
-  let stageRoot: HTMLElement | null = null;
-  /** Callbacks that resume playback when the share card closes. Each click on Share adds one. */
-  const resumeCallbacks: (() => void)[] = [];
-  const openCard = async (): Promise<void> => {
-    // Start the copy before awaiting the import. Safari allows clipboard writes only during the
-    // click.
-    const copying = loaded.then(() => links.copyLink(questions.shortUrlHash()));
-    const [cardModule] = await Promise.all([import('../../landing/share-card.ts'), loaded]);
-    card ??= new cardModule.ShareCard({
-      openShareDialog: (tab) => {
-        // Stay paused, so that the Share dialog shares the same moment as the card.
-        app.player.pause();
-        store.getState().openShareDialog(tab);
-      },
-      onClose: () => {
-        for (const resume of resumeCallbacks.splice(0)) resume();
-      },
-    });
-    stageRoot?.append(card.root);
-    await card.open(app.player.view(), copying);
-  };
+  const { store, api, commands } = app;
   const headerActions: HeaderActions = {
-    share: () => {
-      // Pause so that the moment being shared stays fixed.
-      const resume = pauseTemporarily(app.player);
-      if (links.fitsInLink()) {
-        resumeCallbacks.push(resume);
-        // A second click closes the card.
-        if (card && !card.root.hidden) card.close();
-        else void openCard();
-      } else store.getState().openShareDialog('link');
-    },
+    share: () => void loaded.then(() => store.getState().openDialog('share')),
     openMenu: (subject) => store.getState().openMenu(subject),
     openQuestions: () => void stages.openQuestions(),
     openTools: () => void commands.find(({ id }) => id === 'simple')?.run(),
@@ -64,8 +31,6 @@ export function syncLandingPage(
   let unregister = (): void => {};
   let wasLanding: boolean | null = null;
   const attachStage = (stage: LandingStageView): void => {
-    stageRoot = stage.root;
-    if (card) stageRoot.append(card.root);
     api.setDisplayList(() => stage.displayList());
     api.setReady();
     unregister = viewExports.register({

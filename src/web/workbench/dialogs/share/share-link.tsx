@@ -1,46 +1,38 @@
-import { Share2 } from 'lucide-react';
-import { useState } from 'react';
-import type { LinkIncludeFlags } from '../../../../app/url/link-sync.ts';
+import { Check, Copy, QrCode, Share2 } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import type { AppServices } from '../../../../app/app.ts';
 import { isPartialLink } from '../../../../scenario/links/link.ts';
 import { downloadRunFile } from '../../header/scenario-files.ts';
 import { useAppState, usePage, useRunSummary } from '../../hooks/page.ts';
-import { Button, IconButton } from '../../kit/button.tsx';
+import { Button } from '../../kit/button.tsx';
 import { CopyField, useClipboard } from './clipboard.tsx';
-import { CheckboxGroupRow, SelectRow, TextInputRow } from './form-rows.tsx';
-import { LinkContents } from './link-contents.tsx';
+import { defaultLinkStart, describeLink, type LinkStart } from './link-description.ts';
+import { type LinkExtras, LinkOptions } from './link-options.tsx';
 import { LinkQrCode, useQrCodeShortcut } from './link-qr-code.tsx';
 import styles from './share.module.css';
 
-/**
- * Where a link starts. 'question' opens the current landing page question in its initial state,
- * with a link short enough to read aloud.
- */
-type LinkStart = 'question' | 'paused' | 'playing' | 'beginning';
-
-const START_OPTIONS: readonly (readonly [LinkStart, string])[] = [
-  ['question', 'this question'],
-  ['paused', 'at this moment, paused'],
-  ['playing', 'at this moment, playing'],
-  ['beginning', 'from the beginning'],
-];
-
-const INCLUDE_OPTIONS: readonly (readonly [keyof LinkIncludeFlags, string])[] = [
-  ['view', 'view and selection'],
-  ['rate', 'speed'],
-  ['theme', 'theme'],
-];
-
-interface LinkExtras extends LinkIncludeFlags {
-  readonly title: string;
+function buildLink(
+  { links, questions }: AppServices,
+  start: LinkStart,
+  { title, ...include }: LinkExtras,
+): string {
+  if (start !== 'screen') return links.currentLink({ title: title.trim(), start, include });
+  return links.currentLink().replace(/#.*/s, (hash) => questions.shortUrlHash() ?? hash);
 }
 
-const MAX_TITLE_LENGTH = 60;
+export interface ShareLinkTabProps {
+  /** True once the user has asked for more options. */
+  readonly isExpanded: boolean;
+  onExpand(): void;
+}
 
-/** The Link tab. The link encodes the entire run, so nothing is stored on a server. */
-export function ShareLinkTab() {
-  const { questions, links } = usePage();
-  const [question] = useState(() => questions.shortUrlHash());
-  const [start, setStart] = useState<LinkStart>(question ? 'question' : 'paused');
+/** The link and its options. The link encodes the entire run, so nothing is stored on a server. */
+export function ShareLinkTab({ isExpanded, onExpand }: ShareLinkTabProps) {
+  const page = usePage();
+  // A step or a seek can end after the panel opens, and the link must follow it.
+  useRunSummary((summary) => summary.position);
+  const [chosenStart, setStart] = useState<LinkStart | null>(null);
+  const start = chosenStart ?? defaultLinkStart(page);
   const [extras, setExtras] = useState<LinkExtras>({
     title: '',
     view: true,
@@ -51,83 +43,44 @@ export function ShareLinkTab() {
   const [showsQrCode, setShowsQrCode] = useState(false);
   const toggleQrCode = (): void => setShowsQrCode(!showsQrCode);
   useQrCodeShortcut(toggleQrCode);
-  const { title, ...include } = extras;
-  const currentLink = links.currentLink({
-    title: title.trim(),
-    start: start === 'question' ? 'paused' : start,
-    include,
-  });
-  const link = start === 'question' ? currentLink.replace(/#.*/s, question ?? '') : currentLink;
-  if (isPartialLink(link)) return <LinkTooLargeNotice />;
+  const link = buildLink(page, start, extras);
+  const moreOptions = isExpanded ? null : (
+    <Button kind="quiet" className={styles['more']} onClick={onExpand}>
+      More options
+    </Button>
+  );
+  if (isPartialLink(link)) return <LinkTooLargeNotice>{moreOptions}</LinkTooLargeNotice>;
+  const isCopied = clipboard.lastCopy?.succeeded && clipboard.lastCopy.text === link;
   return (
-    <>
+    <div className={styles['link']} data-short={start === 'screen'}>
       {showsQrCode ? <LinkQrCode link={link} /> : null}
       <CopyField label="Link" value={link} {...clipboard} />
-      {showsQrCode ? null : (
-        <SelectRow
-          label="Opens"
-          options={START_OPTIONS.filter(([each]) => question || each !== 'question')}
-          selected={start}
-          onChange={setStart}
-        />
-      )}
-      {showsQrCode || start === 'question' ? null : (
-        <LinkExtrasRow link={link} start={start} extras={extras} onChange={setExtras} />
-      )}
+      <p className={styles['opens']}>{describeLink(page, start)}</p>
       <div className={styles['actions']}>
-        <Button kind="primary" autoFocus onClick={() => void clipboard.copy(link)}>
-          {clipboard.lastCopy?.succeeded ? 'Copied' : 'Copy link'}
+        <Button
+          kind="primary"
+          icon={isCopied ? Check : Copy}
+          autoFocus={!isExpanded}
+          onClick={() => void clipboard.copy(link)}
+        >
+          {isCopied ? 'Copied' : 'Copy link'}
         </Button>
-        <Button shortcut="S" aria-pressed={showsQrCode} onClick={toggleQrCode}>
-          Show QR code
+        <Button icon={QrCode} title="QR code (S)" aria-pressed={showsQrCode} onClick={toggleQrCode}>
+          QR code
         </Button>
-        <NativeShareButton title={title.trim()} link={link} />
+        <NativeShareButton title={extras.title.trim()} link={link} />
+        {showsQrCode ? null : moreOptions}
       </div>
+      {isExpanded && !showsQrCode ? (
+        <LinkOptions {...{ link, start, extras }} onStartChange={setStart} onChange={setExtras} />
+      ) : null}
       <OfflineNotice />
-    </>
-  );
-}
-
-interface LinkExtrasRowProps {
-  readonly link: string;
-  readonly start: LinkStart;
-  readonly extras: LinkExtras;
-  onChange(extras: LinkExtras): void;
-}
-
-/** Lets the user choose what the link includes besides the run. */
-function LinkExtrasRow({ link, start, extras, onChange }: LinkExtrasRowProps) {
-  const { player } = usePage();
-  const at = useRunSummary((summary) => summary.position);
-  const title = extras.title.trim();
-  return (
-    <CheckboxGroupRow
-      label="Include"
-      options={INCLUDE_OPTIONS}
-      selected={extras}
-      emptyText="only the run"
-      onChange={(include) => onChange({ ...extras, ...include })}
-    >
-      <TextInputRow
-        label="Title"
-        placeholder="none"
-        maxLength={MAX_TITLE_LENGTH}
-        value={extras.title}
-        onChange={(text) => onChange({ ...extras, title: text })}
-      />
-      <LinkContents
-        link={link}
-        run={player.run()}
-        title={title}
-        at={start === 'beginning' ? null : at}
-        extras={INCLUDE_OPTIONS.filter(([part]) => extras[part]).map(([, label]) => label)}
-      />
-    </CheckboxGroupRow>
+    </div>
   );
 }
 
 /** Offers a file download for a run that is too large for a link. */
-export function LinkTooLargeNotice() {
+export function LinkTooLargeNotice({ children }: { readonly children?: ReactNode }) {
   const page = usePage();
   return (
     <>
@@ -139,6 +92,7 @@ export function LinkTooLargeNotice() {
         <Button kind="primary" autoFocus onClick={() => downloadRunFile(page)}>
           Save this run as a file
         </Button>
+        {children}
       </div>
     </>
   );
@@ -153,7 +107,11 @@ function NativeShareButton({ title, link }: { readonly title: string; readonly l
     // The promise rejects if the user dismisses the share sheet, which is not an error.
     navigator.share({ title: title || 'Redoscope', url: link }).catch(() => {});
   };
-  return <IconButton kind="plain" label="Share with another app" icon={Share2} onClick={send} />;
+  return (
+    <Button icon={Share2} onClick={send}>
+      Send to…
+    </Button>
+  );
 }
 
 /**

@@ -1,0 +1,10 @@
+import type { Page } from '@playwright/test';
+
+export const shareDialog = (page: Page) => page.getByRole('dialog', { name: 'Share' });
+
+/** Opens the Share panel, expands its options and selects a tab. */
+export async function openShareTab(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await shareDialog(page).getByRole('button', { name: 'More options' }).click();
+  await shareDialog(page).getByRole('tab', { name }).click();
+}

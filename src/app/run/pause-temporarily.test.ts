@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest';
+import { createPausedTestApp } from '../app.testkit.ts';
+import { pauseTemporarily } from './pause-temporarily.ts';
+
+it('lets a step in progress reach its target, and stays paused afterward', async () => {
+  const positions = [];
+  for (const isInterrupted of [false, true]) {
+    const { app, frames } = await createPausedTestApp({ reducedMotion: false });
+    app.player.step('commit', 1);
+    expect(app.player.state()).toBe('stepping');
+    if (isInterrupted) pauseTemporarily(app.player)();
+    for (let frame = 0; frame < 100; frame++) frames.advance(50);
+    expect(app.player.state()).toBe('paused');
+    positions.push(app.player.position());
+  }
+  expect(positions[1]).toEqual(positions[0]);
+});
+
+it('holds playback until it is released, even if another caller resumes it', async () => {
+  const { player } = (await createPausedTestApp()).app;
+  player.play();
+  const release = pauseTemporarily(player);
+  player.resume();
+  expect(player.state()).toBe('paused');
+  release();
+  expect(player.state()).toBe('playing');
+});

@@ -1,0 +1,55 @@
+import type { AppServices } from '../../../../app/app.ts';
+import { isIncidentName, questionNumber } from '../../../../lessons/questions/names.ts';
+import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
+import { currentWriter, isDownOrDestroyed } from '../../../../status/components/nodes.ts';
+import { formatList } from '../../../../text/format.ts';
+
+/**
+ * Where a link starts. 'screen' opens the current question, incident or page in its initial state,
+ * with a link short enough to read aloud.
+ */
+export type LinkStart = 'screen' | 'paused' | 'playing' | 'beginning';
+
+type LinkSource = Pick<AppServices, 'player' | 'playing' | 'questions' | 'store'>;
+
+/** A longer list would not fit on one or two lines. */
+const MAX_NAMED_NODES = 6;
+
+const isStepping = ({ playing }: LinkSource): boolean => playing.stepSelection.getState() !== null;
+
+/** Prefers the short link, unless it would lose the user's changes or current step. */
+export const defaultLinkStart = (app: LinkSource): LinkStart =>
+  app.questions.shortUrlHash() && !isStepping(app) ? 'screen' : 'paused';
+
+/** Names the nodes and instances that are down or destroyed. */
+export const downNodeNames = (view: ClusterView): readonly string[] =>
+  [...view.hosts, ...view.instances].filter(isDownOrDestroyed).map(({ id }) => {
+    if (id !== 'W') return id;
+    return currentWriter(view)?.id === id ? 'the writer' : 'the old writer';
+  });
+
+/** Describes what the short link opens. */
+export function describeScreen({ store }: LinkSource): string {
+  const { question } = store.getState();
+  if (isIncidentName(question)) return 'this incident from its start';
+  return questionNumber(question) === null ? 'this page' : 'this question from its start';
+}
+
+/** Returns one sentence that says what the link opens. */
+export function describeLink(app: LinkSource, start: LinkStart): string {
+  const { player, store } = app;
+  const { isLanding, question } = store.getState();
+  if (start === 'screen') return `This link opens ${describeScreen(app)}.`;
+  if (isLanding && question === 'drill') {
+    const subject = player.run().interventions.length === 0 ? 'report' : 'drill';
+    return `This link opens this ${subject}, without your identifiers.`;
+  }
+  if (start === 'beginning') return 'This link opens this run from the beginning.';
+  const names = downNodeNames(player.view());
+  const down = names.length > MAX_NAMED_NODES ? `${names.length} nodes` : formatList(names);
+  const action =
+    start === 'playing'
+      ? 'plays from this moment'
+      : `opens this ${isStepping(app) ? 'step' : 'moment'}`;
+  return `This link ${action}${down ? `, with ${down} down` : ''}.`;
+}

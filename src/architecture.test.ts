@@ -48,6 +48,7 @@ const model = ['sim/aurora', 'sim/mysql', 'sim/database', 'sim/engine'];
 const belowRender = [
   ...[
     'lessons/questions',
+    'lessons/stepping',
     'lessons/incidents',
     'graphics/scene',
     'analysis/experiments',
@@ -97,8 +98,13 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['status/components', ...pureD3],
     types: ['analysis/experiments', 'scenario', 'analysis/history', 'sim/aurora', 'sim/mysql'],
   },
+  'lessons/stepping': {
+    imports: ['analysis/history', 'scenario', 'status/cluster', 'status/components', ...model],
+    types: ['graphics/scene'],
+  },
   'lessons/questions': {
     imports: [
+      'lessons/stepping',
       'lessons/incidents',
       'analysis/operations',
       'graphics/scene',

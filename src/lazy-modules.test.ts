@@ -147,7 +147,7 @@ it.each([
   LOAD_ALL,
   'src/scenario/acts/acts.ts',
   'src/scenario/presets.ts',
-  'src/web/landing/stepping/stepping.ts',
+  'src/app/stepping/stepper.ts',
   'src/web/workbench/start.ts',
 ])(`%s imports ${LOAD_ACTIONS}`, (path) => {
   expect(importClosure(path).has(LOAD_ACTIONS)).toBe(true);

@@ -232,7 +232,7 @@ export function createApp(
     reducedMotion,
     onAnnouncement: announcements.subscribe,
     announce,
-    commands: createCommands({ player, store, shell, story }),
+    commands: createCommands({ player, stepper: playing.stepper, store, shell, story }),
     api,
     start: async () => {
       autoplayUnlessLinked(platform.addressBar, { player, store, reducedMotion });

@@ -1,9 +1,10 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Key, Lsn, PageNo, Row } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Position } from '../../sim/engine/time.ts';
+import { positionOf } from './step.ts';
 
 /** The stages of a page read, in order. The names are public, because embed messages report them. */
 export const PAGE_READ_STAGES = ['asked', 'base', 'built', 'returned'] as const;
@@ -26,8 +27,6 @@ export interface PageReadLifecycle {
   readonly stages: readonly Position[];
 }
 
-const toPosition = ({ timeUs, n }: Position): Position => ({ timeUs, n });
-
 /** Returns the rows that a record inserted or modified. */
 const changedRows = (before: readonly Row[], after: readonly Row[]): readonly Row[] =>
   after.filter((row) => !before.includes(row));
@@ -37,7 +36,7 @@ type PageReadNote = Extract<
   { readonly type: 'page-base' | 'record-applied' | 'page-admitted' }
 >;
 
-const belongsToRead = (
+export const belongsToRead = (
   { page, instance }: PageReadLifecycle,
   note: AuroraNote,
 ): note is PageReadNote =>
@@ -45,31 +44,34 @@ const belongsToRead = (
   note.page === page &&
   note.instance === instance;
 
-/**
- * Starts a new lifecycle if the note is a page request. A hedged request repeats an existing read
- * on a second segment, so it is ignored.
- */
-function startLifecycle(note: AuroraNote, at: Position): PageReadLifecycle | null {
-  if (note.type !== 'page-requested' || note.hedged) return null;
-  const { page, instance, segment } = note;
+export function newPageRead(
+  { page, instance, segment }: NoteOf<'page-requested'>,
+  at: Position,
+): PageReadLifecycle {
   const initial = { rows: [], recordCount: null, lsnByKey: new Map() };
-  return { page, instance, segment, ...initial, stages: [toPosition(at)] };
+  return { page, instance, segment, ...initial, stages: [positionOf(at)] };
 }
 
-function applyNote(
+/** A hedged request repeats an existing read on a second segment, so it starts no lifecycle. */
+const startLifecycle = (note: AuroraNote, at: Position): PageReadLifecycle | null =>
+  note.type === 'page-requested' && !note.hedged ? newPageRead(note, at) : null;
+
+export function applyPageReadNote(
   lifecycle: PageReadLifecycle,
   note: PageReadNote,
   at: Position,
 ): PageReadLifecycle {
-  const stages = [...lifecycle.stages, toPosition(at)];
+  const stages = [...lifecycle.stages, positionOf(at)];
   switch (note.type) {
     case 'page-base': {
       const { segment, rows, records } = note;
       const recordCount = records.length;
+      // A repeated request starts again from the base page.
+      const based = [...lifecycle.stages.slice(0, 1), positionOf(at)];
       // With no records to apply, the base page is already the final page, so the `built` stage is
       // reached at once.
-      const built = recordCount > 0 ? stages : [...stages, toPosition(at)];
-      return { ...lifecycle, segment, rows, recordCount, stages: built };
+      const built = recordCount > 0 ? based : [...based, positionOf(at)];
+      return { ...lifecycle, segment, rows, recordCount, lsnByKey: new Map(), stages: built };
     }
     case 'record-applied': {
       const lsnByKey = new Map(lifecycle.lsnByKey);
@@ -82,9 +84,17 @@ function applyNote(
       };
     }
     case 'page-admitted':
-      return { ...lifecycle, stages };
+      return { ...lifecycle, stages: PAGE_READ_STAGES.map((_, k) => stages[k] ?? positionOf(at)) };
   }
 }
+
+/** False for the work of a segment that a hedged request has replaced or outrun. */
+const isOnCurrentAttempt = (read: PageReadLifecycle, note: AuroraNote): note is PageReadNote =>
+  belongsToRead(read, note) &&
+  read.stages.length < PAGE_READ_STAGES.length &&
+  (note.type === 'page-base'
+    ? read.stages.length < 3
+    : !('segment' in note) || note.segment === read.segment);
 
 /**
  * Returns the lifecycle of the latest page read after applying `event`. Returns null until the
@@ -97,6 +107,8 @@ export const advancePageReadLifecycle = (
   event.notes.reduce<PageReadLifecycle | null>(
     (current, note) =>
       startLifecycle(note, event) ??
-      (current && belongsToRead(current, note) ? applyNote(current, note, event) : current),
+      (current && isOnCurrentAttempt(current, note)
+        ? applyPageReadNote(current, note, event)
+        : current),
     lifecycle,
   );

@@ -1,98 +1,175 @@
+/**
+ * Follows one write from the client's statement to its outcome, and divides that into the steps
+ * that a user can step through. The steps change course if the writer fails.
+ */
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import type { QueryMessage } from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
-import type { Lsn, SessionId } from '../../sim/database/ids.ts';
+import type { SessionId } from '../../sim/database/ids.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
+import { positionOf, type Step, withStep } from './step.ts';
+import {
+  advanceWriteProgress,
+  failedInstanceIn,
+  hasSurvivedRecovery,
+  holdsInEveryGroup,
+  newWriteProgress,
+  type WriteProgress,
+} from './write-progress.ts';
 
 /** The stages of a write, in order. The names are public, because embed messages report them. */
 export const WRITE_STAGES = ['asked', 'sent', 'stored', 'durable', 'answered'] as const;
 
-/** The progress of one write, from the client's statement until the client receives the reply. */
-export interface WriteLifecycle {
+export type WriteStepKind =
+  | (typeof WRITE_STAGES)[number]
+  /** The statement found no writer, and the client is retrying it. */
+  | 'refused'
+  | 'writer-down'
+  /** There is no replica to promote, so the control plane creates an instance. */
+  | 'launch'
+  | 'failover'
+  | 'recovery'
+  | 'outcome';
+
+/**
+ * How a write ended. `survived` and `lost` apply to a write whose client received no confirmation.
+ * `commit-lost` needs an unsafe quorum rule. `failed` is an error in the statement itself.
+ */
+export type WriteOutcome =
+  | 'committed'
+  | 'survived'
+  | 'lost'
+  | 'commit-lost'
+  | 'unchanged'
+  | 'failed';
+
+export interface WriteLifecycle extends WriteProgress {
   readonly session: SessionId;
   readonly text: string;
   /** When the client sent the statement. */
   readonly sinceUs: Micros;
-  /** The LSNs of the write's redo records, oldest first. */
-  readonly records: readonly Lsn[];
-  /** The LSN of the commit record. Null until the commit is queued. */
-  readonly commitLsn: Lsn | null;
-  /**
-   * The highest LSN sent to storage since the write started. It is tracked separately because the
-   * commit record may be sent before the commit is queued.
-   */
-  readonly sentLsn: Lsn;
   /** The first storage node that persisted the commit record. */
   readonly storedBy: string | null;
   /** The position at which the write reached each of the `WRITE_STAGES` so far. */
   readonly stages: readonly Position[];
+  readonly steps: readonly Step<WriteStepKind>[];
+  /** False until a writer starts to run the statement. */
+  readonly isAccepted: boolean;
+  /** The client's final reply, or null while it waits. */
+  readonly reply: { readonly problem: string | null; readonly lost: boolean } | null;
 }
 
 const WRITE_STATEMENT_KINDS: readonly Statement['kind'][] = ['insert', 'update', 'delete'];
 
-const isWrite = ({ statement }: QueryMessage): boolean =>
-  WRITE_STATEMENT_KINDS.includes(statement.kind);
-
-function startLifecycle({ envelope, ...at }: AuroraEvent): WriteLifecycle | null {
+/** Returns the lifecycle of the write whose statement arrives in this event, if there is one. */
+export function startWrite(event: AuroraEvent): WriteLifecycle | null {
+  const { envelope, notes } = event;
   if (envelope.type !== 'QUERY') return null;
-  const query = envelope.message;
-  if (!isWrite(query)) return null;
-  return {
-    session: query.session,
-    text: query.text,
+  const { session, text, statement } = envelope.message;
+  if (!WRITE_STATEMENT_KINDS.includes(statement.kind)) return null;
+  const isAccepted = notes.some(({ type }) => type === 'statement');
+  const at = positionOf(event);
+  return notes.reduce<WriteLifecycle>((write, note) => applyNote(write, note, at), {
+    ...newWriteProgress(envelope.to, null),
+    session,
+    text,
     sinceUs: envelope.sentUs,
-    records: [],
-    commitLsn: null,
-    sentLsn: 0,
     storedBy: null,
-    stages: [toPosition(at)],
-  };
+    stages: [at],
+    steps: [{ kind: isAccepted ? 'asked' : 'refused', at }],
+    isAccepted,
+    reply: null,
+  });
 }
 
-const toPosition = ({ timeUs, n }: Position): Position => ({ timeUs, n });
+/** The instance that the write's outcome depends on: its writer, or the one that took over. */
+export const responsibleInstance = ({ recovery, instance }: WriteProgress): ActorId =>
+  recovery?.instance ?? instance;
 
-/** True if `note` advances the write to its next stage. */
-function reachesNextStage(
-  { commitLsn, sentLsn, stages }: WriteLifecycle,
-  note: AuroraNote,
-): boolean {
-  if (commitLsn === null) return false;
-  switch (WRITE_STAGES[stages.length]) {
-    case 'sent':
-      return sentLsn >= commitLsn;
-    case 'stored':
-      return note.type === 'persisted' && note.last >= commitLsn;
-    case 'durable':
-      return note.type === 'commit-returned' && note.lsn === commitLsn;
-    default:
-      return false;
-  }
+/** True if the write's writer has failed or is being replaced. */
+export const hasLostWriter = ({ isInterrupted, recovery }: WriteProgress): boolean =>
+  isInterrupted || recovery !== null;
+
+function reachedStageCount(write: WriteLifecycle): number {
+  if (write.isConfirmed) return write.reply?.problem === null ? 5 : 4;
+  if (!holdsInEveryGroup(write, ({ isSent }) => isSent)) return 1;
+  return write.storedBy === null ? 2 : 3;
 }
 
-/**
- * Updates the write's LSNs (its records, its commit record and the highest one sent) from a note.
- */
-function trackRecords(lifecycle: WriteLifecycle, note: AuroraNote): WriteLifecycle {
-  if (note.type === 'batch-sent') return { ...lifecycle, sentLsn: note.last };
-  if (!('session' in note) || note.session !== lifecycle.session) return lifecycle;
-  if (note.type === 'mtr-closed') {
-    return { ...lifecycle, records: [...lifecycle.records, ...note.records.map(({ lsn }) => lsn)] };
+function withReachedStages(write: WriteLifecycle, at: Position): WriteLifecycle {
+  const kind = WRITE_STAGES[write.stages.length];
+  if (!kind || write.stages.length >= reachedStageCount(write)) return write;
+  const next = { ...write, stages: [...write.stages, at] };
+  // Records that land after their writer has failed can no longer lead to a quorum of acks.
+  const isStep = !hasLostWriter(write) || (write.isConfirmed && write.recovery === null);
+  return withReachedStages(isStep ? withStep(next, kind, at) : next, at);
+}
+
+function failoverStepFor(write: WriteLifecycle, note: AuroraNote): WriteStepKind | null {
+  if (note.type === 'failover') return note.step === 'launching' ? 'launch' : null;
+  if (!('instance' in note) || note.instance !== responsibleInstance(write)) return null;
+  if (failedInstanceIn(note)) return 'writer-down';
+  if (note.type === 'recovery') return note.phase === 'claiming' ? 'failover' : null;
+  if (!write.isAccepted) return null;
+  if (note.type === 'recovery-points') return 'recovery';
+  return note.type === 'volume-opened' ? 'outcome' : null;
+}
+
+/** Links the statement to its transaction, and to the writer that starts it. */
+function identify(write: WriteLifecycle, note: AuroraNote, at: Position): WriteLifecycle {
+  if (write.txn !== null || write.reply || !('session' in note) || note.session !== write.session)
+    return write;
+  if (note.type === 'statement' && !write.isAccepted) {
+    const accepted = { ...write, ...newWriteProgress(note.instance, null), isAccepted: true };
+    return withStep(accepted, 'asked', at);
   }
-  return note.type === 'commit-queued' ? { ...lifecycle, commitLsn: note.lsn } : lifecycle;
+  return note.type === 'mtr-closed' ? { ...write, txn: note.txn } : write;
 }
 
 function applyNote(before: WriteLifecycle, note: AuroraNote, at: Position): WriteLifecycle {
-  const lifecycle = trackRecords(before, note);
-  if (!reachesNextStage(lifecycle, note)) return lifecycle;
-  const storedBy = note.type === 'persisted' ? note.host : lifecycle.storedBy;
-  return { ...lifecycle, storedBy, stages: [...lifecycle.stages, toPosition(at)] };
+  let write = advanceWriteProgress(identify(before, note, at), note);
+  if (write !== before && note.type === 'persisted' && note.last >= (write.commitLsn ?? Infinity))
+    write = { ...write, storedBy: write.storedBy ?? note.host };
+  const kind = failoverStepFor(write, note);
+  if (kind && kind !== write.steps.at(-1)?.kind) return withStep(write, kind, at);
+  return write === before ? write : withReachedStages(write, at);
 }
 
-const isClientReply = ({ session, stages }: WriteLifecycle, { envelope }: AuroraEvent): boolean =>
-  stages.length === WRITE_STAGES.length - 1 &&
-  envelope.type === 'REPLY' &&
-  envelope.message.session === session;
+function applyReply(write: WriteLifecycle, event: AuroraEvent): WriteLifecycle {
+  const { envelope } = event;
+  if (write.reply || envelope.type !== 'REPLY' || envelope.lost !== null) return write;
+  const { session, problem, lost, refused } = envelope.message;
+  // The client retries a refused statement, and a transaction may have several statements.
+  const isRetried = refused !== null && !write.isAccepted;
+  const isOpen =
+    problem === null && write.txn !== null && !write.isConfirmed && !write.isRolledBack;
+  if (session !== write.session || isRetried || isOpen) return write;
+  const [replied, at] = [{ ...write, reply: { problem, lost } }, positionOf(event)];
+  // After a lost connection, only recovery can decide the outcome.
+  if (write.isAccepted && lost && (hasLostWriter(write) || write.txn !== null)) return replied;
+  return write.isConfirmed ? withReachedStages(replied, at) : withStep(replied, 'outcome', at);
+}
+
+/** Applies an event to one write. Returns the same object if the event does not concern it. */
+export function followWrite(write: WriteLifecycle, event: AuroraEvent): WriteLifecycle {
+  let next = applyReply(write, event);
+  for (const note of event.notes) next = applyNote(next, note, positionOf(event));
+  return next;
+}
+
+/** Returns how the write ended, or null if it has more steps. */
+export function writeOutcome(write: WriteLifecycle): WriteOutcome | null {
+  const kind = write.steps.at(-1)?.kind;
+  if (kind === 'answered') return hasLostWriter(write) ? null : 'committed';
+  if (kind !== 'outcome') return null;
+  const { reply, isConfirmed, isAccepted, recovery } = write;
+  const isSuccess = reply?.problem === null;
+  if (isSuccess && !isConfirmed) return 'unchanged';
+  if (!isAccepted || !recovery?.isComplete) return 'failed';
+  if (hasSurvivedRecovery(write)) return isSuccess ? 'committed' : 'survived';
+  return isSuccess ? 'commit-lost' : 'lost';
+}
 
 /**
  * Returns the lifecycle of the latest write after applying `event`. Returns null until the first
@@ -103,10 +180,5 @@ export function advanceWriteLifecycle(
   event: AuroraEvent,
 ): WriteLifecycle | null {
   if (event.envelope.lost !== null) return lifecycle;
-  const started = startLifecycle(event);
-  const current = started ?? lifecycle;
-  if (current === null) return null;
-  if (isClientReply(current, event))
-    return { ...current, stages: [...current.stages, toPosition(event)] };
-  return event.notes.reduce((updated, note) => applyNote(updated, note, event), current);
+  return startWrite(event) ?? (lifecycle && followWrite(lifecycle, event));
 }

@@ -47,7 +47,7 @@ const killModeCommand = ({ store }: CommandContext): Command => ({
   run: () => store.getState().setKillMode(!isClickToKillActive(store.getState())),
 });
 
-const historyCommands = ({ player, store }: CommandContext): readonly Command[] => [
+const historyCommands = ({ player, store, stepper }: CommandContext): readonly Command[] => [
   {
     id: 'undo',
     group: 'Fault',
@@ -56,7 +56,8 @@ const historyCommands = ({ player, store }: CommandContext): readonly Command[] 
     keys: ['Ctrl+Z'],
     enabled: () => player.canUndo() || 'There is nothing to undo.',
     run: () => {
-      player.undo();
+      if (stepper.isActive()) void stepper.undo();
+      else player.undo();
       store.getState().dismissActions();
     },
   },

@@ -13,6 +13,7 @@ import { FrameStats, withFrameStats } from '../clock/frame-stats.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { type TimelineFactory, toRunTimeline } from '../run/run-timeline.ts';
 import { createStepSelection, type StepSelection } from '../stepping/step-selection.ts';
+import { Stepper } from '../stepping/stepper.ts';
 import { type PlayerDeps, TimelinePlayer } from './player.ts';
 
 /** The callbacks that the app supplies to the player. */
@@ -31,6 +32,7 @@ export interface PlayerHandle {
   readonly frames: FrameScheduler;
   readonly stats: FrameStats;
   readonly stepSelection: StepSelection;
+  readonly stepper: Stepper;
   /** True if views should show still frames instead of animating. */
   reducedMotion(): boolean;
   /** Replaces the hooks. The app calls this once its other services exist. */
@@ -84,11 +86,13 @@ export function createPlayer(
     },
     run,
   );
+  const stepSelection = createStepSelection();
   return {
     player,
     frames,
     stats,
-    stepSelection: createStepSelection(),
+    stepSelection,
+    stepper: new Stepper(player, stepSelection),
     reducedMotion: () => hooks.reducedMotion(),
     setHooks: (newHooks) => {
       hooks = newHooks;

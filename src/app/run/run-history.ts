@@ -230,3 +230,10 @@ export function equivalentPosition(
 
 const isSamePosition = (a: Position, b: Position): boolean => comparePositions(a, b) === 0;
 const positionAfter = ({ timeUs, n }: Position): Position => ({ timeUs, n: n + 1 });
+
+/** Returns the position of the first act in which two runs differ, or null if there is none. */
+export function positionOfDivergence(a: Run, b: Run): Position | null {
+  const firstOwn = (run: Run, other: Run) =>
+    run.interventions.find((each, i) => each !== other.interventions[i])?.at ?? [];
+  return [firstOwn(a, b), firstOwn(b, a)].flat().sort(comparePositions)[0] ?? null;
+}

@@ -9,7 +9,6 @@ import {
 } from '../../analysis/history/write-lifecycle.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { findNewWriter } from '../../sim/aurora/narration/writer-change.ts';
-import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
 /** The progress of the most recent write and the most recent page read. */
@@ -30,8 +29,6 @@ export class LifecycleTracker {
   #run: unknown = null;
   #count = 0;
   #lifecycles: LatestLifecycles = { write: null, page: null };
-  /** The positions at which recent writes reached a stage, in order. */
-  #stagePositions: readonly Position[] = [];
 
   /**
    * The event in which the current writer opened the volume. The next three fields cache the search
@@ -57,7 +54,6 @@ export class LifecycleTracker {
     const canContinue =
       run === this.#run && count > this.#count && count - this.#count < MAX_LOOKBACK_EVENTS;
     const from = canContinue ? this.#count : Math.max(0, count - MAX_LOOKBACK_EVENTS);
-    if (!canContinue) this.#stagePositions = [];
     this.#lifecycles = this.#applyEvents(
       canContinue ? this.#lifecycles : { write: null, page: null },
       from,
@@ -66,16 +62,6 @@ export class LifecycleTracker {
     this.#run = run;
     this.#count = count;
     return this.#lifecycles;
-  }
-
-  /**
-   * Returns the last position before the playhead at which a write reached a stage, or null if none
-   * is known.
-   */
-  previousStagePosition(): Position | null {
-    this.current();
-    const now = this.#player.position();
-    return this.#stagePositions.findLast((at) => comparePositions(at, now) < 0) ?? null;
   }
 
   /** Returns the number of acknowledged commits that the current writer's recovery did not find. */
@@ -115,22 +101,14 @@ export class LifecycleTracker {
 
   #applyEvents({ write, page }: LatestLifecycles, after: number, upTo: number): LatestLifecycles {
     let lifecycles = { write, page };
-    const stagePositions: Position[] = [];
     for (let count = after + 1; count <= upTo; count++) {
       const event = this.#player.eventAt(count);
       if (event === null) continue;
-      const passed = lifecycles.write?.stages;
       lifecycles = {
         write: advanceWriteLifecycle(lifecycles.write, event),
         page: advancePageReadLifecycle(lifecycles.page, event),
       };
-      const last = lifecycles.write?.stages.at(-1);
-      if (last && lifecycles.write?.stages !== passed) stagePositions.push(last);
     }
-    if (stagePositions.length > 0)
-      this.#stagePositions = [...this.#stagePositions, ...stagePositions].slice(
-        -MAX_LOOKBACK_EVENTS,
-      );
     return lifecycles;
   }
 }

@@ -6,7 +6,7 @@
  * the run with the binary search in `find-event.ts` and the comparators in `find-record.ts`. It
  * then passes the events to a `TransactionTracer`, which assigns their notes to stages.
  */
-import type { LogRecord } from '../../sim/aurora/volume/record.ts';
+import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { HostId, SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId, TxnId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
@@ -54,11 +54,18 @@ export interface SegmentAck {
 }
 
 /**
- * How a transaction ended without an acknowledged commit. `lost` means that recovery truncated its
- * records. `no reply` means that the writer failed before replying, although the commit may be
- * durable.
+ * What kept a transaction from an ordinary commit. `no reply` means that the writer failed, and
+ * recovery has yet to decide between `survived` and `lost`. `commit lost` needs an unsafe quorum rule.
  */
-export type TransactionFailure = 'rolled back' | 'lost' | 'no reply';
+export type TransactionFailure = 'rolled back' | 'no reply' | 'survived' | 'lost' | 'commit lost';
+
+export const FAILURE_LABELS: Readonly<Record<TransactionFailure, string>> = {
+  'rolled back': 'Rolled back: later redo records undo its changes',
+  'no reply': 'The writer failed before it could reply to the client',
+  survived: 'Survived recovery, although it was never reported as committed',
+  lost: 'Lost when the writer failed, and never reported as committed',
+  'commit lost': 'Lost in recovery, although it was reported as committed',
+};
 
 /** The progress of one transaction along the write path. */
 export interface TransactionTrace {
@@ -70,7 +77,7 @@ export interface TransactionTrace {
   /** The segment acks, in the order in which the writer received them. */
   readonly acks: readonly SegmentAck[];
   readonly stages: readonly TraceStage[];
-  /** The first incomplete stage, which the UI highlights. Null if all stages are complete. */
+  /** The first incomplete stage, which the UI highlights. Null if none is pending. */
   readonly currentStage: TraceStageKind | null;
   readonly failure: TransactionFailure | null;
 }
@@ -80,6 +87,7 @@ export interface TraceTarget {
   readonly txn: TxnId;
   readonly replicas: readonly ActorId[];
   hostOf(segment: SegmentId): HostId;
+  isWriteQuorum(group: GroupId, segments: readonly SegmentId[]): boolean;
 }
 
 export const TRACE_STAGE_TITLES: Readonly<Record<TraceStageKind, string>> = {

@@ -17,6 +17,7 @@ const HOSTS: Readonly<Record<Slot, string>> = {
 const target: TraceTarget = {
   txn: 17,
   replicas: ['R1'],
+  isWriteQuorum: (_, segments) => segments.length >= 4,
   hostOf: (segment) => HOSTS[SLOTS.find((slot) => segment.endsWith(slot)) ?? 'a'],
 };
 
@@ -60,6 +61,7 @@ const acked = (slot: Slot, copies: number, scl = 1_042): AuroraNote => ({
   members: 6,
   needed: 4,
 });
+const quorum: AuroraNote = { type: 'pgcl', group: 0, from: 1_039, to: 1_042 };
 const vdl = (to: number): AuroraNote => ({ type: 'vdl', from: 1_039, to });
 const returned: AuroraNote = {
   type: 'commit-returned',
@@ -115,10 +117,10 @@ describe('TransactionTracer', () => {
     const four = traceNotes(
       ...WRITE,
       sent(1_040, 1_042),
-      ...[acked('a', 1), acked('b', 2), acked('e', 3), acked('d', 4)],
+      ...[acked('a', 1), acked('b', 2), acked('e', 3), acked('d', 4), quorum],
     );
     expect(stageOf(four, 'acknowledged')).toMatchObject({
-      doneAt: { timeUs: 8, n: 1 },
+      doneAt: { timeUs: 9, n: 1 },
       points: [1, 2, 3, 4].map((k) => ({ text: `ack ${k} of 6` })),
     });
   });
@@ -143,7 +145,7 @@ describe('TransactionTracer', () => {
     const trace = traceNotes(
       ...WRITE,
       ...(['a', 'b', 'c', 'd'] as const).map((slot) => persisted(slot)),
-      ...[acked('a', 1), acked('b', 2), acked('c', 3), acked('d', 4)],
+      ...[acked('a', 1), acked('b', 2), acked('c', 3), acked('d', 4), quorum],
       ...[persisted('e'), acked('e', 5), gossip],
     );
     expect(stageOf(trace, 'stored').points.map(({ actor }) => actor)).toEqual([

@@ -12,9 +12,9 @@ import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { spellNumber } from '../../text/format.ts';
 import { type CaptionState, landingCaption } from './landing-caption.ts';
+import { LandingPresenter } from './landing-presenter.ts';
 import { deriveLandingState, type LandingState } from './landing-state.ts';
 import { createLandingPicture } from './picture.ts';
-import { createStepper, type Stepper } from './stepping/stepping.ts';
 
 const HOSTS = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 const SEEDS = Array.from({ length: 12 }, (_, k) => 114 + k);
@@ -22,14 +22,15 @@ const LAYOUT = layoutLanding(1_440, 900);
 const COLORS = sceneColors('light');
 
 /** Renders a state and extracts what the user would see, using only the display list. */
-function pictureOf({ moment, view }: LandingState, steps?: Stepper) {
+function pictureOf({ moment }: Pick<LandingState, 'moment'>) {
+  const { view } = moment;
   const displayOptions = {
     theme: 'light',
     shownUs: view.timeUs,
     rateUs: 500,
     reducedMotion: true,
   } as const;
-  const { scene } = createLandingPicture(estimateTextWidth)(moment, LAYOUT, displayOptions, steps);
+  const { scene } = createLandingPicture(estimateTextWidth)(moment, LAYOUT, displayOptions);
   const items = [...scene.actors, ...scene.front];
   const texts = items.filter((item) => item.kind === 'text');
   const text = (id: string): string => texts.find((item) => item.id === id)?.text ?? '';
@@ -131,12 +132,13 @@ function openRun(seed: number, config: Partial<ClusterConfig> = {}) {
     seed,
     interventions: [],
   };
-  const { player } = createPlayer(new FakeFrames(), run, {
+  const handle = createPlayer(new FakeFrames(), run, {
     ...DEFAULT_PLAYER_HOOKS,
     reducedMotion: () => true,
   });
+  const { player } = handle;
   player.seek(endOfInstant(millis(3)));
-  return { player, reader: new LifecycleTracker(player) };
+  return { handle, player, reader: new LifecycleTracker(player) };
 }
 
 /**
@@ -273,31 +275,16 @@ const STEP_CHECKS: Record<string, Check> = {
 it('draws a picture that matches the caption at every step of a write and the following read', async () => {
   const reached = new Set<string>();
   for (const seed of SEEDS) {
-    const { player, reader: tracker } = openRun(seed);
+    const { handle, player } = openRun(seed);
     for (const host of ['A2', 'C1'].slice(0, seed % 3)) player.executeAct(kill(host));
-    const steps = createStepper(player, tracker, () => {});
-    const now = (): LandingState => {
-      const [lifecycles, { mode }] = [tracker.current(), steps.controller];
-      const details = {
-        page: mode === 'page' ? lifecycles.page : null,
-        stepping: mode === 'write',
-      };
-      return deriveLandingState(player.view(), lifecycles, null, { ...details, selectedLsn: null });
-    };
-    for (let k = 0; k < 9; k++) {
-      steps.forward(now());
-      // A step may need two seeks: the first to where the replica receives the commit, and the
-      // second to the replica's page read.
-      for (let move = 0; move < 3; move++) await player.settled();
-      const landingState = now();
-      const { labels, reachedCount: count } = steps.stepProgress(landingState, true);
-      const name = labels[count - 1] ?? '';
-      const caption = steps.stepCaption(landingState);
+    const presenter = new LandingPresenter(handle);
+    presenter.setOptions({ isNarrow: true });
+    for (let k = 0; k < 9 && presenter.screen().steps?.action !== 'resume'; k++) {
+      await presenter.forward();
+      const screen = presenter.screen();
+      const name = screen.steps?.items.find(({ isCurrent }) => isCurrent)?.label ?? '';
       reached.add(name);
-      STEP_CHECKS[name]?.(
-        pictureOf(landingState, steps),
-        `${caption?.headline} ${caption?.detail}`,
-      );
+      STEP_CHECKS[name]?.(pictureOf(screen), `${screen.caption.headline} ${screen.caption.detail}`);
     }
   }
   expect([...reached].sort()).toEqual(Object.keys(STEP_CHECKS).sort());

@@ -3,33 +3,27 @@
  * group's six storage nodes and their write quorum, and lets the user kill nodes or step through a
  * write. It uses plain DOM, without React.
  *
- * `LandingPage` owns the elements, and repaints when the player changes. It derives a
- * `LandingState` from the cluster view, and passes that to `picture.ts` for drawing and to
- * `landing-caption.ts` for the caption. `playback-bar.ts` has the controls, and `start.ts` is the
- * entry point. Embeds reuse this page with a different `PageShell`.
+ * `LandingPage` owns the elements. It renders the `LandingScreen` that `landing-presenter.ts`
+ * computes, with `picture.ts` for the drawing and `playback-bar.ts` for the controls. `start.ts` is
+ * the entry point. Embeds reuse this page with a different `PageShell`.
  */
+
 import type { PlayerHandle } from '../../app/player/create-player.ts';
-import { describeEngineFault } from '../../app/player/engine-fault-text.ts';
-import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { PictureHost } from '../../graphics/host/picture-host.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
 import { type LandingLayout, layoutLanding } from '../../graphics/scene/landing/layout.ts';
 import type { Theme } from '../../graphics/scene/theme/palettes.ts';
-import { interventionsUpTo } from '../../scenario/run.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
-import { endOfInstant } from '../../sim/engine/time.ts';
 import { AutoFastForward } from './auto-fast-forward.ts';
 import { CaptionBox, type CaptionLink } from './caption-box.ts';
 import styles from './landing.module.css';
-import { landingCaption } from './landing-caption.ts';
-import { deriveLandingState, type LandingState } from './landing-state.ts';
+import { LandingPresenter } from './landing-presenter.ts';
+import type { LandingScreen } from './landing-screen.ts';
 import { createLandingPicture, type LandingHitTarget } from './picture.ts';
 import { LandingPlaybackBar } from './playback-bar.ts';
 import { QuorumSelect } from './quorum-select.ts';
-import type { RecordOriginCaption } from './stepping/origins.ts';
-import type { Stepper } from './stepping/stepping.ts';
 import { TimelineMarks } from './timeline-marks.ts';
 
 /**
@@ -87,14 +81,10 @@ export class LandingPage {
   /** An empty panel that the app fills with the guided story. */
   readonly #story = createElement('section', styles['story']);
   readonly #fade = createElement('div', styles['fade']);
-  readonly #tracker: LifecycleTracker;
+  readonly #presenter: LandingPresenter;
   readonly #marks: TimelineMarks;
   readonly #fastForward: AutoFastForward;
-  /** Loaded lazily when the user first steps through a write. */
-  #stepper: Stepper | null = null;
-  #selectedOrigin: (RecordOriginCaption & { readonly count: number }) | null = null;
-  #state: LandingState | null = null;
-  #fault: Error | null = null;
+  #renderedScreen: LandingScreen | null = null;
   #group: GroupId | null = null;
   readonly #openQuestions: PageShell['openQuestions'];
   /** True once the user has seen the cluster lose its write quorum. */
@@ -113,14 +103,15 @@ export class LandingPage {
     this.#container = container;
     this.#playerHandle = playerHandle;
     this.#openQuestions = openQuestions;
-    this.#tracker = new LifecycleTracker(player);
+    const presenter = new LandingPresenter(playerHandle, () => this.paint());
+    this.#presenter = presenter;
     this.#marks = new TimelineMarks(player);
     this.#fastForward = new AutoFastForward(player);
-    this.#quorumSelect = new QuorumSelect(player);
+    this.#quorumSelect = new QuorumSelect(player, (run) => void presenter.replaceRun(run));
     this.#bar = new LandingPlaybackBar(player, {
       play: () => (player.isPlaying() ? player.pause() : player.play()),
-      forward: () => void this.#step(),
-      back: () => this.#stepper?.controller.back(),
+      forward: () => void presenter.forward(),
+      back: () => void presenter.back(),
       openQuestions,
     });
     stage.setAttribute('aria-labelledby', 'headline');
@@ -141,7 +132,6 @@ export class LandingPage {
     stage.append(this.#quorumSelect.root, this.#story, this.#captionBox.root);
     this.#picture = createLandingPicture(this.#host.viewport.measure);
     this.#layout = this.#computeLayout();
-    player.subscribe(() => this.paint());
   }
 
   /**
@@ -203,94 +193,37 @@ export class LandingPage {
     this.#refresh();
   }
 
-  /**
-   * Returns the state at the current position. It is cached, and recomputing it also updates the
-   * caption and controls.
-   */
-  #currentState(): LandingState {
-    const { player } = this.#playerHandle;
-    const view = player.view();
-    const lifecycles = this.#tracker.current();
-    const cached = this.#state;
-    if (cached?.view === view && cached.lifecycles === lifecycles && this.#fault === player.fault())
-      return cached;
-    this.#fault = player.fault();
-    // A selected redo record's description applies only to the event at which it was selected.
-    if (this.#selectedOrigin?.count !== player.count()) this.#selectedOrigin = null;
-    const mode = this.#stepper?.controller.mode;
-    this.#state = deriveLandingState(view, lifecycles, this.#group, {
-      page: mode === 'page' ? lifecycles.page : null,
-      stepping: mode === 'write',
-      selectedLsn: this.#selectedOrigin?.lsn ?? null,
-    });
+  #captionLink({ link }: LandingScreen): CaptionLink | null {
+    if (link === 'undo') return ['Undo', () => void this.#presenter.undo()];
+    return link && this.#openQuestions && ['Continue with the questions', this.#openQuestions];
+  }
+
+  #renderControls(screen: LandingScreen): void {
     this.#quorumSelect.render(this.#layout);
-    if (this.#marks.refresh()) this.#bar.renderMarks(this.#marks.faults, this.#marks.commits);
-    this.#bar.renderSteps(this.#activeStepper()?.stepProgress(this.#state, this.#layout.narrow));
-    this.#renderCaption(this.#state);
-    return this.#state;
-  }
-
-  /**
-   * Returns the stepper while the user is stepping through a write or a read, and undefined
-   * otherwise.
-   */
-  #activeStepper(): Stepper | undefined {
-    return this.#stepper && this.#stepper.controller.mode !== 'play' ? this.#stepper : undefined;
-  }
-
-  #renderCaption(state: LandingState): void {
-    const { player } = this.#playerHandle;
-    const { quorumStatus } = state;
-    const step = this.#activeStepper()?.stepCaption(state);
-    if (this.#fault) {
-      const detail = describeEngineFault(this.#fault);
-      this.#captionBox.render({ headline: 'The simulation has stopped.', detail }, null);
-    } else if (this.#selectedOrigin) {
-      this.#captionBox.render(
-        { headline: this.#selectedOrigin.headline, detail: this.#selectedOrigin.statement },
-        null,
-      );
-    } else if (step) {
-      const open = step.isLast ? this.#openQuestions : null;
-      this.#captionBox.render(step, open && ['Continue with the questions', open]);
-    } else {
-      const now = player.position();
-      const interventions = interventionsUpTo(player.run(), now);
-      const canUndo = quorumStatus.reachable < quorumStatus.copies && player.canUndo();
-      const undo: CaptionLink | null = canUndo ? ['Undo', () => this.#undo()] : null;
-      const lostCommitCount = this.#tracker.lostCommitCount();
-      this.#captionBox.render(
-        landingCaption({
-          ...state,
-          interventions,
-          lostCommitCount,
-          isTouch: TOUCH_MEDIA_QUERY.matches,
-        }),
-        undo,
-      );
-    }
+    // The list of steps hides the timeline.
+    if (!screen.steps && this.#marks.refresh())
+      this.#bar.renderMarks(this.#marks.faults, this.#marks.commits);
+    this.#bar.renderSteps(screen.steps);
+    this.#captionBox.render(screen.caption, this.#captionLink(screen));
   }
 
   /** Paints the current state. Called for every frame in which something changes. */
   paint(): void {
     if (!this.#isShown) return;
-    const { player } = this.#playerHandle;
-    // Leave stepping mode here, not in the Play button's handler, because keyboard shortcuts and
-    // commands can also start playback.
-    if (player.state() === 'playing') this.#stepper?.controller.stopStepping();
-    const state = this.#currentState();
-    this.#fastForward.update(state.view);
+    const { player, stepper } = this.#playerHandle;
+    const screen = this.#presenter.screen();
+    if (screen !== this.#renderedScreen) this.#renderControls(screen);
+    this.#renderedScreen = screen;
+    const { moment } = screen;
+    this.#fastForward.update(moment.view);
     const layout = this.#layout;
-    const stepper = this.#activeStepper();
     const time = {
-      shownUs: player.shownUs(),
+      shownUs: stepper.isSeeking() ? moment.view.timeUs : player.shownUs(),
       rateUs: player.rateUs(),
       reducedMotion: this.#playerHandle.reducedMotion(),
     };
-    this.#host.show(({ theme }) =>
-      this.#picture(state.moment, layout, { ...time, theme }, stepper),
-    );
-    this.#hasSeenWritesStop ||= !state.quorumStatus.writesOk;
+    this.#host.show(({ theme }) => this.#picture(moment, layout, { ...time, theme }));
+    this.#hasSeenWritesStop ||= !moment.group.writesOk;
     this.#bar.render();
   }
 
@@ -299,63 +232,30 @@ export class LandingPage {
    * neither reading the story nor stepping through a write.
    */
   isReadyToAdvance(): boolean {
-    return this.#hasSeenWritesStop && this.#story.hidden === true && !this.#activeStepper();
+    return (
+      this.#hasSeenWritesStop &&
+      this.#story.hidden === true &&
+      !this.#playerHandle.stepper.isActive()
+    );
   }
 
   /** Leaves stepping mode and resumes playback, unless reduced motion is enabled. */
   stopStepping(): void {
-    const stepper = this.#activeStepper();
-    if (!stepper) return;
-    stepper.controller.stopStepping();
-    if (!this.#playerHandle.reducedMotion()) this.#playerHandle.player.play();
-    this.paint();
-  }
-
-  async #step(): Promise<void> {
-    const { createStepper } = await import('./stepping/stepping.ts');
-    this.#stepper ??= createStepper(this.#playerHandle.player, this.#tracker, () => {
-      this.#state = null;
-    });
-    this.#stepper.forward(this.#currentState());
-    this.paint();
-  }
-
-  /**
-   * Undoes the last action. If that was a change of quorum settings, the previous run is restored
-   * at the current time instead of at its start.
-   */
-  #undo(): void {
-    const { player } = this.#playerHandle;
-    const { timeUs } = player.position();
-    const { scenario } = player.run();
-    player.keepPlayingAcross(() => {
-      player.undo();
-      if (player.run().scenario !== scenario) player.seek(endOfInstant(timeUs));
-    });
+    const { player, stepper } = this.#playerHandle;
+    if (!stepper.isActive()) return;
+    stepper.stop();
+    if (!this.#playerHandle.reducedMotion()) player.play();
   }
 
   #onTargetClick(target: LandingHitTarget): void {
-    const { player } = this.#playerHandle;
-    if (target.action?.act) {
-      // If the user has reached the last step, leave stepping mode, because that step's caption
-      // would not show the effect of the act.
-      const isFinished = this.#activeStepper()?.stepCaption(this.#currentState())?.isLast;
-      player.executeAct(target.action.act);
-      if (isFinished) this.stopStepping();
-    } else if ('lsn' in target && this.#stepper) {
-      const origin = this.#stepper.describeRecordOrigin(
-        target,
-        this.#currentState().moment,
-        this.#tracker,
-      );
-      this.#selectedOrigin = { ...origin, count: player.count() };
-      this.#refresh();
-    }
+    if (target.action?.act) void this.#presenter.act(target.action.act);
+    else if ('lsn' in target) this.#presenter.showRecordOrigin(target);
   }
 
-  /** Discards the cached state and repaints. */
+  /** Repaints after a change of layout or display options. */
   #refresh(): void {
-    this.#state = null;
+    const isTouch = TOUCH_MEDIA_QUERY.matches;
+    this.#presenter.setOptions({ group: this.#group, isNarrow: this.#layout.narrow, isTouch });
     this.paint();
   }
 

@@ -10,16 +10,13 @@ import {
   hostsInSlotOrder,
 } from '../../graphics/scene/landing/landing-scene.ts';
 import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
+import { drawPage } from '../../graphics/scene/landing/page.ts';
 import { powerToggleTargets } from './hit-targets.ts';
-import type { RecordOriginTarget } from './stepping/origins.ts';
-import type { Stepper } from './stepping/stepping.ts';
+import { type RecordOriginTarget, recordOriginTargets } from './record-origins.ts';
 
 export type LandingHitTarget = HitTarget | RecordOriginTarget;
 
-/**
- * Returns a function that renders the landing page's picture and its hit targets. Pass `steps` only
- * while the user is stepping through a write or a read.
- */
+/** Returns a function that renders the landing page's picture and its hit targets. */
 export function createLandingPicture(measure: MeasureText) {
   const { frame } = createLandingScene(measure);
   let cached: Pick<Picture<LandingHitTarget>, 'hitTargets' | 'description'> = { hitTargets: [] };
@@ -27,12 +24,11 @@ export function createLandingPicture(measure: MeasureText) {
     moment: LandingMoment,
     layout: LandingLayout,
     displayOptions: LandingDisplayOptions,
-    steps?: Pick<Stepper, 'recordOriginTargets' | 'drawPage'>,
   ): Picture<LandingHitTarget> => {
-    const rendered = frame(moment, layout, displayOptions, steps?.drawPage);
+    const rendered = frame(moment, layout, displayOptions, drawPage);
     if (rendered.dirty.actors) {
       const hosts = hostsInSlotOrder(moment);
-      const originHits = steps?.recordOriginTargets(moment, layout) ?? [];
+      const originHits = moment.stepping || moment.page ? recordOriginTargets(moment, layout) : [];
       const hitTargets = [...powerToggleTargets(moment, hosts, layout, measure), ...originHits];
       cached = { hitTargets, description: describeLandingScene(moment, hosts) };
     }

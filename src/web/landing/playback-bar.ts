@@ -6,9 +6,10 @@ import {
   createSvg,
   setText,
 } from '../../graphics/host/dom.ts';
+import type { StepListItem } from '../../lessons/stepping/step-list.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import styles from './landing.module.css';
-import type { StepProgress } from './stepping/stepping.ts';
+import type { StepControls } from './landing-screen.ts';
 
 /**
  * The minimum length of the timeline, in events. The timeline is always slightly longer than the
@@ -40,6 +41,24 @@ export interface PlaybackBarCallbacks {
 
 const buttonClass = (isPrimary: boolean): string =>
   `${styles['button']} ${styles['wide']} ${styles[isPrimary ? 'filled' : 'line']}`;
+
+/** On a small screen, a longer list labels only its current step. */
+const MAX_LABELED_STEPS = 5;
+
+function stepButtonContent(steps: StepControls | null): readonly (string | Node)[] {
+  if (!steps) return ['Step through a write'];
+  return steps.action === 'remedy'
+    ? [createIcon('power'), steps.label]
+    : [steps.label, createIcon('next')];
+}
+
+function createStepItem({ label, state, isCurrent }: StepListItem): HTMLElement {
+  const item = createElement('li', undefined, label);
+  item.dataset['state'] = state;
+  if (isCurrent) item.ariaCurrent = 'step';
+  if (state === 'stuck') item.ariaLabel = `${label} (stuck)`;
+  return item;
+}
 
 /**
  * The play button, step controls, timeline and clock. The timeline spaces events evenly, regardless
@@ -110,26 +129,20 @@ export class LandingPlaybackBar {
   /**
    * Renders the step controls. While the user is stepping, the list of steps replaces the timeline.
    */
-  renderSteps(steps: StepProgress | undefined): void {
-    const key = JSON.stringify(steps ?? null);
+  renderSteps(steps: StepControls | null): void {
+    const key = JSON.stringify(steps);
     if (key === this.#stepsKey) return;
     this.#stepsKey = key;
-    const { labels = [], reachedCount = 0, nextLabel, status = 'done' } = steps ?? {};
-    this.root.toggleAttribute('data-stepping', steps !== undefined);
+    const { items = [], action, canGoBack } = steps ?? {};
+    this.root.toggleAttribute('data-stepping', steps !== null);
     this.#backButton.hidden = this.#stepList.hidden = !steps;
-    this.#stepButton.replaceChildren(
-      ...(nextLabel ? [nextLabel, createIcon('next')] : ['Step through a write']),
-    );
-    this.#stepButton.ariaDisabled = String(status === 'stuck');
-    this.#stepButton.className = `${buttonClass(status === 'ready')} ${styles['step']}`;
-    this.#questionsButton.className = buttonClass(status !== 'ready');
-    const items = labels.map((name, k) => {
-      const item = createElement('li', undefined, name);
-      item.dataset['state'] = k < reachedCount ? 'reached' : 'ahead';
-      if (k === reachedCount - 1) item.ariaCurrent = 'step';
-      return item;
-    });
-    this.#stepList.replaceChildren(...items);
+    this.#backButton.ariaDisabled = String(!canGoBack);
+    this.#stepButton.replaceChildren(...stepButtonContent(steps));
+    const isPrimary = action === 'step' || action === 'remedy' || action === 'write';
+    this.#stepButton.className = `${buttonClass(isPrimary)} ${styles['step']}`;
+    this.#questionsButton.className = buttonClass(!isPrimary);
+    this.#stepList.toggleAttribute('data-long', items.length > MAX_LABELED_STEPS);
+    this.#stepList.replaceChildren(...items.map(createStepItem));
   }
 
   render(): void {

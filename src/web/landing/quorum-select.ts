@@ -2,28 +2,8 @@ import type { RunPlayer } from '../../app/run/run-player.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
 import type { Run } from '../../scenario/run.ts';
-import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
-import { endOfInstant } from '../../sim/engine/time.ts';
 import styles from './landing.module.css';
-
-type QuorumConfig = Pick<ClusterConfig, 'quorumModel' | 'mutations'>;
-
-/** The write quorums that the user can choose from. */
-const QUORUM_OPTIONS: readonly (readonly [label: string, rule: QuorumConfig])[] = [
-  ['4 of 6 (Aurora)', { quorumModel: '4/6', mutations: [] }],
-  ['3 of 6', { quorumModel: '4/6', mutations: ['three-writes'] }],
-  ['6 of 6', { quorumModel: '6/6', mutations: [] }],
-  ['2 of 3', { quorumModel: '2/3', mutations: [] }],
-];
-
-const matchesQuorum = (config: QuorumConfig, { quorumModel, mutations }: QuorumConfig): boolean =>
-  config.quorumModel === quorumModel &&
-  config.mutations.includes('three-writes') === mutations.includes('three-writes');
-
-const withQuorum = (run: Run, rule: QuorumConfig): Run => ({
-  ...run,
-  scenario: { ...run.scenario, config: { ...run.scenario.config, ...rule } },
-});
+import { matchesQuorum, QUORUM_OPTIONS, withQuorum } from './quorum-rules.ts';
 
 /**
  * A dropdown over the number at the center of the picture. Choosing a write quorum replays the run
@@ -35,18 +15,14 @@ export class QuorumSelect {
   #renderedConfig: unknown = null;
   #layout: LandingLayout | null = null;
 
-  constructor(player: RunPlayer) {
+  constructor(player: RunPlayer, replaceRun: (run: Run) => void) {
     this.#player = player;
     this.root.ariaLabel = 'Write quorum';
     this.root.append(...QUORUM_OPTIONS.map(([label], k) => new Option(label, String(k))));
-    this.root.addEventListener('change', () => this.#select(Number(this.root.value)));
-  }
-
-  #select(k: number): void {
-    const rule = QUORUM_OPTIONS[k]?.[1];
-    if (!rule) return;
-    const player = this.#player;
-    player.replaceRun(withQuorum(player.run(), rule), endOfInstant(player.position().timeUs));
+    this.root.addEventListener('change', () => {
+      const rule = QUORUM_OPTIONS[Number(this.root.value)]?.[1];
+      if (rule) replaceRun(withQuorum(player.run(), rule));
+    });
   }
 
   /** Positions the dropdown over the number and selects the run's current quorum. */

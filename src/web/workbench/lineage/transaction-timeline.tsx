@@ -1,10 +1,10 @@
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
 import {
+  FAILURE_LABELS,
   type SegmentAck,
   TRACE_STAGE_TITLES,
   type TraceStageKind,
-  type TransactionFailure,
   type TransactionTrace,
 } from '../../../app/tracing/transaction-trace.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
@@ -40,12 +40,6 @@ export function TransactionTimeline({ txn }: { readonly txn: TxnId }) {
       return <TimelineStages lifecycle={lookup.trace} />;
   }
 }
-
-const FAILURE_LABELS: Readonly<Record<TransactionFailure, string>> = {
-  'rolled back': 'Rolled back: later redo records undo its changes',
-  lost: 'Lost when the writer failed, and never reported as committed',
-  'no reply': 'The writer failed before it could reply to the client',
-};
 
 function TimelineStages({ lifecycle }: { readonly lifecycle: TransactionTrace }) {
   const { txn, session, records, acks, stages, failure } = lifecycle;

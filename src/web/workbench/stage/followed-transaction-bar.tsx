@@ -1,5 +1,6 @@
 import { Check, X } from 'lucide-react';
 import {
+  FAILURE_LABELS,
   TRACE_STAGE_TITLES,
   type TraceStage,
   type TraceStageKind,
@@ -36,6 +37,7 @@ const EMPTY_PROGRESS = {
     }),
   ),
   currentStage: null,
+  failure: null,
 };
 
 /**
@@ -45,7 +47,8 @@ const EMPTY_PROGRESS = {
 export function FollowedTransactionBar({ txn }: { readonly txn: TxnId }) {
   const { store } = usePage();
   const lookup = useTransactionHistory(txn);
-  const { stages, currentStage } = lookup?.kind === 'found' ? lookup.trace : EMPTY_PROGRESS;
+  const { stages, currentStage, failure } =
+    lookup?.kind === 'found' ? lookup.trace : EMPTY_PROGRESS;
   const startUs = stages.find(({ doneAt }) => doneAt !== null)?.doneAt?.timeUs ?? null;
   return (
     <section className={styles['strip']} aria-label={`Following transaction ${txn}`}>
@@ -59,14 +62,21 @@ export function FollowedTransactionBar({ txn }: { readonly txn: TxnId }) {
         </button>
       </p>
       <ol className={styles['stages']} tabIndex={0}>
-        {stages.map((stage) => (
-          <StageButton
-            key={stage.kind}
-            stage={stage}
-            isCurrent={stage.kind === currentStage}
-            startUs={startUs}
-          />
-        ))}
+        {stages
+          .filter(({ done }) => done || !failure)
+          .map((stage) => (
+            <StageButton
+              key={stage.kind}
+              stage={stage}
+              isCurrent={stage.kind === currentStage}
+              startUs={startUs}
+            />
+          ))}
+        {failure ? (
+          <li className={styles['outcome']} aria-current="step">
+            {FAILURE_LABELS[failure]}
+          </li>
+        ) : null}
       </ol>
       <IconButton
         label="Stop following"

@@ -1,9 +1,8 @@
-import type { WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
+import { WRITE_STAGES, type WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
 import type { LoopRange } from '../../../app/run/playback-bounds.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { comparePositions, type Micros } from '../../../sim/engine/time.ts';
-import { isLifecycleComplete } from '../../landing/lifecycle-stages.ts';
 
 /**
  * The fastest playback rate (simulated microseconds per second) at which a single write can still
@@ -45,7 +44,7 @@ export async function suggestVideoTimeRange(
     lastIntervention && lastIntervention.at.timeUs > earliestUs
       ? lastIntervention.at.timeUs
       : startUs;
-  const endsNow = isFast || (isRecent && isLifecycleComplete(write));
+  const endsNow = isFast || (isRecent && isCommitted(write));
   const endUs = endsNow
     ? now.timeUs
     : await findNextCommitUs(offscreen, player, COMMIT_TIMEOUT_S * rateUs);
@@ -55,8 +54,10 @@ export async function suggestVideoTimeRange(
   };
 }
 
+const isCommitted = ({ stages }: WriteLifecycle): boolean => stages.length === WRITE_STAGES.length;
+
 const finishedBefore = (write: WriteLifecycle, beforeUs: Micros): boolean =>
-  isLifecycleComplete(write) && (write.stages.at(-1)?.timeUs ?? 0) < beforeUs;
+  isCommitted(write) && (write.stages.at(-1)?.timeUs ?? 0) < beforeUs;
 
 /**
  * Returns the time of the next commit, capped at `timeoutUs` after the current time. If no commit

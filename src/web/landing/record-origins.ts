@@ -1,20 +1,17 @@
-import {
-  findRecordSource,
-  findStatementForRecord,
-} from '../../../analysis/history/record-origin.ts';
-import type { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
-import type { HitTarget } from '../../../graphics/scene/drawing/picture.ts';
-import type { LandingMoment } from '../../../graphics/scene/landing/landing-moment.ts';
+import { findRecordSource, findStatementForRecord } from '../../analysis/history/record-origin.ts';
+import type { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
+import type { HitTarget } from '../../graphics/scene/drawing/picture.ts';
+import type { LandingMoment } from '../../graphics/scene/landing/landing-moment.ts';
 import {
   recentLsnsOf,
   segmentCardRect,
   segmentsInSlotOrder,
-} from '../../../graphics/scene/landing/landing-scene.ts';
-import type { LandingLayout } from '../../../graphics/scene/landing/layout.ts';
-import { cardLogRect } from '../../../graphics/scene/landing/node-card.ts';
-import { pageRect, rowRects } from '../../../graphics/scene/landing/page.ts';
-import type { SegmentView } from '../../../sim/aurora/view/view.ts';
-import type { Lsn } from '../../../sim/database/ids.ts';
+} from '../../graphics/scene/landing/landing-scene.ts';
+import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
+import { cardLogRect } from '../../graphics/scene/landing/node-card.ts';
+import { pageRect, rowRects } from '../../graphics/scene/landing/page.ts';
+import type { SegmentView } from '../../sim/aurora/view/view.ts';
+import type { Lsn } from '../../sim/database/ids.ts';
 
 /**
  * A row or a segment's log that the user can click to see where its latest redo record came from.

@@ -1,0 +1,147 @@
+/** Moves the player to the start of the request that the stepper follows next. */
+
+// Reading a row back sends a query to the replica, whose rules are loaded lazily.
+import '../../scenario/acts/load-rules.ts';
+import {
+  followWrite,
+  startWrite,
+  type WriteLifecycle,
+  writeOutcome,
+} from '../../analysis/history/write-lifecycle.ts';
+import { deepEqual } from '../../scenario/json-values.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { Lsn } from '../../sim/database/ids.ts';
+import { comparePositions, millis, seconds } from '../../sim/engine/time.ts';
+import { findInstanceView } from '../../status/components/nodes.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import { findRowUncachedOnReplica } from '../selectors/uncached-row.ts';
+
+/** Bounds a look-ahead in a busy cluster. */
+const MAX_SEARCH_EVENTS = 20_000;
+const MAX_WAIT_FOR_WRITE_US = seconds(2);
+const MAX_WAIT_FOR_READ_US = millis(50);
+
+/** Yields the events of a copy of the run, in which `act` replaces all future acts. */
+function* eventsAhead(
+  player: RunPlayer,
+  spanUs: number,
+  act: Act | null = null,
+): Generator<AuroraEvent> {
+  const fork = player.fork(act);
+  const endUs = player.position().timeUs + spanUs;
+  for (let left = MAX_SEARCH_EVENTS; left > 0; left--) {
+    const event = fork.step();
+    if (!event || event.timeUs > endUs) return;
+    yield event;
+  }
+}
+
+/** Returns the event in which the latest write that matches `test` began, up to the playhead. */
+export function findLatestWrite(
+  player: RunPlayer,
+  test: (write: WriteLifecycle) => boolean,
+  oldestCount = player.cachedRange().from,
+): AuroraEvent | null {
+  for (let count = player.count(); count >= oldestCount; count--) {
+    const event = player.eventAt(count);
+    const write = event && startWrite(event);
+    if (write && test(write)) return event;
+  }
+  return null;
+}
+
+/** A search is `canceled` if the user plays, seeks or leaves while it runs. */
+export type SearchResult = 'found' | 'none' | 'canceled';
+
+/** Seeks to the first event that matches. If there is none, returns to where it started. */
+async function seekTo(
+  player: RunPlayer,
+  spanUs: number,
+  test: (event: AuroraEvent) => boolean,
+): Promise<SearchResult> {
+  const from = player.position();
+  let isFound = false;
+  player.seekUntil(from.timeUs + spanUs, (event) => {
+    isFound = test(event);
+    return isFound;
+  });
+  if (!(await player.settled())) return 'canceled';
+  if (isFound) return 'found';
+  player.seek(from);
+  return (await player.settled()) ? 'none' : 'canceled';
+}
+
+/**
+ * True if the write that starts at the playhead would be a poor example: it changes no row, or it
+ * went to a replaced writer and is about to be sent again.
+ */
+function isWorthSkipping(player: RunPlayer): boolean {
+  const first = player.eventAt(player.count());
+  let write = first && startWrite(first);
+  for (const event of eventsAhead(player, MAX_WAIT_FOR_WRITE_US)) {
+    if (!write) break;
+    write = followWrite(write, event);
+    const second = write.steps[1];
+    if (second) return second.kind === 'asked' || writeOutcome(write) === 'unchanged';
+  }
+  return false;
+}
+
+const MAX_SKIPPED_WRITES = 10;
+
+/** Moves to the start of the next write. */
+export async function seekToNextWrite(player: RunPlayer): Promise<SearchResult> {
+  const seekToWrite = () => seekTo(player, MAX_WAIT_FOR_WRITE_US, (event) => !!startWrite(event));
+  let result = await seekToWrite();
+  if (result === 'none') return submitWrite(player) ? seekToWrite() : result;
+  for (
+    let left = MAX_SKIPPED_WRITES;
+    left > 0 && result === 'found' && isWorthSkipping(player);
+    left--
+  )
+    result = await seekToWrite();
+  return result === 'canceled' ? result : 'found';
+}
+
+/** Submits a write in a run without a workload. Returns false if no client could send it. */
+function submitWrite(player: RunPlayer): boolean {
+  const act: Act = { op: 'write', count: 1 };
+  for (const event of eventsAhead(player, MAX_WAIT_FOR_WRITE_US, act)) {
+    if (!startWrite(event)) continue;
+    player.intervene(act);
+    return true;
+  }
+  return false;
+}
+
+/**
+ * Waits for a commit to reach a replica, reads a changed row there, and moves to the resulting page
+ * request.
+ */
+export async function seekToReadBack(player: RunPlayer, commitLsn: Lsn): Promise<SearchResult> {
+  const row = findRowUncachedOnReplica(player);
+  if (!row) return 'none';
+  const { replica, readAct: act } = row;
+  if ((findInstanceView(player.view(), replica)?.readPoint ?? 0) < commitLsn) {
+    const seesCommit = ({ notes }: AuroraEvent): boolean =>
+      notes.some(
+        (note) => note.type === 'read-view' && note.replica === replica && note.to >= commitLsn,
+      );
+    const result = await seekTo(player, MAX_WAIT_FOR_READ_US, seesCommit);
+    if (result !== 'found') return result;
+  }
+  // After stepping back, the read and the kills during it are still part of the run.
+  const isRecorded = player
+    .run()
+    .interventions.some(
+      (each) => comparePositions(each.at, player.position()) === 0 && deepEqual(each.act, act),
+    );
+  if (!isRecorded) player.intervene(act);
+  if (!(await player.settled())) return 'canceled';
+  return seekTo(player, MAX_WAIT_FOR_READ_US, ({ notes }) =>
+    notes.some(
+      (note) => note.type === 'page-requested' && note.instance === replica && !note.hedged,
+    ),
+  );
+}

@@ -1,0 +1,193 @@
+/**
+ * Follows one write or read, and moves the player between its steps. A step is a milestone of the
+ * request, a kill or restart by the user, or the moment at which the request gets stuck. The
+ * follower finds that moment by running a copy of the simulation ahead, so it needs no rules of its
+ * own about quorums.
+ */
+import { positionOf, type WithSteps } from '../../analysis/history/step.ts';
+import { stepActKind } from '../../lessons/stepping/acts.ts';
+import type { StepMoment } from '../../lessons/stepping/step-moment.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+import {
+  comparePositions,
+  endOfInstant,
+  type Position,
+  START_POSITION,
+  seconds,
+} from '../../sim/engine/time.ts';
+import { classifyWriter } from '../../status/cluster/classify.ts';
+import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
+import type { ClusterStatus } from '../../status/cluster/status-types.ts';
+import { lastWrittenGroupId } from '../../status/components/groups.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import { type ActStep, actSteps } from './act-steps.ts';
+import { RequestHistory } from './request-history.ts';
+import type { RequestKind } from './request-kinds.ts';
+
+/** A request is stuck after this long without progress. Restarts and all retries take less. */
+const STUCK_AFTER_US = seconds(1.5);
+/** Bounds the look-ahead in a busy cluster, because it runs while the screen is drawn. */
+const MAX_LOOKAHEAD_EVENTS = 20_000;
+/** The longest wait for a failover. It covers the creation of an instance. */
+const MAX_FAILOVER_US = seconds(600);
+
+/** Where the next step is if the user does nothing. A `distant` one has to be found by seeking. */
+type NextStep = Position | 'distant' | 'stuck' | 'finished';
+
+const isBefore = (a: Position, b: Position): boolean => comparePositions(a, b) < 0;
+
+export class RequestFollower<Request extends WithSteps> {
+  readonly #player: RunPlayer;
+  readonly #kind: RequestKind<Request>;
+  readonly #history: RequestHistory<Request>;
+  #moment: StepMoment<Request> | null = null;
+  #next: NextStep = 'finished';
+  /** The inputs from which `#next` was computed. */
+  #nextInputs: readonly unknown[] = [];
+
+  constructor(player: RunPlayer, kind: RequestKind<Request>, startCount: number) {
+    this.#player = player;
+    this.#kind = kind;
+    this.#history = new RequestHistory(player, kind, startCount);
+  }
+
+  /** Returns the state at the playhead, or null if the request has not started there. */
+  moment(): StepMoment<Request> | null {
+    const view = this.#player.view();
+    const request = this.#history.current();
+    if (!request) return null;
+    const last = this.#lastIntervention();
+    const act = last && this.#isJustApplied(last, request) ? last.act : null;
+    if (this.#moment?.view === view && this.#moment.act === act) return this.#moment;
+    const group =
+      view.groups[this.#kind.groupOf(request) ?? lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
+    if (!group) throw new Error('the volume has no protection group');
+    const status = describeClusterStatus(view, this.#player.run().scenario.config.detection, group);
+    const awaitsFailover = this.#awaitsFailover(status);
+    const inputs = [request, last, awaitsFailover];
+    if (inputs.some((input, k) => input !== this.#nextInputs[k])) {
+      this.#nextInputs = inputs;
+      this.#next = this.#kind.isFinished(request)
+        ? 'finished'
+        : this.#lookAhead(request, awaitsFailover);
+    }
+    this.#moment = { request, view, group, status, act, isStuck: this.#next === 'stuck' };
+    return this.#moment;
+  }
+
+  #lastIntervention(): Intervention | undefined {
+    const now = this.#player.position();
+    return this.#player.run().interventions.findLast(({ at }) => isBefore(at, now));
+  }
+
+  #isJustApplied({ at, act }: Intervention, { steps }: Request): boolean {
+    const isDuringRequest = !isBefore(at, steps[0]?.at ?? at);
+    return isDuringRequest && at.timeUs === this.#player.position().timeUs && !!stepActKind(act);
+  }
+
+  #awaitsFailover(status: ClusterStatus | null): boolean {
+    const { state, instance } = classifyWriter(this.#player.view());
+    const isMissing =
+      state === 'unavailable' || state === 'restarting' || instance?.isolated === true;
+    return this.#kind.needsWriter && isMissing && status?.isWaiting === true;
+  }
+
+  /** Finds the next milestone or, if there is none, the last progress before the request stalls. */
+  #lookAhead(start: Request, awaitsFailover: boolean): NextStep {
+    const fork = this.#player.fork(null);
+    let request = start;
+    let lastProgress: Position | null = null;
+    const startUs = fork.position.timeUs;
+    for (let left = MAX_LOOKAHEAD_EVENTS; left > 0; left--) {
+      const event = fork.step();
+      if (!event || event.timeUs > (lastProgress?.timeUs ?? startUs) + STUCK_AFTER_US) break;
+      const next = this.#kind.follow(request, event);
+      if (next.steps !== start.steps) return positionOf(event);
+      if (next !== request) lastProgress = positionOf(event);
+      request = next;
+    }
+    return awaitsFailover ? 'distant' : (lastProgress ?? 'stuck');
+  }
+
+  #actSteps(): readonly ActStep[] {
+    return actSteps(this.#player.run(), this.moment()?.request.steps[0]?.at ?? START_POSITION);
+  }
+
+  /** Returns the next kill or restart that the user applied before stepping back. */
+  #upcomingAct(): ActStep | undefined {
+    const now = this.#player.position();
+    return this.#actSteps().find(({ before }) => !isBefore(before, now));
+  }
+
+  /** True once the request has its outcome and no step remains. */
+  isAtEnd(): boolean {
+    const hasActNow = this.#upcomingAct()?.before.timeUs === this.#player.position().timeUs;
+    return this.#next === 'finished' && !hasActNow;
+  }
+
+  /** True if the playhead is between the request's start and the instant of its outcome. */
+  containsPlayhead(): boolean {
+    const last = this.moment()?.request.steps.at(-1);
+    return (
+      !!last && (this.#next !== 'finished' || last.at.timeUs === this.#player.position().timeUs)
+    );
+  }
+
+  /** Applies acts as one undo step, without advancing time. */
+  apply(acts: readonly Act[]): void {
+    const at = this.#player.position();
+    this.#player.interveneAll(
+      acts.map((act) => ({ at, act })),
+      endOfInstant(at.timeUs),
+    );
+  }
+
+  /** Moves to the next step. A distant step is not animated. */
+  async forward(): Promise<void> {
+    const player = this.#player;
+    const steps = this.moment()?.request.steps;
+    const [act, next, now] = [this.#upcomingAct(), this.#next, player.position()];
+    const isMilestone = (event: AuroraEvent): boolean =>
+      this.#history.after(event)?.steps !== steps;
+    if (act?.before.timeUs === now.timeUs) player.seek(act.after);
+    else if (next === 'distant')
+      player.seekUntil(act?.before.timeUs ?? now.timeUs + MAX_FAILOVER_US, isMilestone);
+    else if (typeof next === 'string') return;
+    else if (act && isBefore(act.before, next)) player.seek(act.after);
+    else player.stepTo((event) => isMilestone(event) || !isBefore(event, next));
+    await player.settled();
+  }
+
+  /**
+   * Returns the earlier steps, latest first. The moment before a restart is a step only if the
+   * request was stuck there, which is not known until the player is back at it.
+   */
+  #earlierSteps(): readonly { readonly at: Position; readonly ifStuck?: true }[] {
+    const now = this.#player.position();
+    const steps = this.moment()?.request.steps ?? [];
+    const endUs = this.#next === 'finished' ? (steps.at(-1)?.at.timeUs ?? 0) : Infinity;
+    const acts = this.#actSteps().filter(({ before }) => before.timeUs <= endUs);
+    const isPartOfAct = (at: Position): boolean =>
+      acts.some(({ before, after }) => isBefore(before, at) && !isBefore(after, at));
+    return [
+      ...steps.filter(({ at }) => !isPartOfAct(at)),
+      ...acts.map(({ after }) => ({ at: after })),
+      ...acts.map(({ before }) => ({ at: before, ifStuck: true as const })),
+    ]
+      .filter(({ at }) => isBefore(at, now))
+      .sort((a, b) => comparePositions(b.at, a.at));
+  }
+
+  hasEarlierStep(): boolean {
+    return this.#earlierSteps().length > 0;
+  }
+
+  /** Moves to the latest step before the playhead. */
+  async back(): Promise<void> {
+    for (const { at, ifStuck } of this.#earlierSteps()) {
+      this.#player.seek(at);
+      if (!(await this.#player.settled()) || !ifStuck || this.moment()?.isStuck) return;
+    }
+  }
+}

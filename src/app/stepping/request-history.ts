@@ -1,0 +1,82 @@
+import { positionOf, type WithSteps } from '../../analysis/history/step.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import { comparePositions, type Position } from '../../sim/engine/time.ts';
+import { hasSameScenarioAndSeed, positionOfDivergence } from '../run/run-history.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import type { RequestKind } from './request-kinds.ts';
+
+interface Version<Request> {
+  readonly count: number;
+  readonly at: Position;
+  readonly request: Request;
+}
+
+/**
+ * Records every state of the request that starts at one event. A failover spans up to 100,000
+ * events, so they are read once and not again for each step back.
+ */
+export class RequestHistory<Request extends WithSteps> {
+  readonly #player: RunPlayer;
+  readonly #kind: RequestKind<Request>;
+  readonly #startCount: number;
+  #run: Run;
+  #versions: Version<Request>[] = [];
+  #readCount: number;
+  /** True if later events cannot matter: the request has ended, or never started. */
+  #isClosed = false;
+
+  constructor(player: RunPlayer, kind: RequestKind<Request>, startCount: number) {
+    this.#player = player;
+    this.#kind = kind;
+    this.#startCount = startCount;
+    this.#readCount = startCount - 1;
+    this.#run = player.run();
+  }
+
+  /** Returns the request as of the playhead, or null if it has not started there. */
+  current(): Request | null {
+    this.#discardOutdated();
+    const count = this.#player.count();
+    while (!this.#isClosed && this.#readCount < count) {
+      const event = this.#player.eventAt(this.#readCount + 1);
+      if (!event) break;
+      this.after(event);
+    }
+    return this.#at(count);
+  }
+
+  /** Returns the request as of an event. Events beyond the playhead must be passed in order. */
+  after(event: AuroraEvent): Request | null {
+    if (!this.#isClosed && event.count === this.#readCount + 1) this.#read(event);
+    return this.#at(event.count);
+  }
+
+  #at(count: number): Request | null {
+    return this.#versions.findLast((version) => version.count <= count)?.request ?? null;
+  }
+
+  #read(event: AuroraEvent): void {
+    this.#readCount = event.count;
+    const last = this.#versions.at(-1);
+    // A kill in the instant of the outcome still belongs to the request.
+    this.#isClosed = !!last && this.#kind.isFinished(last.request) && event.timeUs > last.at.timeUs;
+    if (this.#isClosed) return;
+    const request = last ? this.#kind.follow(last.request, event) : this.#kind.start(event);
+    if (!request) this.#isClosed = true;
+    else if (request !== last?.request)
+      this.#versions.push({ count: event.count, at: positionOf(event), request });
+  }
+
+  #discardOutdated(): void {
+    const [before, run] = [this.#run, this.#player.run()];
+    if (run === before) return;
+    const changedAt = positionOfDivergence(before, run);
+    this.#versions = hasSameScenarioAndSeed(before, run)
+      ? this.#versions.filter(({ at }) => !changedAt || comparePositions(at, changedAt) <= 0)
+      : [];
+    this.#run = run;
+    this.#readCount = this.#versions.at(-1)?.count ?? this.#startCount - 1;
+    this.#isClosed = false;
+  }
+}

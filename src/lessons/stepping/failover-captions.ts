@@ -1,0 +1,191 @@
+/** The captions of a write whose writer has failed, from the crash to the write's outcome. */
+import {
+  responsibleInstance,
+  type WriteLifecycle,
+  writeOutcome,
+} from '../../analysis/history/write-lifecycle.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
+import { findFailoverTarget } from '../../status/cluster/failover-target.ts';
+import { instanceDisplayName } from '../../status/cluster/suggested-actions.ts';
+import { findInstanceView, isNodeRestarting } from '../../status/components/nodes.ts';
+import { findOutageZone } from '../../status/components/zones.ts';
+import { capitalize, spellCount, spellNumber } from '../../text/format.ts';
+import { describeActResult } from './acts.ts';
+import { hasNoWriter } from './remedy.ts';
+import { describeHosts, failedHosts, type StepCaption, type WriteMoment } from './step-moment.ts';
+import { progressInGroup } from './write-acks.ts';
+
+const wasSent = ({ groups, commitLsn }: WriteLifecycle): boolean =>
+  groups.some(({ isSent, lastLsn }) => isSent && lastLsn === commitLsn);
+
+/** Says where the write's records were when its writer failed. */
+function describeRecords(moment: WriteMoment): string {
+  const { request: write } = moment;
+  if (!write.isAccepted) return 'The client keeps retrying its statement.';
+  if (write.recovery) return 'Recovery has to run again.';
+  if (write.reply?.problem === null) return 'This write is already committed.';
+  if (write.isDurable) return 'This write is durable, but its client has no reply yet.';
+  if (!wasSent(write)) return 'This write was still in the writer’s memory.';
+  const stored = progressInGroup(moment)?.stored.length ?? 0;
+  return stored === 0
+    ? 'This write’s redo records were sent, but none is on disk yet.'
+    : `This write is on ${spellCount(stored, 'disk')}, without a write quorum of acks.`;
+}
+
+function describeSuccessor({ view, request }: WriteMoment): string {
+  const writer = findInstanceView(view, responsibleInstance(request));
+  if (writer && isNodeRestarting(writer)) return 'Recovery starts once an instance is ready.';
+  const target = findFailoverTarget(view);
+  return target ? `${target.id} can take over.` : 'No read replica can take over.';
+}
+
+function writerDownCaption(moment: WriteMoment): StepCaption {
+  const { view, request: write } = moment;
+  const id = responsibleInstance(write);
+  const zone = findOutageZone(view, id);
+  const name = id === write.instance ? 'The writer' : `The new writer, ${id},`;
+  const state = findInstanceView(view, id)?.refusedBy ? 'fenced' : 'down';
+  return {
+    headline: zone
+      ? `${name} ran in Availability Zone ${zone}, so it is down too.`
+      : `${name} is ${state}.`,
+    detail: `${describeRecords(moment)} ${describeSuccessor(moment)}`,
+  };
+}
+
+function takeoverCaption({ request: write, group }: WriteMoment): StepCaption {
+  const id = responsibleInstance(write);
+  const name = capitalize(instanceDisplayName(id));
+  const error = write.reply?.lost
+    ? 'The client got an error, so the outcome is unknown to it. '
+    : '';
+  return {
+    headline:
+      id === write.instance
+        ? `${name} is back, and starts recovery.`
+        : `Failover: ${id} becomes the new writer.`,
+    detail: `${error}${name} asks a read quorum (${minQuorumSize(group.read)} of ${group.copies}) where the log ends.`,
+  };
+}
+
+function recoveryCaption({ request: { recovery } }: WriteMoment): StepCaption {
+  return {
+    headline: `Recovery sets the volume durable LSN (VDL) to ${recovery?.vdl}.`,
+    detail: `${capitalize(spellCount(recovery?.replied.length ?? 0, 'segment'))} replied. Redo records up to the VDL are kept, and any above it are annulled.`,
+  };
+}
+
+function outcomeCaption({ request: write }: WriteMoment): StepCaption {
+  const found = `Recovery found every redo record up to the write’s commit record, ${write.commitLsn}.`;
+  switch (writeOutcome(write)) {
+    case 'committed':
+      return { headline: 'The committed write survived the crash.', detail: found };
+    case 'survived':
+      return {
+        headline: `The write survived, although its client got ${write.reply ? 'an error' : 'no reply'}.`,
+        detail: `${found} A retry would run it twice.`,
+      };
+    case 'commit-lost':
+      return {
+        headline: 'The write is lost, although it was committed.',
+        detail: 'Recovery’s read quorum did not include a node of the write quorum.',
+      };
+    default:
+      return {
+        headline: 'The write is lost, but it was never acknowledged.',
+        detail: wasSent(write)
+          ? `Recovery found no complete log up to its commit record, ${write.commitLsn}. The row keeps its old value.`
+          : 'No commit record ever left the writer, so the row keeps its old value.',
+      };
+  }
+}
+
+function stuckCaption(moment: WriteMoment): StepCaption {
+  const { request: write, group, status } = moment;
+  const failed = failedHosts(moment);
+  if (hasNoWriter(moment) || failed.length === 0)
+    return {
+      headline: `${write.isConfirmed ? 'Failover' : 'This write'} is stuck without a writer.`,
+      detail: status
+        ? `${status.headline.replace('No writer: ', '')} ${status.detail}`
+        : 'The client cannot reach one.',
+    };
+  const left = group.copies - failed.length;
+  const [read, written] = [minQuorumSize(group.read), minQuorumSize(group.write)];
+  const but = `but ${describeHosts(failed)}.`;
+  if (left < read && (write.recovery?.vdl ?? null) === null)
+    return {
+      headline: 'Recovery is stuck without a read quorum.',
+      detail: `It needs ${spellCount(read, 'reply', 'replies')} to find where the log ends, ${but}`,
+    };
+  return left < written
+    ? {
+        headline: 'Recovery is stuck without a write quorum.',
+        detail: `It must record where the log ends on ${spellCount(written, 'segment')}, ${but}`,
+      }
+    : {
+        headline: 'Recovery is stuck on a gap in the log.',
+        detail: `The running nodes need redo records from a peer, ${but}`,
+      };
+}
+
+function actCaption(moment: WriteMoment, act: Act): StepCaption {
+  const { request: write, group, view } = moment;
+  const headline = `${describeActResult(moment, act)}.`;
+  if (write.steps.at(-1)?.kind === 'outcome')
+    return { headline, detail: outcomeCaption(moment).headline };
+  if (act.op === 'add-instance' || ('target' in act && findInstanceView(view, act.target)))
+    return {
+      headline,
+      detail: hasNoWriter(moment)
+        ? `${describeRecords(moment)} ${describeSuccessor(moment)}`
+        : 'Recovery continues, because it needs only the storage nodes.',
+    };
+  const left = group.copies - failedHosts(moment).length;
+  const needed = Math.max(minQuorumSize(group.read), minQuorumSize(group.write));
+  return {
+    headline,
+    detail: `Recovery needs ${spellCount(needed, 'storage node')} to finish, and will have ${left === 0 ? 'none' : spellNumber(left)}.`,
+  };
+}
+
+/** True if the act is the one that took the writer down. */
+function killedWriter({ view, request }: WriteMoment, act: Act): boolean {
+  const id = responsibleInstance(request);
+  if (request.steps.at(-1)?.kind !== 'writer-down') return false;
+  if (act.op === 'crash-zone')
+    return findOutageZone(view, id) === act.az && request.steps.at(-1)?.at.timeUs === view.timeUs;
+  return act.op === 'crash' && act.target === id;
+}
+
+export function failoverCaption(moment: WriteMoment): StepCaption {
+  const { request: write, act, isStuck, view } = moment;
+  if (isStuck) return stuckCaption(moment);
+  if (act && !killedWriter(moment, act)) return actCaption(moment, act);
+  switch (write.steps.at(-1)?.kind) {
+    case 'refused':
+      return {
+        headline: 'A client has a write, but finds no writer.',
+        detail: 'It retries until an instance has recovered the volume.',
+      };
+    case 'answered':
+      return {
+        headline: 'The client still receives its commit.',
+        detail: 'The confirmation left the writer before the crash. Recovery must keep this write.',
+      };
+    case 'launch':
+      return {
+        headline: `With no replica to promote, Aurora starts ${view.control.failover?.target ?? 'an instance'}.`,
+        detail: 'Creating an instance takes much longer than promoting a read replica.',
+      };
+    case 'failover':
+      return takeoverCaption(moment);
+    case 'recovery':
+      return recoveryCaption(moment);
+    case 'outcome':
+      return outcomeCaption(moment);
+    default:
+      return writerDownCaption(moment);
+  }
+}

@@ -1,0 +1,75 @@
+import { hasLostWriter } from '../../analysis/history/write-lifecycle.ts';
+import { clickActionFor } from '../../scenario/acts/click-action.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { SegmentView } from '../../sim/aurora/view/view.ts';
+import { satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
+import { classifyWriter } from '../../status/cluster/classify.ts';
+import { isSegmentDataIntact } from '../../status/cluster/reachability.ts';
+import { suggestZoneRestart } from '../../status/cluster/suggested-actions.ts';
+import { findOutageZone } from '../../status/components/zones.ts';
+import { formatList, spellCount } from '../../text/format.ts';
+import { failedHosts, isReadMoment, type ReadMoment, type WriteMoment } from './step-moment.ts';
+import { formsWriteQuorum, possibleAcks } from './write-acks.ts';
+
+/** The action that lets a stuck request continue. */
+export interface Remedy {
+  readonly label: string;
+  readonly acts: readonly Act[];
+}
+
+/** Returns the failed segments that still have their data, the most up-to-date first. */
+function restorableSegments(moment: WriteMoment | ReadMoment): readonly SegmentView[] {
+  const failed = failedHosts(moment).map(({ id }) => id);
+  return moment.group.segments
+    .filter((segment) => failed.includes(segment.host) && isSegmentDataIntact(moment.view, segment))
+    .reverse()
+    .sort((a, b) => b.scl - a.scl);
+}
+
+/** Returns the fewest segments that complete the quorums which the write or its recovery needs. */
+function segmentsForWrite(moment: WriteMoment): readonly SegmentView[] {
+  const { group, request } = moment;
+  const restorable = restorableSegments(moment);
+  const failed = failedHosts(moment).map(({ id }) => id);
+  const needsRecovery = hasLostWriter(request) || !request.isAccepted;
+  const counted = needsRecovery
+    ? group.segments.filter(({ host }) => !failed.includes(host))
+    : possibleAcks(moment);
+  const isEnough = (segments: readonly SegmentView[]): boolean =>
+    formsWriteQuorum(moment, segments) &&
+    (!needsRecovery ||
+      satisfiesQuorum(group.read, (id) => segments.some(({ member }) => member === id)));
+  const added: SegmentView[] = [];
+  for (const segment of restorable)
+    if (!counted.includes(segment) && !isEnough([...counted, ...added])) added.push(segment);
+  // If enough nodes are running, they lack records that only a failed node has.
+  return added.length > 0 ? added : restorable.slice(0, 1);
+}
+
+function storageRemedy(moment: WriteMoment | ReadMoment): Remedy | null {
+  const segments = isReadMoment(moment)
+    ? restorableSegments(moment)
+        .filter(({ kind }) => kind === 'full')
+        .slice(0, 1)
+    : segmentsForWrite(moment);
+  const hosts = segments.map(({ host }) => host).sort();
+  const acts = hosts.flatMap((host) => clickActionFor(moment.view, host).act ?? []);
+  if (acts.length === 0) return null;
+  const verb = acts.some(({ op }) => op === 'restore') ? 'Restart' : 'Reconnect';
+  const names = hosts.length > 2 ? spellCount(hosts.length, 'node') : formatList(hosts);
+  return { label: `${verb} ${names}`, acts };
+}
+
+/** True if no instance is writing or recovering. */
+export const hasNoWriter = ({ view }: WriteMoment): boolean =>
+  ['unavailable', 'restarting'].includes(classifyWriter(view).state);
+
+/** Returns the action that helps a stuck request, or null if the user can do nothing. */
+export function findStepRemedy(moment: WriteMoment | ReadMoment): Remedy | null {
+  const { view, status } = moment;
+  const needsWriter = !isReadMoment(moment) && hasNoWriter(moment);
+  const zone = needsWriter && findOutageZone(view, view.endpoint.writer);
+  const action = zone ? suggestZoneRestart(zone) : status?.action;
+  const general = action ? { label: action.label, acts: [action.act] } : null;
+  return needsWriter ? general : (storageRemedy(moment) ?? general);
+}

@@ -1,0 +1,104 @@
+import type { ReadStepKind } from '../../analysis/history/followed-read.ts';
+import { PAGE_READ_STAGES } from '../../analysis/history/page-read-lifecycle.ts';
+import {
+  hasLostWriter,
+  WRITE_STAGES,
+  type WriteLifecycle,
+  type WriteStepKind,
+} from '../../analysis/history/write-lifecycle.ts';
+import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
+import { isReadMoment, type ReadMoment, type WriteMoment } from './step-moment.ts';
+import { countAcks } from './write-acks.ts';
+
+/** One entry in the list of steps below the picture. */
+export interface StepListItem {
+  readonly label: string;
+  readonly state: 'reached' | 'failure' | 'stuck' | 'ahead';
+  readonly isCurrent: boolean;
+}
+
+const WRITE_LABELS: Readonly<Record<WriteStepKind, string>> = {
+  refused: 'No writer',
+  asked: 'Query',
+  sent: 'Redo sent',
+  stored: 'Persisted',
+  durable: 'Quorum',
+  answered: 'Commit',
+  'writer-down': 'Writer down',
+  launch: 'New instance',
+  failover: 'Failover',
+  recovery: 'Recovery',
+  outcome: 'Outcome',
+};
+
+const READ_LABELS: Readonly<Record<ReadStepKind, string>> = {
+  asked: 'Request',
+  retry: 'Retry',
+  base: 'Old version',
+  built: 'Redo applied',
+  returned: 'Page returned',
+  failed: 'Read failed',
+};
+
+const FAILURE_STEPS: readonly string[] = ['refused', 'writer-down', 'failed'];
+const FAILOVER_STEPS: readonly WriteStepKind[] = ['failover', 'recovery', 'outcome'];
+
+/** Returns the part of `course` after `kind`, or all of it if it does not contain `kind`. */
+const after = <K>(course: readonly K[], kind: K | undefined): readonly K[] =>
+  course.slice(course.indexOf(kind as K) + 1);
+
+/** Lists each kind of step once, so that repeated failovers and retries do not lengthen the list. */
+function toItems<K extends string>(
+  taken: readonly K[],
+  ahead: readonly K[],
+  stuckAt: K | undefined,
+  labels: Readonly<Record<K, string>>,
+): readonly StepListItem[] {
+  const reached = taken.filter((kind, k) => taken.lastIndexOf(kind) === k && !ahead.includes(kind));
+  const stateOf = (kind: K): StepListItem['state'] => {
+    if (kind === stuckAt) return 'stuck';
+    if (ahead.includes(kind)) return 'ahead';
+    return FAILURE_STEPS.includes(kind) ? 'failure' : 'reached';
+  };
+  return [...reached, ...ahead].map((kind) => ({
+    label: labels[kind],
+    state: stateOf(kind),
+    isCurrent: kind === (stuckAt ?? taken.at(-1)),
+  }));
+}
+
+function writeStepsAhead(write: WriteLifecycle): readonly WriteStepKind[] {
+  const last = write.steps.at(-1)?.kind;
+  if (last === 'outcome') return [];
+  if (!write.isAccepted) return WRITE_STAGES;
+  return after(hasLostWriter(write) ? FAILOVER_STEPS : WRITE_STAGES, last);
+}
+
+function writeStepList(moment: WriteMoment, isBrief: boolean): readonly StepListItem[] {
+  const { request: write, group, isStuck } = moment;
+  const taken = write.steps.map(({ kind }) => kind);
+  const ahead = writeStepsAhead(write);
+  const pending = taken.at(-1) === 'recovery' ? 'recovery' : ahead[0];
+  const stuckAt = isStuck ? pending : undefined;
+  const needed = minQuorumSize(group.write);
+  const labels = { ...WRITE_LABELS };
+  if (write.recovery?.instance === write.instance) labels.failover = 'Restart';
+  if (!isBrief && write.isAccepted && !hasLostWriter(write))
+    labels.durable =
+      stuckAt === 'durable'
+        ? `Quorum: ${countAcks(moment)} of ${needed} acks`
+        : `Quorum (${needed} of ${group.copies})`;
+  return toItems(taken, ahead, stuckAt, labels);
+}
+
+/** Returns the steps taken so far, followed by those expected if nothing else fails. */
+export function stepList(
+  moment: WriteMoment | ReadMoment,
+  isBrief: boolean,
+): readonly StepListItem[] {
+  if (!isReadMoment(moment)) return writeStepList(moment, isBrief);
+  const { steps, shown } = moment.request;
+  const taken = steps.map(({ kind }) => kind);
+  const ahead = taken.includes('failed') ? [] : PAGE_READ_STAGES.slice(shown.stages.length);
+  return toItems(taken, ahead, moment.isStuck ? ahead[0] : undefined, READ_LABELS);
+}

@@ -1,0 +1,56 @@
+/**
+ * What a user sees while stepping through one write or read: the caption (`write-captions.ts`,
+ * `read-captions.ts`), the list of steps (`step-list.ts`) and the action that frees a stuck request
+ * (`remedy.ts`). Each is a pure function of a `StepMoment`, so a link reproduces it.
+ */
+import type { FollowedRead } from '../../analysis/history/followed-read.ts';
+import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterView, GroupView, HostView } from '../../sim/aurora/view/view.ts';
+import type { ClusterStatus } from '../../status/cluster/status-types.ts';
+import { formatNodesWithVerb } from '../../status/components/node-names.ts';
+import { isNodeReachable, isNodeRestarting, nodeStatus } from '../../status/components/nodes.ts';
+import { formatList } from '../../text/format.ts';
+
+export interface StepMoment<Request> {
+  readonly request: Request;
+  readonly view: ClusterView;
+  /** The protection group that the request is waiting for, or that it used last. */
+  readonly group: GroupView;
+  readonly status: ClusterStatus | null;
+  /** True if the request can make no more progress until the user acts. */
+  readonly isStuck: boolean;
+  /** The kill or restart that the user has just applied, or null once time has moved on. */
+  readonly act: Act | null;
+}
+
+export type WriteMoment = StepMoment<WriteLifecycle>;
+export type ReadMoment = StepMoment<FollowedRead>;
+
+export const isReadMoment = (moment: WriteMoment | ReadMoment): moment is ReadMoment =>
+  'attempts' in moment.request;
+
+export interface StepCaption {
+  readonly headline: string;
+  readonly detail: string;
+}
+
+export const hostOf = ({ segments }: GroupView, segment: string): string =>
+  segments.find(({ id }) => id === segment)?.host ?? segment;
+
+/** Returns the group's storage nodes that are unreachable and are not already restarting. */
+export const failedHosts = ({ view, group }: StepMoment<unknown>): readonly HostView[] =>
+  view.hosts.filter(
+    (host) =>
+      !isNodeReachable(host) &&
+      !isNodeRestarting(host) &&
+      group.segments.some((segment) => segment.host === host.id),
+  );
+
+/** Returns a phrase such as "A1 and B1 are down". */
+export function describeHosts(hosts: readonly HostView[]): string {
+  const [state, other] = new Set(hosts.map((host) => nodeStatus(host).label));
+  const names = hosts.map(({ id }) => id);
+  const subject = names.length === 3 ? `${formatList(names)} are` : formatNodesWithVerb(names);
+  return `${subject} ${other ? 'unreachable' : state}`;
+}

@@ -1,0 +1,172 @@
+import {
+  hasLostWriter,
+  type WriteLifecycle,
+  writeOutcome,
+} from '../../analysis/history/write-lifecycle.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
+import { findInstanceView } from '../../status/components/nodes.ts';
+import { spellOrdinal } from '../../status/components/ordinals.ts';
+import { capitalize, formatList, plural, spellCount, spellNumber } from '../../text/format.ts';
+import { describeActResult, stepActKind } from './acts.ts';
+import { failoverCaption } from './failover-captions.ts';
+import { hasNoWriter } from './remedy.ts';
+import {
+  describeHosts,
+  failedHosts,
+  hostOf,
+  type StepCaption,
+  type WriteMoment,
+} from './step-moment.ts';
+import {
+  countAcks,
+  formsWriteQuorum,
+  hasSentAck,
+  possibleAcks,
+  progressInGroup,
+} from './write-acks.ts';
+
+function statementKindText({ text }: WriteLifecycle): string {
+  const verb = /^\s*(INSERT|UPDATE|DELETE)\b/i.exec(text)?.[1]?.toUpperCase() ?? 'write';
+  return `${/^[IU]/.test(verb) ? 'an' : 'a'} ${verb}`;
+}
+
+function quorumCaption(moment: WriteMoment): StepCaption {
+  const { acked = [], gossiped = [] } = progressInGroup(moment) ?? {};
+  const headline = `${capitalize(spellCount(acked.length, 'ack'))}: the write is durable.`;
+  const vdl = `The volume durable LSN (VDL) advances to ${moment.view.volume.vdl}.`;
+  const last = acked.at(-1);
+  if (last && gossiped.includes(last))
+    return { headline, detail: `${hostOf(moment.group, last)} caught up by gossip. ${vdl}` };
+  const pending = possibleAcks(moment).length - acked.length;
+  const later = plural(pending, 'ack arrives', `${spellNumber(pending)} acks arrive`);
+  return { headline, detail: pending > 0 ? `${vdl} The last ${later} later.` : vdl };
+}
+
+function stageCaption(moment: WriteMoment): StepCaption {
+  const { request: write, group } = moment;
+  switch (write.steps.at(-1)?.kind) {
+    case 'asked':
+      return {
+        headline: `A client sends ${statementKindText(write)} to the writer.`,
+        detail:
+          'The writer changes the page in its buffer cache and logs the change as redo records.',
+      };
+    case 'sent':
+      return {
+        headline: 'Only the redo records cross the network.',
+        detail: 'Each has a log sequence number (LSN). The 16 KB page is never sent.',
+      };
+    case 'stored': {
+      const scl = group.segments.find(({ host }) => host === write.storedBy)?.scl ?? Infinity;
+      return {
+        headline: `${write.storedBy} writes the records to disk, then acknowledges.`,
+        detail:
+          scl < (progressInGroup(moment)?.lastLsn ?? 0)
+            ? 'Its log has an earlier gap, so this ack does not count toward the write quorum yet.'
+            : 'The ack carries its segment complete LSN (SCL), up to which its log has no gaps.',
+      };
+    }
+    case 'durable':
+      return quorumCaption(moment);
+    default:
+      return {
+        headline: 'The writer confirms the commit to the client.',
+        detail: 'Storage nodes apply the redo records to the page later, in the background.',
+      };
+  }
+}
+
+function stuckCaption(moment: WriteMoment): StepCaption {
+  const { request: write, group, status } = moment;
+  const failed = failedHosts(moment);
+  if (failed.length === 0 || progressInGroup(moment)?.hasQuorum)
+    return {
+      headline: 'This write is stuck.',
+      detail: status?.blocksWrites
+        ? status.headline
+        : 'It is waiting for a lock, a page or a COMMIT.',
+    };
+  if (write.commitLsn === null)
+    return {
+      headline: 'This write is stuck before its commit record.',
+      detail: `The writer is waiting for storage, but ${describeHosts(failed)}.`,
+    };
+  const [acks, needed] = [countAcks(moment), minQuorumSize(group.write)];
+  const headline = `This write is stuck ${acks > 0 ? `at ${spellCount(acks, 'ack')}` : 'with no acks'}.`;
+  if (formsWriteQuorum(moment, possibleAcks(moment)))
+    return {
+      headline,
+      detail: `A node must fill the gaps in its log by gossip before its ack counts, but ${describeHosts(failed)}.`,
+    };
+  const missing = needed > acks + 1 ? spellNumber(needed) : `a ${spellOrdinal(acks + 1)}`;
+  return {
+    headline,
+    detail: `It needs ${missing} for a write quorum, but ${describeHosts(failed)}. No committed write is lost.`,
+  };
+}
+
+/** Says whether the write can still collect a quorum of acks. */
+function prospectsCaption(moment: WriteMoment, result: string, act: Act): StepCaption {
+  const possible = possibleAcks(moment);
+  const needs = `The write quorum needs ${spellCount(minQuorumSize(moment.group.write), 'ack')}`;
+  const failed = failedHosts(moment).map(({ id }) => id);
+  const early = possible
+    .filter((segment) => failed.includes(segment.host) && hasSentAck(moment, segment))
+    .map(({ host }) => host);
+  const counts =
+    early.length > 0
+      ? ` ${formatList(early)} acknowledged before failing, which still counts.`
+      : '';
+  const count = possible.length;
+  const supply = `${spellNumber(count)} ${plural(count, 'is', 'are')} possible.${counts}`;
+  if (!formsWriteQuorum(moment, possible))
+    return {
+      headline: `${result}: this write will stall.`,
+      detail: `${needs}, but ${count === 0 ? 'no node can send one.' : `only ${supply}`}`,
+    };
+  const verdict = stepActKind(act) === 'fault' ? 'can still commit' : 'can continue';
+  return { headline: `${result}: this write ${verdict}.`, detail: `${needs}, and ${supply}` };
+}
+
+/** Says what the user's kill or restart means for this write. */
+function actCaption(moment: WriteMoment, act: Act): StepCaption {
+  const { request: write, view, group } = moment;
+  const result = describeActResult(moment, act);
+  if (act.op === 'add-instance' || ('target' in act && findInstanceView(view, act.target)))
+    return {
+      headline: `${result}: this write ${write.isDurable ? 'stays durable' : 'continues'}.`,
+      detail:
+        'Only storage nodes count toward the write quorum. A commit never waits for a replica.',
+    };
+  if (!write.isDurable) return prospectsCaption(moment, result, act);
+  const copies = spellCount(progressInGroup(moment)?.stored.length ?? 0, 'disk');
+  const next = group.writesOk
+    ? 'New writes continue.'
+    : 'New writes stop until a write quorum is back.';
+  return {
+    headline: `${result}: this write stays ${write.reply ? 'committed' : 'durable'}.`,
+    detail: `Its redo records already reached ${copies}. ${next}`,
+  };
+}
+
+/** Returns the caption for the followed write's current step. */
+export function writeStepCaption(moment: WriteMoment): StepCaption {
+  const { request: write, act, isStuck } = moment;
+  const outcome = writeOutcome(write);
+  const prefix = act ? `${describeActResult(moment, act)}. ` : '';
+  if (outcome === 'unchanged')
+    return {
+      headline: `${prefix}This statement changed no row.`,
+      detail: 'There is nothing to commit.',
+    };
+  if (outcome === 'failed')
+    return {
+      headline: `${prefix}This write failed, and changed nothing.`,
+      detail: write.reply?.problem ?? '',
+    };
+  if (hasLostWriter(write) || !write.isAccepted || (hasNoWriter(moment) && (act || isStuck)))
+    return failoverCaption(moment);
+  if (isStuck) return stuckCaption(moment);
+  return act ? actCaption(moment, act) : stageCaption(moment);
+}

@@ -1,0 +1,247 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { createTraceTarget, TransactionTracer } from '../../app/tracing/transaction-tracer.ts';
+import { createLandingRun, LANDING_START_POSITION } from '../../scenario/landing-run.ts';
+import { endOfInstant, millis, seconds } from '../../sim/engine/time.ts';
+import { QUORUM_OPTIONS, withQuorum } from './quorum-rules.ts';
+import { type FirstScreen, openFirstScreen, reopen, rowHasNewValue } from './stepping.testkit.ts';
+
+const NODES = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
+const RUNS = QUORUM_OPTIONS.map(
+  ([label, rule]) => [label, withQuorum(createLandingRun(), rule)] as const,
+);
+const labelsOf = (screen: FirstScreen) => screen.seen().steps?.items.map(({ label }) => label);
+
+/** Presses the main button. It must show something new, and Previous step must return exactly. */
+async function checkedPress(screen: FirstScreen): Promise<void> {
+  const before = screen.seen();
+  await screen.press();
+  const after = screen.seen();
+  expect(after.headline + after.detail).not.toBe(before.headline + before.detail);
+  expect(after.headline + after.detail).not.toMatch(/\b(undefined|null|NaN|zero)\b/);
+  await screen.presenter.back();
+  expect(screen.seen()).toEqual(before);
+  await screen.press();
+  expect(screen.seen()).toEqual(after);
+}
+
+/** Presses Next step for as long as it is offered, and returns the headlines. */
+async function stepToEnd(screen: FirstScreen): Promise<string[]> {
+  const headlines: string[] = [];
+  while (screen.seen().steps?.action === 'step') {
+    await checkedPress(screen);
+    expect(headlines.push(screen.seen().headline)).toBeLessThanOrEqual(10);
+  }
+  return headlines;
+}
+
+/** Steps to the end, and takes the suggested action whenever the request is stuck. */
+async function stepToOutcome(screen: FirstScreen): Promise<void> {
+  await stepToEnd(screen);
+  for (let remedies = 1; screen.stepper.moment()?.isStuck; remedies++) {
+    expect(remedies).toBeLessThanOrEqual(3);
+    expect(screen.seen().steps?.action).toBe('remedy');
+    const waiting = reopen(screen);
+    expect(waiting.seen()).toEqual(screen.seen());
+    waiting.player.seek(endOfInstant(screen.player.position().timeUs + seconds(4)));
+    expect(waiting.stepper.moment()?.isStuck, screen.seen().headline).toBe(true);
+    await checkedPress(screen);
+    await stepToEnd(screen);
+  }
+  expect(reopen(screen).seen()).toEqual(screen.seen());
+}
+
+function expectRowToMatchOutcome(screen: FirstScreen): void {
+  const isKept = { committed: true, survived: true, lost: false, 'commit-lost': false };
+  expect(isKept).toHaveProperty([screen.outcome() ?? ''], rowHasNewValue(screen));
+}
+
+async function makeMove(screen: FirstScreen, move: string): Promise<void> {
+  if (move === 'back') await screen.presenter.back();
+  else if (move !== 'next') await screen.click(move);
+  else if (screen.seen().steps?.action === 'step') await checkedPress(screen);
+}
+
+/** The workbench's tracer must report the same outcome and the same quorum as the stepper. */
+function expectTracerToAgree({ player, write, outcome }: FirstScreen): void {
+  const tracer = new TransactionTracer(createTraceTarget(player, write().txn ?? 0));
+  for (const event of player.events(LANDING_START_POSITION, player.position()))
+    tracer.onEvent(event);
+  const { failure, stages } = tracer.result();
+  expect(failure ?? 'committed').toBe(outcome());
+  const doneAt = (name: string) => stages.find(({ kind }) => kind === name)?.doneAt ?? undefined;
+  for (const name of ['acknowledged', 'durable']) expect(doneAt(name)).toEqual(write().stages[3]);
+  if (write().isDurable)
+    expect(doneAt('stored')?.timeUs).toBeLessThan(doneAt('durable')?.timeUs ?? 0);
+}
+
+async function openAtStep(step: number, run = createLandingRun()): Promise<FirstScreen> {
+  const screen = openFirstScreen(run);
+  await screen.press(step);
+  return screen;
+}
+
+describe('stepping through a write', () => {
+  it('changes course when the writer is killed, and Undo returns to the kill', async () => {
+    const screen = await openAtStep(2);
+    const before = screen.seen();
+    await screen.click('W');
+    expect(screen.seen().headline).toBe('The writer is down.');
+    expect(await stepToEnd(screen)).toEqual([
+      'Failover: R1 becomes the new writer.',
+      'Recovery sets the volume durable LSN (VDL) to 1006.',
+      'The write survived, although its client got an error.',
+    ]);
+    expect(labelsOf(screen)).toEqual([
+      'Query',
+      'Redo sent',
+      'Writer down',
+      'Failover',
+      'Recovery',
+      'Outcome',
+    ]);
+    expect(screen.presenter.screen().link).toBe('undo');
+    await checkedPress(screen);
+    await screen.presenter.undo();
+    expect(screen.seen()).toEqual(before);
+  });
+
+  it('stalls at three acks, and commits after a restart', async () => {
+    const screen = await openAtStep(2);
+    await screen.click('A1');
+    expect(screen.seen().headline).toBe('A1 is down: this write can still commit.');
+    await screen.click('B1', 'C1');
+    expect((await stepToEnd(screen)).at(-1)).toBe('This write is stuck at three acks.');
+    expect(screen.seen()).toMatchObject({ tally: { acked: 3 }, steps: { label: 'Restart C1' } });
+    await stepToOutcome(screen);
+    expect(screen.outcome()).toBe('committed');
+  });
+
+  it('says why the writer fails with its zone', async () => {
+    const screen = await openAtStep(2);
+    await screen.click('A');
+    expect(screen.seen().headline).toContain('ran in Availability Zone A');
+  });
+
+  it('waits for a new instance if there is no replica', async () => {
+    const screen = await openAtStep(2);
+    await screen.click('R1', 'W');
+    expect((await stepToEnd(screen))[0]).toBe('With no replica to promote, Aurora starts W2.');
+    expect(screen.outcome()).toBe('survived');
+  });
+
+  it('shows that a write quorum of three can lose a commit', async () => {
+    const screen = await openAtStep(1, RUNS[1]?.[1]);
+    await screen.click('A1', 'B1', 'C1');
+    await stepToEnd(screen);
+    await screen.click(...NODES, 'W');
+    await stepToOutcome(screen);
+    expect(screen.outcome()).toBe('commit-lost');
+    expectRowToMatchOutcome(screen);
+  });
+
+  it.each([[['A1', 'B1', 'C1']], [['W']], [['A', 'R1']], [NODES]])(
+    'can start after %j failed during playback',
+    async (ids) => {
+      for (const timeUs of [2_600, 2_900]) {
+        const screen = openFirstScreen(createLandingRun(), endOfInstant(timeUs));
+        await screen.click(...ids);
+        screen.player.seek(endOfInstant(millis(30)));
+        await screen.press();
+        await stepToOutcome(screen);
+        expect(screen.outcome()).toMatch(/committed|survived/);
+      }
+    },
+  );
+
+  it('submits a write if the run has no workload', async () => {
+    const run = createLandingRun();
+    const config = {
+      ...run.scenario.config,
+      workload: { ...run.scenario.config.workload, on: false },
+    };
+    const screen = await openAtStep(1, { ...run, scenario: { ...run.scenario, config } });
+    await stepToEnd(screen);
+    expect(screen.outcome()).toBe('committed');
+  });
+
+  it('counts quick presses, but does not let them restart a node', async () => {
+    const screen = openFirstScreen(createLandingRun(), LANDING_START_POSITION, false);
+    await screen.press(2);
+    await screen.click('A1', 'B1', 'C1');
+    await Promise.all(Array.from({ length: 5 }, () => screen.press()));
+    expect(screen.seen().headline).toBe('This write is stuck at three acks.');
+  });
+
+  it('ends when the run plays, and ignores a selection that names no write', async () => {
+    const screen = await openAtStep(2);
+    screen.player.play();
+    expect(screen.stepSelection.getState()).toBeNull();
+    screen.player.pause();
+    for (const selection of ['w2', 'w999999999', 'r3', 'x']) {
+      screen.stepSelection.setState(selection);
+      expect(screen.seen().steps).toBeNull();
+    }
+  });
+
+  describe.each(RUNS)('with a write quorum of %s', (_, run) => {
+    it.each([['A1'], ['A1 B1 C1'], ['W'], ['A'], ['B'], ['C']])(
+      'reports what the row shows after killing %s at any step',
+      async (ids) => {
+        for (let step = 1; step <= 5; step++) {
+          const screen = await openAtStep(step, run);
+          await screen.click(...ids.split(' '));
+          await stepToOutcome(screen);
+          expectRowToMatchOutcome(screen);
+          expectTracerToAgree(screen);
+        }
+      },
+    );
+  });
+
+  it('reports what the row shows after any kills and restarts', async () => {
+    const move = fc.oneof(
+      fc.constant('next'),
+      fc.constantFrom(...NODES, 'W', 'W', 'R1', 'A', 'B', 'C', 'back'),
+    );
+    const moves = fc.array(move, { maxLength: 14, size: 'max' });
+    const property = fc.asyncProperty(fc.nat(RUNS.length - 1), moves, async (rule, sequence) => {
+      const screen = await openAtStep(1, RUNS[rule]?.[1]);
+      for (const each of sequence) await makeMove(screen, each);
+      await stepToOutcome(screen);
+      expectRowToMatchOutcome(screen);
+    });
+    await fc.assert(property, { numRuns: Number(process.env['N'] ?? 20) });
+  });
+});
+
+describe('stepping through a read', () => {
+  it.each([6, 7])('asks another node if its own is killed after %i presses', async (step) => {
+    const screen = await openAtStep(step);
+    const { headline, detail } = screen.seen();
+    const [host = ''] = /[ABC]\d/.exec(headline + detail) ?? [];
+    await screen.click(host);
+    expect(screen.seen().detail).toContain(`${host} cannot reply`);
+    const headlines = await stepToEnd(screen);
+    expect(headlines[0]).toMatch(`${host} has not replied, so R1 asks`);
+    expect(headlines.at(-1)).toBe('Read replica R1 receives the page.');
+  });
+
+  it.each([6, 7, 8])(
+    'gets its page although all nodes are killed after %i presses',
+    async (step) => {
+      const screen = await openAtStep(step);
+      await screen.click(...NODES);
+      await stepToOutcome(screen);
+      expect(screen.seen().headline).toBe('Read replica R1 receives the page.');
+    },
+  );
+
+  it('fails with its replica', async () => {
+    const screen = await openAtStep(5);
+    await checkedPress(screen);
+    await screen.click('R1');
+    expect(labelsOf(screen)).toEqual(['Request', 'Read failed']);
+    expect(screen.seen().steps?.label).toBe('Resume');
+  });
+});

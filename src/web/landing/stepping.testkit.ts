@@ -1,0 +1,98 @@
+import { writeOutcome } from '../../analysis/history/write-lifecycle.ts';
+import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/create-player.ts';
+import { FakeFrames } from '../../app/player/player.testkit.ts';
+import { isReadMoment } from '../../lessons/stepping/step-moment.ts';
+import { clickActionFor } from '../../scenario/acts/click-action.ts';
+import { createLandingRun, LANDING_START_POSITION } from '../../scenario/landing-run.ts';
+import { createTimeline } from '../../scenario/open.ts';
+import { interventionsUpTo, type Run } from '../../scenario/run.ts';
+import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
+import { endOfInstant } from '../../sim/engine/time.ts';
+import { currentWriter } from '../../status/components/nodes.ts';
+import { LandingPresenter } from './landing-presenter.ts';
+
+/** Opens the first screen without a browser. */
+export function openFirstScreen(
+  run: Run = createLandingRun(),
+  at = LANDING_START_POSITION,
+  reducedMotion = true,
+) {
+  const frames = new FakeFrames();
+  const handle = createPlayer(frames, run, {
+    ...DEFAULT_PLAYER_HOOKS,
+    reducedMotion: () => reducedMotion,
+  });
+  const { player, stepper } = handle;
+  player.seek(at);
+  const presenter = new LandingPresenter(handle);
+  const write = () => {
+    const moment = stepper.moment();
+    if (!moment || isReadMoment(moment)) throw new Error('not stepping through a write');
+    return moment.request;
+  };
+  return {
+    ...handle,
+    frames,
+    presenter,
+    write,
+    outcome: () => (stepper.moment()?.isStuck ? 'stuck' : writeOutcome(write())),
+    /** What the user can read on the screen, and the engine's state behind it. */
+    seen() {
+      const { caption, steps, moment } = presenter.screen();
+      return { ...caption, steps, tally: moment.tally, at: player.position(), hash: player.hash() };
+    },
+    async press(times = 1) {
+      for (let k = 0; k < times; k++) await presenter.forward();
+    },
+    async click(...ids: readonly string[]) {
+      for (const id of ids) {
+        const { act } = clickActionFor(player.view(), id);
+        if (act) await presenter.act(act);
+      }
+    },
+  };
+}
+
+export type FirstScreen = ReturnType<typeof openFirstScreen>;
+
+/** Opens what a link to the screen contains: the run, the position and the selection. */
+export function reopen({ player, stepSelection }: FirstScreen): FirstScreen {
+  const copy = openFirstScreen(structuredClone(player.run()), player.position());
+  copy.stepSelection.setState(stepSelection.getState());
+  return copy;
+}
+
+/**
+ * Reads the followed UPDATE's row with a SELECT in a separate simulation, after restarting all
+ * storage nodes. Returns whether the row has the new value.
+ */
+export function rowHasNewValue({ player, write }: FirstScreen): boolean {
+  const [, item, id] = /item = '(.*)' WHERE id = (\d+)/.exec(write().text) ?? [];
+  const [run, at, view] = [player.run(), player.position(), player.view()];
+  const session = FIRST_CONSOLE_SESSION + 1;
+  const select = {
+    kind: 'select',
+    table: { database: 'shop', table: 'orders' },
+    columns: 'all',
+    where: [{ column: 'id', is: '=', value: Number(id) }],
+    limit: null,
+  } as const;
+  const acts = [
+    // The workload's later writes must not change the row.
+    { op: 'partition', from: ['app1'], to: view.instances.map((each) => each.id), on: true },
+    ...view.hosts.map((host) => ({ op: 'restore', target: host.id }) as const),
+    { op: 'sql', session, endpoint: currentWriter(view)?.id ?? '', statements: [select], text: '' },
+  ] as const;
+  const interventions = [...interventionsUpTo(run, at), ...acts.map((act) => ({ at, act }))];
+  const timeline = createTimeline({ ...run, interventions }, () => false);
+  timeline.seek(endOfInstant(at.timeUs));
+  for (let left = 20_000; left > 0; left--) {
+    const envelope = timeline.stepForward()?.envelope;
+    if (envelope?.type !== 'REPLY' || envelope.message.session !== session) continue;
+    const { result, problem } = envelope.message;
+    if (result?.kind !== 'rows' || result.rows.length !== 1)
+      throw new Error(`the SELECT found no row: ${problem}`);
+    return JSON.stringify(result.rows).includes(`"${item}"`);
+  }
+  throw new Error('the SELECT got no reply');
+}

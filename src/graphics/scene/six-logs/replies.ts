@@ -1,0 +1,79 @@
+/** Draws the protection group's hexagon, which counts the replies against the read quorum. */
+import type { SixLogs } from '../../../analysis/history/recovery-logs-types.ts';
+import { plural } from '../../../text/format.ts';
+import type { Pen } from '../drawing/pen.ts';
+import {
+  drawGroupHexagon,
+  drawSegmentSector,
+  type Hexagon,
+  type SegmentSector,
+} from '../lesson-diagrams/segments.ts';
+import { baselineIn, type SixLogsLayout } from './layout.ts';
+
+/** A smaller hexagon has no space for a word under its count. */
+const MIN_CAPTIONED_RADIUS_PX = 72;
+
+const sectorsOf = ({ zones }: SixLogs): readonly SegmentSector[] =>
+  zones
+    .flatMap(({ nodes }) => nodes)
+    .flatMap(({ id, isDown, segment }): SegmentSector[] => {
+      if (!segment) return [];
+      const appearance = segment.hasReplied ? 'acked' : isDown ? 'dead' : 'pending';
+      return [{ id: `sector:${id}`, slot: segment.slot, host: id, appearance }];
+    })
+    // A segment and its replacement share a slot.
+    .filter(({ slot }, i, all) => all.findIndex((each) => each.slot === slot) === i);
+
+function drawBesideLogs(pen: Pen, logs: SixLogs, { fonts }: SixLogsLayout, hexagon: Hexagon): void {
+  const { colors } = pen;
+  const { replies, readQuorum, hasReadQuorum, missingWriteQuorum } = logs.recovery;
+  const { x, y, r } = hexagon;
+  const isCaptioned = r >= MIN_CAPTIONED_RADIUS_PX;
+  drawGroupHexagon(pen, hexagon, sectorsOf(logs), {
+    value: String(replies),
+    hasQuorum: hasReadQuorum,
+    ...(isCaptioned && { caption: plural(replies, 'reply', 'replies') }),
+  });
+  const line = (name: string, text: string, dy: number, fill: string, face = fonts.strong) =>
+    pen.text(name, text, x, y + dy, { face, fill, align: 'center' });
+  line('group', isCaptioned ? 'protection group' : 'replies', -r - 14, colors.muted, fonts.label);
+  line(
+    'read-quorum',
+    `a read quorum needs ${readQuorum}`,
+    r + 24,
+    hasReadQuorum ? colors.ackText : colors.muted,
+  );
+  if (missingWriteQuorum)
+    line('write-quorum', `reopening needs ${missingWriteQuorum} up`, r + 44, colors.failText);
+}
+
+function drawInFooter(pen: Pen, logs: SixLogs, { footer, fonts }: SixLogsLayout): void {
+  const { colors } = pen;
+  const { replies, readQuorum, hasReadQuorum, missingWriteQuorum } = logs.recovery;
+  const hexagon = { x: footer.x + 16, y: footer.y + footer.h / 2, r: 12 };
+  const shape = { r: 11, hole: 0.4, gap: 1.5, pairGap: 1.5 };
+  for (const sector of sectorsOf(logs))
+    pen.withOwner(`sector:${sector.host}`, 1, () =>
+      // Hatching is illegible at this size.
+      drawSegmentSector(
+        pen,
+        hexagon,
+        { ...sector, appearance: sector.appearance === 'acked' ? 'acked' : 'idle' },
+        false,
+        shape,
+      ),
+    );
+  const need = missingWriteQuorum
+    ? `reopening needs ${missingWriteQuorum} up`
+    : `a read quorum needs ${readQuorum}`;
+  const text = `${replies} ${plural(replies, 'reply', 'replies')}; ${need}`;
+  pen.text('replies', text, footer.x + 32, baselineIn(footer, fonts.strong), {
+    face: fonts.strong,
+    fill: missingWriteQuorum ? colors.failText : hasReadQuorum ? colors.ackText : colors.muted,
+  });
+}
+
+export function drawReplies(pen: Pen, logs: SixLogs, layout: SixLogsLayout): void {
+  if (layout.hexagon) drawBesideLogs(pen, logs, layout, layout.hexagon);
+  else if (layout.footer.h > 0) drawInFooter(pen, logs, layout);
+}

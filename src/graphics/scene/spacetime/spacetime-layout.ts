@@ -8,6 +8,7 @@ import type { Micros } from '../drawing/view-types.ts';
 import type { DiagramCache } from './diagram-cache.ts';
 import { findLastMarkForEntity, findMarkById } from './emphasis.ts';
 import { chooseCommitToFollow, traceFollowedWrite } from './followed-write.ts';
+import { frameTimeAxis } from './framing.ts';
 import { type LaneLayout, layoutLanes } from './lanes.ts';
 import type {
   SpacetimeDisplayOptions,
@@ -16,12 +17,7 @@ import type {
   VisibleEvent,
   VisibleMessage,
 } from './spacetime-types.ts';
-import { buildTimeAxis } from './time-axis.ts';
 
-/**
- * The time span visible at the default zoom. It fits one write, from the statement to the last ack.
- */
-const DEFAULT_WINDOW_MS = 2.5;
 export const MIN_PX_PER_MS = 0.5;
 export const MAX_PX_PER_MS = 4_000;
 const TIME_AXIS_HEIGHT_PX = 40;
@@ -43,9 +39,7 @@ export function planSpacetimeLayout(
   const bottomPx = heightPx - (narrow ? TIME_AXIS_HEIGHT_PX * 0.65 : TIME_AXIS_HEIGHT_PX);
   const plotWidthPx = Math.max(2 * END_PADDING_PX, widthPx - leftPx);
   const lanes = cachedLanes(view, options.group, bottomPx);
-  const pxPerMs = options.pxPerMs ?? (plotWidthPx - END_PADDING_PX) / DEFAULT_WINDOW_MS;
-  const span = { fromUs: historyStartUs(history), toUs: options.nowUs };
-  const axis = buildTimeAxis(history.activePeriods, span, pxPerMs / 1_000, options.collapseIdle);
+  const axis = frameTimeAxis(history, options, plotWidthPx - END_PADDING_PX);
   const maxScrollPx = Math.max(0, axis.lengthPx + END_PADDING_PX - plotWidthPx);
   const scrollPx = clamp(
     options.endUs === null ? maxScrollPx : axis.pxOf(options.endUs) - plotWidthPx,
@@ -60,7 +54,11 @@ export function planSpacetimeLayout(
   const selectedMark =
     findMarkById(visible, options.cursor?.markId ?? null) ??
     findLastMarkForEntity(visible, options.selected);
-  const commit = chooseCommitToFollow(history.commits, options, selectedMark, { fromUs, toUs });
+  const nearest = chooseCommitToFollow(history.commits, options, selectedMark, { fromUs, toUs });
+  // Stop following a durable write as it scrolls out of view, unless the user chose this view of it.
+  const isAutomatic = options.pxPerMs === null && options.endUs === null && selectedMark === null;
+  const isLeaving = nearest !== null && nearest.durableUs !== null && nearest.closedUs < fromUs;
+  const commit = isAutomatic && isLeaving ? null : nearest;
   const traceInputs = [commit, view, history, history.count];
   const returnEvent =
     commit &&
@@ -111,10 +109,6 @@ function cachedLanes(
   laneCache.set(view, { key, lanes });
   return lanes;
 }
-
-/** Returns the start of the axis: 100 µs before the first activity in the retained history. */
-const historyStartUs = ({ activePeriods }: SpacetimeHistory): Micros =>
-  Math.max(0, (activePeriods[0]?.fromUs ?? 0) - 100);
 
 function visibleMessages(
   history: SpacetimeHistory,

@@ -36,6 +36,8 @@ export interface SpacetimeDisplayOptions {
   readonly cursor: { readonly lane: string; readonly markId: string } | null;
   /** The zoom level. Null selects the default, at which one write fits in the viewport. */
   readonly pxPerMs: number | null;
+  /** True during playback, when the default zoom level must stay constant. */
+  readonly isPlaying?: boolean;
   /** If true, long idle periods are compressed on the time axis. */
   readonly collapseIdle: boolean;
   /** The time at the right edge of the diagram, or null to follow the current time. */

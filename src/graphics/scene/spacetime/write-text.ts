@@ -13,12 +13,15 @@ import type { FollowedWrite, SpacetimeLayout } from './spacetime-types.ts';
  */
 export function spacetimeCaption(layout: SpacetimeLayout): string {
   const { write, selectedMark, events, messages, history } = layout;
-  if (write) return describeWrite(write);
+  if (write) {
+    const isCutOff = layout.xOf(write.commit.closedUs) < layout.leftPx;
+    return describeWrite(write) + (isCutOff ? ' The write began before this time range.' : '');
+  }
   const mark = selectedMark ?? events.findLast(({ event }) => !isRoutineMark(event))?.event;
   if (mark) return describeMark(layout, mark);
   if (history.activePeriods.length === 0) return 'Nothing has happened yet.';
   const count = messages.length;
-  return `This time range has ${spellCount(count, 'message')} and no commits on these segments.`;
+  return `This time range has ${spellCount(count, 'message')} and no complete write on these segments.`;
 }
 
 function describeMark(

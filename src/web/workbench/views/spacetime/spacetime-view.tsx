@@ -80,6 +80,7 @@ function MessageDiagram() {
       selected,
       hoveredMarkId,
       pxPerMs,
+      isPlaying: player.isPlaying(),
       collapseIdle,
       endUs,
       expandedStreak,
@@ -91,7 +92,7 @@ function MessageDiagram() {
       label="Space-time: messages between instances and storage nodes over time"
       hint={KEYBOARD_HINT}
       readout={readout?.text ?? null}
-      revision={() => `${player.count()} ${player.shownUs()}`}
+      revision={() => `${player.count()} ${player.shownUs()} ${player.isPlaying()}`}
       onKey={onKey}
       onHover={(hitTarget) => setHovered(hitTarget?.id ?? null)}
       onClick={toggle}

@@ -1,3 +1,4 @@
+import { GLOSSARY } from '../../src/lessons/glossary/glossary.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
@@ -53,4 +54,46 @@ test.describe('on a phone', () => {
     await expect(card).toHaveCount(0);
     await expect(page.getByRole('article')).toContainText(/write quorum/i);
   });
+});
+
+test('a definition never covers the controls that step or play', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const controls = page.getByRole('button', {
+    name: /^(Next|Previous step|Back$|Play$|Pause$|Step$)/,
+  });
+  const card = page.getByRole('dialog', { name: /^Definition/ });
+  const expectControlsUncovered = async (): Promise<void> => {
+    for (const [width, height] of [
+      [390, 844],
+      [844, 390],
+      [1440, 900],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      await page.locator('[data-term]:visible').last().click();
+      await expect(card).toBeInViewport({ ratio: 0.99 });
+      const box = (await card.boundingBox())!;
+      const covered = await controls.evaluateAll(
+        (all, { x, y, width, height }) =>
+          all
+            .filter((control) => {
+              const { left, right, top, bottom } = control.getBoundingClientRect();
+              return left < x + width && right > x && top < y + height && bottom > y;
+            })
+            .map((control) => control.ariaLabel ?? control.textContent),
+        box,
+      );
+      expect(covered, `at ${width}×${height}`).toEqual([]);
+      await page.keyboard.press('Escape');
+    }
+  };
+  await page.getByRole('button', { name: 'Step through a write' }).click();
+  await page.getByRole('button', { name: 'Next step' }).click();
+  await expectControlsUncovered();
+  await page.goto('/#q=write');
+  await page.getByRole('button', { name: 'Update a row' }).click();
+  await page.getByRole('button', { name: 'Next step' }).click();
+  await expectControlsUncovered();
+  await page.goto(`/${GLOSSARY['write quorum'].demoLink}`);
+  await expect(page.getByRole('article')).toBeVisible();
+  await expectControlsUncovered();
 });

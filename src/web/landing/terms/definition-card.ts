@@ -5,6 +5,7 @@ import {
   glossaryAnchor,
   type TermKey,
 } from '../../../lessons/glossary/glossary.ts';
+import { placeCard } from './card-placement.ts';
 import styles from './definition-card.module.css';
 
 export { isTermKey } from '../../../lessons/glossary/glossary.ts';
@@ -63,20 +64,26 @@ export function createDefinitionCard(key: TermKey, links: TermLinkOptions): HTML
   });
 }
 
-const GAP_PX = 6;
-const MARGIN_PX = 8;
+/** The playback bar, a question's main action, and other controls that advance the run or a lesson. */
+const PLAYBACK_CONTROLS = '#playback, [data-is=action], [data-playback]';
 
-/** Shows the card below its term, or above it if there is no room below. */
+/** Shows the card next to its term, clear of the playback controls. */
 export function showDefinitionCard(card: HTMLElement, term: HTMLElement): void {
   // If the term is in a dialog, put the card there too, because a modal dialog blocks pointer input
   // and focus outside itself.
   (term.closest('[role=dialog], dialog') ?? document.body).append(card);
   card.showPopover();
-  const { width, height } = card.getBoundingClientRect();
-  const { left, right, top, bottom } = term.getBoundingClientRect();
-  const fitsBelow = bottom + GAP_PX + height + MARGIN_PX <= innerHeight;
-  const x = Math.min((left + right - width) / 2, innerWidth - width - MARGIN_PX);
-  const y = fitsBelow ? bottom + GAP_PX : top - GAP_PX - height;
-  card.style.left = `${Math.max(MARGIN_PX, x)}px`;
-  card.style.top = `${Math.max(MARGIN_PX, y)}px`;
+  const { left, top, height } = placeCard(
+    card.getBoundingClientRect(),
+    term.getBoundingClientRect(),
+    Array.from(document.querySelectorAll(PLAYBACK_CONTROLS), (each) =>
+      each.getBoundingClientRect(),
+    ),
+    { width: innerWidth, height: innerHeight },
+  );
+  Object.assign(card.style, {
+    left: `${left}px`,
+    top: `${top}px`,
+    maxHeight: `${Math.ceil(height)}px`,
+  });
 }

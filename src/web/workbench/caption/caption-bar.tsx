@@ -98,7 +98,7 @@ function StatusCaption() {
       <SecondLine text={detail} headline={headline} />
     );
   const actionButton = action && (
-    <Button kind="primary" onClick={action.run}>
+    <Button kind="primary" data-playback onClick={action.run}>
       {action.label}
     </Button>
   );

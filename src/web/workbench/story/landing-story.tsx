@@ -64,7 +64,7 @@ function LandingStep({ current, controller }: StepProps) {
           <StepText current={current} controller={controller} />
         )}
       </div>
-      <div className={styles['navigation']}>
+      <div className={styles['navigation']} data-playback>
         <IconButton label="Leave the story" icon={X} onClick={() => story.close()} />
         <IconButton label="Back" icon={ArrowLeft} onClick={() => controller.back()} />
         <StepActionPrompt current={current} controller={controller} />

@@ -145,7 +145,12 @@ function StepActionPrompt({ current, controller }: StepPanelProps) {
       // then inherit keyboard focus without being announced.
       <div key="diverged" className={styles['diverged']} role="status">
         <p className={styles['instruction']}>The simulation no longer matches this step.</p>
-        <Button kind="primary" icon={RotateCcw} onClick={() => controller.restartStep()}>
+        <Button
+          kind="primary"
+          data-playback
+          icon={RotateCcw}
+          onClick={() => controller.restartStep()}
+        >
           Return to the story
         </Button>
       </div>
@@ -157,7 +162,7 @@ function StepActionPrompt({ current, controller }: StepPanelProps) {
       <p className={styles['instruction']}>
         <Lightbulb className={styles['icon']} aria-hidden="true" /> {step.action.label}
       </p>
-      <Button kind="primary" icon={Play} onClick={() => controller.show()}>
+      <Button kind="primary" data-playback icon={Play} onClick={() => controller.show()}>
         Show me
       </Button>
       {progress.showsHint ? (
@@ -209,7 +214,7 @@ function StepNavigation({ current, controller, isFirstStep }: StepNavigationProp
   const isLastStep =
     stepIndex === chapter.steps.length - 1 && chapter === controller.chapters.at(-1);
   return (
-    <div className={styles['navigation']}>
+    <div className={styles['navigation']} data-playback>
       <Button icon={ArrowLeft} aria-disabled={isFirstStep} onClick={() => controller.back()}>
         Back
       </Button>

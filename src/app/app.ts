@@ -12,7 +12,7 @@ import { isOperationsScreen } from '../lessons/questions/names.ts';
 import { describeActWithTime } from '../scenario/acts/acts.ts';
 import { DEFAULT_RUN, PRESETS } from '../scenario/presets.ts';
 import type { AuroraEvent } from '../sim/aurora/aurora-event.ts';
-import { focusLatestWriteGroup } from './browser/group-focus.ts';
+import { focusStatusGroup } from './browser/group-focus.ts';
 import { openInspectorOnSelect } from './browser/inspect-selected.ts';
 import { openWorkbenchWhenNeeded } from './browser/needs-workbench.ts';
 import { hideStaleDescription } from './browser/scenario-description.ts';
@@ -198,7 +198,7 @@ export function createApp(
       store.getState().toast(NOTHING_PENDING_MESSAGES[grain], { tone: 'problem' }),
   });
   feed.onRefresh(() => refreshSqlConsole(store, sqlRunner));
-  feed.onRefresh(() => focusLatestWriteGroup(player, store));
+  feed.onRefresh(() => focusStatusGroup(player, store));
   feed.onRefresh(() => hideStaleDescription(player, store));
   feed.onRefresh(createAnnouncer({ ...core, feed, say: announce }));
   // Refresh the story last. A screen reader speaks the latest announcement, and a story step's

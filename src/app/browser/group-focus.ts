@@ -1,3 +1,4 @@
+import { troubledGroupId } from '../../status/cluster/status-group.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
@@ -9,11 +10,14 @@ import type { AppStore } from '../store/app-store.ts';
 export const MAX_FOLLOW_RATE_US = 5_000;
 
 /**
- * Focuses the protection group of the latest write, so that the quorum meter shows that write's
- * acks.
+ * Focuses the protection group that the status is about: the one in trouble, or else the one with
+ * the latest write. While the user follows a transaction, the latest write takes priority.
  */
-export function focusLatestWriteGroup(player: RunPlayer, store: AppStore): void {
-  if (player.state() === 'playing' && player.rateUs() > MAX_FOLLOW_RATE_US) return;
-  const group = lastWrittenGroupId(player.view());
-  if (group !== null) store.getState().autoFocusGroup(group);
+export function focusStatusGroup(player: RunPlayer, store: AppStore): void {
+  const { followedTxn, autoFocusGroup } = store.getState();
+  const view = player.view();
+  const isTooFast = player.state() === 'playing' && player.rateUs() > MAX_FOLLOW_RATE_US;
+  const written = isTooFast ? null : lastWrittenGroupId(view);
+  const group = (followedTxn === null ? troubledGroupId(view) : null) ?? written;
+  if (group !== null) autoFocusGroup(group);
 }

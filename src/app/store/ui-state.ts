@@ -92,8 +92,8 @@ export interface UiSlice {
   readonly chartRequest: EntityRef | null;
   readonly focusGroup: GroupId | 'all';
   /**
-   * True if the user chose the focused protection group. Otherwise, the focus follows the latest
-   * write.
+   * True if the user chose the focused protection group. Otherwise, the focus follows the
+   * status.
    */
   readonly focusPinned: boolean;
   readonly followedTxn: TxnId | null;
@@ -143,8 +143,7 @@ export interface UiSlice {
   requestChart(subject: EntityRef | null): void;
   setHover(hover: EntityRef | null): void;
   /**
-   * Pins the focus to a protection group. Pass null to make the focus follow the latest write
-   * again.
+   * Pins the focus to a protection group. Pass null to make the focus follow the status again.
    */
   setFocusGroup(group: GroupId | 'all' | null): void;
   /** Moves the focus to a protection group, unless the user has pinned it. */

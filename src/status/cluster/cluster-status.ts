@@ -18,7 +18,7 @@ import { describePatchStatus } from './describe-patch.ts';
 import { describeStorageStatus } from './describe-storage.ts';
 import { describeUndoStall } from './describe-undo.ts';
 import { describeWriterStatus } from './describe-writer.ts';
-import { groupQuorumShortfall } from './reachability.ts';
+import { findBlockedGroup } from './status-group.ts';
 import type { ClusterStatus } from './status-types.ts';
 
 /**
@@ -31,14 +31,10 @@ export function describeClusterStatus(
   selectedGroup: GroupView | null = null,
 ): ClusterStatus | null {
   const writer = classifyWriter(view).instance;
-  const shortfalls = view.groups.map((each) => groupQuorumShortfall(view, each, writer));
-  const maxShortfall = Math.max(...shortfalls);
-  const group =
-    maxShortfall > 0
-      ? view.groups[shortfalls.indexOf(maxShortfall)]
-      : (selectedGroup ?? findLeastHealthyGroup(view));
+  const blocked = findBlockedGroup(view);
+  const group = blocked?.group ?? selectedGroup ?? findLeastHealthyGroup(view);
   if (!group) return null;
-  const context = { view, detection, writer, group, quorumShortfall: maxShortfall };
+  const context = { view, detection, writer, group, quorumShortfall: blocked?.shortfall ?? 0 };
   const simulated = describeInjectedFault(context);
   if (simulated?.blocksWrites) return simulated;
   const status =

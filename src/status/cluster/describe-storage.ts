@@ -5,10 +5,8 @@ import { classifyStorage, restartingHostIds } from './classify.ts';
 import { laggingHostsBlockingWrites } from './reachability.ts';
 import { findRemedy, findRemedyOrBackup } from './remedy.ts';
 import { countRecordsNotBackedUp, repairProgressPercent } from './repair.ts';
+import { findLaggingGroups } from './status-group.ts';
 import type { ClusterStatus, StatusContext } from './status-types.ts';
-
-/** A commit that has waited this long is delayed by more than the normal ack latency. */
-const SLOW_COMMIT_THRESHOLD_US = 5_000;
 
 export const formatMoreSegments = (count: number): string => spellCount(count, 'more segment');
 
@@ -78,12 +76,10 @@ function describeLostWriteQuorum(context: StatusContext): ClusterStatus {
  */
 function describeLaggingSegments(context: StatusContext): ClusterStatus | null {
   const { view, writer } = context;
-  const hasSlowCommit = writer?.waitingCommits.some(
-    ({ sinceUs }) => view.timeUs - sinceUs > SLOW_COMMIT_THRESHOLD_US,
-  );
-  if (!hasSlowCommit) return null;
   const lagging = [
-    ...new Set(view.groups.flatMap((group) => laggingHostsBlockingWrites(view, group, writer))),
+    ...new Set(
+      findLaggingGroups(view).flatMap((group) => laggingHostsBlockingWrites(view, group, writer)),
+    ),
   ];
   if (lagging.length === 0) return null;
   return {

@@ -3,6 +3,7 @@ import type { LatestLifecycles } from '../../app/selectors/lifecycle-tracker.ts'
 import type { LandingMoment } from '../../graphics/scene/landing/landing-moment.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import { statusGroupId } from '../../status/cluster/status-group.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 
 /** The state that the landing page renders, derived from the run at one position. */
@@ -15,8 +16,8 @@ export interface LandingState {
 }
 
 /**
- * Derives the landing page's state. If `requestedGroup` is null, it shows the most recently written
- * protection group.
+ * Derives the landing page's state. If `requestedGroup` is null, it shows the protection group that
+ * is in trouble, or else the most recently written one.
  */
 export function deriveLandingState(
   view: ClusterView,
@@ -24,7 +25,8 @@ export function deriveLandingState(
   requestedGroup: GroupId | null,
   details: Pick<LandingMoment, 'page' | 'selectedLsn' | 'stepping'>,
 ): LandingState {
-  const group = view.groups[requestedGroup ?? lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
+  const automatic = details.stepping ? lastWrittenGroupId(view) : statusGroupId(view);
+  const group = view.groups[requestedGroup ?? automatic ?? 0] ?? view.groups[0];
   if (!group) throw new Error('the volume has no protection group');
   const { write } = lifecycles;
   const quorumStatus = groupQuorumStatus(view, group, write);

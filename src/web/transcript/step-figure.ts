@@ -19,6 +19,7 @@ import { renderSpacetimeDiagram } from '../../graphics/scene/spacetime/diagram.t
 import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
 import type { StoryStep } from '../../lessons/steps/step.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { troubledGroupId } from '../../status/cluster/status-group.ts';
 import { estimateTextWidth } from './font-metrics.ts';
 import type { RecordedStep } from './recorder.ts';
 import type { ThemeVariables } from './theme-variables.ts';
@@ -144,10 +145,10 @@ function buildMetricsFigure(
 const chartIdsFor = ({ focus }: StoryStep): readonly string[] =>
   focus.some((target) => target.startsWith('instance:R')) ? ['latency', 'lag'] : ['latency'];
 
-/** Returns the protection group that the step highlights, or else the most recently written one. */
+/** Returns the protection group that the step highlights, the one in trouble, or the last written. */
 function focusGroupOf({ step, view }: RecordedStep): number {
   const groupTarget = step.focus.find((target) => target.startsWith('group:'));
   if (groupTarget) return Number(groupTarget.slice('group:'.length));
   const newest = Math.max(...view.groups.map(({ tail }) => tail));
-  return view.groups.find(({ tail }) => tail === newest)?.id ?? 0;
+  return troubledGroupId(view) ?? view.groups.find(({ tail }) => tail === newest)?.id ?? 0;
 }

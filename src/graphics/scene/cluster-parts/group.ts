@@ -250,6 +250,29 @@ export function drawSmallGroup(
   });
 }
 
+/** Names the focused protection group, above the small hexagons and next to the large one. */
+export function drawFocusedGroupName(
+  pen: Pen,
+  { id }: GroupView,
+  large: HexagonLayout,
+  places: readonly GroupHexagonLayout[],
+): void {
+  const [first] = places;
+  if (!first) return;
+  const side = Math.sign(first.x - large.x);
+  pen.text(
+    'group-name',
+    `PG ${id}`,
+    large.x + side * (large.r * 0.866 + 16),
+    first.y - first.r - 7,
+    {
+      face: 'name',
+      fill: pen.colors.text,
+      align: side > 0 ? 'left' : 'right',
+    },
+  );
+}
+
 /** Draws "+N" for the protection groups that do not fit. */
 export function drawHiddenGroupCount(
   pen: Pen,

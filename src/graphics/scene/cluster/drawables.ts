@@ -1,5 +1,10 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { drawFocusedGroup, drawHiddenGroupCount, drawSmallGroup } from '../cluster-parts/group.ts';
+import {
+  drawFocusedGroup,
+  drawFocusedGroupName,
+  drawHiddenGroupCount,
+  drawSmallGroup,
+} from '../cluster-parts/group.ts';
 import { drawInstanceStack, drawInstanceWithStatus } from '../cluster-parts/instance.ts';
 import { focusedGroup } from '../cluster-parts/quorum-sets.ts';
 import {
@@ -67,7 +72,12 @@ function groupDrawables(
     inputs: [groups, hiddenCount],
     draw: drawHiddenCount,
   };
-  return [large, ...small, ...(hiddenCount > 0 ? [overflow] : [])];
+  const name: Drawable = {
+    node: 'group name',
+    inputs: [groups, hexagon, focused.id],
+    draw: (pen) => drawFocusedGroupName(pen, focused, hexagon, groups),
+  };
+  return [large, name, ...small, ...(hiddenCount > 0 ? [overflow] : [])];
 }
 
 function nodeDrawables(

@@ -27,7 +27,7 @@ import { CARD_SLOTS, type LandingLayout } from './layout.ts';
 import { drawNodeCard, type NodeCard, type NodeCardLabel } from './node-card.ts';
 import { drawOtherHosts, layoutOtherHosts } from './other-hosts.ts';
 import type { drawPage } from './page.ts';
-import { drawQuorumHexagon, type QuorumSlot } from './quorum.ts';
+import { drawGroupName, drawQuorumHexagon, type QuorumSlot } from './quorum.ts';
 import { drawMessageTags, formatWriteLsnRange } from './tags.ts';
 import { buildWireRoutes } from './wires.ts';
 import { drawZones } from './zones.ts';
@@ -158,6 +158,7 @@ export function buildActorLayer(
     acked: card.acked,
   }));
   drawQuorumHexagon(pen, layout, slots, tally);
+  if (moment.view.groups.length > 1) drawGroupName(pen, layout, moment.group.id);
   return pen.items;
 }
 

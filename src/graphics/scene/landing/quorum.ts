@@ -114,6 +114,12 @@ export function drawQuorumHexagon(
   drawCount(pen, layout, isRead ? 1 : acked, unit, durable);
 }
 
+/** Names the protection group, beside the hexagon's upper right corner. */
+export function drawGroupName(pen: Pen, { center, r }: LandingLayout, group: number): void {
+  const style = { face: 'name', fill: pen.colors.text } as const;
+  pen.text('group-name', `PG ${group}`, center.x + r * 0.866 + 8, center.y - r / 2, style);
+}
+
 function drawCount(
   pen: Pen,
   { center: { x, y }, r }: LandingLayout,

@@ -6,7 +6,7 @@ import {
   layoutTopologyOf,
 } from '../../../graphics/scene/layout/layout.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { lastWrittenGroupId } from '../../../status/components/groups.ts';
+import { statusGroupId } from '../../../status/cluster/status-group.ts';
 import {
   DisplayOptionsReader,
   type UserDisplayOptions,
@@ -18,8 +18,8 @@ import { createLatestCaptionReader } from './latest-caption.ts';
 const CAPTION_HEIGHT_PX = 116;
 
 /**
- * The display options that a video takes from the workbench. A null `focusGroup` follows the most
- * recently written protection group.
+ * The display options that a video takes from the workbench. A null `focusGroup` follows the
+ * status.
  */
 export type WorkbenchDisplayOptions = Pick<
   UserDisplayOptions,
@@ -51,7 +51,7 @@ export function createClusterFrameBuilder(
   const layoutOf = createLayoutCache(viewport);
   return (shownUs, timeS) => {
     const view = player.view();
-    const focusGroup = displayOptions.focusGroup ?? lastWrittenGroupId(view) ?? 0;
+    const focusGroup = displayOptions.focusGroup ?? statusGroupId(view);
     const userOptions = { ...displayOptions, focusGroup, theme };
     const fixedOptions = {
       hover: null,

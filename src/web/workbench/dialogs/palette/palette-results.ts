@@ -243,7 +243,7 @@ const groupFocusEntries = ({ store }: PaletteContext): readonly PaletteEntry[] =
   },
   {
     id: 'groups newest',
-    name: 'Show the protection group of the latest write',
+    name: 'Show the protection group of the latest write or failure',
     category: 'command',
     needsWorkbench: true,
     onSelect: () => store.getState().setFocusGroup(null),

@@ -21,7 +21,7 @@ export function ProtectionGroupSelect() {
   return (
     <SettingRow name="Protection group">
       <select value={focus} onChange={({ target }) => choose(target.value)}>
-        <option value="newest">Last written</option>
+        <option value="newest">Automatic</option>
         <option value="all">All</option>
         {listed.map(({ id, writesOk }) => (
           <option key={id} value={id}>

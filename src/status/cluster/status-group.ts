@@ -1,0 +1,47 @@
+/** Chooses the protection group that the status describes, so that pictures can show the same one. */
+import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import { findLeastHealthyGroup, lastWrittenGroupId } from '../components/groups.ts';
+import { classifyWriter } from './classify.ts';
+import { groupQuorumShortfall, laggingHostsBlockingWrites } from './reachability.ts';
+
+/** A commit that has waited this long is delayed by more than the normal ack latency. */
+const SLOW_COMMIT_THRESHOLD_US = 5_000;
+
+/** Returns the group that is furthest from a quorum, or null if every group has one. */
+export function findBlockedGroup(
+  view: ClusterView,
+): { readonly group: GroupView; readonly shortfall: number } | null {
+  const writer = classifyWriter(view).instance;
+  const shortfalls = view.groups.map((each) => groupQuorumShortfall(view, each, writer));
+  const shortfall = Math.max(...shortfalls);
+  const group = view.groups[shortfalls.indexOf(shortfall)];
+  return group && shortfall > 0 ? { group, shortfall } : null;
+}
+
+/** Returns the groups that delay commits until their segments have caught up. */
+export function findLaggingGroups(view: ClusterView): readonly GroupView[] {
+  const writer = classifyWriter(view).instance;
+  const hasSlowCommit = writer?.waitingCommits.some(
+    ({ sinceUs }) => view.timeUs - sinceUs > SLOW_COMMIT_THRESHOLD_US,
+  );
+  if (!hasSlowCommit) return [];
+  return view.groups.filter((group) => laggingHostsBlockingWrites(view, group, writer).length > 0);
+}
+
+/**
+ * Returns the group that blocks writes, or else the least healthy one. Returns null if no group
+ * stands out from the others.
+ */
+export function troubledGroupId(view: ClusterView): GroupId | null {
+  if (view.groups.length < 2) return null;
+  const blocking = findBlockedGroup(view)?.group ?? findLaggingGroups(view)[0];
+  if (blocking) return blocking.id;
+  const worst = findLeastHealthyGroup(view);
+  const standsOut = worst && view.groups.some(({ healthy }) => healthy !== worst.healthy);
+  return standsOut ? worst.id : null;
+}
+
+/** Returns the group to show unless the user has chosen one. */
+export const statusGroupId = (view: ClusterView): GroupId =>
+  troubledGroupId(view) ?? lastWrittenGroupId(view) ?? 0;

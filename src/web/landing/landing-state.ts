@@ -3,7 +3,7 @@ import type { LatestLifecycles } from '../../app/selectors/lifecycle-tracker.ts'
 import type { LandingMoment } from '../../graphics/scene/landing/landing-moment.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
-import { statusGroupId } from '../../status/cluster/status-group.ts';
+import { findBlockedGroup } from '../../status/cluster/status-group.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 
 /** The state that the landing page renders, derived from the run at one position. */
@@ -17,7 +17,7 @@ export interface LandingState {
 
 /**
  * Derives the landing page's state. If `requestedGroup` is null, it shows the protection group that
- * is in trouble, or else the most recently written one.
+ * blocks writes, or else the most recently written one.
  */
 export function deriveLandingState(
   view: ClusterView,
@@ -25,7 +25,8 @@ export function deriveLandingState(
   requestedGroup: GroupId | null,
   details: Pick<LandingMoment, 'page' | 'selectedLsn' | 'stepping'>,
 ): LandingState {
-  const automatic = details.stepping ? lastWrittenGroupId(view) : statusGroupId(view);
+  const blocked = details.stepping || details.page ? null : findBlockedGroup(view);
+  const automatic = blocked?.group.id ?? lastWrittenGroupId(view);
   const group = view.groups[requestedGroup ?? automatic ?? 0] ?? view.groups[0];
   if (!group) throw new Error('the volume has no protection group');
   const { write } = lifecycles;

@@ -117,7 +117,7 @@ export function drawQuorumHexagon(
 /** Names the protection group, beside the hexagon's upper right corner. */
 export function drawGroupName(pen: Pen, { center, r }: LandingLayout, group: number): void {
   const style = { face: 'name', fill: pen.colors.text } as const;
-  pen.text('group-name', `PG ${group}`, center.x + r * 0.866 + 8, center.y - r / 2, style);
+  pen.text('group-name', `PG ${group}`, center.x + r * 0.866 + 4, center.y - r / 2 - 4, style);
 }
 
 function drawCount(

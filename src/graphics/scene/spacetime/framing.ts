@@ -1,4 +1,5 @@
 /** Chooses the automatic zoom level, which keeps the write in the caption in view. */
+import type { CommitLifecycle } from '../../../analysis/history/commits/commit-tracker.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { chooseCommitToFollow } from './followed-write.ts';
 import type { SpacetimeDisplayOptions, SpacetimeHistory } from './spacetime-types.ts';
@@ -45,4 +46,14 @@ export function frameTimeAxis(
     if (wider.lengthPx - wider.pxOf(commit.closedUs) + START_PADDING_PX <= widthPx) return wider;
   }
   return axis;
+}
+
+/** Drops a durable write that starts before `fromUs`, unless the user has zoomed or scrolled to it. */
+export function unlessScrolledOut(
+  commit: CommitLifecycle | null,
+  { pxPerMs, endUs }: SpacetimeDisplayOptions,
+  fromUs: Micros,
+): CommitLifecycle | null {
+  if (commit === null || pxPerMs !== null || endUs !== null) return commit;
+  return commit.durableUs !== null && commit.closedUs < fromUs ? null : commit;
 }

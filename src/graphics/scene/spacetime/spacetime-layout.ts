@@ -8,7 +8,7 @@ import type { Micros } from '../drawing/view-types.ts';
 import type { DiagramCache } from './diagram-cache.ts';
 import { findLastMarkForEntity, findMarkById } from './emphasis.ts';
 import { chooseCommitToFollow, traceFollowedWrite } from './followed-write.ts';
-import { frameTimeAxis } from './framing.ts';
+import { frameTimeAxis, unlessScrolledOut } from './framing.ts';
 import { type LaneLayout, layoutLanes } from './lanes.ts';
 import type {
   SpacetimeDisplayOptions,
@@ -55,10 +55,7 @@ export function planSpacetimeLayout(
     findMarkById(visible, options.cursor?.markId ?? null) ??
     findLastMarkForEntity(visible, options.selected);
   const nearest = chooseCommitToFollow(history.commits, options, selectedMark, { fromUs, toUs });
-  // Stop following a durable write as it scrolls out of view, unless the user chose this view of it.
-  const isAutomatic = options.pxPerMs === null && options.endUs === null && selectedMark === null;
-  const isLeaving = nearest !== null && nearest.durableUs !== null && nearest.closedUs < fromUs;
-  const commit = isAutomatic && isLeaving ? null : nearest;
+  const commit = selectedMark ? nearest : unlessScrolledOut(nearest, options, fromUs);
   const traceInputs = [commit, view, history, history.count];
   const returnEvent =
     commit &&

@@ -8,12 +8,7 @@ import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
 import './web/workbench/fonts/fonts.css';
 import './web/workbench/base.css';
-import {
-  browserStorage,
-  currentUrlFragment,
-  prefersReducedMotion,
-  whenIdle,
-} from './app/browser/browser.ts';
+import { browserStorage, prefersReducedMotion, whenIdle } from './app/browser/browser.ts';
 import { onDroppedFiles } from './app/browser/dropped-files.ts';
 import { ignoreInputMethodKeys } from './app/browser/input-method.ts';
 import { isSaveDataOn } from './app/browser/save-data.ts';
@@ -21,6 +16,7 @@ import { nextTask } from './app/clock/next-task.ts';
 import type { ConsoleApi } from './app/console/console-api.ts';
 import type { PlayerHandle } from './app/player/create-player.ts';
 import { readRawSettings } from './app/store/raw-settings.ts';
+import { frontEndOf } from './app/url/fragment.ts';
 import { followForcedDarkMode } from './graphics/host/forced-dark.ts';
 import type { HeaderActions } from './web/landing/header.ts';
 import { createLandingPlayer, type LandingApp, mountLandingPage } from './web/landing/start.ts';
@@ -123,6 +119,7 @@ function mountLanding(playing: PlayerHandle): void {
     share: () => void ensureWorkbench().then(({ share }) => share()),
     openMenu: (subject) => void ensureWorkbench().then(({ openMenu }) => openMenu(subject)),
     openQuestions: () => void ensureWorkbench().then(({ openQuestions }) => openQuestions()),
+    openLink: (fragment) => void ensureWorkbench().then(({ openLink }) => openLink(fragment)),
     openTools: () => void ensureWorkbench().then(({ openTools }) => openTools()),
   };
   const landing = mountLandingPage(document.body, playing, workbenchActions);
@@ -149,12 +146,13 @@ async function startEmbed(): Promise<void> {
   mountEmbed(root, reducedMotion);
 }
 
-if (/([#&;]|%26)embed/i.test(location.hash)) {
+const frontEnd = frontEndOf(location.href);
+if (frontEnd === 'embed') {
   startEmbed().catch((error) => {
     showLoadFailure(root);
     throw error;
   });
-} else if (simple === true && currentUrlFragment() === '') setTimeout(startLanding);
+} else if (simple === true && frontEnd === 'default') setTimeout(startLanding);
 // Start the workbench in a separate task. With developer tools open, a dynamic import makes the
 // browser reparse the whole importing script.
 else setTimeout(startWorkbench);

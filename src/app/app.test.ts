@@ -42,7 +42,7 @@ it('keeps a run that the user changes before the link decoder has loaded', async
     modifiedRuns.push(player.run());
   };
   const { app, address } = await createTestApp({ beforeStart });
-  expect(address.fragment()).toContain('#v1.');
+  expect(address.hash).toContain('#v1.');
   expect(modifiedRuns).toContain(app.player.run());
 });
 

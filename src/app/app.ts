@@ -42,8 +42,9 @@ import type { CheckerVerdict } from './selectors/verdict.ts';
 import { type AppStore, createAppStore } from './store/app-store.ts';
 import { createSettingsStorage, type KeyValueStorage } from './store/storage.ts';
 import { StoryLoader } from './story/story-loader.ts';
-import type { UrlAdapter } from './url/address-bar.ts';
+import { frontEndOf } from './url/fragment.ts';
 import { LinkSync } from './url/link-sync.ts';
+import type { UrlAdapter } from './url/session-history.ts';
 
 /** The services that the app needs from its environment, which is either a browser or a test. */
 export interface Platform {
@@ -157,7 +158,7 @@ export function createApp(
 ): AppServices {
   const store = createWiredStore(platform);
   const { player, frames, stats, stepSelection } = playing;
-  const core = { player, store, frames };
+  const core = { player, store, frames, stepSelection };
   const announcements = new AnnouncementBus();
   const { announce } = announcements;
   const reducedMotion = (): boolean => {
@@ -169,21 +170,8 @@ export function createApp(
   const verdict = (): CheckerVerdict => checker.verdict;
   const feed: SummaryFeed = new SummaryFeed({ ...core, verdict });
   const story: StoryLoader = new StoryLoader({ ...core, verdict, reducedMotion, announce });
-  const beforeOpenRun = (): void => {
-    links.flushUrl();
-    stepSelection.setState(null);
-  };
-  store.subscribe(({ isLanding, story }, before) => {
-    if ((before.isLanding && !isLanding) || story !== null) stepSelection.setState(null);
-  });
-  const questions = new QuestionController({ ...core, reducedMotion, beforeOpenRun });
-  const links = new LinkSync({
-    ...core,
-    stepSelection,
-    story,
-    questions,
-    address: platform.addressBar,
-  });
+  const questions = new QuestionController({ ...core, reducedMotion });
+  const links = new LinkSync({ ...core, story, questions, address: platform.addressBar });
   const sqlRunner = new SqlRunner({ player, store, parse: platform.parse ?? parseSqlLazily });
   const actionPreview = new ActPreviewer({ ...core, announce });
   playing.setHooks({
@@ -236,7 +224,7 @@ export function createApp(
     api,
     start: async () => {
       autoplayUnlessLinked(platform.addressBar, { player, store, reducedMotion });
-      await loadDeferredModules(platform.addressBar, { links, feed, track: timelineFeed });
+      await loadDeferredModules({ links, feed, track: timelineFeed });
       // If the link requires a long seek, the UI stays usable during it, but the console API's
       // `ready` waits until it ends.
       void player.settled().then(resolveLoaded);
@@ -262,28 +250,27 @@ function autoplayUnlessLinked(
   addressBar: UrlAdapter,
   { player, store, reducedMotion }: Pick<AppServices, 'player' | 'store' | 'reducedMotion'>,
 ): void {
-  if (addressBar.fragment().length > 1 || store.getState().isLanding) return;
+  if (frontEndOf(addressBar.href()) !== 'default' || store.getState().isLanding) return;
   if (!reducedMotion()) player.play();
 }
 
 /** Loads the modules that the first paint does not need, then opens the link in the URL, if any. */
-async function loadDeferredModules(
-  addressBar: UrlAdapter,
-  { links, feed, track }: { links: LinkSync; feed: SummaryFeed; track: TimelineDataFeed },
-): Promise<void> {
-  const [codec, { parseFleetLinkOptions }, { narrateEvent }, { TimelineDataReader }] =
-    await Promise.all([
-      import('../scenario/links/link.ts'),
-      import('./browser/fleet-link-options.ts'),
-      import('../sim/aurora/narration/narrate.ts'),
-      import('./selectors/timeline-data-reader.ts'),
-    ]);
-  // Read the URL fragment first. After `links.start`, the URL is updated to reflect the user's
-  // actions so far, so it no longer holds the original link.
-  const fragment = addressBar.fragment();
-  links.start({ ...codec, parseFleetLinkOptions });
+async function loadDeferredModules({
+  links,
+  feed,
+  track,
+}: {
+  links: LinkSync;
+  feed: SummaryFeed;
+  track: TimelineDataFeed;
+}): Promise<void> {
+  const [{ Router }, { narrateEvent }, { TimelineDataReader }] = await Promise.all([
+    import('./url/router.ts'),
+    import('../sim/aurora/narration/narrate.ts'),
+    import('./selectors/timeline-data-reader.ts'),
+  ]);
   track.setReader(new TimelineDataReader());
-  if (fragment.length > 1) await links.handleNavigation(fragment);
+  await links.start(Router);
   feed.setNarrator(narrateEvent);
 }
 

@@ -21,16 +21,6 @@ export const browserFrameScheduler: FrameScheduler = {
   },
 };
 
-/**
- * Matches a Redoscope URL fragment, even if it is corrupted or its "#" was percent-encoded. Does
- * not match unrelated fragments such as "#top".
- */
-export const APP_FRAGMENT_PATTERN =
-  /(#|%23)(?=\W*(v\d|v$|(ch|q|t|play|simple)\W)|.*(%|\.[djz]\.)).*/is;
-
-/** Returns the Redoscope fragment of the current URL, or an empty string if there is none. */
-export const currentUrlFragment = (): string => APP_FRAGMENT_PATTERN.exec(location.href)?.[0] ?? '';
-
 /** The longest wait for an idle callback. During playback, the browser may never become idle. */
 const IDLE_TIMEOUT_MS = 3_000;
 

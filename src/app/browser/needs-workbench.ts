@@ -2,13 +2,10 @@ import type { AppState, AppStore } from '../store/app-store.ts';
 
 /** The default values of the state fields that only the workbench can display. */
 const WORKBENCH_DEFAULTS = {
-  tab: 'cluster',
   asTable: false,
   legend: false,
   chartRequest: null,
   followedTxn: null,
-  storyPage: 'questions',
-  puzzle: null,
 } as const satisfies Partial<AppState>;
 const WORKBENCH_KEYS = Object.keys(
   WORKBENCH_DEFAULTS,
@@ -25,7 +22,9 @@ export function openWorkbenchWhenNeeded(store: AppStore): void {
       WORKBENCH_KEYS.some(
         (name) => state[name] !== previous[name] && state[name] !== WORKBENCH_DEFAULTS[name],
       ) ||
-      (state.focusGroup === 'all' && previous.focusGroup !== 'all' && state.story === null) ||
+      (state.focusGroup === 'all' &&
+        previous.focusGroup !== 'all' &&
+        state.screen.kind !== 'chapter') ||
       state.settings.panel !== previous.settings.panel;
     if (needsWorkbench) store.getState().setLanding(false);
   });

@@ -19,11 +19,11 @@ describe('leaving a run', () => {
     const { interventions } = app.player.run();
     await leave(app);
     frames.advance(2_000);
-    expect(address.previousRunFragments).toHaveLength(1);
-    address.type(address.previousRunFragments[0] ?? '');
+    expect(address.fragments).toHaveLength(2);
+    address.back();
     frames.advance(2_000);
     expect(app.player.run().interventions).toEqual(interventions);
-    expect(address.previousRunFragments).toHaveLength(1);
+    expect(address.fragments).toHaveLength(2);
   });
 
   it('by opening another question updates the URL to that question', async () => {
@@ -43,8 +43,8 @@ describe('leaving a run', () => {
     const before = address.hash;
     await app.story.open({ chapter: 's05', step: 'count' });
     frames.advance(2_000);
-    expect(address.previousRunFragments).toEqual([before]);
-    address.type(before);
+    expect(address.fragments.slice(0, -1)).toEqual([before]);
+    address.back();
     expect(app.store.getState().story).toBeNull();
   });
 
@@ -56,6 +56,7 @@ describe('leaving a run', () => {
     address.type('#q=5');
     await vi.waitFor(() => expect(app.store.getState().question).not.toBe('copies'));
     frames.advance(2_000);
-    expect(address.previousRunFragments).toEqual([]);
+    // The browser itself adds an entry for the typed URL.
+    expect(address.fragments).toHaveLength(2);
   });
 });

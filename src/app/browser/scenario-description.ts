@@ -1,4 +1,3 @@
-import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import { findPresetRun } from '../../scenario/preset-run.ts';
 import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
 import type { Scenario } from '../../scenario/run.ts';
@@ -6,6 +5,7 @@ import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
+import { type RunScreen, WORKBENCH_SCREEN } from '../store/navigation/screen.ts';
 
 /**
  * The scenarios that the page opens by default. Reloading one of them must not add a description to
@@ -16,15 +16,18 @@ const DEFAULT_SCENARIO_IDS: readonly string[] = [DEFAULT_RUN.scenario.id, SIX_CO
 /**
  * Shows the description of a scenario that was opened from a link or a file. A custom description
  * is always shown. A built-in description is shown only at time zero or at the preset's start
- * position. Story steps, questions, and the Lab have their own text and show no description.
+ * position. Lessons and the Lab have their own text and show no description.
  */
 export function showScenarioDescription(
   store: AppStore,
   scenario: Scenario,
   at: Position | null,
-  ui: LinkUiSettings = {},
+  screen: RunScreen = WORKBENCH_SCREEN,
 ): void {
-  const hasOwnText = ui['ch'] !== undefined || ui['q'] !== undefined || ui['view'] === 'lab';
+  const hasOwnText =
+    screen.kind === 'question'
+      ? screen.question !== 'copies'
+      : screen.kind !== 'workbench' || screen.view === 'lab';
   const isCustom = scenario.says !== '' && PRESETS.every(({ says }) => says !== scenario.says);
   const startTimes = [0, findPresetRun(scenario.id)?.at.timeUs];
   const isStart =

@@ -126,6 +126,7 @@ export class TimelinePlayer implements RunPlayer {
 
   run = (): Run => this.#history.run;
   position = (): Position => this.#playhead.timeline.position;
+  destination = (): Position => this.#playhead.destination;
   shownUs = (): number => this.#playhead.shownUs;
   edge = (): Position => this.#playhead.edge;
   state = (): PlayerState => this.#chart.getSnapshot().value.mode;

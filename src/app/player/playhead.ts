@@ -55,6 +55,8 @@ export type StopPredicate = ((event: AuroraEvent) => boolean) | null;
 interface SeekRange {
   readonly fromUs: Micros;
   readonly toUs: Micros;
+  /** The exact target, unless the seek may stop early. */
+  readonly to?: Position;
 }
 
 interface SkipLimits {
@@ -130,6 +132,10 @@ export class Playhead {
     return this.#stepAnimation !== null;
   }
 
+  get destination(): Position {
+    return this.#stepAnimation?.target ?? this.#seekRange?.to ?? this.#timeline.position;
+  }
+
   /** The target time of the step in progress, or the displayed time if there is no such step. */
   get targetUs(): number {
     return this.#stepAnimation?.target.timeUs ?? this.#shownUs;
@@ -194,7 +200,7 @@ export class Playhead {
     const fromUs = this.#timeline.position.timeUs;
     while (!this.#timeline.advanceTo(to, EVENTS_PER_CLOCK_CHECK)) {
       if (!this.#slice.isExpired()) continue;
-      this.#seekRange = { fromUs, toUs: to.timeUs };
+      this.#seekRange = { fromUs, toUs: to.timeUs, to };
       this.#syncShownTime();
       yield;
     }

@@ -51,11 +51,6 @@ export class IncidentControls {
     return isLanding && story === null && question instanceof IncidentQuestion ? question : null;
   }
 
-  /** Shows the first screen for a run that is not the incident's, such as one from the workbench. */
-  #leaveIfRunIsForeign(): void {
-    if (this.#loadedQuestion() && !this.question) void this.#deps.questions.adopt('copies');
-  }
-
   attempts(): AttemptStack | null {
     return this.question?.attempts(this.#deps.questions.moment()) ?? null;
   }
@@ -66,13 +61,9 @@ export class IncidentControls {
 
   /** Starts any recording that is missing, and makes playback stop at the end of the run. */
   update(): void {
-    const { player, frames } = this.#deps;
+    const { player } = this.#deps;
     const attempts = this.attempts();
-    if (!attempts) {
-      // A link opens its run just before it names its question, so this must wait.
-      if (this.#loadedQuestion()) frames.after(0, () => this.#leaveIfRunIsForeign());
-      return;
-    }
+    if (!attempts) return;
     // Shortcuts and links start playback without a pause condition.
     if (player.state() === 'playing' && !player.isWaiting()) this.play();
     // Timers starve while frames are slow, so playback itself keeps the recording ahead of it.

@@ -7,7 +7,12 @@
  * each action, `QuestionPlayback` plays until the result is visible, using `StopConditionTracker`
  * to decide when to pause.
  */
-import { isOperationsScreen, type QuestionScreenName } from '../../lessons/questions/names.ts';
+
+import {
+  isOperationsScreen,
+  type QuestionScreenName,
+  questionFragment,
+} from '../../lessons/questions/names.ts';
 import type {
   Question,
   QuestionAction,
@@ -15,7 +20,7 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../../lessons/questions/question.ts';
-import type { ZoomLevel } from '../../lessons/questions/zoom/zoom-level.ts';
+import { formatZoomLevel, type ZoomLevel } from '../../lessons/questions/zoom/zoom-level.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import {
   createLandingRun,
@@ -30,15 +35,17 @@ import type { RunPlayer } from '../run/run-player.ts';
 import { skipToEvent } from '../run/skip.ts';
 import { isStatusChangeOrConsoleReply } from '../run/skip-target.ts';
 import { LifecycleTracker } from '../selectors/lifecycle-tracker.ts';
+import type { StepSelection } from '../stepping/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
+import type { NavigationEvent } from '../store/navigation/navigation-machine.ts';
+import { FIRST_SCREEN, type Screen } from '../store/navigation/screen.ts';
 import { QuestionPlayback } from './question-playback.ts';
 
 interface QuestionControllerDeps {
   readonly player: RunPlayer;
   readonly store: AppStore;
   reducedMotion(): boolean;
-  /** Called before a question replaces the player's run. */
-  beforeOpenRun(): void;
+  readonly stepSelection: StepSelection;
 }
 
 const QUESTION_LOAD_ERROR =
@@ -54,6 +61,8 @@ const importQuestion = async (
   linkedRun?: Run,
 ): Promise<Question | null> =>
   (await import('../../lessons/questions/load.ts')).loadQuestion(name, linkedRun);
+
+const importZoom = () => import('../../lessons/questions/zoom/zoom-question.ts');
 
 /**
  * Counts the leading interventions of a run that come from the question's own setup rather than
@@ -94,17 +103,8 @@ export class QuestionController {
     readonly question: Question | null;
     readonly caption: QuestionCaption | null;
   } | null = null;
-  /**
-   * The most recent question load, or null before the first. The previous question stays on screen
-   * until it resolves.
-   */
-  pendingLoad: Promise<unknown> | null = null;
   /** The question's default playback rate. A pause condition can override it. */
   #baseRateUs: Micros | null = null;
-  /** Incremented on every request to open a question, so that superseded loads can be ignored. */
-  #latestRequestId = 0;
-  /** Changes whenever a link supplies its own run for a question. */
-  linkRequestId = 0;
   /**
    * The current zoom level and the question to return to. Null if the user has not zoomed away from
    * the question's own view.
@@ -121,6 +121,12 @@ export class QuestionController {
     this.#deps = deps;
     this.#lifecycles = new LifecycleTracker(deps.player);
     this.#playback = new QuestionPlayback(deps, () => this.#baseRateUs);
+    deps.player.subscribe(() => this.#matchRunToQuestion());
+    deps.store.subscribe(({ screen }, before) => {
+      if (screen === before.screen) return;
+      deps.stepSelection.setState(null);
+      this.#matchRunToQuestion();
+    });
   }
 
   /** Registers a listener for changes to the active question, its sliders, or the zoom level. */
@@ -133,15 +139,20 @@ export class QuestionController {
    * `restart` is true.
    */
   async open(name: QuestionScreenName, restart = false): Promise<void> {
-    const { store } = this.#deps;
-    const requestId = ++this.#latestRequestId;
-    const question = await this.#load(name);
-    // Only the latest request applies, regardless of the order in which loads finish.
-    if (question === undefined || requestId !== this.#latestRequestId) return;
-    const { question: previous, isLanding } = store.getState();
-    // Save only when switching questions. If the user is returning to the same question, its state
-    // was saved when they left.
-    if (isLanding && previous !== name) this.saveState();
+    const isCurrent = this.#deps.store.getState().beginLoad();
+    const question = await this.load(name);
+    if (question !== undefined && isCurrent()) await this.start(name, question, restart);
+  }
+
+  /** Like `open`, for a question that has loaded. The screen changes synchronously. */
+  async start(
+    name: QuestionScreenName,
+    question: Question | null,
+    restart: boolean,
+  ): Promise<void> {
+    const { screen } = this.#deps.store.getState();
+    // If the user is returning to the same question, its state was saved when they left.
+    if (screen.kind === 'question' && screen.question !== name) this.saveState();
     const saved = restart ? undefined : this.#savedStates.get(name);
     const opening =
       name === 'copies' ? LANDING_OPENING : (question?.opening() ?? idleOpening(name));
@@ -150,7 +161,7 @@ export class QuestionController {
     this.#deps.player.batch(() => {
       if (saved) this.#openRun(saved, question);
       else if (opening) this.#openRun(opening, question);
-      this.#activate(name, question, saved?.sliderSteps);
+      this.#activate({ type: 'OPEN_QUESTION', question: name }, question, saved?.sliderSteps);
     });
     if (!saved) await this.#playOpening(opening);
   }
@@ -161,13 +172,14 @@ export class QuestionController {
    */
   async show(name: QuestionScreenName): Promise<void> {
     const { player, store } = this.#deps;
-    const question = await this.#load(name);
-    if (question === undefined) return;
+    const isCurrent = store.getState().beginLoad();
+    const question = await this.load(name);
+    if (question === undefined || !isCurrent()) return;
     const opening = name === 'copies' ? LANDING_OPENING : question?.opening();
-    const isCurrent = store.getState().question === name;
-    const isRunOpen = isCurrent && opening?.run.scenario.id === player.run().scenario.id;
-    store.getState().setLanding(true);
-    if (!isRunOpen) await this.open(name, isCurrent);
+    const isSame = store.getState().question === name;
+    if (isSame && opening?.run.scenario.id === player.run().scenario.id)
+      store.getState().setLanding(true);
+    else await this.start(name, question, isSame);
   }
 
   /**
@@ -189,18 +201,21 @@ export class QuestionController {
     this.#savedStates.set(question, { run, at, rateUs, sliderSteps });
   }
 
-  /** Activates a question for the run that is already open, which was loaded from a link. */
-  async adopt(name: QuestionScreenName, sliderSteps: readonly number[] = []): Promise<void> {
-    const requestId = ++this.#latestRequestId;
-    this.linkRequestId = requestId;
+  /** Opens a screen on the run that a link or a file has opened. `question` is the screen's, if any. */
+  resume(screen: Screen, question: Question | null, sliderSteps?: readonly number[]): void {
     const { player } = this.#deps;
-    // The previous question must not interpret the new run while the next one is loading.
-    if (isOperationsScreen(this.#deps.store.getState().question)) this.question = null;
-    const question = name === 'copies' ? null : await this.#load(name, player.run());
-    if (question === undefined || requestId !== this.#latestRequestId) return;
     this.#baseRateUs = question?.opening()?.rateUs ?? null;
     player.lockActs(countPresetInterventions(player.run(), question));
-    this.#activate(name, question, sliderSteps);
+    this.#activate({ type: 'OPEN', screen }, question, sliderSteps);
+  }
+
+  /** Keeps the question on screen from describing a run that another screen has left behind. */
+  #matchRunToQuestion(): void {
+    const { player, store } = this.#deps;
+    const { screen, isQuestionSuspended } = store.getState();
+    if (screen.kind !== 'question') return;
+    if (isQuestionSuspended) void this.start(screen.question, this.#unzoomedQuestion(), false);
+    else if (this.question?.owns?.(player.run()) === false) this.resume(FIRST_SCREEN, null);
   }
 
   /** Preloads a question that the user is likely to open next. Errors are ignored. */
@@ -209,15 +224,18 @@ export class QuestionController {
   }
 
   #activate(
-    name: QuestionScreenName,
+    event: NavigationEvent,
     question: Question | null,
-    sliderSteps?: readonly number[],
+    sliderSteps: readonly number[] = [],
   ): void {
+    const { store, stepSelection } = this.#deps;
     this.#zoomState = null;
     this.question = question;
     this.#moment = null;
-    this.#deps.store.getState().setQuestion(name, sliderSteps);
-    this.#notify();
+    store.getState().navigate(event);
+    store.getState().setSliderSteps(sliderSteps);
+    stepSelection.setState(null);
+    this.refresh();
   }
 
   #notify(): void {
@@ -225,11 +243,13 @@ export class QuestionController {
   }
 
   /** Loads a question. On failure, shows an error toast and returns undefined. */
-  async #load(name: QuestionScreenName, linkedRun?: Run): Promise<Question | null | undefined> {
+  load(name: QuestionScreenName, linkedRun?: Run): Promise<Question | null | undefined> {
+    return this.#reportFailure(importQuestion(name, linkedRun));
+  }
+
+  async #reportFailure<T>(loading: Promise<T>): Promise<T | undefined> {
     try {
-      const pendingLoad = importQuestion(name, linkedRun);
-      this.pendingLoad = pendingLoad;
-      return await pendingLoad;
+      return await loading;
     } catch {
       this.#deps.store.getState().toast(QUESTION_LOAD_ERROR, { tone: 'problem' });
       return undefined;
@@ -238,7 +258,6 @@ export class QuestionController {
 
   #openRun({ run, at, rateUs }: QuestionOpening, question: Question | null): void {
     const { player } = this.#deps;
-    this.#deps.beforeOpenRun();
     this.#baseRateUs = rateUs;
     player.pause();
     player.setRate(rateUs);
@@ -299,7 +318,7 @@ export class QuestionController {
    */
   shortUrlHash(): string | undefined {
     const { player, store } = this.#deps;
-    const { question, isLanding, sliderSteps } = store.getState();
+    const { question, screen, sliderSteps } = store.getState();
     const initialRun = this.question?.opening()?.run;
     const isUnmodified =
       question === 'answers' ||
@@ -307,7 +326,7 @@ export class QuestionController {
       (sliderSteps.length === 0 && initialRun !== undefined && deepEqual(player.run(), initialRun));
     // A drill's run comes from its link, so the name alone would not reproduce it.
     if (question === 'drill' && player.run().scenario.config.deployment) return undefined;
-    return isLanding && isUnmodified ? `#q=${question}` : undefined;
+    return screen.kind === 'question' && isUnmodified ? questionFragment(question) : undefined;
   }
 
   setSlider(slider: number, step: number): void {
@@ -329,8 +348,7 @@ export class QuestionController {
       // Subscribers must not see the new run with the previous run's slider steps.
       player.batch(() => {
         this.#openRun(opensRun, this.question);
-        const { question, setQuestion } = store.getState();
-        if (opensRun.sliderSteps) setQuestion(question, opensRun.sliderSteps);
+        if (opensRun.sliderSteps) store.getState().setSliderSteps(opensRun.sliderSteps);
         this.#moment = null;
       });
     // With no opening sequence to play, use `replaceRun` so that undo can restore the previous run.
@@ -367,21 +385,36 @@ export class QuestionController {
    * question.
    */
   async zoom(direction: 1 | -1, name: string | null): Promise<void> {
-    const { zoomLevelBelow, zoomLevelAbove, initialZoomLevel, questionForZoomLevel } = await import(
-      '../../lessons/questions/zoom/zoom-question.ts'
-    );
+    const { zoomLevelBelow, zoomLevelAbove, initialZoomLevel, questionForZoomLevel } =
+      await importZoom();
     const moment = this.moment();
     const level =
       this.#zoomState?.level ?? initialZoomLevel(this.#deps.store.getState().question, moment);
     const next =
       direction === 1 ? zoomLevelBelow(level, moment, name) : zoomLevelAbove(level, moment);
-    if (!next) return;
-    this.#zoomState = {
-      level: next,
-      originalQuestion: this.#zoomState ? this.#zoomState.originalQuestion : this.question,
+    if (next) this.#showZoom(next, questionForZoomLevel(next));
+  }
+
+  /** The zoom level as a link stores it, or null if the question shows its own picture. */
+  zoomName = (): string | null => this.#zoomState && formatZoomLevel(this.#zoomState.level);
+
+  /** Loads a link's zoom level. Returns a function that shows it, if the run has that level. */
+  async loadZoom(name: string): Promise<() => void> {
+    const zoom = await this.#reportFailure(importZoom());
+    return () => {
+      const level = zoom?.parseZoomLevel(name, this.moment());
+      if (zoom && level) this.#showZoom(level, zoom.questionForZoomLevel(level));
     };
-    this.question = questionForZoomLevel(next);
+  }
+
+  #showZoom(level: ZoomLevel, question: Question): void {
+    this.#zoomState = { level, originalQuestion: this.#unzoomedQuestion() };
+    this.question = question;
     this.#notify();
+  }
+
+  #unzoomedQuestion(): Question | null {
+    return this.#zoomState ? this.#zoomState.originalQuestion : this.question;
   }
 
   /** Leaves the zoom view and restores the original question. */

@@ -128,6 +128,8 @@ export interface RunPlayer extends Player {
   /** Undoes up to `times` changes in one operation. `redo` takes the same argument. */
   undo(times?: number): boolean;
   redo(times?: number): boolean;
+  /** The position at which the step or seek in progress will end, or else the current position. */
+  destination(): Position;
   /** The progress of the current multi-frame seek, or null if there is none. */
   seekProgress(): SeekProgress | null;
   /**

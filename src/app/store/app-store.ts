@@ -6,10 +6,12 @@
  * for the selection and views, `sql-sessions.ts` for the console, `story.ts` for the lessons, and
  * so on. Only the user's settings are persisted, through `storage.ts`.
  */
+
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { type ActionPreviewSlice, actionPreviewSlice } from './action-preview.ts';
 import { type ConnectionSlice, connectionSlice } from './connection.ts';
 import { type EventFilterSlice, eventFilterSlice } from './event-filter.ts';
+import { type NavigationSlice, navigationSlice } from './navigation/navigation-slice.ts';
 import { type SettingsSlice, settingsSlice } from './settings.ts';
 import { type SqlSlice, sqlSlice } from './sql-sessions.ts';
 import type { SettingsStorage } from './storage.ts';
@@ -19,7 +21,8 @@ import { type ToastSlice, toastSlice } from './toasts.ts';
 import { type UiSlice, uiSlice } from './ui-state.ts';
 
 /** The state and actions of all slices. No action calls the player. */
-export type AppState = UiSlice &
+export type AppState = NavigationSlice &
+  UiSlice &
   SettingsSlice &
   ToastSlice &
   SqlSlice &
@@ -33,6 +36,7 @@ export type AppStore = StoreApi<AppState>;
 
 export function createAppStore(storage: SettingsStorage): AppStore {
   return createStore<AppState>()((set, get) => ({
+    ...navigationSlice(set, get),
     ...uiSlice(set, get),
     ...settingsSlice(storage)(set, get),
     ...toastSlice(set, get),

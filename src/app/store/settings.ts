@@ -25,7 +25,7 @@ export interface SettingsSlice {
    */
   readonly panel: PanelName | null | undefined;
   /** Opens a panel, or closes it with null, without saving the choice. */
-  showPanel(panel: PanelName | null): void;
+  showPanel(panel: PanelName | null | undefined): void;
   /** Opens a panel, or closes it with null, and saves the choice for the next visit. */
   openPanel(panel: PanelName | null): void;
   setPanelSize(size: number): void;

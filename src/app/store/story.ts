@@ -1,9 +1,6 @@
 import type { StoryStepRef } from '../../lessons/steps/step-ref.ts';
 import type { SliceCreator } from './slice.ts';
 
-/** The tabs of the story index, which is shown while no step is open. */
-export type StoryIndexTab = 'questions' | 'chapters' | 'puzzles' | 'read';
-
 /** The puzzle that is currently open. */
 interface ActivePuzzle {
   readonly id: string;
@@ -30,7 +27,6 @@ export interface ActiveStoryStep extends StoryStepRef {
 export interface StorySlice {
   /** Null while no step is open. */
   readonly story: ActiveStoryStep | null;
-  readonly storyPage: StoryIndexTab;
   /** Null while no puzzle is open. */
   readonly puzzle: ActivePuzzle | null;
   /** True if the story advances automatically. */
@@ -43,23 +39,23 @@ export interface StorySlice {
    */
   readonly highlighted: readonly string[];
   setStory(story: ActiveStoryStep | null): void;
-  setStoryPage(page: StoryIndexTab): void;
-  setPuzzle(puzzle: ActivePuzzle | null): void;
+  setHintsShown(count: number): void;
   setAutoplay(on: boolean): void;
   setPresenting(on: boolean): void;
   setHighlighted(entities: readonly string[]): void;
 }
 
-export const storySlice: SliceCreator<StorySlice> = (set) => ({
+export const storySlice: SliceCreator<StorySlice> = (set, get) => ({
   story: null,
-  storyPage: 'questions',
   puzzle: null,
   autoplay: false,
   presenting: false,
   highlighted: [],
   setStory: (story) => set({ story }),
-  setStoryPage: (storyPage) => set({ storyPage }),
-  setPuzzle: (puzzle) => set({ puzzle }),
+  setHintsShown: (hintsShown) => {
+    const { puzzle } = get();
+    if (puzzle) set({ puzzle: { ...puzzle, hintsShown } });
+  },
   setAutoplay: (autoplay) => set({ autoplay }),
   setPresenting: (presenting) => set({ presenting }),
   setHighlighted: (highlighted) => set({ highlighted }),

@@ -1,5 +1,4 @@
 import type { EntityRef } from '../../graphics/scene/drawing/picture.ts';
-import type { QuestionScreenName } from '../../lessons/questions/names.ts';
 import type { Scenario } from '../../scenario/run.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
@@ -48,14 +47,6 @@ export type DialogName =
 /** The tabs of the Share dialog, one per export format. */
 export type ShareTab = 'link' | 'image' | 'data' | 'video' | 'embed' | 'page';
 
-/** A link that could not be opened, with the error message and the link's original text. */
-interface LinkProblem {
-  readonly message: string;
-  readonly raw: string;
-  /** True if the link requires a newer version of the app. */
-  readonly needsUpdate: boolean;
-}
-
 /**
  * The volume that the Fleet view shows: the run's own (`live`), or a modeled one with this many
  * protection groups.
@@ -77,13 +68,9 @@ export interface FleetViewSettings {
 export const DEFAULT_FLEET_VIEW_SETTINGS: FleetViewSettings = { scale: 'live', form: 'comb' };
 
 /**
- * View state such as the selection, the active tab and open dialogs. None of it affects the run.
+ * View state such as the selection and open dialogs. None of it affects the run.
  */
 export interface UiSlice {
-  /** True if the landing page is shown instead of the workbench. */
-  readonly isLanding: boolean;
-  /** The question that the landing page shows. */
-  readonly question: QuestionScreenName;
   /** The step index of each of the question's sliders. A missing entry or -1 means the default. */
   readonly sliderSteps: readonly number[];
   readonly selection: EntityRef | null;
@@ -97,7 +84,6 @@ export interface UiSlice {
    */
   readonly focusPinned: boolean;
   readonly followedTxn: TxnId | null;
-  readonly tab: ViewTab;
   readonly fleet: FleetViewSettings;
   /**
    * The Lab's experiment and settings, in the format of `parseExperimentQuery`. Empty until one is
@@ -129,11 +115,11 @@ export interface UiSlice {
   readonly shareTab: ShareTab;
   /** The entity whose action menu is open, or null. */
   readonly menu: EntityRef | null;
-  readonly linkProblem: LinkProblem | null;
+  /** The plain-text title of the link that opened the run, or an empty string. */
+  readonly linkTitle: string;
   /** The scenario whose description is shown, until the user dismisses it or the run uses another one. */
   readonly describedScenario: Scenario | null;
-  setLanding(on: boolean): void;
-  setQuestion(question: QuestionScreenName, sliderSteps?: readonly number[]): void;
+  setSliderSteps(steps: readonly number[]): void;
   setSliderStep(slider: number, step: number): void;
   select(selection: EntityRef | null): void;
   /**
@@ -149,7 +135,6 @@ export interface UiSlice {
   /** Moves the focus to a protection group, unless the user has pinned it. */
   autoFocusGroup(group: GroupId): void;
   followTxn(txn: TxnId | null): void;
-  setTab(tab: ViewTab): void;
   setFleet(change: Partial<FleetViewSettings>): void;
   setLabQuery(query: string): void;
   setAsTable(on: boolean): void;
@@ -158,31 +143,27 @@ export interface UiSlice {
   setZoomable(picture: Zoomable | null): void;
   setViewCaption(caption: ViewCaption | null): void;
   setViewPanel(element: HTMLElement | null): void;
-  setKillMode(on: boolean): void;
   openDialog(dialog: DialogName | null): void;
   openShareDialog(tab: ShareTab): void;
   openMenu(subject: EntityRef | null): void;
-  setLinkProblem(problem: LinkProblem | null): void;
+  setLinkTitle(title: string): void;
   setDescribedScenario(scenario: Scenario | null): void;
 }
 
+type ShownView = Pick<UiSlice, 'asTable'> & { readonly tab: ViewTab };
+
 /** True if the cluster diagram is shown, so that its nodes can be clicked. */
-export const isClusterDiagramVisible = ({
-  tab,
-  asTable,
-}: Pick<UiSlice, 'tab' | 'asTable'>): boolean => tab === 'cluster' && !asTable;
+export const isClusterDiagramVisible = ({ tab, asTable }: ShownView): boolean =>
+  tab === 'cluster' && !asTable;
 
 /** True if clicking a node kills it: kill mode is on and the cluster diagram is shown. */
-export const isClickToKillActive = (
-  state: Pick<UiSlice, 'tab' | 'asTable' | 'killMode'>,
-): boolean => state.killMode && isClusterDiagramVisible(state);
+export const isClickToKillActive = (state: ShownView & Pick<UiSlice, 'killMode'>): boolean =>
+  state.killMode && isClusterDiagramVisible(state);
 
 const isSameSelection = (a: EntityRef | null, b: EntityRef | null): boolean =>
   a === b || (a !== null && b !== null && a.kind === b.kind && a.id === b.id);
 
 export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
-  isLanding: false,
-  question: 'copies',
   sliderSteps: [],
   selection: null,
   hover: null,
@@ -190,7 +171,6 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   focusGroup: 0,
   focusPinned: false,
   followedTxn: null,
-  tab: 'cluster',
   fleet: DEFAULT_FLEET_VIEW_SETTINGS,
   labQuery: '',
   asTable: false,
@@ -204,10 +184,9 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   dialog: null,
   shareTab: 'link',
   menu: null,
-  linkProblem: null,
+  linkTitle: '',
   describedScenario: null,
-  setLanding: (isLanding) => set({ isLanding }),
-  setQuestion: (question, sliderSteps = []) => set({ question, sliderSteps }),
+  setSliderSteps: (sliderSteps) => set({ sliderSteps }),
   setSliderStep: (slider, step) =>
     set({ sliderSteps: Object.assign([...get().sliderSteps], { [slider]: step }) }),
   select: (selection) => {
@@ -227,7 +206,6 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
     if (!get().focusPinned && get().focusGroup !== focusGroup) set({ focusGroup });
   },
   followTxn: (followedTxn) => set({ followedTxn }),
-  setTab: (tab) => set({ tab, selectionBeforeLab: tab === 'lab' ? get().selection : null }),
   setFleet: (change) => set({ fleet: { ...get().fleet, ...change } }),
   setLabQuery: (labQuery) => set({ labQuery }),
   setAsTable: (asTable) => set({ asTable }),
@@ -236,12 +214,9 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   setZoomable: (zoomable) => set({ zoomable }),
   setViewCaption: (viewCaption) => set({ viewCaption }),
   setViewPanel: (viewPanel) => set({ viewPanel }),
-  // Kill mode needs clickable nodes, so turning it on also shows the cluster diagram.
-  setKillMode: (killMode) =>
-    set(killMode ? { killMode, tab: 'cluster', asTable: false } : { killMode }),
   openDialog: (dialog) => set({ dialog, shareTab: 'link' }),
   openShareDialog: (shareTab) => set({ dialog: 'share', shareTab }),
   openMenu: (menu) => set({ menu }),
-  setLinkProblem: (linkProblem) => set({ linkProblem }),
+  setLinkTitle: (linkTitle) => set({ linkTitle }),
   setDescribedScenario: (describedScenario) => set({ describedScenario }),
 });

@@ -34,9 +34,10 @@ export const puzzleProgressKey = ({ id }: Puzzle): string =>
  */
 export function openPuzzle(deps: PuzzleDeps, puzzle: Puzzle): void {
   const { player, store } = deps;
+  store.getState().navigate({ type: 'OPEN_PUZZLE', id: puzzle.id });
+  store.getState().showPanel('story');
   const isOpen = startsFromPuzzleSetup(puzzle, player.run());
   if (!isOpen || player.position().timeUs < puzzle.opening.at.timeUs) restartPuzzle(deps, puzzle);
-  store.getState().setPuzzle({ id: puzzle.id, hintsShown: 0 });
 }
 
 /** Resets the run and the view to the puzzle's initial state. */

@@ -80,16 +80,8 @@ export class StoryController {
       this.#attempt.inspected.add(`${selection.kind}:${selection.id}`);
       this.refresh();
     });
-    deps.store.subscribe(({ isLanding }, previous) => {
-      // Close a step that refers to views the landing page lacks, so that the user sees the landing
-      // page's question instead.
-      if (
-        isLanding &&
-        !previous.isLanding &&
-        this.#attempt &&
-        !stepFitsLandingPage(this.#attempt.step)
-      )
-        this.close();
+    deps.store.subscribe(({ story }, previous) => {
+      if (story === null && previous.story !== null) this.#endAttempt();
     });
     deps.store.subscribe(({ autoplay }, previous) => {
       if (autoplay !== previous.autoplay) this.#scheduleAutoplay();
@@ -108,18 +100,23 @@ export class StoryController {
     if (first) this.#enterStep(first, 0, null);
   }
 
-  /**
-   * Resumes a step in the run that a link has already opened, keeping the link's view and playback
-   * state. Returns false if the step does not exist.
-   */
-  resumeFromLink(place: StoryStepRef): boolean {
+  /** Returns the full name of a step, or null if it does not exist. */
+  resolve(place: StoryStepRef): StoryStepRef | null {
     const found = this.#findStep(place);
+    const step = found?.chapter.steps[found.stepIndex];
+    return step ? { chapter: place.chapter, step: step.id } : null;
+  }
+
+  /** Resumes the step that a link has opened, keeping the link's run, view and playback state. */
+  resumeFromLink(): void {
+    const { screen } = this.#deps.store.getState();
+    const found = screen.kind === 'chapter' ? this.#findStep(screen.step) : null;
     const attempt = found && createStepAttempt(found.chapter, found.stepIndex, null);
-    if (!attempt) return false;
+    if (!attempt) return;
+    this.#showChapter(attempt);
     this.#beginAttempt(attempt);
     this.#evaluateStep();
     this.#scheduleAutoplay();
-    return true;
   }
 
   /**
@@ -210,16 +207,13 @@ export class StoryController {
     if (this.#attempt) this.#enterStep(this.#attempt.chapter, this.#attempt.stepIndex, null);
   }
 
-  /** Closes the story without changing the run. */
-  close(): void {
+  #endAttempt(): void {
     this.#cancelHint?.();
     this.#autoplay.stop();
     this.#deps.store.getState().setAutoplay(false);
     this.#attempt = null;
     this.#chart.send({ type: 'CLOSE' });
-    const { setStory, setHighlighted } = this.#deps.store.getState();
-    setStory(null);
-    setHighlighted([]);
+    this.#deps.store.getState().setHighlighted([]);
   }
 
   /**
@@ -307,16 +301,16 @@ export class StoryController {
     if (!attempt) return false;
     // Clear the attempt first, so that the changes below do not count toward the previous step.
     this.#attempt = null;
+    this.#showChapter(attempt);
     if (start === null) player.open(attempt.span.start.run, attempt.span.start.at);
     else {
       player.pause();
       // The run may have continued since `start`, possibly past the event that this step waits for.
       if (comparePositions(player.position(), start) !== 0) player.seek(start);
     }
-    const { select, setFocusGroup, setKillMode, setLanding, setTab } = store.getState();
+    const { select, setFocusGroup, setKillMode, setTab } = store.getState();
     select(null);
     setKillMode(false);
-    if (!stepFitsLandingPage(attempt.step)) setLanding(false);
     setTab(attempt.step.view);
     setFocusGroup(focusedGroupOfStep(attempt.step));
     player.setRate(stepPlaybackRate(attempt.span));
@@ -324,6 +318,11 @@ export class StoryController {
     this.refresh();
     this.#scheduleAutoplay();
     return true;
+  }
+
+  #showChapter(attempt: StepAttempt): void {
+    const [step, fitsSimple] = [storyLocationOf(attempt), stepFitsLandingPage(attempt.step)];
+    this.#deps.store.getState().navigate({ type: 'OPEN_CHAPTER', step, fitsSimple });
   }
 
   /** Makes the attempt the current one, without changing the run. */

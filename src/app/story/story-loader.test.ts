@@ -10,7 +10,8 @@ const LOAD_ERROR = 'The story could not be loaded. Check your connection and try
 it('shows a new error toast each time the story fails to load', async () => {
   const { app } = await createPausedTestApp();
   const stepRef = { chapter: 's05', step: 'count' };
-  await Promise.all([app.story.open(stepRef), app.story.resumeFromLink(stepRef), app.story.load()]);
+  app.links.open('#ch=s05.count');
+  await Promise.all([app.story.open(stepRef), app.links.settled(), app.story.load()]);
   const [first] = app.store.getState().toasts;
   expect(await app.story.load()).toBeNull();
   const { toasts, story } = app.store.getState();

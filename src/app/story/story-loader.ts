@@ -45,22 +45,9 @@ export class StoryLoader {
     this.#controller?.[command]();
   }
 
-  /**
-   * Resumes a step in the run that a link has opened. Resolves to false only if the step does not
-   * exist.
-   */
-  async resumeFromLink(place: StoryStepRef): Promise<boolean> {
-    const { store, player } = this.#deps;
-    const controller = await this.#loadForCurrentRun(() => player.settled());
-    if (!controller) return true;
-    if (!controller.resumeFromLink(place)) return false;
-    store.getState().showPanel('story');
-    return true;
-  }
-
-  /** Closes the current step and returns to the story index, without changing the run. */
+  /** Returns to the story index in the workbench, or to the question in the simple view. */
   close(): void {
-    this.#controller?.close();
+    this.#deps.store.getState().navigate({ type: 'CLOSE_CHAPTER' });
   }
 
   /** Reevaluates the current step, if there is one. */
@@ -77,17 +64,15 @@ export class StoryLoader {
   }
 
   /**
-   * Like `load`, but also resolves to null if the user opened another run in the meantime, so that
-   * the story does not replace it.
+   * Like `load`, but also resolves to null if the user opened another run or screen in the meantime,
+   * so that the story does not replace it.
    */
-  async #loadForCurrentRun(
-    settled = async (): Promise<boolean> => true,
-  ): Promise<StoryController | null> {
-    const { player } = this.#deps;
+  async #loadForCurrentRun(): Promise<StoryController | null> {
+    const { player, store } = this.#deps;
     const { scenario } = player.run();
+    const isCurrent = store.getState().beginLoad();
     const controller = await this.load();
-    const isSettled = await settled();
-    return isSettled && player.run().scenario === scenario ? controller : null;
+    return isCurrent() && player.run().scenario === scenario ? controller : null;
   }
 
   async #importController(): Promise<StoryController | null> {

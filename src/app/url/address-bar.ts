@@ -1,169 +1,95 @@
+import { deepEqual } from '../../scenario/json-values.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import type { StepSelection } from '../stepping/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
-import type { ViewTab } from '../store/views.ts';
-import { linkUiFromState } from './link-ui.ts';
-
-/** Abstracts the browser's URL, session history and clipboard. */
-export interface UrlAdapter {
-  /** Returns the URL fragment including its "#", or an empty string. */
-  fragment(): string;
-  /** Returns the URL without its fragment. */
-  base(): string;
-  /** Replaces the current history entry. If `run` is given, it is stored in the entry's state. */
-  replace(fragment: string, view: ViewTab, run?: Run): void;
-  /** Pushes a new history entry, so that the browser's Back button returns to the previous one. */
-  push(fragment: string, view: ViewTab, run: Run | undefined, isAnotherRun: boolean): void;
-  /**
-   * Returns the run stored in the current history entry. A run that is too large for the URL is
-   * kept there to survive a reload.
-   */
-  storedRun(): unknown;
-  /**
-   * Registers navigation listeners. `onLink` is called for a new link or a return to an earlier
-   * run, and `onView` for another view of the same run.
-   */
-  onNavigate(listeners: { onLink(fragment: string): void; onView(view: string): void }): void;
-  /** Resolves to false if the browser denies access to the clipboard. */
-  copyToClipboard(text: string): Promise<boolean>;
-}
+import type { Screen } from '../store/navigation/screen.ts';
+import type { Route } from './route.ts';
+import { type HistoryEntry, SessionHistory, type UrlAdapter } from './session-history.ts';
+import { WriteBudget } from './write-budget.ts';
 
 interface AddressBarDeps {
   readonly player: RunPlayer;
-  readonly stepSelection: StepSelection;
   readonly store: AppStore;
   readonly frames: FrameScheduler;
   readonly address: UrlAdapter;
-}
-
-/** Produces the URL fragments that `AddressBarSync` writes. */
-interface LinkSource {
-  /** Returns the fragment for the current run, position and view state. */
-  currentFragment(): string;
-  /** True if the fragment contains only part of its run. */
+  currentRoute(): Route;
+  formatRoute(route: Route): string;
   isPartialLink(fragment: string): boolean;
+  /** Shows an entry that the user has navigated to. */
+  openEntry(entry: HistoryEntry): Promise<void> | undefined;
 }
 
-/**
- * The minimum interval between routine URL updates. Browsers rate-limit history updates; the
- * strictest allows 100 per 30 seconds.
- */
-const WRITE_INTERVAL_MS = 1_000;
-/**
- * The token bucket's capacity. Changes to the run are written immediately, up to this many in a
- * row.
- */
-const MAX_WRITE_BURST = 20;
+/** The page's state at one moment. Taking it is cheap, because the route is not encoded. */
+interface Snapshot {
+  readonly route: Route;
+  readonly screen: Screen;
+  readonly run: Run;
+}
 
 const RUN_TOO_LARGE_MESSAGE =
   'This run is too large for a link. It survives a reload, but to share it, save it as a file.';
 
+/** Omits the run, which is compared by identity, and the position that playback keeps changing. */
+const settingsOf = ({ route }: Snapshot, isPlaying: boolean): object =>
+  route.kind === 'run' ? { ...route, run: null, at: isPlaying ? null : route.at } : route;
+
 /**
- * Keeps the address bar in sync with the current run, position and view, within the browser's rate
- * limit.
+ * Keeps the browser's history in step with the page. Another screen or another run gets a new
+ * entry, and any other change updates the current entry.
  */
 export class AddressBarSync {
   readonly #deps: AddressBarDeps;
-  readonly #links: LinkSource;
-  #lastWrite: { readonly key: string; readonly atMs: number } = {
-    key: '',
-    atMs: -WRITE_INTERVAL_MS,
-  };
-  #isWriteScheduled = false;
-  /** The number of immediate writes left in the token bucket. */
-  #writeTokens = MAX_WRITE_BURST;
-  /** The run that the URL currently encodes. */
-  #run: Run | null = null;
-  /** The number of questions or story steps that are being opened because the URL names them. */
-  #openingCount = 0;
-  #isPushScheduled = false;
+  readonly #history: SessionHistory;
+  readonly #budget: WriteBudget;
+  /** The last state of the current entry. It stops following the page once a new entry is due. */
+  #latest: Snapshot;
+  #written: Snapshot | null = null;
+  #isEntryRequested = false;
+  /** The entry whose screen is loading. The page still shows the previous one, so nothing is written. */
+  #opening: HistoryEntry | null = null;
   #isSuspended = false;
+  #isWriteScheduled = false;
   /** True if the URL holds only part of the run and the user has been notified. */
   #isPartial = false;
-  /** The view of the current history entry. */
-  view: ViewTab = 'cluster';
 
-  constructor(deps: AddressBarDeps, links: LinkSource) {
+  constructor(deps: AddressBarDeps) {
     this.#deps = deps;
-    this.#links = links;
+    this.#history = new SessionHistory(deps.address);
+    this.#budget = new WriteBudget(deps.frames);
+    this.#latest = this.#snapshot();
   }
 
-  /** Starts updating the URL when the player or the store changes. */
-  start(): void {
-    const { player, store, frames } = this.#deps;
-    this.view = store.getState().tab;
-    // Count startup as a write, so that encoding the URL does not compete with the initial load.
-    this.#lastWrite = { key: '', atMs: frames.now() };
-    player.subscribe(() => {
-      // Frames of playback do not change the URL, and a new speed also updates the store.
-      if (player.state() !== 'playing' || player.run() !== this.#run) this.#onChange();
-    });
-    this.#deps.stepSelection.subscribe(() => this.#onChange());
-    // The user may have changed the run before the link codec finished loading.
-    if (player.canUndo() || this.#deps.stepSelection.getState() !== null) this.#onChange();
-    else this.#run = player.run();
-    // A page is hidden before it is unloaded, so save the position now in case the user returns.
+  /** Opens the current entry, and from then on follows the user's navigation. */
+  start(): Promise<void> {
+    const { address, frames } = this.#deps;
+    address.onNavigate(() => this.#followNavigation());
+    address.onUnload(() => this.#leave());
+    // A hidden tab may be discarded without being unloaded.
     frames.onVisibilityChange(() => {
-      if (!frames.isVisible()) this.#write();
+      if (frames.isVisible()) return;
+      if (this.#budget.allows('entry')) this.#write();
+      this.#leave();
     });
-    store.subscribe(({ isLanding }, before) => {
-      // Write immediately, so that a reload right after switching to or from the landing page keeps
-      // the choice.
-      if (isLanding !== before.isLanding) this.#write();
-      else this.#onChange();
-    });
+    return this.#enter();
   }
 
-  /**
-   * Records that a run is being opened from the current URL, so that it does not get a new history
-   * entry.
-   */
-  setOpenedRun(run: Run, isPartial: boolean): void {
-    this.#run = run;
-    this.#isPartial = isPartial;
-  }
-
-  /**
-   * Runs `opening`, which loads the question or story step that the URL names. The run that it
-   * opens does not get a new history entry.
-   */
-  async whileOpening<T>(opening: () => Promise<T>): Promise<T> {
-    this.#openingCount++;
-    try {
-      return await opening();
-    } finally {
-      this.#openingCount--;
-      this.#run = this.#deps.player.run();
+  /** Call this after any change that a link may hold. */
+  readonly update = (): void => {
+    if (!this.#isFollowingPage()) return;
+    if (this.#isEntryDue()) {
+      // The code that changed the screen or the run may not have finished setting it up.
+      queueMicrotask(() => this.#isEntryDue() && this.#writeSoon('entry'));
+      return;
     }
-  }
+    this.#latest = this.#snapshot();
+    if (this.#latest.run !== this.#written?.run) this.#writeSoon('act');
+    else if (!this.#isWriteScheduled && this.#isUrlStale()) this.#scheduleWrite();
+  };
 
-  /** True if the player has opened a different run, as opposed to editing the one in the URL. */
-  #hasSwitchedRun(): boolean {
-    const { player, address } = this.#deps;
-    const [urlRun, currentRun] = [this.#run, player.run()];
-    if (urlRun === null || urlRun === currentRun || this.#openingCount > 0) return false;
-    // An empty fragment means that the page has just loaded and there is no run to go back to.
-    if (address.fragment() === '') return false;
-    if (urlRun.scenario !== currentRun.scenario || urlRun.seed !== currentRun.seed) return true;
-    const isFresh = !player.canUndo() && !player.canRedo();
-    return isFresh && urlRun.interventions.some((each) => !currentRun.interventions.includes(each));
-  }
-
-  /**
-   * Puts the fragment of a link that failed to open back in the URL, in case it was overwritten.
-   */
-  restoreFragment(fragment: string): void {
-    this.#deps.address.replace(fragment, this.view);
-  }
-
-  /**
-   * Writes the current state now. Call it before opening another run, because routine updates are
-   * delayed and Back would return to an earlier position.
-   */
-  flush(): void {
-    if (this.#run && this.#openingCount === 0 && this.#writeTokens >= 1) this.#write();
+  /** Puts the changes that follow in a new entry, unless they open the current one. */
+  requestEntry(): void {
+    this.#isEntryRequested = true;
   }
 
   /** Stops updating the URL. Returns a function that resumes updates. */
@@ -171,126 +97,121 @@ export class AddressBarSync {
     this.#isSuspended = true;
     return () => {
       this.#isSuspended = false;
-      this.#onChange();
+      this.update();
     };
   }
 
-  /**
-   * Returns a key for the state that the URL encodes. It omits the position during playback, so
-   * that elapsed time alone triggers no write.
-   */
-  #stateKey(): string {
-    const { player, store } = this.#deps;
-    const uiState = store.getState();
-    const { scenario, seed, interventions } = player.run();
-    const { timeUs, n } = player.position();
-    const state = player.state();
-    const moment = state === 'paused' ? `${timeUs}.${n}` : state;
-    const last = interventions.at(-1);
-    const acts = last ? `${interventions.length} ${last.at.timeUs} ${last.act.op}` : '';
-    return [
-      scenario.id,
-      seed,
-      acts,
-      moment,
-      player.rateUs(),
-      uiState.isLanding,
-      this.#deps.stepSelection.getState(),
-      ...Object.entries(linkUiFromState(uiState)),
-    ].join('|');
+  #isFollowingPage = (): boolean => this.#opening === null && !this.#isSuspended;
+
+  #snapshot(): Snapshot {
+    const { currentRoute, store, player } = this.#deps;
+    return { route: currentRoute(), screen: store.getState().screen, run: player.run() };
   }
 
-  /** The intermediate positions of a seek are not worth recording. */
-  #canWrite(): boolean {
-    return !this.#isSuspended && this.#deps.player.state() !== 'seeking';
+  #followNavigation(): void {
+    if (!this.#history.hasMoved()) return;
+    this.#leave();
+    void this.#enter();
   }
 
-  #onChange(): void {
-    const { frames, player } = this.#deps;
-    if (!this.#canWrite()) return;
-    if (this.#hasSwitchedRun()) {
-      this.#scheduleRunPush();
-      return;
+  #leave(): void {
+    if (this.#opening === null) this.#history.leave(this.#deps.formatRoute(this.#latest.route));
+  }
+
+  async #enter(): Promise<void> {
+    const entered = this.#history.enter();
+    // The run on screen belongs to the previous entry only if that entry had finished opening.
+    const isRunOpen = this.#opening === null && !this.#isEntryDue();
+    const entry = { ...entered, isSameVisit: entered.isSameVisit && isRunOpen };
+    this.#opening = entry;
+    try {
+      const loading = this.#deps.openEntry(entry);
+      if (loading) await loading;
+    } finally {
+      if (this.#opening === entry) {
+        this.#opening = null;
+        this.#isEntryRequested = false;
+        this.#isPartial = entry.run !== undefined;
+        this.#latest = this.#snapshot();
+        this.#written = null;
+        this.#writeSoon('entry');
+      }
     }
-    if (this.#deps.store.getState().tab !== this.view) this.#push(false);
-    const sinceMs = frames.now() - this.#lastWrite.atMs;
-    // Write a new act immediately, so that a reload right after it does not lose it.
-    if (
-      player.run().interventions !== this.#run?.interventions &&
-      this.#writeTokens + sinceMs / WRITE_INTERVAL_MS >= 1
-    ) {
-      this.#write();
-      return;
-    }
-    if (this.#isWriteScheduled || this.#stateKey() === this.#lastWrite.key) return;
+  }
+
+  #isEntryDue(): boolean {
+    const { screen } = this.#deps.store.getState();
+    return this.#isAnotherRun() || !deepEqual(screen, this.#latest.screen);
+  }
+
+  /** True if the player has opened a different run, as opposed to editing the entry's. */
+  #isAnotherRun(): boolean {
+    const { player } = this.#deps;
+    const [before, now] = [this.#latest.run, player.run()];
+    if (this.#isEntryRequested) return true;
+    if (before === now) return false;
+    if (before.scenario !== now.scenario || before.seed !== now.seed) return true;
+    const isFresh = !player.canUndo() && !player.canRedo();
+    return isFresh && before.interventions.some((each) => !now.interventions.includes(each));
+  }
+
+  #isUrlStale(): boolean {
+    const [written, latest] = [this.#written, this.#latest];
+    if (written?.run !== latest.run) return true;
+    const { player } = this.#deps;
+    const isMoving = player.isPlaying() || player.state() === 'seeking';
+    return !deepEqual(settingsOf(written, isMoving), settingsOf(latest, isMoving));
+  }
+
+  #writeSoon(kind: 'entry' | 'act'): void {
+    if (this.#budget.allows(kind)) this.#write();
+    else this.#scheduleWrite();
+  }
+
+  #scheduleWrite(): void {
+    if (this.#isWriteScheduled) return;
     this.#isWriteScheduled = true;
-    frames.after(Math.max(0, WRITE_INTERVAL_MS - sinceMs), () => {
+    this.#deps.frames.after(this.#budget.delayMs(), () => {
       this.#isWriteScheduled = false;
+      if (!this.#isEntryDue() && !this.#isUrlStale()) return;
       // Another write may have happened while this timer was pending.
-      if (frames.now() - this.#lastWrite.atMs < WRITE_INTERVAL_MS) this.#onChange();
+      if (this.#budget.delayMs() > 0) this.#scheduleWrite();
       else this.#write();
     });
   }
 
-  /**
-   * Schedules a history entry for a newly opened run. The delay lets the code that opened the run
-   * set its view state first.
-   */
-  #scheduleRunPush(): void {
-    const { frames } = this.#deps;
-    if (this.#isPushScheduled) return;
-    this.#isPushScheduled = true;
-    frames.after(this.#writeTokens >= 1 ? 0 : WRITE_INTERVAL_MS, () => {
-      this.#isPushScheduled = false;
-      if (this.#hasSwitchedRun() && this.#canWrite()) this.#push(true);
-      else this.#onChange();
-    });
-  }
-
-  /** Pushes a history entry for a new view or run, so that Back returns to the previous one. */
-  #push(isAnotherRun: boolean): void {
-    const { address, store } = this.#deps;
-    if (store.getState().linkProblem) return;
-    this.view = store.getState().tab;
-    this.#recordWrite();
-    const fragment = this.#links.currentFragment();
-    address.push(fragment, this.view, this.#overflowRun(fragment), isAnotherRun);
-  }
-
+  /** Brings the current entry up to date, and adds the next one if it is due. */
   #write(): void {
-    const { address, store } = this.#deps;
-    if (!this.#canWrite()) return;
-    // An invalid link stays in the address bar until the user decides what to do with it.
-    if (store.getState().linkProblem) return;
-    if (this.#hasSwitchedRun()) {
-      this.#scheduleRunPush();
+    if (!this.#isFollowingPage()) return;
+    // The user has navigated, but the browser has not fired the event yet. Keep the new URL.
+    if (this.#history.hasMoved()) {
+      queueMicrotask(() => this.#followNavigation());
       return;
     }
-    this.#recordWrite();
-    const fragment = this.#links.currentFragment();
-    address.replace(fragment, this.view, this.#overflowRun(fragment));
+    const wasPartial = this.#isPartial;
+    this.#history.replace(...this.#encodeLatest());
+    if (this.#isEntryDue()) {
+      const next = this.#snapshot();
+      const isSameVisit = !this.#isAnotherRun() && isViewChange(this.#latest.screen, next.screen);
+      this.#latest = next;
+      this.#isEntryRequested = false;
+      this.#history.push(...this.#encodeLatest(), isSameVisit);
+    }
+    if (this.#isPartial && !wasPartial)
+      this.#deps.store.getState().toast(RUN_TOO_LARGE_MESSAGE, { action: 'save' });
   }
 
-  /**
-   * Returns the run if it does not fit in the fragment, so that it can be stored in the history
-   * entry. Shows a toast when the run first overflows.
-   */
-  #overflowRun(fragment: string): Run | undefined {
-    const { player, store } = this.#deps;
-    const isPartial = this.#links.isPartialLink(fragment);
-    if (isPartial && !this.#isPartial)
-      store.getState().toast(RUN_TOO_LARGE_MESSAGE, { action: 'save' });
-    this.#isPartial = isPartial;
-    return isPartial ? player.run() : undefined;
-  }
-
-  /** Takes a token from the bucket, and records the state and time of the upcoming write. */
-  #recordWrite(): void {
-    const { frames, player } = this.#deps;
-    const atMs = frames.now();
-    const refill = (atMs - this.#lastWrite.atMs) / WRITE_INTERVAL_MS;
-    this.#writeTokens = Math.min(MAX_WRITE_BURST, this.#writeTokens + refill) - 1;
-    this.#run = player.run();
-    this.#lastWrite = { key: this.#stateKey(), atMs };
+  /** Accounts for one write. Returns the fragment, and the run if the fragment holds only part of it. */
+  #encodeLatest(): [fragment: string, run: Run | undefined] {
+    const { route, run } = this.#latest;
+    const fragment = this.#deps.formatRoute(route);
+    this.#budget.spend();
+    this.#written = this.#latest;
+    this.#isPartial = route.kind === 'run' && this.#deps.isPartialLink(fragment);
+    return [fragment, this.#isPartial ? run : undefined];
   }
 }
+
+/** True if two screens differ only in the workbench's view or list. */
+const isViewChange = (a: Screen, b: Screen): boolean =>
+  deepEqual({ ...a, view: null, list: null }, { ...b, view: null, list: null });

@@ -6,14 +6,14 @@ describe('the address bar', () => {
   it('is updated at most once per second, and not merely because time advances', async () => {
     const { app, address, frames } = await createTestApp();
     frames.advance(10_000);
-    const writesWhilePlaying = address.replacedFragments.length;
+    const writesWhilePlaying = address.writeCount;
     expect(writesWhilePlaying).toBeLessThanOrEqual(2);
     for (let i = 0; i < 50; i++) {
       app.store.getState().select({ kind: 'node', id: `B${(i % 4) + 1}` });
       frames.advance(100);
     }
-    expect(address.replacedFragments.length - writesWhilePlaying).toBeGreaterThan(3);
-    expect(address.replacedFragments.length - writesWhilePlaying).toBeLessThanOrEqual(6);
+    expect(address.writeCount - writesWhilePlaying).toBeGreaterThan(3);
+    expect(address.writeCount - writesWhilePlaying).toBeLessThanOrEqual(6);
   });
 
   it('reflects a new act, and reverts to the previous URL on undo', async () => {
@@ -34,7 +34,7 @@ describe('the latest state', () => {
   it('is written to the URL immediately after an act, but rapid acts are rate-limited', async () => {
     const { app, address, frames } = await createPausedTestApp();
     frames.advance(30_000);
-    const before = address.replacedFragments.length;
+    const before = address.writeCount;
     for (const target of ['B2', 'C1', 'C2']) {
       app.player.intervene({ op: 'crash', target });
       expect(decodeLink(address.hash)).toMatchObject({
@@ -46,7 +46,7 @@ describe('the latest state', () => {
       frames.advance(100);
     }
     // Safari allows 100 history updates in 30 seconds.
-    expect(address.replacedFragments.length - before).toBeLessThan(60);
+    expect(address.writeCount - before).toBeLessThan(60);
   });
 
   it('is written with the current position when the page is hidden', async () => {
@@ -66,7 +66,7 @@ describe('the latest state', () => {
     const at = app.player.position();
     await app.questions.open('copies');
     frames.advance(2_000);
-    expect(address.previousRunFragments.map((each) => decodeLink(each))).toMatchObject([
+    expect(address.fragments.slice(0, -1).map((each) => decodeLink(each))).toMatchObject([
       { value: { link: { at, ui: { q: 'writer' } } } },
     ]);
   });
@@ -87,15 +87,18 @@ describe('views', () => {
     app.player.seek({ timeUs: 3_000, n: 0 });
     frames.advance(2_000);
     app.store.getState().setTab('log');
+    await app.links.settled();
     app.store.getState().setTab('fleet');
-    expect(address.pushedViews).toEqual(['log', 'fleet']);
+    await app.links.settled();
+    expect(address.fragments).toHaveLength(3);
+    app.player.seek({ timeUs: 9_000, n: 0 });
     const { hash } = app.player;
     const before = hash();
-    address.goBackTo('log');
+    address.back();
     expect(app.store.getState().tab).toBe('log');
     expect(hash()).toBe(before);
     frames.advance(2_000);
-    expect(address.pushedViews).toEqual(['log', 'fleet']);
+    expect(address.fragments).toHaveLength(3);
   });
 
   it('get no new history entry when opened from a link', async () => {
@@ -104,7 +107,7 @@ describe('views', () => {
     const link = app.links.currentLink();
     const other = await createTestApp({ hash: link.slice(link.indexOf('#')) });
     expect(other.app.store.getState().tab).toBe('log');
-    expect(other.address.pushedViews).toEqual([]);
+    expect(other.address.fragments).toHaveLength(1);
   });
 });
 
@@ -225,7 +228,7 @@ describe('a link', () => {
   });
 
   it('holds only part of an oversized run, and the history entry keeps the full run for a reload', async () => {
-    const { app, address, frames } = await createPausedTestApp();
+    const { app, address, frames, reload } = await createPausedTestApp();
     const rows = Array.from({ length: 60 }, (_, i) => [i, `${i}`.repeat(900)]);
     const table = { database: 'shop', table: 'orders' };
     const insert = { kind: 'insert' as const, table, columns: null, rows, onDuplicate: [] };
@@ -236,7 +239,7 @@ describe('a link', () => {
     frames.advance(3_000);
     const { toasts } = app.store.getState();
     expect(toasts.filter(({ text }) => text.includes('too large for a link'))).toHaveLength(1);
-    const reloaded = await createTestApp({ hash: address.hash, historyState: address.storedRun() });
+    const reloaded = await reload();
     expect(reloaded.app.player.run()).toEqual(app.player.run());
     expect(reloaded.app.player.hash()).toBe(app.player.hash());
     expect(reloaded.app.store.getState().toasts).toEqual([]);
@@ -246,11 +249,11 @@ describe('a link', () => {
       /Ask the sender for the scenario file/,
     );
     // A run that does not fit in a link is offered as a file in the Share dialog.
-    await app.links.copyLinkOrOpenShare();
-    expect([address.copied, app.store.getState().dialog]).toEqual([[], 'share']);
-    app.player.undo(6);
-    frames.advance(3_000);
-    expect([address.storedRun(), address.hash.includes('part')]).toEqual([undefined, false]);
+    await reloaded.app.links.copyLinkOrOpenShare();
+    expect([address.copied, reloaded.app.store.getState().dialog]).toEqual([[], 'share']);
+    reloaded.app.player.undo(6);
+    reloaded.frames.advance(3_000);
+    expect([address.state().run, address.hash.includes('part')]).toEqual([undefined, false]);
   });
 
   it('that is corrupt is reported with its text, and stays in the address bar', async () => {
@@ -278,6 +281,8 @@ describe('a link', () => {
     const link = address.hash;
     const elsewhere = (): void => app.player.seek({ timeUs: 50_000, n: 0 });
     elsewhere();
+    frames.advance(2_000);
+    app.player.seek({ timeUs: 60_000, n: 0 });
     address.type(link, () => frames.advance(2_000));
     expect(app.links.currentLink().endsWith(link)).toBe(true);
     elsewhere();
@@ -318,6 +323,7 @@ describe('a URL that names a story step', () => {
     const { app, address } = await createTestApp({ hash: '#v1.z.broken' });
     expect(app.store.getState().linkProblem).not.toBeNull();
     address.type('#ch=s05.count');
+    await app.links.settled();
     expect(app.store.getState().linkProblem).toBeNull();
     await app.story.load();
     await vi.waitFor(() => expect(app.store.getState().story?.step).toBe('count'));

@@ -1,69 +1,86 @@
-import { formatStepRef } from '../../lessons/steps/step-ref.ts';
+/** Converts the view settings of a screen, such as its selection and panel, to and from a link. */
 import { isFault } from '../../scenario/acts/acts.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
-import type { Run } from '../../scenario/run.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppState, AppStore } from '../store/app-store.ts';
+import { isSimpleScreen, type Screen } from '../store/navigation/screen.ts';
 import { formatSelection, parseSelection } from '../store/selection-text.ts';
+import { activePanel } from '../store/settings.ts';
 import { PANEL_NAMES } from '../store/storage.ts';
-import { isViewTab, type ViewTab } from '../store/views.ts';
+import type { RunRoute } from './route.ts';
 
 /** Converts the view state to link parameters, omitting default values. */
 export function linkUiFromState(state: AppState): LinkUiSettings {
-  const { selection, focusGroup, focusPinned, tab, fleet, labQuery, story, isLanding } = state;
-  const { question, sliderSteps } = state;
+  const { screen, sliderSteps, selection, focusGroup, focusPinned, fleet, isLanding } = state;
   return {
-    ...(story ? { ch: formatStepRef(story) } : {}),
-    ...(isLanding && question !== 'copies' ? { q: question } : {}),
-    ...(isLanding && sliderSteps.length > 0 ? { set: sliderSteps.join() } : {}),
-    ...(selection ? { sel: formatSelection(selection) } : {}),
-    ...(focusPinned ? { pg: focusGroup } : {}),
-    ...(tab === 'cluster' ? {} : { view: tab }),
-    ...(fleet.scale === 'live' ? {} : { fleet: fleet.scale }),
-    ...(fleet.form === 'comb' ? {} : { form: fleet.form }),
-    ...(tab === 'lab' && labQuery !== '' ? { lab: labQuery } : {}),
-    ...panelLinkUi(state),
+    ...(screen.kind === 'question' && sliderSteps.length > 0 && { set: sliderSteps.join() }),
+    ...(selection && { sel: formatSelection(selection) }),
+    ...(focusPinned && canFocus(screen, focusGroup) && { pg: focusGroup }),
+    ...(fleet.scale !== 'live' && { fleet: fleet.scale }),
+    ...(fleet.form !== 'comb' && { form: fleet.form }),
+    ...(!isLanding && workbenchUi(state)),
   };
 }
 
-/**
- * Returns the link's `panel` parameter. It is omitted for the default panel, on the landing page,
- * and for a story step, which opens its own panel.
- */
-function panelLinkUi({ panel, isLanding, story }: AppState): LinkUiSettings {
-  const isDefault = isLanding || story !== null || panel === undefined || panel === 'inspect';
-  return isDefault ? {} : { panel: panel ?? 'none' };
+function workbenchUi(state: AppState): LinkUiSettings {
+  const { screen, tab, labQuery, asTable, followedTxn, puzzle, selection } = state;
+  const implied = impliedPanel(screen, selection !== null);
+  const panel = implied ? activePanel(state) : state.panel;
+  return {
+    ...(tab === 'lab' && labQuery !== '' && { lab: labQuery }),
+    ...(panel !== implied && { panel: panel ?? 'none' }),
+    ...(asTable && { table: true }),
+    ...(followedTxn !== null && { txn: followedTxn }),
+    ...(puzzle && puzzle.hintsShown > 0 && { hints: puzzle.hintsShown }),
+  };
 }
+
+/** Returns the panel that a link opens if it names none. Undefined means the user's saved choice. */
+function impliedPanel(screen: Screen, hasSelection: boolean): 'story' | 'inspect' | undefined {
+  const isList = screen.kind === 'workbench' && screen.list !== 'questions';
+  if (isList || screen.kind === 'chapter' || screen.kind === 'puzzle') return 'story';
+  return hasSelection ? 'inspect' : undefined;
+}
+
+/** A question shows one protection group at a time. */
+const canFocus = (screen: Screen, group: unknown): boolean =>
+  group !== 'all' || screen.kind !== 'question';
+
+export const isIndexBelow = (value: unknown, limit: number): value is number =>
+  typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < limit;
 
 /** Parses a question's slider positions from a link. An empty entry becomes -1, the default. */
 export const sliderStepsFromLink = ({ set }: LinkUiSettings): readonly number[] =>
   typeof set === 'string' ? set.split(',').map((step) => Number(step || -1)) : [];
 
-export const viewTabFromLink = ({ view }: LinkUiSettings): ViewTab =>
-  isViewTab(view) ? view : 'cluster';
-
-/**
- * Applies a link's selection, panel, Lab settings, focused protection group, playback rate and
- * theme.
- */
+/** Applies a link's view settings, playback rate and theme to its screen, which must be open. */
 export function applyLinkUi(
-  { sel, view, lab, pg, rate, theme, panel }: LinkUiSettings,
-  { scenario, interventions }: Run,
+  route: RunRoute,
   { player, store }: { readonly player: RunPlayer; readonly store: AppStore },
 ): void {
-  const { select, setFocusGroup, setLabQuery, showPanel, applyLinkTheme } = store.getState();
-  select(parseSelection(sel));
-  // If the link has a panel or a selection, open the panel so that it is visible.
-  if (panel === 'none') showPanel(null);
-  else if (panel || sel) showPanel(PANEL_NAMES.find((name) => name === panel) ?? 'inspect');
+  const { screen, run, ui } = route;
+  const { sel, pg, rate, theme, hall } = ui;
+  const state = store.getState();
+  state.select(parseSelection(sel));
+  const isGroup = pg === 'all' || isIndexBelow(pg, run.scenario.config.groups);
+  state.setFocusGroup(isGroup && canFocus(screen, pg) ? pg : null);
+  applyWorkbenchUi(route, state);
+  if (typeof rate === 'number' && rate >= 1 && rate <= 1e9) player.setRate(rate);
+  if (hall === true) state.setPresenting(true);
+  state.applyLinkTheme(theme);
+}
+
+function applyWorkbenchUi({ screen, run, ui }: RunRoute, state: AppState): void {
+  const { sel, lab, panel, table, txn } = ui;
+  const named = panel ? (PANEL_NAMES.find((name) => name === panel) ?? 'inspect') : undefined;
+  state.showPanel(panel === 'none' ? null : (named ?? impliedPanel(screen, Boolean(sel))));
   // A Lab link with no settings and no faults means the `rules` experiment with its defaults. Name
   // the experiment explicitly, because with an empty query the Lab would choose its own initial
   // settings.
-  const usesDefaultExperiment = view === 'lab' && !interventions.some(({ act }) => isFault(act));
-  setLabQuery(String(lab ?? (usesDefaultExperiment ? 'rules' : '')));
-  const { groups } = scenario.config;
-  const isValidGroup = typeof pg === 'number' && Number.isInteger(pg) && pg >= 0 && pg < groups;
-  setFocusGroup(pg === 'all' || isValidGroup ? pg : null);
-  if (typeof rate === 'number' && rate >= 1 && rate <= 1e9) player.setRate(rate);
-  applyLinkTheme(theme);
+  const usesDefaultExperiment =
+    state.tab === 'lab' && !run.interventions.some(({ act }) => isFault(act));
+  state.setLabQuery(String(lab ?? (usesDefaultExperiment ? 'rules' : '')));
+  const isWorkbench = !isSimpleScreen(screen);
+  state.setAsTable(isWorkbench && table === true);
+  state.followTxn(isWorkbench && isIndexBelow(txn, Number.MAX_SAFE_INTEGER) ? txn : null);
 }

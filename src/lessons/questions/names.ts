@@ -31,6 +31,9 @@ export function questionNumber(name: QuestionScreenName): number | null {
   return number === 0 || number > QUESTION_NAMES.length ? null : number;
 }
 
+/** Returns the URL fragment that opens a screen from its start. */
+export const questionFragment = (name: QuestionScreenName): string => `#q=${name}`;
+
 /** Parses a screen name or a question number. Returns null if `text` is neither. */
 export const parseQuestionScreenName = (text: unknown): QuestionScreenName | null =>
   SCREEN_ORDER.find((name) => name === text || `${questionNumber(name) ?? ''}` === text) ??

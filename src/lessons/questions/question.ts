@@ -137,6 +137,8 @@ export interface Question {
    * openings. If `run` is given, they return the opening that `run` started from.
    */
   opening(run?: Run): QuestionOpening | null;
+  /** False if the question cannot show `run`. Without this method, it can show any run. */
+  owns?(run: Run): boolean;
   /** Returns the caption for `moment`, or null to fall back to the generic cluster caption. */
   caption(moment: QuestionMoment): QuestionCaption | null;
   createRenderer(measure: MeasureText): QuestionRenderer;

@@ -16,8 +16,9 @@ import {
 } from '../../app/player/create-player.ts';
 import { needsManualRecovery } from '../../app/selectors/manual-recovery.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
+import { FIRST_SCREEN } from '../../app/store/navigation/screen.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
-import { stepFromLink, withStep } from '../../app/url/link-step.ts';
+import { formatRoute, parseRunRoute, type RunRoute } from '../../app/url/route.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import {
@@ -25,8 +26,6 @@ import {
   LANDING_SIM_US_PER_SECOND,
   LANDING_START_POSITION,
 } from '../../scenario/landing-run.ts';
-import { decodeLink, encodeLink, newerEngineWarning } from '../../scenario/links/link.ts';
-import type { LinkContent } from '../../scenario/links/payload.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import type { Result } from '../../sim/engine/result.ts';
 import { LandingPage } from '../landing/landing-page.ts';
@@ -41,7 +40,7 @@ import { emitEmbedEvent, forwardKeysToParent, listenForEmbedRequests } from './p
 import { onceVisible, pauseWhenOffscreen } from './visibility.ts';
 
 interface ParsedEmbedLink {
-  readonly link: LinkContent;
+  readonly link: RunRoute;
   readonly problems: readonly string[];
 }
 
@@ -51,7 +50,10 @@ interface ParsedEmbedLink {
  */
 function parseEmbedLink({ run, from, problems }: EmbedParams): Result<ParsedEmbedLink> {
   if (run === '') {
-    const link = {
+    const link: RunRoute = {
+      kind: 'run',
+      screen: FIRST_SCREEN,
+      step: null,
       run: createLandingRun(),
       at: from ?? LANDING_START_POSITION,
       play: false,
@@ -60,10 +62,10 @@ function parseEmbedLink({ run, from, problems }: EmbedParams): Result<ParsedEmbe
     };
     return { ok: true, value: { link, problems } };
   }
-  const opened = decodeLink(run);
-  if (!opened.ok) return opened;
-  const { link, adjusted, madeWith } = opened.value;
-  const notice = newerEngineWarning(madeWith) ?? [];
+  const link = parseRunRoute(run, true);
+  if (link.kind === 'invalid') return { ok: false, problem: link.problem.message };
+  const { adjusted = [], engineWarning } = link;
+  const notice = engineWarning ?? [];
   return {
     ok: true,
     value: { link: { ...link, at: from }, problems: [...problems, ...adjusted].concat(notice) },
@@ -75,7 +77,7 @@ function parseEmbedLink({ run, from, problems }: EmbedParams): Result<ParsedEmbe
  * embed becomes visible.
  */
 function startPlayback(
-  { run, at, ui }: LinkContent,
+  { run, at, ui, step }: RunRoute,
   params: EmbedParams,
   reducedMotion: () => boolean,
 ): PlayerHandle {
@@ -91,7 +93,7 @@ function startPlayback(
     typeof rate === 'number' && rate >= 1 && rate <= 1e9 ? rate : LANDING_SIM_US_PER_SECOND,
   );
   player.open(run, at ?? undefined, params.until?.timeUs);
-  playerHandle.stepSelection.setState(params.plays ? null : stepFromLink(ui));
+  playerHandle.stepSelection.setState(params.plays ? null : step);
   if (params.plays && !reducedMotion())
     onceVisible(document.body, async () => {
       // Seeking to a late start position can take more than one frame.
@@ -108,9 +110,10 @@ function mountStage(
 ): void {
   const { player } = playerHandle;
   const currentLink = (): string => {
-    const ui = withStep(link.ui, playerHandle.stepSelection.getState());
-    const current = { ...link, ui, run: player.run(), at: player.position() };
-    return `${browserUrl.base()}${encodeLink(current)}&simple=1`;
+    const step = playerHandle.stepSelection.getState();
+    return (
+      browserUrl.base() + formatRoute({ ...link, step, run: player.run(), at: player.position() })
+    );
   };
   let selected = '';
   const select = ({ kind, id }: EntityRef): void => {

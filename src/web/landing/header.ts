@@ -1,6 +1,8 @@
 import type { EntityRef } from '../../app/store/app-store.ts';
+import { HOME_FRAGMENT } from '../../app/url/fragment.ts';
 import { createButton, createElement, createIcon, createSvg } from '../../graphics/host/dom.ts';
 import { hexagonLogoPaths } from '../../graphics/scene/drawing/hexagon.ts';
+import { questionFragment } from '../../lessons/questions/names.ts';
 import styles from './landing.module.css';
 import type { PageShell } from './landing-page.ts';
 
@@ -9,6 +11,7 @@ export interface HeaderActions {
   /** Opens the Share panel. */
   share(): void;
   openTools(): void;
+  openLink(fragment: string): void;
   /** Opens the list of the twelve guided questions. */
   openQuestions(): void;
   openMenu(subject: EntityRef): void;
@@ -17,12 +20,12 @@ export interface HeaderActions {
 /** The element ID of the button that opens the workbench. */
 export const ALL_TOOLS_BUTTON_ID = 'all-tools';
 
-export function createBrandBlock(): HTMLElement {
+export function createBrandBlock(tag: 'div' | 'a' = 'div'): HTMLElement {
   const { lit, unlit, viewBox } = hexagonLogoPaths(['a', 'b', 'c', 'd']);
   const mark = createSvg(viewBox, lit.join(''), unlit.join(''));
   const tagline = createElement('p', styles['tagline'], 'How Amazon Aurora stores your data');
   return createElement(
-    'div',
+    tag,
     styles['brand'],
     mark,
     createElement('h1', undefined, 'Redoscope'),
@@ -49,6 +52,15 @@ function createHeaderButton(
   return control;
 }
 
+/** Opens a link through the router, which may have to load and record the first screen before that. */
+function followInApp(anchor: HTMLElement, { openLink }: HeaderActions): void {
+  anchor.addEventListener('click', (event) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+    event.preventDefault();
+    openLink(anchor.getAttribute('href') ?? '');
+  });
+}
+
 /**
  * Creates the shell of the full landing page, whose header has the logo, a link to the incidents, and
  * the Share and All tools buttons.
@@ -62,10 +74,12 @@ export function createPageShell(actions: HeaderActions): PageShell {
   toolsButton.id = ALL_TOOLS_BUTTON_ID;
   const label = createElement('span', undefined, 'Incidents');
   const link = createElement('a', buttonClass, createIcon('incidents'), label);
-  Object.assign(link, { href: '#q=incidents', ariaLabel: 'Incidents' });
+  Object.assign(link, { href: questionFragment('incidents'), ariaLabel: 'Incidents' });
+  const logo = Object.assign(createBrandBlock('a'), { href: HOME_FRAGMENT, title: 'Home' });
+  for (const anchor of [logo, link]) followInApp(anchor, actions);
   const controls = [link, shareButton, toolsButton];
   return {
-    header: createElement('header', styles['header'], createBrandBlock(), ...controls),
+    header: createElement('header', styles['header'], logo, ...controls),
     stage: createElement('main', undefined),
     openQuestions,
     openMenu,

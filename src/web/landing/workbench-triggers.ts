@@ -15,7 +15,7 @@ export function loadWorkbenchOnInput(load: () => Promise<unknown>): () => void {
     () => document.activeElement?.matches('[data-term]') && load(),
     options,
   );
-  // The link to the incidents changes only the URL fragment.
+  // A link that is pasted into the address bar changes only the URL fragment.
   addEventListener('hashchange', load, options);
   // The wheel and a pinch zoom the picture.
   addEventListener('wheel', load, options);

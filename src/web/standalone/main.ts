@@ -10,12 +10,12 @@ import { installConsoleApi } from '../../app/console/console-api.ts';
 import { APP_VERSION } from '../../app/console/version.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { EMPTY_VERDICT } from '../../app/selectors/verdict.ts';
-import { withStep } from '../../app/url/link-step.ts';
+import { FIRST_SCREEN } from '../../app/store/navigation/screen.ts';
+import { formatRoute } from '../../app/url/route.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { followForcedDarkMode } from '../../graphics/host/forced-dark.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { type ParsedScenarioFile, parseScenarioFile } from '../../scenario/files/file.ts';
-import { encodeLink } from '../../scenario/links/link.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { createOpenInAppLink } from '../embed/embed-chrome.ts';
@@ -38,9 +38,10 @@ const isSandboxedFrame = (): boolean => origin === 'null' && parent !== window;
  * fragment.
  */
 function buildCurrentLink({ player, stepSelection }: PlayerHandle, appUrl: string | null): string {
-  const ui = withStep({ rate: player.rateUs() }, stepSelection.getState());
+  const ui = { rate: player.rateUs() };
+  const step = stepSelection.getState();
   const link = { run: player.run(), at: player.position(), play: false, title: '', ui };
-  return `${appUrl ?? ''}${encodeLink(link)}&simple=1`;
+  return (appUrl ?? '') + formatRoute({ ...link, kind: 'run', screen: FIRST_SCREEN, step });
 }
 
 /**

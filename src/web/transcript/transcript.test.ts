@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, vi } from 'vitest';
-import { parseStepFromUrl } from '../../app/story/story-link.ts';
+import { parseRoute } from '../../app/url/route.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
 import { MISCONCEPTIONS } from '../../lessons/articles/misconceptions.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
@@ -145,7 +145,8 @@ describe('the transcript', () => {
     const others = links.filter((link) => !/^(#|https:|\.\/($|#ch=|#q=|papers\.html$))/.test(link));
     expect(others).toEqual([]);
     for (const link of stepLinks) {
-      const stepRef = parseStepFromUrl(link);
+      const route = parseRoute(link);
+      const stepRef = route?.kind === 'chapter' ? route.step : null;
       expect(names).toContain(`${stepRef?.chapter}.${stepRef?.step}`);
     }
     const missingIds = captureAll(/url\(#(\w+)\)/g).filter((id) => !ids.includes(id));

@@ -34,7 +34,9 @@ export function App() {
   const { api, store } = usePage();
   const hasLinkProblem = useAppState((state) => state.linkProblem !== null);
   const isLanding = useAppState((state) => state.isLanding);
-  const description = useAppState((state) => state.describedScenario) && <Description />;
+  const description = useAppState(
+    (state) => state.describedScenario !== null || state.linkTitle !== '',
+  ) && <Description />;
   const isStoryOpen = useAppState((state) => state.story !== null);
   // An invalid link shows an error page instead of the stage, so there is no first frame to wait
   // for.

@@ -17,7 +17,7 @@ import { APP_VERSION } from '../../app/console/version.ts';
 import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/create-player.ts';
 import type { UserSettings } from '../../app/store/storage.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
-import { opensLandingPage } from '../../app/url/link-sync.ts';
+import { frontEndOf } from '../../app/url/fragment.ts';
 import { DEFAULT_RUN, findPreset } from '../../scenario/presets.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { HeaderActions } from '../landing/header.ts';
@@ -82,14 +82,14 @@ export function startWorkbench(root: HTMLElement, landing?: LandingApp): Workben
     platform,
     landing?.playerHandle ?? createPlayer(browserFrameScheduler, INITIAL_RUN, DEFAULT_PLAYER_HOOKS),
   );
-  const isLanding = landing !== undefined || opensLandingPage(browserUrl.fragment());
+  const isLanding = landing !== undefined || frontEndOf(browserUrl.href()) === 'simple';
   app.store.getState().setLanding(isLanding);
   syncTheme(app);
   installTermPopover(app.player, { appUrl: browserUrl.base(), opensNewTab: false });
   listenForShortcuts(app);
   listenForTypeAhead(app);
   listenForLongPresses();
-  addEventListener('paste', redirectAwsOutput);
+  addEventListener('paste', (event) => redirectAwsOutput(event, app));
   // Start the app before drawing, because the size of the canvas depends on which panel is open.
   const started = app.start();
   const picture = isLanding ? NO_PICTURE : showFirstPicture(root, app);
@@ -112,11 +112,13 @@ export function startWorkbench(root: HTMLElement, landing?: LandingApp): Workben
 }
 
 /** Sends pasted AWS CLI output to the failover drill, so that no text field stores its identifiers. */
-function redirectAwsOutput(event: ClipboardEvent): void {
+function redirectAwsOutput(event: ClipboardEvent, { questions }: AppServices): void {
   const text = event.clipboardData?.getData('text') ?? '';
   if (!/"DB(Clusters|Instances)": ?\[/.test(text)) return;
   event.preventDefault();
-  void import('../landing/drill/inbox.ts').then(({ sendToDrill }) => sendToDrill(text));
+  void import('../landing/drill/inbox.ts').then(({ sendToDrill }) =>
+    sendToDrill(questions, [text]),
+  );
 }
 
 /**

@@ -114,3 +114,24 @@ export function zoomLevelAbove(level: ZoomLevel, moment: QuestionMoment): ZoomLe
       return null;
   }
 }
+
+/** Formats a level for a link, such as `page:0/a:7`. */
+export function formatZoomLevel(level: ZoomLevel): string {
+  if (level.kind === 'volume') return 'volume';
+  if (level.kind === 'group') return `group:${level.group}`;
+  return level.kind === 'page' ? `page:${level.segment}:${level.page}` : `segment:${level.segment}`;
+}
+
+/** The inverse of `formatZoomLevel`. Returns null if the cluster has no such level. */
+export function parseZoomLevel(text: string, moment: QuestionMoment): ZoomLevel | null {
+  const page = trailingNumber(text) ?? 0;
+  const levels: readonly ZoomLevel[] = [
+    { kind: 'volume' },
+    ...moment.view.groups.map(({ id }) => ({ kind: 'group', group: id }) as const),
+    ...allSegments(moment).flatMap(({ id: segment }): ZoomLevel[] => [
+      { kind: 'segment', segment },
+      { kind: 'page', segment, page },
+    ]),
+  ];
+  return levels.find((level) => formatZoomLevel(level) === text) ?? null;
+}

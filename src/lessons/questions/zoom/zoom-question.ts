@@ -11,7 +11,7 @@ import { createSegmentRenderer } from '../segment/segment-picture.ts';
 import { createVolumeRenderer } from '../volume-picture.ts';
 import { groupByIdOrCurrent, type ZoomLevel } from './zoom-level.ts';
 
-export { initialZoomLevel, zoomLevelAbove, zoomLevelBelow } from './zoom-level.ts';
+export { initialZoomLevel, parseZoomLevel, zoomLevelAbove, zoomLevelBelow } from './zoom-level.ts';
 
 const RESET_ZOOM_ACTION = { label: 'Back to the question', resetsZoom: true } as const;
 

@@ -63,12 +63,12 @@ export class DrillPage extends OperationsPage {
 
   #open(report: Report): void {
     this.#reports.add(report);
-    location.hash = report.link;
+    this.#app.links.open(report.link);
   }
 
   #openForm(isAnother: boolean): void {
     if (isAnother) this.#form.startOver();
-    location.hash = '#q=drill';
+    void this.#app.questions.open('drill', true);
   }
 
   /** Shows the form or the report that the player's run calls for. */
@@ -129,7 +129,7 @@ export class DrillPage extends OperationsPage {
   }
 
   #receive(inputs: readonly DrillInput[]): void {
-    if (this.#view) inputs.forEach(sendToDrill);
+    if (this.#view) void sendToDrill(this.#app.questions, inputs);
     else void this.#form.receive(inputs);
   }
 

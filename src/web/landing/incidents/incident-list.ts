@@ -4,6 +4,7 @@ import { rect } from '../../../graphics/scene/drawing/geometry.ts';
 import { INCIDENT_NAMES, type IncidentName } from '../../../lessons/incidents/names.ts';
 import { INCIDENT_SUMMARIES } from '../../../lessons/incidents/summaries.ts';
 import { thumbnailData } from '../../../lessons/questions/incident/thumbnail.ts';
+import { questionFragment } from '../../../lessons/questions/names.ts';
 import type { PageShell } from '../landing-page.ts';
 import styles from './incident-list.module.css';
 import { buttonClass, createLink, OperationsPage } from './operations-page.ts';
@@ -28,7 +29,7 @@ function createRow(name: IncidentName): HTMLElement {
   const { title, symptom } = INCIDENT_SUMMARIES[name];
   const link = createLink(
     undefined,
-    `#q=${name}`,
+    questionFragment(name),
     createPlot(styles['thumbnail'], thumbnailData(name)),
     createElement(
       'div',
@@ -83,7 +84,12 @@ export class IncidentListPage extends OperationsPage {
             'Paste the output of two AWS CLI commands. Nothing leaves your browser.',
           ),
         ),
-        createLink(buttonClass('filled'), '#q=drill', 'Drill your own cluster', createIcon('next')),
+        createLink(
+          buttonClass('filled'),
+          questionFragment('drill'),
+          'Drill your own cluster',
+          createIcon('next'),
+        ),
       ),
     );
     this.footer.remove();

@@ -16,7 +16,7 @@ import type { Evidence, Fix } from '../../../lessons/incidents/incident.ts';
 import { INCIDENT_NAMES } from '../../../lessons/incidents/names.ts';
 import type { AttemptStack } from '../../../lessons/questions/incident/attempts.ts';
 import type { IncidentQuestion } from '../../../lessons/questions/incident/incident-question.ts';
-import { isIncidentName } from '../../../lessons/questions/names.ts';
+import { isIncidentName, questionFragment } from '../../../lessons/questions/names.ts';
 import type { QuestionPicture, QuestionRenderer } from '../../../lessons/questions/question.ts';
 import { CaptionBox } from '../caption-box.ts';
 import type { PageShell } from '../landing-page.ts';
@@ -233,8 +233,8 @@ export class IncidentPage extends OperationsPage {
         return replay.fixes.map((fix) => this.#createFixButton(fix, tried.includes(fix)));
       const next = isIncidentName(name) && INCIDENT_NAMES[INCIDENT_NAMES.indexOf(name) + 1];
       const nextLink = next
-        ? createLink(undefined, `#q=${next}`, 'Next incident', createIcon('next'))
-        : createLink(undefined, '#q=drill', 'Failover drill', createIcon('next'));
+        ? createLink(undefined, questionFragment(next), 'Next incident', createIcon('next'))
+        : createLink(undefined, questionFragment('drill'), 'Failover drill', createIcon('next'));
       const hasUntried = replay.fixes.some((fix) => !tried.includes(fix));
       const retry = createButton(
         undefined,

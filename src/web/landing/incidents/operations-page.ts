@@ -1,3 +1,4 @@
+import { HOME_FRAGMENT } from '../../../app/url/fragment.ts';
 import { createElement, createIcon } from '../../../graphics/host/dom.ts';
 import type { DisplayItem, Scene } from '../../../graphics/scene/drawing/display-list.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
@@ -29,11 +30,14 @@ export abstract class OperationsPage {
   abstract readonly says: string;
   protected readonly footer = createElement('footer', styles['footer']);
 
-  /** On every screen but the list itself, the header's link leads back to the list. */
+  /** The header's link leads back to the list, or from the list to the first screen. */
   constructor({ header, stage }: PageShell, className: string | undefined, isList = false) {
-    const link = header.querySelector('a');
-    if (isList) link?.remove();
-    else link?.prepend(createIcon('back'));
+    const link = header.querySelector('a[aria-label]');
+    if (link && isList) {
+      Object.assign(link, { href: HOME_FRAGMENT, ariaLabel: 'Home' });
+      link.replaceChildren(createElement('span', undefined, 'Home'));
+    }
+    link?.prepend(createIcon('back'));
     stage.setAttribute('aria-labelledby', 'headline');
     stage.dataset['initialFocus'] = '';
     const regions = { header, stage, playback: this.footer };

@@ -5,7 +5,11 @@ import { createButton, createElement, createSvg } from '../../../graphics/host/d
 import { markGlossaryTerms } from '../../../graphics/host/terms.ts';
 import type { DisplayItem, Scene } from '../../../graphics/scene/drawing/display-list.ts';
 import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
-import { adjacentQuestionScreen, type QuestionName } from '../../../lessons/questions/names.ts';
+import {
+  adjacentQuestionScreen,
+  type QuestionName,
+  questionFragment,
+} from '../../../lessons/questions/names.ts';
 import { QUESTION_SUMMARIES } from '../../../lessons/questions/question-text.ts';
 import type { CaptionTerm } from '../../../text/terms.ts';
 import landingStyles from '../landing.module.css';
@@ -36,7 +40,7 @@ function createQuestionLink(
   open: (name: QuestionName) => void,
 ): HTMLAnchorElement {
   const link = createElement('a', undefined, title);
-  link.href = `#q=${name}`;
+  link.href = questionFragment(name);
   link.addEventListener('click', (event) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     event.preventDefault();

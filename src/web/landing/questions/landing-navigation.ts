@@ -32,7 +32,7 @@ export function enableLandingZoom(
  */
 export function openQuestionList(
   landingPage: Pick<LandingPage, 'root' | 'stopStepping'>,
-  { store, questions, story }: AppServices,
+  { store, questions }: AppServices,
   openSecondQuestion: () => void,
 ): void {
   const list = new QuestionListDialog({
@@ -40,7 +40,7 @@ export function openQuestionList(
     onSelectCurrent: () => landingPage.stopStepping(),
     openStoryList: (page) => {
       questions.saveState();
-      openStoryIndex(store, story, page);
+      openStoryIndex(store, page);
     },
   });
   list.root.addEventListener('close', () => list.root.remove());

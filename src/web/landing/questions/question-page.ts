@@ -126,7 +126,7 @@ export class QuestionPage {
       open: (name) => void questions.open(name),
       openStoryList: (page) => {
         questions.saveState();
-        openStoryIndex(store, story, page);
+        openStoryIndex(store, page);
       },
     });
     this.#bar = new QuestionNavBar(playing.player, {

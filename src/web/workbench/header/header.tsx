@@ -10,7 +10,7 @@ import { VIEW_TABS } from '../../../app/store/views.ts';
 import { useAppState, useCommand, usePage, useRunSummary } from '../hooks/page.ts';
 import { useMediaQuery } from '../hooks/use-media.ts';
 import { Button, IconButton } from '../kit/button.tsx';
-import { Logo } from '../kit/glyphs/logo.tsx';
+import { HomeLink } from '../kit/home-link.tsx';
 import { LazyPopupTrigger, lazyPopup } from '../kit/lazy-popup.tsx';
 import { Tab, TabList } from '../kit/tabs.tsx';
 import styles from './header.module.css';
@@ -30,8 +30,9 @@ export function PageHeader() {
     <header className={styles['header']} id="header" tabIndex={-1}>
       <SkipLink region="stage" />
       <SkipLink region="playback" />
-      <Logo />
-      <h1 className={fitsName ? styles['name'] : 'visually-hidden'}>Redoscope</h1>
+      <HomeLink>
+        <h1 className={fitsName ? styles['name'] : 'visually-hidden'}>Redoscope</h1>
+      </HomeLink>
       {fitsScenario ? <ScenarioButton /> : null}
       {fitsViews ? <ViewTabs /> : <ViewButton />}
       <IconButton

@@ -8,13 +8,15 @@ import { keepFocusInRegion } from '../layout/regions.ts';
 import styles from './scenario-description.module.css';
 
 /**
- * Shows the description of the scenario that was just opened. The diagram shrinks to make space for
- * it, so nothing is covered.
+ * Shows the title of the link and the description of the scenario that were just opened. The diagram
+ * shrinks to make space for them, so nothing is covered.
  */
 export function ScenarioDescription() {
   const { store, announce } = usePage();
   const scenario = useAppState((state) => state.describedScenario);
+  const linkTitle = useAppState((state) => state.linkTitle);
   const isLanding = useAppState((state) => state.isLanding);
+  const title = linkTitle || scenario?.title;
   const strip = useRef<HTMLElement>(null);
   const height = useElementSize(strip)?.height ?? 0;
   // The landing page is positioned outside React's layout, so pass it the height in a CSS variable.
@@ -24,24 +26,30 @@ export function ScenarioDescription() {
     return () => void style.removeProperty('--description-height');
   }, [height]);
   useEffect(() => {
-    if (scenario) announce(`${scenario.title}. ${scenario.says}`);
-  }, [scenario, announce]);
-  if (!scenario) return null;
+    if (title) announce(scenario ? `${title}. ${scenario.says}` : title);
+  }, [title, scenario, announce]);
+  if (title === undefined) return null;
   const close = (): void => {
     keepFocusInRegion();
     store.getState().setDescribedScenario(null);
+    store.getState().setLinkTitle('');
   };
   return (
     <section
       ref={strip}
       className={styles['description']}
-      aria-label="Scenario description"
+      aria-label={scenario ? 'Scenario description' : 'Link title'}
       data-simple={isLanding || undefined}
     >
       <p>
-        <strong>{scenario.title}:</strong> <TermText text={scenario.says} />
+        <strong>{scenario ? `${title}:` : title}</strong>{' '}
+        {scenario && <TermText text={scenario.says} />}
       </p>
-      <IconButton label="Hide the description" icon={X} onClick={close} />
+      <IconButton
+        label={scenario ? 'Hide the description' : 'Hide the title'}
+        icon={X}
+        onClick={close}
+      />
     </section>
   );
 }

@@ -1,6 +1,7 @@
 import type { AppServices } from '../../../app/app.ts';
 import { showScenarioDescription } from '../../../app/browser/scenario-description.ts';
-import { notifyAdjustedSettings } from '../../../app/url/link-sync.ts';
+import { FIRST_SCREEN } from '../../../app/store/navigation/screen.ts';
+import { notifyAdjustedSettings } from '../../../app/url/open-route.ts';
 import {
   type ParsedScenarioFile,
   parseScenarioFile,
@@ -48,7 +49,7 @@ export async function openUserFiles(page: FileOpenContext, files: readonly File[
   }
   const parsed = parseScenarioFile(text);
   if (!parsed.ok && AWS_OUTPUT_PATTERN.test(text))
-    return files.forEach((await import('../../landing/drill/inbox.ts')).sendToDrill);
+    return (await import('../../landing/drill/inbox.ts')).sendToDrill(page.questions, files);
   reportIgnoredFiles();
   if (parsed.ok) return openRun(page, file.name, parsed.value, adjusted);
   const format = guessTableFormat(file.name, text);
@@ -63,8 +64,8 @@ function openRun(
   decodingWarnings: readonly string[],
 ): void {
   const { player, store } = page;
-  const { toast, setLinkProblem } = store.getState();
-  setLinkProblem(null);
+  const { toast, linkProblem, setLanding } = store.getState();
+  if (linkProblem) setLanding(false);
   if (rateUs !== null) player.setRate(rateUs);
   // If the file saved a position, stay paused there. Otherwise, keep playing.
   if (at) player.open(run, at);
@@ -72,7 +73,7 @@ function openRun(
   showScenarioDescription(store, run.scenario, at);
   // Switch to the landing page's first question, which can describe any run. The other questions
   // have text that is accurate only for their own runs.
-  if (store.getState().isLanding) void page.questions.adopt('copies');
+  if (store.getState().isLanding) page.questions.resume(FIRST_SCREEN, null);
   if (lab !== '') {
     store.getState().setLabQuery(lab);
     store.getState().setTab('lab');

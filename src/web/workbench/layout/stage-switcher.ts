@@ -33,9 +33,6 @@ const stageDisplayOptions = ({
   group: focusPinned && focusGroup !== 'all' ? focusGroup : null,
 });
 
-const showsLandingPage = ({ isLanding, linkProblem }: AppState): boolean =>
-  isLanding && linkProblem === null;
-
 /**
  * Switches between the landing page's screens according to the store. The first question and the
  * story use `LandingPage`, the other questions share a `QuestionPage`, and the summary uses
@@ -56,11 +53,6 @@ export class LandingStageSwitcher {
    */
   #extrasLoaded: Promise<void> | null = null;
   #current: LandingStageView | null | undefined;
-  /**
-   * The value of `linkRequestId` when the story was last shown, or null. If it has changed since,
-   * the user opened a link, and that link's run must be kept when the story closes.
-   */
-  #storyOpenedAt: number | null = null;
   /** The first screen's last display list, saved for the transition to the second question. */
   #previousDisplayList: readonly DisplayItem[] | undefined;
 
@@ -104,23 +96,14 @@ export class LandingStageSwitcher {
 
   /** Updates the visible screen and its display options to match the store. */
   async sync(): Promise<void> {
-    const { store, questions } = this.#app;
-    // Ignore a load failure here. The code that requested the question reports it.
-    await questions.pendingLoad?.catch(() => {});
+    const { store } = this.#app;
+    // Wait for the code that changed the store to finish setting up the screen.
+    await Promise.resolve();
     const state = store.getState();
-    // When the user leaves the story, reopen the question to restore its run.
-    if (state.story !== null || state.puzzle !== null)
-      this.#storyOpenedAt = questions.linkRequestId;
-    else if (this.#storyOpenedAt === questions.linkRequestId && showsLandingPage(state)) {
-      this.#storyOpenedAt = null;
-      void this.#app.questions.open(state.question);
-      return;
-    }
-    const next = showsLandingPage(state) ? await this.#stageFor(state) : null;
+    const next = state.isLanding ? await this.#stageFor(state) : null;
     const now = store.getState();
     // Skip the switch if the state changed while the screen was loading.
-    if (now.question === state.question && showsLandingPage(now) === showsLandingPage(state))
-      this.#switchTo(next);
+    if (now.screen === state.screen) this.#switchTo(next);
     // Wait for the presenter keys to load, so that they work as soon as presentation mode is
     // visible.
     if (now.presenting) await Promise.allSettled([this.#extrasLoaded]);
@@ -131,9 +114,9 @@ export class LandingStageSwitcher {
     if (this.#landing?.isReadyToAdvance()) now.markQuestionSeen('copies');
   }
 
-  async #stageFor({ question, story }: AppState): Promise<LandingStageView> {
+  async #stageFor({ question, screen }: AppState): Promise<LandingStageView> {
     const { questions, playing } = this.#app;
-    if ((question === 'copies' && questions.question === null) || story !== null) {
+    if ((question === 'copies' && questions.question === null) || screen.kind === 'chapter') {
       const first = this.#landing ?? new LandingPage(document.body, playing, this.#createShell());
       this.#landing = first;
       this.#extrasLoaded ??= this.#loadExtras(first);

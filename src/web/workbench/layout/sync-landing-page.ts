@@ -25,7 +25,12 @@ export function syncLandingPage(
     share: () => void loaded.then(() => store.getState().openDialog('share')),
     openMenu: (subject) => store.getState().openMenu(subject),
     openQuestions: () => void stages.openQuestions(),
-    openTools: () => void commands.find(({ id }) => id === 'simple')?.run(),
+    // The first screen needs its history entry before the user leaves it.
+    openTools: () =>
+      void loaded.then(
+        () => store.getState().isLanding && commands.find(({ id }) => id === 'simple')?.run(),
+      ),
+    openLink: (fragment) => void loaded.then(() => app.links.open(fragment)),
   };
   /** Unregisters the current screen from `viewExports`. */
   let unregister = (): void => {};

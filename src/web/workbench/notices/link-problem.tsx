@@ -1,9 +1,8 @@
 import { RotateCw } from 'lucide-react';
-import { browserUrl } from '../../../app/url/browser-url.ts';
 import { useAppState, usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import { CopyTextButton } from '../kit/copy-details.tsx';
-import { Logo } from '../kit/glyphs/logo.tsx';
+import { HomeLink } from '../kit/home-link.tsx';
 import { reloadPage } from '../offline/reload-page.ts';
 import styles from './link-problem.module.css';
 
@@ -16,13 +15,12 @@ export function LinkErrorPage() {
   const problem = useAppState((state) => state.linkProblem);
   if (!problem) return null;
   const openDefault = (): void => {
-    browserUrl.replace('', 'cluster');
     // An empty link opens the default scenario.
     links.open('');
   };
   return (
     <main className={styles['panel']} aria-label="Link problem">
-      <Logo />
+      <HomeLink />
       <h1>This link could not be opened</h1>
       <p role="alert">{problem.message}</p>
       {problem.needsUpdate ? (

@@ -33,7 +33,7 @@ describe('the row limit', () => {
     ]);
     const run = app.player.run();
     // The run is too large for a link, so the browser's history entry must hold it.
-    expect(address.run).toBe(run);
+    expect(address.state().run).toEqual(run);
     const reopened = parseRunSource(serializeScenarioFile(run));
     expect(reopened.ok && reopened.value.run.interventions).toEqual(run.interventions);
     expect(await queryRows(app, 'SELECT COUNT(*), MAX(id) FROM t')).toEqual([[600, 600]]);

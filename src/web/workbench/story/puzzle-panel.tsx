@@ -18,7 +18,7 @@ interface PuzzlePanelProps {
 /** Shows an open puzzle: its goal, rules, current result and hints. */
 export function PuzzlePanel({ puzzle, hintsShown }: PuzzlePanelProps) {
   const page = usePage();
-  const { setPuzzle } = page.store.getState();
+  const { setStoryPage } = page.store.getState();
   const { result, check } = usePuzzleResult(puzzle);
   return (
     <div className={styles['puzzle']}>
@@ -46,7 +46,7 @@ export function PuzzlePanel({ puzzle, hintsShown }: PuzzlePanelProps) {
         <Button icon={RotateCcw} onClick={() => restartPuzzle(page, puzzle)}>
           Start over
         </Button>
-        <Button icon={List} onClick={() => setPuzzle(null)}>
+        <Button icon={List} onClick={() => setStoryPage('puzzles')}>
           All puzzles
         </Button>
       </div>
@@ -87,7 +87,7 @@ function describeResult({ solvedAt, violation }: PuzzleVerdict, isPlaying: boole
 }
 
 function PuzzleHints({ puzzle, hintsShown }: PuzzlePanelProps) {
-  const { setPuzzle } = usePage().store.getState();
+  const { setHintsShown } = usePage().store.getState();
   const remaining = puzzle.hints.length - hintsShown;
   return (
     <section aria-labelledby="puzzle-hints" className={styles['hints']}>
@@ -102,7 +102,7 @@ function PuzzleHints({ puzzle, hintsShown }: PuzzlePanelProps) {
       <Button
         icon={Lightbulb}
         aria-disabled={remaining === 0}
-        onClick={() => remaining > 0 && setPuzzle({ id: puzzle.id, hintsShown: hintsShown + 1 })}
+        onClick={() => remaining > 0 && setHintsShown(hintsShown + 1)}
       >
         {remaining === 0 ? 'No more hints' : `Show a hint (${remaining} left)`}
       </Button>

@@ -1,8 +1,9 @@
 import { Check } from 'lucide-react';
-import type { StoryIndexTab } from '../../../app/store/story.ts';
+import type { StoryIndexTab } from '../../../app/store/navigation/screen.ts';
 import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
 import { APPENDIX_TITLES, PUZZLES_CHAPTER } from '../../../lessons/contents.ts';
 import type { QuestionName } from '../../../lessons/questions/names.ts';
+import { questionFragment } from '../../../lessons/questions/names.ts';
 import { QUESTION_SUMMARIES } from '../../../lessons/questions/question-text.ts';
 import { parseStepRef } from '../../../lessons/steps/step-ref.ts';
 import { createQuestionGlyph } from '../../landing/questions/glyphs.ts';
@@ -47,7 +48,7 @@ export function QuestionList() {
             {title}
           </button>
         ))}
-        <a href="#q=incidents">Incidents</a>
+        <a href={questionFragment('incidents')}>Incidents</a>
         <a href="./papers.html">{APPENDIX_TITLES.papers}</a>
         <a href="./glossary.html">{APPENDIX_TITLES.glossary}</a>
       </nav>

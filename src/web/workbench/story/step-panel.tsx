@@ -103,13 +103,10 @@ function StepHeader({
   readonly current: CurrentStoryStep;
   readonly lastChapter: Chapter;
 }) {
-  const { story, store } = usePage();
+  const { store } = usePage();
   const isAutoplaying = useAppState((state) => state.autoplay);
   const { chapter, chapterNumber, stepIndex } = current;
-  const leave = (): void => {
-    store.getState().setStoryPage('chapters');
-    story.close();
-  };
+  const leave = (): void => store.getState().setStoryPage('chapters');
   return (
     <div className={styles['header']}>
       <IconButton label="All chapters" icon={List} onClick={leave} />

@@ -1,6 +1,6 @@
 import { ArrowLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { StoryIndexTab } from '../../../app/store/story.ts';
+import type { StoryIndexTab } from '../../../app/store/navigation/screen.ts';
 import { APPENDIX_TITLES, PUZZLES_CHAPTER } from '../../../lessons/contents.ts';
 import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
 import type { Chapter } from '../../../lessons/steps/step.ts';

@@ -18,7 +18,7 @@ import type { PageServices } from '../../hooks/page.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 import { CHAPTER_KEYWORDS, GLOSSARY_KEYWORDS, QUESTION_KEYWORDS } from './palette-keywords.ts';
 
-type DestinationContext = Pick<PageServices, 'questions' | 'player' | 'story' | 'store'>;
+type DestinationContext = Pick<PageServices, 'links' | 'questions' | 'player' | 'story' | 'store'>;
 
 /** A palette entry that opens content such as a chapter, puzzle, question or glossary term. */
 export interface PaletteDestination
@@ -48,7 +48,7 @@ const PUZZLES_DESTINATION: PaletteDestination = {
   category: `chapter · ${chapterNumberOf(PUZZLES_CHAPTER)}`,
   description: PUZZLES_CHAPTER.question,
   keywords: [`chapter ${chapterNumberOf(PUZZLES_CHAPTER)}`, 'exercises', 'challenges', 'quiz'],
-  open: ({ store, story }) => openStoryIndex(store, story, 'puzzles'),
+  open: ({ store }) => openStoryIndex(store, 'puzzles'),
 };
 
 /** The story's chapters in order, the puzzles and the glossary page. */
@@ -63,10 +63,7 @@ const STORY_DESTINATIONS: readonly PaletteDestination[] = [
       category: `puzzle · ${i + 1}`,
       description: puzzle.goal,
       keywords: [`puzzle ${i + 1}`],
-      open: (page) => {
-        openStoryIndex(page.store, page.story, 'puzzles');
-        openPuzzle(page, puzzle);
-      },
+      open: (page) => openPuzzle(page, puzzle),
     }),
   ),
   {
@@ -90,17 +87,14 @@ export const GLOSSARY_DESTINATIONS: readonly PaletteDestination[] = Object.keys(
       category: 'term',
       description: definition,
       keywords: [term, ...(acronym ? [acronym] : []), ...(GLOSSARY_KEYWORDS[key] ?? [])],
-      open: () => location.assign(demoLink),
+      open: ({ links }) => links.open(demoLink),
     };
   });
 
 const openScreen =
   (name: QuestionScreenName): PaletteDestination['open'] =>
-  ({ questions, story, store }) => {
-    story.close();
-    store.getState().setLanding(true);
+  ({ questions }) =>
     void questions.open(name, true);
-  };
 
 /** The landing page's twelve questions. Choosing one opens it from the beginning. */
 export const QUESTION_DESTINATIONS: readonly PaletteDestination[] = QUESTION_SUMMARIES.map(

@@ -14,7 +14,7 @@ import type { PaletteEntry } from './palette-entries.ts';
 
 /** Returns the entries for page-level commands that have no keyboard shortcut. */
 export const pageCommandEntries = (
-  page: Pick<PageServices, 'questions' | 'player' | 'store' | 'frames'>,
+  page: Pick<PageServices, 'questions' | 'playing' | 'player' | 'store' | 'frames'>,
 ): readonly PaletteEntry[] => [
   fullScreenEntry(page),
   {
@@ -115,7 +115,9 @@ const downloadAppEntry = ({ store }: Pick<PageServices, 'store'>): PaletteEntry 
 });
 
 /** Saves the run as a standalone web page. The export loads lazily, so the palette opens faster. */
-async function saveWebPage(page: Pick<PageServices, 'player' | 'store'>): Promise<void> {
+async function saveWebPage(
+  page: Pick<PageServices, 'playing' | 'player' | 'store'>,
+): Promise<void> {
   try {
     const { saveStandalonePage } = await import('../../export/save-page.ts');
     await saveStandalonePage(page);

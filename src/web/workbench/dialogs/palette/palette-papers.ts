@@ -1,3 +1,4 @@
+import type { LinkSync } from '../../../../app/url/link-sync.ts';
 import { RELATED_SYSTEM_COMPARISONS } from '../../../../lessons/papers/comparisons.ts';
 import { PAPER_GUIDE, type PaperGuideRow } from '../../../../lessons/papers/guide.ts';
 import type { PaletteEntry } from './palette-entries.ts';
@@ -8,7 +9,7 @@ import type { PaletteEntry } from './palette-entries.ts';
  */
 const CLAIM_WEIGHT = 0.7;
 
-function claimEntry(row: PaperGuideRow): PaletteEntry {
+function claimEntry(row: PaperGuideRow, links: LinkSync): PaletteEntry {
   const { id, paper, section, exhibits = [], claim, caveat } = row;
   const citation = `SIGMOD ${paper} §${section}`;
   return {
@@ -22,7 +23,7 @@ function claimEntry(row: PaperGuideRow): PaletteEntry {
       `section ${section}`,
     ],
     weight: CLAIM_WEIGHT,
-    onSelect: () => location.assign(row.fragment),
+    onSelect: () => void links.open(row.fragment),
   };
 }
 
@@ -30,7 +31,7 @@ function claimEntry(row: PaperGuideRow): PaletteEntry {
  * Entries for the guide to the papers: the guide itself, the run for each claim, and the
  * comparisons with other systems.
  */
-export const PAPER_GUIDE_ENTRIES: readonly PaletteEntry[] = [
+export const paperGuideEntries = (links: LinkSync): readonly PaletteEntry[] => [
   {
     id: 'paper guide',
     name: 'Guide to the papers',
@@ -39,7 +40,7 @@ export const PAPER_GUIDE_ENTRIES: readonly PaletteEntry[] = [
     keywords: ['paper', 'papers', 'SIGMOD', 'Verbitski', 'sources', 'references', 'recap'],
     onSelect: () => location.assign('papers.html'),
   },
-  ...PAPER_GUIDE.map(claimEntry),
+  ...PAPER_GUIDE.map((row) => claimEntry(row, links)),
   ...RELATED_SYSTEM_COMPARISONS.map(({ id, title }) => ({
     id: `system ${id}`,
     name: `How Aurora differs from ${title}`,

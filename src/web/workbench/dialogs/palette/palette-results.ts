@@ -26,11 +26,11 @@ import {
 } from './palette-destinations.ts';
 import { type PaletteEntry, rankEntries } from './palette-entries.ts';
 import { pageCommandEntries } from './palette-page.ts';
-import { PAPER_GUIDE_ENTRIES } from './palette-papers.ts';
+import { paperGuideEntries } from './palette-papers.ts';
 
 type PaletteContext = Pick<
   PageServices,
-  'questions' | 'commands' | 'player' | 'frames' | 'store' | 'story'
+  'questions' | 'links' | 'playing' | 'commands' | 'player' | 'frames' | 'store' | 'story'
 >;
 
 /**
@@ -146,7 +146,7 @@ export function allPaletteEntries(
       onSelect: () => perform(action),
     })),
     ...destinationEntries(page, STORY_AND_GLOSSARY_DESTINATIONS),
-    ...PAPER_GUIDE_ENTRIES,
+    ...paperGuideEntries(page.links),
     ...player.scenarios().map(({ id, title, says: description }) => ({
       id: `scenario ${id}`,
       name: title,

@@ -1,0 +1,57 @@
+import { plainScreenFor } from '../store/navigation/screen.ts';
+import { linkUiFromState } from './link-ui.ts';
+import type { RouteDeps } from './open-route.ts';
+import type { Route, RunRoute } from './route.ts';
+
+/** Selects what a link includes in addition to the run. */
+export interface LinkIncludeFlags {
+  /** The view, the selection, the focused protection group and the Fleet view's settings. */
+  readonly view: boolean;
+  /** The playback rate. */
+  readonly rate: boolean;
+  readonly theme: boolean;
+}
+
+export interface LinkOptions {
+  /** Defaults to the title of the link that opened the run. */
+  readonly title?: string;
+  readonly start?: 'paused' | 'playing' | 'beginning';
+  readonly include?: LinkIncludeFlags;
+}
+
+const DEFAULT_INCLUDES: LinkIncludeFlags = { view: true, rate: true, theme: false };
+
+/** Returns the route that reproduces the page. */
+export function currentRoute(
+  { player, store, stepSelection, questions }: RouteDeps,
+  { title, start = 'paused', include = DEFAULT_INCLUDES }: LinkOptions,
+): RunRoute {
+  const state = store.getState();
+  const { screen } = state;
+  const zoom = screen.kind === 'question' ? questions.zoomName() : null;
+  return {
+    kind: 'run',
+    screen: include.view && screen.kind !== 'linkProblem' ? screen : plainScreenFor(screen),
+    run: player.run(),
+    at: start === 'beginning' ? null : player.destination(),
+    play: start === 'playing',
+    title: title ?? state.linkTitle,
+    step: stepSelection.getState(),
+    ui: {
+      ...(include.view && { ...linkUiFromState(state), ...(zoom !== null && { zoom }) }),
+      ...(include.rate && { rate: player.rateUs() }),
+      ...(include.theme && { theme: state.settings.theme }),
+    },
+  };
+}
+
+/** Unlike a shared link, the address bar also keeps playback, presentation mode and an invalid link. */
+export function addressBarRoute(deps: RouteDeps): Route {
+  const { player, store } = deps;
+  const { linkProblem, presenting } = store.getState();
+  if (linkProblem) return { kind: 'invalid', problem: linkProblem };
+  // Playback that only waits for a reply is about to pause, so the link should open paused.
+  const isPlaying = player.isPlaying() && !player.isWaiting();
+  const route = currentRoute(deps, { start: isPlaying ? 'playing' : 'paused' });
+  return presenting ? { ...route, ui: { ...route.ui, hall: true } } : route;
+}

@@ -1,0 +1,29 @@
+/**
+ * The part of routing that needs no link codec, so that the first script can choose which code to
+ * load. `route.ts` parses and formats the rest.
+ */
+import { questionFragment } from '../../lessons/questions/names.ts';
+
+/**
+ * Matches a Redoscope URL fragment, even if it is corrupted or its "#" was percent-encoded. Does
+ * not match unrelated fragments such as "#top".
+ */
+const APP_FRAGMENT_PATTERN = /(#|%23)(?=\W*(v\d|v$|(ch|q|t|play|simple)\W)|.*(%|\.[djz]\.)).*/is;
+
+/** Returns the Redoscope fragment of a URL, or an empty string if there is none. */
+export const fragmentOf = (url: string): string => APP_FRAGMENT_PATTERN.exec(url)?.[0] ?? '';
+
+export const withoutFragment = (url: string): string =>
+  url.replace(APP_FRAGMENT_PATTERN, '').replace(/#.*/s, '');
+
+/** The front end that a URL asks for. `default` leaves the choice to the user's settings. */
+type FrontEnd = 'embed' | 'simple' | 'workbench' | 'default';
+
+export function frontEndOf(url: string): FrontEnd {
+  if (/([#&;]|%26)embed/i.test(/#.*/s.exec(url)?.[0] ?? '')) return 'embed';
+  const fragment = fragmentOf(url);
+  if (fragment === '') return 'default';
+  return /simple(=|%)(3D)*1|^\W*(23)?q(=|%)/i.test(fragment) ? 'simple' : 'workbench';
+}
+
+export const HOME_FRAGMENT = questionFragment('copies');

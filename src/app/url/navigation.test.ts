@@ -1,0 +1,185 @@
+import { describe, expect, it } from 'vitest';
+import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
+import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
+import { createTestApp, type TestApp } from '../app.testkit.ts';
+import type { AppServices } from '../app.ts';
+import { FIRST_SCREEN, WORKBENCH_SCREEN } from '../store/navigation/screen.ts';
+import { activePanel } from '../store/settings.ts';
+import { openPuzzle } from '../story/puzzle-session.ts';
+import { openStoryIndex } from '../story/story-list.ts';
+import { fragmentOf, HOME_FRAGMENT } from './fragment.ts';
+
+const COUNT_STEP = { chapter: 's05', step: 'count' };
+
+const firstVisit = () => createTestApp({ isLanding: true, reducedMotion: true });
+const openAfresh = (link: string) => createTestApp({ hash: fragmentOf(link), reducedMotion: true });
+
+/** Describes what the user sees, without using the code that creates links. */
+async function observe({ app }: TestApp) {
+  await app.links.settled();
+  const state = app.store.getState();
+  const { screen, story, puzzle, asTable, linkTitle, isLanding } = state;
+  return {
+    screen,
+    puzzle,
+    asTable,
+    linkTitle,
+    storyStep: story?.step,
+    panel: isLanding ? null : activePanel(state),
+    headline: screen.kind === 'question' ? app.questions.caption()?.headline : undefined,
+    step: app.playing.stepSelection.getState(),
+    at: app.player.position(),
+    hash: app.player.hash(),
+  };
+}
+
+const SCREENS: Record<string, (app: AppServices) => unknown> = {
+  'All tools': ({ commands }) => commands.find(({ id }) => id === 'simple')!.run(),
+  'a view as a table': ({ store }) => {
+    store.getState().setTab('log');
+    store.getState().setAsTable(true);
+  },
+  'a question': ({ questions }) => questions.open('zone'),
+  'a zoomed question': ({ questions }) => questions.open('zone').then(() => questions.zoom(1, 'B1')),
+  'the answers': ({ questions }) => questions.open('answers'),
+  'the incident list': ({ links }) => links.open('#q=incidents'),
+  'an incident': ({ links }) => links.open('#q=stale-read'),
+  'the drill': ({ links }) => links.open('#q=drill'),
+  'a chapter in the simple view': ({ story }) => story.open(COUNT_STEP),
+  'a chapter in the workbench': ({ links }) => links.open('#ch=s07'),
+  'the chapter list': ({ store }) => openStoryIndex(store, 'chapters'),
+  'a puzzle': (app) => {
+    openPuzzle(app, PUZZLES[0]!);
+    app.player.executeAct({ op: 'crash', target: 'B1' });
+    app.store.getState().setHintsShown(1);
+  },
+};
+
+it.each(Object.keys(SCREENS))('keeps %s across a link, Back, Forward and a reload', async (name) => {
+  const page = await firstVisit();
+  const { app, address } = page;
+  app.player.executeAct({ op: 'crash', target: 'A1' });
+  app.player.step('event', 1);
+  app.playing.stepSelection.setState('a write');
+  const first = await observe(page);
+  await SCREENS[name]!(app);
+  await app.links.settled();
+  app.player.step('event', -1);
+  const second = await observe(page);
+  expect(second.screen).not.toEqual(FIRST_SCREEN);
+  expect(second.step).toBeNull();
+
+  const linked = await openAfresh(app.links.currentLink({ title: '<b>Look</b>' }));
+  expect(await observe(linked)).toEqual({ ...second, linkTitle: '<b>Look</b>' });
+  linked.address.type(HOME_FRAGMENT);
+  expect(await observe(linked)).toEqual(await observe(await firstVisit()));
+
+  address.back();
+  expect(await observe(page)).toEqual(first);
+  address.forward();
+  expect(await observe(page)).toEqual(second);
+  expect(await observe(await page.reload())).toEqual(second);
+  expect(address.fragments).toHaveLength(2);
+});
+
+describe('the position', () => {
+  it('survives a reload during playback', async () => {
+    const page = await createTestApp();
+    page.frames.advance(5_000);
+    const before = await observe(page);
+    const reloaded = await page.reload();
+    expect(await observe(reloaded)).toEqual(before);
+    expect(reloaded.app.player.state()).toBe('playing');
+  });
+
+  it.each<[string, (page: TestApp) => void]>([
+    ['a typed link', ({ address }) => address.type('#q=incidents')],
+    ['another run', ({ app: { player } }) => player.open({ ...player.run(), seed: 9 })],
+  ])('is restored by Back after playback was left for %s', async (_, leave) => {
+    const page = await createTestApp();
+    page.frames.advance(5_000);
+    const before = await observe(page);
+    leave(page);
+    expect(await observe(page)).not.toEqual(before);
+    page.address.back();
+    expect(await observe(page)).toEqual(before);
+  });
+
+  it('after a reload is the target of an unfinished seek', async () => {
+    const { app, frames, reload } = await firstVisit();
+    const target = { timeUs: 900_000, n: 0 };
+    frames.costMs = 50;
+    app.player.seek(target);
+    expect(app.player.state()).toBe('seeking');
+    expect((await reload()).app.player.position()).toEqual(target);
+  });
+
+  it('after a reload is the target of an unfinished step', async () => {
+    const { app, reload } = await createTestApp();
+    app.player.step('commit', 1);
+    expect(app.player.state()).toBe('stepping');
+    const reloaded = await reload();
+    app.player.finishStep();
+    expect(reloaded.app.player.position()).toEqual(app.player.position());
+  });
+});
+
+describe('after “More about this”', () => {
+  async function openChapterFromQuestion() {
+    const page = await openAfresh('#q=zone');
+    const question = await observe(page);
+    page.app.questions.saveState();
+    await page.app.story.open(COUNT_STEP);
+    return { page, question };
+  }
+
+  it('a link to another question opens that question', async () => {
+    const { page } = await openChapterFromQuestion();
+    page.address.type('#q=repair');
+    expect(await observe(page)).toEqual(await observe(await openAfresh('#q=repair')));
+  });
+
+  it('leaving the story returns to the question and its run', async () => {
+    const { page, question } = await openChapterFromQuestion();
+    page.app.story.close();
+    expect(await observe(page)).toEqual(question);
+  });
+});
+
+it.each(['#q=zone', '#ch=s05'])('abandons %s if the user goes back while it loads', async (hash) => {
+  const page = await firstVisit();
+  const first = await observe(page);
+  page.address.type(hash);
+  const loading = page.app.links.settled();
+  page.address.back();
+  await loading;
+  expect(await observe(page)).toEqual(first);
+  expect(page.address.fragments[1]).toBe(hash);
+});
+
+it('keeps a link’s title across a reload, until another scenario opens', async () => {
+  const { app } = await (await openAfresh(encodeLink({ ...DEFAULT_LINK, title: 'Look' }))).reload();
+  expect(app.store.getState().linkTitle).toBe('Look');
+  await app.questions.open('zone');
+  expect(app.store.getState().linkTitle).toBe('');
+});
+
+it('opens the run of a link whose puzzle is unknown', async () => {
+  const { app } = await openAfresh(encodeLink({ ...DEFAULT_LINK, ui: { puzzle: 'nope' } }));
+  expect(app.store.getState()).toMatchObject({
+    screen: WORKBENCH_SCREEN,
+    toasts: [{ text: 'There is no puzzle “nope”.' }],
+  });
+});
+
+it('stays below 100 history updates in 30 seconds of switching views', async () => {
+  const { app, address, frames } = await createTestApp({ reducedMotion: true });
+  for (let i = 0; i < 300; i++) {
+    app.store.getState().setTab(i % 2 ? 'log' : 'fleet');
+    await app.links.settled();
+    frames.advance(100);
+  }
+  expect(address.writeCount).toBeLessThan(100);
+  frames.advance(3_000);
+  expect(address.href()).toBe(app.links.currentLink());
+});

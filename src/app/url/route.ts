@@ -1,0 +1,130 @@
+/** A route is the typed form of a URL fragment. docs/scenario.md describes the text form. */
+import {
+  isOperationsScreen,
+  parseQuestionScreenName,
+  type QuestionScreenName,
+  questionFragment,
+} from '../../lessons/questions/names.ts';
+import { formatStepRef, parseStepRef, type StoryStepRef } from '../../lessons/steps/step-ref.ts';
+import {
+  decodeLink,
+  encodeLink,
+  findLinkInText,
+  isNewerLinkFormat,
+  newerEngineWarning,
+} from '../../scenario/links/link.ts';
+import type { LinkContent, LinkUiSettings } from '../../scenario/links/payload.ts';
+import {
+  isSimpleScreen,
+  type LinkProblem,
+  type RunScreen,
+  STORY_INDEX_TABS,
+} from '../store/navigation/screen.ts';
+import { isViewTab } from '../store/views.ts';
+import { fragmentOf, frontEndOf } from './fragment.ts';
+
+/** A run at a position on a screen. `ui` holds the remaining view settings, such as the selection. */
+export interface RunRoute extends LinkContent {
+  readonly kind: 'run';
+  readonly screen: RunScreen;
+  /** The request that the stepper follows, or null if it is closed. */
+  readonly step: string | null;
+  /** One message for each value that parsing had to adjust. */
+  readonly adjusted?: readonly string[];
+  readonly engineWarning?: string | null;
+}
+
+/** A `question` or `chapter` route opens that lesson from its start. */
+export type Route =
+  | RunRoute
+  | {
+      readonly kind: 'question';
+      readonly question: QuestionScreenName;
+      readonly isPresenting: boolean;
+    }
+  | { readonly kind: 'chapter'; readonly step: StoryStepRef }
+  | { readonly kind: 'invalid'; readonly problem: LinkProblem };
+
+/** Parses a fragment or a full URL. Returns null for a fragment that is not the app's, such as "#top". */
+export function parseRoute(text: string): Route | null {
+  const fragment = findLinkInText(text);
+  if (fragment === '' && text.length > 1) return null;
+  const [, key, name = ''] = /^#(q|ch)=(.*)/.exec(fragment) ?? [];
+  if (key === 'q') {
+    const question = parseQuestionScreenName(name);
+    return question
+      ? { kind: 'question', question, isPresenting: /[&?]hall\b/i.test(text) }
+      : invalidRoute(`There is no question “${name}”. Use #q=1 through #q=12.`, text);
+  }
+  const step = parseStepRef(name);
+  return step ? { kind: 'chapter', step } : parseRunRoute(text, frontEndOf(fragment) === 'simple');
+}
+
+/** Parses a link to a run, for the simple view or for the workbench. */
+export function parseRunRoute(text: string, isSimple: boolean) {
+  const decoded = decodeLink(text);
+  if (!decoded.ok) return invalidRoute(decoded.problem, text);
+  const { link, adjusted, madeWith } = decoded.value;
+  const { q, ch, puzzle, list, view, step, ...ui } = link.ui;
+  const route: RunRoute = {
+    ...link,
+    kind: 'run',
+    screen: parseScreen({ q, ch, puzzle, list, view }, isSimple),
+    step: typeof step === 'string' ? step : null,
+    ui,
+    adjusted,
+    engineWarning: newerEngineWarning(madeWith),
+  };
+  return route;
+}
+
+const invalidRoute = (message: string, raw: string): Extract<Route, { kind: 'invalid' }> => ({
+  kind: 'invalid',
+  problem: { message, raw, needsUpdate: isNewerLinkFormat(raw) },
+});
+
+function parseScreen(
+  keys: Record<'q' | 'ch' | 'puzzle' | 'list' | 'view', unknown>,
+  isSimple: boolean,
+): RunScreen {
+  const view = isViewTab(keys.view) ? keys.view : 'cluster';
+  const step = parseStepRef(keys.ch);
+  if (step) return { kind: 'chapter', view, step, isSimple };
+  // A link to an incident or a drill needs no `simple=1`, because the workbench has no such screen.
+  if (isSimple || isOperationsScreen(keys.q))
+    return { kind: 'question', question: parseQuestionScreenName(keys.q) ?? 'copies' };
+  if (typeof keys.puzzle === 'string') return { kind: 'puzzle', view, id: keys.puzzle };
+  const list = STORY_INDEX_TABS.find((each) => each === keys.list) ?? 'questions';
+  return { kind: 'workbench', view, list };
+}
+
+function formatScreen(screen: RunScreen): LinkUiSettings {
+  if (screen.kind === 'question') return screen.question === 'copies' ? {} : { q: screen.question };
+  const view = screen.view === 'cluster' ? {} : { view: screen.view };
+  switch (screen.kind) {
+    case 'chapter':
+      return { ch: formatStepRef(screen.step), ...view };
+    case 'puzzle':
+      return { puzzle: screen.id, ...view };
+    case 'workbench':
+      return screen.list === 'questions' ? view : { list: screen.list, ...view };
+  }
+}
+
+/** Returns a route's URL fragment, including the "#". */
+export function formatRoute(route: Route): string {
+  switch (route.kind) {
+    case 'question':
+      return questionFragment(route.question) + (route.isPresenting ? '&hall' : '');
+    case 'chapter':
+      return `#ch=${formatStepRef(route.step)}`;
+    case 'invalid':
+      return fragmentOf(route.problem.raw);
+    case 'run': {
+      const { screen, step, at, play } = route;
+      const isStepping = step !== null && at !== null && !play;
+      const ui = { ...formatScreen(screen), ...route.ui, ...(isStepping && { step }) };
+      return encodeLink({ ...route, ui }) + (isSimpleScreen(screen) ? '&simple=1' : '');
+    }
+  }
+}

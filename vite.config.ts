@@ -42,8 +42,8 @@ const STARTUP_CHUNKS: Readonly<Record<string, RegExp>> = {
   first: /src\/main\.ts$/,
   // An embedded run needs these two chunks as well. The workbench can open without
   // `links`.
-  acts: /src\/(scenario\/(acts\/acts|presets)|app\/console\/console-api)\.ts$/,
-  links: /src\/scenario\/links\/link\.ts$/,
+  acts: /src\/(scenario\/(acts\/acts|presets)|app\/(console\/console-api|store\/(views|navigation\/screen)))\.ts$/,
+  links: /src\/app\/url\/route\.ts$/,
   // A separate chunk, because a question needs these modules and can load without the workbench.
   volume:
     /src\/(graphics\/scene\/fleet\/(hex-grid|shapes)|sim\/aurora\/settings\/volume-limits)\.ts$/,
@@ -53,7 +53,7 @@ const STARTUP_CHUNKS: Readonly<Record<string, RegExp>> = {
   workbench: /src\/web\/workbench\/start\.ts$/,
   mount: /src\/web\/workbench\/mount\.tsx$/,
   narration:
-    /src\/(app\/browser\/fleet-link-options|sim\/aurora\/narration\/narrate|app\/selectors\/timeline-data-reader)\.ts$/,
+    /src\/(app\/url\/router|sim\/aurora\/narration\/narrate|app\/selectors\/timeline-data-reader)\.ts$/,
   panels: /src\/(web\/workbench\/panels\.tsx|graphics\/render\/camera\.ts)$/,
   idle: /src\/web\/workbench\/(idle-tasks|views\/view)\.tsx$/,
 };

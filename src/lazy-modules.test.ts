@@ -29,6 +29,7 @@ const EXEMPT: readonly string[] = [
   // These modules are loaded only after `scenario/links/link.ts`, which imports `LOAD_ALL`.
   'src/app/story/story-controller.ts',
   'src/lessons/chapters/chapters.ts',
+  'src/lessons/puzzles/puzzles.ts',
   'src/web/embed/older-engine.ts',
   'src/web/workbench/',
   // These questions need only `LOAD_ACTIONS`, which the workbench imports before it opens any

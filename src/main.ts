@@ -8,7 +8,12 @@ import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
 import './web/workbench/fonts/fonts.css';
 import './web/workbench/base.css';
-import { browserStorage, prefersReducedMotion, whenIdle } from './app/browser/browser.ts';
+import {
+  browserStorage,
+  isReturnToPage,
+  prefersReducedMotion,
+  whenIdle,
+} from './app/browser/browser.ts';
 import { onDroppedFiles } from './app/browser/dropped-files.ts';
 import { ignoreInputMethodKeys } from './app/browser/input-method.ts';
 import { isSaveDataOn } from './app/browser/save-data.ts';
@@ -16,6 +21,8 @@ import { nextTask } from './app/clock/next-task.ts';
 import type { ConsoleApi } from './app/console/console-api.ts';
 import type { PlayerHandle } from './app/player/create-player.ts';
 import { readRawSettings } from './app/store/raw-settings.ts';
+import { browserUrl } from './app/url/browser-url.ts';
+import { restoreDraft, saveDraftOnUnload } from './app/url/first-screen-draft.ts';
 import { frontEndOf } from './app/url/fragment.ts';
 import { followForcedDarkMode } from './graphics/host/forced-dark.ts';
 import type { HeaderActions } from './web/landing/header.ts';
@@ -107,7 +114,7 @@ function startWorkbench(): void {
  * whichever happens first. Under Save-Data, only use loads it, which includes reading
  * `redoscope.ready`.
  */
-function mountLanding(playing: PlayerHandle): void {
+function mountLanding(playing: PlayerHandle, plays: boolean): void {
   root.replaceChildren();
   let workbench: Promise<WorkbenchHandle> | null = null;
   const ensureWorkbench = (): Promise<WorkbenchHandle> => {
@@ -122,7 +129,8 @@ function mountLanding(playing: PlayerHandle): void {
     openLink: (fragment) => void ensureWorkbench().then(({ openLink }) => openLink(fragment)),
     openTools: () => void ensureWorkbench().then(({ openTools }) => openTools()),
   };
-  const landing = mountLandingPage(document.body, playing, workbenchActions);
+  const landing = mountLandingPage(document.body, playing, workbenchActions, plays);
+  saveDraftOnUnload(browserUrl, playing);
   handleDroppedFiles(ensureWorkbench);
   cacheUsedFilesIfSavingData();
   whenIdleAfterPaint(() => {
@@ -135,9 +143,10 @@ function mountLanding(playing: PlayerHandle): void {
  * Creates the player and mounts the page in separate tasks, so that user input is delayed by at
  * most one of them.
  */
-function startLanding(): void {
+async function startLanding(): Promise<void> {
   const playing = createLandingPlayer(reducedMotion);
-  setTimeout(mountLanding, 0, playing);
+  const plays = !isReturnToPage() || (await restoreDraft(browserUrl, playing));
+  setTimeout(mountLanding, 0, playing, plays);
 }
 
 /** Starts the embedded player, which needs little code beyond the landing page's script. */
@@ -146,13 +155,15 @@ async function startEmbed(): Promise<void> {
   mountEmbed(root, reducedMotion);
 }
 
+function failToStart(error: unknown): never {
+  showLoadFailure(root);
+  throw error;
+}
+
 const frontEnd = frontEndOf(location.href);
-if (frontEnd === 'embed') {
-  startEmbed().catch((error) => {
-    showLoadFailure(root);
-    throw error;
-  });
-} else if (simple === true && frontEnd === 'default') setTimeout(startLanding);
+if (frontEnd === 'embed') startEmbed().catch(failToStart);
+else if (simple === true && frontEnd === 'default')
+  setTimeout(() => startLanding().catch(failToStart));
 // Start the workbench in a separate task. With developer tools open, a dynamic import makes the
 // browser reparse the whole importing script.
 else setTimeout(startWorkbench);

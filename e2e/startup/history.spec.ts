@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
-import { expect, test } from '../fixtures.ts';
-import { openPage, openRun } from '../page-api.ts';
+import { expect, FIRST_VISIT, test } from '../fixtures.ts';
+import { openPage, openRun, readFingerprint } from '../page-api.ts';
 import { waitForIdleModules } from '../workbench-page.ts';
 
 const linkWithSeed = (seed: number): string =>
@@ -69,4 +69,46 @@ test('a view whose chunk was removed by a new build offers a reload that keeps t
   expect(await describeRun(page)).toBe('first-write 11 0');
   expect(pageErrors.every((each) => /Failed to|Unable to|log-view|404/.test(each))).toBe(true);
   pageErrors.length = 0;
+});
+
+test('a reload during playback continues from the same position', async ({ page }) => {
+  const timeUs = async () => (await readFingerprint(page)).position.timeUs;
+  await openPage(page, linkWithSeed(11));
+  await page.evaluate(() => window.redoscope!.play(200_000));
+  await expect.poll(timeUs).toBeGreaterThan(400_000);
+  const before = await timeUs();
+  await page.reload();
+  await page.evaluate(() => window.redoscope!.ready);
+  expect(await timeUs()).toBeGreaterThanOrEqual(before);
+});
+
+test.describe('on a first visit', () => {
+  test.use(FIRST_VISIT);
+
+  test('Back, Forward and the logo move between the screens', async ({ page }) => {
+    const headline = page.locator('#headline');
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto('./');
+    await page.getByRole('button', { name: 'Kill A1' }).click();
+    await page.getByRole('button', { name: 'All tools' }).click();
+    await page.getByRole('button', { name: 'Simple view' }).waitFor();
+    await page.goBack();
+    await expect(headline).toHaveText(/^Five nodes left/);
+    await page.goForward();
+    await page.getByRole('link', { name: 'Redoscope home' }).click();
+    for (const name of [/^Home$/, /^Redoscope/]) {
+      await page.getByRole('link', { name: 'Incidents' }).click();
+      await expect(headline).toHaveText(/What’s wrong/);
+      await page.getByRole('link', { name }).click();
+      await expect(headline).toHaveText(/six storage nodes/);
+    }
+  });
+
+  test('a link’s title is shown as plain text', async ({ page }) => {
+    const title = '<b>Look</b> at B1';
+    await page.goto(
+      `./${encodeLink({ run: DEFAULT_RUN, at: null, play: false, title, ui: {} })}&simple=1`,
+    );
+    await expect(page.getByRole('region', { name: 'Link title' })).toHaveText(title);
+  });
 });

@@ -54,7 +54,9 @@ test('under Save-Data, a visit requests only the first screen, which then works 
   ]);
   await context.setOffline(true);
   await page.reload();
-  await killNode(page);
+  // A1 is still down.
+  await page.getByRole('button', { name: 'Kill B1' }).click();
+  await expect(page.locator('#headline')).toHaveText(/^Four nodes left/);
 });
 
 test('under Save-Data, reading `ready` loads the console API but no question or view', async ({

@@ -46,3 +46,9 @@ reducedMotionQuery.addEventListener('change', ({ matches }) => {
 });
 
 export const prefersReducedMotion = (): boolean => isReduced;
+
+/** True if the page was loaded by a reload, Back or Forward, as opposed to a new visit. */
+export const isReturnToPage = (): boolean =>
+  (performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]).some(
+    ({ type }) => type === 'reload' || type === 'back_forward',
+  );

@@ -25,19 +25,18 @@ export class StoryLoader {
     return this.#loading;
   }
 
-  /**
-   * Opens a step at its start. Without `place`, opens the last visited step, or else the first.
-   * Resolves to false only if the step does not exist.
-   */
-  async open(place: StoryStepRef | null = null): Promise<boolean> {
-    const { store } = this.#deps;
+  /** Opens a step at its start. Without `place`, opens the last visited step, or else the first. */
+  async open(place: StoryStepRef | null = null): Promise<void> {
+    const { player, store } = this.#deps;
+    const { scenario } = player.run();
+    const isCurrent = store.getState().beginLoad();
+    const controller = await this.load();
+    // The story must not replace a screen or a run that the user opened in the meantime.
+    if (!isCurrent() || player.run().scenario !== scenario) return;
+    const step = place ?? parseStepRef(store.getState().settings.story.last);
+    const isOpen = step !== null && controller?.open(step);
+    if (!isOpen && !place) controller?.openFirst();
     store.getState().showPanel('story');
-    const controller = await this.#loadForCurrentRun();
-    if (!controller) return true;
-    if (place) return controller.open(place);
-    const last = parseStepRef(store.getState().settings.story.last);
-    if (last === null || !controller.open(last)) controller.openFirst();
-    return true;
   }
 
   /** Moves to the next or previous step, or demonstrates the current one (`show`). */
@@ -61,18 +60,6 @@ export class StoryLoader {
    */
   createPausePredicate(): ((event: AuroraEvent) => boolean) | null {
     return this.#controller?.createPausePredicate() ?? null;
-  }
-
-  /**
-   * Like `load`, but also resolves to null if the user opened another run or screen in the meantime,
-   * so that the story does not replace it.
-   */
-  async #loadForCurrentRun(): Promise<StoryController | null> {
-    const { player, store } = this.#deps;
-    const { scenario } = player.run();
-    const isCurrent = store.getState().beginLoad();
-    const controller = await this.load();
-    return isCurrent() && player.run().scenario === scenario ? controller : null;
   }
 
   async #importController(): Promise<StoryController | null> {

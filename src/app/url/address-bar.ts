@@ -159,7 +159,7 @@ export class AddressBarSync {
     const [written, latest] = [this.#written, this.#latest];
     if (written?.run !== latest.run) return true;
     const { player } = this.#deps;
-    const isMoving = player.isPlaying() || player.state() === 'seeking';
+    const isMoving = player.isPlaying();
     return !deepEqual(settingsOf(written, isMoving), settingsOf(latest, isMoving));
   }
 

@@ -71,13 +71,14 @@ describe('the latest state', () => {
     ]);
   });
 
-  it('is not written in the middle of a seek', async () => {
+  it('is the target of a seek, not a position on the way', async () => {
     const { app, address, frames } = await createPausedTestApp();
-    app.player.seek({ timeUs: 3_000, n: 0 });
-    const before = address.hash;
-    vi.spyOn(app.player, 'state').mockReturnValue('seeking');
-    frames.advance(2_000);
-    expect(address.hash).toBe(before);
+    const at = { timeUs: 60_000_000, n: 0 };
+    frames.costMs = 50;
+    app.player.seek(at);
+    frames.advance(4_000);
+    expect(app.player.state()).toBe('seeking');
+    expect(decodeLink(address.hash)).toMatchObject({ value: { link: { at } } });
   });
 });
 

@@ -11,12 +11,6 @@ import type { Router, RouterDeps } from './router.ts';
 
 export type { LinkIncludeFlags } from './current-route.ts';
 
-/** A link, and whether copying it to the clipboard succeeded. */
-export interface CopiedLink {
-  readonly link: string;
-  readonly copied: boolean;
-}
-
 /** Opens, creates and copies links. The router arrives later, because the first paint does not need it. */
 export class LinkSync {
   readonly #deps: RouterDeps;
@@ -63,15 +57,6 @@ export class LinkSync {
     return this.#router?.fitsInLink() ?? true;
   }
 
-  /**
-   * Tries to copy a link to the clipboard: the link for `fragment` if given, or else the current
-   * link.
-   */
-  async copyLink(fragment?: string): Promise<CopiedLink> {
-    const link = fragment === undefined ? this.currentLink() : this.#deps.address.base() + fragment;
-    return { link, copied: await this.#deps.address.copyToClipboard(link) };
-  }
-
   /** Copies the link for a fragment and shows a toast with the result. */
   async copyFragment(fragment: string): Promise<void> {
     const { address, store } = this.#deps;
@@ -86,8 +71,9 @@ export class LinkSync {
    * does not fit in a link or copying fails.
    */
   async copyLinkOrOpenShare(): Promise<void> {
-    const { store } = this.#deps;
-    if (this.fitsInLink() && (await this.copyLink()).copied) store.getState().toast('Link copied');
+    const { address, store } = this.#deps;
+    if (this.fitsInLink() && (await address.copyToClipboard(this.currentLink())))
+      store.getState().toast('Link copied');
     else store.getState().openDialog('share');
   }
 }

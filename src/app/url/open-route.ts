@@ -70,7 +70,12 @@ async function loadQuestionStart(
   if (question === undefined) return null;
   return () => {
     void questions.start(route.question, question, true);
-    if (route.isPresenting) store.getState().setPresenting(true);
+    const state = store.getState();
+    state.select(null);
+    state.setFocusGroup(null);
+    state.setAsTable(false);
+    state.followTxn(null);
+    if (route.isPresenting) state.setPresenting(true);
   };
 }
 

@@ -40,18 +40,19 @@ export function createLandingPlayer(
 }
 
 /**
- * Mounts the landing page in an empty container and starts playback, unless reduced motion is
- * enabled.
+ * Mounts the landing page in an empty container and, if `plays` is true, starts playback unless
+ * reduced motion is enabled.
  */
 export function mountLandingPage(
   container: HTMLElement,
   playerHandle: PlayerHandle,
   headerActions: HeaderActions,
+  plays: boolean,
 ): LandingApp {
   const stage = new LandingPage(container, playerHandle, createPageShell(headerActions));
   requestAnimationFrame(() => {
     // Start playback before showing the page, so that the picture is painted only once.
-    if (!playerHandle.reducedMotion()) playerHandle.player.play();
+    if (plays && !playerHandle.reducedMotion()) playerHandle.player.play();
     stage.show(true);
     performance.mark('redoscope:first-picture');
   });

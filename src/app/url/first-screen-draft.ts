@@ -1,0 +1,51 @@
+/**
+ * Keeps the first screen across a reload until the router has loaded, which under Save-Data may be
+ * never. The first script has no link codec, so the run goes to session storage as plain JSON.
+ */
+import type { Run } from '../../scenario/run.ts';
+import type { Position } from '../../sim/engine/time.ts';
+import type { PlayerHandle } from '../player/create-player.ts';
+import type { UrlAdapter } from './session-history.ts';
+
+/** The script's URL changes with each build, so a build reads only drafts that it wrote itself. */
+const DRAFT_KEY = `redoscope:draft:${import.meta.url}`;
+
+/** The first script has the simulator's rules for these acts. */
+const BUILT_IN_OPS: readonly string[] = ['crash', 'restore', 'crash-zone', 'restore-zone'];
+
+interface Draft {
+  readonly run: Run;
+  readonly at: Position;
+  readonly step: string | null;
+  readonly plays: boolean;
+}
+
+export function saveDraftOnUnload(tab: UrlAdapter, { player, stepSelection }: PlayerHandle): void {
+  tab.onUnload(() => {
+    const draft: Draft = {
+      run: player.run(),
+      at: player.destination(),
+      step: stepSelection.getState(),
+      plays: player.isPlaying() && !player.isWaiting(),
+    };
+    const hasRouter = tab.state().id !== undefined;
+    tab.writeSession(DRAFT_KEY, hasRouter ? null : JSON.stringify(draft));
+  });
+}
+
+/** Opens the tab's draft, if it has one. Resolves to false if the draft was paused. */
+export async function restoreDraft(
+  tab: UrlAdapter,
+  { player, stepSelection }: PlayerHandle,
+): Promise<boolean> {
+  const draft: Draft | null = JSON.parse(tab.readSession(DRAFT_KEY) ?? 'null');
+  // A draft that fails to open must not break the next reload too.
+  tab.writeSession(DRAFT_KEY, null);
+  if (!draft) return true;
+  if (draft.run.interventions.some(({ act }) => !BUILT_IN_OPS.includes(act.op)))
+    await import('../../scenario/load-all-modules.ts');
+  player.open(draft.run, draft.at);
+  stepSelection.setState(draft.step);
+  await player.settled();
+  return draft.plays;
+}

@@ -54,6 +54,8 @@ export interface WriteLifecycle extends WriteProgress {
   /** The position at which the write reached each of the `WRITE_STAGES` so far. */
   readonly stages: readonly Position[];
   readonly steps: readonly Step<WriteStepKind>[];
+  /** False if the client addressed one instance, so that it will not look for a new writer. */
+  readonly usesClusterEndpoint: boolean;
   /** False until a writer starts to run the statement. */
   readonly isAccepted: boolean;
   /** The client's final reply, or null while it waits. */
@@ -66,7 +68,7 @@ const WRITE_STATEMENT_KINDS: readonly Statement['kind'][] = ['insert', 'update',
 export function startWrite(event: AuroraEvent): WriteLifecycle | null {
   const { envelope, notes } = event;
   if (envelope.type !== 'QUERY') return null;
-  const { session, text, statement } = envelope.message;
+  const { session, text, statement, needsWriter } = envelope.message;
   if (!WRITE_STATEMENT_KINDS.includes(statement.kind)) return null;
   const isAccepted = notes.some(({ type }) => type === 'statement');
   const at = positionOf(event);
@@ -78,6 +80,7 @@ export function startWrite(event: AuroraEvent): WriteLifecycle | null {
     storedBy: null,
     stages: [at],
     steps: [{ kind: isAccepted ? 'asked' : 'refused', at }],
+    usesClusterEndpoint: needsWriter !== false,
     isAccepted,
     reply: null,
   });
@@ -141,7 +144,10 @@ function applyReply(write: WriteLifecycle, event: AuroraEvent): WriteLifecycle {
   if (write.reply || envelope.type !== 'REPLY' || envelope.lost !== null) return write;
   const { session, problem, lost, refused } = envelope.message;
   // The client retries a refused statement, and a transaction may have several statements.
-  const isRetried = refused !== null && !write.isAccepted;
+  const isRetried =
+    refused !== null &&
+    !write.isAccepted &&
+    (write.usesClusterEndpoint || refused === 'no-connection');
   const isOpen =
     problem === null && write.txn !== null && !write.isConfirmed && !write.isRolledBack;
   if (session !== write.session || isRetried || isOpen) return write;

@@ -12,6 +12,7 @@ import type { ActorId } from '../../sim/engine/effect.ts';
 /** The progress of a transaction's records in one protection group. */
 export interface GroupProgress {
   readonly id: GroupId;
+  readonly records: readonly Lsn[];
   readonly lastLsn: Lsn;
   readonly isSent: boolean;
   /** The segments that have the last record on disk, in the order in which they stored it. */
@@ -73,7 +74,13 @@ type Change = Partial<WriteProgress> | null;
 function onRecordsLogged(write: WriteProgress, { records }: NoteOf<'mtr-closed'>): Change {
   const groups = new Map(write.groups.map((group) => [group.id, group]));
   const unsent = { isSent: false, stored: [], gossiped: [], acked: [], hasQuorum: false };
-  for (const { group: id, lsn } of records) groups.set(id, { id, lastLsn: lsn, ...unsent });
+  for (const { group: id, lsn } of records)
+    groups.set(id, {
+      id,
+      records: [...(groups.get(id)?.records ?? []), lsn],
+      lastLsn: lsn,
+      ...unsent,
+    });
   return {
     records: [...write.records, ...records.map(({ lsn }) => lsn)],
     groups: [...groups.values()],

@@ -40,6 +40,7 @@ import type { AppStore } from '../store/app-store.ts';
 import type { NavigationEvent } from '../store/navigation/navigation-machine.ts';
 import { FIRST_SCREEN, type Screen } from '../store/navigation/screen.ts';
 import { QuestionPlayback } from './question-playback.ts';
+import { UserWriteSteps } from './user-write-steps.ts';
 
 interface QuestionControllerDeps {
   readonly player: RunPlayer;
@@ -94,6 +95,7 @@ export class QuestionController {
   readonly #deps: QuestionControllerDeps;
   readonly #lifecycles: LifecycleTracker;
   readonly #playback: QuestionPlayback;
+  readonly #writeSteps: UserWriteSteps;
   /** The run, position, and playback rate that each question had when the user left it. */
   readonly #savedStates = new Map<QuestionScreenName, QuestionOpening>();
   readonly #listeners = new Set<() => void>();
@@ -120,6 +122,7 @@ export class QuestionController {
   constructor(deps: QuestionControllerDeps) {
     this.#deps = deps;
     this.#lifecycles = new LifecycleTracker(deps.player);
+    this.#writeSteps = new UserWriteSteps(deps.player);
     this.#playback = new QuestionPlayback(deps, () => this.#baseRateUs);
     deps.player.subscribe(() => this.#matchRunToQuestion());
     deps.store.subscribe(({ screen }, before) => {
@@ -275,9 +278,17 @@ export class QuestionController {
     const tracker = isOperationsScreen(this.#deps.store.getState().question)
       ? null
       : this.#lifecycles;
-    const { write = null, page = null } = tracker?.current() ?? {};
+    const writeStep = this.#writeStep();
+    const { write: latest = null, page = null } = tracker?.current() ?? {};
+    const write = writeStep?.request ?? latest;
     const cached = this.#moment;
-    if (cached?.view === view && cached.write === write && cached.page === page) return cached;
+    if (
+      cached?.view === view &&
+      cached.write === write &&
+      cached.page === page &&
+      cached.writeStep === writeStep
+    )
+      return cached;
     const group = view.groups[lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
     if (!group) throw new Error('the volume has no protection group');
     this.#moment = {
@@ -285,6 +296,7 @@ export class QuestionController {
       view,
       group,
       write,
+      writeStep,
       page,
       lostCommitCount: tracker?.lostCommitCount() ?? 0,
       sliderSteps: this.#deps.store.getState().sliderSteps,
@@ -294,6 +306,11 @@ export class QuestionController {
     return this.#moment;
   }
 
+  #writeStep = () => (this.question?.stepsThroughWrite ? this.#writeSteps.moment() : null);
+
+  /** Undoes the user's last action. Returns false if there is none. */
+  undo = (): boolean => (this.#writeStep() ? this.#writeSteps.undo() : this.#deps.player.undo());
+
   /**
    * Returns the question's caption for the current state. During playback, an action that only
    * advances time is omitted.
@@ -301,6 +318,10 @@ export class QuestionController {
   caption(): QuestionCaption | null {
     const moment = this.moment();
     const { question } = this;
+    // A step's text appears when the player arrives at it, and not on the way.
+    const isMoving = ['stepping', 'seeking'].includes(this.#deps.player.state());
+    if (isMoving && moment.writeStep && this.#captionCache?.moment.writeStep)
+      return this.#captionCache.caption;
     // Cache the caption, because the state is unchanged in most frames.
     if (this.#captionCache?.moment !== moment || this.#captionCache.question !== question) {
       this.#captionCache = { moment, question, caption: question?.caption(moment) ?? null };
@@ -341,8 +362,16 @@ export class QuestionController {
   }
 
   /** Runs an action suggested by the question, then plays until its result is visible. */
-  async runAction({ acts = [], opensRun, until, resetsZoom }: QuestionAction): Promise<void> {
+  async runAction({
+    acts = [],
+    opensRun,
+    until,
+    resetsZoom,
+    isWriteStep,
+  }: QuestionAction): Promise<void> {
     const { player, store } = this.#deps;
+    if (isWriteStep)
+      return acts.length > 0 ? this.#writeSteps.apply(acts) : this.#writeSteps.forward();
     if (resetsZoom) this.#resetZoom();
     if (opensRun?.until)
       // Subscribers must not see the new run with the previous run's slider steps.
@@ -364,6 +393,7 @@ export class QuestionController {
    * that action instead.
    */
   async act(act: Act): Promise<void> {
+    if (this.#writeStep()) return this.#writeSteps.apply([act]);
     const action = this.caption()?.action;
     if (action && deepEqual(action.acts?.at(-1), act)) return this.runAction(action);
     await this.#applyAndPlay([act]);

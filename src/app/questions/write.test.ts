@@ -70,8 +70,22 @@ it('reports how many nodes are up, and blocks a write without a quorum', async (
   await runAction();
   await kill('B1');
   expect(questions.moment().group.meter?.durable).toBe(false);
-  // The question has no caption here, so the page falls back to the general cluster status.
-  expect(questions.caption()).toBeNull();
+  while (caption().action?.label === 'Next step') await runAction();
+  expect(caption().headline).toBe('This write is stuck at three acks.');
+  while (caption().action) await runAction();
+  expect(caption().headline).toBe('Committed. A write sends redo records, never pages.');
+});
+
+it('follows the write through a failover, and Undo returns to the kill', async () => {
+  const { caption, runAction, questions } = await openTestQuestion('write');
+  await runAction();
+  const before = caption().headline;
+  await questions.act({ op: 'crash', target: 'W' });
+  expect(caption().headline).toBe('The writer is down.');
+  for (let k = 0; k < 3; k++) await runAction();
+  expect(caption().headline).toBe('The write survived, although its client got an error.');
+  questions.undo();
+  expect(caption().headline).toBe(before);
 });
 
 it('sends the write to the promoted replica after a failover', async () => {

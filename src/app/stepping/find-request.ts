@@ -2,12 +2,7 @@
 
 // Reading a row back sends a query to the replica, whose rules are loaded lazily.
 import '../../scenario/acts/load-rules.ts';
-import {
-  followWrite,
-  startWrite,
-  type WriteLifecycle,
-  writeOutcome,
-} from '../../analysis/history/write-lifecycle.ts';
+import { followWrite, startWrite, writeOutcome } from '../../analysis/history/write-lifecycle.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -37,16 +32,12 @@ function* eventsAhead(
   }
 }
 
-/** Returns the event in which the latest write that matches `test` began, up to the playhead. */
-export function findLatestWrite(
-  player: RunPlayer,
-  test: (write: WriteLifecycle) => boolean,
-  oldestCount = player.cachedRange().from,
-): AuroraEvent | null {
-  for (let count = player.count(); count >= oldestCount; count--) {
+/** Returns the event in which a writer last started a write, among the cached events. */
+export function findLatestWrite(player: RunPlayer): AuroraEvent | null {
+  const { from } = player.cachedRange();
+  for (let count = player.count(); count >= from; count--) {
     const event = player.eventAt(count);
-    const write = event && startWrite(event);
-    if (write && test(write)) return event;
+    if (event && startWrite(event)?.isAccepted) return event;
   }
   return null;
 }

@@ -174,7 +174,7 @@ export class Stepper {
 
   /** Follows the write in progress, if the user's earlier kills have blocked it. */
   async #followBlockedWrite(): Promise<boolean> {
-    const start = findLatestWrite(this.#player, ({ isAccepted }) => isAccepted);
+    const start = findLatestWrite(this.#player);
     const follower = start && new RequestFollower(this.#player, WRITE, start.count);
     const moment = follower?.moment();
     if (!start || !moment || writeOutcome(moment.request)) return false;

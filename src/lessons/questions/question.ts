@@ -8,6 +8,7 @@
  * `question-text.ts` hold the order, titles, and short answers. The other files in this folder are
  * shared captions, acts, and renderers.
  */
+
 import type { PageReadLifecycle } from '../../analysis/history/page-read-lifecycle.ts';
 import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
 import type { MeasureText, Rect } from '../../graphics/scene/drawing/display-list.ts';
@@ -21,6 +22,7 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { Micros } from '../../sim/engine/time.ts';
+import type { WriteMoment } from '../stepping/step-moment.ts';
 
 /** Specifies when automatic playback pauses. */
 export interface PauseCondition {
@@ -57,6 +59,8 @@ export interface QuestionOpening extends RunOpening {
 export interface QuestionAction extends LessonAction {
   /** Returns from a zoomed-in or zoomed-out view to the question's own picture. */
   readonly resetsZoom?: true;
+  /** Applies the acts at the current step of the user's write or, without acts, takes the next step. */
+  readonly isWriteStep?: true;
   readonly opensRun?: QuestionOpening;
   readonly until?: PauseCondition;
 }
@@ -104,6 +108,8 @@ export interface QuestionMoment {
   /** The most recently written protection group. */
   readonly group: GroupView;
   readonly write: WriteLifecycle | null;
+  /** The current step of the user's own write, in a question that steps through it. */
+  readonly writeStep?: WriteMoment | null;
   readonly page: PageReadLifecycle | null;
   /** The number of acknowledged commits that the current writer's recovery did not find. */
   readonly lostCommitCount: number;
@@ -132,6 +138,8 @@ export type QuestionRenderer = (
 
 /** A question's run, captions, and picture. */
 export interface Question {
+  /** If set, the question follows the user's write step by step, and a kill does not advance time. */
+  readonly stepsThroughWrite?: true;
   /**
    * Returns the run to open, or null to stay in the current run. Some questions have several
    * openings. If `run` is given, they return the opening that `run` started from.

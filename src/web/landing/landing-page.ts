@@ -21,7 +21,7 @@ import { CaptionBox, type CaptionLink } from './caption-box.ts';
 import styles from './landing.module.css';
 import { LandingPresenter } from './landing-presenter.ts';
 import type { LandingScreen } from './landing-screen.ts';
-import { createLandingPicture, type LandingHitTarget } from './picture.ts';
+import { createScreenPicture, type LandingHitTarget } from './picture.ts';
 import { LandingPlaybackBar } from './playback-bar.ts';
 import { QuorumSelect } from './quorum-select.ts';
 import { TimelineMarks } from './timeline-marks.ts';
@@ -130,7 +130,7 @@ export class LandingPage {
     });
     this.#host.drawing.after(this.#fade);
     stage.append(this.#quorumSelect.root, this.#story, this.#captionBox.root);
-    this.#picture = createLandingPicture(this.#host.viewport.measure);
+    this.#picture = createScreenPicture(this.#host.viewport.measure);
     this.#layout = this.#computeLayout();
   }
 
@@ -200,6 +200,7 @@ export class LandingPage {
 
   #renderControls(screen: LandingScreen): void {
     this.#quorumSelect.render(this.#layout);
+    this.#quorumSelect.root.hidden = screen.logs !== null;
     // The list of steps hides the timeline.
     if (!screen.steps && this.#marks.refresh())
       this.#bar.renderMarks(this.#marks.faults, this.#marks.commits);
@@ -222,7 +223,7 @@ export class LandingPage {
       rateUs: player.rateUs(),
       reducedMotion: this.#playerHandle.reducedMotion(),
     };
-    this.#host.show(({ theme }) => this.#picture(moment, layout, { ...time, theme }));
+    this.#host.show(({ theme }) => this.#picture(screen, layout, { ...time, theme }));
     this.#hasSeenWritesStop ||= !moment.group.writesOk;
     this.#bar.render();
   }

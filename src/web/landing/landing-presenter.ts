@@ -73,7 +73,9 @@ export class LandingPresenter {
     if (previous && inputs.every((input, k) => input === this.#inputs[k])) return previous;
     this.#inputs = inputs;
     const screen = step
-      ? steppingScreen(stepper, step, this.#options.isNarrow)
+      ? steppingScreen(stepper, step, this.#options.isNarrow, () =>
+          this.#tracker.eventsNewestFirst(),
+        )
       : this.#clusterScreen();
     // The text changes when the step's animation arrives, and not on the way.
     this.#screen =
@@ -97,7 +99,7 @@ export class LandingPresenter {
       isTouch,
     });
     const link = hasFailure(state.moment) && player.canUndo() ? 'undo' : null;
-    return { moment: state.moment, caption, link, steps: null };
+    return { moment: state.moment, logs: null, caption, link, steps: null };
   }
 
   #withNotice(screen: LandingScreen): LandingScreen {

@@ -1,7 +1,9 @@
+import type { SixLogs } from '../../analysis/history/recovery-logs-types.ts';
 import { hasLostWriter } from '../../analysis/history/write-lifecycle.ts';
 import type { StepAction, Stepper } from '../../app/stepping/stepper.ts';
 import type { LandingMoment } from '../../graphics/scene/landing/landing-moment.ts';
 import { readStepCaption } from '../../lessons/stepping/read-captions.ts';
+import { steppedSixLogs } from '../../lessons/stepping/recovery-logs.ts';
 import { type StepListItem, stepList } from '../../lessons/stepping/step-list.ts';
 import {
   isReadMoment,
@@ -10,6 +12,7 @@ import {
 } from '../../lessons/stepping/step-moment.ts';
 import { steppedLandingMoment } from '../../lessons/stepping/write-acks.ts';
 import { writeStepCaption } from '../../lessons/stepping/write-captions.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
 import { isDownOrDestroyed } from '../../status/components/nodes.ts';
 import type { Caption } from './landing-caption.ts';
@@ -26,6 +29,8 @@ export interface StepControls {
 /** Everything that the landing page shows, as plain data. */
 export interface LandingScreen {
   readonly moment: LandingMoment;
+  /** If set, the picture shows these logs instead of the six nodes. */
+  readonly logs: SixLogs | null;
   readonly caption: Caption;
   /** The link at the end of the caption. */
   readonly link: 'undo' | 'questions' | null;
@@ -70,6 +75,7 @@ export function steppingScreen(
   stepper: Stepper,
   step: WriteMoment | ReadMoment,
   isNarrow: boolean,
+  eventsNewestFirst: () => Iterable<AuroraEvent>,
 ): LandingScreen {
   const action = stepper.nextAction();
   const steps = {
@@ -80,6 +86,12 @@ export function steppingScreen(
   };
   const link = linkFor(stepper, step, action);
   return isReadMoment(step)
-    ? { moment: readLandingMoment(step), caption: readStepCaption(step), link, steps }
-    : { moment: steppedLandingMoment(step), caption: writeStepCaption(step), link, steps };
+    ? { moment: readLandingMoment(step), logs: null, caption: readStepCaption(step), link, steps }
+    : {
+        moment: steppedLandingMoment(step),
+        logs: steppedSixLogs(step, eventsNewestFirst),
+        caption: writeStepCaption(step),
+        link,
+        steps,
+      };
 }

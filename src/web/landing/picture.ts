@@ -11,12 +11,15 @@ import {
 } from '../../graphics/scene/landing/landing-scene.ts';
 import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
 import { drawPage } from '../../graphics/scene/landing/page.ts';
+import { sixLogsPicture } from '../../graphics/scene/six-logs/six-logs.ts';
+import { clickActionFor } from '../../scenario/acts/click-action.ts';
 import { powerToggleTargets } from './hit-targets.ts';
+import type { LandingScreen } from './landing-screen.ts';
 import { type RecordOriginTarget, recordOriginTargets } from './record-origins.ts';
 
 export type LandingHitTarget = HitTarget | RecordOriginTarget;
 
-/** Returns a function that renders the landing page's picture and its hit targets. */
+/** Returns a function that renders the six-node picture and its hit targets. */
 export function createLandingPicture(measure: MeasureText) {
   const { frame } = createLandingScene(measure);
   let cached: Pick<Picture<LandingHitTarget>, 'hitTargets' | 'description'> = { hitTargets: [] };
@@ -33,5 +36,25 @@ export function createLandingPicture(measure: MeasureText) {
       cached = { hitTargets, description: describeLandingScene(moment, hosts) };
     }
     return { ...rendered, ...cached };
+  };
+}
+
+/** Returns a function that renders a screen's picture: the six nodes or, in recovery, their logs. */
+export function createScreenPicture(measure: MeasureText) {
+  let drawNodes: ReturnType<typeof createLandingPicture> | null = null;
+  return (
+    { moment, logs }: Pick<LandingScreen, 'moment' | 'logs'>,
+    layout: LandingLayout,
+    displayOptions: LandingDisplayOptions,
+  ): Picture<LandingHitTarget> => {
+    if (logs) {
+      // The logs paint over the layers that the other renderer has cached.
+      drawNodes = null;
+      return sixLogsPicture(logs, layout, displayOptions.theme, measure, (id) =>
+        clickActionFor(moment.view, id),
+      );
+    }
+    drawNodes ??= createLandingPicture(measure);
+    return drawNodes(moment, layout, displayOptions);
   };
 }

@@ -1,16 +1,25 @@
 /**
  * Shows that a write sends redo records and never pages (SIGMOD'17 §3.2). The user updates one row,
- * then steps through the stages of that write (`WRITE_STAGES`), from the query to the commit.
+ * then steps through that write to its outcome, with the same steps as on the first screen.
  *
- * This file defines the run and one caption per stage. `picture.ts` adds the cached page to the
- * landing page's picture.
+ * This file defines the run and the captions of an undisturbed write. `picture.ts` adds the cached
+ * page to the landing page's picture.
  */
+
 import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
-import type { WRITE_STAGES, WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
+import {
+  hasLostWriter,
+  type WriteLifecycle,
+  writeOutcome,
+} from '../../../analysis/history/write-lifecycle.ts';
+import type { Run } from '../../../scenario/run.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { currentWriter, isNodeReachable } from '../../../status/components/nodes.ts';
 import { capitalize, formatCount, spellCount, spellNumber } from '../../../text/format.ts';
+import { findStepRemedy } from '../../stepping/remedy.ts';
+import type { WriteMoment } from '../../stepping/step-moment.ts';
+import { writeStepCaption } from '../../stepping/write-captions.ts';
 import { untilWriteStage } from '../pause-conditions.ts';
 import type {
   PauseCondition,
@@ -49,15 +58,16 @@ const opening = (): QuestionOpening => ({
 
 /** Returns the number of redo bytes that the writer sent to each storage node for this write. */
 function bytesSentPerNode(
-  { records: [first = 0] }: WriteLifecycle,
+  { records: [first = 0], commitLsn, sinceUs }: WriteLifecycle,
   { eventsNewestFirst }: QuestionMoment,
 ): number {
   let bytes = 0;
-  for (const { notes, envelope } of eventsNewestFirst()) {
+  for (const { notes, timeUs } of eventsNewestFirst()) {
     for (const note of notes) {
-      if (note.type === 'batch-sent' && note.last >= first) bytes += note.bytes;
+      if (note.type === 'batch-sent' && note.last >= first && note.first <= (commitLsn ?? 0))
+        bytes += note.bytes;
     }
-    if (envelope.type === 'QUERY') break;
+    if (timeUs < sinceUs) break;
   }
   return bytes;
 }
@@ -66,19 +76,21 @@ function bytesSentPerNode(
  * Pauses shortly after the writer sends the redo records, while they are still in flight to the
  * storage nodes.
  */
-const untilRedoSent = (write: WriteLifecycle | null): PauseCondition => ({
-  ...untilWriteStage('sent', write, millis(1)),
+const untilRedoSent = (): PauseCondition => ({
+  ...untilWriteStage('sent', null, millis(1)),
   lingerUs: 55,
+});
+
+const updateAction = (run: Run, writer: string): QuestionAction => ({
+  label: 'Update a row',
+  ...updateRowAction(writer, run),
+  until: untilRedoSent(),
 });
 
 /** The caption shown before the user has written anything. */
 function beforeWriteCaption({ run, view, group }: QuestionMoment, writer: string): QuestionCaption {
   const { reachable, copies, writeQuorum } = groupQuorumStatus(view, group, null);
-  const action = {
-    label: 'Update a row',
-    ...updateRowAction(writer, run),
-    until: untilRedoSent(null),
-  };
+  const action = updateAction(run, writer);
   if (reachable < copies) {
     return {
       headline: `${reachable} of ${copies} storage nodes are up.`,
@@ -93,43 +105,27 @@ function beforeWriteCaption({ run, view, group }: QuestionMoment, writer: string
   };
 }
 
-const nextStepAction = (
-  write: WriteLifecycle,
-  stage: (typeof WRITE_STAGES)[number],
-  lingerUs = 0,
-): QuestionAction => ({
-  label: 'Next step',
-  until: { ...untilWriteStage(stage, write, millis(2)), lingerUs },
-});
-
-/** The caption for the stage that the user's write has reached. */
-function writeStageCaption(write: WriteLifecycle, moment: QuestionMoment): QuestionCaption {
+/** The caption for the write's stage, or null where the first screen's caption says the same. */
+function writeStageCaption(write: WriteLifecycle, moment: QuestionMoment): QuestionCaption | null {
   const { writeQuorum, copies } = groupQuorumStatus(moment.view, moment.group, write);
   switch (write.stages.length) {
     case 1:
       return {
         headline: 'The writer changes the page in its buffer cache.',
         detail: 'It logs the change as redo records. Nothing has been sent yet.',
-        action: { label: 'Next step', until: untilRedoSent(write) },
       };
     case 2:
       return {
         headline: `The writer sends redo records to all ${spellNumber(copies)} storage nodes.`,
         detail:
           'Each record has a log sequence number (LSN). The page stays in the writer’s memory.',
-        action: nextStepAction(write, 'stored', 40),
       };
     case 3:
-      return {
-        headline: `${write.storedBy} writes the records to disk, then acknowledges.`,
-        detail: 'The ack carries its segment complete LSN (SCL), up to which its log has no gaps.',
-        action: nextStepAction(write, 'durable'),
-      };
+      return null;
     case 4:
       return {
         headline: `${capitalize(spellCount(writeQuorum, 'ack'))} make a write quorum: the write is durable.`,
         detail: `The volume durable LSN (VDL) advances to ${write.commitLsn}. The writer does not wait for more acks.`,
-        action: nextStepAction(write, 'answered'),
       };
     default:
       return {
@@ -140,13 +136,32 @@ function writeStageCaption(write: WriteLifecycle, moment: QuestionMoment): Quest
   }
 }
 
+function stepCaption(step: WriteMoment, moment: QuestionMoment): QuestionCaption | null {
+  const { request: write, act, isStuck, view } = step;
+  const outcome = writeOutcome(write);
+  const isOnCourse =
+    write.isAccepted && !hasLostWriter(write) && (outcome ?? 'committed') === 'committed';
+  const text =
+    (isOnCourse && !act && !isStuck && writeStageCaption(write, moment)) || writeStepCaption(step);
+  if (outcome === 'committed') return { ...text, isAnswered: true };
+  if (outcome) {
+    const writer = currentWriter(view);
+    return writer && isNodeReachable(writer)
+      ? { ...text, action: updateAction(moment.run, writer.id) }
+      : null;
+  }
+  const action = isStuck ? findStepRemedy(step) : { label: 'Next step' };
+  return action ? { ...text, action: { ...action, isWriteStep: true } } : text;
+}
+
 function caption(moment: QuestionMoment): QuestionCaption | null {
+  if (moment.writeStep) return stepCaption(moment.writeStep, moment);
   const { view, group } = moment;
   const writer = currentWriter(view);
   const write = latestUserWrite(moment);
   const { isWriteStalled, writesOk } = groupQuorumStatus(view, group, write);
   if (!writer || !isNodeReachable(writer) || isWriteStalled || !writesOk) return null;
-  if (write) return writeStageCaption(write, moment);
+  if (write && writeOutcome(write) === 'committed') return writeStageCaption(write, moment);
   const isQueryPending = view.clients.some(
     ({ kind, waitingSinceUs }) => kind === 'console' && waitingSinceUs !== null,
   );
@@ -157,6 +172,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 
 /** The question "What does a write send?" */
 export const writePathQuestion: Question = {
+  stepsThroughWrite: true,
   opening,
   caption,
   createRenderer: createWritePathRenderer,

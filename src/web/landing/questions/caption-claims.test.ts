@@ -75,7 +75,8 @@ function expectCaptionHolds(
 /** Plays until playback stops. Checks each headline when it appears, and the last one again at the end. */
 function playAndCheck(question: TestQuestion, appliedActions: readonly string[]): void {
   const { questions, player, frames } = question;
-  let lastHeadline = '';
+  // A step's caption stays until the next step is reached.
+  let lastHeadline = player.state() === 'stepping' ? questions.caption()?.headline : '';
   for (let frame = 0; player.state() !== 'paused'; frame++) {
     if (frame > MAX_FRAMES) throw new Error('playback never stops');
     frames.advance(32);

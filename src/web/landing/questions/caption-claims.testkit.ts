@@ -2,6 +2,7 @@
  * Checks what each caption claims against the state of the run. A headline that matches no pattern
  * here fails the test, so every new caption needs an entry.
  */
+
 import type { QuestionCaption, QuestionMoment } from '../../../lessons/questions/question.ts';
 import { CLUSTER_CAPTION_CLAIMS } from './caption-claims/cluster-captions.testkit.ts';
 import {
@@ -30,6 +31,7 @@ import {
   parseInstanceId,
   pendingReplacements,
 } from './caption-claims/run-facts.testkit.ts';
+import { STEP_CAPTION_CLAIMS } from './caption-claims/step-captions.testkit.ts';
 
 /** Headlines that are prompts or introductions and make no checkable claim. */
 const HEADLINES_WITHOUT_CLAIMS = [
@@ -337,7 +339,9 @@ export function isCaptionTrue(
   { headline, detail }: Pick<QuestionCaption, 'headline' | 'detail'>,
   moment: QuestionMoment,
 ): boolean | null {
-  const headlineResults = evaluateClaims(HEADLINE_CLAIMS, headline, moment);
+  const stepResults = moment.writeStep ? evaluateClaims(STEP_CAPTION_CLAIMS, headline, moment) : [];
+  const headlineResults =
+    stepResults.length > 0 ? stepResults : evaluateClaims(HEADLINE_CLAIMS, headline, moment);
   if (headlineResults.length === 0 && !HEADLINES_WITHOUT_CLAIMS.some((each) => each.test(headline)))
     return null;
   return [

@@ -115,7 +115,7 @@ export class QuestionPage {
         this.#lastFrame = null;
         questions.setSlider(slider, step);
       },
-      undo: () => playing.player.undo(),
+      undo: questions.undo,
       openChapter: (chapter) => {
         questions.saveState();
         void story.open(parseStepRef(chapter));
@@ -192,7 +192,7 @@ export class QuestionPage {
   }
 
   #presenterBack(): void {
-    if (!this.#deps.playing.player.undo()) this.#navigate(-1);
+    if (!this.#deps.questions.undo()) this.#navigate(-1);
   }
 
   /**

@@ -1,0 +1,77 @@
+import { startWrite, type WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
+import type { WriteMoment } from '../../lessons/stepping/step-moment.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { comparePositions, endOfInstant, millis } from '../../sim/engine/time.ts';
+import { positionOfDivergence } from '../run/run-history.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import { RequestFollower } from '../stepping/request-follower.ts';
+import { WRITE } from '../stepping/request-kinds.ts';
+
+/** A statement reaches its instance within this time. */
+const MAX_DELIVERY_US = millis(20);
+
+/** Steps through the latest write that the user sent in a question, as the first screen does. */
+export class UserWriteSteps {
+  readonly #player: RunPlayer;
+  #followed: {
+    readonly run: Run;
+    readonly sent: unknown;
+    readonly follower: RequestFollower<WriteLifecycle>;
+  } | null = null;
+
+  constructor(player: RunPlayer) {
+    this.#player = player;
+  }
+
+  #follower(): RequestFollower<WriteLifecycle> | null {
+    const player = this.#player;
+    const run = player.run();
+    const sent = run.interventions.findLast(
+      ({ at, act }) => act.op === 'sql' && comparePositions(at, player.position()) < 0,
+    );
+    if (sent?.act.op !== 'sql') return null;
+    if (this.#followed?.run === run && this.#followed.sent === sent) return this.#followed.follower;
+    const { session } = sent.act;
+    const start = player
+      .events(sent.at, endOfInstant(sent.at.timeUs + MAX_DELIVERY_US))
+      .find((event) => startWrite(event)?.session === session);
+    if (!start) return null;
+    this.#followed = { run, sent, follower: new RequestFollower(player, WRITE, start.count) };
+    return this.#followed.follower;
+  }
+
+  /** Returns the write's current step, or null before its start and after its outcome. */
+  moment(): WriteMoment | null {
+    const follower = this.#follower();
+    return follower?.containsPlayhead() ? follower.moment() : null;
+  }
+
+  async #settle(): Promise<void> {
+    const player = this.#player;
+    if (player.isPlaying()) player.pause();
+    await player.settled();
+    if (player.state() === 'stepping') player.finishStep();
+  }
+
+  async forward(): Promise<void> {
+    await this.#settle();
+    await this.#follower()?.forward();
+  }
+
+  /** Applies acts at the current step. */
+  async apply(acts: readonly Act[]): Promise<void> {
+    await this.#settle();
+    this.#follower()?.apply(acts);
+  }
+
+  /** Undoes the last act, and returns to the step at which it was applied. */
+  undo(): boolean {
+    const player = this.#player;
+    const [before, now] = [player.run(), player.position()];
+    if (!player.undo()) return false;
+    const changedAt = positionOfDivergence(before, player.run());
+    if (changedAt && comparePositions(changedAt, now) < 0) player.seek(changedAt);
+    return true;
+  }
+}

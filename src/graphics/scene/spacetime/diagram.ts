@@ -6,7 +6,7 @@
  * it) are dimmed.
  *
  * `spacetime-layout.ts` computes a `SpacetimeLayout` from the message history, using `lanes.ts`,
- * `time-axis.ts` and `followed-write.ts`. The other files draw, hit-test or describe that layout.
+ * `framing.ts` and `followed-write.ts`. The other files draw, hit-test or describe that layout.
  */
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { rect } from '../drawing/geometry.ts';

@@ -5,9 +5,9 @@ import { rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { formatShortDuration } from '../drawing/quantity-text.ts';
 import { canvasFonts } from '../theme/fonts.ts';
+import { axisIntervalsBetween, axisStartUs, timeAxisTicks } from './axis/time-axis.ts';
 import type { Lane } from './lanes.ts';
 import type { SpacetimeLayout } from './spacetime-types.ts';
-import { axisIntervalsBetween, axisStartUs, timeAxisTicks } from './time-axis.ts';
 
 /** Draws the zone bands, the lanes and the outages. */
 export function drawLaneBackground(pen: Pen, layout: SpacetimeLayout): void {

@@ -1,9 +1,9 @@
 /** Chooses the automatic zoom level, which keeps the write in the caption in view. */
 import type { CommitLifecycle } from '../../../analysis/history/commits/commit-tracker.ts';
 import type { Micros } from '../drawing/view-types.ts';
+import { buildTimeAxis, type TimeAxis } from './axis/time-axis.ts';
 import { chooseCommitToFollow } from './followed-write.ts';
 import type { SpacetimeDisplayOptions, SpacetimeHistory } from './spacetime-types.ts';
-import { buildTimeAxis, type TimeAxis } from './time-axis.ts';
 
 /** The time span that fits one write, from the statement to the last ack. */
 const DEFAULT_WINDOW_US = 2_500;

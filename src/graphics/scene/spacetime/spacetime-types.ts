@@ -6,8 +6,8 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { LabelDensity } from '../drawing/labels.ts';
 import type { EntityRef, PictureSize } from '../drawing/picture.ts';
 import type { Micros } from '../drawing/view-types.ts';
+import type { TimeAxis } from './axis/time-axis.ts';
 import type { Lane, LaneLayout } from './lanes.ts';
-import type { TimeAxis } from './time-axis.ts';
 
 /** The parts of the message history that the diagram uses. */
 export type SpacetimeHistory = Pick<

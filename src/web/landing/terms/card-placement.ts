@@ -1,5 +1,3 @@
-import { least } from 'd3-array';
-
 type Box = Pick<DOMRect, 'left' | 'right' | 'top' | 'bottom'>;
 type Size = Pick<DOMRect, 'width' | 'height'>;
 
@@ -34,8 +32,8 @@ export function placeCard(
     from = Math.max(from, bottom + GAP_PX);
   }
   const lowest = fitBetween(from, viewport.height);
-  const { top, height } =
-    least([lowest, ...candidates], (a, b) => b.height - a.height || a.distance - b.distance) ??
-    lowest;
+  const [{ top, height } = lowest] = [lowest, ...candidates].sort(
+    (a, b) => b.height - a.height || a.distance - b.distance,
+  );
   return { left, top, height };
 }

@@ -1,5 +1,5 @@
 import { bisector, tickStep } from 'd3-array';
-import type { Micros } from '../drawing/view-types.ts';
+import type { Micros } from '../../drawing/view-types.ts';
 
 interface TimeSpan {
   readonly fromUs: Micros;

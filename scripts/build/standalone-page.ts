@@ -31,13 +31,16 @@ async function buildStandalonePage(): Promise<string> {
   const [{ code }, styles, ...others] = bundled.output;
   if (styles?.type !== 'asset' || others.length > 0)
     throw new Error('the standalone page must have exactly one script and one style sheet');
-  // Escape non-ASCII characters, so that the script's CSP hash stays valid if the page is served in
+  // Escape non-ASCII characters, so that the CSP hashes stay valid if the page is served in
   // another encoding.
   const script = code.replace(
     /[\u007f-\uffff]/g,
     (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
-  const style = String(styles.source);
+  const style = String(styles.source).replace(
+    /\P{ASCII}/gu,
+    (char) => `\\${char.codePointAt(0)?.toString(16)} `,
+  );
   if (/<!--|<\/script/i.test(script) || /<\/style|[^\0-\x7f]/i.test(style))
     throw new Error('the script or style sheet of the standalone page cannot be inlined safely');
   const icon = readFileSync('public/favicon.svg', 'base64');

@@ -26,7 +26,7 @@ export interface RecoveryHistory {
   /** The LSN ranges that segments have stored, including those that they later truncated. */
   readonly stored: NoteOf<'persisted' | 'gossip-filled'>[];
   writer: WriterState;
-  /** The latest attempt, unless it is older than all of `records`. */
+  /** The latest attempt, unless it started before the history does. */
   attempt: RecoveryAttempt | null;
 }
 

@@ -24,7 +24,7 @@ export interface SixLogs {
 
 export interface LogColumn {
   readonly lsn: Lsn;
-  /** True for the last record of a mini-transaction. */
+  /** True for the last record of a mini-transaction, and for the LSN at which a writer starts. */
   readonly endsMtr: boolean;
   readonly isAnnulled: boolean;
   readonly isInWrite: boolean;

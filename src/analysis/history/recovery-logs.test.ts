@@ -81,6 +81,14 @@ it.each([
   expect(logs.recovery.vdl).toBe(logs.vdlBeforeCrash);
 });
 
+it('gives an empty column to the VDL of a writer that crashed before its first write', () => {
+  const { logs, cluster } = runRecoveryCase('two failovers in a row');
+  const lsn = cluster.writer.ranges[0]?.upTo;
+  expect(logs.vdlBeforeCrash).toBe(lsn);
+  expect(logs.columns.at(-1)).toMatchObject({ lsn, followsJump: true, isAnnulled: false });
+  expect(segmentOn(logs, 'A1')?.records.at(-1)).toBe('missing');
+});
+
 it('shows records beyond a gap', () => {
   expect(writeOn(runRecoveryCase('gap').logs, 'B1')).toEqual(['beyond gap']);
 });

@@ -53,6 +53,10 @@ const CASES = {
     ],
     config: { replicas: 2 },
   },
+  'two failovers in a row': {
+    steps: [...SURVIVES, ...kill('R1'), 'volume-opened'],
+    config: { replicas: 2 },
+  },
   'killed in recovery': { steps: [...WARM_UP, ...kill('W'), 'recovery-answered', ...kill('R1')] },
   restarted: { steps: [...WARM_UP, 'acked', ...kill('W'), ...restart('W'), 'volume-opened'] },
   'new instance': { steps: [...kill('R1'), ...SURVIVES] },

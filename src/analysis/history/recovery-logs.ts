@@ -78,20 +78,26 @@ function deriveColumns(
   const records = history.records.filter((record) => record.group === group.id);
   // The log starts where the initial data ends, at an LSN that no event has issued.
   const firstLsn = records[0]?.prevSegmentLsn ?? Math.max(...group.segments.map(({ scl }) => scl));
-  const lsns = chooseLsns(
-    [firstLsn, ...records.map(({ lsn }) => lsn)],
-    write?.records ?? [],
-    attempt?.opened?.next ?? Number.POSITIVE_INFINITY,
-  );
   // The recovering instance computes its range just before the control plane records it.
   const pending = view.instances.flatMap(({ recovery }) => recovery?.range ?? []);
   const ranges = [...view.volume.ranges, ...pending];
+  const issued = records.map(({ lsn }) => lsn);
+  // A recovered writer's VDL starts at the end of the annulled range, where there is no record.
+  const vdls = [(attempt?.oldWriter ?? history.writer).vdl, attempt?.points?.vdl];
+  const rangeEnds = ranges
+    .map(({ upTo }) => upTo)
+    .filter((lsn) => vdls.includes(lsn) && !issued.includes(lsn));
+  const lsns = chooseLsns(
+    [firstLsn, ...issued, ...rangeEnds],
+    write?.records ?? [],
+    attempt?.opened?.next ?? Number.POSITIVE_INFINITY,
+  );
   return lsns.map((lsn, i) => ({
     lsn,
-    endsMtr: records.find((record) => record.lsn === lsn)?.cpl ?? lsn === firstLsn,
-    isAnnulled: isInRanges(ranges, lsn),
+    endsMtr: records.find((record) => record.lsn === lsn)?.cpl ?? true,
+    isAnnulled: isInRanges(ranges, lsn) && !rangeEnds.includes(lsn),
     isInWrite: write?.records.includes(lsn) ?? false,
-    followsJump: ranges.some(({ upTo }) => upTo < lsn && upTo >= (lsns[i - 1] ?? lsn)),
+    followsJump: ranges.some(({ upTo }) => upTo <= lsn && upTo > (lsns[i - 1] ?? lsn)),
   }));
 }
 

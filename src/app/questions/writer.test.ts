@@ -9,6 +9,7 @@ it('loses no commit when the writer crashes, and continues on the promoted repli
   expect(caption().headline).toBe('Every write goes through one writer.');
   expect(await runAction()).toBeLessThan(6_000);
   expect(caption().headline).toBe('R1 finds the end of the log: the volume complete LSN (VCL).');
+  expect(caption().detail).toContain('These 6 reach LSN 1009, the new VDL.');
   expect(caption().isAnswered).toBeUndefined();
   expect(await runAction()).toBeLessThan(5_000);
   expect(currentWriter(player.view())?.id).toBe('R1');
@@ -35,4 +36,17 @@ it('lets the user act while the previous action is still playing', async () => {
   expect(player.rateUs()).not.toBe(rateUs);
   playUntilPaused();
   expect(await runAction()).toBeLessThan(6_000);
+});
+
+it('describes the logs after the user’s own kills, and again from the link', async () => {
+  const { caption, runAction, player, reload } = await openTestQuestion('writer', true);
+  player.act({ op: 'crash', target: 'W' });
+  player.act({ op: 'crash', target: 'C1' });
+  player.act({ op: 'restore', target: 'W' });
+  player.stepTo(({ notes }) => notes.some(({ type }) => type === 'recovery-points'));
+  await player.settled();
+  expect(caption().detail).toContain('These 5 reach LSN 1009, the new VDL.');
+  expect((await reload()).caption().detail).toBe(caption().detail);
+  await runAction();
+  expect(caption().headline).toBe('The writer has recovered, and no commit is lost.');
 });

@@ -29,7 +29,14 @@ function hitTargetsOf(
 ): readonly HitTarget[] {
   const target = (kind: EntityKind, id: string, label: string, box: Rect): HitTarget => {
     const action = actionFor(id);
-    return { id, name: `${actionVerb(action)} ${label}`, entity: { kind, id }, action, ...box };
+    return {
+      id,
+      name: `${actionVerb(action)} ${label}`,
+      entity: { kind, id },
+      action,
+      isDeferred: kind === 'zone',
+      ...box,
+    };
   };
   return zones.flatMap(({ zone: { az }, label, cards, rows }) => [
     target('zone', az, `Availability Zone ${az}`, label),

@@ -1,4 +1,4 @@
-import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
+import type { MeasureText, Scene } from '../../../graphics/scene/drawing/display-list.ts';
 import { bottom, center } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import {
@@ -13,41 +13,20 @@ import {
 import type { QuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import {
   type HexagonCenterLabel,
-  type SegmentSector,
   segmentSectorsOf,
 } from '../../../graphics/scene/lesson-diagrams/segments.ts';
 import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
-import {
-  currentWriter,
-  findRecoveringInstance,
-  isDownOrDestroyed,
-} from '../../../status/components/nodes.ts';
+import { currentWriter, isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { plural } from '../../../text/format.ts';
 import { describeNodeStatuses } from '../describe-nodes.ts';
 import { createLayeredRenderer } from '../layered-renderer.ts';
 import { powerHitTargets } from '../power-hit-targets.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
-import { segmentsReportedToRecovery } from './recovery-progress.ts';
-
-/**
- * Returns the hexagon's sectors, highlighting the segments that have reported the end of their log
- * to the recovering instance.
- */
-function sectorsAt(moment: QuestionMoment): readonly SegmentSector[] {
-  const responders = segmentsReportedToRecovery(moment);
-  return segmentSectorsOf(moment, ({ id }) => (responders.includes(id) ? 'acked' : 'idle'));
-}
+import { createLogsRenderer } from './logs-picture.ts';
 
 function centerLabelOf(moment: QuestionMoment): HexagonCenterLabel {
   const { view, lostCommitCount } = moment;
-  const recovery = findRecoveringInstance(view)?.recovery;
-  if (recovery) {
-    const replies = segmentsReportedToRecovery(moment).length;
-    return recovery.vcl === null
-      ? { value: String(replies), caption: plural(replies, 'reply', 'replies') }
-      : { value: String(recovery.vcl), caption: 'VCL' };
-  }
   const { healthy, copies } = moment.group;
   const isBeforeCrash = currentWriter(view)?.id === 'W' && !view.instances.some(isDownOrDestroyed);
   if (isBeforeCrash || healthy < copies)
@@ -67,8 +46,7 @@ function drawRoleLabels(
   } as const;
   const centered = { ...textStyle, align: 'center' } as const;
   const [owner, ...others] = instances;
-  const epochLabel = ({ recovery, epoch }: InstanceView): string =>
-    `epoch ${recovery?.epoch ?? epoch}`;
+  const epochLabel = ({ epoch }: InstanceView): string => `epoch ${epoch}`;
   if (owner) {
     const { instance, box } = owner;
     // On a small phone, the label moves down to clear the left replica's label.
@@ -99,26 +77,41 @@ const describePicture = ({ view }: QuestionMoment): string =>
  */
 const PHONE_DESIGN = { cy: 352, r: 92, replicasY: 118 };
 
-/**
- * Creates the renderer for this question. Wires connect the writer to the six segments. They
- * disappear when the writer crashes, and the new writer then connects to the same six.
- */
-export const createFailoverRenderer = (measure: MeasureText): QuestionRenderer =>
+/** Draws a running writer, with wires to the same six segments before and after a failover. */
+const createClusterRenderer = (measure: MeasureText): QuestionRenderer =>
   createLayeredRenderer(measure, {
     layout: ({ view }, viewport) =>
       layoutGroupDiagram(view, viewport, viewport.narrow ? PHONE_DESIGN : undefined),
     drawGround: drawZoneBackground,
     drawActors: (pen, group, moment, viewport) => {
       drawGroupDiagram(pen, group, viewport, {
-        sectors: sectorsAt(moment),
+        sectors: segmentSectorsOf(moment),
         centerLabel: centerLabelOf(moment),
       });
       drawRoleLabels(pen, group, viewport);
     },
     drawFront: (pen, layout, { view, group }, display) =>
       drawGroupFlights(pen, view, layout, groupHostIds(group), display, 1.5),
-    boxes: (group, moment) => groupDiagramBoxes(group, sectorsAt(moment)),
+    boxes: (group, moment) => groupDiagramBoxes(group, segmentSectorsOf(moment)),
     hitTargets: (group, moment) =>
-      powerHitTargets(moment.view, groupDiagramBoxes(group, sectorsAt(moment))),
+      powerHitTargets(moment.view, groupDiagramBoxes(group, segmentSectorsOf(moment))),
     describe: describePicture,
   });
+
+/** Creates this question's renderer, which shows the segments' logs during a failover. */
+export function createFailoverRenderer(measure: MeasureText): QuestionRenderer {
+  const [drawCluster, drawLogs] = [createClusterRenderer(measure), createLogsRenderer(measure)];
+  let previous: Scene | null = null;
+  return (moment, viewport, display) => {
+    const picture =
+      drawLogs(moment, viewport, display.theme) ?? drawCluster(moment, viewport, display);
+    const { ground, actors } = picture.scene;
+    const dirty = {
+      ground: ground !== previous?.ground,
+      actors: actors !== previous?.actors,
+      front: true,
+    };
+    previous = picture.scene;
+    return { ...picture, dirty };
+  };
+}

@@ -1,25 +1,18 @@
+import { deriveSixLogs } from '../../../analysis/history/recovery-logs.ts';
+import type { SixLogs } from '../../../analysis/history/recovery-logs-types.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { findRecoveringInstance } from '../../../status/components/nodes.ts';
+import { currentWriter, findRecoveringInstance } from '../../../status/components/nodes.ts';
 import type { QuestionMoment } from '../question.ts';
 
 /**
- * Returns the IDs of the segments that have reported the end of their log to the recovering
- * instance.
+ * Returns the segments' logs from the writer's crash until the next writer issues its first redo
+ * record, and null at other times.
  */
-export function segmentsReportedToRecovery({
-  view,
-  group,
-  eventsNewestFirst,
-}: QuestionMoment): readonly string[] {
-  if (!findRecoveringInstance(view)) return [];
-  const segments: string[] = [];
-  for (const { notes } of eventsNewestFirst()) {
-    for (const note of notes) {
-      if (note.type === 'recovery' && note.phase === 'claiming') return segments;
-      if (note.type === 'recovery-answered' && note.group === group.id) segments.push(note.segment);
-    }
-  }
-  return segments;
+export function recoveryLogsAt({ view, group, eventsNewestFirst }: QuestionMoment): SixLogs | null {
+  const { allocated, ranges } = view.volume;
+  const hasWritten = allocated > (ranges.at(-1)?.upTo ?? -1);
+  const isOpen = currentWriter(view)?.state === 'open' && !findRecoveringInstance(view);
+  return isOpen && hasWritten ? null : deriveSixLogs({ view, group, eventsNewestFirst });
 }
 
 /**

@@ -6,6 +6,7 @@
  * This file defines the run and its captions. `picture.ts` draws it, and `recovery-progress.ts`
  * derives the progress of recovery from the run's events.
  */
+import type { SixLogs } from '../../../analysis/history/recovery-logs-types.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
@@ -20,7 +21,7 @@ import {
 } from '../../../status/components/nodes.ts';
 import { capitalize, formatCount, formatList, plural } from '../../../text/format.ts';
 import { nodeDisplayName } from '../describe-nodes.ts';
-import { isVolumeOpenedEvent, untilCommits } from '../pause-conditions.ts';
+import { isVolumeOpenedEvent } from '../pause-conditions.ts';
 import type {
   PauseCondition,
   Question,
@@ -30,20 +31,26 @@ import type {
 } from '../question.ts';
 import { updateRowAction } from '../write-acts.ts';
 import { createFailoverRenderer } from './picture.ts';
-import { failoverDurationUs } from './recovery-progress.ts';
+import { failoverDurationUs, recoveryLogsAt } from './recovery-progress.ts';
 
 const RATE_US = 500;
 
-/** Opens a cluster with two replicas: one to be promoted, and one that keeps serving reads. */
+/**
+ * Opens a cluster with two replicas: one to be promoted, and one that keeps serving reads. It pauses
+ * with redo records in flight, so that recovery has to decide what becomes of them.
+ */
 const opening = (): QuestionOpening => ({
   run: {
     scenario: { ...SIX_COPIES_PRESET, config: { ...SIX_COPIES_PRESET.config, replicas: 2 } },
     seed: 114,
     interventions: [],
   },
-  at: { timeUs: 2_450, n: 0 },
+  at: { timeUs: 4_200, n: 0 },
   rateUs: RATE_US,
-  until: untilCommits(1, millis(4)),
+  until: {
+    matches: ({ notes }) => notes.some(({ type }) => type === 'persisted'),
+    timeoutUs: millis(4),
+  },
 });
 
 /** Pauses once the new writer has computed the VCL, so that the user can read the caption. */
@@ -70,16 +77,32 @@ function healthyWriterCaption({ view }: QuestionMoment): QuestionCaption {
   };
 }
 
-function recoveryCaption({ id, recovery }: InstanceView): QuestionCaption {
+/** Explains how the replies lead to the VDL in the picture. */
+function recoveryDetail({ recovery, columns, vdlBeforeCrash }: SixLogs): string {
+  const { replies, readQuorum, vcl, vdl } = recovery;
+  if (vdl === null)
+    return `Each reply carries a segment’s SCL. It has ${replies} so far, and a read quorum needs ${readQuorum}.`;
+  const result =
+    vcl === vdl
+      ? `These ${replies} reach LSN ${vdl}, the new VDL.`
+      : `These ${replies} reach LSN ${vcl}, and the last whole mini-transaction ends at ${vdl}, the new VDL.`;
+  const annulled = columns.filter(({ lsn, isAnnulled }) => isAnnulled && lsn > vdl);
+  const sentences = [`Any ${readQuorum} replies, a read quorum, include the last commit.`, result];
+  if (annulled.length > 0) sentences.push('Later records are annulled.');
+  else if (columns.some(({ lsn, followsJump }) => followsJump && lsn === vdlBeforeCrash))
+    sentences.push(`An earlier recovery skipped ahead to ${vdlBeforeCrash}.`);
+  return sentences.join(' ');
+}
+
+function recoveryCaption({ id }: InstanceView, logs: SixLogs): QuestionCaption {
   const name = capitalize(nodeDisplayName(id));
-  const vcl = recovery?.vcl ?? null;
+  const { vcl } = logs.recovery;
   return {
     headline:
       vcl === null
         ? `${name} asks the storage nodes where the log ends.`
         : `${name} finds the end of the log: the volume complete LSN (VCL).`,
-    detail:
-      'It needs replies from a read quorum, 3 of 6 nodes. At least one of any three has the last commit.',
+    detail: recoveryDetail(logs),
     action: {
       label: 'Finish recovery',
       until: { matches: isVolumeOpenedEvent, timeoutUs: seconds(1), rateUs: 2 * RATE_US },
@@ -123,10 +146,23 @@ function afterFailoverCaption(
   };
 }
 
-function caption(moment: QuestionMoment): QuestionCaption | null {
+/** The caption shown when a restarted or newly created writer has opened the volume. */
+const recoveredCaption = (
+  { id }: InstanceView,
+  logs: SixLogs,
+  { run }: QuestionMoment,
+): QuestionCaption => ({
+  headline: `${capitalize(nodeDisplayName(id))} has recovered, and no commit is lost.`,
+  detail: `It kept every record up to LSN ${logs.recovery.vdl}, the new VDL. It replays no log.`,
+  action: { label: 'Update a row', ...updateRowAction(id, run) },
+  isAnswered: true,
+});
+
+/** The caption shown over the logs, from the crash until the next write. */
+function logsCaption(logs: SixLogs, moment: QuestionMoment): QuestionCaption | null {
   const { view, group } = moment;
   const recovering = findRecoveringInstance(view);
-  if (recovering) return group.writesOk ? recoveryCaption(recovering) : null;
+  if (recovering) return group.writesOk ? recoveryCaption(recovering, logs) : null;
   const writer = currentWriter(view);
   if (!writer) return null;
   if (isDownOrDestroyed(writer) && isFailoverPending(view)) {
@@ -135,7 +171,20 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
       detail: FAILOVER_DELAY_TEXT,
     };
   }
+  if (!isNodeReachable(writer) || !group.writesOk || logs.recovery.vdl === null) return null;
+  const isPromoted = writer.id.startsWith('R') && writer.id !== logs.oldWriter;
+  return isPromoted || moment.lostCommitCount > 0
+    ? afterFailoverCaption(writer, moment)
+    : recoveredCaption(writer, logs, moment);
+}
+
+function caption(moment: QuestionMoment): QuestionCaption | null {
+  const logs = recoveryLogsAt(moment);
+  if (logs) return logsCaption(logs, moment);
+  const { view } = moment;
+  const writer = currentWriter(view);
   if (
+    !writer ||
     !isNodeReachable(writer) ||
     view.hosts.some((host) => isDownOrDestroyed(host) || isNodeRestarting(host))
   ) {

@@ -138,6 +138,10 @@ const HEADLINE_CLAIMS: readonly CaptionClaim[] = [
     /^Failover: (\w+) is promoted, and no commit is lost\.$/,
     (m, [, id = '']) => isWriterActive(m, id) && areAllCommitsPreserved(m),
   ],
+  [
+    /^(The writer|\w+) has recovered, and no commit is lost\.$/,
+    (m, [, id]) => isWriterActive(m, parseInstanceId(id) ?? '') && areAllCommitsPreserved(m),
+  ],
   [/^(\w+) now writes to the same six storage nodes\.$/, (m, [, id = '']) => isWriterActive(m, id)],
   [/^A committed (?:write|row) was lost\.$/, (m) => !areAllCommitsPreserved(m)],
 
@@ -300,6 +304,10 @@ const DETAIL_CLAIMS: readonly CaptionClaim[] = [
     /\(VDL\) advances to (\d+)/,
     (m, [, lsn]) =>
       notesNewestFirst(m).some((note) => note.type === 'vdl' && note.to === parseCount(lsn)),
+  ],
+  [
+    /reach LSN (\d+)/,
+    (m, [, lsn]) => lastNoteOfType(m, 'recovery-points')?.vcl === parseCount(lsn),
   ],
   [
     /raised the epoch to (\d+)/,

@@ -35,6 +35,10 @@ const findText = (items: readonly DisplayItem[], id: RegExp): string | undefined
   items.flatMap((item) => (item.kind === 'text' && id.test(item.id) ? item.text : []))[0];
 const showsLabels = ({ texts }: RenderedPicture, ...labels: readonly string[]): boolean =>
   labels.every((label) => texts.includes(label));
+const recomputedVdlOf = ({ items }: RenderedPicture): string | undefined =>
+  findText(items, /^new-vdl$/)?.match(/\d+/)?.[0];
+const showsRecomputedVdl = (picture: RenderedPicture): boolean =>
+  recomputedVdlOf(picture) === String(lastNoteOfType(picture.moment, 'recovery-points')?.vdl);
 const RECORD_ID_PATTERN = /^record-\d+\.bar$/;
 const HIGHLIGHTED_ROW_ID_PATTERN = /^line-\d+\.new$/;
 
@@ -82,19 +86,19 @@ const PICTURE_CLAIMS: readonly (readonly [
   [/replica lag is ([\d.]+ ms)/, (d, [, lag = '']) => showsLabels(d, lag, 'replica lag')],
   [/^Replica lag grows/, (d) => showsLabels(d, 'replica lag')],
 
-  [
-    /volume complete LSN/,
-    (d) =>
-      showsLabels(d, 'VCL') &&
-      d.centerLabel === String(lastNoteOfType(d.moment, 'recovery-points')?.vcl),
-  ],
+  [/volume complete LSN/, showsRecomputedVdl],
+  [/(\d+), the new VDL/, (d, [, lsn]) => recomputedVdlOf(d) === lsn],
+  [/(?:These|It has) (\d) (?:reach|so far)/, (d, [, n]) => countItems(d, /\.reply$/) === Number(n)],
+  [/records are annulled/, (d) => showsLabels(d, 'annulled')],
   [
     /no commit is lost/,
-    (d) => d.centerLabel === '0' && showsLabels(d, 'lost') && !showsLabels(d, 'Writer'),
+    (d) =>
+      showsRecomputedVdl(d) ||
+      (d.centerLabel === '0' && showsLabels(d, 'lost') && !showsLabels(d, 'Writer')),
   ],
   [
     /(?:raised the epoch to|any epoch before) (\d+)/,
-    (d, [, epoch]) => showsLabels(d, `epoch ${epoch}`),
+    ({ texts }, [, epoch]) => texts.some((text) => text.endsWith(`epoch ${epoch}`)),
   ],
 
   [

@@ -40,9 +40,9 @@ it('lets the user act while the previous action is still playing', async () => {
 
 it('describes the logs after the user’s own kills, and again from the link', async () => {
   const { caption, runAction, player, reload } = await openTestQuestion('writer', true);
-  player.act({ op: 'crash', target: 'W' });
-  player.act({ op: 'crash', target: 'C1' });
-  player.act({ op: 'restore', target: 'W' });
+  player.intervene({ op: 'crash', target: 'W' });
+  player.intervene({ op: 'crash', target: 'C1' });
+  player.intervene({ op: 'restore', target: 'W' });
   player.stepTo(({ notes }) => notes.some(({ type }) => type === 'recovery-points'));
   await player.settled();
   expect(caption().detail).toContain('These 5 reach LSN 1009, the new VDL.');

@@ -127,6 +127,8 @@ export interface QuestionMoment {
  */
 export interface QuestionPicture extends Picture {
   readonly boxes: Readonly<Record<string, Rect>>;
+  /** True if nothing extends under the caption, so the bottom of the picture need not fade out. */
+  readonly endsAboveCaption?: true;
 }
 
 /** Renders one moment. A layer that is returned as the same object as before is not repainted. */

@@ -29,7 +29,7 @@ export function createLogsRenderer(measure: MeasureText) {
     );
     // The targets are named as in other questions, but not enlarged, because the rows would overlap.
     const hitTargets = powerHitTargets(view, boxes).map((each) => ({ ...each, ...boxes[each.id] }));
-    cached = { key, picture: { ...picture, boxes, hitTargets } };
+    cached = { key, picture: { ...picture, boxes, hitTargets, endsAboveCaption: true } };
     return cached.picture;
   };
 }

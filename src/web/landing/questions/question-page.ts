@@ -270,9 +270,11 @@ export class QuestionPage {
       rateUs: player.rateUs(),
       reducedMotion: playing.reducedMotion(),
     };
-    this.#host.show(({ theme }) =>
-      this.#animateLayoutChange(draw(moment, this.#viewport, { ...time, theme })),
-    );
+    this.#host.show(({ theme }) => {
+      const picture = draw(moment, this.#viewport, { ...time, theme });
+      this.#fade.style.visibility = picture.endsAboveCaption ? 'hidden' : '';
+      return this.#animateLayoutChange(picture);
+    });
     const { question: name } = store.getState();
     const caption = this.#currentCaption();
     this.#captionBox.render(name, caption, player.canUndo());

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
-import { openPage, openRun, readFingerprint } from '../page-api.ts';
+import { openPage, openRun } from '../page-api.ts';
 import { waitForIdleModules } from '../workbench-page.ts';
 
 const linkWithSeed = (seed: number): string =>
@@ -72,7 +72,7 @@ test('a view whose chunk was removed by a new build offers a reload that keeps t
 });
 
 test('a reload during playback continues from the same position', async ({ page }) => {
-  const timeUs = async () => (await readFingerprint(page)).position.timeUs;
+  const timeUs = () => page.evaluate(() => window.redoscope!.position().timeUs);
   await openPage(page, linkWithSeed(11));
   await page.evaluate(() => window.redoscope!.play(200_000));
   await expect.poll(timeUs).toBeGreaterThan(400_000);

@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
 import type { AppServices } from '../app.ts';
@@ -54,7 +54,8 @@ describe('leaving a run', () => {
     app.player.undo();
     frames.advance(2_000);
     address.type('#q=5');
-    await vi.waitFor(() => expect(app.store.getState().question).not.toBe('copies'));
+    await app.links.settled();
+    expect(app.store.getState().question).toBe('writer');
     frames.advance(2_000);
     // The browser itself adds an entry for the typed URL.
     expect(address.fragments).toHaveLength(2);

@@ -191,8 +191,8 @@ export class QuestionController {
    */
   async #playOpening(opening: QuestionOpening | null | undefined): Promise<void> {
     const { player, reducedMotion } = this.#deps;
-    if (opening?.until) await this.#playback.playUntil(opening.until);
-    else if (opening === LANDING_OPENING && !reducedMotion()) player.play();
+    if (opening !== LANDING_OPENING) await this.#playback.playOpening(opening?.until);
+    else if (!reducedMotion()) player.play();
   }
 
   /** Saves the current question's run and position, so that `open` can resume there. */
@@ -349,6 +349,9 @@ export class QuestionController {
     if (question === 'drill' && player.run().scenario.config.deployment) return undefined;
     return screen.kind === 'question' && isUnmodified ? questionFragment(question) : undefined;
   }
+
+  /** True unless the user has moved away from the moment at which the question opened. */
+  isAtOpening = (): boolean => this.question === null || this.#playback.isAtOpening();
 
   setSlider(slider: number, step: number): void {
     this.#deps.store.getState().setSliderStep(slider, step);

@@ -1,4 +1,5 @@
 import type { PauseCondition } from '../../lessons/questions/question.ts';
+import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -21,10 +22,33 @@ export class QuestionPlayback {
   #stopRateSync = (): void => {};
   /** True while playing a chain of pause conditions, each of which can set its own rate. */
   isMultiPhase = false;
+  /** The last opening's run, and the time at which it paused. The time is null until then. */
+  #opening: { readonly run: Run; endUs: Micros | null } | null = null;
 
   constructor(deps: QuestionPlaybackDeps, baseRateUs: () => Micros | null) {
     this.#deps = deps;
     this.#baseRateUs = baseRateUs;
+    deps.player.subscribe(() => this.#recordOpeningEnd());
+  }
+
+  /** Plays a question's opening sequence, if it has one. */
+  async playOpening(until: PauseCondition | undefined): Promise<void> {
+    const run = this.#deps.player.run();
+    if (until) await this.playUntil(until);
+    this.#opening = { run, endUs: null };
+    this.#recordOpeningEnd();
+  }
+
+  #recordOpeningEnd(): void {
+    const { player } = this.#deps;
+    if (this.#opening && player.state() === 'paused')
+      this.#opening.endUs ??= player.position().timeUs;
+  }
+
+  isAtOpening(): boolean {
+    const { player } = this.#deps;
+    const { run, endUs } = this.#opening ?? {};
+    return run === player.run() && (endUs === null || endUs === player.position().timeUs);
   }
 
   /**

@@ -1,8 +1,10 @@
 /**
  * Keeps the first screen across a reload until the router has loaded, which under Save-Data may be
- * never. The first script has no link codec, so the run goes to session storage as plain JSON.
+ * never. The first script has no link codec, so the user's changes go to session storage as JSON.
  */
+
 import type { Run } from '../../scenario/run.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import type { PlayerHandle } from '../player/create-player.ts';
 import type { UrlAdapter } from './session-history.ts';
@@ -14,7 +16,9 @@ const DRAFT_KEY = `redoscope:draft:${import.meta.url}`;
 const BUILT_IN_OPS: readonly string[] = ['crash', 'restore', 'crash-zone', 'restore-zone'];
 
 interface Draft {
-  readonly run: Run;
+  /** The only settings that the first screen can change. */
+  readonly quorum: Pick<ClusterConfig, 'quorumModel' | 'mutations'>;
+  readonly interventions: Run['interventions'];
   readonly at: Position;
   readonly step: string | null;
   readonly plays: boolean;
@@ -22,8 +26,11 @@ interface Draft {
 
 export function saveDraftOnUnload(tab: UrlAdapter, { player, stepSelection }: PlayerHandle): void {
   tab.onUnload(() => {
+    const { scenario, interventions } = player.run();
+    const { quorumModel, mutations } = scenario.config;
     const draft: Draft = {
-      run: player.run(),
+      quorum: { quorumModel, mutations },
+      interventions,
       at: player.destination(),
       step: stepSelection.getState(),
       plays: player.isPlaying() && !player.isWaiting(),
@@ -33,7 +40,7 @@ export function saveDraftOnUnload(tab: UrlAdapter, { player, stepSelection }: Pl
   });
 }
 
-/** Opens the tab's draft, if it has one. Resolves to false if the draft was paused. */
+/** Applies the tab's draft, if any, to the default run. Resolves to false if the draft was paused. */
 export async function restoreDraft(
   tab: UrlAdapter,
   { player, stepSelection }: PlayerHandle,
@@ -42,9 +49,12 @@ export async function restoreDraft(
   // A draft that fails to open must not break the next reload too.
   tab.writeSession(DRAFT_KEY, null);
   if (!draft) return true;
-  if (draft.run.interventions.some(({ act }) => !BUILT_IN_OPS.includes(act.op)))
+  const { quorum, interventions } = draft;
+  if (interventions.some(({ act }) => !BUILT_IN_OPS.includes(act.op)))
     await import('../../scenario/load-all-modules.ts');
-  player.open(draft.run, draft.at);
+  const { scenario, seed } = player.run();
+  const config = { ...scenario.config, ...quorum };
+  player.open({ scenario: { ...scenario, config }, seed, interventions }, draft.at);
   stepSelection.setState(draft.step);
   await player.settled();
   return draft.plays;

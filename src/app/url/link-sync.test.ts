@@ -182,17 +182,18 @@ describe('a link', () => {
   });
 
   it('names the stepped write, unless it starts from the beginning or playing', async () => {
-    const { app } = await createPausedTestApp();
+    const { app } = await createTestApp({ isLanding: true, reducedMotion: true });
     const { stepSelection } = app.playing;
-    app.store.getState().setLanding(true);
-    stepSelection.setState('w7');
+    await app.playing.stepper.forward();
+    const step = stepSelection.getState();
+    expect(step).not.toBeNull();
     const links = [
       app.links.currentLink({ start: 'beginning' }),
       app.links.currentLink({ include: { view: false, rate: false, theme: false } }),
       app.links.currentLink({ start: 'playing' }),
     ];
     const steps = links.map((link) => app.links.open(link) && stepSelection.getState());
-    expect(steps).toEqual([null, 'w7', null]);
+    expect(steps).toEqual([null, step, null]);
   });
 
   it('can start playback when opened', async () => {

@@ -40,7 +40,8 @@ const SCREENS: Record<string, (app: AppServices) => unknown> = {
     store.getState().setAsTable(true);
   },
   'a question': ({ questions }) => questions.open('zone'),
-  'a zoomed question': ({ questions }) => questions.open('zone').then(() => questions.zoom(1, 'B1')),
+  'a zoomed question': ({ questions }) =>
+    questions.open('zone').then(() => questions.zoom(1, 'B1')),
   'the answers': ({ questions }) => questions.open('answers'),
   'the incident list': ({ links }) => links.open('#q=incidents'),
   'an incident': ({ links }) => links.open('#q=stale-read'),
@@ -55,32 +56,36 @@ const SCREENS: Record<string, (app: AppServices) => unknown> = {
   },
 };
 
-it.each(Object.keys(SCREENS))('keeps %s across a link, Back, Forward and a reload', async (name) => {
-  const page = await firstVisit();
-  const { app, address } = page;
-  app.player.executeAct({ op: 'crash', target: 'A1' });
-  app.player.step('event', 1);
-  app.playing.stepSelection.setState('a write');
-  const first = await observe(page);
-  await SCREENS[name]!(app);
-  await app.links.settled();
-  app.player.step('event', -1);
-  const second = await observe(page);
-  expect(second.screen).not.toEqual(FIRST_SCREEN);
-  expect(second.step).toBeNull();
+it.each(Object.keys(SCREENS))(
+  'keeps %s across a link, Back, Forward and a reload',
+  async (name) => {
+    const page = await firstVisit();
+    const { app, address } = page;
+    app.player.executeAct({ op: 'crash', target: 'A1' });
+    await app.playing.stepper.forward();
+    await app.playing.stepper.forward();
+    const first = await observe(page);
+    expect(first.step).not.toBeNull();
+    await SCREENS[name]!(app);
+    await app.links.settled();
+    app.player.step('event', -1);
+    const second = await observe(page);
+    expect(second.screen).not.toEqual(FIRST_SCREEN);
+    expect(second.step).toBeNull();
 
-  const linked = await openAfresh(app.links.currentLink({ title: '<b>Look</b>' }));
-  expect(await observe(linked)).toEqual({ ...second, linkTitle: '<b>Look</b>' });
-  linked.address.type(HOME_FRAGMENT);
-  expect(await observe(linked)).toEqual(await observe(await firstVisit()));
+    const linked = await openAfresh(app.links.currentLink({ title: '<b>Look</b>' }));
+    expect(await observe(linked)).toEqual({ ...second, linkTitle: '<b>Look</b>' });
+    linked.address.type(HOME_FRAGMENT);
+    expect(await observe(linked)).toEqual(await observe(await firstVisit()));
 
-  address.back();
-  expect(await observe(page)).toEqual(first);
-  address.forward();
-  expect(await observe(page)).toEqual(second);
-  expect(await observe(await page.reload())).toEqual(second);
-  expect(address.fragments).toHaveLength(2);
-});
+    address.back();
+    expect(await observe(page)).toEqual(first);
+    address.forward();
+    expect(await observe(page)).toEqual(second);
+    expect(await observe(await page.reload())).toEqual(second);
+    expect(address.fragments).toHaveLength(2);
+  },
+);
 
 describe('the position', () => {
   it('survives a reload during playback', async () => {
@@ -146,16 +151,19 @@ describe('after “More about this”', () => {
   });
 });
 
-it.each(['#q=zone', '#ch=s05'])('abandons %s if the user goes back while it loads', async (hash) => {
-  const page = await firstVisit();
-  const first = await observe(page);
-  page.address.type(hash);
-  const loading = page.app.links.settled();
-  page.address.back();
-  await loading;
-  expect(await observe(page)).toEqual(first);
-  expect(page.address.fragments[1]).toBe(hash);
-});
+it.each(['#q=zone', '#ch=s05'])(
+  'abandons %s if the user goes back while it loads',
+  async (hash) => {
+    const page = await firstVisit();
+    const first = await observe(page);
+    page.address.type(hash);
+    const loading = page.app.links.settled();
+    page.address.back();
+    await loading;
+    expect(await observe(page)).toEqual(first);
+    expect(page.address.fragments[1]).toBe(hash);
+  },
+);
 
 it('keeps a link’s title across a reload, until another scenario opens', async () => {
   const { app } = await (await openAfresh(encodeLink({ ...DEFAULT_LINK, title: 'Look' }))).reload();

@@ -94,10 +94,13 @@ export class Router {
   }
 
   #show(loaded: ShowRoute | Promise<ShowRoute>): Promise<void> | undefined {
-    const { beginLoad, setLinkTitle } = this.#deps.store.getState();
+    const { player, store } = this.#deps;
+    const { beginLoad, setLinkTitle } = store.getState();
+    const { scenario } = player.run();
     const isCurrent = beginLoad();
     const show = (showRoute: ShowRoute): undefined => {
-      if (!showRoute || !isCurrent()) return;
+      // The user may have opened another screen or another scenario during the load.
+      if (!showRoute || !isCurrent() || player.run().scenario !== scenario) return;
       this.addressBar.requestEntry();
       setLinkTitle('');
       showRoute();

@@ -16,3 +16,11 @@ it('shares a question from its start until the user steps or kills a node', asyn
   expect(describeLink(app, 'playing')).toBe('This link plays from this moment, with B2 down.');
   expect(describeLink(app, 'beginning')).toBe('This link opens this run from the beginning.');
 });
+
+it('shares the moment of a question in which the user has moved', async () => {
+  const { app } = await createPausedTestApp({ reducedMotion: true });
+  await app.questions.open('zone');
+  expect(defaultLinkStart(app)).toBe('screen');
+  app.player.seek({ timeUs: app.player.position().timeUs + 500, n: 0 });
+  expect(defaultLinkStart(app)).toBe('paused');
+});

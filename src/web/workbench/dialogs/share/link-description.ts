@@ -17,9 +17,11 @@ const MAX_NAMED_NODES = 6;
 
 const isStepping = ({ playing }: LinkSource): boolean => playing.stepSelection.getState() !== null;
 
-/** Prefers the short link, unless it would lose the user's changes or current step. */
+/** Prefers the short link, unless it would lose the user's changes, position or current step. */
 export const defaultLinkStart = (app: LinkSource): LinkStart =>
-  app.questions.shortUrlHash() && !isStepping(app) ? 'screen' : 'paused';
+  app.questions.shortUrlHash() && app.questions.isAtOpening() && !isStepping(app)
+    ? 'screen'
+    : 'paused';
 
 /** Names the nodes and instances that are down or destroyed. */
 export const downNodeNames = (view: ClusterView): readonly string[] =>

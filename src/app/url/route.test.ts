@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
+import { formatRoute, parseRoute } from './route.ts';
+
+it.each(['#q=writer', '#q=writer&hall', '#ch=s05.count', '#ch=s05', '#v1.z.broken'])(
+  'formats %s as it was parsed',
+  (fragment) => {
+    expect(formatRoute(parseRoute(`https://a.example/${fragment}`)!)).toBe(fragment);
+  },
+);
+
+it.each(['#v1.z.abc&ch=s05.count', '#ch=<b>', '#q=13'])('rejects %s', (fragment) => {
+  expect(parseRoute(fragment)?.kind).toBe('invalid');
+});
+
+it.each([
+  [{}, '', { kind: 'workbench', view: 'cluster' }],
+  [{ view: 'log' }, '&simple=1', { kind: 'question', question: 'copies' }],
+  [{ q: 'zone' }, '&simple=1', { kind: 'question', question: 'zone' }],
+  [{ q: 'drill' }, '', { kind: 'question', question: 'drill' }],
+  [{ ch: 's05.count', q: 'zone' }, '&simple=1', { kind: 'chapter', isSimple: true }],
+  [{ ch: 's05.count', view: 'log' }, '', { kind: 'chapter', isSimple: false, view: 'log' }],
+])('opens the screen of a released link with %j%s', (ui, suffix, screen) => {
+  expect(parseRoute(encodeLink({ ...DEFAULT_LINK, ui }) + suffix)).toMatchObject({ screen });
+});

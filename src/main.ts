@@ -163,7 +163,7 @@ function failToStart(error: unknown): never {
 const frontEnd = frontEndOf(location.href);
 if (frontEnd === 'embed') startEmbed().catch(failToStart);
 else if (simple === true && frontEnd === 'default')
-  setTimeout(() => startLanding().catch(failToStart));
+  setTimeout(() => void startLanding().catch(failToStart));
 // Start the workbench in a separate task. With developer tools open, a dynamic import makes the
 // browser reparse the whole importing script.
 else setTimeout(startWorkbench);

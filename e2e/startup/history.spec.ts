@@ -102,6 +102,10 @@ test.describe('on a first visit', () => {
       await page.getByRole('link', { name }).click();
       await expect(headline).toHaveText(/six storage nodes/);
     }
+    await page.goto('./#q=zone');
+    await expect(headline).not.toHaveText(/each redo record/);
+    await page.getByRole('link', { name: /^Redoscope/ }).click();
+    await expect(headline).toHaveText(/each redo record/);
   });
 
   test('a link’s title is shown as plain text', async ({ page }) => {

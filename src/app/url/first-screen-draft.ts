@@ -12,9 +12,6 @@ import type { UrlAdapter } from './session-history.ts';
 /** The script's URL changes with each build, so a build reads only drafts that it wrote itself. */
 const DRAFT_KEY = `redoscope:draft:${import.meta.url}`;
 
-/** The first script has the simulator's rules for these acts. */
-const BUILT_IN_OPS: readonly string[] = ['crash', 'restore', 'crash-zone', 'restore-zone'];
-
 interface Draft {
   /** The only settings that the first screen can change. */
   readonly quorum: Pick<ClusterConfig, 'quorumModel' | 'mutations'>;
@@ -50,8 +47,6 @@ export async function restoreDraft(
   tab.writeSession(DRAFT_KEY, null);
   if (!draft) return true;
   const { quorum, interventions } = draft;
-  if (interventions.some(({ act }) => !BUILT_IN_OPS.includes(act.op)))
-    await import('../../scenario/load-all-modules.ts');
   const { scenario, seed } = player.run();
   const config = { ...scenario.config, ...quorum };
   player.open({ scenario: { ...scenario, config }, seed, interventions }, draft.at);

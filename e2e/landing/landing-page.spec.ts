@@ -299,8 +299,7 @@ test('stepping and the questions are still offered once writes stop', async ({ p
     .toContain('"waiting"');
   await page.getByRole('button', { name: 'Step through a write' }).click();
   await expect(page.getByRole('list', { name: 'Steps' })).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Next step' })).toBeDisabled();
-  await nodeButton(page, 'B1').click();
+  await page.locator('#stage').getByRole('button', { name: 'Restart B1' }).click();
   await expect(page.getByRole('button', { name: 'Next step' })).toBeEnabled();
   await page.getByRole('button', { name: '12 questions' }).click();
   await page.getByRole('button', { name: 'What does a write send?' }).click();
@@ -439,7 +438,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('after the last step, opening the first question or killing a node returns to the running cluster', async ({
+test('after the last step, the first question returns to the running cluster, and a kill keeps the write', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -456,7 +455,7 @@ test('after the last step, opening the first question or killing a node returns 
   await expect(page.getByText('Click a node to kill it.')).toBeVisible();
   await stepToCommit();
   await nodeButton(page, 'A1').click();
-  await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
+  await expect(caption(page)).toHaveText('A1 is down: this write stays committed.');
 });
 
 // Creating the first formatter loads locale data, which would delay the first picture by about 10%.

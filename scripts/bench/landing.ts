@@ -8,7 +8,7 @@ import { gzippedScriptKb, samplePageLoads, waitForIdleBrowser } from './page-loa
 const NAME = 'First screen';
 
 /** The step button's label changes with the next step, and has changed between releases. */
-const STEP_BUTTON_NAME = /^(Step( through a write)?|Next step|Read it back|Resume|Go on)$/;
+const STEP_BUTTON_NAME = /^(Step( through a write)?|Next (step|write)|Read it back|Resume|Go on)$/;
 
 /** Clicks a node from the moment that it appears, while the rest of the app is still loading. */
 async function sampleEarlyClicks({ page }: BenchPage): Promise<readonly Sample[]> {

@@ -141,13 +141,12 @@ function actCaption(moment: WriteMoment, act: Act): StepCaption {
     };
   if (!write.isDurable) return prospectsCaption(moment, result, act);
   const copies = spellCount(progressInGroup(moment)?.stored.length ?? 0, 'disk');
-  const next = group.writesOk
-    ? 'New writes continue.'
-    : 'New writes stop until a write quorum is back.';
-  return {
-    headline: `${result}: this write stays ${write.reply ? 'committed' : 'durable'}.`,
-    detail: `Its redo records already reached ${copies}. ${next}`,
-  };
+  const stays = `stays ${write.reply ? 'committed' : 'durable'}`;
+  const detail = `Its redo records already reached ${copies}, which keep them without power.`;
+  if (group.writesOk || stepActKind(act) === 'repair')
+    return { headline: `${result}: this write ${stays}.`, detail };
+  const left = group.healthy === 0 ? 'No nodes' : capitalize(spellCount(group.healthy, 'node'));
+  return { headline: `${left} left: writes stop, but this one ${stays}.`, detail };
 }
 
 /** Returns the caption for the followed write's current step. */

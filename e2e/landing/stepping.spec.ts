@@ -1,0 +1,52 @@
+import type { Page } from '@playwright/test';
+import { expect, expectAccessibleInBothThemes, FIRST_VISIT, test } from '../fixtures.ts';
+
+test.use(FIRST_VISIT);
+
+const headline = (page: Page) => page.locator('#headline');
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+async function press(page: Page, name: string, expected: string | RegExp): Promise<void> {
+  await button(page, name).click();
+  await expect(headline(page)).toHaveText(expected);
+}
+
+test.beforeEach(async ({ page }) => {
+  // Reduced motion opens the page paused, so every test follows the same write.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/');
+  await press(page, 'Step through a write', /^A client sends/);
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await press(page, 'Next step', /^Only the redo records/);
+});
+
+test('follows a write through a failover, a reload and Ctrl+Z', async ({ page }) => {
+  const outcome = 'The write survived, although its client got an error.';
+  await press(page, 'Kill the writer', 'The writer is down.');
+  await press(page, 'Next step', /^Failover/);
+  await press(page, 'Next step', /^Recovery sets/);
+  await press(page, 'Next step', outcome);
+  await expect(page.getByRole('img', { name: /VDL/ })).toBeVisible();
+  await expectAccessibleInBothThemes(page);
+  await page.reload();
+  await expect(headline(page)).toHaveText(outcome);
+  await press(page, 'Previous step', /^Recovery sets/);
+  await page.evaluate(() => window.redoscope!.ready);
+  await page.keyboard.press('Control+z');
+  await expect(headline(page)).toHaveText(/^Only the redo records/);
+});
+
+test('on a phone, a stuck write offers the restart that commits it', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await press(page, 'Kill A1', /can still commit/);
+  await press(page, 'Kill B1', /^A1 and B1 are down/);
+  await press(page, 'Kill C1', /will stall/);
+  await press(page, 'Next step', /writes the records to disk/);
+  await press(page, 'Next step', 'This write is stuck at three acks.');
+  await expect(page.locator('#playback').getByRole('button', { name: 'Restart C1' })).toBeFocused();
+  await expectAccessibleInBothThemes(page);
+  await page.keyboard.press('Enter');
+  await expect(headline(page)).toHaveText(/^C1 is restarting/);
+  await press(page, 'Next step', 'Four acks: the write is durable.');
+  await press(page, 'Next step', /confirms the commit/);
+});

@@ -15,7 +15,7 @@ interface LayerCallbacks<Layout> {
   /** Computes the layout that is passed to the other callbacks. */
   layout(moment: QuestionMoment, viewport: QuestionViewport): Layout;
   /** Draws the background layer, which changes only when the layout does. */
-  drawGround(pen: Pen, layout: Layout, viewport: QuestionViewport): void;
+  drawGround?(pen: Pen, layout: Layout, viewport: QuestionViewport): void;
   /** Draws the middle layer, which any simulation event may change. */
   drawActors(pen: Pen, layout: Layout, moment: QuestionMoment, viewport: QuestionViewport): void;
   /**
@@ -90,7 +90,7 @@ export function createLayeredRenderer<Layout>(
     const ground =
       reusable && areSameInputs(reusable.groundInputs, groundInputs)
         ? reusable.ground
-        : drawLayer('ground', (pen) => callbacks.drawGround(pen, layout, viewport));
+        : drawLayer('ground', (pen) => callbacks.drawGround?.(pen, layout, viewport));
     const actorInputs = callbacks.actorInputs?.(layout, moment);
     const { actors, hitTargets, boxes } =
       reusable && areSameInputs(reusable.actorInputs, actorInputs)

@@ -1,8 +1,13 @@
 import { groupQuorumStatus } from '../../analysis/history/group-status.ts';
 import type { MeasureText, Rect } from '../../graphics/scene/drawing/display-list.ts';
 import type { Pen } from '../../graphics/scene/drawing/pen.ts';
+import {
+  type PlacedComponent,
+  placeComponents,
+  touchAreas,
+} from '../../graphics/scene/landing/components.ts';
 import { describeLandingScene } from '../../graphics/scene/landing/description.ts';
-import { drawVisibleFlights } from '../../graphics/scene/landing/flights.ts';
+import { drawVisibleFlights, type LandingRoutes } from '../../graphics/scene/landing/flights.ts';
 import type { LandingMoment } from '../../graphics/scene/landing/landing-moment.ts';
 import {
   buildActorLayer,
@@ -13,16 +18,10 @@ import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
 import { drawMessageTags } from '../../graphics/scene/landing/tags.ts';
 import { drawZones } from '../../graphics/scene/landing/zones.ts';
 import { drawFailedZone } from '../../graphics/scene/lesson-diagrams/failed-zone.ts';
-import {
-  layoutSixNodes,
-  sixNodeBoxes,
-} from '../../graphics/scene/lesson-diagrams/six-node-layout.ts';
-import {
-  drawZoneLabels,
-  zoneLabelsBetweenNodes,
-} from '../../graphics/scene/lesson-diagrams/zone-labels.ts';
+import type { QuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { hexagonRect } from '../../graphics/scene/lesson-diagrams/segments.ts';
+import { layoutSixNodes } from '../../graphics/scene/lesson-diagrams/six-node-layout.ts';
 import { flightPathFraction } from '../../graphics/scene/messages/flight-progress.ts';
-import { currentWriter, findRecoveringInstance } from '../../status/components/nodes.ts';
 import { downZoneIds } from '../../status/components/zones.ts';
 import { createLayeredRenderer } from './layered-renderer.ts';
 import { powerHitTargets } from './power-hit-targets.ts';
@@ -50,13 +49,20 @@ export function toLandingMoment({ view, group, write }: QuestionMoment): Landing
   };
 }
 
+const boxesById = (components: readonly PlacedComponent[]): Readonly<Record<string, Rect>> =>
+  Object.fromEntries(components.map(({ id, box }) => [id, box]));
+
 /** Hooks that let a question extend or override parts of the six-node picture. */
 interface SixNodeOptions {
   mapMoment?(moment: QuestionMoment): LandingMoment;
   draw?(pen: Pen, moment: LandingMoment, layout: LandingLayout): void;
-  boxes?(layout: LandingLayout): Readonly<Record<string, Rect>>;
+  boxes?(layout: LandingLayout, moment: LandingMoment): Readonly<Record<string, Rect>>;
   /** Returns the areas that the labels of in-flight messages must not cover. */
-  obstacles?(layout: LandingLayout): readonly Rect[];
+  obstacles?(layout: LandingLayout, moment: LandingMoment): readonly Rect[];
+  clientY?(viewport: QuestionViewport): number;
+  describe?(moment: QuestionMoment): string;
+  /** False to create the hit targets' DOM buttons at once, instead of on the first interaction. */
+  readonly isDeferred?: boolean;
 }
 
 /**
@@ -67,32 +73,25 @@ export function createSixNodeRenderer(
   measure: MeasureText,
   options: SixNodeOptions = {},
 ): QuestionRenderer {
-  const { mapMoment = toLandingMoment, draw, boxes, obstacles } = options;
-  const boxesOf = ({ view, group }: QuestionMoment, layout: LandingLayout) => ({
-    ...sixNodeBoxes(
-      layout,
-      hostsInSlotOrder({ group }),
-      (findRecoveringInstance(view) ?? currentWriter(view))?.id,
-    ),
-    ...boxes?.(layout),
-  });
+  const { mapMoment = toLandingMoment, draw, boxes, obstacles, isDeferred = true } = options;
+  let cache:
+    | { viewport: QuestionViewport; layout: LandingLayout; routes: LandingRoutes }
+    | undefined;
   return createLayeredRenderer(measure, {
     layout: (moment, viewport) => {
-      const layout = layoutSixNodes(viewport);
-      const failedZones = downZoneIds(moment.view);
-      return {
-        layout,
-        routes: buildLandingRoutes(layout),
-        failedZones,
-        landingMoment: mapMoment(moment),
-      };
+      if (cache?.viewport !== viewport) {
+        const layout = layoutSixNodes(viewport, options.clientY?.(viewport));
+        cache = { viewport, layout, routes: buildLandingRoutes(layout) };
+      }
+      const landingMoment = mapMoment(moment);
+      const components = placeComponents(landingMoment, hostsInSlotOrder(moment), cache.layout);
+      return { ...cache, failedZones: downZoneIds(moment.view), landingMoment, components };
     },
     drawGround: (pen, { layout, failedZones }) => {
-      drawZones(pen, { ...layout, zones: [] });
+      drawZones(pen, layout);
       for (const az of failedZones) drawFailedZone(pen, layout, az);
     },
-    drawActors: (pen, { layout, routes, landingMoment }, { view }, viewport) => {
-      drawZoneLabels(pen, view.zones, zoneLabelsBetweenNodes(layout, viewport));
+    drawActors: (pen, { layout, routes, landingMoment }) => {
       buildActorLayer(landingMoment, layout, routes, pen);
       draw?.(pen, landingMoment, layout);
     },
@@ -121,15 +120,24 @@ export function createSixNodeRenderer(
         routes,
         layout,
         display,
-        obstacles?.(layout),
+        obstacles?.(layout, landingMoment),
       );
     },
-    boxes: ({ layout }, moment) => boxesOf(moment, layout),
-    hitTargets: ({ layout }, moment, viewport) =>
-      powerHitTargets(moment.view, {
-        ...zoneLabelsBetweenNodes(layout, viewport),
-        ...boxesOf(moment, layout),
-      }),
-    describe: (moment) => describeLandingScene(mapMoment(moment), hostsInSlotOrder(moment)),
+    boxes: ({ layout, landingMoment, components }) => ({
+      ...boxesById(components.filter(({ kind }) => kind !== 'zone')),
+      group: hexagonRect({ ...layout.center, r: layout.r }),
+      ...boxes?.(layout, landingMoment),
+    }),
+    hitTargets: ({ components }, { view }) => {
+      const areas = boxesById(touchAreas(components));
+      return powerHitTargets(view, areas).map((each) => ({
+        ...each,
+        ...areas[each.id],
+        isDeferred,
+      }));
+    },
+    describe: (moment) =>
+      options.describe?.(moment) ??
+      describeLandingScene(mapMoment(moment), hostsInSlotOrder(moment)),
   });
 }

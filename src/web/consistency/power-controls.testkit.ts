@@ -1,5 +1,4 @@
 import { hostsInSlotOrder } from '../../graphics/scene/landing/landing-scene.ts';
-import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import type { Action } from '../../scenario/acts/act-definition.ts';
 import type { GroupView } from '../../sim/aurora/view/view.ts';
 import { powerToggleTargets } from '../landing/hit-targets.ts';
@@ -38,7 +37,6 @@ function landingClickOutcomes(
     { ...landingMomentOf(view), group },
     hostsInSlotOrder({ group }),
     LANDING_LAYOUT,
-    estimateTextWidth,
   );
   return targets.flatMap(({ id: name, action }) => (name === id && action ? [action] : []));
 }

@@ -6,7 +6,7 @@ import { renderClusterScene } from '../../graphics/scene/cluster/cluster-scene.t
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
 import { DEFAULT_DISPLAY_OPTIONS } from '../../graphics/scene/drawing/display-options.ts';
 import { describeGroup, describeSegmentState } from '../../graphics/scene/fleet/fleet-text.ts';
-import { layoutInstanceCard } from '../../graphics/scene/landing/instance-card.ts';
+import { seatedInstances, volumeOwner } from '../../graphics/scene/landing/instances.ts';
 import type { LandingMoment } from '../../graphics/scene/landing/landing-moment.ts';
 import { createLandingScene } from '../../graphics/scene/landing/landing-scene.ts';
 import { layoutLanding } from '../../graphics/scene/landing/layout.ts';
@@ -125,14 +125,14 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
     },
   },
   {
-    name: 'landing page: writer',
+    name: 'landing page: instance',
     kinds: ['instance'],
     omits: 'minor',
     usesLabel: true,
     textFor: ({ id, view }) =>
-      layoutInstanceCard(landingMomentOf(view), LANDING_LAYOUT, estimateTextWidth)?.id === id
+      seatedInstances(landingMomentOf(view)).some((seated) => seated.id === id)
         ? joinTextItems(landingScene(view), (item) =>
-            ['writer-name', 'writer-detail'].includes(item.id),
+            item.id.startsWith(volumeOwner(view)?.id === id ? 'writer-' : `${id}.`),
           )
         : null,
   },

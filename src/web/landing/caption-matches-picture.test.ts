@@ -117,6 +117,8 @@ const CHECKS: Record<CaptionState, Check> = {
   'all-back': allUp,
   'writer-away': ({ writer }, caption) =>
     expect(writer).toBe(caption.includes('partitioned') ? 'Writer partitioned' : 'Writer down'),
+  'replica-away': ({ text }, caption) =>
+    expect(caption).toContain(text('R1.detail').replace(/^(R1,)?/, 'R1 is')),
   'writer-restarting': ({ writer }) => expect(writer).toMatch(/^Writer (restarting|recovering)$/),
   'recovery-blocked': stopped,
   promoting: ({ writer }) => expect(writer).toMatch(/R1 recovering$/),
@@ -179,6 +181,7 @@ function scriptsFor(seed: number): readonly (readonly [Script, Partial<ClusterCo
     [[{ op: 'crash-zone', az: seed % 2 ? 'A' : 'C' }, pause, partition('W'), pause]],
     [[...first.map(kill), kill('W'), pause]],
     [[kill('W'), pause, restart('W'), pause]],
+    [inTurn([kill('R1'), restart('R1')])],
     [[kill('W'), [60, 40]], quickFailover],
     [[[8, 1]], { application: WRITING_TO_REPLICA }],
     [[...stale.map(partition), [8, 1], ...current.map(kill), ...stale.map(reconnect), pause]],
@@ -226,9 +229,9 @@ it('draws a picture that matches the caption in every state of the landing page'
   expect([...reached].sort()).toEqual(Object.keys(CHECKS).sort());
 });
 
-const showsRead: Check = ({ writer, writeMarks, acks, unit, allText }, caption) => {
+const showsRead: Check = ({ writer, text, writeMarks, acks, unit, allText }, caption) => {
   expect([acks, unit]).toEqual([1, 'node read']);
-  if (caption.startsWith('Read replica R1')) expect(writer).toBe('R1 read replica');
+  if (caption.startsWith('Read replica R1')) expect(text('R1.name')).toBe('Read replica');
   if (caption.startsWith('The writer')) expect(writer).toBe('Writer');
   expect(writeMarks).toEqual([]);
   const page = /page \d+/.exec(caption)?.[0];

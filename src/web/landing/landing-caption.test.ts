@@ -58,15 +58,16 @@ function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
       }
       return commitCount;
     },
-    says(): string {
+    says(part: 'headline' | 'detail' = 'headline'): string {
       const view = buildClusterView(world);
       const [group] = view.groups;
       if (!group) throw new Error('the volume has no protection group');
       const quorumStatus = groupQuorumStatus(view, group, write);
       const applied = interventions.filter(({ at }) => at.timeUs <= world.position.timeUs);
       const lostCommitCount = countLostCommits(events.toReversed());
-      return landingCaption({ view, group, quorumStatus, interventions: applied, lostCommitCount })
-        .headline;
+      return landingCaption({ view, group, quorumStatus, interventions: applied, lostCommitCount })[
+        part
+      ];
     },
   };
 }
@@ -137,6 +138,38 @@ describe('the landing caption', () => {
     expect(run.says()).toBe('Availability Zone C is partitioned: writes continue.');
     run.runTo(1_000);
     expect(run.says()).toBe('All six nodes are up again.');
+  });
+
+  it('explains that the writer was in the zone that failed, before and after the failover', () => {
+    const run = startRun([[3, 'crash-zone', 'A']]);
+    run.runTo(10);
+    expect(run.says()).toBe('Availability Zone A is down, and the writer was in it.');
+    expect(run.says('detail')).toContain('promote R1 in AZ B');
+    run.runTo(9_000);
+    expect(run.says('detail')).toContain('R1 in AZ B is now the writer.');
+  });
+
+  it('names the replica in a zone that failed', () => {
+    const run = startRun([[3, 'crash-zone', 'B']]);
+    run.runTo(10);
+    expect(run.says('detail')).toContain('Read replica R1 was also in AZ B.');
+  });
+
+  it.each([
+    [1, 'no replica is ready'],
+    [2, 'another replica is ready'],
+  ])('says what killing one of %d replicas means, even with a node down', (replicas, failover) => {
+    const run = startRun(
+      [
+        [3, 'crash', 'C1'],
+        [4, 'crash', 'R1'],
+      ],
+      { replicas },
+    );
+    run.runTo(10);
+    expect(run.says()).toBe('Read replica R1 is down: writes continue.');
+    expect(run.says('detail')).toContain(failover);
+    expect(run.runTo(25)).toBeGreaterThan(0);
   });
 
   it('describes a partitioned writer as still running', () => {

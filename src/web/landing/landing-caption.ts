@@ -1,91 +1,32 @@
 import type { GroupQuorumStatus } from '../../analysis/history/group-status.ts';
-import type { Intervention } from '../../sim/aurora/intervention.ts';
-import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
-import {
-  classifyStorage,
-  classifyWriter,
-  restartingHostIds,
-} from '../../status/cluster/classify.ts';
-import { findFailoverTarget } from '../../status/cluster/failover-target.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { classifyStorage, restartingHostIds } from '../../status/cluster/classify.ts';
 import { formatNodesWithVerb } from '../../status/components/node-names.ts';
-import {
-  currentWriter,
-  isNodeReachable,
-  isNodeRestarting,
-  isUp,
-  nodeStatus,
-} from '../../status/components/nodes.ts';
+import { nodeStatus } from '../../status/components/nodes.ts';
 import { laggingSegments } from '../../status/components/segment-lag.ts';
-import { downZoneIds, findOutageZone, zoneStatus } from '../../status/components/zones.ts';
-import { capitalize, plural, spellCount, spellNumber } from '../../text/format.ts';
+import { downZoneIds, zoneStatus } from '../../status/components/zones.ts';
+import { plural, spellCount, spellNumber } from '../../text/format.ts';
+import {
+  type CaptionContext,
+  clickVerb,
+  type LandingCaption,
+  makeCaption,
+  nodesLeftText,
+  restartPrompt,
+} from './caption-parts.ts';
+import {
+  failoverCaption,
+  findLastAffectedReplica,
+  lostCommitCaption,
+  replicaCaption,
+  unreachableReplicas,
+  writerCaption,
+  zoneInstancesText,
+} from './instance-captions.ts';
 import { isCrashOrIsolation } from './timeline-marks.ts';
 
-/** The text below the picture: a headline and a second line. */
-export interface Caption {
-  readonly headline: string;
-  readonly detail: string;
-  /** A suggestion of what to kill, restart or reconnect next. It is shown after a power icon. */
-  readonly prompt?: string;
-}
+export type { Caption, CaptionContext, CaptionState } from './caption-parts.ts';
 
-/** The state of the cluster that a caption describes. */
-export type CaptionState =
-  | 'healthy'
-  | 'other-quorum'
-  | 'nodes-down'
-  | 'bare-quorum'
-  | 'unsafe-quorum'
-  | 'zone-down'
-  | 'writes-stop'
-  | 'below-read-quorum'
-  | 'no-current-node'
-  | 'all-down'
-  | 'partitioned'
-  | 'restarting'
-  | 'catching-up'
-  | 'node-back'
-  | 'all-back'
-  | 'writer-away'
-  | 'writer-restarting'
-  | 'recovery-blocked'
-  | 'promoting'
-  | 'promoted'
-  | 'commit-lost'
-  | 'application-failing';
-
-interface LandingCaption extends Caption {
-  readonly state: CaptionState;
-}
-
-/** The inputs from which a caption is generated. */
-export interface CaptionContext {
-  readonly view: ClusterView;
-  readonly group: GroupView;
-  readonly quorumStatus: GroupQuorumStatus;
-  /** The interventions applied up to the current position. */
-  readonly interventions: readonly Intervention[];
-  /** The number of acknowledged commits that were lost. */
-  readonly lostCommitCount: number;
-  /** If true, prompts say "Tap" instead of "Click". */
-  readonly isTouch?: boolean;
-}
-
-const makeCaption = (
-  state: CaptionState,
-  headline: string,
-  detail: string,
-  prompt = '',
-): LandingCaption => ({
-  state,
-  headline: capitalize(headline),
-  detail: capitalize(detail),
-  prompt,
-});
-
-const clickVerb = ({ isTouch }: CaptionContext): string => (isTouch ? 'Tap' : 'Click');
-const restartPrompt = (context: CaptionContext): string =>
-  `${clickVerb(context)} a failed node to restart it.`;
-const nodesLeftText = (count: number): string => `${spellCount(count, 'node')} left`;
 const writeStatusText = ({ writesOk }: GroupQuorumStatus): string =>
   `writes ${writesOk ? 'continue' : 'stop'}`;
 const writeQuorumText = ({ writeQuorum, copies }: GroupQuorumStatus): string =>
@@ -115,79 +56,6 @@ function introCaption(context: CaptionContext): LandingCaption {
     canQuorumsBeDisjoint(context.quorumStatus)
       ? `Kill any ${spellCount(writeQuorum, 'node')}.`
       : kill,
-  );
-}
-
-/**
- * Returns the caption for a writer that is down or partitioned, when no instance has started
- * recovery yet.
- */
-function writerUnavailableCaption(
-  context: CaptionContext,
-  writer: InstanceView,
-  failoverTarget: InstanceView | undefined,
-): LandingCaption {
-  const headline = isUp(writer)
-    ? 'The writer is running, but partitioned.'
-    : 'The writer is down. Storage still has the data.';
-  if (failoverTarget) {
-    const detail = isNodeRestarting(failoverTarget)
-      ? `${failoverTarget.id} is starting and will become the writer.`
-      : 'Failover to a read replica begins once the writer has missed enough heartbeats.';
-    return makeCaption('writer-away', headline, detail);
-  }
-  const outage = findOutageZone(context.view, writer.id);
-  const target = outage ? `AZ ${outage}` : 'the writer';
-  const prompt = `${clickVerb(context)} ${target} to ${isUp(writer) ? 'reconnect' : 'restart'} it.`;
-  return makeCaption('writer-away', headline, 'No read replica is available for failover.', prompt);
-}
-
-/**
- * Returns the caption for a writer outage, restart or failover, or null if the writer is reachable.
- */
-function writerCaption(context: CaptionContext): LandingCaption | null {
-  const { view, quorumStatus } = context;
-  const writer = currentWriter(view);
-  // While the old writer is reachable, the caption describes storage, even if another instance is
-  // recovering.
-  if (!writer || isNodeReachable(writer)) return null;
-  const { state, instance } = classifyWriter(view);
-  const failoverTarget = findFailoverTarget(view);
-  if ((state === 'recovering' || failoverTarget) && !quorumStatus.writesOk) {
-    const { reachable, readQuorum, writeQuorum, copies } = quorumStatus;
-    return makeCaption(
-      'recovery-blocked',
-      `${nodesLeftText(reachable)}: a new writer cannot start.`,
-      `It needs a read quorum (${readQuorum} of ${copies}) to recover, and a write quorum (${writeQuorum} of ${copies}) to resume.`,
-      restartPrompt(context),
-    );
-  }
-  const recoveryText = 'It asks a read quorum of storage nodes which redo records are durable.';
-  if (state === 'unavailable') return writerUnavailableCaption(context, writer, failoverTarget);
-  return instance === writer
-    ? makeCaption('writer-restarting', 'The writer is restarting.', recoveryText)
-    : makeCaption('promoting', `Failover: ${instance.id} is being promoted.`, recoveryText);
-}
-
-/** Returns the caption for a recovery that lost an acknowledged commit. */
-const lostCommitCaption = ({ view }: CaptionContext): LandingCaption =>
-  makeCaption(
-    'commit-lost',
-    `${currentWriter(view)?.id} recovered, but a committed write is lost.`,
-    'None of the storage nodes in its read quorum had that write.',
-  );
-
-/**
- * Returns the caption for a completed failover, or null if the original writer (W) is still the
- * writer.
- */
-function failoverCaption({ view }: CaptionContext): LandingCaption | null {
-  const writer = currentWriter(view)?.id;
-  if (writer === 'W') return null;
-  return makeCaption(
-    'promoted',
-    `${writer} is now the writer. No commit was lost.`,
-    'A failover copies no data, because all instances share the same storage.',
   );
 }
 
@@ -288,7 +156,7 @@ function degradedCaption(context: CaptionContext): LandingCaption {
     return makeCaption(
       'zone-down',
       headline,
-      `${nodesUpText(reachable)} ${rule}`,
+      `${nodesUpText(reachable)} ${zoneInstancesText(view, zone) ?? rule}`,
       'Kill one more.',
     );
   }
@@ -349,9 +217,13 @@ export function landingCaption(context: CaptionContext): LandingCaption {
   if (context.lostCommitCount > 0) return lostCommitCaption(context);
   const problem = view.application?.problem;
   if (problem) return makeCaption('application-failing', problem, 'Storage has a write quorum.');
+  const affected = findLastAffectedReplica(context);
+  if (affected) return replicaCaption(context, affected);
   if (storage === 'degraded') return degradedCaption(context);
   const promoted = failoverCaption(context);
   if (promoted) return promoted;
+  const [replica] = unreachableReplicas(view);
+  if (replica) return replicaCaption(context, replica);
   const hadFault = interventions.some(
     ({ act }) =>
       isCrashOrIsolation(act) &&

@@ -93,7 +93,7 @@ describe.each(WRITERS)('the label “%s”', (label, id, player) => {
   it.each(SIZES.map((size) => [size]))('fits inside its hit target at %j', (size) => {
     const { items, hitTargets, text } = pictureOf(player(), size);
     expect(`${text('writer-name')} ${text('writer-detail') ?? ''}`.trim()).toBe(label);
-    const name = boundingBox(items, ['writer-name', 'icon-power']);
+    const name = boundingBox(items, ['writer-name', `${id}.icon-power`]);
     expect(
       isInside(
         name,
@@ -129,7 +129,7 @@ it('draws the instance that reads a page, with the same name as in the caption',
   player.intervene(readAct);
   player.seek({ timeUs: millis(13), n: 0 });
   const { state, text } = pictureOf(player, [1_280, 720], true);
-  expect([text('writer-name'), text('writer-detail')]).toEqual(['R1', 'read replica']);
+  expect([text('R1.name'), text('R1.zone')]).toEqual(['Read replica', 'R1, in AZ B']);
   expect(stepCaption(state)?.headline).toContain('R1');
 });
 

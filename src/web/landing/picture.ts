@@ -32,7 +32,7 @@ export function createLandingPicture(measure: MeasureText) {
     if (rendered.dirty.actors) {
       const hosts = hostsInSlotOrder(moment);
       const originHits = moment.stepping || moment.page ? recordOriginTargets(moment, layout) : [];
-      const hitTargets = [...powerToggleTargets(moment, hosts, layout, measure), ...originHits];
+      const hitTargets = [...powerToggleTargets(moment, hosts, layout), ...originHits];
       cached = { hitTargets, description: describeLandingScene(moment, hosts) };
     }
     return { ...rendered, ...cached };

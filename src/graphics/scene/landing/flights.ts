@@ -1,17 +1,20 @@
 import { interpolateNumber } from 'd3-interpolate';
 import type { FlightView } from '../../../sim/aurora/view/view.ts';
+import type { Az } from '../../../sim/aurora/volume/topology.ts';
+import { isNodeReachable } from '../../../status/components/nodes.ts';
 import { drawGlyph, drawLostMessageMark, glyphColors, MESSAGE_GLYPHS } from '../drawing/glyphs.ts';
 import { hexagonPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { flightPathFraction } from '../messages/flight-progress.ts';
 import { pointOnRoute, type Route } from '../messages/route.ts';
+import { clientInstance, seatedInstances } from './instances.ts';
 import type { LandingDisplayOptions, LandingMoment } from './landing-moment.ts';
 import type { LandingLayout } from './layout.ts';
-import { routeBetweenNodes } from './wires.ts';
+import { type InstanceRoutes, routeBetweenNodes } from './wires.ts';
 
 /**
- * The kinds of message that travel from the hexagon to a storage node. Replies use the same wire in
+ * The kinds of message that travel from an instance to a storage node. Replies use the same wire in
  * reverse.
  */
 const OUTBOUND_KINDS: readonly FlightView['kind'][] = ['redo', 'page-request', 'recovery'];
@@ -32,8 +35,7 @@ const rippleWidth = interpolateNumber(3.5, 0.5);
 /** The routes that messages travel along, computed once per layout. */
 export interface LandingRoutes {
   readonly wires: readonly Route[];
-  /** The route from the client down to the writer. */
-  readonly client: Route;
+  readonly instances: Readonly<Record<Az, InstanceRoutes>>;
 }
 
 /** A route and the direction of travel along it. */
@@ -48,22 +50,31 @@ export interface DirectedRoute {
  */
 export function routeForFlight(
   { kind, fromHost, toHost }: FlightView,
+  moment: LandingMoment,
   hosts: readonly string[],
   routes: LandingRoutes,
   layout: LandingLayout,
 ): DirectedRoute | null {
   const [from, to] = [hosts.indexOf(fromHost), hosts.indexOf(toHost)];
-  const wire = (k: number, isReversed: boolean): DirectedRoute | null => {
-    const route = routes.wires[k];
+  const wire = (id: string, k: number, isReversed: boolean): DirectedRoute | null => {
+    const instance = seatedInstances(moment).find((each) => each.id === id);
+    const route = instance && routes.instances[instance.az].toNodes[k];
     return route ? { route, isReversed } : null;
   };
-  if (OUTBOUND_KINDS.includes(kind)) return wire(to, false);
-  if (INBOUND_KINDS.includes(kind)) return wire(from, true);
+  if (OUTBOUND_KINDS.includes(kind)) return wire(fromHost, to, false);
+  if (INBOUND_KINDS.includes(kind)) return wire(toHost, from, true);
   if (PEER_KINDS.includes(kind) && from >= 0 && to >= 0) {
     return { route: routeBetweenNodes(layout, from, to), isReversed: false };
   }
-  if (kind === 'query') return { route: routes.client, isReversed: false };
-  return kind === 'reply' ? { route: routes.client, isReversed: true } : null;
+  const instance = clientInstance(moment);
+  if (!instance) return null;
+  const route = routes.instances[instance.az].fromClient;
+  if (kind === 'query' && toHost === instance.id) return { route, isReversed: false };
+  // A reply is drawn as a green check, which would read as a success next to a failure.
+  const isServed = isNodeReachable(instance) && !moment.clientError;
+  return kind === 'reply' && fromHost === instance.id && isServed
+    ? { route, isReversed: true }
+    : null;
 }
 
 function drawTrail(
@@ -149,7 +160,7 @@ export function drawVisibleFlights(
 ): void {
   const scale = layout.narrow ? 1.15 : 1.5;
   for (const flight of visibleFlights(moment)) {
-    const route = routeForFlight(flight, hosts, routes, layout);
+    const route = routeForFlight(flight, moment, hosts, routes, layout);
     if (route) drawFlight(pen, flight, route, options, scale);
   }
 }

@@ -1,90 +1,125 @@
+import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import {
-  currentWriter,
-  findInstanceView,
-  findRecoveringInstance,
+  isDownOrDestroyed,
   isNodeReachable,
   nodeStatus,
 } from '../../../status/components/nodes.ts';
 import type { MeasureText, Rect } from '../drawing/display-list.ts';
-import { bottom } from '../drawing/geometry.ts';
+import { center, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { type CanvasFont, canvasFonts, createCanvasFont } from '../theme/fonts.ts';
+import { canvasFonts, createCanvasFont } from '../theme/fonts.ts';
+import { instanceRole } from './instances.ts';
 import type { LandingMoment } from './landing-moment.ts';
 import type { LandingLayout } from './layout.ts';
-
-/** The instance between the client and storage: the writer, or the replica whose read is shown. */
-interface InstanceCard {
-  readonly id: string;
-  readonly name: string;
-  /** The secondary label: the instance's status, its role or the VDL. May be empty. */
-  readonly detail: string;
-  readonly isWriter: boolean;
-  readonly isUnreachable: boolean;
-  readonly bounds: Rect;
-  /** The combined width of the text and the power icon. */
-  readonly contentPx: number;
-}
+import { stemEnds } from './wires.ts';
 
 /** A shorter card shows its name and detail on one line. */
-const TWO_LINE_MIN_HEIGHT_PX = 42;
-const ICON_PX = 18;
-const DETAIL_FACE = createCanvasFont('ui', 12, 600);
+const TWO_LINE_MIN_HEIGHT_PX = 34;
+/** A narrower card has no space for a power icon. */
+const ICON_MIN_WIDTH_PX = 72;
+const WORD_GAP_PX = 5;
+const DETAIL_FACE = canvasFonts.caption;
 
-const nameFace = ({ h }: Rect): CanvasFont =>
-  h >= 52 ? canvasFonts.cardTitle : canvasFonts.countSmall;
+type Wording = readonly [name: string, detail: string];
 
-export function layoutInstanceCard(
-  { view, page, write, stepping }: LandingMoment,
-  { writer: box }: LandingLayout,
-  measure: MeasureText,
-): InstanceCard | null {
-  const instance = page
-    ? findInstanceView(view, page.instance)
-    : (findRecoveringInstance(view) ?? currentWriter(view));
-  if (!instance) return null;
-  const { id } = instance;
-  const isUnreachable = !isNodeReachable(instance);
-  const isWriter = instance.role !== 'replica';
-  const name = !isWriter ? id : id === 'W' ? 'Writer' : `Writer ${id}`;
-  const vdl = stepping && write && write.stages.length > 3 ? `VDL ${view.volume.vdl}` : '';
-  const detail = isUnreachable ? nodeStatus(instance).label : isWriter ? vdl : 'read replica';
-  const [nameW, detailW] = [measure(name, nameFace(box).font), measure(detail, DETAIL_FACE.font)];
-  const textW = box.h < TWO_LINE_MIN_HEIGHT_PX ? nameW + detailW + 6 : Math.max(nameW, detailW);
-  const contentPx = textW + ICON_PX + box.w / 10;
-  const w = Math.max(box.w, contentPx + 28);
-  const bounds = { ...box, x: box.x + (box.w - w) / 2, w };
-  return { id, name, detail, isWriter, isUnreachable, bounds, contentPx };
+/** Returns a card's alternative wordings, longest first. A `status` replaces the AZ. */
+function wordings({ id, az }: InstanceView, role: string, status: string): readonly Wording[] {
+  const detail = status || `in AZ ${az}`;
+  if (role !== 'Writer')
+    return [
+      [role, `${id}, ${detail}`],
+      [role === 'Read replica' ? `Replica ${id}` : role, status],
+      [id, status || role.replace('Read ', '').toLowerCase()],
+      [id, ''],
+    ];
+  const name = id === 'W' ? role : `${role} ${id}`;
+  return [
+    [name, detail],
+    [name, status],
+    [role, status || id],
+    [id, status || 'writer'],
+    [role, ''],
+  ];
 }
 
-export function drawInstanceCard(pen: Pen, card: InstanceCard, { center, r }: LandingLayout): void {
+/** Picks the longest wording that fits in `area`, and positions its two parts. */
+function layoutText(all: readonly Wording[], area: Rect, maxSize: number, measure: MeasureText) {
+  const size = Math.max(13, Math.floor(Math.min(maxSize, area.h * 0.36, area.w / 6.4)));
+  const face = createCanvasFont('ui', size, 650);
+  const { x, y } = center(area);
+  const baseline = y + size * 0.35;
+  const options = all.map(([name, detail]) => {
+    const [nameW, detailW] = [measure(name, face.font), measure(detail, DETAIL_FACE.font)];
+    const text = { name, detail, face };
+    if (detail && area.h >= TWO_LINE_MIN_HEIGHT_PX) {
+      const nameAt = [x - nameW / 2, y - 2] as const;
+      const detailAt = [x - detailW / 2, y + size * 0.6 + 4] as const;
+      return { ...text, w: Math.max(nameW, detailW), nameAt, detailAt };
+    }
+    const w = nameW + (detail ? WORD_GAP_PX + detailW : 0);
+    const detailAt = [x + w / 2 - detailW, baseline] as const;
+    return { ...text, w, nameAt: [x - w / 2, baseline] as const, detailAt };
+  });
+  return options.find(({ w }) => w <= area.w) ?? options.at(-1);
+}
+
+/** Returns why an instance is unreachable, the writer's VDL once it has advanced, or nothing. */
+function statusText(
+  { view, write, stepping }: LandingMoment,
+  instance: InstanceView,
+  isWriter: boolean,
+): string {
+  if (!isNodeReachable(instance)) return nodeStatus(instance).label;
+  return isWriter && stepping && write && write.stages.length > 3 ? `VDL ${view.volume.vdl}` : '';
+}
+
+function drawText(pen: Pen, moment: LandingMoment, instance: InstanceView, area: Rect): void {
   const { colors } = pen;
-  const { id, name, detail, isWriter, isUnreachable, bounds, contentPx } = card;
-  const solid = {
-    stroke: isWriter ? colors.text : colors.lineStrong,
-    width: isWriter ? 2.25 : 1.25,
-  };
-  const edge = isUnreachable ? { stroke: colors.failStroke, width: 2, dash: [6, 4] } : solid;
-  pen.lines('stem', 'edge', [center.x, bottom(bounds), center.x, center.y - r], edge);
-  pen.withOwner(id, 1, () =>
-    pen.rect('plate', 'frame', bounds, bounds.h / 2, { fill: colors.surface, ...edge }),
+  const role = instanceRole(moment.view, instance);
+  const isWriter = role === 'Writer';
+  const status = statusText(moment, instance, isWriter);
+  const text = layoutText(
+    wordings(instance, role, status),
+    area,
+    isWriter ? 20 : Math.min(16, area.w / 7.4),
+    pen.measure,
   );
-  const face = nameFace(bounds);
-  const isStacked = detail !== '' && bounds.h >= TWO_LINE_MIN_HEIGHT_PX;
-  const left = bounds.x + (bounds.w - contentPx) / 2;
-  const y = bounds.y + bounds.h / 2;
-  const nameY = isStacked ? y - 2 : y + face.size * 0.35;
-  const fill = isUnreachable ? colors.failText : colors.text;
-  const nameW = pen.text('writer-name', name, left, nameY, { face, fill });
-  const [detailX, detailY] = isStacked ? [left, y + 14] : [left + nameW + 6, nameY];
-  const detailFill = isUnreachable ? fill : isWriter ? colors.ackText : colors.muted;
-  pen.text('writer-detail', detail, detailX, detailY, { face: DETAIL_FACE, fill: detailFill });
-  drawIcon(
-    pen,
-    'power',
-    left + contentPx - ICON_PX / 2,
-    y,
-    ICON_PX,
-    isUnreachable ? fill : colors.faint,
-  );
+  if (!text) return;
+  const [fill, statusFill] = isNodeReachable(instance)
+    ? [colors.text, colors.ackText]
+    : [colors.failText, colors.failText];
+  const prefix = isWriter ? 'writer-' : `${instance.id}.`;
+  const [part, detailFill] = status ? ['detail', statusFill] : ['zone', colors.muted];
+  pen.text(`${prefix}name`, text.name, ...text.nameAt, { face: text.face, fill });
+  pen.text(prefix + part, text.detail, ...text.detailAt, { face: DETAIL_FACE, fill: detailFill });
+}
+
+/** Draws an instance in its AZ, and its link to the protection group. */
+export function drawInstanceCard(
+  pen: Pen,
+  moment: LandingMoment,
+  instance: InstanceView,
+  layout: LandingLayout,
+): void {
+  const { colors } = pen;
+  const { box } = layout.seats[instance.az];
+  const solid =
+    instanceRole(moment.view, instance) === 'Writer'
+      ? { stroke: colors.text, width: 2.25 }
+      : { stroke: colors.lineStrong, width: 1.25 };
+  const [edge, iconColor] = isNodeReachable(instance)
+    ? [solid, colors.faint]
+    : [{ stroke: colors.failStroke, width: 2, dash: [6, 4] }, colors.failText];
+  const pad = Math.round(Math.min(box.w * 0.08, box.h * 0.3));
+  const iconPx = box.w < ICON_MIN_WIDTH_PX ? 0 : box.w < 140 ? 14 : 18;
+  pen.withOwner(instance.id, 1, () => {
+    const [from, to] = stemEnds(layout, instance.az);
+    pen.lines('stem', 'edge', [from.x, from.y, to.x, to.y], edge);
+    pen.rect('plate', 'frame', box, box.h / 2, { fill: colors.surface, ...edge });
+    if (isDownOrDestroyed(instance)) pen.hatch('down', box, box.h / 2, colors.fail, 0.2);
+    if (iconPx)
+      drawIcon(pen, 'power', right(box) - pad - iconPx / 2, center(box).y, iconPx, iconColor);
+  });
+  drawText(pen, moment, instance, { ...box, x: box.x + pad, w: box.w - 2 * pad - iconPx });
 }

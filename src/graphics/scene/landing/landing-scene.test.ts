@@ -101,7 +101,7 @@ describe('the landing scene', () => {
   it.each([[PHONE], [SCREEN]])(
     'keeps each message label clear of the nodes and near its message at %j',
     (size) => {
-      const { cards, writer } = layoutLanding(size[0], size[1]);
+      const { cards, seats } = layoutLanding(size[0], size[1]);
       const frames = Array.from(
         { length: 16 },
         (_, k) => sceneOf(momentAt(2.6 + k / 10), size).front,
@@ -109,7 +109,9 @@ describe('the landing scene', () => {
       for (const front of frames)
         for (const tag of front.filter((item) => item.id.endsWith('.tag')) as (DisplayItem &
           Rect)[]) {
-          expect([...cards, writer].filter((node) => overlaps(node, tag))).toEqual([]);
+          expect(
+            [...cards, seats.A.box, seats.B.box].filter((node) => overlaps(node, tag)),
+          ).toEqual([]);
           const mark = front.find((item) => item.of === tag.of && 'x' in item);
           expect(mark !== tag && contains(insetRect(tag, -24), mark as Point)).toBe(true);
         }

@@ -1,13 +1,14 @@
 /**
- * Draws the landing page's scene: a client, the writer, and the six storage nodes of one protection
+ * Draws the landing page's scene: a client, the instances, and the six storage nodes of a protection
  * group around a hexagon that counts acks toward the write quorum (SIGMOD'17 §2.1).
  *
  * A `LandingMoment` is the state to draw, and a `LandingLayout` gives the positions. This file
- * assembles the three layers: AZs (`zones.ts`) in the ground layer, the nodes, client and hexagon
- * (`node-card.ts`, `client.ts`, `quorum.ts`) in the actor layer, and in-flight messages
- * (`flights.ts`, `tags.ts`) in front.
+ * assembles the three layers: AZs (`zones.ts`) in the ground layer, the nodes, instances, client
+ * and hexagon (`node-card.ts`, `instance-card.ts`, `client.ts`, `quorum.ts`) in the actor layer,
+ * and in-flight messages (`flights.ts`, `tags.ts`) in front.
  */
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
+import type { Az } from '../../../sim/aurora/volume/topology.ts';
 import {
   findHostView,
   isDownOrDestroyed,
@@ -17,19 +18,21 @@ import {
 import type { DisplayItem, MeasureText, Rect, Scene } from '../drawing/display-list.ts';
 import { Pen } from '../drawing/pen.ts';
 import type { Lsn } from '../drawing/view-types.ts';
-import { PathBuilder } from '../messages/route.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
 import { type AckTally, tallyAcks } from './ack-tally.ts';
+import { drawChips, layoutChips } from './chips.ts';
 import { drawLandingClient } from './client.ts';
 import { drawQuorumRipple, drawVisibleFlights, type LandingRoutes } from './flights.ts';
+import { drawInstanceCard } from './instance-card.ts';
+import { seatedInstances } from './instances.ts';
 import type { LandingDisplayOptions, LandingMoment } from './landing-moment.ts';
 import { CARD_SLOTS, type LandingLayout } from './layout.ts';
 import { drawNodeCard, type NodeCard, type NodeCardLabel } from './node-card.ts';
-import { drawOtherHosts, layoutOtherHosts } from './other-hosts.ts';
 import type { drawPage } from './page.ts';
 import { drawGroupName, drawQuorumHexagon, type QuorumSlot } from './quorum.ts';
 import { drawMessageTags, formatWriteLsnRange } from './tags.ts';
-import { buildWireRoutes } from './wires.ts';
+import { buildInstanceRoutes, buildWireRoutes } from './wires.ts';
+import { drawZoneLabels } from './zone-labels.ts';
 import { drawZones } from './zones.ts';
 
 /** The maximum number of records shown on a node card. */
@@ -76,9 +79,9 @@ function cardLabels(moment: LandingMoment): ReadonlyMap<string | undefined, Node
   const { write, stepping } = moment;
   const segments = segmentsInSlotOrder(moment);
   const first = stepping ? segments.find(({ host }) => host === write?.storedBy) : undefined;
-  const example = [segments[0], segments.at(-1)].find((segment) => segment !== first);
+  const example = [segments[1], segments.at(-1)].find((segment) => segment !== first);
   const labels = new Map<string | undefined, NodeCardLabel>();
-  labels.set(example?.host, { kind: 'name', alternatives: ['storage node'] });
+  labels.set(example?.host, { kind: 'name', alternatives: ['storage node', 'storage'] });
   if (first && write) {
     const range = formatWriteLsnRange(write);
     const alternatives = write.stages.length === 3 ? [`SCL ${first.scl}`] : [`LSN ${range}`, range];
@@ -125,7 +128,7 @@ function slotState(
 }
 
 /**
- * Draws the nodes, the client and the quorum hexagon. This layer changes only when a simulation
+ * Draws the nodes, instances, client and quorum hexagon. This layer changes only when a simulation
  * event occurs.
  */
 export function buildActorLayer(
@@ -149,8 +152,10 @@ export function buildActorLayer(
       drawNodeCard(pen, card, box, layout);
     });
   }
-  drawOtherHosts(pen, layoutOtherHosts(moment.view, hosts, layout), layout);
+  drawZoneLabels(pen, moment, layout);
+  drawChips(pen, layoutChips(moment, hosts, layout));
   drawLandingClient(pen, moment, layout);
+  for (const instance of seatedInstances(moment)) drawInstanceCard(pen, moment, instance, layout);
   const slots = cards.map((card) => ({
     slot: card.segment.slot,
     name: card.name,
@@ -164,12 +169,9 @@ export function buildActorLayer(
 
 /** Builds the routes that messages take in a layout. */
 export function buildLandingRoutes(layout: LandingLayout): LandingRoutes {
-  const { client, writer } = layout;
-  const clientRoute = new PathBuilder()
-    .lineTo(client.x, client.y)
-    .lineTo(client.x, writer.y)
-    .toRoute();
-  return { wires: buildWireRoutes(layout), client: clientRoute };
+  const wires = buildWireRoutes(layout);
+  const routesIn = (az: Az) => buildInstanceRoutes(layout, az, wires);
+  return { wires, instances: { A: routesIn('A'), B: routesIn('B'), C: routesIn('C') } };
 }
 
 /**

@@ -7,6 +7,7 @@ import type { Pen } from '../drawing/pen.ts';
 import type { Lsn } from '../drawing/view-types.ts';
 import { canvasFonts, createCanvasFont } from '../theme/fonts.ts';
 import type { LandingLayout } from './layout.ts';
+import { MIN_LABELED_CARD_PX } from './zone-layout.ts';
 
 /** The data shown on a storage node's card. */
 export interface NodeCard {
@@ -39,7 +40,7 @@ export interface NodeCardLabel {
 const hasRecord = ({ scl, ahead }: SegmentView, lsn: Lsn): boolean =>
   lsn <= scl || ahead.some(({ first, last }) => lsn >= first && lsn <= last);
 
-const cardPadding = ({ w, h }: Rect): number => (w < 110 ? 10 : h < 60 ? 8 : h < 90 ? 11 : 14);
+const cardPadding = ({ w, h }: Rect): number => (h < 62 ? 7 : w < 110 ? 10 : h < 90 ? 11 : 14);
 
 /** Returns the bounds of the log within a card. */
 export function cardLogRect(card: Rect): Rect {
@@ -128,18 +129,32 @@ export function drawCardFrame(pen: Pen, box: Rect, up: boolean, hatch: number, a
   if (hatch > 0) pen.hatch('down', box, 10, colors.fail, hatch);
 }
 
+const OUTSIDE_LABEL_SIZE = { w: 104, h: 16 };
+
 /**
- * Positions the label between the name and the log. If the card is too short for a third line, the
- * label goes outside it, away from the hexagon.
+ * Returns where the label goes if the card is too short for a third line: away from the hexagon,
+ * or above or below the card if the screen ends there. Returns null if the label fits inside.
  */
-function labelPosition(box: Rect, { narrow, center, widthPx }: LandingLayout) {
-  const [x, y] = [box.x + cardPadding(box), box.y + box.h / 2 + 4];
-  const maxWidth = box.w - 2 * cardPadding(box) + 4;
-  if (box.h >= 72) return { x, y, maxWidth, align: 'left' } as const;
-  if (narrow) return { x, y: box.y - 5, maxWidth, align: 'left' } as const;
-  return box.x < center.x
-    ? ({ x: box.x - 6, y, maxWidth: box.x - 12, align: 'right' } as const)
-    : ({ x: right(box) + 6, y, maxWidth: widthPx - right(box) - 12, align: 'left' } as const);
+export function outsideLabelRect(box: Rect, layout: LandingLayout): Rect | null {
+  const { narrow, center, widthPx } = layout;
+  if (box.h >= (narrow ? MIN_LABELED_CARD_PX : 72)) return null;
+  const { w, h } = OUTSIDE_LABEL_SIZE;
+  const x = box.x < center.x ? box.x - 6 - w : right(box) + 6;
+  if (x >= 0 && x + w <= widthPx) return { x, y: box.y + (box.h - h) / 2, w, h };
+  return { ...box, y: bottom(box) < center.y ? box.y - h - 1 : bottom(box) + 1, h };
+}
+
+function labelPosition(box: Rect, layout: LandingLayout) {
+  const outside = outsideLabelRect(box, layout);
+  if (!outside) {
+    const pad = cardPadding(box);
+    const y = box.y + Math.max(pad + 26, box.h / 2 + 4);
+    return { x: box.x + pad, y, maxWidth: box.w - 2 * pad + 4, align: 'left' } as const;
+  }
+  const line = { y: outside.y + 12, maxWidth: outside.w };
+  return outside.x < box.x
+    ? ({ ...line, x: right(outside), align: 'right' } as const)
+    : ({ ...line, x: outside.x, align: 'left' } as const);
 }
 
 function drawLabel(pen: Pen, { label, acked }: NodeCard, box: Rect, layout: LandingLayout): void {

@@ -1,5 +1,5 @@
 import type { PageReadLifecycle } from '../../../analysis/history/page-read-lifecycle.ts';
-import type { Point, Rect } from '../drawing/display-list.ts';
+import type { Rect } from '../drawing/display-list.ts';
 import { bottom, clamp, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Lsn, RebuildRow } from '../drawing/view-types.ts';
@@ -26,10 +26,10 @@ const overlapArea = (a: Rect, b: Rect): number =>
   Math.max(0, Math.min(bottom(a), bottom(b)) - Math.max(a.y, b.y));
 
 /** Returns the areas that a page should avoid covering. */
-function obstacles({ cards, center, r, client, writer, zones }: LandingLayout): readonly Rect[] {
-  const labelBox = ({ x, y }: Point): Rect => ({ x: x - 60, y: y - 12, w: 120, h: 24 });
+function obstacles({ cards, center, r, seats, zones }: LandingLayout): readonly Rect[] {
+  const instances = Object.values(seats).flatMap(({ box, clientRow }) => [box, clientRow]);
   const quorum = { x: center.x - r, y: center.y - r, w: 2 * r, h: 2 * r };
-  return [...cards, quorum, writer, labelBox(client), ...zones.map(({ box }) => box)];
+  return [...cards, quorum, ...instances, ...zones.map(({ box }) => box)];
 }
 
 /**

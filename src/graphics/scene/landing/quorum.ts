@@ -1,6 +1,6 @@
 import type { QuorumMeterView } from '../../../sim/aurora/view/view.ts';
 import { plural } from '../../../text/format.ts';
-import type { PaintStyle } from '../drawing/display-list.ts';
+import type { PaintStyle, Point } from '../drawing/display-list.ts';
 import { clamp } from '../drawing/geometry.ts';
 import { hexagonPath, sectorCenter, sectorPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -55,6 +55,38 @@ const unitFace = (r: number): CanvasFontName =>
 
 const holeRatio = (r: number): number => (r < 64 ? 0.66 : r < 120 ? 0.54 : 0.5);
 
+function drawSector(
+  pen: Pen,
+  { slot, name, state, acked }: QuorumSlot,
+  { x, y }: Point,
+  shape: Parameters<typeof sectorPath>[1],
+  hasName: boolean,
+): void {
+  const { colors } = pen;
+  // A node that failed after acknowledging keeps its fill, under the hatching and a heavier edge.
+  const kept = acked && state === 'down' && { fill: colors.ack, width: 3.5 };
+  const style = { ...slotStyle(state, colors), ...kept };
+  pen.path('sector', 'sector', sectorPath(slot, shape), [x, y, 1], style);
+  if (state === 'down') {
+    const hatch = kept
+      ? { stroke: colors.onAck, width: 1.5 }
+      : { stroke: colors.failStroke, width: 1 };
+    pen.path('hatch', 'state', sectorHatchPath(slot, shape, 7), [x, y, 1], hatch, 0.4);
+  }
+  if (!hasName) return;
+  const at = sectorCenter(slot, shape);
+  const fill = slotLabelColor(kept ? 'acked' : state, colors);
+  pen.text('name', name, x + at.x, y + at.y + 5, { face: 'name', fill, align: 'center' });
+}
+
+/** Returns the alternative wordings under a count that is not a write quorum, longest first. */
+function countLabels({ acked, needed, countsNodes, countsReplies }: Omit<AckTally, 'slots'>) {
+  if (countsReplies) return [plural(acked, 'reply', 'replies')];
+  return countsNodes
+    ? [`${plural(acked, 'node')} up`, 'up']
+    : [`of ${needed} acks`, `of ${needed}`];
+}
+
 /**
  * Draws the quorum hexagon, with one sector facing each storage node and the ack count in the
  * center.
@@ -63,8 +95,9 @@ export function drawQuorumHexagon(
   pen: Pen,
   layout: LandingLayout,
   slots: readonly QuorumSlot[],
-  { acked, needed, durable, countsNodes }: Omit<AckTally, 'slots'>,
+  tally: Omit<AckTally, 'slots'>,
 ): void {
+  const { acked, durable } = tally;
   const { colors } = pen;
   const { center, r } = layout;
   const { x, y } = center;
@@ -80,33 +113,10 @@ export function drawQuorumHexagon(
     stroke: durable ? colors.ackStroke : colors.lineStrong,
     width: durable ? 4 : 1.25,
   });
-  for (const { slot, name, state, acked: isCounted } of slots) {
-    pen.withOwner(`seat:${slot}`, 1, () => {
-      // A node that failed after acknowledging keeps its fill, under the hatching and dashed edge.
-      const style = { ...slotStyle(state, colors), ...(isCounted && { fill: colors.ack }) };
-      pen.path('sector', 'sector', sectorPath(slot, shape), [x, y, 1], style);
-      if (state === 'down') {
-        const strokes = sectorHatchPath(slot, shape, 7);
-        pen.path(
-          'hatch',
-          'state',
-          strokes,
-          [x, y, 1],
-          { stroke: isCounted ? colors.onAck : colors.failStroke, width: 1 },
-          0.4,
-        );
-      }
-      if (small) return;
-      const at = sectorCenter(slot, shape);
-      const fill = slotLabelColor(isCounted ? 'acked' : state, colors);
-      pen.text('name', name, x + at.x, y + at.y + 5, { face: 'name', fill, align: 'center' });
-    });
-  }
+  for (const slot of slots)
+    pen.withOwner(`seat:${slot.slot}`, 1, () => drawSector(pen, slot, center, shape, !small));
   const isRead = slots.some(({ state }) => state === 'read');
-  const countLabels = countsNodes
-    ? [`${plural(acked, 'node')} up`, 'up']
-    : [`of ${needed} acks`, `of ${needed}`];
-  const pending = isRead ? ['node read', 'read'] : countLabels;
+  const pending = isRead ? ['node read', 'read'] : countLabels(tally);
   const face = unitFace(r);
   const unit = durable
     ? 'durable'

@@ -1,10 +1,13 @@
 import { pointRadial } from 'd3-shape';
 import type { WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
-import { bottom, clamp, overlaps, right } from '../drawing/geometry.ts';
+import { bottom, overlaps, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
+import { placeComponents } from './components.ts';
 import { flightPosition, type LandingRoutes, routeForFlight, visibleFlights } from './flights.ts';
+import { clearsHexagon } from './free-space.ts';
+import { clientInstance } from './instances.ts';
 import type { LandingDisplayOptions, LandingMoment } from './landing-moment.ts';
 import type { LandingLayout } from './layout.ts';
 
@@ -17,11 +20,8 @@ export const formatWriteLsnRange = ({ records, commitLsn }: WriteLifecycle): str
   [...new Set([records[0] ?? commitLsn, commitLsn])].join('–');
 
 function isFree(box: Rect, layout: LandingLayout, occupied: readonly Rect[]): boolean {
-  const { center, r, widthPx } = layout;
-  const dx = clamp(center.x, box.x, right(box)) - center.x;
-  const dy = clamp(center.y, box.y, bottom(box)) - center.y;
-  const isOnScreen = box.x >= 0 && right(box) <= widthPx;
-  return isOnScreen && Math.hypot(dx, dy) > r && !occupied.some((each) => overlaps(each, box));
+  const isOnScreen = box.x >= 0 && right(box) <= layout.widthPx;
+  return isOnScreen && clearsHexagon(box, layout) && !occupied.some((each) => overlaps(each, box));
 }
 
 /**
@@ -71,9 +71,13 @@ export function drawMessageTags(
   const { write, stepping } = moment;
   const { colors } = pen;
   const face = createCanvasFont('ui', layout.narrow ? 12 : 14, 600);
-  const { cards, writer, zones, client, widthPx } = layout;
-  const clientRow = { x: 0, y: 0, w: widthPx, h: client.y + 12 };
-  const occupied = [...obstacles, ...cards, writer, clientRow, ...zones.map(({ box }) => box)];
+  const { seats, widthPx } = layout;
+  const occupied = [
+    ...obstacles,
+    ...placeComponents(moment, hosts, layout).map(({ box }) => box),
+    { x: 0, y: 0, w: widthPx, h: bottom(seats.A.clientRow) },
+    seats[clientInstance(moment)?.az ?? 'A'].clientRow,
+  ];
   const redo =
     stepping && write?.stages.length === 2 ? `LSN ${formatWriteLsnRange(write)}` : 'redo record';
   const tags = [
@@ -86,7 +90,7 @@ export function drawMessageTags(
       .filter((flight) => flight.kind === kind && flight.lost === null)
       .sort((a, b) => a.sentUs - b.sentUs || b.dueUs - a.dueUs);
     for (const flight of flights) {
-      const route = routeForFlight(flight, hosts, routes, layout);
+      const route = routeForFlight(flight, moment, hosts, routes, layout);
       const box = route && placeTag(flightPosition(route, flight, shownUs), layout, occupied, w, h);
       if (!box) continue;
       occupied.push(box);

@@ -1,5 +1,13 @@
-import type { Point, Rect } from '../drawing/display-list.ts';
-import { center as middle, pointBetween, polar } from '../drawing/geometry.ts';
+import type { Az } from '../../../sim/aurora/volume/topology.ts';
+import type { Point } from '../drawing/display-list.ts';
+import {
+  bottom,
+  clamp,
+  center as middle,
+  pointBetween,
+  polar,
+  right,
+} from '../drawing/geometry.ts';
 import { PathBuilder, type Route } from '../messages/route.ts';
 import type { LandingLayout } from './layout.ts';
 
@@ -8,22 +16,6 @@ const SECTOR_ANGLES = [330, 270, 210, 150, 90, 30] as const;
 const APOTHEM = Math.cos(Math.PI / 6);
 /** The gap between the hexagon and the start of a wire. */
 const GAP_PX = 10;
-/**
- * How far a wire's control point lies in the direction that its sector faces, as a fraction of the
- * distance to the card.
- */
-const BEND_RATIO = 0.55;
-
-/** Returns the point where the line from `from` to the card's center crosses the card's edge. */
-function edgeIntersection(card: Rect, from: Point): Point {
-  const to = middle(card);
-  const [dx, dy] = [from.x - to.x, from.y - to.y];
-  const fraction = Math.min(
-    dx === 0 ? 1 : card.w / 2 / Math.abs(dx),
-    dy === 0 ? 1 : card.h / 2 / Math.abs(dy),
-  );
-  return pointBetween(to, from, fraction);
-}
 
 /**
  * Returns a quadratic Bézier route. `PathBuilder` draws only cubic curves, so the quadratic control
@@ -37,21 +29,65 @@ function quadraticRoute(from: Point, control: Point, to: Point): Route {
     .toRoute();
 }
 
-/** Builds the route from the hexagon to each node card, in slot order. */
-export function buildWireRoutes({ cards, center, r }: LandingLayout): readonly Route[] {
+/** Builds the route from the hexagon to each node card, in slot order, clear of the instances. */
+export function buildWireRoutes({ cards, center, r, seats }: LandingLayout): readonly Route[] {
   return cards.map((card, k) => {
-    const facing = SECTOR_ANGLES[k] ?? 0;
-    const from = polar(facing, r * APOTHEM + GAP_PX, center);
-    const to = middle(card);
-    const distanceTo = ({ x, y }: Point): number => Math.hypot(x - from.x, y - from.y);
-    // On a phone, the card is so close that the control point would otherwise fall inside it.
-    const bend = Math.min(
-      distanceTo(to) * BEND_RATIO,
-      distanceTo(edgeIntersection(card, from)) * 0.9,
-    );
-    const control = polar(facing, bend, from);
-    return quadraticRoute(from, control, edgeIntersection(card, control));
+    const from = polar(SECTOR_ANGLES[k] ?? 0, r * APOTHEM + GAP_PX, center);
+    const innerX = clamp(center.x, card.x, right(card));
+    if (card.y > center.y) {
+      const to = { x: innerX + (middle(card).x - innerX) / 2, y: card.y };
+      const y = Math.min((from.y + to.y) / 2, seats.B.box.y - 2 * GAP_PX);
+      return quadraticRoute(from, { x: innerX, y: Math.max(from.y, y) }, to);
+    }
+    const y = clamp(bottom(seats.A.box) + GAP_PX, middle(card).y, bottom(card) - GAP_PX);
+    const to = { x: innerX, y };
+    return quadraticRoute(from, { x: pointBetween(from, to, 0.3).x, y }, to);
   });
+}
+
+/** The direction of the hexagon's corner that an AZ's instance is linked to. */
+const stemDegrees = (az: Az): number => (az === 'B' ? 180 : 0);
+
+/** Returns the ends of the link from an AZ's instance to the hexagon. */
+export function stemEnds({ seats, center, r }: LandingLayout, az: Az): readonly [Point, Point] {
+  const { box } = seats[az];
+  const corner = polar(stemDegrees(az), r, center);
+  const x = clamp(corner.x, box.x + box.h / 2, right(box) - box.h / 2);
+  return [{ x, y: clamp(corner.y, box.y, bottom(box)) }, corner];
+}
+
+/** Returns the ends of the link from the client to an AZ's instance. */
+export function clientWireEnds({ seats }: LandingLayout, az: Az): readonly [Point, Point] {
+  const { box, client } = seats[az];
+  return [client, { x: client.x, y: clamp(client.y, box.y, bottom(box)) }];
+}
+
+/** The routes that the messages of one AZ's instance travel along. */
+export interface InstanceRoutes {
+  readonly fromClient: Route;
+  /** Along the instance's link, around the hexagon and out along each wire, in slot order. */
+  readonly toNodes: readonly Route[];
+}
+
+const pathThrough = (points: readonly Point[]): PathBuilder =>
+  points.reduce((path, { x, y }) => path.lineTo(x, y), new PathBuilder());
+
+export function buildInstanceRoutes(
+  layout: LandingLayout,
+  az: Az,
+  wires: readonly Route[],
+): InstanceRoutes {
+  const start = stemDegrees(az);
+  const toNodes = wires.map(({ samples }, k) => {
+    const turn = (((SECTOR_ANGLES[k] ?? 0) - start + 540) % 360) - 180;
+    const corners = Array.from({ length: Math.ceil(Math.abs(turn) / 60) }, (_, i) =>
+      polar(start + 60 * i * Math.sign(turn), layout.r + GAP_PX / APOTHEM, layout.center),
+    );
+    const path = pathThrough([stemEnds(layout, az)[0], ...corners]);
+    path.points.push(...samples);
+    return path.toRoute();
+  });
+  return { fromClient: pathThrough(clientWireEnds(layout, az)).toRoute(), toNodes };
 }
 
 /** Returns a route between two storage nodes that curves around the hexagon. */

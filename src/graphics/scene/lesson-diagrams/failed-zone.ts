@@ -1,17 +1,18 @@
+import type { Az } from '../../../sim/aurora/volume/topology.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { diagonalIntersections } from '../drawing/sector-hatch.ts';
-import type { LandingLayout, ZoneLabel } from '../landing/layout.ts';
+import type { LandingLayout } from '../landing/layout.ts';
 import { zonePolygon } from '../landing/zones.ts';
 
 const HATCH_PITCH_PX = 17;
 
 /** Draws an AZ that is down: its wedge is darkened, and hatched below the client's row. */
-export function drawFailedZone(pen: Pen, layout: LandingLayout, az: ZoneLabel['az']): void {
+export function drawFailedZone(pen: Pen, layout: LandingLayout, az: Az): void {
   const { colors } = pen;
-  const { center, client, narrow, widthPx, heightPx } = layout;
-  const wedge = zonePolygon(az, narrow);
+  const { center, seats, widthPx, heightPx } = layout;
+  const wedge = zonePolygon(az, layout);
   const outline = wedge.flatMap(({ x, y }) => [center.x + x, center.y + y]);
-  const top = client.y + 22 - center.y;
+  const top = seats.A.client.y + 22 - center.y;
   const strokes: number[] = [];
   const reach = widthPx + heightPx;
   for (let at = -reach; at <= reach; at += HATCH_PITCH_PX) {

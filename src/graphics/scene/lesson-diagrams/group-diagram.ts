@@ -13,15 +13,11 @@ import type {
   GroupView,
   InstanceView,
 } from '../../../sim/aurora/view/view.ts';
-import {
-  currentWriter,
-  findRecoveringInstance,
-  isDownOrDestroyed,
-  isNodeReachable,
-} from '../../../status/components/nodes.ts';
+import { isDownOrDestroyed, isNodeReachable } from '../../../status/components/nodes.ts';
 import type { DisplayItem, Rect } from '../drawing/display-list.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { type DirectedRoute, drawFlight } from '../landing/flights.ts';
+import { volumeOwner } from '../landing/instances.ts';
 import type { LandingDisplayOptions } from '../landing/landing-moment.ts';
 import { drawZones } from '../landing/zones.ts';
 import type { Route } from '../messages/route.ts';
@@ -49,13 +45,6 @@ export interface GroupDiagramLayout {
   readonly wires: readonly Route[];
   readonly clientsY: number;
 }
-
-/**
- * Returns the instance that owns the volume: the instance that is recovering it, if there is one,
- * or else the current writer.
- */
-const volumeOwner = (view: ClusterView): InstanceView | undefined =>
-  findRecoveringInstance(view) ?? currentWriter(view);
 
 /** The hexagon's vertical center and radius, in design coordinates. */
 interface HexagonDesign {
@@ -118,7 +107,7 @@ export function drawZoneBackground(
   { hexagon }: GroupDiagramLayout,
   { narrow }: QuestionViewport,
 ): void {
-  drawZones(pen, { center: hexagon, narrow, zones: [], short: true });
+  drawZones(pen, { center: hexagon, narrow });
 }
 
 function drawClients(

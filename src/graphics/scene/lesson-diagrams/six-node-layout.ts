@@ -1,64 +1,57 @@
-import type { Rect } from '../drawing/display-list.ts';
-import { appendMirrored, type LandingLayout, layoutFromGeometry } from '../landing/layout.ts';
+import { clamp } from '../drawing/geometry.ts';
+import {
+  appendMirrored,
+  type LandingGeometry,
+  type LandingLayout,
+  LOWER_GAP_PX,
+  layoutFromGeometry,
+  UPPER_GAP_PX,
+} from '../landing/layout.ts';
+import { ROW_PX } from '../landing/zone-layout.ts';
 import type { QuestionViewport } from './question-viewport.ts';
-import { hexagonRect } from './segments.ts';
-
-/** The centers of the three left-hand node cards, relative to the hexagon's center. */
-const WIDE_CARD_OFFSETS = [
-  [-300, -170],
-  [-484, 0],
-  [-224, 200],
-] as const;
-const PHONE_CARD_OFFSETS = [
-  [-137, -130],
-  [-139, 0],
-  [-92, 146],
-] as const;
 
 /**
  * In a short window, the cards spread horizontally by up to this multiple of the picture's scale.
  */
 const MAX_SPREAD_RATIO = 1.3;
 
-/**
- * Lays out the six storage nodes as on the landing page, but higher up to leave space for the
- * lesson's caption.
- */
-export function layoutSixNodes(viewport: QuestionViewport): LandingLayout {
-  const { narrow, scale, toScreen, widthPx, heightPx, captionY } = viewport;
-  const scaleX = narrow ? scale : Math.min(widthPx / 1_440, MAX_SPREAD_RATIO * scale);
-  const cardOffsets = (narrow ? PHONE_CARD_OFFSETS : WIDE_CARD_OFFSETS).map(
-    ([x, y]) => [x * scaleX, y * scale] as const,
-  );
-  const shape = {
-    cards: appendMirrored(cardOffsets),
-    cardSize: narrow
-      ? ([96 * scale, 66 * scale] as const)
-      : ([164 * scaleX, Math.max(62, 86 * scale)] as const),
-    r: (narrow ? 78 : 124) * scale,
-    centerY: toScreen(0, narrow ? 276 : 350).y,
-    clientY: toScreen(0, narrow ? 86 : 92).y,
-    captionY,
-  };
-  return layoutFromGeometry(shape, { widthPx, heightPx, narrow, short: false });
+type Shape = Pick<LandingGeometry, 'cards' | 'cardSize' | 'r'>;
+
+function phoneShape(widthPx: number, scale: number): Shape {
+  const scaleX = Math.min(widthPx / 390, MAX_SPREAD_RATIO);
+  const h = Math.max(36, 66 * scale);
+  const cards = appendMirrored([
+    [-139 * scaleX, -h - Math.max(ROW_PX + 1, 30 * scale)],
+    [-139 * scaleX, 0],
+    [-131 * scaleX, 146 * scale],
+  ]);
+  return { cards, cardSize: [96 * scaleX, h], r: 78 * scale };
+}
+
+function wideShape(widthPx: number, scale: number): Shape {
+  const scaleX = Math.min(widthPx / 1_440, MAX_SPREAD_RATIO * scale);
+  const [w, h] = [Math.max(96, 164 * scaleX), Math.max(clamp(110 * scale, 40, 62), 86 * scale)];
+  const upperX = Math.max(396 * scaleX, UPPER_GAP_PX + 44 + w / 2);
+  const cards = appendMirrored([
+    [-upperX, -Math.max(160 * scale, h + ROW_PX + 1)],
+    [-Math.max(484 * scaleX, upperX), 0],
+    [-Math.max(200 * scaleX, LOWER_GAP_PX + w / 2), 212 * scale],
+  ]);
+  return { cards, cardSize: [w, h], r: 124 * scale };
 }
 
 /**
- * Returns the bounds of the writer, the group and the nodes, for animating transitions between
- * diagrams. `hosts` must be in slot order.
+ * Lays out the six storage nodes as on the landing page, but higher up to leave space for the
+ * lesson's caption. A lower `clientY` shrinks the picture from the top.
  */
-export function sixNodeBoxes(
-  { cards, center, r, writer: writerBox }: LandingLayout,
-  hosts: readonly string[],
-  writer: string | undefined,
-): Readonly<Record<string, Rect>> {
-  const hostBoxes = cards.flatMap((card, i) => {
-    const host = hosts[i];
-    return host ? [[host, card] as const] : [];
-  });
-  return {
-    ...(writer ? { [writer]: writerBox } : {}),
-    group: hexagonRect({ ...center, r }),
-    ...Object.fromEntries(hostBoxes),
-  };
+export function layoutSixNodes(viewport: QuestionViewport, clientY?: number): LandingLayout {
+  const { narrow, toScreen, widthPx, heightPx, captionY } = viewport;
+  const [top, middle, end] = narrow ? [86, 276, 455] : [92, 350, 605];
+  const topY = clientY ?? toScreen(0, top).y;
+  const scale = (toScreen(0, end).y - topY) / (end - top);
+  const shape = (narrow ? phoneShape : wideShape)(widthPx, scale);
+  return layoutFromGeometry(
+    { ...shape, centerY: topY + (middle - top) * scale, clientY: topY, captionY },
+    { widthPx, heightPx, narrow, short: false },
+  );
 }

@@ -168,7 +168,7 @@ export const createRepairRenderer = (measure: MeasureText): QuestionRenderer =>
     layout: layoutRepair,
     drawGround: (pen, { oldSet, newSet }, { narrow, widthPx: w, heightPx: h }) => {
       if (newSet) pen.rect('area', 'band', { x: 0, y: 0, w, h }, 0, { fill: pen.colors.band });
-      else drawZones(pen, { center: oldSet, narrow, zones: [], short: true });
+      else drawZones(pen, { center: oldSet, narrow });
     },
     drawActors: (pen, layout, moment, viewport) => {
       const { ribbon, scale } = layout;

@@ -1,7 +1,6 @@
 import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import { polar } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { drawZones } from '../../../graphics/scene/landing/zones.ts';
 import {
   drawGroupDiagram,
   drawGroupFlights,
@@ -185,15 +184,12 @@ function describePicture(moment: QuestionMoment): string {
 
 /**
  * Creates the renderer for this question. During the partition it splits the protection group in
- * two, and shows which segments hold the new row.
+ * two, and shows which segments hold the new row. It draws no AZs, because it arranges the
+ * instances by their side of the partition.
  */
 export const createQuorumOfThreeRenderer = (measure: MeasureText): QuestionRenderer =>
   createLayeredRenderer(measure, {
     layout: layoutPartition,
-    drawGround: (pen, { intact }, { narrow, toScreen }) => {
-      const center = intact?.hexagon ?? toScreen(narrow ? 195 : 720, narrow ? 322 : 424);
-      drawZones(pen, { center, narrow, zones: [], short: true });
-    },
     drawActors,
     drawFront: (pen, { intact, halves }, { view, group }, display) => {
       for (const each of intact ? [intact] : halves)

@@ -155,12 +155,10 @@ function findWronglyHatched(
     if (!findNode(moment, id) || isNodeStarting(moment, id)) return false;
     // In the single-node picture, the hatching covers the node's frame and has no owner id.
     const isFrame = items.some((item) => item.id === `${id}.frame`);
-    // In the six-node picture, a failed writer is labeled "down" instead of hatched.
-    const isLabeledDown = /^[WR]/.test(id) && findText(items, /^writer-detail$/) === 'down';
     const isHatched = items.some(
       (item) => (item.of ? item.of === id : isFrame) && /(?:^|\.)(?:hatch|down)$/.test(item.id),
     );
-    return (isHatched || isLabeledDown) !== isNodeDown(moment, id);
+    return isHatched !== isNodeDown(moment, id);
   });
 }
 

@@ -1,0 +1,34 @@
+import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
+import { AZS, isReplicaId } from '../../../sim/aurora/volume/topology.ts';
+import {
+  currentWriter,
+  findInstanceView,
+  findRecoveringInstance,
+  isDownOrDestroyed,
+} from '../../../status/components/nodes.ts';
+import type { LandingMoment } from './landing-moment.ts';
+
+type Moment = Pick<LandingMoment, 'view' | 'page'>;
+
+/** Returns the instance that is recovering the volume, or else the current writer. */
+export const volumeOwner = (view: ClusterView): InstanceView | undefined =>
+  findRecoveringInstance(view) ?? currentWriter(view);
+
+/** Returns the instance that the client is drawn with: the one reading the page, or the writer. */
+export const clientInstance = ({ view, page }: Moment): InstanceView | undefined =>
+  page ? findInstanceView(view, page.instance) : volumeOwner(view);
+
+/** Returns the instances drawn at full size, one per AZ at most. The client's has priority. */
+export function seatedInstances(moment: Moment): readonly InstanceView[] {
+  const byPriority = [clientInstance(moment), volumeOwner(moment.view), ...moment.view.instances];
+  return AZS.flatMap((az) => byPriority.find((instance) => instance?.az === az) ?? []);
+}
+
+export function instanceRole(view: ClusterView, instance: InstanceView) {
+  const { id, role, isNew } = instance;
+  if (id === volumeOwner(view)?.id) return 'Writer';
+  if (isReplicaId(id)) return role === 'replica' ? 'Read replica' : 'Old writer';
+  if (isNew) return 'New writer';
+  // A failover makes the old writer a replica at once, but it acts as one only after a restart.
+  return role === 'replica' && !isDownOrDestroyed(instance) ? 'Read replica' : 'Old writer';
+}

@@ -1,0 +1,163 @@
+import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
+import { classifyWriter } from '../../status/cluster/classify.ts';
+import { findFailoverTarget } from '../../status/cluster/failover-target.ts';
+import {
+  currentWriter,
+  isComingOnline,
+  isDownOrDestroyed,
+  isNodeReachable,
+  isNodeRestarting,
+  isUp,
+  nodeStatus,
+  runningReplicas,
+} from '../../status/components/nodes.ts';
+import { findOutageZone } from '../../status/components/zones.ts';
+import { capitalize, spellNumber } from '../../text/format.ts';
+import {
+  type CaptionContext,
+  clickVerb,
+  type LandingCaption,
+  makeCaption,
+  nodesLeftText,
+  restartPrompt,
+} from './caption-parts.ts';
+
+/** Prompts the user to repair an instance, or its AZ if the instance cannot start without it. */
+function repairPrompt(context: CaptionContext, instance: InstanceView, name: string): string {
+  const outage = findOutageZone(context.view, instance.id);
+  const verb = isUp(instance) ? 'reconnect' : 'restart';
+  return `${clickVerb(context)} ${outage ? `AZ ${outage}` : name} to ${verb} it.`;
+}
+
+/**
+ * Returns the caption for a writer that is down or partitioned, when no instance has started
+ * recovery yet.
+ */
+function writerUnavailableCaption(
+  context: CaptionContext,
+  writer: InstanceView,
+  failoverTarget: InstanceView | undefined,
+): LandingCaption {
+  const outage = findOutageZone(context.view, writer.id);
+  const down = outage
+    ? `Availability Zone ${outage} is down, and the writer was in it.`
+    : 'The writer is down. Storage still has the data.';
+  const headline = isUp(writer) ? 'The writer is running, but partitioned.' : down;
+  if (failoverTarget) {
+    const { id, az } = failoverTarget;
+    const failover = outage
+      ? `An instance runs in one AZ, but its storage spans three. Failover will promote ${id} in AZ ${az}.`
+      : 'Failover to a read replica begins once the writer has missed enough heartbeats.';
+    const detail = isNodeRestarting(failoverTarget)
+      ? `${id} is starting and will become the writer.`
+      : failover;
+    return makeCaption('writer-away', headline, detail);
+  }
+  const prompt = repairPrompt(context, writer, 'the writer');
+  return makeCaption('writer-away', headline, 'No read replica is available for failover.', prompt);
+}
+
+/**
+ * Returns the caption for a writer outage, restart or failover, or null if the writer is reachable.
+ */
+export function writerCaption(context: CaptionContext): LandingCaption | null {
+  const { view, quorumStatus } = context;
+  const writer = currentWriter(view);
+  // While the old writer is reachable, the caption describes storage, even if another instance is
+  // recovering.
+  if (!writer || isNodeReachable(writer)) return null;
+  const { state, instance } = classifyWriter(view);
+  const failoverTarget = findFailoverTarget(view);
+  if ((state === 'recovering' || failoverTarget) && !quorumStatus.writesOk) {
+    const { reachable, readQuorum, writeQuorum, copies } = quorumStatus;
+    const outage = findOutageZone(view, writer.id);
+    const subject = outage ? `The writer was in AZ ${outage}. A new one` : 'It';
+    return makeCaption(
+      'recovery-blocked',
+      `${nodesLeftText(reachable)}: a new writer cannot start.`,
+      `${subject} needs a read quorum (${readQuorum} of ${copies}) to recover, and a write quorum (${writeQuorum} of ${copies}) to resume.`,
+      restartPrompt(context),
+    );
+  }
+  const recoveryText = 'It asks a read quorum of storage nodes which redo records are durable.';
+  if (state === 'unavailable') return writerUnavailableCaption(context, writer, failoverTarget);
+  return instance === writer
+    ? makeCaption('writer-restarting', 'The writer is restarting.', recoveryText)
+    : makeCaption('promoting', `Failover: ${instance.id} is being promoted.`, recoveryText);
+}
+
+/** Returns the caption for a recovery that lost an acknowledged commit. */
+export const lostCommitCaption = ({ view }: CaptionContext): LandingCaption =>
+  makeCaption(
+    'commit-lost',
+    `${currentWriter(view)?.id} recovered, but a committed write is lost.`,
+    'None of the storage nodes in its read quorum had that write.',
+  );
+
+/**
+ * Returns the caption for a completed failover, or null if the original writer (W) is still the
+ * writer.
+ */
+export function failoverCaption(context: CaptionContext): LandingCaption | null {
+  const { view } = context;
+  const writer = currentWriter(view)?.id;
+  if (writer === 'W') return null;
+  const down = unreachableReplicas(view).find(isDownOrDestroyed);
+  return makeCaption(
+    'promoted',
+    `${writer} is now the writer. No commit was lost.`,
+    'A failover copies no data, because all instances share the same storage.',
+    down && `Restart ${down.id} as a read replica.`,
+  );
+}
+
+/**
+ * Returns the replica that the latest intervention acted on, if it is unreachable. After a failover,
+ * a failed replica may have been the writer, so only one that is starting counts.
+ */
+export function findLastAffectedReplica({
+  view,
+  interventions,
+}: CaptionContext): InstanceView | undefined {
+  const act = interventions.at(-1)?.act;
+  const replica = unreachableReplicas(view).find(
+    ({ id }) => act && 'target' in act && act.target === id,
+  );
+  return replica && (currentWriter(view)?.id === 'W' || isComingOnline(replica))
+    ? replica
+    : undefined;
+}
+
+export const unreachableReplicas = (view: ClusterView): readonly InstanceView[] =>
+  view.instances.filter((each) => each.role === 'replica' && !isNodeReachable(each));
+
+/** Returns the caption for an unreachable replica. The caller checks that writes continue. */
+export function replicaCaption(context: CaptionContext, replica: InstanceView): LandingCaption {
+  const { view } = context;
+  const headline = `Read replica ${replica.id} is ${nodeStatus(replica).label}: writes continue.`;
+  if (isComingOnline(replica))
+    return makeCaption(
+      'replica-away',
+      headline,
+      'It copies no data, because it reads the same storage as the writer.',
+    );
+  const failover = runningReplicas(view).some(isNodeReachable)
+    ? 'and another replica is ready for failover'
+    : 'but no replica is ready for failover now';
+  const detail = `It is not part of the write quorum, ${failover}.`;
+  return makeCaption('replica-away', headline, detail, repairPrompt(context, replica, replica.id));
+}
+
+/** Returns a sentence about the instances that an AZ's outage took down, or null if it had none. */
+export function zoneInstancesText(view: ClusterView, az: string): string | null {
+  const down = view.instances.filter((each) => each.az === az && isDownOrDestroyed(each));
+  const [first] = down;
+  if (!first) return null;
+  const writer = currentWriter(view);
+  if (writer && writer.id !== 'W') return `${writer.id} in AZ ${writer.az} is now the writer.`;
+  const subject =
+    down.length > 1
+      ? `${spellNumber(down.length)} read replicas were`
+      : `read replica ${first.id} was`;
+  return `${capitalize(subject)} also in AZ ${az}.`;
+}

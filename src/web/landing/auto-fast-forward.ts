@@ -10,12 +10,14 @@ import { laggingSegments } from '../../status/components/segment-lag.ts';
  */
 const FAST_FORWARD_RATE_US = 25_000;
 
-const isStorageRecovering = ({ hosts, groups }: ClusterView): boolean =>
-  hosts.some(isNodeRestarting) || groups.some((group) => laggingSegments(group).length > 0);
+const isRecovering = ({ hosts, instances, groups }: ClusterView): boolean =>
+  hosts.some(isNodeRestarting) ||
+  instances.some((each) => each.role === 'replica' && isNodeRestarting(each)) ||
+  groups.some((group) => laggingSegments(group).length > 0);
 
 /**
- * Speeds up playback while a storage node is restarting or catching up, then restores the previous
- * speed.
+ * Speeds up playback while a storage node or replica is restarting, or a segment is catching up,
+ * then restores the previous speed.
  */
 export class AutoFastForward {
   readonly #player: RunPlayer;
@@ -27,7 +29,7 @@ export class AutoFastForward {
 
   update(view: ClusterView): void {
     const player = this.#player;
-    if (player.state() !== 'playing' || !isStorageRecovering(view)) this.stop();
+    if (player.state() !== 'playing' || !isRecovering(view)) this.stop();
     else if (this.#savedRateUs === null && player.rateUs() <= FAST_FORWARD_RATE_US) {
       // A link copied during a fast-forward opens at the fast rate. In that case, restore the
       // default rate afterward.

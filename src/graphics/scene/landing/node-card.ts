@@ -1,7 +1,7 @@
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { NodeStatus } from '../../../status/components/nodes.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, right } from '../drawing/geometry.ts';
+import { bottom, overlaps, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Lsn } from '../drawing/view-types.ts';
@@ -158,7 +158,8 @@ function labelPosition(box: Rect, layout: LandingLayout) {
 }
 
 function drawLabel(pen: Pen, { label, acked }: NodeCard, box: Rect, layout: LandingLayout): void {
-  if (!label) return;
+  const outside = outsideLabelRect(box, layout);
+  if (!label || (outside && layout.cards.some((card) => overlaps(card, outside)))) return;
   const { colors } = pen;
   const size = box.w < 110 || box.h < 90 ? 12 : 14;
   const isName = label.kind === 'name';

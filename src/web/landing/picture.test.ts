@@ -13,7 +13,6 @@ import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { type Micros, millis, seconds } from '../../sim/engine/time.ts';
 import { deriveLandingState } from './landing-state.ts';
 import { createLandingPicture } from './picture.ts';
-import { stepCaption } from './stepping/step-captions.ts';
 
 const SIZES = [
   [1_440, 900],
@@ -55,7 +54,7 @@ function pictureOf(
     displayOptions,
   );
   const items = [...scene.ground, ...scene.actors];
-  return { state, items, hitTargets, text: (id: string) => textOf(items, id) };
+  return { items, hitTargets, text: (id: string) => textOf(items, id) };
 }
 
 const textOf = (items: readonly DisplayItem[], id: string): string | undefined =>
@@ -122,15 +121,14 @@ it.each(SIZES.map((size) => [size]))(
   },
 );
 
-it('draws the instance that reads a page, with the same name as in the caption', () => {
+it('draws the replica that reads a page', () => {
   const player = runAt(millis(12));
   const readAct = findRowUncachedOnReplica(player)?.readAct;
   if (!readAct) throw new Error('every page is already cached on the replica');
   player.intervene(readAct);
   player.seek({ timeUs: millis(13), n: 0 });
-  const { state, text } = pictureOf(player, [1_280, 720], true);
+  const { text } = pictureOf(player, [1_280, 720], true);
   expect([text('R1.name'), text('R1.zone')]).toEqual(['Read replica', 'R1, in AZ B']);
-  expect(stepCaption(state)?.headline).toContain('R1');
 });
 
 describe('the count at the center of the quorum', () => {

@@ -72,9 +72,9 @@ export function drawSpans(pen: Pen, logs: SixLogs, layout: SixLogsLayout): void 
       align: 'center',
     });
   }
-  const legend = ['segment complete LSN (SCL)', 'SCL'].find((text) =>
-    place(rect(nameX, strip.y, pen.measure(text, fonts.label.font) + 22, strip.h)),
-  );
+  const legend = ['segment complete LSN (SCL)', 'SCL']
+    .slice(layout.isBrief ? -1 : 0)
+    .find((text) => place(rect(nameX, strip.y, pen.measure(text, fonts.label.font) + 22, strip.h)));
   if (strip.h === 0 || !legend) return;
   drawSclMark(pen, nameX + 6, y - 9, 8);
   pen.text('legend', legend, nameX + 18, y, { face: fonts.label, fill: colors.muted });

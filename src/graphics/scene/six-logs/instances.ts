@@ -22,7 +22,7 @@ export const instanceTitle = ({ id, role }: LogInstance): string =>
 
 export function drawZoneLabel(
   pen: Pen,
-  { fonts }: SixLogsLayout,
+  { fonts, isBrief }: SixLogsLayout,
   { zone, label }: ZoneLayout,
 ): void {
   const { colors } = pen;
@@ -31,7 +31,7 @@ export function drawZoneLabel(
   const text = pen.pickFittingText(
     [`Availability Zone ${zone.az}`, `AZ ${zone.az}`],
     face,
-    label.w - 28,
+    isBrief ? 0 : label.w - 28,
   );
   const end =
     label.x + 6 + pen.text('label', text, label.x + 6, baselineIn(label, face), { face, fill });

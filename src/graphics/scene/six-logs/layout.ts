@@ -17,6 +17,8 @@ export interface SixLogsViewport extends PictureSize {
   /** Defaults to the bottom of the page's header. */
   readonly top?: number;
   readonly captionY: number;
+  /** True to use the shortest labels at any size, as in a question, which has a word budget. */
+  readonly isBrief?: boolean;
 }
 
 export interface ZoneLayout {
@@ -30,6 +32,7 @@ export interface ZoneLayout {
 /** The positions of the picture's parts. A strip for which there is no space has a height of 0. */
 export interface SixLogsLayout {
   readonly isLarge: boolean;
+  readonly isBrief: boolean;
   readonly fonts: Readonly<Record<'label' | 'strong' | 'name' | 'scl' | 'axis', CanvasFont>>;
   /** The horizontal strips, from top to bottom. */
   readonly client: Rect;
@@ -179,6 +182,7 @@ export function layoutSixLogs(
   return {
     ...strips,
     isLarge,
+    isBrief: viewport.isBrief === true,
     fonts,
     zones: layoutZones(zones, body, sidePx),
     hexagon:

@@ -47,12 +47,12 @@ function drawLog(
   const w = clamp(Math.min(pitch * 0.5, h * 0.5), 4, 14);
   pen.lines('ruler', 'ruler', [logLeft, y, logRight, y], { stroke: colors.ghost, width: 1 });
   pen.lines('complete', 'ruler', [logLeft, y, xOf(scl), y], { stroke: colors.text, width: 2 });
-  const hasWrite = logs.columns.some(({ isInWrite }) => isInWrite);
+  const durableLsn = logs.vdlBeforeCrash ?? 0;
   logs.columns.forEach(({ lsn, isInWrite }, i) => {
     const [state = 'missing', x, name] = [records[i], xOf(lsn), `record-${lsn}`];
     if (state === 'missing') return;
-    // Other records recede to ticks when one write is highlighted.
-    if (state === 'stored' && hasWrite && !isInWrite)
+    // Records that were durable before the crash recede to ticks.
+    if (state === 'stored' && lsn <= durableLsn && !isInWrite)
       pen.lines(name, 'ruler', [x, y - 1, x, y - h / 2], { stroke: colors.tick, width: 1.5 });
     else drawRecord(pen, name, rect(x - w / 2, y - h - 1, w, h), state);
   });
@@ -67,7 +67,7 @@ function drawLog(
 /** Draws a ring if the node replied, and says whether it is down. Only the icon fits on a phone. */
 function drawStatus(
   pen: Pen,
-  { sclRight, fonts, isLarge }: SixLogsLayout,
+  { sclRight, fonts, isLarge, isBrief }: SixLogsLayout,
   { status, isDown, segment }: LogNode,
   box: Rect,
 ): void {
@@ -80,7 +80,7 @@ function drawStatus(
   } else if (status) drawIcon(pen, isDown ? 'cross' : 'hourglass', x, y, 12, colors.failText);
   pen.text(
     'status',
-    status ?? (hasReplied ? 'replied' : ''),
+    status ?? (hasReplied && !isBrief ? 'replied' : ''),
     x + 12,
     baselineIn(box, fonts.strong),
     {

@@ -39,7 +39,9 @@ export function drawVdlMarkers(pen: Pen, logs: SixLogs, layout: SixLogsLayout): 
   const { markers: strip, fonts, body, xOf } = layout;
   const widthOf = ({ text }: Marker): number =>
     pen.measure(text, fonts.strong.font) + fonts.strong.size * 1.5;
-  const candidates = WORDINGS.map((wording) => markersOf(logs, wording));
+  const candidates = WORDINGS.slice(layout.isBrief ? -1 : 0).map((wording) =>
+    markersOf(logs, wording),
+  );
   // Each label must be able to reach its own line.
   const fits = (each: readonly Marker[]): boolean =>
     sum(each, widthOf) <= strip.w &&

@@ -24,7 +24,12 @@ const sectorsOf = ({ zones }: SixLogs): readonly SegmentSector[] =>
     // A segment and its replacement share a slot.
     .filter(({ slot }, i, all) => all.findIndex((each) => each.slot === slot) === i);
 
-function drawBesideLogs(pen: Pen, logs: SixLogs, { fonts }: SixLogsLayout, hexagon: Hexagon): void {
+function drawBesideLogs(
+  pen: Pen,
+  logs: SixLogs,
+  { fonts, isBrief }: SixLogsLayout,
+  hexagon: Hexagon,
+): void {
   const { colors } = pen;
   const { replies, readQuorum, hasReadQuorum, missingWriteQuorum } = logs.recovery;
   const { x, y, r } = hexagon;
@@ -36,7 +41,8 @@ function drawBesideLogs(pen: Pen, logs: SixLogs, { fonts }: SixLogsLayout, hexag
   });
   const line = (name: string, text: string, dy: number, fill: string, face = fonts.strong) =>
     pen.text(name, text, x, y + dy, { face, fill, align: 'center' });
-  line('group', isCaptioned ? 'protection group' : 'replies', -r - 14, colors.muted, fonts.label);
+  if (!isBrief || !isCaptioned)
+    line('group', isCaptioned ? 'protection group' : 'replies', -r - 14, colors.muted, fonts.label);
   line(
     'read-quorum',
     `a read quorum needs ${readQuorum}`,

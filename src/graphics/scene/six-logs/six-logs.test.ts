@@ -76,7 +76,7 @@ it('names its buttons, and draws the recomputed VDL through the last surviving r
       'Kill A1',
       'Restart C1',
       'Kill R1',
-      'Restart the writer',
+      'Restart the old writer',
       'Kill Availability Zone A',
     ]),
   );

@@ -3,7 +3,7 @@
  * its Availability Zone. A triangle marks each SCL, and a diamond ends each mini-transaction.
  * Records beyond a gap are hollow, and annulled records are struck through.
  */
-import type { SixLogs } from '../../../analysis/history/recovery-logs-types.ts';
+import type { LogInstance, SixLogs } from '../../../analysis/history/recovery-logs-types.ts';
 import type { ClickAction } from '../../../scenario/acts/click-action.ts';
 import type { MeasureText, Rect } from '../drawing/display-list.ts';
 import { Pen } from '../drawing/pen.ts';
@@ -23,6 +23,11 @@ function actionVerb({ on, act }: ClickAction): string {
   return act?.op === 'isolate' || act?.op === 'isolate-zone' ? 'Reconnect' : 'Restart';
 }
 
+function instanceName({ id, role }: LogInstance): string {
+  if (id !== 'W') return id;
+  return role === 'writer' || role === 'new writer' ? 'the writer' : 'the old writer';
+}
+
 function hitTargetsOf(
   { zones }: SixLogsLayout,
   actionFor: (id: string) => ClickAction,
@@ -40,8 +45,8 @@ function hitTargetsOf(
   };
   return zones.flatMap(({ zone: { az }, label, cards, rows }) => [
     target('zone', az, `Availability Zone ${az}`, label),
-    ...cards.map(({ instance: { id }, box }) =>
-      target('instance', id, id === 'W' ? 'the writer' : id, box),
+    ...cards.map(({ instance, box }) =>
+      target('instance', instance.id, instanceName(instance), box),
     ),
     ...rows.map(({ node: { id }, box }) => target('node', id, id, box)),
   ]);

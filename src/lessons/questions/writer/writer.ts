@@ -110,29 +110,14 @@ function recoveryCaption({ id }: InstanceView, logs: SixLogs): QuestionCaption {
   };
 }
 
-/** The caption shown after a replica has been promoted to writer. */
-function afterFailoverCaption(
-  { id, epoch }: InstanceView,
-  moment: QuestionMoment,
-): QuestionCaption {
-  const { lostCommitCount, run } = moment;
-  if (lostCommitCount > 0) {
-    return {
-      headline: plural(
-        lostCommitCount,
-        'A committed write was lost.',
-        `${lostCommitCount} committed writes were lost.`,
-      ),
-      detail: `Recovery could not reach any storage node that had ${plural(lostCommitCount, 'it', 'them')}.`,
-    };
-  }
-  if (run.interventions.some(({ act }) => act.op === 'sql' && act.endpoint === id)) {
-    return {
-      headline: `${id} now writes to the same six storage nodes.`,
-      detail: `No data was copied. The nodes now reject writes from any epoch before ${epoch}.`,
-      isAnswered: true,
-    };
-  }
+const lostCommitsCaption = (count: number): QuestionCaption => ({
+  headline: plural(count, 'A committed write was lost.', `${count} committed writes were lost.`),
+  detail: `Recovery could not reach any storage node that had ${plural(count, 'it', 'them')}.`,
+});
+
+/** The caption shown when a promoted replica has opened the volume. */
+function promotedCaption({ id, epoch }: InstanceView, moment: QuestionMoment): QuestionCaption {
+  const { run } = moment;
   const durationUs = failoverDurationUs(moment, id);
   const pauseText =
     durationUs === null
@@ -140,7 +125,7 @@ function afterFailoverCaption(
       : `Writes paused for ${formatCount(Math.round(durationUs / seconds(1)), 'second')}. `;
   return {
     headline: `Failover: ${id} is promoted, and no commit is lost.`,
-    detail: `${pauseText}${id} raised the epoch to ${epoch}, which fences off the old writer. It replays no log.`,
+    detail: `${pauseText}${id} raised the epoch to ${epoch}, fencing the old writer. It replays no log.`,
     action: { label: `Update a row on ${id}`, ...updateRowAction(id, run) },
     isAnswered: true,
   };
@@ -172,10 +157,9 @@ function logsCaption(logs: SixLogs, moment: QuestionMoment): QuestionCaption | n
     };
   }
   if (!isNodeReachable(writer) || !group.writesOk || logs.recovery.vdl === null) return null;
+  if (moment.lostCommitCount > 0) return lostCommitsCaption(moment.lostCommitCount);
   const isPromoted = writer.id.startsWith('R') && writer.id !== logs.oldWriter;
-  return isPromoted || moment.lostCommitCount > 0
-    ? afterFailoverCaption(writer, moment)
-    : recoveredCaption(writer, logs, moment);
+  return isPromoted ? promotedCaption(writer, moment) : recoveredCaption(writer, logs, moment);
 }
 
 function caption(moment: QuestionMoment): QuestionCaption | null {
@@ -190,7 +174,13 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   ) {
     return null;
   }
-  return writer.id === 'W' ? healthyWriterCaption(moment) : afterFailoverCaption(writer, moment);
+  if (moment.lostCommitCount > 0) return lostCommitsCaption(moment.lostCommitCount);
+  if (writer.id === 'W') return healthyWriterCaption(moment);
+  return {
+    headline: `${writer.id} now writes to the same six storage nodes.`,
+    detail: 'No commit was lost, and no data was copied. The nodes reject the old writer’s epoch.',
+    isAnswered: true,
+  };
 }
 
 /** The question "What if the writer crashes?" */

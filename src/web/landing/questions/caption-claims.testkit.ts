@@ -142,7 +142,10 @@ const HEADLINE_CLAIMS: readonly CaptionClaim[] = [
     /^(The writer|\w+) has recovered, and no commit is lost\.$/,
     (m, [, id]) => isWriterActive(m, parseInstanceId(id)) && areAllCommitsPreserved(m),
   ],
-  [/^(\w+) now writes to the same six storage nodes\.$/, (m, [, id = '']) => isWriterActive(m, id)],
+  [
+    /^(\w+) now writes to the same six storage nodes\.$/,
+    (m, [, id = '']) => isWriterActive(m, id) && areAllCommitsPreserved(m),
+  ],
   [/^A committed (?:write|row) was lost\.$/, (m) => !areAllCommitsPreserved(m)],
 
   [

@@ -86,18 +86,12 @@ const PICTURE_CLAIMS: readonly (readonly [
   [/replica lag is ([\d.]+ ms)/, (d, [, lag = '']) => showsLabels(d, lag, 'replica lag')],
   [/^Replica lag grows/, (d) => showsLabels(d, 'replica lag')],
 
-  [/volume complete LSN/, showsRecomputedVdl],
+  [/volume complete LSN|no commit is lost/, showsRecomputedVdl],
   [/(\d+), the new VDL/, (d, [, lsn]) => recomputedVdlOf(d) === lsn],
   [/(?:These|It has) (\d) (?:reach|so far)/, (d, [, n]) => countItems(d, /\.reply$/) === Number(n)],
   [/records are annulled/, (d) => showsLabels(d, 'annulled')],
   [
-    /no commit is lost/,
-    (d) =>
-      showsRecomputedVdl(d) ||
-      (d.centerLabel === '0' && showsLabels(d, 'lost') && !showsLabels(d, 'Writer')),
-  ],
-  [
-    /(?:raised the epoch to|any epoch before) (\d+)/,
+    /raised the epoch to (\d+)/,
     ({ texts }, [, epoch]) => texts.some((text) => text.endsWith(`epoch ${epoch}`)),
   ],
 

@@ -19,7 +19,6 @@ import type { Pen } from '../drawing/pen.ts';
 import { type DirectedRoute, drawFlight } from '../landing/flights.ts';
 import { volumeOwner } from '../landing/instances.ts';
 import type { LandingDisplayOptions } from '../landing/landing-moment.ts';
-import { drawZones } from '../landing/zones.ts';
 import type { Route } from '../messages/route.ts';
 import { drawInstance } from './instance.ts';
 import { centeredRect, type QuestionViewport } from './question-viewport.ts';
@@ -46,29 +45,19 @@ export interface GroupDiagramLayout {
   readonly clientsY: number;
 }
 
-/** The hexagon's vertical center and radius, in design coordinates. */
-interface HexagonDesign {
-  readonly cy: number;
-  readonly r: number;
-  /** The vertical position of the other instances on phones. */
-  readonly replicasY?: number;
-}
-
 export function layoutGroupDiagram(
   view: ClusterView,
   viewport: QuestionViewport,
-  { cy, r, replicasY = 124 }: HexagonDesign = viewport.narrow
-    ? { cy: 352, r: 92 }
-    : { cy: 434, r: 152 },
 ): GroupDiagramLayout {
   const { narrow, scale, toScreen } = viewport;
+  const [cy, r] = narrow ? [352, 92] : [434, 152];
   const size = (px: number): number => px * scale;
   const [cx, ownerY] = narrow ? [195, 162] : [720, 186];
   const hexagon = { ...toScreen(cx, cy), r: size(r) };
   const owner = volumeOwner(view);
   const others = view.instances.filter((each) => each !== owner);
   const positions = narrow
-    ? [[cx + 130, replicasY] as const, [cx - 130, replicasY] as const]
+    ? [[cx + 130, 124] as const, [cx - 130, 124] as const]
     : [[cx + 300, 150] as const, [cx - 300, 150] as const];
   const box = (x: number, y: number, isLong: boolean): Rect => {
     const [w, h] = narrow ? [isLong ? 104 : 76, 36] : [isLong ? 148 : 112, 52];
@@ -101,20 +90,10 @@ export const groupDiagramBoxes = (
   ...Object.fromEntries(instances.map(({ instance, box }) => [instance.id, box])),
 });
 
-/** Draws the AZ backgrounds around the group's hexagon. */
-export function drawZoneBackground(
-  pen: Pen,
-  { hexagon }: GroupDiagramLayout,
-  { narrow }: QuestionViewport,
-): void {
-  drawZones(pen, { center: hexagon, narrow });
-}
-
-function drawClients(
+function drawClient(
   pen: Pen,
   { instances, clientsY: y }: GroupDiagramLayout,
   viewport: QuestionViewport,
-  singleClient: boolean,
 ): void {
   const { colors } = pen;
   const [owner] = instances;
@@ -123,22 +102,12 @@ function drawClients(
   const x = box.x + box.w / 2;
   const isServed = isNodeReachable(instance);
   const r = viewport.narrow ? 6 : 8;
-  const spacing = (viewport.narrow ? 26 : 44) * viewport.scale;
-  for (const i of singleClient ? [0] : [-1, 0, 1]) {
-    const at = x + i * spacing;
-    if (isServed) {
-      const wire = [at, y + r, x + i * spacing * 0.3, box.y];
-      pen.lines(`client-${i}.way`, 'edge', wire, { stroke: colors.wire, width: 1.25 });
-    }
-    const dotStyle = isServed
-      ? { fill: colors.lineStrong }
-      : { fill: colors.stage, stroke: colors.redoStroke, width: 2.5 };
-    pen.withOwner(`client-${i}`, 1, () => pen.circle('dot', 'port', at, y, r, dotStyle));
-  }
-  if (singleClient) return;
-  const label = isServed ? 'clients' : 'clients waiting';
-  const textStyle = { face: 'client', fill: colors.muted, align: 'right' } as const;
-  pen.text('clients', label, x - spacing - r - 10, y + 5, textStyle);
+  if (isServed)
+    pen.lines('client-0.way', 'edge', [x, y + r, x, box.y], { stroke: colors.wire, width: 1.25 });
+  const dotStyle = isServed
+    ? { fill: colors.lineStrong }
+    : { fill: colors.stage, stroke: colors.redoStroke, width: 2.5 };
+  pen.withOwner('client-0', 1, () => pen.circle('dot', 'port', x, y, r, dotStyle));
 }
 
 /**
@@ -155,8 +124,6 @@ interface GroupDiagramContent {
   readonly centerLabel: HexagonCenterLabel;
   /** True to draw a power icon on every instance and segment. */
   readonly showPower?: boolean;
-  /** True to draw a single unlabeled client, which represents the user. */
-  readonly singleClient?: boolean;
 }
 
 /** Draws the instances, clients, wires and segments, and returns the pen's items. */
@@ -164,7 +131,7 @@ export function drawGroupDiagram(
   pen: Pen,
   group: GroupDiagramLayout,
   viewport: QuestionViewport,
-  { sectors, centerLabel, showPower = false, singleClient = false }: GroupDiagramContent,
+  { sectors, centerLabel, showPower = false }: GroupDiagramContent,
 ): readonly DisplayItem[] {
   const { colors } = pen;
   const { instances, wires, hexagon } = group;
@@ -181,7 +148,7 @@ export function drawGroupDiagram(
       pen.withOwner(host, 1, () => pen.poly('string', 'edge', samples, stroke));
     });
   }
-  drawClients(pen, group, viewport, singleClient);
+  drawClient(pen, group, viewport);
   instances.forEach(({ instance, box }, i) => {
     const appearance = {
       name: instanceLabel(instance, i === 0),

@@ -163,7 +163,6 @@ function drawActors(
   drawGroupDiagram(pen, intact, viewport, {
     sectors: sectorsAt(moment),
     centerLabel,
-    singleClient: true,
   });
   drawClient(pen, intact, moment, viewport, { side: viewport.narrow ? -1 : 1, offsetX: 0 });
 }

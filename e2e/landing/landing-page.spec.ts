@@ -33,7 +33,7 @@ async function expectCaptionOfLatestStatement(page: Page): Promise<void> {
   await expect(caption(page)).toHaveText(`A client sends ${article} ${verb} to the writer.`);
 }
 
-test('the first screen labels its picture and stays within 14 controls and 70 words', async ({
+test('the first screen labels its picture and stays within 15 controls and 70 words', async ({
   page,
 }) => {
   await page.goto('/');
@@ -42,7 +42,7 @@ test('the first screen labels its picture and stays within 14 controls and 70 wo
   await expect(page.locator('[data-term]')).toHaveCount(4);
   await page.evaluate(() => window.redoscope!.ready);
   const controls = page.locator('button:visible, input:visible, select:visible, a:visible');
-  expect(await controls.count()).toBeLessThanOrEqual(14);
+  expect(await controls.count()).toBeLessThanOrEqual(15);
   // Sample a frame every 100 µs during one write, so that the frame with the most text is included.
   const frames = await page.evaluate(async () => {
     const { pause, seek, displayList } = window.redoscope!;

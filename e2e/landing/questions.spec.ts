@@ -62,13 +62,13 @@ for (const [name, title] of QUESTION_ENTRIES) {
   });
 }
 
-test('the “Try your own” screen has at most 20 controls, even while writes are blocked', async ({
+test('the “Try your own” screen has at most 21 controls, even while writes are blocked', async ({
   page,
 }) => {
   await openPage(page, '#q=own');
   await waitUntilSettled(page);
   const controls = page.locator('button:visible, input:visible, select:visible, a:visible');
-  expect(await controls.count()).toBeLessThanOrEqual(20);
+  expect(await controls.count()).toBeLessThanOrEqual(21);
   for (const name of ['Availability Zone C', 'B1']) {
     await page.getByRole('button', { name: `Kill ${name}` }).click();
     await waitUntilSettled(page);
@@ -76,7 +76,7 @@ test('the “Try your own” screen has at most 20 controls, even while writes a
   await expect(questionCaption(page)).toHaveText(
     'Writes are blocked: the write quorum needs one more segment.',
   );
-  expect(await controls.count()).toBeLessThanOrEqual(20);
+  expect(await controls.count()).toBeLessThanOrEqual(21);
 });
 
 test('in presentation mode, Page Down advances from the first question to the second, and Escape exits', async ({

@@ -90,7 +90,13 @@ export function appendActs(
 ): RunHistory {
   const { at, applied, edge } = context;
   const before = history.run.interventions.slice(0, applied);
-  const run: Run = { ...history.run, interventions: [...before, ...added] };
+  // A scripted act at the end of this instant may already have been applied. The new acts must sort
+  // after it, because opening a link or a file sorts them.
+  const earliest = before.at(-1)?.at;
+  const ordered = added.map((each) =>
+    earliest && comparePositions(each.at, earliest) < 0 ? { ...each, at: earliest } : each,
+  );
+  const run: Run = { ...history.run, interventions: [...before, ...ordered] };
   const forks = comparePositions(at, edge) < 0;
   const updated = forks ? withBranch(history, history.run, run, context) : history;
   return { ...updated, run, past: [...history.past, toHistoryEntry(history)], future: [] };

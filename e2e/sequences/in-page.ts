@@ -1,0 +1,98 @@
+/** Functions that run inside the page. Playwright serializes each, so they cannot share code. */
+import type { DisplayItem } from '../../src/graphics/scene/drawing/display-list.ts';
+import type { Screen } from '../../src/web/consistency/sequences/driver.testkit.ts';
+import type { PageState } from '../page-api.ts';
+
+declare global {
+  interface Window {
+    /** The time that animation frames report. */
+    frameClockMs: number;
+    /** The enabled controls that `readScreen` last found, by accessible name. */
+    controlsByName: Map<string, HTMLElement>;
+  }
+}
+
+/** Playback follows the time that animation frames report, so this puts the test in control of it. */
+export function installFrameClock(): void {
+  const request = window.requestAnimationFrame.bind(window);
+  window.frameClockMs = 0;
+  window.requestAnimationFrame = (callback) => request(() => callback(window.frameClockMs));
+}
+
+/** Plays for up to `playMs`, then waits until the page has been idle for several frames. */
+export async function advanceFrames(playMs: number): Promise<void> {
+  const [FRAME_MS, IDLE_FRAMES] = [100, 3];
+  await window.redoscope!.ready;
+  let remainingMs = playMs;
+  for (let idle = 0; idle < IDLE_FRAMES; idle++) {
+    const { state } = window.redoscope!.state() as PageState;
+    const plays = state === 'playing' && remainingMs > 0;
+    if (plays) remainingMs -= FRAME_MS;
+    if (plays || state === 'stepping') window.frameClockMs += FRAME_MS;
+    if (plays || state === 'stepping' || state === 'seeking') idle = -1;
+    await new Promise((resolve) => requestAnimationFrame(resolve));
+    // A background task runs after React's deferred work.
+    if (idle >= 0) await scheduler.postTask(() => {}, { priority: 'background' });
+  }
+}
+
+/** Reads the screen through the DOM and the console API. */
+export function readScreen(suggestedAction: string): Screen {
+  const api = window.redoscope!;
+  const all = (selector: string, root: ParentNode = document): HTMLElement[] =>
+    [...root.querySelectorAll<HTMLElement>(selector)].filter((each) => each.checkVisibility());
+  const nameOf = (element: HTMLElement | undefined): string =>
+    (element?.ariaLabel ?? element?.textContent ?? '').trim();
+  const textOf = (selector: string): string => nameOf(all(selector)[0]);
+  // Some of the picture's buttons are created only once the pointer has moved over it.
+  all('main [role=img]')[0]?.dispatchEvent(new PointerEvent('pointermove', { bubbles: true }));
+
+  const questionList = 'main button[aria-haspopup=dialog]:has(b)';
+  const controlName = (control: HTMLElement): string => {
+    const isRemedy =
+      control.matches('[data-stepping] *') && /^Re(start|connect) /.test(nameOf(control));
+    if (isRemedy || control.matches('[data-is=action]')) return suggestedAction;
+    return control.matches(`[data-questions], ${questionList}`) ? 'Questions' : nameOf(control);
+  };
+  const controls = all('button, a[href], select', all(':modal')[0]).filter(
+    (control) => !control.matches(':disabled, [aria-disabled=true], [data-term]'),
+  );
+  window.controlsByName = new Map(controls.map((control) => [controlName(control), control]));
+
+  const identify = (): Pick<Screen, 'kind' | 'place'> => {
+    const view = textOf('[aria-label=Views] [aria-selected=true]');
+    const lesson = textOf('article[aria-label], aside section:has(#puzzle-rules)');
+    if (view) return { kind: 'workbench', place: `${view} ${lesson}` };
+    if (lesson) return { kind: 'chapter', place: lesson };
+    if (textOf('[data-questions]') || textOf('[aria-label=Steps]'))
+      return { kind: 'first screen', place: '' };
+    if (textOf(questionList)) return { kind: 'question', place: textOf(questionList) };
+    const { id, config } = api.run().scenario;
+    return config.deployment && all('main [type=range]').length > 0
+      ? { kind: 'incident', place: id }
+      : { kind: 'page', place: textOf('main h2') };
+  };
+  const view = api.state() as PageState & { readonly fault: string | null };
+  return {
+    ...identify(),
+    headline: textOf('#headline, #caption p'),
+    detail: textOf('#headline + p'),
+    steps: all('[aria-label=Steps] li').map((step) =>
+      step.ariaCurrent ? `[${nameOf(step)}]` : nameOf(step),
+    ),
+    controls: [...window.controlsByName.keys()],
+    // biome-ignore lint/performance/useDomNodeTextContent: only visible text counts
+    text: document.body.innerText,
+    picture: api.displayList() as readonly DisplayItem[],
+    description: textOf('main:has(#headline) [role=img]'),
+    run: api.run(),
+    view,
+    position: view.position,
+    hash: api.hash(),
+    isPlaying: view.state === 'playing',
+    link: new URL(api.url()).hash,
+    address: location.hash,
+    historyIndex: navigation.currentEntry?.index ?? 0,
+    errors: view.fault ? [view.fault] : [],
+  };
+}

@@ -1,0 +1,33 @@
+/** Runs random sequences of user actions without a browser: `npm run fuzz:ui -- --seed 1 --count 1000`. */
+import '../../src/scenario/load-all-modules.ts';
+import { setImmediate } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { openAppDriver } from '../../src/web/consistency/sequences/app-driver.testkit.ts';
+import { Survey } from '../../src/web/consistency/sequences/survey.testkit.ts';
+
+const PROGRESS_INTERVAL = 500;
+
+const { values } = parseArgs({
+  options: { seed: { type: 'string', default: '1' }, count: { type: 'string', default: '1000' } },
+});
+const [firstSeed, count] = [Number(values.seed), Number(values.count)];
+if (!Number.isInteger(firstSeed) || !Number.isInteger(count) || count < 1) {
+  console.error('--seed must be an integer, and --count a positive integer.');
+  process.exit(2);
+}
+
+// The bundle contains every lazily loaded module, so an import resolves before the next task.
+const survey = new Survey(() => openAppDriver(setImmediate));
+for (let done = 1; done <= count; done++) {
+  const seed = firstSeed + done - 1;
+  for (const kind of await survey.run(seed)) console.error(`Seed ${seed}: ${kind}`);
+  if (done % PROGRESS_INTERVAL === 0 || done === count) {
+    const cpuSeconds = Math.round(process.cpuUsage().user / 1e6);
+    console.log(
+      `${done} of ${count} sequences, ${survey.actionCount} actions, ${cpuSeconds} s of CPU`,
+    );
+  }
+}
+const report = await survey.report((seed) => `npm run fuzz:ui -- --seed ${seed} --count 1`);
+console.log(report || 'No faults.');
+process.exitCode = report ? 1 : 0;

@@ -1,0 +1,218 @@
+/**
+ * Stands in for the DOM. Captions, pictures and hit targets come from the code that the pages use.
+ * The other controls are listed here, so only the Chromium driver can notice that one is missing.
+ */
+import type { AppServices } from '../../../app/app.ts';
+import { FakeFrames } from '../../../app/player/player.testkit.ts';
+import { IncidentControls } from '../../../app/questions/incident-controls.ts';
+import { VIEW_TABS } from '../../../app/store/views.ts';
+import { openPuzzle } from '../../../app/story/puzzle-session.ts';
+import { openStoryIndex } from '../../../app/story/story-list.ts';
+import { HOME_FRAGMENT } from '../../../app/url/fragment.ts';
+import { renderClusterScene } from '../../../graphics/scene/cluster/cluster-scene.ts';
+import type { Scene } from '../../../graphics/scene/drawing/display-list.ts';
+import { DEFAULT_DISPLAY_OPTIONS } from '../../../graphics/scene/drawing/display-options.ts';
+import type { Picture } from '../../../graphics/scene/drawing/picture.ts';
+import { layoutLanding } from '../../../graphics/scene/landing/layout.ts';
+import { layoutCluster, layoutTopologyOf } from '../../../graphics/scene/layout/layout.ts';
+import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
+import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
+import { adjacentQuestionScreen, isOperationsScreen } from '../../../lessons/questions/names.ts';
+import type { Question } from '../../../lessons/questions/question.ts';
+import { questionScreenTitle, relatedChapterId } from '../../../lessons/questions/question-text.ts';
+import { formatStepRef, parseStepRef } from '../../../lessons/steps/step-ref.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { LandingPresenter } from '../../landing/landing-presenter.ts';
+import { createScreenPicture } from '../../landing/picture.ts';
+import { fallbackCaption } from '../../landing/questions/fallback-caption.ts';
+import { powerMenuAction } from '../../workbench/actions/power-action.ts';
+import { type Screen, SUGGESTED_ACTION } from './driver.testkit.ts';
+
+const SIZE = { widthPx: 1_440, heightPx: 760 };
+const LANDING_LAYOUT = layoutLanding(SIZE.widthPx, SIZE.heightPx);
+const QUESTION_VIEWPORT = createQuestionViewport(SIZE.widthPx, SIZE.heightPx);
+/** How far ahead of the playhead an incident is recorded, as during playback. */
+const RECORDING_LEAD_US = 2_000_000;
+
+type Content = Pick<Screen, 'kind'> &
+  Partial<Pick<Screen, 'place' | 'headline' | 'detail' | 'steps' | 'picture' | 'description'>>;
+
+const itemsOf = ({ ground, actors, front }: Scene) => [...ground, ...actors, ...front];
+
+/** Renders whichever screen one loaded page shows. */
+export class AppScreens {
+  readonly presenter: LandingPresenter;
+  /** What each control of the last rendered screen does, by accessible name. */
+  readonly controls = new Map<string, () => unknown>();
+  readonly #app: AppServices;
+  readonly #follow: (fragment: string) => void;
+  readonly #incident: IncidentControls;
+  readonly #drawLanding = createScreenPicture(estimateTextWidth);
+
+  constructor(app: AppServices, follow: (fragment: string) => void) {
+    this.#app = app;
+    this.#follow = follow;
+    this.presenter = new LandingPresenter(app.playing);
+    // This clock never advances, so an incident is not recorded to its end in the background.
+    this.#incident = new IncidentControls({ ...app, frames: new FakeFrames() });
+  }
+
+  render(): Content {
+    const { store, questions } = this.#app;
+    const { isLanding, story, question } = store.getState();
+    this.controls.clear();
+    this.controls.set('Redoscope', () => this.#follow(HOME_FRAGMENT));
+    this.#offerCommand(isLanding ? 'All tools' : 'Simple view', 'simple');
+    if (story) this.#offerCommand('Next', 'story-next');
+    if (!isLanding) return this.#workbench();
+    if (story) {
+      this.controls.set('Leave the story', () => this.#app.story.close());
+      return { kind: 'chapter', place: formatStepRef(story) };
+    }
+    if (question === 'copies') return this.#firstScreen();
+    if (questions.question)
+      return isOperationsScreen(question)
+        ? this.#incidentScreen(questions.question)
+        : this.#question(questions.question);
+    this.controls.set('Failover drill', () => this.#follow('#q=drill'));
+    return { kind: 'page', place: question };
+  }
+
+  #offerCommand(name: string, id: string): void {
+    const command = this.#app.commands.find((each) => each.id === id);
+    if (!command) throw new Error(`there is no command “${id}”`);
+    if (command.enabled() === true) this.controls.set(name, () => command.run());
+  }
+
+  #offerPlayback(): void {
+    this.#offerCommand(this.#app.player.isPlaying() ? 'Pause' : 'Play', 'play');
+  }
+
+  #offerQuestionList(): void {
+    // The dialog has no state in the app, so its Puzzles button is always offered.
+    this.controls.set('Questions', () => {});
+    this.controls.set('Puzzles', () => {
+      this.#app.questions.saveState();
+      openStoryIndex(this.#app.store, 'puzzles');
+    });
+  }
+
+  #displayOptions() {
+    const { player, reducedMotion } = this.#app;
+    const time = { shownUs: player.shownUs(), rateUs: player.rateUs() };
+    return { ...time, theme: 'light', reducedMotion: reducedMotion() } as const;
+  }
+
+  #show({ scene, hitTargets, description = '' }: Picture, apply: (act: Act) => unknown) {
+    for (const { name, action } of hitTargets) {
+      const act = action?.act;
+      if (act) this.controls.set(name, () => apply(act));
+    }
+    return { picture: itemsOf(scene), description };
+  }
+
+  #firstScreen(): Content {
+    const { presenter, controls } = this;
+    const screen = presenter.screen();
+    const { caption, link, steps } = screen;
+    const label = steps?.action === 'remedy' ? SUGGESTED_ACTION : steps?.label;
+    controls.set(label ?? 'Step through a write', () => presenter.forward());
+    if (steps?.canGoBack) controls.set('Previous step', () => presenter.back());
+    if (link === 'undo') controls.set('Undo', () => presenter.undo());
+    if (!screen.logs) controls.set('Write quorum', () => {});
+    controls.set('Incidents', () => this.#follow('#q=incidents'));
+    this.#offerPlayback();
+    this.#offerQuestionList();
+    const picture = this.#drawLanding(screen, LANDING_LAYOUT, this.#displayOptions());
+    return {
+      kind: 'first screen',
+      headline: caption.headline,
+      detail: `${caption.detail} ${caption.prompt ?? ''}`.trim(),
+      steps: steps?.items.map(({ label, isCurrent }) => (isCurrent ? `[${label}]` : label)) ?? [],
+      ...this.#show(picture, (act) => presenter.act(act)),
+    };
+  }
+
+  #questionContent(question: Question, apply: (act: Act) => unknown) {
+    const { questions, store } = this.#app;
+    const moment = questions.moment();
+    const caption = questions.caption() ?? fallbackCaption(moment);
+    const draw = question.createRenderer(estimateTextWidth);
+    const picture = this.#show(draw(moment, QUESTION_VIEWPORT, this.#displayOptions()), apply);
+    const { headline, detail } = caption;
+    return { place: store.getState().question, headline, detail, ...picture };
+  }
+
+  #question(question: Question): Content {
+    const { questions, player, story } = this.#app;
+    const { controls } = this;
+    const content = this.#questionContent(question, (act) => questions.act(act));
+    const { place } = content;
+    const { action, isAnswered } = questions.caption() ?? fallbackCaption(questions.moment());
+    if (action) controls.set(SUGGESTED_ACTION, () => questions.runAction(action));
+    if (player.canUndo()) controls.set('Undo', questions.undo);
+    const chapter = isAnswered && relatedChapterId(place);
+    if (chapter)
+      controls.set('More about this', () => {
+        questions.saveState();
+        return story.open(parseStepRef(chapter));
+      });
+    for (const direction of place === 'own' ? [] : ([-1, 1] as const)) {
+      const name = adjacentQuestionScreen(place, direction);
+      const prefix = direction < 0 ? 'Back: ' : '';
+      if (name) controls.set(prefix + questionScreenTitle(name), () => questions.open(name));
+    }
+    this.#offerQuestionList();
+    return { kind: 'question', ...content };
+  }
+
+  #incidentScreen(question: Question): Content {
+    const incident = this.#incident;
+    const attempts = incident.attempts();
+    const recording = attempts?.current.recording;
+    const untilUs = this.#app.player.shownUs() + RECORDING_LEAD_US;
+    while (recording && !recording.outcome && recording.untilUs < untilUs) recording.advance(128);
+    this.#app.questions.refresh();
+    if (attempts?.added.length) this.controls.set('Undo', () => incident.undo());
+    this.controls.set('Incidents', () => this.#follow('#q=incidents'));
+    this.#offerPlayback();
+    return { kind: 'incident', ...this.#questionContent(question, (act) => incident.act(act)) };
+  }
+
+  #workbench(): Content {
+    const { store } = this.#app;
+    const { controls } = this;
+    const { tab, setTab, story, puzzle, storyPage, summary } = store.getState();
+    for (const { id, title } of VIEW_TABS) controls.set(title, () => setTab(id));
+    if (puzzle) controls.set('All puzzles', () => store.getState().setStoryPage('puzzles'));
+    else if (!story && storyPage === 'puzzles')
+      for (const each of PUZZLES) controls.set(each.title, () => openPuzzle(this.#app, each));
+    this.#offerPlayback();
+    this.#offerCommand('Undo', 'undo');
+    return {
+      kind: 'workbench',
+      place: `${tab} ${story ? formatStepRef(story) : (puzzle?.id ?? '')}`,
+      headline: summary.status.headline,
+      picture: tab === 'cluster' ? itemsOf(this.#clusterView()) : [],
+    };
+  }
+
+  #clusterView(): Scene {
+    const { player, store } = this.#app;
+    const view = player.view();
+    const nodes = [...view.hosts, ...view.instances];
+    for (const id of [...nodes.map((node) => node.id), ...view.zones.map(({ az }) => az)]) {
+      const { label, effect } = powerMenuAction(view, id);
+      const act = 'act' in effect && effect.act;
+      if (act) this.controls.set(label, () => player.executeAct(act));
+    }
+    const { focusGroup } = store.getState();
+    const layout = layoutCluster(layoutTopologyOf(view), SIZE, {
+      coarsePointer: false,
+      focusGroup,
+    });
+    const options = { ...DEFAULT_DISPLAY_OPTIONS, focusGroup };
+    return renderClusterScene(view, player.shownUs(), layout, options, estimateTextWidth);
+  }
+}

@@ -1,0 +1,167 @@
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { spellNumber } from '../../../text/format.ts';
+import { type Fault, type Screen, type ScreenSummary, SUGGESTED_ACTION } from './driver.testkit.ts';
+
+/** The controls that lead to the first screen. */
+const HOME = /^Redoscope|^How many nodes can fail/;
+export const STEP = /^(Step through a write|Next step|Next write|Read it back|Resume)$/;
+const FORWARD = /^(Play|Pause|Replay|Kill .*|Restart .*|Next.*|.*\?)$/;
+const BROKEN_TEXT = /\b(undefined|null|NaN|Infinity)\b|\[object /;
+
+/** The parts of a screen that two screens can be compared by, from coarse to fine. */
+const ASPECTS = {
+  screen: ({ kind, place }: ScreenSummary) => `${kind} ${place}`.trim(),
+  position: ({ position }: ScreenSummary) => `${position.timeUs} µs, event ${position.n}`,
+  events: ({ hash }: ScreenSummary) => hash,
+  steps: ({ steps }: ScreenSummary) => steps.join(', '),
+  caption: ({ headline, detail }: ScreenSummary) => `${headline} ${detail}`,
+  picture: ({ description }: ScreenSummary) => description,
+};
+type Aspect = keyof typeof ASPECTS;
+const ALL_ASPECTS = Object.keys(ASPECTS) as readonly Aspect[];
+
+export const isSame = (a: ScreenSummary, b: ScreenSummary, aspect: Aspect): boolean =>
+  ASPECTS[aspect](a) === ASPECTS[aspect](b);
+
+/** During playback, the workbench updates its text only a few times per second. */
+const isTextCurrent = ({ kind, isPlaying }: ScreenSummary): boolean =>
+  kind !== 'workbench' || !isPlaying;
+
+/** Reports the first aspect in which `actual`, the result of `action`, differs from `expected`. */
+export function compareScreens(
+  action: string,
+  expected: ScreenSummary,
+  actual: ScreenSummary,
+  aspects: readonly Aspect[] = expected.kind === 'page' ? ['screen'] : ALL_ASPECTS,
+): readonly Fault[] {
+  const hasText = isTextCurrent(expected) && isTextCurrent(actual);
+  const aspect = aspects.find(
+    (each) => (each !== 'caption' || hasText) && !isSame(expected, actual, each),
+  );
+  if (!aspect) return [];
+  return [
+    {
+      kind: `${action}: wrong ${aspect} (${expected.kind})`,
+      message: `expected “${ASPECTS[aspect](expected)}”, got “${ASPECTS[aspect](actual)}”`,
+    },
+  ];
+}
+
+/** Returns the text of the picture's item with this ID, or undefined if it has none. */
+const drawnText = ({ picture }: Screen, id: string): string | undefined =>
+  picture.flatMap((item) => (item.kind === 'text' && item.id === id ? item.text : []))[0];
+
+const drawnTexts = ({ picture }: Screen): readonly string[] =>
+  picture.flatMap((item) => (item.kind === 'text' ? item.text : []));
+
+// The checks read the engine's raw states, so that they share no status code with the screens.
+const isRunning = ({ state }: { readonly state: string }): boolean =>
+  !['down', 'lost', 'restarting'].includes(state);
+const nodesOf = ({ hosts, instances }: ClusterView) => [...hosts, ...instances];
+const hasWriter = ({ instances }: ClusterView): boolean =>
+  instances.some((each) => each.role === 'writer' && isRunning(each));
+const canWrite = ({ groups }: ClusterView): boolean => groups.every(({ writesOk }) => writesOk);
+
+/** Claims that a headline can make, each with the condition under which it is true. */
+const CLAIMS: readonly (readonly [RegExp, (view: ClusterView, subject: string) => boolean])[] = [
+  [/writes continue/i, (view) => canWrite(view) && hasWriter(view)],
+  [/writes stop/i, (view) => !canWrite(view) || !hasWriter(view)],
+  [/the writer is down/i, ({ instances }) => !instances.every(isRunning)],
+  [
+    /\b([ABCR]\d) is down/,
+    (view, id) => nodesOf(view).some((node) => node.id === id && !isRunning(node)),
+  ],
+  [
+    /\b([ABCR]\d) is (?:back|now the writer)/,
+    (view, id) => nodesOf(view).some((node) => node.id === id && isRunning(node)),
+  ],
+  [
+    /Zone ([ABC]) is down/,
+    ({ hosts }, az) => !hosts.some((host) => host.az === az && isRunning(host)),
+  ],
+  [
+    /^(\w+) nodes? left/,
+    ({ groups, hosts }, count) =>
+      groups.some(({ segments }) => {
+        const members = hosts.filter(({ id }) => segments.some(({ host }) => host === id));
+        const left = members.filter((host) => isRunning(host) && !host.isolated).length;
+        return count.toLowerCase().replace(/^no$/, spellNumber(0)) === spellNumber(left);
+      }),
+  ],
+];
+
+/** Each check yields a message for every violation. Its key is the kind of fault. */
+const CHECKS: Readonly<Record<string, (screen: Screen) => Iterable<string>>> = {
+  error: ({ errors }) => errors,
+  'broken text': (screen) =>
+    [screen.headline, screen.detail, screen.description, ...drawnTexts(screen)].filter((text) =>
+      BROKEN_TEXT.test(text),
+    ),
+  *'no way home'({ kind, place, controls }) {
+    if (kind !== 'first screen' && !controls.some((name) => HOME.test(name))) yield place;
+  },
+  *'no way forward'({ kind, controls, headline }) {
+    const leadsOn = (name: string): boolean =>
+      kind === 'first screen'
+        ? STEP.test(name) || name === SUGGESTED_ACTION || name === 'Close'
+        : name === SUGGESTED_ACTION || FORWARD.test(name) || /drill|sample|example/i.test(name);
+    if (!controls.some(leadsOn)) yield headline;
+  },
+  *'the headline contradicts the engine'(screen) {
+    if (!isTextCurrent(screen) || screen.kind === 'incident') return;
+    for (const [pattern, isTrue] of CLAIMS) {
+      const claim = pattern.exec(screen.headline);
+      if (claim && !isTrue(screen.view, claim[1] ?? '')) yield screen.headline;
+    }
+  },
+  *'an accessible name contradicts the engine'(screen) {
+    if (!isTextCurrent(screen)) return;
+    for (const node of nodesOf(screen.view)) {
+      const [verb, status] = isRunning(node) ? ['Restart', 'down'] : ['Kill', 'healthy'];
+      const fact = `${node.id} is ${node.state}`;
+      if (screen.controls.includes(`${verb} ${node.id}`)) yield `“${verb} ${node.id}”, but ${fact}`;
+      if (screen.description.includes(`${node.id} ${status}`))
+        yield `“${screen.description}”, but ${fact}`;
+    }
+  },
+  *'the picture contradicts the engine'(screen) {
+    if (screen.kind !== 'first screen') return;
+    for (const { id, state } of screen.view.hosts) {
+      const label = drawnText(screen, `${id}.state`);
+      const isHatched = screen.picture.some((item) => item.id === `${id}.down`);
+      const isDrawn = drawnTexts(screen).includes(id);
+      if (isDrawn && (state === 'down' ? label !== 'down' && !isHatched : label === 'down'))
+        yield `${id} is ${state}, but labeled “${label ?? ''}”`;
+    }
+  },
+  *'a dead instance confirms a commit'({ view, run, picture }) {
+    const killUs = run.interventions.findLast(
+      ({ at, act }) => act.op.startsWith('crash') && at.timeUs <= view.timeUs,
+    )?.at.timeUs;
+    for (const { id, kind, from, sentUs } of view.flights) {
+      const isDown = view.instances.some((each) => each.id === from && each.state === 'down');
+      if (kind !== 'reply' || !isDown || killUs === undefined || sentUs <= killUs) continue;
+      if (picture.some((item) => item.id === `${id}.check`))
+        yield `the connection error from ${from} has a check mark`;
+    }
+  },
+  *'the picture contradicts its accessible name'(screen) {
+    const described = /has (\d+ of \d+ acks)/.exec(screen.description)?.[1];
+    const count = drawnText(screen, 'count');
+    const drawn = `${count} ${drawnText(screen, 'needed')}`;
+    if (described && count && described !== drawn)
+      yield `“${drawn}” is described as “${described}”`;
+  },
+  *'the picture contradicts the headline'(screen) {
+    const isBlocked = /writes stop|Writes are blocked: the write quorum/.test(screen.headline);
+    const hasHexagon = screen.kind === 'first screen' || /^cluster/i.test(screen.place);
+    if (isTextCurrent(screen) && hasHexagon && isBlocked && drawnTexts(screen).includes('durable'))
+      yield `“durable” above “${screen.headline}”`;
+  },
+};
+
+/** Runs the checks that every screen must pass. */
+export const checkScreen = (screen: Screen): readonly Fault[] =>
+  Object.entries(CHECKS).flatMap(([kind, check]) =>
+    [...check(screen)].map((message) => ({ kind: `${kind} (${screen.kind})`, message })),
+  );

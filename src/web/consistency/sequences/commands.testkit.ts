@@ -1,0 +1,242 @@
+/** What a user can do. To cover a new feature, add a command here and its controls to `app-screens`. */
+import fc from 'fast-check';
+import { VIEW_TABS } from '../../../app/store/views.ts';
+import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
+import { INCIDENT_NAMES } from '../../../lessons/incidents/names.ts';
+import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
+import { QUESTION_SUMMARIES } from '../../../lessons/questions/question-text.ts';
+import { decodeLink, encodeLink } from '../../../scenario/links/link.ts';
+import { compareScreens, STEP } from './checks.testkit.ts';
+import { type Driver, SUGGESTED_ACTION } from './driver.testkit.ts';
+import type { Session } from './session.testkit.ts';
+import { isStepping } from './stepper-checks.testkit.ts';
+
+type Command = fc.AsyncCommand<Session, Driver>;
+type Precondition = Command['check'];
+
+const MAX_COMMANDS = 12;
+const MAX_PRESSES_TO_OUTCOME = 10;
+const MAX_REMEDIES = 4;
+/** Longer than any question plays before it pauses. */
+const QUESTION_PLAYBACK_MS = 30_000;
+const LINK_TITLE = 'Tuesday’s <b>outage</b>';
+
+const always: Precondition = () => true;
+const offers =
+  (name: string | RegExp): Precondition =>
+  (session) =>
+    session.offers(name);
+const isStuck: Precondition = (session) =>
+  isStepping(session.screen) && session.offers(SUGGESTED_ACTION);
+const hasPlayback: Precondition = ({ screen }) =>
+  screen.kind === 'question' || screen.controls.some((name) => /^(Play|Pause)$/.test(name));
+
+/** Defines a command that takes one random argument. `weight` is its relative frequency. */
+const command = <T>(
+  weight: number,
+  check: Precondition,
+  argument: fc.Arbitrary<T>,
+  run: (session: Session, argument: T) => Promise<void>,
+): fc.WeightedArbitrary<Command> => ({
+  weight,
+  arbitrary: argument.map((value) => ({ check, run: (session) => run(session, value) })),
+});
+
+const none = fc.constant(null);
+
+const press = (weight: number, name: string | RegExp) =>
+  command(weight, offers(name), fc.nat(11), (session, choice) => session.press(name, choice));
+
+const wait = (session: Session, ms: number): Promise<void> =>
+  session.perform(`let it play for up to ${ms} ms`, () => session.driver.wait(ms));
+
+/** A link must open the same screen in a tab that has been used as in a new one. */
+async function follow(session: Session, fragment: string, label = fragment): Promise<void> {
+  const { driver, screen } = session;
+  // A browser ignores a link to the current URL.
+  if (fragment === screen.address) return;
+  await session.perform(`open ${label} in this tab`, () => driver.follow(fragment));
+  const expected = await driver.readInNewTab(fragment);
+  session.report(compareScreens('link in the same tab', expected, session.screen));
+}
+
+const followOneOf = (weight: number, fragments: readonly string[]) =>
+  command(weight, always, fc.constantFrom(...fragments), follow);
+
+async function stepToOutcome(session: Session): Promise<void> {
+  for (let k = 0; k < MAX_PRESSES_TO_OUTCOME; k++) await session.press('Next step');
+  if (session.offers('Next step'))
+    session.report([{ kind: 'no outcome within ten presses', message: session.screen.headline }]);
+}
+
+/** Following the stepper's advice must free a stuck write. Each of its causes may need a remedy. */
+async function followRemedies(session: Session): Promise<void> {
+  for (let k = 0; k < MAX_REMEDIES && isStuck(session); k++) {
+    await session.press(SUGGESTED_ACTION);
+    await stepToOutcome(session);
+  }
+  if (isStuck(session))
+    session.report([{ kind: 'the remedies do not help', message: session.screen.headline }]);
+}
+
+async function stepAndReturn(session: Session): Promise<void> {
+  const before = session.screen;
+  await session.press('Next step');
+  await session.press('Previous step');
+  session.report(compareScreens('Previous step', before, session.screen));
+}
+
+async function answerAndReadMore(session: Session): Promise<void> {
+  for (let k = 0; k < 5 && !session.offers('More about this'); k++) {
+    if (!session.screen.isPlaying) await session.press(SUGGESTED_ACTION);
+    if (session.screen.isPlaying) await wait(session, QUESTION_PLAYBACK_MS);
+  }
+  await session.press('More about this');
+}
+
+async function goHome(session: Session): Promise<void> {
+  await session.press(/^Redoscope/);
+  const { kind, place } = session.screen;
+  if (kind !== 'first screen')
+    session.report([{ kind: 'the logo does not lead home', message: `${kind} ${place}` }]);
+}
+
+async function followTitledLink(session: Session): Promise<void> {
+  const { link } = session.screen;
+  const decoded = decodeLink(link);
+  if (!decoded.ok) throw new Error(decoded.problem);
+  const simple = /&simple=1/.exec(link)?.[0] ?? '';
+  const titled = encodeLink({ ...decoded.value.link, title: LINK_TITLE }) + simple;
+  await follow(session, titled, 'a link to this moment with a title');
+  const { kind, place, text } = session.screen;
+  if (!text.includes(LINK_TITLE))
+    session.report([{ kind: `a link’s title is not shown (${kind})`, message: place }]);
+}
+
+async function openAddressAfresh(session: Session): Promise<void> {
+  const { driver } = session;
+  await session.perform('copy the address to a new tab', () => driver.waitForAddress());
+  const { screen } = session;
+  const opened = await driver.readInNewTab(screen.address);
+  // During playback, the address is allowed to lag.
+  const aspects = screen.isPlaying ? (['screen'] as const) : undefined;
+  session.report(compareScreens('copied address', screen, opened, aspects));
+}
+
+const canStepOn: Precondition = (session) =>
+  isStepping(session.screen) && session.offers('Next step');
+
+const STEP_FORWARD = command(
+  70,
+  offers(STEP),
+  fc.integer({ min: 1, max: 4 }),
+  async (session, presses) => {
+    for (let k = 0; k < presses; k++) await session.press(STEP);
+  },
+);
+
+const PLAY = command(
+  24,
+  hasPlayback,
+  fc.tuple(fc.constantFrom(300, 700, 1_500), fc.boolean()),
+  async (session, [ms, pauses]) => {
+    await session.press('Play');
+    // An incident simulates thousands of events per second of playback.
+    const { isPlaying, kind } = session.screen;
+    if (isPlaying) await wait(session, kind === 'incident' ? 200 : ms);
+    if (pauses) await session.press('Pause');
+  },
+);
+
+const RUN_COMMANDS = [
+  STEP_FORWARD,
+  press(16, 'Previous step'),
+  command(20, canStepOn, none, stepAndReturn),
+  command(20, canStepOn, none, stepToOutcome),
+  command(20, isStuck, none, followRemedies),
+  press(30, /^Kill [ABC]\d$/),
+  command(12, offers('Kill A1'), fc.constantFrom(1, 2), async (session, number) => {
+    for (const zone of 'ABC') await session.press(`Kill ${zone}${number}`);
+  }),
+  press(8, /^Kill (the (old )?writer|Writer|.*R\d)/),
+  press(6, /^Kill Availability Zone/),
+  press(30, /^Restart /),
+  press(16, 'Undo'),
+  press(8, 'Pause'),
+  press(10, SUGGESTED_ACTION),
+  PLAY,
+  command(10, hasPlayback, fc.integer({ min: -30, max: 30 }), (session, tenthsOfMs) => {
+    const timeUs = Math.max(0, session.screen.position.timeUs + 100 * tenthsOfMs);
+    return session.perform(`seek to ${timeUs} µs`, () => session.driver.seek(timeUs));
+  }),
+  command(
+    10,
+    offers('Write quorum'),
+    fc.constantFrom('3 of 6', '6 of 6', '2 of 3', '4 of 6 (Aurora)'),
+    (session, rule) =>
+      session.perform(`choose the quorum ${rule}`, () => session.driver.selectQuorum(rule)),
+  ),
+];
+
+/** The ways to leave the first screen. */
+const DEPARTURES = [
+  press(6, 'All tools'),
+  command(3, offers('Questions'), fc.constantFrom(...PUZZLES), async (session, { title }) => {
+    await session.press('Questions');
+    await session.press('Puzzles');
+    await session.press(new RegExp(title.replace('+', '\\+')));
+  }),
+  followOneOf(
+    7,
+    QUESTION_SUMMARIES.map(({ name }) => `#q=${name}`),
+  ),
+  followOneOf(2, ['#q=incidents', '#q=drill', '#q=answers', '#q=own']),
+  followOneOf(
+    1,
+    INCIDENT_NAMES.map((name) => `#q=${name}`),
+  ),
+  followOneOf(
+    2,
+    CHAPTERS.map(({ id }) => `#ch=${id}`),
+  ),
+];
+
+const NAVIGATION_COMMANDS = [
+  ...DEPARTURES,
+  press(12, 'Simple view'),
+  press(20, new RegExp(`^(${VIEW_TABS.map(({ title }) => title).join('|')})$`)),
+  press(2, 'Incidents'),
+  press(6, /^Back: |\?$/),
+  press(10, /^(Next|Leave the story|All puzzles)$/),
+  command(8, ({ screen }) => screen.kind !== 'first screen', none, goHome),
+  command(16, ({ screen }) => screen.kind === 'question', none, answerAndReadMore),
+  command(3, always, none, followTitledLink),
+  ...([-1, 1] as const).map((direction) =>
+    command(
+      24,
+      (session) => session.adjacentEntry(direction) !== undefined,
+      none,
+      (session) => session.traverse(direction),
+    ),
+  ),
+  command(12, always, none, (session) => session.reload()),
+  command(6, always, none, openAddressAfresh),
+];
+
+const sequenceOf = (commands: readonly fc.WeightedArbitrary<Command>[]) =>
+  fc.commands([fc.oneof(...commands)], { maxCommands: MAX_COMMANDS, size: 'max' });
+
+/**
+ * Generates a seed's first command and the rest. Most seeds stay near the first screen, which is the
+ * cheapest to simulate. One in eight starts elsewhere, and one in eight keeps changing screens.
+ */
+export function commandSequence(seed: number): fc.Arbitrary<[Command, Iterable<Command>]> {
+  const navigationFactor = seed % 8 === 0 ? 4 : 1;
+  return fc.tuple(
+    seed % 4 === 0 ? fc.oneof(...DEPARTURES) : fc.oneof(STEP_FORWARD, PLAY),
+    sequenceOf([
+      ...RUN_COMMANDS,
+      ...NAVIGATION_COMMANDS.map((each) => ({ ...each, weight: each.weight * navigationFactor })),
+    ]),
+  );
+}

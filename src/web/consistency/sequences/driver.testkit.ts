@@ -1,0 +1,83 @@
+/**
+ * A model-based test of the user interface: random sequences of user actions, with the same checks
+ * after each action.
+ *
+ * `commands` generates the actions, and `session` performs them and models the browser's history.
+ * `checks` and `stepper-checks` judge each screen, and `survey` runs, shrinks and reports sequences.
+ * They reach the app only through a `Driver`: `app-driver` runs the app's services in Node, and
+ * `e2e/sequences` operates the built app in Chromium.
+ */
+import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
+import type { Run } from '../../../scenario/run.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import type { Position } from '../../../sim/engine/time.ts';
+
+/** A driver's name for a question's main button, and for the remedy of a stuck write. */
+export const SUGGESTED_ACTION = 'the suggested action';
+
+/** Longer than the interval at which the app updates the address bar. */
+export const ADDRESS_DELAY_MS = 1_100;
+
+/** Everything that the test can observe at one moment. */
+export interface Screen {
+  /** A `page` shows no run: the list of incidents, the drill's form, or the twelve answers. */
+  readonly kind: 'first screen' | 'question' | 'incident' | 'page' | 'workbench' | 'chapter';
+  /** Identifies the screen within its kind: the question, or the view and its chapter or puzzle. */
+  readonly place: string;
+  readonly headline: string;
+  readonly detail: string;
+  /** The stepper's list of steps, with the current one in brackets. Empty unless stepping. */
+  readonly steps: readonly string[];
+  /** The accessible names of the enabled controls. */
+  readonly controls: readonly string[];
+  /** The visible text, or as much of it as the driver has. */
+  readonly text: string;
+  readonly picture: readonly DisplayItem[];
+  /** The picture's accessible name. */
+  readonly description: string;
+  readonly run: Run;
+  readonly view: ClusterView;
+  readonly position: Position;
+  /** The hash of the events so far. */
+  readonly hash: string;
+  readonly isPlaying: boolean;
+  /** The URL fragment of a link to this moment. */
+  readonly link: string;
+  /** The URL fragment in the address bar. */
+  readonly address: string;
+  /** The index of the tab's current history entry. */
+  readonly historyIndex: number;
+  readonly errors: readonly string[];
+}
+
+/** A screen without its bulky parts. It is enough to compare two screens. */
+export type ScreenSummary = Omit<Screen, 'picture' | 'view' | 'run' | 'controls'>;
+
+/**
+ * One browser tab. Each method resolves once the app has finished loading, seeking and stepping.
+ * Playback advances only during `wait`, which makes a sequence repeatable.
+ */
+export interface Driver {
+  read(): Promise<Screen>;
+  /** Activates one of the screen's `controls`. */
+  press(name: string): Promise<void>;
+  selectQuorum(label: string): Promise<void>;
+  seek(timeUs: number): Promise<void>;
+  /** Lets up to `ms` of playback pass. */
+  wait(ms: number): Promise<void>;
+  /** Waits until the app has written any delayed update to the address bar. */
+  waitForAddress(): Promise<void>;
+  /** Follows a link in this tab. */
+  follow(fragment: string): Promise<void>;
+  /** Presses the browser's Back (-1) or Forward (1) button. */
+  traverse(direction: 1 | -1): Promise<void>;
+  reload(): Promise<void>;
+  /** Returns what a first-time visitor sees who opens the link. */
+  readInNewTab(fragment: string): Promise<ScreenSummary>;
+}
+
+/** A failed check. Faults of one `kind` are reported together. */
+export interface Fault {
+  readonly kind: string;
+  readonly message: string;
+}

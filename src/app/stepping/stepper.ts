@@ -246,8 +246,11 @@ export class Stepper {
   async replaceRun(run: Run): Promise<void> {
     await this.#enqueue(async () => {
       const { timeUs } = this.moment()?.request.steps[0]?.at ?? this.#player.position();
-      this.stop();
-      this.#player.replaceRun(run, { timeUs, n: 0 });
+      // In this order, the browser's history keeps the previous run together with its step.
+      this.#player.batch(() => {
+        this.#player.replaceRun(run, { timeUs, n: 0 });
+        this.stop();
+      });
       if (await this.#player.settled()) await this.#followNextWrite();
     });
   }

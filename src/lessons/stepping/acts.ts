@@ -3,7 +3,7 @@ import { instanceDisplayName } from '../../status/cluster/suggested-actions.ts';
 import { findNodeOrInstance, isNodeReachable, nodeStatus } from '../../status/components/nodes.ts';
 import { findZoneView, zoneStatus } from '../../status/components/zones.ts';
 import { capitalize } from '../../text/format.ts';
-import { describeHosts, type StepMoment } from './step-moment.ts';
+import { describeHosts, type StepCaption, type StepMoment } from './step-moment.ts';
 
 /** Classifies the acts that count as steps of their own. Returns null for all others. */
 export function stepActKind(act: Act): 'fault' | 'repair' | null {
@@ -38,4 +38,17 @@ export function describeActResult({ view }: StepMoment<unknown>, act: Act): stri
   const isReplaced =
     node.id === 'W' && (view.control.failover?.target ?? view.endpoint.writer) !== 'W';
   return `${isReplaced ? 'The old writer' : capitalize(instanceDisplayName(node.id))} is ${label}`;
+}
+
+/** Mentions the user's latest act, unless the caption's list of failed nodes already reflects it. */
+export function withActResult(
+  moment: StepMoment<unknown>,
+  caption: StepCaption,
+  listsNodes = true,
+): StepCaption {
+  const { act, group } = moment;
+  const isListed =
+    listsNodes && group.segments.some(({ host }) => act && 'target' in act && host === act.target);
+  if (!act || isListed) return caption;
+  return { ...caption, detail: `${describeActResult(moment, act)}. ${caption.detail}` };
 }

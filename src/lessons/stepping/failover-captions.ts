@@ -11,7 +11,7 @@ import { instanceDisplayName } from '../../status/cluster/suggested-actions.ts';
 import { findInstanceView, isNodeRestarting } from '../../status/components/nodes.ts';
 import { findOutageZone } from '../../status/components/zones.ts';
 import { capitalize, spellCount, spellNumber } from '../../text/format.ts';
-import { describeActResult } from './acts.ts';
+import { describeActResult, withActResult } from './acts.ts';
 import { hasNoWriter } from './remedy.ts';
 import { describeHosts, failedHosts, type StepCaption, type WriteMoment } from './step-moment.ts';
 import { progressInGroup } from './write-acks.ts';
@@ -161,7 +161,7 @@ function killedWriter({ view, request }: WriteMoment, act: Act): boolean {
 
 export function failoverCaption(moment: WriteMoment): StepCaption {
   const { request: write, act, isStuck, view } = moment;
-  if (isStuck) return stuckCaption(moment);
+  if (isStuck) return withActResult(moment, stuckCaption(moment), !hasNoWriter(moment));
   if (act && !killedWriter(moment, act)) return actCaption(moment, act);
   switch (write.steps.at(-1)?.kind) {
     case 'refused':

@@ -1,7 +1,7 @@
 import type { PageReadLifecycle } from '../../analysis/history/page-read-lifecycle.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { capitalize, plural, spellCount, spellNumber } from '../../text/format.ts';
-import { describeActResult } from './acts.ts';
+import { describeActResult, withActResult } from './acts.ts';
 import {
   describeHosts,
   failedHosts,
@@ -91,10 +91,10 @@ export function readStepCaption(moment: ReadMoment): StepCaption {
   if (isStuck) {
     const failed = failedHosts(moment);
     const cause = failed.length > 0 ? ` ${capitalize(describeHosts(failed))}.` : '';
-    return {
+    return withActResult(moment, {
       headline: 'This read is stuck.',
       detail: `${instance} can reach no storage node that is up to date for page ${page}.${cause}`,
-    };
+    });
   }
   if (act) return actCaption(moment, act);
   return request.steps.at(-1)?.kind === 'failed'

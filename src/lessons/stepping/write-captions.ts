@@ -8,7 +8,7 @@ import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
 import { findInstanceView } from '../../status/components/nodes.ts';
 import { spellOrdinal } from '../../status/components/ordinals.ts';
 import { capitalize, formatList, plural, spellCount, spellNumber } from '../../text/format.ts';
-import { describeActResult, stepActKind } from './acts.ts';
+import { describeActResult, stepActKind, withActResult } from './acts.ts';
 import { failoverCaption } from './failover-captions.ts';
 import { hasNoWriter } from './remedy.ts';
 import {
@@ -166,6 +166,6 @@ export function writeStepCaption(moment: WriteMoment): StepCaption {
     };
   if (hasLostWriter(write) || !write.isAccepted || (hasNoWriter(moment) && (act || isStuck)))
     return failoverCaption(moment);
-  if (isStuck) return stuckCaption(moment);
+  if (isStuck) return withActResult(moment, stuckCaption(moment));
   return act ? actCaption(moment, act) : stageCaption(moment);
 }

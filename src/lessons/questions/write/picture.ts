@@ -8,6 +8,9 @@ import type { LandingLayout } from '../../../graphics/scene/landing/layout.ts';
 import { drawPageOutline } from '../../../graphics/scene/lesson-diagrams/page-outline.ts';
 import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import type { Az } from '../../../sim/aurora/volume/topology.ts';
+import { steppedSixLogs } from '../../stepping/recovery-logs.ts';
+import { steppedLandingMoment } from '../../stepping/write-acks.ts';
+import { withLogsDuringRecovery } from '../logs-picture.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
 import { createSixNodeRenderer, toLandingMoment } from '../six-node-picture.ts';
 import { latestUserWrite } from './user-write.ts';
@@ -17,6 +20,7 @@ import { latestUserWrite } from './user-write.ts';
  * stays hidden until the user writes.
  */
 function userWriteMoment(moment: QuestionMoment): LandingMoment {
+  if (moment.writeStep) return steppedLandingMoment(moment.writeStep);
   const write = latestUserWrite(moment);
   const group = write ? moment.group : { ...moment.group, meter: null };
   return { ...toLandingMoment({ ...moment, write, group }), stepping: write !== null };
@@ -73,11 +77,8 @@ function drawCachedPage(pen: Pen, moment: LandingMoment, layout: LandingLayout):
   });
 }
 
-/**
- * Creates the renderer for this question: one write going to six storage nodes, while the page
- * stays on the writer.
- */
-export const createWritePathRenderer = (measure: MeasureText): QuestionRenderer =>
+/** Draws one write going to six storage nodes, while the page stays on the writer. */
+const createNodesRenderer = (measure: MeasureText): QuestionRenderer =>
   createSixNodeRenderer(measure, {
     mapMoment: userWriteMoment,
     draw: drawCachedPage,
@@ -87,3 +88,11 @@ export const createWritePathRenderer = (measure: MeasureText): QuestionRenderer 
     },
     obstacles: (layout, moment) => [pagePlace(layout, moment)?.area ?? []].flat(),
   });
+
+export const createWritePathRenderer = (measure: MeasureText): QuestionRenderer =>
+  withLogsDuringRecovery(
+    measure,
+    ({ writeStep, eventsNewestFirst }) =>
+      writeStep ? steppedSixLogs(writeStep, eventsNewestFirst) : null,
+    createNodesRenderer(measure),
+  );

@@ -322,6 +322,26 @@ test('after a pause between two events, the slider announces the time on the clo
   await expect(page.getByText(text!, { exact: true })).toBeVisible();
 });
 
+test('Share keeps the current step, and its link opens that step', async ({
+  page,
+  openInNewContext,
+}) => {
+  await page.goto('/');
+  await page.getByRole('button', { name: 'Step through a write' }).click();
+  await page.getByRole('button', { name: 'Next step' }).click();
+  await page.getByRole('button', { name: 'Share' }).click();
+  const panel = page.getByRole('dialog', { name: 'Share' });
+  await expect(panel).toContainText('This link opens this step.');
+  await waitUntilSettled(page);
+  const headline = (await page.locator('#headline').textContent())!;
+  const link = await panel.getByLabel('Link').inputValue();
+  await page.keyboard.press('Escape');
+  for (const each of [page, await openInNewContext(link)]) {
+    await expect(each.getByRole('button', { name: 'Next step' })).toBeVisible();
+    await expect(caption(each)).toHaveText(headline);
+  }
+});
+
 test('an exported picture of the landing page includes its caption', async ({ page }) => {
   await page.goto('/');
   await nodeButton(page, 'A1').click();

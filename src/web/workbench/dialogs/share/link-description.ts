@@ -19,7 +19,10 @@ const isStepping = ({ playing }: LinkSource): boolean => playing.stepSelection.g
 
 /** Prefers the short link, unless it would lose the user's changes, position or current step. */
 export const defaultLinkStart = (app: LinkSource): LinkStart =>
-  app.questions.shortUrlHash() && app.questions.isAtOpening() && !isStepping(app)
+  app.questions.shortUrlHash() &&
+  app.questions.isAtOpening() &&
+  !isStepping(app) &&
+  !app.store.getState().linkTitle
     ? 'screen'
     : 'paused';
 

@@ -34,7 +34,7 @@ export function ShareLinkTab({ isExpanded, onExpand }: ShareLinkTabProps) {
   const [chosenStart, setStart] = useState<LinkStart | null>(null);
   const start = chosenStart ?? defaultLinkStart(page);
   const [extras, setExtras] = useState<LinkExtras>({
-    title: '',
+    title: page.store.getState().linkTitle,
     view: true,
     rate: true,
     theme: false,

@@ -326,10 +326,17 @@ test('Share keeps the current step, and its link opens that step', async ({
   page,
   openInNewContext,
 }) => {
-  await page.goto('/');
+  // Hold back the workbench, so that it takes over a run that the user is already stepping through.
+  let release = (): void => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route('**/assets/workbench-*.js', (route) => released.then(() => route.continue()));
+  await page.goto('/', { waitUntil: 'commit' });
   await page.getByRole('button', { name: 'Step through a write' }).click();
   await page.getByRole('button', { name: 'Next step' }).click();
   await page.getByRole('button', { name: 'Share' }).click();
+  release();
   const panel = page.getByRole('dialog', { name: 'Share' });
   await expect(panel).toContainText('This link opens this step.');
   await waitUntilSettled(page);

@@ -83,7 +83,10 @@ export function startWorkbench(root: HTMLElement, landing?: LandingApp): Workben
     landing?.playerHandle ?? createPlayer(browserFrameScheduler, INITIAL_RUN, DEFAULT_PLAYER_HOOKS),
   );
   const isLanding = landing !== undefined || frontEndOf(browserUrl.href()) === 'simple';
+  // A change of screen ends stepping, but here the store only catches up with the screen on display.
+  const step = app.playing.stepSelection.getState();
   app.store.getState().setLanding(isLanding);
+  app.playing.stepSelection.setState(step);
   syncTheme(app);
   installTermPopover(app.player, { appUrl: browserUrl.base(), opensNewTab: false });
   listenForShortcuts(app);

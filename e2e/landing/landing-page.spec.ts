@@ -411,6 +411,7 @@ test.describe('on a phone', () => {
 
   for (const [name, part, expectedCaption] of [
     ['the writer', 'writer-name', 'The writer is down. Storage still has the data.'],
+    ['the replica', 'R1.name', 'Read replica R1 is down: writes continue.'],
     ['Availability Zone C', 'zone:C.name', 'Availability Zone C is down: writes continue.'],
   ] as const) {
     test(`the first tap on ${name} kills it`, async ({ page }) => {

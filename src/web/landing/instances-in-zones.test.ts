@@ -23,6 +23,7 @@ import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/que
 import { layoutSixNodes } from '../../graphics/scene/lesson-diagrams/six-node-layout.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { pointOnRoute } from '../../graphics/scene/messages/route.ts';
+import { sceneColors } from '../../graphics/scene/theme/scene-colors.ts';
 import { createLandingRun } from '../../scenario/landing-run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
@@ -213,6 +214,14 @@ it('says that an AZ is down, in its label and in the description', () => {
   const { item, description } = pictureOf(MOMENTS['AZ A down']);
   expect(item('zone:A.state')).toMatchObject({ text: 'is down' });
   expect(description).toContain('Availability Zone A is down. Writer W in AZ A: down.');
+});
+
+it('fills as many sectors as it counts after nodes that acknowledged have failed', () => {
+  const { scene, item } = pictureOf(momentAt(2.45, [ZONE_A]));
+  const filled = scene.actors.filter(
+    (each) => each.role === 'sector' && 'fill' in each && each.fill === sceneColors('light').ack,
+  );
+  expect(item('count')).toMatchObject({ text: String(filled.length) });
 });
 
 describe('the client of a dead writer', () => {

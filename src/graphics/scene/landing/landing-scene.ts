@@ -156,11 +156,17 @@ export function buildActorLayer(
   drawChips(pen, layoutChips(moment, hosts, layout));
   drawLandingClient(pen, moment, layout);
   for (const instance of seatedInstances(moment)) drawInstanceCard(pen, moment, instance, layout);
+  // The count may leave out the acks of failed nodes. The filled sectors must not outnumber it.
+  const acked = cards.filter((card) => card.acked);
+  const counted = [
+    ...acked.filter((card) => !card.downStatus),
+    ...acked.filter((card) => card.downStatus),
+  ].slice(0, tally.acked);
   const slots = cards.map((card) => ({
     slot: card.segment.slot,
     name: card.name,
     state: slotState(moment, tally, card),
-    acked: card.acked,
+    acked: counted.includes(card),
   }));
   drawQuorumHexagon(pen, layout, slots, tally);
   if (moment.view.groups.length > 1) drawGroupName(pen, layout, moment.group.id);

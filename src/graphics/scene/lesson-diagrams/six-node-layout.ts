@@ -14,6 +14,8 @@ import type { QuestionViewport } from './question-viewport.ts';
  * In a short window, the cards spread horizontally by up to this multiple of the picture's scale.
  */
 const MAX_SPREAD_RATIO = 1.3;
+/** The height of the strip above the caption in which the picture fades out. */
+const FADE_PX = 34;
 
 type Shape = Pick<LandingGeometry, 'cards' | 'cardSize' | 'r'>;
 
@@ -48,7 +50,7 @@ export function layoutSixNodes(viewport: QuestionViewport, clientY?: number): La
   const { narrow, toScreen, widthPx, heightPx, captionY } = viewport;
   const [top, middle, end] = narrow ? [86, 276, 455] : [92, 350, 605];
   const topY = clientY ?? toScreen(0, top).y;
-  const scale = (toScreen(0, end).y - topY) / (end - top);
+  const scale = (Math.min(toScreen(0, end).y, captionY - FADE_PX) - topY) / (end - top);
   const shape = (narrow ? phoneShape : wideShape)(widthPx, scale);
   return layoutFromGeometry(
     { ...shape, centerY: topY + (middle - top) * scale, clientY: topY, captionY },

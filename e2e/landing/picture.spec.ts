@@ -21,7 +21,9 @@ test('arrow keys move the focus between nodes, and browser shortcuts are ignored
     ['ArrowUp', 'Kill A1'],
     ['ArrowRight', 'Kill the writer'],
     ['ArrowRight', 'Kill C2'],
-    ['ArrowUp', 'Kill C2'],
+    ['ArrowUp', 'Kill the writer'],
+    ['ArrowUp', 'Kill the writer'],
+    ['ArrowRight', 'Kill C2'],
   ] as const) {
     await page.keyboard.press(key);
     await expect(button(page, name)).toBeFocused();

@@ -2,7 +2,7 @@
  * Draws what has no card as small chips: an AZ's further instances, and the storage nodes that hold
  * only other protection groups.
  */
-import { AZS, type Az } from '../../../sim/aurora/volume/topology.ts';
+import type { Az } from '../../../sim/aurora/volume/topology.ts';
 import {
   isDownOrDestroyed,
   isNodeReachable,
@@ -60,7 +60,7 @@ export function layoutChips(
   const { view } = moment;
   const withCards = [...hosts, ...seatedInstances(moment).map(({ id }) => id)];
   const others = [...view.instances, ...view.hosts].filter(({ id }) => !withCards.includes(id));
-  return AZS.flatMap((az) => {
+  return view.zones.flatMap(({ az }) => {
     const nodes = others.filter((node) => node.az === az);
     if (nodes.length === 0) return [];
     const places = placesFor(layout, az, nodes.length).toSorted((a, b) => a.y - b.y || a.x - b.x);

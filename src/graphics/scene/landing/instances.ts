@@ -1,5 +1,4 @@
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
-import { AZS, isReplicaId } from '../../../sim/aurora/volume/topology.ts';
 import {
   currentWriter,
   findInstanceView,
@@ -21,13 +20,13 @@ export const clientInstance = ({ view, page }: Moment): InstanceView | undefined
 /** Returns the instances drawn at full size, one per AZ at most. The client's has priority. */
 export function seatedInstances(moment: Moment): readonly InstanceView[] {
   const byPriority = [clientInstance(moment), volumeOwner(moment.view), ...moment.view.instances];
-  return AZS.flatMap((az) => byPriority.find((instance) => instance?.az === az) ?? []);
+  return moment.view.zones.flatMap(({ az }) => byPriority.find((each) => each?.az === az) ?? []);
 }
 
 export function instanceRole(view: ClusterView, instance: InstanceView) {
   const { id, role, isNew } = instance;
   if (id === volumeOwner(view)?.id) return 'Writer';
-  if (isReplicaId(id)) return role === 'replica' ? 'Read replica' : 'Old writer';
+  if (id.startsWith('R')) return role === 'replica' ? 'Read replica' : 'Old writer';
   if (isNew) return 'New writer';
   // A failover makes the old writer a replica at once, but it acts as one only after a restart.
   return role === 'replica' && !isDownOrDestroyed(instance) ? 'Read replica' : 'Old writer';

@@ -1,4 +1,4 @@
-import { AZS, type Az } from '../../../sim/aurora/volume/topology.ts';
+import type { Az } from '../../../sim/aurora/volume/topology.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, polar, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -51,7 +51,7 @@ export function isInsideZone(box: Rect, az: Az, wedges: ZoneWedges): boolean {
  */
 export function drawZones(pen: Pen, wedges: ZoneWedges): void {
   const { center } = wedges;
-  for (const az of AZS) {
+  for (const az of ['A', 'B', 'C'] as const) {
     const outline = zonePolygon(az, wedges).flatMap(({ x, y }) => [center.x + x, center.y + y]);
     pen.withOwner(`zone:${az}`, 1, () =>
       pen.poly('area', 'band', outline, { fill: pen.colors.band }, true),

@@ -13,7 +13,7 @@ import {
   makeCaption,
   nodesLeftText,
   restartPrompt,
-} from './caption-parts.ts';
+} from './captions/caption-parts.ts';
 import {
   failoverCaption,
   findLastAffectedReplica,
@@ -22,10 +22,10 @@ import {
   unreachableReplicas,
   writerCaption,
   zoneInstancesText,
-} from './instance-captions.ts';
+} from './captions/instance-captions.ts';
 import { isCrashOrIsolation } from './timeline-marks.ts';
 
-export type { Caption, CaptionContext, CaptionState } from './caption-parts.ts';
+export type { Caption, CaptionContext, CaptionState } from './captions/caption-parts.ts';
 
 const writeStatusText = ({ writesOk }: GroupQuorumStatus): string =>
   `writes ${writesOk ? 'continue' : 'stop'}`;

@@ -1,7 +1,7 @@
-import type { GroupQuorumStatus } from '../../analysis/history/group-status.ts';
-import type { Intervention } from '../../sim/aurora/intervention.ts';
-import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
-import { capitalize, spellCount } from '../../text/format.ts';
+import type { GroupQuorumStatus } from '../../../analysis/history/group-status.ts';
+import type { Intervention } from '../../../sim/aurora/intervention.ts';
+import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
+import { capitalize, spellCount } from '../../../text/format.ts';
 
 /** The text below the picture: a headline and a second line. */
 export interface Caption {

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/create-player.ts';
-import { FakeFrames } from '../../app/player/player.testkit.ts';
-import type { RunPlayer } from '../../app/run/run-player.ts';
-import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
-import { findRowUncachedOnReplica } from '../../app/selectors/uncached-row.ts';
-import type { DisplayItem, Rect } from '../../graphics/scene/drawing/display-list.ts';
-import { bottom, right } from '../../graphics/scene/drawing/geometry.ts';
-import { layoutLanding } from '../../graphics/scene/landing/layout.ts';
-import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
-import { createLandingRun } from '../../scenario/landing-run.ts';
-import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
-import { type Micros, millis, seconds } from '../../sim/engine/time.ts';
-import { deriveLandingState } from './landing-state.ts';
-import { createLandingPicture } from './picture.ts';
+import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../../app/player/create-player.ts';
+import { FakeFrames } from '../../../app/player/player.testkit.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
+import { findRowUncachedOnReplica } from '../../../app/selectors/uncached-row.ts';
+import type { DisplayItem, Rect } from '../../../graphics/scene/drawing/display-list.ts';
+import { bottom, right } from '../../../graphics/scene/drawing/geometry.ts';
+import { layoutLanding } from '../../../graphics/scene/landing/layout.ts';
+import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
+import { createLandingRun } from '../../../scenario/landing-run.ts';
+import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
+import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
+import { deriveLandingState } from '../landing-state.ts';
+import { createLandingPicture } from '../picture.ts';
 
 const SIZES = [
   [1_440, 900],

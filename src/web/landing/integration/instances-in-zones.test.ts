@@ -1,38 +1,38 @@
 import { describe, expect, it } from 'vitest';
-import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/create-player.ts';
-import { FakeFrames } from '../../app/player/player.testkit.ts';
-import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
-import type { DisplayItem, Rect } from '../../graphics/scene/drawing/display-list.ts';
+import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../../app/player/create-player.ts';
+import { FakeFrames } from '../../../app/player/player.testkit.ts';
+import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
+import type { DisplayItem, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import {
   contains,
   encloses,
   insetRect,
   overlaps,
   rect,
-} from '../../graphics/scene/drawing/geometry.ts';
-import { placeComponents } from '../../graphics/scene/landing/components.ts';
-import { routeForFlight } from '../../graphics/scene/landing/flights.ts';
-import type { LandingMoment } from '../../graphics/scene/landing/landing-moment.ts';
+} from '../../../graphics/scene/drawing/geometry.ts';
+import { placeComponents } from '../../../graphics/scene/landing/components.ts';
+import { routeForFlight } from '../../../graphics/scene/landing/flights.ts';
+import type { LandingMoment } from '../../../graphics/scene/landing/landing-moment.ts';
 import {
   buildLandingRoutes,
   hostsInSlotOrder,
-} from '../../graphics/scene/landing/landing-scene.ts';
-import { type LandingLayout, layoutLanding } from '../../graphics/scene/landing/layout.ts';
-import { isInsideZone } from '../../graphics/scene/landing/zones.ts';
-import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
-import { layoutSixNodes } from '../../graphics/scene/lesson-diagrams/six-node-layout.ts';
-import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
-import { pointOnRoute } from '../../graphics/scene/messages/route.ts';
-import { sceneColors } from '../../graphics/scene/theme/scene-colors.ts';
-import { createLandingRun } from '../../scenario/landing-run.ts';
-import type { Act } from '../../sim/aurora/intervention.ts';
-import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
-import type { Az } from '../../sim/aurora/volume/topology.ts';
-import { millis } from '../../sim/engine/time.ts';
-import { findNodeOrInstance } from '../../status/components/nodes.ts';
-import { embedCaptionHeight } from '../embed/embed-chrome.ts';
-import { deriveLandingState } from './landing-state.ts';
-import { createLandingPicture } from './picture.ts';
+} from '../../../graphics/scene/landing/landing-scene.ts';
+import { type LandingLayout, layoutLanding } from '../../../graphics/scene/landing/layout.ts';
+import { isInsideZone } from '../../../graphics/scene/landing/zones.ts';
+import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { layoutSixNodes } from '../../../graphics/scene/lesson-diagrams/six-node-layout.ts';
+import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
+import { pointOnRoute } from '../../../graphics/scene/messages/route.ts';
+import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
+import { createLandingRun } from '../../../scenario/landing-run.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import type { Az } from '../../../sim/aurora/volume/topology.ts';
+import { millis } from '../../../sim/engine/time.ts';
+import { findNodeOrInstance } from '../../../status/components/nodes.ts';
+import { embedCaptionHeight } from '../../embed/embed-chrome.ts';
+import { deriveLandingState } from '../landing-state.ts';
+import { createLandingPicture } from '../picture.ts';
 
 /** Returns the moment at `ms` in a run with fast failure detection. The acts happen at 2.4 ms. */
 function momentAt(ms: number, acts: readonly Act[] = [], settings: Partial<ClusterConfig> = {}) {

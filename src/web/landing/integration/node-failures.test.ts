@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/create-player.ts';
-import { FakeFrames } from '../../app/player/player.testkit.ts';
-import type { RunPlayer } from '../../app/run/run-player.ts';
-import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
-import { findRowUncachedOnReplica } from '../../app/selectors/uncached-row.ts';
-import { createLandingRun } from '../../scenario/landing-run.ts';
-import type { Intervention } from '../../sim/aurora/intervention.ts';
-import { millis, seconds } from '../../sim/engine/time.ts';
-import { findInstanceView } from '../../status/components/nodes.ts';
-import { landingCaption } from './landing-caption.ts';
-import { deriveLandingState } from './landing-state.ts';
+import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../../app/player/create-player.ts';
+import { FakeFrames } from '../../../app/player/player.testkit.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
+import { findRowUncachedOnReplica } from '../../../app/selectors/uncached-row.ts';
+import { createLandingRun } from '../../../scenario/landing-run.ts';
+import type { Intervention } from '../../../sim/aurora/intervention.ts';
+import { millis, seconds } from '../../../sim/engine/time.ts';
+import { findInstanceView } from '../../../status/components/nodes.ts';
+import { landingCaption } from '../landing-caption.ts';
+import { deriveLandingState } from '../landing-state.ts';
 
 const HOSTS = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 /** All 64 subsets of the six storage nodes. */

@@ -1,6 +1,6 @@
-import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
-import { classifyWriter } from '../../status/cluster/classify.ts';
-import { findFailoverTarget } from '../../status/cluster/failover-target.ts';
+import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
+import { classifyWriter } from '../../../status/cluster/classify.ts';
+import { findFailoverTarget } from '../../../status/cluster/failover-target.ts';
 import {
   currentWriter,
   isComingOnline,
@@ -10,9 +10,9 @@ import {
   isUp,
   nodeStatus,
   runningReplicas,
-} from '../../status/components/nodes.ts';
-import { findOutageZone } from '../../status/components/zones.ts';
-import { capitalize, spellNumber } from '../../text/format.ts';
+} from '../../../status/components/nodes.ts';
+import { findOutageZone } from '../../../status/components/zones.ts';
+import { capitalize, spellNumber } from '../../../text/format.ts';
 import {
   type CaptionContext,
   clickVerb,

@@ -12,15 +12,15 @@ export interface ActStep {
 /** Returns the steps that the user's acts add from `start` on. */
 export function actSteps({ interventions }: Run, start: Position): readonly ActStep[] {
   const steps: ActStep[] = [];
-  for (const { at, act } of interventions) {
+  for (const { at, act } of interventions.filter((each) => comparePositions(each.at, start) >= 0)) {
     const kind = stepActKind(act);
-    if (!kind || comparePositions(at, start) < 0) continue;
     const last = steps.at(-1);
-    if (last?.before.timeUs === at.timeUs) {
-      if (last.before.n === at.n || (last.kind === 'fault' && kind === 'fault')) continue;
+    const isSameStep = last?.before.n === at.n || (last?.kind === 'fault' && kind === 'fault');
+    if (last && comparePositions(at, last.after) < 0) {
+      if (isSameStep) continue;
       steps[steps.length - 1] = { ...last, after: at };
     }
-    steps.push({ kind, before: at, after: endOfInstant(at.timeUs) });
+    if (kind) steps.push({ kind, before: at, after: endOfInstant(at.timeUs) });
   }
   return steps;
 }

@@ -4,6 +4,7 @@
  * follower finds that moment by running a copy of the simulation ahead, so it needs no rules of its
  * own about quorums.
  */
+
 import { positionOf, type WithSteps } from '../../analysis/history/step.ts';
 import { stepActKind } from '../../lessons/stepping/acts.ts';
 import type { StepMoment } from '../../lessons/stepping/step-moment.ts';
@@ -21,6 +22,7 @@ import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
 import type { ClusterStatus } from '../../status/cluster/status-types.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import type { RunFork } from '../run/run-timeline.ts';
 import { type ActStep, actSteps } from './act-steps.ts';
 import { RequestHistory } from './request-history.ts';
 import type { RequestKind } from './request-kinds.ts';
@@ -36,6 +38,30 @@ const MAX_FAILOVER_US = seconds(600);
 type NextStep = Position | 'distant' | 'stuck' | 'finished';
 
 const isBefore = (a: Position, b: Position): boolean => comparePositions(a, b) < 0;
+
+const isRepairEvent = ({ notes }: AuroraEvent): boolean =>
+  notes.some(({ type }) => type === 'copied');
+
+/** Finds the next milestone or, if there is none, the last progress before the request stalls. */
+function lookAhead<Request extends WithSteps>(
+  fork: RunFork,
+  kind: RequestKind<Request>,
+  start: Request,
+): { readonly at: Position | null; readonly isMilestone: boolean } {
+  let request = start;
+  let at: Position | null = null;
+  let activeUs = fork.position.timeUs;
+  for (let left = MAX_LOOKAHEAD_EVENTS; left > 0; left--) {
+    const event = fork.step();
+    if (!event || event.timeUs > activeUs + STUCK_AFTER_US) break;
+    const next = kind.follow(request, event);
+    if (next.steps !== start.steps) return { at: positionOf(event), isMilestone: true };
+    if (next !== request) at = positionOf(event);
+    if (next !== request || isRepairEvent(event)) activeUs = event.timeUs;
+    request = next;
+  }
+  return { at, isMilestone: false };
+}
 
 export class RequestFollower<Request extends WithSteps> {
   readonly #player: RunPlayer;
@@ -68,11 +94,24 @@ export class RequestFollower<Request extends WithSteps> {
     const inputs = [request, last, awaitsFailover];
     if (inputs.some((input, k) => input !== this.#nextInputs[k])) {
       this.#nextInputs = inputs;
-      this.#next = this.#kind.isFinished(request)
-        ? 'finished'
-        : this.#lookAhead(request, awaitsFailover);
+      this.#next = this.#findNext(request, awaitsFailover);
     }
-    this.#moment = { request, view, group, status, act, isStuck: this.#next === 'stuck' };
+    const isStuck = this.#next === 'stuck';
+    // Recovery and the VDL depend on every group, so another one may be the cause.
+    const blocking =
+      isStuck &&
+      this.#kind.needsWriter &&
+      [group, ...view.groups].find(({ writesOk }) => !writesOk);
+    const eventsNewestFirst = () => this.#history.eventsNewestFirst();
+    this.#moment = {
+      request,
+      view,
+      group: blocking || group,
+      status,
+      act,
+      isStuck,
+      eventsNewestFirst,
+    };
     return this.#moment;
   }
 
@@ -93,21 +132,10 @@ export class RequestFollower<Request extends WithSteps> {
     return this.#kind.needsWriter && isMissing && status?.isWaiting === true;
   }
 
-  /** Finds the next milestone or, if there is none, the last progress before the request stalls. */
-  #lookAhead(start: Request, awaitsFailover: boolean): NextStep {
-    const fork = this.#player.fork(null);
-    let request = start;
-    let lastProgress: Position | null = null;
-    const startUs = fork.position.timeUs;
-    for (let left = MAX_LOOKAHEAD_EVENTS; left > 0; left--) {
-      const event = fork.step();
-      if (!event || event.timeUs > (lastProgress?.timeUs ?? startUs) + STUCK_AFTER_US) break;
-      const next = this.#kind.follow(request, event);
-      if (next.steps !== start.steps) return positionOf(event);
-      if (next !== request) lastProgress = positionOf(event);
-      request = next;
-    }
-    return awaitsFailover ? 'distant' : (lastProgress ?? 'stuck');
+  #findNext(request: Request, awaitsFailover: boolean): NextStep {
+    if (this.#kind.isFinished(request)) return 'finished';
+    const { at, isMilestone } = lookAhead(this.#player.fork(null), this.#kind, request);
+    return awaitsFailover && !isMilestone ? 'distant' : (at ?? 'stuck');
   }
 
   #actSteps(): readonly ActStep[] {
@@ -181,6 +209,14 @@ export class RequestFollower<Request extends WithSteps> {
 
   hasEarlierStep(): boolean {
     return this.#earlierSteps().length > 0;
+  }
+
+  /** Moves back to the latest step, if playback has left the playhead between two. */
+  async snapToStep(): Promise<void> {
+    const moment = this.moment();
+    const last = moment?.request.steps.at(-1);
+    if (last && !moment?.isStuck && !moment?.act && isBefore(last.at, this.#player.position()))
+      await this.back();
   }
 
   /** Moves to the latest step before the playhead. */

@@ -6,6 +6,9 @@ import { hasSameScenarioAndSeed, positionOfDivergence } from '../run/run-history
 import type { RunPlayer } from '../run/run-player.ts';
 import type { RequestKind } from './request-kinds.ts';
 
+/** A wait for a new instance is longer than this, and an ordinary failover is shorter. */
+const LONG_WAIT_EVENTS = 20_000;
+
 interface Version<Request> {
   readonly count: number;
   readonly at: Position;
@@ -50,6 +53,20 @@ export class RequestHistory<Request extends WithSteps> {
   after(event: AuroraEvent): Request | null {
     if (!this.#isClosed && event.count === this.#readCount + 1) this.#read(event);
     return this.#at(event.count);
+  }
+
+  /**
+   * Yields the events up to the playhead. It skips long waits in which the request did not change,
+   * because their events have left the cache and would have to be recomputed.
+   */
+  *eventsNewestFirst(): Iterable<AuroraEvent> {
+    for (let count = this.#player.count(); count > 0; count--) {
+      const event = this.#player.eventAt(count);
+      if (!event) return;
+      yield event;
+      const changed = this.#versions.findLast((version) => version.count < count)?.count ?? count;
+      if (count - changed > LONG_WAIT_EVENTS) count = changed + 1;
+    }
   }
 
   #at(count: number): Request | null {

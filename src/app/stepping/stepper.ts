@@ -179,12 +179,7 @@ export class Stepper {
     const moment = follower?.moment();
     if (!start || !moment || writeOutcome(moment.request)) return false;
     if (!moment.isStuck && !moment.status?.blocksWrites) return false;
-    const last = moment.request.steps.at(-1);
-    const isAtStep =
-      moment.isStuck ||
-      moment.act ||
-      (last && comparePositions(last.at, this.#player.position()) === 0);
-    if (!isAtStep) await follower?.back();
+    await follower?.snapToStep();
     return this.#follow('write', start.count);
   }
 
@@ -238,7 +233,7 @@ export class Stepper {
       await player.settled();
       const isSameRun = hasSameScenarioAndSeed(before, player.run());
       this.#select(this.#requests().filter(({ count }) => isSameRun && count <= player.count()));
-      if (!this.moment()) await this.#followNextWrite();
+      await (this.moment() ? this.#follower?.snapToStep() : this.#followNextWrite());
     });
   }
 

@@ -50,5 +50,8 @@ export function withActResult(
   const isListed =
     listsNodes && group.segments.some(({ host }) => act && 'target' in act && host === act.target);
   if (!act || isListed) return caption;
-  return { ...caption, detail: `${describeActResult(moment, act)}. ${caption.detail}` };
+  const result = describeActResult(moment, act);
+  return caption.detail.startsWith(result)
+    ? caption
+    : { ...caption, detail: `${result}. ${caption.detail}` };
 }

@@ -44,7 +44,7 @@ function writerDownCaption(moment: WriteMoment): StepCaption {
   const { view, request: write } = moment;
   const id = responsibleInstance(write);
   const zone = findOutageZone(view, id);
-  const name = id === write.instance ? 'The writer' : `The new writer, ${id},`;
+  const name = id === write.instance ? 'The writer' : 'The new writer';
   const state = findInstanceView(view, id)?.refusedBy ? 'fenced' : 'down';
   return {
     headline: zone
@@ -57,9 +57,7 @@ function writerDownCaption(moment: WriteMoment): StepCaption {
 function takeoverCaption({ request: write, group }: WriteMoment): StepCaption {
   const id = responsibleInstance(write);
   const name = capitalize(instanceDisplayName(id));
-  const error = write.reply?.lost
-    ? 'The client got an error, so the outcome is unknown to it. '
-    : '';
+  const error = write.reply?.lost ? 'The client got an error, and cannot know the outcome. ' : '';
   return {
     headline:
       id === write.instance
@@ -101,17 +99,23 @@ function outcomeCaption({ request: write }: WriteMoment): StepCaption {
   }
 }
 
+/** Counts the segments that are reachable or restarting. A replacement counts once it has its data. */
+const countUsableSegments = (moment: WriteMoment): number =>
+  moment.group.segments.filter(
+    ({ host, percent }) => percent === null && !failedHosts(moment).some(({ id }) => id === host),
+  ).length;
+
 function stuckCaption(moment: WriteMoment): StepCaption {
   const { request: write, group, status } = moment;
   const failed = failedHosts(moment);
   if (hasNoWriter(moment) || failed.length === 0)
     return {
-      headline: `${write.isConfirmed ? 'Failover' : 'This write'} is stuck without a writer.`,
+      headline: `${write.isConfirmed ? 'Failover' : 'This write'} is stuck${hasNoWriter(moment) ? ' without a writer' : ''}.`,
       detail: status
         ? `${status.headline.replace('No writer: ', '')} ${status.detail}`
-        : 'The client cannot reach one.',
+        : 'The client cannot reach a writer.',
     };
-  const left = group.copies - failed.length;
+  const left = countUsableSegments(moment);
   const [read, written] = [minQuorumSize(group.read), minQuorumSize(group.write)];
   const but = `but ${describeHosts(failed)}.`;
   if (left < read && (write.recovery?.vdl ?? null) === null)
@@ -142,7 +146,7 @@ function actCaption(moment: WriteMoment, act: Act): StepCaption {
         ? `${describeRecords(moment)} ${describeSuccessor(moment)}`
         : 'Recovery continues, because it needs only the storage nodes.',
     };
-  const left = group.copies - failedHosts(moment).length;
+  const left = countUsableSegments(moment);
   const needed = Math.max(minQuorumSize(group.read), minQuorumSize(group.write));
   return {
     headline,

@@ -1,13 +1,14 @@
 import { deriveSixLogs } from '../../analysis/history/recovery-logs.ts';
 import type { SixLogs } from '../../analysis/history/recovery-logs-types.ts';
-import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { WriteMoment } from './step-moment.ts';
 
 /** Returns the logs that decide the write's outcome, or null until a recovery has begun. */
-export function steppedSixLogs(
-  { request: write, view, group }: WriteMoment,
-  eventsNewestFirst: () => Iterable<AuroraEvent>,
-): SixLogs | null {
+export function steppedSixLogs({
+  request: write,
+  view,
+  group,
+  eventsNewestFirst,
+}: WriteMoment): SixLogs | null {
   const { recovery, isAccepted, reply, groups } = write;
   if (!recovery || !isAccepted) return null;
   const records = groups.find(({ id }) => id === group.id)?.records ?? [];

@@ -3,8 +3,10 @@
  * `read-captions.ts`), the list of steps (`step-list.ts`) and the action that frees a stuck request
  * (`remedy.ts`). Each is a pure function of a `StepMoment`, so a link reproduces it.
  */
+
 import type { FollowedRead } from '../../analysis/history/followed-read.ts';
 import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView, GroupView, HostView } from '../../sim/aurora/view/view.ts';
 import type { ClusterStatus } from '../../status/cluster/status-types.ts';
@@ -22,6 +24,7 @@ export interface StepMoment<Request> {
   readonly isStuck: boolean;
   /** The kill or restart that the user has just applied, or null once time has moved on. */
   readonly act: Act | null;
+  eventsNewestFirst(): Iterable<AuroraEvent>;
 }
 
 export type WriteMoment = StepMoment<WriteLifecycle>;

@@ -80,7 +80,10 @@ function stageCaption(moment: WriteMoment): StepCaption {
 function stuckCaption(moment: WriteMoment): StepCaption {
   const { request: write, group, status } = moment;
   const failed = failedHosts(moment);
-  if (failed.length === 0 || progressInGroup(moment)?.hasQuorum)
+  if (
+    failed.length === 0 ||
+    (write.commitLsn !== null && progressInGroup(moment)?.hasQuorum !== false)
+  )
     return {
       headline: 'This write is stuck.',
       detail: status?.blocksWrites
@@ -114,10 +117,7 @@ function prospectsCaption(moment: WriteMoment, result: string, act: Act): StepCa
   const early = possible
     .filter((segment) => failed.includes(segment.host) && hasSentAck(moment, segment))
     .map(({ host }) => host);
-  const counts =
-    early.length > 0
-      ? ` ${formatList(early)} acknowledged before failing, which still counts.`
-      : '';
+  const counts = early.length > 0 ? ` ${formatList(early)} acknowledged before failing.` : '';
   const count = possible.length;
   const supply = `${spellNumber(count)} ${plural(count, 'is', 'are')} possible.${counts}`;
   if (!formsWriteQuorum(moment, possible))
@@ -142,7 +142,7 @@ function actCaption(moment: WriteMoment, act: Act): StepCaption {
   if (!write.isDurable) return prospectsCaption(moment, result, act);
   const copies = spellCount(progressInGroup(moment)?.stored.length ?? 0, 'disk');
   const stays = `stays ${write.reply ? 'committed' : 'durable'}`;
-  const detail = `Its redo records already reached ${copies}, which keep them without power.`;
+  const detail = `Its redo records are already on ${copies}. A node that is down keeps its data.`;
   if (group.writesOk || stepActKind(act) === 'repair')
     return { headline: `${result}: this write ${stays}.`, detail };
   const left = group.healthy === 0 ? 'No nodes' : capitalize(spellCount(group.healthy, 'node'));

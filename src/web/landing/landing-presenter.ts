@@ -73,9 +73,7 @@ export class LandingPresenter {
     if (previous && inputs.every((input, k) => input === this.#inputs[k])) return previous;
     this.#inputs = inputs;
     const screen = step
-      ? steppingScreen(stepper, step, this.#options.isNarrow, () =>
-          this.#tracker.eventsNewestFirst(),
-        )
+      ? steppingScreen(stepper, step, this.#options.isNarrow)
       : this.#clusterScreen();
     // The text changes when the step's animation arrives, and not on the way.
     this.#screen =

@@ -12,7 +12,6 @@ import {
 } from '../../lessons/stepping/step-moment.ts';
 import { steppedLandingMoment } from '../../lessons/stepping/write-acks.ts';
 import { writeStepCaption } from '../../lessons/stepping/write-captions.ts';
-import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
 import { isDownOrDestroyed } from '../../status/components/nodes.ts';
 import type { Caption } from './landing-caption.ts';
@@ -75,7 +74,6 @@ export function steppingScreen(
   stepper: Stepper,
   step: WriteMoment | ReadMoment,
   isNarrow: boolean,
-  eventsNewestFirst: () => Iterable<AuroraEvent>,
 ): LandingScreen {
   const action = stepper.nextAction();
   const steps = {
@@ -89,7 +87,7 @@ export function steppingScreen(
     ? { moment: readLandingMoment(step), logs: null, caption: readStepCaption(step), link, steps }
     : {
         moment: steppedLandingMoment(step),
-        logs: steppedSixLogs(step, eventsNewestFirst),
+        logs: steppedSixLogs(step),
         caption: writeStepCaption(step),
         link,
         steps,

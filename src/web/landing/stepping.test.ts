@@ -154,6 +154,21 @@ describe('stepping through a write', () => {
     },
   );
 
+  it('returns to a step when a kill from before stepping is undone', async () => {
+    const screen = openFirstScreen(createLandingRun(), endOfInstant(2_800));
+    await screen.click('W');
+    await screen.press();
+    await screen.presenter.undo();
+    expect(screen.seen()).toEqual((await openAtStep(2)).seen());
+  });
+
+  it('waits for a repair that recovery depends on', async () => {
+    const screen = await openAtStep(3, RUNS[3]?.[1]);
+    await screen.click('B1', 'W', 'C1');
+    await stepToOutcome(screen);
+    expect(screen.outcome()).toBe('survived');
+  });
+
   it('submits a write if the run has no workload', async () => {
     const run = createLandingRun();
     const config = {
@@ -163,6 +178,8 @@ describe('stepping through a write', () => {
     const screen = await openAtStep(1, { ...run, scenario: { ...run.scenario, config } });
     await stepToEnd(screen);
     expect(screen.outcome()).toBe('committed');
+    await screen.click('R1');
+    await checkedPress(screen);
   });
 
   it('counts quick presses, but does not let them restart a node', async () => {
@@ -211,7 +228,7 @@ describe('stepping through a write', () => {
       await stepToOutcome(screen);
       expectRowToMatchOutcome(screen);
     });
-    await fc.assert(property, { numRuns: Number(process.env['N'] ?? 20) });
+    await fc.assert(property, { numRuns: 20 });
   });
 });
 

@@ -92,7 +92,6 @@ const createNodesRenderer = (measure: MeasureText): QuestionRenderer =>
 export const createWritePathRenderer = (measure: MeasureText): QuestionRenderer =>
   withLogsDuringRecovery(
     measure,
-    ({ writeStep, eventsNewestFirst }) =>
-      writeStep ? steppedSixLogs(writeStep, eventsNewestFirst) : null,
+    ({ writeStep }) => (writeStep ? steppedSixLogs(writeStep) : null),
     createNodesRenderer(measure),
   );

@@ -4,7 +4,7 @@ import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, clamp, rect, right } from '../drawing/geometry.ts';
 
 /** The place of the one instance per AZ that is drawn at full size. */
-export interface InstanceSeat {
+interface InstanceSeat {
   readonly box: Rect;
   /** The center of the client's dot while the client is connected to this instance. */
   readonly client: Point;

@@ -49,6 +49,7 @@ test('under Save-Data, a visit requests only the first screen, which then works 
     'index.html',
     'inter.woff2',
     'jetbrains-mono.woff2',
+    'rolldown-runtime.js',
     'simulator.js',
     'theme.js',
   ]);

@@ -122,8 +122,6 @@ export function instanceLabel({ id }: Pick<InstanceView, 'id'>, isWriter: boolea
 interface GroupDiagramContent {
   readonly sectors: readonly SegmentSector[];
   readonly centerLabel: HexagonCenterLabel;
-  /** True to draw a power icon on every instance and segment. */
-  readonly showPower?: boolean;
 }
 
 /** Draws the instances, clients, wires and segments, and returns the pen's items. */
@@ -131,7 +129,7 @@ export function drawGroupDiagram(
   pen: Pen,
   group: GroupDiagramLayout,
   viewport: QuestionViewport,
-  { sectors, centerLabel, showPower = false }: GroupDiagramContent,
+  { sectors, centerLabel }: GroupDiagramContent,
 ): readonly DisplayItem[] {
   const { colors } = pen;
   const { instances, wires, hexagon } = group;
@@ -155,11 +153,10 @@ export function drawGroupDiagram(
       isWriter: i === 0,
       dead: isDownOrDestroyed(instance),
       isRecovering: instance.state === 'recovering',
-      showPower,
     };
     pen.withOwner(instance.id, 1, () => drawInstance(pen, box, appearance));
   });
-  drawGroupHexagon(pen, hexagon, sectors, { ...centerLabel, showPower });
+  drawGroupHexagon(pen, hexagon, sectors, centerLabel);
   return pen.items;
 }
 

@@ -9,7 +9,6 @@ import {
   sectorCorners,
   sectorPath,
 } from '../drawing/hexagon.ts';
-import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { sectorHatchPath } from '../drawing/sector-hatch.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
@@ -75,8 +74,6 @@ export interface HexagonCenterLabel {
   readonly valuePx?: number;
   /** True if a quorum has been reached, which turns the label and outline green. */
   readonly hasQuorum?: boolean;
-  /** True to draw a power icon in each sector. */
-  readonly showPower?: boolean;
 }
 
 /** Below this radius, the sectors are too small for node names. */
@@ -139,7 +136,6 @@ export function drawSegmentSector(
   pen: Pen,
   { x, y, r }: Hexagon,
   { slot, host, appearance }: SegmentSector,
-  showPower = false,
   shape = hexagonShapeFor(r),
 ): void {
   const { colors } = pen;
@@ -162,13 +158,11 @@ export function drawSegmentSector(
   const at = sectorCenter(slot, shape);
   const size = Math.max(13, Math.round(r * 0.1));
   const fill = labelColor(appearance, colors);
-  const offsetY = showPower ? size * 0.7 : 0;
-  pen.text('name', host, x + at.x, y + at.y + size * 0.36 - offsetY, {
+  pen.text('name', host, x + at.x, y + at.y + size * 0.36, {
     face: createCanvasFont('ui', size, 650),
     fill,
     align: 'center',
   });
-  if (showPower) drawIcon(pen, 'power', x + at.x, y + at.y + size * 0.75, size, fill);
 }
 
 /**
@@ -179,7 +173,7 @@ export function drawGroupHexagon(
   pen: Pen,
   hexagon: Hexagon,
   sectors: readonly SegmentSector[],
-  { value, caption, valuePx, hasQuorum = false, showPower = false }: HexagonCenterLabel,
+  { value, caption, valuePx, hasQuorum = false }: HexagonCenterLabel,
 ): void {
   const { colors } = pen;
   const { x, y, r } = hexagon;
@@ -189,9 +183,7 @@ export function drawGroupHexagon(
     width: hasQuorum ? Math.max(2, r * 0.03) : 1.25,
   });
   for (const sector of sectors)
-    pen.withOwner(sector.id ?? sector.host, 1, () =>
-      drawSegmentSector(pen, hexagon, sector, showPower),
-    );
+    pen.withOwner(sector.id ?? sector.host, 1, () => drawSegmentSector(pen, hexagon, sector));
   const fill = hasQuorum ? colors.ackText : colors.text;
   const size = valuePx ?? Math.round(r * (/%|.../.test(value) ? 0.29 : 0.46));
   const captionPx = Math.max(13, Math.round(r * 0.115));

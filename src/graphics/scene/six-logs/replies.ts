@@ -65,7 +65,6 @@ function drawInFooter(pen: Pen, logs: SixLogs, { footer, fonts }: SixLogsLayout)
         pen,
         hexagon,
         { ...sector, appearance: sector.appearance === 'acked' ? 'acked' : 'idle' },
-        false,
         shape,
       ),
     );

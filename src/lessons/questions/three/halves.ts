@@ -149,7 +149,7 @@ export function drawHalfHexagon(
   pen.poly('outline', 'seal', halfOutline(half), outline, true);
   for (const sector of sectors) {
     const shape = sectorShapeAtSplit(sector.slot, r);
-    pen.withOwner(sector.host, 1, () => drawSegmentSector(pen, hexagon, sector, false, shape));
+    pen.withOwner(sector.host, 1, () => drawSegmentSector(pen, hexagon, sector, shape));
   }
   const size = Math.round(r * 0.36);
   pen.text('count', String(count), x + side * r * 0.24, y + size * 0.36, {

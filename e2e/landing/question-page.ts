@@ -18,6 +18,9 @@ export const countWords = (page: Page): Promise<number> =>
   page.evaluate(() => {
     const items = window.redoscope!.displayList() as readonly { readonly text?: string }[];
     // biome-ignore lint/performance/useDomNodeTextContent: only visible text should be counted
-    const texts = [document.body.innerText, ...items.flatMap(({ text }) => text ?? [])];
+    const pageText = document.body.innerText;
+    // `innerText` includes the simulation's announcement, which only screen readers present.
+    const visibleText = pageText.replace(/^Simulation: .*$/m, '');
+    const texts = [visibleText, ...items.flatMap(({ text }) => text ?? [])];
     return texts.join(' ').match(/\p{L}{2,}/gu)?.length ?? 0;
   });

@@ -1,5 +1,6 @@
 import type { PaintStyle, Rect } from '../drawing/display-list.ts';
 import { bottom, center } from '../drawing/geometry.ts';
+import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
@@ -14,6 +15,8 @@ export interface InstanceAppearance {
    * suggest a quorum that still needs a fourth reply.
    */
   readonly isRecovering?: boolean;
+  /** True to draw a power icon. */
+  readonly showPower?: boolean;
   /** The font size of the name. By default, it scales with the instance's height. */
   readonly fontPx?: number;
   /** True (the default) to draw cut wires below a dead instance. */
@@ -56,7 +59,7 @@ function outlineStyle(
  */
 export function drawInstance(pen: Pen, box: Rect, appearance: InstanceAppearance): void {
   const { colors } = pen;
-  const { name, dead, hasWires = true } = appearance;
+  const { name, dead, showPower = false, hasWires = true } = appearance;
   const r = box.h / 2;
   const { x, y } = center(box);
   if (dead && hasWires) drawCutWires(pen, box, box.h / 52);
@@ -66,11 +69,14 @@ export function drawInstance(pen: Pen, box: Rect, appearance: InstanceAppearance
   }
   pen.rect('capsule', 'frame', box, r, outlineStyle(appearance, box, colors));
   if (dead) pen.hatch('down', box, r, colors.fail, 0.4);
-  const size = appearance.fontPx ?? Math.max(13, Math.round(box.h * 0.42));
+  const size = appearance.fontPx ?? Math.max(13, Math.round(box.h * (showPower ? 0.36 : 0.42)));
   const fill = dead ? colors.failText : colors.text;
-  pen.text('name', name, x, y + size * 0.35, {
+  const offsetX = showPower ? box.h * 0.24 : 0;
+  pen.text('name', name, x - offsetX, y + size * 0.35, {
     face: createCanvasFont('ui', size, 650),
     fill,
     align: 'center',
   });
+  if (showPower)
+    drawIcon(pen, 'power', box.x + box.w - r, y, 16, dead ? colors.failText : colors.faint);
 }

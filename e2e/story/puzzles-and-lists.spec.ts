@@ -40,7 +40,6 @@ test('a puzzle can be solved, stays solved, and its solution can be shared', asy
   const otherPage = await openInNewContext(
     await evaluateWhenSettled(page, () => window.redoscope!.url()),
   );
-  await openPuzzle(otherPage, /Catch up without a writer/);
   const shared = panelRegion(otherPage, 'Catch up without a writer');
   await expect(shared.getByRole('status')).toContainText('Solved at');
 

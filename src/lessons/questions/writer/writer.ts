@@ -126,7 +126,7 @@ function promotedCaption({ id, epoch }: InstanceView, moment: QuestionMoment): Q
   return {
     headline: `Failover: ${id} is promoted, and no commit is lost.`,
     detail: `${pauseText}${id} raised the epoch to ${epoch}, fencing the old writer. It replays no log.`,
-    action: { label: `Update a row on ${id}`, ...updateRowAction(id, run) },
+    action: { label: `Write to ${id}`, ...updateRowAction(id, run) },
     isAnswered: true,
   };
 }

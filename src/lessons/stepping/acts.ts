@@ -28,7 +28,7 @@ export function stepActKind(act: Act): 'fault' | 'repair' | null {
 export function describeActResult({ view }: StepMoment<unknown>, act: Act): string {
   if (act.op === 'add-instance') return `A new instance is starting in AZ ${act.az}`;
   const zone = 'az' in act && findZoneView(view, act.az);
-  if (zone) return `Availability Zone ${zone.az} is ${zoneStatus(view, zone).label}`;
+  if (zone) return `AZ ${zone.az} is ${zoneStatus(view, zone).label}`;
   const node = findNodeOrInstance(view, 'target' in act ? act.target : null);
   if (!node) return 'The cluster has changed';
   if (isNodeReachable(node)) return `${capitalize(instanceDisplayName(node.id))} is reconnected`;
@@ -51,7 +51,7 @@ export function withActResult(
     listsNodes && group.segments.some(({ host }) => act && 'target' in act && host === act.target);
   if (!act || isListed) return caption;
   const result = describeActResult(moment, act);
-  return caption.detail.startsWith(result)
+  return caption.detail.replace('Availability Zone', 'AZ').startsWith(result)
     ? caption
     : { ...caption, detail: `${result}. ${caption.detail}` };
 }

@@ -47,9 +47,7 @@ function writerDownCaption(moment: WriteMoment): StepCaption {
   const name = id === write.instance ? 'The writer' : 'The new writer';
   const state = findInstanceView(view, id)?.refusedBy ? 'fenced' : 'down';
   return {
-    headline: zone
-      ? `${name} ran in Availability Zone ${zone}, so it is down too.`
-      : `${name} is ${state}.`,
+    headline: zone ? `${name} ran in AZ ${zone}, so it is down too.` : `${name} is ${state}.`,
     detail: `${describeRecords(moment)} ${describeSuccessor(moment)}`,
   };
 }
@@ -69,8 +67,8 @@ function takeoverCaption({ request: write, group }: WriteMoment): StepCaption {
 
 function recoveryCaption({ request: { recovery } }: WriteMoment): StepCaption {
   return {
-    headline: `Recovery sets the volume durable LSN (VDL) to ${recovery?.vdl}.`,
-    detail: `${capitalize(spellCount(recovery?.replied.length ?? 0, 'segment'))} replied. Redo records up to the VDL are kept, and any above it are annulled.`,
+    headline: `Recovery sets the VDL to ${recovery?.vdl}.`,
+    detail: `${capitalize(spellCount(recovery?.replied.length ?? 0, 'segment'))} replied. Any redo records above this volume durable LSN are annulled.`,
   };
 }
 

@@ -45,6 +45,11 @@ function pictureOf({ moment }: Pick<LandingState, 'moment'>) {
     unit: text('needed'),
     writer: `${text('writer-name')} ${text('writer-detail')}`.trim(),
     greenSectors: sectors.filter((item) => 'fill' in item && item.fill === COLORS.ack).length,
+    redoPlaces: new Set(
+      items
+        .filter(({ of }) => view.flights.some(({ id, kind }) => kind === 'redo' && of === `${id}`))
+        .map((item) => ('x' in item ? `${item.x} ${item.y}` : '')),
+    ).size,
     highlightedRows: items.filter((item) => item.id.endsWith('-lit')).length,
     writeMarks: view.flights.filter(
       ({ id, kind }) => ['redo', 'ack'].includes(kind) && items.some(({ of }) => of === `${id}`),
@@ -243,7 +248,8 @@ const STEP_CHECKS: Record<string, Check> = {
     expect([acks, unit, greenSectors, writeMarks]).toEqual([0, 'of 4 acks', 0, []]);
     expect(caption).toContain(text('news').split(' ')[0]);
   },
-  'Redo sent': ({ acks, writeMarks, allText }) => {
+  'Redo sent': ({ acks, writeMarks, allText, redoPlaces }) => {
+    expect(redoPlaces).toBeGreaterThanOrEqual(6);
     expect(acks).toBe(0);
     expect(new Set(writeMarks.map(({ kind }) => kind))).toEqual(new Set(['redo']));
     expect(allText).toContainEqual(expect.stringMatching(/^LSN \d+–\d+$/));

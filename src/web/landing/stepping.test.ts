@@ -89,7 +89,7 @@ describe('stepping through a write', () => {
     expect(screen.seen().headline).toBe('The writer is down.');
     expect(await stepToEnd(screen)).toEqual([
       'Failover: R1 becomes the new writer.',
-      'Recovery sets the volume durable LSN (VDL) to 1006.',
+      'Recovery sets the VDL to 1006.',
       'The write survived, although its client got an error.',
     ]);
     expect(labelsOf(screen)).toEqual([
@@ -120,7 +120,7 @@ describe('stepping through a write', () => {
   it('says why the writer fails with its zone', async () => {
     const screen = await openAtStep(2);
     await screen.click('A');
-    expect(screen.seen().headline).toContain('ran in Availability Zone A');
+    expect(screen.seen().headline).toContain('ran in AZ A');
   });
 
   it('waits for a new instance if there is no replica', async () => {

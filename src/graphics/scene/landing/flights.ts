@@ -58,7 +58,11 @@ export function routeForFlight(
   const [from, to] = [hosts.indexOf(fromHost), hosts.indexOf(toHost)];
   const wire = (id: string, k: number, isReversed: boolean): DirectedRoute | null => {
     const instance = seatedInstances(moment).find((each) => each.id === id);
-    const route = instance && routes.instances[instance.az].toNodes[k];
+    // The six copies of a record start at the hexagon, because at the writer they would look like one.
+    const isQuorumMessage = kind === 'redo' || kind === 'ack';
+    const route = isQuorumMessage
+      ? routes.wires[k]
+      : instance && routes.instances[instance.az].toNodes[k];
     return route ? { route, isReversed } : null;
   };
   if (OUTBOUND_KINDS.includes(kind)) return wire(fromHost, to, false);

@@ -183,8 +183,8 @@ it.each([
 });
 
 it.each([
-  ['redo', 'W', 'C1'],
-  ['ack', 'A2', 'W'],
+  ['recovery', 'W', 'C1'],
+  ['recovery-answer', 'A2', 'W'],
   ['page-request', 'R1', 'A1'],
   ['page', 'B2', 'R1'],
 ] as const)('moves a %s message from %s to %s', (kind, fromHost, toHost) => {

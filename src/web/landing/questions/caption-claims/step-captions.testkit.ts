@@ -31,10 +31,7 @@ export const STEP_CAPTION_CLAIMS: readonly CaptionClaim[] = [
     /^(.+?) (?:is|are) restarting[.:]/,
     (m, [, names = '']) => extractNodeIds(names).every((id) => isNodeStarting(m, id)),
   ],
-  [
-    /Availability Zone (\w)(?: is down|, so it is down too)/,
-    (m, [, az]) => areZoneHostsDown(m, az),
-  ],
+  [/AZ (\w)(?: is down|, so it is down too)/, (m, [, az]) => areZoneHostsDown(m, az)],
   [/^The (new )?writer.* is down|without a writer|finds no writer|^With no replica/, hasNoWriter],
   [/will stall|^Recovery is stuck without a write quorum/, (m) => countLiveSegments(m) < 4],
   [/^Recovery is stuck without a read quorum/, (m) => countLiveSegments(m) < 3],

@@ -121,6 +121,9 @@ export class BrowserDriver implements Driver {
 
   async readInNewTab(fragment: string): Promise<Screen> {
     if (!this.#otherTab) throw new Error('this driver has no second tab');
-    return (await this.#otherTab.visit(fragment)).read();
+    const screen = await (await this.#otherTab.visit(fragment)).read();
+    // An open page would keep working in the background.
+    await this.#otherTab.#leave();
+    return screen;
   }
 }

@@ -2,8 +2,8 @@ import { Survey } from '../../src/web/consistency/sequences/survey.testkit.ts';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
 import { BrowserDriver } from './browser-driver.ts';
 
-/** These seeds cover stepping, a question and its chapter, a puzzle, Back and reloading. */
-const SEEDS = (process.env['UI_SEEDS'] ?? '12,28,160').split(',').map(Number);
+/** These seeds cover stepping, a question and its chapter, the workbench, Back and reloading. */
+const SEEDS = (process.env['UI_SEEDS'] ?? '28,160').split(',').map(Number);
 
 for (const seed of SEEDS)
   test(`random user actions keep the page consistent: seed ${seed}`, async ({ browser }) => {

@@ -1,3 +1,4 @@
+import { SAMPLE_OUTPUTS } from '../../../analysis/operations/drill/samples.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { spellNumber } from '../../../text/format.ts';
 import { type Fault, type Screen, type ScreenSummary, SUGGESTED_ACTION } from './driver.testkit.ts';
@@ -7,6 +8,9 @@ const HOME = /^Redoscope|^How many nodes can fail/;
 export const STEP = /^(Step through a write|Next step|Next write|Read it back|Resume)$/;
 const FORWARD = /^(Play|Pause|Replay|Kill .*|Restart .*|Next.*|.*\?)$/;
 const BROKEN_TEXT = /\b(undefined|null|NaN|Infinity)\b|\[object /;
+
+const startsDrill = (name: string): boolean =>
+  /drill/i.test(name) || Object.values(SAMPLE_OUTPUTS).some(({ label }) => label === name);
 
 /** The parts of a screen that two screens can be compared by, from coarse to fine. */
 const ASPECTS = {
@@ -104,7 +108,7 @@ const CHECKS: Readonly<Record<string, (screen: Screen) => Iterable<string>>> = {
     const leadsOn = (name: string): boolean =>
       kind === 'first screen'
         ? STEP.test(name) || name === SUGGESTED_ACTION || name === 'Close'
-        : name === SUGGESTED_ACTION || FORWARD.test(name) || /drill|sample|example/i.test(name);
+        : name === SUGGESTED_ACTION || FORWARD.test(name) || startsDrill(name);
     if (!controls.some(leadsOn)) yield headline;
   },
   *'the headline contradicts the engine'(screen) {
@@ -153,7 +157,11 @@ const CHECKS: Readonly<Record<string, (screen: Screen) => Iterable<string>>> = {
       yield `“${drawn}” is described as “${described}”`;
   },
   *'the picture contradicts the headline'(screen) {
-    const isBlocked = /writes stop|Writes are blocked: the write quorum/.test(screen.headline);
+    // A headline may add that the stepped write became durable before writes stopped.
+    const isBlocked =
+      /writes stop(?!, but this one stays)|Writes are blocked: the write quorum/.test(
+        screen.headline,
+      );
     const hasHexagon = screen.kind === 'first screen' || /^cluster/i.test(screen.place);
     if (isTextCurrent(screen) && hasHexagon && isBlocked && drawnTexts(screen).includes('durable'))
       yield `“durable” above “${screen.headline}”`;

@@ -79,7 +79,7 @@ async function followRemedies(session: Session): Promise<void> {
     session.report([{ kind: 'the remedies do not help', message: session.screen.headline }]);
 }
 
-async function stepAndReturn(session: Session): Promise<void> {
+export async function stepAndReturn(session: Session): Promise<void> {
   const before = session.screen;
   await session.press('Next step');
   await session.press('Previous step');

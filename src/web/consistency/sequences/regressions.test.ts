@@ -1,6 +1,7 @@
 /** Shrunk sequences that once failed. They are spelled out, because new commands change every seed. */
 import { expect, it, vi } from 'vitest';
 import { openAppDriver } from './app-driver.testkit.ts';
+import { stepAndReturn } from './commands.testkit.ts';
 import type { Fault } from './driver.testkit.ts';
 import { Session } from './session.testkit.ts';
 
@@ -12,16 +13,47 @@ const open =
   (session) =>
     session.perform(fragment, () => session.driver.follow(fragment));
 
+const play =
+  (ms: number): Action =>
+  (session) =>
+    session.perform('play', () => session.driver.wait(ms));
+const quorum =
+  (rule: string): Action =>
+  (session) =>
+    session.perform(rule, () => session.driver.selectQuorum(rule));
+const back: Action = (session) => session.traverse(-1);
+const [START, NEXT] = ['Step through a write', 'Next step'];
+
 const SEQUENCES: Readonly<Record<string, readonly Action[]>> = {
   'a link keeps a kill after a scripted act of the same instant': [open('#q=three'), 'Kill A1'],
+  'Back returns to the step before a change of quorum': [START, quorum('3 of 6'), back],
+  'a dead writer’s error is not drawn as a commit': [play(300), 'Kill the writer', START],
+  'a stuck write comments on another kill': [
+    START,
+    'Kill Availability Zone A',
+    NEXT,
+    NEXT,
+    NEXT,
+    'Kill R1',
+    'Kill B1',
+  ],
+  'undoing a kill between two steps ends on a step': [
+    play(700),
+    'Kill the writer',
+    START,
+    'Undo',
+    stepAndReturn,
+  ],
 };
 
 it.each(Object.entries(SEQUENCES))('%s', async (_, actions) => {
   const faults: Fault[] = [];
   const driver = await openAppDriver(() => vi.dynamicImportSettled());
   const session = new Session(driver, await driver.read(), (fault) => faults.push(fault));
-  for (const action of actions)
+  for (const action of actions) {
+    const count = session.actions.length;
     await (typeof action === 'string' ? session.press(action) : action(session));
-  expect(session.actions).toHaveLength(actions.length);
+    expect(session.actions.length, `${action} was not possible`).toBeGreaterThan(count);
+  }
   expect(faults).toEqual([]);
 });

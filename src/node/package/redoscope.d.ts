@@ -1450,6 +1450,8 @@ interface FlightView {
    * arrived now, such as `4 of 6`.
    */
   readonly label: string;
+  /** Set on a reply that reports an error or a lost connection. */
+  readonly isError?: true;
 }
 
 /** The display category of a network message. Several message types can share a category. */

@@ -1,4 +1,4 @@
-import type { FlightKind } from '../../../sim/aurora/view/view.ts';
+import type { FlightKind, FlightView } from '../../../sim/aurora/view/view.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 import { rect } from './geometry.ts';
 import { hexagonPath } from './hexagon.ts';
@@ -123,6 +123,10 @@ function drawUndoGlyph(
   const style = { fill: filled ? fill : pen.colors.stage, stroke, width: 1.5 };
   pen.poly('glyph', 'flight', tag, style, true);
 }
+
+/** A reply's check mark means success, so an error is drawn as a rejection. */
+export const glyphKindOf = ({ kind, isError }: FlightView): FlightKind =>
+  isError ? 'refusal' : kind;
 
 interface GlyphOptions {
   /** The size relative to the default. */

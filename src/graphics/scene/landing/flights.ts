@@ -2,7 +2,13 @@ import { interpolateNumber } from 'd3-interpolate';
 import type { FlightView } from '../../../sim/aurora/view/view.ts';
 import type { Az } from '../../../sim/aurora/volume/topology.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
-import { drawGlyph, drawLostMessageMark, glyphColors, MESSAGE_GLYPHS } from '../drawing/glyphs.ts';
+import {
+  drawGlyph,
+  drawLostMessageMark,
+  glyphColors,
+  glyphKindOf,
+  MESSAGE_GLYPHS,
+} from '../drawing/glyphs.ts';
 import { hexagonPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Micros } from '../drawing/view-types.ts';
@@ -94,7 +100,7 @@ function drawTrail(
     points.push(x, y);
     if (sampleUs <= flight.sentUs) break;
   }
-  const { stroke } = glyphColors(pen.colors, MESSAGE_GLYPHS[flight.kind].color);
+  const { stroke } = glyphColors(pen.colors, MESSAGE_GLYPHS[glyphKindOf(flight)].color);
   pen.items.push({
     kind: 'tail',
     id: `${flight.id}.tail`,
@@ -131,7 +137,7 @@ export function drawFlight(
     flight.lost === null ? 0 : flightPathFraction(flight, options.shownUs) / flight.reach;
   if (!options.reducedMotion && lossProgress < 0.9) drawTrail(pen, flight, route, options);
   pen.withOwner(String(flight.id), 1, () => {
-    if (lossProgress < 0.9) drawGlyph(pen, flight.kind, x, y, { scale });
+    if (lossProgress < 0.9) drawGlyph(pen, glyphKindOf(flight), x, y, { scale });
     else drawLostMessageMark(pen, x, y, 1);
   });
 }

@@ -10,7 +10,13 @@
  */
 import type { ClusterView, FlightView } from '../../../sim/aurora/view/view.ts';
 import type { DisplayOptions } from '../drawing/display-options.ts';
-import { drawGlyph, drawLostMessageMark, glyphColors, MESSAGE_GLYPHS } from '../drawing/glyphs.ts';
+import {
+  drawGlyph,
+  drawLostMessageMark,
+  glyphColors,
+  glyphKindOf,
+  MESSAGE_GLYPHS,
+} from '../drawing/glyphs.ts';
 import {
   dimAlpha,
   isBackgroundTraffic,
@@ -96,7 +102,7 @@ const GLYPH_SCALE = { narrow: 1.2, wide: 1.5 } as const;
 const TAIL_PX = 6;
 
 function drawTail(pen: Pen, bundle: FlightBundle, shownUs: Micros, scale: number): void {
-  const { kind } = bundle.flight;
+  const kind = glyphKindOf(bundle.flight);
   const { line, color } = MESSAGE_GLYPHS[kind];
   if (line === 'dotted' && kind !== 'stream') return;
   pen.items.push({
@@ -115,7 +121,7 @@ function drawBundle(pen: Pen, bundle: FlightBundle, shownUs: Micros, scale: numb
   drawTail(pen, bundle, shownUs, scale);
   pen.withOwner(String(flight.id), 1 - lossProgress, () => {
     const isUndo = flight.undoes > 0 && flight.undoes === flight.count;
-    drawGlyph(pen, flight.kind, at.x, at.y, { scale, isUndo });
+    drawGlyph(pen, glyphKindOf(flight), at.x, at.y, { scale, isUndo });
   });
   if (lossProgress > 0) drawLostMessageMark(pen, at.x, at.y, lossProgress);
 }

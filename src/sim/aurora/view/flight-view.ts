@@ -63,6 +63,8 @@ export interface FlightView {
    * arrived now, such as `4 of 6`.
    */
   readonly label: string;
+  /** Set on a reply that reports an error or a lost connection. */
+  readonly isError?: true;
 }
 
 interface RebuildRecord {

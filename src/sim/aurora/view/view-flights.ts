@@ -38,6 +38,7 @@ function flightView(
   fromHost: string,
   toHost: string,
 ): FlightView {
+  const { message } = envelope;
   return {
     id: envelope.order,
     kind,
@@ -48,6 +49,7 @@ function flightView(
     sentUs: envelope.sentUs,
     dueUs: envelope.atUs,
     lost: envelope.lost,
+    ...(message.type === 'REPLY' && message.problem !== null && { isError: true }),
     reach: pathFraction(envelope),
     ...contentWithAckCount(world, envelope),
   };

@@ -28,6 +28,14 @@ const SEQUENCES: Readonly<Record<string, readonly Action[]>> = {
   'a link keeps a kill after a scripted act of the same instant': [open('#q=three'), 'Kill A1'],
   'Back returns to the step before a change of quorum': [START, quorum('3 of 6'), back],
   'a dead writer’s error is not drawn as a commit': [play(300), 'Kill the writer', START],
+  'the workbench does not draw an error as a commit': [
+    'All tools',
+    'Kill A1',
+    'Kill B1',
+    'Kill C1',
+    'Kill Writer',
+    play(700),
+  ],
   'a stuck write comments on another kill': [
     START,
     'Kill Availability Zone A',

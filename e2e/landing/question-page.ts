@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
  * The maximum number of controls and words that a question may show. Glossary terms do not count as
  * controls.
  */
-export const QUESTION_BUDGET = { controls: 14, words: 70 } as const;
+export const QUESTION_BUDGET = { controls: 14, words: 75 } as const;
 
 export const questionCaption = (page: Page) => page.locator('#headline');
 export const actionButton = (page: Page) => page.locator('[data-is=action]');

@@ -51,7 +51,9 @@ async function completeQuestion(
 }
 
 for (const [name, title] of QUESTION_ENTRIES) {
-  test(`“${title}” is accessible and stays within 14 controls and 70 words`, async ({ page }) => {
+  test(`“${title}” is accessible and stays within its budget of controls and words`, async ({
+    page,
+  }) => {
     await openPage(page, `#q=${name}`);
     await expect(questionTitle(page)).toContainText(title);
     await waitUntilSettled(page);

@@ -48,5 +48,6 @@ test('on a phone, a stuck write offers the restart that commits it', async ({ pa
   await page.keyboard.press('Enter');
   await expect(headline(page)).toHaveText(/^C1 is restarting/);
   await press(page, 'Next step', 'Four acks: the write is durable.');
-  await press(page, 'Next step', /confirms the commit/);
+  await page.keyboard.press('ArrowRight');
+  await expect(headline(page)).toHaveText(/confirms the commit/);
 });

@@ -19,7 +19,7 @@ import {
   type NodeOrInstanceView,
   nodeStatus,
 } from '../../status/components/nodes.ts';
-import { hostsInZone } from '../../status/components/zones.ts';
+import { hasRunningInstance, hostsInZone } from '../../status/components/zones.ts';
 import {
   type RecoveryAttempt,
   type RecoveryHistory,
@@ -189,7 +189,7 @@ export function deriveSixLogs(source: SixLogsSource): SixLogs {
     columns,
     zones: view.zones.map(({ az, state }) => ({
       az,
-      isDown: state === 'down',
+      isDown: state === 'down' && !hasRunningInstance(view, az),
       nodes: nodesIn(az),
       instances: view.instances
         .filter((each) => each.az === az)

@@ -36,6 +36,7 @@ import { skipToEvent } from '../run/skip.ts';
 import { isStatusChangeOrConsoleReply } from '../run/skip-target.ts';
 import { LifecycleTracker } from '../selectors/lifecycle-tracker.ts';
 import type { StepSelection } from '../stepping/step-selection.ts';
+import { suspendStepping } from '../stepping/suspend-stepping.ts';
 import type { AppStore } from '../store/app-store.ts';
 import type { NavigationEvent } from '../store/navigation/navigation-machine.ts';
 import { FIRST_SCREEN, type Screen } from '../store/navigation/screen.ts';
@@ -125,9 +126,12 @@ export class QuestionController {
     this.#writeSteps = new UserWriteSteps(deps.player);
     this.#playback = new QuestionPlayback(deps, () => this.#baseRateUs);
     deps.player.subscribe(() => this.#matchRunToQuestion());
+    let resumeStepping = (): void => {};
     deps.store.subscribe(({ screen }, before) => {
       if (screen === before.screen) return;
-      deps.stepSelection.setState(null);
+      if (before.screen.kind === 'question')
+        resumeStepping = suspendStepping(deps.player, deps.stepSelection);
+      else if (deepEqual(screen, FIRST_SCREEN)) resumeStepping();
       this.#matchRunToQuestion();
     });
   }

@@ -177,7 +177,8 @@ export class Stepper {
     const start = findLatestWrite(this.#player);
     const follower = start && new RequestFollower(this.#player, WRITE, start.count);
     const moment = follower?.moment();
-    if (!start || !moment || writeOutcome(moment.request)) return false;
+    if (!start || !moment || moment.request.isConfirmed || writeOutcome(moment.request))
+      return false;
     if (!moment.isStuck && !moment.status?.blocksWrites) return false;
     await follower?.snapToStep();
     return this.#follow('write', start.count);

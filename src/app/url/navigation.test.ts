@@ -191,3 +191,18 @@ it('stays below 100 history updates in 30 seconds of switching views', async () 
   frames.advance(3_000);
   expect(address.href()).toBe(app.links.currentLink());
 });
+
+it('returns from All tools to the same step, and remembers the return for the next visit', async () => {
+  const page = await firstVisit();
+  const { app, address } = page;
+  const toggleTools = () => SCREENS['All tools']!(app);
+  await app.playing.stepper.forward();
+  const before = await observe(page);
+  for (const goBack of [toggleTools, () => address.back()]) {
+    toggleTools();
+    expect((await observe(page)).step).toBeNull();
+    goBack();
+    expect(await observe(page)).toEqual(before);
+    expect(app.store.getState().settings.simple).toBe(true);
+  }
+});

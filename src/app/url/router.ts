@@ -2,7 +2,7 @@ import { isPartialLink } from '../../scenario/links/link.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { AddressBarSync } from './address-bar.ts';
 import { addressBarRoute, currentRoute, type LinkOptions } from './current-route.ts';
-import { fragmentOf, HOME_FRAGMENT } from './fragment.ts';
+import { fragmentOf, frontEndOf, HOME_FRAGMENT } from './fragment.ts';
 import { loadRoute, type RouteDeps, type ShowRoute } from './open-route.ts';
 import { formatRoute, parseRoute, type Route, type RunRoute } from './route.ts';
 import type { HistoryEntry, UrlAdapter } from './session-history.ts';
@@ -66,22 +66,27 @@ export class Router {
   }
 
   #openEntry({ fragment, run, isSameVisit }: HistoryEntry): Promise<void> | undefined {
-    const { isLanding, openDialog, openMenu } = this.#deps.store.getState();
+    const { isLanding } = this.#deps.store.getState();
     const isFirstEntry = this.#isFirstEntry;
     this.#isFirstEntry = false;
     // Without a link, the page has already started its default run.
     if (isFirstEntry && fragmentOf(fragment) === '') return undefined;
     const route = parseRoute(fragment === '' && isLanding ? HOME_FRAGMENT : fragment);
     if (!route) return undefined;
-    if (!isFirstEntry) {
-      openDialog(null);
-      openMenu(null);
-    }
+    if (!isFirstEntry) this.#leaveFor(fragment);
     if (isSameVisit && this.#showViewOf(route)) return undefined;
     const load = (whole: Route) => loadRoute(whole, this.#deps);
     return this.#show(
       run && route.kind === 'run' ? withStoredRun(route, run).then(load) : load(route),
     );
+  }
+
+  #leaveFor(fragment: string): void {
+    const { isLanding, openDialog, openMenu, updateSettings } = this.#deps.store.getState();
+    openDialog(null);
+    openMenu(null);
+    // Like “Simple view”, leaving the workbench by Back or by the logo holds for the next visit.
+    if (!isLanding && frontEndOf(fragment) === 'simple') updateSettings({ simple: true });
   }
 
   /** Switches to a route's view and list, but keeps the run and the position. */

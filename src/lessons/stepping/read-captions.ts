@@ -71,7 +71,7 @@ function describeActEffect(moment: ReadMoment): string {
   const host = hostOf(moment.group, shown.segment);
   const kind = steps.at(-1)?.kind;
   if (kind === 'failed')
-    return 'This read has failed. No data is lost, so the client can retry it.';
+    return `This read failed when ${shown.instance} went down. Storage still has the page.`;
   if (kind === 'returned') return `${shown.instance} has already received the page.`;
   if (kind === 'built') return `${host} has already sent the page, so this read continues.`;
   return isAbandoned || failedHosts(moment).some(({ id }) => id === host)

@@ -57,3 +57,7 @@ export function findRecreationZone(view: ClusterView): ZoneView | undefined {
   const writer = view.instances.find(({ id }) => id === view.endpoint.writer);
   return findZoneView(view, (writer?.size ? writer : view.instances[0])?.az ?? null);
 }
+
+/** True if an instance runs in the zone. It keeps running if only the zone's storage nodes fail. */
+export const hasRunningInstance = ({ instances }: ClusterView, az: string): boolean =>
+  instances.some((each) => each.az === az && !isDownOrDestroyed(each));

@@ -48,7 +48,7 @@ function pictureOf({ moment }: Pick<LandingState, 'moment'>) {
     redoPlaces: new Set(
       items
         .filter(({ of }) => view.flights.some(({ id, kind }) => kind === 'redo' && of === `${id}`))
-        .map((item) => ('x' in item ? `${item.x} ${item.y}` : '')),
+        .map((item) => ('x' in item && 'y' in item ? `${item.x} ${item.y}` : '')),
     ).size,
     highlightedRows: items.filter((item) => item.id.endsWith('-lit')).length,
     writeMarks: view.flights.filter(

@@ -4,7 +4,7 @@ import { classifyStorage, restartingHostIds } from '../../status/cluster/classif
 import { formatNodesWithVerb } from '../../status/components/node-names.ts';
 import { nodeStatus } from '../../status/components/nodes.ts';
 import { laggingSegments } from '../../status/components/segment-lag.ts';
-import { downZoneIds, zoneStatus } from '../../status/components/zones.ts';
+import { downZoneIds, hasRunningInstance, zoneStatus } from '../../status/components/zones.ts';
 import { plural, spellCount, spellNumber } from '../../text/format.ts';
 import {
   type CaptionContext,
@@ -116,7 +116,7 @@ function partitionCaption(context: CaptionContext): LandingCaption | null {
 function findOnlyDownZone(view: ClusterView): string | null {
   const unhealthyZones = view.zones.filter((zone) => zoneStatus(view, zone).name !== 'healthy');
   const [only] = downZoneIds(view);
-  return unhealthyZones.length === 1 && only ? only : null;
+  return unhealthyZones.length === 1 && only && !hasRunningInstance(view, only) ? only : null;
 }
 
 /**

@@ -240,6 +240,13 @@ export class LandingPage {
     );
   }
 
+  /** Takes one step. Returns false if the user is not stepping. */
+  step(direction: 1 | -1): boolean {
+    if (!this.#playerHandle.stepper.isActive()) return false;
+    void (direction === 1 ? this.#presenter.forward() : this.#presenter.back());
+    return true;
+  }
+
   /** Leaves stepping mode and resumes playback, unless reduced motion is enabled. */
   stopStepping(): void {
     const { player, stepper } = this.#playerHandle;

@@ -10,7 +10,6 @@ import {
   hostsInSlotOrder,
 } from '../../graphics/scene/landing/landing-scene.ts';
 import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
-import { drawPage } from '../../graphics/scene/landing/page.ts';
 import { sixLogsPicture } from '../../graphics/scene/six-logs/six-logs.ts';
 import { clickActionFor } from '../../scenario/acts/click-action.ts';
 import { powerToggleTargets } from './hit-targets.ts';
@@ -28,7 +27,7 @@ export function createLandingPicture(measure: MeasureText) {
     layout: LandingLayout,
     displayOptions: LandingDisplayOptions,
   ): Picture<LandingHitTarget> => {
-    const rendered = frame(moment, layout, displayOptions, drawPage);
+    const rendered = frame(moment, layout, displayOptions);
     if (rendered.dirty.actors) {
       const hosts = hostsInSlotOrder(moment);
       const originHits = moment.stepping || moment.page ? recordOriginTargets(moment, layout) : [];

@@ -106,6 +106,7 @@ export class LandingPlaybackBar {
     this.#marks.setAttribute('preserveAspectRatio', 'none');
     const time = createElement('div', styles['time'], this.#marks, this.#slider);
     this.root.ariaLabel = 'Playback';
+    this.root.addEventListener('keydown', (event) => this.#onKeyDown(event, acts));
     this.root.append(
       this.#playButton,
       this.#backButton,
@@ -115,6 +116,16 @@ export class LandingPlaybackBar {
       this.#clock,
       this.#questionsButton,
     );
+  }
+
+  /** While the list of steps replaces the slider, the arrow keys move through the steps. */
+  #onKeyDown(event: KeyboardEvent, { forward, back }: PlaybackBarCallbacks): void {
+    const { key, altKey, ctrlKey, metaKey, shiftKey } = event;
+    const move = { ArrowRight: forward, ArrowLeft: back }[key];
+    if (!move || this.#stepList.hidden || altKey || ctrlKey || metaKey || shiftKey) return;
+    event.preventDefault();
+    event.stopPropagation();
+    move();
   }
 
   #seekToEvent(count: number): void {

@@ -1,6 +1,7 @@
 import { findRecordSource, findStatementForRecord } from '../../analysis/history/record-origin.ts';
 import type { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
 import type { HitTarget } from '../../graphics/scene/drawing/picture.ts';
+import { servedPage } from '../../graphics/scene/landing/ack-tally.ts';
 import type { LandingMoment } from '../../graphics/scene/landing/landing-moment.ts';
 import {
   recentLsnsOf,
@@ -22,10 +23,8 @@ export interface RecordOriginTarget extends HitTarget {
   readonly segment: SegmentView | null;
 }
 
-function rowTargets(
-  { page, ...moment }: LandingMoment,
-  layout: LandingLayout,
-): readonly RecordOriginTarget[] {
+function rowTargets(moment: LandingMoment, layout: LandingLayout): readonly RecordOriginTarget[] {
+  const page = servedPage(moment);
   const card = page && segmentCardRect(moment, layout, page.segment);
   if (!page || !card) return [];
   const rects = rowRects(layout, pageRect(layout, card, page.rows.length), page.rows.length);

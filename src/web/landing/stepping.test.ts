@@ -1,6 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createTraceTarget, TransactionTracer } from '../../app/tracing/transaction-tracer.ts';
+import { tallyAcks } from '../../graphics/scene/landing/ack-tally.ts';
+import { zoneFailure } from '../../graphics/scene/landing/zone-labels.ts';
 import { createLandingRun, LANDING_START_POSITION } from '../../scenario/landing-run.ts';
 import { endOfInstant, millis, seconds } from '../../sim/engine/time.ts';
 import { QUORUM_OPTIONS, withQuorum } from './quorum-rules.ts';
@@ -121,6 +123,12 @@ describe('stepping through a write', () => {
     const screen = await openAtStep(2);
     await screen.click('A');
     expect(screen.seen().headline).toContain('ran in AZ A');
+  });
+
+  it('does not label a zone as down while its writer runs', async () => {
+    const screen = await openAtStep(2);
+    await screen.click('A1', 'A2');
+    expect(zoneFailure(screen.presenter.screen().moment, 'A')).toBeNull();
   });
 
   it('waits for a new instance if there is no replica', async () => {
@@ -259,6 +267,7 @@ describe('stepping through a read', () => {
     await checkedPress(screen);
     await screen.click('R1');
     expect(labelsOf(screen)).toEqual(['Request', 'Read failed']);
+    expect(tallyAcks(screen.presenter.screen().moment).acked).toBe(0);
     expect(screen.seen().steps?.label).toBe('Resume');
   });
 });

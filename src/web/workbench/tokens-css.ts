@@ -52,6 +52,7 @@ export function generateTokensCss(): string {
     ...declarationsFor('motion-', { tick, hover, panel }, (duration) => `${duration}ms`),
     ['--motion-easing', easing],
     ...declarationsFor('layer-', zIndexes, String),
+    ['--share-width', '26rem'],
     ['--icon-small', toRem(iconSizes.small)],
     ['--icon-large', toRem(iconSizes.large)],
     ['--icon-stroke', String(iconSizes.stroke)],

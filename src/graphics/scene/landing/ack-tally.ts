@@ -1,5 +1,9 @@
 import type { QuorumMeterView } from '../../../sim/aurora/view/view.ts';
-import { findHostView, isNodeReachable } from '../../../status/components/nodes.ts';
+import {
+  findHostView,
+  findInstanceView,
+  isNodeReachable,
+} from '../../../status/components/nodes.ts';
 import type { AckTally, LandingMoment } from './landing-moment.ts';
 
 export type { AckTally };
@@ -16,12 +20,31 @@ const isMeterStale = (
   lsn < (write.records[0] ?? Infinity) &&
   (durable || stepping === true);
 
+/** Returns the page read, unless its storage node or its instance failed before doing its part. */
+export function servedPage({ view, group, page }: LandingMoment): LandingMoment['page'] {
+  if (!page) return null;
+  const [, , built, returned] = page.stages;
+  const host = findHostView(
+    view,
+    group.segments.find(({ id }) => id === page.segment)?.host ?? null,
+  );
+  const needed = [!built && host, !returned && findInstanceView(view, page.instance)];
+  return needed.every((node) => !node || isNodeReachable(node)) ? page : null;
+}
+
 export function tallyAcks(moment: LandingMoment): AckTally {
   if (moment.tally) return moment.tally;
   const { view, group, page, needed } = moment;
   const { meter, healthy, writesOk } = group;
-  if (!meter || page || isMeterStale(meter, moment))
-    return { slots: [], acked: 0, needed, durable: false };
+  if (page)
+    return {
+      slots: [],
+      acked: servedPage(moment) ? 1 : 0,
+      needed,
+      durable: false,
+      countsReads: true,
+    };
+  if (!meter || isMeterStale(meter, moment)) return { slots: [], acked: 0, needed, durable: false };
   // An ack stays valid after its node fails, but the displayed count must not exceed the number of
   // healthy nodes.
   if (writesOk) return { ...meter, acked: Math.min(meter.acked, healthy) };

@@ -1,5 +1,5 @@
 import { findHostView, nodeStatus } from '../../../status/components/nodes.ts';
-import { tallyAcks } from './ack-tally.ts';
+import { servedPage, tallyAcks } from './ack-tally.ts';
 import { clientStatus } from './client.ts';
 import { instanceRole } from './instances.ts';
 import type { LandingMoment } from './landing-moment.ts';
@@ -14,7 +14,9 @@ export function describeLandingScene(moment: LandingMoment, hosts: readonly stri
   });
   const { acked, needed, durable, countsNodes } = tallyAcks(moment);
   const write = durable || countsNodes ? 'is durable' : `has ${acked} of ${needed} acks`;
-  const activity = page ? `${page.instance} reads page ${page.page}` : `The latest write ${write}`;
+  const activity = page
+    ? `${page.instance} ${servedPage(moment) ? 'reads' : 'has not received'} page ${page.page}`
+    : `The latest write ${write}`;
   const instances = view.instances.map(
     (each) => `${instanceRole(view, each)} ${each.id} in AZ ${each.az}: ${nodeStatus(each).label}`,
   );

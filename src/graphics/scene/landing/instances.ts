@@ -17,9 +17,11 @@ export const volumeOwner = (view: ClusterView): InstanceView | undefined =>
 export const clientInstance = ({ view, page }: Moment): InstanceView | undefined =>
   page ? findInstanceView(view, page.instance) : volumeOwner(view);
 
-/** Returns the instances drawn at full size, one per AZ at most. The client's has priority. */
+/** Returns the instances drawn at full size, one per AZ at most. A new writer and the client's instance have priority. */
 export function seatedInstances(moment: Moment): readonly InstanceView[] {
-  const byPriority = [clientInstance(moment), volumeOwner(moment.view), ...moment.view.instances];
+  const { instances, control } = moment.view;
+  const successor = instances.find(({ id, isNew }) => isNew && id === control.failover?.target);
+  const byPriority = [successor, clientInstance(moment), volumeOwner(moment.view), ...instances];
   return moment.view.zones.flatMap(({ az }) => byPriority.find((each) => each?.az === az) ?? []);
 }
 

@@ -11,6 +11,8 @@ export type AckTally = Omit<QuorumMeterView, 'lsn'> & {
    * `acked` is the number of healthy nodes instead of the number of acks.
    */
   readonly countsNodes?: true;
+  /** Set if `acked` is the number of nodes that serve a page read. */
+  readonly countsReads?: true;
   /** Set if `acked` counts the replies to a recovering writer. */
   readonly countsReplies?: true;
 };

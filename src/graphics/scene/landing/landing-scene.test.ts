@@ -16,7 +16,6 @@ import type { Theme } from '../theme/palettes.ts';
 import type { LandingMoment } from './landing-moment.ts';
 import { createLandingScene } from './landing-scene.ts';
 import { layoutLanding } from './layout.ts';
-import { drawPage } from './page.ts';
 
 const PHONE = [390, 844] as const;
 const SCREEN = [1280, 720] as const;
@@ -54,7 +53,6 @@ function sceneOf(
     moment,
     layoutLanding(widthPx, heightPx),
     displayOptions,
-    drawPage,
   ).scene;
 }
 

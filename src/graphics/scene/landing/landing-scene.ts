@@ -19,7 +19,7 @@ import type { DisplayItem, MeasureText, Rect, Scene } from '../drawing/display-l
 import { Pen } from '../drawing/pen.ts';
 import type { Lsn } from '../drawing/view-types.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
-import { type AckTally, tallyAcks } from './ack-tally.ts';
+import { type AckTally, servedPage, tallyAcks } from './ack-tally.ts';
 import { drawChips, layoutChips } from './chips.ts';
 import { drawLandingClient } from './client.ts';
 import { drawQuorumRipple, drawVisibleFlights, type LandingRoutes } from './flights.ts';
@@ -28,7 +28,7 @@ import { seatedInstances } from './instances.ts';
 import type { LandingDisplayOptions, LandingMoment } from './landing-moment.ts';
 import { CARD_SLOTS, type LandingLayout } from './layout.ts';
 import { drawNodeCard, type NodeCard, type NodeCardLabel } from './node-card.ts';
-import type { drawPage } from './page.ts';
+import { drawPage } from './page.ts';
 import { drawGroupName, drawQuorumHexagon, type QuorumSlot } from './quorum.ts';
 import { drawMessageTags, formatWriteLsnRange } from './tags.ts';
 import { buildInstanceRoutes, buildWireRoutes } from './wires.ts';
@@ -118,12 +118,12 @@ function buildNodeCards(moment: LandingMoment, { slots }: AckTally): readonly No
 }
 
 function slotState(
-  { page }: LandingMoment,
+  moment: LandingMoment,
   { slots }: AckTally,
   card: NodeCard,
 ): QuorumSlot['state'] {
-  if (page?.segment === card.segment.id) return 'read';
   if (card.downStatus) return 'down';
+  if (servedPage(moment)?.segment === card.segment.id) return 'read';
   return slots.find(({ host }) => host === card.name)?.state ?? 'missing';
 }
 
@@ -193,16 +193,7 @@ export function createLandingScene(measure: MeasureText) {
   } | null = null;
   let actorCache: { moment: LandingMoment; actors: readonly DisplayItem[] } | null = null;
   return {
-    /**
-     * Builds one frame. `pageRenderer` is passed in so that it can be loaded lazily, since the
-     * first frames show no page.
-     */
-    frame(
-      moment: LandingMoment,
-      layout: LandingLayout,
-      options: LandingDisplayOptions,
-      pageRenderer?: typeof drawPage,
-    ) {
+    frame(moment: LandingMoment, layout: LandingLayout, options: LandingDisplayOptions) {
       const colors = sceneColors(options.theme);
       const isGroundDirty = groundCache?.layout !== layout || groundCache.theme !== options.theme;
       if (groundCache === null || isGroundDirty) {
@@ -229,9 +220,9 @@ export function createLandingScene(measure: MeasureText) {
       drawQuorumRipple(pen, moment, layout, options);
       drawVisibleFlights(pen, moment, hosts, routes, layout, options);
       drawMessageTags(pen, moment, hosts, routes, layout, options);
-      const { page, selectedLsn } = moment;
+      const [page, { selectedLsn }] = [servedPage(moment), moment];
       const card = page && segmentCardRect(moment, layout, page.segment);
-      if (page && card) pageRenderer?.(pen, page, layout, card, selectedLsn);
+      if (page && card) drawPage(pen, page, layout, card, selectedLsn);
       const size = { width: layout.widthPx, height: layout.heightPx, background: colors.stage };
       const scene: Scene = { ...size, ground, actors: actorCache.actors, front: pen.items };
       return {

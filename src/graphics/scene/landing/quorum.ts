@@ -80,7 +80,14 @@ function drawSector(
 }
 
 /** Returns the alternative wordings under a count that is not a write quorum, longest first. */
-function countLabels({ acked, needed, countsNodes, countsReplies }: Omit<AckTally, 'slots'>) {
+function countLabels({
+  acked,
+  needed,
+  countsNodes,
+  countsReplies,
+  countsReads,
+}: Omit<AckTally, 'slots'>) {
+  if (countsReads) return [`${plural(acked, 'node')} read`, 'read'];
   if (countsReplies) return [plural(acked, 'reply', 'replies')];
   return countsNodes
     ? [`${plural(acked, 'node')} up`, 'up']
@@ -115,13 +122,12 @@ export function drawQuorumHexagon(
   });
   for (const slot of slots)
     pen.withOwner(`seat:${slot.slot}`, 1, () => drawSector(pen, slot, center, shape, !small));
-  const isRead = slots.some(({ state }) => state === 'read');
-  const pending = isRead ? ['node read', 'read'] : countLabels(tally);
+  const pending = countLabels(tally);
   const face = unitFace(r);
   const unit = durable
     ? 'durable'
     : pen.pickFittingText(pending, face, shape.r * shape.hole * 1.75);
-  drawCount(pen, layout, isRead ? 1 : acked, unit, durable);
+  drawCount(pen, layout, acked, unit, durable);
 }
 
 /** Names the protection group, beside the hexagon's upper right corner. */

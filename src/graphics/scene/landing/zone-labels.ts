@@ -1,5 +1,5 @@
 import type { ZoneStatus } from '../../../status/components/zones.ts';
-import { findZoneView, zoneStatus } from '../../../status/components/zones.ts';
+import { findZoneView, hasRunningInstance, zoneStatus } from '../../../status/components/zones.ts';
 import { center, overlaps } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -31,6 +31,7 @@ export function placeZoneLabels(
 export function zoneFailure({ view }: LandingMoment, az: string): ZoneStatus | null {
   const zone = findZoneView(view, az);
   const status = zone && zoneStatus(view, zone);
+  if (status?.name === 'down' && hasRunningInstance(view, az)) return null;
   return !status || status.name === 'healthy' || status.name === 'partly down' ? null : status;
 }
 

@@ -56,7 +56,7 @@ interface PresenterKeyDeps {
 
 /**
  * Enables presenter keys on the landing page. Each forward key kills one more storage node until
- * the question is answered, then opens question 2.
+ * the question is answered, then opens question 2. While stepping, the keys move through the steps.
  */
 export function enableLandingPresenterKeys(
   landingPage: LandingPage,
@@ -68,11 +68,12 @@ export function enableLandingPresenterKeys(
       return presenting && story === null && landingPage.root.isConnected;
     },
     next: () => {
+      if (landingPage.step(1)) return;
       const next = player.view().hosts.find(isNodeReachable);
       if (landingPage.isReadyToAdvance() || !next) openSecondQuestion();
       else player.executeAct({ op: 'crash', target: next.id });
     },
-    back: () => player.undo(),
+    back: () => landingPage.step(-1) || player.undo(),
     exit: () => store.getState().setPresenting(false),
   });
 }

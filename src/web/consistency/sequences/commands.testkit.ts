@@ -6,7 +6,7 @@ import { INCIDENT_NAMES } from '../../../lessons/incidents/names.ts';
 import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
 import { QUESTION_SUMMARIES } from '../../../lessons/questions/question-text.ts';
 import { decodeLink, encodeLink } from '../../../scenario/links/link.ts';
-import { compareScreens, STEP } from './checks.testkit.ts';
+import { compareScreens, isSame, STEP } from './checks.testkit.ts';
 import { type Driver, SUGGESTED_ACTION } from './driver.testkit.ts';
 import type { Session } from './session.testkit.ts';
 import { isStepping } from './stepper-checks.testkit.ts';
@@ -83,7 +83,10 @@ export async function stepAndReturn(session: Session): Promise<void> {
   const before = session.screen;
   await session.press('Next step');
   await session.press('Previous step');
-  session.report(compareScreens('Previous step', before, session.screen));
+  // A seek can stop between two steps. Previous step then returns to the start of the same step.
+  const isBetweenSteps = session.seekResults.some((each) => isSame(each, before, 'position'));
+  const aspects = isBetweenSteps ? (['screen', 'steps'] as const) : undefined;
+  session.report(compareScreens('Previous step', before, session.screen, aspects));
 }
 
 async function answerAndReadMore(session: Session): Promise<void> {
@@ -165,9 +168,10 @@ const RUN_COMMANDS = [
   press(8, 'Pause'),
   press(10, SUGGESTED_ACTION),
   PLAY,
-  command(10, hasPlayback, fc.integer({ min: -30, max: 30 }), (session, tenthsOfMs) => {
+  command(10, hasPlayback, fc.integer({ min: -30, max: 30 }), async (session, tenthsOfMs) => {
     const timeUs = Math.max(0, session.screen.position.timeUs + 100 * tenthsOfMs);
-    return session.perform(`seek to ${timeUs} µs`, () => session.driver.seek(timeUs));
+    await session.perform(`seek to ${timeUs} µs`, () => session.driver.seek(timeUs));
+    session.seekResults.push(session.screen);
   }),
   command(
     10,

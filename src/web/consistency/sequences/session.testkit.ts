@@ -10,6 +10,8 @@ export class Session {
   readonly driver: Driver;
   /** The actions so far, worded as instructions that a person can repeat. */
   readonly actions: string[] = [];
+  /** The screens at which the user's seeks ended. */
+  readonly seekResults: Screen[] = [];
   screen: Screen;
   readonly #history: Screen[] = [];
   readonly #onFault: (fault: Fault) => void;

@@ -42,6 +42,7 @@ test.describe('on a first visit', () => {
     const early = files.filter(({ startTime }) => startTime < pictureMs).map(({ file }) => file);
     expect(early.filter((file) => file.endsWith('.js')).sort()).toEqual([
       'first.js',
+      'rolldown-runtime.js',
       'simulator.js',
       'theme.js',
     ]);

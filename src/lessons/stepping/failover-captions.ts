@@ -29,7 +29,7 @@ function describeRecords(moment: WriteMoment): string {
   if (!wasSent(write)) return 'This write was still in the writer’s memory.';
   const stored = progressInGroup(moment)?.stored.length ?? 0;
   return stored === 0
-    ? 'This write’s redo records have already left it, so they can still arrive.'
+    ? 'This write’s redo records are already in flight, and can still arrive.'
     : `This write is on ${spellCount(stored, 'disk')} so far. Records in flight can still arrive.`;
 }
 

@@ -69,9 +69,16 @@ test('a definition never covers the controls that step or play', async ({ page }
       [1440, 900],
     ] as const) {
       await page.setViewportSize({ width, height });
-      await page.locator('[data-term]:visible').last().click();
-      await expect(card).toBeInViewport({ ratio: 0.99 });
-      const box = (await card.boundingBox())!;
+      let box = { x: 0, y: 0, width: 0, height: 0 };
+      // A resize or scroll event closes a definition, and may arrive a frame after the click.
+      await expect(async () => {
+        await page.locator('[data-term]:visible').last().click();
+        await expect(card).toBeInViewport({ ratio: 0.99, timeout: 3_000 });
+        box = await card.evaluate((element) => element.getBoundingClientRect().toJSON(), null, {
+          timeout: 3_000,
+        });
+        expect(box.width).toBeGreaterThan(0);
+      }).toPass();
       const covered = await controls.evaluateAll(
         (all, { x, y, width, height }) =>
           all

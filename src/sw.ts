@@ -131,6 +131,8 @@ function keepCopy(href: string, response: Response): Response {
 
 async function precache(hrefs: readonly string[], httpCache?: RequestCache): Promise<void> {
   const cache = await caches.open(cacheName);
+  // In a private session, WebKit empties a cache once no script holds a reference to it.
+  Object.assign(worker, { retainedCache: cache });
   // Files without a content hash may be stale in the browser's HTTP cache, so by default bypass that
   // cache for them.
   const requests = hrefs.map(

@@ -59,7 +59,7 @@ function additionalFiles(...names) {
   return filesOf(...names).filter((file) => !baseFiles.has(file));
 }
 
-const incidentScreens = 'src/web/landing/incidents';
+const incidentScreens = 'src/web/incidents';
 
 // The two page budgets are explained in docs/decisions.md, "The first screen loads without React".
 export default [
@@ -92,7 +92,7 @@ export default [
   },
   {
     name: 'The failover drill',
-    path: additionalFiles('src/web/landing/drill/drill-page.ts'),
+    path: additionalFiles('src/web/drill/drill-page.ts'),
     limit: '35 kB',
     gzip: true,
   },

@@ -50,12 +50,12 @@ const STARTUP_CHUNKS: Readonly<Record<string, RegExp>> = {
   // d3-scale and its dependencies. `panels` needs one of them, d3-array, and some questions need the
   // scales without `panels`.
   scales: /node_modules\/d3-scale\//,
-  workbench: /src\/web\/workbench\/start\.ts$/,
-  mount: /src\/web\/workbench\/mount\.tsx$/,
+  workbench: /src\/web\/shell\/start\.ts$/,
+  mount: /src\/web\/shell\/mount\.tsx$/,
   narration:
     /src\/(app\/url\/router|sim\/aurora\/narration\/narrate|app\/selectors\/timeline-data-reader)\.ts$/,
   panels: /src\/(web\/workbench\/panels\.tsx|graphics\/render\/camera\.ts)$/,
-  idle: /src\/web\/workbench\/(idle-tasks|views\/view)\.tsx$/,
+  idle: /src\/web\/(shell\/idle-tasks|workbench\/views\/view)\.tsx$/,
 };
 
 /**

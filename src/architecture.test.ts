@@ -63,6 +63,11 @@ const belowRender = [
   ...['verify', ...model],
 ];
 
+const belowWeb = ['app', 'graphics/host', 'graphics/render', ...belowRender];
+const react = ['react', 'react-dom', 'radix-ui', 'lucide-react', 'react-error-boundary', 'zustand'];
+const belowScreens = ['web/screen', 'web/kit', 'web/landing', ...belowWeb, ...react];
+const screens = ['web/questions', 'web/incidents', 'web/drill'];
+
 const layers: Readonly<Record<string, Layer>> = {
   // Formatting of plurals, lists, numbers and terms. Every other layer may import this one.
   text: { imports: [] },
@@ -126,36 +131,22 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   'graphics/host': { imports: ['graphics/render', 'graphics/scene'] },
   app: { imports: [...belowRender, 'zustand/vanilla', 'xstate', 'valibot'] },
-  'web/landing': {
-    imports: ['app', 'graphics/host', 'graphics/render', ...belowRender, 'd3-ease', 'uqr'],
-  },
-  'web/embed': {
-    imports: ['web/landing', 'app', 'graphics/host', 'graphics/render', ...belowRender],
-  },
+  // The small player and its two other hosts may not import React.
+  'web/landing': { imports: [...belowWeb, 'd3-ease', 'uqr'] },
+  'web/embed': { imports: ['web/landing', ...belowWeb] },
   'web/standalone': {
     imports: ['web/embed', 'web/landing', 'app', 'graphics/host', ...belowRender],
   },
+  'web/kit': { imports: ['web/landing', ...belowWeb, ...react] },
+  'web/screen': { imports: ['web/kit', 'web/landing', ...belowWeb, ...react] },
+  'web/questions': { imports: [...belowScreens, 'd3-ease'] },
+  'web/incidents': { imports: belowScreens },
+  'web/drill': { imports: ['web/incidents', ...belowScreens] },
   'web/workbench': {
-    imports: [
-      'web/embed',
-      'web/landing',
-      'app',
-      'graphics/host',
-      'graphics/render',
-      ...belowRender,
-      'react',
-      'react-dom',
-      'radix-ui',
-      'cmdk',
-      'lucide-react',
-      'react-error-boundary',
-      'zustand',
-      'd3-array',
-      'd3-dsv',
-      'fflate',
-    ],
+    imports: [...screens, 'web/embed', ...belowScreens, 'cmdk', 'd3-array', 'd3-dsv', 'fflate'],
     lazy: ['mediabunny'],
   },
+  'web/shell': { imports: ['web/workbench', ...screens, ...belowScreens] },
   'web/reference': { imports: ['graphics/render', 'lessons/questions', 'lessons'] },
   'web/transcript': { imports: ['web/reference', 'app', 'graphics/render', ...belowRender] },
   'node/package': {
@@ -186,6 +177,7 @@ const layers: Readonly<Record<string, Layer>> = {
       'app',
       'graphics/host',
       'web/workbench',
+      'web/shell',
       '@fontsource-variable',
     ],
   },

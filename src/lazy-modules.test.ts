@@ -149,7 +149,7 @@ it.each([
   'src/scenario/acts/acts.ts',
   'src/scenario/presets.ts',
   'src/app/stepping/stepper.ts',
-  'src/web/workbench/start.ts',
+  'src/web/shell/start.ts',
 ])(`%s imports ${LOAD_ACTIONS}`, (path) => {
   expect(importClosure(path).has(LOAD_ACTIONS)).toBe(true);
 });

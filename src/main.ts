@@ -28,9 +28,9 @@ import { followForcedDarkMode } from './graphics/host/forced-dark.ts';
 import type { HeaderActions } from './web/landing/header.ts';
 import { createLandingPlayer, type LandingApp, mountLandingPage } from './web/landing/start.ts';
 import { loadWorkbenchOnInput } from './web/landing/workbench-triggers.ts';
+import type { WorkbenchHandle } from './web/shell/start.ts';
 import { showLoadFailure } from './web/workbench/notices/load-failure.ts';
 import { cacheUsedFiles } from './web/workbench/offline/used-files.ts';
-import type { WorkbenchHandle } from './web/workbench/start.ts';
 
 const rootElement = document.getElementById('root');
 if (!rootElement) throw new Error('index.html has no element with the id "root"');
@@ -83,10 +83,10 @@ async function loadWorkbench(landing?: LandingApp): Promise<WorkbenchHandle> {
   // When the workbench opens directly, prefetch its chunks in parallel. Errors are ignored here
   // because the code that uses a chunk reports them.
   if (!landing)
-    for (const chunk of [import('./web/workbench/mount.tsx'), import('./web/workbench/panels.tsx')])
+    for (const chunk of [import('./web/shell/mount.tsx'), import('./web/workbench/panels.tsx')])
       chunk.catch(() => {});
   try {
-    const { startWorkbench } = await import('./web/workbench/start.ts');
+    const { startWorkbench } = await import('./web/shell/start.ts');
     // Evaluating the chunk takes a while, so let pending input run before starting the workbench.
     if (landing) await nextTask();
     return startWorkbench(root, landing);

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import type { Plugin } from 'vite';
 
 const REACT_DOM = /\/node_modules\/react-dom\/cjs\/react-dom-client\.production\.js$/;
-const WRITES_MODULE = 'src/web/workbench/translation/react-writes.ts';
+const WRITES_MODULE = 'src/web/kit/translation/react-writes.ts';
 
 /** Each place where React DOM changes an element's children or text, and the call that replaces it. */
 const REPLACEMENTS: readonly (readonly [pattern: RegExp, replacement: string])[] = [

@@ -25,7 +25,7 @@ import { formatStepRef, parseStepRef } from '../../../lessons/steps/step-ref.ts'
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { LandingPresenter } from '../../landing/landing-presenter.ts';
 import { createScreenPicture } from '../../landing/picture.ts';
-import { fallbackCaption } from '../../landing/questions/fallback-caption.ts';
+import { fallbackCaption } from '../../questions/fallback-caption.ts';
 import { powerMenuAction } from '../../workbench/actions/power-action.ts';
 import { type Screen, SUGGESTED_ACTION } from './driver.testkit.ts';
 

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import type { MenuAction } from '../actions/power-action.ts';
-import { useAppState, usePage } from '../hooks/page.ts';
 import styles from './preview-text.module.css';
 import { PreviewText } from './preview-text.tsx';
 import { previewableAct } from './previewable-act.ts';

@@ -1,9 +1,9 @@
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import type { ActionPreviewState } from '../../../app/store/app-store.ts';
-import { useAppState, usePage } from '../hooks/page.ts';
-import { classNames } from '../kit/class-names.ts';
-import popover from '../kit/popover.module.css';
+import { classNames } from '../../kit/class-names.ts';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
+import popover from '../../kit/popover.module.css';
 import styles from './preview-text.module.css';
 import { PreviewText } from './preview-text.tsx';
 import { PREVIEW_ELEMENT_ID } from './use-action-preview.ts';

@@ -8,7 +8,7 @@
  */
 import { type FocusEvent, type PointerEvent, useEffect, useId, useRef } from 'react';
 import type { Act } from '../../../sim/aurora/intervention.ts';
-import { useAppState, usePage } from '../hooks/page.ts';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
 
 /** The DOM ID of the element that shows the preview. At most one such element exists at a time. */
 export const PREVIEW_ELEMENT_ID = 'action-preview';

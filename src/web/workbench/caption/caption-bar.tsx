@@ -7,13 +7,13 @@
 import { useEffect, useState } from 'react';
 import type { ActionPreviewState, Toast } from '../../../app/store/app-store.ts';
 import { VIEW_TABS } from '../../../app/store/views.ts';
+import { Button } from '../../kit/button.tsx';
+import { useAppState, useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import { TermText } from '../../kit/term-text.tsx';
 import { PREVIEW_ELEMENT_ID, previewPlacementOf } from '../action-preview/use-action-preview.ts';
-import { useAppState, useCommand, usePage, useRunSummary } from '../hooks/page.ts';
 import { useInlineUndoToast } from '../hooks/use-inline-undo-toast.ts';
 import { useKillMode } from '../hooks/use-kill-mode.ts';
 import { useSuggestedAction } from '../hooks/use-suggested-action.ts';
-import { Button } from '../kit/button.tsx';
-import { TermText } from '../kit/term-text.tsx';
 import { useToastAutoDismiss } from '../notices/toast.tsx';
 import styles from './caption-bar.module.css';
 import { ViolationIndicator } from './violation-indicator.tsx';

@@ -1,8 +1,8 @@
 import { ShieldAlert } from 'lucide-react';
 import { useState } from 'react';
 import { formatCount } from '../../../text/format.ts';
-import { useRunSummary } from '../hooks/page.ts';
-import { lazyComponent } from '../kit/lazy-component.tsx';
+import { useRunSummary } from '../../kit/hooks/page.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import styles from './violation-indicator.module.css';
 
 const ViolationsCard = lazyComponent(

@@ -5,8 +5,8 @@ import { ENGINE_VERSION } from '../../../sim/aurora/settings/engine-version.ts';
 import { PROTOCOL_MUTATIONS } from '../../../sim/aurora/settings/mutation-list.ts';
 import { formatList } from '../../../text/format.ts';
 import type { Evidence, Violation } from '../../../verify/invariants/invariant.ts';
-import { useCommand, usePage } from '../hooks/page.ts';
-import { Button, IconButton } from '../kit/button.tsx';
+import { Button, IconButton } from '../../kit/button.tsx';
+import { useCommand, usePage } from '../../kit/hooks/page.ts';
 import styles from './violation-indicator.module.css';
 
 interface ViolationsCardProps {

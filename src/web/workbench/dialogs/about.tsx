@@ -1,5 +1,5 @@
 import { GLOSSARY, type GlossaryEntry } from '../../../lessons/glossary/glossary.ts';
-import { Dialog } from '../kit/dialog.tsx';
+import { Dialog } from '../../kit/dialog.tsx';
 import styles from './about.module.css';
 import { ReferenceLinks } from './reference-links.tsx';
 

@@ -1,8 +1,8 @@
 import type { ComponentType } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
 import type { DialogName } from '../../../app/store/app-store.ts';
-import { useAppState, usePage } from '../hooks/page.ts';
-import { lazyComponent } from '../kit/lazy-component.tsx';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 
 const DIALOGS: Readonly<Record<DialogName, ComponentType>> = {
   help: lazyComponent(async () => (await import('./help.tsx')).HelpDialog),

@@ -1,6 +1,6 @@
 import type { Command, CommandGroup } from '../../../app/commands/command.ts';
-import { useAppState, usePage } from '../hooks/page.ts';
-import { Dialog } from '../kit/dialog.tsx';
+import { Dialog } from '../../kit/dialog.tsx';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import styles from './help.module.css';
 import { hasKeys, listedCommands } from './listed-commands.ts';
 import { ReferenceLinks } from './reference-links.tsx';

@@ -2,8 +2,8 @@ import type { ReactNode } from 'react';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { capitalize, formatCount } from '../../../text/format.ts';
-import { usePage, useRunSummary } from '../hooks/page.ts';
-import { Dialog } from '../kit/dialog.tsx';
+import { Dialog } from '../../kit/dialog.tsx';
+import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { listTimelineLandmarks } from '../playback/timeline-text.ts';
 import styles from './history.module.css';
 

@@ -8,9 +8,9 @@ import {
   type PaletteName,
   paletteTitles,
 } from '../../../graphics/scene/theme/palettes.ts';
-import { useAppState, usePage } from '../hooks/page.ts';
-import { Button } from '../kit/button.tsx';
-import { Dialog } from '../kit/dialog.tsx';
+import { Button } from '../../kit/button.tsx';
+import { Dialog } from '../../kit/dialog.tsx';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import styles from './settings.module.css';
 
 const THEMES: readonly (readonly [ThemeSetting, string])[] = [

@@ -1,7 +1,7 @@
 import { Search } from 'lucide-react';
 import type { FilterChip } from '../../../app/store/app-store.ts';
 import type { NarrationLevel } from '../../../sim/aurora/narration/key-events.ts';
-import { useAppState, usePage } from '../hooks/page.ts';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import styles from './events.module.css';
 
 const LEVELS: readonly (readonly [NarrationLevel, string])[] = [

@@ -1,8 +1,8 @@
 import { ArrowDownToLine } from 'lucide-react';
 import { useCallback, useDeferredValue, useLayoutEffect, useRef, useState } from 'react';
-import { useRunSummary } from '../hooks/page.ts';
-import { Button } from '../kit/button.tsx';
-import { hasBrowserModifier } from '../kit/modifiers.ts';
+import { Button } from '../../kit/button.tsx';
+import { useRunSummary } from '../../kit/hooks/page.ts';
+import { hasBrowserModifier } from '../../kit/modifiers.ts';
 import { EventListItem } from './event-row.tsx';
 import styles from './events.module.css';
 

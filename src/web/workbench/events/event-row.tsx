@@ -2,10 +2,10 @@ import { Copy, Link } from 'lucide-react';
 import { memo, useEffect, useRef } from 'react';
 import type { EventListRow } from '../../../app/store/app-store.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
-import { useCommand, usePage } from '../hooks/page.ts';
-import { Button } from '../kit/button.tsx';
-import { EventGlyph } from '../kit/glyphs/event-glyph.tsx';
-import { Prose } from '../translation/prose.tsx';
+import { Button } from '../../kit/button.tsx';
+import { EventGlyph } from '../../kit/glyphs/event-glyph.tsx';
+import { useCommand, usePage } from '../../kit/hooks/page.ts';
+import { Prose } from '../../kit/translation/prose.tsx';
 import styles from './events.module.css';
 
 interface EventRowProps {

@@ -3,8 +3,9 @@
  * of rows around the playhead. `event-filter-bar.tsx` edits the filter, `event-list.tsx` handles
  * scrolling and keyboard focus, and `event-row.tsx` renders a row and its details.
  */
-import { useAppState, useCommand, usePage, useRunSummary } from '../hooks/page.ts';
-import { Button } from '../kit/button.tsx';
+
+import { Button } from '../../kit/button.tsx';
+import { useAppState, useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { EventFilterBar } from './event-filter-bar.tsx';
 import { EventList } from './event-list.tsx';
 import styles from './events.module.css';

@@ -1,7 +1,7 @@
 import { zipSync } from 'fflate';
 import { VIEW_TABS, type ViewTab } from '../../../app/store/views.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
-import type { PageServices } from '../hooks/page.ts';
+import type { PageServices } from '../../kit/hooks/page.ts';
 import { captureCurrentPicture, type ExportedPicture } from './picture.ts';
 
 /** How long to wait for a view to load its code and render before treating it as empty. */

@@ -1,7 +1,7 @@
 import { VIEW_TABS, type ViewTab } from '../../../app/store/views.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../text/format.ts';
-import type { PageServices } from '../hooks/page.ts';
+import type { PageServices } from '../../kit/hooks/page.ts';
 
 interface ExportCaption {
   readonly tab: ViewTab;

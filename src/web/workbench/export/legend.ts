@@ -4,7 +4,7 @@ import type { LegendRow } from '../../../graphics/scene/drawing/export-figure.ts
 import { mixColors } from '../../../graphics/scene/theme/color.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
-import { glyphShape } from '../kit/glyphs/glyph.tsx';
+import { glyphShape } from '../../kit/glyphs/glyph.tsx';
 import {
   CLUSTER_LEGEND_ROWS,
   LEGEND_ENTRIES_BY_VIEW,

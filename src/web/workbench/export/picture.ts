@@ -14,7 +14,7 @@ import {
   type ExportFigure,
 } from '../../../graphics/scene/drawing/export-figure.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
-import type { PageServices } from '../hooks/page.ts';
+import type { PageServices } from '../../kit/hooks/page.ts';
 import { currentExportCaption } from './export-caption.ts';
 import { buildLegendRows } from './legend.ts';
 

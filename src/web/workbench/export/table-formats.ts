@@ -1,5 +1,5 @@
 import { csvFormatRows } from 'd3-dsv';
-import type { ExportableTable } from '../hooks/view-export.ts';
+import type { ExportableTable } from '../../kit/hooks/view-export.ts';
 
 type Cell = ExportableTable['rows'][number][number];
 

@@ -7,12 +7,12 @@
 import { ChevronDown, Columns3, Search, Share2 } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { VIEW_TABS } from '../../../app/store/views.ts';
-import { useAppState, useCommand, usePage, useRunSummary } from '../hooks/page.ts';
-import { useMediaQuery } from '../hooks/use-media.ts';
-import { Button, IconButton } from '../kit/button.tsx';
-import { HomeLink } from '../kit/home-link.tsx';
-import { LazyPopupTrigger, lazyPopup } from '../kit/lazy-popup.tsx';
-import { Tab, TabList } from '../kit/tabs.tsx';
+import { Button, IconButton } from '../../kit/button.tsx';
+import { HomeLink } from '../../kit/home-link.tsx';
+import { useAppState, useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import { useMediaQuery } from '../../kit/hooks/use-media.ts';
+import { LazyPopupTrigger, lazyPopup } from '../../kit/lazy-popup.tsx';
+import { Tab, TabList } from '../../kit/tabs.tsx';
 import styles from './header.module.css';
 
 const LazyScenarioPopover = lazyPopup(

@@ -1,10 +1,10 @@
 import { X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { useAppState, usePage } from '../hooks/page.ts';
-import { useElementSize } from '../hooks/use-element-size.ts';
-import { IconButton } from '../kit/button.tsx';
-import { TermText } from '../kit/term-text.tsx';
-import { keepFocusInRegion } from '../layout/regions.ts';
+import { IconButton } from '../../kit/button.tsx';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
+import { useElementSize } from '../../kit/hooks/use-element-size.ts';
+import { keepFocusInRegion } from '../../kit/regions.ts';
+import { TermText } from '../../kit/term-text.tsx';
 import styles from './scenario-description.module.css';
 
 /**

@@ -49,7 +49,7 @@ export async function openUserFiles(page: FileOpenContext, files: readonly File[
   }
   const parsed = parseScenarioFile(text);
   if (!parsed.ok && AWS_OUTPUT_PATTERN.test(text))
-    return (await import('../../landing/drill/inbox.ts')).sendToDrill(page.questions, files);
+    return (await import('../../drill/inbox.ts')).sendToDrill(page.questions, files);
   reportIgnoredFiles();
   if (parsed.ok) return openRun(page, file.name, parsed.value, adjusted);
   const format = guessTableFormat(file.name, text);

@@ -1,8 +1,8 @@
 import { Command as Menu } from 'cmdk';
 import { openScenario } from '../../../app/browser/open-scenario.ts';
 import { formatCount } from '../../../text/format.ts';
-import { usePage, useRunSummary } from '../hooks/page.ts';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../../kit/button.tsx';
+import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import styles from './scenarios.module.css';
 import { SeedField } from './seed-field.tsx';
 

@@ -1,7 +1,7 @@
 import { Popover } from 'radix-ui';
 import { type ReactElement, useState } from 'react';
-import { usePage } from '../hooks/page.ts';
-import { Dialog } from '../kit/dialog.tsx';
+import { Dialog } from '../../kit/dialog.tsx';
+import { usePage } from '../../kit/hooks/page.ts';
 import { ScenarioList } from './scenario-list.tsx';
 import styles from './scenarios.module.css';
 

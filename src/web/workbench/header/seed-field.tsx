@@ -1,6 +1,6 @@
 import { type FormEvent, useRef } from 'react';
 import { formatNumber } from '../../../text/format.ts';
-import { usePage, useRunSummary } from '../hooks/page.ts';
+import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import styles from './scenarios.module.css';
 
 const MAX_SEED = 4_294_967_295;

@@ -1,10 +1,10 @@
 import { DropdownMenu } from 'radix-ui';
 import type { ReactElement } from 'react';
 import { isViewTab, VIEW_TABS } from '../../../app/store/views.ts';
-import { useAppState, usePage } from '../hooks/page.ts';
-import { useMediaQuery } from '../hooks/use-media.ts';
-import { AutoOpenMenu } from '../kit/auto-open-menu.tsx';
-import styles from '../kit/menu.module.css';
+import { AutoOpenMenu } from '../../kit/auto-open-menu.tsx';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
+import { useMediaQuery } from '../../kit/hooks/use-media.ts';
+import styles from '../../kit/menu.module.css';
 
 /** The menu of views. On a phone it also has an item that opens the scenario list. */
 export function ViewsMenu({ trigger }: { readonly trigger: ReactElement }) {

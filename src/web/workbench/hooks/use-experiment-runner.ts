@@ -6,7 +6,7 @@ import {
 } from '../../../analysis/experiments/experiment-runner.ts';
 import { browserWorkerThreads } from '../../../app/experiments/threads.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { usePage } from './page.ts';
+import { usePage } from '../../kit/hooks/page.ts';
 
 /**
  * Runners are stored outside React because an experiment's chart and table share one runner, which

@@ -1,7 +1,7 @@
 import type { Toast } from '../../../app/store/app-store.ts';
-import { useAppState } from './page.ts';
+import { useAppState } from '../../kit/hooks/page.ts';
+import { useMediaQuery } from '../../kit/hooks/use-media.ts';
 import { useLayoutMode } from './use-layout-mode.ts';
-import { useMediaQuery } from './use-media.ts';
 import { useOpenPanel } from './use-panel.ts';
 
 /**

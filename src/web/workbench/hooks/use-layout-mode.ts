@@ -1,5 +1,5 @@
+import { useMediaQuery } from '../../kit/hooks/use-media.ts';
 import { LAYOUT_MEDIA_QUERIES, type LayoutMode, layoutModeFor } from './layout-mode.ts';
-import { useMediaQuery } from './use-media.ts';
 
 export function useLayoutMode(): LayoutMode {
   const short = useMediaQuery(LAYOUT_MEDIA_QUERIES.short);

@@ -1,5 +1,5 @@
 import { type LeafSchemaVersion, leafSchemaVersions } from '../../../app/selectors/leaf-schemas.ts';
-import { usePage } from './page.ts';
+import { usePage } from '../../kit/hooks/page.ts';
 
 /** Returns the schema version of each leaf page of the altered tables, at the playhead. */
 export function useLeafSchemas(): readonly LeafSchemaVersion[] {

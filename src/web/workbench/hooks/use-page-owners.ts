@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { GroupPages, PageOwnerIndex } from '../../../analysis/history/fleet/page-owners.ts';
 import { PageOwnersReader } from '../../../app/selectors/page-owners-reader.ts';
-import { usePage } from './page.ts';
+import { usePage } from '../../kit/hooks/page.ts';
 
 /** Returns a protection group's pages, grouped by owner. */
 export type GroupPagesLookup = (group: number) => GroupPages;

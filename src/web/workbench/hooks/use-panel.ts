@@ -1,6 +1,6 @@
 import { activePanel } from '../../../app/store/settings.ts';
 import type { PanelName } from '../../../app/store/storage.ts';
-import { useAppState } from './page.ts';
+import { useAppState } from '../../kit/hooks/page.ts';
 import { useLayoutMode } from './use-layout-mode.ts';
 
 /**

@@ -5,8 +5,8 @@ import {
   type WriteMilestone,
 } from '../../../app/selectors/milestone-position.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
+import { type PageServices, usePage } from '../../kit/hooks/page.ts';
 import type { MenuAction } from '../actions/power-action.ts';
-import { type PageServices, usePage } from './page.ts';
 
 /** Returns a function that applies an act to the run and shows a toast with an Undo button. */
 export function useApplyAct(): (act: Act) => void {

@@ -1,5 +1,5 @@
 import type { ViewAction } from '../../../app/store/ui-state.ts';
-import { useRunSummary } from './page.ts';
+import { useRunSummary } from '../../kit/hooks/page.ts';
 import { useApplyAct } from './use-run-action.ts';
 
 /**

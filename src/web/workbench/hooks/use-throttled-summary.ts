@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import type { PlayerSummary } from '../../../app/store/app-store.ts';
-import { useRunSummary } from './page.ts';
+import { useRunSummary } from '../../kit/hooks/page.ts';
 
 /**
  * Returns the run summary, updated at most once per `intervalMs` during playback. User actions

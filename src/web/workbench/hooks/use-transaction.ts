@@ -4,8 +4,8 @@ import {
   TransactionReader,
 } from '../../../app/tracing/transaction-reader.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
-import { usePage } from './page.ts';
-import { useTimeSlicedTask } from './use-sliced-task.ts';
+import { usePage } from '../../kit/hooks/page.ts';
+import { useTimeSlicedTask } from '../../kit/hooks/use-sliced-task.ts';
 
 /**
  * Returns a transaction's history up to the playhead, or null while it is being looked up. `txn`

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import type { Zoomable } from '../../../app/store/ui-state.ts';
-import { usePage } from './page.ts';
+import { usePage } from '../../kit/hooks/page.ts';
 
 /** Registers the current view as the target of the zoom commands. */
 export function useRegisterZoomTarget(picture: Zoomable): void {

@@ -1,8 +1,8 @@
+import { Button } from '../../kit/button.tsx';
 import { previewableAct } from '../action-preview/previewable-act.ts';
 import { useActionPreview } from '../action-preview/use-action-preview.ts';
 import type { MenuAction } from '../actions/power-action.ts';
 import { useRunMenuAction } from '../hooks/use-run-action.ts';
-import { Button } from '../kit/button.tsx';
 
 export const BUTTON_KIND_BY_GROUP = {
   ...({ Fault: 'danger', Heal: 'primary', Change: 'plain' } as const),

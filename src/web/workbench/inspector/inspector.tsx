@@ -7,8 +7,8 @@
  * the labeled values, `chart` draws statecharts, `log` draws segment logs, and `quorum` shows write
  * quorum progress.
  */
-import { useAppState, useClusterView } from '../hooks/page.ts';
-import { lazyComponent } from '../kit/lazy-component.tsx';
+import { useAppState, useClusterView } from '../../kit/hooks/page.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import styles from './inspector.module.css';
 import { VolumeSummary } from './volume-summary.tsx';
 

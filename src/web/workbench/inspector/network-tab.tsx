@@ -2,7 +2,7 @@ import type { EntityRef } from '../../../app/store/app-store.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView, FlightView } from '../../../sim/aurora/view/view.ts';
 import { formatCount } from '../../../text/format.ts';
-import { EventGlyph } from '../kit/glyphs/event-glyph.tsx';
+import { EventGlyph } from '../../kit/glyphs/event-glyph.tsx';
 import styles from './network-tab.module.css';
 
 /** The maximum number of messages to list. The caption shows the total. */

@@ -1,8 +1,8 @@
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { Button } from '../../kit/button.tsx';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { INLINE_ACTION_COUNT, menuActionsFor } from '../actions/actions.ts';
-import { useAppState, usePage } from '../hooks/page.ts';
-import { Button } from '../kit/button.tsx';
 import { ActionButton, BUTTON_KIND_BY_GROUP } from './action-button.tsx';
 import styles from './inspector.module.css';
 

@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { lazyComponent } from '../kit/lazy-component.tsx';
-import { Tab, TabList } from '../kit/tabs.tsx';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
+import { Tab, TabList } from '../../kit/tabs.tsx';
 import type { EntityDetails } from './facts/fact.ts';
 import { FactList } from './facts/fact-list.tsx';
 import styles from './inspector.module.css';

@@ -1,7 +1,7 @@
 import { noViolationsText } from '../../../app/selectors/verdict-text.ts';
 import { focusedGroup } from '../../../graphics/scene/cluster-parts/quorum-sets.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { useAppState, useRunSummary } from '../hooks/page.ts';
+import { useAppState, useRunSummary } from '../../kit/hooks/page.ts';
 import { FactDefinitionList } from './facts/fact-list.tsx';
 import { volumeDetailFacts } from './facts/volume-facts.ts';
 import styles from './inspector.module.css';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { lazyComponent } from '../kit/lazy-component.tsx';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { KeyFigures } from './facts/key-figures.tsx';
 import { volumeSummaryFacts } from './facts/volume-facts.ts';
 import styles from './inspector.module.css';

@@ -6,10 +6,10 @@
  * `sync-landing-page.ts` and `stage-switcher.ts` show the landing page in place of the workbench.
  */
 import type { ReactNode } from 'react';
-import { useAppState } from '../hooks/page.ts';
+import { useAppState } from '../../kit/hooks/page.ts';
+import { RegionErrorBoundary } from '../../kit/region-boundary.tsx';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import { useOpenPanel } from '../hooks/use-panel.ts';
-import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import styles from './frame.module.css';
 
 interface PageFrameProps {

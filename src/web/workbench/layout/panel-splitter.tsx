@@ -1,5 +1,5 @@
 import { PANEL_PERCENT_RANGE } from '../../../app/store/storage.ts';
-import { useAppState, useCommand, usePage } from '../hooks/page.ts';
+import { useAppState, useCommand, usePage } from '../../kit/hooks/page.ts';
 import styles from './panels.module.css';
 import { Splitter } from './splitter.tsx';
 

@@ -1,12 +1,12 @@
 import type { ComponentType } from 'react';
 import type { PanelName } from '../../../app/store/storage.ts';
-import { usePage } from '../hooks/page.ts';
+import { usePage } from '../../kit/hooks/page.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
+import { RegionErrorBoundary } from '../../kit/region-boundary.tsx';
+import { Tab, TabList } from '../../kit/tabs.tsx';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import { useOpenPanel } from '../hooks/use-panel.ts';
 import { Inspector } from '../inspector/inspector.tsx';
-import { lazyComponent } from '../kit/lazy-component.tsx';
-import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
-import { Tab, TabList } from '../kit/tabs.tsx';
 import { PanelSplitter } from './panel-splitter.tsx';
 import styles from './panels.module.css';
 

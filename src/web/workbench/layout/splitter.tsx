@@ -1,5 +1,5 @@
 import type { KeyboardEvent, PointerEvent } from 'react';
-import { hasBrowserModifier } from '../kit/modifiers.ts';
+import { hasBrowserModifier } from '../../kit/modifiers.ts';
 import styles from './splitter.module.css';
 
 interface SplitterProps {

@@ -3,8 +3,8 @@ import { LogRecordReader } from '../../../app/tracing/find-record.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { describeDelta } from '../../../sim/database/pages/describe-delta.ts';
 import { capitalize } from '../../../text/format.ts';
-import { usePage } from '../hooks/page.ts';
-import { useTimeSlicedTask } from '../hooks/use-sliced-task.ts';
+import { usePage } from '../../kit/hooks/page.ts';
+import { useTimeSlicedTask } from '../../kit/hooks/use-sliced-task.ts';
 import { EntityLink, StepList, StepListItem } from './step-list.tsx';
 
 /**

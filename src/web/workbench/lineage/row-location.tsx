@@ -7,9 +7,9 @@ import { schemaVersionOf } from '../../../sim/database/statements/schema.ts';
 import { findHostView } from '../../../status/components/nodes.ts';
 import { nodeStatusWithSegments } from '../../../status/components/segments.ts';
 import { formatCount } from '../../../text/format.ts';
-import { useClusterView } from '../hooks/page.ts';
+import { UnhealthyStatusBadge } from '../../kit/glyphs/status-badge.tsx';
+import { useClusterView } from '../../kit/hooks/page.ts';
 import { useLeafSchemas } from '../hooks/use-leaf-schemas.ts';
-import { UnhealthyStatusBadge } from '../kit/glyphs/status-badge.tsx';
 import styles from './step-list.module.css';
 import { EntityLink, StepList, StepListItem } from './step-list.tsx';
 

@@ -11,7 +11,7 @@ import type { EntityRef } from '../../../app/store/app-store.ts';
 import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { Position } from '../../../sim/engine/time.ts';
-import { usePage } from '../hooks/page.ts';
+import { usePage } from '../../kit/hooks/page.ts';
 import styles from './step-list.module.css';
 
 interface StepListProps {

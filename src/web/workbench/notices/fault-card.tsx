@@ -1,8 +1,8 @@
 import { RotateCcw, StepBack } from 'lucide-react';
 import type { EngineFault } from '../../../app/store/app-store.ts';
-import { usePage } from '../hooks/page.ts';
-import { Button } from '../kit/button.tsx';
-import { CopyTextButton } from '../kit/copy-details.tsx';
+import { Button } from '../../kit/button.tsx';
+import { CopyTextButton } from '../../kit/copy-details.tsx';
+import { usePage } from '../../kit/hooks/page.ts';
 import styles from './live-regions.module.css';
 
 export interface EngineFaultCardProps {

@@ -1,8 +1,8 @@
 import { RotateCw } from 'lucide-react';
-import { useAppState, usePage } from '../hooks/page.ts';
-import { Button } from '../kit/button.tsx';
-import { CopyTextButton } from '../kit/copy-details.tsx';
-import { HomeLink } from '../kit/home-link.tsx';
+import { Button } from '../../kit/button.tsx';
+import { CopyTextButton } from '../../kit/copy-details.tsx';
+import { HomeLink } from '../../kit/home-link.tsx';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { reloadPage } from '../offline/reload-page.ts';
 import styles from './link-problem.module.css';
 

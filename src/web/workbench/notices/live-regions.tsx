@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { usePage, useRunSummary } from '../hooks/page.ts';
-import { lazyComponent } from '../kit/lazy-component.tsx';
+import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import type { EngineFaultCardProps } from './fault-card.tsx';
 import styles from './live-regions.module.css';
 

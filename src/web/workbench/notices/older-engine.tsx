@@ -4,8 +4,8 @@ import {
   REPLAY_WITH_CURRENT_ENGINE_LABEL,
   replayWithCurrentEngine,
 } from '../../../app/run/current-engine.ts';
-import { usePage } from '../hooks/page.ts';
-import { Button, IconButton } from '../kit/button.tsx';
+import { Button, IconButton } from '../../kit/button.tsx';
+import { usePage } from '../../kit/hooks/page.ts';
 import styles from './toasts.module.css';
 
 /**

@@ -2,8 +2,8 @@ import { X } from 'lucide-react';
 import { type PointerEvent, useEffect, useState } from 'react';
 import type { Toast } from '../../../app/store/app-store.ts';
 import { TOAST_DURATION_SECONDS } from '../../../app/store/toasts.ts';
-import { useCommand, usePage } from '../hooks/page.ts';
-import { Button, IconButton } from '../kit/button.tsx';
+import { Button, IconButton } from '../../kit/button.tsx';
+import { useCommand, usePage } from '../../kit/hooks/page.ts';
 import styles from './toasts.module.css';
 
 const ACTIONS = {

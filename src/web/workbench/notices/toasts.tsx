@@ -1,6 +1,6 @@
-import { useAppState, useRunSummary } from '../hooks/page.ts';
+import { useAppState, useRunSummary } from '../../kit/hooks/page.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { useInlineUndoToast } from '../hooks/use-inline-undo-toast.ts';
-import { lazyComponent } from '../kit/lazy-component.tsx';
 import styles from './toasts.module.css';
 import { UpdateNotice } from './update-notice.tsx';
 

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
-import { useCommand } from '../hooks/page.ts';
-import { Button, IconButton } from '../kit/button.tsx';
+import { Button, IconButton } from '../../kit/button.tsx';
+import { useCommand } from '../../kit/hooks/page.ts';
 import styles from './toasts.module.css';
 
 /**

@@ -1,8 +1,8 @@
 import type { KeyboardEvent, PointerEvent, RefObject } from 'react';
 import type { LoopRange } from '../../../app/run/playback-bounds.ts';
 import { formatSpokenClockTime } from '../../../sim/aurora/narration/clock-text.ts';
-import { usePage } from '../hooks/page.ts';
-import { hasBrowserModifier } from '../kit/modifiers.ts';
+import { usePage } from '../../kit/hooks/page.ts';
+import { hasBrowserModifier } from '../../kit/modifiers.ts';
 import styles from './timeline.module.css';
 import { useTimelineState } from './timeline-state.ts';
 

@@ -11,13 +11,19 @@ import { useRef } from 'react';
 import { setText } from '../../../graphics/host/dom.ts';
 import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
-import { useAppState, useClockEffect, useCommand, usePage, useRunSummary } from '../hooks/page.ts';
+import { Button, IconButton } from '../../kit/button.tsx';
+import { CommandButton } from '../../kit/command-button.tsx';
+import { formatPlaybackRate, formatRateDuration } from '../../kit/format.ts';
+import {
+  useAppState,
+  useClockEffect,
+  useCommand,
+  usePage,
+  useRunSummary,
+} from '../../kit/hooks/page.ts';
+import { LazyPopupTrigger, lazyPopup } from '../../kit/lazy-popup.tsx';
+import { SimulatedBadge } from '../../kit/simulated-badge.tsx';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
-import { Button, IconButton } from '../kit/button.tsx';
-import { CommandButton } from '../kit/command-button.tsx';
-import { formatPlaybackRate, formatRateDuration } from '../kit/format.ts';
-import { LazyPopupTrigger, lazyPopup } from '../kit/lazy-popup.tsx';
-import { SimulatedBadge } from '../kit/simulated-badge.tsx';
 import styles from './playback.module.css';
 import { SeekProgressOverlay } from './seek-progress.tsx';
 import { TimelineTrack } from './timeline.tsx';

@@ -5,9 +5,9 @@ import {
   seekAnnouncement,
   seekProgressText,
 } from '../../../app/selectors/seek-text.ts';
-import { usePage, useRunSummary } from '../hooks/page.ts';
-import { Button } from '../kit/button.tsx';
-import { keepFocusInRegion } from '../layout/regions.ts';
+import { Button } from '../../kit/button.tsx';
+import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import { keepFocusInRegion } from '../../kit/regions.ts';
 import styles from './seek-progress.module.css';
 
 /** Shows the progress of a long seek, with a button that stops it at the current position. */

@@ -2,10 +2,10 @@ import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import type { ReactElement } from 'react';
 import { PLAYBACK_RATES } from '../../../app/player/playback.ts';
-import { usePage, useRunSummary } from '../hooks/page.ts';
-import { AutoOpenMenu } from '../kit/auto-open-menu.tsx';
-import { formatRateDuration } from '../kit/format.ts';
-import styles from '../kit/menu.module.css';
+import { AutoOpenMenu } from '../../kit/auto-open-menu.tsx';
+import { formatRateDuration } from '../../kit/format.ts';
+import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import styles from '../../kit/menu.module.css';
 import { CommandToggleItems } from './toggle-items.tsx';
 
 /** The menu for choosing the playback rate, in simulated time per wall-clock second. */

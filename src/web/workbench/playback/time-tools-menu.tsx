@@ -1,9 +1,9 @@
 import { ChevronRight } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { type ReactElement, useState } from 'react';
-import { useCommand } from '../hooks/page.ts';
-import { AutoOpenMenu } from '../kit/auto-open-menu.tsx';
-import styles from '../kit/menu.module.css';
+import { AutoOpenMenu } from '../../kit/auto-open-menu.tsx';
+import { useCommand } from '../../kit/hooks/page.ts';
+import styles from '../../kit/menu.module.css';
 import { PauseOnItems } from './pause-on-items.tsx';
 import { CommandToggleItems } from './toggle-items.tsx';
 

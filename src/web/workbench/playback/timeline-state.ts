@@ -2,7 +2,7 @@ import type { TimelineData } from '../../../analysis/history/timeline/timeline-h
 import type { LoopRange } from '../../../app/run/playback-bounds.ts';
 import { divergenceTimeUs } from '../../../app/selectors/timeline-data-reader.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
-import { type PageServices, useAppState, usePage, useRunSummary } from '../hooks/page.ts';
+import { type PageServices, useAppState, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { keyEventScale, linearScale, type TimeScale, timelineEndUs } from './timeline-scale.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
-import { useRunSummary } from '../hooks/page.ts';
+import { useRunSummary } from '../../kit/hooks/page.ts';
 import styles from './timeline.module.css';
 import { type AbandonedBranchSpan, useTimelineState } from './timeline-state.ts';
 import { availabilityAt, describeAvailability, describeIncidentsAt } from './timeline-text.ts';

@@ -7,8 +7,8 @@ import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import { SLOTS } from '../../../sim/aurora/volume/topology.ts';
 import { groupStatusText } from '../../../status/components/groups.ts';
 import { formatCount } from '../../../text/format.ts';
+import { formatLsn } from '../../kit/format.ts';
 import { segmentStatusText } from '../actions/segments.ts';
-import { formatLsn } from '../kit/format.ts';
 import type { PrintContent } from './print-content.ts';
 import styles from './print-sheet.module.css';
 

@@ -7,7 +7,7 @@
  */
 import { useEffect, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
-import { usePage } from '../hooks/page.ts';
+import { usePage } from '../../kit/hooks/page.ts';
 import { capturePrintContent, type PrintContent } from './print-content.ts';
 import { PrintSections } from './print-sections.tsx';
 import styles from './print-sheet.module.css';

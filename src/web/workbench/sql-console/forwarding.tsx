@@ -4,8 +4,8 @@ import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-te
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
 import type { ReadConsistency } from '../../../sim/database/statements/statement.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { usePage } from '../hooks/page.ts';
-import { Term } from '../kit/term.tsx';
+import { usePage } from '../../kit/hooks/page.ts';
+import { Term } from '../../kit/term.tsx';
 import styles from './forwarding.module.css';
 
 const CONSISTENCY_LEVELS = ['eventual', 'session', 'global'] as const;

@@ -1,8 +1,8 @@
 import type { ImportProgress } from '../../../app/store/file-import.ts';
-import { useAppState } from '../hooks/page.ts';
-import { Button } from '../kit/button.tsx';
-import { Dialog, DialogClose } from '../kit/dialog.tsx';
-import { ExperimentProgress } from '../kit/progress.tsx';
+import { Button } from '../../kit/button.tsx';
+import { Dialog, DialogClose } from '../../kit/dialog.tsx';
+import { useAppState } from '../../kit/hooks/page.ts';
+import { ExperimentProgress } from '../../kit/progress.tsx';
 import styles from './import-dialog.module.css';
 import { FileTextPattern, fileTextPattern } from './import-message.tsx';
 import { ImportReportView } from './import-report.tsx';

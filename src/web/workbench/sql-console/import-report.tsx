@@ -3,10 +3,10 @@ import { useEffect, useRef, useState } from 'react';
 import type { ImportedTable, ImportReport, SkippedRow } from '../../../app/store/file-import.ts';
 import { quoteName } from '../../../sql/import/dump/dump-table.ts';
 import { formatCount, formatList, plural } from '../../../text/format.ts';
+import { Button } from '../../kit/button.tsx';
+import { DialogClose } from '../../kit/dialog.tsx';
+import { usePage } from '../../kit/hooks/page.ts';
 import { downloadRunFile } from '../header/scenario-files.ts';
-import { usePage } from '../hooks/page.ts';
-import { Button } from '../kit/button.tsx';
-import { DialogClose } from '../kit/dialog.tsx';
 import styles from './import-dialog.module.css';
 import { Message } from './import-message.tsx';
 

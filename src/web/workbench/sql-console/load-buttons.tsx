@@ -1,8 +1,8 @@
 import { Ellipsis } from 'lucide-react';
 import { currentWorkload } from '../../../app/run/workload.ts';
-import { useCommand, usePage, useRunSummary } from '../hooks/page.ts';
-import { Button, IconButton } from '../kit/button.tsx';
-import { LazyPopupTrigger, lazyPopup } from '../kit/lazy-popup.tsx';
+import { Button, IconButton } from '../../kit/button.tsx';
+import { useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import { LazyPopupTrigger, lazyPopup } from '../../kit/lazy-popup.tsx';
 
 const LoadOptionsMenu = lazyPopup(async () => (await import('./load-menu.tsx')).LoadOptionsMenu);
 

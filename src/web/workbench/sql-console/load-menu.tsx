@@ -4,10 +4,10 @@ import type { ReactElement } from 'react';
 import { currentWorkload } from '../../../app/run/workload.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import { formatNumber } from '../../../text/format.ts';
-import { useAppState, useCommand, usePage, useRunSummary } from '../hooks/page.ts';
+import { AutoOpenMenu } from '../../kit/auto-open-menu.tsx';
+import { useAppState, useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import styles from '../../kit/menu.module.css';
 import { useApplyAct } from '../hooks/use-run-action.ts';
-import { AutoOpenMenu } from '../kit/auto-open-menu.tsx';
-import styles from '../kit/menu.module.css';
 
 /** The workload rates offered in the menu, in transactions per second. */
 const TPS_OPTIONS = [20, 100, 400, 1_000, 4_000];

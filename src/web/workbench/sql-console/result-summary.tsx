@@ -5,9 +5,9 @@ import { groupOfPage } from '../../../lessons/questions/latest-page.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volume/topology.ts';
 import { formatCount, plural } from '../../../text/format.ts';
-import { useClusterView } from '../hooks/page.ts';
-import { lazyComponent } from '../kit/lazy-component.tsx';
-import { TermText } from '../kit/term-text.tsx';
+import { useClusterView } from '../../kit/hooks/page.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
+import { TermText } from '../../kit/term-text.tsx';
 import { EntityLink } from '../lineage/step-list.tsx';
 import styles from './sql-console.module.css';
 

@@ -3,10 +3,10 @@ import { isLookingForWriter } from '../../../app/replies/blocked-reason.ts';
 import type { ResultTable, SqlHistoryEntry, SqlSession } from '../../../app/store/app-store.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volume/topology.ts';
-import { useAppState, useCommand, usePage, useRunSummary } from '../hooks/page.ts';
-import { useElementSize } from '../hooks/use-element-size.ts';
-import { lazyComponent } from '../kit/lazy-component.tsx';
-import { keepFocusInRegion } from '../layout/regions.ts';
+import { useAppState, useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import { useElementSize } from '../../kit/hooks/use-element-size.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
+import { keepFocusInRegion } from '../../kit/regions.ts';
 import { ResultSummary, type SqlResultOutcome } from './result-summary.tsx';
 import styles from './sql-console.module.css';
 

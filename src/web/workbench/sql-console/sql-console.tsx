@@ -8,9 +8,9 @@
 import { X } from 'lucide-react';
 import { closeSqlSession } from '../../../app/commands/acts.ts';
 import { sessionNumber } from '../../../app/store/sql-sessions.ts';
-import { useAppState, usePage } from '../hooks/page.ts';
-import { Button, IconButton } from '../kit/button.tsx';
-import { Tab, TabList } from '../kit/tabs.tsx';
+import { Button, IconButton } from '../../kit/button.tsx';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
+import { Tab, TabList } from '../../kit/tabs.tsx';
 import { SessionHistory } from './session-history.tsx';
 import styles from './sql-console.module.css';
 import { SqlEditor } from './sql-editor.tsx';

@@ -4,9 +4,9 @@ import { submitSqlDraft } from '../../../app/replies/play-until-reply.ts';
 import type { SqlSession } from '../../../app/store/app-store.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { nodeStatus } from '../../../status/components/nodes.ts';
-import { useClusterView, usePage } from '../hooks/page.ts';
-import { Button } from '../kit/button.tsx';
-import { hasBrowserModifier } from '../kit/modifiers.ts';
+import { Button } from '../../kit/button.tsx';
+import { useClusterView, usePage } from '../../kit/hooks/page.ts';
+import { hasBrowserModifier } from '../../kit/modifiers.ts';
 import { LoadOptionsButton, SingleWriteButton, SteadyLoadToggle } from './load-buttons.tsx';
 import styles from './sql-console.module.css';
 

@@ -1,5 +1,5 @@
-import { useAppState } from '../hooks/page.ts';
-import { lazyComponent } from '../kit/lazy-component.tsx';
+import { useAppState } from '../../kit/hooks/page.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 
 const LazyActionMenu = lazyComponent(
   async () => (await import('./action-menu.tsx')).ActionMenuPopup,

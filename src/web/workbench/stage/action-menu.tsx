@@ -1,17 +1,17 @@
 import { DropdownMenu } from 'radix-ui';
 import { type CSSProperties, Fragment, useState } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
+import { useAppState, useClusterView, useCommand, usePage } from '../../kit/hooks/page.ts';
+import { useMediaQuery } from '../../kit/hooks/use-media.ts';
+import styles from '../../kit/menu.module.css';
 import { MenuPreview } from '../action-preview/menu-preview.tsx';
 import { previewableAct } from '../action-preview/previewable-act.ts';
 import { type PreviewPlacement, useActionPreview } from '../action-preview/use-action-preview.ts';
 import { INLINE_ACTION_COUNT, menuActionsFor } from '../actions/actions.ts';
 import type { MenuAction, MenuActionGroup } from '../actions/power-action.ts';
-import { useAppState, useClusterView, useCommand, usePage } from '../hooks/page.ts';
-import { useMediaQuery } from '../hooks/use-media.ts';
 import { useOpenPanel } from '../hooks/use-panel.ts';
 import { useRunMenuAction } from '../hooks/use-run-action.ts';
 import { entityDetails } from '../inspector/facts/entity-details.ts';
-import styles from '../kit/menu.module.css';
 
 /** The menu's maximum width, plus its margin. */
 const MENU_SPACE_PX = 328;

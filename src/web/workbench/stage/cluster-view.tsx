@@ -2,13 +2,13 @@ import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState }
 import type { Camera } from '../../../graphics/render/camera.ts';
 import type { PictureSize } from '../../../graphics/scene/drawing/picture.ts';
 import { type ClusterLayout, layoutTopologyOf } from '../../../graphics/scene/layout/layout.ts';
-import { useAppState, useClusterValue, usePage, useRunSummary } from '../hooks/page.ts';
+import { useAppState, useClusterValue, usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import { useMediaQuery } from '../../kit/hooks/use-media.ts';
+import { useReducedMotion } from '../../kit/hooks/use-reduced-motion.ts';
+import { useViewExport } from '../../kit/hooks/use-view-export.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { IDENTITY_TRANSFORM, useCamera } from '../hooks/use-camera.ts';
-import { useMediaQuery } from '../hooks/use-media.ts';
-import { useReducedMotion } from '../hooks/use-reduced-motion.ts';
-import { useViewExport } from '../hooks/use-view-export.ts';
 import { useRegisterZoomTarget } from '../hooks/use-zoom-target.ts';
-import { lazyComponent } from '../kit/lazy-component.tsx';
 import { ClusterPicture } from '../painting/cluster-picture.ts';
 import styles from './cluster-view.module.css';
 import { useSelectMessageOnClick } from './use-select-message-on-click.ts';

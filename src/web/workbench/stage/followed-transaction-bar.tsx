@@ -8,9 +8,9 @@ import {
 import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
-import { usePage } from '../hooks/page.ts';
+import { IconButton } from '../../kit/button.tsx';
+import { usePage } from '../../kit/hooks/page.ts';
 import { useTransactionHistory } from '../hooks/use-transaction.ts';
-import { IconButton } from '../kit/button.tsx';
 import styles from './followed-transaction-bar.module.css';
 
 /** Labels short enough for one column. Screen readers and the tooltip use the full title. */

@@ -7,10 +7,10 @@ import {
   type LegendEntry,
 } from '../../../graphics/scene/drawing/legend.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
-import { useAppState, usePage } from '../hooks/page.ts';
-import { useTheme } from '../hooks/use-theme.ts';
-import { IconButton } from '../kit/button.tsx';
-import { SceneGlyph } from '../kit/glyphs/glyph.tsx';
+import { IconButton } from '../../kit/button.tsx';
+import { SceneGlyph } from '../../kit/glyphs/glyph.tsx';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
+import { useTheme } from '../../kit/hooks/use-theme.ts';
 import styles from './legend.module.css';
 import {
   CLUSTER_LEGEND_ROWS,

@@ -8,9 +8,9 @@
 import { memo } from 'react';
 import { isClusterDiagramVisible } from '../../../app/store/ui-state.ts';
 import type { ViewTab } from '../../../app/store/views.ts';
-import { useAppState } from '../hooks/page.ts';
+import { useAppState } from '../../kit/hooks/page.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { useValueAfterPaint } from '../hooks/use-value-after-paint.ts';
-import { lazyComponent } from '../kit/lazy-component.tsx';
 import { ActionMenu } from './action-menu-loader.tsx';
 import { ClusterDiagram } from './cluster-view.tsx';
 import styles from './stage.module.css';

@@ -1,6 +1,6 @@
 import { type RefObject, useEffect } from 'react';
 import type { Camera } from '../../../graphics/render/camera.ts';
-import { usePage } from '../hooks/page.ts';
+import { usePage } from '../../kit/hooks/page.ts';
 import type { ClusterPicture } from '../painting/cluster-picture.ts';
 
 /**

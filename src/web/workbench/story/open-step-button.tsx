@@ -1,7 +1,7 @@
 import { Play } from 'lucide-react';
 import type { StoryStepRef } from '../../../lessons/steps/step-ref.ts';
-import { usePage } from '../hooks/page.ts';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../../kit/button.tsx';
+import { usePage } from '../../kit/hooks/page.ts';
 
 interface OpenStepButtonProps {
   readonly location: StoryStepRef;

@@ -1,7 +1,7 @@
 import { Check, X } from 'lucide-react';
 import type { StoryController } from '../../../app/story/story-controller.ts';
 import type { PredictionQuiz } from '../../../lessons/steps/step.ts';
-import { useAppState } from '../hooks/page.ts';
+import { useAppState } from '../../kit/hooks/page.ts';
 import styles from './story-panel.module.css';
 import { StoryText } from './story-text.tsx';
 

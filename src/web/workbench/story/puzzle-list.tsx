@@ -1,7 +1,7 @@
 import { Check } from 'lucide-react';
 import { openPuzzle, puzzleProgressKey } from '../../../app/story/puzzle-session.ts';
 import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
-import { useAppState, usePage } from '../hooks/page.ts';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import styles from './story-list-page.module.css';
 import storyStyles from './story-panel.module.css';
 

@@ -6,8 +6,8 @@ import type { QuestionName } from '../../../lessons/questions/names.ts';
 import { questionFragment } from '../../../lessons/questions/names.ts';
 import { QUESTION_SUMMARIES } from '../../../lessons/questions/question-text.ts';
 import { parseStepRef } from '../../../lessons/steps/step-ref.ts';
-import { createQuestionGlyph } from '../../landing/questions/glyphs.ts';
-import { useAppState, usePage } from '../hooks/page.ts';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
+import { createQuestionGlyph } from '../../questions/glyphs.ts';
 import styles from './question-list.module.css';
 import { useHeadingFocus } from './use-heading-focus.ts';
 

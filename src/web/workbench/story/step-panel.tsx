@@ -16,9 +16,9 @@ import {
 import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
 import type { Chapter } from '../../../lessons/steps/step.ts';
 import { formatStepRef } from '../../../lessons/steps/step-ref.ts';
-import { useAppState, usePage } from '../hooks/page.ts';
-import { Button, IconButton } from '../kit/button.tsx';
-import { hasBrowserModifier } from '../kit/modifiers.ts';
+import { Button, IconButton } from '../../kit/button.tsx';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
+import { hasBrowserModifier } from '../../kit/modifiers.ts';
 import { ChapterTerms, useChapterTerms } from './chapter-terms.tsx';
 import { ChapterMisconceptions } from './misconception-cards.tsx';
 import { PredictionForm } from './prediction.tsx';

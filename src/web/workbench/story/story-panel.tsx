@@ -8,9 +8,9 @@
  */
 import { RotateCcw } from 'lucide-react';
 import { STORY_LOAD_ERROR } from '../../../app/story/story-loader.ts';
-import { useAppState } from '../hooks/page.ts';
-import { Button } from '../kit/button.tsx';
-import { lazyComponent } from '../kit/lazy-component.tsx';
+import { Button } from '../../kit/button.tsx';
+import { useAppState } from '../../kit/hooks/page.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { QuestionList } from './question-list.tsx';
 import { StepPanel } from './step-panel.tsx';
 import styles from './story-panel.module.css';

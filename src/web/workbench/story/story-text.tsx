@@ -2,10 +2,10 @@ import { useMemo, useRef } from 'react';
 import { parseProseWithAutoTerms } from '../../../lessons/glossary/auto-terms.ts';
 import { isTermKey, type TermKey } from '../../../lessons/glossary/glossary.ts';
 import type { ProseToken } from '../../../lessons/glossary/prose.ts';
-import { usePage } from '../hooks/page.ts';
-import { SceneGlyph } from '../kit/glyphs/glyph.tsx';
-import { Term } from '../kit/term.tsx';
-import { Prose } from '../translation/prose.tsx';
+import { SceneGlyph } from '../../kit/glyphs/glyph.tsx';
+import { usePage } from '../../kit/hooks/page.ts';
+import { Term } from '../../kit/term.tsx';
+import { Prose } from '../../kit/translation/prose.tsx';
 import styles from './story-panel.module.css';
 import { termHighlightOf } from './term-highlights.ts';
 

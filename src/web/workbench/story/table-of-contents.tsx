@@ -9,8 +9,8 @@ import {
 import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
 import type { Chapter } from '../../../lessons/steps/step.ts';
 import { formatStepRef } from '../../../lessons/steps/step-ref.ts';
-import { useAppState, usePage } from '../hooks/page.ts';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../../kit/button.tsx';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import styles from './story-panel.module.css';
 
 /** Lists all chapters, including the puzzles chapter, with the user's progress. */

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import { startPuzzleCheck } from '../../../app/story/puzzle-session.ts';
 import type { PuzzleVerdict } from '../../../lessons/puzzles/judge.ts';
 import type { Puzzle } from '../../../lessons/puzzles/puzzle.ts';
-import { usePage, useRunSummary } from '../hooks/page.ts';
+import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
 
 /** A check replays the whole run, so checks are debounced to keep stepping responsive. */
 const CHECK_DEBOUNCE_MS = 300;

@@ -3,7 +3,7 @@ import type { ActiveStoryStep } from '../../../app/store/story.ts';
 import type { StoryController } from '../../../app/story/story-controller.ts';
 import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
 import type { Chapter, StoryStep } from '../../../lessons/steps/step.ts';
-import { useAppState, usePage } from '../hooks/page.ts';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
 
 interface StoryControllerState {
   /** The controller, or null until the chapters have loaded. */

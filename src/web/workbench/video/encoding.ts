@@ -1,4 +1,4 @@
-import type { ElementSize } from '../hooks/use-element-size.ts';
+import type { ElementSize } from '../../kit/hooks/use-element-size.ts';
 import { FRAMES_PER_SECOND } from './video-renderer.ts';
 
 /** A container format and video codec. */

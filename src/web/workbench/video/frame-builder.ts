@@ -4,7 +4,7 @@ import type {
   Scene,
 } from '../../../graphics/scene/drawing/display-list.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
-import type { ElementSize } from '../hooks/use-element-size.ts';
+import type { ElementSize } from '../../kit/hooks/use-element-size.ts';
 
 /** The content of one video frame. */
 export interface VideoFrameContent {

@@ -9,7 +9,7 @@ import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { endOfInstant, type Micros } from '../../../sim/engine/time.ts';
-import type { ElementSize } from '../hooks/use-element-size.ts';
+import type { ElementSize } from '../../kit/hooks/use-element-size.ts';
 import { type CaptionCue, CaptionTrack } from './captions.ts';
 import { createClusterFrameBuilder, type WorkbenchDisplayOptions } from './cluster-frames.ts';
 import type { VideoFrameBuilder, VideoFrameContent } from './frame-builder.ts';

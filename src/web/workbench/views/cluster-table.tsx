@@ -1,4 +1,4 @@
-import { useClusterView } from '../hooks/page.ts';
+import { useClusterView } from '../../kit/hooks/page.ts';
 import { clusterTableRows } from './cluster-rows.ts';
 import { DataTable } from './frame/data-table.tsx';
 

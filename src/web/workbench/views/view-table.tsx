@@ -1,5 +1,5 @@
 import type { ViewTab } from '../../../app/store/views.ts';
-import { lazyComponent } from '../kit/lazy-component.tsx';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import styles from './view.module.css';
 
 const Placeholder = () => <div className={styles['placeholder']} aria-busy />;

@@ -7,9 +7,9 @@
 import { type ComponentType, useEffect } from 'react';
 import { whenIdle } from '../../../app/browser/browser.ts';
 import type { ViewTab } from '../../../app/store/views.ts';
-import { useAppState, usePage } from '../hooks/page.ts';
-import { lazyComponent } from '../kit/lazy-component.tsx';
-import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
+import { RegionErrorBoundary } from '../../kit/region-boundary.tsx';
 import { ViewPlaceholder } from './frame/view-placeholder.tsx';
 import styles from './view.module.css';
 

@@ -3,9 +3,9 @@ import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { nodeStatus } from '../../../../status/components/nodes.ts';
 import { zoneStatus } from '../../../../status/components/zones.ts';
+import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { menuActionsFor } from '../../actions/actions.ts';
 import type { MenuAction } from '../../actions/power-action.ts';
-import { useAppState, usePage, useRunSummary } from '../../hooks/page.ts';
 
 /** Returns the palette entry ID of a command. */
 export const commandEntryId = ({ id }: Pick<Command, 'id'>): string => `do ${id}`;

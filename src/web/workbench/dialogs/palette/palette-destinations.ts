@@ -14,7 +14,7 @@ import { PUZZLES } from '../../../../lessons/puzzles/puzzles.ts';
 import type { QuestionScreenName } from '../../../../lessons/questions/names.ts';
 import { QUESTION_SUMMARIES } from '../../../../lessons/questions/question-text.ts';
 import type { Chapter } from '../../../../lessons/steps/step.ts';
-import type { PageServices } from '../../hooks/page.ts';
+import type { PageServices } from '../../../kit/hooks/page.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 import { CHAPTER_KEYWORDS, GLOSSARY_KEYWORDS, QUESTION_KEYWORDS } from './palette-keywords.ts';
 

@@ -1,6 +1,6 @@
 import { Command as Menu } from 'cmdk';
 import { flushSync } from 'react-dom';
-import { usePage } from '../../hooks/page.ts';
+import { usePage } from '../../../kit/hooks/page.ts';
 import styles from './palette.module.css';
 import type { PaletteEntry } from './palette-entries.ts';
 

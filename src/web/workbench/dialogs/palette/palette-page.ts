@@ -6,9 +6,9 @@ import { findPresetRun } from '../../../../scenario/preset-run.ts';
 import { CLUSTER_ENDPOINT } from '../../../../sim/aurora/volume/topology.ts';
 import { START_POSITION } from '../../../../sim/engine/time.ts';
 import { isUp } from '../../../../status/components/nodes.ts';
+import type { PageServices } from '../../../kit/hooks/page.ts';
+import { focusWhenMounted } from '../../../kit/regions.ts';
 import { downloadRunFile, promptOpenFile } from '../../header/scenario-files.ts';
-import type { PageServices } from '../../hooks/page.ts';
-import { focusWhenMounted } from '../../layout/regions.ts';
 import { downloadApp } from '../../offline/download-app.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 

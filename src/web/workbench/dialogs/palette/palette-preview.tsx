@@ -1,10 +1,10 @@
 import { useCommandState } from 'cmdk';
 import { useEffect } from 'react';
 import type { Act } from '../../../../sim/aurora/intervention.ts';
+import { useAppState, usePage } from '../../../kit/hooks/page.ts';
 import { PreviewText } from '../../action-preview/preview-text.tsx';
 import { previewableAct } from '../../action-preview/previewable-act.ts';
 import { PREVIEW_ELEMENT_ID } from '../../action-preview/use-action-preview.ts';
-import { useAppState, usePage } from '../../hooks/page.ts';
 import styles from './palette.module.css';
 import { commandEntryId, type PaletteAction } from './palette-actions.ts';
 import type { PaletteEntry } from './palette-entries.ts';

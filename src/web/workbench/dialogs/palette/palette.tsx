@@ -10,7 +10,7 @@ import { Command as Menu } from 'cmdk';
 import { Search } from 'lucide-react';
 import { useState } from 'react';
 import { toHalfWidth } from '../../../../text/half-width.ts';
-import { DialogClose, DialogFrame, DialogTitle } from '../../kit/dialog.tsx';
+import { DialogClose, DialogFrame, DialogTitle } from '../../../kit/dialog.tsx';
 import styles from './palette.module.css';
 import { usePaletteActions } from './palette-actions.ts';
 import { PaletteItem } from './palette-item.tsx';

@@ -4,7 +4,7 @@ import type { Run } from '../../../../scenario/run.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { Position } from '../../../../sim/engine/time.ts';
 import { formatCount, formatList, formatNumber } from '../../../../text/format.ts';
-import { usePage } from '../../hooks/page.ts';
+import { usePage } from '../../../kit/hooks/page.ts';
 import styles from './share.module.css';
 
 const MAX_LISTED_ACTS = 12;

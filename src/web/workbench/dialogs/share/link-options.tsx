@@ -1,5 +1,5 @@
 import type { LinkIncludeFlags } from '../../../../app/url/link-sync.ts';
-import { usePage, useRunSummary } from '../../hooks/page.ts';
+import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { CheckboxGroupRow, SelectRow, TextInputRow } from './form-rows.tsx';
 import { LinkContents } from './link-contents.tsx';
 import { describeScreen, type LinkStart } from './link-description.ts';

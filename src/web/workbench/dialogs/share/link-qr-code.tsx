@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import { useAppState } from '../../hooks/page.ts';
-import { isShortcut } from '../../keyboard-shortcuts.ts';
+import { useAppState } from '../../../kit/hooks/page.ts';
+import { isShortcut } from '../../../shell/keyboard-shortcuts.ts';
 import styles from './share.module.css';
 
 export function LinkQrCode({ link }: { readonly link: string }) {

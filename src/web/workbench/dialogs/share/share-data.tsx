@@ -3,6 +3,8 @@ import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import type { UserSettings } from '../../../../app/store/storage.ts';
 import { encodeLink } from '../../../../scenario/links/link.ts';
 import type { TraceViewerId } from '../../../../scenario/tools/tools.ts';
+import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
+import type { ExportableTable } from '../../../kit/hooks/view-export.ts';
 import { buildCommitsTable } from '../../export/commits-table.ts';
 import { buildCostTable } from '../../export/cost-table.ts';
 import { downloadBlob, downloadText, exportFileName } from '../../export/download.ts';
@@ -10,8 +12,6 @@ import { buildEventsTable } from '../../export/events-table.ts';
 import { exportSequenceDiagram } from '../../export/sequence-export.ts';
 import { type ExportedTable, toCsv, toJson } from '../../export/table-formats.ts';
 import { downloadRunFile } from '../../header/scenario-files.ts';
-import { usePage, useRunSummary } from '../../hooks/page.ts';
-import type { ExportableTable } from '../../hooks/view-export.ts';
 import styles from './share.module.css';
 
 type TableBuilder = (

@@ -7,8 +7,8 @@ import {
   iframeEmbedCode,
   iframeUrl,
 } from '../../../embed/embed-code.ts';
-import { usePage } from '../../hooks/page.ts';
-import { Button } from '../../kit/button.tsx';
+import { Button } from '../../../kit/button.tsx';
+import { usePage } from '../../../kit/hooks/page.ts';
 import { CopyField, useClipboard } from './clipboard.tsx';
 import { DisclosureRow, SelectRow } from './form-rows.tsx';
 import styles from './share.module.css';

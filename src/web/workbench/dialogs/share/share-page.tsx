@@ -1,7 +1,7 @@
+import { Button } from '../../../kit/button.tsx';
+import { usePage } from '../../../kit/hooks/page.ts';
 import { saveStandalonePage } from '../../export/save-page.ts';
 import { promptOpenFile } from '../../header/scenario-files.ts';
-import { usePage } from '../../hooks/page.ts';
-import { Button } from '../../kit/button.tsx';
 import styles from './share.module.css';
 
 /** The Web page tab. Saves the run as a self-contained HTML file, or opens a saved file. */

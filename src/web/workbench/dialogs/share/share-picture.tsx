@@ -7,12 +7,12 @@ import {
 } from '../../../../graphics/scene/theme/palettes.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount, formatList } from '../../../../text/format.ts';
+import { Button } from '../../../kit/button.tsx';
+import { type PageServices, useAppState, usePage } from '../../../kit/hooks/page.ts';
+import { useTheme } from '../../../kit/hooks/use-theme.ts';
 import { downloadBlob, downloadText, exportFileName } from '../../export/download.ts';
 import { currentExportCaption } from '../../export/export-caption.ts';
 import { captureCurrentPicture, type ExportedPicture } from '../../export/picture.ts';
-import { type PageServices, useAppState, usePage } from '../../hooks/page.ts';
-import { useTheme } from '../../hooks/use-theme.ts';
-import { Button } from '../../kit/button.tsx';
 import { CheckboxGroupRow, DisclosureRow, SelectRow } from './form-rows.tsx';
 import styles from './share.module.css';
 

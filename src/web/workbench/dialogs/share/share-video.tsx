@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
 import { PLAYBACK_RATES } from '../../../../app/player/playback.ts';
 import { composeTheme, isDarkTheme } from '../../../../graphics/scene/theme/palettes.ts';
-import { type PageServices, useAppState, usePage } from '../../hooks/page.ts';
-import { useTheme } from '../../hooks/use-theme.ts';
-import { formatRateDuration } from '../../kit/format.ts';
+import { formatRateDuration } from '../../../kit/format.ts';
+import { type PageServices, useAppState, usePage } from '../../../kit/hooks/page.ts';
+import { useTheme } from '../../../kit/hooks/use-theme.ts';
 import { suggestVideoTimeRange } from '../../video/time-range.ts';
 import { VideoExporter } from '../../video/video-exporter.ts';
 import {

@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
+import { Button } from '../../../kit/button.tsx';
+import type { PageServices } from '../../../kit/hooks/page.ts';
+import { ExperimentProgress } from '../../../kit/progress.tsx';
 import { downloadBlob, downloadText, exportFileName } from '../../export/download.ts';
-import type { PageServices } from '../../hooks/page.ts';
-import { Button } from '../../kit/button.tsx';
-import { ExperimentProgress } from '../../kit/progress.tsx';
 import { formatWebVtt } from '../../video/captions.ts';
 import { bitrateFor, findSupportedVideoFormat, type VideoFormat } from '../../video/encoding.ts';
 import type { VideoExporter } from '../../video/video-exporter.ts';

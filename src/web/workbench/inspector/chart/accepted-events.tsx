@@ -4,8 +4,8 @@ import { type EventSender, sendersOfEvent } from '../../../../sim/aurora/view/ch
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { type ChartView, flattenChartStates } from '../../../../sim/aurora/view/view-chart.ts';
 import { messageDisplayName } from '../../../../text/message-names.ts';
+import { usePage } from '../../../kit/hooks/page.ts';
 import { menuActionsFor } from '../../actions/actions.ts';
-import { usePage } from '../../hooks/page.ts';
 import { ActionButton } from '../action-button.tsx';
 import styles from './chart-tab.module.css';
 import { findSendableEvents, type SendableEvent } from './sendable-events.ts';

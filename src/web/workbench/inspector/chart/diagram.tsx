@@ -10,7 +10,7 @@ import {
   type TakenTransition,
 } from '../../../../graphics/scene/chart/layout.ts';
 import type { ChartView } from '../../../../sim/aurora/view/view-chart.ts';
-import { hasBrowserModifier } from '../../kit/modifiers.ts';
+import { hasBrowserModifier } from '../../../kit/modifiers.ts';
 import styles from './diagram.module.css';
 import { describeState } from './state-text.ts';
 

@@ -1,7 +1,7 @@
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { machineStateOf } from '../../../../sim/aurora/view/view-actors.ts';
 import { type ChartView, chartView } from '../../../../sim/aurora/view/view-chart.ts';
-import { usePage } from '../../hooks/page.ts';
+import { usePage } from '../../../kit/hooks/page.ts';
 import { findLastActorEvent, type LastActorEvent } from './last-event.ts';
 
 interface ActorChartState {

@@ -5,7 +5,7 @@ import type {
   TransactionView,
 } from '../../../../sim/aurora/view/view.ts';
 import { formatNumber } from '../../../../text/format.ts';
-import { formatLsn } from '../../kit/format.ts';
+import { formatLsn } from '../../../kit/format.ts';
 import type { EntityDetails } from './fact.ts';
 
 export function clientDetails(view: ClusterView, id: string): EntityDetails | null {

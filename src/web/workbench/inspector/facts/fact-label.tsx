@@ -1,4 +1,4 @@
-import { Term } from '../../kit/term.tsx';
+import { Term } from '../../../kit/term.tsx';
 import type { InspectorFact } from './fact.ts';
 
 /** A fact's label, which opens its glossary entry if it has one. */

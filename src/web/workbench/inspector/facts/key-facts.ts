@@ -7,8 +7,8 @@ import { APPLICATION_ID } from '../../../../sim/database/statements/connections.
 import { findHostView, findInstanceView, isUp } from '../../../../status/components/nodes.ts';
 import { hostsInZone } from '../../../../status/components/zones.ts';
 import { formatNumber } from '../../../../text/format.ts';
+import { formatLsn } from '../../../kit/format.ts';
 import { findSegment, findSegments } from '../../actions/segments.ts';
-import { formatLsn } from '../../kit/format.ts';
 import { applicationKeyFacts } from './application-details.ts';
 import type { InspectorFact } from './fact.ts';
 import { durableLsnFact, latestLsnFact } from './volume-facts.ts';

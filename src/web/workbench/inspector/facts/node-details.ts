@@ -11,8 +11,8 @@ import {
 } from '../../../../status/components/nodes.ts';
 import { nodeStatusWithSegments } from '../../../../status/components/segments.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
+import { formatLsn } from '../../../kit/format.ts';
 import { findSegments, segmentStatusText } from '../../actions/segments.ts';
-import { formatLsn } from '../../kit/format.ts';
 import type { EntityDetails, InspectorFact } from './fact.ts';
 
 export function storageNodeDetails(view: ClusterView, id: string): EntityDetails | null {

@@ -2,7 +2,7 @@ import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts'
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { isControlPlaneUp, serviceStatus } from '../../../../status/components/services.ts';
 import { formatNumber } from '../../../../text/format.ts';
-import { formatLsn } from '../../kit/format.ts';
+import { formatLsn } from '../../../kit/format.ts';
 import type { EntityDetails, FactTable, InspectorFact } from './fact.ts';
 
 /** Returns the details of a service: the control plane, the object store or a restored volume. */

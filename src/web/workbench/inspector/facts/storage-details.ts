@@ -10,8 +10,8 @@ import {
 } from '../../../../status/components/segments.ts';
 import { findZoneView, hostsInZone, zoneStatus } from '../../../../status/components/zones.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
+import { formatLsn } from '../../../kit/format.ts';
 import { findSegment, findSegments, segmentStatusText } from '../../actions/segments.ts';
-import { formatLsn } from '../../kit/format.ts';
 import type { EntityDetails, FactTable, InspectorFact } from './fact.ts';
 
 export function groupDetails(

@@ -3,7 +3,7 @@ import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { findRecoveringInstance } from '../../../../status/components/nodes.ts';
 import { formatNumber } from '../../../../text/format.ts';
-import { formatLsn } from '../../kit/format.ts';
+import { formatLsn } from '../../../kit/format.ts';
 import type { InspectorFact } from './fact.ts';
 
 /** A client wait above this threshold is longer than any healthy write takes. */

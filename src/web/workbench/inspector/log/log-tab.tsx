@@ -2,7 +2,7 @@ import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import { isDownOrDestroyed } from '../../../../status/components/nodes.ts';
 import { formatCount } from '../../../../text/format.ts';
-import { formatLsn } from '../../kit/format.ts';
+import { formatLsn } from '../../../kit/format.ts';
 import styles from './log-tab.module.css';
 import { segmentsOfSelection } from './selected-segments.ts';
 

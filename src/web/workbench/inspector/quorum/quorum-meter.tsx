@@ -1,8 +1,8 @@
 import type { ClusterView, GroupView, QuorumMeterView } from '../../../../sim/aurora/view/view.ts';
 import { groupStatusText } from '../../../../status/components/groups.ts';
-import { classNames } from '../../kit/class-names.ts';
-import { formatLsn } from '../../kit/format.ts';
-import { Term } from '../../kit/term.tsx';
+import { classNames } from '../../../kit/class-names.ts';
+import { formatLsn } from '../../../kit/format.ts';
+import { Term } from '../../../kit/term.tsx';
 import styles from './quorum-meter.module.css';
 import {
   countRowAcks,

@@ -2,7 +2,7 @@ import type { CommitHistories } from '../../../../graphics/scene/compare/commit-
 import type { ComparisonPicture } from '../../../../graphics/scene/compare/picture.ts';
 import { toggleSlowAction } from '../../../../scenario/acts/power.ts';
 import { PAPER_LOAD_DEMO } from '../../../../scenario/comparison/paper-load.ts';
-import { usePage } from '../../hooks/page.ts';
+import { usePage } from '../../../kit/hooks/page.ts';
 import { useApplyAct } from '../../hooks/use-run-action.ts';
 import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
 import { CollapsibleSection, ViewPanel } from '../frame/panel.tsx';

@@ -9,7 +9,7 @@ import type { ComparedSystem } from '../../../../graphics/scene/compare/moment.t
 import { formatByteSize, formatLatency } from '../../../../graphics/scene/metrics/axis-format.ts';
 import { describeActWithTime, isFault } from '../../../../scenario/acts/acts.ts';
 import { formatNumber } from '../../../../text/format.ts';
-import { usePage, useRunSummary } from '../../hooks/page.ts';
+import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { PanelNote } from '../frame/panel.tsx';
 import styles from './compare.module.css';
 

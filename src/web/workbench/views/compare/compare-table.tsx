@@ -6,7 +6,7 @@ import {
 import { formatLatency } from '../../../../graphics/scene/metrics/axis-format.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../text/format.ts';
-import { useAppState, useClusterView, useRunSummary } from '../../hooks/page.ts';
+import { useAppState, useClusterView, useRunSummary } from '../../../kit/hooks/page.ts';
 import { DataTable } from '../frame/data-table.tsx';
 import styles from './compare.module.css';
 import { CompareStatsTable, LatencySinceFaultNote } from './compare-stats.tsx';

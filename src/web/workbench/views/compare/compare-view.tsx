@@ -13,7 +13,7 @@ import {
   buildComparisonPicture,
   type ComparisonPicture,
 } from '../../../../graphics/scene/compare/picture.ts';
-import { useAppState, usePage, useRunSummary } from '../../hooks/page.ts';
+import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
 import { HistoryLoader } from '../frame/view-history.tsx';
 import { ViewPlaceholder } from '../frame/view-placeholder.tsx';

@@ -16,7 +16,7 @@ import {
 } from '../../../../graphics/scene/compare/waterfall.ts';
 import type { Run } from '../../../../scenario/run.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
-import { usePage } from '../../hooks/page.ts';
+import { usePage } from '../../../kit/hooks/page.ts';
 import type { ComparedRuns } from './use-compared-runs.ts';
 
 /** Returns the ID of the selected transaction, or null if the selection is not a transaction. */

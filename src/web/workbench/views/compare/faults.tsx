@@ -16,8 +16,8 @@ import {
   isDownOrDestroyed,
 } from '../../../../status/components/nodes.ts';
 import { formatCount } from '../../../../text/format.ts';
-import { useClusterView, usePage, useRunSummary } from '../../hooks/page.ts';
-import { Button } from '../../kit/button.tsx';
+import { Button } from '../../../kit/button.tsx';
+import { useClusterView, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { ButtonGroup, PanelNote } from '../frame/panel.tsx';
 
 /**

@@ -14,8 +14,8 @@ import { PAPER_LOAD_DEMO } from '../../../../scenario/comparison/paper-load.ts';
 import { findPresetRun } from '../../../../scenario/preset-run.ts';
 import { engineHasRule } from '../../../../sim/aurora/settings/engine-version.ts';
 import { formatNumber } from '../../../../text/format.ts';
-import { useCommand, usePage, useRunSummary } from '../../hooks/page.ts';
-import { Button } from '../../kit/button.tsx';
+import { Button } from '../../../kit/button.tsx';
+import { useCommand, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { ButtonGroup, PanelNote } from '../frame/panel.tsx';
 import { formatOrDash, SideBySideTable } from './compare-stats.tsx';
 

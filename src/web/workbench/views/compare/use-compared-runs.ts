@@ -3,7 +3,7 @@ import { AuroraCommitHistory } from '../../../../analysis/history/commits/aurora
 import { MirroredMysqlRun } from '../../../../app/run/mysql-run.ts';
 import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
 import type { CommitHistories } from '../../../../graphics/scene/compare/commit-pairs.ts';
-import { type PageServices, usePage } from '../../hooks/page.ts';
+import { type PageServices, usePage } from '../../../kit/hooks/page.ts';
 import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
 
 /** Aurora's commits, up to the furthest position computed. */

@@ -4,7 +4,7 @@ import { extrapolationProblem } from '../../../../analysis/history/fleet/extrapo
 import { VOLUME_SIZE_PRESETS } from '../../../../analysis/history/fleet/fleet-scales.ts';
 import type { FleetScale } from '../../../../app/store/app-store.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
-import { useAppState, useClusterView } from '../../hooks/page.ts';
+import { useAppState, useClusterView } from '../../../kit/hooks/page.ts';
 import styles from './fleet.module.css';
 
 export interface FleetControlProps {

@@ -10,13 +10,13 @@ import {
 } from '../../../../sim/aurora/settings/volume-limits.ts';
 import { AZS } from '../../../../sim/aurora/volume/topology.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
+import { Button } from '../../../kit/button.tsx';
+import { usePage } from '../../../kit/hooks/page.ts';
 import { findMenuAction } from '../../actions/power-action.ts';
-import { usePage } from '../../hooks/page.ts';
 import { useApplyAct, useRunMenuAction } from '../../hooks/use-run-action.ts';
 import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
 import type { InspectorFact } from '../../inspector/facts/fact.ts';
 import { KeyFigures } from '../../inspector/facts/key-figures.tsx';
-import { Button } from '../../kit/button.tsx';
 import {
   ButtonGroup,
   CollapsibleSection,

@@ -2,9 +2,9 @@ import { fleetFromView, type StorageFleet } from '../../../../analysis/history/f
 import { describeSegmentState } from '../../../../graphics/scene/fleet/fleet-text.ts';
 import { formatPageCounts } from '../../../../graphics/scene/fleet/page-owner-text.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
-import { useClusterView } from '../../hooks/page.ts';
+import { formatLsn } from '../../../kit/format.ts';
+import { useClusterView } from '../../../kit/hooks/page.ts';
 import { usePageOwners } from '../../hooks/use-page-owners.ts';
-import { formatLsn } from '../../kit/format.ts';
 import { DataTable } from '../frame/data-table.tsx';
 
 const SLOTS = ['a', 'b', 'c', 'd', 'e', 'f'] as const;

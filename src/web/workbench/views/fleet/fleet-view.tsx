@@ -26,7 +26,7 @@ import {
 } from '../../../../graphics/scene/fleet/layout.ts';
 import { MAX_MATRIX_GROUPS } from '../../../../graphics/scene/fleet/matrix.ts';
 import { parseSegmentId, type SegmentId } from '../../../../sim/aurora/volume/topology.ts';
-import { useAppState, usePage, useRunSummary } from '../../hooks/page.ts';
+import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { useRegisterZoomTarget } from '../../hooks/use-zoom-target.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
 import { FleetPanel } from './fleet-panel.tsx';

@@ -8,7 +8,7 @@ import {
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import type { FleetScale } from '../../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
-import { usePage } from '../../hooks/page.ts';
+import { usePage } from '../../../kit/hooks/page.ts';
 import { type GroupPagesLookup, usePageOwners } from '../../hooks/use-page-owners.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { useAppState } from '../../hooks/page.ts';
+import { useAppState } from '../../../kit/hooks/page.ts';
 import { hostLossTarget, type LossTarget } from './loss-targets.ts';
 
 /** Tracks the storage nodes whose loss is being previewed. */

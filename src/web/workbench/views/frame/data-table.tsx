@@ -1,4 +1,4 @@
-import { TermText } from '../../kit/term-text.tsx';
+import { TermText } from '../../../kit/term-text.tsx';
 import styles from './data-table.module.css';
 
 interface DataTableProps {

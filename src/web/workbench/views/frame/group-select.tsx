@@ -1,4 +1,4 @@
-import { useAppState, useClusterValue, usePage } from '../../hooks/page.ts';
+import { useAppState, useClusterValue, usePage } from '../../../kit/hooks/page.ts';
 import { SettingRow } from './panel.tsx';
 
 /** The maximum number of groups listed. Others can be reached through search or the fleet view. */

@@ -1,8 +1,8 @@
 import { Children, type ReactNode, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { useAppState } from '../../hooks/page.ts';
+import { useAppState } from '../../../kit/hooks/page.ts';
+import { TermText } from '../../../kit/term-text.tsx';
 import inspectorStyles from '../../inspector/inspector.module.css';
-import { TermText } from '../../kit/term-text.tsx';
 import styles from './panel.module.css';
 
 interface ChildrenProps {

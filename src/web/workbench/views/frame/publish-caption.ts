@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import type { ViewAction } from '../../../../app/store/ui-state.ts';
-import { usePage } from '../../hooks/page.ts';
+import { usePage } from '../../../kit/hooks/page.ts';
 
 interface PublishCaptionProps {
   readonly text: string;

@@ -8,10 +8,10 @@ import {
   type PictureSize,
   type Viewport,
 } from '../../../../graphics/scene/drawing/picture.ts';
-import { usePage } from '../../hooks/page.ts';
+import { usePage } from '../../../kit/hooks/page.ts';
+import { useViewExport } from '../../../kit/hooks/use-view-export.ts';
 import { IDENTITY_TRANSFORM, useCamera } from '../../hooks/use-camera.ts';
 import { useApplyAct } from '../../hooks/use-run-action.ts';
-import { useViewExport } from '../../hooks/use-view-export.ts';
 import { findDirtyLayers } from './dirty-layers.ts';
 
 /** Describes how a view draws its picture. */

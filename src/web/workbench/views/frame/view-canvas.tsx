@@ -20,8 +20,8 @@ import {
   hitTargetAt,
   type Picture,
 } from '../../../../graphics/scene/drawing/picture.ts';
-import { usePage, useRunSummary } from '../../hooks/page.ts';
-import { hasBrowserModifier } from '../../kit/modifiers.ts';
+import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
+import { hasBrowserModifier } from '../../../kit/modifiers.ts';
 import {
   type PanHandler,
   useDragToPan,

@@ -7,7 +7,7 @@ import { nextTask } from '../../../../app/clock/next-task.ts';
 import { TIME_SLICE_MS } from '../../../../app/clock/sliced-task.ts';
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import type { EventConsumer, IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
-import { usePage } from '../../hooks/page.ts';
+import { usePage } from '../../../kit/hooks/page.ts';
 import { ViewPlaceholder } from './view-placeholder.tsx';
 
 /** Describes a history that a view's picture and its table share. */

@@ -1,5 +1,5 @@
-import { useCommand } from '../../hooks/page.ts';
-import { Button } from '../../kit/button.tsx';
+import { Button } from '../../../kit/button.tsx';
+import { useCommand } from '../../../kit/hooks/page.ts';
 import { ButtonGroup } from './panel.tsx';
 
 /** Zoom controls for users who have neither a mouse wheel nor a keyboard. */

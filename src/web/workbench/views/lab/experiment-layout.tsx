@@ -3,8 +3,8 @@ import type { CrossCheck } from '../../../../analysis/experiments/checks/cross-c
 import type { ExperimentState } from '../../../../analysis/experiments/experiment-runner.ts';
 import type { ViewAction } from '../../../../app/store/ui-state.ts';
 import type { StallReport } from '../../../../scenario/links/stall-link.ts';
-import { ExperimentProgress } from '../../kit/progress.tsx';
-import { TermText } from '../../kit/term-text.tsx';
+import { ExperimentProgress } from '../../../kit/progress.tsx';
+import { TermText } from '../../../kit/term-text.tsx';
 import { CollapsibleSection, PanelNote, ViewPanel } from '../frame/panel.tsx';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import { StalledRunLink } from '../frame/stalled-run-link.tsx';

@@ -2,7 +2,7 @@ import {
   formatExperimentQuery,
   parseExperimentQuery,
 } from '../../../../analysis/experiments/experiment-query.ts';
-import { useAppState, usePage } from '../../hooks/page.ts';
+import { useAppState, usePage } from '../../../kit/hooks/page.ts';
 
 /** An experiment's settings in the string form used in links, and a function to change them. */
 interface ExperimentSettingsState {

@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'react';
-import { usePage } from '../../hooks/page.ts';
+import { usePage } from '../../../kit/hooks/page.ts';
 import type {
   ExportableTable,
   LabConclusion,
   ViewExportRegistry,
-} from '../../hooks/view-export.ts';
+} from '../../../kit/hooks/view-export.ts';
 
 /** Registers an export provider for the current experiment while the component is mounted. */
 function useExportProvider<K extends 'answer' | 'verdict'>(

@@ -1,7 +1,7 @@
 import type { ViewTab } from '../../../../app/store/views.ts';
 import type { Run } from '../../../../scenario/run.ts';
 import type { Position } from '../../../../sim/engine/time.ts';
-import { usePage } from '../../hooks/page.ts';
+import { usePage } from '../../../kit/hooks/page.ts';
 
 /**
  * The runs that the user has opened from an experiment's results. While one of them is open, the

@@ -2,7 +2,7 @@ import type { RedoRecordHistory } from '../../../../analysis/history/log-history
 import { buildLogColumns } from '../../../../graphics/scene/log/columns.ts';
 import { describeLogCell, logTableRows } from '../../../../graphics/scene/log/rows.ts';
 import { formatCount } from '../../../../text/format.ts';
-import { useAppState, useClusterView } from '../../hooks/page.ts';
+import { useAppState, useClusterView } from '../../../kit/hooks/page.ts';
 import { DataTable } from '../frame/data-table.tsx';
 import { ProtectionGroupSelect } from '../frame/group-select.tsx';
 import styles from '../view.module.css';

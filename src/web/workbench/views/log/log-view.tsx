@@ -15,7 +15,7 @@ import {
 } from '../../../../graphics/scene/log/log-layout.ts';
 import { type LogPicture, renderLogPicture } from '../../../../graphics/scene/log/log-picture.ts';
 import { describeLogCursor } from '../../../../graphics/scene/log/log-text.ts';
-import { useAppState, usePage } from '../../hooks/page.ts';
+import { useAppState, usePage } from '../../../kit/hooks/page.ts';
 import { useRegisterZoomTarget } from '../../hooks/use-zoom-target.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
 import { HistoryLoader } from '../frame/view-history.tsx';

@@ -7,7 +7,7 @@ import {
 } from '../../../../graphics/scene/metrics/bill-text.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatNumber } from '../../../../text/format.ts';
-import { useAppState, usePage } from '../../hooks/page.ts';
+import { useAppState, usePage } from '../../../kit/hooks/page.ts';
 import styles from './cost-summary.module.css';
 import { PriceFields } from './price-fields.tsx';
 

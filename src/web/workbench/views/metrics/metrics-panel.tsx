@@ -14,9 +14,9 @@ import {
 } from '../../../../graphics/scene/metrics/time-range.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../text/format.ts';
-import { useAppState, useRunSummary } from '../../hooks/page.ts';
+import { Button } from '../../../kit/button.tsx';
+import { useAppState, useRunSummary } from '../../../kit/hooks/page.ts';
 import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
-import { Button } from '../../kit/button.tsx';
 import { ButtonGroup, PanelNote, PanelTitle, ViewPanel } from '../frame/panel.tsx';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import styles from './metrics.module.css';

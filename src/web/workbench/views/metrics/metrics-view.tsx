@@ -21,7 +21,7 @@ import { buildMetricsPlots } from '../../../../graphics/scene/metrics/plots.ts';
 import { overlaySeedBands } from '../../../../graphics/scene/metrics/seeds.ts';
 import type { TimeRangeLength } from '../../../../graphics/scene/metrics/time-range.ts';
 import { comparePositions, endOfInstant } from '../../../../sim/engine/time.ts';
-import { useAppState, usePage } from '../../hooks/page.ts';
+import { useAppState, usePage } from '../../../kit/hooks/page.ts';
 import { useApplyAct } from '../../hooks/use-run-action.ts';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';

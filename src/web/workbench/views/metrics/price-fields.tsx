@@ -6,9 +6,9 @@ import {
   PUBLISHED_PRICES,
   pricesWithOverrides,
 } from '../../../../scenario/cost/prices.ts';
-import { useAppState, usePage } from '../../hooks/page.ts';
+import { Button } from '../../../kit/button.tsx';
+import { useAppState, usePage } from '../../../kit/hooks/page.ts';
 import { useDraftInput } from '../../hooks/use-draft-input.ts';
-import { Button } from '../../kit/button.tsx';
 import { parseNumberSetting } from '../../scenario-settings/setting-definitions.ts';
 import styles from './cost-summary.module.css';
 

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { type CostEstimate, createCostEstimator } from '../../../../app/selectors/cost-estimate.ts';
-import { useAppState, usePage } from '../../hooks/page.ts';
+import { useAppState, usePage } from '../../../kit/hooks/page.ts';
 
 /**
  * Returns the cost estimate for the run up to the current position. It is updated on each render.

@@ -11,7 +11,7 @@ import {
   type TimeRangeLength,
 } from '../../../../graphics/scene/metrics/time-range.ts';
 import { comparePositions } from '../../../../sim/engine/time.ts';
-import { usePage } from '../../hooks/page.ts';
+import { usePage } from '../../../kit/hooks/page.ts';
 import { useThrottledSummary } from '../../hooks/use-throttled-summary.ts';
 import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
 

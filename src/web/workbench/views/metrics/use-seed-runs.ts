@@ -14,7 +14,7 @@ import { summarizeLatencies } from '../../../../analysis/history/metrics/latency
 import type { MultiSeedResults } from '../../../../graphics/scene/metrics/seeds.ts';
 import type { TimeRange } from '../../../../graphics/scene/metrics/time-range.ts';
 import { formatNumber } from '../../../../text/format.ts';
-import { type PageServices, usePage } from '../../hooks/page.ts';
+import { type PageServices, usePage } from '../../../kit/hooks/page.ts';
 import { onExperimentEnd, useExperimentRunner } from '../../hooks/use-experiment-runner.ts';
 
 /**

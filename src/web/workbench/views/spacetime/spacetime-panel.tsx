@@ -9,10 +9,10 @@ import {
   writeStatusLabel,
 } from '../../../../graphics/scene/spacetime/write-text.ts';
 import { formatNumber } from '../../../../text/format.ts';
-import { useRunSummary } from '../../hooks/page.ts';
+import { Button } from '../../../kit/button.tsx';
+import { useRunSummary } from '../../../kit/hooks/page.ts';
 import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
 import { KeyFigures } from '../../inspector/facts/key-figures.tsx';
-import { Button } from '../../kit/button.tsx';
 import { ProtectionGroupSelect } from '../frame/group-select.tsx';
 import {
   ButtonGroup,

@@ -5,7 +5,7 @@ import {
   spacetimeActorName,
 } from '../../../../graphics/scene/spacetime/message-text.ts';
 import { formatCount } from '../../../../text/format.ts';
-import { useClusterView } from '../../hooks/page.ts';
+import { useClusterView } from '../../../kit/hooks/page.ts';
 import { DataTable } from '../frame/data-table.tsx';
 import { useMessageHistory } from './use-message-history.ts';
 

@@ -27,7 +27,7 @@ import {
   MIN_PX_PER_MS,
 } from '../../../../graphics/scene/spacetime/spacetime-layout.ts';
 import type { SpacetimeLayout } from '../../../../graphics/scene/spacetime/spacetime-types.ts';
-import { useAppState, usePage, useRunSummary } from '../../hooks/page.ts';
+import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { useRegisterZoomTarget } from '../../hooks/use-zoom-target.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
 import { HistoryLoader } from '../frame/view-history.tsx';

@@ -10,7 +10,7 @@ import {
   spacetimeActorName,
 } from '../../../../graphics/scene/spacetime/message-text.ts';
 import type { AuroraEvent } from '../../../../sim/aurora/aurora-event.ts';
-import { usePage } from '../../hooks/page.ts';
+import { usePage } from '../../../kit/hooks/page.ts';
 import type { LaneCursor } from './keyboard-navigation.ts';
 
 /** For each pattern, how the user can cause it. Shown when a search finds no occurrence. */

@@ -13,8 +13,8 @@ import {
   type CounterexamplePicture,
   type StepHitTarget,
 } from '../../../../../graphics/scene/experiments/counterexample-picture.ts';
-import { usePage } from '../../../hooks/page.ts';
-import { Button } from '../../../kit/button.tsx';
+import { Button } from '../../../../kit/button.tsx';
+import { usePage } from '../../../../kit/hooks/page.ts';
 import { ButtonGroup, CollapsibleSection } from '../../frame/panel.tsx';
 import { ViewCanvas } from '../../frame/view-canvas.tsx';
 import { ExperimentLayout } from '../experiment-layout.tsx';

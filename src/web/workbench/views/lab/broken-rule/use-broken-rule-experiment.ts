@@ -16,7 +16,7 @@ import type { ExperimentState } from '../../../../../analysis/experiments/experi
 import { PLAYBACK_RATES } from '../../../../../app/player/playback.ts';
 import type { ProtocolMutation } from '../../../../../sim/aurora/settings/mutation-list.ts';
 import { type Position, START_POSITION } from '../../../../../sim/engine/time.ts';
-import { usePage } from '../../../hooks/page.ts';
+import { usePage } from '../../../../kit/hooks/page.ts';
 import { onExperimentEnd, useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';
 import { useExperimentSettings } from '../use-experiment-settings.ts';
 import { useRunOpener } from '../use-run-opener.ts';

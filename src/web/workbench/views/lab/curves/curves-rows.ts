@@ -1,5 +1,5 @@
 import type { CurvesReport } from '../../../../../analysis/experiments/curves/curves-report.ts';
-import type { ExportableTable } from '../../../hooks/view-export.ts';
+import type { ExportableTable } from '../../../../kit/hooks/view-export.ts';
 
 /** Converts a sweep report to an exportable table with one row per point. */
 export const curvesExportRows = ({

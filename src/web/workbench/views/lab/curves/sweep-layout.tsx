@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useMemo } from 'react';
 import type { CurvesReport } from '../../../../../analysis/experiments/curves/curves-report.ts';
 import { formatCount } from '../../../../../text/format.ts';
-import { usePage } from '../../../hooks/page.ts';
+import { usePage } from '../../../../kit/hooks/page.ts';
 import { onExperimentEnd, useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';
 import { ExperimentLayout, experimentStatusProps } from '../experiment-layout.tsx';
 import { SelectField } from '../select-field.tsx';

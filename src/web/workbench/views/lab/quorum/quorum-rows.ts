@@ -3,7 +3,7 @@ import {
   LOSS_DESCRIPTIONS,
   type RuleRiskRow,
 } from '../../../../../graphics/scene/experiments/quorum-text.ts';
-import type { ExportableTable } from '../../../hooks/view-export.ts';
+import type { ExportableTable } from '../../../../kit/hooks/view-export.ts';
 
 const COLUMNS: ExportableTable['columns'] = [
   { key: 'rule', heading: 'Rule' },

@@ -3,7 +3,7 @@ import { QUORUM_RULES } from '../../../../../analysis/experiments/rules/quorum-r
 import { MAX_COMPARED_RULES } from '../../../../../analysis/experiments/rules/rules-settings.ts';
 import { formatShortDuration } from '../../../../../graphics/scene/drawing/quantity-text.ts';
 import { formatCount, formatNumber } from '../../../../../text/format.ts';
-import { Button } from '../../../kit/button.tsx';
+import { Button } from '../../../../kit/button.tsx';
 import { ButtonGroup, CollapsibleSection } from '../../frame/panel.tsx';
 import { SelectField } from '../select-field.tsx';
 import type { RulesExperimentState } from './use-rules-experiment.ts';

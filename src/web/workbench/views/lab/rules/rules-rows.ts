@@ -1,6 +1,6 @@
 import type { IntervalEstimate } from '../../../../../analysis/experiments/rules/rule-statistics.ts';
 import type { QuorumRuleOutcomeRow } from '../../../../../graphics/scene/experiments/duration-bars.ts';
-import type { ExportableTable } from '../../../hooks/view-export.ts';
+import type { ExportableTable } from '../../../../kit/hooks/view-export.ts';
 
 const estimateColumns = (key: string, head: string, unit: string): ExportableTable['columns'] => [
   { key, heading: `${head} (${unit}, simulated)` },

@@ -23,7 +23,7 @@ import {
 import type { QuorumRuleOutcomeRow } from '../../../../../graphics/scene/experiments/duration-bars.ts';
 import { isFault } from '../../../../../scenario/acts/acts.ts';
 import type { Run } from '../../../../../scenario/run.ts';
-import { useAppState, usePage, useRunSummary } from '../../../hooks/page.ts';
+import { useAppState, usePage, useRunSummary } from '../../../../kit/hooks/page.ts';
 import { onExperimentEnd, useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';
 import { useExperimentSettings } from '../use-experiment-settings.ts';
 import { useRunOpener } from '../use-run-opener.ts';

@@ -1,0 +1,82 @@
+import '../../scenario/load-all-modules.ts';
+import type { ImportedCluster, Topology } from '../../analysis/operations/drill/cluster.ts';
+import { DrillRunner } from '../../analysis/operations/drill/drill-runner.ts';
+import {
+  createClusterRun,
+  type Drill,
+  listDrills,
+} from '../../analysis/operations/drill/drills.ts';
+import {
+  applyFix,
+  type Finding,
+  type FindingFix,
+  listFindings,
+} from '../../analysis/operations/drill/findings.ts';
+import {
+  clusterFromLink,
+  encodeReportLink,
+  packAssumedFacts,
+} from '../../analysis/operations/drill/links.ts';
+import { deepEqual } from '../../scenario/json-values.ts';
+
+/** The findings and drills of one cluster. The drills advance only while the report is on screen. */
+export class Report {
+  readonly cluster: ImportedCluster;
+  /** The report on the cluster before any fix, or null if this is that report. */
+  readonly original: Report | null;
+  /** The fixes that lead from the original cluster to this one, in order. */
+  readonly fixes: readonly FindingFix[];
+  readonly findings: readonly Finding[];
+  readonly drills: readonly Drill[];
+  readonly runner: DrillRunner;
+
+  constructor(
+    cluster: ImportedCluster,
+    original: Report | null = null,
+    fixes: readonly FindingFix[] = [],
+  ) {
+    this.cluster = cluster;
+    this.original = original;
+    this.fixes = fixes;
+    this.findings = listFindings(cluster);
+    this.drills = listDrills(cluster.topology);
+    this.runner = new DrillRunner(this.drills);
+  }
+
+  get isComplete(): boolean {
+    return this.runner.results.length === this.drills.length;
+  }
+
+  /** The URL fragment that rebuilds this report without the user's names. */
+  get link(): string {
+    const { cluster } = this;
+    return encodeReportLink(createClusterRun(cluster.topology), packAssumedFacts(cluster));
+  }
+
+  withFix(fix: FindingFix): Report {
+    return new Report(applyFix(this.cluster, fix), this.original ?? this, [...this.fixes, fix]);
+  }
+}
+
+/**
+ * The reports of this visit. The URL holds only an anonymous topology, so this list is what restores
+ * the user's names after Watch or the Back button. It is never stored.
+ */
+export class ReportList {
+  /** Newest first. */
+  #reports: readonly Report[] = [];
+
+  add(report: Report): void {
+    this.#reports = [report, ...this.#reports.filter((each) => each !== report)];
+  }
+
+  /** Returns the newest report that a link describes, or else a new, anonymous one. */
+  find(topology: Topology, assumedFlags: readonly number[]): Report {
+    const linked = clusterFromLink(topology, assumedFlags);
+    const isLinked = ({ cluster }: Report): boolean =>
+      deepEqual(cluster.topology, topology) && deepEqual(cluster.assumed, linked.assumed);
+    const report = this.#reports.find(isLinked) ?? new Report(linked);
+    this.add(report);
+    return report;
+  }
+}

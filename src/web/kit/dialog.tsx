@@ -1,0 +1,81 @@
+import { X } from 'lucide-react';
+import { Dialog as Radix } from 'radix-ui';
+import { type ReactNode, useState } from 'react';
+import { IconButton } from './button.tsx';
+import { classNames } from './class-names.ts';
+import styles from './dialog.module.css';
+import { usePage } from './hooks/page.ts';
+
+interface FrameProps {
+  readonly className: string | undefined;
+  /** The class name for the backdrop. */
+  readonly overlayClassName: string | undefined;
+  /** The ID of an element that takes the focus on close, if it exists, instead of the opener. */
+  readonly returnFocusId?: string | undefined;
+  /** Must include exactly one `DialogTitle`. */
+  readonly children: ReactNode;
+}
+
+/** The dialog's title, which is also its accessible name. */
+export const DialogTitle = Radix.Title;
+
+/** An unstyled modal dialog. On close, it returns focus to the element that opened it. */
+export function DialogFrame({ className, overlayClassName, returnFocusId, children }: FrameProps) {
+  const { store } = usePage();
+  // Capture the opener before the dialog takes focus. If the opener is a menu item, it will be
+  // unmounted by the time the dialog closes.
+  const [opener] = useState(() => document.activeElement);
+  const restoreFocus = (event: Event): void => {
+    event.preventDefault();
+    // Leave focus alone if an action in the dialog has already moved it.
+    if (document.activeElement !== document.body) return;
+    const openerExists =
+      opener instanceof HTMLElement && opener.isConnected && opener !== document.body;
+    const requested = returnFocusId ? document.getElementById(returnFocusId) : null;
+    (requested ?? (openerExists ? opener : document.getElementById('search')))?.focus();
+  };
+  return (
+    <Radix.Root open onOpenChange={(open) => open || store.getState().openDialog(null)}>
+      <Radix.Portal>
+        <Radix.Overlay className={overlayClassName} />
+        <Radix.Content
+          className={className}
+          aria-describedby={undefined}
+          onCloseAutoFocus={restoreFocus}
+        >
+          {children}
+        </Radix.Content>
+      </Radix.Portal>
+    </Radix.Root>
+  );
+}
+
+/** A button that closes the enclosing dialog. */
+export const DialogClose = Radix.Close;
+
+interface DialogProps extends Pick<FrameProps, 'returnFocusId'> {
+  readonly title: string;
+  readonly wide?: boolean;
+  readonly children: ReactNode;
+}
+
+/** A centered modal dialog with a title and a close button. */
+export function Dialog({ title, wide = false, returnFocusId, children }: DialogProps) {
+  return (
+    <DialogFrame
+      className={classNames(styles['dialog'], wide && styles['wide'])}
+      overlayClassName={styles['overlay']}
+      returnFocusId={returnFocusId}
+    >
+      <div className={styles['head']}>
+        <DialogTitle className={styles['title']}>{title}</DialogTitle>
+        <DialogClose asChild>
+          <IconButton label="Close" icon={X} />
+        </DialogClose>
+      </div>
+      <div className={styles['body']} tabIndex={0} role="group" aria-label={title}>
+        {children}
+      </div>
+    </DialogFrame>
+  );
+}

@@ -1,0 +1,77 @@
+/**
+ * Connects React components to the app's services. `PageContext` holds the `PageServices`,
+ * `useAppState` selects from the UI store, and `useRunSummary` selects from the player's throttled
+ * summary of the run. Most other hooks in this folder build on these. `view-export.ts` lets the
+ * current view supply images and data for export.
+ */
+import { createContext, useContext, useLayoutEffect } from 'react';
+import { useStore } from 'zustand';
+import type { AppServices } from '../../../app/app.ts';
+import type { Command } from '../../../app/commands/command.ts';
+import type { AppState, PlayerSummary } from '../../../app/store/app-store.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import type { PrerenderedPicture } from '../../workbench/painting/cluster-picture.ts';
+import type { ViewExportRegistry } from './view-export.ts';
+
+/**
+ * The app's services, created once in `start.ts`, plus the canvas that was drawn before React
+ * mounted.
+ */
+export interface PageServices extends AppServices {
+  readonly picture: PrerenderedPicture;
+  /** Gives exports and printing access to the current view's content. */
+  readonly viewExports: ViewExportRegistry;
+}
+
+export const PageContext = createContext<PageServices | null>(null);
+
+export function usePage(): PageServices {
+  const page = useContext(PageContext);
+  if (!page) throw new Error('usePage must be called inside a PageContext provider');
+  return page;
+}
+
+/** Selects a value from the store and re-renders when it changes. */
+export const useAppState = <T>(select: (state: AppState) => T): T =>
+  useStore(usePage().store, select);
+
+/**
+ * Selects a value from the run summary, which updates at most ten times per second during playback.
+ */
+export const useRunSummary = <T>(select: (summary: PlayerSummary) => T): T =>
+  useAppState((state) => select(state.summary));
+
+/**
+ * Calls `effect` after each render and whenever the displayed time should be updated, without
+ * re-rendering. A React commit for each tick of the clock would cost as much as drawing two frames.
+ */
+export function useClockEffect(effect: () => void): void {
+  const { onClockTick } = usePage();
+  useLayoutEffect(() => {
+    effect();
+    return onClockTick(effect);
+  });
+}
+
+/** Returns the cluster's state at the playhead, or null before the first run has opened. */
+export const useClusterView = (): ClusterView | null => useRunSummary((summary) => summary.view);
+
+/**
+ * Computes a value from the cluster's state, and re-renders when that value changes. Unlike a store
+ * selector, `compute` does not run again on updates that leave the cluster's state unchanged.
+ */
+export function useClusterValue<T>(compute: (view: ClusterView) => T): T | null {
+  let last: { readonly view: ClusterView; readonly value: T } | null = null;
+  return useRunSummary(({ view }) => {
+    if (!view) return null;
+    if (last?.view !== view) last = { view, value: compute(view) };
+    return last.value;
+  });
+}
+
+/** Returns the registered command with this ID. Throws if there is none. */
+export function useCommand(id: string): Command {
+  const command = usePage().commands.find((each) => each.id === id);
+  if (!command) throw new Error(`Unknown command: ${id}`);
+  return command;
+}

@@ -1,0 +1,68 @@
+import type { EntityKind, EntityRef } from '../../app/store/app-store.ts';
+
+/**
+ * The IDs of the page's regions, in the order that F6 visits them. Some are absent at certain
+ * screen sizes.
+ */
+const REGIONS = ['header', 'stage', 'caption', 'panel', 'playback'];
+
+/** Moves focus to the next or previous region that is present. */
+export function focusAdjacentRegion(direction: 1 | -1): void {
+  const regions = REGIONS.flatMap((id) => document.getElementById(id) ?? []);
+  const currentIndex = regions.findIndex((region) => region.contains(document.activeElement));
+  const start = currentIndex < 0 && direction === -1 ? 0 : currentIndex;
+  const next = regions[(start + direction + regions.length) % regions.length];
+  next?.focus();
+}
+
+/** How long to wait for an element to mount or unmount before giving up on moving focus. */
+const FOCUS_TIMEOUT_MS = 3_000;
+
+/**
+ * Focuses the element with this ID, waiting for it to mount if necessary. Use it when the focused
+ * element is being replaced, so that focus is not lost.
+ */
+export function focusWhenMounted(id: string): void {
+  const focus = (): boolean => {
+    const element = document.getElementById(id);
+    element?.focus();
+    return element !== null;
+  };
+  if (focus()) return;
+  const observer = new MutationObserver(() => focus() && observer.disconnect());
+  observer.observe(document.body, { childList: true, subtree: true });
+  setTimeout(() => observer.disconnect(), FOCUS_TIMEOUT_MS);
+}
+
+/**
+ * Call before a change that may remove the focused element. If the element is removed, focus moves
+ * to its region.
+ */
+export function keepFocusInRegion(): void {
+  const previous = document.activeElement;
+  const region = previous?.closest<HTMLElement>(REGIONS.map((id) => `#${id}`).join());
+  if (!previous || !region) return;
+  const observer = new MutationObserver(() => {
+    if (previous.isConnected) return;
+    observer.disconnect();
+    if (document.activeElement === document.body) region.focus({ preventScroll: true });
+  });
+  observer.observe(region, { childList: true, subtree: true });
+  setTimeout(() => observer.disconnect(), FOCUS_TIMEOUT_MS);
+}
+
+const FOCUSABLE_KINDS: readonly EntityKind[] = [
+  ...(['node', 'instance', 'zone', 'segment', 'client', 'service', 'group'] as const),
+];
+
+/**
+ * Returns the entity that has keyboard focus, read from the data attributes of the buttons that
+ * overlay the diagram.
+ */
+export function focusedEntity(): EntityRef | null {
+  const { activeElement } = document;
+  if (!(activeElement instanceof HTMLElement)) return null;
+  const { target, kind } = activeElement.dataset;
+  const entityKind = FOCUSABLE_KINDS.find((each) => each === kind);
+  return target !== undefined && entityKind ? { kind: entityKind, id: target } : null;
+}

@@ -1,0 +1,207 @@
+/** Checks what each caption claims about its picture against the picture's display list. */
+
+import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
+import { center } from '../../../graphics/scene/drawing/geometry.ts';
+import {
+  findIllegibleTexts,
+  sceneItems,
+  sceneTexts,
+} from '../../../graphics/scene/texts.testkit.ts';
+import type {
+  QuestionCaption,
+  QuestionMoment,
+  QuestionPicture,
+} from '../../../lessons/questions/question.ts';
+import {
+  extractNodeIds,
+  findNode,
+  isNodeDown,
+  isNodeStarting,
+  lastNoteOfType,
+  parseCount,
+} from './run-facts.testkit.ts';
+
+interface RenderedPicture {
+  readonly moment: QuestionMoment;
+  readonly items: readonly DisplayItem[];
+  readonly texts: readonly string[];
+  /** The number in the middle of the hexagon. */
+  readonly centerLabel: string | undefined;
+}
+
+const countItems = ({ items }: RenderedPicture, id: RegExp): number =>
+  items.filter((item) => id.test(item.id)).length;
+const findText = (items: readonly DisplayItem[], id: RegExp): string | undefined =>
+  items.flatMap((item) => (item.kind === 'text' && id.test(item.id) ? item.text : []))[0];
+const showsLabels = ({ texts }: RenderedPicture, ...labels: readonly string[]): boolean =>
+  labels.every((label) => texts.includes(label));
+const recomputedVdlOf = ({ items }: RenderedPicture): string | undefined =>
+  findText(items, /^new-vdl$/)?.match(/\d+/)?.[0];
+const showsRecomputedVdl = (picture: RenderedPicture): boolean =>
+  recomputedVdlOf(picture) === String(lastNoteOfType(picture.moment, 'recovery-points')?.vdl);
+const RECORD_ID_PATTERN = /^record-\d+\.bar$/;
+const HIGHLIGHTED_ROW_ID_PATTERN = /^line-\d+\.new$/;
+
+/**
+ * Claims that captions make about their pictures. Each pattern is matched against the headline and
+ * the detail line joined together.
+ */
+const PICTURE_CLAIMS: readonly (readonly [
+  RegExp,
+  (picture: RenderedPicture, match: RegExpMatchArray) => boolean,
+])[] = [
+  [
+    /^You update one row|^Your UPDATE|^The writer changes the page/,
+    ({ centerLabel }) => centerLabel === '0',
+  ],
+  [/^Four acks make a write quorum|^Committed\./, (d) => showsLabels(d, 'durable')],
+  [
+    /^(\w+) (?:storage )?nodes? left|(\d) of 6 segments/,
+    ({ centerLabel = '' }, [, a, b]) =>
+      !(parseCount(centerLabel) > parseCount(a ?? b) && parseCount(centerLabel) <= 6),
+  ],
+
+  [/has a log sequence number/, ({ texts }) => texts.some((word) => word.startsWith('LSN '))],
+  [/segment complete LSN/, (d) => showsLabels(d, `SCL ${d.moment.write?.commitLsn}`)],
+  [/\(VDL\) advances to (\d+)/, (d, [, lsn]) => showsLabels(d, `VDL ${lsn}`)],
+
+  [
+    /old page and (\w+) newer redo record/,
+    (d, [, n]) => countItems(d, RECORD_ID_PATTERN) === parseCount(n),
+  ],
+  [/numbers on its log are LSNs/, ({ texts }) => texts.some((word) => /^LSN \d+$/.test(word))],
+  [
+    /It applied (\w+) records? to (?:(\w+) rows? of )?the old page/,
+    (d, [, records, rows = records]) =>
+      countItems(d, RECORD_ID_PATTERN) === parseCount(records) &&
+      countItems(d, HIGHLIGHTED_ROW_ID_PATTERN) === parseCount(rows),
+  ],
+  [
+    /latest version of this page/,
+    (d) =>
+      countItems(d, HIGHLIGHTED_ROW_ID_PATTERN) === countItems(d, RECORD_ID_PATTERN) ||
+      countItems(d, HIGHLIGHTED_ROW_ID_PATTERN) > 0,
+  ],
+
+  [/replica lag is ([\d.]+ ms)/, (d, [, lag = '']) => showsLabels(d, lag, 'replica lag')],
+  [/^Replica lag grows/, (d) => showsLabels(d, 'replica lag')],
+
+  [/volume complete LSN|no commit is lost/, showsRecomputedVdl],
+  [/(\d+), the new VDL/, (d, [, lsn]) => recomputedVdlOf(d) === lsn],
+  [/(?:These|It has) (\d) (?:reach|so far)/, (d, [, n]) => countItems(d, /\.reply$/) === Number(n)],
+  [/records are annulled/, (d) => showsLabels(d, 'annulled')],
+  [
+    /raised the epoch to (\d+)/,
+    ({ texts }, [, epoch]) => texts.some((text) => text.endsWith(`epoch ${epoch}`)),
+  ],
+
+  [
+    /writes stop|Writes wait for one more|Writes are blocked: the write quorum/,
+    (d) => !showsLabels(d, 'durable'),
+  ],
+
+  [/^Six segments with the same 10 GB/, (d) => d.centerLabel === '6' && showsLabels(d, 'segments')],
+  [
+    /is copying the segment/,
+    (d) => countItems(d, /^fills\.ribbon$/) === 1 && showsLabels(d, 'copied'),
+  ],
+  [/newest redo records from \w+ by gossip/, (d) => showsLabels(d, 'gossip')],
+
+  [
+    /^(\d+) protection groups hold/,
+    (d, [, n]) => countItems(d, /^group:\d+\.place$/) === parseCount(n) - 1,
+  ],
+  [/^Aurora adds a protection group/, (d) => countItems(d, /^group:\d+\.place$/) === 1],
+
+  [
+    /^On page\s(\d+), in protection group (\d+)/,
+    (d, [, page, id]) =>
+      showsLabels(d, `page ${page}`, `PG ${id}`) && countItems(d, HIGHLIGHTED_ROW_ID_PATTERN) === 1,
+  ],
+
+  [
+    /^With three copies, data is lost once in (.+? years)/,
+    ({ texts }, [, years = '']) => texts.join(' ').includes(years),
+  ],
+  [
+    /instead of (\d+) sequential hops/,
+    (d, [, n]) => countItems(d, /^(?:redo|binlog) [a-z ]+\.way$/) === parseCount(n),
+  ],
+  [
+    /Aurora takes ([\d.]+ ms) and MySQL ([\d.]+ ms)/,
+    (d, [, a = '', b = '']) => showsLabels(d, a, b),
+  ],
+
+  [/this row is committed|^This commit had to wait/, (d) => showsLabels(d, '“committed”')],
+  [/^A committed row was lost/, (d) => showsLabels(d, '“committed”', '“no such row”')],
+  [/^The committed row survived/, (d) => showsLabels(d, '“row found”')],
+];
+
+/**
+ * Returns the nodes and instances that are drawn in the wrong state. Each must be hatched if and
+ * only if it is down; one that is restarting may be either.
+ */
+function findWronglyHatched(
+  { moment, items }: RenderedPicture,
+  boxes: QuestionPicture['boxes'],
+): readonly string[] {
+  return Object.keys(boxes).filter((id) => {
+    if (!findNode(moment, id) || isNodeStarting(moment, id)) return false;
+    // In the single-node picture, the hatching covers the node's frame and has no owner id.
+    const isFrame = items.some((item) => item.id === `${id}.frame`);
+    const isHatched = items.some(
+      (item) => (item.of ? item.of === id : isFrame) && /(?:^|\.)(?:hatch|down)$/.test(item.id),
+    );
+    return isHatched !== isNodeDown(moment, id);
+  });
+}
+
+/**
+ * Reports misplaced AZ labels. Seen from the hexagon's center, AZ A must be in the left third, AZ B
+ * in the bottom third, and AZ C in the right third.
+ */
+function findMisplacedZones(
+  { items }: RenderedPicture,
+  { group }: QuestionPicture['boxes'],
+): readonly string[] {
+  if (!group) return [];
+  const { x, y } = center(group);
+  return items.flatMap((item) => {
+    if (item.kind !== 'text' || !/^zone:.\.name$/.test(item.id)) return [];
+    const degrees = (Math.atan2(item.x - x, y - item.y) * 180) / Math.PI;
+    const az = Math.abs(degrees) > 120 ? 'B' : degrees < 0 ? 'A' : 'C';
+    return az === item.text ? [] : `labels AZ ${az} as ${item.text}`;
+  });
+}
+
+/**
+ * Returns every way in which the picture contradicts its caption or the run. If `isQuestionCaption`
+ * is true (the caption is not a fallback), every node that it names must also be drawn.
+ */
+export function findPictureMismatches(
+  { headline, detail }: Pick<QuestionCaption, 'headline' | 'detail'>,
+  isQuestionCaption: boolean,
+  { scene, boxes }: QuestionPicture,
+  moment: QuestionMoment,
+): readonly string[] {
+  const items = sceneItems(scene);
+  const picture = {
+    moment,
+    items,
+    texts: sceneTexts(scene),
+    centerLabel: findText(items, /(?:^|\.)count$/),
+  };
+  const caption = `${headline} ${detail}`;
+  const failed = PICTURE_CLAIMS.filter(([pattern, holds]) => {
+    const match = caption.match(pattern);
+    return match && !holds(picture, match);
+  });
+  const missing = isQuestionCaption ? extractNodeIds(caption).filter((id) => !(id in boxes)) : [];
+  return [
+    ...failed.map(([pattern]) => `contradicts ${pattern}: ${picture.texts.join(' | ')}`),
+    ...missing.map((id) => `does not draw ${id}`),
+    ...findWronglyHatched(picture, boxes).map((id) => `shows the wrong state for ${id}`),
+    ...findMisplacedZones(picture, boxes),
+    ...findIllegibleTexts(scene).map((text) => `illegible: ${text}`),
+  ];
+}

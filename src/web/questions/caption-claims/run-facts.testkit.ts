@@ -1,0 +1,120 @@
+/**
+ * Facts about a moment, derived from the view and the events independently of the code that
+ * generates captions.
+ */
+
+import type { QuestionMoment } from '../../../lessons/questions/question.ts';
+import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
+
+type CaptionMatch = RegExpMatchArray;
+type ClaimCheck = (moment: QuestionMoment, found: CaptionMatch) => boolean;
+
+/** A pattern for a caption, and what must hold when it matches. */
+export type CaptionClaim = readonly [RegExp, ClaimCheck];
+
+const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+export const parseCount = (word = ''): number =>
+  /^\d/.test(word) ? Number(word.replace(/,/g, '')) : NUMBER_WORDS.indexOf(word.toLowerCase());
+
+/** Returns the id of the instance that a caption names, mapping "The writer" to W. */
+export const parseInstanceId = (name = ''): string => (name === 'The writer' ? 'W' : name);
+
+export const findNode = ({ view }: QuestionMoment, id = '') =>
+  [...view.hosts, ...view.instances].find((each) => each.id === (id === 'writer' ? 'W' : id));
+export const isNodeDown = (moment: QuestionMoment, id?: string): boolean =>
+  ['down', 'lost'].includes(findNode(moment, id)?.state ?? '');
+export const isNodeStarting = (moment: QuestionMoment, id?: string): boolean =>
+  ['restarting', 'recovering', 'attaching'].includes(findNode(moment, id)?.state ?? '');
+export const isNodeAlive = (moment: QuestionMoment, id?: string): boolean => {
+  const found = findNode(moment, id);
+  return found !== undefined && ['up', 'open'].includes(found.state) && !found.isolated;
+};
+
+/**
+ * Returns the group's six current member segments, excluding replacements that are still being
+ * filled.
+ */
+export const memberSegments = ({ group }: QuestionMoment) =>
+  group.places.flatMap(({ segment }) => group.segments.filter(({ id }) => id === segment));
+export const countLiveSegments = (moment: QuestionMoment): number =>
+  memberSegments(moment).filter(({ host }) => isNodeAlive(moment, host)).length;
+
+export const activeWriters = ({ view }: QuestionMoment) =>
+  view.instances.filter(
+    ({ role, state, isolated }) => role === 'writer' && state === 'open' && !isolated,
+  );
+export const isWriterActive = (moment: QuestionMoment, id: string): boolean =>
+  activeWriters(moment).some((each) => each.id === id);
+
+export const notesNewestFirst = ({ eventsNewestFirst }: QuestionMoment) =>
+  [...eventsNewestFirst()].flatMap((event) => event.notes);
+export const lastNoteOfType = <Type extends AuroraNote['type']>(
+  moment: QuestionMoment,
+  type: Type,
+) => notesNewestFirst(moment).find((note): note is NoteOf<Type> => note.type === type);
+export const batchesSentForWrite = (moment: QuestionMoment) =>
+  notesNewestFirst(moment).filter(
+    (note) => note.type === 'batch-sent' && note.last >= (moment.write?.records[0] ?? Infinity),
+  );
+
+/** True if a client is waiting for a reply. */
+export const isClientWaiting = ({ view }: QuestionMoment): boolean =>
+  view.clients.some(({ waitingSinceUs }) => waitingSinceUs !== null);
+
+/**
+ * True if every commit that was acknowledged to a client is at or below the VDL and has not been
+ * truncated.
+ */
+export const areAllCommitsPreserved = (moment: QuestionMoment): boolean => {
+  const { vdl, ranges } = moment.view.volume;
+  return notesNewestFirst(moment).every(
+    (note) =>
+      note.type !== 'commit-returned' ||
+      (note.lsn <= vdl && !ranges.some(({ above, upTo }) => note.lsn > above && note.lsn <= upTo)),
+  );
+};
+
+export const hostOfSegment = ({ view }: QuestionMoment, segment: string) =>
+  view.groups.flatMap(({ segments }) => segments).find(({ id }) => id === segment)?.host;
+
+/**
+ * True if storage node `id` has served a page. `wasReconstructed` selects whether it had to apply
+ * redo records to do so.
+ */
+export const hasServedPage = (
+  moment: QuestionMoment,
+  id = '',
+  wasReconstructed: boolean,
+): boolean =>
+  notesNewestFirst(moment).some(
+    (note) =>
+      note.type === 'page-base' &&
+      hostOfSegment(moment, note.segment) === id &&
+      note.records.length > 0 === wasReconstructed,
+  );
+
+/** Returns the number of segments that can exchange messages with instance `id`. */
+export const countSegmentsReachableFrom = (moment: QuestionMoment, id: string): number =>
+  memberSegments(moment).filter(({ host }) => {
+    const cut = [
+      ...(findNode(moment, id)?.cutFrom ?? []),
+      ...(findNode(moment, host)?.cutFrom ?? []),
+    ];
+    return isNodeAlive(moment, host) && !cut.includes(id) && !cut.includes(host);
+  }).length;
+
+export const pendingReplacements = ({ group }: QuestionMoment) =>
+  group.places.flatMap(({ replacement, segment }) =>
+    replacement ? [{ ...replacement, old: segment.replace(/.*@/, '') }] : [],
+  );
+export const areZoneHostsDown = (moment: QuestionMoment, az?: string): boolean =>
+  moment.view.hosts.every((host) => host.az !== az || isNodeDown(moment, host.id));
+export const canClusterWrite = (moment: QuestionMoment): boolean =>
+  activeWriters(moment).length === 1 && countLiveSegments(moment) >= 4;
+
+/** Returns the number of member segments that have the latest write. */
+export const countSegmentsWithWrite = (moment: QuestionMoment): number =>
+  memberSegments(moment).filter(({ scl }) => scl >= (moment.write?.commitLsn ?? 0)).length;
+
+/** Returns the storage node and replica ids that appear in `text`. */
+export const extractNodeIds = (text = ''): readonly string[] => text.match(/\b[A-CR]\d\b/g) ?? [];

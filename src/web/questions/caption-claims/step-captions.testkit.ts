@@ -1,0 +1,53 @@
+/** The claims of the captions that follow one write through kills and restarts. */
+import type { QuestionMoment } from '../../../lessons/questions/question.ts';
+import {
+  activeWriters,
+  areZoneHostsDown,
+  type CaptionClaim,
+  countLiveSegments,
+  extractNodeIds,
+  isNodeDown,
+  isNodeStarting,
+  lastNoteOfType,
+  memberSegments,
+  notesNewestFirst,
+  parseCount,
+} from './run-facts.testkit.ts';
+
+const commitLsn = (m: QuestionMoment): number => m.write?.commitLsn ?? Infinity;
+const wasConfirmed = (m: QuestionMoment): boolean =>
+  notesNewestFirst(m).some((note) => note.type === 'commit-returned' && note.lsn === commitLsn(m));
+const wasAnnulled = (m: QuestionMoment): boolean =>
+  commitLsn(m) === Infinity ||
+  m.view.volume.ranges.some(({ above, upTo }) => above < commitLsn(m) && commitLsn(m) <= upTo);
+const hasNoWriter = (m: QuestionMoment): boolean => activeWriters(m).length === 0;
+
+export const STEP_CAPTION_CLAIMS: readonly CaptionClaim[] = [
+  [
+    /^(.+?) (?:is|are) down[.:]/,
+    (m, [, names = '']) => extractNodeIds(names).every((id) => isNodeDown(m, id)),
+  ],
+  [
+    /^(.+?) (?:is|are) restarting[.:]/,
+    (m, [, names = '']) => extractNodeIds(names).every((id) => isNodeStarting(m, id)),
+  ],
+  [/AZ (\w)(?: is down|, so it is down too)/, (m, [, az]) => areZoneHostsDown(m, az)],
+  [/^The (new )?writer.* is down|without a writer|finds no writer|^With no replica/, hasNoWriter],
+  [/will stall|^Recovery is stuck without a write quorum/, (m) => countLiveSegments(m) < 4],
+  [/^Recovery is stuck without a read quorum/, (m) => countLiveSegments(m) < 3],
+  [
+    /^This write is stuck (?:at (\w+)|with no) ack/,
+    (m, [, n]) =>
+      memberSegments(m).filter(({ ackedScl }) => ackedScl >= commitLsn(m)).length ===
+      (n ? parseCount(n) : 0),
+  ],
+  [/stays (committed|durable)|still receives its commit|^The committed write/, wasConfirmed],
+  [/^Failover: (\w+) becomes/, (m, [, id]) => lastNoteOfType(m, 'recovery')?.instance === id],
+  [/starts recovery\.$/, (m) => m.view.instances.some(({ state }) => state === 'recovering')],
+  [
+    /^Recovery sets .* to (\d+)/,
+    (m, [, lsn]) => lastNoteOfType(m, 'recovery-points')?.vdl === Number(lsn),
+  ],
+  [/write survived/, (m) => !wasAnnulled(m)],
+  [/lost, but it was never acknowledged/, (m) => wasAnnulled(m) && !wasConfirmed(m)],
+];

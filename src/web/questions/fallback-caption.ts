@@ -1,0 +1,24 @@
+import { groupQuorumStatus } from '../../analysis/history/group-status.ts';
+import type { QuestionCaption, QuestionMoment } from '../../lessons/questions/question.ts';
+import { clusterStatusCaption } from '../../lessons/questions/status-caption.ts';
+import { landingCaption } from '../landing/landing-caption.ts';
+
+/**
+ * Returns a generic caption about the cluster's state, for moments at which the question has no
+ * caption of its own.
+ */
+export function fallbackCaption(moment: QuestionMoment): QuestionCaption {
+  const { view, group, write, run, lostCommitCount } = moment;
+  const statusCaption = lostCommitCount === 0 ? clusterStatusCaption(moment) : null;
+  if (statusCaption) return statusCaption;
+  const quorumStatus = groupQuorumStatus(view, group, write);
+  const interventions = run.interventions.filter(({ at }) => at.timeUs <= view.timeUs);
+  const { headline, detail } = landingCaption({
+    view,
+    group,
+    quorumStatus,
+    interventions,
+    lostCommitCount,
+  });
+  return { headline, detail };
+}

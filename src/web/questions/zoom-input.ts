@@ -1,0 +1,100 @@
+import { wheelScrollsPage } from '../../graphics/host/page-scroll.ts';
+import type { Point } from '../../graphics/scene/drawing/display-list.ts';
+
+/** Called to zoom in (1) or out (-1) at a point in the picture, or null if the point is unknown. */
+export type ZoomHandler = (direction: 1 | -1, at: Point | null) => void;
+
+/**
+ * The accumulated wheel distance that triggers one zoom step. Trackpads send it as many small
+ * deltas.
+ */
+const WHEEL_STEP_PX = 60;
+/** Scales up trackpad pinches, which arrive as wheel events with much smaller deltas. */
+const PINCH_WHEEL_FACTOR = 8;
+const WHEEL_LINE_HEIGHT_PX = 16;
+/**
+ * Wheel input is ignored for this long after a zoom step, so that one gesture does not zoom again
+ * during the transition.
+ */
+const ZOOM_COOLDOWN_MS = 700;
+/** A pinch triggers a zoom step when the distance between the fingers changes by this factor. */
+const PINCH_STEP_RATIO = 1.35;
+
+/** True if the event is over a text panel, where the wheel must scroll instead of zoom. */
+const isOverText = ({ target }: Event): boolean =>
+  target instanceof Element && target.closest('section') !== null;
+
+const wheelDeltaPx = ({ deltaY, deltaMode, ctrlKey }: WheelEvent): number =>
+  deltaY *
+  (deltaMode === WheelEvent.DOM_DELTA_LINE ? WHEEL_LINE_HEIGHT_PX : 1) *
+  (ctrlKey ? PINCH_WHEEL_FACTOR : 1);
+
+function listenForWheel(stage: HTMLElement, onZoom: ZoomHandler): void {
+  let accumulatedPx = 0;
+  let lastZoomMs = -ZOOM_COOLDOWN_MS;
+  let lastWheelMs = 0;
+  stage.addEventListener(
+    'wheel',
+    (event) => {
+      if (isOverText(event) || wheelScrollsPage(event)) return;
+      event.preventDefault();
+      const { timeStamp } = event;
+      if (timeStamp - lastWheelMs > ZOOM_COOLDOWN_MS / 2) accumulatedPx = 0;
+      lastWheelMs = timeStamp;
+      if (timeStamp - lastZoomMs < ZOOM_COOLDOWN_MS) return;
+      accumulatedPx += wheelDeltaPx(event);
+      if (Math.abs(accumulatedPx) < WHEEL_STEP_PX) return;
+      onZoom(accumulatedPx < 0 ? 1 : -1, toLocalPoint(stage, event));
+      lastZoomMs = timeStamp;
+      accumulatedPx = 0;
+    },
+    { passive: false },
+  );
+}
+
+function toLocalPoint(
+  stage: HTMLElement,
+  { clientX, clientY }: { clientX: number; clientY: number },
+): Point {
+  const { left, top } = stage.getBoundingClientRect();
+  return { x: clientX - left, y: clientY - top };
+}
+
+const touchDistance = ([a, b]: readonly Touch[]): number =>
+  a && b ? Math.hypot(a.clientX - b.clientX, a.clientY - b.clientY) : 0;
+
+function listenForPinch(stage: HTMLElement, onZoom: ZoomHandler): void {
+  let startDistance = 0;
+  stage.addEventListener('touchstart', ({ touches }) => {
+    startDistance = touches.length === 2 ? touchDistance([...touches]) : 0;
+  });
+  stage.addEventListener(
+    'touchmove',
+    (event) => {
+      const touches = [...event.touches];
+      if (startDistance === 0 || touches.length !== 2) return;
+      event.preventDefault();
+      const scale = touchDistance(touches) / startDistance;
+      if (scale < PINCH_STEP_RATIO && scale > 1 / PINCH_STEP_RATIO) return;
+      startDistance = 0;
+      const [a, b] = touches.map((touch) => toLocalPoint(stage, touch));
+      onZoom(scale > 1 ? 1 : -1, a && b ? { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 } : null);
+    },
+    { passive: false },
+  );
+}
+
+/**
+ * Listens for wheel, pinch, and double-click gestures, which zoom between the whole volume and a
+ * single row.
+ */
+export function listenForZoom(stage: HTMLElement, onZoom: ZoomHandler): void {
+  listenForWheel(stage, onZoom);
+  listenForPinch(stage, onZoom);
+  stage.addEventListener('dblclick', (event) => {
+    const { target, shiftKey } = event;
+    // A double click on a control or on text keeps its normal behavior.
+    if (target instanceof Element && target.closest('button, a, input, section')) return;
+    onZoom(shiftKey ? -1 : 1, toLocalPoint(stage, event));
+  });
+}

@@ -1,0 +1,34 @@
+import { useEffect } from 'react';
+import { isSaveDataOn } from '../../app/browser/save-data.ts';
+import { useAppState, usePage } from '../kit/hooks/page.ts';
+import {
+  registerServiceWorker,
+  watchConnection,
+  watchForNewBuild,
+} from '../workbench/offline/service-worker.ts';
+import { PrintSheet } from '../workbench/print/print-sheet.tsx';
+import { prefetchView, preloadViewsWhenIdle } from '../workbench/views/view.tsx';
+
+/**
+ * Starts the work that can wait until the page is idle: the print sheet, offline support, update
+ * checks and view prefetching.
+ */
+export function IdleTasks() {
+  const { store } = usePage();
+  useEffect(() => {
+    // Skip the service worker in development, where it would serve stale code.
+    if (import.meta.env.PROD) void registerServiceWorker(store);
+    return watchConnection(store);
+  }, [store]);
+  useEffect(() => watchForNewBuild(store), [store]);
+  useEffect(
+    () =>
+      store.subscribe(({ tab }, before) => {
+        if (tab !== before.tab) prefetchView(tab);
+      }),
+    [store],
+  );
+  const isLanding = useAppState((state) => state.isLanding);
+  useEffect(() => (isLanding || isSaveDataOn() ? undefined : preloadViewsWhenIdle()), [isLanding]);
+  return <PrintSheet />;
+}

@@ -1,0 +1,152 @@
+/**
+ * The workbench is the full user interface: the cluster diagram, the other views, the side panels
+ * and the playback bar. This file is its entry point.
+ *
+ * Startup is staged so that the simulation is visible early. `skeleton.ts` lays out the empty page,
+ * `first-picture.ts` draws the cluster without React, and `mount.tsx` then renders `App`, which
+ * takes over the canvas. Panels and dialogs load lazily. Components reach the store, the player and
+ * the other `AppServices` through `usePage`.
+ */
+import { type AppServices, createApp, type Platform } from '../../app/app.ts';
+import {
+  browserFrameScheduler,
+  browserStorage,
+  prefersReducedMotion,
+} from '../../app/browser/browser.ts';
+import { APP_VERSION } from '../../app/console/version.ts';
+import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/create-player.ts';
+import type { UserSettings } from '../../app/store/storage.ts';
+import { browserUrl } from '../../app/url/browser-url.ts';
+import { frontEndOf } from '../../app/url/fragment.ts';
+import { DEFAULT_RUN, findPreset } from '../../scenario/presets.ts';
+import type { Run } from '../../scenario/run.ts';
+import { ViewExportRegistry } from '../kit/hooks/view-export.ts';
+import { focusAdjacentRegion, focusedEntity, focusWhenMounted } from '../kit/regions.ts';
+import type { HeaderActions } from '../landing/header.ts';
+import type { LandingApp } from '../landing/start.ts';
+import { installTermPopover } from '../landing/terms/term-popover.ts';
+import { listenForTypeAhead } from '../workbench/dialogs/palette/type-ahead.ts';
+import { showFirstPicture } from '../workbench/first-picture.ts';
+import { showLoadFailure } from '../workbench/notices/load-failure.ts';
+import { reloadPage } from '../workbench/offline/reload-page.ts';
+import type { PrerenderedPicture } from '../workbench/painting/cluster-picture.ts';
+import { printSheetReady } from '../workbench/print/sheet-ready.ts';
+import { listenForShortcuts } from './keyboard-shortcuts.ts';
+import { listenForLongPresses } from './long-presses.ts';
+import { syncLandingPage } from './sync-landing-page.ts';
+
+const PRINT_UNAVAILABLE_TEXT = 'Printing could not be loaded. Reload the page to print.';
+
+/** The run to show when the URL specifies none: a single protection group with its six segments. */
+const INITIAL_RUN: Run = {
+  ...DEFAULT_RUN,
+  scenario: findPreset('one-group') ?? DEFAULT_RUN.scenario,
+};
+
+/** The operations that the workbench offers to the code that loaded it. */
+export interface WorkbenchHandle extends HeaderActions {
+  openFiles(files: readonly File[]): Promise<void>;
+}
+
+/** Used when there is no prerendered canvas for the workbench to take over. */
+const NO_PICTURE: PrerenderedPicture = { take: () => null };
+
+/**
+ * Creates the app services, draws the running cluster, and then mounts the React app around it. The
+ * canvas does not need React, so it appears before React has loaded. If the landing page is already
+ * showing, its run continues.
+ */
+export function startWorkbench(root: HTMLElement, landing?: LandingApp): WorkbenchHandle {
+  // Start the imports first, so that they download while the first frame is drawn.
+  const page = import('./mount.tsx');
+  const panels = import('../workbench/panels.tsx');
+  const platform: Platform = {
+    frames: browserFrameScheduler,
+    addressBar: browserUrl,
+    storage: browserStorage,
+    reducedMotion: prefersReducedMotion,
+    focus: {
+      focusRegion: focusAdjacentRegion,
+      focusedEntity,
+      focusFilter: () => {
+        app.store.getState().setLanding(false);
+        app.store.getState().openPanel('events');
+        focusWhenMounted('events-filter');
+      },
+    },
+    page: { print: () => void printPage(app), reload: () => void reloadPage() },
+    target: window,
+    version: APP_VERSION,
+  };
+  const app = createApp(
+    platform,
+    landing?.playerHandle ?? createPlayer(browserFrameScheduler, INITIAL_RUN, DEFAULT_PLAYER_HOOKS),
+  );
+  const isLanding = landing !== undefined || frontEndOf(browserUrl.href()) === 'simple';
+  // A change of screen ends stepping, but here the store only catches up with the screen on display.
+  const step = app.playing.stepSelection.getState();
+  app.store.getState().setLanding(isLanding);
+  app.playing.stepSelection.setState(step);
+  syncTheme(app);
+  installTermPopover(app.player, { appUrl: browserUrl.base(), opensNewTab: false });
+  listenForShortcuts(app);
+  listenForTypeAhead(app);
+  listenForLongPresses();
+  addEventListener('paste', (event) => redirectAwsOutput(event, app));
+  // Start the app before drawing, because the size of the canvas depends on which panel is open.
+  const started = app.start();
+  const picture = isLanding ? NO_PICTURE : showFirstPicture(root, app);
+  const viewExports = new ViewExportRegistry();
+  const headerActions = syncLandingPage(app, viewExports, landing, started);
+  page.then(
+    ({ mountWorkbench }) => mountWorkbench(root, app, picture, viewExports),
+    () => showLoadFailure(root),
+  );
+  // Ignore a load failure here, because each page region that needs this chunk reports the failure
+  // itself.
+  panels.catch(() => {});
+  const openFiles = async (files: readonly File[]): Promise<void> => {
+    // Load the file reader on demand. Wait for startup too, so that the file is opened after the
+    // link in the URL.
+    const [{ openUserFiles }] = await Promise.all([
+      import('../workbench/header/scenario-files.ts'),
+      started,
+    ]);
+    await openUserFiles(app, files);
+  };
+  return { ...headerActions, openFiles };
+}
+
+/** Sends pasted AWS CLI output to the failover drill, so that no text field stores its identifiers. */
+function redirectAwsOutput(event: ClipboardEvent, { questions }: AppServices): void {
+  const text = event.clipboardData?.getData('text') ?? '';
+  if (!/"DB(Clusters|Instances)": ?\[/.test(text)) return;
+  event.preventDefault();
+  void import('../drill/inbox.ts').then(({ sendToDrill }) => sendToDrill(questions, [text]));
+}
+
+/**
+ * Prints the page once the print sheet is mounted. The sheet reacts to the browser's print events
+ * itself.
+ */
+async function printPage({ store }: AppServices): Promise<void> {
+  if (await printSheetReady) print();
+  else store.getState().toast(PRINT_UNAVAILABLE_TEXT, { tone: 'problem' });
+}
+
+/**
+ * Keeps the root element's theme and palette attributes in sync with the settings. `theme.js` sets
+ * them before the first paint.
+ */
+function syncTheme({ store }: AppServices): void {
+  const apply = ({ theme, palette }: UserSettings): void => {
+    const root = document.documentElement;
+    if (theme === 'system') delete root.dataset['theme'];
+    else root.dataset['theme'] = theme;
+    root.dataset['palette'] = palette;
+  };
+  apply(store.getState().settings);
+  store.subscribe((now, before) => {
+    if (now.settings !== before.settings) apply(now.settings);
+  });
+}

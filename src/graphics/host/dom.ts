@@ -7,6 +7,7 @@ const ICON_PATHS = {
   incidents: 'M3 12h4l3-8 4 16 3-8h4',
   play: 'M8 5v14l11-7z',
   pause: 'M7 6h3.5v12H7zM13.5 6H17v12h-3.5z',
+  replay: 'M4 12a8 8 0 1 0 2.6-5.9L4 8.5M4 4v4.5h4.5',
   next: 'M9 5l7 7-7 7',
   back: 'M15 5l-7 7 7 7',
   power: 'M12 3v9M6.3 6.8a8 8 0 1 0 11.4 0',

@@ -1,7 +1,7 @@
 import type { IncidentControls } from '../../app/questions/incident-controls.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { createButton, createElement, createIcon, createSvg } from '../../graphics/host/dom.ts';
-import { TIME_REFRESH_MS } from '../landing/playback-bar.ts';
+import { TIME_REFRESH_MS } from '../landing/playback-controls.ts';
 import styles from './incident-page.module.css';
 
 export const createReplayIcon = (): SVGElement =>

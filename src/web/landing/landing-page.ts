@@ -109,7 +109,6 @@ export class LandingPage {
     this.#fastForward = new AutoFastForward(player);
     this.#quorumSelect = new QuorumSelect(player, (run) => void presenter.replaceRun(run));
     this.#bar = new LandingPlaybackBar(player, {
-      play: () => (player.isPlaying() ? player.pause() : player.play()),
       forward: () => void presenter.forward(),
       back: () => void presenter.back(),
       openQuestions,

@@ -9,7 +9,7 @@ import type { QuestionCaption } from '../../lessons/questions/question.ts';
 import { QUESTION_SUMMARIES, questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import landingStyles from '../landing/landing.module.css';
-import { TIME_REFRESH_MS } from '../landing/playback-bar.ts';
+import { TIME_REFRESH_MS } from '../landing/playback-controls.ts';
 import styles from './questions.module.css';
 
 /**

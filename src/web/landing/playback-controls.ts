@@ -1,0 +1,100 @@
+/**
+ * The time slider and play button of every screen except the workbench. Each `bind` function takes
+ * over an element and returns a function that updates it, which is cheap to call on every frame.
+ */
+import type { RunPlayer } from '../../app/run/run-player.ts';
+import { createIcon, setText } from '../../graphics/host/dom.ts';
+import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
+
+/** Maps a run to the whole-number positions of a slider, from 0 to `max`. */
+export interface Timeline {
+  read(): { readonly value: number; readonly max: number; readonly text: string };
+  seek(value: number): void;
+  play(): void;
+  /** True if `play` starts again from the beginning. */
+  isAtEnd?(): boolean;
+}
+
+/** An event timeline is always slightly longer than the run so far. */
+const HEADROOM_FACTOR = 1.15;
+/** It grows by this many events at a time, so that its marks rarely move. */
+const GROWTH_STEP_EVENTS = 100;
+
+/**
+ * The minimum interval between updates of the clock and the slider during playback. Each update
+ * triggers a layout, and a faster clock would be unreadable.
+ */
+export const TIME_REFRESH_MS = 100;
+
+/** Spaces the events after `startCount` evenly, regardless of the simulated time between them. */
+export function eventTimeline(player: RunPlayer, minEvents: number, startCount = 0): Timeline {
+  const start = (): number => Math.min(startCount, player.count());
+  return {
+    read: () => {
+      const events = (player.cachedRange().to - start()) * HEADROOM_FACTOR;
+      return {
+        value: player.count() - start(),
+        max: Math.max(minEvents, Math.ceil(events / GROWTH_STEP_EVENTS) * GROWTH_STEP_EVENTS),
+        text: formatClockTime(player.shownUs()),
+      };
+    },
+    seek: (value) => {
+      const count = start() + value;
+      const { from, to } = player.cachedRange();
+      const event = player.eventAt(Math.max(from, Math.min(count, to)));
+      if (count === 0) player.seek({ timeUs: 0, n: 0 });
+      else if (event) player.seek({ timeUs: event.timeUs, n: event.n });
+    },
+    play: () => player.play(),
+  };
+}
+
+export const togglePlayback = (player: RunPlayer, timeline: Timeline): void =>
+  player.isPlaying() ? player.pause() : timeline.play();
+
+export function bindTimeSlider(
+  slider: HTMLInputElement,
+  player: RunPlayer,
+  timeline: Timeline,
+  clock?: HTMLElement | null,
+): () => void {
+  let renderedKey = '';
+  let renderedMs = Number.NEGATIVE_INFINITY;
+  Object.assign(slider, { type: 'range', min: '0', step: '1', ariaLabel: 'Time' });
+  slider.oninput = () => {
+    // The slider must snap back if the user dragged it past the last event.
+    renderedKey = '';
+    timeline.seek(slider.valueAsNumber);
+  };
+  return () => {
+    const isPlaying = player.isPlaying();
+    const nowMs = performance.now();
+    if (isPlaying && nowMs - renderedMs < TIME_REFRESH_MS) return;
+    renderedMs = nowMs;
+    const { value, max, text } = timeline.read();
+    if (clock) setText(clock, text);
+    const key = `${value}/${max}/${isPlaying || text}`;
+    if (key === renderedKey) return;
+    renderedKey = key;
+    Object.assign(slider, { max: String(max), value: String(value), ariaValueText: text });
+    slider.style.setProperty('--done', `${((100 * value) / max).toFixed(2)}%`);
+  };
+}
+
+const PLAY_LABELS = { play: 'Play', pause: 'Pause', replay: 'Replay' } as const;
+
+export function bindPlayButton(
+  button: HTMLButtonElement,
+  player: RunPlayer,
+  timeline: Timeline,
+): () => void {
+  let rendered = '';
+  button.onclick = () => togglePlayback(player, timeline);
+  return () => {
+    const action = player.isPlaying() ? 'pause' : timeline.isAtEnd?.() ? 'replay' : 'play';
+    if (action === rendered) return;
+    rendered = action;
+    button.ariaLabel = PLAY_LABELS[action];
+    button.replaceChildren(createIcon(action));
+  };
+}

@@ -1,0 +1,35 @@
+/** The small player's controls as components. They follow playback without re-rendering. */
+import { type HTMLAttributes, useLayoutEffect, useRef } from 'react';
+import { usePage } from '../kit/hooks/page.ts';
+import { bindPlayButton, bindTimeSlider, type Timeline } from '../landing/playback-controls.ts';
+
+interface ControlProps extends HTMLAttributes<HTMLElement> {
+  /** Must keep its identity between renders. */
+  readonly timeline: Timeline;
+  /** An element that shows the slider's time as text. */
+  readonly clock?: HTMLElement | null;
+}
+
+export function TimeSlider({ timeline, clock, ...props }: ControlProps) {
+  const { player } = usePage();
+  const slider = useRef<HTMLInputElement>(null);
+  useLayoutEffect(() => {
+    if (!slider.current) return;
+    const update = bindTimeSlider(slider.current, player, timeline, clock);
+    update();
+    return player.subscribe(update);
+  }, [player, timeline, clock]);
+  return <input ref={slider} type="range" {...props} />;
+}
+
+export function PlayButton({ timeline, ...props }: Omit<ControlProps, 'clock'>) {
+  const { player } = usePage();
+  const button = useRef<HTMLButtonElement>(null);
+  useLayoutEffect(() => {
+    if (!button.current) return;
+    const update = bindPlayButton(button.current, player, timeline);
+    update();
+    return player.subscribe(update);
+  }, [player, timeline]);
+  return <button ref={button} type="button" {...props} />;
+}

@@ -6,16 +6,12 @@ import { eagerCompilePlugin } from './scripts/build/eager-compile.ts';
 import { elementIifePlugin } from './scripts/build/element-iife.ts';
 import { ELEMENT_SCRIPT_FILE, SERVICE_WORKER_FILE } from './scripts/build/file-names.ts';
 import { linkPreviewPlugin } from './scripts/build/link-preview.ts';
-import { numericD3ScalesPlugin } from './scripts/build/numeric-d3-scales.ts';
 import { precacheManifestPlugin } from './scripts/build/precache-manifest.ts';
 import { listSlowTests } from './scripts/build/slow-tests.ts';
 import { standalonePagePlugin } from './scripts/build/standalone-page.ts';
 import { staticPagesPlugin } from './scripts/build/static-pages.ts';
-import { stubD3TransitionPlugin } from './scripts/build/stub-d3-transition.ts';
-import { swcCompressPlugin } from './scripts/build/swc-compress.ts';
 import { themeScriptLastPlugin } from './scripts/build/theme-script-last.ts';
 import { translatableReactPlugin } from './scripts/build/translatable-react.ts';
-import { trimXstatePlugin } from './scripts/build/trim-xstate.ts';
 
 /**
  * Adapts index.html to the dev server. Removes the Content Security Policy, which would block the
@@ -54,7 +50,7 @@ const STARTUP_CHUNKS: Readonly<Record<string, RegExp>> = {
   mount: /src\/web\/shell\/mount\.tsx$/,
   narration:
     /src\/(app\/url\/router|sim\/aurora\/narration\/narrate|app\/selectors\/timeline-data-reader)\.ts$/,
-  panels: /src\/(web\/workbench\/panels\.tsx|graphics\/render\/camera\.ts)$/,
+  panels: /src\/(web\/workbench\/workbench-screen\.tsx|graphics\/render\/camera\.ts)$/,
   idle: /src\/web\/(shell\/idle-tasks|workbench\/views\/view)\.tsx$/,
 };
 
@@ -98,11 +94,7 @@ export default defineConfig(({ isSsrBuild }) => ({
   base: './',
   plugins: [
     react(),
-    stubD3TransitionPlugin,
-    numericD3ScalesPlugin,
-    trimXstatePlugin,
     translatableReactPlugin,
-    swcCompressPlugin,
     devHtmlPlugin,
     staticPagesPlugin,
     linkPreviewPlugin,

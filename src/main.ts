@@ -4,6 +4,7 @@
  * there is no fragment, and otherwise the full workbench. Only the landing page is in the initial
  * script; the other two are loaded with `import()`.
  */
+import './web/shell/poster.ts';
 import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
 import './web/workbench/fonts/fonts.css';
@@ -80,18 +81,13 @@ function cacheUsedFilesIfSavingData(): void {
  * Shows an error and rethrows if loading fails.
  */
 async function loadWorkbench(landing?: LandingApp): Promise<WorkbenchHandle> {
-  // When the workbench opens directly, prefetch its chunks in parallel. Errors are ignored here
-  // because the code that uses a chunk reports them.
-  if (!landing)
-    for (const chunk of [import('./web/shell/mount.tsx'), import('./web/workbench/panels.tsx')])
-      chunk.catch(() => {});
   try {
     const { startWorkbench } = await import('./web/shell/start.ts');
     // Evaluating the chunk takes a while, so let pending input run before starting the workbench.
     if (landing) await nextTask();
     return startWorkbench(root, landing);
   } catch (error) {
-    showLoadFailure(root);
+    showLoadFailure(error);
     throw error;
   }
 }
@@ -156,7 +152,7 @@ async function startEmbed(): Promise<void> {
 }
 
 function failToStart(error: unknown): never {
-  showLoadFailure(root);
+  showLoadFailure(error);
   throw error;
 }
 

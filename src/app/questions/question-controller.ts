@@ -137,8 +137,9 @@ export class QuestionController {
   }
 
   /** Registers a listener for changes to the active question, its sliders, or the zoom level. */
-  subscribe(listener: () => void): void {
+  subscribe(listener: () => void): () => void {
     this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   }
 
   /**

@@ -20,10 +20,12 @@ export interface HeaderActions {
 /** The element ID of the button that opens the workbench. */
 export const ALL_TOOLS_BUTTON_ID = 'all-tools';
 
+export const LOGO = hexagonLogoPaths(['a', 'b', 'c', 'd']);
+export const TAGLINE = 'How Amazon Aurora stores your data';
+
 export function createBrandBlock(tag: 'div' | 'a' = 'div'): HTMLElement {
-  const { lit, unlit, viewBox } = hexagonLogoPaths(['a', 'b', 'c', 'd']);
-  const mark = createSvg(viewBox, lit.join(''), unlit.join(''));
-  const tagline = createElement('p', styles['tagline'], 'How Amazon Aurora stores your data');
+  const mark = createSvg(LOGO.viewBox, LOGO.lit.join(''), LOGO.unlit.join(''));
+  const tagline = createElement('p', styles['tagline'], TAGLINE);
   return createElement(
     tag,
     styles['brand'],
@@ -53,12 +55,10 @@ function createHeaderButton(
 }
 
 /** Opens a link through the router, which may have to load and record the first screen before that. */
-function followInApp(anchor: HTMLElement, { openLink }: HeaderActions): void {
-  anchor.addEventListener('click', (event) => {
-    if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
-    event.preventDefault();
-    openLink(anchor.getAttribute('href') ?? '');
-  });
+export function followInApp(click: MouseEvent, anchor: Element, { openLink }: HeaderActions): void {
+  if (click.ctrlKey || click.metaKey || click.shiftKey || click.altKey) return;
+  click.preventDefault();
+  openLink(anchor.getAttribute('href') ?? '');
 }
 
 /**
@@ -76,7 +76,8 @@ export function createPageShell(actions: HeaderActions): PageShell {
   const link = createElement('a', buttonClass, createIcon('incidents'), label);
   Object.assign(link, { href: questionFragment('incidents'), ariaLabel: 'Incidents' });
   const logo = Object.assign(createBrandBlock('a'), { href: HOME_FRAGMENT, title: 'Home' });
-  for (const anchor of [logo, link]) followInApp(anchor, actions);
+  for (const anchor of [logo, link])
+    anchor.addEventListener('click', (click) => followInApp(click, anchor, actions));
   const controls = [link, shareButton, toolsButton];
   return {
     header: createElement('header', styles['header'], logo, ...controls),

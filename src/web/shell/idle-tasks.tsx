@@ -1,13 +1,11 @@
 import { useEffect } from 'react';
-import { isSaveDataOn } from '../../app/browser/save-data.ts';
-import { useAppState, usePage } from '../kit/hooks/page.ts';
+import { usePage } from '../kit/hooks/page.ts';
 import {
   registerServiceWorker,
   watchConnection,
   watchForNewBuild,
 } from '../workbench/offline/service-worker.ts';
 import { PrintSheet } from '../workbench/print/print-sheet.tsx';
-import { prefetchView, preloadViewsWhenIdle } from '../workbench/views/view.tsx';
 
 /**
  * Starts the work that can wait until the page is idle: the print sheet, offline support, update
@@ -21,14 +19,5 @@ export function IdleTasks() {
     return watchConnection(store);
   }, [store]);
   useEffect(() => watchForNewBuild(store), [store]);
-  useEffect(
-    () =>
-      store.subscribe(({ tab }, before) => {
-        if (tab !== before.tab) prefetchView(tab);
-      }),
-    [store],
-  );
-  const isLanding = useAppState((state) => state.isLanding);
-  useEffect(() => (isLanding || isSaveDataOn() ? undefined : preloadViewsWhenIdle()), [isLanding]);
   return <PrintSheet />;
 }

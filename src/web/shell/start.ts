@@ -7,6 +7,7 @@
  * takes over the canvas. Panels and dialogs load lazily. Components reach the store, the player and
  * the other `AppServices` through `usePage`.
  */
+
 import { type AppServices, createApp, type Platform } from '../../app/app.ts';
 import {
   browserFrameScheduler,
@@ -20,20 +21,17 @@ import { browserUrl } from '../../app/url/browser-url.ts';
 import { frontEndOf } from '../../app/url/fragment.ts';
 import { DEFAULT_RUN, findPreset } from '../../scenario/presets.ts';
 import type { Run } from '../../scenario/run.ts';
-import { ViewExportRegistry } from '../kit/hooks/view-export.ts';
 import { focusAdjacentRegion, focusedEntity, focusWhenMounted } from '../kit/regions.ts';
 import type { HeaderActions } from '../landing/header.ts';
 import type { LandingApp } from '../landing/start.ts';
 import { installTermPopover } from '../landing/terms/term-popover.ts';
 import { listenForTypeAhead } from '../workbench/dialogs/palette/type-ahead.ts';
-import { showFirstPicture } from '../workbench/first-picture.ts';
 import { showLoadFailure } from '../workbench/notices/load-failure.ts';
 import { reloadPage } from '../workbench/offline/reload-page.ts';
-import type { PrerenderedPicture } from '../workbench/painting/cluster-picture.ts';
 import { printSheetReady } from '../workbench/print/sheet-ready.ts';
 import { listenForShortcuts } from './keyboard-shortcuts.ts';
 import { listenForLongPresses } from './long-presses.ts';
-import { syncLandingPage } from './sync-landing-page.ts';
+import { createPageServices, showPage } from './page.ts';
 
 const PRINT_UNAVAILABLE_TEXT = 'Printing could not be loaded. Reload the page to print.';
 
@@ -48,18 +46,12 @@ export interface WorkbenchHandle extends HeaderActions {
   openFiles(files: readonly File[]): Promise<void>;
 }
 
-/** Used when there is no prerendered canvas for the workbench to take over. */
-const NO_PICTURE: PrerenderedPicture = { take: () => null };
-
 /**
  * Creates the app services, draws the running cluster, and then mounts the React app around it. The
  * canvas does not need React, so it appears before React has loaded. If the landing page is already
  * showing, its run continues.
  */
 export function startWorkbench(root: HTMLElement, landing?: LandingApp): WorkbenchHandle {
-  // Start the imports first, so that they download while the first frame is drawn.
-  const page = import('./mount.tsx');
-  const panels = import('../workbench/panels.tsx');
   const platform: Platform = {
     frames: browserFrameScheduler,
     addressBar: browserUrl,
@@ -93,18 +85,9 @@ export function startWorkbench(root: HTMLElement, landing?: LandingApp): Workben
   listenForTypeAhead(app);
   listenForLongPresses();
   addEventListener('paste', (event) => redirectAwsOutput(event, app));
-  // Start the app before drawing, because the size of the canvas depends on which panel is open.
   const started = app.start();
-  const picture = isLanding ? NO_PICTURE : showFirstPicture(root, app);
-  const viewExports = new ViewExportRegistry();
-  const headerActions = syncLandingPage(app, viewExports, landing, started);
-  page.then(
-    ({ mountWorkbench }) => mountWorkbench(root, app, picture, viewExports),
-    () => showLoadFailure(root),
-  );
-  // Ignore a load failure here, because each page region that needs this chunk reports the failure
-  // itself.
-  panels.catch(() => {});
+  const page = createPageServices(app, started, landing?.stage);
+  started.then(() => showPage(root, page, landing?.stage)).catch(showLoadFailure);
   const openFiles = async (files: readonly File[]): Promise<void> => {
     // Load the file reader on demand. Wait for startup too, so that the file is opened after the
     // link in the URL.
@@ -114,7 +97,7 @@ export function startWorkbench(root: HTMLElement, landing?: LandingApp): Workben
     ]);
     await openUserFiles(app, files);
   };
-  return { ...headerActions, openFiles };
+  return { ...page.headerActions, openFiles };
 }
 
 /** Sends pasted AWS CLI output to the failover drill, so that no text field stores its identifiers. */

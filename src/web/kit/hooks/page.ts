@@ -10,15 +10,15 @@ import type { AppServices } from '../../../app/app.ts';
 import type { Command } from '../../../app/commands/command.ts';
 import type { AppState, PlayerSummary } from '../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import type { PrerenderedPicture } from '../../workbench/painting/cluster-picture.ts';
+import type { HeaderActions } from '../../landing/header.ts';
+import type { LandingPage } from '../../landing/landing-page.ts';
 import type { ViewExportRegistry } from './view-export.ts';
 
-/**
- * The app's services, created once in `start.ts`, plus the canvas that was drawn before React
- * mounted.
- */
+/** The app's services, created once in `shell/start.ts`. */
 export interface PageServices extends AppServices {
-  readonly picture: PrerenderedPicture;
+  readonly headerActions: HeaderActions;
+  /** Returns the small player, which is created on first use. */
+  landingPage(): LandingPage;
   /** Gives exports and printing access to the current view's content. */
   readonly viewExports: ViewExportRegistry;
 }

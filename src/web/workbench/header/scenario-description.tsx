@@ -12,6 +12,13 @@ import styles from './scenario-description.module.css';
  * shrinks to make space for them, so nothing is covered.
  */
 export function ScenarioDescription() {
+  const isShown = useAppState(
+    (state) => state.describedScenario !== null || state.linkTitle !== '',
+  );
+  return isShown ? <DescriptionStrip /> : null;
+}
+
+function DescriptionStrip() {
   const { store, announce } = usePage();
   const scenario = useAppState((state) => state.describedScenario);
   const linkTitle = useAppState((state) => state.linkTitle);

@@ -1,9 +1,6 @@
 /**
  * The workbench is a CSS grid of five regions: header, stage (the main view), caption, side panel
  * and playback bar. `LayoutMode` selects their arrangement.
- *
- * `panels.tsx` fills the side panel, and `regions.ts` manages keyboard focus across regions.
- * `sync-landing-page.ts` and `stage-switcher.ts` show the landing page in place of the workbench.
  */
 import type { ReactNode } from 'react';
 import { useAppState } from '../../kit/hooks/page.ts';

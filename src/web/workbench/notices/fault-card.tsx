@@ -5,7 +5,7 @@ import { CopyTextButton } from '../../kit/copy-details.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
 import styles from './live-regions.module.css';
 
-export interface EngineFaultCardProps {
+interface EngineFaultCardProps {
   readonly fault: EngineFault;
 }
 

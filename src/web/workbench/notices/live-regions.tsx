@@ -1,21 +1,13 @@
 import { useEffect, useState } from 'react';
 import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
-import { lazyComponent } from '../../kit/lazy-component.tsx';
-import type { EngineFaultCardProps } from './fault-card.tsx';
+import { EngineFaultCard } from './fault-card.tsx';
 import styles from './live-regions.module.css';
-
-const FaultMessage = ({ fault }: EngineFaultCardProps) => <p>{fault.message}</p>;
 
 /**
  * How long the live region stays empty before each announcement. Screen readers may otherwise skip
  * a message that repeats the previous one.
  */
 const CLEAR_MS = 120;
-
-const EngineFaultCard = lazyComponent(
-  async () => (await import('./fault-card.tsx')).EngineFaultCard,
-  FaultMessage,
-);
 
 /**
  * The two ARIA live regions: a status region for announcements and an alert region for engine

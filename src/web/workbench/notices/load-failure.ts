@@ -1,11 +1,10 @@
-/**
- * Shows an error when the first picture has been painted but the code for the rest of the page
- * failed to load.
- */
-export function showLoadFailure(root: HTMLElement): void {
+/** Reports code that could not be loaded. Whatever is on screen stays usable. */
+export function showLoadFailure(error: unknown): void {
+  reportError(error);
+  if (document.querySelector('.incomplete')) return;
   const message = document.createElement('p');
   message.className = 'incomplete';
   message.setAttribute('role', 'alert');
   message.textContent = 'The rest of this page could not be loaded. Please reload it.';
-  root.append(message);
+  document.body.append(message);
 }

@@ -1,13 +1,9 @@
 import { useAppState, useRunSummary } from '../../kit/hooks/page.ts';
-import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { useInlineUndoToast } from '../hooks/use-inline-undo-toast.ts';
+import { OlderEngineNotice } from './older-engine.tsx';
+import { ToastNotice } from './toast.tsx';
 import styles from './toasts.module.css';
 import { UpdateNotice } from './update-notice.tsx';
-
-const Toast = lazyComponent(async () => (await import('../panels.tsx')).ToastNotice);
-const OlderEngineNotice = lazyComponent(
-  async () => (await import('./older-engine.tsx')).OlderEngineNotice,
-);
 
 /**
  * The notification area: toasts for recent actions (shown for six seconds, often with "Undo"), the
@@ -28,7 +24,7 @@ export function Toasts() {
     >
       {olderEngine ? <OlderEngineNotice notice={olderEngine} /> : null}
       {toasts.map((toast) =>
-        toast === inlineToast ? null : <Toast key={toast.id} toast={toast} />,
+        toast === inlineToast ? null : <ToastNotice key={toast.id} toast={toast} />,
       )}
       {hasUpdate ? <UpdateNotice /> : null}
     </div>

@@ -27,12 +27,6 @@ import {
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { DisplayOptionsReader, type UserDisplayOptions } from './display-options-reader.ts';
 
-/** Holds the picture that is painted before React renders the page. */
-export interface PrerenderedPicture {
-  /** Transfers ownership of the picture to the caller. Later calls return null. */
-  take(): ClusterPicture | null;
-}
-
 const noop = (): void => {};
 
 /**
@@ -40,10 +34,6 @@ const noop = (): void => {};
  * change.
  */
 export class ClusterPicture {
-  /**
-   * The picture's root element. It is moved from the static page skeleton into the React page,
-   * which preserves the painted canvas.
-   */
   readonly frame = document.createElement('div');
   readonly host: PictureHost<HitTarget>;
   /** Called when the viewport changes. */

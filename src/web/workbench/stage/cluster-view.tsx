@@ -6,14 +6,12 @@ import { useAppState, useClusterValue, usePage, useRunSummary } from '../../kit/
 import { useMediaQuery } from '../../kit/hooks/use-media.ts';
 import { useReducedMotion } from '../../kit/hooks/use-reduced-motion.ts';
 import { useViewExport } from '../../kit/hooks/use-view-export.ts';
-import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { IDENTITY_TRANSFORM, useCamera } from '../hooks/use-camera.ts';
 import { useRegisterZoomTarget } from '../hooks/use-zoom-target.ts';
 import { ClusterPicture } from '../painting/cluster-picture.ts';
 import styles from './cluster-view.module.css';
+import { OverlayGrid } from './overlay-grid.tsx';
 import { useSelectMessageOnClick } from './use-select-message-on-click.ts';
-
-const OverlayGrid = lazyComponent(async () => (await import('../panels.tsx')).OverlayGrid);
 
 /**
  * Below this height the diagram is unreadable and is hidden. This happens when a panel is pulled up
@@ -78,21 +76,18 @@ export function ClusterDiagram() {
   );
 }
 
-/** Adopts the prerendered picture if it is still available, or creates a new one. */
 function useClusterPicture(element: RefObject<HTMLElement | null>) {
-  const { picture: initialPicture, player } = usePage();
+  const { player } = usePage();
   const [picture, setPicture] = useState<ClusterPicture | null>(null);
   const [viewport, setViewport] = useState<PictureSize | null>(null);
-  // Use a layout effect so that the prerendered picture does not disappear for a frame.
   useLayoutEffect(() => {
     if (!element.current) return;
-    const instance = initialPicture.take() ?? new ClusterPicture(element.current, player);
-    element.current.prepend(instance.frame);
+    const instance = new ClusterPicture(element.current, player);
     instance.onResize = () => setViewport(instance.host.viewport);
     instance.onResize();
     setPicture(instance);
     return () => instance.destroy();
-  }, [element, initialPicture, player]);
+  }, [element, player]);
   return { picture, viewport };
 }
 

@@ -19,7 +19,7 @@ import { type CurrentStoryStep, useCurrentStoryStep, useStoryController } from '
 export function LandingStory() {
   const { controller } = useStoryController();
   const current = useCurrentStoryStep(controller);
-  const container = document.getElementById(STORY_PANEL_ID);
+  const container = usePage().landingPage().root.querySelector(`#${STORY_PANEL_ID}`);
   if (!controller || !current || !container) return null;
   return createPortal(<LandingStep current={current} controller={controller} />, container);
 }

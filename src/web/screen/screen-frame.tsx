@@ -1,0 +1,28 @@
+/**
+ * The parts that the questions, the incidents and the drill share. These screens look like the first
+ * screen and use its style sheet.
+ */
+import type { ComponentProps } from 'react';
+import { classNames } from '../kit/class-names.ts';
+import styles from '../landing/landing.module.css';
+import { type BackLink, ScreenHeader } from './screen-header.tsx';
+
+interface ScreenFrameProps extends ComponentProps<'div'> {
+  readonly back?: BackLink;
+}
+
+/** A full-window screen with its header. The children are a `ScreenMain` and a `ScreenFooter`. */
+export const ScreenFrame = ({ back, className, children, ...rest }: ScreenFrameProps) => (
+  <div className={classNames(styles['landing'], className)} {...rest}>
+    <ScreenHeader back={back} />
+    {children}
+  </div>
+);
+
+export const ScreenMain = (props: ComponentProps<'main'>) => (
+  <main id="stage" tabIndex={-1} aria-labelledby="headline" {...props} />
+);
+
+export const ScreenFooter = (props: ComponentProps<'footer'>) => (
+  <footer id="playback" tabIndex={-1} {...props} />
+);

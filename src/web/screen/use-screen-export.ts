@@ -1,0 +1,25 @@
+import { useEffect, useEffectEvent } from 'react';
+import { usePage } from '../kit/hooks/page.ts';
+import type { LandingPage } from '../landing/landing-page.ts';
+
+/** The glyphs that these screens draw, for the legend of an exported image. */
+const LEGEND_GLYPHS = ['redo', 'ack', 'page'];
+
+type ScreenContent = Pick<LandingPage, 'says'> &
+  Partial<Pick<LandingPage, 'snapshot' | 'displayList'>>;
+
+/** Offers the screen's headline and picture to Share, to printing and to the console API. */
+export function useScreenExport(getContent: () => ScreenContent): void {
+  const { api, viewExports } = usePage();
+  const content = useEffectEvent(getContent);
+  useEffect(() => {
+    api.setDisplayList(() => content().displayList?.() ?? []);
+    api.setReady();
+    return viewExports.register({
+      view: 'cluster',
+      snapshot: ({ theme }) => content().snapshot?.(theme) ?? null,
+      isReady: () => true,
+      overrides: { caption: () => content().says, marks: LEGEND_GLYPHS },
+    });
+  }, [api, viewExports]);
+}

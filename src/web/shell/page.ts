@@ -1,0 +1,56 @@
+import type { AppServices } from '../../app/app.ts';
+import type { PageServices } from '../kit/hooks/page.ts';
+import { ViewExportRegistry } from '../kit/hooks/view-export.ts';
+import { displayOptionsOf } from '../landing/display-options.ts';
+import { createPageShell, type HeaderActions } from '../landing/header.ts';
+import { LandingPage } from '../landing/landing-page.ts';
+import { loadScreen, moduleOf } from './screen-modules.ts';
+
+/** `started` resolves once the link in the URL is open. `shown` is the first screen, if it is already visible. */
+export function createPageServices(
+  app: AppServices,
+  started: Promise<void>,
+  shown?: LandingPage,
+): PageServices {
+  const { store, commands, links } = app;
+  const headerActions: HeaderActions = {
+    share: () => void started.then(() => store.getState().openDialog('share')),
+    openMenu: (subject) => store.getState().openMenu(subject),
+    openQuestions: () =>
+      void import('../questions/landing-navigation.ts').then(({ openQuestionList }) =>
+        openQuestionList(landingPage(), app, () => void app.questions.open('write')),
+      ),
+    // The first screen needs its history entry before the user leaves it.
+    openTools: () =>
+      void started.then(
+        () => store.getState().isLanding && commands.find(({ id }) => id === 'simple')?.run(),
+      ),
+    openLink: (fragment) => void started.then(() => links.open(fragment)),
+  };
+  let landing = shown;
+  const landingPage = (): LandingPage => {
+    landing ??= new LandingPage(document.body, app.playing, createPageShell(headerActions));
+    return landing;
+  };
+  return { ...app, headerActions, landingPage, viewExports: new ViewExportRegistry() };
+}
+
+/** Replaces the poster with the open screen. The first screen does not wait for React. */
+export async function showPage(
+  root: HTMLElement,
+  page: PageServices,
+  shown?: LandingPage,
+): Promise<void> {
+  const { store, questions } = page;
+  const currentModule = () => moduleOf(store.getState().screen, questions.question !== null);
+  let landing = shown;
+  if (!landing && currentModule() === 'first') {
+    root.replaceChildren();
+    landing = page.landingPage();
+    landing.setDisplayOptions(displayOptionsOf(store.getState()));
+    landing.show(true);
+  }
+  const [{ mountApp }] = await Promise.all([import('./mount.tsx'), loadScreen(currentModule())]);
+  if (currentModule() !== 'first') landing?.show(false);
+  mountApp(root, page);
+}

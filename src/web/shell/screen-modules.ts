@@ -1,0 +1,39 @@
+import type { ComponentType } from 'react';
+import type { Screen } from '../../app/store/navigation/screen.ts';
+import { isIncidentName } from '../../lessons/questions/names.ts';
+
+const LOADERS = {
+  first: async () => (await import('../questions/first-screen.tsx')).FirstScreen,
+  question: async () => (await import('../questions/question-screen.tsx')).QuestionScreen,
+  answers: async () => (await import('../questions/answers-screen.tsx')).AnswersScreen,
+  incidents: async () => (await import('../incidents/incident-list-screen.tsx')).IncidentListScreen,
+  incident: async () => (await import('../incidents/incident-screen.tsx')).IncidentScreen,
+  drill: async () => (await import('../drill/drill-screen.tsx')).DrillScreen,
+  workbench: async () => (await import('../workbench/workbench-screen.tsx')).WorkbenchScreen,
+  linkProblem: async () => (await import('../workbench/notices/link-problem.tsx')).LinkErrorPage,
+};
+
+/** Names the component that renders a screen. */
+export type ScreenModule = keyof typeof LOADERS;
+
+/** `hasLesson` tells a drill that is played from its report, and a zoomed first screen from a plain one. */
+export function moduleOf(screen: Screen, hasLesson: boolean): ScreenModule {
+  if (screen.kind === 'linkProblem') return 'linkProblem';
+  if (screen.kind === 'chapter' && screen.isSimple) return 'first';
+  if (screen.kind !== 'question') return 'workbench';
+  const { question } = screen;
+  if (question === 'copies') return hasLesson ? 'question' : 'first';
+  if (question === 'drill') return hasLesson ? 'incident' : 'drill';
+  if (question === 'answers' || question === 'incidents') return question;
+  return isIncidentName(question) ? 'incident' : 'question';
+}
+
+const components = new Map<ScreenModule, ComponentType>();
+
+export async function loadScreen(module: ScreenModule): Promise<void> {
+  components.set(module, await LOADERS[module]());
+}
+
+/** Returns undefined until `loadScreen` has resolved. */
+export const loadedScreen = (module: ScreenModule): ComponentType | undefined =>
+  components.get(module);

@@ -1,0 +1,75 @@
+import {
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+  useSyncExternalStore,
+} from 'react';
+import { useAppState, usePage } from '../kit/hooks/page.ts';
+import { focusWhenMounted } from '../kit/regions.ts';
+import { ALL_TOOLS_BUTTON_ID } from '../landing/header.ts';
+import { SeekProgressBanner } from '../landing/seek-progress-banner.ts';
+import { showLoadFailure } from '../workbench/notices/load-failure.ts';
+import { poster } from './poster.ts';
+import { loadedScreen, loadScreen, moduleOf, type ScreenModule } from './screen-modules.ts';
+
+/** Renders the screen that the navigation machine names, or the poster while its code loads. */
+export function ActiveScreen() {
+  const { store, questions, player } = usePage();
+  const subscribe = useCallback(
+    (listener: () => void) => {
+      const stops = [store.subscribe(listener), questions.subscribe(listener)];
+      return () => {
+        for (const stop of stops) stop();
+      };
+    },
+    [store, questions],
+  );
+  const module = useSyncExternalStore(subscribe, () =>
+    moduleOf(store.getState().screen, questions.question !== null),
+  );
+  const Screen = loadedScreen(module);
+  const [, setLastLoaded] = useState<ScreenModule>();
+  useEffect(() => {
+    if (!Screen) loadScreen(module).then(() => setLastLoaded(module), showLoadFailure);
+  }, [Screen, module]);
+  const isLanding = useAppState((state) => state.isLanding);
+  const [seekProgress] = useState(() => new SeekProgressBanner(player));
+  useEffect(() => seekProgress.setEnabled(isLanding), [seekProgress, isLanding]);
+  useFocusOnChange(Screen ? module : null);
+  useLessonZoom(module === 'first' || module === 'question');
+  return Screen ? <Screen /> : <div ref={(element) => element?.append(poster)} />;
+}
+
+/** Moves the focus to a new screen, because the control that opened it has been unmounted. */
+function useFocusOnChange(module: ScreenModule | null): void {
+  const previous = useRef(module);
+  // Read during the render, while the previous screen is still in the document.
+  const focused = document.activeElement;
+  useLayoutEffect(() => {
+    const before = previous.current;
+    if (module === null || module === before) return;
+    previous.current = module;
+    if (before === null || before === 'linkProblem' || module === 'linkProblem') return;
+    if (module === 'workbench') focusWhenMounted('show-simple');
+    else if (before === 'workbench') focusWhenMounted(ALL_TOOLS_BUTTON_ID);
+    else if (!focused?.isConnected)
+      document.querySelector<HTMLElement>('[data-initial-focus], #playback')?.focus();
+  });
+}
+
+/** Points the zoom keys at the lessons' zoom, which leads from the volume down to a single row. */
+function useLessonZoom(isEnabled: boolean): void {
+  const { store, questions } = usePage();
+  useEffect(() => {
+    if (!isEnabled) return;
+    const { setZoomable } = store.getState();
+    setZoomable({
+      zoomIn: () => void questions.zoom(1, null),
+      zoomOut: () => void questions.zoom(-1, null),
+      fit: () => void questions.runAction({ label: '', resetsZoom: true }),
+    });
+    return () => setZoomable(null);
+  }, [isEnabled, store, questions]);
+}

@@ -137,7 +137,7 @@ const layers: Readonly<Record<string, Layer>> = {
   'web/standalone': {
     imports: ['web/embed', 'web/landing', 'app', 'graphics/host', ...belowRender],
   },
-  'web/kit': { imports: ['web/landing', ...belowWeb, ...react] },
+  'web/kit': { imports: ['web/landing', ...belowWeb, ...react, 'uqr'] },
   'web/screen': { imports: ['web/kit', 'web/landing', ...belowWeb, ...react] },
   'web/questions': { imports: [...belowScreens, 'd3-ease'] },
   'web/incidents': { imports: belowScreens },

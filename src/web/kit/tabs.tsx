@@ -1,116 +1,84 @@
-import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
-import { hasBrowserModifier } from './modifiers.ts';
+import { Tabs } from 'radix-ui';
+import { useEffect, useRef } from 'react';
 import styles from './tabs.module.css';
 
-const KEY_NAVIGATION: Readonly<Record<string, (index: number, count: number) => number>> = {
-  ArrowRight: (index, count) => (index + 1) % count,
-  ArrowLeft: (index, count) => (index + count - 1) % count,
-  Home: () => 0,
-  End: (_, count) => count - 1,
-};
-
-const VERTICAL_KEY_MAP: Readonly<Record<string, string>> = {
-  ArrowUp: 'ArrowLeft',
-  ArrowDown: 'ArrowRight',
-};
-
-function onKeyDown(event: KeyboardEvent<HTMLElement>): void {
-  if (hasBrowserModifier(event)) return;
-  const tabs = [...event.currentTarget.querySelectorAll<HTMLElement>('[role=tab]')];
-  const at = tabs.indexOf(event.target as HTMLElement);
-  const isVertical = event.currentTarget.ariaOrientation === 'vertical';
-  const next =
-    at < 0
-      ? undefined
-      : KEY_NAVIGATION[(isVertical && VERTICAL_KEY_MAP[event.key]) || event.key]?.(at, tabs.length);
-  const tab = next === undefined ? undefined : tabs[next];
-  if (!tab) return;
-  tab.focus();
-  tab.click();
-  event.preventDefault();
+interface TabListProps<Id extends string | number> {
+  readonly label: string;
+  /** The prefix of the element IDs that link each tab to its panel. See `tabPanelProps`. */
+  readonly group: string;
+  readonly tabs: readonly { readonly id: Id; readonly title: string }[];
+  readonly selected: Id | null;
+  readonly orientation?: 'horizontal' | 'vertical';
+  onSelect(id: NoInfer<Id>): void;
+  /** Called when the user activates the selected tab again, for panels that can be closed. */
+  onReselect?(): void;
 }
 
 /**
- * A tab list that follows the ARIA Authoring Practices: it has one tab stop, and the arrow keys
- * select a tab.
+ * Returns the attributes of a tab's panel. Radix's `Tabs.Content` needs a root around both the list
+ * and the panel, but they can be in different regions of the page.
  */
-export function TabList({
-  label,
-  hidden = false,
-  orientation,
-  children,
-}: {
-  readonly label: string;
-  readonly hidden?: boolean;
-  readonly orientation?: 'vertical';
-  readonly children: ReactNode;
-}) {
-  return (
-    <div
-      role="tablist"
-      aria-label={label}
-      aria-orientation={orientation}
-      hidden={hidden}
-      className={styles['list']}
-      onKeyDown={onKeyDown}
-    >
-      {children}
-    </div>
-  );
-}
+export const tabPanelProps = (group: string, id: string | number) => ({
+  role: 'tabpanel',
+  id: `${group}-${id}-panel`,
+  'aria-labelledby': `${group}-${id}-tab`,
+});
 
-/** Scrolls only the tab list, not its ancestors, to reveal the tab. */
-function scrollTabIntoView(tab: HTMLElement): void {
-  const list = tab.parentElement;
-  if (!list) return;
-  const [tabRect, listRect] = [tab.getBoundingClientRect(), list.getBoundingClientRect()];
-  const overflowPx = Math.max(0, tabRect.right - listRect.right);
-  list.scrollLeft += tabRect.left < listRect.left ? tabRect.left - listRect.left : overflowPx;
-}
-
-interface TabProps {
-  readonly id: string;
-  /**
-   * The prefix for element IDs: `{group}-{id}-tab` for the tab and `{group}-{id}-panel` for its
-   * panel.
-   */
-  readonly group: string;
-  readonly selected: boolean;
-  /** Makes this tab the list's tab stop, for use when no tab is selected. */
-  readonly isFallbackTabStop?: boolean;
-  readonly children: ReactNode;
-  onSelect(): void;
-}
-
-export function Tab({
-  id,
-  group,
-  selected,
-  isFallbackTabStop = false,
-  children,
-  onSelect,
-}: TabProps) {
-  const tab = useRef<HTMLButtonElement>(null);
-  // Scroll the selected tab into view. Measure in the next animation frame, when the browser has to
-  // lay out the page anyway.
+/** A list of tabs with one tab stop, in which the arrow keys select a tab. */
+export function TabList<Id extends string | number>(props: TabListProps<Id>) {
+  const { label, group, tabs, selected, orientation = 'horizontal', onSelect, onReselect } = props;
+  const list = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (!selected) return;
-    const request = requestAnimationFrame(() => tab.current && scrollTabIntoView(tab.current));
+    if (selected === null) return;
+    // Measure in the next animation frame, when the browser has to lay out the page anyway.
+    const request = requestAnimationFrame(() => list.current && revealSelectedTab(list.current));
     return () => cancelAnimationFrame(request);
   }, [selected]);
   return (
-    <button
-      ref={tab}
-      type="button"
-      role="tab"
-      id={`${group}-${id}-tab`}
-      aria-selected={selected}
-      aria-controls={selected ? `${group}-${id}-panel` : undefined}
-      tabIndex={selected || isFallbackTabStop ? 0 : -1}
-      className={styles['tab']}
-      onClick={onSelect}
+    <Tabs.Root
+      asChild
+      value={String(selected)}
+      onValueChange={(value) => {
+        const tab = tabs.find(({ id }) => String(id) === value);
+        if (tab) onSelect(tab.id);
+      }}
+      orientation={orientation}
+      // Automatic activation would also select a tab when focus merely returns to it from a dialog,
+      // or passes through a list whose panels are closed.
+      activationMode="manual"
     >
-      {children}
-    </button>
+      <Tabs.List ref={list} aria-label={label} className={styles['list']}>
+        {tabs.map(({ id, title }) => {
+          const isSelected = id === selected;
+          const panel = tabPanelProps(group, id);
+          return (
+            <Tabs.Trigger
+              key={id}
+              value={String(id)}
+              id={panel['aria-labelledby']}
+              aria-controls={isSelected ? panel.id : undefined}
+              tabIndex={isSelected ? 0 : -1}
+              className={styles['tab']}
+              onFocus={({ relatedTarget }) => {
+                if (!isSelected && relatedTarget?.parentElement === list.current) onSelect(id);
+              }}
+              onMouseDown={({ button }) => isSelected && button === 0 && onReselect?.()}
+              onKeyDown={({ key }) => isSelected && ['Enter', ' '].includes(key) && onReselect?.()}
+            >
+              {title}
+            </Tabs.Trigger>
+          );
+        })}
+      </Tabs.List>
+    </Tabs.Root>
   );
+}
+
+/** Scrolls only the tab list, not its ancestors. */
+function revealSelectedTab(list: HTMLElement): void {
+  const tabRect = list.querySelector('[aria-selected=true]')?.getBoundingClientRect();
+  if (!tabRect) return;
+  const listRect = list.getBoundingClientRect();
+  const overflowPx = Math.max(0, tabRect.right - listRect.right);
+  list.scrollLeft += tabRect.left < listRect.left ? tabRect.left - listRect.left : overflowPx;
 }

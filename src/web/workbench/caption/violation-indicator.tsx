@@ -2,12 +2,8 @@ import { ShieldAlert } from 'lucide-react';
 import { useState } from 'react';
 import { formatCount } from '../../../text/format.ts';
 import { useRunSummary } from '../../kit/hooks/page.ts';
-import { lazyComponent } from '../../kit/lazy-component.tsx';
 import styles from './violation-indicator.module.css';
-
-const ViolationsCard = lazyComponent(
-  async () => (await import('./violations-card.tsx')).ViolationsCard,
-);
+import { ViolationsCard } from './violations-card.tsx';
 
 /**
  * Shows a badge and a card for the invariants that this run has violated. Renders nothing if there

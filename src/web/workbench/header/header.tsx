@@ -1,8 +1,8 @@
 /**
  * The workbench header has the scenario picker, the view tabs, and the Search, Share and Simple
- * view buttons. On narrow screens the tabs and the picker collapse into `views-menu.tsx`. The
- * popups load on first click. `scenario-list.tsx` lists the preset scenarios, and
- * `scenario-files.ts` opens and saves runs as files.
+ * view buttons. On narrow screens the tabs and the picker collapse into `views-menu.tsx`.
+ * `scenario-list.tsx` lists the preset scenarios, and `scenario-files.ts` opens and saves runs as
+ * files.
  */
 import { ChevronDown, Columns3, Search, Share2 } from 'lucide-react';
 import type { MouseEvent } from 'react';
@@ -11,14 +11,10 @@ import { Button, IconButton } from '../../kit/button.tsx';
 import { HomeLink } from '../../kit/home-link.tsx';
 import { useAppState, useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { useMediaQuery } from '../../kit/hooks/use-media.ts';
-import { LazyPopupTrigger, lazyPopup } from '../../kit/lazy-popup.tsx';
-import { Tab, TabList } from '../../kit/tabs.tsx';
+import { TabList } from '../../kit/tabs.tsx';
 import styles from './header.module.css';
-
-const LazyScenarioPopover = lazyPopup(
-  async () => (await import('./scenarios.tsx')).ScenarioPopover,
-);
-const LazyViewsMenu = lazyPopup(async () => (await import('./views-menu.tsx')).ViewsMenu);
+import { ScenarioPopover } from './scenario-popover.tsx';
+import { ViewsMenu } from './views-menu.tsx';
 
 export function PageHeader() {
   const fitsViews = useMediaQuery('(min-width: 1000px)');
@@ -71,14 +67,12 @@ function ScenarioButton() {
   useRunSummary((summary) => summary.scenarioId);
   const { title, says } = player.run().scenario;
   return (
-    <LazyPopupTrigger
-      popup={LazyScenarioPopover}
+    <ScenarioPopover
       trigger={
         <button
           type="button"
           className={styles['picker']}
           aria-label={`Scenario: ${title}`}
-          aria-haspopup="dialog"
           title={says}
         >
           <span>{title}</span>
@@ -94,19 +88,13 @@ function ViewTabs() {
   const tab = useAppState((state) => state.tab);
   return (
     <div className={styles['views']}>
-      <TabList label="Views">
-        {VIEW_TABS.map(({ id, title }) => (
-          <Tab
-            key={id}
-            id={id}
-            group="views"
-            selected={tab === id}
-            onSelect={() => store.getState().setTab(id)}
-          >
-            {title}
-          </Tab>
-        ))}
-      </TabList>
+      <TabList
+        label="Views"
+        group="views"
+        tabs={VIEW_TABS}
+        selected={tab}
+        onSelect={store.getState().setTab}
+      />
     </div>
   );
 }
@@ -117,15 +105,13 @@ function ViewButton() {
   const title = VIEW_TABS.find(({ id }) => id === tab)?.title;
   return (
     <div className={styles['views']}>
-      <LazyPopupTrigger
-        popup={LazyViewsMenu}
+      <ViewsMenu
         trigger={
           <button
             type="button"
             className={styles['picker']}
             data-view
             aria-label={`View: ${title}`}
-            aria-haspopup="menu"
           >
             <span>{title}</span>
             <ChevronDown aria-hidden="true" />

@@ -1,10 +1,10 @@
 import { DropdownMenu } from 'radix-ui';
 import type { ReactElement } from 'react';
 import { isViewTab, VIEW_TABS } from '../../../app/store/views.ts';
-import { AutoOpenMenu } from '../../kit/auto-open-menu.tsx';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { useMediaQuery } from '../../kit/hooks/use-media.ts';
 import styles from '../../kit/menu.module.css';
+import { Menu } from '../../kit/menu.tsx';
 
 /** The menu of views. On a phone it also has an item that opens the scenario list. */
 export function ViewsMenu({ trigger }: { readonly trigger: ReactElement }) {
@@ -13,7 +13,7 @@ export function ViewsMenu({ trigger }: { readonly trigger: ReactElement }) {
   const isPhone = !useMediaQuery('(min-width: 480px)');
   const { openDialog, setTab } = store.getState();
   return (
-    <AutoOpenMenu trigger={trigger} label="Views" region="header">
+    <Menu trigger={trigger} region="header">
       <DropdownMenu.RadioGroup
         value={tab}
         onValueChange={(view) => isViewTab(view) && setTab(view)}
@@ -38,6 +38,6 @@ export function ViewsMenu({ trigger }: { readonly trigger: ReactElement }) {
           </DropdownMenu.Item>
         </>
       ) : null}
-    </AutoOpenMenu>
+    </Menu>
   );
 }

@@ -1,5 +1,9 @@
 import { type RefObject, useEffect, useRef } from 'react';
-import type { Camera, CameraTransform } from '../../../graphics/render/camera.ts';
+import {
+  type Camera,
+  type CameraTransform,
+  createCamera,
+} from '../../../graphics/render/camera.ts';
 import type { PictureSize } from '../../../graphics/scene/drawing/picture.ts';
 
 export const IDENTITY_TRANSFORM: CameraTransform = { k: 1, x: 0, y: 0 };
@@ -11,7 +15,7 @@ interface CameraOptions {
    * The maximum zoom factor. Omit it for the default, or pass null to disable zooming and panning.
    */
   readonly maxZoom?: number | null;
-  /** Receives the camera once its code has loaded. */
+  /** Receives the camera while it exists. */
   readonly cameraRef?: RefObject<Camera | null> | undefined;
   onTransform(transform: CameraTransform): void;
 }
@@ -25,19 +29,16 @@ export function useCamera(element: RefObject<HTMLElement | null>, options: Camer
   useEffect(() => {
     const target = element.current;
     if (!target || !sizeKey || maxZoom === null) return;
-    let camera: Camera | null = null;
-    let disposed = false;
-    // Load the camera lazily, since it is not needed for the first frame.
-    void import('../../../graphics/render/camera.ts').then(({ createCamera }) => {
-      if (disposed) return;
-      camera = createCamera(target, (transform) => latest.current.onTransform(transform), maxZoom);
-      camera.fit();
-      if (cameraRef) cameraRef.current = camera;
-    });
+    const camera = createCamera(
+      target,
+      (transform) => latest.current.onTransform(transform),
+      maxZoom,
+    );
+    camera.fit();
+    if (cameraRef) cameraRef.current = camera;
     return () => {
-      disposed = true;
-      camera?.fit();
-      camera?.destroy();
+      camera.fit();
+      camera.destroy();
       if (cameraRef) cameraRef.current = null;
     };
   }, [element, sizeKey, maxZoom, cameraRef]);

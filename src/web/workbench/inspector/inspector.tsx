@@ -8,19 +8,11 @@
  * quorum progress.
  */
 import { useAppState, useClusterView } from '../../kit/hooks/page.ts';
-import { lazyComponent } from '../../kit/lazy-component.tsx';
 import styles from './inspector.module.css';
+import { SelectionInspector } from './selection-inspector.tsx';
 import { VolumeSummary } from './volume-summary.tsx';
 
-const LazySelectionInspector = lazyComponent(
-  async () => (await import('./selection-inspector.tsx')).SelectionInspector,
-  VolumeSummary,
-);
-
-/**
- * Shows the state of the selected entity, or the volume summary. `SelectionInspector` is loaded on
- * the first selection.
- */
+/** Shows the state of the selected entity, or the volume summary. */
 export function Inspector() {
   const view = useClusterView();
   const selection = useAppState((state) => state.selection);
@@ -36,8 +28,8 @@ export function Inspector() {
     return <div ref={setViewPanel} className={styles['inspector']} />;
   if (!selection) return <VolumeSummary view={view} />;
   return (
-    <LazySelectionInspector view={view} selection={selection}>
+    <SelectionInspector view={view} selection={selection}>
       {hasViewPanel ? <div ref={setViewPanel} className={styles['view-panel']} /> : null}
-    </LazySelectionInspector>
+    </SelectionInspector>
   );
 }

@@ -1,8 +1,10 @@
+import { DropdownMenu } from 'radix-ui';
+import { useState } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { Button } from '../../kit/button.tsx';
-import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { INLINE_ACTION_COUNT, menuActionsFor } from '../actions/actions.ts';
+import { ActionMenuContent } from '../stage/action-menu-content.tsx';
 import { ActionButton, BUTTON_KIND_BY_GROUP } from './action-button.tsx';
 import styles from './inspector.module.css';
 
@@ -19,8 +21,7 @@ interface QuickActionsProps {
 
 /** Buttons for the most common actions on the selection, plus a button that opens the full menu. */
 export function QuickActions({ view, selection }: QuickActionsProps) {
-  const { store } = usePage();
-  const isOpen = useAppState((state) => state.menu !== null);
+  const [isOpen, setOpen] = useState(false);
   const actions = menuActionsFor(view, selection).slice(0, INLINE_ACTION_COUNT);
   // Emphasize only one button, preferably a repair. If every button were red, the color would not
   // work as a warning.
@@ -42,20 +43,19 @@ export function QuickActions({ view, selection }: QuickActionsProps) {
           kind={action === emphasized ? BUTTON_KIND_BY_GROUP[action.group] : 'plain'}
         />
       ))}
-      <Button
-        shortcut="M"
-        aria-haspopup="menu"
-        aria-expanded={isOpen}
-        data-opens-menu
-        onClick={({ currentTarget }) => {
-          // The menu opens at the focused element, and some browsers do not focus a button on
-          // click.
-          currentTarget.focus();
-          store.getState().openMenu(selection);
-        }}
-      >
-        More
-      </Button>
+      <DropdownMenu.Root open={isOpen} onOpenChange={setOpen} modal={false}>
+        <DropdownMenu.Trigger asChild>
+          <Button shortcut="M">More</Button>
+        </DropdownMenu.Trigger>
+        {isOpen ? (
+          <ActionMenuContent
+            subject={selection}
+            skipCount={INLINE_ACTION_COUNT}
+            align="end"
+            sideOffset={8}
+          />
+        ) : null}
+      </DropdownMenu.Root>
     </div>
   );
 }

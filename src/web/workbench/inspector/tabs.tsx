@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { lazyComponent } from '../../kit/lazy-component.tsx';
-import { Tab, TabList } from '../../kit/tabs.tsx';
+import { TabList, tabPanelProps } from '../../kit/tabs.tsx';
+import { ChartTab } from './chart/chart-tab.tsx';
 import type { EntityDetails } from './facts/fact.ts';
 import { FactList } from './facts/fact-list.tsx';
 import styles from './inspector.module.css';
@@ -16,8 +16,6 @@ export type InspectorTabName = (typeof TABS)[number];
 const ACTOR_KINDS: ReadonlySet<EntityRef['kind']> = new Set([
   ...(['node', 'instance', 'segment', 'client', 'service'] as const),
 ]);
-
-const ChartTab = lazyComponent(async () => (await import('./chart/chart-tab.tsx')).ChartTab);
 
 interface InspectorTabsProps {
   readonly view: ClusterView;
@@ -42,28 +40,20 @@ export function InspectorTabs({ view, selection, facts, tab, onSelect }: Inspect
   return (
     <>
       <div ref={top} />
-      <TabList label={`About ${facts.name}`}>
-        {names.map((name) => (
-          <Tab
-            key={name}
-            id={name}
-            group="inspector"
-            selected={name === open}
-            isFallbackTabStop={open === null && name === names[0]}
-            onSelect={() => onSelect(name === open ? null : name)}
-          >
-            {name}
-          </Tab>
-        ))}
-      </TabList>
+      <TabList
+        label={`About ${facts.name}`}
+        group="inspector"
+        tabs={names.map((name) => ({ id: name, title: name }))}
+        selected={open}
+        onSelect={onSelect}
+        onReselect={() => onSelect(null)}
+      />
       {open ? (
         <div
           className={styles['body']}
           data-tall={open === 'Statechart' || undefined}
-          role="tabpanel"
+          {...tabPanelProps('inspector', open)}
           tabIndex={0}
-          id={`inspector-${open}-panel`}
-          aria-labelledby={`inspector-${open}-tab`}
         >
           {open === 'Details' ? <FactList facts={facts} /> : null}
           {open === 'Statechart' ? (

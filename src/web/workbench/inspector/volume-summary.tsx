@@ -1,13 +1,9 @@
 import { useState } from 'react';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { KeyFigures } from './facts/key-figures.tsx';
 import { volumeSummaryFacts } from './facts/volume-facts.ts';
 import styles from './inspector.module.css';
-
-const VolumeDetails = lazyComponent(
-  async () => (await import('./volume-details.tsx')).VolumeDetails,
-);
+import { VolumeDetails } from './volume-details.tsx';
 
 /** Summarizes the cluster volume. Shown while nothing is selected. */
 export function VolumeSummary({ view }: { readonly view: ClusterView }) {

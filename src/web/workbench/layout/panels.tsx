@@ -3,7 +3,7 @@ import type { PanelName } from '../../../app/store/storage.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { RegionErrorBoundary } from '../../kit/region-boundary.tsx';
-import { Tab, TabList } from '../../kit/tabs.tsx';
+import { TabList, tabPanelProps } from '../../kit/tabs.tsx';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import { useOpenPanel } from '../hooks/use-panel.ts';
 import { Inspector } from '../inspector/inspector.tsx';
@@ -18,17 +18,17 @@ const Story = lazyComponent(async () => (await import('../story/story-panel.tsx'
 
 interface Panel {
   readonly id: PanelName;
-  readonly label: string;
+  readonly title: string;
   /** The name used in the panel's accessible label and in error messages. */
   readonly name: string;
   readonly Body: ComponentType;
 }
 
 const PANELS: readonly Panel[] = [
-  { id: 'inspect', label: 'Inspect', name: 'Inspector', Body: Inspector },
-  { id: 'sql', label: 'SQL', name: 'Console', Body: SqlConsole },
-  { id: 'events', label: 'Events', name: 'Events', Body: EventsPanel },
-  { id: 'story', label: 'Story', name: 'Story', Body: Story },
+  { id: 'inspect', title: 'Inspect', name: 'Inspector', Body: Inspector },
+  { id: 'sql', title: 'SQL', name: 'Console', Body: SqlConsole },
+  { id: 'events', title: 'Events', name: 'Events', Body: EventsPanel },
+  { id: 'story', title: 'Story', name: 'Story', Body: Story },
 ];
 
 /** Shows the Inspect, SQL, Events and Story tabs, and the panel that is open. */
@@ -46,28 +46,16 @@ export function SidePanels() {
       tabIndex={-1}
       data-phone={isPhone || undefined}
     >
-      <TabList label="Panels">
-        {PANELS.map(({ id, label }) => (
-          <Tab
-            key={id}
-            id={id}
-            group="panels"
-            selected={id === open}
-            isFallbackTabStop={!panel && id === PANELS[0]?.id}
-            // On a phone, tapping the open tab again closes the panel.
-            onSelect={() => openPanel(isPhone && id === open ? null : id)}
-          >
-            {label}
-          </Tab>
-        ))}
-      </TabList>
+      <TabList
+        label="Panels"
+        group="panels"
+        tabs={PANELS}
+        selected={open}
+        onSelect={openPanel}
+        onReselect={() => isPhone && openPanel(null)}
+      />
       {panel ? (
-        <div
-          className={styles['body']}
-          role="tabpanel"
-          id={`panels-${panel.id}-panel`}
-          aria-labelledby={`panels-${panel.id}-tab`}
-        >
+        <div className={styles['body']} {...tabPanelProps('panels', panel.id)}>
           <RegionErrorBoundary name={panel.name} key={panel.id}>
             <panel.Body />
           </RegionErrorBoundary>

@@ -32,7 +32,7 @@ export const ExplainRowLocation = ({ rows }: { readonly rows: readonly (readonly
 export function RowLocation({ pages }: { readonly pages: readonly VisitedPage[] }) {
   const view = useClusterView();
   const container = useRef<HTMLDivElement>(null);
-  // This component loads lazily, possibly after the result was scrolled into view, so scroll again.
+  // Expanding a result can push its details out of view.
   useEffect(() => {
     // Keep the braces: `scrollIntoView` returns a promise in some browsers, which React would treat
     // as a cleanup function.

@@ -2,8 +2,7 @@
  * The page's side of offline support. The service worker (`sw.js`) caches one build of the app.
  * This module registers the worker, tracks connectivity, and sets `updateAvailable` in the store
  * when a different build is installed or deployed. An installed update waits until
- * `activateUpdateAndReload` activates it. `reload-page.ts` loads this module on demand and falls
- * back to a plain reload.
+ * `activateUpdateAndReload` activates it.
  */
 import type { AppStore } from '../../../app/store/app-store.ts';
 import { currentBuildVersion, registerWorker } from './registration.ts';

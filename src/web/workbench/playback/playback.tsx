@@ -3,8 +3,7 @@
  * components read the run summary and control the `RunPlayer`, mostly through workbench commands.
  * `timeline-scale.ts` maps simulated time to a position on the timeline, either linearly or by key
  * event (an event that changes the caption). `timeline-state.ts` gathers what the timeline shows,
- * `paint-track.ts` draws its lanes on a canvas, and `timeline-text.ts` describes them in text. The
- * clock and speed menus load on demand.
+ * `paint-track.ts` draws its lanes on a canvas, and `timeline-text.ts` describes them in text.
  */
 import { ChevronDown, ChevronsRight, Pause, Play, RotateCcw } from 'lucide-react';
 import { useRef } from 'react';
@@ -21,15 +20,13 @@ import {
   usePage,
   useRunSummary,
 } from '../../kit/hooks/page.ts';
-import { LazyPopupTrigger, lazyPopup } from '../../kit/lazy-popup.tsx';
 import { SimulatedBadge } from '../../kit/simulated-badge.tsx';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import styles from './playback.module.css';
 import { SeekProgressOverlay } from './seek-progress.tsx';
+import { SpeedMenu } from './speed-menu.tsx';
+import { TimeToolsMenu } from './time-tools-menu.tsx';
 import { TimelineTrack } from './timeline.tsx';
-
-const TimeToolsMenu = lazyPopup(async () => (await import('./time-tools-menu.tsx')).TimeToolsMenu);
-const SpeedMenu = lazyPopup(async () => (await import('./speed-menu.tsx')).SpeedMenu);
 
 export function PlaybackBar() {
   // Highlights the skip button when the cluster only needs time to pass, for example to finish a
@@ -99,15 +96,9 @@ function PauseOnDots() {
 /** Shows the simulated time, and opens the time tools menu when clicked. */
 function ClockButton() {
   return (
-    <LazyPopupTrigger
-      popup={TimeToolsMenu}
+    <TimeToolsMenu
       trigger={
-        <button
-          type="button"
-          className={styles['clock']}
-          aria-label="Time tools"
-          aria-haspopup="menu"
-        >
+        <button type="button" className={styles['clock']} aria-label="Time tools">
           <span>
             <ClockDigits />
             <SimulatedBadge />
@@ -137,14 +128,12 @@ function SpeedButton() {
   const isNarrow = useLayoutMode() === 'narrow';
   const isSlow = slowBy >= 1.5;
   return (
-    <LazyPopupTrigger
-      popup={SpeedMenu}
+    <SpeedMenu
       trigger={
         <button
           type="button"
           className={styles['speed']}
           aria-label={`Speed: ${label}`}
-          aria-haspopup="menu"
           data-slow={isSlow || undefined}
         >
           <span>

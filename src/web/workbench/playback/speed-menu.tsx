@@ -2,10 +2,10 @@ import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import type { ReactElement } from 'react';
 import { PLAYBACK_RATES } from '../../../app/player/playback.ts';
-import { AutoOpenMenu } from '../../kit/auto-open-menu.tsx';
 import { formatRateDuration } from '../../kit/format.ts';
 import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import styles from '../../kit/menu.module.css';
+import { Menu } from '../../kit/menu.tsx';
 import { CommandToggleItems } from './toggle-items.tsx';
 
 /** The menu for choosing the playback rate, in simulated time per wall-clock second. */
@@ -15,7 +15,7 @@ export function SpeedMenu({ trigger }: { readonly trigger: ReactElement }) {
   const slowBy = useRunSummary((summary) => summary.slowBy);
   const keys = { [PLAYBACK_RATES[0] ?? 0]: '<', [PLAYBACK_RATES.at(-1) ?? 0]: '>' };
   return (
-    <AutoOpenMenu trigger={trigger} label="Speed" region="playback">
+    <Menu trigger={trigger} region="playback">
       <DropdownMenu.Label className={styles['label']}>Simulated time per second</DropdownMenu.Label>
       <DropdownMenu.RadioGroup
         value={String(rateUs)}
@@ -42,6 +42,6 @@ export function SpeedMenu({ trigger }: { readonly trigger: ReactElement }) {
           Running {Math.round(slowBy)}× slower than selected
         </DropdownMenu.Label>
       )}
-    </AutoOpenMenu>
+    </Menu>
   );
 }

@@ -1,9 +1,9 @@
 import { ChevronRight } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { type ReactElement, useState } from 'react';
-import { AutoOpenMenu } from '../../kit/auto-open-menu.tsx';
 import { useCommand } from '../../kit/hooks/page.ts';
 import styles from '../../kit/menu.module.css';
+import { Menu } from '../../kit/menu.tsx';
 import { PauseOnItems } from './pause-on-items.tsx';
 import { CommandToggleItems } from './toggle-items.tsx';
 
@@ -22,9 +22,9 @@ const STEP_COMMANDS = [
  */
 export function TimeToolsMenu({ trigger }: { readonly trigger: ReactElement }) {
   return (
-    <AutoOpenMenu trigger={trigger} label="Time tools" region="playback">
+    <Menu trigger={trigger} region="playback">
       <TimeToolItems />
-    </AutoOpenMenu>
+    </Menu>
   );
 }
 

@@ -6,14 +6,12 @@ import { useAppState, useClockEffect, usePage, useRunSummary } from '../../kit/h
 import { useElementSize } from '../../kit/hooks/use-element-size.ts';
 import { usePixelRatio } from '../../kit/hooks/use-media.ts';
 import { useTheme } from '../../kit/hooks/use-theme.ts';
-import { lazyComponent } from '../../kit/lazy-component.tsx';
+import { LoopHandles } from './loop-handles.tsx';
 import { paintTimeline } from './paint-track.ts';
 import styles from './timeline.module.css';
 import { readTimelineState, type TimelineState } from './timeline-state.ts';
 import { availabilityAt, describeAvailability } from './timeline-text.ts';
 import { TimelineTooltip } from './timeline-tooltip.tsx';
-
-const LoopHandles = lazyComponent(async () => (await import('./loop-handles.tsx')).LoopHandles);
 
 /**
  * A slider that spans the whole run. The user seeks by dragging or with the arrow keys; dragging

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef } from 'react';
+import type { ReactNode } from 'react';
 import type { ReplicaWait, SqlHistoryEntry } from '../../../app/store/sql-sessions.ts';
 import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
@@ -21,16 +21,10 @@ export function WriteForwardingDetails({
 }: {
   readonly entry: SqlHistoryEntry;
 }) {
-  const box = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    // This component loads lazily, so it may mount after the history has already scrolled to the
-    // latest result.
-    box.current?.closest('article:last-child')?.scrollIntoView({ block: 'end' });
-  }, []);
   const waits = outcome.kind === 'result' ? outcome.response.waits : undefined;
   if (!waits && !DML_PATTERN.test(text)) return null;
   return (
-    <div ref={box} className={styles['forwarding']}>
+    <div className={styles['forwarding']}>
       {waits ? (
         <ReplicaWaitList waits={waits} text={text} />
       ) : (

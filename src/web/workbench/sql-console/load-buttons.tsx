@@ -2,9 +2,7 @@ import { Ellipsis } from 'lucide-react';
 import { currentWorkload } from '../../../app/run/workload.ts';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
-import { LazyPopupTrigger, lazyPopup } from '../../kit/lazy-popup.tsx';
-
-const LoadOptionsMenu = lazyPopup(async () => (await import('./load-menu.tsx')).LoadOptionsMenu);
+import { LoadOptionsMenu } from './load-menu.tsx';
 
 /** Sends a single write without the user having to type SQL. */
 export function SingleWriteButton() {
@@ -43,8 +41,5 @@ export function SteadyLoadToggle() {
 
 /** Opens the menu of less common load and session options. */
 export const LoadOptionsButton = () => (
-  <LazyPopupTrigger
-    popup={LoadOptionsMenu}
-    trigger={<IconButton label="Load and session options" icon={Ellipsis} aria-haspopup="menu" />}
-  />
+  <LoadOptionsMenu trigger={<IconButton label="Load and session options" icon={Ellipsis} />} />
 );

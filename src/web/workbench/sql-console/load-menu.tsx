@@ -4,9 +4,9 @@ import type { ReactElement } from 'react';
 import { currentWorkload } from '../../../app/run/workload.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import { formatNumber } from '../../../text/format.ts';
-import { AutoOpenMenu } from '../../kit/auto-open-menu.tsx';
 import { useAppState, useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import styles from '../../kit/menu.module.css';
+import { Menu } from '../../kit/menu.tsx';
 import { useApplyAct } from '../hooks/use-run-action.ts';
 
 /** The workload rates offered in the menu, in transactions per second. */
@@ -23,7 +23,7 @@ export function LoadOptionsMenu({ trigger }: { readonly trigger: ReactElement })
   const { store } = usePage();
   const canOpen = useAppState(({ sessions }) => sessions.length < MAX_SESSIONS);
   return (
-    <AutoOpenMenu trigger={trigger} label="Load and session options" region="panel">
+    <Menu trigger={trigger} region="panel">
       <CommandItem id="read" />
       <CommandItem id="burst" />
       <DropdownMenu.Separator className={styles['separator']} />
@@ -39,7 +39,7 @@ export function LoadOptionsMenu({ trigger }: { readonly trigger: ReactElement })
           </DropdownMenu.Item>
         </>
       ) : null}
-    </AutoOpenMenu>
+    </Menu>
   );
 }
 

@@ -6,14 +6,10 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volume/topology.ts';
 import { formatCount, plural } from '../../../text/format.ts';
 import { useClusterView } from '../../kit/hooks/page.ts';
-import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { TermText } from '../../kit/term-text.tsx';
+import { RowLocation } from '../lineage/row-location.tsx';
 import { EntityLink } from '../lineage/step-list.tsx';
 import styles from './sql-console.module.css';
-
-const LazyRowLocation = lazyComponent(
-  async () => (await import('../lineage/row-location.tsx')).RowLocation,
-);
 
 export type SqlResultOutcome = Extract<SqlOutcome, { readonly kind: 'result' }>;
 
@@ -62,7 +58,7 @@ export function ResultSummary({ endpoint, result }: ResultSummaryProps) {
           </button>
         ) : null}
       </p>
-      {isOpen ? <LazyRowLocation pages={pages} /> : null}
+      {isOpen ? <RowLocation pages={pages} /> : null}
     </>
   );
 }

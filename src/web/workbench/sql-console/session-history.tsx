@@ -5,17 +5,11 @@ import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volume/topology.ts';
 import { useAppState, useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { useElementSize } from '../../kit/hooks/use-element-size.ts';
-import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { keepFocusInRegion } from '../../kit/regions.ts';
+import { ExplainRowLocation } from '../lineage/row-location.tsx';
+import { WriteForwardingDetails } from './forwarding.tsx';
 import { ResultSummary, type SqlResultOutcome } from './result-summary.tsx';
 import styles from './sql-console.module.css';
-
-const LazyExplainPath = lazyComponent(
-  async () => (await import('../lineage/row-location.tsx')).ExplainRowLocation,
-);
-const WriteForwardingDetails = lazyComponent(
-  async () => (await import('./forwarding.tsx')).WriteForwardingDetails,
-);
 
 const EXAMPLES: readonly (readonly [label: string, sql: string])[] = [
   ['Read one order', 'SELECT * FROM orders WHERE id = 1010'],
@@ -172,7 +166,7 @@ function QueryResponse({ endpoint, result }: QueryResponseProps) {
       {tables.map((table, index) =>
         showsPagePath(table) ? (
           // biome-ignore lint/suspicious/noArrayIndexKey: results are in statement order and are never reordered.
-          <LazyExplainPath key={index} rows={table.rows} />
+          <ExplainRowLocation key={index} rows={table.rows} />
         ) : (
           // biome-ignore lint/suspicious/noArrayIndexKey: results are in statement order and are never reordered.
           <Result key={index} table={table} isLast={index === tables.length - 1} />

@@ -10,7 +10,7 @@ import { closeSqlSession } from '../../../app/commands/acts.ts';
 import { sessionNumber } from '../../../app/store/sql-sessions.ts';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
-import { Tab, TabList } from '../../kit/tabs.tsx';
+import { TabList, tabPanelProps } from '../../kit/tabs.tsx';
 import { SessionHistory } from './session-history.tsx';
 import styles from './sql-console.module.css';
 import { SqlEditor } from './sql-editor.tsx';
@@ -21,16 +21,11 @@ export function SqlConsole() {
   const session = useAppState(({ sessions }) => sessions.find(({ id }) => id === active));
   const hasTabs = useAppState(({ sessions }) => sessions.length > 1);
   if (!session) return null;
-  const tabPanelProps = {
-    role: 'tabpanel',
-    id: `sessions-${active}-panel`,
-    'aria-labelledby': `sessions-${active}-tab`,
-  };
   return (
     <div className={styles['console']}>
       <h2 className="visually-hidden">Console</h2>
       {hasTabs ? <SessionTabs /> : null}
-      <div className={styles['session']} {...(hasTabs ? tabPanelProps : {})}>
+      <div className={styles['session']} {...(hasTabs && tabPanelProps('sessions', active))}>
         <SessionHistory session={session} />
         {session.importReport ? <ImportReportButton /> : null}
         <SqlEditor key={active} session={session} />
@@ -57,21 +52,17 @@ function SessionTabs() {
   const { player, store } = usePage();
   const sessions = useAppState((state) => state.sessions);
   const active = useAppState((state) => state.activeSession);
+  const prefix = sessions.length > 2 ? '' : 'Session ';
+  const tabs = sessions.map(({ id }) => ({ id, title: `${prefix}${sessionNumber(id)}` }));
   return (
     <div className={styles['head']}>
-      <TabList label="Sessions">
-        {sessions.map(({ id }) => (
-          <Tab
-            key={id}
-            id={String(id)}
-            group="sessions"
-            selected={id === active}
-            onSelect={() => store.getState().activateSession(id)}
-          >
-            {sessions.length > 2 ? sessionNumber(id) : `Session ${sessionNumber(id)}`}
-          </Tab>
-        ))}
-      </TabList>
+      <TabList
+        label="Sessions"
+        group="sessions"
+        tabs={tabs}
+        selected={active}
+        onSelect={store.getState().activateSession}
+      />
       <IconButton
         label="Close this session"
         icon={X}

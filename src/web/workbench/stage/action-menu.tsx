@@ -1,45 +1,22 @@
 import { DropdownMenu } from 'radix-ui';
-import { type CSSProperties, Fragment, useState } from 'react';
+import { type CSSProperties, useState } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
-import { useAppState, useClusterView, useCommand, usePage } from '../../kit/hooks/page.ts';
-import { useMediaQuery } from '../../kit/hooks/use-media.ts';
-import styles from '../../kit/menu.module.css';
-import { MenuPreview } from '../action-preview/menu-preview.tsx';
-import { previewableAct } from '../action-preview/previewable-act.ts';
-import { type PreviewPlacement, useActionPreview } from '../action-preview/use-action-preview.ts';
-import { INLINE_ACTION_COUNT, menuActionsFor } from '../actions/actions.ts';
-import type { MenuAction, MenuActionGroup } from '../actions/power-action.ts';
-import { useOpenPanel } from '../hooks/use-panel.ts';
-import { useRunMenuAction } from '../hooks/use-run-action.ts';
-import { entityDetails } from '../inspector/facts/entity-details.ts';
+import { usePage } from '../../kit/hooks/page.ts';
+import { ActionMenuContent } from './action-menu-content.tsx';
 
 /** The menu's maximum width, plus its margin. */
 const MENU_SPACE_PX = 328;
 
-/**
- * The action groups in each section of the menu. Faults and their repairs share a section, so that
- * a repair appears in the same place as its fault.
- */
-const MENU_SECTIONS: readonly (readonly MenuActionGroup[])[] = [
-  ['Workload'],
-  ['Fault', 'Heal'],
-  ['Change'],
-];
-
-/**
- * Returns the element to anchor the menu to: the focused menu button, or else the entity's button
- * over the diagram. If null, the menu is centered on the page.
- */
+/** Returns the entity's button over the diagram, if it has one. */
 const findAnchorElement = ({ id }: EntityRef): HTMLElement | null =>
-  document.querySelector<HTMLElement>('[data-opens-menu]:focus') ??
   document.querySelector<HTMLElement>(`[data-target="${CSS.escape(id)}"]`);
 
 /** Places the menu's invisible trigger over its anchor, or else in the middle of the window. */
-function triggerStyle(anchorBox: DOMRect | undefined, isBelow: boolean): CSSProperties {
+function triggerStyle(anchorBox: DOMRect | undefined): CSSProperties {
   const { left, right, top, width, height } =
     anchorBox ?? new DOMRect(innerWidth / 2, innerHeight / 2);
   // If neither side of the anchor has room, the menu starts at the window's edge and covers it.
-  const hasRoom = isBelow || Math.max(left, innerWidth - right) >= MENU_SPACE_PX;
+  const hasRoom = Math.max(left, innerWidth - right) >= MENU_SPACE_PX;
   return {
     position: 'fixed',
     insetInlineStart: hasRoom ? left : 8,
@@ -53,27 +30,12 @@ function triggerStyle(anchorBox: DOMRect | undefined, isBelow: boolean): CSSProp
 /** A menu of the actions available for an entity, positioned next to that entity. */
 export function ActionMenuPopup({ subject }: { readonly subject: EntityRef }) {
   const { store } = usePage();
-  const view = useClusterView();
-  const perform = useRunMenuAction();
-  // The preview footer needs hover. On touch devices, each item shows its description below its
-  // label instead. A short window shows the preview beside the menu, if it is wide enough for both.
-  const hasFooter = useMediaQuery('(hover: hover) and ((height >= 800px) or (width < 1000px))');
   const [anchor] = useState(() => {
     const element = findAnchorElement(subject);
     // On a page that scrolls, the anchor may be outside the window, and the menu would be too.
     element?.scrollIntoView({ block: 'nearest' });
     return element;
   });
-  if (!view) return null;
-  const isBelow = anchor?.hasAttribute('data-opens-menu') ?? false;
-  // When the menu opens from a menu button, omit the first actions, which are already shown next to
-  // that button.
-  const actions = menuActionsFor(view, subject).slice(isBelow ? INLINE_ACTION_COUNT : 0);
-  const previewPlacement = hasFooter ? 'menu' : 'beside';
-  const onChoose = (action: MenuAction): void => {
-    store.getState().select(subject);
-    perform(action);
-  };
   return (
     <DropdownMenu.Root
       open
@@ -83,128 +45,17 @@ export function ActionMenuPopup({ subject }: { readonly subject: EntityRef }) {
       }}
     >
       <DropdownMenu.Trigger asChild>
-        <span aria-hidden="true" style={triggerStyle(anchor?.getBoundingClientRect(), isBelow)} />
+        <span aria-hidden="true" style={triggerStyle(anchor?.getBoundingClientRect())} />
       </DropdownMenu.Trigger>
-      <DropdownMenu.Portal container={document.getElementById('stage')}>
-        <DropdownMenu.Content
-          className={styles['menu']}
-          side={isBelow ? 'bottom' : 'right'}
-          align={isBelow ? 'end' : 'start'}
-          sideOffset={isBelow ? 8 : 0}
-          collisionPadding={8}
-          // The menu scrolls in a short window, so it must be focusable.
-          tabIndex={0}
-          aria-label={`Actions for ${subject.id}`}
-          onCloseAutoFocus={(event) => {
-            event.preventDefault();
-            anchor?.focus();
-          }}
-        >
-          {MENU_SECTIONS.map((kinds) => {
-            const sectionActions = actions.filter(({ group }) => kinds.includes(group));
-            return sectionActions.length === 0 ? null : (
-              <Fragment key={kinds.join()}>
-                {sectionActions.map((action) => (
-                  <ActionMenuItem key={action.id} {...{ action, previewPlacement, onChoose }} />
-                ))}
-                <DropdownMenu.Separator className={styles['separator']} />
-              </Fragment>
-            );
-          })}
-          {actions
-            .filter(({ group }) => group === 'Inspect')
-            .map((action) => (
-              <ActionMenuItem key={action.id} {...{ action, previewPlacement, onChoose }} />
-            ))}
-          <InspectMenuItems subject={subject} />
-          {hasFooter ? (
-            <MenuPreview
-              defaultAction={actions.find((action) => previewableAct(action) !== null)}
-              actions={actions}
-            />
-          ) : null}
-        </DropdownMenu.Content>
-      </DropdownMenu.Portal>
-    </DropdownMenu.Root>
-  );
-}
-
-/** Menu items that inspect the entity, show its statechart, or copy a link to it. */
-function InspectMenuItems({ subject }: { readonly subject: EntityRef }) {
-  const { store } = usePage();
-  const view = useClusterView();
-  const copyLink = useCommand('copy-link');
-  const panel = useOpenPanel();
-  const isSelected = useAppState(
-    ({ selection }) => selection?.kind === subject.kind && selection.id === subject.id,
-  );
-  const { select, requestChart, openPanel } = store.getState();
-  const inspect = (show: (subject: EntityRef) => void): void => {
-    show(subject);
-    openPanel('inspect');
-  };
-  return (
-    <>
-      {isSelected && panel === 'inspect' ? null : (
-        <DropdownMenu.Item className={styles['item']} onSelect={() => inspect(select)}>
-          Show in the Inspect panel
-        </DropdownMenu.Item>
-      )}
-      {view && entityDetails(view, subject)?.statePath ? (
-        <DropdownMenu.Item className={styles['item']} onSelect={() => inspect(requestChart)}>
-          Show statechart
-        </DropdownMenu.Item>
-      ) : null}
-      <DropdownMenu.Item
-        className={styles['item']}
-        onSelect={() => {
-          // Select the entity first so that the link includes it.
-          select(subject);
-          void copyLink.run();
+      <ActionMenuContent
+        subject={subject}
+        side="right"
+        align="start"
+        onCloseAutoFocus={(event) => {
+          event.preventDefault();
+          anchor?.focus();
         }}
-      >
-        {copyLink.title()}
-        <span className={styles['keys']} translate="no" aria-hidden="true">
-          {copyLink.keys[0]}
-        </span>
-      </DropdownMenu.Item>
-    </>
-  );
-}
-
-interface ActionMenuItemProps {
-  readonly action: MenuAction;
-  /** Where to show the preview of the action's effect. */
-  readonly previewPlacement: PreviewPlacement;
-  onChoose(action: MenuAction): void;
-}
-
-/** One action in the menu. A disabled action stays focusable and shows why it is disabled. */
-function ActionMenuItem({ action, previewPlacement, onChoose }: ActionMenuItemProps) {
-  const { label, keys, disabledReason, description } = action;
-  const previewHandlers = useActionPreview(previewableAct(action), previewPlacement);
-  return (
-    <DropdownMenu.Item
-      className={styles['item']}
-      aria-disabled={disabledReason !== undefined}
-      {...previewHandlers}
-      onSelect={(event) => {
-        if (disabledReason) event.preventDefault();
-        else onChoose(action);
-      }}
-    >
-      <span>
-        {label}
-        {disabledReason ? <small>{disabledReason}</small> : null}
-        {description && !disabledReason ? (
-          <small className={styles['description']}>{description}</small>
-        ) : null}
-      </span>
-      {keys ? (
-        <span className={styles['keys']} translate="no" aria-hidden="true">
-          {keys}
-        </span>
-      ) : null}
-    </DropdownMenu.Item>
+      />
+    </DropdownMenu.Root>
   );
 }

@@ -9,20 +9,14 @@ import { memo } from 'react';
 import { isClusterDiagramVisible } from '../../../app/store/ui-state.ts';
 import type { ViewTab } from '../../../app/store/views.ts';
 import { useAppState } from '../../kit/hooks/page.ts';
-import { lazyComponent } from '../../kit/lazy-component.tsx';
+import { tabPanelProps } from '../../kit/tabs.tsx';
 import { useValueAfterPaint } from '../hooks/use-value-after-paint.ts';
+import { ViewContent } from '../views/view.tsx';
 import { ActionMenu } from './action-menu-loader.tsx';
 import { ClusterDiagram } from './cluster-view.tsx';
+import { FollowedTransactionBar } from './followed-transaction-bar.tsx';
+import { Legend } from './legend.tsx';
 import styles from './stage.module.css';
-
-const ViewContent = lazyComponent(
-  async () => (await import('../views/view.tsx')).ViewContent,
-  () => <div className={styles['view']} aria-busy />,
-);
-const FollowedTransactionBar = lazyComponent(
-  async () => (await import('./followed-transaction-bar.tsx')).FollowedTransactionBar,
-);
-const Legend = lazyComponent(async () => (await import('./legend.tsx')).Legend);
 
 /**
  * Renders the selected view, along with the followed transaction bar, the legend and the action
@@ -36,9 +30,7 @@ export function ClusterStage() {
   return (
     <div
       className={styles['stage']}
-      role="tabpanel"
-      id={`views-${tab}-panel`}
-      aria-labelledby={`views-${tab}-tab`}
+      {...tabPanelProps('views', tab)}
       aria-busy={tab !== selectedTab}
     >
       <CurrentView tab={tab} />

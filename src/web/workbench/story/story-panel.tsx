@@ -10,15 +10,11 @@ import { RotateCcw } from 'lucide-react';
 import { STORY_LOAD_ERROR } from '../../../app/story/story-loader.ts';
 import { Button } from '../../kit/button.tsx';
 import { useAppState } from '../../kit/hooks/page.ts';
-import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { QuestionList } from './question-list.tsx';
 import { StepPanel } from './step-panel.tsx';
+import { StoryListPage } from './story-list-page.tsx';
 import styles from './story-panel.module.css';
 import { useCurrentStoryStep, useStoryController } from './use-story.ts';
-
-const StoryListPage = lazyComponent(
-  async () => (await import('./story-list-page.tsx')).StoryListPage,
-);
 
 /**
  * Shows the current story step if one is open, and otherwise the question list or another list

@@ -1,8 +1,8 @@
 /**
  * The views of a run other than the cluster diagram: log, fleet, spacetime, metrics, compare and
  * lab. Each has its own folder and loads on demand. Every view has a picture and an equivalent
- * data table, which `view-table.tsx` renders. The `frame` folder holds the parts that the views
- * share, such as the canvas and the side panel.
+ * data table. The `frame` folder holds the parts that the views share, such as the canvas and the
+ * side panel.
  */
 import { type ComponentType, useEffect } from 'react';
 import { whenIdle } from '../../../app/browser/browser.ts';
@@ -10,18 +10,27 @@ import type { ViewTab } from '../../../app/store/views.ts';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { RegionErrorBoundary } from '../../kit/region-boundary.tsx';
+import { ClusterTable } from './cluster-table.tsx';
 import { ViewPlaceholder } from './frame/view-placeholder.tsx';
 import styles from './view.module.css';
 
-const lazyView = (load: () => Promise<ComponentType>) => lazyComponent(load, ViewPlaceholder);
+interface ViewModule {
+  readonly components: { readonly Picture: ComponentType; readonly Table: ComponentType };
+}
+
+const lazyView = (load: () => Promise<ViewModule>) =>
+  lazyComponent<{ readonly asTable: boolean }>(async () => {
+    const { Picture, Table } = (await load()).components;
+    return ({ asTable }) => (asTable ? <Table /> : <Picture />);
+  }, ViewPlaceholder);
 
 const LAZY_VIEWS = {
-  log: lazyView(async () => (await import('./log/log-view.tsx')).LogView),
-  spacetime: lazyView(async () => (await import('./spacetime/spacetime-view.tsx')).SpacetimeView),
-  fleet: lazyView(async () => (await import('./fleet/fleet-view.tsx')).FleetView),
-  metrics: lazyView(async () => (await import('./metrics/metrics-view.tsx')).MetricsView),
-  compare: lazyView(async () => (await import('./compare/compare-view.tsx')).CompareView),
-  lab: lazyView(async () => (await import('./lab/lab-view.tsx')).LabView),
+  log: lazyView(() => import('./log/log-view.tsx')),
+  spacetime: lazyView(() => import('./spacetime/spacetime-view.tsx')),
+  fleet: lazyView(() => import('./fleet/fleet-view.tsx')),
+  metrics: lazyView(() => import('./metrics/metrics-view.tsx')),
+  compare: lazyView(() => import('./compare/compare-view.tsx')),
+  lab: lazyView(() => import('./lab/lab-view.tsx')),
 } as const;
 
 /**
@@ -52,11 +61,6 @@ export function preloadViewsWhenIdle(): () => void {
   };
 }
 
-const ViewTable = lazyComponent<{ readonly tab: ViewTab }>(
-  async () => (await import('./view-table.tsx')).ViewTable,
-  ViewPlaceholder,
-);
-
 /**
  * Renders a view as a picture or a table, inside an error boundary so that a failure does not
  * affect the rest of the page.
@@ -67,11 +71,12 @@ export function ViewContent({ tab }: { readonly tab: ViewTab }) {
   // A link can open this view directly, without ever mounting the cluster diagram that normally
   // signals readiness.
   useEffect(() => api.setReady(), [api]);
-  const Picture = tab === 'cluster' ? ViewPlaceholder : LAZY_VIEWS[tab];
+  // The stage renders the cluster's picture itself.
+  const View = tab === 'cluster' ? ClusterTable : LAZY_VIEWS[tab];
   return (
     <div className={styles['view']} key={`${tab} ${asTable}`}>
       <RegionErrorBoundary name="View">
-        {asTable ? <ViewTable tab={tab} /> : <Picture />}
+        <View asTable={asTable} />
       </RegionErrorBoundary>
     </div>
   );

@@ -8,6 +8,7 @@ import { START_POSITION } from '../../../../sim/engine/time.ts';
 import { isUp } from '../../../../status/components/nodes.ts';
 import type { PageServices } from '../../../kit/hooks/page.ts';
 import { focusWhenMounted } from '../../../kit/regions.ts';
+import { saveStandalonePage } from '../../export/save-page.ts';
 import { downloadRunFile, promptOpenFile } from '../../header/scenario-files.ts';
 import { downloadApp } from '../../offline/download-app.ts';
 import type { PaletteEntry } from './palette-entries.ts';
@@ -80,7 +81,7 @@ export const pageCommandEntries = (
     name: 'Save as a web page',
     category: 'share',
     keywords: ['html', 'offline', 'web page'],
-    onSelect: () => void saveWebPage(page),
+    onSelect: () => void saveStandalonePage(page),
   },
   {
     id: 'page embed',
@@ -113,22 +114,6 @@ const downloadAppEntry = ({ store }: Pick<PageServices, 'store'>): PaletteEntry 
   keywords: ['offline', 'save data', 'data saver', 'cache', 'install'],
   onSelect: () => void downloadApp(store),
 });
-
-/** Saves the run as a standalone web page. The export loads lazily, so the palette opens faster. */
-async function saveWebPage(
-  page: Pick<PageServices, 'playing' | 'player' | 'store'>,
-): Promise<void> {
-  try {
-    const { saveStandalonePage } = await import('../../export/save-page.ts');
-    await saveStandalonePage(page);
-  } catch {
-    page.store
-      .getState()
-      .toast('The web page export could not be loaded. Reload the page and try again.', {
-        tone: 'problem',
-      });
-  }
-}
 
 const sqlEntries = (page: Pick<PageServices, 'store'>): readonly PaletteEntry[] => [
   {

@@ -1,27 +1,18 @@
-import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import { useEffect, useEffectEvent } from 'react';
 import { useAppState } from '../../../kit/hooks/page.ts';
+import { fitsInQrCode, QrCode } from '../../../kit/qr-code.tsx';
 import { isShortcut } from '../../../shell/keyboard-shortcuts.ts';
 import styles from './share.module.css';
 
 export function LinkQrCode({ link }: { readonly link: string }) {
-  const container = useRef<HTMLDivElement>(null);
-  const [isTooLong, setTooLong] = useState(false);
-  useEffect(() => {
-    let isCurrent = true;
-    void import('../../../landing/qr-code.ts').then(({ createQrCodeSvg }) => {
-      if (!isCurrent) return;
-      const code = createQrCodeSvg(link);
-      setTooLong(code === null);
-      container.current?.replaceChildren(...(code ? [code] : []));
-    });
-    return () => {
-      isCurrent = false;
-    };
-  }, [link]);
   return (
     <>
-      <div ref={container} className={styles['qr']} role="img" aria-label="QR code of the link" />
-      {isTooLong ? <p className={styles['note']}>This link is too long for a QR code.</p> : null}
+      <div className={styles['qr']} role="img" aria-label="QR code of the link">
+        <QrCode text={link} />
+      </div>
+      {fitsInQrCode(link) ? null : (
+        <p className={styles['note']}>This link is too long for a QR code.</p>
+      )}
     </>
   );
 }

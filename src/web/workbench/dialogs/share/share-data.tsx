@@ -11,6 +11,7 @@ import { downloadBlob, downloadText, exportFileName } from '../../export/downloa
 import { buildEventsTable } from '../../export/events-table.ts';
 import { exportSequenceDiagram } from '../../export/sequence-export.ts';
 import { type ExportedTable, toCsv, toJson } from '../../export/table-formats.ts';
+import { buildTraceFile } from '../../export/trace-file.ts';
 import { downloadRunFile } from '../../header/scenario-files.ts';
 import styles from './share.module.css';
 
@@ -178,8 +179,7 @@ function SequenceDiagramExport() {
 /** Exports each node's events and messages for third-party trace viewers. */
 function TraceExport() {
   const { player, links, store } = usePage();
-  const save = async (tool: TraceViewerId): Promise<void> => {
-    const { buildTraceFile } = await import('../../export/trace-file.ts');
+  const save = (tool: TraceViewerId): void => {
     const file = buildTraceFile(player, links.currentLink(), tool);
     const { scenario, seed } = player.run();
     if (file !== null)
@@ -194,12 +194,8 @@ function TraceExport() {
       title="Trace"
       description="Each node’s events and messages, to open in Perfetto (ui.perfetto.dev) or ShiViz (bestchai.bitbucket.io/shiviz)."
     >
-      <ExportButton
-        name="Trace for Perfetto"
-        label="Perfetto"
-        onClick={() => void save('perfetto')}
-      />
-      <ExportButton name="Log for ShiViz" label="ShiViz" onClick={() => void save('shiviz')} />
+      <ExportButton name="Trace for Perfetto" label="Perfetto" onClick={() => save('perfetto')} />
+      <ExportButton name="Log for ShiViz" label="ShiViz" onClick={() => save('shiviz')} />
     </ExportRow>
   );
 }

@@ -10,6 +10,7 @@ import { formatCount, formatList } from '../../../../text/format.ts';
 import { Button } from '../../../kit/button.tsx';
 import { type PageServices, useAppState, usePage } from '../../../kit/hooks/page.ts';
 import { useTheme } from '../../../kit/hooks/use-theme.ts';
+import { exportAllViews } from '../../export/all-views.ts';
 import { downloadBlob, downloadText, exportFileName } from '../../export/download.ts';
 import { currentExportCaption } from '../../export/export-caption.ts';
 import { captureCurrentPicture, type ExportedPicture } from '../../export/picture.ts';
@@ -150,7 +151,6 @@ function AllViewsExport({
     if (isBusy) return;
     const { toast } = page.store.getState();
     try {
-      const { exportAllViews } = await import('../../export/all-views.ts');
       const archive = await exportAllViews(page, options, {
         extension,
         encode: async (picture) => new Uint8Array(await (await encode(picture)).arrayBuffer()),

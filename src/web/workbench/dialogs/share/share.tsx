@@ -13,7 +13,7 @@ import { IconButton } from '../../../kit/button.tsx';
 import { DialogClose, DialogFrame, DialogTitle } from '../../../kit/dialog.tsx';
 import { usePage } from '../../../kit/hooks/page.ts';
 import { lazyComponent } from '../../../kit/lazy-component.tsx';
-import { Tab, TabList } from '../../../kit/tabs.tsx';
+import { TabList, tabPanelProps } from '../../../kit/tabs.tsx';
 import styles from './share.module.css';
 import { ShareDataTab } from './share-data.tsx';
 import { ShareEmbedTab } from './share-embed.tsx';
@@ -21,13 +21,23 @@ import { ShareLinkTab, type ShareLinkTabProps } from './share-link.tsx';
 import { ShareWebPageTab } from './share-page.tsx';
 import { SharePictureTab } from './share-picture.tsx';
 
-const TABS: readonly (readonly [ShareTab, string, ComponentType<ShareLinkTabProps>])[] = [
-  ['link', 'Link', ShareLinkTab],
-  ['image', 'Picture', SharePictureTab],
-  ['data', 'Data', ShareDataTab],
-  ['video', 'Video', lazyComponent(async () => (await import('./share-video.tsx')).ShareVideoTab)],
-  ['embed', 'Embed', ShareEmbedTab],
-  ['page', 'Web page', ShareWebPageTab],
+interface FormatTab {
+  readonly id: ShareTab;
+  readonly title: string;
+  readonly Panel: ComponentType<ShareLinkTabProps>;
+}
+
+const TABS: readonly FormatTab[] = [
+  { id: 'link', title: 'Link', Panel: ShareLinkTab },
+  { id: 'image', title: 'Picture', Panel: SharePictureTab },
+  { id: 'data', title: 'Data', Panel: ShareDataTab },
+  {
+    id: 'video',
+    title: 'Video',
+    Panel: lazyComponent(async () => (await import('./share-video.tsx')).ShareVideoTab),
+  },
+  { id: 'embed', title: 'Embed', Panel: ShareEmbedTab },
+  { id: 'page', title: 'Web page', Panel: ShareWebPageTab },
 ];
 
 /** Shares the run as a link, an image, data, a video, an embed or a standalone web page. */
@@ -62,21 +72,12 @@ export function ShareDialog() {
         </DialogClose>
       </div>
       {isExpanded ? (
-        <TabList label="What to share">
-          {TABS.map(([id, label]) => (
-            <Tab key={id} id={id} group="share" selected={tab === id} onSelect={() => select(id)}>
-              {label}
-            </Tab>
-          ))}
-        </TabList>
+        <TabList label="What to share" group="share" tabs={TABS} selected={tab} onSelect={select} />
       ) : null}
-      {TABS.filter(([id]) => visited.has(id)).map(([id, , Panel]) => (
+      {TABS.filter(({ id }) => visited.has(id)).map(({ id, Panel }) => (
         // Keep visited tabs mounted so that they retain their settings.
         <Activity key={id} mode={tab === id ? 'visible' : 'hidden'}>
-          <div
-            id={`share-${id}-panel`}
-            {...(isExpanded && { role: 'tabpanel', 'aria-labelledby': `share-${id}-tab` })}
-          >
+          <div {...(isExpanded && tabPanelProps('share', id))}>
             <Panel isExpanded={isExpanded} onExpand={expand} />
           </div>
         </Activity>

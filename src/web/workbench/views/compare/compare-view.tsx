@@ -18,13 +18,14 @@ import { ViewCanvas } from '../frame/view-canvas.tsx';
 import { HistoryLoader } from '../frame/view-history.tsx';
 import { ViewPlaceholder } from '../frame/view-placeholder.tsx';
 import { ComparePanel } from './compare-panel.tsx';
+import { CompareTable } from './compare-table.tsx';
 import { selectedTxnId, useComparedMoment } from './compared-moment.ts';
 import { barAtCursor, moveBarCursor } from './keyboard-navigation.ts';
 import { COMMIT_HISTORY, useComparedRuns, useHasMysqlStarted } from './use-compared-runs.ts';
 
 const KEYBOARD_HINT = 'Arrow keys move between hops; Page Up and Page Down change the transaction.';
 
-export function CompareView() {
+function CompareView() {
   if (!useHasMysqlStarted()) return <ViewPlaceholder />;
   return (
     <HistoryLoader history={COMMIT_HISTORY}>
@@ -32,6 +33,8 @@ export function CompareView() {
     </HistoryLoader>
   );
 }
+
+export const components = { Picture: CompareView, Table: CompareTable };
 
 /** Shows what one transaction waited for on Aurora and on mirrored MySQL. */
 function CommitWaterfalls() {

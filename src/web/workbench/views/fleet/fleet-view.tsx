@@ -30,6 +30,7 @@ import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts'
 import { useRegisterZoomTarget } from '../../hooks/use-zoom-target.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
 import { FleetPanel } from './fleet-panel.tsx';
+import { FleetTable } from './fleet-table.tsx';
 import { moveFleetCursor } from './keyboard-navigation.ts';
 import { describeLossTarget, hostLossTarget, searchFleet } from './loss-targets.ts';
 import { useFleet } from './use-fleet.ts';
@@ -46,7 +47,7 @@ const describeCursor = (fleet: StorageFleet, { group, slotIndex }: FleetCursor):
  * Draws the volume as a hex grid of protection groups or as a matrix of nodes and groups, and
  * previews the effect of losing nodes.
  */
-export function FleetView() {
+function FleetView() {
   const { store } = usePage();
   const options = useAppState((state) => state.fleet);
   const isLiveOnly = useRunSummary(
@@ -127,6 +128,8 @@ export function FleetView() {
     </ViewCanvas>
   );
 }
+
+export const components = { Picture: FleetView, Table: FleetTable };
 
 const NO_HOSTS: ReadonlySet<string> = new Set();
 

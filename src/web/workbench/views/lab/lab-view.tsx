@@ -10,7 +10,7 @@ import { parseExperimentQuery } from '../../../../analysis/experiments/experimen
 import { validateExperimentQuery } from '../../../../analysis/experiments/validate-query.ts';
 import { switchExperiment } from '../../../../app/experiments/switch-experiment.ts';
 import { useAppState, usePage } from '../../../kit/hooks/page.ts';
-import { Tab, TabList } from '../../../kit/tabs.tsx';
+import { TabList, tabPanelProps } from '../../../kit/tabs.tsx';
 import { ViewPanel } from '../frame/panel.tsx';
 import { BrokenRuleChart } from './broken-rule/broken-rule-chart.tsx';
 import { BrokenRuleTable } from './broken-rule/broken-rule-table.tsx';
@@ -52,11 +52,10 @@ const EXPERIMENT_TABS: readonly [ExperimentTab, ...ExperimentTab[]] = [
   })),
 ];
 
-/** Shows the selected experiment as a chart. */
-export const LabView = () => <SelectedExperiment as="picture" />;
-
-/** Shows the selected experiment as a table. */
-export const LabTable = () => <SelectedExperiment as="table" />;
+export const components = {
+  Picture: () => <SelectedExperiment as="picture" />,
+  Table: () => <SelectedExperiment as="table" />,
+};
 
 function SelectedExperiment({ as }: { readonly as: 'picture' | 'table' }) {
   const { store } = usePage();
@@ -68,24 +67,21 @@ function SelectedExperiment({ as }: { readonly as: 'picture' | 'table' }) {
     <>
       <ViewPanel>
         <div className={styles['tabs']}>
-          <TabList label="Experiments" orientation="vertical">
-            {EXPERIMENT_TABS.map(({ id, title }) => (
-              <Tab
-                key={id}
-                id={id}
-                group="question"
-                selected={id === experiment.id}
-                onSelect={() => switchExperiment(store, id)}
-              >
-                {title}
-              </Tab>
-            ))}
-          </TabList>
+          <TabList
+            label="Experiments"
+            group="question"
+            orientation="vertical"
+            tabs={EXPERIMENT_TABS}
+            selected={experiment.id}
+            onSelect={(id) => switchExperiment(store, id)}
+          />
         </div>
       </ViewPanel>
       <div
+        {...tabPanelProps('question', experiment.id)}
         role="tabpanel"
-        id={`question-${experiment.id}-panel`}
+        // The tabs are in the side panel, which may be closed.
+        aria-labelledby={undefined}
         aria-label={experiment.title}
         className={styles['panel']}
         key={experiment.id}

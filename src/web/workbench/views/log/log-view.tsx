@@ -20,6 +20,7 @@ import { useRegisterZoomTarget } from '../../hooks/use-zoom-target.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
 import { HistoryLoader } from '../frame/view-history.tsx';
 import { LogViewPanel } from './log-panel.tsx';
+import { LogTable } from './log-table.tsx';
 import { LOG_HISTORY, useLogHistory } from './use-log-history.ts';
 
 const ZOOM_FACTOR = 1.25;
@@ -31,11 +32,13 @@ type LogCursor = NonNullable<LogDisplayOptions['cursor']>;
 const recordLsnOf = (selection: EntityRef | null): number | null =>
   selection?.kind === 'record' ? Number(selection.id) : null;
 
-export const LogView = () => (
+const LogView = () => (
   <HistoryLoader history={LOG_HISTORY}>
     <LogGrid />
   </HistoryLoader>
 );
+
+export const components = { Picture: LogView, Table: LogTable };
 
 /**
  * Draws the redo records that each segment holds. Follows the newest record until the user scrolls

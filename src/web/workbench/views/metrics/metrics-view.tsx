@@ -28,17 +28,20 @@ import { ViewCanvas } from '../frame/view-canvas.tsx';
 import { HistoryLoader } from '../frame/view-history.tsx';
 import { CostSummary } from './cost-summary.tsx';
 import { MetricsPanel } from './metrics-panel.tsx';
+import { MetricsTable } from './metrics-table.tsx';
 import { useCostEstimate } from './use-cost-estimate.ts';
 import { METRICS_HISTORY, useMetrics } from './use-metrics.ts';
 import { useSeedRuns } from './use-seed-runs.ts';
 
 const KEYBOARD_HINT = 'Arrow keys move between points; Enter jumps to that time.';
 
-export const MetricsView = () => (
+const MetricsView = () => (
   <HistoryLoader history={METRICS_HISTORY}>
     <MetricsCharts />
   </HistoryLoader>
 );
+
+export const components = { Picture: MetricsView, Table: MetricsTable };
 
 /** Draws the charts on a shared time axis, with one chart expanded. */
 function MetricsCharts() {

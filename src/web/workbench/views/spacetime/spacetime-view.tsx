@@ -33,6 +33,7 @@ import { ViewCanvas } from '../frame/view-canvas.tsx';
 import { HistoryLoader } from '../frame/view-history.tsx';
 import { findCursorStop, moveLaneCursor } from './keyboard-navigation.ts';
 import { SpacetimePanel } from './spacetime-panel.tsx';
+import { SpacetimeTable } from './spacetime-table.tsx';
 import { type SpacetimeReadout, useFindMessagePattern } from './use-find-pattern.ts';
 import { MESSAGE_HISTORY, useMessageHistory } from './use-message-history.ts';
 
@@ -47,11 +48,13 @@ const SCROLL_WIDTHS_BY_KEY: Readonly<Record<string, number>> = {
   End: Number.POSITIVE_INFINITY,
 };
 
-export const SpacetimeView = () => (
+const SpacetimeView = () => (
   <HistoryLoader history={MESSAGE_HISTORY}>
     <MessageDiagram />
   </HistoryLoader>
 );
+
+export const components = { Picture: SpacetimeView, Table: SpacetimeTable };
 
 /** Draws the run as a space-time diagram. Follows the current time until the user scrolls back. */
 function MessageDiagram() {

@@ -1,0 +1,24 @@
+import { Popover } from 'radix-ui';
+import { type ReactElement, useState } from 'react';
+import { ScenarioList } from './scenario-list.tsx';
+import styles from './scenarios.module.css';
+
+/** Shows the scenario list in a popover below the header's scenario button. */
+export function ScenarioPopover({ trigger }: { readonly trigger: ReactElement }) {
+  const [open, setOpen] = useState(false);
+  return (
+    <Popover.Root open={open} onOpenChange={setOpen}>
+      <Popover.Trigger asChild>{trigger}</Popover.Trigger>
+      <Popover.Portal container={document.getElementById('header')}>
+        <Popover.Content
+          className={styles['scenarios']}
+          align="start"
+          collisionPadding={8}
+          aria-label="Scenarios"
+        >
+          <ScenarioList close={() => setOpen(false)} />
+        </Popover.Content>
+      </Popover.Portal>
+    </Popover.Root>
+  );
+}

@@ -1,0 +1,164 @@
+import { DropdownMenu } from 'radix-ui';
+import { Fragment } from 'react';
+import type { EntityRef } from '../../../app/store/app-store.ts';
+import { useAppState, useClusterView, useCommand, usePage } from '../../kit/hooks/page.ts';
+import { useMediaQuery } from '../../kit/hooks/use-media.ts';
+import styles from '../../kit/menu.module.css';
+import { MenuPreview } from '../action-preview/menu-preview.tsx';
+import { previewableAct } from '../action-preview/previewable-act.ts';
+import { type PreviewPlacement, useActionPreview } from '../action-preview/use-action-preview.ts';
+import { menuActionsFor } from '../actions/actions.ts';
+import type { MenuAction, MenuActionGroup } from '../actions/power-action.ts';
+import { useOpenPanel } from '../hooks/use-panel.ts';
+import { useRunMenuAction } from '../hooks/use-run-action.ts';
+import { entityDetails } from '../inspector/facts/entity-details.ts';
+
+/**
+ * The action groups in each section of the menu. Faults and their repairs share a section, so that
+ * a repair appears in the same place as its fault.
+ */
+const MENU_SECTIONS: readonly (readonly MenuActionGroup[])[] = [
+  ['Workload'],
+  ['Fault', 'Heal'],
+  ['Change'],
+];
+
+interface ActionMenuContentProps extends DropdownMenu.DropdownMenuContentProps {
+  readonly subject: EntityRef;
+  /** The number of leading actions to omit, because they already have buttons beside the menu. */
+  readonly skipCount?: number;
+}
+
+/** The content of an open action menu. It must be inside a `DropdownMenu.Root`. */
+export function ActionMenuContent({ subject, skipCount = 0, ...rest }: ActionMenuContentProps) {
+  const { store } = usePage();
+  const view = useClusterView();
+  const perform = useRunMenuAction();
+  // The preview footer needs hover. On touch devices, each item shows its description below its
+  // label instead. A short window shows the preview beside the menu, if it is wide enough for both.
+  const hasFooter = useMediaQuery('(hover: hover) and ((height >= 800px) or (width < 1000px))');
+  if (!view) return null;
+  const actions = menuActionsFor(view, subject).slice(skipCount);
+  const previewPlacement = hasFooter ? 'menu' : 'beside';
+  const onChoose = (action: MenuAction): void => {
+    store.getState().select(subject);
+    perform(action);
+  };
+  return (
+    <DropdownMenu.Portal container={document.getElementById('stage')}>
+      <DropdownMenu.Content
+        {...rest}
+        className={styles['menu']}
+        collisionPadding={8}
+        // The menu scrolls in a short window, so it must be focusable.
+        tabIndex={0}
+        aria-label={`Actions for ${subject.id}`}
+        aria-labelledby={undefined}
+      >
+        {MENU_SECTIONS.map((kinds) => {
+          const sectionActions = actions.filter(({ group }) => kinds.includes(group));
+          return sectionActions.length === 0 ? null : (
+            <Fragment key={kinds.join()}>
+              {sectionActions.map((action) => (
+                <ActionMenuItem key={action.id} {...{ action, previewPlacement, onChoose }} />
+              ))}
+              <DropdownMenu.Separator className={styles['separator']} />
+            </Fragment>
+          );
+        })}
+        {actions
+          .filter(({ group }) => group === 'Inspect')
+          .map((action) => (
+            <ActionMenuItem key={action.id} {...{ action, previewPlacement, onChoose }} />
+          ))}
+        <InspectMenuItems subject={subject} />
+        {hasFooter ? (
+          <MenuPreview
+            defaultAction={actions.find((action) => previewableAct(action) !== null)}
+            actions={actions}
+          />
+        ) : null}
+      </DropdownMenu.Content>
+    </DropdownMenu.Portal>
+  );
+}
+
+/** Menu items that inspect the entity, show its statechart, or copy a link to it. */
+function InspectMenuItems({ subject }: { readonly subject: EntityRef }) {
+  const { store } = usePage();
+  const view = useClusterView();
+  const copyLink = useCommand('copy-link');
+  const panel = useOpenPanel();
+  const isSelected = useAppState(
+    ({ selection }) => selection?.kind === subject.kind && selection.id === subject.id,
+  );
+  const { select, requestChart, openPanel } = store.getState();
+  const inspect = (show: (subject: EntityRef) => void): void => {
+    show(subject);
+    openPanel('inspect');
+  };
+  return (
+    <>
+      {isSelected && panel === 'inspect' ? null : (
+        <DropdownMenu.Item className={styles['item']} onSelect={() => inspect(select)}>
+          Show in the Inspect panel
+        </DropdownMenu.Item>
+      )}
+      {view && entityDetails(view, subject)?.statePath ? (
+        <DropdownMenu.Item className={styles['item']} onSelect={() => inspect(requestChart)}>
+          Show statechart
+        </DropdownMenu.Item>
+      ) : null}
+      <DropdownMenu.Item
+        className={styles['item']}
+        onSelect={() => {
+          // Select the entity first so that the link includes it.
+          select(subject);
+          void copyLink.run();
+        }}
+      >
+        {copyLink.title()}
+        <span className={styles['keys']} translate="no" aria-hidden="true">
+          {copyLink.keys[0]}
+        </span>
+      </DropdownMenu.Item>
+    </>
+  );
+}
+
+interface ActionMenuItemProps {
+  readonly action: MenuAction;
+  /** Where to show the preview of the action's effect. */
+  readonly previewPlacement: PreviewPlacement;
+  onChoose(action: MenuAction): void;
+}
+
+/** One action in the menu. A disabled action stays focusable and shows why it is disabled. */
+function ActionMenuItem({ action, previewPlacement, onChoose }: ActionMenuItemProps) {
+  const { label, keys, disabledReason, description } = action;
+  const previewHandlers = useActionPreview(previewableAct(action), previewPlacement);
+  return (
+    <DropdownMenu.Item
+      className={styles['item']}
+      aria-disabled={disabledReason !== undefined}
+      {...previewHandlers}
+      onSelect={(event) => {
+        if (disabledReason) event.preventDefault();
+        else onChoose(action);
+      }}
+    >
+      <span>
+        {label}
+        {disabledReason ? <small>{disabledReason}</small> : null}
+        {description && !disabledReason ? (
+          <small className={styles['description']}>{description}</small>
+        ) : null}
+      </span>
+      {keys ? (
+        <span className={styles['keys']} translate="no" aria-hidden="true">
+          {keys}
+        </span>
+      ) : null}
+    </DropdownMenu.Item>
+  );
+}

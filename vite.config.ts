@@ -7,6 +7,7 @@ import { elementIifePlugin } from './scripts/build/element-iife.ts';
 import { ELEMENT_SCRIPT_FILE, SERVICE_WORKER_FILE } from './scripts/build/file-names.ts';
 import { linkPreviewPlugin } from './scripts/build/link-preview.ts';
 import { precacheManifestPlugin } from './scripts/build/precache-manifest.ts';
+import { preloadChunksPlugin } from './scripts/build/preload-chunks.ts';
 import { listSlowTests } from './scripts/build/slow-tests.ts';
 import { standalonePagePlugin } from './scripts/build/standalone-page.ts';
 import { staticPagesPlugin } from './scripts/build/static-pages.ts';
@@ -28,31 +29,25 @@ const devHtmlPlugin: Plugin = {
 };
 
 /**
- * The chunks that every visit loads, in load order, each with a pattern for its entry modules. A
- * chunk also includes all dependencies that no earlier chunk has, which avoids many small requests.
- * Code that loads on demand is split by the bundler.
+ * The chunks that routes are made of, each with a pattern for its entry modules. A chunk also takes
+ * all dependencies that no earlier chunk has, which avoids many small requests. The bundler splits
+ * the rest at each `import()`.
  */
-const STARTUP_CHUNKS: Readonly<Record<string, RegExp>> = {
-  // The first picture needs these two chunks. Splitting them lets two threads compile them.
+const ROUTE_CHUNKS: Readonly<Record<string, RegExp>> = {
+  // The small player's styles are here so that the page starts with one style sheet.
+  main: /src\/main\.ts$|(landing\/landing|host\/picture)\.module\.css$/,
   simulator: /src\/scenario\/open\.ts$/,
-  first: /src\/main\.ts$/,
-  // An embedded run needs these two chunks as well. The workbench can open without
-  // `links`.
-  acts: /src\/(scenario\/(acts\/acts|presets)|app\/(console\/console-api|store\/(views|navigation\/screen)))\.ts$/,
-  links: /src\/app\/url\/route\.ts$/,
-  // A separate chunk, because a question needs these modules and can load without the workbench.
-  volume:
-    /src\/(graphics\/scene\/fleet\/(hex-grid|shapes)|sim\/aurora\/settings\/volume-limits)\.ts$/,
-  // d3-scale and its dependencies. `panels` needs one of them, d3-array, and some questions need the
-  // scales without `panels`.
-  scales: /node_modules\/d3-scale\//,
-  workbench: /src\/web\/shell\/start\.ts$/,
-  mount: /src\/web\/shell\/mount\.tsx$/,
-  narration:
-    /src\/(app\/url\/router|sim\/aurora\/narration\/narrate|app\/selectors\/timeline-data-reader)\.ts$/,
-  panels: /src\/(web\/workbench\/workbench-screen\.tsx|graphics\/render\/camera\.ts)$/,
-  idle: /src\/web\/(shell\/idle-tasks|workbench\/views\/view)\.tsx$/,
+  player: /src\/web\/shell\/start-first-screen\.ts$/,
+  // Embeds need this chunk, but not `app`.
+  links:
+    /src\/(app\/(url\/route|console\/console-api)|web\/landing\/(terms\/term-popover|seek-progress-banner))\.ts$/,
+  app: /src\/web\/shell\/start\.ts$/,
+  shell:
+    /src\/web\/(shell\/mount|questions\/first-screen|workbench\/notices\/link-problem|screen\/[\w-]+)\.tsx?$/,
 };
+
+/** Every route needs these chunks. There are two so that two threads can compile them. */
+const COMMON_CHUNKS = ['simulator', 'player'];
 
 /**
  * The bundle's entry points and output names. Two scripts keep fixed, unhashed names. The service
@@ -76,7 +71,7 @@ const bundleOptions = {
         ? '[name].js'
         : 'assets/[name]-[hash].js',
     codeSplitting: {
-      groups: Object.entries(STARTUP_CHUNKS).map(([name, test]) => ({ name, test })),
+      groups: Object.entries(ROUTE_CHUNKS).map(([name, test]) => ({ name, test })),
     },
     // Mediabunny's license requires that recipients of the bundled code are told where to find its
     // source.
@@ -98,8 +93,9 @@ export default defineConfig(({ isSsrBuild }) => ({
     devHtmlPlugin,
     staticPagesPlugin,
     linkPreviewPlugin,
+    preloadChunksPlugin(COMMON_CHUNKS),
     themeScriptLastPlugin,
-    eagerCompilePlugin(['simulator', 'first']),
+    eagerCompilePlugin(COMMON_CHUNKS),
     standalonePagePlugin,
     elementIifePlugin,
     precacheManifestPlugin,

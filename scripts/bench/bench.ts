@@ -5,6 +5,7 @@
  * The benchmarks use only interfaces that releases keep stable (the npm package, the console API,
  * links and keys), so the same code measures both builds.
  */
+
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -21,12 +22,13 @@ import { ENGINE_BENCHMARKS } from './engine.ts';
 import { heapBenchmarks } from './heap.ts';
 import { LANDING_BENCHMARKS } from './landing.ts';
 import { LESSON_BENCHMARKS } from './lessons.ts';
+import { ROUTE_BENCHMARKS } from './page-loads.ts';
 import { formatHeader, formatRow } from './report.ts';
 import { VIEW_BENCHMARKS } from './views.ts';
 import { WORKBENCH_BENCHMARKS } from './workbench.ts';
 
 /** The revision that the ratio targets refer to. */
-const LAST_RELEASE = '82f3d7db';
+const LAST_RELEASE = '5d8c7bff';
 
 function parseCount(text: string): number {
   if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('Use a positive whole number.');
@@ -44,6 +46,7 @@ const program = new Command('npm run bench --')
 const options = program.opts();
 
 const pageBenchmarks = [
+  ...ROUTE_BENCHMARKS,
   BLANK_CANVAS_BENCHMARK,
   ...LANDING_BENCHMARKS,
   ...WORKBENCH_BENCHMARKS,

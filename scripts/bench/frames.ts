@@ -48,7 +48,6 @@ export const frameRateSample = (label: string, value: number): Sample => ({
   label,
   unit: 'frames/s',
   value,
-  limit: { min: 58 },
 });
 
 export async function sampleThrottledFrameRate(

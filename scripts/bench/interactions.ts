@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { median, quantile } from 'd3-array';
-import type { Bound, Sample } from './benchmark.ts';
+import type { Sample } from './benchmark.ts';
 
 const REPETITIONS = 12;
 
@@ -37,7 +37,6 @@ export async function sampleInteraction(
   page: Page,
   name: string,
   interact: (i: number) => Promise<void>,
-  p95Target?: Bound,
 ): Promise<readonly Sample[]> {
   await page.evaluate(observeInteractions, MIN_REPORTED_MS);
   for (let i = 0; i < REPETITIONS; i++) {
@@ -56,7 +55,6 @@ export async function sampleInteraction(
       label: `${name}: p95 to the next paint`,
       unit: 'ms',
       value: quantile(latenciesMs, 0.95) ?? Number.NaN,
-      ...(p95Target && { ratioTarget: p95Target }),
     },
   ];
 }

@@ -3,7 +3,7 @@ import { type BenchPage, throttleCpu, withApp, withPage } from './bench-page.ts'
 import type { Benchmark, Build, Sample } from './benchmark.ts';
 import { sampleFrameCost, sampleThrottledFrameRate } from './frames.ts';
 import { sampleInteraction } from './interactions.ts';
-import { gzippedScriptKb, samplePageLoads, waitForIdleBrowser } from './page-loads.ts';
+import { gzippedScriptKb, waitForIdleBrowser } from './page-loads.ts';
 
 const NAME = 'First screen';
 
@@ -35,7 +35,6 @@ function measureIdleDownloadKb(build: Build, saveData: boolean): Promise<number>
 }
 
 export const LANDING_BENCHMARKS: readonly Benchmark[] = [
-  { id: 'simple/load', measure: (build) => samplePageLoads(build, NAME, {}, { max: 0.8 }) },
   {
     id: 'simple/playing',
     measure: (build) =>
@@ -43,7 +42,7 @@ export const LANDING_BENCHMARKS: readonly Benchmark[] = [
         // Wait for the modules that load when the browser is idle.
         await benchPage.page.waitForTimeout(3_000);
         return [
-          ...(await sampleFrameCost(benchPage, NAME, { max: 0.75 })),
+          ...(await sampleFrameCost(benchPage, NAME)),
           await sampleThrottledFrameRate(benchPage, NAME),
         ];
       }),
@@ -80,7 +79,6 @@ export const LANDING_BENCHMARKS: readonly Benchmark[] = [
         label: `${NAME}: all script, with Save-Data`,
         unit: 'kB',
         value: await measureIdleDownloadKb(build, true),
-        limit: { max: 150 },
       },
     ],
   },

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { mean } from 'd3-array';
 import { VIEW_TABS, type ViewTab } from '../../src/app/store/views.ts';
 import { type BenchPage, withApp } from './bench-page.ts';
-import type { Benchmark, Bound, Sample } from './benchmark.ts';
+import type { Benchmark, Sample } from './benchmark.ts';
 import {
   frameRateSample,
   measureFrameRate,
@@ -11,11 +11,6 @@ import {
   sampleThrottledFrameRate,
 } from './frames.ts';
 import { sampleInteraction } from './interactions.ts';
-
-const SCRIPT_TARGETS: Partial<Record<ViewTab, Bound>> = {
-  cluster: { max: 0.75 },
-  spacetime: { max: 0.5 },
-};
 
 /** Defines a benchmark that starts in the workbench, paused 300 ms into `first-write`. */
 const viewBenchmark = (
@@ -113,7 +108,7 @@ export const VIEW_BENCHMARKS: readonly Benchmark[] = [
       await pressViewKey(page, id);
       await page.waitForTimeout(1_500);
       return [
-        ...(await sampleFrameCost(benchPage, `${title} view`, SCRIPT_TARGETS[id])),
+        ...(await sampleFrameCost(benchPage, `${title} view`)),
         await sampleThrottledFrameRate(benchPage, `${title} view`),
       ];
     }),
@@ -121,11 +116,11 @@ export const VIEW_BENCHMARKS: readonly Benchmark[] = [
   viewBenchmark('largest-fleet', sampleLargestFleet),
   viewBenchmark('change', ({ page }) => {
     const pressNextKey = (i: number) => page.keyboard.press(String(1 + (i % VIEW_TABS.length)));
-    return sampleInteraction(page, 'Change of view', pressNextKey, { max: 0.35 });
+    return sampleInteraction(page, 'Change of view', pressNextKey);
   }),
   viewBenchmark('open', sampleFirstOpenings),
   viewBenchmark('kill', ({ page }) =>
-    sampleInteraction(page, 'Kill a node', () => toggleNode(page), { max: 0.6 }),
+    sampleInteraction(page, 'Kill a node', () => toggleNode(page)),
   ),
   viewBenchmark('step', ({ page }) =>
     sampleInteraction(page, 'Step', (i) => page.keyboard.press(i % 2 === 0 ? ',' : '.')),

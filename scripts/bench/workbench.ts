@@ -1,8 +1,7 @@
-/** Benchmarks of the workbench as a whole: loading it, a burst of messages, and staying paused. */
+/** Benchmarks of the workbench as a whole: a burst of messages, and staying paused. */
 import { type BenchPage, withApp } from './bench-page.ts';
 import type { Benchmark, Sample } from './benchmark.ts';
 import { sampleFrameCost } from './frames.ts';
-import { samplePageLoads } from './page-loads.ts';
 
 /** Plays an overloaded cluster so slowly that about 100 messages stay in flight. */
 async function sampleBurst(benchPage: BenchPage): Promise<readonly Sample[]> {
@@ -32,7 +31,6 @@ async function samplePaused({ page }: BenchPage): Promise<readonly Sample[]> {
 const WORKBENCH = { workbench: true };
 
 export const WORKBENCH_BENCHMARKS: readonly Benchmark[] = [
-  { id: 'workbench/load', measure: (build) => samplePageLoads(build, 'Workbench', WORKBENCH) },
   { id: 'workbench/burst', measure: (build) => withApp(build, WORKBENCH, sampleBurst) },
   {
     id: 'workbench/paused',

@@ -31,7 +31,7 @@ import { createFilterPredicate, isEmptyFilter } from './feeds/filter-match.ts';
 import { createPausePredicate } from './feeds/pause-on.ts';
 import { SummaryFeed } from './feeds/summary-feed.ts';
 import { createPlayer, DEFAULT_PLAYER_HOOKS, type PlayerHandle } from './player/create-player.ts';
-import { QuestionController } from './questions/question-controller.ts';
+import { type LoadScreen, QuestionController } from './questions/question-controller.ts';
 import { type ParseSql, SqlRunner } from './replies/sql-runner.ts';
 import type { Grain } from './run/player-interface.ts';
 import type { RunPlayer } from './run/run-player.ts';
@@ -57,6 +57,7 @@ export interface Platform {
   readonly page: Pick<CommandShell, 'print' | 'reload'>;
   /** Overrides the default SQL parser, which is loaded lazily when the first statement runs. */
   readonly parse?: ParseSql;
+  readonly loadScreen?: LoadScreen;
   /** The object on which the console API is installed. In a browser, this is `window`. */
   readonly target: { redoscope?: ConsoleApi };
   readonly version: string;
@@ -90,10 +91,7 @@ export interface AppServices {
   /** Sends a sentence to the page's status region, for screen readers. */
   announce(sentence: string): void;
   reducedMotion(): boolean;
-  /**
-   * Opens the link in the URL, if any. Resolves once the link decoder and the event narration have
-   * loaded. The first paint needs neither.
-   */
+  /** Opens the link in the URL, if any. */
   start(): Promise<void>;
 }
 
@@ -156,6 +154,7 @@ export function createApp(
   platform: Platform,
   playing = createPlayer(platform.frames, DEFAULT_RUN, DEFAULT_PLAYER_HOOKS),
 ): AppServices {
+  const { target, version, loadScreen } = platform;
   const store = createWiredStore(platform);
   const { player, frames, stats, stepSelection } = playing;
   const core = { player, store, frames, stepSelection };
@@ -170,7 +169,7 @@ export function createApp(
   const verdict = (): CheckerVerdict => checker.verdict;
   const feed: SummaryFeed = new SummaryFeed({ ...core, verdict });
   const story: StoryLoader = new StoryLoader({ ...core, verdict, reducedMotion, announce });
-  const questions = new QuestionController({ ...core, reducedMotion });
+  const questions = new QuestionController({ ...core, loadScreen, reducedMotion });
   const links = new LinkSync({ ...core, story, questions, address: platform.addressBar });
   const sqlRunner = new SqlRunner({ player, store, parse: platform.parse ?? parseSqlLazily });
   const actionPreview = new ActPreviewer({ ...core, announce });
@@ -202,7 +201,6 @@ export function createApp(
     announce,
     copyLink: () => links.copyLinkOrOpenShare(),
   };
-  const { target, version } = platform;
   const api = installConsoleApi(target, { player, links, stats, version, loaded, verdict });
   void startCheckerWhenReady(api, checker);
   return {
@@ -224,7 +222,7 @@ export function createApp(
     api,
     start: async () => {
       autoplayUnlessLinked(platform.addressBar, { player, store, reducedMotion });
-      await loadDeferredModules({ links, feed, track: timelineFeed });
+      await links.start();
       // If the link requires a long seek, the UI stays usable during it, but the console API's
       // `ready` waits until it ends.
       void player.settled().then(resolveLoaded);
@@ -252,26 +250,6 @@ function autoplayUnlessLinked(
 ): void {
   if (frontEndOf(addressBar.href()) !== 'default' || store.getState().isLanding) return;
   if (!reducedMotion()) player.play();
-}
-
-/** Loads the modules that the first paint does not need, then opens the link in the URL, if any. */
-async function loadDeferredModules({
-  links,
-  feed,
-  track,
-}: {
-  links: LinkSync;
-  feed: SummaryFeed;
-  track: TimelineDataFeed;
-}): Promise<void> {
-  const [{ Router }, { narrateEvent }, { TimelineDataReader }] = await Promise.all([
-    import('./url/router.ts'),
-    import('../sim/aurora/narration/narrate.ts'),
-    import('./selectors/timeline-data-reader.ts'),
-  ]);
-  track.setReader(new TimelineDataReader());
-  await links.start(Router);
-  feed.setNarrator(narrateEvent);
 }
 
 /**

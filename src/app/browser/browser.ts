@@ -52,3 +52,9 @@ export const isReturnToPage = (): boolean =>
   (performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]).some(
     ({ type }) => type === 'reload' || type === 'back_forward',
   );
+
+/** Runs the callback when the browser is idle after the next frame. A hidden tab has no frames. */
+export function whenIdleAfterPaint(callback: () => void): void {
+  if (document.hidden) whenIdle(callback);
+  else requestAnimationFrame(() => whenIdle(callback));
+}

@@ -7,6 +7,7 @@
  * (`announcer.ts`), action previews (`act-previewer.ts`), breakpoints (`pause-on.ts`), and SQL
  * console results (`sql-outcome-tracker.ts`).
  */
+import { narrateEvent } from '../../sim/aurora/narration/narrate.ts';
 import type { NarrationLine } from '../../sim/aurora/narration/narration-line.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { describeEngineFault } from '../player/engine-fault-text.ts';
@@ -14,7 +15,7 @@ import type { RunPlayer } from '../run/run-player.ts';
 import type { CheckerVerdict } from '../selectors/verdict.ts';
 import type { AppStore, EngineFault, PlayerSummary } from '../store/app-store.ts';
 import { createStatusSelector } from './current-status.ts';
-import { EventNarrator, type NarrateEvent, type NarrationWindow } from './event-narrator.ts';
+import { EventNarrator, type NarrationWindow } from './event-narrator.ts';
 import { createFilterPredicate } from './filter-match.ts';
 
 /** The minimum interval between summary refreshes during playback. */
@@ -46,8 +47,6 @@ export class SummaryFeed {
   readonly #listeners = new Set<() => void>();
   readonly #tickListeners = new Set<() => void>();
   readonly #selectStatus: ReturnType<typeof createStatusSelector>;
-  /** A placeholder until the narration module loads, which happens after the first paint. */
-  #narrate: NarrateEvent = () => [];
   #narrator: EventNarrator;
   #scenario: unknown;
   #matchesFilter: (line: NarrationLine) => boolean;
@@ -61,7 +60,7 @@ export class SummaryFeed {
     this.#selectStatus = createStatusSelector(deps.player);
     const { scenario } = deps.player.run();
     this.#scenario = scenario;
-    this.#narrator = new EventNarrator(this.#narrate, deps.player);
+    this.#narrator = new EventNarrator(narrateEvent, deps.player);
     this.#matchesFilter = this.#createFilter();
     deps.player.subscribe(() => this.#onPlayerChange());
     deps.store.subscribe((now, before) => {
@@ -81,13 +80,6 @@ export class SummaryFeed {
     const { filter, selection, followedTxn } = this.#deps.store.getState();
     const { deployment } = this.#deps.player.run().scenario.config;
     return createFilterPredicate(filter, { selection, followedTxn, deployment });
-  }
-
-  /** Installs the narration function once its module has loaded. */
-  setNarrator(narrate: NarrateEvent): void {
-    this.#narrate = narrate;
-    this.#narrator = new EventNarrator(narrate, this.#deps.player);
-    this.refresh();
   }
 
   get narrator(): EventNarrator {
@@ -120,7 +112,7 @@ export class SummaryFeed {
     if (scenario !== this.#scenario) {
       this.#scenario = scenario;
       this.#matchesFilter = this.#createFilter();
-      this.#narrator = new EventNarrator(this.#narrate, player);
+      this.#narrator = new EventNarrator(narrateEvent, player);
     }
     store.getState().setSummary(this.#buildSummary());
     for (const listener of this.#listeners) listener();

@@ -8,11 +8,13 @@
  * to decide when to pause.
  */
 
+import { loadQuestion } from '../../lessons/questions/load.ts';
 import {
   isOperationsScreen,
   type QuestionScreenName,
   questionFragment,
 } from '../../lessons/questions/names.ts';
+import { pauseConditionForAct } from '../../lessons/questions/outcome.ts';
 import type {
   Question,
   QuestionAction,
@@ -43,7 +45,11 @@ import { FIRST_SCREEN, type Screen } from '../store/navigation/screen.ts';
 import { QuestionPlayback } from './question-playback.ts';
 import { UserWriteSteps } from './user-write-steps.ts';
 
+/** Loads the code that renders a question, so that the run and the screen can switch together. */
+export type LoadScreen = (name: QuestionScreenName, hasLesson: boolean) => Promise<void>;
+
 interface QuestionControllerDeps {
+  readonly loadScreen?: LoadScreen | undefined;
   readonly player: RunPlayer;
   readonly store: AppStore;
   reducedMotion(): boolean;
@@ -56,13 +62,6 @@ const QUESTION_LOAD_ERROR =
 /** True if the action only advances time. */
 const isWaitOnlyAction = ({ acts, opensRun, resetsZoom }: QuestionAction): boolean =>
   !(acts?.length || opensRun || resetsZoom);
-
-/** Loads a question. The loader module is itself imported on first use. */
-const importQuestion = async (
-  name: QuestionScreenName,
-  linkedRun?: Run,
-): Promise<Question | null> =>
-  (await import('../../lessons/questions/load.ts')).loadQuestion(name, linkedRun);
 
 const importZoom = () => import('../../lessons/questions/zoom/zoom-question.ts');
 
@@ -228,7 +227,7 @@ export class QuestionController {
 
   /** Preloads a question that the user is likely to open next. Errors are ignored. */
   async preload(name: QuestionScreenName): Promise<void> {
-    await importQuestion(name).catch(() => {});
+    await this.#loadWithScreen(name).catch(() => {});
   }
 
   #activate(
@@ -252,7 +251,13 @@ export class QuestionController {
 
   /** Loads a question. On failure, shows an error toast and returns undefined. */
   load(name: QuestionScreenName, linkedRun?: Run): Promise<Question | null | undefined> {
-    return this.#reportFailure(importQuestion(name, linkedRun));
+    return this.#reportFailure(this.#loadWithScreen(name, linkedRun));
+  }
+
+  async #loadWithScreen(name: QuestionScreenName, linkedRun?: Run): Promise<Question | null> {
+    const screen = this.#deps.loadScreen?.(name, name === 'drill' && linkedRun !== undefined);
+    const [question] = await Promise.all([loadQuestion(name, linkedRun), screen]);
+    return question;
   }
 
   async #reportFailure<T>(loading: Promise<T>): Promise<T | undefined> {
@@ -412,7 +417,6 @@ export class QuestionController {
     const last = acts.at(-1);
     if (!last) return;
     const { player } = this.#deps;
-    const { pauseConditionForAct } = await import('../../lessons/questions/load.ts');
     const until = pauseConditionForAct(player.view(), last, this.#baseRateUs ?? player.rateUs());
     for (const act of acts) player.intervene(act);
     await this.#playback.playUntil(until);

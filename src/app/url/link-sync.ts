@@ -7,22 +7,22 @@
  * browser's history current through a `UrlAdapter`.
  */
 import type { LinkOptions } from './current-route.ts';
-import type { Router, RouterDeps } from './router.ts';
+import { Router, type RouterDeps } from './router.ts';
 
 export type { LinkIncludeFlags } from './current-route.ts';
 
-/** Opens, creates and copies links. The router arrives later, because the first paint does not need it. */
+/** Opens, creates and copies links. */
 export class LinkSync {
   readonly #deps: RouterDeps;
-  #router: Router | null = null;
+  readonly #router: Router;
 
   constructor(deps: RouterDeps) {
     this.#deps = deps;
+    this.#router = new Router(deps);
   }
 
   /** Opens the link in the URL, if any, and starts syncing the address bar. */
-  start(RouterClass: typeof Router): Promise<void> {
-    this.#router = new RouterClass(this.#deps);
+  start(): Promise<void> {
     return this.#router.start();
   }
 
@@ -31,30 +31,29 @@ export class LinkSync {
    * returns false. A fragment that is not the app's, such as "#top", is ignored.
    */
   open(text: string): boolean {
-    return this.#router?.open(text) ?? false;
+    return this.#router.open(text);
   }
 
   /** Resolves when the last link or history entry has opened. Its seek may still be running. */
   async settled(): Promise<void> {
-    await this.#router?.loading;
+    await this.#router.loading;
   }
 
   /** Suspends URL updates while the caller cycles through views. Returns a function that resumes them. */
   suspendUrlUpdates(): () => void {
-    return this.#router?.addressBar.suspend() ?? (() => {});
+    return this.#router.addressBar.suspend();
   }
 
   /**
-   * Returns a link to the current screen, run and position, paused by default. Returns only the base
-   * URL before `start`.
+   * Returns a link to the current screen, run and position, paused by default.
    */
   currentLink(options: LinkOptions = {}): string {
-    return this.#deps.address.base() + (this.#router?.currentFragment(options) ?? '');
+    return this.#deps.address.base() + this.#router.currentFragment(options);
   }
 
   /** True if the whole run fits in a link. */
   fitsInLink(): boolean {
-    return this.#router?.fitsInLink() ?? true;
+    return this.#router.fitsInLink();
   }
 
   /** Copies the link for a fragment and shows a toast with the result. */

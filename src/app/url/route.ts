@@ -1,6 +1,5 @@
 /** A route is the typed form of a URL fragment. docs/scenario.md describes the text form. */
 import {
-  isOperationsScreen,
   parseQuestionScreenName,
   type QuestionScreenName,
   questionFragment,
@@ -13,15 +12,10 @@ import {
   isNewerLinkFormat,
   newerEngineWarning,
 } from '../../scenario/links/link.ts';
-import type { LinkContent, LinkUiSettings } from '../../scenario/links/payload.ts';
-import {
-  isSimpleScreen,
-  type LinkProblem,
-  type RunScreen,
-  STORY_INDEX_TABS,
-} from '../store/navigation/screen.ts';
-import { isViewTab } from '../store/views.ts';
+import type { LinkContent } from '../../scenario/links/payload.ts';
+import { isSimpleScreen, type LinkProblem, type RunScreen } from '../store/navigation/screen.ts';
 import { fragmentOf, frontEndOf } from './fragment.ts';
+import { formatScreen, parseScreen } from './screen-keys.ts';
 
 /** A run at a position on a screen. `ui` holds the remaining view settings, such as the selection. */
 export interface RunRoute extends LinkContent {
@@ -82,34 +76,6 @@ const invalidRoute = (message: string, raw: string): Extract<Route, { kind: 'inv
   kind: 'invalid',
   problem: { message, raw, needsUpdate: isNewerLinkFormat(raw) },
 });
-
-function parseScreen(
-  keys: Record<'q' | 'ch' | 'puzzle' | 'list' | 'view', unknown>,
-  isSimple: boolean,
-): RunScreen {
-  const view = isViewTab(keys.view) ? keys.view : 'cluster';
-  const step = parseStepRef(keys.ch);
-  if (step) return { kind: 'chapter', view, step, isSimple };
-  // A link to an incident or a drill needs no `simple=1`, because the workbench has no such screen.
-  if (isSimple || isOperationsScreen(keys.q))
-    return { kind: 'question', question: parseQuestionScreenName(keys.q) ?? 'copies' };
-  if (typeof keys.puzzle === 'string') return { kind: 'puzzle', view, id: keys.puzzle };
-  const list = STORY_INDEX_TABS.find((each) => each === keys.list) ?? 'questions';
-  return { kind: 'workbench', view, list };
-}
-
-function formatScreen(screen: RunScreen): LinkUiSettings {
-  if (screen.kind === 'question') return screen.question === 'copies' ? {} : { q: screen.question };
-  const view = screen.view === 'cluster' ? {} : { view: screen.view };
-  switch (screen.kind) {
-    case 'chapter':
-      return { ch: formatStepRef(screen.step), ...view };
-    case 'puzzle':
-      return { puzzle: screen.id, ...view };
-    case 'workbench':
-      return screen.list === 'questions' ? view : { list: screen.list, ...view };
-  }
-}
 
 /** Returns a route's URL fragment, including the "#". */
 export function formatRoute(route: Route): string {

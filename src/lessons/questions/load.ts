@@ -2,8 +2,6 @@ import type { Run } from '../../scenario/run.ts';
 import { isIncidentName, type QuestionScreenName } from './names.ts';
 import type { Question } from './question.ts';
 
-export { pauseConditionForAct } from './outcome.ts';
-
 /** Each question is imported on demand, when it is opened or prefetched. */
 const QUESTION_LOADERS: Partial<Record<QuestionScreenName, () => Promise<Question>>> = {
   reader: async () => (await import('./reader/reader.ts')).replicaLagQuestion,
@@ -20,6 +18,16 @@ const QUESTION_LOADERS: Partial<Record<QuestionScreenName, () => Promise<Questio
   repair: async () => (await import('./repair/repair.ts')).segmentRepairQuestion,
 };
 
+const importIncidents = () => import('./incident/load-incident.ts');
+const importDrill = () => import('./incident/drill-question.ts');
+
+/** Loads the code that `loadQuestion` needs, without creating the question. */
+export async function prefetchQuestion(name: QuestionScreenName, hasRun: boolean): Promise<void> {
+  if (isIncidentName(name)) await importIncidents();
+  else if (name === 'drill' && hasRun) await importDrill();
+  else await QUESTION_LOADERS[name]?.();
+}
+
 /**
  * Loads the question called `name`. Returns null for screens that are implemented elsewhere
  * (`copies`, `answers`, `incidents` and the drill's report). `linkedRun` is the run of the link that
@@ -29,9 +37,8 @@ export async function loadQuestion(
   name: QuestionScreenName,
   linkedRun?: Run,
 ): Promise<Question | null> {
-  if (isIncidentName(name))
-    return (await import('./incident/load-incident.ts')).createIncidentQuestion(name);
+  if (isIncidentName(name)) return (await importIncidents()).createIncidentQuestion(name);
   if (name === 'drill' && linkedRun?.scenario.config.deployment && linkedRun.interventions[0])
-    return (await import('./incident/drill-question.ts')).createDrillQuestion(linkedRun);
+    return (await importDrill()).createDrillQuestion(linkedRun);
   return (await QUESTION_LOADERS[name]?.()) ?? null;
 }

@@ -7,6 +7,7 @@
  * `payload.ts` defines the JSON payload, `../packing` compresses it, `versions.ts` upgrades older
  * formats, and `extract-links.ts` recovers links that were escaped or wrapped in transit.
  */
+
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import type { Position } from '../../sim/engine/time.ts';
@@ -15,14 +16,14 @@ import {
   LINK_TOO_LARGE_MESSAGE,
   LINK_TRUNCATED_MESSAGE,
   packLinkText,
-  unpackLinkText,
 } from '../packing/pack.ts';
 import { formatPosition, parsePosition } from '../position.ts';
 import { DEFAULT_RUN } from '../presets.ts';
 import type { Run } from '../run.ts';
 import { findLinkCandidates, MAX_LINK_TEXT_LENGTH } from './extract-links.ts';
+import { decodePayload } from './link-body.ts';
 import { basePresetOf, type LinkContent, parseLinkPayload, toLinkPayload } from './payload.ts';
-import { LINK_FORMAT, upgradeToCurrentVersion } from './versions.ts';
+import { LINK_FORMAT } from './versions.ts';
 
 export interface DecodedLink {
   readonly link: LinkContent;
@@ -161,41 +162,6 @@ export function rateLinkLength(link: string): {
   if (characters <= 2_000) return { characters, advice: 'Short enough to paste anywhere.' };
   if (characters <= 8_000) return { characters, advice: 'Chat apps may truncate it.' };
   return { characters, advice: 'Too long for many apps: share a file instead.' };
-}
-
-/**
- * Unpacks a link body such as "v1.d.abc" and upgrades its payload to the current format version.
- */
-function decodePayload(body: string): Result<unknown> {
-  const [, version, codec = '', characters = ''] =
-    /^v(\d{1,6})\.([a-z])\.([\w-]*)$/.exec(body) ?? [];
-  if (version === undefined) return err(diagnoseMalformedLink(body));
-  const current = upgradeToCurrentVersion(LINK_FORMAT, Number(version), null);
-  if (!current.ok) return current;
-  const text = unpackLinkText(codec, characters);
-  if (!text.ok) return text;
-  const value = parsePayloadJson(text.value);
-  return value.ok ? upgradeToCurrentVersion(LINK_FORMAT, Number(version), value.value) : value;
-}
-
-/**
- * Returns the error message for a malformed link body: truncated if it ends within the version and
- * codec prefix, otherwise damaged. An unsupported version takes precedence.
- */
-function diagnoseMalformedLink(body: string): string {
-  const version = /^v(\d{1,6})\b/.exec(body)?.[1];
-  const versionCheck =
-    version === undefined ? null : upgradeToCurrentVersion(LINK_FORMAT, Number(version), null);
-  if (versionCheck !== null && !versionCheck.ok) return versionCheck.problem;
-  return /^v(\d{1,6}(\.[a-z]?)?)?$/.test(body) ? LINK_TRUNCATED_MESSAGE : LINK_DAMAGED_MESSAGE;
-}
-
-function parsePayloadJson(text: string): Result<unknown> {
-  try {
-    return ok(JSON.parse(text));
-  } catch {
-    return err(text.trimEnd().endsWith('}') ? LINK_DAMAGED_MESSAGE : LINK_TRUNCATED_MESSAGE);
-  }
 }
 
 interface PlaybackParams {

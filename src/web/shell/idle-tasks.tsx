@@ -1,4 +1,5 @@
 import { useEffect } from 'react';
+import { isSaveDataOn } from '../../app/browser/save-data.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import {
   registerServiceWorker,
@@ -6,10 +7,11 @@ import {
   watchForNewBuild,
 } from '../workbench/offline/service-worker.ts';
 import { PrintSheet } from '../workbench/print/print-sheet.tsx';
+import { loadScreen } from './screen-modules.ts';
 
 /**
  * Starts the work that can wait until the page is idle: the print sheet, offline support, update
- * checks and view prefetching.
+ * checks and prefetching the workbench.
  */
 export function IdleTasks() {
   const { store } = usePage();
@@ -19,5 +21,9 @@ export function IdleTasks() {
     return watchConnection(store);
   }, [store]);
   useEffect(() => watchForNewBuild(store), [store]);
+  useEffect(() => {
+    // A failure is reported when the user opens the workbench.
+    if (!isSaveDataOn() && navigator.onLine) loadScreen('workbench').catch(() => {});
+  }, []);
   return <PrintSheet />;
 }

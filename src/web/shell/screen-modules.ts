@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react';
 import type { Screen } from '../../app/store/navigation/screen.ts';
-import { isIncidentName } from '../../lessons/questions/names.ts';
+import { isIncidentName, type QuestionScreenName } from '../../lessons/questions/names.ts';
 
 const LOADERS = {
   first: async () => (await import('../questions/first-screen.tsx')).FirstScreen,
@@ -20,8 +20,10 @@ export type ScreenModule = keyof typeof LOADERS;
 export function moduleOf(screen: Screen, hasLesson: boolean): ScreenModule {
   if (screen.kind === 'linkProblem') return 'linkProblem';
   if (screen.kind === 'chapter' && screen.isSimple) return 'first';
-  if (screen.kind !== 'question') return 'workbench';
-  const { question } = screen;
+  return screen.kind === 'question' ? questionModuleOf(screen.question, hasLesson) : 'workbench';
+}
+
+export function questionModuleOf(question: QuestionScreenName, hasLesson: boolean): ScreenModule {
   if (question === 'copies') return hasLesson ? 'question' : 'first';
   if (question === 'drill') return hasLesson ? 'incident' : 'drill';
   if (question === 'answers' || question === 'incidents') return question;

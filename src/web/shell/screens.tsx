@@ -10,8 +10,8 @@ import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { focusWhenMounted } from '../kit/regions.ts';
 import { ALL_TOOLS_BUTTON_ID } from '../landing/header.ts';
 import { SeekProgressBanner } from '../landing/seek-progress-banner.ts';
-import { showLoadFailure } from '../workbench/notices/load-failure.ts';
-import { poster } from './poster.ts';
+import { showLoadFailure } from './load-failure.ts';
+import { poster } from './root.ts';
 import { loadedScreen, loadScreen, moduleOf, type ScreenModule } from './screen-modules.ts';
 
 /** Renders the screen that the navigation machine names, or the poster while its code loads. */

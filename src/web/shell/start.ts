@@ -1,11 +1,7 @@
 /**
- * The workbench is the full user interface: the cluster diagram, the other views, the side panels
- * and the playback bar. This file is its entry point.
- *
- * Startup is staged so that the simulation is visible early. `skeleton.ts` lays out the empty page,
- * `first-picture.ts` draws the cluster without React, and `mount.tsx` then renders `App`, which
- * takes over the canvas. Panels and dialogs load lazily. Components reach the store, the player and
- * the other `AppServices` through `usePage`.
+ * The shell creates the app's services, opens the link in the URL and shows its screen. `app.tsx` is
+ * the root component, and `screen-modules.ts` lists the screens. This file does not import React, so
+ * that a link to the first screen can be drawn without it.
  */
 
 import { type AppServices, createApp, type Platform } from '../../app/app.ts';
@@ -26,12 +22,13 @@ import type { HeaderActions } from '../landing/header.ts';
 import type { LandingApp } from '../landing/start.ts';
 import { installTermPopover } from '../landing/terms/term-popover.ts';
 import { listenForTypeAhead } from '../workbench/dialogs/palette/type-ahead.ts';
-import { showLoadFailure } from '../workbench/notices/load-failure.ts';
 import { reloadPage } from '../workbench/offline/reload-page.ts';
 import { printSheetReady } from '../workbench/print/sheet-ready.ts';
 import { listenForShortcuts } from './keyboard-shortcuts.ts';
+import { showLoadFailure } from './load-failure.ts';
 import { listenForLongPresses } from './long-presses.ts';
 import { createPageServices, showPage } from './page.ts';
+import { loadScreen, questionModuleOf } from './screen-modules.ts';
 
 const PRINT_UNAVAILABLE_TEXT = 'Printing could not be loaded. Reload the page to print.';
 
@@ -41,17 +38,13 @@ const INITIAL_RUN: Run = {
   scenario: findPreset('one-group') ?? DEFAULT_RUN.scenario,
 };
 
-/** The operations that the workbench offers to the code that loaded it. */
-export interface WorkbenchHandle extends HeaderActions {
+/** The operations that the app offers to the code that loaded it. */
+export interface AppHandle extends HeaderActions {
   openFiles(files: readonly File[]): Promise<void>;
 }
 
-/**
- * Creates the app services, draws the running cluster, and then mounts the React app around it. The
- * canvas does not need React, so it appears before React has loaded. If the landing page is already
- * showing, its run continues.
- */
-export function startWorkbench(root: HTMLElement, landing?: LandingApp): WorkbenchHandle {
+/** Starts the app. If the first screen is already showing, its run continues. */
+export function startApp(root: HTMLElement, landing?: LandingApp): AppHandle {
   const platform: Platform = {
     frames: browserFrameScheduler,
     addressBar: browserUrl,
@@ -67,6 +60,7 @@ export function startWorkbench(root: HTMLElement, landing?: LandingApp): Workben
       },
     },
     page: { print: () => void printPage(app), reload: () => void reloadPage() },
+    loadScreen: (name, hasLesson) => loadScreen(questionModuleOf(name, hasLesson)),
     target: window,
     version: APP_VERSION,
   };

@@ -1,15 +1,15 @@
 /**
- * Loads the workbench when the user does something on the landing page that only the workbench
- * handles. Returns a function that removes the listeners.
+ * Loads the rest of the app when the user does something that the small player does not
+ * handle. Returns a function that removes the listeners.
  */
-export function loadWorkbenchOnInput(load: () => Promise<unknown>): () => void {
+export function loadAppOnInput(load: () => Promise<unknown>): () => void {
   const listeners = new AbortController();
   const options = { signal: listeners.signal, passive: true };
   // Dispatch a key press again afterward, so that it is not lost.
   const replayKey = (event: KeyboardEvent): void =>
     void load().then(() => event.target?.dispatchEvent(new KeyboardEvent(event.type, event)));
   addEventListener('keydown', replayKey, options);
-  // The workbench opens the definition of a glossary term that has the focus.
+  // The app opens the definition of a glossary term that has the focus.
   addEventListener(
     'focusin',
     () => document.activeElement?.matches('[data-term]') && load(),

@@ -1,0 +1,55 @@
+/** The keys of a link that name its screen. The entry script reads them, so they need no simulator code. */
+import { isOperationsScreen, parseQuestionScreenName } from '../../lessons/questions/names.ts';
+import { formatStepRef, parseStepRef } from '../../lessons/steps/step-ref.ts';
+import { findLinkCandidates } from '../../scenario/links/extract-links.ts';
+import { decodePayload } from '../../scenario/links/link-body.ts';
+import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import { type RunScreen, STORY_INDEX_TABS } from '../store/navigation/screen.ts';
+import { isViewTab } from '../store/views.ts';
+import { frontEndOf } from './fragment.ts';
+
+export function parseScreen(
+  keys: Partial<Record<'q' | 'ch' | 'puzzle' | 'list' | 'view', unknown>>,
+  isSimple: boolean,
+): RunScreen {
+  const view = isViewTab(keys.view) ? keys.view : 'cluster';
+  const step = parseStepRef(keys.ch);
+  if (step) return { kind: 'chapter', view, step, isSimple };
+  // A link to an incident or a drill needs no `simple=1`, because the workbench has no such screen.
+  if (isSimple || isOperationsScreen(keys.q))
+    return { kind: 'question', question: parseQuestionScreenName(keys.q) ?? 'copies' };
+  if (typeof keys.puzzle === 'string') return { kind: 'puzzle', view, id: keys.puzzle };
+  const list = STORY_INDEX_TABS.find((each) => each === keys.list) ?? 'questions';
+  return { kind: 'workbench', view, list };
+}
+
+export function formatScreen(screen: RunScreen): LinkUiSettings {
+  if (screen.kind === 'question') return screen.question === 'copies' ? {} : { q: screen.question };
+  const view = screen.view === 'cluster' ? {} : { view: screen.view };
+  switch (screen.kind) {
+    case 'chapter':
+      return { ch: formatStepRef(screen.step), ...view };
+    case 'puzzle':
+      return { puzzle: screen.id, ...view };
+    case 'workbench':
+      return screen.list === 'questions' ? view : { list: screen.list, ...view };
+  }
+}
+
+export interface LinkPreview {
+  readonly screen: RunScreen;
+  readonly hasRun: boolean;
+  readonly isZoomed: boolean;
+}
+
+/** Predicts the screen that a URL opens. Nothing is validated, so the result is good only for prefetching. */
+export function previewLink(url: string): LinkPreview {
+  const [fragment = ''] = findLinkCandidates(url);
+  const [body = ''] = fragment.slice(1).split('&');
+  const payload = decodePayload(body);
+  const keys = payload.ok
+    ? { ...Object(payload.value).ui }
+    : Object.fromEntries(new URLSearchParams(body));
+  const screen = parseScreen(keys, frontEndOf(fragment) === 'simple');
+  return { screen, hasRun: payload.ok, isZoomed: 'zoom' in keys };
+}

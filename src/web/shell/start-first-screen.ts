@@ -1,0 +1,52 @@
+import { isReturnToPage, whenIdleAfterPaint } from '../../app/browser/browser.ts';
+import { onDroppedFiles } from '../../app/browser/dropped-files.ts';
+import { isSaveDataOn } from '../../app/browser/save-data.ts';
+import { nextTask } from '../../app/clock/next-task.ts';
+import { browserUrl } from '../../app/url/browser-url.ts';
+import { restoreDraft, saveDraftOnUnload } from '../../app/url/first-screen-draft.ts';
+import type { HeaderActions } from '../landing/header.ts';
+import { createLandingPlayer, type LandingApp, mountLandingPage } from '../landing/start.ts';
+import { showLoadFailure } from './load-failure.ts';
+import { loadAppOnInput } from './load-triggers.ts';
+import type { AppHandle } from './start.ts';
+
+/**
+ * Shows the first screen for an address without a link. The rest of the app loads on first use or
+ * when the browser is idle. Under Save-Data only use loads it, which includes `readyRequested`.
+ */
+export async function startFirstScreen(
+  root: HTMLElement,
+  reducedMotion: () => boolean,
+  readyRequested: Promise<void>,
+): Promise<void> {
+  const playing = createLandingPlayer(reducedMotion);
+  const plays = !isReturnToPage() || (await restoreDraft(browserUrl, playing));
+  let app: Promise<AppHandle> | null = null;
+  const withApp = (use?: (handle: AppHandle) => unknown): Promise<unknown> => {
+    app ??= loadApp(root, landing).finally(removeTriggers);
+    return app.then(use, showLoadFailure);
+  };
+  const removeTriggers = loadAppOnInput(() => withApp());
+  const actions: HeaderActions = {
+    share: () => void withApp(({ share }) => share()),
+    openMenu: (subject) => void withApp(({ openMenu }) => openMenu(subject)),
+    openQuestions: () => void withApp(({ openQuestions }) => openQuestions()),
+    openLink: (fragment) => void withApp(({ openLink }) => openLink(fragment)),
+    openTools: () => void withApp(({ openTools }) => openTools()),
+  };
+  root.replaceChildren();
+  const landing = mountLandingPage(document.body, playing, actions, plays);
+  saveDraftOnUnload(browserUrl, playing);
+  onDroppedFiles((files) => void withApp(({ openFiles }) => openFiles(files)));
+  whenIdleAfterPaint(async () => {
+    if (isSaveDataOn()) await readyRequested;
+    await withApp();
+  });
+}
+
+async function loadApp(root: HTMLElement, landing: LandingApp): Promise<AppHandle> {
+  const [{ startApp }] = await Promise.all([import('./start.ts'), import('./mount.tsx')]);
+  // Evaluating the scripts takes a while, so let pending input run first.
+  await nextTask();
+  return startApp(root, landing);
+}

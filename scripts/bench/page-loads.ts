@@ -1,50 +1,50 @@
+/** Benchmarks of opening an address with a cold cache, on a connection like a good mobile one. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { median, sum } from 'd3-array';
-import { type BenchPage, type PageOptions, withPage } from './bench-page.ts';
-import type { Bound, Build, Sample } from './benchmark.ts';
+import { sum } from 'd3-array';
+import { type BenchPage, withPage } from './bench-page.ts';
+import type { Benchmark, Build } from './benchmark.ts';
 
-/** A single load is noisy, so each round uses the median of several. */
-const LOADS_PER_ROUND = 3;
+const BYTES_PER_SECOND = 9_000_000 / 8;
+const LATENCY_MS = 100;
 
-const FIRST_PICTURE_MARK = 'redoscope:first-picture';
+/** The first screen's run, with node B2 killed. */
+const RUN_LINK = '#v1.d.g6opzqzQTc4vyAS2OOBKDIGNMogjjExMDXSA7sfiEHOY7RB_mgIbnLUA&t=2.450ms.3';
 
 declare global {
   interface Window {
-    benchBlockedMs?: number;
+    benchFirstDrawMs?: Promise<number>;
   }
 }
 
-/** Runs in the page before any other script. */
-function recordBlockingTime(): void {
-  let blockedMs = 0;
-  new PerformanceObserver((list) => {
-    for (const { duration } of list.getEntries()) blockedMs += duration - 50;
-    window.benchBlockedMs = blockedMs;
-  }).observe({ type: 'longtask', buffered: true });
+/** Runs in the page before any other script. It needs no help from the app, so it fits any release. */
+function watchFirstDraw(): void {
+  const { prototype } = CanvasRenderingContext2D;
+  const { fillText } = prototype;
+  window.benchFirstDrawMs = new Promise((resolve) => {
+    prototype.fillText = function (...args) {
+      prototype.fillText = fillText;
+      // Read the clock when the script that draws has finished.
+      queueMicrotask(() => resolve(performance.now()));
+      fillText.apply(this, args);
+    };
+  });
+}
+
+/** Runs in the page. */
+async function readFirstDraw() {
+  const drawnMs = (await window.benchFirstDrawMs) ?? Number.NaN;
+  const paths = performance
+    .getEntriesByType('resource')
+    .filter(({ startTime, duration }) => startTime + duration < drawnMs)
+    .map(({ name }) => new URL(name).pathname);
+  return { drawnMs, paths };
 }
 
 /** A new window first loads the browser's own UI, which would compete with the page for the CPU. */
 export const waitForIdleBrowser = ({ page }: BenchPage): Promise<void> =>
   page.waitForTimeout(1_000);
-
-/** Runs in the page. */
-function readLoadTimings(mark: string) {
-  const startTimeOf = (name: string): number =>
-    performance.getEntriesByName(name)[0]?.startTime ?? Number.NaN;
-  const pictureMs = startTimeOf(mark);
-  return {
-    firstPaintMs: startTimeOf('first-contentful-paint'),
-    pictureMs,
-    blockedMs: window.benchBlockedMs ?? 0,
-    /** The paths requested before the first picture, excluding the document itself. */
-    earlyPaths: performance
-      .getEntriesByType('resource')
-      .filter(({ startTime }) => startTime < pictureMs)
-      .map(({ name }) => new URL(name).pathname),
-  };
-}
 
 /** Returns the total gzipped size of the scripts among `paths`, in kB. */
 export const gzippedScriptKb = ({ siteDir }: Build, paths: Iterable<string>): number =>
@@ -52,40 +52,46 @@ export const gzippedScriptKb = ({ siteDir }: Build, paths: Iterable<string>): nu
     path.endsWith('.js') ? gzipSync(readFileSync(join(siteDir, path))).length / 1_000 : 0,
   );
 
-export async function samplePageLoads(
-  build: Build,
-  name: string,
-  options: PageOptions,
-  pictureTarget?: Bound,
-): Promise<readonly Sample[]> {
-  const prepare = async (benchPage: BenchPage) => {
-    await benchPage.page.addInitScript(recordBlockingTime);
-    await waitForIdleBrowser(benchPage);
-  };
-  const loads: ReturnType<typeof readLoadTimings>[] = [];
-  for (let i = 0; i < LOADS_PER_ROUND; i++)
-    await withPage(build, { ...options, prepare }, async ({ page }) => {
-      // Polling would add work to the load that is being measured.
-      await page.waitForTimeout(1_500);
-      await page.waitForFunction(
-        (mark) => performance.getEntriesByName(mark).length > 0,
-        FIRST_PICTURE_MARK,
-      );
-      loads.push(await page.evaluate(readLoadTimings, FIRST_PICTURE_MARK));
-    });
-  const sample = (label: string, unit: string, read: (load: (typeof loads)[0]) => number) => ({
-    label: `${name}: ${label}`,
-    unit,
-    value: median(loads, read) ?? Number.NaN,
+async function prepare(benchPage: BenchPage): Promise<void> {
+  const { page, cdp } = benchPage;
+  await page.addInitScript(watchFirstDraw);
+  await cdp.send('Network.enable');
+  await cdp.send('Network.emulateNetworkConditions', {
+    offline: false,
+    latency: LATENCY_MS,
+    downloadThroughput: BYTES_PER_SECOND,
+    uploadThroughput: BYTES_PER_SECOND,
   });
-  return [
-    {
-      ...sample('first live picture', 'ms', ({ pictureMs }) => pictureMs),
-      ...(pictureTarget && { ratioTarget: pictureTarget }),
-    },
-    sample('first contentful paint', 'ms', ({ firstPaintMs }) => firstPaintMs),
-    sample('total blocking time', 'ms', ({ blockedMs }) => blockedMs),
-    sample('requests before the picture', '', ({ earlyPaths }) => earlyPaths.length + 1),
-    sample('script before the picture', 'kB', (load) => gzippedScriptKb(build, load.earlyPaths)),
-  ];
+  await waitForIdleBrowser(benchPage);
 }
+
+const routeBenchmark = (
+  name: string,
+  title: string,
+  path: string,
+  maxRatio: number,
+): Benchmark => ({
+  id: `routes/${name}`,
+  measure: (build) =>
+    withPage(build, { path, prepare }, async ({ page }) => {
+      const { drawnMs, paths } = await page.evaluate(readFirstDraw);
+      return [
+        {
+          label: `${title}: first draw`,
+          unit: 'ms',
+          value: drawnMs,
+          ratioTarget: { max: maxRatio },
+        },
+        { label: `${title}: files by then`, unit: '', value: paths.length },
+        { label: `${title}: script by then`, unit: 'kB', value: gzippedScriptKb(build, paths) },
+      ];
+    }),
+});
+
+export const ROUTE_BENCHMARKS: readonly Benchmark[] = [
+  routeBenchmark('bare', 'Bare address', '', 1.15),
+  routeBenchmark('first-screen', 'First-screen link', `${RUN_LINK}&simple=1`, 0.75),
+  routeBenchmark('question', '#q=page', '#q=page', 0.6),
+  routeBenchmark('incident', '#q=read-only', '#q=read-only', 0.6),
+  routeBenchmark('workbench', 'Workbench link', RUN_LINK, 1),
+];

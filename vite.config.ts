@@ -93,7 +93,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     devHtmlPlugin,
     staticPagesPlugin,
     linkPreviewPlugin,
-    preloadChunksPlugin(COMMON_CHUNKS),
+    preloadChunksPlugin([...COMMON_CHUNKS, 'rolldown-runtime']),
     themeScriptLastPlugin,
     eagerCompilePlugin(COMMON_CHUNKS),
     standalonePagePlugin,

@@ -27,13 +27,6 @@ export const translatableReactPlugin: Plugin = {
   name: 'translatable-react',
   enforce: 'pre',
   apply: 'build',
-  // The bundler wraps every module that is reached through `require`. Give React its own copy of the
-  // one that the first script shares, which would otherwise need the wrapper's chunk too.
-  resolveId: {
-    filter: { id: /\/node-names\.ts$/ },
-    handler: (_, importer) =>
-      importer?.endsWith('/mark-values.ts') ? `${resolve('src/text/node-names.ts')}?copy` : null,
-  },
   transform: {
     filter: { id: REACT_DOM },
     handler(source) {

@@ -1,10 +1,12 @@
+import type { RunScreen } from '../../app/store/navigation/screen.ts';
 import { previewLink } from '../../app/url/screen-keys.ts';
 import { prefetchQuestion } from '../../lessons/questions/load.ts';
+import { VIEW_MODULES } from '../workbench/views/view-modules.ts';
 import { loadScreen, moduleOf } from './screen-modules.ts';
 
 /**
- * Requests the code for a URL's screen and lesson in parallel, before the router asks for it piece by
- * piece. The router's own requests report any failure.
+ * Requests the code for a URL's screen and lesson in parallel, before the app asks for it piece by
+ * piece. The app's own requests report any failure.
  */
 export function prefetchRoute(url: string): void {
   const { screen, hasRun, isZoomed } = previewLink(url);
@@ -15,7 +17,20 @@ export function prefetchRoute(url: string): void {
   void Promise.allSettled([
     import('./mount.tsx'),
     loadScreen(module),
-    isQuestion && prefetchQuestion(screen.question, hasRun),
+    ...requestLesson(screen, hasRun),
     isZoomed && import('../../lessons/questions/zoom/zoom-question.ts'),
+    !isQuestion && screen.view !== 'cluster' && VIEW_MODULES[screen.view](),
   ]);
+}
+
+function requestLesson(screen: RunScreen, hasRun: boolean): readonly Promise<unknown>[] {
+  if (screen.kind === 'workbench') return [];
+  if (screen.kind === 'question') return [prefetchQuestion(screen.question, hasRun)];
+  return [
+    import('../../app/story/story-controller.ts'),
+    import('../../lessons/chapters/chapters.ts'),
+    screen.kind === 'chapter' && screen.isSimple
+      ? import('../workbench/story/landing-story.tsx')
+      : import('../workbench/story/story-panel.tsx'),
+  ];
 }

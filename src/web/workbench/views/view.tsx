@@ -4,6 +4,7 @@
  * data table. The `frame` folder holds the parts that the views share, such as the canvas and the
  * side panel.
  */
+
 import { type ComponentType, useEffect } from 'react';
 import { whenIdle } from '../../../app/browser/browser.ts';
 import type { ViewTab } from '../../../app/store/views.ts';
@@ -13,6 +14,7 @@ import { RegionErrorBoundary } from '../../kit/region-boundary.tsx';
 import { ClusterTable } from './cluster-table.tsx';
 import { ViewPlaceholder } from './frame/view-placeholder.tsx';
 import styles from './view.module.css';
+import { VIEW_MODULES } from './view-modules.ts';
 
 interface ViewModule {
   readonly components: { readonly Picture: ComponentType; readonly Table: ComponentType };
@@ -25,12 +27,12 @@ const lazyView = (load: () => Promise<ViewModule>) =>
   }, ViewPlaceholder);
 
 const LAZY_VIEWS = {
-  log: lazyView(() => import('./log/log-view.tsx')),
-  spacetime: lazyView(() => import('./spacetime/spacetime-view.tsx')),
-  fleet: lazyView(() => import('./fleet/fleet-view.tsx')),
-  metrics: lazyView(() => import('./metrics/metrics-view.tsx')),
-  compare: lazyView(() => import('./compare/compare-view.tsx')),
-  lab: lazyView(() => import('./lab/lab-view.tsx')),
+  log: lazyView(VIEW_MODULES.log),
+  spacetime: lazyView(VIEW_MODULES.spacetime),
+  fleet: lazyView(VIEW_MODULES.fleet),
+  metrics: lazyView(VIEW_MODULES.metrics),
+  compare: lazyView(VIEW_MODULES.compare),
+  lab: lazyView(VIEW_MODULES.lab),
 } as const;
 
 /**

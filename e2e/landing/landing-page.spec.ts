@@ -331,7 +331,7 @@ test('Share keeps the current step, and its link opens that step', async ({
   const released = new Promise<void>((resolve) => {
     release = resolve;
   });
-  await page.route('**/assets/workbench-*.js', (route) => released.then(() => route.continue()));
+  await page.route('**/assets/app-*.js', (route) => released.then(() => route.continue()));
   await page.goto('/', { waitUntil: 'commit' });
   await page.getByRole('button', { name: 'Step through a write' }).click();
   await page.getByRole('button', { name: 'Next step' }).click();

@@ -132,7 +132,7 @@ export default defineConfig(({ isSsrBuild }) => ({
       },
       { extends: true, test: { name: 'slow', include: slowUnitTests } },
     ],
-    setupFiles: ['./scripts/test/property-seed.ts', './src/scenario/load-all-modules.ts'],
+    setupFiles: ['./scripts/test/property-seed.ts'],
     // Property tests run many cases and must not time out on a busy machine.
     testTimeout: 120_000,
     // Modules are stateless, so test files can share them instead of reloading them. All cores are

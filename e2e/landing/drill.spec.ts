@@ -1,6 +1,5 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import '../../src/scenario/load-all-modules.ts';
 import { runDrills } from '../../src/analysis/operations/drill/drill-runner.ts';
 import { listDrills } from '../../src/analysis/operations/drill/drills.ts';
 import {

@@ -1,4 +1,3 @@
-import '../../src/scenario/load-all-modules.ts';
 import { INCIDENTS } from '../../src/lessons/incidents/incidents.ts';
 import { serializeScenarioFile } from '../../src/scenario/files/file.ts';
 import { expect, test } from '../fixtures.ts';

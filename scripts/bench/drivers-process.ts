@@ -2,7 +2,6 @@
  * Prints how many times faster the kernel runs with compiled state machines than with interpreted
  * ones, by CPU time. `drivers.ts` bundles this file and runs it in its own process.
  */
-import '../../src/scenario/load-all-modules.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { createAuroraModel } from '../../src/sim/aurora/aurora.ts';
 import {

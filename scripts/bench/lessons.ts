@@ -1,5 +1,4 @@
 /** Measures the frame rate of every question and incident while it plays on a slow CPU. */
-import '../../src/scenario/load-all-modules.ts';
 import type { Page } from '@playwright/test';
 import { INCIDENTS } from '../../src/lessons/incidents/incidents.ts';
 import { throttleCpu, withApp } from './bench-page.ts';

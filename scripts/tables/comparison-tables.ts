@@ -1,5 +1,4 @@
 /** Prints the tables that compare Aurora with mirrored MySQL in `docs/model.md`. Takes a few minutes. */
-import '../../src/scenario/load-all-modules.ts';
 import { compareWithMysql, type SystemComparison } from '../../src/scenario/comparison/compare.ts';
 import { manyPagesRun } from '../../src/scenario/comparison/many-pages.testkit.ts';
 import { PAPER_LOAD_DEMO } from '../../src/scenario/comparison/paper-load.ts';

@@ -4,7 +4,6 @@
  *
  * `npx tsx scripts/tables/incident-tables.ts [--seeds 50] [INCIDENT...]`
  */
-import '../../src/scenario/load-all-modules.ts';
 import { parseArgs } from 'node:util';
 import { extent, range } from 'd3-array';
 import { recordRun } from '../../src/analysis/operations/recorder.ts';

@@ -1,5 +1,4 @@
 /** Runs random sequences of user actions without a browser: `npm run fuzz:ui -- --seed 1 --count 1000`. */
-import '../../src/scenario/load-all-modules.ts';
 import { setImmediate } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { openAppDriver } from '../../src/web/consistency/sequences/app-driver.testkit.ts';

@@ -1,4 +1,3 @@
-import './acts/load-rules.ts';
 import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
 import { millis, seconds } from '../sim/engine/time.ts';
 import { BASE_CONFIG, IDLE_CONFIG, LIGHT_WORKLOAD } from './demonstrations/base-config.ts';

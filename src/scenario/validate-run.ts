@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { MAX_INSTANCE_NUMBER } from '../sim/aurora/deployment/instance-ids.ts';
+import { MAX_INSTANCE_NUMBER } from '../sim/aurora/control/instance-specs.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
 import { type ClusterConfig, clusterSettingsOf } from '../sim/aurora/settings/config.ts';
 import { supportedEngineVersion } from '../sim/aurora/settings/engine-version.ts';
@@ -23,9 +23,8 @@ import { configSchema } from './config-schema.ts';
 import { applyDiff, deepDiff, isNestedTooDeeply, isRecord } from './json-values.ts';
 import { findPreset, PRESETS } from './presets.ts';
 import { formatTruncatedList, quoteValue } from './quote.ts';
-import { nestedTooDeeplyMessage, type Validated, validateWithSchema } from './validation.ts';
-import './load-all-modules.ts';
 import { MAX_INTERVENTIONS, type Run, type Scenario } from './run.ts';
+import { nestedTooDeeplyMessage, type Validated, validateWithSchema } from './validation.ts';
 
 /**
  * An unvalidated run from a link or file, described as a preset plus its differences from that

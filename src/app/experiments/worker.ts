@@ -2,7 +2,6 @@
  * The entry point of the Web Worker that runs experiment batches off the main thread, so that the
  * UI stays responsive.
  */
-import '../../scenario/load-all-modules.ts';
 import type { BatchRequest } from '../../analysis/experiments/experiment.ts';
 import { runExperimentBatch } from '../../analysis/experiments/experiments.ts';
 

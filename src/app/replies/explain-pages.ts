@@ -4,8 +4,12 @@ import type { SessionId } from '../../sim/database/ids.ts';
 import { CATALOG_PAGE } from '../../sim/database/pages/layout.ts';
 import { catalogBodyOf, type Page } from '../../sim/database/pages/page.ts';
 import { peekPage } from '../../sim/database/pages/page-cache.ts';
-import type { ExplainScan, VisitedPage } from '../../sim/database/reads/explain.ts';
-import { lazyQueries } from '../../sim/database/reads/lazy-queries.ts';
+import {
+  type ExplainScan,
+  startExplainScan,
+  stepExplainScan,
+  type VisitedPage,
+} from '../../sim/database/reads/explain.ts';
 import { get } from '../../sim/database/sorted-map.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -26,7 +30,7 @@ export function listPagesVisited(
       peekPage(cache, pageNo) ?? reconstructLatestPage({ view: player.view() }, world, pageNo);
     const catalog = getPage(CATALOG_PAGE);
     if (!catalog) return [];
-    const started = lazyQueries.module.startExplainScan(
+    const started = startExplainScan(
       { kind: 'explain', of: statement },
       catalogBodyOf(catalog),
       get(sessions, session)?.database ?? null,
@@ -41,7 +45,7 @@ function runExplainScan(
 ): readonly VisitedPage[] {
   let scan = initial;
   while (scan.rest !== null) {
-    const next = lazyQueries.module.stepExplainScan(scan, scan.rest, getPage);
+    const next = stepExplainScan(scan, scan.rest, getPage);
     if (next.stop) return [];
     scan = next.scan;
   }

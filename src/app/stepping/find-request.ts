@@ -1,7 +1,6 @@
 /** Moves the player to the start of the request that the stepper follows next. */
 
 // Reading a row back sends a query to the replica, whose rules are loaded lazily.
-import '../../scenario/acts/load-rules.ts';
 import { followWrite, startWrite, writeOutcome } from '../../analysis/history/write-lifecycle.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';

@@ -7,7 +7,6 @@
  * and warnings to standard error, and sets the exit code. `shards/` distributes `fuzz` and `lab`
  * across processes and machines.
  */
-import '../../scenario/load-all-modules.ts';
 import { StalledRunError } from '../../scenario/links/stall-link.ts';
 import { parseCommandLine } from './arguments.ts';
 import { executeCompareCommand } from './compare.ts';

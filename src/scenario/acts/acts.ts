@@ -7,8 +7,7 @@
  * `volume.ts`. `preconditions.ts` explains why an act would have no effect. The simulator, not this folder,
  * implements what each act does.
  */
-import { DEPLOYMENT_ACTS } from './deployment.ts';
-import './load-rules.ts';
+
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { actorDisplayName } from '../../sim/aurora/narration/actor-name.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
@@ -20,6 +19,7 @@ import type {
   ActFieldSpec,
   ActionProvider,
 } from './act-definition.ts';
+import { DEPLOYMENT_ACTS } from './deployment.ts';
 import { NETWORK_ACTS } from './network.ts';
 import { POWER_ACTS } from './power.ts';
 import { VOLUME_ACTS } from './volume.ts';

@@ -10,7 +10,7 @@ import {
   enabledAction,
 } from './act-definition.ts';
 import { currentDisplayName } from './current-name.ts';
-import { whyCannotRemoveInstance } from './menu-preconditions.ts';
+import { whyCannotRemoveInstance } from './preconditions.ts';
 
 /** Returns an instance if the scenario has a deployment, without which it has no size. */
 function findDeployedInstance(view: ClusterView, id: string): InstanceView | undefined {

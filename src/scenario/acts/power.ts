@@ -24,7 +24,7 @@ import {
 } from './act-definition.ts';
 import { powerClickAction, zonePowerClickAction } from './click-action.ts';
 import { currentDisplayName } from './current-name.ts';
-import { whyCannotAddInstance } from './menu-preconditions.ts';
+import { whyCannotAddInstance } from './preconditions.ts';
 
 export function killOrRestartAction(view: ClusterView, target: ActorId | null): Action {
   const node = findNodeOrInstance(view, target);

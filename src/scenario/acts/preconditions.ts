@@ -1,12 +1,17 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { Lazy } from '../../sim/engine/lazy.ts';
-import { findNodeOrInstance, isDownOrDestroyed } from '../../status/components/nodes.ts';
+import { type Az, MAX_REPLICAS } from '../../sim/aurora/volume/topology.ts';
+import {
+  findHostView,
+  findInstanceView,
+  findNodeOrInstance,
+  isDownOrDestroyed,
+  isUp,
+} from '../../status/components/nodes.ts';
+import { findZoneView } from '../../status/components/zones.ts';
+import { controlPlaneDownReason } from './act-definition.ts';
 import { whyCannotRestart } from './click-action.ts';
 import { currentDisplayName } from './current-name.ts';
-
-/** The preconditions of the acts that the landing page does not offer. */
-export const lazyMenuPreconditions = new Lazy<typeof import('./menu-preconditions.ts')>();
 
 /**
  * Returns why an act would have no effect in the cluster's current state, or null. `getView` is
@@ -30,9 +35,66 @@ export function whyActIsNoOp(getView: () => ClusterView, act: Act): string | nul
     }
     case 'restore':
       return whyCannotRestart(getView(), act.target);
-    case 'restore-zone':
-      return null;
+    case 'add-instance':
+      return whyCannotAddInstance(getView(), act.az);
+    case 'remove-instance':
+      return whyCannotRemoveInstance(getView(), act.target);
+    case 'lose':
+      return findHostView(getView(), act.target)?.state === 'lost'
+        ? `${act.target} is already destroyed.`
+        : null;
+    case 'isolate': {
+      const view = getView();
+      return act.on && findNodeOrInstance(view, act.target)?.isolated
+        ? `${currentDisplayName(view, act.target)} is already partitioned.`
+        : null;
+    }
+    case 'patch':
+      return whyCannotPatchInstance(getView(), act.target);
+    case 'grow':
+      return whyCannotGrow(getView());
     default:
-      return lazyMenuPreconditions.module.whyMenuActIsNoOp(getView, act);
+      return null;
   }
+}
+
+/**
+ * Returns why the volume cannot grow, or null. Only one protection group can be added at a time.
+ */
+export const whyCannotGrow = ({ control }: ClusterView): string | null =>
+  control.growing && 'A protection group is already being added.';
+
+/** Returns why an instance cannot be patched, or null if it can be or `id` is not an instance. */
+export function whyCannotPatchInstance(view: ClusterView, id: string): string | null {
+  const instance = findInstanceView(view, id);
+  if (!instance) return null;
+  if (instance.patching || instance.patch?.phase === 'waiting')
+    return 'A patch is already in progress.';
+  return instance.role === 'writer' && isUp(instance) ? null : `${id} is not a running writer.`;
+}
+
+/** Returns why an instance cannot be created in an Availability Zone, or null if it can. */
+export function whyCannotAddInstance(view: ClusterView, az: Az): string | null {
+  if (findZoneView(view, az)?.unavailable) return `Availability Zone ${az} is unavailable.`;
+  if (findZoneView(view, az)?.isFull)
+    return view.instances.length > MAX_REPLICAS
+      ? `The cluster already has the maximum of ${MAX_REPLICAS} replicas.`
+      : `Availability Zone ${az} already has the maximum of five replicas.`;
+  return controlPlaneDownReason(view);
+}
+
+/** Returns why an instance cannot be deleted, or null if it can. */
+export function whyCannotRemoveInstance(view: ClusterView, id: string): string | null {
+  const { failover } = view.control;
+  if (!findInstanceView(view, id)) return `${id} is not in this cluster.`;
+  if (
+    failover &&
+    failover.phase !== 'reconnecting' &&
+    [failover.from, failover.target].includes(id)
+  )
+    return `${id} is part of a failover that has not finished.`;
+  const hasReplica = view.instances.some((each) => each.id !== id && isUp(each));
+  if (id === view.endpoint.writer && !hasReplica)
+    return 'No replica is available to replace the writer.';
+  return controlPlaneDownReason(view);
 }

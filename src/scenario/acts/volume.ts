@@ -9,7 +9,7 @@ import {
   disableIfBlocked,
   enabledAction,
 } from './act-definition.ts';
-import { whyCannotGrow, whyCannotPatchInstance } from './menu-preconditions.ts';
+import { whyCannotGrow, whyCannotPatchInstance } from './preconditions.ts';
 
 /** Returns the segment with this ID, or the first segment on the storage node with this ID. */
 const findSegment = ({ groups }: ClusterView, id: string): SegmentView | undefined =>

@@ -1,4 +1,3 @@
-import '../load-all-modules.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { DemonstrationRunner } from '../demonstrations/demonstration.testkit.ts';
 import { insertOrderStatement, sqlAct, userSessionId } from '../demonstrations/demonstration.ts';

@@ -1,8 +1,8 @@
 import { clientOfSession } from '../database/statements/connections.ts';
 import type { ActorId } from '../engine/effect.ts';
-import { Lazy } from '../engine/lazy.ts';
 import type { ExternalMessage, InterventionResult } from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
+import { commandMessage } from './aurora-commands.ts';
 import type { AuroraSystem } from './aurora-event.ts';
 import {
   type BlockedLink,
@@ -11,7 +11,7 @@ import {
   withItem,
   withoutItem,
 } from './cluster/network.ts';
-import { lazyDeployment } from './control/lazy-deployment.ts';
+import { POSSIBLE_INSTANCE_IDS } from './control/instance-specs.ts';
 import type { Act } from './intervention.ts';
 import type {
   ReadOnceMessage,
@@ -30,9 +30,6 @@ import {
   REPLICA_IDS,
 } from './volume/topology.ts';
 import { withZoneOutages } from './zone-outages.ts';
-
-/** Operator commands. They are loaded lazily because the landing page offers none. */
-export const lazyCommands = new Lazy<typeof import('./aurora-commands.ts')>();
 
 /**
  * Returns the immediate effects of an act (a fault or user command): messages to actors, notes, and
@@ -101,12 +98,12 @@ function applyActDirectly(
     case 'lose': {
       const lost: HostLostMessage = { type: 'HOST_LOST', host: act.target };
       return resultWithMessages(network, [
-        lazyCommands.module.commandMessage(network, act),
+        commandMessage(network, act),
         { to: CONTROL_PLANE_ID, message: lost },
       ]);
     }
     default:
-      return resultWithMessages(network, [lazyCommands.module.commandMessage(network, act)]);
+      return resultWithMessages(network, [commandMessage(network, act)]);
   }
 }
 
@@ -207,7 +204,7 @@ function nodesInZone(
 ): readonly ActorId[] {
   const { hosts, replicas, config } = cluster;
   const added = config.deployment
-    ? lazyDeployment.module.POSSIBLE_INSTANCE_IDS.slice(1 + replicas.length)
+    ? POSSIBLE_INSTANCE_IDS.slice(1 + replicas.length)
     : [...REPLICA_IDS.slice(replicas.length), ...replacementWriterIds(actorExists)];
   const allInstances = [INITIAL_WRITER_ID, ...replicas, ...added.filter(actorExists)];
   const instances = allInstances.filter((id) => cluster.placeOf(id).zone === az);

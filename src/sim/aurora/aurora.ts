@@ -12,14 +12,15 @@
 import { isApplicationClient, sessionOfClient } from '../database/statements/connections.ts';
 import { packed } from '../engine/containers/arrays.ts';
 import type { ActorId } from '../engine/effect.ts';
-import { Lazy } from '../engine/lazy.ts';
 import type { ActorSpec, ExternalMessage, SystemModel } from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
+import { applicationActorSpec, withApplication } from './application/application-model.ts';
+import { withClusterDescription } from './application/cluster-description.ts';
 import { applyAct } from './aurora-acts.ts';
 import type { AuroraSystem } from './aurora-event.ts';
 import type { ObjectStoreInput } from './backup/object-store.ts';
 import { objectStoreMachine } from './backup/object-store-chart.ts';
-import { lazyRestoredMachine } from './backup/restored-lazy.ts';
+import { restoredVolumeMachine } from './backup/restored-chart.ts';
 import type { RestoredVolumeInput } from './backup/restored-volume.ts';
 import { clientMachine } from './client/client.ts';
 import type { ClientInput } from './client/client-connection.ts';
@@ -31,15 +32,15 @@ import {
   initialSegmentsOnHost,
   isSegment,
 } from './cluster/cluster.ts';
+import { updateActiveFaults } from './cluster/injected-fault-rules.ts';
 import {
   isOnSameHost,
-  lazyInjectedFaults,
   type NetworkState,
   sampleWorkDurationUs,
   transmitMessage,
 } from './cluster/network.ts';
 import { type ControlInput, controlMachine } from './control/control.ts';
-import { lazyDeployment } from './control/lazy-deployment.ts';
+import { deployActor } from './deployment/deployed-charts.ts';
 import { instanceActorSpec } from './instance-spec.ts';
 import type { SetWorkloadMessage } from './messages/messages.ts';
 import type { TerminateMessage } from './messages/messages-deployment.ts';
@@ -60,9 +61,6 @@ import {
   RESTORED_INSTANCE_ID,
   type SegmentId,
 } from './volume/topology.ts';
-
-/** The application and DNS. They are loaded lazily because few scenarios have them. */
-export const lazyApplication = new Lazy<typeof import('./application/application-model.ts')>();
 
 /** Creates the engine's model of an Aurora cluster with the given configuration. */
 export function createAuroraModel(config: ClusterConfig): SystemModel<AuroraSystem> {
@@ -99,14 +97,14 @@ export function createAuroraModel(config: ClusterConfig): SystemModel<AuroraSyst
         const to = (message as TerminateMessage).instance;
         return { network: state, messages: [{ to, message }], notes: [] };
       }
-      const [injectedFaults, note] = lazyInjectedFaults.module.updateActiveFaults(
+      const [injectedFaults, note] = updateActiveFaults(
         state.injectedFaults,
         message as FaultSimulationMessage,
       );
       return { network: { ...state, injectedFaults }, messages: [], notes: [note] };
     },
   };
-  return config.application ? lazyApplication.module.withApplication(model) : model;
+  return config.application ? withApplication(model) : model;
 }
 
 /**
@@ -125,10 +123,8 @@ function failureDetectionSignals({ config, replicas }: Cluster): readonly Extern
 export function actorSpecFor(cluster: Cluster, id: ActorId, seed = 0): ActorSpec {
   const { deployment, application } = cluster.config;
   const standard = standardActorSpec(cluster, id);
-  const spec = deployment ? lazyDeployment.module.deployActor(standard, cluster, seed) : standard;
-  return application && id === CONTROL_PLANE_ID
-    ? lazyApplication.module.withClusterDescription(spec)
-    : spec;
+  const spec = deployment ? deployActor(standard, cluster, seed) : standard;
+  return application && id === CONTROL_PLANE_ID ? withClusterDescription(spec) : spec;
 }
 
 function standardActorSpec(cluster: Cluster, id: ActorId): ActorSpec {
@@ -147,9 +143,8 @@ function standardActorSpec(cluster: Cluster, id: ActorId): ActorSpec {
   if (id === OBJECT_STORE_ID)
     return { machine: objectStoreMachine, input: objectStoreInput(cluster) };
   if (id === RESTORED_INSTANCE_ID)
-    return { machine: lazyRestoredMachine.module, input: restoredVolumeInput(cluster) };
-  const spec =
-    cluster.config.application && lazyApplication.module.applicationActorSpec(cluster, id);
+    return { machine: restoredVolumeMachine, input: restoredVolumeInput(cluster) };
+  const spec = cluster.config.application && applicationActorSpec(cluster, id);
   return spec ?? { machine: clientMachine, input: clientInput(cluster, id) };
 }
 

@@ -4,23 +4,27 @@ import { checkLoopLimit } from '../engine/stall.ts';
 import type { Micros } from '../engine/time.ts';
 import { cloneDatabase, type Database, databaseWith, sessionOf, withSession } from './database.ts';
 import type { Lsn, PageNo, SessionId } from './ids.ts';
-import { lazyReads } from './lazy-reads.ts';
 import { usesMysqlSemantics } from './mysql-semantics.ts';
 import { evictToFit, peekPage, touchPages } from './pages/page-cache.ts';
 import type { GetPage } from './reads/read-view.ts';
 import { type ActiveStatement, type Session, type SessionWait, withWork } from './session.ts';
 import { get, remove } from './sorted-map.ts';
-import { lazyWriteStatements, runStartPhase } from './start-statement.ts';
+import { runStartPhase } from './start-statement.ts';
 import { isDurabilityWaitOver } from './transactions/durability-wait.ts';
 import { runCommit, runUndo } from './transactions/end-transaction.ts';
-import { innodbLockingFor, lazyInnodbLocking } from './transactions/innodb-locking.ts';
-import { wakeSession } from './transactions/locks.ts';
+import { forgetRequest } from './transactions/lock-ledger.ts';
+import { armLockWaitTimeout, onLockWaitTimeout } from './transactions/lock-wait.ts';
+import { usesInnodbLocking, wakeSession } from './transactions/locks.ts';
 import {
   type StatementProgress,
   type StatementStep,
   waitStep,
 } from './transactions/mini-transaction.ts';
+import { runRead } from './transactions/session-read.ts';
 import { runInsert } from './writes/insert.ts';
+import { runLockingScan } from './writes/lock-scan.ts';
+import { runLockingRead } from './writes/locking-read.ts';
+import { pickRowsToChange } from './writes/pick-rows.ts';
 import { runUpdateOrDelete } from './writes/update-delete.ts';
 
 /**
@@ -61,8 +65,8 @@ export function advanceStatement(
   let db =
     wait === null
       ? wakeSession(current, id)
-      : lazyWriteStatements.module.onLockWaitTimeout(
-          innodbLockingFor(current, id)?.forgetRequest(current, id) ?? current,
+      : onLockWaitTimeout(
+          usesInnodbLocking(current, id) ? forgetRequest(current, id) : current,
           id,
           wait,
         );
@@ -101,7 +105,7 @@ export function armLockWaitTimeoutIfEnabled(
   if (waiting?.wait.reason !== 'row-lock') return db;
   const hasTimeout =
     lockWaitS !== null || usesMysqlSemantics(db, Math.max(id, waiting.wait.holder));
-  return hasTimeout ? lazyWriteStatements.module.armLockWaitTimeout(db, id, atUs, effects) : db;
+  return hasTimeout ? armLockWaitTimeout(db, id, atUs, effects) : db;
 }
 
 function applyReadPoint(db: Database, { vdl, readable = vdl }: ReadPoint): Database {
@@ -137,17 +141,17 @@ function runPhase(
     case 'start':
       return runStartPhase(db, session, work, getPage, atUs);
     case 'read':
-      return lazyReads.module.runRead(db, session, phase, getPage);
+      return runRead(db, session, phase, getPage);
     case 'insert':
       return runInsert(db, session, phase, getPage);
     case 'change':
       return runUpdateOrDelete(db, session, phase, getPage);
     case 'collect':
-      return lazyWriteStatements.module.pickRowsToChange(db, session, phase, getPage);
+      return pickRowsToChange(db, session, phase, getPage);
     case 'lock':
-      return lazyWriteStatements.module.runLockingRead(db, session, phase, getPage);
+      return runLockingRead(db, session, phase, getPage);
     case 'scan':
-      return lazyInnodbLocking.module.runLockingScan(db, session, phase, getPage);
+      return runLockingScan(db, session, phase, getPage);
     case 'commit':
       return runCommit(db, session, phase, getPage);
     case 'undo':

@@ -1,5 +1,4 @@
 import { InvariantError } from '../engine/assert.ts';
-import { Lazy } from '../engine/lazy.ts';
 import type { Mutable } from '../engine/mutable.ts';
 import { cloneDatabase, type Database, databaseWith, sessionOf, withSession } from './database.ts';
 import type { Lsn, SessionId } from './ids.ts';
@@ -12,15 +11,8 @@ import { updateCommitHistory } from './reads/commit-history.ts';
 import { sessionWith, withWork } from './session.ts';
 import { releaseLocks } from './transactions/locks.ts';
 import { isUndoPageFull, undoPagesToPurge } from './transactions/undo-space.ts';
-
-/**
- * Handlers for dropped tables and freed pages. They are loaded lazily because the built-in workload
- * never needs them.
- */
-export const lazyCatalogEffects = new Lazy<
-  typeof import('./writes/after-drop.ts') &
-    Pick<typeof import('./writes/page-allocator.ts'), 'onPagesFreed'>
->();
+import { onDropOrTruncate } from './writes/after-drop.ts';
+import { onPagesFreed } from './writes/page-allocator.ts';
 
 /**
  * Applies a mini-transaction to the cached pages after its records have been assigned LSNs.
@@ -51,8 +43,8 @@ function applyRecord(
   let next = db;
   if (delta.kind === 'append-undo') trackUndoAppend(db, page, delta.newPage === true);
   else if (delta.kind === 'reset-undo') next = onUndoPageEmptied(next, before ?? page, page);
-  else if (delta.kind === 'free-pages') next = lazyCatalogEffects.module.onPagesFreed(next, page);
-  else if (no === CATALOG_PAGE) next = lazyCatalogEffects.module.onDropOrTruncate(next, delta);
+  else if (delta.kind === 'free-pages') next = onPagesFreed(next, page);
+  else if (no === CATALOG_PAGE) next = onDropOrTruncate(next, delta);
   if (kind === 'commit' && issuing !== null) next = recordCommit(next, issuing, { txn, lsn });
   if (delta.kind === 'end' && issuing !== null) next = releaseLocks(next, issuing);
   return next;

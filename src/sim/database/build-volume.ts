@@ -1,6 +1,7 @@
 import { assert, InvariantError } from '../engine/assert.ts';
 import { advanceStatement } from './advance.ts';
 import { admitToCache, applyMtr } from './apply-mtr.ts';
+import { collationKey } from './collation.ts';
 import {
   type Database,
   hasActiveStatement,
@@ -15,7 +16,6 @@ import { CATALOG_PAGE, type VolumeLayout } from './pages/layout.ts';
 import { catalogBodyOf, EMPTY_UNDO_BODY, emptyPage, type Page } from './pages/page.ts';
 import { cachedPages } from './pages/page-cache.ts';
 import { purgeStep } from './purge.ts';
-import { collationKey } from './reads/collation.ts';
 import type { Statement } from './statements/statement.ts';
 import { type ComparisonOptions, isSameName } from './statements/table.ts';
 

@@ -1,4 +1,3 @@
-import { Lazy } from '../engine/lazy.ts';
 import { type Database, databaseWith, type FullUndoPage } from './database.ts';
 import { isSameUndoPointer, type Lsn, type PageNo, SYSTEM_TXN, type TxnId } from './ids.ts';
 import type { DraftRecord } from './pages/delta.ts';
@@ -8,12 +7,7 @@ import { oldestUndoPage } from './pages/undo-chain.ts';
 import { commitLsnOf, pruneCommitHistory } from './reads/commit-history.ts';
 import { descendToLeaf, findRowInLeaf } from './reads/tree.ts';
 import { forEachEntry } from './sorted-map.ts';
-
-/**
- * Frees the pages of dropped tables. It is loaded lazily because the built-in workload never drops
- * a table.
- */
-export const lazyPageReclaim = new Lazy<typeof import('./writes/reclaim.ts')>();
+import { reclaimDroppedTree } from './writes/reclaim.ts';
 
 export type PurgeProgress =
   /** The caller must either assign LSNs and call `applyMtr`, or discard `db` and retry later. */
@@ -36,16 +30,12 @@ export function purgeStep(start: Database, oldestReadPoint: Lsn, vdl: Lsn): Purg
   const full = db.fullUndo.find((each) => each.txns.every((txn) => isPurgeable(db, txn)));
   if (full !== undefined) return purgeUndoPage(db, full);
   const dropped = db.dropped.find(({ txn }) => isPurgeable(db, txn));
-  return dropped === undefined ? { kind: 'idle', db } : reclaimDroppedTree(db, dropped.root);
+  return dropped === undefined ? { kind: 'idle', db } : purgeDroppedTree(db, dropped.root);
 }
 
 /** Runs one step of freeing a dropped table's pages. */
-function reclaimDroppedTree(db: Database, root: PageNo): PurgeProgress {
-  const step = lazyPageReclaim.module.reclaimDroppedTree(
-    db.layout,
-    (no) => peekPage(db.cache, no),
-    root,
-  );
+function purgeDroppedTree(db: Database, root: PageNo): PurgeProgress {
+  const step = reclaimDroppedTree(db.layout, (no) => peekPage(db.cache, no), root);
   return step.kind === 'miss'
     ? { kind: 'miss', db, page: step.page }
     : { kind: 'mtr', db, drafts: step.drafts };

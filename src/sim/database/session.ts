@@ -18,7 +18,7 @@ interface HeldLock {
 /** Shared or exclusive. */
 export type LockMode = 'S' | 'X';
 
-/** What InnoDB would store for a transaction's locks. See `locking/ledger.ts`. */
+/** What InnoDB would store for a transaction's locks. See `transactions/lock-ledger.ts`. */
 export interface LockLedger {
   /** One entry per lock structure. */
   readonly structures: readonly string[];

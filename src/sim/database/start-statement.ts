@@ -1,17 +1,15 @@
-import { Lazy } from '../engine/lazy.ts';
 import { err, ok, type Result } from '../engine/result.ts';
 import { type Database, ensureTransaction, withPhase, withSession } from './database.ts';
 import { SYSTEM_TXN } from './ids.ts';
-import { lazyReads } from './lazy-reads.ts';
 import { usesMysqlSemantics } from './mysql-semantics.ts';
 import { CATALOG_PAGE } from './pages/layout.ts';
 import { catalogBodyOf } from './pages/page.ts';
 import { findTable } from './reads/catalog-lookup.ts';
-import { lazyQueries } from './reads/lazy-queries.ts';
 import { planSetClause } from './reads/plan-set.ts';
 import { type GetPage, pageMiss } from './reads/read-view.ts';
-import { planRowSelection } from './reads/selection.ts';
+import { planOrderBy } from './reads/result-plan.ts';
 import type { EvalContext } from './reads/value-expr.ts';
+import { planRowSelection } from './reads/where.ts';
 import {
   type ActiveStatement,
   type ScanPhase,
@@ -27,7 +25,8 @@ import {
   type Statement,
 } from './statements/statement.ts';
 import type { Table } from './statements/table.ts';
-import { innodbLockingFor } from './transactions/innodb-locking.ts';
+import { setLockWaitTimeout } from './transactions/lock-wait.ts';
+import { usesInnodbLocking } from './transactions/locks.ts';
 import {
   continueStep,
   miniTransactionStep,
@@ -35,19 +34,12 @@ import {
   type StatementStep,
 } from './transactions/mini-transaction.ts';
 import { failStatement, messageResult, READ_ONLY_TXN_ERROR } from './transactions/outcome.ts';
+import { runSavepointStatement } from './transactions/savepoint.ts';
+import { startReadStatement } from './transactions/session-read.ts';
+import { startLockingRead } from './writes/locking-read.ts';
 import { planInsert } from './writes/plan-insert.ts';
-
-/**
- * Statements that the built-in workload never runs, such as DDL, savepoints and ordered updates.
- * They are loaded lazily.
- */
-export const lazyWriteStatements = new Lazy<
-  typeof import('./writes/start-ddl.ts') &
-    typeof import('./writes/pick-rows.ts') &
-    typeof import('./writes/locking-read.ts') &
-    typeof import('./transactions/savepoint.ts') &
-    typeof import('./transactions/lock-wait.ts')
->();
+import { startLockingScan } from './writes/plan-scan.ts';
+import { startDdl } from './writes/start-ddl.ts';
 
 type WriteStatement = Extract<Statement, { readonly kind: 'insert' | 'update' | 'delete' }>;
 
@@ -69,7 +61,7 @@ export function runStartPhase(
     case 'savepoint':
     case 'rollback-to':
     case 'release-savepoint':
-      return lazyWriteStatements.module.runSavepointStatement(db, session, statement);
+      return runSavepointStatement(db, session, statement);
     case 'set-isolation': {
       const { level } = statement;
       return enterPhase(
@@ -86,7 +78,7 @@ export function runStartPhase(
         replyPhase('This setting has no effect on the writer. It applies only to read replicas.'),
       );
     case 'set-lock-wait':
-      return lazyWriteStatements.module.setLockWaitTimeout(db, session, statement.seconds);
+      return setLockWaitTimeout(db, session, statement.seconds);
     case 'system':
       return failStatement(db, session, INSTANCE_ONLY_ERROR);
     case 'commit':
@@ -99,9 +91,8 @@ export function runStartPhase(
       return enterPhase(db, session, { kind: 'undo', to: null, endsTransaction: true, nextPhase });
     }
     case 'select':
-      if (statement.lock)
-        return lazyWriteStatements.module.startLockingRead(db, session, statement, getPage);
-      return lazyReads.module.startReadStatement(db, session, statement, atUs);
+      if (statement.lock) return startLockingRead(db, session, statement, getPage);
+      return startReadStatement(db, session, statement, atUs);
     case 'use':
     case 'values':
     case 'explain':
@@ -109,7 +100,7 @@ export function runStartPhase(
     case 'show-tables':
     case 'describe':
     case 'show-create-table':
-      return lazyReads.module.startReadStatement(db, session, statement, atUs);
+      return startReadStatement(db, session, statement, atUs);
     case 'create-database':
     case 'create-table':
     case 'alter-table':
@@ -117,7 +108,7 @@ export function runStartPhase(
     case 'drop-table':
     case 'truncate-table':
       if (session.txn?.explicit) return commitFirst(db, session);
-      return lazyWriteStatements.module.startDdl(db, session, statement, getPage, atUs);
+      return startDdl(db, session, statement, getPage, atUs);
     case 'insert':
     case 'update':
     case 'delete': {
@@ -178,10 +169,9 @@ function startWrite(
   if (statement.kind === 'insert') return startInsert(db, session, table.value, statement, context);
   const phase = planChange(table.value, statement, context);
   if (!phase.ok) return failStatement(db, session, phase.problem);
-  return (
-    innodbLockingFor(db, session.id)?.startLockingScan(db, session, statement, phase.value) ??
-    enterPhase(db, session, phase.value)
-  );
+  return usesInnodbLocking(db, session.id)
+    ? startLockingScan(db, session, statement, phase.value)
+    : enterPhase(db, session, phase.value);
 }
 
 /**
@@ -245,7 +235,7 @@ function planChange(
   } as const;
   const { order: orderBy = [], limit = null } = statement;
   if (orderBy.length === 0 && limit === null) return ok(change);
-  const order = lazyQueries.module.planOrderBy(table, orderBy);
+  const order = planOrderBy(table, orderBy);
   if (!order.ok) return order;
   return ok({ kind: 'collect', order: order.value, limit, found: [], rest, nextPhase: change });
 }

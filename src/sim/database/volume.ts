@@ -1,4 +1,4 @@
-import { Lazy } from '../engine/lazy.ts';
+import { buildVolumePages } from './build-volume.ts';
 import type { Lsn, Row, TxnId, Value } from './ids.ts';
 import { layoutKey, loadPrebuiltPages } from './pages/first-pages.ts';
 import type { VolumeLayout } from './pages/layout.ts';
@@ -91,12 +91,6 @@ export const DEFAULT_VOLUME: VolumeSpec = {
 const ROWS_PER_INSERT = 20;
 
 /**
- * Builds a volume from its statements. It is loaded lazily because the default volume uses prebuilt
- * pages.
- */
-export const lazyVolumeBuilder = new Lazy<typeof import('./build-volume.ts')>();
-
-/**
  * Builds a volume by running its statements through the database engine. The result looks like a
  * backup taken just below `FIRST_LSN`. Throws if a statement fails, so callers must validate the
  * specification first.
@@ -160,7 +154,7 @@ const buildVolume = (
   layout: VolumeLayout,
   rules: ComparisonOptions,
 ): InitialVolume => ({
-  ...lazyVolumeBuilder.module.buildVolumePages(statementsOf(spec), layout, FIRST_LSN - 1, rules),
+  ...buildVolumePages(statementsOf(spec), layout, FIRST_LSN - 1, rules),
   nextLsn: FIRST_LSN,
 });
 

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import {
   findTransactionFootprint,
   transactionMessageIds,
@@ -12,7 +12,7 @@ import {
   TestCluster,
 } from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { lazyReplicaForwarding } from '../../sim/aurora/replica/replica-forwarding.ts';
+import * as forwardingSessions from '../../sim/aurora/replica/forwarding-session.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
 import { attachChecker } from '../../verify/attach-checker.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
@@ -147,20 +147,14 @@ describe('a read after a write', () => {
   ])(
     'is reported by the invariant checker if the replica skips the wait that level %s requires',
     async (level, steps) => {
-      const rules = lazyReplicaForwarding.module;
-      lazyReplicaForwarding.load({
-        ...rules,
-        onForwardingSessionQuery(replica, ...rest) {
-          const forwardingSessions = replica.forwardingSessions.map((each) => ({
-            ...each,
-            level: 'eventual' as const,
-          }));
-          return rules.onForwardingSessionQuery({ ...replica, forwardingSessions }, ...rest);
-        },
-      });
-      await expect(
-        runSteps(level, steps).finally(() => lazyReplicaForwarding.load(rules)),
-      ).rejects.toThrow('I37');
+      const { findForwardingSession } = forwardingSessions;
+      const spy = vi
+        .spyOn(forwardingSessions, 'findForwardingSession')
+        .mockImplementation((replica, id) => {
+          const session = findForwardingSession(replica, id);
+          return session && { ...session, level: 'eventual' };
+        });
+      await expect(runSteps(level, steps).finally(() => spy.mockRestore())).rejects.toThrow('I37');
     },
   );
 });

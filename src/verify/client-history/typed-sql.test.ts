@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import '../../scenario/load-all-modules.ts';
 import {
   actAt,
   type ConfigOverrides,

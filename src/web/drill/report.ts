@@ -1,4 +1,3 @@
-import '../../scenario/load-all-modules.ts';
 import type { ImportedCluster, Topology } from '../../analysis/operations/drill/cluster.ts';
 import { DrillRunner } from '../../analysis/operations/drill/drill-runner.ts';
 import {

@@ -3,7 +3,6 @@
  * run from its own `#run` element and shows it in the landing page view. It needs no server,
  * network access, or browser storage.
  */
-import '../../scenario/load-all-modules.ts';
 import './standalone.css';
 import { prefersReducedMotion } from '../../app/browser/browser.ts';
 import { installConsoleApi } from '../../app/console/console-api.ts';

@@ -8,7 +8,6 @@
  * each figure's light and dark versions, and `svg-fragment-pool.ts` deduplicates markup across
  * figures.
  */
-import '../../scenario/load-all-modules.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import { chaptersWithPuzzles } from '../../lessons/contents.ts';
 import { appendixSectionsHtml } from './appendices.ts';

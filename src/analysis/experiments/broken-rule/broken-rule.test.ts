@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import '../../../scenario/load-all-modules.ts';
 import { decodeLink } from '../../../scenario/links/link.ts';
 import {
   type MutationName,

@@ -2,7 +2,8 @@
  * Finds the weaknesses of a cluster's topology. They follow from AWS's documented failover rules,
  * not from the simulation, and never from a value that the import assumed.
  */
-import { compareForPromotion } from '../../../sim/aurora/deployment/promotion-order.ts';
+
+import { compareForPromotion } from '../../../sim/aurora/control/failover-order.ts';
 import { type InstanceSpec, MAX_TIER } from '../../../sim/aurora/settings/deployment.ts';
 import { capacityOfSize } from '../../../sim/aurora/settings/instance-size.ts';
 import { AZS, type Az, MAX_REPLICAS } from '../../../sim/aurora/volume/topology.ts';

@@ -1,4 +1,3 @@
-import '../../../scenario/load-all-modules.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { engineHasRule } from '../../../sim/aurora/settings/engine-version.ts';

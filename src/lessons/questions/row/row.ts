@@ -6,7 +6,6 @@
  * row in the B+tree. `layout.ts` and `picture.ts` draw the result. This file defines the run and
  * the captions.
  */
-import '../../../scenario/load-all-modules.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
 import { millis, START_POSITION } from '../../../sim/engine/time.ts';

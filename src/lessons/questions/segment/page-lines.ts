@@ -3,11 +3,11 @@ import type {
   PageRowDisplay,
 } from '../../../graphics/scene/lesson-diagrams/page-rows.ts';
 import type { SegmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
+import { displayKey, withDisplayKey } from '../../../sim/database/collation.ts';
 import type { Lsn, PageNo, Row } from '../../../sim/database/ids.ts';
 import { applyDelta } from '../../../sim/database/pages/delta.ts';
 import { pageIndexesInBitmap } from '../../../sim/database/pages/layout.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
-import { displayKey, withDisplayKey } from '../../../sim/database/text-keys.ts';
 import { plural } from '../../../text/format.ts';
 
 /**

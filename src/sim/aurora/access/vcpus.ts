@@ -1,5 +1,4 @@
 import type { Statement } from '../../database/statements/statement.ts';
-import { Lazy } from '../../engine/lazy.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { CpuUsage } from '../messages/cpu-usage.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
@@ -12,8 +11,11 @@ import type { InstanceSettings } from '../settings/instance-settings.ts';
 const READ_CPU_US = 53;
 const WRITE_CPU_US = 264;
 
-/** Loaded lazily, because only a deployment scales the cost of statements. */
-export const lazyStatementCost = new Lazy<{ costFactorOf(instance: VcpuPool): number }>();
+/**
+ * This many history list entries cost a statement as much again as its own work (protocol choice).
+ * AWS says only that a long history list slows queries down.
+ */
+const HISTORY_ENTRIES_PER_COST = 500;
 
 export const ZERO_CPU_USAGE: CpuUsage = { totalUs: 0, second: 0, currentUs: 0, previousUs: 0 };
 
@@ -36,14 +38,21 @@ export function usageBefore(cpu: CpuUsage, second: number): Micros {
  * effect at the start, so vCPUs limit throughput but add no latency while one is free (protocol
  * choice).
  */
-export function reserveVcpu(instance: VcpuPool, { kind }: Statement, atUs: Micros): Micros {
+export function reserveVcpu<Instance extends VcpuPool>(
+  instance: Instance,
+  { kind }: Statement,
+  atUs: Micros,
+  historyListLength: (instance: Instance) => number,
+): Micros {
   const { engine, vcpus, deployment } = instance.settings;
   if (!engineHasRule(engine, 'sessions share vCPUs')) return 0;
   const freeUs = instance.vcpusFreeUs.filter((us) => us > atUs);
   const isOneFree = freeUs.length < vcpus;
   const fromUs = isOneFree ? atUs : Math.min(...freeUs);
   const isWrite = kind === 'insert' || kind === 'update' || kind === 'delete';
-  const factor = deployment ? lazyStatementCost.module.costFactorOf(instance) : 1;
+  const factor = deployment
+    ? deployment.statementCostFactor * (1 + historyListLength(instance) / HISTORY_ENTRIES_PER_COST)
+    : 1;
   const costUs = Math.round(factor * (isWrite ? WRITE_CPU_US : READ_CPU_US));
   freeUs[isOneFree ? freeUs.length : freeUs.indexOf(fromUs)] = fromUs + costUs;
   instance.vcpusFreeUs = freeUs;

@@ -5,14 +5,12 @@ import type { ActorSpec, SystemModel, SystemTypes } from '../../engine/model.ts'
 import { signal } from '../../engine/signal.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { NetworkState } from '../cluster/network.ts';
-import { POSSIBLE_INSTANCE_IDS } from '../deployment/instance-ids.ts';
+import { POSSIBLE_INSTANCE_IDS } from '../control/instance-specs.ts';
 import type { LinkMessage } from '../messages/messages-application.ts';
 import { DEFAULT_DEPLOYMENT_TUNING } from '../settings/deployment.ts';
 import { DNS_ID, INITIAL_WRITER_ID, isInstanceId } from '../volume/topology.ts';
 import { applicationMachine } from './application-chart.ts';
 import { type Dns, dnsMachine } from './dns.ts';
-
-export { withClusterDescription } from './cluster-description.ts';
 
 /** Returns the state machine and input of the application or of DNS, or null for any other actor. */
 export function applicationActorSpec({ config, replicas }: Cluster, id: ActorId): ActorSpec | null {

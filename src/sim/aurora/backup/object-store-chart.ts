@@ -1,7 +1,6 @@
 import { setup } from 'xstate';
 import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
 import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
-import { Lazy } from '../../engine/lazy.ts';
 import type { RestoreVolumeRequest } from '../messages/messages.ts';
 import type { BackupUploadAck, BackupUploadRequest } from '../messages/messages-maintenance.ts';
 import { note } from '../notes/note.ts';
@@ -12,6 +11,7 @@ import {
   type ObjectStore,
   type ObjectStoreInput,
 } from './object-store.ts';
+import { restore } from './object-store-restore.ts';
 
 /**
  * Stores the redo that a segment uploaded, and notifies all members of the group of its backed-up
@@ -31,9 +31,6 @@ function onStage(
   return [next, effects];
 }
 
-/** The restore rules. They are loaded lazily because the first screen does not need them. */
-export const lazyRestore = new Lazy<typeof import('./object-store-restore.ts')>();
-
 export type ObjectStoreEvent = Delivery<BackupUploadRequest> | Delivery<RestoreVolumeRequest>;
 
 /**
@@ -51,7 +48,7 @@ export const objectStoreMachine = setup({
     available: {
       on: {
         STAGE: { actions: ruleAction(onStage) },
-        RESTORE_VOLUME: { actions: ruleAction(lazyRestore.forward('restore')) },
+        RESTORE_VOLUME: { actions: ruleAction(restore) },
       },
     },
   },

@@ -28,7 +28,7 @@ import {
 import type { Mutable } from '../../engine/mutable.ts';
 import { type SignalDelivery, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
-import { lazyInjectedFaults } from '../cluster/network.ts';
+import { startInjectedFault } from '../cluster/injected-fault-rules.ts';
 import type { QueryMessage, QueryReply, SubmitStatementsMessage } from '../messages/messages.ts';
 import type { FaultSimulationMessage } from '../messages/messages-faults.ts';
 import type { EndpointMessage } from '../messages/recovery-messages.ts';
@@ -164,7 +164,7 @@ function onReply(client: Client, delivery: Delivery<QueryReply>): RuleResult<Cli
   if (message.lost) updated.connectedTo = null;
   if (message.fault === undefined) return withReadTimer(sendNextStatement(updated, atUs));
   const [next, sendEffects] = sendNextStatement(updated, atUs);
-  const faultEffects = lazyInjectedFaults.module.startInjectedFault(message.fault, atUs);
+  const faultEffects = startInjectedFault(message.fault, atUs);
   return [next, [...faultEffects, ...sendEffects]];
 }
 

@@ -1,5 +1,4 @@
 import type { ActorId } from '../../engine/effect.ts';
-import { Lazy } from '../../engine/lazy.ts';
 import type { OutgoingMessage, Transmission } from '../../engine/model.ts';
 import { deriveRandom, randomIntBelow } from '../../engine/random/keyed-random.ts';
 import { LATENCY_TABLES, type LatencyTableName } from '../../engine/random/latency-tables.ts';
@@ -7,10 +6,8 @@ import { sampleDurationUs } from '../../engine/random/quantiles.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { ActorLocation, HostId } from '../volume/topology.ts';
 import type { Cluster } from './cluster.ts';
+import { sampleFaultLossOrDelay } from './injected-fault-rules.ts';
 import type { ActiveFault } from './injected-faults.ts';
-
-/** The rules that start, end and apply injected faults. They are loaded lazily because only SQL injects one. */
-export const lazyInjectedFaults = new Lazy<typeof import('./injected-fault-rules.ts')>();
 
 /** The current state of the network, including all faults that affect links and hosts. */
 export interface NetworkState {
@@ -75,7 +72,7 @@ export function transmitMessage(
     findLossReason(network, envelope, from, to) ??
     (network.injectedFaults.length === 0
       ? 0
-      : lazyInjectedFaults.module.sampleFaultLossOrDelay(network.injectedFaults, envelope));
+      : sampleFaultLossOrDelay(network.injectedFaults, envelope));
   if (typeof lossOrDelay === 'number') {
     const duplicateUs = sampleDuplicateDelayUs(network, envelope, from, to);
     return {

@@ -10,37 +10,32 @@ import {
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { PromoteRequest } from '../messages/messages.ts';
-import type { HeartbeatMessage, TakeoverRequest } from '../messages/recovery-messages.ts';
-import { note } from '../notes/note.ts';
-import type { FailoverStep } from '../notes/notes-recovery.ts';
+import type { HeartbeatMessage } from '../messages/recovery-messages.ts';
 import { nextWriterId } from '../volume/topology.ts';
 import { endpointMessageOf } from './control-endpoint.ts';
-import { type ControlPlaneState, type FailoverState, isZoneAvailableFor } from './control-state.ts';
+import {
+  type ControlPlaneState,
+  type DeployedControl,
+  type FailoverState,
+  isZoneAvailableFor,
+} from './control-state.ts';
+import { cancelDemotion } from './demotion.ts';
 import { sortByFailoverPriority } from './failover-order.ts';
-import { lazyDeployment } from './lazy-deployment.ts';
+import {
+  appointTarget,
+  blockFailover,
+  failoverNote,
+  instanceLaunchTimeUs,
+  lastHeartbeatUsOf,
+  newFailover,
+  sendTakeover,
+  TAKEOVER_RETRY_US,
+  withPhase,
+} from './failover-steps.ts';
+import { electByTier } from './tier-election.ts';
 
-/** The interval at which an unanswered takeover request is resent (protocol choice). */
-export const TAKEOVER_RETRY_US = 500_000;
 /** After this many takeover requests, the control plane tries another instance. */
 const MAX_TAKEOVER_ATTEMPTS = 10;
-/**
- * The time to launch a new instance, as a multiple of the failure detection timeout. This gives two
- * minutes by default, while the AWS documentation says "typically less than ten" minutes (protocol
- * choice).
- */
-const LAUNCH_TIME_FACTOR = 24;
-
-export const instanceLaunchTimeUs = ({ detection }: ControlPlaneState): Micros =>
-  LAUNCH_TIME_FACTOR * detection.instanceUs;
-
-export const lastHeartbeatUsOf = (
-  { lastHeartbeatUs, instances }: ControlPlaneState,
-  id: ActorId,
-): Micros => lastHeartbeatUs[instances.indexOf(id)] ?? 0;
-
-const failoverNote = (step: FailoverStep, { from, target }: FailoverState): Effect =>
-  note({ type: 'failover', step, from, to: target });
-
 /**
  * Records a heartbeat from an instance's agent (SIGMOD'17 §5). If the instance is still in an old
  * volume epoch, replies with the ID of the current writer. A heartbeat from the writer that was
@@ -94,33 +89,6 @@ export function checkHeartbeats(
   return electNextTarget(control, failover, atUs, effects);
 }
 
-export const newFailover = (
-  from: ActorId,
-  phase: FailoverState['phase'],
-  atUs: Micros,
-): FailoverState => ({
-  phase,
-  from,
-  target: null,
-  tried: [],
-  attempts: 0,
-  bootDeadlineUs: 0,
-  claimed: false,
-  isBlocked: false,
-  sinceUs: atUs,
-  phaseSinceUs: atUs,
-});
-
-const withPhase = (
-  failover: FailoverState,
-  phase: FailoverState['phase'],
-  atUs: Micros,
-): FailoverState => ({
-  ...failover,
-  phase,
-  phaseSinceUs: atUs,
-});
-
 /** Starts a manual failover, regardless of the current writer's health. */
 export function onPromoteRequest(
   control: ControlPlaneState,
@@ -160,8 +128,7 @@ export function electFailoverTarget(
   effects: Effect[],
 ): RuleResult<ControlPlaneState> {
   const { detection, instances, launches, deployment } = control;
-  if (deployment)
-    return lazyDeployment.module.electByTier({ ...control, deployment }, failover, atUs, effects);
+  if (deployment) return electByTier({ ...control, deployment }, failover, atUs, effects);
   const isAlive = (id: ActorId): boolean =>
     !detection.on || atUs - lastHeartbeatUsOf(control, id) < detection.instanceUs;
   const eligible = instances.filter(
@@ -188,21 +155,6 @@ export function electFailoverTarget(
   );
 }
 
-/**
- * Blocks the failover because the new writer's zone is unavailable. As on AWS, the control plane
- * does not choose another zone by itself. Clearing `tried` makes every instance eligible again.
- */
-export function blockFailover(
-  control: ControlPlaneState,
-  failover: FailoverState,
-  atUs: Micros,
-  effects: Effect[],
-): RuleResult<ControlPlaneState> {
-  if (failover.isBlocked) return [control, effects];
-  const blocked = { ...withPhase(failover, 'electing', atUs), tried: [], isBlocked: true };
-  return [{ ...control, failover: blocked }, [...effects, failoverNote('blocked', blocked)]];
-}
-
 function launchNewWriter(
   control: ControlPlaneState,
   failover: FailoverState,
@@ -220,40 +172,6 @@ function launchNewWriter(
   // Do not time out the new instance before it has had time to boot.
   const bootDeadlineUs = atUs + launchUs + control.detection.instanceUs;
   return appointTarget(next, { ...failover, target, bootDeadlineUs }, 'launching', atUs, effects);
-}
-
-export function appointTarget(
-  control: ControlPlaneState,
-  failover: FailoverState,
-  step: 'promoting' | 'launching',
-  atUs: Micros,
-  effects: Effect[],
-): RuleResult<ControlPlaneState> {
-  const chosen = {
-    ...withPhase(failover, 'recovering', atUs),
-    attempts: 0,
-    claimed: false,
-    isBlocked: false,
-  };
-  effects.push(failoverNote(step, chosen));
-  return sendTakeover({ ...control, failover: chosen }, chosen, effects);
-}
-
-function sendTakeover(
-  control: ControlPlaneState,
-  failover: FailoverState,
-  effects: Effect[],
-): RuleResult<ControlPlaneState> {
-  const { target } = failover;
-  if (target === null) return [control, effects];
-  const order: TakeoverRequest = {
-    type: 'TAKE_OVER',
-    epoch: control.volumeEpoch,
-    launchUs: instanceLaunchTimeUs(control),
-    ...control.deployment?.specs[target],
-  };
-  effects.push(send(target, order), arm('take over', TAKEOVER_RETRY_US, signal('ASK_AGAIN')));
-  return [{ ...control, failover: { ...failover, attempts: failover.attempts + 1 } }, effects];
 }
 
 /**
@@ -339,4 +257,21 @@ export function resumeFailoverTimers(
     },
     effects,
   ];
+}
+
+/**
+ * Records a heartbeat. If the old writer responds while a failover has no target, it either is still
+ * the writer, which cancels the failover, or has restarted as a reader, which makes it a candidate.
+ */
+export function onDeployedHeartbeat(
+  control: DeployedControl,
+  heartbeat: Delivery<HeartbeatMessage>,
+): RuleResult<ControlPlaneState> {
+  const { failover, instances, lastHeartbeatUs } = control;
+  const { message, atUs } = heartbeat;
+  if (failover?.from !== message.instance || failover.target !== null)
+    return onHeartbeat(control, heartbeat);
+  if (message.role === 'writer') return onHeartbeat(cancelDemotion(control), heartbeat);
+  const updated = lastHeartbeatUs.with(instances.indexOf(failover.from), atUs);
+  return electByTier({ ...control, lastHeartbeatUs: updated }, failover, atUs, []);
 }

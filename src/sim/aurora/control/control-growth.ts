@@ -52,7 +52,7 @@ const MAX_QUICK_RETRY_HOSTS = 12;
  * Sends an instance the protection groups that it is missing, or grows the volume if the instance
  * has filled all existing groups.
  */
-export function serveGeometryRequest(
+export function onGeometryRequest(
   control: ControlPlaneState,
   { message, from }: Delivery<GeometryRequest>,
 ): RuleResult<ControlPlaneState> {
@@ -292,3 +292,27 @@ export function restartGrowthInNewEpoch(control: ControlPlaneState): RuleResult<
   const restarted: VolumeGrowthState = { ...growth, hosted: [] };
   return [{ ...control, growth: restarted }, requestMissingSegments(control, restarted)];
 }
+
+/**
+ * Discards a lost host's confirmations for the group being created, so that the next retry places
+ * its segment on another host.
+ */
+export const removeHostFromGrowth = (
+  growth: VolumeGrowthState | null,
+  host: HostId,
+): VolumeGrowthState | null =>
+  growth && { ...growth, hosted: growth.hosted.filter((id) => parseSegmentId(id).host !== host) };
+
+/**
+ * Stops retrying segment creation on a lost host. The lost segment may already have acknowledged
+ * records, so recreating it empty under the same ID would be unsafe.
+ */
+export function forgetLostHost(control: ControlPlaneState, host: HostId): ControlPlaneState {
+  if (!canCreateGroupOnQuorum(control)) return control;
+  const lateMembers = control.lateMembers.filter((id) => parseSegmentId(id).host !== host);
+  return { ...control, lateMembers, growth: removeHostFromGrowth(control.growth, host) };
+}
+
+/** Rearms the growth timer after a control plane outage, if growth was in progress. */
+export const resumeGrowthTimer = ({ growth, lateMembers }: ControlPlaneState): readonly Effect[] =>
+  growth === null && lateMembers.length === 0 ? [] : [arm('grow', 0, signal('GROW_AGAIN'))];

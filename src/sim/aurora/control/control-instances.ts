@@ -12,8 +12,9 @@ import type {
 } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
 import { INITIAL_WRITER_ID, nextReplicaId } from '../volume/topology.ts';
-import { electFailoverTarget, instanceLaunchTimeUs } from './control-failover.ts';
+import { electFailoverTarget } from './control-failover.ts';
 import { type ControlPlaneState, isZoneAvailableFor } from './control-state.ts';
+import { instanceLaunchTimeUs } from './failover-steps.ts';
 
 /** Creates a replica. If a failover is waiting for an instance, the new one becomes its target. */
 export function onAddInstance(

@@ -20,7 +20,7 @@ import { hasMutation } from '../settings/mutations.ts';
 import { findSlotAssignment, type Membership, membersOf } from '../volume/membership.ts';
 import type { GroupId } from '../volume/record.ts';
 import { parseSegmentId, type SegmentId } from '../volume/topology.ts';
-import { advanceQuorumChangeIfPending } from './control-geometry.ts';
+import { advanceQuorumChange } from './control-quorum-change.ts';
 import { advanceCandidateSearch } from './control-repair-hosts.ts';
 import type { ControlPlaneState } from './control-state.ts';
 import { checkEpochRecorded, nextMembershipStep } from './control-steps.ts';
@@ -174,7 +174,7 @@ function advanceMembershipChange(
   effects: Effect[],
   isRound: boolean,
 ): RuleResult<ControlPlaneState> {
-  let next = advanceQuorumChangeIfPending(tallyReports(control, group, effects), effects);
+  let next = advanceQuorumChange(tallyReports(control, group, effects), effects);
   const work = findRepairWork(next.repair, group);
   if (work === undefined) return [next, effects];
   const step = nextMembershipStep(next, work);

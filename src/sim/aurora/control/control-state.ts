@@ -137,3 +137,8 @@ export const isZoneAvailableFor = (
 
 export const canCreateGroupOnQuorum = ({ repair }: ControlPlaneState): boolean =>
   engineHasRule(repair.settings.engine, 'a write quorum can create a group');
+
+/** The state of a control plane whose scenario has a deployment. */
+export interface DeployedControl extends ControlPlaneState {
+  readonly deployment: DeploymentState;
+}

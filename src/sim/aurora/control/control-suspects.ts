@@ -22,7 +22,7 @@ import {
   parseSegmentId,
   type SegmentId,
 } from '../volume/topology.ts';
-import { forgetLostHost, removeHostFromGrowth } from './control-geometry.ts';
+import { forgetLostHost, removeHostFromGrowth } from './control-growth.ts';
 import { currentSegmentsOnHost } from './control-hosts.ts';
 import { advanceCandidateSearch } from './control-repair-hosts.ts';
 import type { ControlPlaneState } from './control-state.ts';

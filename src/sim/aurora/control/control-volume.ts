@@ -17,7 +17,7 @@ import { note } from '../notes/note.ts';
 import { LOAD_GENERATOR_ID } from '../volume/topology.ts';
 import { designatedWriter, endpointMessageOf } from './control-endpoint.ts';
 import { enterReconnectingPhase, recordVolumeClaim } from './control-failover.ts';
-import { restartGrowthIfPending } from './control-geometry.ts';
+import { restartGrowthInNewEpoch } from './control-growth.ts';
 import type { ControlPlaneState } from './control-state.ts';
 import { currentMemberships } from './repair-state.ts';
 
@@ -45,7 +45,7 @@ export function onOpenVolume(
     instance,
     atUs,
   );
-  const [after, growthEffects] = restartGrowthIfPending(next);
+  const [after, growthEffects] = restartGrowthInNewEpoch(next);
   return [
     after,
     [

@@ -17,7 +17,6 @@ import {
   NO_EFFECTS,
   type RuleResult,
 } from '../../engine/effect.ts';
-import { Lazy } from '../../engine/lazy.ts';
 import type { SignalDelivery } from '../../engine/signal.ts';
 import type {
   ExtendedZoneLossMessage,
@@ -60,11 +59,12 @@ import {
   retryTakeover,
 } from './control-failover.ts';
 import {
-  lazyControlGrowth,
-  lazyQuorumChange,
   onGeometryRequest,
+  onGrowRequest,
+  onSegmentHosted,
   resumeGrowthTimer,
-} from './control-geometry.ts';
+  retryGrowth,
+} from './control-growth.ts';
 import { onHealthCheckDue, onHealthCheckReply, withHealthChecks } from './control-health.ts';
 import { onAddInstance, onZoneStatus } from './control-instances.ts';
 import {
@@ -75,6 +75,8 @@ import {
   resumeRepairRounds,
   runRepairRound,
 } from './control-membership.ts';
+import { onHostPatched, onPatchRequest, onPatchTimer } from './control-patch.ts';
+import { onExtendedZoneLoss } from './control-quorum-change.ts';
 import type { ControlPlaneState, GrowthSettings } from './control-state.ts';
 import {
   onHostLost,
@@ -85,9 +87,6 @@ import {
 } from './control-suspects.ts';
 import { onOpenVolume, onVolumeReady, recordTruncationRange } from './control-volume.ts';
 import { newRepairState, type RepairSettings } from './repair-state.ts';
-
-/** The host patching rules. They are loaded lazily because patching happens only on request. */
-export const lazyHostPatching = new Lazy<typeof import('./control-patch.ts')>();
 
 export interface ControlInput {
   readonly settings: GrowthSettings;
@@ -230,9 +229,9 @@ export const controlMachine = setup({
         PROMOTE: { actions: ruleAction(onPromoteRequest) },
         ASK_AGAIN: { actions: ruleAction(retryTakeover) },
         ASK_GEOMETRY: { actions: ruleAction(onGeometryRequest) },
-        HOSTED: { actions: ruleAction(lazyControlGrowth.forward('onSegmentHosted')) },
-        GROW: { actions: ruleAction(lazyControlGrowth.forward('onGrowRequest')) },
-        GROW_AGAIN: { actions: ruleAction(lazyControlGrowth.forward('retryGrowth')) },
+        HOSTED: { actions: ruleAction(onSegmentHosted) },
+        GROW: { actions: ruleAction(onGrowRequest) },
+        GROW_AGAIN: { actions: ruleAction(retryGrowth) },
         RECONNECTED: { actions: ruleAction(completeFailover) },
         SUSPECT: { actions: ruleAction(onSegmentSuspected) },
         ANSWERS: { actions: ruleAction(onSuspectResponding) },
@@ -241,12 +240,12 @@ export const controlMachine = setup({
         RECORDED: { actions: ruleAction(onMembershipRecorded) },
         RETIRING: { actions: ruleAction(onMemberRetiring) },
         ROUND: { actions: ruleAction(runRepairRound) },
-        EXTENDED_LOSS: { actions: ruleAction(lazyQuorumChange.forward('onExtendedZoneLoss')) },
-        PATCH: { actions: ruleAction(lazyHostPatching.forward('onPatchRequest')) },
-        PATCHED: { actions: ruleAction(lazyHostPatching.forward('onHostPatched')) },
+        EXTENDED_LOSS: { actions: ruleAction(onExtendedZoneLoss) },
+        PATCH: { actions: ruleAction(onPatchRequest) },
+        PATCHED: { actions: ruleAction(onHostPatched) },
         HOST_LOST: { actions: ruleAction(onHostLost) },
         HOST_MISSED: { actions: ruleAction(onLostHostTimeout) },
-        PATCH_NEXT: { actions: ruleAction(lazyHostPatching.forward('onPatchTimer')) },
+        PATCH_NEXT: { actions: ruleAction(onPatchTimer) },
         CONTROL_DOWN: { target: 'unavailable', actions: ruleAction(onControlDown) },
       },
     },

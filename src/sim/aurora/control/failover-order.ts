@@ -1,5 +1,12 @@
 import type { ActorId } from '../../engine/effect.ts';
+import { deriveRandom, hashText } from '../../engine/random/keyed-random.ts';
+import type { Micros } from '../../engine/time.ts';
+import type { InstanceSpec } from '../settings/deployment.ts';
+import { capacityOfSize } from '../settings/instance-size.ts';
+import { hasMutation } from '../settings/mutations.ts';
 import { isReplicaId } from '../volume/topology.ts';
+import type { DeployedControl } from './control-state.ts';
+import { specOf } from './instance-specs.ts';
 
 /** Returns the numeric suffix of an instance ID. "W" counts as 1, so that it sorts before "W2". */
 const instanceNumber = (id: ActorId): number => Number(id.slice(1) || 1);
@@ -13,3 +20,35 @@ export const sortByFailoverPriority = (candidates: readonly ActorId[]): readonly
     (a, b) =>
       Number(isReplicaId(b)) - Number(isReplicaId(a)) || instanceNumber(a) - instanceNumber(b),
   );
+
+/**
+ * Orders instances for promotion: the lowest tier first, then the largest (AWS documentation: High
+ * availability). Size is measured by memory, then by vCPUs (protocol choice). Returns 0 if either
+ * instance may be promoted.
+ */
+export function compareForPromotion(a: InstanceSpec, b: InstanceSpec): number {
+  const first = capacityOfSize(a.size);
+  const second = capacityOfSize(b.size);
+  return a.tier - b.tier || second.memoryGiB - first.memoryGiB || second.vcpus - first.vcpus;
+}
+
+/** Returns when an instance that is being created or demoted is due to start, or 0 for any other. */
+export const startDueUs = ({ launches, deployment }: DeployedControl, id: ActorId): Micros =>
+  [...launches, ...deployment.demotions].find(({ instance }) => instance === id)?.readyUs ?? 0;
+
+/**
+ * Returns all instances in the order in which a failover considers them. Instances that have yet to
+ * start come last. The seed breaks ties in the same way for the whole run, so that the view can
+ * predict the target.
+ */
+export function promotionOrder(control: DeployedControl, seed: number): readonly ActorId[] {
+  if (hasMutation(control.repair.settings.mutations, 'failover-ignores-tiers'))
+    return control.instances;
+  const tieBreaker = (id: ActorId): number => deriveRandom(seed, hashText(id));
+  return control.instances.toSorted(
+    (a, b) =>
+      startDueUs(control, a) - startDueUs(control, b) ||
+      compareForPromotion(specOf(control, a), specOf(control, b)) ||
+      tieBreaker(a) - tieBreaker(b),
+  );
+}

@@ -1,4 +1,12 @@
-/** The state machines of a deployment: the usual ones, with some transitions added or replaced. */
+/**
+ * A cluster as the managed service runs it (`settings/deployment.ts`). Instances have a zone, a
+ * promotion tier and a size, and a failover restarts both its target and the old writer.
+ *
+ * This file extends the usual state machines of the control plane and the instances. The control
+ * plane chooses a target (`control/tier-election.ts`), restarts the old writer as a reader
+ * (`control/demotion.ts`), and adds, deletes and re-tiers instances (`instance-changes.ts`).
+ * `instance-restarts.ts` and `held-queries.ts` have the instances' side.
+ */
 
 import type { AnyStateMachine } from 'xstate';
 import { extendMachine, type TransitionsByState } from '../../engine/charts/extend-machine.ts';
@@ -13,8 +21,15 @@ import {
   newControlPlaneState,
   onControlUp,
 } from '../control/control.ts';
-import type { ControlPlaneState, DeploymentState } from '../control/control-state.ts';
-import type { DeployedControl } from '../control/lazy-deployment.ts';
+import { onDeployedHeartbeat } from '../control/control-failover.ts';
+import type {
+  ControlPlaneState,
+  DeployedControl,
+  DeploymentState,
+} from '../control/control-state.ts';
+import { armDemotionTimer, onDemotionDue, onDeployedRegistration } from '../control/demotion.ts';
+import { initialSpecOf } from '../control/instance-specs.ts';
+import { onPlannedFailover } from '../control/tier-election.ts';
 import { asReplicaRule, type Instance } from '../instance/instance.ts';
 import {
   ATTACHING_STATE,
@@ -24,15 +39,13 @@ import {
   writerMachine,
 } from '../instance/instance-chart.ts';
 import { refuseQuery, restartAfterRefusedClaim } from '../instance/instance-lifecycle.ts';
-import { withPatchHandling } from '../instance/patching.ts';
+import { withPatchHandling } from '../instance/instance-patch.ts';
 import { onStreamResumed } from '../instance/replica-resume.ts';
 import { withQuit } from '../instance/system-statements.ts';
 import type { ReplicaRemovedMessage } from '../messages/messages-deployment.ts';
 import type { ReplicaInput } from '../replica/replica.ts';
 import { onAttachResponse } from '../replica/replica-stream.ts';
 import type { WriterInput } from '../writer/writer.ts';
-import { armDemotionTimer, onDemotionDue, onDeployedRegistration } from './demotion.ts';
-import { onDeployedHeartbeat, onPlannedFailover } from './election.ts';
 import { holdQuery, withHeldQueries } from './held-queries.ts';
 import {
   onAddDeployedInstance,
@@ -49,7 +62,6 @@ import {
   terminateInstance,
   withSize,
 } from './instance-restarts.ts';
-import { initialSpecOf } from './instance-specs.ts';
 import { onCostlyRedoStream, onReplayDone } from './replay-cost.ts';
 
 const PROMOTION = { TAKE_OVER: { target: 'restarting', actions: ruleAction(restartForPromotion) } };

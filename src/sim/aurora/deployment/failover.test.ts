@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { millis } from '../../engine/time.ts';
+import { compareForPromotion } from '../control/failover-order.ts';
 import { selectOrders } from '../integration/faults.testkit.ts';
 import { actAt, sqlAct, type TestCluster } from '../integration/test-cluster.testkit.ts';
 import { buildClusterView } from '../view/cluster-view.ts';
@@ -11,7 +12,6 @@ import {
   spec,
   targetsOf,
 } from './deployment.testkit.ts';
-import { compareForPromotion } from './promotion-order.ts';
 
 const THREE = [spec('B'), spec('C', 0), spec('A', 2)];
 const crashWriter = actAt(100, { op: 'crash', target: 'W' });

@@ -10,10 +10,19 @@ import {
   send,
 } from '../../engine/effect.ts';
 import { designatedWriter } from '../control/control-endpoint.ts';
-import { instanceLaunchTimeUs } from '../control/control-failover.ts';
-import type { ControlPlaneState } from '../control/control-state.ts';
+import type { ControlPlaneState, DeployedControl } from '../control/control-state.ts';
 import { onVolumeReady } from '../control/control-volume.ts';
-import type { DeployedControl } from '../control/lazy-deployment.ts';
+import { withoutDemotion } from '../control/demotion.ts';
+import { startDueUs } from '../control/failover-order.ts';
+import { instanceLaunchTimeUs } from '../control/failover-steps.ts';
+import {
+  specOf,
+  unusedInstanceId,
+  withDeployment,
+  withNewInstance,
+  withSpec,
+} from '../control/instance-specs.ts';
+import { electByTier, isCandidate, startPlannedFailover } from '../control/tier-election.ts';
 import type {
   RemoveInstanceRequest,
   ReplicaRemovedMessage,
@@ -29,11 +38,6 @@ import { note } from '../notes/note.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import { DEFAULT_TIER } from '../settings/deployment.ts';
 import { LOAD_GENERATOR_ID, MAX_REPLICAS } from '../volume/topology.ts';
-import { withoutDemotion } from './demotion.ts';
-import { electByTier, isCandidate, startPlannedFailover } from './election.ts';
-import { unusedInstanceId } from './instance-ids.ts';
-import { specOf, withDeployment, withNewInstance, withSpec } from './instance-specs.ts';
-import { startDueUs } from './promotion-order.ts';
 
 /** Creates a replica. If a failover is waiting for an instance, the new one becomes its target. */
 export function onAddDeployedInstance(

@@ -14,27 +14,26 @@ import { messageResult } from '../../database/transactions/outcome.ts';
 import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
+import { armForwardTimer, IDLE_TIMEOUT_ERROR } from '../access/forwarding.ts';
 import type { QueryMessage } from '../messages/messages.ts';
 import type { ForwardRequest } from '../messages/messages-forwarding.ts';
 import { replyWithResult } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
-import type { ForwardingSession } from '../replica/forwarding-session-state.ts';
-import { cloneReplica, type Replica } from '../replica/replica.ts';
-import { executeOnReplica } from '../replica/replica-sessions.ts';
-import { executeTransactionControl } from '../replica/replica-transactions.ts';
-import { engineHasRule } from '../settings/engine-version.ts';
 import {
   abortForwardedTransaction,
-  armForwardTimer,
   FORWARD_RETRY_US,
   findForwardingSession,
-  IDLE_TIMEOUT_ERROR,
   lastWrittenLsn,
   rejectStatement,
   replicaSessionOf,
   saveForwardingSession,
   updateReplicaSession,
-} from './forwarding-session.ts';
+} from '../replica/forwarding-session.ts';
+import type { ForwardingSession } from '../replica/forwarding-session-state.ts';
+import { cloneReplica, type Replica } from '../replica/replica.ts';
+import { executeOnReplica } from '../replica/replica-sessions.ts';
+import { executeTransactionControl } from '../replica/replica-transactions.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
 import { REPEATABLE_READ_REQUIRED_ERROR, routeStatement } from './route.ts';
 
 const ENGINE_TOO_OLD_ERROR =
@@ -50,16 +49,15 @@ const CONSISTENCY_DESCRIPTIONS: Readonly<Record<ReadConsistency, string>> = {
   global: 'reads wait for the commits of all sessions',
 };
 
-/**
- * Handles a statement on a replica where some session uses write forwarding, or a statement that
- * enables it.
- */
-export function onForwardingSessionQuery(
+/** Handles a query sent to a replica. It runs locally unless its session uses write forwarding. */
+export function onReplicaQuery(
   before: Replica,
   query: Delivery<QueryMessage>,
-  effects: Effect[],
 ): RuleResult<Replica> {
-  const { session: id, statement } = query.message;
+  const { session: id, statement, text } = query.message;
+  const effects: Effect[] = [note({ type: 'statement', instance: before.id, session: id, text })];
+  if (before.forwardingSessions.length === 0 && statement.kind !== 'set-consistency')
+    return executeOnReplica(before, query, effects);
   const replica = cloneReplica(before);
   const forwarder = findForwardingSession(replica, id);
   const abortReason = forwarder && findAbortReason(replica, forwarder, query.atUs);

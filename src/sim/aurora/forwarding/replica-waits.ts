@@ -1,31 +1,29 @@
 import { clientOfSession } from '../../database/statements/connections.ts';
-import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
+import { type Delivery, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
+import { armForwardTimer, disarmForwardTimer } from '../access/forwarding.ts';
 import type {
   ForwardedStatementResult,
   ForwardResponse,
   ForwardTimerMessage,
 } from '../messages/messages-forwarding.ts';
 import { note } from '../notes/note.ts';
+import {
+  abortForwardedTransaction,
+  FORWARD_RETRY_US,
+  findForwardingSession,
+  isReadReady,
+  rejectStatement,
+  replicaSessionOf,
+  saveForwardingSession,
+  updateReplicaSession,
+  wakeReadyReads,
+} from '../replica/forwarding-session.ts';
 import type { ForwardingSession, HeldStatement } from '../replica/forwarding-session-state.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
-import {
-  abortForwardedTransaction,
-  armForwardTimer,
-  disarmForwardTimer,
-  FORWARD_RETRY_US,
-  findForwardingSession,
-  rejectStatement,
-  replicaSessionOf,
-  rollBackAtWriter,
-  saveForwardingSession,
-  updateReplicaSession,
-} from './forwarding-session.ts';
 import { admitRead, dispatchStatement, findAbortReason } from './replica-requests.ts';
-
-export { abortForwardedTransaction, rollBackAtWriter };
 
 /**
  * How long a statement waits for an unresponsive writer, or for the replica's VDL to catch up
@@ -48,18 +46,6 @@ const WRITER_TIMEOUT_ERROR =
   'The writer did not respond to this replica within 5 s. Any open transaction is lost.';
 const CATCH_UP_TIMEOUT_ERROR =
   'The read timed out after 5 s, waiting for the replica to catch up. Run it again, or send it to the writer.';
-const REPLICA_STOPPED_ERROR =
-  'The replica stopped or lost its connection to the writer. Any open transaction is lost.';
-
-const isReadReady = ({ vdl }: Replica, held: HeldStatement | null): boolean =>
-  held?.request === null && held.requiredLsn <= vdl;
-
-/** Wakes the reads that were waiting for the replica's VDL to reach its current value. */
-export const wakeReadyReads = (replica: Replica): readonly Effect[] =>
-  replica.forwardingSessions
-    .filter(({ pending }) => isReadReady(replica, pending))
-    .map(({ id }) => armForwardTimer(id, 0));
-
 /** Handles the writer's response to a forwarded request. Ignores responses to earlier requests. */
 export function onForwardResponse(
   before: Replica,
@@ -173,14 +159,3 @@ export function retryOrTimeOutStatement(
   saveForwardingSession(replica, { ...forwarder, pending: null });
   return [replica, rejectStatement(replica, session, CATCH_UP_TIMEOUT_ERROR)];
 }
-
-/**
- * Aborts all forwarded work. Called when the replica stops, is promoted, or switches to another
- * writer.
- */
-export const abortAllForwarding = (replica: Mutable<Replica>): readonly Effect[] =>
-  replica.forwardingSessions.flatMap((each) =>
-    each.pending
-      ? abortForwardedTransaction(replica, each, REPLICA_STOPPED_ERROR)
-      : rollBackAtWriter(replica, each),
-  );

@@ -5,46 +5,31 @@ import {
   sessionOf,
   submitStatement,
 } from '../../database/database.ts';
-import type { SessionId } from '../../database/ids.ts';
 import { scheduleSession } from '../../database/schedule-session.ts';
 import { sessionWith } from '../../database/session.ts';
 import { get } from '../../database/sorted-map.ts';
-import { clientOfSession } from '../../database/statements/connections.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import { abortTransaction } from '../../database/transactions/outcome.ts';
-import {
-  type ActorId,
-  type Delivery,
-  type Effect,
-  type RuleResult,
-  send,
-} from '../../engine/effect.ts';
-import type { Mutable } from '../../engine/mutable.ts';
-import type { Micros } from '../../engine/time.ts';
-import type { QueryMessage, QueryReply } from '../messages/messages.ts';
-import type {
-  ForwardRequest,
-  ForwardResponse,
-  ForwardTimerMessage,
-} from '../messages/messages-forwarding.ts';
+import type { Delivery, RuleResult } from '../../engine/effect.ts';
+import { armForwardTimer, IDLE_TIMEOUT_ERROR, upsertById } from '../access/forwarding.ts';
+import type { QueryMessage } from '../messages/messages.ts';
+import type { ForwardRequest, ForwardTimerMessage } from '../messages/messages-forwarding.ts';
 import { quitAfter } from '../messages/quit.ts';
-import { replyWithError } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { hasMutation } from '../settings/mutations.ts';
+import {
+  type ForwardResult,
+  findForwardedSession,
+  IDLE_TIMEOUT_US,
+  isForwardingInUse,
+  lostResult,
+  openTransactionError,
+  sendResult,
+  WRITER_STOPPED,
+} from '../writer/forwarded-sessions.ts';
 import type { ForwardedSession } from '../writer/forwarded-state.ts';
 import { cloneWriter, type Writer } from '../writer/writer.ts';
 import { startLocalStatement } from '../writer/writer-sessions.ts';
-import {
-  armForwardTimer,
-  disarmForwardTimer,
-  IDLE_TIMEOUT_ERROR,
-  upsertById,
-} from './forwarding-session.ts';
-
-type ForwardResult = ForwardResponse['answer'];
-
-/** The default of `aurora_fwd_writer_idle_timeout` (AWS documentation: Write forwarding). */
-const IDLE_TIMEOUT_US = 60_000_000;
 
 /**
  * How long the writer remembers a closed connection's last request, so that a delayed copy of that
@@ -53,37 +38,7 @@ const IDLE_TIMEOUT_US = 60_000_000;
 const CLOSED_SESSION_LINGER_US = 5_000_000;
 
 const IN_PROGRESS: ForwardResult = { kind: 'working' };
-const lostResult = (problem: string): ForwardResult => ({ kind: 'lost', problem });
-const WRITER_STOPPED = lostResult('The writer stopped. Any open transaction is lost.');
 const ROLLED_BACK_ERROR = 'The writer rolled back the forwarded transaction. Start it again.';
-const openTransactionError = (instance: ActorId): string =>
-  `This session has an open transaction on ${instance}. End it there, or use another session.`;
-
-const findForwardedSession = ({ forwarded }: Writer, id: SessionId) =>
-  forwarded.find((each) => each.id === id);
-
-/** True if the forwarded session has a running statement or an open transaction on the writer. */
-export const isForwardingInUse = ({ response }: ForwardedSession): boolean =>
-  response.kind === 'working' || (response.kind === 'ran' && response.open !== null);
-
-function sendResult(
-  { id: session, replica, requestedUs }: ForwardedSession,
-  answer: ForwardResult,
-): Effect {
-  const message: ForwardResponse = { type: 'FORWARDED', session, askedUs: requestedUs, answer };
-  return send(replica, message);
-}
-
-/**
- * Handles a query sent directly to the writer. Rejects it if the session has a forwarded statement
- * or transaction in progress.
- */
-export function onDirectQuery(writer: Writer, query: Delivery<QueryMessage>): RuleResult<Writer> {
-  const existing = findForwardedSession(writer, query.message.session);
-  if (!existing || !isForwardingInUse(existing)) return startLocalStatement(writer, query);
-  return [writer, [replyWithError(existing.id, openTransactionError(existing.replica))]];
-}
-
 /**
  * Handles a request forwarded by a replica. A retried request gets the cached response instead of
  * running again.
@@ -219,59 +174,3 @@ function cancelForwardedTransaction(
     [note({ type: 'forward-cancelled', replica, session: id, cause }), scheduleSession(id)],
   ];
 }
-
-/**
- * Rewrites the replies in `effects` that are addressed to a forwarded session's client, so that
- * they go to its replica instead.
- */
-function redirectReplies(
-  writer: Mutable<Writer>,
-  effects: Effect[],
-  toResult: (existing: ForwardedSession, reply: QueryReply) => ForwardResult,
-): void {
-  for (const existing of writer.forwarded) {
-    if (existing.response.kind !== 'working') continue;
-    // The application is the client of many sessions, so the recipient alone does not identify one.
-    const index = effects.findIndex(
-      (each) =>
-        each.kind === 'send' &&
-        each.to === clientOfSession(existing.id) &&
-        (each.message as QueryReply).session === existing.id,
-    );
-    const effect = effects[index];
-    if (effect?.kind !== 'send') continue;
-    const done = { ...existing, response: toResult(existing, effect.message as QueryReply) };
-    writer.forwarded = upsertById(writer.forwarded, done);
-    effects[index] = sendResult(done, done.response);
-    effects.push(
-      isForwardingInUse(done)
-        ? armForwardTimer(done.id, IDLE_TIMEOUT_US)
-        : disarmForwardTimer(done.id),
-    );
-  }
-}
-
-/**
- * Sends the replies of forwarded statements back through their replicas, with the LSN that each
- * replica must reach for the changes to be visible.
- */
-export function relayRepliesToReplicas(
-  writer: Mutable<Writer>,
-  atUs: Micros,
-  effects: Effect[],
-): void {
-  redirectReplies(writer, effects, ({ id, startedUs }, reply) => {
-    const { txn, lastId } = sessionOf(writer.db, id);
-    if (txn === null || startedUs === null) return { kind: 'ran', reply, open: null, lastId };
-    const lsn = txn.id === null ? 0 : writer.prevVolumeLsn;
-    const open = { begunUs: startedUs, txn: txn.id, lsn, expiresUs: atUs + IDLE_TIMEOUT_US };
-    return { kind: 'ran', reply, open, lastId };
-  });
-}
-
-/**
- * When the writer stops, sends the disconnect errors of forwarded sessions to their replicas
- * instead of their clients.
- */
-export const notifyReplicasOfStop = (writer: Writer, effects: Effect[]): void =>
-  redirectReplies(cloneWriter(writer), effects, () => WRITER_STOPPED);

@@ -14,6 +14,13 @@ import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts'
 import type { Delivery } from '../../engine/effect.ts';
 import type { SignalDelivery } from '../../engine/signal.ts';
 import type { ReadOverdueMessage } from '../access/page-fetch.ts';
+import { onReplicaQuery } from '../forwarding/replica-requests.ts';
+import {
+  onForwardResponse,
+  resumeHeldStatement,
+  retryOrTimeOutStatement,
+} from '../forwarding/replica-waits.ts';
+import { expireIdleSession, onForwardRequest } from '../forwarding/writer-requests.ts';
 import type {
   FallenBehindMessage,
   QueryMessage,
@@ -72,8 +79,11 @@ import {
   retryTruncation,
 } from '../recovery/recovery-truncate.ts';
 import { newReplica, type ReplicaInput } from '../replica/replica.ts';
-import { lazyReplicaForwarding } from '../replica/replica-forwarding.ts';
-import { lazyReplicaQueries } from '../replica/replica-queries.ts';
+import {
+  onReplicaPageResponse,
+  resumeReplicaStatement,
+  retryReplicaPageRead,
+} from '../replica/replica-sessions.ts';
 import {
   onAttachResponse,
   onRedoStream,
@@ -82,8 +92,7 @@ import {
 } from '../replica/replica-stream.ts';
 import { newWriter, type Writer, type WriterInput } from '../writer/writer.ts';
 import { onAck } from '../writer/writer-acks.ts';
-import { lazyWriterForwarding } from '../writer/writer-forwarding.ts';
-import { lazyWriterGrowth } from '../writer/writer-geometry.ts';
+import { adoptGeometry, retryVolumeGrowth } from '../writer/writer-growth.ts';
 import { flushBoxcar } from '../writer/writer-issue.ts';
 import { adoptMembership, onWriteRefused } from '../writer/writer-membership.ts';
 import { sendPointsToIdleGroups } from '../writer/writer-points.ts';
@@ -124,7 +133,12 @@ import {
   restartInstance,
 } from './instance-lifecycle.ts';
 import { onMembershipRequest, updateReplicaMembership } from './instance-membership.ts';
-import { lazyInstancePatching, withPatchHandling } from './patching.ts';
+import {
+  isWriterQuiescent,
+  restartForPatch,
+  retryPatchLater,
+  withPatchHandling,
+} from './instance-patch.ts';
 import {
   onVolumeOpened,
   promoteToWriter,
@@ -227,41 +241,13 @@ const pointsToOtherWriter = ({
  * proceed.
  */
 const isQuiescent = ({ context }: { context: Instance }): boolean =>
-  lazyInstancePatching.module.isQuiescent(context as Writer);
-const restartForPatch = (instance: Instance, delivery: Delivery) =>
-  lazyInstancePatching.module.restartForPatch(instance as Writer, delivery);
-const retryPatchLater = asWriterRule((instance, delivery) =>
-  lazyInstancePatching.module.retryPatchLater(instance, delivery),
-);
+  isWriterQuiescent(context as Writer);
 
 /** The transitions shared by every state in which the instance's process is running. */
 const RUNNING_TRANSITIONS = {
   HEARTBEAT_DUE: { actions: ruleAction(sendHeartbeat) },
   CRASH: { target: 'down', actions: ruleAction(withPatchHandling(crashInstance)) },
 } as const;
-
-/** Wrappers for the rules that run queries on a replica, which are loaded lazily. */
-const onReplicaQuery = lazyReplicaQueries.forward('onReplicaQuery');
-const resumeReplicaStatement = lazyReplicaQueries.forward('resumeReplicaStatement');
-const onReplicaPageResponse = lazyReplicaQueries.forward('onReplicaPageResponse');
-const retryReplicaPageRead = lazyReplicaQueries.forward('retryReplicaPageRead');
-
-/** Wrappers for the write forwarding rules, which are loaded lazily. */
-const onForwardRequest = asWriterRule<Delivery<ForwardRequest>>((...args) =>
-  lazyWriterForwarding.module.onForwardRequest(...args),
-);
-const expireIdleSession = asWriterRule<Delivery<ForwardTimerMessage>>((...args) =>
-  lazyWriterForwarding.module.expireIdleSession(...args),
-);
-const onForwardResponse = asReplicaRule<Delivery<ForwardResponse>>((...args) =>
-  lazyReplicaForwarding.module.onForwardResponse(...args),
-);
-const resumeHeldStatement = asReplicaRule<Delivery<ForwardTimerMessage>>((...args) =>
-  lazyReplicaForwarding.module.resumeHeldStatement(...args),
-);
-const retryOrTimeOutStatement = asReplicaRule<Delivery<ForwardTimerMessage>>((...args) =>
-  lazyReplicaForwarding.module.retryOrTimeOutStatement(...args),
-);
 
 /**
  * Fences a writer that receives a message from a newer volume epoch, which means that it has been
@@ -289,25 +275,29 @@ const OPEN_STATE = {
     PROBE: { actions: ruleAction(asWriterRule(probeReplicas)) },
     FEEDBACK: { actions: ruleAction(asWriterRule(onReplicaFeedback)) },
     ATTACH: { actions: ruleAction(asWriterRule(onReplicaAttach)) },
-    FORWARD: { actions: ruleAction(onForwardRequest) },
-    FORWARD_DUE: { actions: ruleAction(expireIdleSession) },
+    FORWARD: { actions: ruleAction(asWriterRule(onForwardRequest)) },
+    FORWARD_DUE: { actions: ruleAction(asWriterRule(expireIdleSession)) },
     PURGE: { actions: ruleAction(asWriterRule(runPurgeStep)) },
     RESEND: { actions: ruleAction(asWriterRule(resendOverdueRecords)) },
     WATCH: { actions: ruleAction(asWriterRule(reportSuspectSegments)) },
     MEMBERSHIP: { actions: ruleAction(asWriterRule(adoptMembership)) },
     ASK_MEMBERSHIP: { actions: ruleAction(asWriterRule(onMembershipRequest)) },
     TELL_POINTS: { actions: ruleAction(asWriterRule(sendPointsToIdleGroups)) },
-    GEOMETRY: { actions: ruleAction(asWriterRule(lazyWriterGrowth.forward('adoptGeometry'))) },
+    GEOMETRY: { actions: ruleAction(asWriterRule(adoptGeometry)) },
     ASK_AGAIN_TO_GROW: {
-      actions: ruleAction(asWriterRule(lazyWriterGrowth.forward('retryVolumeGrowth'))),
+      actions: ruleAction(asWriterRule(retryVolumeGrowth)),
     },
     READY_AGAIN: { actions: ruleAction(asWriterRule(retryVolumeReady)) },
     ENDPOINT: [FENCE_TRANSITION, { actions: ruleAction(asWriterRule(onVolumeReadyAcked)) }],
     REFUSED: [FENCE_TRANSITION, { actions: ruleAction(asWriterRule(onWriteRefused)) }],
     STREAM: FENCE_TRANSITION,
     PATCH: [
-      { guard: isQuiescent, target: 'restarting', actions: ruleAction(restartForPatch) },
-      { actions: ruleAction(retryPatchLater) },
+      {
+        guard: isQuiescent,
+        target: 'restarting',
+        actions: ruleAction(asWriterRule(restartForPatch)),
+      },
+      { actions: ruleAction(asWriterRule(retryPatchLater)) },
     ],
   },
 } as const;
@@ -420,8 +410,8 @@ const FOLLOWING_STATE = {
     ],
     OVERDUE: { actions: ruleAction(asReplicaRule(retryReplicaPageRead)) },
     FEEDBACK_DUE: { actions: ruleAction(asReplicaRule(sendReplicaFeedback)) },
-    FORWARDED: { actions: ruleAction(onForwardResponse) },
-    FORWARD_DUE: { actions: ruleAction(resumeHeldStatement) },
+    FORWARDED: { actions: ruleAction(asReplicaRule(onForwardResponse)) },
+    FORWARD_DUE: { actions: ruleAction(asReplicaRule(resumeHeldStatement)) },
     MEMBERSHIP: { actions: ruleAction(asReplicaRule(updateReplicaMembership)) },
     ASK_MEMBERSHIP: { actions: ruleAction(asReplicaRule(onMembershipRequest)) },
     STREAM_GAP: {
@@ -460,8 +450,8 @@ export const ATTACHING_STATE = {
     QUERY: { actions: ruleAction(withQuit(asReplicaRule(refuseQueryAndDisconnect))) },
     MEMBERSHIP: { actions: ruleAction(asReplicaRule(updateReplicaMembership)) },
     ATTACH_AGAIN: { actions: ruleAction(asReplicaRule(requestStreamAttach)) },
-    FORWARDED: { actions: ruleAction(onForwardResponse) },
-    FORWARD_DUE: { actions: ruleAction(retryOrTimeOutStatement) },
+    FORWARDED: { actions: ruleAction(asReplicaRule(onForwardResponse)) },
+    FORWARD_DUE: { actions: ruleAction(asReplicaRule(retryOrTimeOutStatement)) },
     ENDPOINT: {
       guard: pointsToOtherWriter,
       actions: ruleAction(asReplicaRule(attachToEndpointWriter)),

@@ -27,8 +27,8 @@ import { abortReplicaTransactions } from '../replica/replica-abort.ts';
 import { requestStreamAttach } from '../replica/replica-stream.ts';
 import { newReplicaSession } from '../replica/replica-transactions.ts';
 import { CONTROL_PLANE_ID } from '../volume/topology.ts';
+import { notifyReplicasOfStop } from '../writer/forwarded-sessions.ts';
 import type { Writer } from '../writer/writer.ts';
-import { lazyWriterForwarding } from '../writer/writer-forwarding.ts';
 import { scheduleHeartbeat } from './heartbeat.ts';
 import type { Instance } from './instance.ts';
 import { bufferCacheOf, cacheSurvivesRestart, withSurvivingCache } from './surviving-cache.ts';
@@ -95,8 +95,7 @@ function clearWriterState(writer: Writer): RuleResult<Instance> {
     if (id > 0 && (work !== null || waiting.has(id)))
       effects.push(replyWithDisconnect(id, WRITER_LOST_ERROR));
   });
-  if (writer.forwarded.length > 0)
-    lazyWriterForwarding.module.notifyReplicasOfStop(writer, effects);
+  if (writer.forwarded.length > 0) notifyReplicasOfStop(writer, effects);
   const cache = emptyCache(writer.db.cache.capacity);
   return [
     {

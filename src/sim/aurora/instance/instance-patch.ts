@@ -8,7 +8,14 @@ import type { SessionId } from '../../database/ids.ts';
 import type { Session } from '../../database/session.ts';
 import { forEachEntry } from '../../database/sorted-map.ts';
 import { FIRST_POOL_SESSION } from '../../database/statements/connections.ts';
-import { arm, type Delivery, disarm, type RuleResult, send } from '../../engine/effect.ts';
+import {
+  arm,
+  type Delivery,
+  disarm,
+  type Rule,
+  type RuleResult,
+  send,
+} from '../../engine/effect.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { QueryMessage } from '../messages/messages.ts';
@@ -54,7 +61,7 @@ function blockingSessions(writer: Writer): readonly (SessionId | null)[] {
   return [...new Set([...busy.map(({ id }) => id), ...waiting])];
 }
 
-export const isQuiescent = (writer: Writer): boolean => blockingSessions(writer).length === 0;
+export const isWriterQuiescent = (writer: Writer): boolean => blockingSessions(writer).length === 0;
 
 const patchNote = (
   { id }: Writer,
@@ -197,3 +204,11 @@ export function patchViewOf(writer: Writer, atUs: Micros): { patch?: PatchView; 
   if (phase === 'given up' && atUs - patch.sinceUs > TIMEOUT_VISIBLE_US) return {};
   return { patch: { phase, sessions: blockingSessions(writer).length, held: 0 } };
 }
+
+/** Wraps a lifecycle rule so that a zero-downtime patch in progress can adjust its result. */
+export const withPatchHandling =
+  <D extends Delivery>(rule: Rule<Instance, D>): Rule<Instance, D> =>
+  (instance, delivery) =>
+    instance.role === 'writer' && instance.patch
+      ? adjustOutcomeForPatch(instance, delivery, rule(instance, delivery))
+      : rule(instance, delivery);

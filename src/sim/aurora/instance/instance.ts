@@ -12,8 +12,9 @@ export type Instance = Writer | Replica;
  * Casts a writer rule for use in a state in which the instance is always a writer. The state
  * machine guarantees the role, so there is no runtime check.
  */
-export const asWriterRule = <D extends Delivery>(rule: Rule<Writer, D>): Rule<Instance, D> =>
-  rule as unknown as Rule<Instance, D>;
+export const asWriterRule = <D extends Delivery>(
+  rule: (writer: Writer, delivery: D) => RuleResult<Instance>,
+): Rule<Instance, D> => rule as unknown as Rule<Instance, D>;
 
 /** Casts a replica rule for use in a state in which the instance is always a replica. */
 export const asReplicaRule = <D extends Delivery>(

@@ -2,8 +2,8 @@ import type { SessionId } from '../../database/ids.ts';
 import type { Delivery, Effect, Rule, RuleResult } from '../../engine/effect.ts';
 import type { QueryMessage } from '../messages/messages.ts';
 import { replyWithRefusal } from '../messages/reply.ts';
+import { rollBackAtWriter } from '../replica/forwarding-session.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
-import { lazyReplicaForwarding } from '../replica/replica-forwarding.ts';
 import { newReplicaSession } from '../replica/replica-transactions.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { hasMutation } from '../settings/mutations.ts';
@@ -82,5 +82,5 @@ function withoutTransaction(
     each === session ? { ...session, txn: null, txnLost: false } : each,
   );
   const forwarder = replica.forwardingSessions.find((each) => each.id === id);
-  return [next, forwarder ? lazyReplicaForwarding.module.rollBackAtWriter(next, forwarder) : []];
+  return [next, forwarder ? rollBackAtWriter(next, forwarder) : []];
 }

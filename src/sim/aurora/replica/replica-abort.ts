@@ -3,8 +3,8 @@ import { disarm, type Effect, type RuleResult } from '../../engine/effect.ts';
 import { statusQueryTimerName } from '../access/status-query.ts';
 import { replyWithError } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
+import { abortAllForwarding } from './forwarding-session.ts';
 import { cloneReplica, type Replica } from './replica.ts';
-import { lazyReplicaForwarding } from './replica-forwarding.ts';
 import { abortSessionTransaction } from './replica-transactions.ts';
 
 export function failStatement(
@@ -27,9 +27,7 @@ export function abortReplicaTransactions(replica: Replica, problem: string): Rul
   next.sessions = interrupted.sessions.map(abortSessionTransaction);
   return [
     next,
-    next.forwardingSessions.length > 0
-      ? [...effects, ...lazyReplicaForwarding.module.abortAllForwarding(next)]
-      : effects,
+    next.forwardingSessions.length > 0 ? [...effects, ...abortAllForwarding(next)] : effects,
   ];
 }
 

@@ -7,13 +7,17 @@
  */
 import type { PageNo } from '../../database/ids.ts';
 import type { PageDelta } from '../../database/pages/delta.ts';
+import { CATALOG_PAGE } from '../../database/pages/layout.ts';
+import { catalogBodyOf } from '../../database/pages/page.ts';
+import { peekPage } from '../../database/pages/page-cache.ts';
+import { findTable } from '../../database/reads/catalog-lookup.ts';
 import type { Effect } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { replyWithDisconnect } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
+import { abortForwardedTransaction, rollBackAtWriter } from './forwarding-session.ts';
 import type { Replica, ReplicaSession } from './replica.ts';
-import { lazyReplicaForwarding } from './replica-forwarding.ts';
 
 const DDL_BY_DELTA_KIND = {
   'add-columns': 'ALTER TABLE',
@@ -58,16 +62,26 @@ export function disconnectSession(
 ): readonly Effect[] {
   const { id, work } = session;
   const forwarder = replica.forwardingSessions.find((each) => each.id === id);
-  if (forwarder?.pending)
-    return lazyReplicaForwarding.module.abortForwardedTransaction(replica, forwarder, problem);
+  if (forwarder?.pending) return abortForwardedTransaction(replica, forwarder, problem);
   const txnLost = work === null && problem;
   replica.sessions = replica.sessions.map((each) =>
     each.id === id ? { ...session, txn: null, work: null, txnLost } : each,
   );
-  const rollback = forwarder
-    ? lazyReplicaForwarding.module.rollBackAtWriter(replica, forwarder)
-    : [];
+  const rollback = forwarder ? rollBackAtWriter(replica, forwarder) : [];
   if (work === null) return rollback;
   const failed = note({ type: 'statement-failed', instance: replica.id, session: id, problem });
   return [...rollback, failed, replyWithDisconnect(id, problem)];
+}
+
+/**
+ * Adds the table that the session's SELECT is about to open to the list of tables that its
+ * transaction has read.
+ */
+export function trackOpenedTable(replica: Replica, session: ReplicaSession): ReplicaSession {
+  const { txn, work } = session;
+  if (txn === null || work?.statement.kind !== 'select' || work.scan !== null) return session;
+  const page = peekPage(replica.cache, CATALOG_PAGE);
+  const table = page && findTable(catalogBodyOf(page), work.statement.table, work.database);
+  if (!table?.ok || txn.tables.includes(table.value.root)) return session;
+  return { ...session, txn: { ...txn, tables: [...txn.tables, table.value.root] } };
 }

@@ -49,8 +49,7 @@ import {
   type ReplicaSession,
 } from './replica.ts';
 import { failStatement } from './replica-abort.ts';
-import { lazyReplicaForwarding } from './replica-forwarding.ts';
-import { trackOpenedTable } from './replica-tables.ts';
+import { trackOpenedTable } from './replica-ddl.ts';
 import {
   assignReadView,
   executeTransactionControl,
@@ -61,20 +60,8 @@ import {
 const FORWARDING_HINT =
   " To forward writes from this replica, run SET aurora_replica_read_consistency = 'session'.";
 
-/**
- * Handles a query sent to a replica, passing it to the write forwarding module if any session uses
- * forwarding.
- */
-export function onReplicaQuery(
-  replica: Replica,
-  query: Delivery<QueryMessage>,
-): RuleResult<Replica> {
-  const { session, statement, text } = query.message;
-  const effects: Effect[] = [note({ type: 'statement', instance: replica.id, session, text })];
-  return replica.forwardingSessions.length > 0 || statement.kind === 'set-consistency'
-    ? lazyReplicaForwarding.module.onForwardingSessionQuery(replica, query, effects)
-    : executeOnReplica(replica, query, effects);
-}
+/** A replica tracks only the part of the history list that its own read views hold back. */
+const historyListLength = ({ history }: Replica): number => history.commits;
 
 /**
  * Runs a statement on the replica itself. A new read view is taken at the VDL that the replica has
@@ -119,7 +106,7 @@ export function executeOnReplica(
   const session = assignReadView(base, statement, replica.vdl);
   session.work = started.value;
   const next = withSession(replica, session);
-  const waitUs = reserveVcpu(next, statement, atUs);
+  const waitUs = reserveVcpu(next, statement, atUs, historyListLength);
   if (waitUs > 0) return [next, [...effects, scheduleSessionAfter(id, waitUs)]];
   return [stepSelect(next, session, atUs, effects), effects];
 }

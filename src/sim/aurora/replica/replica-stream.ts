@@ -31,6 +31,7 @@ import { engineHasRule } from '../settings/engine-version.ts';
 import { hasMutation, type MutationName } from '../settings/mutations.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import { CONTROL_PLANE_ID } from '../volume/topology.ts';
+import { wakeReadyReads } from './forwarding-session.ts';
 import {
   cloneReplica,
   NO_STREAM_EPOCH,
@@ -38,9 +39,8 @@ import {
   type Replica,
   type ReplicaGroup,
 } from './replica.ts';
-import { lazyReplicaForwarding } from './replica-forwarding.ts';
+import { applyDdl } from './replica-ddl.ts';
 import { updateReplicaGeometry } from './replica-growth.ts';
-import { lazyReplicaDdl } from './replica-tables.ts';
 import { abortSessionTransaction, activeReadViews } from './replica-transactions.ts';
 import { updateStreamRate } from './stream-rate.ts';
 
@@ -154,8 +154,7 @@ export function applyQueuedRedo(replica: Mutable<Replica>, atUs: Micros, effects
   updateReplayLatency(replica, atUs);
   const { id, vdl, lagUs } = replica;
   effects.push(note({ type: 'read-view', replica: id, from, to: vdl, lagUs }));
-  if (replica.forwardingSessions.length > 0)
-    effects.push(...lazyReplicaForwarding.module.wakeReadyReads(replica));
+  if (replica.forwardingSessions.length > 0) effects.push(...wakeReadyReads(replica));
 }
 
 function applyQueuedRange(
@@ -218,7 +217,7 @@ function endOfMtr(
 function applyRecord(replica: Mutable<Replica>, record: LogRecord, effects: Effect[]): void {
   const { lsn, page } = record;
   replica.history = updateCommitHistory(replica.history, record);
-  if (page === CATALOG_PAGE) lazyReplicaDdl.module.applyDdl(replica, record.delta, effects);
+  if (page === CATALOG_PAGE) applyDdl(replica, record.delta, effects);
   if (record.kind === 'commit')
     effects.push(note({ type: 'commit-noticed', replica: replica.id, txn: record.txn, lsn }));
   if (replica.reads.some((read) => read.page === page))

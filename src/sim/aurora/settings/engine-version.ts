@@ -95,7 +95,7 @@ const RULE_INTRODUCED_IN = {
   'transactions belong to connections': 7,
   /**
    * Console sessions take InnoDB's row locks, and its rule chooses their deadlock victims. See
-   * `sim/database/locking`.
+   * `sim/database/transactions/lock-ledger.ts`.
    */
   'row locks follow InnoDB': 7,
   /** The buffer cache survives a restart of the database engine, but not of the host. */

@@ -20,8 +20,8 @@ import {
   STORAGE_STEP,
 } from './segment.ts';
 import { createWriteAck, maxBackupLsn, scheduleBackgroundWork } from './segment-background.ts';
+import { startBlockRepair } from './segment-block-repair.ts';
 import { withWriterEpochCheck } from './segment-epochs.ts';
-import { startBlockRepair } from './segment-scrub.ts';
 
 const MAX_RECORDS_PER_UPLOAD = 2_048;
 /**

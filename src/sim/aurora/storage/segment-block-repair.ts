@@ -14,7 +14,7 @@ import type { CorruptPageMessage } from '../messages/messages.ts';
 import type { FetchBlockRequest, FetchBlockResponse } from '../messages/messages-maintenance.ts';
 import { note } from '../notes/note.ts';
 import type { NoteOf } from '../notes/notes.ts';
-import { lazyChecksums } from './block-checksum.ts';
+import { pageChecksum, withFlippedBit } from './block-checksum.ts';
 import { countPageRecordsAbove, materializePage, versionIndexAt } from './rebuild-page.ts';
 import { type BadBlock, cloneSegment, isKnownBadBlock, type Segment } from './segment.ts';
 import { scheduleBackgroundWork } from './segment-background.ts';
@@ -37,7 +37,7 @@ export function corruptStoredPage(
   const stored = segment.pages[index];
   const newest = stored?.versions.at(-1);
   if (stored === undefined || newest === undefined) return [segment, []];
-  const versions = stored.versions.with(-1, lazyChecksums.module.withFlippedBit(newest));
+  const versions = stored.versions.with(-1, withFlippedBit(newest));
   const { originals, headLsn, chainLength } = stored;
   const next = cloneSegment(segment);
   next.pages = segment.pages.with(index, { versions, originals, headLsn, chainLength });
@@ -83,7 +83,6 @@ export function startBlockRepair(
   if (segment.scrub.badBlocks.length === 0) effects.push(armRepairRetry());
   segment.scrub = { ...segment.scrub, badBlocks: [...segment.scrub.badBlocks, bad] };
   const { id } = segment;
-  const { pageChecksum } = lazyChecksums.module;
   const checksums = { sum: pageChecksum(version), expected: pageChecksum(written) };
   effects.push(
     note({ type: 'block-bad', segment: id, page, lsn, ...checksums, found }),

@@ -35,6 +35,13 @@ import {
   onConsistencyPoints,
   onPointsWhileHydrating,
 } from './segment-backup.ts';
+import {
+  corruptPageWhileUp,
+  corruptStoredPage,
+  onFetchBlockRequest,
+  onFetchBlockResponse,
+  retryBlockRepair,
+} from './segment-block-repair.ts';
 import { coalesceNextPage, collectGarbage } from './segment-collect.ts';
 import {
   onCatchUpFillPersisted,
@@ -74,7 +81,7 @@ import {
   refuseReadWhileRetired,
 } from './segment-read.ts';
 import { onRecoveryReadRequest, onTruncateRequest } from './segment-recovery.ts';
-import { lazyBlockRepair, scrubSegment } from './segment-scrub.ts';
+import { scrubSegment } from './segment-scrub.ts';
 import {
   onHostDown,
   onHostUp,
@@ -160,10 +167,10 @@ const maintenanceTransitions = {
   STAGED: { actions: ruleAction(onBackupAck) },
   COLLECT: { actions: ruleAction(queueBackgroundStep('collect')) },
   SCRUB: { actions: ruleAction(queueBackgroundStep('scrub')) },
-  REPAIR_AGAIN: { actions: ruleAction(lazyBlockRepair.forward('retryBlockRepair')) },
-  FETCH_BLOCK: { actions: ruleAction(lazyBlockRepair.forward('onFetchBlockRequest')) },
-  BLOCK: { actions: ruleAction(lazyBlockRepair.forward('onFetchBlockResponse')) },
-  CORRUPT: { actions: ruleAction(lazyBlockRepair.forward('corruptPageWhileUp')) },
+  REPAIR_AGAIN: { actions: ruleAction(retryBlockRepair) },
+  FETCH_BLOCK: { actions: ruleAction(onFetchBlockRequest) },
+  BLOCK: { actions: ruleAction(onFetchBlockResponse) },
+  CORRUPT: { actions: ruleAction(corruptPageWhileUp) },
 } as const;
 
 /**
@@ -265,7 +272,7 @@ const createSegmentMachine = (initial: 'complete' | 'absent') =>
       },
       down: {
         on: {
-          CORRUPT: { actions: ruleAction(lazyBlockRepair.forward('corruptStoredPage')) },
+          CORRUPT: { actions: ruleAction(corruptStoredPage) },
           HOST_UP: [
             {
               guard: ({ context }) => context.retired,

@@ -17,8 +17,8 @@ import {
 } from './rebuild-page.ts';
 import { cloneSegment, incrementStepCount, type Segment, STORAGE_STEP } from './segment.ts';
 import { GC_INTERVAL_US } from './segment-background.ts';
+import { startBlockRepair } from './segment-block-repair.ts';
 import { sendGossipRequest } from './segment-gossip.ts';
-import { startBlockRepair } from './segment-scrub.ts';
 import type { StoredPage } from './stored-page.ts';
 
 /**

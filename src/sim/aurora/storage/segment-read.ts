@@ -1,8 +1,8 @@
+import { withDisplayKey } from '../../database/collation.ts';
 import type { Row } from '../../database/ids.ts';
 import { applyDelta } from '../../database/pages/delta.ts';
 import { describeDelta } from '../../database/pages/describe-delta.ts';
 import type { Page } from '../../database/pages/page.ts';
-import { withDisplayKey } from '../../database/text-keys.ts';
 import { appended, EMPTY, mapped } from '../../engine/containers/arrays.ts';
 import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
@@ -19,9 +19,9 @@ import { checksumMatches } from './block-checksum.ts';
 import { pageRecordsBetween, pageVersionAt, versionIndexAt } from './rebuild-page.ts';
 import { cloneSegment, isKnownBadBlock, type PageRebuild, type Segment } from './segment.ts';
 import { diskRequestFor } from './segment-background.ts';
+import { startBlockRepair } from './segment-block-repair.ts';
 import { adoptEpochAndTruncations, findStaleEpochReason } from './segment-epochs.ts';
 import { requestMembershipIfNewer } from './segment-membership.ts';
-import { startBlockRepair } from './segment-scrub.ts';
 
 /**
  * The timer that applies the next redo record for a page read. Each read in progress has its own.

@@ -1,18 +1,10 @@
 import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
-import { Lazy } from '../../engine/lazy.ts';
 import type { DiskDoneMessage } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
 import { isVersionIntact } from './rebuild-page.ts';
 import { cloneSegment, incrementStepCount, type Segment, STORAGE_STEP } from './segment.ts';
 import { scheduleBackgroundWork } from './segment-background.ts';
-
-/**
- * The page repair code. It is loaded after the initial render, because a page goes bad only if the
- * user corrupts it.
- */
-export const lazyBlockRepair = new Lazy<typeof import('./segment-block-repair.ts')>();
-
-export const startBlockRepair = lazyBlockRepair.forward('startBlockRepair');
+import { startBlockRepair } from './segment-block-repair.ts';
 
 /**
  * Storage step 8: verifies the checksum of every stored page version, and starts repairing any that

@@ -4,7 +4,7 @@ import type { Session } from '../../database/session.ts';
 import { forEachEntry } from '../../database/sorted-map.ts';
 import type { IsolationLevel, Statement } from '../../database/statements/statement.ts';
 import type { Micros } from '../../engine/time.ts';
-import { findForwardingSession } from '../forwarding/forwarding-session.ts';
+import { findForwardingSession } from '../replica/forwarding-session.ts';
 import type { Replica, ReplicaSession } from '../replica/replica.ts';
 import type { Server } from './server.ts';
 

@@ -2,8 +2,9 @@
  * The functions and operators of system queries, with MySQL's rules: NULL propagates, and a
  * condition is 1, 0 or NULL. DECIMAL, DATETIME and TIME values are strings.
  */
+
+import { collationKey } from '../../database/collation.ts';
 import type { Key, Value } from '../../database/ids.ts';
-import { collationKey } from '../../database/reads/collation.ts';
 import { matchesLike } from '../../database/reads/like.ts';
 import { compareValues } from '../../database/reads/order.ts';
 import {

@@ -8,13 +8,10 @@ import { closeSession } from '../../database/transactions/close-session.ts';
 import { type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
-import {
-  disarmForwardTimer,
-  findForwardingSession,
-  rollBackAtWriter,
-} from '../forwarding/forwarding-session.ts';
+import { disarmForwardTimer } from '../access/forwarding.ts';
 import type { ForwardRequest } from '../messages/messages-forwarding.ts';
 import { QUIT, quitAfter } from '../messages/quit.ts';
+import { findForwardingSession, rollBackAtWriter } from '../replica/forwarding-session.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
 import { cloneWriter, type Writer } from '../writer/writer.ts';
 import { onReadViewClosed, wakeSessions } from '../writer/writer-wake.ts';

@@ -1,7 +1,6 @@
 /**
  * System statements: SQL that inspects or controls an instance instead of reading or writing
- * tables. They bypass the database engine, and the module is loaded lazily because only users send
- * them.
+ * tables. They bypass the database engine.
  *
  * `onSystemStatement` is the entry point. `variables.ts` serves system variables, `status.ts`
  * serves `replica_host_status` and `SHOW VOLUME STATUS`, `status-probe.ts` checks which replicas
@@ -25,24 +24,21 @@ import { messageResult } from '../../database/transactions/outcome.ts';
 import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
 import { err, ok, type Result } from '../../engine/result.ts';
 import type { Micros } from '../../engine/time.ts';
-import { rejectStatement } from '../forwarding/forwarding-session.ts';
 import type { QueryMessage } from '../messages/messages.ts';
 import { replyWithResult } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
+import { rejectStatement } from '../replica/forwarding-session.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import type { Writer } from '../writer/writer.ts';
 import { startStatement } from '../writer/writer-sessions.ts';
 import { executeCrashQuery, executeSimulateQuery } from './fault-injection.ts';
 import { killConnection, killedReply } from './kill.ts';
-import { quitSession } from './quit.ts';
 import type { Server } from './server.ts';
 import { selectReplicaHostStatus, showVolumeStatus } from './status.ts';
 import { deferUntilProbed, findPendingStatusQuery, removeStatusQuery } from './status-probe.ts';
 import { executeSystemQuery } from './system-query.ts';
 import { readSystemTable, unsimulatedMetricError } from './system-tables.ts';
 import { readVariable, selectVariables, showVariables } from './variables.ts';
-
-export { quitSession };
 
 /**
  * Executes a system statement and replies immediately, unless it must wait for a replica probe.

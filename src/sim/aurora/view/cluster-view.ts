@@ -6,7 +6,6 @@
  * the actors. The other `view-*.ts` files each build one part, such as instances, storage, messages
  * or recovery, and `buildClusterView` assembles the snapshot.
  */
-import { Lazy } from '../../engine/lazy.ts';
 import { unavailableZones } from '../cluster/zones.ts';
 import { AZS, type Az, MAX_REPLICAS, nextReplicaId } from '../volume/topology.ts';
 import { minReadPoint } from '../writer/min-read-point.ts';
@@ -19,14 +18,13 @@ import {
   instanceIds,
   type World,
 } from './view-actors.ts';
+import { applicationView } from './view-application.ts';
 import { flightViews } from './view-flights.ts';
 import { clientViews, instanceView, pageRebuildViews, transactionViews } from './view-instances.ts';
 import { serviceViews } from './view-services.ts';
 import { groupView, hostView } from './view-storage.ts';
 
 export type { World } from './view-actors.ts';
-
-export const lazyApplicationView = new Lazy<typeof import('./view-application.ts')>();
 
 /** Builds a plain-data snapshot of the cluster's current state. Does not modify `world`. */
 export function buildClusterView(world: World): ClusterView {
@@ -66,7 +64,7 @@ export function buildClusterView(world: World): ClusterView {
       lost: flights.filter(({ lost }) => lost !== null).length,
     },
     ...(cluster.config.application && {
-      application: lazyApplicationView.module.applicationView(world),
+      application: applicationView(world),
     }),
     ...(injectedFaults.length > 0 && {
       simulated: injectedFaults.map(({ fault, untilUs }) => ({ is: fault.is, untilUs })),

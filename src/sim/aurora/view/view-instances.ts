@@ -1,17 +1,17 @@
+import { withDisplayKey } from '../../database/collation.ts';
 import { describeDelta } from '../../database/pages/describe-delta.ts';
 import { cachedPages, type PageCache } from '../../database/pages/page-cache.ts';
 import { oldestReadPoint } from '../../database/purge.ts';
 import { commitLsnOf } from '../../database/reads/commit-history.ts';
 import type { Session, SessionWait } from '../../database/session.ts';
 import { forEachEntry, get } from '../../database/sorted-map.ts';
-import { withDisplayKey } from '../../database/text-keys.ts';
 import { blockersOf } from '../../database/transactions/locks.ts';
 import { isAtUndoLimit } from '../../database/transactions/undo-space.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { PendingPageRead } from '../access/page-fetch.ts';
 import { isSegment } from '../cluster/cluster.ts';
 import { worstFaultAffecting } from '../cluster/injected-faults.ts';
-import { lazyInstancePatching } from '../instance/patching.ts';
+import { patchViewOf } from '../instance/instance-patch.ts';
 import type { Replica, ReplicaSession } from '../replica/replica.ts';
 import { replicaStatusOf } from '../replica/replica-status.ts';
 import { oldestReplicaReadPoint } from '../replica/replica-stream.ts';
@@ -132,7 +132,7 @@ function writerView(world: World, writer: Writer, common: CommonInstanceFields):
     epoch: writer.epoch,
     refusedBy: common.state === 'fenced' ? getControlPlane(world).context.volumeEpoch : null,
     recovery: recoveryView(world, writer, common.chart),
-    ...(writer.patch && lazyInstancePatching.module.patchViewOf(writer, world.position.timeUs)),
+    ...(writer.patch && patchViewOf(writer, world.position.timeUs)),
     ...undoHeldBy(writer),
     ...undoOverflow(writer),
     undoLeft: pendingRollbackCount(writer),

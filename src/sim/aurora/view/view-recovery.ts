@@ -1,7 +1,6 @@
 import { forEachEntry } from '../../database/sorted-map.ts';
 import type { ActorId } from '../../engine/effect.ts';
-import { sortByFailoverPriority } from '../control/failover-order.ts';
-import { lazyDeployment } from '../control/lazy-deployment.ts';
+import { promotionOrder, sortByFailoverPriority } from '../control/failover-order.ts';
 import type {
   ControlPlaneView,
   EndpointView,
@@ -128,7 +127,7 @@ export function failureDetectionView(world: World): FailureDetectionView {
       ...(failover.isBlocked && { isBlocked: true }),
     },
     failoverOrder: deployment
-      ? lazyDeployment.module.promotionOrder({ ...control, deployment }, world.seed)
+      ? promotionOrder({ ...control, deployment }, world.seed)
       : sortByFailoverPriority(instances),
     suspects: detection.on ? instances.filter(isHeartbeatLate) : [],
     ...(launches.length > 0 && { launching: launches.map(({ instance }) => instance) }),

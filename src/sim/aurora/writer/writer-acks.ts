@@ -19,6 +19,7 @@ import { advanceVolumePoints, applyAck, type VolumePoints } from '../volume/poin
 import { minQuorumSize } from '../volume/quorum.ts';
 import type { GroupId } from '../volume/record.ts';
 import { LOAD_GENERATOR_ID } from '../volume/topology.ts';
+import { relayRepliesToReplicas } from './forwarded-sessions.ts';
 import { trackStuckGroupAck } from './lost-quorum.ts';
 import {
   cloneWriter,
@@ -28,7 +29,6 @@ import {
   type Writer,
   type WriterGroup,
 } from './writer.ts';
-import { lazyWriterForwarding } from './writer-forwarding.ts';
 import { scheduleStreamSend } from './writer-stream.ts';
 import { reportSuspectRecovered, requestNewerMembership } from './writer-suspects.ts';
 import { onVdlAdvanced } from './writer-wake.ts';
@@ -152,8 +152,7 @@ function replyToAckedCommits(writer: Mutable<Writer>, atUs: Micros, effects: Eff
   const all = [...commits];
   for (const commit of all.filter(isAcked)) effects.push(...commitReplyEffects(commit, atUs));
   writer.commits = AppendLog.of(all.filter((commit) => !isAcked(commit)));
-  if (writer.forwarded.length > 0)
-    lazyWriterForwarding.module.relayRepliesToReplicas(writer, atUs, effects);
+  if (writer.forwarded.length > 0) relayRepliesToReplicas(writer, atUs, effects);
 }
 
 /** Sets each group's `durableTail` to its last record at or below the new VDL. */
@@ -189,8 +188,7 @@ function replyToDurableCommits(writer: Mutable<Writer>, atUs: Micros, effects: E
   if (replied === 0) return;
   writer.commits = commits.drop(replied);
   incrementCounter(writer, 'commits', replied);
-  if (writer.forwarded.length > 0)
-    lazyWriterForwarding.module.relayRepliesToReplicas(writer, atUs, effects);
+  if (writer.forwarded.length > 0) relayRepliesToReplicas(writer, atUs, effects);
 }
 
 /**

@@ -34,6 +34,13 @@ import { note } from '../notes/note.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import type { LogRecord } from '../volume/record.ts';
+import {
+  findForwardedSession,
+  isForwardingInUse,
+  openTransactionError,
+  relayRepliesToReplicas,
+} from './forwarded-sessions.ts';
+import { historyListLength } from './history-list.ts';
 import { minReadPoint } from './min-read-point.ts';
 import {
   cloneWriter,
@@ -44,8 +51,7 @@ import {
 } from './writer.ts';
 import { commitReplyEffects } from './writer-acks.ts';
 import { evictionNotes } from './writer-cache.ts';
-import { lazyWriterForwarding } from './writer-forwarding.ts';
-import { lazyWriterGrowth } from './writer-geometry.ts';
+import { requestVolumeGrowth } from './writer-growth.ts';
 import { canAllocateLsns, issueMtr } from './writer-issue.ts';
 import { fetchPage } from './writer-reads.ts';
 import { scheduleReplicaProbe } from './writer-stream.ts';
@@ -65,14 +71,15 @@ type ProgressOf<K extends StatementProgress['kind']> = Extract<
   { readonly kind: K }
 >;
 
-/** Handles a statement sent by a client. */
-export const startStatement = (
-  writer: Writer,
-  query: Delivery<QueryMessage>,
-): RuleResult<Writer> =>
-  writer.forwarded.length > 0
-    ? lazyWriterForwarding.module.onDirectQuery(writer, query)
-    : startLocalStatement(writer, query);
+/**
+ * Handles a statement sent by a client. Rejects it if the session has a forwarded statement or
+ * transaction in progress.
+ */
+export function startStatement(writer: Writer, query: Delivery<QueryMessage>): RuleResult<Writer> {
+  const existing = findForwardedSession(writer, query.message.session);
+  if (!existing || !isForwardingInUse(existing)) return startLocalStatement(writer, query);
+  return [writer, [replyWithError(existing.id, openTransactionError(existing.replica))]];
+}
 
 /** Starts a statement on the writer. A connection's first statement also opens its session. */
 export function startLocalStatement(
@@ -93,7 +100,7 @@ export function startLocalStatement(
   const effects: Effect[] = [note({ type: 'statement', instance: writer.id, session, text })];
   const next = cloneWriter(writer);
   next.db = submitStatement(db, session, statement, atUs);
-  const waitUs = reserveVcpu(next, statement, atUs);
+  const waitUs = reserveVcpu(next, statement, atUs, historyListLength);
   if (waitUs > 0) effects.push(scheduleSessionAfter(session, waitUs));
   else stepStatement(next, session, atUs, effects);
   return [next, effects];
@@ -157,8 +164,7 @@ function stepStatement(
     case 'wait':
       effects.push(...lockWaitNote(before, session, step.on));
       writer.db = armLockWaitTimeoutIfEnabled(step.db, session, atUs, effects);
-      if (step.reason === 'volume-growth')
-        lazyWriterGrowth.module.requestVolumeGrowth(writer, effects);
+      if (step.reason === 'volume-growth') requestVolumeGrowth(writer, effects);
       if (step.on.reason === 'undo-full') scheduleReplicaProbe(writer, effects);
       return;
     case 'deadlock':
@@ -185,8 +191,7 @@ function stepStatement(
         ),
       );
   }
-  if (writer.forwarded.length > 0)
-    lazyWriterForwarding.module.relayRepliesToReplicas(writer, atUs, effects);
+  if (writer.forwarded.length > 0) relayRepliesToReplicas(writer, atUs, effects);
   wakeSessions(writer, effects);
 }
 

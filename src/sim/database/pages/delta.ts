@@ -1,7 +1,6 @@
-import { Lazy } from '../../engine/lazy.ts';
 import { isKeyBefore, type Key, type Lsn, type PageNo, type Row, type TxnId } from '../ids.ts';
 import { padRowToSchema, type TableSchema } from '../statements/schema.ts';
-import type { CatalogDelta } from './catalog-delta.ts';
+import { applyCatalogDelta, type CatalogDelta } from './catalog-delta.ts';
 import {
   type CatalogBody,
   type ChildPointer,
@@ -14,9 +13,6 @@ import {
   type UndoEntry,
 } from './page.ts';
 import { dropOldestUndoPage, extendUndoChain } from './undo-chain.ts';
-
-/** Catalog changes are loaded lazily because the built-in workload never modifies the catalog. */
-export const lazyCatalogDeltas = new Lazy<typeof import('./catalog-delta.ts')>();
 
 /**
  * A change to one page: the payload of a redo record. The writer sends only these to storage, never
@@ -153,7 +149,7 @@ function applyToBody(body: PageBody, lsn: Lsn, delta: PageDelta): PageBody {
     case 'touch':
       return body;
     default:
-      return lazyCatalogDeltas.module.applyCatalogDelta(asCatalogBody(body), delta);
+      return applyCatalogDelta(asCatalogBody(body), delta);
   }
 }
 

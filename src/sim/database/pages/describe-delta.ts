@@ -1,7 +1,8 @@
 import { formatCount, formatList, plural } from '../../../text/format.ts';
+import { displayKey } from '../collation.ts';
 import type { Row, Value } from '../ids.ts';
-import { displayKey } from '../text-keys.ts';
-import { lazyCatalogDeltas, type PageDelta } from './delta.ts';
+import { catalogDeltaBytes, describeCatalogDelta } from './catalog-delta.ts';
+import type { PageDelta } from './delta.ts';
 import { pageIndexesInBitmap } from './layout.ts';
 import { NUMBER_BYTES, PAGE_BYTES, type UndoEntry } from './page.ts';
 
@@ -48,7 +49,7 @@ function deltaText(delta: PageDelta): string {
     case 'free-pages':
       return `${plural(pageIndexesInBitmap(delta.freed).length, 'page')} ${formatList(pageIndexesInBitmap(delta.freed).map(String))} of the protection group freed`;
     default:
-      return lazyCatalogDeltas.module.describeCatalogDelta(delta);
+      return describeCatalogDelta(delta);
   }
 }
 
@@ -93,7 +94,7 @@ function payloadBytes(delta: PageDelta): number {
     case 'free-pages':
       return NUMBER_BYTES;
     default:
-      return lazyCatalogDeltas.module.catalogDeltaBytes(delta);
+      return catalogDeltaBytes(delta);
   }
 }
 

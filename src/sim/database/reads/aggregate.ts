@@ -1,6 +1,6 @@
+import { comparisonKey } from '../collation.ts';
 import type { Key, Value } from '../ids.ts';
 import type { AggregateName } from '../statements/select.ts';
-import { comparisonKey } from './collation.ts';
 import { compareValues, distinctBy } from './order.ts';
 
 /** Computes an SQL aggregate over `all`, ignoring NULL values. */

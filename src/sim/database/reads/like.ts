@@ -1,4 +1,4 @@
-import { comparisonKey } from './collation.ts';
+import { comparisonKey } from '../collation.ts';
 
 /**
  * Implements SQL LIKE: `%` matches any string, `_` matches one character, and a backslash escapes

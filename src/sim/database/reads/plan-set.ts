@@ -1,11 +1,16 @@
 import { err, ok, type Result } from '../../engine/result.ts';
 import type { Row, Value } from '../ids.ts';
-import { toDisplayValue, toStoredValue } from '../statements/column-value.ts';
 import type { Assignment } from '../statements/statement.ts';
 import { isSameName, type Table } from '../statements/table.ts';
+import { toDisplayValue, toStoredValue } from '../statements/typed-value.ts';
 import { findColumnIndex } from './catalog-lookup.ts';
-import { lazyQueries } from './lazy-queries.ts';
-import type { PlannedAssignment } from './set-expression.ts';
+import {
+  evaluateSetter,
+  onUpdateTimestampSetters,
+  type PlannedAssignment,
+  planColumnCopy,
+  validateSetExpression,
+} from './set-expression.ts';
 import { type EvalContext, evaluateForColumn } from './value-expr.ts';
 
 /** Resolves the columns of a SET clause and performs the checks that do not depend on a row. */
@@ -21,7 +26,7 @@ export function planSetClause(
     setters.push(setter.value);
   }
   if (setters.length === 0 || !table.columns.some(({ renews }) => renews)) return ok(setters);
-  return ok([...setters, ...lazyQueries.module.onUpdateTimestampSetters(table, setters, context)]);
+  return ok([...setters, ...onUpdateTimestampSetters(table, setters, context)]);
 }
 
 function planAssignment(
@@ -43,11 +48,10 @@ function planAssignment(
   }
   if ('term' in assignment) {
     const { term } = assignment;
-    const found = lazyQueries.module.validateSetExpression(table, term);
+    const found = validateSetExpression(table, term);
     return found.ok ? ok({ column: at.value, of: null, value: null, term }) : found;
   }
-  if (!('value' in assignment))
-    return lazyQueries.module.planColumnCopy(table, assignment, at.value, column);
+  if (!('value' in assignment)) return planColumnCopy(table, assignment, at.value, column);
   const input = evaluateForColumn(column, assignment.value, context);
   const value = toStoredValue(
     column,
@@ -76,7 +80,7 @@ export function applySetClause(
     const isConstant = setter.of === null && setter.term === undefined;
     const next = isConstant
       ? ok(setter.value)
-      : lazyQueries.module.evaluateSetter(
+      : evaluateSetter(
           table,
           setter,
           mysqlSemantics,

@@ -1,7 +1,7 @@
+import { displayKey } from '../collation.ts';
 import type { Lsn, PageNo, Row, TxnId, UndoPointer } from '../ids.ts';
 import { type Page, type UndoEntry, undoBodyOf } from '../pages/page.ts';
 import { undoEntryAt } from '../pages/undo-chain.ts';
-import { displayKey } from '../text-keys.ts';
 import { type CommitHistory, commitLsnOf } from './commit-history.ts';
 
 /** Looks up a page in an instance's buffer cache. Returns undefined on a miss. */

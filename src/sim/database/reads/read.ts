@@ -14,14 +14,13 @@ import { checkLoopLimit } from '../../engine/stall.ts';
 import type { Row, Value } from '../ids.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import { type CatalogBody, catalogBodyOf } from '../pages/page.ts';
-import { toDisplayValue } from '../statements/column-value.ts';
 import type { ShowStatement } from '../statements/definition.ts';
 import { padRowToSchema } from '../statements/schema.ts';
 import { INSTANCE_ONLY_ERROR, type QueryResult, type Statement } from '../statements/statement.ts';
 import type { Table } from '../statements/table.ts';
+import { toDisplayValue } from '../statements/typed-value.ts';
 import { findDatabase, findTable } from './catalog-lookup.ts';
-import type { ExplainScan } from './explain.ts';
-import { lazyQueries } from './lazy-queries.ts';
+import { type ExplainScan, explainResult, startExplainScan, stepExplainScan } from './explain.ts';
 import {
   type GetPage,
   type PageCorruption,
@@ -29,11 +28,14 @@ import {
   type ReadView,
   visibleVersion,
 } from './read-view.ts';
-import type { ResultPlan } from './result-plan.ts';
+import { buildResult, planResult, type ResultPlan, scanRowLimit } from './result-plan.ts';
 import type { RowFilter } from './row-filter.ts';
-import { isRowSelected, planRowSelection } from './selection.ts';
+import { executeShow } from './show.ts';
 import { type KeyRange, rangeAfterKey, readLeafRows } from './tree.ts';
 import type { EvalContext } from './value-expr.ts';
+import { evaluateSelectValues, selectValuesResult } from './values.ts';
+import { visibleTable } from './visible-table.ts';
+import { isRowSelected, planRowSelection } from './where.ts';
 
 type Select = Extract<Statement, { readonly kind: 'select' }>;
 export type ReadStatement =
@@ -109,9 +111,7 @@ export const startRead = (
   context: EvalContext,
 ): ReadState => ({
   statement:
-    statement.kind === 'values'
-      ? lazyQueries.module.evaluateSelectValues(statement, database, context)
-      : statement,
+    statement.kind === 'values' ? evaluateSelectValues(statement, database, context) : statement,
   database,
   scan: null,
 });
@@ -139,8 +139,7 @@ export function stepRead(work: ReadState, getPage: GetPage, view: ReadView): Rea
   if (work.scan !== null) return stepScan(work, work.scan, getPage, view);
   if (work.survey) return stepExplain(work, work.survey, getPage);
   const { statement, database } = work;
-  if (statement.kind === 'values')
-    return toReadProgress(ok(lazyQueries.module.selectValuesResult(statement)));
+  if (statement.kind === 'values') return toReadProgress(ok(selectValuesResult(statement)));
   const page = getPage(CATALOG_PAGE);
   if (page === undefined) return { kind: 'miss', page: CATALOG_PAGE, work };
   const catalog = catalogBodyOf(page);
@@ -148,7 +147,7 @@ export function stepRead(work: ReadState, getPage: GetPage, view: ReadView): Rea
     case 'use':
       return toReadProgress(selectDatabase(catalog, statement.database));
     case 'explain': {
-      const survey = lazyQueries.module.startExplainScan(statement, catalog, database);
+      const survey = startExplainScan(statement, catalog, database);
       return survey.ok
         ? { kind: 'continue', work: { ...work, survey: survey.value } }
         : { kind: 'failed', problem: survey.problem };
@@ -160,7 +159,7 @@ export function stepRead(work: ReadState, getPage: GetPage, view: ReadView): Rea
         : { kind: 'failed', problem: scan.problem };
     }
     default:
-      return toReadProgress(lazyQueries.module.executeShow(statement, catalog, database));
+      return toReadProgress(executeShow(statement, catalog, database));
   }
 }
 
@@ -190,9 +189,8 @@ function stepScan(work: ReadState, scan: Scan, getPage: GetPage, view: ReadView)
 }
 
 function stepExplain(work: ReadState, before: ExplainScan, getPage: GetPage): ReadStep {
-  if (before.rest === null)
-    return { kind: 'done', result: lazyQueries.module.explainResult(before) };
-  const { scan, stop } = lazyQueries.module.stepExplainScan(before, before.rest, getPage);
+  if (before.rest === null) return { kind: 'done', result: explainResult(before) };
+  const { scan, stop } = stepExplainScan(before, before.rest, getPage);
   if (stop?.kind === 'corruption') return { kind: 'failed', problem: stop.problem };
   const next = { ...work, survey: scan };
   return stop ? { kind: 'miss', page: stop.page, work: next } : { kind: 'continue', work: next };
@@ -249,7 +247,7 @@ function startScan(
 ): Result<Scan> {
   const found = findTable(catalog, statement.table, database);
   const hasChanged = found.ok && (found.value.since || found.value.schema);
-  const table = hasChanged ? lazyQueries.module.visibleTable(found.value, view) : found;
+  const table = hasChanged ? visibleTable(found.value, view) : found;
   if (!table.ok) return table;
   const where = planRowSelection(table.value, statement.where);
   if (!where.ok) return where;
@@ -260,14 +258,14 @@ function startScan(
     !offset &&
     !distinct &&
     !table.value.columns.some((each) => each.invisible);
-  const answer = isSelectStar ? ok(null) : lazyQueries.module.planResult(table.value, statement);
+  const answer = isSelectStar ? ok(null) : planResult(table.value, statement);
   if (!answer.ok) return answer;
   return ok({
     table: table.value,
     checks: where.value.checks,
     answer: answer.value,
     rest: where.value.range,
-    enough: answer.value ? lazyQueries.module.scanRowLimit(answer.value) : limit,
+    enough: answer.value ? scanRowLimit(answer.value) : limit,
     count: 0,
     found: null,
   });
@@ -277,7 +275,7 @@ function scanResult({ table, answer, found }: Scan): QueryResult {
   const rows: (readonly Value[])[] = [];
   for (let each = found; each !== null; each = each.before) rows.push(each.values);
   rows.reverse();
-  if (answer) return lazyQueries.module.buildResult(answer, rows);
+  if (answer) return buildResult(answer, rows);
   const { columns } = table;
   return {
     kind: 'rows',

@@ -1,4 +1,5 @@
 import { err, ok, type Result } from '../../engine/result.ts';
+import { comparisonKey } from '../collation.ts';
 import type { Value } from '../ids.ts';
 import { type ColumnType, isNumberType } from '../statements/column-type.ts';
 import { printColumnType } from '../statements/print-column-type.ts';
@@ -10,11 +11,10 @@ import type {
   SelectItem,
 } from '../statements/select.ts';
 import type { QueryResult } from '../statements/statement.ts';
-import type { Table } from '../statements/table.ts';
+import { isCollated, type Table } from '../statements/table.ts';
 import { aggregateToDisplayValue, toDisplayValue } from '../statements/typed-value.ts';
 import { computeAggregate } from './aggregate.ts';
 import { findColumnIndex } from './catalog-lookup.ts';
-import { comparisonKey, isCollated } from './collation.ts';
 import { compareValues, distinctBy } from './order.ts';
 
 type Row = readonly Value[];

@@ -1,8 +1,8 @@
 import { err, ok, type Result } from '../../engine/result.ts';
+import { comparisonKey } from '../collation.ts';
 import { isKeyBefore, type Key, type Value } from '../ids.ts';
 import { DIVISION_BY_ZERO_MESSAGE } from '../statements/arithmetic.ts';
 import type { ComparisonOperator, WhereCondition } from '../statements/select.ts';
-import { comparisonKey } from './collation.ts';
 import {
   comparisonDividesByZero,
   type ExpressionFilter,

@@ -1,16 +1,14 @@
 import { err, ok, type Result } from '../../engine/result.ts';
 import type { Value } from '../ids.ts';
 import { evaluateArithmetic, type OperandResolver } from '../statements/arithmetic.ts';
+import { coerceToColumnType } from '../statements/coerce.ts';
 import { isNumberType } from '../statements/column-type.ts';
-import {
-  coerceToColumnType,
-  lazyValueConversion,
-  toDisplayValue,
-  toStoredValue,
-} from '../statements/column-value.ts';
+import { simTimeToDateTime } from '../statements/date-text.ts';
+import { validateLegacyColumnCopy } from '../statements/legacy-type-checks.ts';
 import type { ArithmeticExpr } from '../statements/select.ts';
 import type { Assignment } from '../statements/statement.ts';
 import { type Column, isSameName, type Table } from '../statements/table.ts';
+import { addToStoredValue, toDisplayValue, toStoredValue } from '../statements/typed-value.ts';
 import { findColumnIndex } from './catalog-lookup.ts';
 import type { EvalContext } from './value-expr.ts';
 
@@ -72,7 +70,7 @@ export function onUpdateTimestampSetters(
 ): readonly PlannedAssignment[] {
   return table.columns.flatMap((column, at) => {
     if (!column.renews || setters.some((setter) => setter.column === at)) return [];
-    const now = toStoredValue(column, lazyValueConversion.module.simTimeToDateTime(atUs));
+    const now = toStoredValue(column, simTimeToDateTime(atUs));
     return now.ok ? [{ column: at, of: null, value: now.value, renews: true as const }] : [];
   });
 }
@@ -91,9 +89,7 @@ export function planColumnCopy(
   if (isInserted) return ok({ column: at, of: sourceIndex.value, value: 0, inserted: true });
   const { plus } = assignment;
   const source = table.columns[sourceIndex.value] ?? column;
-  const problem = table.collated
-    ? null
-    : lazyValueConversion.module.validateLegacyColumnCopy(column, source, name);
+  const problem = table.collated ? null : validateLegacyColumnCopy(column, source, name);
   if (problem !== null) return err(problem);
   const types = [column.type, source.type];
   if (plus === 0 || types.every(isNumberType))
@@ -131,7 +127,5 @@ function copiedValue(
   const source = of === null ? undefined : columns[of];
   if (of === null || source === undefined) return value;
   const old = from[of] ?? null;
-  return value === 0
-    ? toDisplayValue(source.type, old)
-    : lazyValueConversion.module.addToStoredValue(source.type, old, value);
+  return value === 0 ? toDisplayValue(source.type, old) : addToStoredValue(source.type, old, value);
 }

@@ -142,3 +142,7 @@ function meetsLowerBound({ from, fromOpen }: KeyRange, key: Key): boolean {
 function exceedsUpperBound({ to, toOpen }: KeyRange, key: Key): boolean {
   return to !== null && (isKeyBefore(to, key) || (toOpen && to === key));
 }
+
+/** Returns the key that follows `key` in the tree, or null at the end of the table. */
+export const successorOf = ({ leaf, upperBound }: TreePath, key: Key): Key | null =>
+  leaf.body.rows.find((row) => isKeyBefore(key, row.key))?.key ?? upperBound;

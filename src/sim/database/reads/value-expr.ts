@@ -1,5 +1,6 @@
 import type { Value } from '../ids.ts';
-import { coerceToColumnType, lazyValueConversion } from '../statements/column-value.ts';
+import { coerceToColumnType } from '../statements/coerce.ts';
+import { simTimeToDateTime } from '../statements/date-text.ts';
 import type { ValueExpr } from '../statements/statement.ts';
 import type { Column } from '../statements/table.ts';
 
@@ -28,9 +29,9 @@ export function evaluateValueExpr(
     case 'default':
       return undefined;
     case 'now':
-      return lazyValueConversion.module.simTimeToDateTime(atUs);
+      return simTimeToDateTime(atUs);
     case 'today':
-      return lazyValueConversion.module.simTimeToDateTime(atUs).slice(0, 10);
+      return simTimeToDateTime(atUs).slice(0, 10);
     case 'last-id':
       return lastId;
   }
@@ -48,7 +49,5 @@ export function evaluateForColumn(
   if (context.mysqlSemantics && (typeof expr === 'string' || typeof expr === 'number'))
     return coerceToColumnType(column, expr);
   const value = evaluateValueExpr(expr, context);
-  return value === undefined && column.stamps
-    ? lazyValueConversion.module.simTimeToDateTime(context.atUs)
-    : value;
+  return value === undefined && column.stamps ? simTimeToDateTime(context.atUs) : value;
 }

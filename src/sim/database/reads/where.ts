@@ -1,17 +1,17 @@
 import { err, ok, type Result } from '../../engine/result.ts';
-import type { Key, Value } from '../ids.ts';
+import { comparisonKey, SORT_KEY_PREFIX } from '../collation.ts';
+import type { Key, Row, Value } from '../ids.ts';
 import type { ColumnType } from '../statements/column-type.ts';
-import { toComparableValue } from '../statements/column-value.ts';
 import { normalizeDateTime } from '../statements/date-text.ts';
 import { printColumnType } from '../statements/print-column-type.ts';
 import type { WhereCondition } from '../statements/select.ts';
-import type { Table } from '../statements/table.ts';
-import { SORT_KEY_PREFIX } from '../text-keys.ts';
+import { isCollated, type Table } from '../statements/table.ts';
+import { toComparableValue } from '../statements/typed-value.ts';
+import { simpleKeyRange } from './bounds.ts';
 import { findColumnIndex } from './catalog-lookup.ts';
-import { comparisonKey, isCollated } from './collation.ts';
 import { planExpressionFilter } from './conditions/expression-filter.ts';
 import { isKeyBound, scanRangeFor } from './ranges.ts';
-import type { RowFilter } from './row-filter.ts';
+import { matchesFilters, matchesFiltersStrictly, type RowFilter } from './row-filter.ts';
 import type { KeyRange } from './tree.ts';
 
 /** The plan for a WHERE clause: the key ranges to scan, and the filters to apply to their rows. */
@@ -114,3 +114,26 @@ function comparisonOperand(
     `Column ${column.name} is ${printColumnType(column.type)}: compare it with =, < or >.`,
   );
 }
+
+/** Returns the key ranges to scan and the row filters to apply for a WHERE clause. */
+export function planRowSelection(
+  table: Table,
+  where: readonly WhereCondition[],
+): Result<WherePlan> {
+  const range = simpleKeyRange(table, where);
+  return range === null ? planWhere(table, where) : ok({ range, checks: [] });
+}
+
+/** True if a row within the scanned key ranges passes the remaining WHERE filters. */
+export const isRowSelected = (values: readonly Value[], checks: readonly RowFilter[]): boolean =>
+  checks.length === 0 || matchesFilters(values, checks);
+
+/**
+ * Like `isRowSelected`, for an UPDATE or DELETE, in which a WHERE filter can also fail. A deleted
+ * row is never selected.
+ */
+export const isRowSelectedForWrite = (
+  { deleted, values }: Row,
+  checks: readonly RowFilter[],
+): Result<boolean> =>
+  deleted || checks.length === 0 ? ok(!deleted) : matchesFiltersStrictly(values, checks);

@@ -3,6 +3,7 @@ import { expandExponent, roundToInteger } from './arithmetic.ts';
 import { INTEGER_MAX_VALUES } from './column-type.ts';
 import { roundDateTime } from './date-text.ts';
 import type { Column } from './table.ts';
+import { isStoredAsIs } from './typed-value.ts';
 
 /** Rewrites a date such as 2024/12/31, 2024.12.31 or 20241231 as 2024-12-31. */
 const normalizeDateSeparators = (text: string): string =>
@@ -12,8 +13,9 @@ const normalizeDateSeparators = (text: string): string =>
  * Applies MySQL's implicit conversions, such as rounding. The caller then checks that the converted
  * value fits the column.
  */
-export function coerceToColumnType({ type }: Column, value: Value): Value {
-  if (value === null) return null;
+export function coerceToColumnType(column: Column, value: Value): Value {
+  if (value === null || isStoredAsIs(column, value)) return value;
+  const { type } = column;
   const text = String(value);
   switch (type.kind) {
     case 'varchar':

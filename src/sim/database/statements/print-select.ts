@@ -100,8 +100,8 @@ function printLimit(limit: number | null, offset: number | undefined): string {
 function printWhere(conditions: readonly WhereCondition[]): string {
   const [first, second] = conditions;
   if (first === undefined) return '';
-  const isAlone = second === undefined && first.is === 'any';
-  return ` WHERE ${isAlone ? printOr(first, false) : printAnd(conditions)}`;
+  if (second !== undefined) return ` WHERE ${printAnd(conditions)}`;
+  return ` WHERE ${first.is === 'any' ? printOr(first, false) : printCondition(first)}`;
 }
 
 const printAnd = (conditions: readonly WhereCondition[]): string =>

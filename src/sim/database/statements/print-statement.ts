@@ -1,16 +1,10 @@
 import { mapped } from '../../engine/containers/arrays.ts';
-import { Lazy } from '../../engine/lazy.ts';
-import { printIdentifier, printLiteral, printTableName, printValueExpr } from './print-tokens.ts';
-import type { ComparisonOperator, RowSelection, Select, WhereCondition } from './select.ts';
+import { printDdl } from './print-definition.ts';
+import { printRowSelection, printSelect } from './print-select.ts';
+import { printSystemStatement } from './print-system.ts';
+import { printIdentifier, printTableName, printValueExpr } from './print-tokens.ts';
+import { printAssignedExpression, printUtilityStatement } from './print-utility.ts';
 import type { Assignment, IsolationLevel, Statement } from './statement.ts';
-
-/** Lazily loaded printers for the statements that the built-in workload never sends. */
-export const lazyStatementPrinters = new Lazy<
-  typeof import('./print-definition.ts') &
-    typeof import('./print-select.ts') &
-    typeof import('./print-system.ts') &
-    typeof import('./print-utility.ts')
->();
 
 /**
  * Formats a statement as one line of SQL without a semicolon. Parsing the text yields the same
@@ -30,7 +24,7 @@ export function printStatement(statement: Statement): string {
     case 'set-read-committed':
       return `SET aurora_read_replica_read_committed = ${statement.on ? 'ON' : 'OFF'}`;
     case 'system':
-      return lazyStatementPrinters.module.printSystemStatement(statement);
+      return printSystemStatement(statement);
     case 'savepoint':
     case 'rollback-to':
     case 'release-savepoint':
@@ -40,7 +34,7 @@ export function printStatement(statement: Statement): string {
     case 'describe':
     case 'show-create-table':
     case 'values':
-      return lazyStatementPrinters.module.printUtilityStatement(statement);
+      return printUtilityStatement(statement);
     case 'use':
       return `USE ${printIdentifier(statement.database)}`;
     case 'create-database':
@@ -49,15 +43,15 @@ export function printStatement(statement: Statement): string {
     case 'drop-database':
     case 'drop-table':
     case 'truncate-table':
-      return lazyStatementPrinters.module.printDdl(statement);
+      return printDdl(statement);
     case 'insert':
       return printInsert(statement);
     case 'update':
-      return `UPDATE ${printTableName(statement.table)} SET ${printAssignments(statement.set)}${printSimpleWhere(statement)}`;
+      return `UPDATE ${printTableName(statement.table)} SET ${printAssignments(statement.set)}${printRowSelection(statement)}`;
     case 'delete':
-      return `DELETE FROM ${printTableName(statement.table)}${printSimpleWhere(statement)}`;
+      return `DELETE FROM ${printTableName(statement.table)}${printRowSelection(statement)}`;
     case 'select':
-      return printSimpleSelect(statement);
+      return printSelect(statement);
     case 'explain':
       return `EXPLAIN ${printStatement(statement.of)}`;
   }
@@ -74,30 +68,6 @@ function printBegin({ readOnly, snapshot }: StatementOfKind<'begin'>): string {
 /** Formats an isolation level as SQL, for example "READ COMMITTED". */
 export const printIsolationLevel = (level: IsolationLevel): string =>
   level.replace('-', ' ').toUpperCase();
-
-function printSimpleSelect(statement: Select): string {
-  const { table, columns, where, limit, offset, order, distinct, lock } = statement;
-  const isSimple = columns === 'all' && limit === null && !(offset || order || distinct || lock);
-  if (!isSimple) return lazyStatementPrinters.module.printSelect(statement);
-  return `SELECT * FROM ${printTableName(table)}${printSimpleWhere({ table, where })}`;
-}
-
-const isComparison = (
-  condition: WhereCondition,
-): condition is Extract<WhereCondition, { is: ComparisonOperator }> =>
-  /^[!<=>]+$/.test(condition.is);
-
-/**
- * Formats a WHERE clause that consists only of simple comparisons. Anything else is delegated to
- * the lazily loaded `printRowSelection`.
- */
-function printSimpleWhere(statement: RowSelection): string {
-  const { where, order, limit } = statement;
-  const bounds = where.filter(isComparison);
-  if (where.length === 0 || bounds.length < where.length || order || limit !== undefined)
-    return lazyStatementPrinters.module.printRowSelection(statement);
-  return ` WHERE ${mapped(bounds, ({ column, is, value }) => `${printIdentifier(column)} ${is} ${printLiteral(value)}`).join(' AND ')}`;
-}
 
 type StatementOfKind<K extends Statement['kind']> = Extract<Statement, { readonly kind: K }>;
 
@@ -118,5 +88,5 @@ const printAssignments = (set: readonly Assignment[]): string =>
 function printAssignment(assignment: Assignment): string {
   const column = printIdentifier(assignment.column);
   if ('value' in assignment) return `${column} = ${printValueExpr(assignment.value)}`;
-  return `${column} = ${lazyStatementPrinters.module.printAssignedExpression(assignment)}`;
+  return `${column} = ${printAssignedExpression(assignment)}`;
 }

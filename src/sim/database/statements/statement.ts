@@ -4,7 +4,7 @@
  *
  * `select.ts`, `definition.ts` and `system.ts` define the nodes for queries, DDL and system
  * statements. `table.ts`, `column-type.ts` and `schema.ts` describe tables as the catalog stores
- * them. `column-value.ts` and `typed-value.ts` convert between SQL literals and stored values, and
+ * them. `coerce.ts` and `typed-value.ts` convert between SQL literals and stored values, and
  * `print-statement.ts` turns a statement back into SQL.
  */
 import type { Value } from '../ids.ts';

@@ -1,6 +1,6 @@
+import { toSortKey } from '../collation.ts';
 import type { Key, PageNo, TxnId, Value } from '../ids.ts';
-import { lazyCollation } from '../text-keys.ts';
-import type { ColumnType } from './column-type.ts';
+import { type ColumnType, isTextType } from './column-type.ts';
 import type { TableSchema } from './schema.ts';
 
 /**
@@ -59,7 +59,7 @@ export interface Table extends ComparisonOptions {
   readonly columns: readonly Column[];
   /** Index of the primary key in `columns`. */
   readonly key: number;
-  /** True if the rows are stored under the sort keys of a text primary key. See `text-keys.ts`. */
+  /** True if the rows are stored under the sort keys of a text primary key. See `collation.ts`. */
   readonly hasSortKeys?: true;
   /**
    * The root page of the table's clustered B+tree. The page number stays the same when the root
@@ -95,7 +95,7 @@ export interface DroppedTree {
 /** Returns the key under which the B+tree stores a row. A primary key is never NULL. */
 export function primaryKeyOf({ key, hasSortKeys }: Table, values: readonly Value[]): Key {
   const value = values[key] ?? 0;
-  return hasSortKeys ? lazyCollation.module.toSortKey(String(value)) : value;
+  return hasSortKeys ? toSortKey(String(value)) : value;
 }
 
 /** Compares SQL identifiers case-insensitively. */
@@ -106,3 +106,10 @@ export const MAX_TABLE_COLUMNS = 32;
 
 /** The capacity of the catalog page. Each limit applies to the volume as a whole. */
 export const CATALOG_LIMITS = { databases: 16, tables: 32, columns: 200 } as const;
+
+/** True if the column at index `at` is compared by collation. */
+export function isCollated({ collated, hasSortKeys, columns, key }: Table, at: number): boolean {
+  if (at === key) return hasSortKeys === true;
+  const column = columns[at];
+  return collated === true && column !== undefined && isTextType(column.type);
+}

@@ -14,20 +14,25 @@ import { validateLegacyComparison, validateLegacyValue } from './legacy-type-che
 import { printColumnType } from './print-column-type.ts';
 import type { Column } from './table.ts';
 
-export { simTimeToDateTime } from './date-text.ts';
-
 /**
  * Converts an SQL literal to its stored form, or returns an error if it does not fit the column. If
  * `converts` is true, quoted numbers such as `'1'` are accepted for numeric columns and numbers for
  * text columns, as in MySQL. Decimal literals are passed as strings.
  */
-export function toStoredValue(column: Column, literal: Value, converts: boolean): Result<Value> {
+export function toStoredValue(column: Column, literal: Value, converts = true): Result<Value> {
+  if (isStoredAsIs(column, literal)) return ok(literal);
   const { name, type, nullable } = column;
   if (literal !== null) {
     const problem = converts ? null : validateLegacyValue(column, literal);
     return problem === null ? toStoredNonNull(name, type, literal) : err(problem);
   }
   return nullable ? ok(null) : err(`Column ${name} cannot be NULL: give it a value.`);
+}
+
+/** True for the most common literals, which need no conversion. */
+export function isStoredAsIs({ type }: Column, literal: Value): boolean {
+  if (type.kind === 'bigint') return Number.isSafeInteger(literal) && !type.unsigned;
+  return type.kind === 'varchar' && typeof literal === 'string' && literal.length <= type.length;
 }
 
 function toStoredNonNull(name: string, type: ColumnType, literal: Key): Result<Key> {
@@ -127,6 +132,7 @@ function toStoredDecimal(
  * compared with 1000.
  */
 export function toComparableValue(column: Column, literal: Key, converts: boolean): Result<Key> {
+  if (isStoredAsIs(column, literal)) return ok(literal);
   const { name, type } = column;
   const problem = converts ? null : validateLegacyComparison(column, literal);
   if (problem !== null) return err(problem);

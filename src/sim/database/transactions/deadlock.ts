@@ -5,8 +5,13 @@ import type { SessionWait } from '../session.ts';
 import { get } from '../sorted-map.ts';
 import { FIRST_CONSOLE_SESSION, isConsoleSession } from '../statements/connections.ts';
 import type { Table } from '../statements/table.ts';
-import { innodbLockingFor } from './innodb-locking.ts';
-import { blockersOf, endWait, findRowLockConflict, suspendSession } from './locks.ts';
+import {
+  blockersOf,
+  endWait,
+  findRowLockConflict,
+  suspendSession,
+  usesInnodbLocking,
+} from './locks.ts';
 import {
   continueStep,
   type StatementProgress,
@@ -29,13 +34,12 @@ export function waitIfLocked(db: Database, id: SessionId, table: Table, key: Key
 export function waitForRowLock(db: Database, id: SessionId, wait: SessionWait): StatementProgress {
   const cycle = findWaitCycle(db, [id], wait);
   if (cycle === null) return waitStep(db, id, wait);
-  const { victim, label } = innodbLockingFor(db, cycle.find(isConsoleSession) ?? id)?.chooseVictim(
-    db,
-    cycle,
-  ) ?? {
-    victim: youngestSession(db, cycle),
-    label: 'The newest transaction',
-  };
+  const { victim, label } = usesInnodbLocking(db, cycle.find(isConsoleSession) ?? id)
+    ? chooseVictim(db, cycle)
+    : {
+        victim: youngestSession(db, cycle),
+        label: 'The newest transaction',
+      };
   const sentence = `Deadlock: ${describeCycle(db, cycle, wait)}. ${label}, in ${sessionLabel(victim)}, was rolled back. Run it again.`;
   let next = abortTransaction(
     victim === id ? db : suspendSession(db, sessionOf(db, id), wait),
@@ -96,4 +100,33 @@ function describeCycle(db: Database, cycle: readonly SessionId[], wait: SessionW
     return `${sessionLabel(id)} is waiting for row ${sessionWait.key} of ${sessionWait.table}`;
   });
   return formatList(lines);
+}
+
+/** Lock structures assumed for a session that does not count them: table, rows and request. */
+const DEFAULT_STRUCTURES = 3;
+
+/** InnoDB's measure of a transaction's size: its undo entries plus its lock structures. */
+function weightOf(db: Database, id: SessionId): number {
+  const { txn } = sessionOf(db, id);
+  return txn ? txn.changes - txn.undone + (txn.ledger?.structures.length ?? DEFAULT_STRUCTURES) : 0;
+}
+
+/**
+ * Chooses the transaction to roll back in a deadlock: the smallest or, among equals, the one that
+ * began waiting last. That is the first of `cycle`, whose request closed the cycle. The label starts
+ * a sentence of the error message.
+ */
+function chooseVictim(
+  db: Database,
+  cycle: readonly SessionId[],
+): { readonly victim: SessionId; readonly label: string } {
+  const minWeight = Math.min(...cycle.map((id) => weightOf(db, id)));
+  const smallest = cycle.filter((id) => weightOf(db, id) === minWeight);
+  const waitOrder = [...db.waiting, cycle[0]];
+  const victim = smallest.reduce((a, b) => (waitOrder.indexOf(b) > waitOrder.indexOf(a) ? b : a));
+  const label =
+    smallest.length === cycle.length
+      ? 'The transaction that began waiting last'
+      : 'The transaction with the fewest changes and locks';
+  return { victim, label };
 }

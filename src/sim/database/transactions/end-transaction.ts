@@ -13,14 +13,14 @@ import {
   type Transaction,
   transactionWith,
 } from '../session.ts';
-import { innodbLockingFor } from './innodb-locking.ts';
-import { releaseLocks } from './locks.ts';
+import { releaseLocks, usesInnodbLocking } from './locks.ts';
 import {
   continueStep,
   miniTransactionStep,
   pageMissStep,
   type StatementStep,
 } from './mini-transaction.ts';
+import { onChangeUndone } from './rollback-locks.ts';
 
 type CommitPhase = Extract<StatementPhase, { readonly kind: 'commit' }>;
 type UndoPhase = Extract<StatementPhase, { readonly kind: 'undo' }>;
@@ -93,14 +93,10 @@ function undoEntry(
     txn: entry.txn,
     delta: compensatingDelta(db, entry),
   };
-  const unlocked = innodbLockingFor(db, session.id)?.onChangeUndone(
-    next,
-    session.id,
-    entry,
-    draft.delta,
-    path,
-  );
-  return miniTransactionStep(db, unlocked ?? next, session, [draft]);
+  const unlocked = usesInnodbLocking(db, session.id)
+    ? onChangeUndone(next, session.id, entry, draft.delta, path)
+    : next;
+  return miniTransactionStep(db, unlocked, session, [draft]);
 }
 
 /**

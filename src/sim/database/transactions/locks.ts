@@ -1,4 +1,5 @@
 import { appended, EMPTY } from '../../engine/containers/arrays.ts';
+import { displayKey } from '../collation.ts';
 import {
   cloneDatabase,
   type Database,
@@ -16,8 +17,8 @@ import {
   withTransaction,
 } from '../session.ts';
 import { get, put, remove } from '../sorted-map.ts';
+import { isConsoleSession } from '../statements/connections.ts';
 import type { Table } from '../statements/table.ts';
-import { displayKey } from '../text-keys.ts';
 
 export const lockName = ({ root }: Pick<Table, 'root'>, key: Key): string => `${root}/${key}`;
 
@@ -183,3 +184,10 @@ function withLocks(db: Database, locks: Database['locks']): Database {
   next.locks = locks;
   return next;
 }
+
+/**
+ * True if the session follows InnoDB's locking rules. Other sessions, such as the built-in
+ * workload's, take exclusive locks on only the rows that they change or select.
+ */
+export const usesInnodbLocking = (db: Database, id: SessionId): boolean =>
+  db.innodbLocking && isConsoleSession(id);

@@ -2,8 +2,7 @@ import { type Database, sessionOf, withPhase, withSession } from '../database.ts
 import { type Session, type StatementPhase, sessionWith, transactionWith } from '../session.ts';
 import type { Statement } from '../statements/statement.ts';
 import { isSameName } from '../statements/table.ts';
-import { innodbLockingFor } from './innodb-locking.ts';
-import { releaseLocks } from './locks.ts';
+import { releaseLocks, usesInnodbLocking } from './locks.ts';
 import { continueStep, type StatementStep } from './mini-transaction.ts';
 import { failStatement, messageResult } from './outcome.ts';
 
@@ -27,7 +26,7 @@ export function runSavepointStatement(
   const { txn } = session;
   const enterPhase = (updated: Session, phase: StatementPhase): StatementStep =>
     continueStep(withSession(db, withPhase(updated, phase)));
-  const followsInnodb = innodbLockingFor(db, session.id) !== null;
+  const followsInnodb = usesInnodbLocking(db, session.id);
   if (!txn && followsInnodb && kind === 'savepoint')
     return enterPhase(
       session,

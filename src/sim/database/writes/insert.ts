@@ -1,5 +1,4 @@
 import { formatCount, plural } from '../../../text/format.ts';
-import { Lazy } from '../../engine/lazy.ts';
 import {
   type Database,
   ensureTransaction,
@@ -18,8 +17,7 @@ import { padRowToSchema } from '../statements/schema.ts';
 import { primaryKeyOf } from '../statements/table.ts';
 import { waitIfLocked } from '../transactions/deadlock.ts';
 import { waitForCommitOf } from '../transactions/durability-wait.ts';
-import { innodbLockingFor } from '../transactions/innodb-locking.ts';
-import { acquireRowLock } from '../transactions/locks.ts';
+import { acquireRowLock, usesInnodbLocking } from '../transactions/locks.ts';
 import {
   continueStep,
   pageMissStep,
@@ -31,13 +29,9 @@ import {
   failStatement,
   finishStatement,
 } from '../transactions/outcome.ts';
+import { lockForInsert } from './lock-insert.ts';
+import { splitForInsert } from './split.ts';
 import { writeRow } from './write-row.ts';
-
-/**
- * Page splits are loaded lazily because the built-in workload never fills a leaf of the default
- * volume.
- */
-export const lazyPageSplit = new Lazy<typeof import('./split.ts')>();
 
 type InsertPhase = Extract<StatementPhase, { readonly kind: 'insert' }>;
 
@@ -55,9 +49,9 @@ export function runInsert(
   const { table } = phase;
   const key = primaryKeyOf(table, values);
   const opened = ensureTransaction(before, session, false).db;
-  const checked =
-    innodbLockingFor(opened, session.id)?.lockForInsert(opened, session.id, phase, key, getPage) ??
-    waitIfLocked(opened, session.id, table, key);
+  const checked = usesInnodbLocking(opened, session.id)
+    ? lockForInsert(opened, session.id, phase, key, getPage)
+    : waitIfLocked(opened, session.id, table, key);
   if (checked.kind !== 'continue') return checked;
   const { db } = checked;
   const txnSession = sessionOf(db, session.id);
@@ -66,7 +60,7 @@ export function runInsert(
   if (path.kind === 'corruption') return failStatement(db, txnSession, path.problem);
   const row = findRowInLeaf(path.leaf, key) ?? null;
   if (row === null && path.leaf.body.rows.length >= MAX_LEAF_ROWS)
-    return lazyPageSplit.module.splitForInsert(db, txnSession, path, key, getPage);
+    return splitForInsert(db, txnSession, path, key, getPage);
   if (row !== null && !row.deleted)
     return onDuplicateKey(db, txnSession, phase, path, row, getPage);
   return writeInsertedRow(db, txnSession, phase, path, row, values, getPage);

@@ -18,14 +18,14 @@ import { planWhere } from '../reads/where.ts';
 import type { Session, StatementPhase } from '../session.ts';
 import type { Select } from '../statements/select.ts';
 import { waitForRowLock } from '../transactions/deadlock.ts';
-import { innodbLockingFor } from '../transactions/innodb-locking.ts';
-import { acquireRowLock, findRowLockConflict } from '../transactions/locks.ts';
+import { acquireRowLock, findRowLockConflict, usesInnodbLocking } from '../transactions/locks.ts';
 import {
   continueStep,
   pageMissStep,
   type StatementStep,
 } from '../transactions/mini-transaction.ts';
 import { failStatement, finishStatement, READ_ONLY_TXN_ERROR } from '../transactions/outcome.ts';
+import { startLockingScan } from './plan-scan.ts';
 
 type LockPhase = Extract<StatementPhase, { readonly kind: 'lock' }>;
 
@@ -55,10 +55,9 @@ export function startLockingRead(
     found: [],
     rest,
   };
-  return (
-    innodbLockingFor(db, session.id)?.startLockingScan(db, session, select, phase) ??
-    continueStep(withSession(db, withPhase(session, phase)))
-  );
+  return usesInnodbLocking(db, session.id)
+    ? startLockingScan(db, session, select, phase)
+    : continueStep(withSession(db, withPhase(session, phase)));
 }
 
 /**

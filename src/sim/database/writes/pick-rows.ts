@@ -1,8 +1,8 @@
 import { type Database, ensureTransaction, withPhase, withSession } from '../database.ts';
 import type { GetPage } from '../reads/read-view.ts';
 import { sortRows } from '../reads/result-plan.ts';
-import { isRowSelectedForWrite } from '../reads/selection.ts';
 import { type KeyRange, readLeafRows } from '../reads/tree.ts';
+import { isRowSelectedForWrite } from '../reads/where.ts';
 import type { Session, StatementPhase } from '../session.ts';
 import { primaryKeyOf } from '../statements/table.ts';
 import { waitForRowLock } from '../transactions/deadlock.ts';

@@ -3,9 +3,9 @@ import { err, ok, type Result } from '../../engine/result.ts';
 import type { Value } from '../ids.ts';
 import { findColumnIndex } from '../reads/catalog-lookup.ts';
 import { type EvalContext, evaluateForColumn } from '../reads/value-expr.ts';
-import { toStoredValue } from '../statements/column-value.ts';
 import type { ValueExpr } from '../statements/statement.ts';
 import { primaryKeyOf, type Table } from '../statements/table.ts';
+import { toStoredValue } from '../statements/typed-value.ts';
 
 /** The complete rows of an INSERT, and the resulting AUTO_INCREMENT state. */
 export interface InsertPlan {

@@ -2,7 +2,7 @@
  * Makes REPLACE, INSERT IGNORE and ON DUPLICATE KEY UPDATE respect the unique keys that the engine
  * does not enforce, by rewriting the rows that conflict on such a key.
  */
-import { collationKey } from '../../../sim/database/reads/collation.ts';
+import { collationKey } from '../../../sim/database/collation.ts';
 import { isNumberType } from '../../../sim/database/statements/column-type.ts';
 import { isSameName } from '../../../sim/database/statements/table.ts';
 import { isEnforcedBy, isUniqueKey } from '../../definition/adapt-table.ts';

@@ -1,5 +1,6 @@
 /** Plans and evaluates WHERE conditions that compare two expressions over a row's columns. */
 import { err, ok, type Result } from '../../../engine/result.ts';
+import { comparisonKey } from '../../collation.ts';
 import type { Value } from '../../ids.ts';
 import { compareArithmetic, evaluateArithmetic, isOrderedAs } from '../../statements/arithmetic.ts';
 import { isNumberType, isTextType } from '../../statements/column-type.ts';
@@ -7,7 +8,6 @@ import { normalizeDateTime } from '../../statements/date-text.ts';
 import { printColumnType } from '../../statements/print-column-type.ts';
 import type { ArithmeticExpr, ExpressionComparison } from '../../statements/select.ts';
 import { type Column, isSameName, type Table } from '../../statements/table.ts';
-import { comparisonKey } from '../collation.ts';
 import { compareValues } from '../order.ts';
 import { rowOperands, validateSetExpression } from '../set-expression.ts';
 

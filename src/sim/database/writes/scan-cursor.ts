@@ -17,10 +17,6 @@ type Cursor = NonNullable<ScanPhase['cursor']>;
 export const isPurgeable = (db: Database, { deleted, txn }: Row): boolean =>
   deleted && commitLsnOf(db.history, txn) === undefined;
 
-/** Returns the key that follows `key` in the tree, or null at the end of the table. */
-export const successorOf = ({ leaf, upperBound }: TreePath, key: Key): Key | null =>
-  leaf.body.rows.find((row) => isKeyBefore(key, row.key))?.key ?? upperBound;
-
 /** True if a scan from the cursor, in the given direction, will reach the key. */
 export const isAhead = ({ key: at, isOpen }: Cursor, key: Key, descending: boolean): boolean =>
   key === at ? !isOpen : isKeyBefore(key, at) === descending;

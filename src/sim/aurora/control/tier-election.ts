@@ -7,26 +7,23 @@ import {
   type RuleResult,
 } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
+import type { PromoteRequest } from '../messages/messages.ts';
+import {
+  type ControlPlaneState,
+  type DeployedControl,
+  type FailoverState,
+  isZoneAvailableFor,
+} from './control-state.ts';
+import { demoteWriter, isWriterDemoted } from './demotion.ts';
+import { promotionOrder, startDueUs } from './failover-order.ts';
 import {
   appointTarget,
   blockFailover,
   instanceLaunchTimeUs,
   lastHeartbeatUsOf,
   newFailover,
-  onHeartbeat,
-} from '../control/control-failover.ts';
-import {
-  type ControlPlaneState,
-  type FailoverState,
-  isZoneAvailableFor,
-} from '../control/control-state.ts';
-import type { DeployedControl } from '../control/lazy-deployment.ts';
-import type { PromoteRequest } from '../messages/messages.ts';
-import type { HeartbeatMessage } from '../messages/recovery-messages.ts';
-import { cancelDemotion, demoteWriter, isWriterDemoted } from './demotion.ts';
-import { unusedInstanceId } from './instance-ids.ts';
-import { specOf, withNewInstance } from './instance-specs.ts';
-import { promotionOrder, startDueUs } from './promotion-order.ts';
+} from './failover-steps.ts';
+import { specOf, unusedInstanceId, withNewInstance } from './instance-specs.ts';
 
 /** True if the instance is sending heartbeats or is due to start, and its zone is available. */
 export function isCandidate(control: DeployedControl, id: ActorId, atUs: Micros): boolean {
@@ -109,21 +106,4 @@ export function startPlannedFailover(
   return target === null
     ? electByTier(control, started, atUs, effects)
     : promote(control, started, target, atUs, effects);
-}
-
-/**
- * Records a heartbeat. If the old writer responds while a failover has no target, it either is still
- * the writer, which cancels the failover, or has restarted as a reader, which makes it a candidate.
- */
-export function onDeployedHeartbeat(
-  control: DeployedControl,
-  heartbeat: Delivery<HeartbeatMessage>,
-): RuleResult<ControlPlaneState> {
-  const { failover, instances, lastHeartbeatUs } = control;
-  const { message, atUs } = heartbeat;
-  if (failover?.from !== message.instance || failover.target !== null)
-    return onHeartbeat(control, heartbeat);
-  if (message.role === 'writer') return onHeartbeat(cancelDemotion(control), heartbeat);
-  const updated = lastHeartbeatUs.with(instances.indexOf(failover.from), atUs);
-  return electByTier({ ...control, lastHeartbeatUs: updated }, failover, atUs, []);
 }

@@ -1,10 +1,9 @@
 import { assert } from '../../engine/assert.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { DeploymentState } from '../control/control-state.ts';
-import type { DeployedControl } from '../control/lazy-deployment.ts';
 import { DEFAULT_TIER, type DeploymentConfig, type InstanceSpec } from '../settings/deployment.ts';
-import { INITIAL_WRITER_ID, zoneOfInstance } from '../volume/topology.ts';
+import { type Az, INITIAL_WRITER_ID, replicaId, zoneOfInstance } from '../volume/topology.ts';
+import type { DeployedControl, DeploymentState } from './control-state.ts';
 
 /** Returns the zone, tier and size with which W or a replica starts a run. */
 export function initialSpecOf(deployment: DeploymentConfig, id: ActorId): InstanceSpec {
@@ -47,3 +46,24 @@ export const withNewInstance = (
   instances: [...control.instances, id],
   lastHeartbeatUs: [...control.lastHeartbeatUs, atUs],
 });
+
+/** IDs are tied to zones and never reused, so a run needs more of them than a cluster has instances. */
+export const MAX_INSTANCE_NUMBER = 99;
+
+/** Every ID that an instance of a deployment can have: W, R1 to R99, and W2 to W99. */
+export const POSSIBLE_INSTANCE_IDS: readonly ActorId[] = [
+  INITIAL_WRITER_ID,
+  ...Array.from({ length: MAX_INSTANCE_NUMBER }, (_, i) => replicaId(i)),
+  ...Array.from({ length: MAX_INSTANCE_NUMBER - 1 }, (_, i) => `${INITIAL_WRITER_ID}${i + 2}`),
+];
+
+/** Returns the first unused writer or replica ID that belongs to a zone, if one is left. */
+export const unusedInstanceId = (
+  deployment: DeploymentState,
+  prefix: 'W' | 'R',
+  az: Az,
+): ActorId | undefined =>
+  POSSIBLE_INSTANCE_IDS.find(
+    (id) =>
+      id.startsWith(prefix) && !(id in deployment.specs) && zoneOfInstance(id, deployment) === az,
+  );

@@ -1,22 +1,19 @@
 import type { Lsn, SessionId } from '../../database/ids.ts';
-import { arm, disarm, type Effect, send } from '../../engine/effect.ts';
+import { type Effect, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
-import type { Micros } from '../../engine/time.ts';
-import type { ForwardRequest, ForwardTimerMessage } from '../messages/messages-forwarding.ts';
+import { armForwardTimer, disarmForwardTimer, upsertById } from '../access/forwarding.ts';
+import type { ForwardRequest } from '../messages/messages-forwarding.ts';
 import { replyWithDisconnect, replyWithError } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
-import type { ForwardingSession } from '../replica/forwarding-session-state.ts';
-import type { Replica, ReplicaSession } from '../replica/replica.ts';
-import { newReplicaSession } from '../replica/replica-transactions.ts';
+import type { ForwardingSession, HeldStatement } from './forwarding-session-state.ts';
+import type { Replica, ReplicaSession } from './replica.ts';
+import { newReplicaSession } from './replica-transactions.ts';
 
 /**
  * The interval at which an unanswered request is resent, modeling TCP retransmission (protocol
  * choice).
  */
 export const FORWARD_RETRY_US = 200_000;
-
-export const IDLE_TIMEOUT_ERROR =
-  'The forwarded transaction was idle for a minute (aurora_fwd_writer_idle_timeout) and was rolled back. Start it again.';
 
 export const findForwardingSession = (
   { forwardingSessions }: Replica,
@@ -35,12 +32,6 @@ export const replicaSessionOf = (
 export const lastWrittenLsn = ({ lastCommitLsn, openTxn }: ForwardingSession): Lsn =>
   Math.max(lastCommitLsn, openTxn?.lsn ?? 0);
 
-/** Returns the list with `item` replacing any entry that has the same session ID. */
-export const upsertById = <T extends { readonly id: SessionId }>(
-  items: readonly T[],
-  item: T,
-): readonly T[] => [...items.filter(({ id }) => id !== item.id), item];
-
 export function saveForwardingSession(
   replica: Mutable<Replica>,
   forwarder: ForwardingSession,
@@ -55,13 +46,6 @@ export function updateReplicaSession(
 ): void {
   replica.sessions = upsertById(replica.sessions, { ...replicaSessionOf(replica, id), ...changes });
 }
-
-export function armForwardTimer(session: SessionId, delayUs: Micros): Effect {
-  const due: ForwardTimerMessage = { type: 'FORWARD_DUE', session };
-  return arm(`forward ${session}`, delayUs, due);
-}
-
-export const disarmForwardTimer = (session: SessionId): Effect => disarm(`forward ${session}`);
 
 /** Fails a statement without running it. An open transaction stays open. */
 export const rejectStatement = (
@@ -123,3 +107,26 @@ function mayCommit(request: ForwardRequest | null): boolean {
   const { kind } = request.wants;
   return kind === 'commit' || (request.begunUs === null && kind !== 'select');
 }
+
+export const isReadReady = ({ vdl }: Replica, held: HeldStatement | null): boolean =>
+  held?.request === null && held.requiredLsn <= vdl;
+
+/** Wakes the reads that were waiting for the replica's VDL to reach its current value. */
+export const wakeReadyReads = (replica: Replica): readonly Effect[] =>
+  replica.forwardingSessions
+    .filter(({ pending }) => isReadReady(replica, pending))
+    .map(({ id }) => armForwardTimer(id, 0));
+
+const REPLICA_STOPPED_ERROR =
+  'The replica stopped or lost its connection to the writer. Any open transaction is lost.';
+
+/**
+ * Aborts all forwarded work. Called when the replica stops, is promoted, or switches to another
+ * writer.
+ */
+export const abortAllForwarding = (replica: Mutable<Replica>): readonly Effect[] =>
+  replica.forwardingSessions.flatMap((each) =>
+    each.pending
+      ? abortForwardedTransaction(replica, each, REPLICA_STOPPED_ERROR)
+      : rollBackAtWriter(replica, each),
+  );

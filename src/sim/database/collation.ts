@@ -1,7 +1,9 @@
-import type { Value } from '../ids.ts';
-import { isTextType } from '../statements/column-type.ts';
-import type { Table } from '../statements/table.ts';
-import { SORT_KEY_PREFIX } from '../text-keys.ts';
+/**
+ * A table whose text primary key follows the collation stores each row under a sort key. Keys that
+ * the collation treats as equal have the same sort key, so the B+tree, the undo log and the lock
+ * table need no knowledge of collations. The row's values keep the original spelling.
+ */
+import type { Key, Row, Value } from './ids.ts';
 
 /**
  * The sort order of ASCII characters in `utf8mb4_0900_ai_ci`. The collation ignores the control
@@ -46,6 +48,9 @@ export const collationKey = (text: string): string =>
       return at < 0 ? '' : String.fromCharCode(at + 1);
     });
 
+/** A Unicode noncharacter, which distinguishes a sort key from text. */
+export const SORT_KEY_PREFIX = '\uffff';
+
 export const toSortKey = (text: string): string => SORT_KEY_PREFIX + collationKey(text);
 
 /** Returns the value that has this sort key, or else the simplest text that has it. */
@@ -55,16 +60,22 @@ export const spellSortKey = (key: string, values: readonly Value[]): string =>
     .slice(SORT_KEY_PREFIX.length)
     .replace(/[\0-\x7f]/g, (weight) => ASCII_ORDER.charAt(weight.charCodeAt(0) - 1));
 
-/** True if the column at index `at` is compared by collation. */
-export function isCollated({ collated, hasSortKeys, columns, key }: Table, at: number): boolean {
-  if (at === key) return hasSortKeys === true;
-  const column = columns[at];
-  return collated === true && column !== undefined && isTextType(column.type);
-}
-
 /**
  * Returns the form of `value` to use in comparisons: the collation key for collated text, and
  * otherwise the value itself.
  */
 export const comparisonKey = <V extends Value>(value: V, collated: boolean): V | string =>
   collated && typeof value === 'string' ? collationKey(value) : value;
+
+/**
+ * Returns a key as it is shown to the user. A sort key is shown as the row spells it or, without
+ * the row's `values`, in lowercase and without accents.
+ */
+export const displayKey = (key: Key, values: readonly Value[] = []): Key =>
+  typeof key === 'string' && key.startsWith(SORT_KEY_PREFIX) ? spellSortKey(key, values) : key;
+
+/** Returns the row with the key that is shown to the user. */
+export function withDisplayKey(row: Row): Row {
+  const key = displayKey(row.key, row.values);
+  return key === row.key ? row : { ...row, key };
+}

@@ -1,13 +1,12 @@
 import { type Database, withPhase, withSession } from '../database.ts';
 import { isNonEmptyRange } from '../reads/ranges.ts';
 import type { ResultPlan, SortKey } from '../reads/result-plan.ts';
-import { planRowSelection } from '../reads/selection.ts';
 import type { KeyRange } from '../reads/tree.ts';
+import { planRowSelection } from '../reads/where.ts';
 import type { ScanPhase, Session } from '../session.ts';
 import type { WhereCondition } from '../statements/select.ts';
 import type { Statement } from '../statements/statement.ts';
 import { isSameName, type Table } from '../statements/table.ts';
-import type { ScanningStatement } from '../transactions/innodb-locking.ts';
 import { continueStep, type StatementStep } from '../transactions/mini-transaction.ts';
 import { failStatement } from '../transactions/outcome.ts';
 
@@ -165,3 +164,8 @@ function listRanges(first: KeyRange | null): readonly KeyRange[] {
   }
   return ranges;
 }
+
+export type ScanningStatement = Extract<
+  Statement,
+  { readonly kind: 'select' | 'update' | 'delete' }
+>;

@@ -1,7 +1,8 @@
 /**
  * InnoDB's row locking, without gap locks (MySQL Reference Manual, "Locks Set by Different SQL
- * Statements in InnoDB"). `plan-scan.ts` and `lock-scan.ts` lock the rows of an UPDATE, DELETE or
- * locking read, `lock-insert.ts` those of an INSERT, and `victim.ts` resolves deadlocks.
+ * Statements in InnoDB"). `writes/plan-scan.ts` and `writes/lock-scan.ts` lock the rows of an
+ * UPDATE, DELETE or locking read, `writes/lock-insert.ts` those of an INSERT, and `deadlock.ts`
+ * resolves deadlocks.
  *
  * The choice of a deadlock's victim depends on how many lock structures each transaction has. InnoDB
  * allocates one per table lock, one per page and type of row lock, and one per request that waits.
@@ -13,10 +14,9 @@ import type { Key, SessionId } from '../ids.ts';
 import { type LockLedger, type LockMode, sessionWith, transactionWith } from '../session.ts';
 import { get, put } from '../sorted-map.ts';
 import type { Table } from '../statements/table.ts';
-import { waitForRowLock } from '../transactions/deadlock.ts';
-import { innodbLockingFor } from '../transactions/innodb-locking.ts';
-import { acquireRowLock, findRowLockConflict, lockName } from '../transactions/locks.ts';
-import { continueStep, type StatementStep } from '../transactions/mini-transaction.ts';
+import { waitForRowLock } from './deadlock.ts';
+import { acquireRowLock, findRowLockConflict, lockName, usesInnodbLocking } from './locks.ts';
+import { continueStep, type StatementStep } from './mini-transaction.ts';
 
 /** What a lock covers: a row, the gap before it, or both. */
 type LockExtent = 'record' | 'gap' | 'next-key';
@@ -159,7 +159,7 @@ export function forgetRequest(db: Database, id: SessionId): Database {
 export function makeLockExplicit(db: Database, table: TableRoot, key: Key): Database {
   const lock = get(db.locks, lockName(table, key));
   const holder = lock?.shared === false ? lock.holders[0] : undefined;
-  return holder !== undefined && innodbLockingFor(db, holder)
+  return holder !== undefined && usesInnodbLocking(db, holder)
     ? addLock(db, holder, table, key, 'X', 'record')
     : db;
 }

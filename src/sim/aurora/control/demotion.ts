@@ -14,11 +14,14 @@ import {
 } from '../../engine/effect.ts';
 import { type SignalDelivery, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
-import { designatedWriter, onRegisterInstance } from '../control/control-endpoint.ts';
-import { TAKEOVER_RETRY_US } from '../control/control-failover.ts';
-import { type ControlPlaneState, isZoneAvailableFor } from '../control/control-state.ts';
-import type { DeployedControl } from '../control/lazy-deployment.ts';
 import type { RegisterInstanceRequest } from '../messages/recovery-messages.ts';
+import { designatedWriter, onRegisterInstance } from './control-endpoint.ts';
+import {
+  type ControlPlaneState,
+  type DeployedControl,
+  isZoneAvailableFor,
+} from './control-state.ts';
+import { TAKEOVER_RETRY_US } from './failover-steps.ts';
 import { withDeployment } from './instance-specs.ts';
 
 /** True if the instance that the cluster endpoint points to was shut down or is now a reader. */

@@ -8,11 +8,11 @@ import {
   withSession,
 } from '../database.ts';
 import type { Key, Row, SessionId } from '../ids.ts';
-import { lazyQueries } from '../reads/lazy-queries.ts';
 import { applySetClause } from '../reads/plan-set.ts';
 import { type GetPage, type PageMiss, visibleVersion } from '../reads/read-view.ts';
-import { isRowSelected, isRowSelectedForWrite } from '../reads/selection.ts';
+import { sortRows } from '../reads/result-plan.ts';
 import type { KeyRange, LeafPage } from '../reads/tree.ts';
+import { isRowSelected, isRowSelectedForWrite } from '../reads/where.ts';
 import {
   type ScanPhase,
   type Session,
@@ -22,6 +22,12 @@ import {
 } from '../session.ts';
 import { padRowToSchema } from '../statements/schema.ts';
 import { primaryKeyOf } from '../statements/table.ts';
+import {
+  addLock,
+  addTableLock,
+  makeLockExplicit,
+  requestLock,
+} from '../transactions/lock-ledger.ts';
 import { findRowLockConflict } from '../transactions/locks.ts';
 import {
   continueStep,
@@ -29,9 +35,8 @@ import {
   type StatementStep,
 } from '../transactions/mini-transaction.ts';
 import { describeAffectedRows, failStatement, finishStatement } from '../transactions/outcome.ts';
-import { writeRow } from '../writes/write-row.ts';
-import { isAhead, isPurgeable, readLeafAt, startOf } from './cursor.ts';
-import { addLock, addTableLock, makeLockExplicit, requestLock } from './ledger.ts';
+import { isAhead, isPurgeable, readLeafAt, startOf } from './scan-cursor.ts';
+import { writeRow } from './write-row.ts';
 
 /** The inputs that are constant during one step of a scan. */
 interface ScanContext {
@@ -77,7 +82,7 @@ function finishScan(db: Database, session: Session, scan: ScanPhase): StatementS
   if (phase.kind === 'collect') {
     // The rows are locked. A second scan now changes them in their sorted order.
     const { found, order, limit, nextPhase } = phase;
-    const picked = lazyQueries.module.sortRows(found, order).slice(0, limit ?? undefined);
+    const picked = sortRows(found, order).slice(0, limit ?? undefined);
     const ranges = picked.map((values) => {
       const key = primaryKeyOf(table, values);
       return { from: key, fromOpen: false, to: key, toOpen: false, next: null };

@@ -132,7 +132,7 @@ const layers: Readonly<Record<string, Layer>> = {
   'graphics/host': { imports: ['graphics/render', 'graphics/scene'] },
   app: { imports: [...belowRender, 'zustand/vanilla', 'xstate', 'valibot'] },
   // The small player and its two other hosts may not import React.
-  'web/landing': { imports: [...belowWeb, 'd3-ease', 'uqr'] },
+  'web/landing': { imports: [...belowWeb, 'd3-ease'] },
   'web/embed': { imports: ['web/landing', ...belowWeb] },
   'web/standalone': {
     imports: ['web/embed', 'web/landing', 'app', 'graphics/host', ...belowRender],

@@ -77,7 +77,7 @@ test('the Story panel links to the papers guide and the glossary, and the glossa
   await openWarmedUpRun(page);
   await openPanel(page, 'Story');
   const guide = panel(page).getByRole('link', { name: 'Guide to the papers' });
-  await expect(guide).toHaveAttribute('href', './papers.html');
+  await expect(guide).toHaveAttribute('href', 'papers.html');
   await panel(page).getByRole('link', { name: 'Glossary' }).press('Enter');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Glossary');
   expect(await page.getByRole('term').count()).toBeGreaterThan(50);

@@ -41,6 +41,7 @@ export type DialogName =
   | 'history'
   | 'import'
   | 'raw-link'
+  | 'questions'
   | 'palette'
   | 'chart';
 

@@ -4,6 +4,8 @@ export const ICON_PATHS = {
     'M18 8a3 3 0 1 0 0-6a3 3 0 0 0 0 6M6 15a3 3 0 1 0 0-6a3 3 0 0 0 0 6M18 22a3 3 0 1 0 0-6a3 3 0 0 0 0 6M8.6 13.5l6.8 4M15.4 6.5l-6.8 4',
   tools:
     'M5 4h14a2 2 0 0 1 2 2v12a2 2 0 0 1-2 2H5a2 2 0 0 1-2-2V6a2 2 0 0 1 2-2M9 4v16M15 4v16M15 12h6',
+  list: 'M4 6h16M4 12h16M4 18h10',
+  print: 'M7 8V4h10v4M7 16H4V8h16v8h-3M7 13h10v7H7z',
   incidents: 'M3 12h4l3-8 4 16 3-8h4',
   play: 'M8 5v14l11-7z',
   pause: 'M7 6h3.5v12H7zM13.5 6H17v12h-3.5z',

@@ -35,6 +35,16 @@ const easeOut = easePolyOut.exponent(1.7);
 /** Eases in, and eases out even more gradually. */
 const easeTransition = (progress: number): number => easeSinInOut(easeOut(progress));
 
+let outgoing: DiagramFrame | null = null;
+
+/** The last frame of the screen that the current React commit has unmounted, if any. */
+export const outgoingFrame = (): DiagramFrame | null => outgoing;
+
+export function setOutgoingFrame(frame: DiagramFrame | null): void {
+  outgoing = frame;
+  if (frame) queueMicrotask(() => setOutgoingFrame(null));
+}
+
 /** Animates the transition between two pictures on an overlay canvas that covers the main one. */
 export class TransitionAnimator {
   readonly #container: HTMLElement;
@@ -53,6 +63,11 @@ export class TransitionAnimator {
   constructor(container: HTMLElement, onCoverChange: (on: boolean) => void = () => {}) {
     this.#container = container;
     this.#onCoverChange = onCoverChange;
+  }
+
+  destroy(): void {
+    cancelAnimationFrame(this.#frameRequest);
+    this.#buffer?.canvas.remove();
   }
 
   #ensureOverlay(): CanvasBuffer<HTMLCanvasElement> {

@@ -12,11 +12,10 @@ const WHEEL_STEP_PX = 60;
 /** Scales up trackpad pinches, which arrive as wheel events with much smaller deltas. */
 const PINCH_WHEEL_FACTOR = 8;
 const WHEEL_LINE_HEIGHT_PX = 16;
-/**
- * Wheel input is ignored for this long after a zoom step, so that one gesture does not zoom again
- * during the transition.
- */
+/** Wheel input is ignored for this long after a zoom step, while the transition plays. */
 const ZOOM_COOLDOWN_MS = 700;
+/** Wheel events that are closer together than this belong to one gesture. */
+const GESTURE_GAP_MS = 150;
 /** A pinch triggers a zoom step when the distance between the fingers changes by this factor. */
 const PINCH_STEP_RATIO = 1.35;
 
@@ -24,32 +23,31 @@ const PINCH_STEP_RATIO = 1.35;
 const isOverText = ({ target }: Event): boolean =>
   target instanceof Element && target.closest('section') !== null;
 
-const wheelDeltaPx = ({ deltaY, deltaMode, ctrlKey }: WheelEvent): number =>
-  deltaY *
-  (deltaMode === WheelEvent.DOM_DELTA_LINE ? WHEEL_LINE_HEIGHT_PX : 1) *
-  (ctrlKey ? PINCH_WHEEL_FACTOR : 1);
+type WheelInput = Pick<WheelEvent, 'deltaY' | 'deltaMode' | 'ctrlKey' | 'timeStamp'>;
 
-function listenForWheel(stage: HTMLElement, onZoom: ZoomHandler): void {
+const wheelDeltaPx = ({ deltaY, deltaMode, ctrlKey }: WheelInput): number =>
+  deltaY * (deltaMode === 0 ? 1 : WHEEL_LINE_HEIGHT_PX) * (ctrlKey ? PINCH_WHEEL_FACTOR : 1);
+
+/** Returns a function that turns wheel events into zoom steps, at most one for each gesture. */
+export function createWheelStepper(): (event: WheelInput) => 1 | 0 | -1 {
   let accumulatedPx = 0;
   let lastZoomMs = -ZOOM_COOLDOWN_MS;
   let lastWheelMs = 0;
-  stage.addEventListener(
-    'wheel',
-    (event) => {
-      if (isOverText(event) || wheelScrollsPage(event)) return;
-      event.preventDefault();
-      const { timeStamp } = event;
-      if (timeStamp - lastWheelMs > ZOOM_COOLDOWN_MS / 2) accumulatedPx = 0;
-      lastWheelMs = timeStamp;
-      if (timeStamp - lastZoomMs < ZOOM_COOLDOWN_MS) return;
-      accumulatedPx += wheelDeltaPx(event);
-      if (Math.abs(accumulatedPx) < WHEEL_STEP_PX) return;
-      onZoom(accumulatedPx < 0 ? 1 : -1, toLocalPoint(stage, event));
-      lastZoomMs = timeStamp;
-      accumulatedPx = 0;
-    },
-    { passive: false },
-  );
+  let hasGestureZoomed = false;
+  return (event) => {
+    const { timeStamp } = event;
+    if (timeStamp - lastWheelMs > ZOOM_COOLDOWN_MS / 2) accumulatedPx = 0;
+    if (timeStamp - lastWheelMs > GESTURE_GAP_MS) hasGestureZoomed = false;
+    lastWheelMs = timeStamp;
+    if (hasGestureZoomed || timeStamp - lastZoomMs < ZOOM_COOLDOWN_MS) return 0;
+    accumulatedPx += wheelDeltaPx(event);
+    if (Math.abs(accumulatedPx) < WHEEL_STEP_PX) return 0;
+    const direction = accumulatedPx < 0 ? 1 : -1;
+    hasGestureZoomed = true;
+    lastZoomMs = timeStamp;
+    accumulatedPx = 0;
+    return direction;
+  };
 }
 
 function toLocalPoint(
@@ -63,38 +61,42 @@ function toLocalPoint(
 const touchDistance = ([a, b]: readonly Touch[]): number =>
   a && b ? Math.hypot(a.clientX - b.clientX, a.clientY - b.clientY) : 0;
 
-function listenForPinch(stage: HTMLElement, onZoom: ZoomHandler): void {
-  let startDistance = 0;
-  stage.addEventListener('touchstart', ({ touches }) => {
-    startDistance = touches.length === 2 ? touchDistance([...touches]) : 0;
-  });
-  stage.addEventListener(
-    'touchmove',
-    (event) => {
-      const touches = [...event.touches];
-      if (startDistance === 0 || touches.length !== 2) return;
-      event.preventDefault();
-      const scale = touchDistance(touches) / startDistance;
-      if (scale < PINCH_STEP_RATIO && scale > 1 / PINCH_STEP_RATIO) return;
-      startDistance = 0;
-      const [a, b] = touches.map((touch) => toLocalPoint(stage, touch));
-      onZoom(scale > 1 ? 1 : -1, a && b ? { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 } : null);
-    },
-    { passive: false },
-  );
-}
-
 /**
  * Listens for wheel, pinch, and double-click gestures, which zoom between the whole volume and a
- * single row.
+ * single row. Returns a function that removes the listeners.
  */
-export function listenForZoom(stage: HTMLElement, onZoom: ZoomHandler): void {
-  listenForWheel(stage, onZoom);
-  listenForPinch(stage, onZoom);
-  stage.addEventListener('dblclick', (event) => {
+export function listenForZoom(stage: HTMLElement, onZoom: ZoomHandler): () => void {
+  const abort = new AbortController();
+  const on = <Type extends keyof HTMLElementEventMap>(
+    type: Type,
+    listener: (event: HTMLElementEventMap[Type]) => void,
+  ): void => stage.addEventListener(type, listener, { passive: false, signal: abort.signal });
+  const stepFor = createWheelStepper();
+  on('wheel', (event) => {
+    if (isOverText(event) || wheelScrollsPage(event)) return;
+    event.preventDefault();
+    const direction = stepFor(event);
+    if (direction !== 0) onZoom(direction, toLocalPoint(stage, event));
+  });
+  let startDistance = 0;
+  on('touchstart', ({ touches }) => {
+    startDistance = touches.length === 2 ? touchDistance([...touches]) : 0;
+  });
+  on('touchmove', (event) => {
+    const touches = [...event.touches];
+    if (startDistance === 0 || touches.length !== 2) return;
+    event.preventDefault();
+    const scale = touchDistance(touches) / startDistance;
+    if (scale < PINCH_STEP_RATIO && scale > 1 / PINCH_STEP_RATIO) return;
+    startDistance = 0;
+    const [a, b] = touches.map((touch) => toLocalPoint(stage, touch));
+    onZoom(scale > 1 ? 1 : -1, a && b ? { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 } : null);
+  });
+  on('dblclick', (event) => {
     const { target, shiftKey } = event;
     // A double click on a control or on text keeps its normal behavior.
     if (target instanceof Element && target.closest('button, a, input, section')) return;
     onZoom(shiftKey ? -1 : 1, toLocalPoint(stage, event));
   });
+  return () => abort.abort();
 }

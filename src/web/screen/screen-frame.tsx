@@ -2,19 +2,26 @@
  * The parts that the questions, the incidents and the drill share. These screens look like the first
  * screen and use its style sheet.
  */
-import type { ComponentProps } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 import { classNames } from '../kit/class-names.ts';
 import styles from '../landing/landing.module.css';
 import { type BackLink, ScreenHeader } from './screen-header.tsx';
 
 interface ScreenFrameProps extends ComponentProps<'div'> {
   readonly back?: BackLink;
+  readonly headerControl?: ReactNode;
 }
 
 /** A full-window screen with its header. The children are a `ScreenMain` and a `ScreenFooter`. */
-export const ScreenFrame = ({ back, className, children, ...rest }: ScreenFrameProps) => (
+export const ScreenFrame = ({
+  back,
+  headerControl,
+  className,
+  children,
+  ...rest
+}: ScreenFrameProps) => (
   <div className={classNames(styles['landing'], className)} {...rest}>
-    <ScreenHeader back={back} />
+    <ScreenHeader back={back}>{headerControl}</ScreenHeader>
     {children}
   </div>
 );

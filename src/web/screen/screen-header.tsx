@@ -1,4 +1,4 @@
-import type { MouseEvent } from 'react';
+import type { MouseEvent, PropsWithChildren } from 'react';
 import { HOME_FRAGMENT } from '../../app/url/fragment.ts';
 import { questionFragment } from '../../lessons/questions/names.ts';
 import { usePage } from '../kit/hooks/page.ts';
@@ -12,7 +12,10 @@ const LINKS = { Home: HOME_FRAGMENT, Incidents: questionFragment('incidents') };
 export type BackLink = keyof typeof LINKS;
 
 /** The controls have an `aria-label` because their visible labels are hidden on phones. */
-export function ScreenHeader({ back }: { readonly back: BackLink | undefined }) {
+export function ScreenHeader({
+  back,
+  children,
+}: PropsWithChildren<{ readonly back: BackLink | undefined }>) {
   const { headerActions } = usePage();
   const follow = (event: MouseEvent): void =>
     followInApp(event.nativeEvent, event.currentTarget, headerActions);
@@ -27,6 +30,7 @@ export function ScreenHeader({ back }: { readonly back: BackLink | undefined }) 
         <h1>Redoscope</h1>
         <p className={styles['tagline']}>{TAGLINE}</p>
       </a>
+      {children}
       <a className={styles['button']} href={LINKS[link]} aria-label={link} onClick={follow}>
         <Icon name={back ? 'back' : 'incidents'} />
         <span>{link}</span>

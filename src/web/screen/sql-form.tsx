@@ -1,4 +1,4 @@
-import { type KeyboardEvent, type ReactNode, useRef } from 'react';
+import { type CSSProperties, type KeyboardEvent, type ReactNode, useRef } from 'react';
 import { submitSqlDraft } from '../../app/replies/play-until-reply.ts';
 import type { SqlSession } from '../../app/store/app-store.ts';
 import { usePage } from '../kit/hooks/page.ts';
@@ -13,6 +13,7 @@ interface SqlFormProps {
   /** If set, Shift+Enter inserts a newline. */
   readonly isMultiline?: boolean;
   readonly className: string | undefined;
+  readonly style?: CSSProperties;
   readonly toolbar?: ReactNode;
   /** The controls after the field, including the submit button. */
   readonly children: ReactNode;
@@ -22,7 +23,7 @@ type FieldKeyEvent = KeyboardEvent<HTMLTextAreaElement | HTMLInputElement>;
 
 /** The SQL input. Enter runs the statement, and the up arrow recalls earlier ones. */
 export function SqlForm(props: SqlFormProps) {
-  const { session, value, onChange, example, isMultiline, className, toolbar, children } = props;
+  const { session, value, onChange, example, isMultiline, toolbar, children } = props;
   const page = usePage();
   const recall = useHistoryRecall(props);
   const Field = isMultiline ? 'textarea' : 'input';
@@ -40,7 +41,7 @@ export function SqlForm(props: SqlFormProps) {
   };
 
   return (
-    <form className={className} onSubmit={submit}>
+    <form className={props.className} style={props.style} onSubmit={submit}>
       {toolbar}
       <Field
         translate="no"

@@ -16,10 +16,7 @@ export function createPageServices(
   const headerActions: HeaderActions = {
     share: () => void started.then(() => store.getState().openDialog('share')),
     openMenu: (subject) => store.getState().openMenu(subject),
-    openQuestions: () =>
-      void import('../questions/landing-navigation.ts').then(({ openQuestionList }) =>
-        openQuestionList(landingPage(), app, () => void app.questions.open('write')),
-      ),
+    openQuestions: () => void started.then(() => store.getState().openDialog('questions')),
     // The first screen needs its history entry before the user leaves it.
     openTools: () =>
       void started.then(

@@ -19,7 +19,7 @@ export interface QuestionViewport {
   readonly captionY: number;
 }
 
-const NARROW_WIDTH_PX = 600;
+export const NARROW_WIDTH_PX = 600;
 const SHORT_HEIGHT_PX = 800;
 /** The maximum magnification, so that a picture does not spread out too far on a large screen. */
 const MAX_SCALE = 1.4;

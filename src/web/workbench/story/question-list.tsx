@@ -1,13 +1,13 @@
 import { Check } from 'lucide-react';
 import type { StoryIndexTab } from '../../../app/store/navigation/screen.ts';
 import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
-import { APPENDIX_TITLES, PUZZLES_CHAPTER } from '../../../lessons/contents.ts';
-import type { QuestionName } from '../../../lessons/questions/names.ts';
+import { PUZZLES_CHAPTER } from '../../../lessons/contents.ts';
 import { questionFragment } from '../../../lessons/questions/names.ts';
 import { QUESTION_SUMMARIES } from '../../../lessons/questions/question-text.ts';
 import { parseStepRef } from '../../../lessons/steps/step-ref.ts';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
-import { createQuestionGlyph } from '../../questions/glyphs.ts';
+import { QuestionGlyph } from '../../questions/question-glyph.tsx';
+import { ReferenceLinks } from '../../questions/reference-links.tsx';
 import styles from './question-list.module.css';
 import { useHeadingFocus } from './use-heading-focus.ts';
 
@@ -34,7 +34,7 @@ export function QuestionList() {
         {QUESTION_SUMMARIES.map(({ name, question }) => (
           <li key={name}>
             <button type="button" onClick={() => void questions.show(name)}>
-              <QuestionGlyph question={name} />
+              <QuestionGlyph name={name} />
               {seen.includes(name) ? <Check role="img" aria-label="Viewed:" /> : null}
               <span>{question}</span>
             </button>
@@ -49,20 +49,11 @@ export function QuestionList() {
           </button>
         ))}
         <a href={questionFragment('incidents')}>Incidents</a>
-        <a href="./papers.html">{APPENDIX_TITLES.papers}</a>
-        <a href="./glossary.html">{APPENDIX_TITLES.glossary}</a>
+        <ReferenceLinks />
       </nav>
     </div>
   );
 }
-
-/** A question's icon, the same one that the landing page's question list uses. */
-const QuestionGlyph = ({ question }: { readonly question: QuestionName }) => (
-  <i
-    aria-hidden="true"
-    ref={(element) => element?.replaceChildren(createQuestionGlyph(question))}
-  />
-);
 
 /**
  * Resumes the story at the last step the user visited. Renders nothing if the user has not started

@@ -1,0 +1,151 @@
+import { type FormEvent, useLayoutEffect, useRef } from 'react';
+import { questionNumber } from '../../lessons/questions/names.ts';
+import { questionScreenTitle, relatedChapterId } from '../../lessons/questions/question-text.ts';
+import { parseStepRef } from '../../lessons/steps/step-ref.ts';
+import { usePage } from '../kit/hooks/page.ts';
+import { TermText } from '../kit/term-text.tsx';
+import landingStyles from '../landing/landing.module.css';
+import { buttonClass } from '../screen/button-class.ts';
+import { Icon } from '../screen/icon.tsx';
+import styles from './questions.module.css';
+import { currentCaption, type QuestionContent } from './use-question-content.ts';
+
+interface ContentProps {
+  readonly content: QuestionContent;
+}
+
+/** The question's title, a headline, a detail line, and the inputs and buttons. */
+export function Caption({ content, topY }: ContentProps & { readonly topY: number | undefined }) {
+  const { questions, headerActions } = usePage();
+  const { name, headline, detail, sliders } = content;
+  return (
+    <section className={styles['caption']} style={{ insetBlockStart: topY }}>
+      <button
+        type="button"
+        className={styles['title']}
+        aria-haspopup="dialog"
+        onClick={headerActions.openQuestions}
+      >
+        <Icon name="list" />
+        <b>{questionNumber(name)}</b>
+        <span>{questionScreenTitle(name)}</span>
+      </button>
+      <div>
+        <h2
+          id="headline"
+          className={styles['headline']}
+          tabIndex={-1}
+          aria-live="polite"
+          aria-atomic
+        >
+          <TermText text={headline} />
+        </h2>
+        <p className={styles['detail']}>
+          <TermText text={detail} precedingText={headline} />
+        </p>
+      </div>
+      <div className={styles['fields']}>
+        {sliders.map(({ label, steps, selectedIndex }, i) => (
+          <label key={label}>
+            {label}
+            <b>{steps[selectedIndex]}</b>
+            <input
+              type="range"
+              min={0}
+              max={steps.length - 1}
+              value={selectedIndex}
+              aria-valuetext={steps[selectedIndex]}
+              onChange={({ target }) => questions.setSlider(i, target.valueAsNumber)}
+            />
+          </label>
+        ))}
+      </div>
+      <Actions content={content} />
+    </section>
+  );
+}
+
+/** When the caption changes, a focus in the form moves to its first button, so Enter continues. */
+function useFocusOnFirstButton(content: QuestionContent) {
+  const form = useRef<HTMLFormElement>(null);
+  const previous = useRef(content);
+  // Read during the render, while the previous controls are still in the document.
+  const focused = form.current?.contains(document.activeElement) && document.activeElement;
+  useLayoutEffect(() => {
+    if (content === previous.current) return;
+    previous.current = content;
+    const isTyping = focused instanceof HTMLInputElement && focused.isConnected;
+    if (focused && !isTyping)
+      (form.current?.querySelector('button') ?? document.getElementById('headline'))?.focus();
+  });
+  return form;
+}
+
+function Actions({ content }: ContentProps) {
+  const { questions, story } = usePage();
+  const { name, textField, actionLabel, canUndo, assumptions, isAnswered } = content;
+  const form = useFocusOnFirstButton(content);
+  const input = useRef<HTMLInputElement>(null);
+  const chapter = isAnswered ? relatedChapterId(name) : null;
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    const caption = currentCaption(questions);
+    const field = caption.inputs?.find((each) => each.kind === 'text');
+    const action = field && input.current ? field.actionFor(input.current.value) : caption.action;
+    if (action) void questions.runAction(action);
+  };
+  const openChapter = (id: string): void => {
+    questions.saveState();
+    void story.open(parseStepRef(id));
+  };
+  return (
+    <form ref={form} className={styles['actions']} onSubmit={submit}>
+      {textField ? (
+        <input
+          key={textField.example}
+          ref={input}
+          className={styles['input']}
+          aria-label={textField.label}
+          defaultValue={textField.example}
+          maxLength={40}
+          spellCheck={false}
+          autoComplete="off"
+          onFocus={({ target }) => target.select()}
+        />
+      ) : null}
+      {actionLabel ? (
+        // Once the question is answered, the bar's next button is the filled one.
+        <button
+          type="submit"
+          className={buttonClass(isAnswered ? 'line' : 'filled', styles['action'])}
+          data-is="action"
+        >
+          {actionLabel}
+        </button>
+      ) : null}
+      {canUndo ? (
+        <button type="button" className={landingStyles['link']} onClick={questions.undo}>
+          Undo
+        </button>
+      ) : null}
+      {assumptions ? (
+        <details
+          className={styles['assumptions']}
+          onBlur={({ currentTarget }) => currentTarget.removeAttribute('open')}
+        >
+          <summary className={landingStyles['link']}>Assumptions</summary>
+          <p>{assumptions}</p>
+        </details>
+      ) : null}
+      {chapter ? (
+        <button
+          type="button"
+          className={landingStyles['link']}
+          onClick={() => openChapter(chapter)}
+        >
+          More<span className={styles['about']}> about this</span>
+        </button>
+      ) : null}
+    </form>
+  );
+}

@@ -1,0 +1,25 @@
+import { QUESTION_GLYPHS } from '../../lessons/questions/glyph-shapes.ts';
+import type { QuestionName } from '../../lessons/questions/names.ts';
+import styles from './glyphs.module.css';
+
+/** A question's icon. `--aside` is its empty left margin, for aligning it with the text below. */
+export function QuestionGlyph({ name }: { readonly name: QuestionName }) {
+  const { left, parts } = QUESTION_GLYPHS[name];
+  return (
+    <svg
+      className={styles['glyph']}
+      viewBox="-40 -40 80 80"
+      aria-hidden="true"
+      style={{ '--aside': `${(100 * (40 + left)) / 80}%` }}
+    >
+      {parts.map(([kind, path, transform]) => (
+        <path
+          key={kind + path + transform}
+          className={styles[kind]}
+          d={path}
+          transform={transform}
+        />
+      ))}
+    </svg>
+  );
+}

@@ -1,0 +1,72 @@
+import { useMemo, useSyncExternalStore } from 'react';
+import type { AppServices } from '../../app/app.ts';
+import type { QuestionController } from '../../app/questions/question-controller.ts';
+import { isOperationsScreen } from '../../lessons/questions/names.ts';
+import type { Question, QuestionCaption } from '../../lessons/questions/question.ts';
+import { usePage } from '../kit/hooks/page.ts';
+import { fallbackCaption } from './fallback-caption.ts';
+
+type Services = Pick<AppServices, 'player' | 'questions' | 'store'>;
+
+export const currentCaption = (questions: QuestionController): QuestionCaption =>
+  questions.caption() ?? fallbackCaption(questions.moment());
+
+/** Calls `listener` now and on each frame of the question. Returns a function that unsubscribes. */
+export function watchQuestion(
+  { player, questions, store }: Services,
+  listener: (question: Question) => void,
+): () => void {
+  const notify = (): void => {
+    const { screen } = store.getState();
+    // The next screen's run opens before React unmounts this screen.
+    if (questions.question && screen.kind === 'question' && !isOperationsScreen(screen.question))
+      listener(questions.question);
+  };
+  notify();
+  const stops = [player.subscribe(notify), questions.subscribe(notify)];
+  return () => {
+    for (const stop of stops) stop();
+  };
+}
+
+/** Leaves out the action itself, which can change while its label stays the same. */
+function readContent({ player, questions, store }: Services) {
+  const { action, inputs = [], ...caption } = currentCaption(questions);
+  return {
+    ...caption,
+    name: store.getState().question,
+    actionLabel: action?.label,
+    sliders: inputs.filter((input) => input.kind === 'slider'),
+    textField: inputs.find((input) => input.kind === 'text'),
+    canUndo: player.canUndo(),
+  };
+}
+
+export interface QuestionContent extends ReturnType<typeof readContent> {
+  /** The number of events that had been simulated when the question opened. */
+  readonly startCount: number;
+}
+
+function createContentStore(app: Services) {
+  const first = readContent(app);
+  let key = JSON.stringify(first);
+  let content: QuestionContent = { ...first, startCount: app.player.count() };
+  const subscribe = (onChange: () => void) =>
+    watchQuestion(app, () => {
+      const next = readContent(app);
+      const nextKey = JSON.stringify(next);
+      if (nextKey === key) return;
+      key = nextKey;
+      const startCount = next.name === content.name ? content.startCount : app.player.count();
+      content = { ...next, startCount };
+      onChange();
+    });
+  return { subscribe, get: () => content };
+}
+
+/** Returns the question's text and controls, and re-renders only when they change. */
+export function useQuestionContent(): QuestionContent {
+  const page = usePage();
+  const { subscribe, get } = useMemo(() => createContentStore(page), [page]);
+  return useSyncExternalStore(subscribe, get);
+}

@@ -1,0 +1,8 @@
+import { classNames } from '../kit/class-names.ts';
+import styles from '../landing/landing.module.css';
+
+/** Styles a button or a link like the first screen's buttons. */
+export const buttonClass = (
+  kind: 'line' | 'filled',
+  ...more: readonly (string | undefined)[]
+): string => classNames(styles['button'], styles[kind], ...more);

@@ -50,6 +50,9 @@ export function createWheelStepper(): (event: WheelInput) => 1 | 0 | -1 {
   };
 }
 
+/** Shared by all screens, because zooming replaces the first screen in the middle of a gesture. */
+const stepFor = createWheelStepper();
+
 function toLocalPoint(
   stage: HTMLElement,
   { clientX, clientY }: { clientX: number; clientY: number },
@@ -71,7 +74,6 @@ export function listenForZoom(stage: HTMLElement, onZoom: ZoomHandler): () => vo
     type: Type,
     listener: (event: HTMLElementEventMap[Type]) => void,
   ): void => stage.addEventListener(type, listener, { passive: false, signal: abort.signal });
-  const stepFor = createWheelStepper();
   on('wheel', (event) => {
     if (isOverText(event) || wheelScrollsPage(event)) return;
     event.preventDefault();

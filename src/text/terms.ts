@@ -39,16 +39,16 @@ export const CAPTION_TERMS = Object.keys(SPELLINGS) as readonly CaptionTerm[];
 const alternatives = Object.values(SPELLINGS).map(({ source }) => `(${source})`);
 const ANY_TERM = new RegExp(`(?<![\\w-])(?:${alternatives.join('|')})(?![\\w-])`, 'gi');
 
-export interface TextPiece {
+export interface TextPiece<Term = CaptionTerm> {
   readonly text: string;
-  readonly term?: CaptionTerm;
+  readonly term?: Term;
 }
 
 /**
  * Splits text at the first occurrence of each term. Terms in `seen` are skipped and new ones are added to it, so the
  * lines of one caption can share a set.
  */
-export function splitAtTerms(text: string, seen = new Set<CaptionTerm>()): readonly TextPiece[] {
+export function splitAtTerms(text: string, seen = new Set<string>()): readonly TextPiece[] {
   const pieces: TextPiece[] = [];
   let end = 0;
   for (const match of text.matchAll(ANY_TERM)) {

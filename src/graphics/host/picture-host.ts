@@ -53,8 +53,9 @@ export class PictureHost<S extends HitTarget> {
   #isStale = true;
   #isCovered = false;
   #visibleHeightPx = Infinity;
+  #containerHeightPx = 0;
   #errorAlert: HTMLElement | null = null;
-  /** The current viewport. The object is replaced only when `onInvalidate` is called. */
+  /** The current viewport. It is replaced only when `onInvalidate` or `setHeight` is called. */
   viewport: Viewport = {
     widthPx: 0,
     heightPx: 0,
@@ -179,6 +180,14 @@ export class PictureHost<S extends HitTarget> {
   setVisibleHeight(heightPx: number): void {
     this.#visibleHeightPx = heightPx;
     this.#isStale = true;
+  }
+
+  /** Resizes the container, for a picture that chooses its own height. Call it while drawing. */
+  setHeight(heightPx: number): void {
+    if (heightPx === this.#containerHeightPx) return;
+    this.#containerHeightPx = heightPx;
+    this.drawing.parentElement?.style.setProperty('block-size', `${heightPx}px`);
+    this.#setViewport({ ...this.viewport, heightPx: Math.round(heightPx) });
   }
 
   /** Suspends painting while other content covers the canvas, and repaints when it is uncovered. */

@@ -6,7 +6,7 @@ import { createElement } from './dom.ts';
  * Creates a clickable glossary term. It is a span, because a `<button>` cannot wrap across lines.
  * The definition popover finds terms by `data-term`.
  */
-export function createTermElement(term: string, text: string): HTMLElement {
+function createTermElement(term: string, text: string): HTMLElement {
   const span = createElement('span', undefined, text);
   Object.assign(span, { role: 'button', tabIndex: 0 }).dataset['term'] = term;
   return span;

@@ -1,16 +1,111 @@
+/**
+ * The AWS CLI output that the drill has received. It outlives the screen, so that the user can leave
+ * and return. It contains the user's identifiers, so it stays out of the app's store and is never saved.
+ */
+import { createStore } from 'zustand/vanilla';
+import type { ImportedCluster } from '../../analysis/operations/drill/cluster.ts';
+import type { SkippedDatabase } from '../../analysis/operations/drill/import/import-clusters.ts';
+import type { Inventory } from '../../analysis/operations/drill/import/inventory.ts';
+import {
+  readAwsOutput,
+  TOO_LARGE_MESSAGE,
+} from '../../analysis/operations/drill/import/read-output.ts';
+import {
+  addOutputs,
+  importReceived,
+  NO_OUTPUTS,
+  type OutputKind,
+  type ReceivedOutputs,
+} from '../../analysis/operations/drill/import/received-outputs.ts';
 import type { QuestionController } from '../../app/questions/question-controller.ts';
+import { MAX_FILE_BYTES } from '../../scenario/files/file-text.ts';
+import { deepEqual } from '../../scenario/json-values.ts';
+import { err, type Result } from '../../sim/engine/result.ts';
 
 /** A file or pasted text that may hold the AWS CLI's output. */
-export type DrillInput = File | string;
+type DrillInput = File | string;
 
-/** The inputs that were dropped or pasted on another screen. The drill page takes them when it opens. */
-export const inbox: DrillInput[] = [];
+let nextId = 0;
+
+/** The ID makes a repeated error a new element, which a screen reader announces again. */
+export const createProblem = (message: string, fileName = '') => ({
+  id: nextId++,
+  message,
+  fileName,
+});
+
+type Problem = ReturnType<typeof createProblem>;
+
+export interface Inbox {
+  readonly received: ReceivedOutputs;
+  readonly clusters: readonly ImportedCluster[];
+  readonly chosen?: ImportedCluster | undefined;
+  readonly skipped: readonly SkippedDatabase[];
+  readonly problems: readonly Problem[];
+}
+
+export const inbox = createStore<Inbox>(() => ({
+  received: NO_OUTPUTS,
+  clusters: [],
+  skipped: [],
+  problems: [],
+}));
+
+/** Each file is parsed in one task, and no account needs more pages than this. */
+const MAX_FILES = 32;
+
+async function readInput(input: DrillInput): Promise<Result<Inventory>> {
+  if (typeof input === 'string') return readAwsOutput(input);
+  if (input.size >= MAX_FILE_BYTES) return err(TOO_LARGE_MESSAGE);
+  const buffer = await input.arrayBuffer().catch(() => null);
+  if (buffer === null) return err('The file could not be read. If it is a folder, open it first.');
+  return readAwsOutput(new Uint8Array(buffer));
+}
+
+function update(received: ReceivedOutputs, problems: readonly Problem[] = []): void {
+  const before = inbox.getState();
+  const imported = importReceived(received);
+  const { clusters = [], skipped = [] } = imported.ok ? imported.value : {};
+  // The user's choice stands, unless the new input is only about other clusters.
+  const changed = clusters.filter((each) => !before.clusters.some((old) => deepEqual(old, each)));
+  const candidates = changed.length > 0 ? changed : clusters;
+  const name = before.chosen?.names.cluster;
+  const chosen = candidates.find(({ names }) => names.cluster === name) ?? candidates[0];
+  inbox.setState({ received, clusters, chosen, skipped, problems });
+}
+
+/** Reads files or pasted text. An input that is refused leaves the earlier ones in place. */
+export async function receiveInputs(inputs: readonly DrillInput[]): Promise<void> {
+  const problems: Problem[] =
+    inputs.length > MAX_FILES
+      ? [createProblem(`Only the first ${MAX_FILES} files were read.`)]
+      : [];
+  const inventories: Inventory[] = [];
+  for (const input of inputs.slice(0, MAX_FILES)) {
+    const result = await readInput(input);
+    if (result.ok) inventories.push(result.value);
+    else problems.push(createProblem(result.problem, typeof input === 'string' ? '' : input.name));
+  }
+  const { received } = inbox.getState();
+  const added = inventories.length > 0 ? addOutputs(received, inventories) : null;
+  if (added && !added.ok)
+    problems.push(...added.problem.split('\n').map((line) => createProblem(line)));
+  update(added?.ok ? added.value : received, problems);
+}
+
+export const clearOutput = (kind: OutputKind): void =>
+  update({ ...inbox.getState().received, [kind]: [] });
+
+/** Prepares for another import. An input with several clusters is kept, to choose from. */
+export function startOver(): void {
+  if (inbox.getState().clusters.length < 2) update(NO_OUTPUTS);
+}
 
 /** Opens the drill's import form with inputs. The Back button returns to the current screen. */
-export function sendToDrill(
+export async function sendToDrill(
   questions: QuestionController,
   inputs: readonly DrillInput[],
 ): Promise<void> {
-  inbox.push(...inputs);
-  return questions.open('drill', true);
+  await questions.open('drill', true);
+  await receiveInputs(inputs);
 }

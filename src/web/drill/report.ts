@@ -16,6 +16,7 @@ import {
   encodeReportLink,
   packAssumedFacts,
 } from '../../analysis/operations/drill/links.ts';
+import { EVENTS_PER_CLOCK_CHECK, type TimeSlice } from '../../app/clock/sliced-task.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 
 /** The findings and drills of one cluster. The drills advance only while the report is on screen. */
@@ -50,6 +51,13 @@ export class Report {
   get link(): string {
     const { cluster } = this;
     return encodeReportLink(createClusterRun(cluster.topology), packAssumedFacts(cluster));
+  }
+
+  /** Simulates for one time slice. The original comes first, because each row is compared with it. */
+  advance(slice: TimeSlice): void {
+    const { runner } = this.original?.isComplete === false ? this.original : this;
+    slice.start();
+    while (!runner.advance(EVENTS_PER_CLOCK_CHECK) && !slice.isExpired());
   }
 
   withFix(fix: FindingFix): Report {

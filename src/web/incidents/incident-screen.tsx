@@ -1,4 +1,130 @@
-import { domScreen } from '../screen/dom-screen.tsx';
-import { IncidentPage } from './incident-page.ts';
+import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { encodeReportLink } from '../../analysis/operations/drill/links.ts';
+import type { IncidentControls } from '../../app/questions/incident-controls.ts';
+import { CODE_SAMPLES } from '../../lessons/incidents/code-samples.ts';
+import type { Fix } from '../../lessons/incidents/incident.ts';
+import { INCIDENT_NAMES } from '../../lessons/incidents/names.ts';
+import { isIncidentName, questionFragment } from '../../lessons/questions/names.ts';
+import { useAppState } from '../kit/hooks/page.ts';
+import { Icon } from '../screen/icon.tsx';
+import { ScreenFooter } from '../screen/screen-frame.tsx';
+import { useFocusFallback } from '../screen/use-focus-fallback.ts';
+import { CodePanel } from './code-panel.tsx';
+import { EvidenceButtons, EvidenceDialog, type OpenEvidence } from './evidence-dialog.tsx';
+import styles from './incident.module.css';
+import { IncidentCaption } from './incident-caption.tsx';
+import { IncidentStage } from './incident-stage.tsx';
+import { LargeButton, LargeLink, OperationsFrame } from './operations-frame.tsx';
+import { useIncident, useIncidentControls } from './use-incident.ts';
 
-export const IncidentScreen = domScreen((page, shell) => new IncidentPage(page, shell));
+function readIncident(controls: IncidentControls) {
+  const [question, attempts] = [controls.question, controls.attempts()];
+  if (!question || !attempts) return null;
+  const { isPlayed, recording } = attempts.current;
+  const isResolved = isPlayed && recording.outcome?.isResolved === true;
+  return { question, attempts, isPlayed, isResolved };
+}
+
+/** Plays an incident or a drill: the picture and its strips, a caption, the evidence and the fixes. */
+export function IncidentScreen() {
+  const incident = useIncident(readIncident);
+  return incident && <Incident {...incident} />;
+}
+
+/** The footer takes the stage's keys, so that Space pauses a replay. Its buttons need Space too. */
+function keepSpaceForButtons(event: KeyboardEvent): void {
+  if (event.key === ' ' && event.target !== event.currentTarget) event.stopPropagation();
+}
+
+function Incident(props: NonNullable<ReturnType<typeof readIncident>>) {
+  const { question, attempts, isPlayed, isResolved } = props;
+  const { fixes, evidence, run } = question.replay;
+  const controls = useIncidentControls();
+  const name = useAppState((state) => state.question);
+  const sliderSteps = useAppState((state) => state.sliderSteps);
+  const footer = useRef<HTMLElement>(null);
+  const frame = useFocusFallback<HTMLDivElement>(footer);
+  const [opened, setOpened] = useState<OpenEvidence | null>(null);
+  // The attempts after which the user asked to try another fix.
+  const [retriedAfter, setRetriedAfter] = useState<readonly number[]>();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new `question` resets the screen.
+  useLayoutEffect(() => {
+    controls.update();
+    setOpened(null);
+    frame.current?.scrollTo(0, 0);
+  }, [question]);
+
+  const isRetrying = retriedAfter === sliderSteps;
+  const isChoosing = attempts.all.length === 1 || isRetrying;
+  const fixKey = `${name}/${attempts.current.fix?.id}`;
+  const samples = isResolved && !isChoosing && CODE_SAMPLES[fixKey];
+  const isTried = (fix: Fix): boolean => attempts.all.some((attempt) => attempt.fix === fix);
+  const tryFix = (fix: Fix): void => {
+    controls.tryFix(fix);
+    // On a small screen, the user has scrolled past the picture to reach the button.
+    frame.current?.scrollTo(0, 0);
+  };
+  const offerFixes = (): void => {
+    flushSync(() => setRetriedAfter(sliderSteps));
+    footer.current?.querySelector<HTMLElement>('[data-fix=untried]')?.focus();
+  };
+  const caption = <IncidentCaption attempts={attempts} isRetrying={isRetrying} />;
+  return (
+    <OperationsFrame ref={frame} className={styles['incident']}>
+      <IncidentStage question={question} endUs={controls.endUs()} frame={frame} caption={caption}>
+        {samples ? (
+          <CodePanel key={fixKey} samples={samples} />
+        ) : (
+          <EvidenceButtons offered={evidence} onOpen={setOpened} />
+        )}
+      </IncidentStage>
+      <ScreenFooter ref={footer} data-keys="stage" onKeyDown={keepSpaceForButtons}>
+        {fixes.length === 0 && (
+          <LargeLink href={encodeReportLink(run, sliderSteps)}>
+            <Icon name="back" />
+            Back to the report
+          </LargeLink>
+        )}
+        {isChoosing ? (
+          fixes.map((fix) => (
+            <FixButton key={fix.id} fix={fix} isTried={isTried(fix)} onTry={tryFix} />
+          ))
+        ) : (
+          <>
+            <LargeButton isPrimary={isPlayed && !isResolved} onClick={offerFixes}>
+              {fixes.every(isTried) ? 'Fixes' : 'Try another fix'}
+            </LargeButton>
+            <NextLink isPrimary={isResolved} />
+          </>
+        )}
+      </ScreenFooter>
+      {opened && <EvidenceDialog opened={opened} onClose={() => setOpened(null)} />}
+    </OperationsFrame>
+  );
+}
+
+function FixButton({ fix, isTried, onTry }: { fix: Fix; isTried: boolean; onTry(fix: Fix): void }) {
+  return (
+    <LargeButton
+      className={styles['fix']}
+      data-fix={isTried ? 'tried' : 'untried'}
+      aria-description={isTried ? 'Already tried' : undefined}
+      onClick={() => onTry(fix)}
+    >
+      <Icon name={isTried ? 'replay' : 'play'} />
+      {fix.label}
+    </LargeButton>
+  );
+}
+
+function NextLink({ isPrimary }: { readonly isPrimary: boolean }) {
+  const name = useAppState((state) => state.question);
+  const next = isIncidentName(name) && INCIDENT_NAMES[INCIDENT_NAMES.indexOf(name) + 1];
+  return (
+    <LargeLink isPrimary={isPrimary} href={questionFragment(next || 'drill')}>
+      {next ? 'Next incident' : 'Failover drill'}
+      <Icon name="next" />
+    </LargeLink>
+  );
+}

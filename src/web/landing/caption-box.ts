@@ -25,10 +25,8 @@ export class CaptionBox {
   readonly #link = createButton(styles['link'], () => this.#onLinkClick?.());
   #onLinkClick: (() => void) | undefined;
   #renderedKey = '';
-  readonly #markTerms: typeof markGlossaryTerms;
 
-  constructor(markTerms = markGlossaryTerms) {
-    this.#markTerms = markTerms;
+  constructor() {
     this.#headline.ariaLive = 'polite';
     this.#headline.id = 'headline';
     this.#headline.tabIndex = -1;
@@ -51,8 +49,8 @@ export class CaptionBox {
     this.#renderedKey = key;
     const focused = this.root.querySelector(':focus');
     const markedTerms = new Set<CaptionTerm>();
-    setText(this.#headline, headline, this.#markTerms(headline, markedTerms));
-    setText(this.#detail, detail, this.#markTerms(detail, markedTerms));
+    setText(this.#headline, headline, markGlossaryTerms(headline, markedTerms));
+    setText(this.#detail, detail, markGlossaryTerms(detail, markedTerms));
     setText(this.#prompt, prompt, prompt ? [createIcon('power'), prompt] : []);
     setText(this.#link, label);
     this.#link.hidden = link === null;

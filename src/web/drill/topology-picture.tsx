@@ -1,8 +1,7 @@
+import { useLayoutEffect, useMemo, useRef } from 'react';
 import type { ImportedCluster } from '../../analysis/operations/drill/cluster.ts';
 import { createClusterRun } from '../../analysis/operations/drill/drills.ts';
 import { firstInLine, listFindings } from '../../analysis/operations/drill/findings.ts';
-import { createElement } from '../../graphics/host/dom.ts';
-import { PictureHost } from '../../graphics/host/picture-host.ts';
 import {
   type DeploymentOptions,
   layoutDeployment,
@@ -12,15 +11,15 @@ import {
   drawDeployment,
 } from '../../graphics/scene/deployment/deployment-picture.ts';
 import { FONTS } from '../../graphics/scene/deployment/fonts.ts';
-import type { Scene } from '../../graphics/scene/drawing/display-list.ts';
 import { Pen } from '../../graphics/scene/drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../../graphics/scene/drawing/picture.ts';
-import type { Theme } from '../../graphics/scene/theme/palettes.ts';
 import { sceneColors } from '../../graphics/scene/theme/scene-colors.ts';
 import { createWorld } from '../../scenario/open.ts';
 import { capacityOfSize } from '../../sim/aurora/settings/instance-size.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { usePictureHost } from '../screen/use-picture-host.ts';
+import { useScreenExport } from '../screen/use-screen-export.ts';
 import styles from './report.module.css';
 import { displayName, shortenName } from './report-text.ts';
 
@@ -68,46 +67,31 @@ function drawTopology(
   };
 }
 
+interface TopologyPictureProps {
+  readonly cluster: ImportedCluster;
+  /** The caption of an exported picture. */
+  readonly headline: string;
+}
+
 /** The cluster in the picture that the incidents use, with the user's name for each instance. */
-export class TopologyPicture {
-  readonly root = createElement('div', styles['picture']);
-  readonly #host: PictureHost<HitTarget>;
-  #shown: { readonly cluster: ImportedCluster; readonly view: ClusterView } | null = null;
-
-  constructor() {
-    const ignore = (): void => {};
-    this.#host = new PictureHost(this.root, {
-      // Painting changes the element's height, which a resize observer's callback must not do.
-      onInvalidate: () => requestAnimationFrame(() => this.#paint()),
-      activate: ignore,
-      openMenu: ignore,
-    });
-  }
-
-  /** The element must be in the document, because the picture's height depends on its width. */
-  show(cluster: ImportedCluster): void {
-    this.#shown = { cluster, view: viewOf(cluster) };
-    this.#paint();
-  }
-
-  #paint(): void {
-    const widthPx = this.root.clientWidth;
-    if (!this.#shown || widthPx === 0) return;
-    const { cluster, view } = this.#shown;
+export function TopologyPicture({ cluster, headline }: TopologyPictureProps) {
+  const root = useRef<HTMLDivElement>(null);
+  const picture = usePictureHost(root);
+  const view = useMemo(() => viewOf(cluster), [cluster]);
+  useLayoutEffect(() => {
     const entries = Object.entries(cluster.names.instances);
     const names = Object.fromEntries(entries.map(([id, name]) => [id, displayName(name)]));
-    this.#host.show((viewport) => {
-      const labels = entries.length > 0 ? names : null;
-      const picture = drawTopology(view, cluster, labels, { ...viewport, widthPx });
-      this.root.style.blockSize = `${picture.scene.height}px`;
-      return picture;
+    picture?.host.show((viewport) => {
+      const drawn = drawTopology(view, cluster, entries.length > 0 ? names : null, viewport);
+      picture.host.setHeight(drawn.scene.height);
+      return drawn;
     });
-  }
-
-  /** Returns the picture without the user's names, for exports. */
-  snapshot(theme: Theme): Scene | null {
-    if (!this.#shown) return null;
-    const { cluster, view } = this.#shown;
-    return drawTopology(view, cluster, null, { ...this.#host.viewport, theme }).scene;
-  }
+  }, [picture, view, cluster]);
+  // The host's snapshot and display list contain the user's names, so exports draw without them.
+  useScreenExport(() => ({
+    says: headline,
+    snapshot: (theme) =>
+      picture && drawTopology(view, cluster, null, { ...picture.viewport, theme }).scene,
+  }));
+  return <div ref={root} className={styles['picture']} translate="no" />;
 }

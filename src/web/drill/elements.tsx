@@ -1,0 +1,58 @@
+/** The small elements that the import form and the report share. */
+import { Copy } from 'lucide-react';
+import { type ComponentProps, useRef, useState } from 'react';
+import { browserUrl } from '../../app/url/browser-url.ts';
+import { LargeButton } from '../incidents/operations-frame.tsx';
+import { Icon } from '../screen/icon.tsx';
+import styles from './drill.module.css';
+import { displayName } from './report-text.ts';
+
+/** A button that looks like a link. */
+export function TextButton(props: ComponentProps<'button'>) {
+  return <button {...props} type="button" className={styles['link']} />;
+}
+
+/**
+ * One of the user's names. Set `translate="no"` on the whole block around it too, because a
+ * translator may send all of a sentence to its server.
+ */
+export function Name({ name }: { readonly name: string | null | undefined }) {
+  return (
+    <span className={styles['name']} translate="no">
+      {displayName(name)}
+    </span>
+  );
+}
+
+/** A command. Each word is a box, so that lines do not break at the hyphens of an option. */
+export function Code({ command }: { readonly command: string }) {
+  const parts = [...command.matchAll(/(\S+)|\s/g)].map(({ 0: text, 1: word, index }) =>
+    word ? <span key={index}>{word}</span> : text,
+  );
+  return <code translate="no">{parts}</code>;
+}
+
+const COPIED_MS = 2_000;
+
+/** A command with a Copy button. If the clipboard is refused, the button selects the command. */
+export function Command({ command, label }: { readonly command: string; readonly label: string }) {
+  const root = useRef<HTMLDivElement>(null);
+  const [outcome, setOutcome] = useState<string | null>(null);
+  const copy = async (): Promise<void> => {
+    const isCopied = await browserUrl.copyToClipboard(command);
+    const code = root.current?.querySelector('code');
+    if (!isCopied && code) getSelection()?.selectAllChildren(code);
+    setOutcome(isCopied ? 'Copied' : 'Selected');
+    setTimeout(() => setOutcome(null), COPIED_MS);
+  };
+  return (
+    <div ref={root} className={styles['command']}>
+      <Code command={command} />
+      <LargeButton onClick={() => void copy()}>
+        {outcome ? <Icon name="done" /> : <Copy />}
+        <span aria-live="polite">{outcome ?? 'Copy'}</span>
+        <span className="visually-hidden"> {label}</span>
+      </LargeButton>
+    </div>
+  );
+}

@@ -1,0 +1,228 @@
+// biome-ignore-all lint/suspicious/noArrayIndexKey: the tables never change while they are shown.
+
+import { Search } from 'lucide-react';
+import { memo, useLayoutEffect, useRef } from 'react';
+import type { OperationsRecord } from '../../analysis/operations/record.ts';
+import { EVIDENCE_TIMEOUT_SECONDS, runEvidenceQuery } from '../../app/questions/evidence-query.ts';
+import { pauseTemporarily } from '../../app/run/pause-temporarily.ts';
+import { describeMetricPlot, drawMetricPlot } from '../../graphics/scene/deployment/metric-plot.ts';
+import type { Evidence } from '../../lessons/incidents/incident.ts';
+import {
+  connectionRows,
+  errorRows,
+  formatSeconds,
+} from '../../lessons/questions/incident/application-log.ts';
+import { metricUnit } from '../../lessons/questions/incident/plot-data.ts';
+import { usePage } from '../kit/hooks/page.ts';
+import landingStyles from '../landing/landing.module.css';
+import { Icon } from '../screen/icon.tsx';
+import styles from './evidence-dialog.module.css';
+import incidentStyles from './incident.module.css';
+import { SmallPicture } from './small-picture.tsx';
+import { useIncidentControls } from './use-incident.ts';
+
+/** Only sentences wrap. A time or an ID stays on one line. */
+const MAX_UNBROKEN_LENGTH = 20;
+
+const TITLES = {
+  query: 'Query',
+  'rds-events': 'RDS events',
+  cloudwatch: 'CloudWatch',
+  'application-log': 'Application log',
+} as const;
+
+const evidenceLabel = (evidence: Evidence): string =>
+  evidence.kind === 'query' ? evidence.label : TITLES[evidence.kind];
+
+/** A piece of evidence, at the moment when the user asked for it. */
+export interface OpenEvidence {
+  readonly evidence: Evidence;
+  readonly record: OperationsRecord;
+  readonly nowUs: number;
+}
+
+interface TableProps {
+  readonly columns: readonly string[];
+  readonly rows: readonly (readonly unknown[])[];
+  readonly emptyText?: string;
+  readonly translate?: 'no';
+}
+
+function Table({ columns, rows, emptyText, translate }: TableProps) {
+  if (rows.length === 0) return emptyText ? <p>{emptyText}</p> : null;
+  const renderRow = (Cell: 'th' | 'td', values: readonly unknown[], key = 0) => {
+    const cells = values.map((value, i) => {
+      const text = `${value ?? 'NULL'}`;
+      return (
+        <Cell key={i} className={text.length <= MAX_UNBROKEN_LENGTH ? styles['short'] : undefined}>
+          {text}
+        </Cell>
+      );
+    });
+    return <tr key={key}>{cells}</tr>;
+  };
+  return (
+    <table translate={translate}>
+      <thead>{renderRow('th', columns)}</thead>
+      <tbody>{rows.map((row, i) => renderRow('td', row, i))}</tbody>
+    </table>
+  );
+}
+
+/** Runs the query on each instance that the evidence names, and tabulates the replies. */
+function QueryResults({ evidence }: { readonly evidence: Extract<Evidence, { kind: 'query' }> }) {
+  const { player } = usePage();
+  const replies = evidence.instances(player.view()).map((id) => {
+    const outcome = runEvidenceQuery(player, evidence, id);
+    const table = outcome?.kind === 'result' ? outcome.tables[0] : undefined;
+    const problem =
+      outcome?.kind === 'problem'
+        ? outcome.message
+        : `No reply within ${EVIDENCE_TIMEOUT_SECONDS} s.`;
+    return { id, table, remark: table ? (table.rows.length === 0 ? 'Empty set.' : null) : problem };
+  });
+  const columns = replies.find(({ table }) => table)?.table?.columns ?? [];
+  const rows = replies.flatMap(({ id, table }) => table?.rows.map((row) => [id, ...row]) ?? []);
+  return (
+    <>
+      <code translate="no">{evidence.text}</code>
+      <Table columns={['Sent to', ...columns]} rows={rows} translate="no" />
+      {replies.map(({ id, remark }) => remark && <p key={id}>{`${id}: ${remark}`}</p>)}
+      {replies.length === 0 && <p>There is no instance to send this query to.</p>}
+    </>
+  );
+}
+
+function MetricPlot({ name, record, nowUs }: OpenEvidence & { readonly name: string }) {
+  const seconds = Math.max(1, Math.floor(nowUs / 1e6));
+  const lines = record.metrics
+    .filter((series) => series.name === name)
+    .map(({ source, values }) => ({ source, values: values.slice(0, seconds) }));
+  return (
+    <figure>
+      <figcaption>
+        {name} <span>{metricUnit(name)}</span>
+      </figcaption>
+      <SmallPicture
+        className={styles['plot']}
+        description={describeMetricPlot(lines)}
+        draw={(pen, size) => drawMetricPlot(pen, lines, size, seconds)}
+      />
+    </figure>
+  );
+}
+
+/** Memoized, so that the player is read only when the dialog opens. */
+const Content = memo(function EvidenceContent(props: OpenEvidence) {
+  const { evidence, record, nowUs } = props;
+  const { player } = usePage();
+  switch (evidence.kind) {
+    case 'query':
+      return <QueryResults evidence={evidence} />;
+    case 'rds-events': {
+      const columns = ['Time', 'Source', 'Message', 'Event ID'];
+      const rows = record.rdsEvents
+        .filter(({ atUs }) => atUs <= nowUs)
+        .map(({ atUs, id, source, message }) => [formatSeconds(atUs), source, message, id ?? '']);
+      return <Table columns={columns} rows={rows} emptyText="No events." />;
+    }
+    case 'cloudwatch': {
+      const plots = evidence.metrics.map((name) => (
+        <MetricPlot key={name} name={name} {...props} />
+      ));
+      return <div className={styles['plots']}>{plots}</div>;
+    }
+    case 'application-log':
+      return (
+        <>
+          <Table
+            columns={['Connections', 'Endpoint', 'Instance', 'State']}
+            rows={connectionRows(player.view())}
+            emptyText="No connections."
+          />
+          <Table
+            columns={['Requests', 'First', 'Last', 'Result']}
+            rows={errorRows(record, nowUs)}
+            emptyText="No errors."
+          />
+        </>
+      );
+  }
+});
+
+/** Shows what an operator would see at one moment of an incident. It pauses playback. */
+export function EvidenceDialog({ opened, onClose }: { opened: OpenEvidence; onClose(): void }) {
+  const { evidence, nowUs } = opened;
+  const { player } = usePage();
+  const dialog = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => {
+    dialog.current?.showModal();
+    return pauseTemporarily(player);
+  }, [player]);
+  // Closing the element before it is unmounted returns the focus to the button that opened it.
+  const close = (): void => dialog.current?.close();
+  const resolution = evidence.kind === 'cloudwatch' ? ', with one point per second' : '';
+  return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape closes a modal dialog.
+    <dialog
+      ref={dialog}
+      className={styles['dialog']}
+      aria-labelledby="evidence-title"
+      onClose={onClose}
+      // The content covers the whole dialog, so only a click on the backdrop has it as its target.
+      onClick={({ target }) => target === dialog.current && close()}
+    >
+      <div className={styles['head']}>
+        <h2 id="evidence-title">{TITLES[evidence.kind]}</h2>
+        <p>{`Simulated, at ${formatSeconds(nowUs)}${resolution}`}</p>
+        <button
+          type="button"
+          className={landingStyles['button']}
+          aria-label="Close"
+          onClick={close}
+        >
+          <Icon name="close" />
+        </button>
+      </div>
+      {/* The keyboard must be able to scroll a long table. */}
+      <section className={styles['body']} tabIndex={0} aria-label={evidenceLabel(evidence)}>
+        <Content {...opened} />
+      </section>
+    </dialog>
+  );
+}
+
+interface EvidenceButtonsProps {
+  readonly offered: readonly Evidence[];
+  onOpen(opened: OpenEvidence): void;
+}
+
+export function EvidenceButtons({ offered, onOpen }: EvidenceButtonsProps) {
+  const { player } = usePage();
+  const controls = useIncidentControls();
+  const open = (evidence: Evidence): void => {
+    if (player.state() === 'stepping') player.finishStep();
+    const record = controls.attempts()?.current.recording.record();
+    if (record) onOpen({ evidence, record, nowUs: player.position().timeUs });
+  };
+  return (
+    <>
+      <h3>Evidence</h3>
+      {offered.map((evidence) => {
+        const label = evidenceLabel(evidence);
+        return (
+          <button
+            key={label}
+            type="button"
+            className={incidentStyles['evidence']}
+            aria-haspopup="dialog"
+            onClick={() => open(evidence)}
+          >
+            <Search />
+            {evidence.kind === 'query' ? <code translate="no">{label}</code> : label}
+          </button>
+        );
+      })}
+    </>
+  );
+}

@@ -1,0 +1,122 @@
+import {
+  type KeyboardEvent,
+  type ReactNode,
+  type RefObject,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
+import type { Rect } from '../../graphics/scene/drawing/display-list.ts';
+import type { Viewport } from '../../graphics/scene/drawing/picture.ts';
+import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import type { IncidentQuestion } from '../../lessons/questions/incident/incident-question.ts';
+import type { QuestionPicture } from '../../lessons/questions/question.ts';
+import { deepEqual } from '../../scenario/json-values.ts';
+import { usePage } from '../kit/hooks/page.ts';
+import { useElementSize } from '../kit/hooks/use-element-size.ts';
+import { type Timeline, togglePlayback } from '../landing/playback-controls.ts';
+import { PlayButton, TimeSlider } from '../screen/playback.tsx';
+import { ScreenMain } from '../screen/screen-frame.tsx';
+import { usePictureHost } from '../screen/use-picture-host.ts';
+import { useScreenExport } from '../screen/use-screen-export.ts';
+import styles from './incident.module.css';
+import { followPlayback, useIncidentControls } from './use-incident.ts';
+
+interface StageProps {
+  readonly question: IncidentQuestion;
+  readonly endUs: number;
+  /** The whole screen, whose size decides the picture's layout. */
+  readonly frame: RefObject<HTMLElement | null>;
+  readonly caption: ReactNode;
+  /** The content of the panel, which is beside the picture if there is space. */
+  readonly children: ReactNode;
+}
+
+/** Paints every frame without rendering. Returns where the picture wants the screen's elements. */
+function usePainting(container: RefObject<HTMLElement | null>, { question, frame }: StageProps) {
+  const page = usePage();
+  const controls = useIncidentControls();
+  const picture = usePictureHost(
+    container,
+    ({ action }) => action?.act && controls.act(action.act),
+  );
+  const size = useElementSize(frame);
+  const widthPx = Math.round(size?.width ?? frame.current?.clientWidth ?? 0);
+  const heightPx = Math.round(size?.height ?? frame.current?.clientHeight ?? 0);
+  const [boxes, setBoxes] = useState<QuestionPicture['boxes']>({});
+  useLayoutEffect(() => {
+    if (!picture) return;
+    const { player, questions, reducedMotion } = page;
+    const { host } = picture;
+    const render = question.createRenderer(host.viewport.measure);
+    const viewport = createQuestionViewport(widthPx, heightPx);
+    let placed = {};
+    const draw = ({ theme }: Viewport): QuestionPicture => {
+      const time = { shownUs: player.shownUs(), rateUs: player.rateUs() };
+      const display = { ...time, theme, reducedMotion: reducedMotion() };
+      const drawn = render(questions.moment(), viewport, display);
+      host.setHeight(drawn.scene.height);
+      if (!deepEqual(drawn.boxes, placed)) setBoxes(drawn.boxes);
+      placed = drawn.boxes;
+      return drawn;
+    };
+    const paint = (): void => {
+      // The player opens the next screen's run before React removes this listener.
+      if (controls.question === question) host.show(draw);
+    };
+    paint();
+    return followPlayback(page, paint);
+  }, [page, controls, picture, question, widthPx, heightPx]);
+  useScreenExport(() => ({
+    says: page.questions.caption()?.headline ?? '',
+    snapshot: (theme) => picture?.host.snapshot(theme) ?? null,
+    displayList: () => picture?.host.displayList() ?? [],
+  }));
+  return boxes;
+}
+
+const placeAt = (box: Rect | undefined) =>
+  box && ({ position: 'absolute', left: box.x, top: box.y, width: box.w, height: box.h } as const);
+
+/** The picture and what surrounds it. An invisible slider makes the current strip the timeline. */
+export function IncidentStage(props: StageProps) {
+  const { endUs, caption, children } = props;
+  const { player } = usePage();
+  const controls = useIncidentControls();
+  const container = useRef<HTMLDivElement>(null);
+  const { playButton, timeline: strip, panel } = usePainting(container, props);
+  const timeline = useMemo((): Timeline => {
+    const timeUs = (): number => Math.min(player.seekProgress()?.toUs ?? player.shownUs(), endUs);
+    return {
+      read: () => {
+        const [value, max] = [Math.round(timeUs() / 1e6), Math.round(endUs / 1e6)];
+        return { value, max, text: `${value} of ${max} simulated seconds` };
+      },
+      seek: (seconds) => controls.seek(seconds * 1e6),
+      play: () => controls.play(),
+      isAtEnd: () => timeUs() === endUs,
+    };
+  }, [player, controls, endUs]);
+  const toggleOnSpace = (event: KeyboardEvent): void => {
+    if (event.key !== ' ') return;
+    event.preventDefault();
+    if (!event.repeat) togglePlayback(player, timeline);
+  };
+  return (
+    <ScreenMain data-initial-focus>
+      <div ref={container} className={styles['picture']} />
+      <PlayButton timeline={timeline} className={styles['play']} style={placeAt(playButton)} />
+      <TimeSlider
+        timeline={timeline}
+        className={styles['slider']}
+        style={placeAt(strip)}
+        onKeyDown={toggleOnSpace}
+      />
+      {caption}
+      <div className={styles['panel']} style={placeAt(panel)} data-beside={panel && ''}>
+        {children}
+      </div>
+    </ScreenMain>
+  );
+}

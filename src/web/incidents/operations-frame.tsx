@@ -1,0 +1,40 @@
+/** The frame and the buttons that the list of incidents, an incident and the drill share. */
+import { type ComponentProps, useEffect } from 'react';
+import { classNames } from '../kit/class-names.ts';
+import { buttonClass } from '../screen/button-class.ts';
+import { ScreenFrame } from '../screen/screen-frame.tsx';
+import styles from './operations-frame.module.css';
+
+const SCROLL_KEY = /^(?:Arrow(?:Up|Down)|Page(?:Up|Down)|Home|End)$/;
+
+/** A screen that scrolls if the window is too short. */
+export function OperationsFrame({ className, ...rest }: ComponentProps<typeof ScreenFrame>) {
+  useEffect(() => {
+    // The keys scroll this screen only if it has focus, and after a page load nothing does.
+    const onKeyDown = ({ key, target }: KeyboardEvent): void => {
+      if (target === document.body && SCROLL_KEY.test(key))
+        document.getElementById('stage')?.focus({ preventScroll: true });
+    };
+    addEventListener('keydown', onKeyDown);
+    return () => removeEventListener('keydown', onKeyDown);
+  }, []);
+  return (
+    <ScreenFrame back="Incidents" className={classNames(styles['page'], className)} {...rest} />
+  );
+}
+
+/** A screen has at most one primary control. */
+type LargeProps<Tag extends 'a' | 'button'> = ComponentProps<Tag> & {
+  readonly isPrimary?: boolean;
+};
+
+const largeClass = (isPrimary = false): string =>
+  buttonClass(isPrimary ? 'filled' : 'line', styles['large']);
+
+export const LargeButton = ({ isPrimary, className, ...rest }: LargeProps<'button'>) => (
+  <button type="button" className={classNames(largeClass(isPrimary), className)} {...rest} />
+);
+
+export const LargeLink = ({ isPrimary, ...rest }: LargeProps<'a'>) => (
+  <a className={largeClass(isPrimary)} {...rest} />
+);

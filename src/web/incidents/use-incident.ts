@@ -1,0 +1,31 @@
+import { useCallback, useSyncExternalStore } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { AppServices } from '../../app/app.ts';
+import { IncidentControls } from '../../app/questions/incident-controls.ts';
+import { usePage } from '../kit/hooks/page.ts';
+
+const controlsByPage = new WeakMap<AppServices, IncidentControls>();
+
+export function useIncidentControls(): IncidentControls {
+  const page = usePage();
+  const controls = controlsByPage.get(page) ?? new IncidentControls(page);
+  controlsByPage.set(page, controls);
+  return controls;
+}
+
+/** Calls `listener` on every frame of playback, and whenever the question changes. */
+export function followPlayback({ player, questions }: AppServices, listener: () => void) {
+  const stops = [player.subscribe(listener), questions.subscribe(listener)];
+  return (): void => {
+    for (const stop of stops) stop();
+  };
+}
+
+/** Calls `select` on every frame, but renders only if a field of its result has changed. */
+export function useIncident<T>(select: (controls: IncidentControls) => T): T {
+  const page = usePage();
+  const controls = useIncidentControls();
+  const selectStable = useShallow(select);
+  const subscribe = useCallback((listener: () => void) => followPlayback(page, listener), [page]);
+  return useSyncExternalStore(subscribe, () => selectStable(controls));
+}

@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent } from 'react';
+import { useEffect, useLayoutEffect, useRef } from 'react';
 import { usePage } from '../kit/hooks/page.ts';
 import type { LandingPage } from '../landing/landing-page.ts';
 
@@ -11,8 +11,13 @@ type ScreenContent = Pick<LandingPage, 'says'> &
 /** Offers the screen's headline and picture to Share, to printing and to the console API. */
 export function useScreenExport(getContent: () => ScreenContent): void {
   const { api, viewExports } = usePage();
-  const content = useEffectEvent(getContent);
+  // Share reads the content while it renders, which `useEffectEvent` does not allow.
+  const latest = useRef(getContent);
+  useLayoutEffect(() => {
+    latest.current = getContent;
+  });
   useEffect(() => {
+    const content = (): ScreenContent => latest.current();
     api.setDisplayList(() => content().displayList?.() ?? []);
     api.setReady();
     return viewExports.register({

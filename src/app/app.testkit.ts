@@ -87,7 +87,7 @@ export async function createTestApp(options: TestAppOptions = {}): Promise<TestA
   await app.start();
   // The app loads this module in the background. Wait for it, so that the import cannot outlive the
   // test.
-  await import('./selectors/run-checker.ts');
+  await import('./replay/threaded-checker.ts');
   const reload = (): Promise<TestApp> => {
     addressBar.unload();
     return createTestApp({ address: addressBar, reducedMotion, ...(parse && { parse }) });

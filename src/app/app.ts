@@ -32,6 +32,7 @@ import { createPausePredicate } from './feeds/pause-on.ts';
 import { SummaryFeed } from './feeds/summary-feed.ts';
 import { createPlayer, DEFAULT_PLAYER_HOOKS, type PlayerHandle } from './player/create-player.ts';
 import { type LoadScreen, QuestionController } from './questions/question-controller.ts';
+import { ReplayThread, type ReplayWorker } from './replay/replay-thread.ts';
 import { type ParseSql, SqlRunner } from './replies/sql-runner.ts';
 import type { Grain } from './run/player-interface.ts';
 import type { RunPlayer } from './run/run-player.ts';
@@ -61,6 +62,8 @@ export interface Platform {
   /** The object on which the console API is installed. In a browser, this is `window`. */
   readonly target: { redoscope?: ConsoleApi };
   readonly version: string;
+  /** Starts a worker for replays. Without it, they run on the main thread. */
+  readonly spawnWorker?: (() => ReplayWorker) | null;
 }
 
 /** The services behind the UI, created once per page load. */
@@ -76,6 +79,7 @@ export interface AppServices {
   /** Loads the story (the guided tutorial) on first use. */
   readonly story: StoryLoader;
   readonly questions: QuestionController;
+  readonly replayThread: ReplayThread;
   readonly api: ConsoleApiHandle;
   /** Supplies the data needed to render the timeline. */
   readonly timelineFeed: TimelineDataFeed;
@@ -134,18 +138,23 @@ function createWiredStore(platform: Platform): AppStore {
   return store;
 }
 
-function createChecker(
+/** Checking a shorter run costs less than starting a worker. */
+const MIN_WORKER_CHECK_EVENTS = 1_000;
+
+/**
+ * A question or an incident plays briefly and fast, and shows no invariants, so it is checked once
+ * it pauses. The first screen and the sandbox can play indefinitely, so they cannot wait.
+ */
+function showsLesson(store: AppStore): boolean {
+  const { isLanding, question, story } = store.getState();
+  return isLanding && story === null && question !== 'copies' && question !== 'own';
+}
+
+const createChecker = (
   { player, store, frames }: Pick<AppServices, 'player' | 'store' | 'frames'>,
   onChange: () => void,
-): BackgroundChecker {
-  // A question or an incident plays briefly and fast, and shows no invariants, so it is checked once
-  // it pauses. The first screen and the sandbox can play indefinitely, so they cannot wait.
-  const waitsForPause = (): boolean => {
-    const { isLanding, question, story } = store.getState();
-    return isLanding && story === null && question !== 'copies' && question !== 'own';
-  };
-  return new BackgroundChecker({ player, frames, onChange, waitsForPause });
-}
+): BackgroundChecker =>
+  new BackgroundChecker({ player, frames, onChange, waitsForPause: () => showsLesson(store) });
 
 /**
  * Creates and connects the app's services. The caller may pass a player that is already running.
@@ -202,7 +211,8 @@ export function createApp(
     copyLink: () => links.copyLinkOrOpenShare(),
   };
   const api = installConsoleApi(target, { player, links, stats, version, loaded, verdict });
-  void startCheckerWhenReady(api, checker);
+  const replayThread = new ReplayThread(frames, platform.spawnWorker);
+  void startCheckerWhenReady({ ...core, api, replayThread }, checker);
   return {
     playing,
     player,
@@ -212,6 +222,7 @@ export function createApp(
     actionPreview,
     story,
     questions,
+    replayThread,
     timelineFeed,
     onClockTick: feed.onTick,
     frames,
@@ -257,12 +268,20 @@ function autoplayUnlessLinked(
  * so it must not delay startup.
  */
 async function startCheckerWhenReady(
-  { api }: ConsoleApiHandle,
+  {
+    api,
+    player,
+    store,
+    replayThread,
+  }: Pick<AppServices, 'api' | 'player' | 'store' | 'replayThread'>,
   checker: BackgroundChecker,
 ): Promise<void> {
-  await api.ready;
-  const { RunInvariantChecker } = await import('./selectors/run-checker.ts');
-  checker.setCheckerClass(RunInvariantChecker);
+  await api.api.ready;
+  const { ThreadedChecker } = await import('./replay/threaded-checker.ts');
+  const prefersThread = (): boolean =>
+    showsLesson(store) &&
+    (replayThread.isReady || player.cachedRange().to >= MIN_WORKER_CHECK_EVENTS);
+  checker.start((run) => new ThreadedChecker(run, replayThread, prefersThread));
 }
 
 function buildPausePredicate(

@@ -40,9 +40,10 @@ export function deepDiff(base: unknown, value: unknown): unknown {
 
 /** True if two JSON values are equal, ignoring the order of keys. */
 export function deepEqual(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
   if (Array.isArray(a) && Array.isArray(b))
     return a.length === b.length && a.every((each, i) => deepEqual(each, b[i]));
-  if (!isRecord(a) || !isRecord(b)) return a === b;
+  if (!isRecord(a) || !isRecord(b)) return false;
   const keys = new Set([...Object.keys(a), ...Object.keys(b)]);
   return [...keys].every((key) => deepEqual(a[key], b[key]));
 }

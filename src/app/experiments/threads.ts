@@ -1,9 +1,17 @@
 import type { ThreadProvider, WorkerThread } from '../../analysis/experiments/experiment.ts';
+import { isSaveDataOn } from '../browser/save-data.ts';
+import type { ReplayWorker } from '../replay/replay-thread.ts';
+
+const spawnWorker = (): Worker =>
+  new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
+
+/** Returns null under Save-Data, because the worker's script is a second copy of the simulator. */
+export const browserReplayWorker = (): (() => ReplayWorker) | null =>
+  isSaveDataOn() ? null : () => spawnWorker() as ReplayWorker;
 
 /** Provides Web Workers for experiments, leaving one core free for the UI. */
 export const browserWorkerThreads = (): ThreadProvider => ({
-  spawn: () =>
-    new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }) as WorkerThread,
+  spawn: () => spawnWorker() as WorkerThread,
   maxThreads: Math.max(1, navigator.hardwareConcurrency - 1),
   now: () => performance.now(),
 });

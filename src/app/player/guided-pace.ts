@@ -27,9 +27,9 @@ export class IdleTimer {
     this.#idleMs += wallMs;
   }
 
-  /** Returns true once per idle period, after `IDLE_BEFORE_SKIP_MS` has elapsed. */
-  fireIfDue(): boolean {
-    if (this.#hasFired || this.#idleMs < IDLE_BEFORE_SKIP_MS) return false;
+  /** Returns true once per idle period, after `IDLE_BEFORE_SKIP_MS` has elapsed and if `isEnabled`. */
+  fireIfDue(isEnabled: () => boolean): boolean {
+    if (this.#hasFired || this.#idleMs < IDLE_BEFORE_SKIP_MS || !isEnabled()) return false;
     this.#hasFired = true;
     return true;
   }

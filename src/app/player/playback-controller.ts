@@ -128,8 +128,7 @@ export class PlaybackController {
     }
     if (this.#expireWaits()) return null;
     const from = this.#loopRestartPosition();
-    if (from === null)
-      return skipsIdleTime() && this.#idleTimer.fireIfDue() ? this.#skipIdle() : null;
+    if (from === null) return this.#idleTimer.fireIfDue(skipsIdleTime) ? this.#skipIdle() : null;
     this.#idleTimer.reset();
     return playhead.seek(from);
   }

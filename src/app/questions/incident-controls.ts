@@ -2,39 +2,40 @@ import type { Fix } from '../../lessons/incidents/incident.ts';
 import { withInterventions } from '../../lessons/questions/incident/attempt-runs.ts';
 import type { AttemptStack } from '../../lessons/questions/incident/attempts.ts';
 import { IncidentQuestion, playToEnd } from '../../lessons/questions/incident/incident-question.ts';
-import type { Recording } from '../../lessons/questions/incident/recording.ts';
 import { MAX_INTERVENTIONS, type Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { endOfInstant, type Micros, START_POSITION, seconds } from '../../sim/engine/time.ts';
+import { endOfInstant, type Micros, START_POSITION } from '../../sim/engine/time.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
-import { EVENTS_PER_CLOCK_CHECK, TimeSlice } from '../clock/sliced-task.ts';
+import { RecordingScheduler } from '../replay/recording-scheduler.ts';
+import type { ReplayThread } from '../replay/replay-thread.ts';
 import { interventionLimitMessage } from '../run/run-history.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 import type { QuestionController } from './question-controller.ts';
-
-/** How far a recording must be ahead of the playhead for the outcomes of requests to be known. */
-const LEAD_US = seconds(2);
 
 interface IncidentControlsDeps {
   readonly player: RunPlayer;
   readonly questions: QuestionController;
   readonly store: AppStore;
   readonly frames: FrameScheduler;
+  readonly replayThread: ReplayThread;
 }
 
 /**
- * Applies the user's actions to the open incident, and advances its recordings in short time slices.
+ * Applies the user's actions to the open incident, and keeps its recordings up to date.
  * It does not depend on the DOM.
  */
 export class IncidentControls {
   readonly #deps: IncidentControlsDeps;
-  readonly #slice: TimeSlice;
-  #isSliceScheduled = false;
+  readonly #recordings: RecordingScheduler;
 
   constructor(deps: IncidentControlsDeps) {
     this.#deps = deps;
-    this.#slice = new TimeSlice(() => deps.frames.now());
+    this.#recordings = new RecordingScheduler({
+      ...deps,
+      attempts: () => this.attempts(),
+      onComplete: () => deps.questions.refresh(),
+    });
     deps.player.subscribe(() => this.update());
     deps.questions.subscribe(() => this.update());
   }
@@ -52,7 +53,12 @@ export class IncidentControls {
   }
 
   attempts(): AttemptStack | null {
-    return this.question?.attempts(this.#deps.questions.moment()) ?? null;
+    const { player, store } = this.#deps;
+    const { sliderSteps } = store.getState();
+    // Only the time is needed. A whole moment would build the cluster view.
+    return (
+      this.question?.attempts({ run: player.run(), sliderSteps, view: player.position() }) ?? null
+    );
   }
 
   endUs(): Micros {
@@ -62,39 +68,10 @@ export class IncidentControls {
   /** Starts any recording that is missing, and makes playback stop at the end of the run. */
   update(): void {
     const { player } = this.#deps;
-    const attempts = this.attempts();
-    if (!attempts) return;
+    if (!this.question) return;
     // Shortcuts and links start playback without a pause condition.
     if (player.state() === 'playing' && !player.isWaiting()) this.play();
-    // Timers starve while frames are slow, so playback itself keeps the recording ahead of it.
-    if (player.state() === 'playing')
-      this.#record(attempts.current.recording, player.shownUs() + LEAD_US);
-    this.#scheduleRecording();
-  }
-
-  /** Schedules a slice of the newest incomplete recording, and so on until all are complete. */
-  #scheduleRecording(): void {
-    if (this.#isSliceScheduled || !this.#pendingRecording()) return;
-    this.#isSliceScheduled = true;
-    this.#deps.frames.after(0, () => {
-      this.#isSliceScheduled = false;
-      const pending = this.#pendingRecording();
-      if (pending) this.#record(pending, Number.POSITIVE_INFINITY);
-      this.#scheduleRecording();
-    });
-  }
-
-  #pendingRecording(): Recording | undefined {
-    return this.attempts()?.all.findLast(({ recording }) => !recording.outcome)?.recording;
-  }
-
-  /** Advances a recording toward `toUs` for at most one time slice. */
-  #record(recording: Recording, toUs: Micros): void {
-    this.#slice.start();
-    while (!recording.outcome && recording.untilUs < toUs && !this.#slice.isExpired()) {
-      recording.advance(EVENTS_PER_CLOCK_CHECK);
-      if (recording.outcome) this.#deps.questions.refresh();
-    }
+    this.#recordings.update();
   }
 
   /** Plays to the end of the run, from its start if it has already ended. */

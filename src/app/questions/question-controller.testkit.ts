@@ -51,6 +51,7 @@ export async function openTestQuestion(name: QuestionScreenName, reducedMotion =
     player,
     store,
     questions,
+    replayThread: app.replayThread,
     reload,
     frames,
     openingDurationMs,

@@ -22,7 +22,6 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../../lessons/questions/question.ts';
-import { formatZoomLevel, type ZoomLevel } from '../../lessons/questions/zoom/zoom-level.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import {
   createLandingRun,
@@ -43,6 +42,7 @@ import type { AppStore } from '../store/app-store.ts';
 import type { NavigationEvent } from '../store/navigation/navigation-machine.ts';
 import { FIRST_SCREEN, type Screen } from '../store/navigation/screen.ts';
 import { QuestionPlayback } from './question-playback.ts';
+import { QuestionZoom } from './question-zoom.ts';
 import { UserWriteSteps } from './user-write-steps.ts';
 
 /** Loads the code that renders a question, so that the run and the screen can switch together. */
@@ -62,8 +62,6 @@ const QUESTION_LOAD_ERROR =
 /** True if the action only advances time. */
 const isWaitOnlyAction = ({ acts, opensRun, resetsZoom }: QuestionAction): boolean =>
   !(acts?.length || opensRun || resetsZoom);
-
-const importZoom = () => import('../../lessons/questions/zoom/zoom-question.ts');
 
 /**
  * Counts the leading interventions of a run that come from the question's own setup rather than
@@ -107,17 +105,12 @@ export class QuestionController {
   } | null = null;
   /** The question's default playback rate. A pause condition can override it. */
   #baseRateUs: Micros | null = null;
-  /**
-   * The current zoom level and the question to return to. Null if the user has not zoomed away from
-   * the question's own view.
-   */
-  #zoomState: { readonly level: ZoomLevel; readonly originalQuestion: Question | null } | null =
-    null;
-  /**
-   * The active question. Null if there is none or while switching questions. Also null for the
-   * first question (`copies`), which uses the landing page's default run.
-   */
-  question: Question | null = null;
+  readonly #zoom = new QuestionZoom({
+    screenName: () => this.#deps.store.getState().question,
+    moment: () => this.moment(),
+    onChange: () => this.#notify(),
+  });
+  #unzoomedQuestion: Question | null = null;
 
   constructor(deps: QuestionControllerDeps) {
     this.#deps = deps;
@@ -133,6 +126,19 @@ export class QuestionController {
       else if (deepEqual(screen, FIRST_SCREEN)) resumeStepping();
       this.#matchRunToQuestion();
     });
+  }
+
+  /**
+   * The active question or zoom level. Null if there is none or while switching questions. Also null
+   * for the first question (`copies`), which uses the landing page's default run.
+   */
+  get question(): Question | null {
+    return this.#zoom.question ?? this.#unzoomedQuestion;
+  }
+
+  #setQuestion(question: Question | null): void {
+    this.#zoom.clear();
+    this.#unzoomedQuestion = question;
   }
 
   /** Registers a listener for changes to the active question, its sliders, or the zoom level. */
@@ -163,7 +169,7 @@ export class QuestionController {
     const saved = restart ? undefined : this.#savedStates.get(name);
     const opening =
       name === 'copies' ? LANDING_OPENING : (question?.opening() ?? idleOpening(name));
-    this.question = null;
+    this.#setQuestion(null);
     // The address bar must not record the new run under the previous question's name.
     this.#deps.player.batch(() => {
       if (saved) this.#openRun(saved, question);
@@ -221,7 +227,7 @@ export class QuestionController {
     const { player, store } = this.#deps;
     const { screen, isQuestionSuspended } = store.getState();
     if (screen.kind !== 'question') return;
-    if (isQuestionSuspended) void this.start(screen.question, this.#unzoomedQuestion(), false);
+    if (isQuestionSuspended) void this.start(screen.question, this.#unzoomedQuestion, false);
     else if (this.question?.owns?.(player.run()) === false) this.resume(FIRST_SCREEN, null);
   }
 
@@ -236,8 +242,7 @@ export class QuestionController {
     sliderSteps: readonly number[] = [],
   ): void {
     const { store, stepSelection } = this.#deps;
-    this.#zoomState = null;
-    this.question = question;
+    this.#setQuestion(question);
     this.#moment = null;
     store.getState().navigate(event);
     store.getState().setSliderSteps(sliderSteps);
@@ -385,7 +390,10 @@ export class QuestionController {
     const { player, store } = this.#deps;
     if (isWriteStep)
       return acts.length > 0 ? this.#writeSteps.apply(acts) : this.#writeSteps.forward();
-    if (resetsZoom) this.#resetZoom();
+    if (resetsZoom) {
+      this.#zoom.clear();
+      this.#notify();
+    }
     if (opensRun?.until)
       // Subscribers must not see the new run with the previous run's slider steps.
       player.batch(() => {
@@ -422,49 +430,14 @@ export class QuestionController {
     await this.#playback.playUntil(until);
   }
 
-  /**
-   * Zooms in (1) on the named item, or zooms out (-1). A zoom view temporarily replaces the active
-   * question.
-   */
-  async zoom(direction: 1 | -1, name: string | null): Promise<void> {
-    const { zoomLevelBelow, zoomLevelAbove, initialZoomLevel, questionForZoomLevel } =
-      await importZoom();
-    const moment = this.moment();
-    const level =
-      this.#zoomState?.level ?? initialZoomLevel(this.#deps.store.getState().question, moment);
-    const next =
-      direction === 1 ? zoomLevelBelow(level, moment, name) : zoomLevelAbove(level, moment);
-    if (next) this.#showZoom(next, questionForZoomLevel(next));
-  }
+  zoom = (direction: 1 | -1, name: string | null): Promise<void> =>
+    this.#zoom.step(direction, name);
 
-  /** The zoom level as a link stores it, or null if the question shows its own picture. */
-  zoomName = (): string | null => this.#zoomState && formatZoomLevel(this.#zoomState.level);
+  zoomName = (): string | null => this.#zoom.name;
 
-  /** Loads a link's zoom level. Returns a function that shows it, if the run has that level. */
+  /** Like `QuestionZoom.load`, but shows an error toast on failure. */
   async loadZoom(name: string): Promise<() => void> {
-    const zoom = await this.#reportFailure(importZoom());
-    return () => {
-      const level = zoom?.parseZoomLevel(name, this.moment());
-      if (zoom && level) this.#showZoom(level, zoom.questionForZoomLevel(level));
-    };
-  }
-
-  #showZoom(level: ZoomLevel, question: Question): void {
-    this.#zoomState = { level, originalQuestion: this.#unzoomedQuestion() };
-    this.question = question;
-    this.#notify();
-  }
-
-  #unzoomedQuestion(): Question | null {
-    return this.#zoomState ? this.#zoomState.originalQuestion : this.question;
-  }
-
-  /** Leaves the zoom view and restores the original question. */
-  #resetZoom(): void {
-    if (!this.#zoomState) return;
-    this.question = this.#zoomState.originalQuestion;
-    this.#zoomState = null;
-    this.#notify();
+    return (await this.#reportFailure(this.#zoom.load(name))) ?? (() => {});
   }
 
   /** Skips ahead to the next change in cluster status or the next SQL reply. */

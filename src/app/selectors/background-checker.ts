@@ -12,7 +12,8 @@ const SLICE_INTERVAL_MS = 12;
 /** The delay after a user action, so that checking does not slow down a series of steps. */
 const INTERACTION_DELAY_MS = 100;
 
-type CheckerClass = new (run: Run) => OlderEngineFaultChecker;
+export type RunChecker = Pick<OlderEngineFaultChecker, 'checkUpTo' | 'verdict'>;
+type CheckerFactory = (run: Run) => RunChecker;
 
 interface CheckerDeps {
   readonly player: RunPlayer;
@@ -29,8 +30,8 @@ interface CheckerDeps {
  */
 export class BackgroundChecker {
   readonly #deps: CheckerDeps;
-  #Checker: CheckerClass | null = null;
-  #checker: OlderEngineFaultChecker | null = null;
+  #createChecker: CheckerFactory | null = null;
+  #checker: RunChecker | null = null;
   #checkedRun: Run | null = null;
   #verdict: CheckerVerdict = EMPTY_VERDICT;
   #cancelTimer: (() => void) | null = null;
@@ -43,9 +44,9 @@ export class BackgroundChecker {
     deps.frames.onVisibilityChange(() => this.#schedule());
   }
 
-  /** Starts checking. The checker class is loaded lazily, after the first render. */
-  setCheckerClass(checker: CheckerClass): void {
-    this.#Checker = checker;
+  /** Starts checking. The checker's code is loaded lazily, after the first render. */
+  start(createChecker: CheckerFactory): void {
+    this.#createChecker = createChecker;
     this.#schedule();
   }
 
@@ -71,7 +72,7 @@ export class BackgroundChecker {
 
   #schedule(waitMs = SLICE_INTERVAL_MS): void {
     const { player, frames } = this.#deps;
-    if (this.#Checker === null || !frames.isVisible()) return;
+    if (this.#createChecker === null || !frames.isVisible()) return;
     if (player.state() === 'playing') this.#runSlice();
     else this.#cancelTimer ??= frames.after(waitMs, () => this.#runSlice());
   }
@@ -80,14 +81,14 @@ export class BackgroundChecker {
     const { player, frames } = this.#deps;
     this.#cancelTimer?.();
     this.#cancelTimer = null;
-    if (this.#Checker === null || !frames.isVisible()) return;
+    if (this.#createChecker === null || !frames.isVisible()) return;
     const playing = player.state() === 'playing';
     const run = player.run();
     // A new run always gets one slice, which replaces the previous run's verdict.
     if (playing && run === this.#checkedRun && this.#deps.waitsForPause?.()) return;
     this.#checkedRun = run;
     const deadlineMs = frames.now() + (playing ? PLAYING_BUDGET_MS : IDLE_BUDGET_MS);
-    this.#checker ??= new this.#Checker(run);
+    this.#checker ??= this.#createChecker(run);
     const isCaughtUp = this.#checker.checkUpTo(
       run,
       player.edge(),

@@ -1,3 +1,4 @@
+import { deepEqual } from '../../scenario/json-values.ts';
 import { createWorld } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
@@ -99,10 +100,12 @@ export class OlderEngineFaultChecker {
   /** True if the events checked so far are also a prefix of the given run. */
   #isPrefixOf({ scenario, seed, interventions }: Run): boolean {
     const old = this.#run;
-    if (scenario !== old.scenario || seed !== old.seed) return false;
+    // A worker receives a new copy of the run with each request.
+    if (!deepEqual(scenario, old.scenario) || seed !== old.seed) return false;
     if (interventions === old.interventions) return true;
     const { applied, position } = this.#kernel;
-    for (let i = 0; i < applied; i++) if (interventions[i] !== old.interventions[i]) return false;
+    for (let i = 0; i < applied; i++)
+      if (!deepEqual(interventions[i], old.interventions[i])) return false;
     return comparePositions(position, interventions[applied]?.at ?? END_OF_TIME) <= 0;
   }
 }

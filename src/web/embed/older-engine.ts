@@ -35,5 +35,5 @@ export function mountOlderEngineNotice(
     else notice.remove();
   };
   const checker: BackgroundChecker = new BackgroundChecker({ player, frames, onChange });
-  checker.setCheckerClass(OlderEngineFaultChecker);
+  checker.start((run) => new OlderEngineFaultChecker(run));
 }

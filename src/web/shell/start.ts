@@ -11,6 +11,7 @@ import {
   prefersReducedMotion,
 } from '../../app/browser/browser.ts';
 import { APP_VERSION } from '../../app/console/version.ts';
+import { browserReplayWorker } from '../../app/experiments/threads.ts';
 import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/create-player.ts';
 import type { UserSettings } from '../../app/store/storage.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
@@ -61,6 +62,7 @@ export function startApp(root: HTMLElement, landing?: LandingApp): AppHandle {
     },
     page: { print: () => void printPage(app), reload: () => void reloadPage() },
     loadScreen: (name, hasLesson) => loadScreen(questionModuleOf(name, hasLesson)),
+    spawnWorker: browserReplayWorker(),
     target: window,
     version: APP_VERSION,
   };

@@ -26,6 +26,11 @@ export interface AttemptStack {
   readonly added: readonly Intervention[];
 }
 
+/** The part of a moment that the attempts depend on. */
+export interface AttemptsMoment extends Pick<QuestionMoment, 'run' | 'sliderSteps'> {
+  readonly view: Pick<QuestionMoment['view'], 'timeUs'>;
+}
+
 /** Derives the stack of attempts from the player's run, and keeps the recordings that still apply. */
 export class Attempts {
   readonly #replay: Replay;
@@ -35,7 +40,7 @@ export class Attempts {
     this.#replay = replay;
   }
 
-  at({ run, sliderSteps, view }: QuestionMoment): AttemptStack {
+  at({ run, sliderSteps, view }: AttemptsMoment): AttemptStack {
     if (this.#cached?.run !== run || this.#cached.sliderSteps !== sliderSteps)
       this.#cached = { run, sliderSteps, stack: this.#build(run, sliderSteps) };
     const { stack } = this.#cached;

@@ -20,7 +20,7 @@ import type {
   QuestionOpening,
   QuestionRenderer,
 } from '../question.ts';
-import { type AttemptStack, Attempts, type Replay } from './attempts.ts';
+import { type AttemptStack, Attempts, type AttemptsMoment, type Replay } from './attempts.ts';
 import { findMilestones } from './milestones.ts';
 import { createIncidentRenderer } from './picture.ts';
 
@@ -96,7 +96,7 @@ export class IncidentQuestion implements Question {
     return scenario.id === this.replay.run.scenario.id;
   }
 
-  attempts(moment: QuestionMoment): AttemptStack {
+  attempts(moment: AttemptsMoment): AttemptStack {
     return this.#attempts.at(moment);
   }
 

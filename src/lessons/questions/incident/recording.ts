@@ -22,18 +22,39 @@ export class Recording {
 
   /** Simulates up to `maxEvents` more events. A simulator error becomes the attempt's outcome. */
   advance(maxEvents: number): void {
-    try {
+    this.#stopOnError(() => {
       this.#recorder ??= new OperationsRecorder(this.run);
       this.#record = null;
-      if (!this.#recorder.advance(this.run.scenario.lengthUs, maxEvents)) return;
-      this.#record = this.#recorder.record();
-      this.outcome = this.#assess(this.#record, this.run);
+      if (this.#recorder.advance(this.run.scenario.lengthUs, maxEvents))
+        this.accept(this.#recorder.record(), true);
+    });
+  }
+
+  /** Takes a record of the run, such as one from a worker, unless this recording is further ahead. */
+  accept(record: OperationsRecord, isComplete: boolean): void {
+    if (this.outcome || record.untilUs < this.untilUs) return;
+    this.#recorder = null;
+    this.#record = record;
+    if (!isComplete) return;
+    this.#stopOnError(() => {
+      this.outcome = this.#assess(record, this.run);
+    });
+  }
+
+  #stopOnError(step: () => void): void {
+    try {
+      step();
     } catch (error) {
       const detail = error instanceof Error ? error.message : String(error);
       const headline = 'The simulation has stopped.';
       this.outcome = { isResolved: false, label: 'Stopped', headline, detail };
+      this.#recorder = null;
     }
-    this.#recorder = null;
+  }
+
+  /** True from the first call of `advance` until a record is accepted. */
+  get isSimulating(): boolean {
+    return this.#recorder !== null;
   }
 
   /** The simulated time up to which the attempt has been recorded. */

@@ -1,0 +1,59 @@
+/** The worker's side of `ReplayThread`. Each request continues a replay for one time slice. */
+import type { OperationsRecord } from '../../analysis/operations/record.ts';
+import { OperationsRecorder } from '../../analysis/operations/recorder.ts';
+import { deepEqual } from '../../scenario/json-values.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { Position } from '../../sim/engine/time.ts';
+import { EVENTS_PER_CLOCK_CHECK, TimeSlice } from '../clock/sliced-task.ts';
+import { RunInvariantChecker } from '../selectors/run-checker.ts';
+import type { CheckerVerdict } from '../selectors/verdict.ts';
+
+/** Short enough for a recording to stay ahead of playback, and long enough to need few messages. */
+const SLICE_MS = 30;
+
+export type ReplayRequest =
+  | { readonly job: 'ping' }
+  | { readonly job: 'record'; readonly run: Run }
+  | { readonly job: 'check'; readonly run: Run; readonly upTo: Position };
+
+export interface ReplayReplies {
+  readonly ping: true;
+  readonly record: { readonly record: OperationsRecord; readonly isComplete: boolean };
+  readonly check: { readonly verdict: CheckerVerdict; readonly isCaughtUp: boolean };
+}
+
+/** Keeps one recording and one check in progress. A request for another run replaces it. */
+export class ReplayJobs {
+  readonly #slice: TimeSlice;
+  #recording: { readonly run: Run; readonly recorder: OperationsRecorder } | null = null;
+  #checker: RunInvariantChecker | null = null;
+
+  constructor(now: () => number) {
+    this.#slice = new TimeSlice(now);
+  }
+
+  handle(request: ReplayRequest): ReplayReplies[ReplayRequest['job']] {
+    if (request.job === 'ping') return true;
+    this.#slice.start(SLICE_MS);
+    return request.job === 'record'
+      ? this.#record(request.run)
+      : this.#check(request.run, request.upTo);
+  }
+
+  #record(run: Run): ReplayReplies['record'] {
+    if (!this.#recording || !deepEqual(this.#recording.run, run))
+      this.#recording = { run, recorder: new OperationsRecorder(run) };
+    const { recorder } = this.#recording;
+    let isComplete: boolean;
+    do isComplete = recorder.advance(run.scenario.lengthUs, EVENTS_PER_CLOCK_CHECK);
+    while (!isComplete && !this.#slice.isExpired());
+    if (isComplete) this.#recording = null;
+    return { record: recorder.record(), isComplete };
+  }
+
+  #check(run: Run, upTo: Position): ReplayReplies['check'] {
+    this.#checker ??= new RunInvariantChecker(run);
+    const isCaughtUp = this.#checker.checkUpTo(run, upTo, () => this.#slice.isExpired());
+    return { verdict: this.#checker.verdict, isCaughtUp };
+  }
+}

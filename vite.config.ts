@@ -13,6 +13,7 @@ import { standalonePagePlugin } from './scripts/build/standalone-page.ts';
 import { staticPagesPlugin } from './scripts/build/static-pages.ts';
 import { themeScriptLastPlugin } from './scripts/build/theme-script-last.ts';
 import { translatableReactPlugin } from './scripts/build/translatable-react.ts';
+import { bindImportsPlugin } from './scripts/test/bind-imports.ts';
 
 /**
  * Adapts index.html to the dev server. Removes the Content Security Policy, which would block the
@@ -99,6 +100,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     standalonePagePlugin,
     elementIifePlugin,
     precacheManifestPlugin,
+    bindImportsPlugin,
   ],
   // The Content Security Policy forbids data: URLs for fonts, so assets must not be inlined.
   build: {

@@ -9,12 +9,22 @@ const baseURL = `http://127.0.0.1:${port}`;
 // rather than pixels.
 const executablePath = findTestBrowser();
 
+/** Pages live for seconds, so V8 should collect garbage and optimize less, and keep compiled code. */
+const V8_FLAGS = [
+  '--min-semi-space-size=32',
+  '--initial-old-space-size=512',
+  '--single-threaded-gc',
+  '--invocation-count-for-maglev=2500',
+  '--no-flush-bytecode',
+];
+
 export default defineConfig({
   testDir: 'e2e',
   testMatch: '**/*.spec.ts',
   fullyParallel: true,
   forbidOnly: inCi,
-  workers: 2,
+  // On two cores, a third worker uses the time that the others spend waiting for frames and timers.
+  workers: 3,
   // Long timeouts keep tests from failing on a busy machine, and do not slow down passing tests.
   timeout: 300_000,
   expect: { timeout: 30_000 },
@@ -29,9 +39,6 @@ export default defineConfig({
     },
     viewport: { width: 1440, height: 900 },
     deviceScaleFactor: 1,
-    // Creating a browser context takes longer than most tests. Note that offline mode and
-    // permissions are not reset between tests.
-    reuseContext: true,
     // Otherwise a service worker installed by one test could serve cached files to the next.
     serviceWorkers: 'block',
     // Tracing slows every test by about 20%, even if it passes. Use `--trace on` when you need a
@@ -48,6 +55,7 @@ export default defineConfig({
         '--disable-component-update',
         '--disable-sync',
         '--force-color-profile=srgb',
+        `--js-flags=${V8_FLAGS.join(' ')}`,
       ],
     },
   },
@@ -62,7 +70,7 @@ export default defineConfig({
     { name: 'Chromium', testIgnore: 'e2e/browsers/**' },
   ],
   webServer: {
-    command: `npx vite preview --port ${port} --strictPort`,
+    command: `npx vite preview --config scripts/test/preview.config.ts --port ${port}`,
     url: baseURL,
     reuseExistingServer: !inCi,
   },

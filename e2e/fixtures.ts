@@ -8,7 +8,6 @@
  * `page-api.ts` controls the simulation through `window.redoscope`, and `workbench-page.ts` and
  * `sql.ts` operate the UI.
  */
-import AxeBuilder from '@axe-core/playwright';
 import {
   type BrowserContext,
   type BrowserContextOptions,
@@ -16,8 +15,16 @@ import {
   expect,
   type Page,
 } from '@playwright/test';
+import { findAxeViolations } from './axe.ts';
+import { NO_CACHE_COOKIE, PagePool } from './page-pool.ts';
 
 interface Fixtures {
+  /** Starts with empty caches, for tests of how the app loads. */
+  readonly coldCache: boolean;
+  /** How many times faster than usual runs play. The player allows at most 100 ms per frame. */
+  readonly playbackSpeedup: number;
+  /** Returns a blank page with its own storage. `options` override those of the test. */
+  readonly newPage: (options?: BrowserContextOptions) => Promise<Page>;
   /** An additional origin that requests may go to: that of a host page that embeds Redoscope. */
   readonly host: string;
   /**
@@ -49,8 +56,54 @@ function collectPageErrors(
   });
 }
 
+/** Runs in the page. Playback follows the time that animation frames report. */
+function speedUpFrames(factor: number): void {
+  const request = window.requestAnimationFrame.bind(window);
+  window.requestAnimationFrame = (callback) => request((ms) => callback(ms * factor));
+}
+
 /** A test that fails on console errors, uncaught errors and requests to any other origin. */
-export const test = base.extend<Fixtures>({
+export const test = base.extend<Fixtures, { readonly pagePool: PagePool }>({
+  pagePool: [({ browser }, use) => use(new PagePool(browser)), { scope: 'worker' }],
+  coldCache: [false, { option: true }],
+  playbackSpeedup: [1, { option: true }],
+  // A pooled page has only the options named here, so add any other that a test passes to `test.use`.
+  newPage: async (
+    {
+      pagePool,
+      viewport,
+      storageState,
+      permissions,
+      colorScheme,
+      reducedMotion,
+      hasTouch,
+      isMobile,
+      deviceScaleFactor,
+      contextOptions,
+    },
+    use,
+  ) => {
+    const device = { viewport, hasTouch, isMobile, deviceScaleFactor, colorScheme, reducedMotion };
+    const defaults = { ...device, storageState, permissions, ...contextOptions };
+    await use((options) => pagePool.acquire({ ...defaults, ...options } as BrowserContextOptions));
+    await pagePool.releaseAll();
+  },
+  context: async (
+    { browser, baseURL, newPage, coldCache, serviceWorkers, javaScriptEnabled },
+    use,
+  ) => {
+    if (!coldCache && serviceWorkers === 'block' && javaScriptEnabled)
+      return use((await newPage()).context());
+    const context = await browser.newContext();
+    await context.addCookies([{ name: NO_CACHE_COOKIE, value: '1', url: baseURL! }]);
+    await use(context);
+    await context.close();
+  },
+  page: async ({ context, playbackSpeedup }, use) => {
+    const page = context.pages()[0] ?? (await context.newPage());
+    if (playbackSpeedup !== 1) await page.addInitScript(speedUpFrames, playbackSpeedup);
+    await use(page);
+  },
   host: ['', { option: true }],
   pageErrors: [
     async ({ context, baseURL, host }, use) => {
@@ -61,18 +114,14 @@ export const test = base.extend<Fixtures>({
     },
     { auto: true },
   ],
-  openInNewContext: async ({ browser, baseURL, pageErrors }, use) => {
-    const contexts: BrowserContext[] = [];
+  openInNewContext: async ({ newPage, baseURL, pageErrors }, use) => {
     await use(async (url, options) => {
-      const context = await browser.newContext(options);
-      contexts.push(context);
-      collectPageErrors(context, [new URL(baseURL ?? '').origin], pageErrors);
-      const page = await context.newPage();
+      const page = await newPage(options);
+      collectPageErrors(page.context(), [new URL(baseURL ?? '').origin], pageErrors);
       await page.goto(url);
       await page.evaluate(() => window.redoscope?.ready);
       return page;
     });
-    for (const context of contexts) await context.close();
   },
 });
 
@@ -81,21 +130,7 @@ export const test = base.extend<Fixtures>({
  * given, only those are checked.
  */
 export async function expectAccessible(page: Page, ...rules: readonly string[]): Promise<void> {
-  // Legacy mode skips the extra page that axe opens to merge results across frames, which this page
-  // does not need.
-  const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] });
-  // Event list rows all have the same structure, as do the steps of a transcript chapter, so only
-  // the first few are checked.
-  axe.exclude('[aria-label=Events] li:nth-child(n+7)');
-  axe.exclude('main > section > article:nth-of-type(n+3)');
-  // Screen readers read only the text alternative of an image, not the SVG inside it.
-  axe.exclude('figure [role=img] > svg');
-  if (rules.length > 0) axe.withRules([...rules]);
-  const { violations } = await axe.analyze();
-  const messages = violations.flatMap(({ id, help, nodes }) =>
-    nodes.map(({ target }) => `${id}: ${help} at ${target.join(' ')}`),
-  );
-  expect(messages).toEqual([]);
+  expect(await findAxeViolations(page, rules)).toEqual([]);
 }
 
 /**
@@ -111,6 +146,12 @@ export async function expectAccessibleInBothThemes(page: Page): Promise<void> {
 
 /** Empty browser storage, as on a first visit. Use with `test.use(FIRST_VISIT)`. */
 export const FIRST_VISIT = { storageState: { cookies: [], origins: [] } };
+
+/** Nothing plays until the test asks for it, and lessons skip to their results. */
+export const REDUCED_MOTION = { reducedMotion: 'reduce' } as const;
+
+/** Full motion at six times the speed, for tests that wait for a run to pause at a result. */
+export const FAST_PLAYBACK = { reducedMotion: 'no-preference', playbackSpeedup: 6 } as const;
 
 export { expect } from '@playwright/test';
 

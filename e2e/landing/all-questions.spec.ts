@@ -1,7 +1,13 @@
 import type { Page } from '@playwright/test';
-import { expect, expectAccessibleInBothThemes, FIRST_VISIT, test } from '../fixtures.ts';
+import {
+  expect,
+  expectAccessibleInBothThemes,
+  FAST_PLAYBACK,
+  FIRST_VISIT,
+  test,
+} from '../fixtures.ts';
 
-test.use(FIRST_VISIT);
+test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK });
 
 const questionButton = (page: Page, title: string) => page.getByRole('button', { name: title });
 const questionList = (page: Page) => page.getByRole('dialog', { name: 'Questions' });

@@ -1,5 +1,11 @@
 import type { Page } from '@playwright/test';
-import { expect, expectAccessibleInBothThemes, FIRST_VISIT, test } from '../fixtures.ts';
+import {
+  expect,
+  expectAccessibleInBothThemes,
+  FAST_PLAYBACK,
+  FIRST_VISIT,
+  test,
+} from '../fixtures.ts';
 import { openPage, waitUntilSettled } from '../page-api.ts';
 import {
   actionButton,
@@ -10,7 +16,7 @@ import {
   questionCaption,
 } from './question-page.ts';
 
-test.use(FIRST_VISIT);
+test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK });
 
 /** Question titles, keyed by their ID in the URL. */
 const QUESTIONS = {

@@ -2,22 +2,16 @@ import { Survey } from '../../src/web/consistency/sequences/survey.testkit.ts';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
 import { BrowserDriver } from './browser-driver.ts';
 
+test.use(FIRST_VISIT);
+
 /** These seeds cover stepping, a question and its chapter, the workbench, Back and reloading. */
 const SEEDS = (process.env['UI_SEEDS'] ?? '28,160').split(',').map(Number);
 
 for (const seed of SEEDS)
-  test(`random user actions keep the page consistent: seed ${seed}`, async ({ browser }) => {
-    const [page, otherPage] = await Promise.all([
-      browser.newPage(FIRST_VISIT),
-      browser.newPage(FIRST_VISIT),
-    ]);
-    try {
-      const driver = await BrowserDriver.create(page, await BrowserDriver.create(otherPage));
-      const survey = new Survey(() => driver.visit());
-      await survey.run(seed);
-      const report = await survey.report(() => `UI_SEEDS=${seed} npm run e2e -- e2e/sequences`);
-      expect(report).toBe('');
-    } finally {
-      await Promise.all([page.close(), otherPage.close()]);
-    }
+  test(`random user actions keep the page consistent: seed ${seed}`, async ({ page, newPage }) => {
+    const driver = await BrowserDriver.create(page, await BrowserDriver.create(await newPage()));
+    const survey = new Survey(() => driver.visit());
+    await survey.run(seed);
+    const report = await survey.report(() => `UI_SEEDS=${seed} npm run e2e -- e2e/sequences`);
+    expect(report).toBe('');
   });

@@ -1,6 +1,8 @@
 import type { Page } from '@playwright/test';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
 
+test.use({ coldCache: true });
+
 const loadedResources = (page: Page) =>
   page.evaluate(() =>
     performance.getEntriesByType('resource').map(({ name, startTime }) => {

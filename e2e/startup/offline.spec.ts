@@ -8,7 +8,7 @@ import { expect, test } from '../fixtures.ts';
 import { openPage, readState, seek } from '../page-api.ts';
 
 // Use a new context per test, so that one test's service worker cache cannot serve the next.
-test.use({ serviceWorkers: 'allow', reuseContext: false });
+test.use({ serviceWorkers: 'allow' });
 
 /** Waits until the service worker has cached the app and controls the page. */
 const waitForServiceWorker = (page: Page): Promise<void> =>

@@ -1,7 +1,7 @@
 import type { BrowserContext, Page } from '@playwright/test';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
 
-test.use({ ...FIRST_VISIT, serviceWorkers: 'allow', reuseContext: false });
+test.use({ ...FIRST_VISIT, serviceWorkers: 'allow' });
 
 /** Returns a live list of the files that pages and service workers request, without their hashes. */
 function recordRequests(context: BrowserContext): readonly string[] {

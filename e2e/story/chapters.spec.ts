@@ -22,12 +22,17 @@ const prosePattern = (text: string): RegExp =>
       .join('')}$`,
   );
 
-/** Presses Tab until `target` has the focus. */
+/** Presses Tab, or Shift+Tab if the focus is past `target`, until `target` has the focus. */
 async function tabTo(page: Page, target: Locator): Promise<void> {
   await expect(target).toBeVisible();
   for (let stop = 0; stop < 150; stop++) {
-    if (await target.evaluate((element) => element === document.activeElement)) return;
-    await page.keyboard.press('Tab');
+    const key = await target.evaluate((element) => {
+      const position = element.compareDocumentPosition(document.activeElement!);
+      if (position === 0) return null;
+      return position === Node.DOCUMENT_POSITION_FOLLOWING ? 'Shift+Tab' : 'Tab';
+    });
+    if (key === null) return;
+    await page.keyboard.press(key);
   }
   throw new Error('the target cannot be reached with Tab');
 }

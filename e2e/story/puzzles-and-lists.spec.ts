@@ -1,7 +1,9 @@
 import type { Page } from '@playwright/test';
-import { expect, expectAccessibleInBothThemes, test } from '../fixtures.ts';
+import { expect, expectAccessibleInBothThemes, REDUCED_MOTION, test } from '../fixtures.ts';
 import { evaluateWhenSettled, seek } from '../page-api.ts';
 import { openPanel, openWarmedUpRun } from '../workbench-page.ts';
+
+test.use(REDUCED_MOTION);
 
 const panel = (page: Page) => page.getByRole('complementary', { name: 'Story' });
 const panelRegion = (page: Page, name: string) =>

@@ -1,4 +1,6 @@
-import { expect, expectAccessibleInBothThemes, test } from '../fixtures.ts';
+import { expect, expectAccessibleInBothThemes, REDUCED_MOTION, test } from '../fixtures.ts';
+
+test.use(REDUCED_MOTION);
 
 test('the guide and the glossary link to each other and fit a phone in both themes', async ({
   page,

@@ -1,8 +1,10 @@
 import type { Page } from '@playwright/test';
 import { GLOSSARY } from '../../src/lessons/glossary/glossary.ts';
-import { expect, expectAccessible, FIRST_VISIT, test } from '../fixtures.ts';
+import { expect, expectAccessible, FAST_PLAYBACK, FIRST_VISIT, test } from '../fixtures.ts';
 import { evaluateWhenSettled, openPage } from '../page-api.ts';
 import { openPanel, openWarmedUpRun } from '../workbench-page.ts';
+
+test.use(FAST_PLAYBACK);
 
 const panel = (page: Page) => page.getByRole('complementary', { name: 'Story' });
 const step = (page: Page, name: string) => panel(page).getByRole('article', { name });

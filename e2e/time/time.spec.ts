@@ -121,11 +121,12 @@ test('links to individual events open at those events in a new browser context',
   const ties = findTies(steps);
   expect(ties.length).toBeGreaterThan(3);
   const sample = [steps[0]!, ...ties.slice(0, 3), ties.at(-1)!, steps[59]!];
+  const other = await openInNewContext('about:blank', { viewport: SMALL_VIEWPORT });
   for (const { link, hash, position } of sample) {
-    const other = await openInNewContext(link, { viewport: SMALL_VIEWPORT });
+    await other.goto(link);
     await expect(button(other, 'Play')).toBeVisible();
     expect(await readFingerprint(other)).toEqual({ hash, position });
-    await other.close();
+    await other.goto('about:blank');
   }
 });
 

@@ -30,10 +30,9 @@ const readRequestedText = async (page: Page) =>
   (await readRequests(page)).map(([text]) => text).join('\n');
 
 const test = base.extend<{ compare(...names: TranslatorName[]): Promise<Comparison> }>({
-  compare: async ({ openInNewContext, baseURL }, use) => {
+  compare: async ({ openInNewContext }, use) => {
     const open = async (name: TranslatorName): Promise<Page> => {
       const page = await openInNewContext('about:blank', {
-        baseURL: baseURL ?? '',
         reducedMotion: 'reduce',
         storageState: { cookies: [], origins: [] },
       });

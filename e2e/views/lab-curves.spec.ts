@@ -5,10 +5,12 @@ import { runSweep } from '../../src/analysis/experiments/curves/sweep.testkit.ts
 import { THROUGHPUT_EXPERIMENT } from '../../src/analysis/experiments/throughput/throughput-experiment.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
-import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectEventually, REDUCED_MOTION, test } from '../fixtures.ts';
 import { openPage } from '../page-api.ts';
 import { openShareTab } from '../share-panel.ts';
 import { readTableColumn } from '../workbench-page.ts';
+
+test.use(REDUCED_MOTION);
 
 const openWithUi = (page: Page, ui: Record<string, string>) =>
   openPage(page, encodeLink({ run: DEFAULT_RUN, at: null, play: false, title: '', ui }));

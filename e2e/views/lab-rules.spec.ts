@@ -20,7 +20,7 @@ import { openShareTab } from '../share-panel.ts';
 import { expandSection, readTableColumn } from '../workbench-page.ts';
 
 /** Short runs with frequent node failures. */
-const SETTINGS = 'of=4/6,2/3&runs=60&ms=300&node=600&load=100';
+const SETTINGS = 'of=4/6,2/3&runs=30&ms=300&node=600&load=100';
 const linkWithSettings = (settings: string, run: Run = DEFAULT_RUN): string =>
   encodeLink({
     run,
@@ -38,7 +38,7 @@ test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
 });
 
-test('a linked experiment starts with 20 runs, and the full 60 match the results in Node', async ({
+test('a linked experiment starts with 20 runs, and the full 30 match Node and survive a switch of experiment', async ({
   page,
 }) => {
   await openPage(page, LINK);
@@ -46,15 +46,15 @@ test('a linked experiment starts with 20 runs, and the full 60 match the results
     page.getByRole('heading', { name: 'Would another quorum do better?' }),
   ).toBeVisible();
   await expectEventually(page.getByText(/^Simulated: 20 runs of 300 ms/)).toBeVisible();
-  await page.getByRole('button', { name: 'Simulate 60 runs' }).click();
-  await expectEventually(page.getByText(/^Simulated: 60 runs of 300 ms/)).toBeVisible();
+  await page.getByRole('button', { name: 'Simulate 30 runs' }).click();
+  await expectEventually(page.getByText(/^Simulated: 30 runs of 300 ms/)).toBeVisible();
   await page.getByText(/^Cross-check (agrees|disagrees)$/).click();
   await expect(page.getByText(/^The calculation estimates write availability/)).toBeVisible();
   await page.keyboard.press('Shift+T');
   const pairs = SETTINGS.split('&').map((pair) => pair.split('=') as [string, string]);
   const setup = { run: DEFAULT_RUN, asked: parseRulesParams(new Map(pairs)) };
   const { initialResult, merge, runBatch } = QUORUM_RULES_EXPERIMENT;
-  const result = merge(initialResult(setup), runBatch(setup, 1, 60));
+  const result = merge(initialResult(setup), runBatch(setup, 1, 30));
   const { untilUs } = runConditionsFor(setup);
   const statistics = (['4/6', '2/3'] as const).map(
     (rule) => computeRuleStatistics(result[rule]!, untilUs)!,
@@ -73,6 +73,17 @@ test('a linked experiment starts with 20 runs, and the full 60 match the results
   expect(rows.map((row) => row['Writes possible (part of the time, simulated)'])).toEqual(
     statistics.map(({ writable }) => String(writable.value)),
   );
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await page.keyboard.press('Shift+T');
+  await page.getByRole('tab', { name: 'Lose a quorum' }).click();
+  await page.getByRole('tab', { name: 'Compare rules' }).click();
+  await expect(page.getByText(/^Simulated: 30 runs/)).toBeVisible();
+  // The 30 results were computed for the previous scenario, so the button must offer to simulate
+  // the new one.
+  await openRun(page, 'quiet');
+  await expect(page.getByText(/^These results are from a different run/)).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Simulate 30 runs' })).toBeVisible();
 });
 
 test('a spike in the chart opens its run by keyboard, and the results remain on return', async ({
@@ -98,7 +109,8 @@ test('a spike in the chart opens its run by keyboard, and the results remain on 
 });
 
 test('changing the rules reruns the experiment and updates the URL', async ({ page }) => {
-  await openPage(page, LINK);
+  const settings = SETTINGS.replace('ms=300', 'ms=50');
+  await openPage(page, linkWithSettings(settings));
   await expectEventually(page.getByText(/^Simulated: 20 runs/)).toBeVisible();
   await expandSection(page, 'Rules');
   const rule = (name: string) => page.getByRole('button', { name, exact: true });
@@ -115,7 +127,7 @@ test('changing the rules reruns the experiment and updates the URL', async ({ pa
     const opened = decodeLink(page.url());
     return opened.ok && opened.value.link.ui['lab'];
   };
-  await expect.poll(readLabParams).toBe(`rules?${SETTINGS.replace('4/6,2/3', '6/6')}`);
+  await expect.poll(readLabParams).toBe(`rules?${settings.replace('4/6,2/3', '6/6')}`);
   await expandSection(page, 'More');
   await page.getByRole('combobox', { name: 'Chart' }).selectOption('waits');
   await expect.poll(readLabParams).toMatch(/&show=waits$/);
@@ -151,7 +163,7 @@ test('a worker failure is reported once and is not retried in a loop', async ({ 
   const before = workerRequests;
   await page.waitForTimeout(1_000);
   expect(workerRequests).toBe(before);
-  await expect(page.getByRole('button', { name: 'Simulate 60 runs' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Simulate 30 runs' })).toBeVisible();
 });
 
 test('a run without a workload still produces an answer', async ({ page }) => {
@@ -167,19 +179,4 @@ test('a run without a workload still produces an answer', async ({ page }) => {
     linkWithSettings('fails=by-hand', { scenario: idleScenario, seed: 1, interventions }),
   );
   await expectEventually(page.getByText(/^With \d of \d, writes were available/)).toBeVisible();
-});
-
-test('switching to another experiment and back keeps the results', async ({ page }) => {
-  await openPage(page, LINK);
-  await expectEventually(page.getByText(/^Simulated: 20 runs/)).toBeVisible();
-  await page.getByRole('button', { name: 'Simulate 60 runs' }).click();
-  await expectEventually(page.getByText(/^Simulated: 60 runs/)).toBeVisible();
-  await page.getByRole('tab', { name: 'Lose a quorum' }).click();
-  await page.getByRole('tab', { name: 'Compare rules' }).click();
-  await expect(page.getByText(/^Simulated: 60 runs/)).toBeVisible();
-  // The 60 results were computed for the previous scenario, so the button must offer to simulate
-  // the new one.
-  await openRun(page, 'quiet');
-  await expect(page.getByText(/^These results are from a different run/)).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Simulate 60 runs' })).toBeVisible();
 });

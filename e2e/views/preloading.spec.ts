@@ -2,6 +2,8 @@ import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
 import { openWarmedUpRun, waitForIdleModules } from '../workbench-page.ts';
 
+test.use({ coldCache: true });
+
 /** Returns a list that collects the names of the views whose scripts the page requests. */
 function recordRequestedViews(page: Page): readonly string[] {
   const views: string[] = [];

@@ -1,9 +1,9 @@
 import type { Locator } from '@playwright/test';
-import { expect, test } from '../fixtures.ts';
+import { expect, REDUCED_MOTION, test } from '../fixtures.ts';
 import { holdRequests, openPage } from '../page-api.ts';
 import { runSql, sqlInput } from '../sql.ts';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use(REDUCED_MOTION);
 
 const searchInput = { name: 'Commands and places' };
 

@@ -166,23 +166,27 @@ test('on a small screen, the first two actions of any selection are visible', as
   }
 });
 
-test('the layout does not shift while the page loads', async ({ page }) => {
-  await page.addInitScript(() => {
-    const seen = { shift: 0 };
-    Object.assign(window, { seen });
-    new PerformanceObserver((list) => {
-      for (const entry of list.getEntries())
-        seen.shift += (entry as PerformanceEntry & { readonly value: number }).value;
-    }).observe({ type: 'layout-shift', buffered: true });
+test.describe('with a cold cache', () => {
+  test.use({ coldCache: true });
+
+  test('the layout does not shift while the page loads', async ({ page }) => {
+    await page.addInitScript(() => {
+      const seen = { shift: 0 };
+      Object.assign(window, { seen });
+      new PerformanceObserver((list) => {
+        for (const entry of list.getEntries())
+          seen.shift += (entry as PerformanceEntry & { readonly value: number }).value;
+      }).observe({ type: 'layout-shift', buffered: true });
+    });
+    await openPage(page);
+    await expect(page.getByRole('slider', { name: 'Time' })).toBeVisible();
+    // Wait for the content that loads after the first picture.
+    await page.waitForTimeout(1_500);
+    const shift = await page.evaluate(
+      () => (window as unknown as { readonly seen: { readonly shift: number } }).seen.shift,
+    );
+    expect(shift).toBeLessThan(0.02);
   });
-  await openPage(page);
-  await expect(page.getByRole('slider', { name: 'Time' })).toBeVisible();
-  // Wait for the content that loads after the first picture.
-  await page.waitForTimeout(1_500);
-  const shift = await page.evaluate(
-    () => (window as unknown as { readonly seen: { readonly shift: number } }).seen.shift,
-  );
-  expect(shift).toBeLessThan(0.02);
 });
 
 test('at 200% zoom, F6 reaches every region and no content is cut off', async ({

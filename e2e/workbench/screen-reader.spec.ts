@@ -53,13 +53,13 @@ test('the accessible grid gives the name, status and contents of each component'
 test('during playback, steady traffic is announced only as occasional summaries', async ({
   page,
 }) => {
-  test.slow();
+  await page.clock.install({ time: 0 });
   await openPage(page);
   await openRun(page, { id: 'first-write', config: { workload: { perSecond: 20 } } });
   const readAnnouncements = await recordAnnouncements(page);
+  await page.clock.pauseAt(3_600_000);
   await page.evaluate(() => window.redoscope!.play(1_000_000));
-  // A fixed wait is needed, because the test counts the announcements made during it.
-  await page.waitForTimeout(20_000);
+  for (let ms = 0; ms < 20_000; ms += 500) await page.clock.fastForward(500);
   const announcements = await readAnnouncements();
   expect(announcements.length).toBeGreaterThan(0);
   expect(announcements.length).toBeLessThanOrEqual(5);

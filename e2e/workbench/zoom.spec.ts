@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { expect, FIRST_VISIT, test } from '../fixtures.ts';
+import { expect, FIRST_VISIT, REDUCED_MOTION, test } from '../fixtures.ts';
 import { openPage } from '../page-api.ts';
 import { runSql } from '../sql.ts';
 import { captionRegion, openPanel } from '../workbench-page.ts';
@@ -7,7 +7,7 @@ import { captionRegion, openPanel } from '../workbench-page.ts';
 /** A window of 1280 × 1024 at 400% zoom, which WCAG 1.4.10 requires to work. */
 const ZOOMED = { width: 320, height: 256 };
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use(REDUCED_MOTION);
 
 /** Asserts that the elements are stacked in this order, on a page that fits the window's width. */
 async function expectStacked(page: Page, ...elements: readonly Locator[]): Promise<void> {

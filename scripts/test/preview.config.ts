@@ -1,0 +1,21 @@
+/** Serves the build to the end-to-end tests. */
+import { type Connect, defineConfig } from 'vite';
+import { NO_CACHE_COOKIE } from '../../e2e/page-pool.ts';
+
+/** Skips compression, and lets the browser keep hashed assets from one test to the next. */
+const speedUpLoads: Connect.NextHandleFunction = (request, response, next) => {
+  request.headers['accept-encoding'] = 'identity';
+  if (request.url?.startsWith('/assets/') && !request.headers.cookie?.includes(NO_CACHE_COOKIE))
+    response.setHeader('Cache-Control', 'max-age=86400, immutable');
+  next();
+};
+
+export default defineConfig({
+  plugins: [
+    {
+      name: 'speed-up-loads',
+      configurePreviewServer: ({ middlewares }) => void middlewares.use(speedUpLoads),
+    },
+  ],
+  preview: { host: '127.0.0.1', strictPort: true },
+});

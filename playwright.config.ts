@@ -70,7 +70,7 @@ export default defineConfig({
     { name: 'Chromium', testIgnore: 'e2e/browsers/**' },
   ],
   webServer: {
-    command: `npx vite preview --config scripts/test/preview.config.ts --port ${port}`,
+    command: `npx vite preview --config e2e/preview.config.ts --port ${port}`,
     url: baseURL,
     reuseExistingServer: !inCi,
   },

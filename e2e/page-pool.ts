@@ -78,6 +78,7 @@ class PooledPage {
     const { page } = this;
     const { storageState, viewport, permissions } = options;
     const { colorScheme = 'light', reducedMotion = 'no-preference' } = options;
+    const { forcedColors = 'none', contrast = 'no-preference' } = options;
     if (typeof storageState === 'string') throw new Error('storageState must be an object');
     await page.evaluate((items) => {
       localStorage.clear();
@@ -85,8 +86,7 @@ class PooledPage {
       for (const { name, value } of items) localStorage.setItem(name, value);
     }, storageState?.origins[0]?.localStorage ?? []);
     await page.goto('about:blank');
-    const media = { media: null, forcedColors: null, contrast: null, colorScheme, reducedMotion };
-    await page.emulateMedia(media);
+    await page.emulateMedia({ media: null, colorScheme, reducedMotion, forcedColors, contrast });
     if (viewport) await page.setViewportSize(viewport);
     if (permissions) await page.context().grantPermissions(permissions);
     await page.mouse.move(-1, -1);

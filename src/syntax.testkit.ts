@@ -86,14 +86,16 @@ function isMemberName(parent: SyntaxNode, key: string): boolean {
   return key === 'key' && !parent['shorthand'];
 }
 
-function* walkNodes(node: SyntaxNode): Generator<SyntaxNode> {
-  yield node;
-  for (const [key, child] of Object.entries(node)) {
-    if (isMemberName(node, key)) continue;
+function collectNodes(node: SyntaxNode, nodes: SyntaxNode[] = []): SyntaxNode[] {
+  nodes.push(node);
+  for (const key of Object.keys(node)) {
+    const child = node[key];
+    if (typeof child !== 'object' || isMemberName(node, key)) continue;
     for (const each of Array.isArray(child) ? child : [child]) {
-      if (isNode(each)) yield* walkNodes(each);
+      if (isNode(each)) collectNodes(each, nodes);
     }
   }
+  return nodes;
 }
 
 /** Parses a file and returns all of its syntax nodes, along with any parse errors. */
@@ -103,7 +105,7 @@ export function parseSource(
 ): { nodes: Iterable<SyntaxNode>; errors: string[] } {
   const { program, errors } = parseSync(path, source);
   return {
-    nodes: walkNodes(program as unknown as SyntaxNode),
+    nodes: collectNodes(program as unknown as SyntaxNode),
     errors: errors.map(({ message }) => `cannot be parsed: ${message}`),
   };
 }

@@ -1,6 +1,6 @@
 /** Serves the build to the end-to-end tests. */
 import { type Connect, defineConfig } from 'vite';
-import { NO_CACHE_COOKIE } from '../../e2e/page-pool.ts';
+import { NO_CACHE_COOKIE } from './page-pool.ts';
 
 /** Skips compression, and lets the browser keep hashed assets from one test to the next. */
 const speedUpLoads: Connect.NextHandleFunction = (request, response, next) => {

@@ -2,6 +2,7 @@ import react from '@vitejs/plugin-react';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { BROWSER_TARGETS } from './scripts/build/browsers.ts';
+import { CHUNK_GROUPS, COMMON_CHUNKS } from './scripts/build/chunks.ts';
 import { eagerCompilePlugin } from './scripts/build/eager-compile.ts';
 import { elementIifePlugin } from './scripts/build/element-iife.ts';
 import { ELEMENT_SCRIPT_FILE, SERVICE_WORKER_FILE } from './scripts/build/file-names.ts';
@@ -30,27 +31,6 @@ const devHtmlPlugin: Plugin = {
 };
 
 /**
- * The chunks that routes are made of, each with a pattern for its entry modules. A chunk also takes
- * all dependencies that no earlier chunk has, which avoids many small requests. The bundler splits
- * the rest at each `import()`.
- */
-const ROUTE_CHUNKS: Readonly<Record<string, RegExp>> = {
-  // The small player's styles are here so that the page starts with one style sheet.
-  main: /src\/main\.ts$|(landing\/landing|host\/picture)\.module\.css$/,
-  simulator: /src\/scenario\/open\.ts$/,
-  player: /src\/web\/shell\/start-first-screen\.ts$/,
-  // Embeds need this chunk, but not `app`.
-  links:
-    /src\/(app\/(url\/route|console\/console-api)|web\/landing\/(terms\/term-popover|seek-progress-banner))\.ts$/,
-  app: /src\/web\/shell\/start\.ts$/,
-  shell:
-    /src\/web\/(shell\/mount|questions\/first-screen|workbench\/notices\/link-problem|screen\/[\w-]+)\.tsx?$/,
-};
-
-/** Every route needs these chunks. There are two so that two threads can compile them. */
-const COMMON_CHUNKS = ['simulator', 'player'];
-
-/**
  * The bundle's entry points and output names. Two scripts keep fixed, unhashed names. The service
  * worker is identified by its URL, and must be next to the page to have the page in its scope. The
  * custom element's script is referenced by other sites.
@@ -71,9 +51,7 @@ const bundleOptions = {
       [SERVICE_WORKER_FILE, ELEMENT_SCRIPT_FILE].includes(`${name}.js`)
         ? '[name].js'
         : 'assets/[name]-[hash].js',
-    codeSplitting: {
-      groups: Object.entries(ROUTE_CHUNKS).map(([name, test]) => ({ name, test })),
-    },
+    codeSplitting: { groups: CHUNK_GROUPS },
     // Mediabunny's license requires that recipients of the bundled code are told where to find its
     // source.
     postBanner: ({ moduleIds }: { readonly moduleIds: readonly string[] }) =>

@@ -16,7 +16,6 @@ import { readRawSettings } from './app/store/raw-settings.ts';
 import { frontEndOf } from './app/url/fragment.ts';
 import { followForcedDarkMode } from './graphics/host/forced-dark.ts';
 import { showLoadFailure } from './web/shell/load-failure.ts';
-import { prefetchRoute } from './web/shell/prefetch.ts';
 import { cacheUsedFiles } from './web/workbench/offline/used-files.ts';
 
 ignoreInputMethodKeys();
@@ -56,10 +55,12 @@ async function start(): Promise<void> {
     const { startFirstScreen } = await import('./web/shell/start-first-screen.ts');
     await startFirstScreen(root, reducedMotion, readyRequested);
   } else {
+    const route = import('./web/shell/prefetch.ts').then(({ prefetchRoute }) =>
+      prefetchRoute(location.href),
+    );
     const app = import('./web/shell/start.ts').then(({ startApp }) => startApp(root));
-    prefetchRoute(location.href);
     onDroppedFiles((files) => void app.then(({ openFiles }) => openFiles(files)));
-    await app;
+    await Promise.all([route, app]);
   }
   // Skip the service worker in development, where it would serve stale code.
   if (import.meta.env.PROD && isSaveDataOn()) whenIdleAfterPaint(() => void cacheUsedFiles());

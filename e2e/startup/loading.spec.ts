@@ -43,7 +43,8 @@ test.describe('on a first visit', () => {
     );
     const early = files.filter(({ startTime }) => startTime < pictureMs).map(({ file }) => file);
     expect(early.filter((file) => file.endsWith('.js')).sort()).toEqual([
-      'first.js',
+      'main.js',
+      'player.js',
       'rolldown-runtime.js',
       'simulator.js',
       'theme.js',

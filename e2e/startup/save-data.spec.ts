@@ -44,11 +44,12 @@ test('under Save-Data, a visit requests only the first screen, which then works 
   // Whether the icon and the worker's own script are reported depends on the browser.
   const requested = new Set(files.filter((file) => !['favicon.svg', 'sw.js'].includes(file)));
   expect([...requested].sort()).toEqual([
-    'first.css',
-    'first.js',
     'index.html',
     'inter.woff2',
     'jetbrains-mono.woff2',
+    'main.css',
+    'main.js',
+    'player.js',
     'rolldown-runtime.js',
     'simulator.js',
     'theme.js',
@@ -69,7 +70,7 @@ test('under Save-Data, reading `ready` loads the console API but no question or 
   await page.evaluate(() => window.redoscope!.ready);
   expect(await page.evaluate(() => window.redoscope!.run().scenario.id)).toBe('six-copies');
   await expect.poll(() => cachedUrls(page)).toMatch(/idle-[\w-]+\.js/);
-  expect(files.filter((file) => /^(write|.*-view)\.js$/.test(file))).toEqual([]);
+  expect(files.filter((file) => /^(write|workbench|.*-view)\.js$/.test(file))).toEqual([]);
 });
 
 test('under Save-Data, a glossary term and the link to the incidents work', async ({ page }) => {

@@ -10,6 +10,7 @@ import { LiveRegions } from '../workbench/notices/live-regions.tsx';
 import { Toasts } from '../workbench/notices/toasts.tsx';
 import { resolvePrintSheetReady } from '../workbench/print/sheet-ready.ts';
 import { ActionMenu } from '../workbench/stage/action-menu-loader.tsx';
+import { showLoadFailure } from './load-failure.ts';
 import { ActiveScreen } from './screens.tsx';
 
 const LandingStory = lazyComponent(
@@ -36,8 +37,12 @@ export function App() {
     <>
       {isLanding ? <ScenarioDescription /> : null}
       <ActiveScreen />
-      {isLanding ? <ActionMenu /> : null}
-      {isLanding && isStoryOpen ? <LandingStory /> : null}
+      {isLanding ? (
+        <ErrorBoundary fallback={null} onError={showLoadFailure}>
+          <ActionMenu />
+          {isStoryOpen ? <LandingStory /> : null}
+        </ErrorBoundary>
+      ) : null}
       <ActiveDialog />
       <ErrorBoundary fallback={null}>
         <PreviewPopoverHost />

@@ -7,6 +7,7 @@ import {
   useSyncExternalStore,
 } from 'react';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
+import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import { focusWhenMounted } from '../kit/regions.ts';
 import { ALL_TOOLS_BUTTON_ID } from '../landing/header.ts';
 import { SeekProgressBanner } from '../landing/seek-progress-banner.ts';
@@ -39,7 +40,12 @@ export function ActiveScreen() {
   useEffect(() => seekProgress.setEnabled(isLanding), [seekProgress, isLanding]);
   useFocusOnChange(Screen ? module : null);
   useLessonZoom(module === 'first' || module === 'question');
-  return Screen ? <Screen /> : <div ref={(element) => element?.append(poster)} />;
+  if (!Screen) return <div ref={(element) => element?.append(poster)} />;
+  return (
+    <RegionErrorBoundary key={module} name="This screen">
+      <Screen />
+    </RegionErrorBoundary>
+  );
 }
 
 /** Moves the focus to a new screen, because the control that opened it has been unmounted. */

@@ -1,0 +1,69 @@
+import { existsSync } from 'node:fs';
+import { posix } from 'node:path';
+
+/**
+ * The chunks that routes are made of, each with the files or folders of `src` that it starts from. A
+ * chunk also takes every dependency that no earlier chunk has, which avoids many small requests. The
+ * bundler splits the rest at each `import()`.
+ */
+const CHUNKS: Readonly<Record<string, readonly string[]>> = {
+  main: [
+    'main.ts',
+    // The page then starts with one style sheet.
+    ...['web/landing/landing.module.css', 'graphics/host/picture.module.css'],
+    // `route` shares these with the simulator, and must not wait for it.
+    ...['sim/engine/assert.ts', 'sim/engine/result.ts'],
+  ],
+  route: ['web/shell/prefetch.ts'],
+  simulator: ['scenario/open.ts'],
+  player: ['web/shell/start-first-screen.ts'],
+  // What embeds share with the app.
+  links: [
+    'app/url/route.ts',
+    'app/console/console-api.ts',
+    'scenario/preset-run.ts',
+    'web/landing/terms/term-popover.ts',
+    'web/landing/seek-progress-banner.ts',
+  ],
+  app: ['web/shell/start.ts', 'app/run/pause-temporarily.ts'],
+  shell: [
+    'web/shell/mount.tsx',
+    'web/screen',
+    'web/kit/hooks',
+    'web/questions/first-screen.tsx',
+    'web/workbench/notices/link-problem.tsx',
+  ],
+  // What the questions, the incidents and the workbench share.
+  diagrams: [
+    'lessons/questions',
+    'graphics/scene/lesson-diagrams',
+    'graphics/scene/messages/rebuild-animation.ts',
+    'scenario/cost/usage.ts',
+  ],
+  questions: [
+    'web/questions/question-screen.tsx',
+    'web/questions/answers-screen.tsx',
+    'lessons/questions/segment',
+  ],
+  incidents: [
+    'web/incidents/incident-screen.tsx',
+    'lessons/questions/incident/load-incident.ts',
+    'lessons/questions/incident/drill-question.ts',
+  ],
+  // What Share and printing need on any screen, without the rest of the workbench.
+  tools: [
+    ...['web/kit/dialog.tsx', 'web/kit/tabs.tsx', 'web/kit/qr-code.tsx', 'web/kit/format.ts'],
+    ...['web/workbench/stage/legend-rows.ts', 'app/tracing/find-record.ts'],
+  ],
+  workbench: ['web/workbench/workbench-screen.tsx'],
+};
+
+/** Every route needs these chunks. There are two so that two threads can compile them. */
+export const COMMON_CHUNKS = ['simulator', 'player'];
+
+export const CHUNK_GROUPS = Object.entries(CHUNKS).map(([name, paths]) => {
+  const missing = paths.find((path) => !existsSync(`src/${path}`));
+  if (missing) throw new Error(`The chunk "${name}" lists src/${missing}, which does not exist.`);
+  const isListed = (id: string): boolean => paths.some((path) => id.endsWith(`/src/${path}`));
+  return { name, test: (id: string) => isListed(id) || isListed(posix.dirname(id)) };
+});

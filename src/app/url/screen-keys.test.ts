@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { DEFAULT_LINK } from '../../scenario/links/link.ts';
+import { type RunScreen, WORKBENCH_SCREEN } from '../store/navigation/screen.ts';
+import { formatRoute } from './route.ts';
+import { previewLink } from './screen-keys.ts';
+
+it.each<RunScreen>([
+  { kind: 'question', question: 'copies' },
+  { kind: 'question', question: 'repair' },
+  { kind: 'question', question: 'drill' },
+  { kind: 'workbench', view: 'fleet', list: 'puzzles' },
+  { kind: 'puzzle', view: 'log', id: 'any' },
+])('predicts the screen of a link to %j, also after a mail program escaped it', (screen) => {
+  const fragment = formatRoute({ ...DEFAULT_LINK, kind: 'run', screen, step: null });
+  for (const text of [fragment, encodeURIComponent(fragment)])
+    expect(previewLink(`https://example.org/${text}`)).toMatchObject({ screen, hasRun: true });
+});
+
+it.each([
+  ['#q=3', { kind: 'question', question: 'page' }],
+  ['#q=read-only&hall', { kind: 'question', question: 'read-only' }],
+  ['#ch=2', { kind: 'chapter' }],
+])('predicts the screen of %s', (url, screen) => {
+  expect(previewLink(url)).toMatchObject({ screen, hasRun: false });
+});
+
+it.each(['', '#top', '#v1.d.g6op', '#v9.d.abcd', '#v1.j.bnVsbA', '#v1.j.eyJ1aSI6N30'])(
+  'predicts the workbench for "%s", which names no screen',
+  (url) => expect(previewLink(url).screen).toEqual(WORKBENCH_SCREEN),
+);

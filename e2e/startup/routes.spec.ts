@@ -60,7 +60,7 @@ test('under Save-Data, an incident and its Share panel do not load the workbench
   const chunks = recordChunks(page);
   await page.goto('./#q=read-only');
   await page.getByRole('button', { name: 'Share' }).click();
-  await expect(page.getByRole('tab', { name: 'Link' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Copy link' })).toBeVisible();
   await expect.poll(() => chunks).toContain('idle-tasks');
   expect(chunks).not.toContain('workbench');
 });

@@ -40,11 +40,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'graphics/scene/messages/rebuild-animation.ts',
     'scenario/cost/usage.ts',
   ],
-  questions: [
-    'web/questions/question-screen.tsx',
-    'web/questions/answers-screen.tsx',
-    'lessons/questions/segment',
-  ],
+  questions: ['web/questions/question-screen.tsx', 'lessons/questions/segment'],
   incidents: [
     'web/incidents/incident-screen.tsx',
     'lessons/questions/incident/load-incident.ts',
@@ -52,8 +48,8 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   ],
   // What Share and printing need on any screen, without the rest of the workbench.
   tools: [
-    ...['web/kit/dialog.tsx', 'web/kit/tabs.tsx', 'web/kit/qr-code.tsx', 'web/kit/format.ts'],
-    ...['web/workbench/stage/legend-rows.ts', 'app/tracing/find-record.ts'],
+    ...['web/kit/dialog.tsx', 'web/kit/tabs.tsx'],
+    ...['web/workbench/print/print-sheet.tsx', 'app/tracing/find-record.ts'],
   ],
   workbench: ['web/workbench/workbench-screen.tsx'],
 };

@@ -54,7 +54,7 @@ export const SORT_KEY_PREFIX = '\uffff';
 export const toSortKey = (text: string): string => SORT_KEY_PREFIX + collationKey(text);
 
 /** Returns the value that has this sort key, or else the simplest text that has it. */
-export const spellSortKey = (key: string, values: readonly Value[]): string =>
+const spellSortKey = (key: string, values: readonly Value[]): string =>
   values.find((value): value is string => typeof value === 'string' && toSortKey(value) === key) ??
   key
     .slice(SORT_KEY_PREFIX.length)

@@ -127,9 +127,10 @@ const stopReadingFromReplica = (
   [],
 ];
 
-const deployedLoadMachine = extendMachine(loadGeneratorMachine, {
-  ready: { REPLICA_REMOVED: { actions: ruleAction(stopReadingFromReplica) } },
-});
+const extendLoadMachine = (machine: AnyStateMachine): AnyStateMachine =>
+  extendMachine(machine, {
+    ready: { REPLICA_REMOVED: { actions: ruleAction(stopReadingFromReplica) } },
+  });
 
 function resumeAfterOutage(
   control: DeployedControl,
@@ -166,21 +167,33 @@ interface DeployedControlInput extends ControlInput {
   readonly deployment: DeploymentState;
 }
 
-const deployedControlMachine = extendMachine(
-  controlMachine,
-  CONTROL_TRANSITIONS,
-  ({ input }: { readonly input: DeployedControlInput }): DeployedControl => ({
-    ...newControlPlaneState(input),
-    deployment: input.deployment,
-  }),
-);
-
-const deployedInstanceMachines = new Map<AnyStateMachine, AnyStateMachine>(
-  [writerMachine, replicaMachine, unlaunchedInstanceMachine].map((machine) => [
+const extendControlMachine = (machine: AnyStateMachine): AnyStateMachine =>
+  extendMachine(
     machine,
-    extendInstanceMachine(machine),
-  ]),
-);
+    CONTROL_TRANSITIONS,
+    ({ input }: { readonly input: DeployedControlInput }): DeployedControl => ({
+      ...newControlPlaneState(input),
+      deployment: input.deployment,
+    }),
+  );
+
+const INSTANCE_MACHINES: readonly AnyStateMachine[] = [
+  writerMachine,
+  replicaMachine,
+  unlaunchedInstanceMachine,
+];
+
+const extendedMachines = new Map<AnyStateMachine, AnyStateMachine>();
+
+/** Extends a machine on first use, because that takes milliseconds and few runs have a deployment. */
+function extendOnce(
+  machine: AnyStateMachine,
+  extend: (machine: AnyStateMachine) => AnyStateMachine,
+): AnyStateMachine {
+  const extended = extendedMachines.get(machine) ?? extend(machine);
+  extendedMachines.set(machine, extended);
+  return extended;
+}
 
 /** Adapts an actor to the cluster's deployment. Storage and clients are unchanged. */
 export function deployActor(
@@ -189,7 +202,8 @@ export function deployActor(
   seed: number,
 ): ActorSpec {
   if (deployment === undefined) return spec;
-  if (spec.machine === loadGeneratorMachine) return { ...spec, machine: deployedLoadMachine };
+  if (spec.machine === loadGeneratorMachine)
+    return { ...spec, machine: extendOnce(spec.machine, extendLoadMachine) };
   if (spec.machine === controlMachine) {
     const input = spec.input as ControlInput;
     const specs = Object.fromEntries(
@@ -203,10 +217,13 @@ export function deployActor(
       demotedEpoch: 0,
       leavingWriter: null,
     };
-    return { machine: deployedControlMachine, input: { ...input, deployment: state } };
+    return {
+      machine: extendOnce(spec.machine, extendControlMachine),
+      input: { ...input, deployment: state },
+    };
   }
-  const machine = deployedInstanceMachines.get(spec.machine);
-  if (machine === undefined) return spec;
+  if (!INSTANCE_MACHINES.includes(spec.machine)) return spec;
+  const machine = extendOnce(spec.machine, extendInstanceMachine);
   const input = spec.input as WriterInput | ReplicaInput;
   return { machine, input: withSize(input, initialSpecOf(deployment, input.id).size) };
 }

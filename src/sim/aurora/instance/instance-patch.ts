@@ -115,7 +115,7 @@ export function restartForPatch(writer: Writer, { atUs }: Delivery): RuleResult<
  * sessions are restored when the volume reopens. Any event that does not lead toward reopening the
  * volume aborts the patch.
  */
-export function adjustOutcomeForPatch(
+function adjustOutcomeForPatch(
   writer: Writer,
   { message, atUs }: Delivery,
   outcome: RuleResult<Instance>,

@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import {
   findTransactionFootprint,
   transactionMessageIds,
@@ -12,7 +12,6 @@ import {
   TestCluster,
 } from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import * as forwardingSessions from '../../sim/aurora/replica/forwarding-session.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
 import { attachChecker } from '../../verify/attach-checker.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
@@ -147,14 +146,10 @@ describe('a read after a write', () => {
   ])(
     'is reported by the invariant checker if the replica skips the wait that level %s requires',
     async (level, steps) => {
-      const { findForwardingSession } = forwardingSessions;
-      const spy = vi
-        .spyOn(forwardingSessions, 'findForwardingSession')
-        .mockImplementation((replica, id) => {
-          const session = findForwardingSession(replica, id);
-          return session && { ...session, level: 'eventual' };
-        });
-      await expect(runSteps(level, steps).finally(() => spy.mockRestore())).rejects.toThrow('I37');
+      const { cluster } = await runSteps(level, steps, 19);
+      // Corrupt the replica's state, so that it forgets the level that the client chose.
+      Object.assign(cluster.replica('R1').forwardingSessions[0]!, { level: 'eventual' });
+      expect(() => cluster.runTo(1_000)).toThrow('I37');
     },
   );
 });

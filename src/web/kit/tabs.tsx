@@ -28,6 +28,7 @@ export const tabPanelProps = (group: string, id: string | number) => ({
 export function TabList<Id extends string | number>(props: TabListProps<Id>) {
   const { label, group, tabs, selected, orientation = 'horizontal', onSelect, onReselect } = props;
   const list = useRef<HTMLDivElement>(null);
+  const isUsingKeys = useRef(false);
   useEffect(() => {
     if (selected === null) return;
     // Measure in the next animation frame, when the browser has to lay out the page anyway.
@@ -38,10 +39,6 @@ export function TabList<Id extends string | number>(props: TabListProps<Id>) {
     <Tabs.Root
       asChild
       value={String(selected)}
-      onValueChange={(value) => {
-        const tab = tabs.find(({ id }) => String(id) === value);
-        if (tab) onSelect(tab.id);
-      }}
       orientation={orientation}
       // Automatic activation would also select a tab when focus merely returns to it from a dialog,
       // or passes through a list whose panels are closed.
@@ -59,11 +56,19 @@ export function TabList<Id extends string | number>(props: TabListProps<Id>) {
               aria-controls={isSelected ? panel.id : undefined}
               tabIndex={isSelected ? 0 : -1}
               className={styles['tab']}
-              onFocus={({ relatedTarget }) => {
-                if (!isSelected && relatedTarget?.parentElement === list.current) onSelect(id);
+              onClick={() => (isSelected ? onReselect?.() : onSelect(id))}
+              onKeyDown={() => {
+                isUsingKeys.current = true;
               }}
-              onMouseDown={({ button }) => isSelected && button === 0 && onReselect?.()}
-              onKeyDown={({ key }) => isSelected && ['Enter', ' '].includes(key) && onReselect?.()}
+              onFocus={({ relatedTarget }) => {
+                const isFromSibling = relatedTarget?.parentElement === list.current;
+                if (isUsingKeys.current && isFromSibling && !isSelected) onSelect(id);
+              }}
+              onMouseDownCapture={(event) => {
+                isUsingKeys.current = false;
+                // Radix would focus the tab from script, which shows the keyboard's focus ring.
+                event.stopPropagation();
+              }}
             >
               {title}
             </Tabs.Trigger>

@@ -89,7 +89,7 @@ test('a long seek continues after switching to All tools, and can be stopped in 
   await page.goto(`/${FIRST_RUN}&${DISTANT_TIME}&simple=1`);
   await page.getByRole('button', { name: 'All tools' }).click();
   await expect(page.getByRole('button', { name: 'All tools' })).toBeHidden();
-  await expect(page.getByRole('status', { name: 'Simulation' })).toHaveText(SEEK_ANNOUNCEMENT);
+  await expect(page.locator('[aria-live]', { hasText: 'Going to' })).toHaveText(SEEK_ANNOUNCEMENT);
   await stopButton(page).press('Enter');
   await expect(page.locator('#playback')).toBeFocused();
 

@@ -151,7 +151,6 @@ export class SummaryFeed {
       edge: player.edge(),
       rateUs: player.rateUs(),
       slowBy: player.slowBy(),
-      seeking: player.seekProgress(),
       skipped: player.skipped(),
       replays: player.isAtScriptEnd(),
       loop: player.loop(),

@@ -5,7 +5,7 @@ import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import type { SuggestedAction } from '../../status/cluster/suggested-actions.ts';
 import type { LoopRange } from '../run/playback-bounds.ts';
 import type { PlayerState } from '../run/player-interface.ts';
-import type { RunBranch, SeekProgress, SkippedRange } from '../run/run-player.ts';
+import type { RunBranch, SkippedRange } from '../run/run-player.ts';
 import { type CheckerVerdict, EMPTY_VERDICT } from '../selectors/verdict.ts';
 import type { SliceCreator } from './slice.ts';
 
@@ -62,8 +62,6 @@ export interface PlayerSummary {
    * The factor by which playback is slower than the requested rate; 1 when the simulation keeps up.
    */
   readonly slowBy: number;
-  /** The progress of the current multi-frame seek, or null if there is none. */
-  readonly seeking: SeekProgress | null;
   /**
    * The idle range that guided pace mode skipped most recently, or null if it has skipped none
    * since playback started.
@@ -108,7 +106,6 @@ const EMPTY_SUMMARY: PlayerSummary = {
   edge: START_POSITION,
   rateUs: 1_000,
   slowBy: 1,
-  seeking: null,
   skipped: null,
   replays: false,
   loop: null,

@@ -29,7 +29,7 @@ import {
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import type { Result } from '../../sim/engine/result.ts';
 import { LandingPage } from '../landing/landing-page.ts';
-import { SeekProgressBanner } from '../landing/seek-progress-banner.ts';
+import { mountSeekProgressBanner } from '../landing/seek-progress-banner.ts';
 import { installTermPopover } from '../landing/terms/term-popover.ts';
 import { createEmbedCommands } from './commands.ts';
 import styles from './embed.module.css';
@@ -142,7 +142,7 @@ function mountStage(
   stage.root.dataset['show'] = params.show;
   stage.reserveCaptionSpace(embedCaptionHeight(params.show));
   stage.show(true);
-  new SeekProgressBanner(player).setEnabled(true);
+  mountSeekProgressBanner(player);
   installTermPopover(player, { appUrl: browserUrl.base(), opensNewTab: true });
   const notifier = new EmbedNotifier(player, () => stage.says, problems);
   // A click can change the caption without changing the player's position.

@@ -1,83 +1,70 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
-import {
-  SEEK_ANNOUNCE_DELAY_MS,
-  STOP_SEEK_LABEL,
-  seekAnnouncement,
-  seekProgressText,
-} from '../../app/selectors/seek-text.ts';
 import { createButton, createElement, getText, setText } from '../../graphics/host/dom.ts';
+import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import landingStyles from './landing.module.css';
 import styles from './seek-progress-banner.module.css';
 
+const STOP_LABEL = 'Stop here';
+/** A seek that takes longer than this is announced to screen readers. */
+const ANNOUNCE_DELAY_MS = 1_000;
+
 /**
- * A banner that shows the progress of a long seek, with a button that stops it at the current
- * position. Used in every view except the workbench.
+ * Shows a banner during every long seek, with a button that stops the seek at the current position.
+ * Returns a function that removes it.
  */
-export class SeekProgressBanner {
-  readonly #player: RunPlayer;
-  readonly #label = createElement('span', undefined);
-  readonly #bar = createElement('progress', undefined);
-  readonly #percent = createElement('bdi', styles['percent']);
-  readonly #root: HTMLElement;
-  /**
-   * Added to the page up front, because screen readers do not announce a live region that is
-   * inserted with its text already in it.
-   */
-  readonly #liveRegion = createElement('p', 'visually-hidden');
-  #announceTimer = 0;
-  #isEnabled = false;
+export function mountSeekProgressBanner(player: RunPlayer): () => void {
+  const text = createElement('span', undefined);
+  const bar = createElement('progress', undefined);
+  const percent = createElement('bdi', styles['percent']);
+  const stop = createButton(
+    `${landingStyles['button']} ${landingStyles['line']}`,
+    () => player.pause(),
+    STOP_LABEL,
+  );
+  const label = createElement('label', undefined, text, bar);
+  const banner = createElement('section', styles['banner'], label, percent, stop);
+  banner.ariaLabel = 'Seek progress';
+  // Screen readers do not announce a live region that is inserted with its text already in it.
+  const liveRegion = createElement('p', 'visually-hidden');
+  liveRegion.ariaLive = 'polite';
+  document.body.append(liveRegion);
+  let announceTimer = 0;
 
-  /** The banner stays hidden until it is enabled with `setEnabled`. */
-  constructor(player: RunPlayer) {
-    this.#player = player;
-    const stop = createButton(
-      `${landingStyles['button']} ${landingStyles['line']}`,
-      () => player.pause(),
-      STOP_SEEK_LABEL,
-    );
-    const label = createElement('label', undefined, this.#label, this.#bar);
-    this.#root = createElement('section', styles['banner'], label, this.#percent, stop);
-    this.#root.ariaLabel = 'Seek progress';
-    this.#liveRegion.ariaLive = 'polite';
-    document.body.append(this.#liveRegion);
-    player.subscribe(() => this.#update());
-  }
-
-  /**
-   * Enables or disables the banner. It is disabled in the workbench, which has its own progress
-   * display.
-   */
-  setEnabled(on: boolean): void {
-    this.#isEnabled = on;
-    this.#update();
-  }
-
-  #update(): void {
-    const seeking = this.#isEnabled ? this.#player.seekProgress() : null;
+  const show = (): void => {
+    // Insert the banner first in the document, so that one press of Tab reaches its button.
+    document.body.prepend(banner);
+    announceTimer = window.setTimeout(() => {
+      liveRegion.textContent = `${getText(text)}. Choose “${STOP_LABEL}” to cancel.`;
+    }, ANNOUNCE_DELAY_MS);
+  };
+  const hide = (): void => {
+    clearTimeout(announceTimer);
+    liveRegion.textContent = '';
+    if (banner.contains(document.activeElement)) document.getElementById('playback')?.focus();
+    banner.remove();
+  };
+  const update = (): void => {
+    const seeking = player.seekProgress();
     if (seeking === null) {
-      if (this.#root.isConnected) this.#unmount();
+      if (banner.isConnected) hide();
       return;
     }
-    const isDeterminate = seeking.toUs !== null;
-    setText(this.#label, seekProgressText(seeking));
-    setText(this.#percent, isDeterminate ? `${Math.floor(100 * seeking.fraction)}%` : '');
-    if (isDeterminate) this.#bar.value = seeking.fraction;
-    else this.#bar.removeAttribute('value');
-    if (!this.#root.isConnected) this.#mount();
-  }
-
-  #mount(): void {
-    // Insert the banner first in the document, so that one press of Tab reaches its button.
-    document.body.prepend(this.#root);
-    this.#announceTimer = window.setTimeout(() => {
-      this.#liveRegion.textContent = seekAnnouncement(getText(this.#label));
-    }, SEEK_ANNOUNCE_DELAY_MS);
-  }
-
-  #unmount(): void {
-    clearTimeout(this.#announceTimer);
-    this.#liveRegion.textContent = '';
-    if (this.#root.contains(document.activeElement)) document.getElementById('playback')?.focus();
-    this.#root.remove();
-  }
+    if (seeking.toUs === null) {
+      setText(text, 'Searching for the next event');
+      setText(percent, '');
+      bar.removeAttribute('value');
+    } else {
+      setText(text, `Going to ${formatClockTime(seeking.toUs)}`);
+      setText(percent, `${Math.floor(100 * seeking.fraction)}%`);
+      bar.value = seeking.fraction;
+    }
+    if (!banner.isConnected) show();
+  };
+  update();
+  const unsubscribe = player.subscribe(update);
+  return () => {
+    unsubscribe();
+    hide();
+    liveRegion.remove();
+  };
 }

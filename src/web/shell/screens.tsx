@@ -6,11 +6,11 @@ import {
   useState,
   useSyncExternalStore,
 } from 'react';
-import { useAppState, usePage } from '../kit/hooks/page.ts';
+import { usePage } from '../kit/hooks/page.ts';
 import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import { focusWhenMounted } from '../kit/regions.ts';
 import { ALL_TOOLS_BUTTON_ID } from '../landing/header.ts';
-import { SeekProgressBanner } from '../landing/seek-progress-banner.ts';
+import { mountSeekProgressBanner } from '../landing/seek-progress-banner.ts';
 import { showLoadFailure } from './load-failure.ts';
 import { poster } from './root.ts';
 import { loadedScreen, loadScreen, moduleOf, type ScreenModule } from './screen-modules.ts';
@@ -35,9 +35,7 @@ export function ActiveScreen() {
   useEffect(() => {
     if (!Screen) loadScreen(module).then(() => setLastLoaded(module), showLoadFailure);
   }, [Screen, module]);
-  const isLanding = useAppState((state) => state.isLanding);
-  const [seekProgress] = useState(() => new SeekProgressBanner(player));
-  useEffect(() => seekProgress.setEnabled(isLanding), [seekProgress, isLanding]);
+  useEffect(() => mountSeekProgressBanner(player), [player]);
   useFocusOnChange(Screen ? module : null);
   useLessonZoom(module === 'first' || module === 'question');
   if (!Screen) return <div ref={(element) => element?.append(poster)} />;

@@ -22,7 +22,7 @@ import { mountOlderEngineNotice } from '../embed/older-engine.ts';
 import { createBrandBlock } from '../landing/header.ts';
 import styles from '../landing/landing.module.css';
 import { LandingPage } from '../landing/landing-page.ts';
-import { SeekProgressBanner } from '../landing/seek-progress-banner.ts';
+import { mountSeekProgressBanner } from '../landing/seek-progress-banner.ts';
 import { createLandingPlayer } from '../landing/start.ts';
 import { installTermPopover } from '../landing/terms/term-popover.ts';
 
@@ -69,7 +69,7 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
   };
   const stage = new LandingPage(document.body, playing, chrome);
   stage.show(true);
-  new SeekProgressBanner(player).setEnabled(true);
+  mountSeekProgressBanner(player);
   installTermPopover(player, { appUrl: isSandboxedFrame() ? null : appUrl, opensNewTab: true });
   if (player.run().scenario.config.engine !== ENGINE_VERSION)
     mountOlderEngineNotice(playing, header);

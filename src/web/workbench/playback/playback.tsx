@@ -23,7 +23,6 @@ import {
 import { SimulatedBadge } from '../../kit/simulated-badge.tsx';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import styles from './playback.module.css';
-import { SeekProgressOverlay } from './seek-progress.tsx';
 import { SpeedMenu } from './speed-menu.tsx';
 import { TimeToolsMenu } from './time-tools-menu.tsx';
 import { TimelineTrack } from './timeline.tsx';
@@ -44,7 +43,6 @@ export function PlaybackBar() {
       <TimelineTrack />
       <ClockButton />
       <SpeedButton />
-      <SeekProgressOverlay />
     </div>
   );
 }

@@ -125,9 +125,9 @@ test('the wheel alone scrolls the page, and Ctrl+wheel zooms the diagram', async
   await waitUntilSettled(page);
   expect(await readZoom(page)).toBe(1);
   await page.keyboard.down('Control');
-  await page.mouse.wheel(0, -200);
+  await page.mouse.wheel(0, -120);
   await page.keyboard.up('Control');
-  await expect.poll(() => readZoom(page)).toBeGreaterThan(1);
+  await expect.poll(() => readZoom(page)).toBeCloseTo(1.25);
   await page.keyboard.press('0');
   await expect.poll(() => readZoom(page)).toBe(1);
   // When the diagram is not zoomed, a one-finger drag scrolls the page.

@@ -40,7 +40,7 @@ test('at 400% zoom, the workbench keeps its regions apart and scrolls', async ({
   const stage = page.getByRole('main');
   expect((await stage.boundingBox())!.height).toBeGreaterThan(ZOOMED.height);
   await page.keyboard.press('3');
-  await expect(page.locator('[data-pans=true]')).toHaveCSS('touch-action', 'pan-y pinch-zoom');
+  await expect(page.locator('[data-pans=true]')).toHaveCSS('touch-action', 'pan-y');
   await expectScrolls(page);
   await openPanel(page, 'SQL');
   const sql = page.getByRole('textbox', { name: 'SQL' });

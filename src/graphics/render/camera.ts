@@ -1,5 +1,6 @@
 import { select } from 'd3-selection';
-import { type ZoomBehavior, zoom, zoomIdentity } from 'd3-zoom';
+import { zoomIdentity } from 'd3-zoom';
+import { attachZoom, detachZoom } from './zoom-gestures.ts';
 
 /** Maps scene coordinates to the screen, in CSS pixels: `screen = k · scene + (x, y)`. */
 export interface CameraTransform {
@@ -32,21 +33,6 @@ const ZOOM_STEP = 1.5;
 const ZOOM_FILL_RATIO = 0.8;
 
 /**
- * True if the camera should handle the event. When not zoomed in, it handles only Ctrl+wheel,
- * Cmd+wheel and pinch, so that the wheel and one-finger drags scroll the page.
- */
-export function isZoomGesture(event: Event, zoomed: boolean): boolean {
-  if (event.type === 'wheel') {
-    const wheel = event as WheelEvent;
-    return wheel.ctrlKey || wheel.metaKey;
-  }
-  if (event.type.startsWith('touch')) {
-    return (event as TouchEvent).touches.length > 1 || zoomed;
-  }
-  return event.type !== 'dblclick' && zoomed && (event as MouseEvent).button === 0;
-}
-
-/**
  * Adds pan and zoom to an element, up to a zoom factor of `max`. Calls `onChange` after every move.
  */
 export function createCamera(
@@ -60,13 +46,11 @@ export function createCamera(
     [0, 0],
     [width, height],
   ];
-  const behavior: ZoomBehavior<HTMLElement, unknown> = zoom<HTMLElement, unknown>()
+  // Until the user zooms in, a one-finger drag scrolls the page.
+  const behavior = attachZoom(element, () => transform.k > 1)
     .scaleExtent([1, max])
-    // The bundle omits D3's transitions, so a double tap must zoom without animation.
-    .duration(0)
     .extent(extent)
     .translateExtent(extent)
-    .filter((event: Event) => isZoomGesture(event, transform.k > 1))
     .on('zoom', ({ transform: { k, x, y } }: { readonly transform: CameraTransform }) => {
       transform = { k, x, y };
       // The browser reads `touch-action` when a touch starts, so it must be set in advance.
@@ -74,7 +58,6 @@ export function createCamera(
       onChange(transform);
     });
   const selection = select(element);
-  selection.call(behavior);
   element.style.touchAction = 'pan-x pan-y';
 
   return {
@@ -98,8 +81,6 @@ export function createCamera(
       behavior.scaleTo(selection, k);
       behavior.translateTo(selection, x + w / 2, y + h / 2);
     },
-    destroy() {
-      selection.on('.zoom', null);
-    },
+    destroy: () => detachZoom(element),
   };
 }

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Scene } from '../scene/drawing/display-list.ts';
-import { isZoomGesture } from './camera.ts';
 import { renderSceneSvg, SvgDefinitions } from './svg-painter.ts';
 import { taperedOutline } from './taper.ts';
+import { isZoomGesture, wheelZoomFactor } from './zoom-gestures.ts';
 
-describe('the camera', () => {
+describe('zoom gestures', () => {
   it.each([
     [
       'a wheel without modifier keys scrolls the page',
@@ -26,6 +26,16 @@ describe('the camera', () => {
     ['a double click is not a zoom', { type: 'dblclick', button: 0 }, true, false],
   ])('%s', (_, event, zoomed, expected) => {
     expect(isZoomGesture(event as unknown as Event, zoomed)).toBe(expected);
+  });
+
+  it.each([
+    ['a notch in pixels', -120, 0, 1.25],
+    ['a notch in lines', -3, 1, 1.25],
+    ['a notch in pages', 1, 2, 0.8],
+    ['a tiny trackpad pinch', -1, 0, 1.01],
+    ['a sideways wheel', 0, 0, 1],
+  ])('scales %s', (_, deltaY, deltaMode, factor) => {
+    expect(wheelZoomFactor({ deltaY, deltaMode })).toBeCloseTo(factor, 3);
   });
 });
 

@@ -32,6 +32,8 @@ export function listenForLongPresses(): void {
   );
   // By default, lifting the finger focuses the touched element, which would close the menu.
   addEventListener('touchend', (event) => isLongPress && event.preventDefault(), {
+    // d3-zoom stops the event before it bubbles.
+    capture: true,
     passive: false,
   });
   addEventListener('click', (event) => isLongPress && event.stopPropagation(), true);

@@ -22,6 +22,8 @@ export interface LogDisplayOptions {
 
 export const MIN_COLUMN_PX = 6;
 export const MAX_COLUMN_PX = 40;
+/** The space for a power button after the latest record. */
+export const POWER_BUTTON_SPACE_PX = 44;
 /** Below this height, the instance markers and LSN labels get less space. */
 const COMPACT_HEIGHT_PX = 340;
 /** The width of an annulled range of unused LSNs, in record columns. */
@@ -77,12 +79,11 @@ export function planLogLayout(
   const columnPx = options.columnPx ?? (narrow ? 16 : 24);
   const widthOf = (index: number): number =>
     columnPx * (columns[index]?.kind === 'cancelled' ? ANNULLED_RANGE_COLUMNS : 1);
-  // Leave space for a power button after the latest record.
   const { from, to, xs } = fitColumns(
     columns.length,
     options.scrollColumns,
     widthOf,
-    right - left - 44,
+    right - left - POWER_BUTTON_SPACE_PX,
   );
   const top = heightPx < COMPACT_HEIGHT_PX ? 34 : clamp(heightPx * 0.15, 56, 100);
   const bottom = heightPx - (heightPx < COMPACT_HEIGHT_PX ? 26 : 42);

@@ -25,7 +25,7 @@ const TIME_AXIS_HEIGHT_PX = 40;
  * The empty space to the right of the current time, so that marks at the current time are not
  * clipped.
  */
-const END_PADDING_PX = 40;
+export const END_PADDING_PX = 40;
 
 export function planSpacetimeLayout(
   view: ClusterView,

@@ -1,6 +1,8 @@
 import { Minus, Plus, Scan } from 'lucide-react';
-import { type PointerEvent, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
+import { flushSync } from 'react-dom';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
+import { listenForZoomSteps, type ZoomStep } from '../../../../graphics/render/zoom-gestures.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { IconButton } from '../../../kit/button.tsx';
 import { Dialog } from '../../../kit/dialog.tsx';
@@ -31,20 +33,17 @@ function FullChartContent({
 }) {
   const { chart, last } = useActorChart(selection);
   const [zoom, setZoom] = useState(1);
-  const pane = useRef<HTMLDivElement>(null);
-  const drag = useDragToScroll(pane);
+  const [pane, setPane] = useState<HTMLDivElement | null>(null);
   const name = entityDetails(view, selection)?.name ?? selection.id;
   const zoomBy = (factor: number): void =>
     setZoom((old) => Math.min(MAX_ZOOM, Math.max(MIN_ZOOM, old * factor)));
+  usePaneGestures(pane, zoomBy);
   const fit = (): void => {
-    const drawing = pane.current?.querySelector('[role=tree]');
-    if (!pane.current || !drawing) return;
+    const drawing = pane?.querySelector('[role=tree]');
+    if (!pane || !drawing) return;
     const { width, height } = drawing.getBoundingClientRect();
-    const { clientWidth, clientHeight } = pane.current;
-    setZoom((old) => {
-      const k = Math.min((clientWidth - 32) / (width / old), (clientHeight - 80) / (height / old));
-      return Math.min(MAX_ZOOM, Math.max(MIN_ZOOM, k));
-    });
+    const { clientWidth, clientHeight } = pane;
+    zoomBy(Math.min((clientWidth - 32) / width, (clientHeight - 80) / height));
   };
   return (
     <Dialog wide title={`Statechart of ${name}: ${chart.chart.id}`}>
@@ -64,7 +63,7 @@ function FullChartContent({
           <li data-is="initial">initial state</li>
         </ul>
       </div>
-      <div ref={pane} className={styles['pane']} {...drag}>
+      <div ref={setPane} className={styles['pane']}>
         <div style={{ zoom }} className={styles['content']}>
           <ChartDiagram
             chart={chart}
@@ -78,21 +77,25 @@ function FullChartContent({
   );
 }
 
-/** Returns handlers that scroll a pane by dragging with the mouse. Touch input scrolls natively. */
-function useDragToScroll(pane: React.RefObject<HTMLDivElement | null>) {
-  const from = useRef<{ readonly x: number; readonly y: number } | null>(null);
-  return {
-    onPointerDown: ({ pointerType, clientX, clientY }: PointerEvent): void => {
-      const { current } = pane;
-      if (!current || pointerType !== 'mouse') return;
-      from.current = { x: clientX + current.scrollLeft, y: clientY + current.scrollTop };
-    },
-    onPointerMove: ({ buttons, clientX, clientY }: PointerEvent): void => {
-      if (!from.current || buttons === 0) return;
-      pane.current?.scrollTo(from.current.x - clientX, from.current.y - clientY);
-    },
-    onPointerUp: (): void => {
-      from.current = null;
-    },
-  };
+/** Zooms the chart around the pointer, and scrolls its pane when the mouse drags it. */
+function usePaneGestures(pane: HTMLElement | null, zoomBy: (factor: number) => void): void {
+  const onStep = useEffectEvent(({ factor, from, to }: ZoomStep): void => {
+    const drawing = pane?.querySelector('[role=tree]');
+    if (!pane || !drawing) return;
+    const { x, y } = pane.getBoundingClientRect();
+    const before = drawing.getBoundingClientRect();
+    flushSync(() => zoomBy(factor));
+    const after = drawing.getBoundingClientRect();
+    const scale = after.width / before.width;
+    pane.scrollBy(
+      after.x + (x + from.x - before.x) * scale - (x + to.x),
+      after.y + (y + from.y - before.y) * scale - (y + to.y),
+    );
+  });
+  useEffect(() => {
+    if (!pane) return;
+    // One finger and the pane's scroll bars scroll natively.
+    const canDrag = ({ type, target }: Event): boolean => type === 'mousedown' && target !== pane;
+    return listenForZoomSteps(pane, (step) => onStep(step), canDrag);
+  }, [pane]);
 }

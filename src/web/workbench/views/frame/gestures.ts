@@ -1,70 +1,38 @@
-import { type PointerEvent, type RefObject, useEffect, useRef } from 'react';
+import { type RefObject, useEffect, useRef } from 'react';
+import { flushSync } from 'react-dom';
 import { wheelScrollsPage } from '../../../../graphics/host/page-scroll.ts';
+import { listenForZoomSteps, type ZoomStep } from '../../../../graphics/render/zoom-gestures.ts';
 
-/** Receives a pan distance in pixels. Positive values reveal content to the right. */
-export type PanHandler = (dxPx: number) => void;
-
-/** The distance that a pressed pointer must move before the gesture counts as a drag. */
-const DRAG_THRESHOLD_PX = 4;
 const WHEEL_LINE_HEIGHT_PX = 16;
-
-/**
- * Returns pointer handlers that pan the picture by dragging. `move` and `end` return true if the
- * gesture is a drag.
- */
-export function useDragToPan(pan: PanHandler | null) {
-  const dragState = useRef<{ x: number; isDragging: boolean } | null>(null);
-  return {
-    start: ({ button, clientX: x }: PointerEvent): void => {
-      if (button === 0) dragState.current = { x, isDragging: false };
-    },
-    move: ({ clientX: x, currentTarget, pointerId, buttons }: PointerEvent): boolean => {
-      const drag = buttons === 0 ? null : dragState.current;
-      if (!pan || !drag || (!drag.isDragging && Math.abs(x - drag.x) <= DRAG_THRESHOLD_PX))
-        return false;
-      // Capture the pointer so that releasing it does not click a button in the picture.
-      if (!drag.isDragging) currentTarget.setPointerCapture(pointerId);
-      pan(drag.x - x);
-      dragState.current = { x, isDragging: true };
-      return true;
-    },
-    end: (): boolean => {
-      const wasDragging = dragState.current?.isDragging ?? false;
-      dragState.current = null;
-      return wasDragging;
-    },
-  };
-}
-
-interface WheelHandlers {
-  readonly pan: PanHandler;
-  zoom(direction: 1 | -1): void;
-}
 
 const wheelDistancePx = ({ deltaX, deltaY, deltaMode }: WheelEvent): number =>
   (deltaX + deltaY) * (deltaMode === WheelEvent.DOM_DELTA_LINE ? WHEEL_LINE_HEIGHT_PX : 1);
 
-/** Pans on wheel events in either axis, or zooms if Ctrl or Meta is held. */
-export function useWheelPanZoom(
+/** Reports the gestures on a picture that scrolls sideways. The wheel alone pans in either axis. */
+export function useHorizontalPanZoom(
   frame: RefObject<HTMLElement | null>,
-  handlers: WheelHandlers | null,
+  onStep: ((step: ZoomStep) => void) | undefined,
 ): void {
-  const latest = useRef(handlers);
-  latest.current = handlers;
-  const isEnabled = handlers !== null;
+  const latest = useRef(onStep);
+  latest.current = onStep;
+  const isEnabled = onStep !== undefined;
   useEffect(() => {
     const element = frame.current;
     if (!element || !isEnabled) return;
+    // Each step is relative to the picture on screen, so it must be drawn before the next one.
+    const apply = (step: ZoomStep): void => flushSync(() => latest.current?.(step));
+    const stopListening = listenForZoomSteps(element, apply);
     const onWheel = (event: WheelEvent): void => {
-      if (wheelScrollsPage(event)) return;
+      if (event.defaultPrevented || wheelScrollsPage(event)) return;
       event.preventDefault();
-      const { deltaY, ctrlKey, metaKey } = event;
-      if (ctrlKey || metaKey) latest.current?.zoom(deltaY < 0 ? 1 : -1);
-      else latest.current?.pan(wheelDistancePx(event));
+      apply({ factor: 1, from: { x: wheelDistancePx(event), y: 0 }, to: { x: 0, y: 0 } });
     };
     // React's wheel listener is passive, so it cannot prevent the page from scrolling.
     element.addEventListener('wheel', onWheel, { passive: false });
-    return () => element.removeEventListener('wheel', onWheel);
+    return () => {
+      stopListening();
+      element.removeEventListener('wheel', onWheel);
+    };
   }, [frame, isEnabled]);
 }
 

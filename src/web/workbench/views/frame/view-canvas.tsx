@@ -15,6 +15,7 @@ import {
   useRef,
   useState,
 } from 'react';
+import type { ZoomStep } from '../../../../graphics/render/zoom-gestures.ts';
 import {
   type HitTarget,
   hitTargetAt,
@@ -22,12 +23,7 @@ import {
 } from '../../../../graphics/scene/drawing/picture.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../../kit/modifiers.ts';
-import {
-  type PanHandler,
-  useDragToPan,
-  usePointerDownOutside,
-  useWheelPanZoom,
-} from './gestures.ts';
+import { useHorizontalPanZoom, usePointerDownOutside } from './gestures.ts';
 import { type HostedPicture, usePictureHost, type ViewDrawingProps } from './use-picture-host.ts';
 import styles from './view-canvas.module.css';
 
@@ -40,13 +36,8 @@ interface ViewCanvasProps<P extends Picture> extends ViewDrawingProps<P> {
   onKey(event: KeyboardEvent, picture: P): boolean;
   /** Called when the hovered target changes, with null if nothing is hovered. */
   onHover?(hitTarget: HitTarget | null): void;
-  /**
-   * Called on drag or wheel input, with positive `dxPx` toward later times. If omitted, the picture
-   * does not pan.
-   */
-  onPan?(dxPx: number, picture: P): void;
-  /** Called on Ctrl+wheel, with 1 to zoom in and -1 to zoom out. */
-  onZoom?(direction: 1 | -1): void;
+  /** Called on a drag, a pinch or the wheel, for a picture that scrolls sideways. */
+  onPanZoom?(step: ZoomStep, picture: P): void;
   /** Renders the view's caption and panel from the picture currently on screen. */
   children?(picture: P): ReactNode;
 }
@@ -72,11 +63,16 @@ export function ViewCanvas<P extends Picture>(props: ViewCanvasProps<P>) {
     setLabel(props.label);
     setHovered(null);
   }
-  const pan: PanHandler = (dxPx) => hosted.picture && props.onPan?.(dxPx, hosted.picture);
-  const drag = useDragToPan(props.onPan ? pan : null);
-  useWheelPanZoom(
+  /** True if the picture has moved since the pointer was last pressed. */
+  const hasPanned = useRef(false);
+  const { onPanZoom } = props;
+  useHorizontalPanZoom(
     frame,
-    props.onPan ? { pan, zoom: (direction) => props.onZoom?.(direction) } : null,
+    onPanZoom &&
+      ((step) => {
+        hasPanned.current = true;
+        if (hosted.picture) onPanZoom(step, hosted.picture);
+      }),
   );
   const hover = (hitTarget: HitTarget | null): void => {
     setHovered((old) => (old?.id === hitTarget?.id ? old : hitTarget));
@@ -105,20 +101,23 @@ export function ViewCanvas<P extends Picture>(props: ViewCanvasProps<P>) {
       <div
         ref={frame}
         className={styles['frame']}
-        data-pans={props.onPan !== undefined}
+        data-pans={onPanZoom !== undefined}
         role="group"
         aria-label={props.label}
         aria-describedby="view-readout"
         data-keys="stage"
         tabIndex={0}
         onKeyDown={onKey}
-        onPointerDown={drag.start}
-        onPointerMove={(event) => drag.move(event) || hover(hitTest(event))}
+        onPointerDown={() => {
+          hasPanned.current = false;
+        }}
+        onPointerMove={(event) =>
+          (event.buttons !== 0 && hasPanned.current) || hover(hitTest(event))
+        }
         // Lifting a finger also fires this event. Keep the hover in that case so that the readout
         // stays visible.
         onPointerLeave={({ pointerType }) => pointerType === 'touch' || hover(null)}
-        onPointerCancel={drag.end}
-        onPointerUp={(event) => drag.end() || hover(hitTest(event))}
+        onPointerUp={(event) => hasPanned.current || hover(hitTest(event))}
       />
       <p
         className={styles['readout']}

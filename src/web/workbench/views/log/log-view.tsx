@@ -6,6 +6,7 @@
  */
 import { type KeyboardEvent, useRef, useState } from 'react';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
+import type { ZoomStep } from '../../../../graphics/render/zoom-gestures.ts';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
 import {
   type LogDisplayOptions,
@@ -21,6 +22,7 @@ import { ViewCanvas } from '../frame/view-canvas.tsx';
 import { HistoryLoader } from '../frame/view-history.tsx';
 import { LogViewPanel } from './log-panel.tsx';
 import { LogTable } from './log-table.tsx';
+import { scrollColumnsAfter } from './log-zoom.ts';
 import { LOG_HISTORY, useLogHistory } from './use-log-history.ts';
 
 const ZOOM_FACTOR = 1.25;
@@ -78,14 +80,24 @@ function LogGrid() {
     }
     return to !== undefined || key === 'Enter';
   };
-  const zoom = (direction: 1 | -1): void =>
-    setColumnPx(
-      clamp(renderedColumnPx.current * ZOOM_FACTOR ** direction, MIN_COLUMN_PX, MAX_COLUMN_PX),
-    );
+  const scaledColumnPx = (factor: number): number =>
+    clamp(renderedColumnPx.current * factor, MIN_COLUMN_PX, MAX_COLUMN_PX);
+  const onPanZoom = (step: ZoomStep, { layout }: LogPicture): void => {
+    const nextColumnPx = scaledColumnPx(step.factor);
+    if (step.factor !== 1) {
+      setColumnPx(nextColumnPx);
+      // Zooming during playback keeps following the newest record.
+      if (scrollBack === 0 && player.isPlaying()) return;
+    }
+    setScrollBack(scrollColumnsAfter(layout, scrollBack, step, nextColumnPx));
+  };
   useRegisterZoomTarget({
-    zoomIn: () => zoom(1),
-    zoomOut: () => zoom(-1),
-    fit: () => setColumnPx(null),
+    zoomIn: () => setColumnPx(scaledColumnPx(ZOOM_FACTOR)),
+    zoomOut: () => setColumnPx(scaledColumnPx(1 / ZOOM_FACTOR)),
+    fit: () => {
+      setColumnPx(null);
+      setScrollBack(0);
+    },
   });
   return (
     <ViewCanvas<LogPicture>
@@ -94,12 +106,7 @@ function LogGrid() {
       readout={readout}
       revision={() => player.count()}
       onKey={onKey}
-      onZoom={zoom}
-      onPan={(dxPx, { layout: { columns, from, to } }) =>
-        setScrollBack((previous) =>
-          clamp(previous - dxPx / renderedColumnPx.current, 0, columns.length - (to - from)),
-        )
-      }
+      onPanZoom={onPanZoom}
       draw={(viewport) => {
         const display = {
           group,

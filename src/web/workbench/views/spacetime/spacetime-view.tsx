@@ -6,6 +6,7 @@
  * the table version.
  */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import type { ZoomStep } from '../../../../graphics/render/zoom-gestures.ts';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
 import type { HitTarget, Viewport } from '../../../../graphics/scene/drawing/picture.ts';
 import {
@@ -22,7 +23,9 @@ import {
   type DiagramCache,
 } from '../../../../graphics/scene/spacetime/diagram-cache.ts';
 import { streakIdOfTarget } from '../../../../graphics/scene/spacetime/expanded-pill.ts';
+import { frameTimeAxis } from '../../../../graphics/scene/spacetime/framing.ts';
 import {
+  END_PADDING_PX,
   MAX_PX_PER_MS,
   MIN_PX_PER_MS,
 } from '../../../../graphics/scene/spacetime/spacetime-layout.ts';
@@ -63,11 +66,26 @@ function MessageDiagram() {
   const group = useAppState((state) => state.focusGroup);
   const selected = useAppState((state) => state.hover ?? state.selection);
   const labels = useAppState((state) => state.settings.labels);
-  const { pxPerMs, renderedScale, zoom } = useTimeScale();
   const [collapseIdle, setCompressIdle] = useState(true);
   const [hoveredMarkId, setHovered] = useState<string | null>(null);
   const [expandedStreak, setExpanded] = useState<string | null>(null);
-  const { endUs, readout, onKey, scroll, findPattern } = useDiagramNavigation();
+  const { endUs, setEndUs, readout, onKey, scroll, findPattern } = useDiagramNavigation();
+  const { pxPerMs, renderedScale, zoomBy } = useTimeScale(() => setEndUs(null));
+  const onPanZoom = ({ factor, from, to }: ZoomStep, diagram: SpacetimeDiagram): void => {
+    if (factor === 1) {
+      scroll(from.x - to.x, diagram);
+      return;
+    }
+    const { layout } = diagram;
+    const options = { ...layout.options, pxPerMs: zoomBy(factor) };
+    // Zooming during playback keeps following the current time.
+    if (endUs === null && player.isPlaying()) return;
+    // Compressed idle time does not scale, so the time under the pointer is located on the new axis.
+    const anchorUs = layout.axis.usAt(layout.scrollPx + from.x - layout.leftPx);
+    const axis = frameTimeAxis(history(), options, layout.widthPx - layout.leftPx);
+    const scrollPx = axis.pxOf(anchorUs);
+    setEndUs(endUsAfterScroll({ ...layout, axis, scrollPx }, layout.leftPx - to.x));
+  };
   const toggle = (hitTarget: HitTarget): boolean => {
     const streakId = streakIdOfTarget(hitTarget);
     if (streakId !== null) setExpanded(streakId === expandedStreak ? null : streakId);
@@ -99,8 +117,7 @@ function MessageDiagram() {
       onKey={onKey}
       onHover={(hitTarget) => setHovered(hitTarget?.id ?? null)}
       onClick={toggle}
-      onPan={scroll}
-      onZoom={zoom}
+      onPanZoom={onPanZoom}
       draw={(viewport) => {
         const diagram = render(viewport, frameCache);
         renderedScale.current = diagram.layout.axis.pxPerUs * 1_000;
@@ -162,38 +179,43 @@ function useDiagramNavigation() {
     if (key === 'Escape') setLastReadout(null);
     return stop !== undefined || widths !== undefined || key === 'Enter';
   };
-  return { endUs, readout, onKey, scroll, findPattern };
+  return { endUs, setEndUs, readout, onKey, scroll, findPattern };
 }
 
 /**
  * Manages the time scale. `pxPerMs` is the user's zoom level, or null for automatic scaling;
  * `renderedScale` is the scale actually in use.
  */
-function useTimeScale() {
+function useTimeScale(onFit: () => void) {
   const [pxPerMs, setPxPerMs] = useState<number | null>(null);
   const renderedScale = useRef(0);
-  const zoom = (direction: 1 | -1): void =>
-    setPxPerMs(
-      clamp(renderedScale.current * ZOOM_FACTOR ** direction, MIN_PX_PER_MS, MAX_PX_PER_MS),
-    );
+  const zoomBy = (factor: number): number => {
+    const scale = clamp(renderedScale.current * factor, MIN_PX_PER_MS, MAX_PX_PER_MS);
+    setPxPerMs(scale);
+    return scale;
+  };
   useRegisterZoomTarget({
-    zoomIn: () => zoom(1),
-    zoomOut: () => zoom(-1),
-    fit: () => setPxPerMs(null),
+    zoomIn: () => zoomBy(ZOOM_FACTOR),
+    zoomOut: () => zoomBy(1 / ZOOM_FACTOR),
+    fit: () => {
+      setPxPerMs(null);
+      onFit();
+    },
   });
-  return { pxPerMs, renderedScale, zoom };
+  return { pxPerMs, renderedScale, zoomBy };
 }
 
 /**
- * Returns the time at the right edge after scrolling, or null if the current time is back in view.
+ * Returns the time at the right edge after scrolling, or null at the end of the diagram.
  */
 function endUsAfterScroll(
   { axis, scrollPx, widthPx, leftPx }: SpacetimeLayout,
   dxPx: number,
 ): number | null {
   const insidePx = widthPx - leftPx;
-  const endPx = Math.max(insidePx, Math.min(axis.lengthPx, scrollPx + insidePx) + dxPx);
-  return axis.lengthPx <= endPx ? null : axis.usAt(endPx);
+  const endPx = insidePx + Math.max(0, scrollPx + dxPx);
+  const remainingPx = Math.round(axis.lengthPx + END_PADDING_PX - endPx);
+  return remainingPx <= 0 ? null : axis.usAt(endPx);
 }
 
 const SCROLL_MARGIN_PX = 40;

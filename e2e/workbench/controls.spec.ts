@@ -1,0 +1,94 @@
+import type { Locator, Page } from '@playwright/test';
+import { expect, test } from '../fixtures.ts';
+import { advanceMs, openWarmedUpRun, selectBySearch, waitForViewReady } from '../workbench-page.ts';
+
+test('Down Arrow opens each menu the first time, and the arrow keys select tabs', async ({
+  page,
+}) => {
+  await openWarmedUpRun(page);
+  await selectBySearch(page, 'B2');
+  for (const name of [/^Speed: /, /^Time tools$/, /^More$/]) {
+    const trigger = page.getByRole('button', { name });
+    await trigger.press('ArrowDown');
+    await expect(page.locator('[role^=menuitem]').first()).toBeFocused();
+    await page.keyboard.press('Escape');
+    await expect(trigger).toBeFocused();
+  }
+  const tabs = page.getByRole('tablist', { name: /^About/ });
+  const selected = tabs.getByRole('tab', { selected: true });
+  await tabs.focus();
+  await expect(tabs.getByRole('tab').first()).toBeFocused();
+  await expect(selected).toHaveCount(0);
+  await page.keyboard.press('End');
+  await expect(selected).toHaveText('Network');
+  await page.keyboard.press('Enter');
+  await expect(selected).toHaveCount(0);
+});
+
+async function openLog(page: Page): Promise<Locator> {
+  await openWarmedUpRun(page);
+  await advanceMs(page, 2_000);
+  await page.keyboard.press('2');
+  await page.getByRole('combobox', { name: 'Protection group' }).selectOption('all');
+  await waitForViewReady(page);
+  return page.getByRole('group', { name: /^Log/ });
+}
+
+/** Returns the LSN of the record at `x`, from the readout that appears on hover. */
+async function lsnAt(log: Locator, x: number): Promise<number> {
+  await log.hover({ position: { x, y: 200 } });
+  await log.evaluate(() => new Promise(requestAnimationFrame));
+  const readout = await log.page().locator('#view-readout').textContent();
+  return Number(/^Redo record (\d+)/.exec(readout!)![1]);
+}
+
+const recordsInView = async (log: Locator): Promise<number> =>
+  (await lsnAt(log, 850)) - (await lsnAt(log, 130));
+
+test('a trackpad pinch zooms the log in proportion, around the pointer', async ({ page }) => {
+  const log = await openLog(page);
+  const before = await recordsInView(log);
+  const anchor = await lsnAt(log, 300);
+  const pinch = async (deltaY: number): Promise<void> => {
+    await log.hover({ position: { x: 300, y: 200 } });
+    await page.keyboard.down('Control');
+    for (let i = 0; i < 4; i++) await page.mouse.wheel(0, deltaY);
+    await page.keyboard.up('Control');
+  };
+  await pinch(-1);
+  expect((await recordsInView(log)) / before).toBeGreaterThan(0.9);
+  await pinch(-10);
+  expect((await recordsInView(log)) / before).toBeLessThan(0.75);
+  expect(Math.abs((await lsnAt(log, 300)) - anchor)).toBeLessThanOrEqual(1);
+});
+
+test.describe('on a touch screen', () => {
+  test.use({ hasTouch: true });
+
+  test('fingers zoom and pan the log, and still scroll a short window', async ({ page }) => {
+    const log = await openLog(page);
+    const browser = await page.context().newCDPSession(page);
+    const swipe = async (fingersAt: (progress: number) => { x: number; y: number }[]) => {
+      for (const progress of [0, 0.5, 1])
+        await browser.send('Input.dispatchTouchEvent', {
+          type: progress === 0 ? 'touchStart' : 'touchMove',
+          touchPoints: fingersAt(progress),
+        });
+      await browser.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    };
+    const before = await recordsInView(log);
+    await swipe((progress) =>
+      [-1, 1].map((side) => ({ x: 500 + side * (200 + 50 * progress), y: 300 })),
+    );
+    expect((await recordsInView(log)) / before).toBeCloseTo(0.8, 1);
+    const dragged = await lsnAt(log, 300);
+    await swipe((progress) => [{ x: 300 + 150 * progress, y: 300 }]);
+    expect(await lsnAt(log, 450)).toBe(dragged);
+
+    await page.setViewportSize({ width: 320, height: 256 });
+    await waitForViewReady(page);
+    await page.evaluate(() => scrollTo(0, 0));
+    await swipe((progress) => [{ x: 160, y: 220 - 100 * progress }]);
+    await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
+  });
+});

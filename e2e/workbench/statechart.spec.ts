@@ -56,6 +56,10 @@ test('the statechart can be navigated by keyboard and opened in a larger dialog'
   await expect(fullChart.getByRole('treeitem', { name: /^claiming/ })).toBeFocused();
   await page.keyboard.press('ArrowLeft');
   await expect(fullChart.getByRole('treeitem', { name: /^recovering:/ })).toBeFocused();
+  const { x } = (await fullChart.boundingBox())!;
+  // A state's description must not move the chart.
+  await fullChart.getByRole('treeitem', { name: /^open/ }).first().focus();
+  expect((await fullChart.boundingBox())!.x).toBe(x);
   await dialog.getByRole('button', { name: 'Zoom in' }).click();
   await expect(dialog.getByText('125%')).toBeVisible();
   await dialog.getByRole('button', { name: 'Zoom to fit' }).click();

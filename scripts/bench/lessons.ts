@@ -1,7 +1,7 @@
-/** Measures the frame rate of every question and incident while it plays on a slow CPU. */
+/** Measures the script per frame of the costliest lessons, and every lesson's frame rate on a slow CPU. */
 import type { Page } from '@playwright/test';
 import { INCIDENTS } from '../../src/lessons/incidents/incidents.ts';
-import { throttleCpu, withApp } from './bench-page.ts';
+import { readCdpMetric, throttleCpu, withApp } from './bench-page.ts';
 import type { Benchmark } from './benchmark.ts';
 import { frameRateSample, SAMPLE_MS } from './frames.ts';
 
@@ -14,12 +14,14 @@ const QUESTION_IDS = [
 const ENDLESS_QUESTION_ID = 'copies';
 /** Playback counts as paused once simulated time has stood still for this many frames. */
 const PAUSE_FRAMES = 15;
+/** Lets the page finish prefetching code and checking the opening, which are not costs of a frame. */
+const SETTLE_MS = 1_500;
 
 /**
- * Returns the frames per second of up to `SAMPLE_MS` of playback, and clicks the button whenever the
+ * Counts the frames of up to `SAMPLE_MS` of playback, and clicks the button whenever the
  * lesson pauses. Only frames that advance simulated time count, because a paused page is always fast.
  */
-const measurePlayingFrameRate = (page: Page, buttonSelector: string): Promise<number> =>
+const playLesson = (page: Page, buttonSelector: string) =>
   page.evaluate(
     async ([selector, sampleMs, pauseFrames]) => {
       const nextFrame = async () => ({
@@ -39,31 +41,69 @@ const measurePlayingFrameRate = (page: Page, buttonSelector: string): Promise<nu
         previous = current;
       }
       if (frames === 0) throw new Error('The lesson did not play.');
-      return (frames * 1_000) / playedMs;
+      return { frames, playedMs };
     },
     [buttonSelector, SAMPLE_MS, PAUSE_FRAMES] as const,
   );
 
+async function waitForOpening(page: Page, id: string): Promise<void> {
+  await page.waitForTimeout(2_000);
+  if (id === ENDLESS_QUESTION_ID) return;
+  await page.waitForFunction(
+    () => Reflect.get(window.redoscope?.state() ?? {}, 'state') === 'paused',
+    null,
+    { polling: 250 },
+  );
+}
+
+const BUTTON_SELECTORS = { Question: '[data-is=action]', Incident: '[data-fix]' };
+type LessonKind = keyof typeof BUTTON_SELECTORS;
+
 /** Opens a lesson, waits for its opening to end, and plays its actions with a slow CPU. */
-const lessonBenchmark = (kind: string, id: string, buttonSelector: string): Benchmark => ({
+const frameRateBenchmark = (kind: LessonKind, id: string): Benchmark => ({
   id: `${kind.toLowerCase()}s/${id}`,
   soloRounds: 3,
   measure: (build) =>
     withApp(build, { path: `#q=${id}` }, async ({ page, cdp }) => {
-      await page.waitForTimeout(2_000);
-      if (id !== ENDLESS_QUESTION_ID)
-        await page.waitForFunction(
-          () => Reflect.get(window.redoscope?.state() ?? {}, 'state') === 'paused',
-          null,
-          { polling: 250 },
-        );
+      await waitForOpening(page, id);
       await throttleCpu(cdp, 4);
-      const value = await measurePlayingFrameRate(page, buttonSelector);
-      return [frameRateSample(`${kind} "${id}": CPU 4× slower`, value)];
+      const { frames, playedMs } = await playLesson(page, BUTTON_SELECTORS[kind]);
+      return [frameRateSample(`${kind} "${id}": CPU 4× slower`, (frames * 1_000) / playedMs)];
+    }),
+});
+
+/**
+ * Measures the main thread's work from a lesson's first action on, per frame of playback. It includes
+ * the work in the short pauses between actions.
+ */
+const frameCostBenchmark = (kind: LessonKind, id: string): Benchmark => ({
+  id: `lesson-frames/${id}`,
+  measure: (build) =>
+    withApp(build, { path: `#q=${id}` }, async ({ page, cdp }) => {
+      await waitForOpening(page, id);
+      await page.waitForTimeout(SETTLE_MS);
+      const read = async () => ({
+        script: await readCdpMetric(cdp, 'ScriptDuration'),
+        task: await readCdpMetric(cdp, 'TaskDuration'),
+      });
+      const before = await read();
+      const { frames } = await playLesson(page, BUTTON_SELECTORS[kind]);
+      const after = await read();
+      const perFrame = (name: string, key: keyof typeof after) => ({
+        label: `${kind} "${id}": ${name} per frame`,
+        unit: 'ms',
+        value: ((after[key] - before[key]) * 1_000) / frames,
+      });
+      return [
+        { ...perFrame('script', 'script'), ratioTarget: { max: 0.6 } },
+        perFrame('main thread', 'task'),
+      ];
     }),
 });
 
 export const LESSON_BENCHMARKS: readonly Benchmark[] = [
-  ...QUESTION_IDS.map((id) => lessonBenchmark('Question', id, '[data-is=action]')),
-  ...Object.keys(INCIDENTS).map((id) => lessonBenchmark('Incident', id, '[data-fix]')),
+  ...['reader', 'repair'].map((id) => frameCostBenchmark('Question', id)),
+  ...Object.keys(INCIDENTS).map((id) => frameCostBenchmark('Incident', id)),
+  ...QUESTION_IDS.map((id) => frameRateBenchmark('Question', id)),
+  ...Object.keys(INCIDENTS).map((id) => frameRateBenchmark('Incident', id)),
 ];

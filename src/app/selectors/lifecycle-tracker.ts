@@ -99,16 +99,14 @@ export class LifecycleTracker {
     }
   }
 
-  #applyEvents({ write, page }: LatestLifecycles, after: number, upTo: number): LatestLifecycles {
-    let lifecycles = { write, page };
+  #applyEvents(before: LatestLifecycles, after: number, upTo: number): LatestLifecycles {
+    let { write, page } = before;
     for (let count = after + 1; count <= upTo; count++) {
       const event = this.#player.eventAt(count);
       if (event === null) continue;
-      lifecycles = {
-        write: advanceWriteLifecycle(lifecycles.write, event),
-        page: advancePageReadLifecycle(lifecycles.page, event),
-      };
+      write = advanceWriteLifecycle(write, event);
+      page = advancePageReadLifecycle(page, event);
     }
-    return lifecycles;
+    return { write, page };
   }
 }

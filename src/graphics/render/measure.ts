@@ -19,15 +19,19 @@ export function createTextMeasurer(): TextMeasurer {
   // Nested maps avoid building and hashing a combined key on every call.
   const widthsByFont = new Map<string, Map<string, number>>();
   let cachedCount = 0;
+  let currentFont = '';
   const clearCache = (): void => {
     widthsByFont.clear();
     cachedCount = 0;
+    currentFont = '';
   };
   const measure = (text: string, font: string): number => {
     const cached = widthsByFont.get(font)?.get(text);
     if (cached !== undefined) return cached;
     if (++cachedCount > MAX_CACHED_WIDTHS) clearCache();
-    context.font = font;
+    // Setting the font triggers a lookup even if it is unchanged.
+    if (font !== currentFont) context.font = font;
+    currentFont = font;
     const { width } = context.measureText(text);
     widthsByFont.set(font, (widthsByFont.get(font) ?? new Map()).set(text, width));
     return width;

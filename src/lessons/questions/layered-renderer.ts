@@ -7,6 +7,11 @@ import type { QuestionViewport } from '../../graphics/scene/lesson-diagrams/ques
 import { sceneColors } from '../../graphics/scene/theme/scene-colors.ts';
 import type { QuestionMoment, QuestionPicture, QuestionRenderer } from './question.ts';
 
+type Entities = Pick<QuestionPicture, 'hitTargets' | 'boxes'>;
+
+const mergeEntities = (a: Entities, b: Entities | undefined): Entities =>
+  b ? { hitTargets: [...a.hitTargets, ...b.hitTargets], boxes: { ...a.boxes, ...b.boxes } } : a;
+
 /**
  * The callbacks that produce a layered picture. `drawSettled` and `drawFront` run on every frame;
  * the others run only when the moment, viewport, or theme changes.
@@ -31,6 +36,10 @@ interface LayerCallbacks<Layout> {
     viewport: QuestionViewport,
   ): readonly HitTarget[];
   boxes(layout: Layout, moment: QuestionMoment): Readonly<Record<string, Rect>>;
+  /** Returns further boxes and hit targets, which change even if the `actorInputs` do not. */
+  movingEntities?(layout: Layout, moment: QuestionMoment): Entities;
+  /** True if the description depends on nothing but the `actorInputs`. */
+  readonly describesOnlyActors?: boolean;
   /** Returns a description of the picture for screen readers. */
   describe(moment: QuestionMoment, layout: Layout): string;
   /**
@@ -38,6 +47,8 @@ interface LayerCallbacks<Layout> {
    * called only if one of these values changes. This pays off if there are events in every frame.
    */
   groundInputs?(layout: Layout): readonly unknown[];
+  /** Like `groundInputs`, for `layout`. */
+  layoutInputs?(moment: QuestionMoment): readonly unknown[];
   /** Like `groundInputs`, for `drawActors`, `hitTargets` and `boxes`. */
   actorInputs?(layout: Layout, moment: QuestionMoment): readonly unknown[];
 }
@@ -50,6 +61,9 @@ interface CachedLayers<Layout>
   readonly layout: Layout;
   readonly ground: readonly DisplayItem[];
   readonly actors: readonly DisplayItem[];
+  /** `hitTargets` and `boxes`, together with those of the moving entities. */
+  readonly allEntities: Entities;
+  readonly layoutInputs: Inputs;
   readonly groundInputs: Inputs;
   readonly actorInputs: Inputs;
 }
@@ -60,6 +74,56 @@ type Inputs = readonly unknown[] | undefined;
 const areSameInputs = (a: Inputs, b: Inputs): boolean =>
   a !== undefined && a.length === b?.length && a.every((value, i) => value === b[i]);
 
+/** Builds the lower layers, taking from `reusable` whatever has not changed. */
+function buildLayers<Layout>(
+  measure: MeasureText,
+  callbacks: LayerCallbacks<Layout>,
+  { moment, viewport, theme }: Pick<CachedLayers<Layout>, 'moment' | 'viewport' | 'theme'>,
+  reusable: CachedLayers<Layout> | null,
+): CachedLayers<Layout> {
+  const colors = sceneColors(theme);
+  const layoutInputs = callbacks.layoutInputs?.(moment);
+  const layout =
+    reusable && areSameInputs(reusable.layoutInputs, layoutInputs)
+      ? reusable.layout
+      : callbacks.layout(moment, viewport);
+  const drawLayer = (layer: 'ground' | 'actors', draw: (pen: Pen) => void) => {
+    const pen = new Pen(colors, measure);
+    draw(pen);
+    // Most events leave a layer unchanged. Reusing the cached array prevents a repaint.
+    return reusable && areItemListsEqual(reusable[layer], pen.items) ? reusable[layer] : pen.items;
+  };
+  const groundInputs = callbacks.groundInputs?.(layout);
+  const ground =
+    reusable && areSameInputs(reusable.groundInputs, groundInputs)
+      ? reusable.ground
+      : drawLayer('ground', (pen) => callbacks.drawGround?.(pen, layout, viewport));
+  const actorInputs = callbacks.actorInputs?.(layout, moment);
+  const sameActors = areSameInputs(reusable?.actorInputs, actorInputs) ? reusable : null;
+  const { actors, hitTargets, boxes } = sameActors ?? {
+    actors: drawLayer('actors', (pen) => callbacks.drawActors(pen, layout, moment, viewport)),
+    hitTargets: callbacks.hitTargets(layout, moment, viewport),
+    boxes: callbacks.boxes(layout, moment),
+  };
+  return {
+    moment,
+    viewport,
+    theme,
+    layout,
+    layoutInputs,
+    ground,
+    groundInputs,
+    actors,
+    actorInputs,
+    hitTargets,
+    boxes,
+    allEntities: mergeEntities({ hitTargets, boxes }, callbacks.movingEntities?.(layout, moment)),
+    description:
+      (callbacks.describesOnlyActors ? sameActors?.description : null) ??
+      callbacks.describe(moment, layout),
+  };
+}
+
 /**
  * Creates a renderer that draws a picture in three layers (`ground`, `actors`, and `front`) and
  * caches the lower two.
@@ -69,69 +133,22 @@ export function createLayeredRenderer<Layout>(
   callbacks: LayerCallbacks<Layout>,
 ): QuestionRenderer {
   let cached: CachedLayers<Layout> | null = null;
-  const buildLayers = (
-    moment: QuestionMoment,
-    viewport: QuestionViewport,
-    display: LandingDisplayOptions,
-  ): CachedLayers<Layout> => {
-    const { theme } = display;
-    const colors = sceneColors(theme);
-    const layout = callbacks.layout(moment, viewport);
-    const reusable = cached?.viewport === viewport && cached.theme === theme ? cached : null;
-    const drawLayer = (layer: 'ground' | 'actors', draw: (pen: Pen) => void) => {
-      const pen = new Pen(colors, measure);
-      draw(pen);
-      // Most events leave a layer unchanged. Reusing the cached array prevents a repaint.
-      return reusable && areItemListsEqual(reusable[layer], pen.items)
-        ? reusable[layer]
-        : pen.items;
-    };
-    const groundInputs = callbacks.groundInputs?.(layout);
-    const ground =
-      reusable && areSameInputs(reusable.groundInputs, groundInputs)
-        ? reusable.ground
-        : drawLayer('ground', (pen) => callbacks.drawGround?.(pen, layout, viewport));
-    const actorInputs = callbacks.actorInputs?.(layout, moment);
-    const { actors, hitTargets, boxes } =
-      reusable && areSameInputs(reusable.actorInputs, actorInputs)
-        ? reusable
-        : {
-            actors: drawLayer('actors', (pen) =>
-              callbacks.drawActors(pen, layout, moment, viewport),
-            ),
-            hitTargets: callbacks.hitTargets(layout, moment, viewport),
-            boxes: callbacks.boxes(layout, moment),
-          };
-    return {
-      moment,
-      viewport,
-      theme,
-      layout,
-      ground,
-      groundInputs,
-      actors,
-      actorInputs,
-      hitTargets,
-      boxes,
-      description: callbacks.describe(moment, layout),
-    };
-  };
   return (moment, viewport, display) => {
     const previous = cached;
-    if (
-      previous?.moment !== moment ||
-      previous.viewport !== viewport ||
-      previous.theme !== display.theme
-    ) {
-      cached = buildLayers(moment, viewport, display);
-    }
-    const current = cached ?? buildLayers(moment, viewport, display);
+    const { theme } = display;
+    const reusable = previous?.viewport === viewport && previous.theme === theme ? previous : null;
+    const current =
+      reusable?.moment === moment
+        ? reusable
+        : buildLayers(measure, callbacks, { moment, viewport, theme }, reusable);
+    cached = current;
     const colors = sceneColors(display.theme);
     const settled = new Pen(colors, measure);
     callbacks.drawSettled?.(settled, current.layout, display);
     const front = new Pen(colors, measure);
     callbacks.drawFront(front, current.layout, moment, display);
-    const { ground, hitTargets, boxes, description } = current;
+    const { ground, description } = current;
+    const { hitTargets, boxes } = current.allEntities;
     const actors = callbacks.drawSettled ? [...current.actors, ...settled.items] : current.actors;
     const size = { width: viewport.widthPx, height: viewport.heightPx, background: colors.stage };
     return {

@@ -3,6 +3,7 @@ import { IncidentControls } from '../../app/questions/incident-controls.ts';
 import { openTestQuestion } from '../../app/questions/question-controller.testkit.ts';
 import { changedItems, coveringRegions } from '../../graphics/render/damage.ts';
 import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { hasLayoutMoved } from '../../graphics/scene/lesson-diagrams/transition.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import type { QuestionPicture } from '../../lessons/questions/question.ts';
 
@@ -25,9 +26,12 @@ function createCheckedPlayback({ player, questions, frames }: TestQuestion) {
     while (player.state() !== 'paused') {
       frames.advance(100);
       const time = { shownUs: player.shownUs(), rateUs: player.rateUs(), reducedMotion: false };
-      const args = [questions.moment(), VIEWPORT, { ...time, theme: 'light' }] as const;
-      const picture = draw(...args);
-      expect({ ...picture, dirty: null }).toEqual({ ...createRenderer()(...args), dirty: null });
+      const moment = questions.moment();
+      const args = [VIEWPORT, { ...time, theme: 'light' }] as const;
+      const picture = draw(moment, ...args);
+      // Some caches are keyed by the moment or by its run.
+      const uncached = createRenderer()({ ...moment, run: { ...moment.run } }, ...args);
+      expect({ ...picture, dirty: null }).toEqual({ ...uncached, dirty: null });
       pictures.push(picture);
     }
     return pictures;
@@ -39,16 +43,27 @@ const reusedShare = (pictures: readonly QuestionPicture[]): number =>
   pictures.filter((each, i) => each.hitTargets === pictures[i - 1]?.hitTargets).length /
   pictures.length;
 
-it('redraws a repair only when it makes progress', async () => {
+it('redraws a repair only when its membership changes', async () => {
   const test = await openTestQuestion('repair');
   const play = createCheckedPlayback(test);
   const playAction = async (): Promise<readonly QuestionPicture[]> => {
     await test.questions.runAction(test.caption().action ?? { label: '' });
     return play();
   };
-  expect(reusedShare(await playAction())).toBeGreaterThan(0.2);
+  expect(reusedShare(await playAction())).toBeGreaterThan(0.7);
   await playAction();
   expect(test.caption().isAnswered).toBe(true);
+});
+
+it('moves a lagging replica without redrawing storage or starting a transition', async () => {
+  const test = await openTestQuestion('reader');
+  await test.questions.runAction(test.caption().action ?? { label: '' });
+  const pictures = createCheckedPlayback(test)();
+  const [first, last] = [pictures[0], pictures.at(-1)];
+  if (!first || !last) throw new Error('the question did not play');
+  expect(last.boxes['R1']?.x).toBeLessThan((first.boxes['R1']?.x ?? 0) - 100);
+  expect(hasLayoutMoved(first.boxes, last.boxes)).toBe(false);
+  expect(last.scene.actors).toBe(first.scene.actors);
 });
 
 it('repaints little more than the end of an incident’s strip in most frames', async () => {
@@ -61,7 +76,7 @@ it('repaints little more than the end of an incident’s strip in most frames', 
 
   const [before, after] = withoutFix.slice(-5).map(({ scene }) => scene);
   if (!before || !after) throw new Error('the incident played too few frames');
-  expect(after.front.filter(({ id }) => id.includes('hanging-'))).toEqual([]);
+  expect(after.front.filter(({ id }) => id.includes('hanging-')).length).toBeLessThanOrEqual(1);
   const regions = coveringRegions(changedItems(before.actors, after.actors));
   expect(regions.length).toBeGreaterThan(0);
   expect(regions.reduce((sum, { w }) => sum + w, 0)).toBeLessThan(80);

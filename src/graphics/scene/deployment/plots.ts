@@ -106,6 +106,19 @@ function forEachTile({ from, to }: RequestSpan, draw: (left: number, right: numb
     draw(Math.max(x, from), Math.min(x + TILE_PX, to));
 }
 
+/** Splits the spans at the start of the tile that is still growing. */
+function splitAtLastTile(spans: readonly RequestSpan[]) {
+  const x = Math.floor((spans.at(-1)?.to ?? 0) / TILE_PX) * TILE_PX;
+  return {
+    finished: spans
+      .filter(({ from }) => from < x)
+      .map((span) => (span.to > x ? { ...span, to: x } : span)),
+    growing: spans
+      .filter(({ to }) => to > x)
+      .map((span) => (span.from < x ? { ...span, from: x } : span)),
+  };
+}
+
 const pixelY = (box: Rect, scale: PlotScale, value: number): number =>
   Math.round(plotY(box, scale, value));
 
@@ -196,21 +209,24 @@ type DrawPlot = (
   untilSeconds: number,
 ) => void;
 
-/** Draws the baseline and the textures. As the plot grows, only their last items change. */
+/** Draws the baseline and the finished tiles of the textures. */
 export const drawPlotBackground: DrawPlot = (pen, data, box, scale, untilSeconds) => {
   pen.lines('baseline', 'ruler', [box.x, bottom(box), box.x + box.w, bottom(box)], {
     stroke: pen.colors.wire,
     width: 1,
   });
-  if (data.kind === 'requests')
-    drawRequestTextures(pen, requestSpans(data.seconds, box, scale, untilSeconds), box, scale);
+  if (data.kind !== 'requests') return;
+  const { finished } = splitAtLastTile(requestSpans(data.seconds, box, scale, untilSeconds));
+  drawRequestTextures(pen, finished, box, scale);
 };
 
-/** Draws the shapes that span the plot, all of which change as it grows. */
+/** Draws the last tile and the shapes that span the plot, all of which change as it grows. */
 export const drawPlotForeground: DrawPlot = (pen, data, box, scale, untilSeconds) => {
-  if (data.kind === 'requests')
-    drawRequestOutlines(pen, requestSpans(data.seconds, box, scale, untilSeconds), box, scale);
-  else drawLines(pen, data.lines, box, scale, untilSeconds);
+  if (data.kind === 'requests') {
+    const spans = requestSpans(data.seconds, box, scale, untilSeconds);
+    drawRequestTextures(pen, splitAtLastTile(spans).growing, box, scale);
+    drawRequestOutlines(pen, spans, box, scale);
+  } else drawLines(pen, data.lines, box, scale, untilSeconds);
 };
 
 /** Draws the plot of a whole run. */

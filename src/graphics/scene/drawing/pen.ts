@@ -77,13 +77,18 @@ export class Pen {
     this.alpha = opacity;
   }
 
-  #baseFields(name: string, role: ItemRole, alpha = 1) {
-    const { owner } = this;
-    const opacity = this.alpha * alpha;
-    // An absent owner and full opacity are omitted. Literals are much faster than spreads here.
-    if (!owner) return opacity < 1 ? { id: name, role, alpha: opacity } : { id: name, role };
-    const id = `${owner}.${name}`;
-    return opacity < 1 ? { id, role, of: owner, alpha: opacity } : { id, role, of: owner };
+  /**
+   * Adds a new item under the current owner and opacity. An absent owner and full opacity are omitted.
+   * Assigning these fields is much faster than spreading them into each item.
+   */
+  #add(item: DisplayItem, alpha = 1): void {
+    const fields: { id: string; of?: string; alpha?: number } = item;
+    if (this.owner) {
+      fields.id = `${this.owner}.${item.id}`;
+      fields.of = this.owner;
+    }
+    if (this.alpha * alpha < 1) fields.alpha ??= this.alpha * alpha;
+    this.items.push(item);
   }
 
   rect(
@@ -95,20 +100,11 @@ export class Pen {
     alpha?: number,
   ): void {
     const { x, y, w, h } = box;
-    this.items.push({
-      kind: 'rect',
-      ...this.#baseFields(name, role, alpha),
-      x,
-      y,
-      w,
-      h,
-      r,
-      ...style,
-    });
+    this.#add({ kind: 'rect', id: name, role, x, y, w, h, r, ...style }, alpha);
   }
 
   circle(name: string, role: ItemRole, x: number, y: number, r: number, style: PaintStyle): void {
-    this.items.push({ kind: 'circle', ...this.#baseFields(name, role), x, y, r, ...style });
+    this.#add({ kind: 'circle', id: name, role, x, y, r, ...style });
   }
 
   path(
@@ -120,15 +116,7 @@ export class Pen {
     alpha?: number,
   ): void {
     const [x, y, scale] = at;
-    this.items.push({
-      kind: 'path',
-      ...this.#baseFields(name, role, alpha),
-      d,
-      x,
-      y,
-      scale,
-      ...style,
-    });
+    this.#add({ kind: 'path', id: name, role, d, x, y, scale, ...style }, alpha);
   }
 
   lines(
@@ -139,7 +127,7 @@ export class Pen {
     alpha?: number,
   ): void {
     if (points.length > 0) {
-      this.items.push({ kind: 'lines', ...this.#baseFields(name, role, alpha), points, ...stroke });
+      this.#add({ kind: 'lines', id: name, role, points, ...stroke }, alpha);
     }
   }
 
@@ -150,27 +138,19 @@ export class Pen {
     style: PaintStyle & Pick<PolyItem, 'fade'>,
     closed = false,
   ): void {
-    this.items.push({ kind: 'poly', ...this.#baseFields(name, role), points, ...style, closed });
+    this.#add({ kind: 'poly', id: name, role, points, ...style, closed });
   }
 
   glow(name: string, x: number, y: number, r: number, fill: string, alpha: number): void {
-    this.items.push({ kind: 'glow', ...this.#baseFields(name, 'light', alpha), x, y, r, fill });
+    this.#add({ kind: 'glow', id: name, role: 'light', x, y, r, fill }, alpha);
   }
 
   hatch(name: string, box: Rect, r: number, stroke: string, alpha: number, pitch = 6): void {
     const { x, y, w, h } = box;
-    this.items.push({
-      kind: 'hatch',
-      ...this.#baseFields(name, 'state', alpha),
-      x,
-      y,
-      w,
-      h,
-      r,
-      stroke,
-      pitch,
-      width: 1.5,
-    });
+    this.#add(
+      { kind: 'hatch', id: name, role: 'state', x, y, w, h, r, stroke, pitch, width: 1.5 },
+      alpha,
+    );
   }
 
   pattern(
@@ -180,7 +160,7 @@ export class Pen {
     tile: Pick<PatternItem, 'at' | 'tileW' | 'tileH' | 'parts'>,
   ): void {
     const { x, y, w, h } = area;
-    this.items.push({ kind: 'weave', ...this.#baseFields(name, role), x, y, w, h, ...tile });
+    this.#add({ kind: 'weave', id: name, role, x, y, w, h, ...tile });
   }
 
   /**
@@ -207,18 +187,22 @@ export class Pen {
         : truncateToWidth(text, font, style.maxWidth, this.measure);
     if (!visibleText) return 0;
     const w = this.measure(visibleText, font);
-    this.items.push({
-      kind: 'text',
-      ...this.#baseFields(name, style.role ?? 'label', style.alpha),
-      x,
-      y,
-      text: visibleText,
-      font,
-      size,
-      fill: style.fill,
-      align: style.align ?? 'left',
-      w,
-    });
+    this.#add(
+      {
+        kind: 'text',
+        id: name,
+        role: style.role ?? 'label',
+        x,
+        y,
+        text: visibleText,
+        font,
+        size,
+        fill: style.fill,
+        align: style.align ?? 'left',
+        w,
+      },
+      style.alpha,
+    );
     return w;
   }
 }

@@ -173,8 +173,9 @@ export function drawGroupHexagon(
   pen: Pen,
   hexagon: Hexagon,
   sectors: readonly SegmentSector[],
-  { value, caption, valuePx, hasQuorum = false }: HexagonCenterLabel,
+  label: HexagonCenterLabel | null,
 ): void {
+  const hasQuorum = label?.hasQuorum;
   const { colors } = pen;
   const { x, y, r } = hexagon;
   pen.path('outline', 'seal', hexagonPath(r + 1), [x, y, 1], {
@@ -184,6 +185,15 @@ export function drawGroupHexagon(
   });
   for (const sector of sectors)
     pen.withOwner(sector.id ?? sector.host, 1, () => drawSegmentSector(pen, hexagon, sector));
+  if (label) drawHexagonLabel(pen, hexagon, label);
+}
+
+export function drawHexagonLabel(
+  pen: Pen,
+  { x, y, r }: Hexagon,
+  { value, caption, valuePx, hasQuorum = false }: HexagonCenterLabel,
+): void {
+  const { colors } = pen;
   const fill = hasQuorum ? colors.ackText : colors.text;
   const size = valuePx ?? Math.round(r * (/%|.../.test(value) ? 0.29 : 0.46));
   const captionPx = Math.max(13, Math.round(r * 0.115));

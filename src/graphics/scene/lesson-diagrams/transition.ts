@@ -2,10 +2,15 @@ import { easeSinInOut } from 'd3-ease';
 import type { DisplayItem, Point, Rect } from '../drawing/display-list.ts';
 import { center, clamp, contains, pointBetween } from '../drawing/geometry.ts';
 
+export interface EntityBox extends Rect {
+  /** Set if the diagram animates the entity itself, so that its movement needs no transition. */
+  readonly isAnimated?: true;
+}
+
 /** A diagram's display items, and the bounds of the entities that other diagrams may also show. */
 export interface DiagramFrame {
   readonly items: readonly DisplayItem[];
-  readonly boxes: Readonly<Record<string, Rect>>;
+  readonly boxes: Readonly<Record<string, EntityBox>>;
 }
 
 /** A batch of items that share an opacity and a transform: `screen = scale · item + (x, y)`. */
@@ -110,6 +115,7 @@ export function hasLayoutMoved(before: DiagramFrame['boxes'], now: DiagramFrame[
   return (
     shared.length === 0 ||
     shared.some(([name, box]) => {
+      if (box === before[name] || (box.isAnimated && before[name]?.isAnimated)) return false;
       const [a, b] = [center(before[name] ?? box), center(box)];
       const grown = Math.abs(sizeOf(before[name] ?? box) - sizeOf(box));
       return Math.hypot(a.x - b.x, a.y - b.y) + grown > MIN_MOVE_PX;

@@ -5,13 +5,23 @@ export interface CanvasFont {
   readonly size: number;
 }
 
+/** Text widths are looked up by font, which is much faster for a string that has been used before. */
+const fontCache = new Map<string, CanvasFont>();
+const MAX_CACHED_FONTS = 500;
+
 /** Creates a font of any size, for pictures whose text scales with the viewport. */
 export function createCanvasFont(
   family: keyof typeof fontFamilies,
   size: number,
   weight: number,
 ): CanvasFont {
-  return { font: `${weight} ${size}px ${fontFamilies[family]}`, size };
+  const key = `${family}${weight} ${size}`;
+  const cached = fontCache.get(key);
+  if (cached) return cached;
+  if (fontCache.size >= MAX_CACHED_FONTS) fontCache.clear();
+  const created = { font: `${weight} ${size}px ${fontFamilies[family]}`, size };
+  fontCache.set(key, created);
+  return created;
 }
 
 /**

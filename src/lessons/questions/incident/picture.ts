@@ -108,15 +108,27 @@ export function createIncidentRenderer(
       return {
         chart,
         options,
+        statusInputs: clusterStatusInputs(moment.view),
         ...layoutIncident(moment.view, viewport, chart.strips.length, options),
       };
     },
     drawGround: (pen, layout) => drawEarlierStrips(pen, layout.chart, layout),
     groundInputs: (layout) => earlierStripsInputs(layout.chart, layout),
-    actorInputs: ({ chart }, { run, view }) => [
+    layoutInputs: (moment) => [
+      moment.run,
+      ...attemptsAt(moment).flatMap(({ recording, isPlayed }) => [
+        recording.record(),
+        recording.outcome,
+        isPlayed,
+      ]),
+      ...clusterStatusInputs(moment.view),
+    ],
+    describesOnlyActors: true,
+    actorInputs: ({ chart, statusInputs }, { run, view }) => [
       run,
-      chart.strips.length,
-      ...clusterStatusInputs(view),
+      ...chart.notes,
+      ...chart.strips.map(({ outcome }) => outcome),
+      ...statusInputs,
       ...(view.application ? applicationInputs(view.application) : []),
     ],
     drawActors: (pen, { deployment, options }, { view }) =>

@@ -1,6 +1,7 @@
 import { easeSinInOut } from 'd3-ease';
 import { interpolateNumber } from 'd3-interpolate';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
+import { memoize } from '../../../sim/aurora/view/memoize.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -39,6 +40,12 @@ export interface ReplicaLagHistory {
 const findReplica = ({ view }: QuestionMoment): InstanceView | undefined =>
   view.instances.find((each) => each !== currentWriter(view));
 
+/** The last history of each run. Playback extends it instead of rereading thousands of events. */
+const latestHistories = new WeakMap<
+  QuestionMoment['run'],
+  ReplicaLagHistory & { readonly count: number }
+>();
+
 function readLagHistory(moment: QuestionMoment): ReplicaLagHistory | null {
   const replica = findReplica(moment);
   if (!replica) return null;
@@ -51,21 +58,27 @@ function readLagHistory(moment: QuestionMoment): ReplicaLagHistory | null {
       advances.push({ from: note.from, atUs, lagUs: note.lagUs });
     }
   };
-  for (const { timeUs, notes } of moment.eventsNewestFirst()) {
-    if (timeUs < moment.view.timeUs - HISTORY_WINDOW_US) break;
-    for (const note of notes) collect(note, timeUs);
+  const { run, view } = moment;
+  const [newest] = moment.eventsNewestFirst();
+  const count = newest?.count ?? 0;
+  const sinceUs = view.timeUs - HISTORY_WINDOW_US;
+  const latest = latestHistories.get(run);
+  const known = latest?.replica.id === replica.id && latest.count < count ? latest : null;
+  for (const event of moment.eventsNewestFirst()) {
+    if (event.timeUs < sinceUs || event.count === known?.count) break;
+    for (const note of event.notes) collect(note, event.timeUs);
   }
-  return { replica, commits, advances };
+  if (known) {
+    commits.push(...known.commits.filter(({ atUs }) => atUs >= sinceUs));
+    advances.push(...known.advances.filter(({ atUs }) => atUs >= sinceUs));
+  }
+  const history = { replica, commits, advances, count };
+  latestHistories.set(run, history);
+  return history;
 }
-
-/** Both the caption and the picture need the history of each moment. */
-const historyCache = new WeakMap<QuestionMoment, ReplicaLagHistory | null>();
 
 /** Returns the lag history, built from recent events. Returns null if the cluster has no replica. */
-export function replicaLagHistory(moment: QuestionMoment): ReplicaLagHistory | null {
-  if (!historyCache.has(moment)) historyCache.set(moment, readLagHistory(moment));
-  return historyCache.get(moment) ?? null;
-}
+export const replicaLagHistory = memoize(readLagHistory);
 
 export const formatUsAsMs = (us: Micros): string => `${(us / 1_000).toFixed(1)} ms`;
 

@@ -1,4 +1,4 @@
-import { scaleLinear } from 'd3-scale';
+import { interpolateNumber } from 'd3-interpolate';
 import type { Point, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import {
   centeredRect,
@@ -6,6 +6,7 @@ import {
 } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import type { Hexagon } from '../../../graphics/scene/lesson-diagrams/segments.ts';
 import { PathBuilder, type Route } from '../../../graphics/scene/messages/route.ts';
+import { memoize } from '../../../sim/aurora/view/memoize.ts';
 
 /**
  * The geometry of the replica lag picture: a horizontal redo log, with the instances above it and
@@ -21,6 +22,7 @@ export interface ReplicaLagLayout {
   readonly endX: number;
   /** The point where every instance's path enters the shared storage. */
   readonly storageEntry: Point;
+  readonly writerRoute: Route;
   readonly pxPerMs: number;
   /**
    * The minimum distance from the replica to the end of the log, which keeps the replica from
@@ -66,28 +68,31 @@ const PHONE_DESIGN = {
   commitBar: [8, 32],
 } as const;
 
-export function layoutReplicaLag({ narrow, scale, toScreen }: QuestionViewport): ReplicaLagLayout {
-  const design = narrow ? PHONE_DESIGN : WIDE_DESIGN;
-  const [x, y, r] = design.hexagon;
-  const { writes, reads } = design.instanceW;
-  const [barW, barH] = design.commitBar;
-  const instanceW = { writes: Math.max(72, writes * scale), reads: Math.max(56, reads * scale) };
-  return {
-    hexagon: { ...toScreen(x, y), r: r * scale },
-    storageEntry: toScreen(x, y - r - 2),
-    rulerY: toScreen(0, design.rulerY).y,
-    instanceY: toScreen(0, design.instanceY).y,
-    instanceH: Math.max(32, design.instanceH * scale),
-    instanceW,
-    minGapPx: (instanceW.writes + instanceW.reads) / 2 + 12,
-    endX: toScreen(design.endX, 0).x,
-    pxPerMs: design.pxPerMs * scale,
-    maxGapPx: design.maxGapPx * scale,
-    labelFontPx: Math.max(13, Math.round(design.labelFontPx * scale)),
-    lagFontPx: Math.max(24, Math.round(design.lagFontPx * scale)),
-    commitBar: { w: barW * scale, h: barH * scale },
-  };
-}
+export const layoutReplicaLag = memoize(
+  ({ narrow, scale, toScreen }: QuestionViewport): ReplicaLagLayout => {
+    const design = narrow ? PHONE_DESIGN : WIDE_DESIGN;
+    const [x, y, r] = design.hexagon;
+    const { writes, reads } = design.instanceW;
+    const [barW, barH] = design.commitBar;
+    const instanceW = { writes: Math.max(72, writes * scale), reads: Math.max(56, reads * scale) };
+    const layout = {
+      hexagon: { ...toScreen(x, y), r: r * scale },
+      storageEntry: toScreen(x, y - r - 2),
+      rulerY: toScreen(0, design.rulerY).y,
+      instanceY: toScreen(0, design.instanceY).y,
+      instanceH: Math.max(32, design.instanceH * scale),
+      instanceW,
+      minGapPx: (instanceW.writes + instanceW.reads) / 2 + 12,
+      endX: toScreen(design.endX, 0).x,
+      pxPerMs: design.pxPerMs * scale,
+      maxGapPx: design.maxGapPx * scale,
+      labelFontPx: Math.max(13, Math.round(design.labelFontPx * scale)),
+      lagFontPx: Math.max(24, Math.round(design.lagFontPx * scale)),
+      commitBar: { w: barW * scale, h: barH * scale },
+    };
+    return { ...layout, writerRoute: routeToStorage(layout, layout.endX) };
+  },
+);
 
 /**
  * Returns a scale from a commit's age in microseconds to its x coordinate on the log. It zooms out
@@ -98,7 +103,8 @@ export function logAgeScale(
   lagUs: number,
 ): (ageUs: number) => number {
   const spanUs = Math.max(lagUs, (1_000 * maxGapPx) / pxPerMs);
-  return scaleLinear([0, spanUs], [endX, endX - maxGapPx]);
+  const xAt = interpolateNumber(endX, endX - maxGapPx);
+  return (ageUs) => xAt(ageUs / spanUs);
 }
 
 /** Returns the box of an instance centered at `x`, above the log. */
@@ -109,8 +115,8 @@ export const instanceBoxAt = (
 ): Rect => centeredRect({ x, y: layout.instanceY }, layout.instanceW[role], layout.instanceH);
 
 /** Returns the route from the instance at `x` down across the log to storage. */
-export function routeToStorage(
-  { instanceY, instanceH, rulerY, storageEntry }: ReplicaLagLayout,
+function routeToStorage(
+  { instanceY, instanceH, rulerY, storageEntry }: Omit<ReplicaLagLayout, 'writerRoute'>,
   x: number,
 ): Route {
   const drop = storageEntry.y - rulerY;
@@ -124,4 +130,17 @@ export function routeToStorage(
       storageEntry.y,
     )
     .toRoute();
+}
+
+/** The routes that move with the replica: to storage, and from the writer. */
+export type ReplicaRoutes = Readonly<Record<'storage' | 'stream', Route>>;
+
+export function replicaRoutes(layout: ReplicaLagLayout, replicaX: number): ReplicaRoutes {
+  const { endX, instanceW, instanceY: y } = layout;
+  const fromX = endX - instanceW.writes / 2;
+  const toX = replicaX + instanceW.reads / 2;
+  return {
+    storage: routeToStorage(layout, replicaX),
+    stream: { samples: [fromX, y, toX, y], length: fromX - toX },
+  };
 }

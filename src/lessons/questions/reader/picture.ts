@@ -12,7 +12,8 @@ import {
   segmentSectorRect,
   segmentSectorsOf,
 } from '../../../graphics/scene/lesson-diagrams/segments.ts';
-import { PathBuilder } from '../../../graphics/scene/messages/route.ts';
+import type { EntityBox } from '../../../graphics/scene/lesson-diagrams/transition.ts';
+import type { Route } from '../../../graphics/scene/messages/route.ts';
 import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import type { FlightView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { currentWriter, isDownOrDestroyed } from '../../../status/components/nodes.ts';
@@ -21,6 +22,7 @@ import { describeNodeStatuses } from '../describe-nodes.ts';
 import { createLayeredRenderer } from '../layered-renderer.ts';
 import { powerHitTargets } from '../power-hit-targets.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
+import { clusterStatusInputs } from '../status-inputs.ts';
 import {
   animatedReplicaLagUs,
   formatUsAsMs,
@@ -33,7 +35,8 @@ import {
   layoutReplicaLag,
   logAgeScale,
   type ReplicaLagLayout,
-  routeToStorage,
+  type ReplicaRoutes,
+  replicaRoutes,
 } from './layout.ts';
 
 /** Caps the playback rate used to size message trails. */
@@ -71,12 +74,10 @@ const instanceAppearance = (instance: InstanceView, isWriter: boolean) => ({
   isRecovering: instance.state === 'recovering',
 });
 
-function entityBoxes(
-  scene: ReplicaLagScene,
+function storageBoxes(
+  { layout }: ReplicaLagScene,
   moment: QuestionMoment,
 ): Readonly<Record<string, Rect>> {
-  const { layout, history, writer } = scene;
-  const { replicaX } = logScrollAt(scene, moment.view.timeUs);
   return {
     group: hexagonRect(layout.hexagon),
     ...Object.fromEntries(
@@ -85,25 +86,34 @@ function entityBoxes(
         segmentSectorRect(layout.hexagon, slot),
       ]),
     ),
-    ...(history ? { [history.replica.id]: instanceBoxAt(layout, replicaX, 'reads') } : {}),
-    ...(writer ? { [writer.id]: instanceBoxAt(layout, layout.endX, 'writes') } : {}),
   };
+}
+
+function instanceEntities(scene: ReplicaLagScene, { view }: QuestionMoment) {
+  const { layout, history, writer } = scene;
+  const { replicaX } = logScrollAt(scene, view.timeUs);
+  const boxes: Record<string, EntityBox> = {};
+  if (history)
+    boxes[history.replica.id] = { ...instanceBoxAt(layout, replicaX, 'reads'), isAnimated: true };
+  if (writer) boxes[writer.id] = instanceBoxAt(layout, layout.endX, 'writes');
+  return { boxes, hitTargets: powerHitTargets(view, boxes) };
 }
 
 /** Draws the line from an instance to storage, labeled "writes" or "reads". */
 function drawStorageLink(
   pen: Pen,
   layout: ReplicaLagLayout,
-  x: number,
+  { samples }: Route,
   role: 'writes' | 'reads',
 ): void {
+  const x = samples[0] ?? 0;
   const { colors } = pen;
   const { instanceY, rulerY, labelFontPx } = layout;
   const isWriter = role === 'writes';
   const stroke = isWriter
     ? { stroke: colors.text, width: 2 }
     : { stroke: colors.lineStrong, width: 1.5 };
-  pen.poly(role, 'edge', routeToStorage(layout, x).samples, stroke);
+  pen.poly(role, 'edge', samples, stroke);
   const labelDx = labelFontPx * (isWriter ? 0.7 : -0.7);
   pen.text(`${role}.word`, role, x + labelDx, (instanceY + rulerY) / 2 + labelFontPx * 0.35, {
     face: createCanvasFont('ui', labelFontPx, 600),
@@ -115,7 +125,7 @@ function drawStorageLink(
 /** Draws the parts that never move: the writer and the shared storage. */
 function drawActors(pen: Pen, { layout, writer }: ReplicaLagScene, moment: QuestionMoment): void {
   if (writer) {
-    if (!isDownOrDestroyed(writer)) drawStorageLink(pen, layout, layout.endX, 'writes');
+    if (!isDownOrDestroyed(writer)) drawStorageLink(pen, layout, layout.writerRoute, 'writes');
     const box = instanceBoxAt(layout, layout.endX, 'writes');
     pen.withOwner(writer.id, 1, () => drawInstance(pen, box, instanceAppearance(writer, true)));
   }
@@ -213,29 +223,22 @@ const FROM_STORAGE_KINDS: readonly FlightView['kind'][] = ['ack', 'page'];
 function flightRouteOf(
   { kind, from, to }: FlightView,
   scene: ReplicaLagScene,
-  replicaX: number,
+  routes: ReplicaRoutes,
 ): DirectedRoute | null {
   const { layout, writer, history } = scene;
-  const { endX, instanceY: y } = layout;
-  if (kind === 'stream') {
-    const x = right(instanceBoxAt(layout, replicaX, 'reads'));
-    return {
-      route: new PathBuilder()
-        .lineTo(instanceBoxAt(layout, endX, 'writes').x, y)
-        .lineTo(x, y)
-        .toRoute(),
-      isReversed: false,
-    };
-  }
+  if (kind === 'stream') return { route: routes.stream, isReversed: false };
   const instanceId = TO_STORAGE_KINDS.includes(kind)
     ? from
     : FROM_STORAGE_KINDS.includes(kind)
       ? to
       : null;
-  const x = instanceId === writer?.id ? endX : instanceId === history?.replica.id ? replicaX : null;
-  return x === null
-    ? null
-    : { route: routeToStorage(layout, x), isReversed: FROM_STORAGE_KINDS.includes(kind) };
+  const route =
+    instanceId === writer?.id
+      ? layout.writerRoute
+      : instanceId === history?.replica.id
+        ? routes.storage
+        : null;
+  return route && { route, isReversed: FROM_STORAGE_KINDS.includes(kind) };
 }
 
 /** Draws the replica at its current position, with its links to storage and to the writer. */
@@ -244,12 +247,13 @@ function drawReplica(
   scene: ReplicaLagScene,
   scroll: LogScrollState,
   history: ReplicaLagHistory,
+  routes: ReplicaRoutes,
 ): void {
   const { replica } = history;
   const { layout, writer } = scene;
   const box = instanceBoxAt(layout, scroll.replicaX, 'reads');
   if (!isDownOrDestroyed(replica)) {
-    drawStorageLink(pen, layout, scroll.replicaX, 'reads');
+    drawStorageLink(pen, layout, routes.storage, 'reads');
     if (writer && !isDownOrDestroyed(writer)) {
       const { x } = instanceBoxAt(layout, layout.endX, 'writes');
       const wire = [right(box), layout.instanceY, x, layout.instanceY];
@@ -267,12 +271,13 @@ function drawFront(
   display: LandingDisplayOptions,
 ): void {
   const scroll = logScrollAt(scene, display.shownUs);
+  const routes = replicaRoutes(scene.layout, scroll.replicaX);
   drawLog(pen, scene, scroll);
-  if (scene.history) drawReplica(pen, scene, scroll, scene.history);
+  if (scene.history) drawReplica(pen, scene, scroll, scene.history, routes);
   // Cap the rate, because at high playback speeds a message's trail would cover its whole route.
   const cappedDisplay = { ...display, rateUs: Math.min(display.rateUs, MAX_TRAIL_RATE_US) };
   for (const flight of view.flights) {
-    const route = flightRouteOf(flight, scene, scroll.replicaX);
+    const route = flightRouteOf(flight, scene, routes);
     if (route) drawFlight(pen, flight, route, cappedDisplay, 1.5);
   }
 }
@@ -302,7 +307,11 @@ export const createReplicaLagRenderer = (measure: MeasureText): QuestionRenderer
     drawGround: drawBackground,
     drawActors,
     drawFront,
-    boxes: entityBoxes,
-    hitTargets: (scene, moment) => powerHitTargets(moment.view, entityBoxes(scene, moment)),
+    boxes: storageBoxes,
+    hitTargets: (scene, moment) => powerHitTargets(moment.view, storageBoxes(scene, moment)),
+    movingEntities: instanceEntities,
+    groundInputs: () => [],
+    actorInputs: (_, { view, group }) => [group.id, group.healthy, ...clusterStatusInputs(view)],
+    describesOnlyActors: true,
     describe: describePicture,
   });

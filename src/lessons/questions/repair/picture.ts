@@ -6,6 +6,8 @@ import type { QuestionViewport } from '../../../graphics/scene/lesson-diagrams/q
 import { drawPagesAlongRoute, drawRibbon } from '../../../graphics/scene/lesson-diagrams/ribbon.ts';
 import {
   drawGroupHexagon,
+  drawHexagonLabel,
+  drawSegmentSector,
   hexagonRect,
   type SegmentSector,
   segmentSectorRect,
@@ -40,6 +42,20 @@ function newSetSectors(moment: QuestionMoment): readonly SegmentSector[] {
     const node = findHostView(moment.view, next.host);
     const appearance = node && isDownOrDestroyed(node) ? 'dead' : next.percent / 100;
     return { slot: sector.slot, host: next.host, appearance };
+  });
+}
+
+const isFilling = ({ appearance }: SegmentSector): boolean => typeof appearance === 'number';
+
+/** Draws the progress of the copy, which changes too often to be part of a cached layer. */
+function drawCopyProgress(pen: Pen, { newSet }: RepairLayout, moment: QuestionMoment): void {
+  if (!newSet) return;
+  for (const sector of newSetSectors(moment).filter(isFilling))
+    pen.withOwner(sector.host, 1, () => drawSegmentSector(pen, newSet, sector));
+  const [first] = activeRepairsOf(moment.group);
+  drawHexagonLabel(pen, newSet, {
+    value: `${first?.replacement.percent ?? 0}%`,
+    caption: 'copied',
   });
 }
 
@@ -85,11 +101,12 @@ function drawMemberSets(
   );
   if (from && to) drawGossipArc(pen, oldSet, from, to);
   if (!newSet) return;
-  const [first] = activeRepairsOf(moment.group);
-  drawGroupHexagon(pen, newSet, newSetSectors(moment), {
-    value: `${first?.replacement.percent ?? 0}%`,
-    caption: 'copied',
-  });
+  drawGroupHexagon(
+    pen,
+    newSet,
+    newSetSectors(moment).filter((each) => !isFilling(each)),
+    null,
+  );
   if (narrow) return;
   const face = createCanvasFont('ui', Math.max(15, Math.round(20 * scale)), 600);
   const y = oldSet.y + oldSet.r + 56 * scale;
@@ -138,11 +155,11 @@ function describePicture(moment: QuestionMoment): string {
   return `A protection group of six segments. ${state}${repairs.join('')}${gossip}`;
 }
 
-function actorInputs(moment: QuestionMoment): readonly unknown[] {
+function layoutInputs(moment: QuestionMoment): readonly unknown[] {
   const { view, group } = moment;
   const inputs = [group.id, ...clusterStatusInputs(view), lastCompletedRepair(moment)?.gossipPeer];
   for (const { segment, replacement } of group.places)
-    inputs.push(segment, replacement?.host, replacement?.source, replacement?.percent);
+    inputs.push(segment, replacement?.host, replacement?.source);
   return inputs;
 }
 
@@ -176,8 +193,13 @@ export const createRepairRenderer = (measure: MeasureText): QuestionRenderer =>
       if (ribbon) pen.withOwner('fills', 1, () => drawRibbon(pen, ribbon, width));
       drawMemberSets(pen, layout, moment, viewport);
     },
-    actorInputs: (_, moment) => actorInputs(moment),
-    drawFront: (pen, layout, _, display) => drawCopyStream(pen, layout, display),
+    actorInputs: (layout) => [layout],
+    drawFront: (pen, layout, moment, display) => {
+      drawCopyProgress(pen, layout, moment);
+      drawCopyStream(pen, layout, display);
+    },
+    groundInputs: ({ newSet }) => [newSet === null],
+    layoutInputs,
     boxes: entityBoxes,
     hitTargets: (layout, moment) => powerHitTargets(moment.view, entityBoxes(layout, moment)),
     describe: describePicture,

@@ -32,7 +32,8 @@ export function buildClusterView(world: World): ClusterView {
   const { context: writer } = getCurrentWriter(world);
   const hosts = cluster.hosts.map((id) => hostView(world, id));
   const { volume, counters } = writer;
-  const flights = flightViews(world);
+  const { pending } = world;
+  const flights = flightViews(world, pending);
   const instances = instanceIds(world).map((id) => instanceView(world, id));
   return {
     timeUs: world.position.timeUs,
@@ -50,7 +51,7 @@ export function buildClusterView(world: World): ClusterView {
     zones: AZS.map((az) => zoneView(world, az, hosts)),
     instances,
     hosts,
-    groups: [...writer.groups].map((group) => groupView(world, group)),
+    groups: [...writer.groups].map((group) => groupView(world, group, pending)),
     flights,
     transactions: transactionViews(world),
     rebuilds: pageRebuildViews(world),

@@ -22,6 +22,7 @@ import {
   type SegmentId,
 } from '../volume/topology.ts';
 import type { Writer } from '../writer/writer.ts';
+import { memoize } from './memoize.ts';
 
 export type World = Kernel<AuroraSystem>;
 
@@ -61,11 +62,16 @@ export function getActorState(world: World, id: ActorId): ActorState<unknown> {
   return initial;
 }
 
-const toActorState = (value: StateValue, context: unknown): ActorState<unknown> => ({
-  context,
+const describeNestedState = memoize((value: Exclude<StateValue, string>) => ({
   chart: chartPath(value),
-  state: typeof value === 'string' ? value : (Object.keys(value)[0] ?? ''),
-});
+  state: Object.keys(value)[0] ?? '',
+}));
+
+function toActorState(value: StateValue, context: unknown): ActorState<unknown> {
+  if (typeof value === 'string') return { context, chart: value, state: value };
+  const { chart, state } = describeNestedState(value);
+  return { context, chart, state };
+}
 
 /** An actor's state machine and its current XState value. */
 export interface MachineState {

@@ -3,36 +3,53 @@ import { LOST_MESSAGE_TRAVEL_PERMILLE } from '../cluster/network.ts';
 import type { WriteAckMessage } from '../messages/messages.ts';
 import { countSlotsWhere } from '../volume/membership.ts';
 import { LOAD_GENERATOR_ID, type SegmentId } from '../volume/topology.ts';
-import type { WriterGroup } from '../writer/writer.ts';
-import { flightKindOf, type MessageContent, messageContent } from './message-content.ts';
+import type { Writer, WriterGroup } from '../writer/writer.ts';
+import { flightKindOf, messageContent } from './message-content.ts';
 import type { FlightKind, FlightView } from './view.ts';
 import { getCurrentWriter, type World } from './view-actors.ts';
 
+/** The flights of each world's previous view. Only an ack's view changes while it is in flight. */
+const previousFlights = new WeakMap<World, ReadonlyMap<AuroraEnvelope, FlightView | null>>();
+
 /** Returns the messages in flight between different hosts, in the order in which they were sent. */
-export function flightViews(world: World): readonly FlightView[] {
-  const { cluster } = world.network;
+export function flightViews(
+  world: World,
+  pending: readonly AuroraEnvelope[],
+): readonly FlightView[] {
+  const previous = previousFlights.get(world);
+  const current = new Map<AuroraEnvelope, FlightView | null>();
+  const { context: writer } = getCurrentWriter(world);
   const out: FlightView[] = [];
-  for (const envelope of world.pending) {
-    const kind = envelope.timer === null ? flightKindOf(envelope.type) : undefined;
-    // The workload shares its place in the picture with the application, which is not told about a
-    // new writer.
-    const isForWorkload =
-      cluster.config.application &&
-      envelope.type === 'ENDPOINT' &&
-      envelope.to === LOAD_GENERATOR_ID;
-    if (kind === undefined || isForWorkload) continue;
-    const fromHost = cluster.placeOf(envelope.from).host;
-    const toHost = cluster.placeOf(envelope.to).host;
-    if (fromHost !== toHost) out.push(flightView(world, envelope, kind, fromHost, toHost));
+  for (const envelope of pending) {
+    if (envelope.timer !== null) continue;
+    const flight = previous?.get(envelope) ?? visibleFlight(world, envelope);
+    current.set(envelope, flight);
+    const { message } = envelope;
+    if (flight) out.push(message.type === 'ACK' ? withAckCount(flight, writer, message) : flight);
   }
+  previousFlights.set(world, current);
   return out.sort((a, b) => a.id - b.id);
+}
+
+function visibleFlight(
+  { network: { cluster } }: World,
+  envelope: AuroraEnvelope,
+): FlightView | null {
+  const kind = flightKindOf(envelope.type);
+  // The workload shares its place in the picture with the application, which is not told about a
+  // new writer.
+  const isForWorkload =
+    cluster.config.application && envelope.type === 'ENDPOINT' && envelope.to === LOAD_GENERATOR_ID;
+  if (kind === undefined || isForWorkload) return null;
+  const fromHost = cluster.placeOf(envelope.from).host;
+  const toHost = cluster.placeOf(envelope.to).host;
+  return fromHost === toHost ? null : flightView(envelope, kind, fromHost, toHost);
 }
 
 const pathFraction = (envelope: AuroraEnvelope): number =>
   envelope.lost === null ? 1 : LOST_MESSAGE_TRAVEL_PERMILLE / 1000;
 
 function flightView(
-  world: World,
   envelope: AuroraEnvelope,
   kind: FlightKind,
   fromHost: string,
@@ -51,7 +68,7 @@ function flightView(
     lost: envelope.lost,
     ...(message.type === 'REPLY' && message.problem !== null && { isError: true }),
     reach: pathFraction(envelope),
-    ...contentWithAckCount(world, envelope),
+    ...messageContent(message, envelope.from),
   };
 }
 
@@ -69,23 +86,18 @@ function ackCountLabel(group: WriterGroup, { segment, scl }: WriteAckMessage): s
   return after > before ? `${after} of ${slotCount}` : '';
 }
 
-/**
- * Returns a message's content. For an ack, adds the ack count and the acknowledged transactions,
- * both of which come from the writer's state.
- */
-function contentWithAckCount(world: World, { message, from }: AuroraEnvelope): MessageContent {
-  const content = messageContent(message, from);
-  if (message.type !== 'ACK') return content;
-  const group = getCurrentWriter(world).context.groups.at(message.group);
+/** Adds the ack count and the acknowledged transactions, which come from the writer's state. */
+function withAckCount(flight: FlightView, writer: Writer, message: WriteAckMessage): FlightView {
+  const group = writer.groups.at(message.group);
   return {
-    ...content,
+    ...flight,
     label: group === undefined ? '' : ackCountLabel(group, message),
-    txns: pendingTxnsOf(world, message.got),
+    txns: pendingTxnsOf(writer, message.got),
   };
 }
 
-function pendingTxnsOf(world: World, lsns: readonly number[]): readonly number[] {
-  const { pending } = getCurrentWriter(world).context.volume;
+function pendingTxnsOf(writer: Writer, lsns: readonly number[]): readonly number[] {
+  const { pending } = writer.volume;
   const txns = new Set<number>();
   for (const lsn of lsns) {
     const record = pending.at(pending.firstIndex((each) => each.lsn >= lsn));

@@ -1,6 +1,7 @@
 import { withDisplayKey } from '../../database/collation.ts';
 import { describeDelta } from '../../database/pages/describe-delta.ts';
-import { cachedPages, type PageCache } from '../../database/pages/page-cache.ts';
+import type { Page } from '../../database/pages/page.ts';
+import type { PageCache } from '../../database/pages/page-cache.ts';
 import { oldestReadPoint } from '../../database/purge.ts';
 import { commitLsnOf } from '../../database/reads/commit-history.ts';
 import type { Session, SessionWait } from '../../database/session.ts';
@@ -19,6 +20,7 @@ import type { PageRebuild, Segment } from '../storage/segment.ts';
 import { leafRowsOf } from '../storage/segment-read.ts';
 import { zoneOfInstance } from '../volume/topology.ts';
 import { maxAllocatableLsn, type Writer } from '../writer/writer.ts';
+import { memoize } from './memoize.ts';
 import type {
   CachedPageView,
   ClientView,
@@ -38,22 +40,27 @@ import {
 } from './view-actors.ts';
 import { pendingRollbackCount, recoveryView } from './view-recovery.ts';
 
+const pagesByRecency = memoize(({ pages }: PageCache) => {
+  const entries: { readonly page: Page; readonly used: number }[] = [];
+  forEachEntry(pages, (_, entry) => {
+    entries.push(entry);
+  });
+  return entries.sort((a, b) => b.used - a.used);
+});
+
 /** Lists the pages in a buffer cache, most recently used first. */
 function cacheView(
   cache: PageCache,
   pagesPerGroup: number,
   vdl: number,
 ): readonly CachedPageView[] {
-  return cachedPages(cache)
-    .map((page) => ({ page, lastUsed: get(cache.pages, page.no)?.used ?? 0 }))
-    .sort((a, b) => b.lastUsed - a.lastUsed)
-    .map(({ page: { no, lsn, body } }) => ({
-      page: no,
-      group: Math.floor(no / pagesPerGroup),
-      lsn,
-      durable: lsn <= vdl,
-      kind: body.kind,
-    }));
+  return pagesByRecency(cache).map(({ page: { no, lsn, body } }) => ({
+    page: no,
+    group: Math.floor(no / pagesPerGroup),
+    lsn,
+    durable: lsn <= vdl,
+    kind: body.kind,
+  }));
 }
 
 const pendingReadViews = (reads: readonly PendingPageRead[]): InstanceView['pendingReads'] =>
@@ -169,10 +176,12 @@ function writerRoleOf(
 
 function writerSessionViews(writer: Writer): readonly SessionView[] {
   const out: SessionView[] = [];
+  const commits = [...writer.commits];
   forEachEntry(writer.db.sessions, (id, session) => {
     const heldBy = blockersOf(writer.db, id, session.waiting?.wait)[0] ?? null;
     const txn = session.txn?.id ?? null;
-    out.push({ session: id, txn, heldBy, ...sessionState(writer, session) });
+    const { state, detail } = sessionState(writer, session, commits);
+    out.push({ session: id, txn, heldBy, state, detail });
   });
   return out;
 }
@@ -186,9 +195,10 @@ const STALL_REASONS: Partial<Record<SessionWait['reason'], string>> = {
 function sessionState(
   writer: Writer,
   { id, work, waiting }: Session,
+  commits: readonly { readonly session: number | null; readonly lsn: number }[],
 ): Pick<SessionView, 'state' | 'detail'> {
   const read = writer.reads.find(({ sessions }) => sessions.includes(id));
-  const commit = [...writer.commits].find(({ session }) => session === id);
+  const commit = commits.find(({ session }) => session === id);
   if (commit !== undefined)
     return { state: 'waiting for durability', detail: `commit record at LSN ${commit.lsn}` };
   if (work === null) return { state: 'idle', detail: '' };

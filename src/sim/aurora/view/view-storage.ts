@@ -20,6 +20,7 @@ import {
   zoneOfHost,
 } from '../volume/topology.ts';
 import type { WriterGroup } from '../writer/writer.ts';
+import { memoize } from './memoize.ts';
 import type { GroupView, HostView, QuorumMeterView, SegmentView } from './view.ts';
 import {
   type ActorState,
@@ -60,9 +61,16 @@ export function hostView(world: World, id: HostId): HostView {
   };
 }
 
+const describeQuorums = memoize((membership: Membership) => {
+  const write = toMemberLetters(writeQuorumOf(membership));
+  const read = toMemberLetters(readQuorumOf(membership));
+  const needed = minQuorumSize(writeQuorumOf(membership));
+  return { write, read, writeText: formatQuorum(write), readText: formatQuorum(read), needed };
+});
+
 /** Builds the view of a protection group and its segments. */
-export function groupView(world: World, group: WriterGroup): GroupView {
-  const { config, firstLsn } = world.network.cluster;
+export function groupView(world: World, group: WriterGroup, pending = world.pending): GroupView {
+  const { config } = world.network.cluster;
   const { members, membership } = group;
   const write = writeQuorumOf(membership);
   const read = readQuorumOf(membership);
@@ -75,6 +83,7 @@ export function groupView(world: World, group: WriterGroup): GroupView {
   });
   const reachable = (id: SegmentId): boolean => isReachable(world, segments[members.indexOf(id)]);
   const places = membership.places.map((place) => quorumSlotView(world, membership, place));
+  const quorums = describeQuorums(membership);
   const counted = places.filter(({ struck }) => !struck);
   const writesOk = satisfiesQuorum(write, reachable);
   const readsOk = satisfiesQuorum(read, reachable);
@@ -82,10 +91,10 @@ export function groupView(world: World, group: WriterGroup): GroupView {
     id: group.id,
     pgcl: group.points.pgcl,
     tail: group.points.tail,
-    write: toMemberLetters(write),
-    read: toMemberLetters(read),
-    writeText: formatQuorum(toMemberLetters(write)),
-    readText: formatQuorum(toMemberLetters(read)),
+    write: quorums.write,
+    read: quorums.read,
+    writeText: quorums.writeText,
+    readText: quorums.readText,
     writesOk,
     readsOk,
     membershipEpoch: membership.epoch,
@@ -96,7 +105,7 @@ export function groupView(world: World, group: WriterGroup): GroupView {
     health: writesOk ? 'writes continue' : readsOk ? 'writes wait' : 'data at risk',
     firstPage: group.id * config.pagesPerGroup,
     lastPage: (group.id + 1) * config.pagesPerGroup - 1,
-    meter: quorumMeterView(world, group, segments, firstLsn, minQuorumSize(write)),
+    meter: quorumMeterView(world, group, segments, pending, quorums.needed),
   };
 }
 
@@ -123,7 +132,7 @@ function segmentView(world: World, group: WriterGroup, id: SegmentId, index: num
   )
     return cachedView;
   const slot = slotOfSegment(group.membership, id);
-  const view = { ...buildSegmentView(actor, slot, ackedScl), state, percent };
+  const view = buildSegmentView(actor, { slot, ackedScl, state, percent });
   segmentViewCache.set(actor.context, view);
   return view;
 }
@@ -133,12 +142,10 @@ const slotOfSegment = (membership: Membership, id: SegmentId): Slot =>
 
 function buildSegmentView(
   actor: ActorState<Segment>,
-  slot: Slot,
-  ackedScl: number,
-): Omit<SegmentView, 'state' | 'percent'> {
+  { slot, ackedScl, state, percent }: Pick<SegmentView, 'slot' | 'ackedScl' | 'state' | 'percent'>,
+): SegmentView {
   const { context: segment, chart } = actor;
-  const { id, group, kind, host, scl, floor, log, aboveGap, pages, firstPage, stepCounts } =
-    segment;
+  const { id, group, kind, host, scl, floor, log, aboveGap, stepCounts } = segment;
   const recent = log.slice(log.length - MAX_RECENT_LSNS);
   return {
     id,
@@ -162,20 +169,21 @@ function buildSegmentView(
     undoes: recent.filter((record) => record.kind === 'clr').map(({ lsn }) => lsn),
     hotRecords: log.length + aboveGap.length,
     ackedScl,
-    pages: pages.flatMap(({ versions, headLsn, chainLength }, i) =>
-      versions.length > 1 || chainLength > 0
-        ? [
-            {
-              page: firstPage + i,
-              lsn: versions[versions.length - 1]?.lsn ?? headLsn,
-              chain: chainLength,
-            },
-          ]
-        : [],
-    ),
+    pages: changedPageViews(segment),
     steps: stepCounts,
     gossipKnown: segment.allCompleteTo,
+    state,
+    percent,
   };
+}
+
+function changedPageViews({ pages, firstPage }: Segment): SegmentView['pages'] {
+  const views: SegmentView['pages'][number][] = [];
+  pages.forEach(({ versions, headLsn, chainLength: chain }, i) => {
+    if (versions.length > 1 || chain > 0)
+      views.push({ page: firstPage + i, lsn: versions.at(-1)?.lsn ?? headLsn, chain });
+  });
+  return views;
 }
 
 /**
@@ -199,21 +207,23 @@ function quorumMeterView(
   world: World,
   group: WriterGroup,
   segments: readonly SegmentView[],
-  firstLsn: number,
+  pending: World['pending'],
   needed: number,
 ): QuorumMeterView | null {
   const { boxcar, points } = group;
   const lsn = boxcar[0]?.prevSegmentLsn ?? points.tail;
-  if (lsn <= firstLsn) return null;
-  const awaiting = segmentsAwaitingRecord(world, group.id, lsn);
+  if (lsn <= world.network.cluster.firstLsn) return null;
+  const awaiting = segmentsAwaitingRecord(world, pending, group.id, lsn);
   const slots = segments.map((segment) => ({
     slot: segment.slot,
     member: segment.member,
     host: segment.host,
     state: meterSlotState(segment, lsn, awaiting.has(segment.id)),
   }));
-  const states = new Map(segments.map(({ id }, index) => [id, slots[index]?.state]));
-  const acked = countSlotsWhere(group.membership, (id) => states.get(id) === 'acked');
+  const acked = countSlotsWhere(
+    group.membership,
+    (id) => slots[group.members.indexOf(id)]?.state === 'acked',
+  );
   return { lsn, slots, acked, needed, durable: points.pgcl >= lsn };
 }
 
@@ -229,16 +239,21 @@ function meterSlotState(
 }
 
 /** Returns the segments for which a batch containing `lsn` is in flight or queued for the disk. */
-function segmentsAwaitingRecord(world: World, group: GroupId, lsn: number): ReadonlySet<string> {
-  const inFlight = world.pending.flatMap(({ message, to, lost }) =>
-    lost === null && message.type === 'WRITE' && containsRecord(message, group, lsn) ? [to] : [],
-  );
-  const queued = world.network.cluster.hosts.flatMap((host) =>
-    getStorageNode(world, host).context.queue.flatMap(({ request: { job, segment } }) =>
-      job.kind === 'write' && containsRecord(job.write, group, lsn) ? [segment] : [],
-    ),
-  );
-  return new Set([...inFlight, ...queued]);
+function segmentsAwaitingRecord(
+  world: World,
+  pending: World['pending'],
+  group: GroupId,
+  lsn: number,
+): ReadonlySet<string> {
+  const awaiting = new Set<string>();
+  for (const { message, to, lost } of pending)
+    if (lost === null && message.type === 'WRITE' && containsRecord(message, group, lsn))
+      awaiting.add(to);
+  for (const host of world.network.cluster.hosts)
+    for (const { request } of getStorageNode(world, host).context.queue)
+      if (request.job.kind === 'write' && containsRecord(request.job.write, group, lsn))
+        awaiting.add(request.segment);
+  return awaiting;
 }
 
 const containsRecord = (write: WriteBatchMessage, group: GroupId, lsn: number): boolean =>

@@ -67,17 +67,11 @@ export class RecordingScheduler {
   }
 
   #scheduleSlice(): void {
-    const { frames, replayThread, onComplete } = this.#deps;
+    const { frames, replayThread } = this.#deps;
     const recording = this.#isSlicePending ? undefined : this.#nextRecording();
     if (!recording) return;
     this.#isSlicePending = true;
-    if (replayThread.isReady)
-      void replayThread.request({ job: 'record', run: recording.run }).then((reply) => {
-        this.#isSlicePending = false;
-        if (reply) recording.accept(reply.record, reply.isComplete);
-        if (recording.outcome) onComplete();
-        this.#scheduleSlice();
-      });
+    if (replayThread.isReady) void this.#recordInWorker(recording);
     else
       frames.after(0, () => {
         this.#isSlicePending = false;
@@ -85,6 +79,26 @@ export class RecordingScheduler {
         if (next) this.#record(next, Number.POSITIVE_INFINITY);
         this.#scheduleSlice();
       });
+  }
+
+  async #recordInWorker(recording: Recording): Promise<void> {
+    const { replayThread, onComplete } = this.#deps;
+    const requests = recording.record()?.requests ?? [];
+    const firstPending = requests.findIndex(({ outcome }) => outcome === 'pending');
+    const known = firstPending < 0 ? requests : requests.slice(0, firstPending);
+    const reply = await replayThread.request({
+      job: 'record',
+      run: recording.run,
+      knownCount: known.length,
+    });
+    this.#isSlicePending = false;
+    if (reply)
+      recording.accept(
+        { ...reply.record, requests: known.concat(reply.record.requests) },
+        reply.isComplete,
+      );
+    if (recording.outcome) onComplete();
+    this.#scheduleSlice();
   }
 
   /** Advances a recording toward `toUs` on the main thread, for at most one time slice. */

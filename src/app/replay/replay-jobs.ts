@@ -8,12 +8,16 @@ import { EVENTS_PER_CLOCK_CHECK, TimeSlice } from '../clock/sliced-task.ts';
 import { RunInvariantChecker } from '../selectors/run-checker.ts';
 import type { CheckerVerdict } from '../selectors/verdict.ts';
 
-/** Short enough for a recording to stay ahead of playback, and long enough to need few messages. */
+/** Short, because playback starts at the same time as a recording. */
 const SLICE_MS = 30;
+/** As a recording gains on playback, its slices grow, because each reply costs the main thread time. */
+const SLICE_GROWTH = 1.6;
+const MAX_SLICE_MS = 500;
 
 export type ReplayRequest =
   | { readonly job: 'ping' }
-  | { readonly job: 'record'; readonly run: Run }
+  /** The reply's record omits the first `knownCount` requests, which the caller already has. */
+  | { readonly job: 'record'; readonly run: Run; readonly knownCount: number }
   | { readonly job: 'check'; readonly run: Run; readonly upTo: Position };
 
 export interface ReplayReplies {
@@ -25,7 +29,8 @@ export interface ReplayReplies {
 /** Keeps one recording and one check in progress. A request for another run replaces it. */
 export class ReplayJobs {
   readonly #slice: TimeSlice;
-  #recording: { readonly run: Run; readonly recorder: OperationsRecorder } | null = null;
+  #recording: { readonly run: Run; readonly recorder: OperationsRecorder; sliceMs: number } | null =
+    null;
   #checker: RunInvariantChecker | null = null;
 
   constructor(now: () => number) {
@@ -34,24 +39,27 @@ export class ReplayJobs {
 
   handle(request: ReplayRequest): ReplayReplies[ReplayRequest['job']] {
     if (request.job === 'ping') return true;
-    this.#slice.start(SLICE_MS);
     return request.job === 'record'
-      ? this.#record(request.run)
+      ? this.#record(request.run, request.knownCount)
       : this.#check(request.run, request.upTo);
   }
 
-  #record(run: Run): ReplayReplies['record'] {
+  #record(run: Run, knownCount: number): ReplayReplies['record'] {
     if (!this.#recording || !deepEqual(this.#recording.run, run))
-      this.#recording = { run, recorder: new OperationsRecorder(run) };
-    const { recorder } = this.#recording;
+      this.#recording = { run, recorder: new OperationsRecorder(run), sliceMs: SLICE_MS };
+    const { recorder, sliceMs } = this.#recording;
+    this.#slice.start(sliceMs);
+    this.#recording.sliceMs = Math.min(sliceMs * SLICE_GROWTH, MAX_SLICE_MS);
     let isComplete: boolean;
     do isComplete = recorder.advance(run.scenario.lengthUs, EVENTS_PER_CLOCK_CHECK);
     while (!isComplete && !this.#slice.isExpired());
     if (isComplete) this.#recording = null;
-    return { record: recorder.record(), isComplete };
+    const record = recorder.record();
+    return { record: { ...record, requests: record.requests.slice(knownCount) }, isComplete };
   }
 
   #check(run: Run, upTo: Position): ReplayReplies['check'] {
+    this.#slice.start(SLICE_MS);
     this.#checker ??= new RunInvariantChecker(run);
     const isCaughtUp = this.#checker.checkUpTo(run, upTo, () => this.#slice.isExpired());
     return { verdict: this.#checker.verdict, isCaughtUp };

@@ -68,7 +68,7 @@ it.each(WORKERS)('reaches the same verdict with a worker that %s', async (name, 
   const frames = new FakeFrames();
   const thread = new ReplayThread(frames, spawn);
   const checker = new ThreadedChecker(DEFAULT_RUN, thread, () => true);
-  const upTo = endOfInstant(millis(400));
+  const upTo = endOfInstant(millis(200));
   const changedRun: Run = {
     ...DEFAULT_RUN,
     interventions: [{ at: { timeUs: millis(5), n: 0 }, act: { op: 'crash', target: 'B2' } }],

@@ -32,7 +32,7 @@ export class Recording {
 
   /** Takes a record of the run, such as one from a worker, unless this recording is further ahead. */
   accept(record: OperationsRecord, isComplete: boolean): void {
-    if (this.outcome || record.untilUs < this.untilUs) return;
+    if (this.outcome || (!isComplete && record.untilUs <= this.untilUs)) return;
     this.#recorder = null;
     this.#record = record;
     if (!isComplete) return;

@@ -6,6 +6,7 @@ import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/que
 import { hasLayoutMoved } from '../../graphics/scene/lesson-diagrams/transition.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import type { QuestionPicture } from '../../lessons/questions/question.ts';
+import { replicaLagHistory } from '../../lessons/questions/reader/lag-history.ts';
 
 const VIEWPORT = createQuestionViewport(1_440, 900);
 
@@ -29,8 +30,7 @@ function createCheckedPlayback({ player, questions, frames }: TestQuestion) {
       const moment = questions.moment();
       const args = [VIEWPORT, { ...time, theme: 'light' }] as const;
       const picture = draw(moment, ...args);
-      // Some caches are keyed by the moment or by its run.
-      const uncached = createRenderer()({ ...moment, run: { ...moment.run } }, ...args);
+      const uncached = createRenderer()(moment, ...args);
       expect({ ...picture, dirty: null }).toEqual({ ...uncached, dirty: null });
       pictures.push(picture);
     }
@@ -64,6 +64,11 @@ it('moves a lagging replica without redrawing storage or starting a transition',
   expect(last.boxes['R1']?.x).toBeLessThan((first.boxes['R1']?.x ?? 0) - 100);
   expect(hasLayoutMoved(first.boxes, last.boxes)).toBe(false);
   expect(last.scene.actors).toBe(first.scene.actors);
+  // The history is cached by run, so a copy of the run is read from scratch.
+  const moment = test.questions.moment();
+  expect(replicaLagHistory(moment)).toEqual(
+    replicaLagHistory({ ...moment, run: { ...moment.run } }),
+  );
 });
 
 it('repaints little more than the end of an incident’s strip in most frames', async () => {

@@ -1,11 +1,7 @@
 import type { AppServices } from '../../app/app.ts';
-import {
-  type FocusContext,
-  findCommandForKey,
-  type KeyPress,
-  shortcutsForKey,
-} from '../../app/commands/keyboard.ts';
+import { type FocusContext, findCommandForKey } from '../../app/commands/keyboard.ts';
 import type { DialogName } from '../../app/store/app-store.ts';
+import { isApplePlatform, keyPressOf } from '../kit/key-press.ts';
 
 const TEXT_INPUT_SELECTOR =
   'input:not([type=checkbox], [type=radio]), textarea, select, [contenteditable=true]';
@@ -22,19 +18,6 @@ function focusContextOf(target: EventTarget | null): FocusContext {
 /** Search may replace a dialog only if that discards no input. */
 const dialogContextOf = (dialog: DialogName): FocusContext =>
   dialog === 'help' || dialog === 'about' ? 'read-only dialog' : 'menu or dialog';
-
-const isApplePlatform = /Mac|iPhone|iPad/.test(navigator.platform);
-
-function keyPressOf(event: KeyboardEvent): KeyPress {
-  // A browser's autofill sends `keydown` events that have none of these members.
-  const { key = '', code = '', ctrlKey, metaKey, altKey, shiftKey, repeat } = event;
-  const altGraph = key !== '' && event.getModifierState('AltGraph');
-  return { key, code, ctrlKey, metaKey, altKey, shiftKey, repeat, altGraph };
-}
-
-/** True if the key press means `keys`, such as `S`, on the user's keyboard layout. */
-export const isShortcut = (event: KeyboardEvent, keys: string): boolean =>
-  shortcutsForKey(keyPressOf(event), isApplePlatform).includes(keys);
 
 /** Listens for key presses and runs the matching command from the command registry. */
 export function listenForShortcuts({

@@ -3,8 +3,8 @@ import type { ReactElement } from 'react';
 import { isViewTab, VIEW_TABS } from '../../../app/store/views.ts';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { useMediaQuery } from '../../kit/hooks/use-media.ts';
-import styles from '../../kit/menu.module.css';
-import { Menu } from '../../kit/menu.tsx';
+import styles from '../../kit/menu/menu.module.css';
+import { Menu } from '../../kit/menu/menu.tsx';
 
 /** The menu of views. On a phone it also has an item that opens the scenario list. */
 export function ViewsMenu({ trigger }: { readonly trigger: ReactElement }) {

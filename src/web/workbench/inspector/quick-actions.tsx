@@ -4,8 +4,8 @@ import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { Button } from '../../kit/button.tsx';
 import { INLINE_ACTION_COUNT, menuActionsFor } from '../actions/actions.ts';
-import { ActionMenuContent } from '../stage/action-menu-content.tsx';
 import { ActionButton, BUTTON_KIND_BY_GROUP } from './action-button.tsx';
+import { ActionMenuContent } from './action-menu-content.tsx';
 import styles from './inspector.module.css';
 
 /**

@@ -4,7 +4,7 @@ import { PAUSE_REASON_LABELS } from '../../../app/commands/time.ts';
 import { PAUSE_REASONS } from '../../../app/store/event-filter.ts';
 import { capitalize } from '../../../text/format.ts';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
-import styles from '../../kit/menu.module.css';
+import styles from '../../kit/menu/menu.module.css';
 
 /** Focuses the first checkbox, because this group replaces the menu item that had focus. */
 const focusFirst = (group: HTMLElement | null): void =>

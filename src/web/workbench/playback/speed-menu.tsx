@@ -4,8 +4,8 @@ import type { ReactElement } from 'react';
 import { PLAYBACK_RATES } from '../../../app/player/playback.ts';
 import { formatRateDuration } from '../../kit/format.ts';
 import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
-import styles from '../../kit/menu.module.css';
-import { Menu } from '../../kit/menu.tsx';
+import styles from '../../kit/menu/menu.module.css';
+import { Menu } from '../../kit/menu/menu.tsx';
 import { CommandToggleItems } from './toggle-items.tsx';
 
 /** The menu for choosing the playback rate, in simulated time per wall-clock second. */

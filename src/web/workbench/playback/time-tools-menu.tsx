@@ -2,8 +2,8 @@ import { ChevronRight } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { type ReactElement, useState } from 'react';
 import { useCommand } from '../../kit/hooks/page.ts';
-import styles from '../../kit/menu.module.css';
-import { Menu } from '../../kit/menu.tsx';
+import styles from '../../kit/menu/menu.module.css';
+import { Menu } from '../../kit/menu/menu.tsx';
 import { PauseOnItems } from './pause-on-items.tsx';
 import { CommandToggleItems } from './toggle-items.tsx';
 

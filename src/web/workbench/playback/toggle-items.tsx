@@ -1,7 +1,7 @@
 import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { useAppState, useCommand } from '../../kit/hooks/page.ts';
-import styles from '../../kit/menu.module.css';
+import styles from '../../kit/menu/menu.module.css';
 
 /**
  * Checkbox menu items for toggle commands. The menu stays open so that the user can see the new

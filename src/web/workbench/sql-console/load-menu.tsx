@@ -5,8 +5,8 @@ import { currentWorkload } from '../../../app/run/workload.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import { formatNumber } from '../../../text/format.ts';
 import { useAppState, useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
-import styles from '../../kit/menu.module.css';
-import { Menu } from '../../kit/menu.tsx';
+import styles from '../../kit/menu/menu.module.css';
+import { Menu } from '../../kit/menu/menu.tsx';
 import { useApplyAct } from '../hooks/use-run-action.ts';
 
 /** The workload rates offered in the menu, in transactions per second. */

@@ -2,7 +2,7 @@ import { DropdownMenu } from 'radix-ui';
 import { type CSSProperties, useState } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import { usePage } from '../../kit/hooks/page.ts';
-import { ActionMenuContent } from './action-menu-content.tsx';
+import { ActionMenuContent } from '../inspector/action-menu-content.tsx';
 
 /** The menu's maximum width, plus its margin. */
 const MENU_SPACE_PX = 328;

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent } from 'react';
 import { useAppState } from '../../../kit/hooks/page.ts';
+import { isShortcut } from '../../../kit/key-press.ts';
 import { fitsInQrCode, QrCode } from '../../../kit/qr-code.tsx';
-import { isShortcut } from '../../../shell/keyboard-shortcuts.ts';
 import styles from './share.module.css';
 
 export function LinkQrCode({ link }: { readonly link: string }) {

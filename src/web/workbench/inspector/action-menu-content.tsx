@@ -3,7 +3,7 @@ import { Fragment } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import { useAppState, useClusterView, useCommand, usePage } from '../../kit/hooks/page.ts';
 import { useMediaQuery } from '../../kit/hooks/use-media.ts';
-import styles from '../../kit/menu.module.css';
+import styles from '../../kit/menu/menu.module.css';
 import { MenuPreview } from '../action-preview/menu-preview.tsx';
 import { previewableAct } from '../action-preview/previewable-act.ts';
 import { type PreviewPlacement, useActionPreview } from '../action-preview/use-action-preview.ts';
@@ -11,7 +11,7 @@ import { menuActionsFor } from '../actions/actions.ts';
 import type { MenuAction, MenuActionGroup } from '../actions/power-action.ts';
 import { useOpenPanel } from '../hooks/use-panel.ts';
 import { useRunMenuAction } from '../hooks/use-run-action.ts';
-import { entityDetails } from '../inspector/facts/entity-details.ts';
+import { entityDetails } from './facts/entity-details.ts';
 
 /**
  * The action groups in each section of the menu. Faults and their repairs share a section, so that

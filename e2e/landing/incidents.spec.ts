@@ -76,3 +76,16 @@ test('Space pauses a replay, and a killed node stays down in the next attempt', 
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Undo' })).toBeVisible();
 });
+
+test('evidence that opens before the recording has caught up is completed', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/#q=read-only');
+  await expect(page.getByText('ERROR 1290:')).toBeVisible();
+  // A kill starts a new recording, which cannot advance between two clicks in one task.
+  await page.getByRole('button', { name: 'Kill A1' }).evaluate((kill: HTMLElement) => {
+    kill.click();
+    const buttons = [...document.querySelectorAll('button')];
+    buttons.find(({ textContent }) => textContent === 'RDS events')!.click();
+  });
+  await expect(page.getByRole('dialog').getByRole('table')).toContainText(/failover/i);
+});

@@ -1,7 +1,7 @@
-// biome-ignore-all lint/suspicious/noArrayIndexKey: the tables never change while they are shown.
+// biome-ignore-all lint/suspicious/noArrayIndexKey: a row has no identity but its position.
 
 import { Search } from 'lucide-react';
-import { memo, useLayoutEffect, useRef } from 'react';
+import { memo, useLayoutEffect, useRef, useState } from 'react';
 import type { OperationsRecord } from '../../analysis/operations/record.ts';
 import { EVIDENCE_TIMEOUT_SECONDS, runEvidenceQuery } from '../../app/questions/evidence-query.ts';
 import { pauseTemporarily } from '../../app/run/pause-temporarily.ts';
@@ -19,7 +19,7 @@ import { Icon } from '../screen/icon.tsx';
 import styles from './evidence-dialog.module.css';
 import incidentStyles from './incident.module.css';
 import { SmallPicture } from './small-picture.tsx';
-import { useIncidentControls } from './use-incident.ts';
+import { useIncident } from './use-incident.ts';
 
 /** Only sentences wrap. A time or an ID stays on one line. */
 const MAX_UNBROKEN_LENGTH = 20;
@@ -33,13 +33,6 @@ const TITLES = {
 
 const evidenceLabel = (evidence: Evidence): string =>
   evidence.kind === 'query' ? evidence.label : TITLES[evidence.kind];
-
-/** A piece of evidence, at the moment when the user asked for it. */
-export interface OpenEvidence {
-  readonly evidence: Evidence;
-  readonly record: OperationsRecord;
-  readonly nowUs: number;
-}
 
 interface TableProps {
   readonly columns: readonly string[];
@@ -69,8 +62,10 @@ function Table({ columns, rows, emptyText, translate }: TableProps) {
   );
 }
 
-/** Runs the query on each instance that the evidence names, and tabulates the replies. */
-function QueryResults({ evidence }: { readonly evidence: Extract<Evidence, { kind: 'query' }> }) {
+type Query = Extract<Evidence, { readonly kind: 'query' }>;
+
+/** Runs the query once on each instance that the evidence names, and tabulates the replies. */
+const QueryResults = memo(function Results({ evidence }: { readonly evidence: Query }) {
   const { player } = usePage();
   const replies = evidence.instances(player.view()).map((id) => {
     const outcome = runEvidenceQuery(player, evidence, id);
@@ -91,9 +86,10 @@ function QueryResults({ evidence }: { readonly evidence: Extract<Evidence, { kin
       {replies.length === 0 && <p>There is no instance to send this query to.</p>}
     </>
   );
-}
+});
 
-function MetricPlot({ name, record, nowUs }: OpenEvidence & { readonly name: string }) {
+function MetricPlot(props: { name: string; record: OperationsRecord; nowUs: number }) {
+  const { name, record, nowUs } = props;
   const seconds = Math.max(1, Math.floor(nowUs / 1e6));
   const lines = record.metrics
     .filter((series) => series.name === name)
@@ -112,13 +108,14 @@ function MetricPlot({ name, record, nowUs }: OpenEvidence & { readonly name: str
   );
 }
 
-/** Memoized, so that the player is read only when the dialog opens. */
-const Content = memo(function EvidenceContent(props: OpenEvidence) {
-  const { evidence, record, nowUs } = props;
+function Content({ evidence, nowUs }: { readonly evidence: Evidence; readonly nowUs: number }) {
   const { player } = usePage();
+  const [view] = useState(() => player.view());
+  // The recording may still be behind the player when the dialog opens.
+  const record = useIncident((controls) => controls.attempts()?.current.recording.record());
+  if (evidence.kind === 'query') return <QueryResults evidence={evidence} />;
+  if (!record) return <p>Nothing has been recorded yet.</p>;
   switch (evidence.kind) {
-    case 'query':
-      return <QueryResults evidence={evidence} />;
     case 'rds-events': {
       const columns = ['Time', 'Source', 'Message', 'Event ID'];
       const rows = record.rdsEvents
@@ -128,7 +125,7 @@ const Content = memo(function EvidenceContent(props: OpenEvidence) {
     }
     case 'cloudwatch': {
       const plots = evidence.metrics.map((name) => (
-        <MetricPlot key={name} name={name} {...props} />
+        <MetricPlot key={name} name={name} record={record} nowUs={nowUs} />
       ));
       return <div className={styles['plots']}>{plots}</div>;
     }
@@ -137,7 +134,7 @@ const Content = memo(function EvidenceContent(props: OpenEvidence) {
         <>
           <Table
             columns={['Connections', 'Endpoint', 'Instance', 'State']}
-            rows={connectionRows(player.view())}
+            rows={connectionRows(view)}
             emptyText="No connections."
           />
           <Table
@@ -148,12 +145,12 @@ const Content = memo(function EvidenceContent(props: OpenEvidence) {
         </>
       );
   }
-});
+}
 
 /** Shows what an operator would see at one moment of an incident. It pauses playback. */
-export function EvidenceDialog({ opened, onClose }: { opened: OpenEvidence; onClose(): void }) {
-  const { evidence, nowUs } = opened;
+export function EvidenceDialog({ evidence, onClose }: { evidence: Evidence; onClose(): void }) {
   const { player } = usePage();
+  const [nowUs] = useState(player.position().timeUs);
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => {
     dialog.current?.showModal();
@@ -186,7 +183,7 @@ export function EvidenceDialog({ opened, onClose }: { opened: OpenEvidence; onCl
       </div>
       {/* The keyboard must be able to scroll a long table. */}
       <section className={styles['body']} tabIndex={0} aria-label={evidenceLabel(evidence)}>
-        <Content {...opened} />
+        <Content evidence={evidence} nowUs={nowUs} />
       </section>
     </dialog>
   );
@@ -194,17 +191,10 @@ export function EvidenceDialog({ opened, onClose }: { opened: OpenEvidence; onCl
 
 interface EvidenceButtonsProps {
   readonly offered: readonly Evidence[];
-  onOpen(opened: OpenEvidence): void;
+  onOpen(evidence: Evidence): void;
 }
 
 export function EvidenceButtons({ offered, onOpen }: EvidenceButtonsProps) {
-  const { player } = usePage();
-  const controls = useIncidentControls();
-  const open = (evidence: Evidence): void => {
-    if (player.state() === 'stepping') player.finishStep();
-    const record = controls.attempts()?.current.recording.record();
-    if (record) onOpen({ evidence, record, nowUs: player.position().timeUs });
-  };
   return (
     <>
       <h3>Evidence</h3>
@@ -216,7 +206,7 @@ export function EvidenceButtons({ offered, onOpen }: EvidenceButtonsProps) {
             type="button"
             className={incidentStyles['evidence']}
             aria-haspopup="dialog"
-            onClick={() => open(evidence)}
+            onClick={() => onOpen(evidence)}
           >
             <Search />
             {evidence.kind === 'query' ? <code translate="no">{label}</code> : label}

@@ -3,7 +3,7 @@ import { flushSync } from 'react-dom';
 import { encodeReportLink } from '../../analysis/operations/drill/links.ts';
 import type { IncidentControls } from '../../app/questions/incident-controls.ts';
 import { CODE_SAMPLES } from '../../lessons/incidents/code-samples.ts';
-import type { Fix } from '../../lessons/incidents/incident.ts';
+import type { Evidence, Fix } from '../../lessons/incidents/incident.ts';
 import { INCIDENT_NAMES } from '../../lessons/incidents/names.ts';
 import { isIncidentName, questionFragment } from '../../lessons/questions/names.ts';
 import { useAppState } from '../kit/hooks/page.ts';
@@ -11,7 +11,7 @@ import { Icon } from '../screen/icon.tsx';
 import { ScreenFooter } from '../screen/screen-frame.tsx';
 import { useFocusFallback } from '../screen/use-focus-fallback.ts';
 import { CodePanel } from './code-panel.tsx';
-import { EvidenceButtons, EvidenceDialog, type OpenEvidence } from './evidence-dialog.tsx';
+import { EvidenceButtons, EvidenceDialog } from './evidence-dialog.tsx';
 import styles from './incident.module.css';
 import { IncidentCaption } from './incident-caption.tsx';
 import { IncidentStage } from './incident-stage.tsx';
@@ -45,7 +45,7 @@ function Incident(props: NonNullable<ReturnType<typeof readIncident>>) {
   const sliderSteps = useAppState((state) => state.sliderSteps);
   const footer = useRef<HTMLElement>(null);
   const frame = useFocusFallback<HTMLDivElement>(footer);
-  const [opened, setOpened] = useState<OpenEvidence | null>(null);
+  const [opened, setOpened] = useState<Evidence | null>(null);
   // The attempts after which the user asked to try another fix.
   const [retriedAfter, setRetriedAfter] = useState<readonly number[]>();
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new `question` resets the screen.
@@ -99,7 +99,7 @@ function Incident(props: NonNullable<ReturnType<typeof readIncident>>) {
           </>
         )}
       </ScreenFooter>
-      {opened && <EvidenceDialog opened={opened} onClose={() => setOpened(null)} />}
+      {opened && <EvidenceDialog evidence={opened} onClose={() => setOpened(null)} />}
     </OperationsFrame>
   );
 }

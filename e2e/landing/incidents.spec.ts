@@ -75,6 +75,8 @@ test('Space pauses a replay, and a killed node stays down in the next attempt', 
   await page.keyboard.press('Space');
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Undo' })).toBeVisible();
+  // A worker that had failed would have been terminated in favor of the main thread.
+  await expect.poll(() => page.workers().length).toBe(1);
 });
 
 test('evidence that opens before the recording has caught up is completed', async ({ page }) => {

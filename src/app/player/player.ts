@@ -23,6 +23,7 @@ import type { Grain, PlayerState, StepDirection } from '../run/player-interface.
 import {
   type ActContext,
   appendActs,
+  canUndoHistory,
   createRunHistory,
   equivalentPosition,
   hasSameScenarioAndSeed,
@@ -138,7 +139,7 @@ export class TimelinePlayer implements RunPlayer {
   fault = (): Error | null => this.#fault;
   scenarios = (): readonly Scenario[] => this.#deps.scenarios();
   branches = (): readonly RunBranch[] => this.#history.branches;
-  canUndo = (): boolean => undoHistory(this.#history) !== null;
+  canUndo = (): boolean => canUndoHistory(this.#history);
   canRedo = (): boolean => redoHistory(this.#history) !== null;
   writerAt = (at: Position): ActorId => this.#playhead.writerAt(at);
   landmarks = (): readonly AuroraEvent[] => this.#playhead.landmarks();

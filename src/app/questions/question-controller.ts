@@ -289,30 +289,33 @@ export class QuestionController {
   moment(): QuestionMoment {
     const { player } = this.#deps;
     const view = player.view();
+    const writeStep = this.#writeStep();
+    const cached = this.#moment;
+    if (cached?.view === view && cached.run === player.run() && cached.writeStep === writeStep)
+      return cached;
     // An incident shows nothing that the tracker finds, and plays hundreds of events in each frame.
     const tracker = isOperationsScreen(this.#deps.store.getState().question)
       ? null
       : this.#lifecycles;
-    const writeStep = this.#writeStep();
-    const { write: latest = null, page = null } = tracker?.current() ?? {};
-    const write = writeStep?.request ?? latest;
-    const cached = this.#moment;
-    if (
-      cached?.view === view &&
-      cached.write === write &&
-      cached.page === page &&
-      cached.writeStep === writeStep
-    )
-      return cached;
+    // Most questions show neither lifecycle, so during playback they are found only if they are read.
+    let lifecycles = player.state() === 'playing' ? undefined : tracker?.current();
+    const latest = () => {
+      lifecycles ??= tracker?.current();
+      return lifecycles;
+    };
     const group = view.groups[lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
     if (!group) throw new Error('the volume has no protection group');
     this.#moment = {
       run: player.run(),
       view,
       group,
-      write,
+      get write() {
+        return writeStep?.request ?? latest()?.write ?? null;
+      },
       writeStep,
-      page,
+      get page() {
+        return latest()?.page ?? null;
+      },
       lostCommitCount: tracker?.lostCommitCount() ?? 0,
       sliderSteps: this.#deps.store.getState().sliderSteps,
       eventsNewestFirst: () => this.#lifecycles.eventsNewestFirst(),

@@ -117,9 +117,9 @@ export const hasSameScenarioAndSeed = (a: Run, b: Run): boolean =>
  * was opened with. Returns null if there is nothing to undo.
  */
 export function undoHistory(history: RunHistory): RunHistory | null {
-  const { run, past, future, branches, lockedActs } = history;
+  const { run, past, future, branches } = history;
   const { interventions } = run;
-  if (past.length === 0 && interventions.length <= lockedActs) return null;
+  if (!canUndoHistory(history)) return null;
   const shorter = { ...run, interventions: interventions.slice(0, -1) };
   // Restoring the previous entry also removes the branch that the undone act created. Redo brings
   // the branch back.
@@ -131,6 +131,9 @@ export function undoHistory(history: RunHistory): RunHistory | null {
     future: [...future, toHistoryEntry(history)],
   };
 }
+
+export const canUndoHistory = ({ run, past, lockedActs }: RunHistory): boolean =>
+  past.length > 0 || run.interventions.length > lockedActs;
 
 export function redoHistory(history: RunHistory): RunHistory | null {
   const { past, future } = history;

@@ -38,7 +38,7 @@ function applyStrokeStyle(context: CanvasContext, { stroke, width, dash }: Paint
   if (!stroke) return false;
   context.strokeStyle = stroke;
   context.lineWidth = width ?? 1;
-  context.setLineDash(dash ? (dash as number[]) : NO_DASH);
+  if (dash) context.setLineDash(dash as number[]);
   return true;
 }
 
@@ -280,6 +280,8 @@ export function paintItems(
     }
     context.globalAlpha = item.alpha ?? 1;
     paintItem(context, item, sprites);
+    // Few items are dashed, so this is cheaper than setting the dash for every stroke.
+    if ('dash' in item && item.dash) context.setLineDash(NO_DASH);
   }
   context.globalAlpha = 1;
 }

@@ -133,6 +133,9 @@ export function createLayeredRenderer<Layout>(
   callbacks: LayerCallbacks<Layout>,
 ): QuestionRenderer {
   let cached: CachedLayers<Layout> | null = null;
+  let settledItems: readonly DisplayItem[] = [];
+  /** The cached actors, followed by the settled items. */
+  let middle: readonly DisplayItem[] = [];
   return (moment, viewport, display) => {
     const previous = cached;
     const { theme } = display;
@@ -149,13 +152,16 @@ export function createLayeredRenderer<Layout>(
     callbacks.drawFront(front, current.layout, moment, display);
     const { ground, description } = current;
     const { hitTargets, boxes } = current.allEntities;
-    const actors = callbacks.drawSettled ? [...current.actors, ...settled.items] : current.actors;
+    const previousMiddle = middle;
+    if (current.actors !== previous?.actors || !areItemListsEqual(settledItems, settled.items))
+      middle = current.actors.concat(settled.items);
+    settledItems = settled.items;
     const size = { width: viewport.widthPx, height: viewport.heightPx, background: colors.stage };
     return {
-      scene: { ...size, ground, actors, front: front.items },
+      scene: { ...size, ground, actors: middle, front: front.items },
       dirty: {
         ground: ground !== previous?.ground,
-        actors: actors !== previous?.actors,
+        actors: middle !== previousMiddle,
         front: true,
       },
       hitTargets,

@@ -111,6 +111,7 @@ const MIN_MOVE_PX = 8;
 
 /** True if any shared entity has moved or changed size, or if the diagrams share no entity. */
 export function hasLayoutMoved(before: DiagramFrame['boxes'], now: DiagramFrame['boxes']): boolean {
+  if (before === now) return false;
   const shared = Object.entries(now).filter(([name]) => name in before);
   return (
     shared.length === 0 ||

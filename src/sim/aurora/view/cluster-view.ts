@@ -33,6 +33,7 @@ export function buildClusterView(world: World): ClusterView {
   const hosts = cluster.hosts.map((id) => hostView(world, id));
   const { volume, counters } = writer;
   const { pending } = world;
+  const actorIds = world.actorIds();
   const flights = flightViews(world, pending);
   const instances = instanceIds(world).map((id) => instanceView(world, id));
   return {
@@ -54,8 +55,8 @@ export function buildClusterView(world: World): ClusterView {
     groups: [...writer.groups].map((group) => groupView(world, group, pending)),
     flights,
     transactions: transactionViews(world),
-    rebuilds: pageRebuildViews(world),
-    clients: clientViews(world),
+    rebuilds: pageRebuildViews(world, actorIds, pending),
+    clients: clientViews(world, actorIds),
     ...serviceViews(world, instances),
     counters: {
       events: world.count,

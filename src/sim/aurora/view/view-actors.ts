@@ -172,8 +172,5 @@ export const getClient = (world: World, id: ActorId): ActorState<Client> =>
 /**
  * Returns the IDs of all clients created so far, with application clients before console clients.
  */
-export const clientIds = (world: World): readonly ActorId[] =>
-  world
-    .actorIds()
-    .filter((id) => !isSegment(id) && /^(app|you)\d/.test(id))
-    .toSorted();
+export const clientIds = (world: World, actorIds = world.actorIds()): readonly ActorId[] =>
+  actorIds.filter((id) => !isSegment(id) && /^(app|you)\d/.test(id)).toSorted();

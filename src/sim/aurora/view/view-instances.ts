@@ -332,19 +332,26 @@ const emptyTransactionView = (txn: number, session: number | null): TransactionV
 });
 
 /** Lists the page reconstructions in progress on all segments. */
-export function pageRebuildViews(world: World): readonly PageRebuildView[] {
-  return world
-    .actorIds()
-    .filter(isSegment)
-    .flatMap((id) => {
-      const { context } = getSegment(world, id);
-      return context.reads.map((read) => pageRebuildView(world, context, read));
-    });
+export function pageRebuildViews(
+  world: World,
+  actorIds: readonly ActorId[],
+  pending: World['pending'],
+): readonly PageRebuildView[] {
+  const views: PageRebuildView[] = [];
+  for (const id of actorIds.filter(isSegment)) {
+    const { context } = getSegment(world, id);
+    for (const read of context.reads) views.push(pageRebuildView(pending, context, read));
+  }
+  return views;
 }
 
-function pageRebuildView(world: World, segment: Segment, read: PageRebuild): PageRebuildView {
+function pageRebuildView(
+  pending: World['pending'],
+  segment: Segment,
+  read: PageRebuild,
+): PageRebuildView {
   const timer = `apply #${read.id}`;
-  const applyTimer = world.pending.find((f) => f.timer === timer && f.to === segment.id);
+  const applyTimer = pending.find((f) => f.timer === timer && f.to === segment.id);
   const toRecordViews = (records: PageRebuild['remaining']): PageRebuildView['left'] =>
     records.map(({ lsn, delta }) => ({
       lsn,
@@ -371,8 +378,8 @@ function pageRebuildView(world: World, segment: Segment, read: PageRebuild): Pag
 }
 
 /** Lists the client side of every connection used so far. */
-export function clientViews(world: World): readonly ClientView[] {
-  return clientIds(world).map((id) => {
+export function clientViews(world: World, actorIds: readonly ActorId[]): readonly ClientView[] {
+  return clientIds(world, actorIds).map((id) => {
     const { context, chart } = getClient(world, id);
     return {
       id,

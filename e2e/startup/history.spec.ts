@@ -74,8 +74,8 @@ test('a view whose chunk was removed by a new build offers a reload that keeps t
 test('a reload during playback continues from the same position', async ({ page }) => {
   const timeUs = () => page.evaluate(() => window.redoscope!.position().timeUs);
   await openPage(page, linkWithSeed(11));
-  await page.evaluate(() => window.redoscope!.play(200_000));
-  await expect.poll(timeUs).toBeGreaterThan(400_000);
+  await page.evaluate(() => window.redoscope!.play(20_000));
+  await expect.poll(timeUs).toBeGreaterThan(40_000);
   const before = await timeUs();
   await page.reload();
   await page.evaluate(() => window.redoscope!.ready);

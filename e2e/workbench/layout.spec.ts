@@ -4,13 +4,14 @@ import { VIEWPORT_SIZES } from '../viewport-sizes.ts';
 import { advanceMs, captionRegion, openPanel, openWarmedUpRun } from '../workbench-page.ts';
 
 for (const [width, height] of VIEWPORT_SIZES) {
-  for (const colorScheme of ['light', 'dark'] as const) {
-    test(`nothing overflows, and the diagram, caption, Play and Share are visible at ${width}×${height}, ${colorScheme}`, async ({
-      page,
-    }) => {
-      await page.setViewportSize({ width, height });
-      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-      await openPage(page);
+  test(`nothing overflows, and the diagram, caption, Play and Share are visible at ${width}×${height}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await openPage(page);
+    for (const colorScheme of ['light', 'dark'] as const) {
+      await page.emulateMedia({ colorScheme });
       const scroll = await evaluateWhenSettled(page, () => document.documentElement.scrollWidth);
       expect(scroll).toBeLessThanOrEqual(width);
       for (const name of ['Play', 'Share']) {
@@ -19,8 +20,8 @@ for (const [width, height] of VIEWPORT_SIZES) {
       }
       await expect(captionRegion(page)).toBeInViewport({ ratio: 1 });
       await expect(page.getByRole('grid', { name: 'Cluster' })).toBeInViewport();
-    });
-  }
+    }
+  });
 }
 
 test('on a phone, selecting a node shows its actions', async ({ page }) => {

@@ -17,6 +17,7 @@ import { executeCompareCommand } from './compare.ts';
 import { executeExportCommand } from './export.ts';
 import { loadScenarioInput } from './input.ts';
 import { executeListCommand } from './list.ts';
+import { bundledCliPath } from './long-running/program.testkit.ts';
 import { createProgram, printHelp } from './program.ts';
 import { executeRunCommand, type RunReport } from './run.ts';
 import { executeSequenceCommand } from './sequence.ts';
@@ -371,7 +372,7 @@ describe('the CLI process', () => {
   }, 60_000);
 
   it('exits silently when its output pipe is closed', () => {
-    const command = `"${process.execPath}" --import tsx src/node/cli/sim.ts export busy --as perfetto --to 20ms`;
+    const command = `"${process.execPath}" "${bundledCliPath()}" export busy --as perfetto --to 20ms`;
     const { stderr } = spawnSync(`${command} | head -c 9`, { encoding: 'utf8', shell: true });
     expect(stderr).toBe('');
   }, 60_000);

@@ -2,7 +2,7 @@
  * Reuses pages between tests. A page that keeps its cached and compiled scripts opens the app with
  * about half the CPU time. Playwright's own `reuseContext` clears those caches before every test.
  */
-import type { Browser, BrowserContextOptions, CDPSession, Page } from '@playwright/test';
+import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 
 /** Makes the test server forbid HTTP caching, which could hide a gap in the offline cache. */
 export const NO_CACHE_COOKIE = 'no-http-cache';
@@ -46,7 +46,6 @@ function observeCalls<Name extends string, Result>(
 /** A page in its own context, and what is needed to undo a test's changes to them. */
 class PooledPage {
   readonly page: Page;
-  readonly #session: CDPSession;
   readonly #scripts: Promise<{ dispose(): Promise<void> }>[] = [];
   #hasLastingChanges = false;
 
@@ -54,12 +53,11 @@ class PooledPage {
     const context = await browser.newContext(options);
     const page = await context.newPage();
     await page.goto(IDLE_URL);
-    return new PooledPage(page, await context.newCDPSession(page));
+    return new PooledPage(page);
   }
 
-  private constructor(page: Page, session: CDPSession) {
+  private constructor(page: Page) {
     this.page = page;
-    this.#session = session;
     const context = page.context();
     for (const target of [page, context])
       observeCalls(target, ['addInitScript', 'exposeFunction', 'exposeBinding'], (script) =>
@@ -86,11 +84,15 @@ class PooledPage {
       for (const { name, value } of items) localStorage.setItem(name, value);
     }, storageState?.origins[0]?.localStorage ?? []);
     await page.goto('about:blank');
+    const session = await page.context().newCDPSession(page);
+    await session.send('Page.resetNavigationHistory');
+    // A session that stayed attached would cancel print emulation at every navigation.
+    await session.detach();
     await page.emulateMedia({ media: null, colorScheme, reducedMotion, forcedColors, contrast });
     if (viewport) await page.setViewportSize(viewport);
     if (permissions) await page.context().grantPermissions(permissions);
     await page.mouse.move(-1, -1);
-    await this.#session.send('Page.resetNavigationHistory');
+    this.#hasLastingChanges = false;
   }
 
   /** Stops the app and undoes the test's changes. Returns false if they cannot be undone. */

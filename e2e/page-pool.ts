@@ -1,6 +1,6 @@
 /**
  * Reuses pages between tests. A page that keeps its cached and compiled scripts opens the app with
- * about half the CPU time. Playwright's own `reuseContext` clears those caches before every test.
+ * a third less CPU time. Playwright's own `reuseContext` clears those caches before every test.
  */
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 
@@ -43,10 +43,12 @@ function observeCalls<Name extends string, Result>(
   }
 }
 
+type InjectedScript = Awaited<ReturnType<Page['addInitScript']>>;
+
 /** A page in its own context, and what is needed to undo a test's changes to them. */
 class PooledPage {
   readonly page: Page;
-  readonly #scripts: Promise<{ dispose(): Promise<void> }>[] = [];
+  readonly #scripts: Promise<InjectedScript>[] = [];
   #hasLastingChanges = false;
 
   static async create(browser: Browser, options: BrowserContextOptions): Promise<PooledPage> {
@@ -59,10 +61,9 @@ class PooledPage {
   private constructor(page: Page) {
     this.page = page;
     const context = page.context();
+    const onScript = (script: Promise<InjectedScript>) => this.#scripts.push(script);
     for (const target of [page, context])
-      observeCalls(target, ['addInitScript', 'exposeFunction', 'exposeBinding'], (script) =>
-        this.#scripts.push(script),
-      );
+      observeCalls(target, ['addInitScript', 'exposeFunction', 'exposeBinding'], onScript);
     const onLastingChange = (_: unknown): void => {
       this.#hasLastingChanges = true;
     };

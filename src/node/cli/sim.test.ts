@@ -361,12 +361,14 @@ describe('the export command', () => {
 
 describe('the CLI process', () => {
   const sim = (...args: readonly string[]) =>
-    spawnSync(process.execPath, ['--import', 'tsx', 'src/node/cli/sim.ts', ...args], {
+    spawnSync(process.execPath, [bundledCliPath(), ...args], {
       encoding: 'utf8',
     });
 
   it('prints JSON and exits with 0', () => {
-    const { status, stdout, stderr } = sim('run', 'quiet', '--until', '5ms');
+    // This test starts from source, as `npm run sim` does.
+    const args = ['--import', 'tsx', 'src/node/cli/sim.ts', 'run', 'quiet', '--until', '5ms'];
+    const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
     expect([status, stderr]).toEqual([0, '']);
     expect(JSON.parse(stdout)).toMatchObject({ scenario: 'quiet', violations: [] });
   }, 60_000);

@@ -6,13 +6,12 @@ import { CHUNK_GROUPS, COMMON_CHUNKS } from './scripts/build/chunks.ts';
 import { eagerCompilePlugin } from './scripts/build/eager-compile.ts';
 import { elementIifePlugin } from './scripts/build/element-iife.ts';
 import { ELEMENT_SCRIPT_FILE, SERVICE_WORKER_FILE } from './scripts/build/file-names.ts';
+import { firstRequestsPlugin } from './scripts/build/first-requests.ts';
 import { linkPreviewPlugin } from './scripts/build/link-preview.ts';
 import { precacheManifestPlugin } from './scripts/build/precache-manifest.ts';
-import { preloadChunksPlugin } from './scripts/build/preload-chunks.ts';
 import { listSlowTests } from './scripts/build/slow-tests.ts';
 import { standalonePagePlugin } from './scripts/build/standalone-page.ts';
 import { staticPagesPlugin } from './scripts/build/static-pages.ts';
-import { themeScriptLastPlugin } from './scripts/build/theme-script-last.ts';
 import { translatableReactPlugin } from './scripts/build/translatable-react.ts';
 import { bindImportsPlugin } from './scripts/test/bind-imports.ts';
 
@@ -72,8 +71,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     devHtmlPlugin,
     staticPagesPlugin,
     linkPreviewPlugin,
-    preloadChunksPlugin([...COMMON_CHUNKS, 'rolldown-runtime']),
-    themeScriptLastPlugin,
+    firstRequestsPlugin,
     eagerCompilePlugin(COMMON_CHUNKS),
     standalonePagePlugin,
     elementIifePlugin,

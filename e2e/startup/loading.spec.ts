@@ -47,7 +47,6 @@ test.describe('on a first visit', () => {
       'player.js',
       'rolldown-runtime.js',
       'simulator.js',
-      'theme.js',
     ]);
   });
 });

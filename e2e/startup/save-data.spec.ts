@@ -52,7 +52,6 @@ test('under Save-Data, a visit requests only the first screen, which then works 
     'player.js',
     'rolldown-runtime.js',
     'simulator.js',
-    'theme.js',
   ]);
   await context.setOffline(true);
   await page.reload();

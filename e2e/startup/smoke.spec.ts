@@ -10,7 +10,7 @@ test('the page opens without errors or cross-origin requests', async ({ page }) 
 test('the Content Security Policy forbids cross-origin and inline scripts', async ({ page }) => {
   await page.goto('/');
   const policy = page.locator('meta[http-equiv="Content-Security-Policy"]');
-  await expect(policy).toHaveAttribute('content', /script-src 'self';/);
+  await expect(policy).toHaveAttribute('content', /script-src 'self' 'sha256-[^']+';/);
   await expect(policy).toHaveAttribute('content', /default-src 'self';/);
 });
 

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { posix } from 'node:path';
 
 /**
- * The chunks that routes are made of, each with the files or folders of `src` that it starts from. A
+ * The chunks that routes are made of, each with the files or folders that it starts from, relative to `src`. A
  * chunk also takes every dependency that no earlier chunk has, which avoids many small requests. The
  * bundler splits the rest at each `import()`.
  */
@@ -30,6 +30,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'web/shell/mount.tsx',
     'web/screen',
     'web/kit/hooks',
+    '../node_modules/lucide-react/dist/esm/icons/search.mjs',
     'web/questions/first-screen.tsx',
     'web/workbench/notices/link-problem.tsx',
   ],
@@ -60,6 +61,7 @@ export const COMMON_CHUNKS = ['simulator', 'player'];
 export const CHUNK_GROUPS = Object.entries(CHUNKS).map(([name, paths]) => {
   const missing = paths.find((path) => !existsSync(`src/${path}`));
   if (missing) throw new Error(`The chunk "${name}" lists src/${missing}, which does not exist.`);
-  const isListed = (id: string): boolean => paths.some((path) => id.endsWith(`/src/${path}`));
+  const isListed = (id: string): boolean =>
+    paths.some((path) => id.endsWith(posix.join('/src', path)));
   return { name, test: (id: string) => isListed(id) || isListed(posix.dirname(id)) };
 });

@@ -1,13 +1,9 @@
-import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { build, type Plugin } from 'vite';
 import { BROWSER_TARGETS } from './browsers.ts';
+import { cspHash } from './csp-hash.ts';
 import { SERVICE_WORKER_FILE, STANDALONE_PAGE_FILE } from './file-names.ts';
 import { fillPlaceholder } from './fill-placeholder.ts';
-
-/** Returns the Content Security Policy hash source that allows an inline script or style. */
-const cspHash = (text: string): string =>
-  `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 
 /**
  * Bundles the self-contained HTML page into which the Share dialog and the CLI embed a run. The

@@ -109,6 +109,7 @@ export class QuestionController {
     screenName: () => this.#deps.store.getState().question,
     moment: () => this.moment(),
     onChange: () => this.#notify(),
+    loadScreen: () => this.#deps.loadScreen?.('copies', true),
   });
   #unzoomedQuestion: Question | null = null;
 

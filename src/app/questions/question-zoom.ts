@@ -2,12 +2,11 @@ import type { QuestionScreenName } from '../../lessons/questions/names.ts';
 import type { Question, QuestionMoment } from '../../lessons/questions/question.ts';
 import { formatZoomLevel, type ZoomLevel } from '../../lessons/questions/zoom/zoom-level.ts';
 
-const importLevels = () => import('../../lessons/questions/zoom/zoom-question.ts');
-
 interface QuestionZoomDeps {
   screenName(): QuestionScreenName;
   moment(): QuestionMoment;
   onChange(): void;
+  loadScreen(): Promise<void> | undefined;
 }
 
 /** The zoom level that temporarily replaces a question's own picture and caption. */
@@ -32,7 +31,7 @@ export class QuestionZoom {
   /** Zooms in (1) on the named item, or zooms out (-1). */
   async step(direction: 1 | -1, name: string | null): Promise<void> {
     const { zoomLevelBelow, zoomLevelAbove, initialZoomLevel, questionForZoomLevel } =
-      await importLevels();
+      await this.#loadLevels();
     const moment = this.#deps.moment();
     const level = this.#shown?.level ?? initialZoomLevel(this.#deps.screenName(), moment);
     const next =
@@ -42,7 +41,7 @@ export class QuestionZoom {
 
   /** Loads a link's level. Returns a function that shows it, if the run has that level. */
   async load(name: string): Promise<() => void> {
-    const { parseZoomLevel, questionForZoomLevel } = await importLevels();
+    const { parseZoomLevel, questionForZoomLevel } = await this.#loadLevels();
     return () => {
       const level = parseZoomLevel(name, this.#deps.moment());
       if (level) this.#show(level, questionForZoomLevel(level));
@@ -52,6 +51,14 @@ export class QuestionZoom {
   /** Returns to the question's own picture, without calling `onChange`. */
   clear(): void {
     this.#shown = null;
+  }
+
+  async #loadLevels() {
+    const [levels] = await Promise.all([
+      import('../../lessons/questions/zoom/zoom-question.ts'),
+      this.#deps.loadScreen(),
+    ]);
+    return levels;
   }
 
   #show(level: ZoomLevel, question: Question): void {

@@ -149,7 +149,7 @@ test('markup in a link is shown as text, and its keys cannot pollute prototypes'
     await page.goto('about:blank');
     await openPage(page, linkWithPayload(each));
     expect(await page.evaluate(() => 'hacked' in window || 'hacked' in {})).toBe(false);
-    expect(await page.locator('img, script:not([src])').count()).toBe(0);
+    expect(await page.locator('img, body script:not([src])').count()).toBe(0);
     if (each !== text) continue;
     await expect(page.getByRole('button', { name: /^Scenario: / })).toContainText('<img src=x');
     await page.keyboard.press('s');

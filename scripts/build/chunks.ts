@@ -30,7 +30,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'web/shell/mount.tsx',
     'web/screen',
     'web/kit/hooks',
-    '../node_modules/lucide-react/dist/esm/icons/search.mjs',
+    '../node_modules/lucide-react/dist/esm/icons',
     'web/questions/first-screen.tsx',
     'web/workbench/notices/link-problem.tsx',
   ],

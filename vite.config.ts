@@ -2,7 +2,7 @@ import react from '@vitejs/plugin-react';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { BROWSER_TARGETS } from './scripts/build/browsers.ts';
-import { CHUNK_GROUPS, COMMON_CHUNKS } from './scripts/build/chunks.ts';
+import { CHUNK_GROUPS } from './scripts/build/chunks.ts';
 import { eagerCompilePlugin } from './scripts/build/eager-compile.ts';
 import { elementIifePlugin } from './scripts/build/element-iife.ts';
 import { ELEMENT_SCRIPT_FILE, SERVICE_WORKER_FILE } from './scripts/build/file-names.ts';
@@ -72,7 +72,17 @@ export default defineConfig(({ isSsrBuild }) => ({
     staticPagesPlugin,
     linkPreviewPlugin,
     firstRequestsPlugin,
-    eagerCompilePlugin(COMMON_CHUNKS),
+    // Most of the simulator does not run at startup, so compiling it early would waste time.
+    eagerCompilePlugin([
+      'player',
+      'app',
+      'links',
+      'incidents',
+      'questions',
+      'shell',
+      'diagrams',
+      'workbench',
+    ]),
     standalonePagePlugin,
     elementIifePlugin,
     precacheManifestPlugin,

@@ -19,7 +19,7 @@ it.each<RunScreen>([
 it.each([
   ['#q=3', { kind: 'question', question: 'page' }],
   ['#q=read-only&hall', { kind: 'question', question: 'read-only' }],
-  ['#ch=quorum', { kind: 'chapter' }],
+  ['#ch=s05', { kind: 'chapter' }],
 ])('predicts the screen of %s', (url, screen) => {
   expect(previewLink(url)).toMatchObject({ screen, hasRun: false });
 });

@@ -92,3 +92,14 @@ test.describe('on a touch screen', () => {
     await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
   });
 });
+
+test('all four arrow keys move through the experiments of the Lab', async ({ page }) => {
+  await openWarmedUpRun(page);
+  await page.getByRole('tab', { name: 'Lab' }).click();
+  const tabs = page.getByRole('tablist', { name: 'Experiments' }).getByRole('tab');
+  await tabs.first().click();
+  for (const [key, index] of Object.entries({ Right: 1, Down: 2, Left: 1, Up: 0 })) {
+    await page.keyboard.press(`Arrow${key}`);
+    await expect(tabs.nth(index)).toHaveAttribute('aria-selected', 'true');
+  }
+});

@@ -1,5 +1,6 @@
 import { Tabs } from 'radix-ui';
-import { useEffect, useRef } from 'react';
+import { type KeyboardEvent, useEffect, useRef } from 'react';
+import { hasBrowserModifier } from './modifiers.ts';
 import styles from './tabs.module.css';
 
 interface TabListProps<Id extends string | number> {
@@ -57,8 +58,9 @@ export function TabList<Id extends string | number>(props: TabListProps<Id>) {
               tabIndex={isSelected ? 0 : -1}
               className={styles['tab']}
               onClick={() => (isSelected ? onReselect?.() : onSelect(id))}
-              onKeyDown={() => {
+              onKeyDown={(event) => {
                 isUsingKeys.current = true;
+                if (orientation === 'vertical') focusNeighbor(event);
               }}
               onFocus={({ relatedTarget }) => {
                 const isFromSibling = relatedTarget?.parentElement === list.current;
@@ -77,6 +79,16 @@ export function TabList<Id extends string | number>(props: TabListProps<Id>) {
       </Tabs.List>
     </Tabs.Root>
   );
+}
+
+/** Lets Left and Right Arrow work in a vertical list, where Radix handles only Up and Down. */
+function focusNeighbor(event: KeyboardEvent<HTMLElement>): void {
+  const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+  if (step === undefined || hasBrowserModifier(event)) return;
+  const tabs = [...(event.currentTarget.parentElement?.querySelectorAll('button') ?? [])];
+  const index = tabs.findIndex((tab) => tab.id === event.currentTarget.id);
+  tabs.at((index + step) % tabs.length)?.focus();
+  event.preventDefault();
 }
 
 /** Scrolls only the tab list, not its ancestors. */

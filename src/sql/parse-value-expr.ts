@@ -10,13 +10,12 @@ import {
 import { decimalLiteralText, isArithmetic } from './parse-arithmetic.ts';
 import { parseLiteral } from './parse-primitives.ts';
 import { DEFAULT_PLACEHOLDER, isPlaceholder } from './rewrite.ts';
+import { NOW_FUNCTIONS, TODAY_FUNCTIONS } from './text/clock-functions.ts';
 
 /** Functions that are evaluated when the statement executes, not when it is parsed. */
 const RUNTIME_FUNCTIONS: Readonly<Record<string, Exclude<ValueExpr, Value>>> = {
-  NOW: { is: 'now' },
-  CURRENT_TIMESTAMP: { is: 'now' },
-  CURDATE: { is: 'today' },
-  CURRENT_DATE: { is: 'today' },
+  ...Object.fromEntries(NOW_FUNCTIONS.map((name) => [name, { is: 'now' } as const])),
+  ...Object.fromEntries(TODAY_FUNCTIONS.map((name) => [name, { is: 'today' } as const])),
   LAST_INSERT_ID: { is: 'last-id' },
 };
 

@@ -62,12 +62,20 @@ function rewriteRowAlias(text: string): string {
   );
 }
 
+/** Adds the parentheses that MySQL lets these functions omit. */
+function rewriteClockKeywords(text: string): string {
+  const keyword = /(?<![\w$.@])(?:localtime(?:stamp)?|utc_timestamp|utc_date)(?![\w$]|\s*\()/gi;
+  if (text.search(keyword) < 0) return text;
+  const mask = maskQuotesAndComments(text);
+  return text.replace(keyword, (word, at) => (mask[at] === text[at] ? `${word}()` : word));
+}
+
 /**
  * Rewrites MySQL syntax that the parser library does not support into equivalent syntax that it
  * does. Replacements keep the same length where possible, so that error positions stay accurate.
  */
 export const rewriteForParser = (text: string): string =>
-  rewriteRowAlias(text).replace(REWRITE_PATTERN, rewriteToken);
+  rewriteRowAlias(rewriteClockKeywords(text)).replace(REWRITE_PATTERN, rewriteToken);
 
 /**
  * Puts quotes around the decimals whose last digits the parser library would change by converting

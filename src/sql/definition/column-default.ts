@@ -4,13 +4,14 @@ import type { DefaultValue } from '../../sim/database/statements/definition.ts';
 import type { ArithmeticExpr } from '../../sim/database/statements/select.ts';
 import { evaluateConstant } from '../parse-arithmetic.ts';
 import { checkStringLength } from '../parse-primitives.ts';
+import { NOW_FUNCTIONS, TODAY_FUNCTIONS } from '../text/clock-functions.ts';
 import { type AdaptedType, isBytesType } from './column-type.ts';
 import { TokenReader, UnexpectedTokenError } from './token-reader.ts';
 import { bytesToValue, toNumberValue } from './values.ts';
 
 /** Consumes CURRENT_TIMESTAMP or one of its synonyms, if it comes next. */
 export function acceptCurrentTimestamp(reader: TokenReader): boolean {
-  if (!reader.accept('CURRENT_TIMESTAMP', 'NOW', 'LOCALTIMESTAMP', 'LOCALTIME')) return false;
+  if (!reader.accept(...NOW_FUNCTIONS)) return false;
   if (reader.isAt('(')) reader.group();
   return true;
 }
@@ -43,7 +44,8 @@ function tryReading<T>(text: string, read: (reader: TokenReader) => T): T | unde
 
 function readSimpleDefault(reader: TokenReader, type: AdaptedType): DefaultValue | undefined {
   if (acceptCurrentTimestamp(reader)) return { is: 'now' };
-  if (reader.accept('CURRENT_DATE ( )', 'CURRENT_DATE', 'CURDATE ( )')) return { is: 'today' };
+  if (reader.accept(...TODAY_FUNCTIONS.map((name) => `${name} ( )`), 'CURRENT_DATE', 'UTC_DATE'))
+    return { is: 'today' };
   const keyword = reader.accept('NULL', 'TRUE', 'FALSE');
   if (keyword) return { NULL: null, TRUE: 1, FALSE: 0 }[keyword];
   reader.accept('DATE', 'TIMESTAMP', 'TIME');

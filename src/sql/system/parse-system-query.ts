@@ -1,4 +1,5 @@
 /** Parses a SELECT from the `information_schema` tables, with general expressions. */
+
 import * as v from 'valibot';
 import {
   acceptsArgumentCount,
@@ -46,6 +47,7 @@ import {
 } from '../parse-primitives.ts';
 import { parseSystemVariable } from '../parse-select-values.ts';
 import { isLogicalExpr, splitAtOr } from '../parse-where.ts';
+import { NOW_FUNCTIONS } from '../text/clock-functions.ts';
 
 const AGGREGATES = ['count', 'min', 'max', 'sum', 'avg'] as const;
 const TIME_UNITS = Object.keys(SECONDS_PER_TIME_UNIT) as TimeUnit[];
@@ -217,7 +219,8 @@ function parseCase(node: AstNode): SystemExpr {
 }
 
 function parseFunction(node: AstNode): SystemExpr {
-  const name = calledFunctionName(node)?.replace(/^CURRENT_TIMESTAMP$/, 'NOW');
+  const called = calledFunctionName(node) ?? '';
+  const name = NOW_FUNCTIONS.includes(called) ? 'NOW' : called;
   const args = callArguments(node);
   const [first, second, third] = args;
   if (name === 'TIMESTAMPDIFF' && first && second && third && args.length === 3) {

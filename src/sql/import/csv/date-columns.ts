@@ -9,6 +9,7 @@ import {
   textColumn,
   typedColumn,
 } from './column.ts';
+import { scoreDateSeries } from './date-series.ts';
 import {
   expandYear,
   formatDateTime,
@@ -122,6 +123,7 @@ export function readDateColumns(
       formats: separator === ';' || hasDots ? ['dmy', 'mdy', 'ymd'] : ['mdy', 'dmy', 'ymd'],
       names: { dmy: 'the day first', mdy: 'the month first', ymd: 'the year first' },
       parse: parseDate,
+      score: scoreDateSeries,
       print: ({ year, month, day }: ParsedDate) =>
         `${day} ${monthName(month)} ${year.length === 2 ? '’' : ''}${year}`,
     },

@@ -2,7 +2,7 @@
  * Settles the format of columns that can be read in several ways. A number or date format is
  * usually the same throughout a file, so the unambiguous columns decide for the ambiguous ones.
  */
-import { sort } from 'd3-array';
+import { sort, sum } from 'd3-array';
 import { formatList, plural } from '../../../text/format.ts';
 import { parseAll, type SourceColumn } from './column.ts';
 import { describeCell, formatSome, type Report } from './report.ts';
@@ -16,6 +16,8 @@ export interface FormatQuestion<Format extends string, T> {
   parse(text: string, format: Format): T | null;
   /** Formats a value for a message. Two values are the same if this returns the same text. */
   print(value: T): string;
+  /** Rates one reading of a column. The highest score wins if the other columns do not decide. */
+  score?(values: readonly T[], column: SourceColumn): number;
 }
 
 /** The parsed values of a column, for each format that fits all of them. */
@@ -33,7 +35,7 @@ function findAmbiguous<T>(fits: Fits<string, T>, print: (value: T) => string): n
 /** Returns the parsed values of each column, or null for a column that no format fits. */
 export function parseColumns<Format extends string, T>(
   columns: readonly SourceColumn[],
-  { id, formats, names, parse, print }: FormatQuestion<Format, T>,
+  { id, formats, names, parse, print, score }: FormatQuestion<Format, T>,
   report: Report,
 ): readonly (readonly T[] | null)[] {
   const parsed = columns.map((column) => {
@@ -46,11 +48,15 @@ export function parseColumns<Format extends string, T>(
   });
   const votes = (format: Format) =>
     parsed.filter(({ fits }) => fits.size === 1 && fits.has(format)).length;
-  const ranked = sort(formats, (format) => -votes(format));
+  const ambiguous = parsed.filter(({ ambiguousAt }) => ambiguousAt >= 0);
+  const ranked = sort(
+    formats,
+    (format) => -votes(format),
+    (format) => -sum(ambiguous, ({ fits, column }) => score?.(fits.get(format) ?? [], column)),
+  );
   const fitting = (fits: Fits<Format, T>) => ranked.filter((format) => fits.has(format));
 
   // Columns that fit the same formats share one choice.
-  const ambiguous = parsed.filter(({ ambiguousAt }) => ambiguousAt >= 0);
   const keyOf = (fits: Fits<Format, T>) => [...fits.keys()].sort().join('');
   const chosen = new Map<string, Format>();
   for (const { column, fits, ambiguousAt } of ambiguous) {

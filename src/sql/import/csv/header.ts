@@ -3,7 +3,7 @@
  * dates.
  */
 import { max, mode } from 'd3-array';
-import { cellKind, columnKind, isTyped, isTypedKind } from './cell-kind.ts';
+import { cellKind, columnKind, isMissing, isTyped, isTypedKind } from './cell-kind.ts';
 import { type CsvRecord, filledCells, textAt, usedWidth } from './records.ts';
 import type { Candidate, Report } from './report.ts';
 
@@ -64,6 +64,13 @@ export function compareWithColumns(record: CsvRecord, below: readonly CsvRecord[
   return { names: matches.length - values, values };
 }
 
+/** True if a number or date is unlike every value below it, as a year is above amounts or text. */
+function isUnlikeColumn(text: string, column: number, below: readonly CsvRecord[]): boolean {
+  const values = below.map((row) => textAt(row, column)).filter((value) => !isMissing(value));
+  const isAlike = YEAR.test(text) ? (value: string) => /^\d{4}\b/.test(value) : isTyped;
+  return values.length > 1 && !values.some(isAlike);
+}
+
 /** Judges whether a record is a header. The verdict is certain if no evidence contradicts it. */
 function judgeHeader(records: readonly CsvRecord[], index: number) {
   const record = records[index];
@@ -76,7 +83,11 @@ function judgeHeader(records: readonly CsvRecord[], index: number) {
   if (typed.length > 0) {
     // A table may have one column per year.
     const isYears = typed.every((text) => YEAR.test(text)) && new Set(typed).size > 1;
-    return { isHeader: isYears || COMMON_COLUMN_NAME.test(textAt(record, 0)), isCertain: false };
+    const isLabels = texts.every(
+      (text, i) => !isTyped(text) || (i > 0 && isUnlikeColumn(text, i, below)),
+    );
+    const isHeader = isYears || isLabels || COMMON_COLUMN_NAME.test(textAt(record, 0));
+    return { isHeader, isCertain: false };
   }
   const hasValue = texts.some(
     (text, column) =>

@@ -1,6 +1,8 @@
 /** Extracts the table from a file's records, and reports every line and column that it skips. */
+
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import { formatCount, plural } from '../../../text/format.ts';
+import { isMissing } from './cell-kind.ts';
 import { chooseTableStart, commonWidth, repeatsHeader } from './header.ts';
 import { type CsvRecord, filledCells, isFilled, textAt, usedWidth } from './records.ts';
 import { formatSome, type Report } from './report.ts';
@@ -25,6 +27,32 @@ function isComment(record: CsvRecord, width: number): boolean {
   if (!first?.text.startsWith('#') || first.form === 'quoted') return false;
   if (!/^#+ /.test(first.text)) return record.cells.length === 1 && width > 1;
   return record.cells.length !== width || filledCells(record).length === 1;
+}
+
+/**
+ * Returns the rows that were commented out, such as `#XX,Exton`. They could also be data, which is
+ * likelier if the file has no other comments or if most rows start with `#`.
+ */
+function chooseCommentedRows(rows: readonly CsvRecord[], hasComments: boolean, report: Report) {
+  const marked = rows.filter(
+    ({ cells: [first] }) =>
+      first?.text.startsWith('#') && first.form !== 'quoted' && !isMissing(first.text),
+  );
+  if (marked.length === 0 || marked.length === rows.length) return [];
+  const readings = [
+    { value: 'keep', label: 'Read as data', outcome: 'Such lines were read as data.', result: [] },
+    {
+      value: 'skip',
+      label: 'Skip as comments',
+      outcome: 'Such lines were skipped as comments.',
+      result: marked,
+    },
+  ];
+  return report.choose(
+    'comments',
+    `Line ${marked[0]?.line} starts with “#”.`,
+    hasComments && 2 * marked.length <= rows.length ? readings.toReversed() : readings,
+  );
 }
 
 /** Removes the records that match and reports their lines. */
@@ -78,7 +106,8 @@ export function findLayout(all: readonly CsvRecord[], report: Report): Result<La
   const filled = skip(all, isEmpty, 'Empty lines skipped', report);
   const content = skip(filled, isDecoration, 'Divider lines skipped', report);
   const width = commonWidth(content.filter((each) => !textAt(each, 0).startsWith('# ')));
-  const records = skip(content, (each) => isComment(each, width), 'Comments skipped', report);
+  const comments = new Set(content.filter((each) => isComment(each, width)));
+  const records = content.filter((each) => !comments.has(each));
   if (records.length === 0) return err('The file has no header and no rows.');
 
   const { index, hasHeader } = chooseTableStart(records, report);
@@ -91,7 +120,16 @@ export function findLayout(all: readonly CsvRecord[], report: Report): Result<La
     'Repeated headers skipped',
     report,
   );
-  const rows = dropSummaryRows(body, hasHeader, report);
+  for (const row of chooseCommentedRows(body, comments.size > 0, report)) comments.add(row);
+  report.addLines(
+    'Comments skipped',
+    content.filter((each) => comments.has(each)),
+  );
+  const rows = dropSummaryRows(
+    body.filter((each) => !comments.has(each)),
+    hasHeader,
+    report,
+  );
   const problem = checkWidths(header, rows, report);
   if (problem !== null) return err(problem);
   if (rows.length === 0) report.addFact('Rows', 'None: the file has only a header');

@@ -133,6 +133,7 @@ describe('layout', () => {
     ['Sales,,⏎id,name,qty⏎1,a,9⏎2,b,8', 'Title lines skipped: Line 1'],
     ['Account:,12⏎,,⏎id,name,qty⏎1,a,9⏎2,b,8', 'Title lines skipped: Line 1'],
     ['# a, "b" c⏎id,name,qty⏎1,a,9⏎#2⏎2,b,8', 'Comments skipped: Lines 1 and 4'],
+    ['id,name,qty⏎1,a,9⏎2,b,8⏎# Closed⏎#3,c⏎#4,d,7', 'Comments skipped: Lines 4, 5, and 6'],
     ['id,name,qty⏎1,a,9⏎ ⏎,,⏎2,b,8', 'Empty lines skipped: Lines 3 and 4'],
     [',id,name,,qty,⏎,1,a,,9,⏎,2,b,,8,', 'Empty columns skipped: Columns 1, 4, and 6'],
     ['id,name,qty⏎1,a,9⏎id,name,qty⏎2,b,8', 'Repeated headers skipped: Line 3'],
@@ -159,6 +160,20 @@ describe('layout', () => {
     [',name⏎0,a⏎1,b', 'column_1,name', "(0, 'a') (1, 'b')"],
     ['#,name⏎1,a', '#,name', "(1, 'a')"],
     ['land,2022,2023⏎DE,5,6', 'row_id,land,2022,2023', "(1, 'DE', 5, 6)"],
+    ['branch,2025⏎N,A+1⏎S,B+2', 'row_id,branch,2025', "(1, 'N', 'A+1') (2, 'S', 'B+2')"],
+    ['branch,2025⏎N,40⏎S,7', 'row_id,branch,2025', "(1, 'N', 40) (2, 'S', 7)"],
+    [
+      'pupil,2025-03-01⏎Al,in⏎Bo,out',
+      'row_id,pupil,2025-03-01',
+      "(1, 'Al', 'in') (2, 'Bo', 'out')",
+    ],
+    [
+      'Up,2009⏎It,2017⏎Us,2019',
+      'row_id,column_1,column_2',
+      "(1, 'Up', 2009) (2, 'It', 2017) (3, 'Us', 2019)",
+    ],
+    ['# Colors⏎code,name⏎#f00,red', 'row_id,code,name', "(1, '#f00', 'red')"],
+    ['# Lookups⏎code,n⏎a,1⏎#N/A,2', 'row_id,code,n', "(1, 'a', 1) (2, NULL, 2)"],
     ['code,name⏎#f00,red', 'row_id,code,name', "(1, '#f00', 'red')"],
     [
       'title,n⏎Up,1⏎It,2⏎Total Recall,7',
@@ -203,6 +218,8 @@ describe('ambiguous files', () => {
     ['id,date⏎1,44970', '(1, 44970)', "(1, '2023-02-13')"],
     ['1,Ann⏎2,Bob', "(1, 'Ann') (2, 'Bob')", "(2, 'Bob')"],
     ['Ann,Rome⏎Bob,Oslo', "(1, 'Bob', 'Oslo')", "(1, 'Ann', 'Rome') (2, 'Bob', 'Oslo')"],
+    ['tag,n⏎a,1⏎#b,2', "(1, 'a', 1) (2, '#b', 2)", "(1, 'a', 1)"],
+    ['# Tags⏎tag,n⏎a,1⏎#b,2', "(1, 'a', 1)", "(1, 'a', 1) (2, '#b', 2)"],
     ['item,n⏎a,1⏎Total,1', "(1, 'a', 1)", "(1, 'a', 1) (2, 'Total', 1)"],
     ['"id,v"⏎"1,a"⏎"2,b"', "(1, 'a') (2, 'b')", "(1, '1,a') (2, '2,b')"],
     ['Preis⏎9,50⏎10,25', "(1, '9.50') (2, '10.25')", '(9, 50) (10, 25)'],
@@ -213,6 +230,18 @@ describe('ambiguous files', () => {
     const changed = read(text, { [id]: alternatives[0]!.value });
     expect(changed.rows).toBe(other);
     expect(read(text, { [id]: changed.choices[0]!.alternatives[0]!.value }).rows).toBe(likelier);
+  });
+
+  it.each([
+    ['v', '01/11/2024|01/12/2024|01/01/2025', '2024-11-01'],
+    ['v', '11.01.2024|12.01.2024|01.01.2025', '2024-11-01'],
+    ['v', '01/10/2024|01/07/2024|01/04/2024|01/01/2024', '2024-10-01'],
+    ['month', '01/02/2024|01/03/2024|01/04/2024', '2024-02-01'],
+    ['v', '05/01/2024|12/01/2024|02/02/2024|09/02/2024|01/03/2024', '2024-01-05'],
+    ['v', '01/02/2024|01/03/2024|01/04/2024|01/05/2024|01/06/2024', '2024-01-02'],
+  ])('starts the series %s, %s on %s, and offers the other reading', (name, cells, first) => {
+    const { values, choiceIds } = readColumn(cells, name);
+    expect([values.split('|')[0], choiceIds]).toEqual([first, ['date-order']]);
   });
 
   it('says which reading was taken', () => {

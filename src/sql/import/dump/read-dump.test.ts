@@ -47,6 +47,17 @@ it.each([
   expect(columns[1]?.note).toContain(note);
 });
 
+it.each([
+  ...['SYSDATE()', 'sysdate(3)', 'UTC_TIMESTAMP()', 'UTC_TIMESTAMP', 'UTC_DATE()', 'UTC_DATE'],
+  ...['LOCALTIME()', 'LOCALTIME', 'LOCALTIMESTAMP()', 'LOCALTIMESTAMP'],
+])('reads %s as the simulated time, as a value and as a default', async (clock) => {
+  const { rows } = await load(
+    `CREATE TABLE t (id int PRIMARY KEY, a date, b date DEFAULT (${clock}), c text);
+    INSERT INTO t (id, a, c) VALUES (1, ${clock}, '${clock}');`,
+  );
+  expect(rows).toEqual([[1, '2000-01-01', '2000-01-01', clock]]);
+});
+
 it('keeps both the text and the bytes of a dump that is not valid UTF-8', async () => {
   const bytes = Buffer.concat([
     Buffer.from("CREATE TABLE t (a text, b blob);\nINSERT INTO t VALUES ('Zoë',_binary '"),

@@ -8,6 +8,7 @@ import {
   PUZZLES_CHAPTER,
 } from '../../../../lessons/contents.ts';
 import { GLOSSARY, type GlossaryEntry, isTermKey } from '../../../../lessons/glossary/glossary.ts';
+import { CODE_SAMPLES } from '../../../../lessons/incidents/code-samples.ts';
 import { INCIDENT_NAMES } from '../../../../lessons/incidents/names.ts';
 import { INCIDENT_SUMMARIES } from '../../../../lessons/incidents/summaries.ts';
 import { PUZZLES } from '../../../../lessons/puzzles/puzzles.ts';
@@ -107,11 +108,22 @@ export const QUESTION_DESTINATIONS: readonly PaletteDestination[] = QUESTION_SUM
   }),
 );
 
+/** Returns the drivers and tools for which an incident has code samples. */
+const toolsOf = (incident: string): readonly string[] =>
+  Object.entries(CODE_SAMPLES)
+    .filter(([key]) => key.startsWith(`${incident}/`))
+    .flatMap(([, samples]) => samples.map(({ tool }) => tool));
+
 /** The incidents, which operators find by their symptoms, and the failover drill. */
 export const OPERATIONS_DESTINATIONS: readonly PaletteDestination[] = [
   ...INCIDENT_NAMES.map((name) => {
     const { title, symptom, keywords } = INCIDENT_SUMMARIES[name];
-    const entry = { name: title, category: 'incident', description: symptom, keywords };
+    const entry = {
+      name: title,
+      category: 'incident',
+      description: symptom,
+      keywords: [...keywords, ...toolsOf(name)],
+    };
     return { id: `incident ${name}`, ...entry, open: openScreen(name) };
   }),
   {
@@ -127,7 +139,17 @@ export const OPERATIONS_DESTINATIONS: readonly PaletteDestination[] = [
     name: 'Drill your own cluster',
     category: 'drill',
     description: 'Paste the output of two AWS CLI commands to rehearse a failover.',
-    keywords: ['failover drill', 'game day', 'describe-db-clusters', 'describe-db-instances'],
+    keywords: [
+      'failover drill',
+      'game day',
+      'describe-db-clusters',
+      'describe-db-instances',
+      'Terraform',
+      'terraform show -json',
+      'terraform plan',
+      'tfstate',
+      'AWS CLI',
+    ],
     open: openScreen('drill'),
   },
 ];

@@ -13,10 +13,10 @@ import { downloadRunFile, promptOpenFile } from '../../header/scenario-files.ts'
 import { downloadApp } from '../../offline/download-app.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 
+type PageContext = Pick<PageServices, 'questions' | 'playing' | 'player' | 'store' | 'frames'>;
+
 /** Returns the entries for page-level commands that have no keyboard shortcut. */
-export const pageCommandEntries = (
-  page: Pick<PageServices, 'questions' | 'playing' | 'player' | 'store' | 'frames'>,
-): readonly PaletteEntry[] => [
+export const pageCommandEntries = (page: PageContext): readonly PaletteEntry[] => [
   fullScreenEntry(page),
   {
     id: 'page anew',
@@ -55,6 +55,10 @@ export const pageCommandEntries = (
     keywords,
     onSelect: () => page.store.getState().updateSettings({ theme }),
   })),
+  ...fileEntries(page),
+];
+
+const fileEntries = (page: PageContext): readonly PaletteEntry[] => [
   {
     id: 'page picture',
     name: 'Save an image',
@@ -70,10 +74,17 @@ export const pageCommandEntries = (
     onSelect: () => page.store.getState().openShareDialog('data'),
   },
   {
+    id: 'page trace',
+    name: 'Export a trace',
+    category: 'share',
+    keywords: ['Perfetto', 'ShiViz', 'Mermaid'],
+    onSelect: () => page.store.getState().openShareDialog('data'),
+  },
+  {
     id: 'page video',
     name: 'Record a video',
     category: 'share',
-    keywords: ['video', 'film', 'movie', 'record', 'mp4', 'gif'],
+    keywords: ['video', 'make a video', 'film', 'movie', 'record', 'mp4', 'gif'],
     onSelect: () => page.store.getState().openShareDialog('video'),
   },
   {
@@ -179,7 +190,7 @@ const sqlEntries = (page: Pick<PageServices, 'store'>): readonly PaletteEntry[] 
     id: 'page deadlock',
     name: 'Cause a deadlock',
     category: 'command',
-    keywords: ['deadlock', 'lock wait'],
+    keywords: ['deadlock', 'make a deadlock', 'lock wait'],
     needsWorkbench: true,
     onSelect: () => prepareDeadlockDemo(page),
   },

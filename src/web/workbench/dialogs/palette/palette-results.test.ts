@@ -1,8 +1,12 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { createPausedTestApp } from '../../../../app/app.testkit.ts';
 import { EMPTY_VERDICT } from '../../../../app/selectors/verdict.ts';
+import { CODE_SAMPLES } from '../../../../lessons/incidents/code-samples.ts';
+import { MYSQL_ERROR, mysqlErrorMessage } from '../../../../sim/aurora/application/mysql-errors.ts';
 import { findPaletteActions } from './palette-actions.ts';
 import { type PaletteEntry, rankEntries } from './palette-entries.ts';
+import { findErrorEntry } from './palette-errors.ts';
 import { CHAPTER_KEYWORDS, COMMAND_KEYWORDS } from './palette-keywords.ts';
 import { allPaletteEntries, orderResults } from './palette-results.ts';
 
@@ -24,7 +28,7 @@ function entriesFor(text: string): readonly PaletteEntry[] {
 
 /** Returns the ID of the entry that Enter would run for a query. */
 const topEntryId = (query: string): string | undefined =>
-  rankEntries(query, entriesFor(query))[0]?.id;
+  orderResults(query, [], entriesFor(query))[0]?.id;
 
 it.each([
   ['where is my row', 'question row'],
@@ -190,6 +194,29 @@ it.each([
   ['history list length', 'incident history-list'],
   ['incidents', 'list incidents'],
   ['drill', 'drill'],
+  ['terraform', 'drill'],
+  ['zone cut off', 'c isolate-zone'],
+  ['colours: monochrome', 'do colours-monochrome'],
+  ['self-healing', 'chapter s10'],
+  ['read view', 'word read point'],
+  ['perfetto', 'page trace'],
+  [
+    'The MySQL server is running with the --read-only option so it cannot execute this statement',
+    'incident read-only',
+  ],
+  ['ERROR 1836 (HY000): Running in read-only mode', 'incident read-only'],
+  ['Lost connection to MySQL server during query', 'incident duplicate'],
+  [
+    "pymysql.err.OperationalError: (2013, 'Lost connection to MySQL server during query')",
+    'incident duplicate',
+  ],
+  ["ERROR 1062 (23000): Duplicate entry '1290' for key 'orders.PRIMARY'", 'incident duplicate'],
+  [
+    "ERROR 2003 (HY000): Can't connect to MySQL server on 'db.example.org:3306' (110)",
+    'incident one-zone',
+  ],
+  ['ERROR 1213 (40001): Deadlock found when trying to get lock', 'page deadlock'],
+  ['Table orders has no column qty. Available columns: id, item.', 'page sql'],
 ])('query “%s” ranks %s first', (query, item) => {
   expect(topEntryId(query)).toBe(item);
 });
@@ -233,4 +260,39 @@ it.each([
   const ids = orderResults(query, [jump], entriesFor(query)).map((entry) => entry.id);
   expect(ids[0]).toBe(id);
   expect(ids).toContain('record');
+});
+
+const resultIds = (query: string): readonly string[] =>
+  orderResults(query, [], entriesFor(query)).map(({ id }) => id);
+
+it.each(Object.values(MYSQL_ERROR))('finds MySQL error %i with or without its prefix', (error) => {
+  const message = mysqlErrorMessage(error);
+  expect(topEntryId(message)).toMatch(/incident/);
+  expect(topEntryId(`ERROR ${error} (HY000): ${message}`)).toBe(topEntryId(message));
+  expect(topEntryId(`ERROR ${error}`)).toMatch(/incident/);
+});
+
+it.each(Object.entries(CODE_SAMPLES))('finds %s by each driver that it names', (key, samples) => {
+  for (const name of samples.flatMap(({ tool }) => tool.replace(/ [\d.]+\+/, '').split(' · ')))
+    expect(resultIds(name), name).toContain(`incident ${key.split('/')[0]}`);
+});
+
+const SENTENCE = /['`]([A-Z$][^'`\n]{22,}\.)['`]/g;
+const REJECTION = new RegExp(`\\b(?:err|rejectSql)\\(\\s*${SENTENCE.source}`, 'g');
+
+it.each([
+  ...['client', 'forwarding', 'instance', 'replica', 'writer'].map(
+    (folder) => [`sim/aurora/${folder}`, SENTENCE] as const,
+  ),
+  ...['sim', 'sql', 'scenario/files', 'scenario/links', 'analysis/operations/drill'].map(
+    (folder) => [folder, REJECTION] as const,
+  ),
+])('finds something for every error message in src/%s', (folder, pattern) => {
+  const messages = readdirSync(`src/${folder}`, { recursive: true, encoding: 'utf8' })
+    .filter((file) => /(?<!\.test|\.testkit)\.ts$/.test(file))
+    .flatMap((file) => [...readFileSync(`src/${folder}/${file}`, 'utf8').matchAll(pattern)])
+    .map(([, message = '']) => message.replace(/\$\{[^}]*\}/g, '7'));
+  const entries = entriesFor('anything');
+  expect(messages).not.toEqual([]);
+  expect(messages.filter((message) => !findErrorEntry(message, entries))).toEqual([]);
 });

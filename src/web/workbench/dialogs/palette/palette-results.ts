@@ -25,6 +25,7 @@ import {
   STORY_AND_GLOSSARY_DESTINATIONS,
 } from './palette-destinations.ts';
 import { type PaletteEntry, rankEntries } from './palette-entries.ts';
+import { findErrorEntry } from './palette-errors.ts';
 import { pageCommandEntries } from './palette-page.ts';
 import { paperGuideEntries } from './palette-papers.ts';
 
@@ -101,7 +102,9 @@ export function orderResults(
   jumpEntries: readonly PaletteEntry[],
   entries: readonly PaletteEntry[],
 ): readonly PaletteEntry[] {
-  const ranked = rankEntries(query, entries);
+  const matches = rankEntries(query, entries);
+  const related = findErrorEntry(query, entries);
+  const ranked = related ? [related, ...matches.filter(({ id }) => id !== related.id)] : matches;
   const errors = ranked.filter(({ keywords }) => keywords?.includes(`ERROR ${query.trim()}`));
   return [...new Set([...errors, ...jumpEntries, ...ranked])];
 }

@@ -40,6 +40,7 @@ function parsePhrase(text: string): Phrase {
     .toLowerCase()
     .replace(/[?!“”"]/g, '')
     .replace(/'/g, '’')
+    .replaceAll('colour', 'color')
     .replace(/\bfig\b\.? ?(?=\d)/, 'figure ')
     .trim();
   const normalized = lower.replace(/(?<=\p{L})-(?=\p{L})/gu, '');

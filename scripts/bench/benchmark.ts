@@ -34,6 +34,8 @@ export interface Benchmark {
   measure(build: Build): Promise<readonly Sample[]>;
   /** If set, only the working tree is measured, for at most this many rounds. */
   readonly soloRounds?: number;
+  /** Limits the rounds of a slow benchmark whose result hardly varies. */
+  readonly maxRounds?: number;
 }
 
 /** A metric's value in each round. `baseline` is empty if only the working tree was measured. */
@@ -47,13 +49,13 @@ export interface Series extends Omit<Sample, 'value'> {
  * neither a drift in the machine's speed nor a warm cache favors one of them.
  */
 export async function runAlternating(
-  { measure, soloRounds }: Benchmark,
+  { measure, soloRounds, maxRounds = soloRounds }: Benchmark,
   builds: Readonly<Record<'current' | 'baseline', Build>>,
   rounds: number,
 ): Promise<readonly Series[]> {
   const sides = soloRounds ? (['current'] as const) : (['baseline', 'current'] as const);
   const seriesByLabel = new Map<string, Series>();
-  for (let round = 0; round < Math.min(rounds, soloRounds ?? rounds); round++) {
+  for (let round = 0; round < Math.min(rounds, maxRounds ?? rounds); round++) {
     for (const side of round % 2 === 0 ? sides : sides.toReversed()) {
       for (const { value, ...metric } of await measure(builds[side])) {
         const series = seriesByLabel.get(metric.label) ?? { ...metric, current: [], baseline: [] };

@@ -30,7 +30,11 @@ async function sampleHeap(
     await page.clock.runFor(intervalMinutes * 60_000);
     await cdp.send('HeapProfiler.collectGarbage');
     const value = (await readCdpMetric(cdp, 'JSHeapUsedSize')) / 1e6;
-    samples.push({ label: `${name}: heap after ${i * intervalMinutes} min`, unit: 'MB', value });
+    samples.push({
+      label: `${name}: heap after ${Number((i * intervalMinutes).toFixed(1))} min`,
+      unit: 'MB',
+      value,
+    });
   }
   const heapMbAt = (index: number): number => samples.at(index)?.value ?? Number.NaN;
   return [
@@ -50,7 +54,7 @@ export const heapBenchmarks = (minutes: number): readonly Benchmark[] =>
     { id: 'heap/workbench', name: 'Workbench', workbench: true },
   ].map(({ id, name, workbench }) => ({
     id,
-    soloRounds: 1,
+    maxRounds: 1,
     measure: (build) =>
       withApp(build, { workbench, prepare: installFakeClock }, (benchPage) =>
         sampleHeap(benchPage, name, minutes),

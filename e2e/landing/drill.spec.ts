@@ -91,7 +91,10 @@ test('the form keeps what it has received when an input is refused', async ({ pa
   await expectAccessibleInBothThemes(page);
 
   await button(page, 'Run the drills').click();
-  await expect(headline(page)).toHaveText('No findings so far.');
+  await expect(headline(page)).toHaveText(
+    'Could not check whether a failover would promote a smaller instance.',
+  );
+  await expect(page.getByText('Add the full output of')).toContainText('describe-db-clusters');
   await expect(page.getByText('The input does not say which instance is the writer')).toBeVisible();
   await button(page, 'Add the missing output').click();
   const buffer = Buffer.from(`\ufeff${CLUSTERS}`, 'utf16le');

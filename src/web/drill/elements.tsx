@@ -32,6 +32,13 @@ export function Code({ command }: { readonly command: string }) {
   return <code translate="no">{parts}</code>;
 }
 
+/** Text in which the quoted AWS CLI commands are shown as code. */
+export function TextWithCommands({ text }: { readonly text: string }) {
+  return [...text.matchAll(/"(aws [^"]+)"|.[^"]*/gs)].map(({ 0: part, 1: command, index }) =>
+    command ? <Code key={index} command={command} /> : part,
+  );
+}
+
 const COPIED_MS = 2_000;
 
 /** A command with a Copy button. If the clipboard is refused, the button selects the command. */

@@ -3,7 +3,7 @@
 import { Lock, TriangleAlert } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import type { ImportedCluster } from '../../analysis/operations/drill/cluster.ts';
+import { type ImportedCluster, qualifiedName } from '../../analysis/operations/drill/cluster.ts';
 import {
   DESCRIBE_CLUSTERS,
   DESCRIBE_INSTANCES,
@@ -16,7 +16,7 @@ import { LargeButton } from '../incidents/operations-frame.tsx';
 import { Icon } from '../screen/icon.tsx';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import styles from './drill.module.css';
-import { Code, Name, TextButton } from './elements.tsx';
+import { Name, TextButton, TextWithCommands } from './elements.tsx';
 import { createProblem, inbox } from './inbox.ts';
 import { describeReceived, OutputBox } from './output-box.tsx';
 import { displayName } from './report-text.ts';
@@ -47,9 +47,7 @@ function Problems() {
           <span>
             <Name name={fileName} />
             {fileName ? ': ' : null}
-            {message
-              .split(/"(aws [^"]+)"/)
-              .map((part, i) => (i % 2 ? <Code key={i} command={part} /> : part))}
+            <TextWithCommands text={message} />
           </span>
         </p>
       ))}
@@ -72,7 +70,7 @@ function ClusterChooser() {
           >
             {clusters.map(({ names, topology }, i) => (
               <option key={i} value={i}>
-                {`${displayName(names.cluster) || 'Unnamed'} (${formatCount(topology.length, 'instance')})`}
+                {`${displayName(qualifiedName(names)) || 'Unnamed'} (${formatCount(topology.length, 'instance')})`}
               </option>
             ))}
           </select>

@@ -3,7 +3,7 @@
  * and return. It contains the user's identifiers, so it stays out of the app's store and is never saved.
  */
 import { createStore } from 'zustand/vanilla';
-import type { ImportedCluster } from '../../analysis/operations/drill/cluster.ts';
+import { type ImportedCluster, qualifiedName } from '../../analysis/operations/drill/cluster.ts';
 import type { SkippedDatabase } from '../../analysis/operations/drill/import/import-clusters.ts';
 import type { Inventory } from '../../analysis/operations/drill/import/inventory.ts';
 import {
@@ -69,8 +69,8 @@ function update(received: ReceivedOutputs, problems: readonly Problem[] = []): v
   // The user's choice stands, unless the new input is only about other clusters.
   const changed = clusters.filter((each) => !before.clusters.some((old) => deepEqual(old, each)));
   const candidates = changed.length > 0 ? changed : clusters;
-  const name = before.chosen?.names.cluster;
-  const chosen = candidates.find(({ names }) => names.cluster === name) ?? candidates[0];
+  const name = before.chosen && qualifiedName(before.chosen.names);
+  const chosen = candidates.find(({ names }) => qualifiedName(names) === name) ?? candidates[0];
   inbox.setState({ received, clusters, chosen, skipped, problems });
 }
 

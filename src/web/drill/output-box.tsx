@@ -60,17 +60,22 @@ function Chips({
 /** Returns a title and a detail, or null until this output describes the chosen cluster. */
 export function describeReceived(kind: OutputKind, { received, chosen }: Inbox) {
   if (!chosen || received[kind].length === 0) return null;
-  const { topology, engine, missingCommands } = chosen;
+  const { topology, engine, assumed, missingCommands } = chosen;
   if (missingCommands.includes(STEPS[kind].command)) return null;
   const zoneCount = new Set(topology.map(({ az }) => az)).size;
   if (kind === 'instances')
     return [
       `Found ${spellCount(topology.length, 'instance')}`,
-      `In ${spellCount(zoneCount, 'Availability Zone')}.`,
+      assumed.zones
+        ? 'Not every instance has a zone yet.'
+        : `In ${spellCount(zoneCount, 'Availability Zone')}.`,
     ] as const;
   const product = engine && (engine === 'aurora-postgresql' ? ' PostgreSQL' : ' MySQL');
   const readers = topology.length === 1 ? 'no reader' : spellCount(topology.length - 1, 'reader');
-  return [`Found an Aurora${product ?? ''} cluster`, `One writer and ${readers}.`] as const;
+  const roles = assumed.gaps.includes('no-writer')
+    ? `No writer and ${spellCount(topology.length, 'reader')}.`
+    : `One writer and ${readers}.`;
+  return [`Found an Aurora${product ?? ''} cluster`, roles] as const;
 }
 
 /** The screen handles `paste`, but some phone keyboards insert the clipboard without that event. */

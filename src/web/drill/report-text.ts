@@ -1,8 +1,10 @@
 /** The text of a report. Its sentences contain no identifiers, because exports repeat the headline. */
+
+import { compareCandidates, listInstances } from '../../analysis/operations/drill/capacity.ts';
 import { type ImportedCluster, instanceIdAt } from '../../analysis/operations/drill/cluster.ts';
 import type { DrillResult } from '../../analysis/operations/drill/drill-runner.ts';
-import { firstInLine } from '../../analysis/operations/drill/findings.ts';
 import { neutralizeControlCharacters } from '../../analysis/operations/drill/fix-commands.ts';
+import { summarizeUndecided } from '../../analysis/operations/drill/undecided.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { formatCount, formatList } from '../../text/format.ts';
 import type { Report } from './report.ts';
@@ -26,32 +28,27 @@ export function shortenName(name: string, fits: (text: string) => boolean): stri
 const sizeOf = ({ topology }: ImportedCluster, id: ActorId): string =>
   topology.find((_, index) => instanceIdAt(index) === id)?.size ?? '';
 
-/** Says which reader a failover would promote. Returns '' if there is none, or if it is unknown. */
+/** Says which reader a failover would promote. */
 function describeFailoverOrder(cluster: ImportedCluster): string {
-  const ids = firstInLine(cluster.topology);
-  const [first] = ids;
-  if (first === undefined || cluster.assumed.roles) return '';
-  if (ids.length === 1) return `A failover would promote ${first}.`;
+  const [writer] = listInstances(cluster.topology);
+  const ids = writer ? compareCandidates(cluster, writer).map(({ id }) => id) : [];
+  if (ids.length === 1) return `A failover would promote ${ids[0]}.`;
   const readers = ids.length > 3 ? formatCount(ids.length, 'reader') : formatList(ids);
   return `${readers} are tied for first in line, so AWS may promote ${ids.length === 2 ? 'either' : 'any of them'}.`;
 }
 
-/** Returns the headline and the line under it: the first finding, or the lack of one. */
-export function summarize({ cluster, findings, fixes }: Report) {
+/** Returns the headline and the line under it: the first finding, the undecided checks, or neither. */
+export function summarize({ cluster, findings, undecided, fixes }: Report) {
   const [finding] = findings;
   if (finding) return finding;
-  const { membership, roles, zones, sizes } = cluster.assumed;
-  const isPartial =
-    membership || roles || zones || sizes.length > 0 || cluster.missingCommands.length > 0;
-  const order = describeFailoverOrder(cluster);
-  const detail = isPartial
-    ? `Some checks were skipped, because the values below were assumed. ${order}`
-    : `Your instances span Availability Zones, and no smaller one is first in line. ${order}`;
+  if (undecided.length > 0) return summarizeUndecided(undecided);
   const changes = formatList(fixes.map(({ change }) => change));
-  const clean = isPartial ? 'No findings so far.' : 'No weaknesses found in your topology.';
   return {
-    headline: fixes.length > 0 ? `With ${changes}, no finding remains.` : clean,
-    detail: detail.trim(),
+    headline:
+      fixes.length > 0
+        ? `With ${changes}, no finding remains.`
+        : 'No weaknesses found in your topology.',
+    detail: `Your instances span Availability Zones, and no smaller one is first in line. ${describeFailoverOrder(cluster)}`,
   };
 }
 

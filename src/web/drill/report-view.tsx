@@ -1,7 +1,8 @@
 import { Lock } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import { instanceIdAt } from '../../analysis/operations/drill/cluster.ts';
+import { instanceIdAt, qualifiedName } from '../../analysis/operations/drill/cluster.ts';
 import { DRILL_TIMING_NOTE } from '../../analysis/operations/drill/drills.ts';
+import { summarizeUndecided } from '../../analysis/operations/drill/undecided.ts';
 import { nextTask } from '../../app/clock/next-task.ts';
 import { TimeSlice } from '../../app/clock/sliced-task.ts';
 import { formatList } from '../../text/format.ts';
@@ -12,7 +13,7 @@ import { useCommand, usePage } from '../kit/hooks/page.ts';
 import { Icon } from '../screen/icon.tsx';
 import drillStyles from './drill.module.css';
 import { DrillTable } from './drill-table.tsx';
-import { Command, Name, TextButton } from './elements.tsx';
+import { Command, Name, TextButton, TextWithCommands } from './elements.tsx';
 import { startOver } from './inbox.ts';
 import styles from './report.module.css';
 import type { Report } from './report.ts';
@@ -112,21 +113,26 @@ function Notes({ report }: { readonly report: Report }) {
 /** Shows a report: the findings, the cluster, the drills, and what the results depend on. */
 export function ReportView({ report, onOpen }: ReportProps) {
   const { questions } = usePage();
-  const { cluster, findings, fixes } = report;
+  const { cluster, findings, undecided, fixes } = report;
+  const unchecked = undecided.length > 0 && summarizeUndecided(undecided);
   const summary = summarize(report);
   const changes = formatList(fixes.map(({ change }) => change));
   const commands = fixes.map(({ command }) => command).join('\n');
   return (
     <div className={styles['report']}>
       <p className={styles['subject']} translate="no">
-        <Name name={cluster.names.cluster ?? 'Anonymous cluster'} />
-        {fixes.length > 0 && findings.length > 0 && `, with ${changes}`}
+        <Name name={qualifiedName(cluster.names) ?? 'Anonymous cluster'} />
+        {fixes.length > 0 && findings.length + undecided.length > 0 && `, with ${changes}`}
       </p>
       <h2 id="headline" tabIndex={-1}>
         {summary.headline}
       </h2>
       <p className={drillStyles['lead']}>
-        <IncidentText text={summary.detail} />
+        {unchecked && findings.length === 0 ? (
+          <TextWithCommands text={summary.detail} />
+        ) : (
+          <IncidentText text={summary.detail} />
+        )}
       </p>
       {findings.slice(1).map(({ id, headline, detail, fix }) => (
         <section key={id} className={styles['finding']}>
@@ -139,6 +145,14 @@ export function ReportView({ report, onOpen }: ReportProps) {
           </p>
         </section>
       ))}
+      {unchecked && findings.length > 0 && (
+        <section className={styles['finding']}>
+          <h3>{unchecked.headline}</h3>
+          <p>
+            <TextWithCommands text={unchecked.detail} />
+          </p>
+        </section>
+      )}
       {commands !== '' && (
         <section className={styles['fix']}>
           <h3>Only the simulation has changed. To change your cluster, review and run:</h3>

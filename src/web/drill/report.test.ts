@@ -72,7 +72,10 @@ describe('a report', () => {
       headline: 'No weaknesses found in your topology.',
       detail: expect.stringContaining('R1 and R2 are tied'),
     });
-    expect(summarize(new Report(importOne(outputs[0]))).headline).toBe('No findings so far.');
+    expect(summarize(new Report(importOne(outputs[0])))).toEqual({
+      headline: 'Could not check the readers, the zones, or the failover order.',
+      detail: 'Add the full output of "aws rds describe-db-instances --output json".',
+    });
   });
 });
 

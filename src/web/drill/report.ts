@@ -16,6 +16,7 @@ import {
   encodeReportLink,
   packAssumedFacts,
 } from '../../analysis/operations/drill/links.ts';
+import { listUndecided, type UndecidedCheck } from '../../analysis/operations/drill/undecided.ts';
 import { EVENTS_PER_CLOCK_CHECK, type TimeSlice } from '../../app/clock/sliced-task.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 
@@ -27,6 +28,7 @@ export class Report {
   /** The fixes that lead from the original cluster to this one, in order. */
   readonly fixes: readonly FindingFix[];
   readonly findings: readonly Finding[];
+  readonly undecided: readonly UndecidedCheck[];
   readonly drills: readonly Drill[];
   readonly runner: DrillRunner;
 
@@ -39,6 +41,7 @@ export class Report {
     this.original = original;
     this.fixes = fixes;
     this.findings = listFindings(cluster);
+    this.undecided = listUndecided(cluster);
     this.drills = listDrills(cluster.topology);
     this.runner = new DrillRunner(this.drills);
   }
@@ -81,7 +84,8 @@ export class ReportList {
   find(topology: Topology, assumedFlags: readonly number[]): Report {
     const linked = clusterFromLink(topology, assumedFlags);
     const isLinked = ({ cluster }: Report): boolean =>
-      deepEqual(cluster.topology, topology) && deepEqual(cluster.assumed, linked.assumed);
+      deepEqual(cluster.topology, topology) &&
+      deepEqual(packAssumedFacts(cluster), packAssumedFacts(linked));
     const report = this.#reports.find(isLinked) ?? new Report(linked);
     this.add(report);
     return report;

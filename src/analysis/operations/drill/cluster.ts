@@ -3,7 +3,8 @@
  *
  * 1. `import/read-output.ts` reads each file or paste of AWS CLI output.
  * 2. `import/import-clusters.ts` joins them into an `ImportedCluster` for each Aurora cluster.
- * 3. `findings.ts` lists the weaknesses of a cluster, each with a fix.
+ * 3. `findings.ts` lists the weaknesses of a cluster, each with a fix, and `undecided.ts` the
+ *    checks that the input cannot decide.
  * 4. `drills.ts` defines a run for each fault, and `drill-runner.ts` simulates them.
  *
  * Runs are built from the `Topology` alone, so no link, file or export can carry an identifier.
@@ -28,9 +29,34 @@ export interface ClusterNames {
   readonly zones: Readonly<Partial<Record<Az, string>>>;
   /** The writer's instance class as AWS spells it, if the input has it. */
   readonly writerClass: string | null;
+  /** Set if the input has a cluster of the same name in another region. */
+  readonly region?: string;
+  /** The identifiers of the input's instances that a new reader's name could collide with. */
+  readonly taken?: readonly string[];
 }
 
-/** The parts of a topology that the input did not state. No finding may depend on them. */
+/** Why facts are missing. Links store the positions in this list, so only append to it. */
+export const INPUT_GAPS = [
+  'conflict',
+  'plan',
+  'unsettled',
+  'no-status',
+  'ungrouped',
+  'no-writer',
+  'unknown-class',
+] as const;
+
+export type InputGap = (typeof INPUT_GAPS)[number];
+
+/** The Serverless v2 instances, and their range in Aurora capacity units (ACUs). */
+export interface ServerlessInstances {
+  readonly ids: readonly ActorId[];
+  /** 0 if it is unknown. */
+  readonly minAcus: number;
+  readonly maxAcus: number | null;
+}
+
+/** The parts of a topology that the input did not state. No verdict may depend on them. */
 interface AssumedFacts {
   /** True if the cluster may have instances that the input omits. */
   readonly membership: boolean;
@@ -40,6 +66,11 @@ interface AssumedFacts {
   readonly zones: boolean;
   /** The instances whose size was assumed. */
   readonly sizes: readonly ActorId[];
+  /** True if the topology has readers, but the input does not show that any of them works. */
+  readonly reader: boolean;
+  /** True if the topology spans zones, but the input does not show working instances in two. */
+  readonly spread: boolean;
+  readonly gaps: readonly InputGap[];
 }
 
 export interface ImportedCluster {
@@ -47,9 +78,14 @@ export interface ImportedCluster {
   readonly names: ClusterNames;
   /** Null if the input does not name the engine. */
   readonly engine: 'aurora' | 'aurora-mysql' | 'aurora-postgresql' | null;
+  readonly serverless: ServerlessInstances;
   readonly assumed: AssumedFacts;
   /** What was assumed or left out, as sentences without identifiers. */
   readonly assumptions: readonly string[];
   /** The commands whose output would replace assumptions with facts. */
   readonly missingCommands: readonly string[];
 }
+
+/** Returns the cluster's identifier, as in "shop@eu-west-1" if it needs a region to be unique. */
+export const qualifiedName = ({ cluster, region }: ClusterNames): string | null =>
+  cluster !== null && region !== undefined ? `${cluster}@${region}` : cluster;

@@ -79,7 +79,6 @@ describe('findings', () => {
     const threeTiers = SAMPLE_OUTPUTS['three-tiers'];
     const oneZone = SAMPLE_OUTPUTS['one-zone'];
     const page = JSON.parse(oneZone.instances);
-    const smallMaximum = { ServerlessV2ScalingConfiguration: { MaxCapacity: 1 } };
     const spread = ['a 1 r6g.xlarge', 'b 1 r6g.large', 'c 1 r6g.large', 'b 1 r6g.xlarge'];
     const uncertain = [
       [JSON.stringify(describeCluster(spread)).replaceAll('AvailabilityZone', 'AZ')],
@@ -88,7 +87,7 @@ describe('findings', () => {
       [oneZone.clusters.replace('"MultiAZ": false,', '')],
       [{ ...page, NextToken: 'more' }],
       [page.DBInstances[0]],
-      describeCluster(['a 1 r6g.xlarge', 'b 0 serverless'], smallMaximum),
+      describeCluster(['a 1 r6g.xlarge', 'b 0 serverless']),
       describeCluster(['a 1 r6g.xlarge', 'b 0 r6g.large', 'c 0 new.class']),
     ];
     for (const inputs of uncertain) expect(idsOf(importOne(...inputs))).toEqual([]);

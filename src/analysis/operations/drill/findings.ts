@@ -4,11 +4,19 @@
  */
 
 import { compareForPromotion } from '../../../sim/aurora/control/failover-order.ts';
-import { type InstanceSpec, MAX_TIER } from '../../../sim/aurora/settings/deployment.ts';
-import { capacityOfSize } from '../../../sim/aurora/settings/instance-size.ts';
+import { MAX_TIER } from '../../../sim/aurora/settings/deployment.ts';
 import { AZS, type Az, MAX_REPLICAS } from '../../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
-import { formatCount, formatList } from '../../../text/format.ts';
+import { formatList } from '../../../text/format.ts';
+import {
+  compareCandidates,
+  compareWithWriter,
+  describeServerless,
+  type Instance,
+  LAST_SCALING_TIER,
+  listInstances,
+  readersInPromotionOrder,
+} from './capacity.ts';
 import { type ImportedCluster, instanceIdAt, type Topology } from './cluster.ts';
 import {
   createReaderCommand,
@@ -21,6 +29,10 @@ export interface FindingFix {
   /** What the fix changes, as a phrase that can follow "with", such as "R2 in tier 15". */
   readonly change: string;
   apply(topology: Topology): Topology;
+  /** The reader that the fix creates with the writer's class, if any. */
+  readonly created?: ActorId;
+  /** The reader that the fix gives a provisioned class, if any. */
+  readonly resized?: ActorId;
   /** The AWS CLI command that makes the change. It contains the user's identifiers. */
   readonly command: string;
 }
@@ -35,19 +47,7 @@ export interface Finding {
   readonly fix: FindingFix;
 }
 
-interface Reader extends InstanceSpec {
-  readonly index: number;
-  readonly id: ActorId;
-}
-
 const FIRST_TIER = 0;
-
-const readersInPromotionOrder = (topology: Topology, lostZone?: Az): readonly Reader[] =>
-  topology
-    .map((spec, index) => ({ ...spec, index, id: instanceIdAt(index) }))
-    .slice(1)
-    .filter(({ az }) => az !== lostZone)
-    .sort(compareForPromotion);
 
 /** Returns the readers that a failover would choose from. AWS may promote any one of them. */
 export function firstInLine(topology: Topology, lostZone?: Az): readonly ActorId[] {
@@ -58,26 +58,29 @@ export function firstInLine(topology: Topology, lostZone?: Az): readonly ActorId
 }
 
 /** Adds a reader like the writer in another zone. In a full cluster, it replaces the last in line. */
-function addReaderElsewhere(cluster: ImportedCluster, writer: InstanceSpec): FindingFix {
+function addReaderElsewhere(cluster: ImportedCluster, writer: Instance): FindingFix {
   const otherZones = AZS.filter((az) => az !== writer.az);
   const az = otherZones.find((each) => each in cluster.names.zones) ?? otherZones[0] ?? 'B';
-  const reader = { ...writer, az };
+  const maxTier = cluster.serverless.ids.includes(writer.id) ? LAST_SCALING_TIER : MAX_TIER;
+  const reader = { az, tier: Math.min(writer.tier, maxTier), size: writer.size };
   const create = createReaderCommand(cluster, reader);
   if (cluster.topology.length <= MAX_REPLICAS)
     return {
       change: `a reader in AZ ${az}`,
       apply: (topology) => [...topology, reader],
+      created: instanceIdAt(cluster.topology.length),
       command: create,
     };
   const last = readersInPromotionOrder(cluster.topology).at(-1)?.index ?? MAX_REPLICAS;
   return {
     change: `${instanceIdAt(last)} in AZ ${az}`,
     apply: (topology) => topology.with(last, reader),
+    created: instanceIdAt(last),
     command: `${deleteInstanceCommand(cluster, last)}\n${create}`,
   };
 }
 
-function findPlacementProblem(cluster: ImportedCluster, writer: InstanceSpec): Finding | null {
+function findPlacementProblem(cluster: ImportedCluster, writer: Instance): Finding | null {
   const { topology, assumed } = cluster;
   if (assumed.membership || topology.some(({ az }) => az !== writer.az)) return null;
   const instances = topology.map((_, index) => instanceIdAt(index));
@@ -101,20 +104,9 @@ function findPlacementProblem(cluster: ImportedCluster, writer: InstanceSpec): F
   };
 }
 
-const isSmaller = (instance: InstanceSpec, other: InstanceSpec): boolean =>
-  compareForPromotion({ ...instance, tier: other.tier }, other) > 0;
-
-function compareCapacity(reader: InstanceSpec, writer: InstanceSpec): string {
-  const small = capacityOfSize(reader.size);
-  const large = capacityOfSize(writer.size);
-  return small.vcpus < large.vcpus
-    ? `${formatCount(small.vcpus, 'vCPU')} instead of the writer's ${large.vcpus}`
-    : `${small.memoryGiB} GiB of memory instead of the writer's ${large.memoryGiB}`;
-}
-
 function modifyReader(
   cluster: ImportedCluster,
-  reader: Reader,
+  reader: Instance,
   change: InstanceChange,
 ): FindingFix {
   const size = change.size === undefined ? '' : ` as ${change.size}`;
@@ -123,6 +115,7 @@ function modifyReader(
     change: `${reader.id}${size}${tier}`,
     apply: (topology) =>
       topology.map((spec, index) => (index === reader.index ? { ...spec, ...change } : spec)),
+    ...(change.size !== undefined && { resized: reader.id }),
     command: modifyInstanceCommand(cluster, reader.index, change),
   };
 }
@@ -133,12 +126,13 @@ function modifyReader(
  */
 function putLargeReaderFirst(
   cluster: ImportedCluster,
-  writer: InstanceSpec,
-  first: Reader,
+  writer: Instance,
+  first: Instance,
   lostZone: Az | undefined,
 ): FindingFix {
-  const hasKnownSize = ({ id }: Reader) => !cluster.assumed.sizes.includes(id);
-  const isLarge = (reader: Reader) => hasKnownSize(reader) && !isSmaller(reader, writer);
+  const hasKnownSize = (reader: Instance) => !compareWithWriter(cluster, reader, writer).gap;
+  const isLarge = (reader: Instance) =>
+    hasKnownSize(reader) && !compareWithWriter(cluster, reader, writer).shortfall;
   const survivors = readersInPromotionOrder(cluster.topology, lostZone).filter(hasKnownSize);
   const choices =
     survivors.length > 0
@@ -149,9 +143,9 @@ function putLargeReaderFirst(
   const smallestFix = resize
     ? modifyReader(cluster, target, resize)
     : modifyReader(cluster, first, { tier: MAX_TIER });
-  const fixed = smallestFix.apply(cluster.topology);
+  const fixed = applyFix(cluster, smallestFix);
   const isEnough = [undefined, lostZone].every((zone) =>
-    readersInPromotionOrder(fixed, zone).slice(0, 1).every(isLarge),
+    compareCandidates(fixed, writer, zone).every(({ gap, shortfall }) => !gap && !shortfall),
   );
   return isEnough ? smallestFix : modifyReader(cluster, target, { ...resize, tier: FIRST_TIER });
 }
@@ -159,21 +153,17 @@ function putLargeReaderFirst(
 /** Checks a failure of the writer alone, or together with the readers in `lostZone`. */
 function findSmallerFirstInLine(
   cluster: ImportedCluster,
-  writer: InstanceSpec,
+  writer: Instance,
   lostZone?: Az,
 ): Finding | null {
   const { topology, assumed } = cluster;
   const readers = readersInPromotionOrder(topology, lostZone);
-  const [first] = readers;
-  if (first === undefined || !isSmaller(first, writer)) return null;
-  const compared = [
-    instanceIdAt(0),
-    ...readers.flatMap((r) => (r.tier === first.tier ? r.id : [])),
-  ];
-  if (assumed.membership || assumed.roles || compared.some((id) => assumed.sizes.includes(id)))
+  const candidates = compareCandidates(cluster, writer, lostZone);
+  const [first] = candidates;
+  if (!first || assumed.membership || assumed.roles || candidates.some((each) => !each.shortfall))
     return null;
-  const instances = firstInLine(topology, lostZone);
-  const capacity = compareCapacity(first, writer);
+  const instances = candidates.map(({ id }) => id);
+  const capacity = [...new Set(candidates.map(({ shortfall }) => shortfall))].join(', or ');
   const scope = lostZone ? ' outside that zone' : '';
   const choice = readers.every(({ tier }) => tier === first.tier)
     ? `${first.id} is first in line${scope}, and`
@@ -190,7 +180,7 @@ function findSmallerFirstInLine(
 
 /** Returns the findings, the most serious first. */
 export function listFindings(cluster: ImportedCluster): readonly Finding[] {
-  const [writer] = cluster.topology;
+  const [writer] = listInstances(cluster.topology);
   if (writer === undefined) return [];
   const smaller =
     findSmallerFirstInLine(cluster, writer) ??
@@ -205,5 +195,26 @@ export function applyFix(cluster: ImportedCluster, fix: FindingFix): ImportedClu
   // An instance cannot move, so one that is now in another zone is a replacement, and has no name.
   for (const [index, { az }] of cluster.topology.entries())
     if (topology[index]?.az !== az) delete instances[instanceIdAt(index)];
-  return { ...cluster, topology, names: { ...cluster.names, instances } };
+  const update = (ids: readonly ActorId[]) =>
+    listInstances(topology)
+      .map(({ id }) => id)
+      .filter(
+        (id) => id !== fix.resized && ids.includes(id === fix.created ? instanceIdAt(0) : id),
+      );
+  const serverless = { ...cluster.serverless, ids: update(cluster.serverless.ids) };
+  const [outdated] = describeServerless(cluster);
+  return {
+    ...cluster,
+    topology,
+    serverless,
+    names: { ...cluster.names, instances },
+    assumed: {
+      ...cluster.assumed,
+      sizes: update(cluster.assumed.sizes),
+      ...(fix.created && { reader: false, spread: false }),
+    },
+    assumptions: cluster.assumptions.flatMap((text) =>
+      text === outdated ? describeServerless({ topology, serverless }) : text,
+    ),
+  };
 }

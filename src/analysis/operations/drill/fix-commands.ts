@@ -3,7 +3,7 @@
  * have becomes a placeholder in capitals.
  */
 import type { InstanceSpec } from '../../../sim/aurora/settings/deployment.ts';
-import { type ImportedCluster, instanceIdAt } from './cluster.ts';
+import { type ClusterNames, type ImportedCluster, instanceIdAt } from './cluster.ts';
 
 /** Replaces the characters that could control a terminal, or reorder the text around them. */
 export const neutralizeControlCharacters = (text: string): string =>
@@ -15,30 +15,45 @@ function formatOption(name: string, value: string): string {
   return `--${name}='${neutralizeControlCharacters(value).replaceAll("'", "'\\''")}'`;
 }
 
-const formatCommand = (operation: string, options: Readonly<Record<string, string>>): string =>
+const formatCommand = (
+  { names: { region } }: ImportedCluster,
+  operation: string,
+  options: Readonly<Record<string, string>>,
+): string =>
   [
     `aws rds ${operation}`,
-    ...Object.entries(options).map(([name, value]) => formatOption(name, value)),
+    ...Object.entries({ ...options, ...(region && { region }) }).map(([name, value]) =>
+      formatOption(name, value),
+    ),
   ].join(' ');
 
+/** A resource in a Terraform plan may go by its address, which AWS would not recognize. */
+const awsIdentifier = (name: string | null | undefined) =>
+  /(^|\.)aws_rds_cluster\w*\./.test(name ?? '') ? null : name;
+
 const identifierOption = ({ names }: ImportedCluster, index: number) => ({
-  'db-instance-identifier': names.instances[instanceIdAt(index)] ?? 'INSTANCE_IDENTIFIER',
+  'db-instance-identifier':
+    awsIdentifier(names.instances[instanceIdAt(index)]) ?? 'INSTANCE_IDENTIFIER',
 });
 
 /** The longest instance identifier that RDS accepts is 63 characters. */
 const MAX_PREFIX_LENGTH = 50;
 
+/** Returns the name of a new reader, without its number. */
+export const readerPrefix = ({ cluster }: ClusterNames): string =>
+  `${(awsIdentifier(cluster) ?? 'aurora').slice(0, MAX_PREFIX_LENGTH).replace(/-$/, '')}-reader-`;
+
 function unusedIdentifier({ names }: ImportedCluster): string {
-  const prefix = (names.cluster ?? 'aurora').slice(0, MAX_PREFIX_LENGTH).replace(/-$/, '');
+  const prefix = readerPrefix(names);
   let number = 1;
-  while (Object.values(names.instances).includes(`${prefix}-reader-${number}`)) number++;
-  return `${prefix}-reader-${number}`;
+  while (names.taken?.includes(`${prefix}${number}`)) number++;
+  return `${prefix}${number}`;
 }
 
 /** Returns the command that creates `reader`, with the writer's instance class. */
 export const createReaderCommand = (cluster: ImportedCluster, reader: InstanceSpec): string =>
-  formatCommand('create-db-instance', {
-    'db-cluster-identifier': cluster.names.cluster ?? 'CLUSTER_IDENTIFIER',
+  formatCommand(cluster, 'create-db-instance', {
+    'db-cluster-identifier': awsIdentifier(cluster.names.cluster) ?? 'CLUSTER_IDENTIFIER',
     'db-instance-identifier': unusedIdentifier(cluster),
     engine: cluster.engine ?? 'ENGINE',
     'db-instance-class': cluster.names.writerClass ?? 'WRITER_INSTANCE_CLASS',
@@ -47,7 +62,7 @@ export const createReaderCommand = (cluster: ImportedCluster, reader: InstanceSp
   });
 
 export const deleteInstanceCommand = (cluster: ImportedCluster, index: number): string =>
-  formatCommand('delete-db-instance', identifierOption(cluster, index));
+  formatCommand(cluster, 'delete-db-instance', identifierOption(cluster, index));
 
 export type InstanceChange = Partial<Pick<InstanceSpec, 'size' | 'tier'>>;
 
@@ -61,5 +76,5 @@ export function modifyInstanceCommand(
     ...(size !== undefined && { 'db-instance-class': `db.${size}` }),
     ...(tier !== undefined && { 'promotion-tier': `${tier}` }),
   };
-  return `${formatCommand('modify-db-instance', options)} --apply-immediately`;
+  return `${formatCommand(cluster, 'modify-db-instance', options)} --apply-immediately`;
 }

@@ -75,6 +75,11 @@ describe('the input of a drill', () => {
   it.each([
     [several, null, 'Choose one with --cluster ID: orders-prod, shop.'],
     [several, 'blog', 'no cluster named "blog". It has: orders-prod, shop.'],
+    [
+      writeInput('regions.json', clusters + clusters.replaceAll('eu-west', 'us-east')),
+      'orders-prod',
+      'ID@REGION: orders-prod@eu-west-1, orders-prod@us-east-1.',
+    ],
     [several, 'old', 'Serverless v1'],
     [writeInput('large.json', ' '.repeat(5_000_000)), null, 'larger than 4 MB'],
     [join(folder, 'absent.json'), null, 'no such file'],
@@ -88,6 +93,20 @@ describe('the input of a drill', () => {
     });
   });
 });
+
+it('names the undecided checks, and the input that would decide them', () => {
+  const report = createDrillReport(importOne(instances), []);
+  expect(report).toMatchObject({
+    verdict: 'undecided',
+    findings: [],
+    undecided: [
+      { id: 'smaller-first-in-line', needs: [expect.stringContaining('describe-db-clusters')] },
+    ],
+  });
+  const table = formatDrillTable(report);
+  expect(table).toMatch(/^Cluster .*\n\nUndecided .*smaller instance\.\n.*describe-db-clusters/);
+  expect(table).not.toContain('No findings');
+}, 60_000);
 
 it('prints assumptions, ties and unrecovered drills, but no control characters', () => {
   const [output] = describeCluster(Array(3).fill('a 1 r6g.large'), {}, 'x\x1b[2J\n\u202e$&');

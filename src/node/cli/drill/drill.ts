@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs';
-import type { ImportedCluster } from '../../../analysis/operations/drill/cluster.ts';
+import { type ImportedCluster, qualifiedName } from '../../../analysis/operations/drill/cluster.ts';
 import {
   type ClusterImport,
   importClusters,
@@ -51,7 +51,7 @@ function chooseCluster(
 ): Result<ImportedCluster> {
   if (wanted === null && clusters.length === 1) return ok(clusters[0]);
   const choices = formatTruncatedList(
-    clusters.map(({ names }) => printable(names.cluster ?? '(unnamed)')),
+    clusters.map(({ names }) => printable(qualifiedName(names) ?? '(unnamed)')),
   );
   if (wanted === null)
     return err(
@@ -60,8 +60,12 @@ function chooseCluster(
   // RDS identifiers are not case-sensitive.
   const isWanted = (identifier: string | null) =>
     identifier?.toLowerCase() === wanted.toLowerCase();
-  const cluster = clusters.find(({ names }) => isWanted(names.cluster));
+  const cluster = clusters.find(({ names }) => isWanted(qualifiedName(names)));
   if (cluster !== undefined) return ok(cluster);
+  if (clusters.some(({ names }) => isWanted(names.cluster)))
+    return err(
+      `Several regions have a cluster of that name. Choose one with --cluster ID@REGION: ${choices}.`,
+    );
   return err(
     skipped.find(({ identifier }) => isWanted(identifier))?.reason ??
       `The input has no cluster named "${printable(wanted)}". It has: ${choices}.`,

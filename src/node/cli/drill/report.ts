@@ -5,6 +5,7 @@ import { DRILL_TIMING_NOTE, listDrills } from '../../../analysis/operations/dril
 import { listFindings } from '../../../analysis/operations/drill/findings.ts';
 import type { SkippedDatabase } from '../../../analysis/operations/drill/import/import-clusters.ts';
 import { encodeDrillLink, packAssumedFacts } from '../../../analysis/operations/drill/links.ts';
+import { listUndecided } from '../../../analysis/operations/drill/undecided.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 
 export type DrillReport = ReturnType<typeof createDrillReport>;
@@ -13,14 +14,20 @@ export function createDrillReport(cluster: ImportedCluster, skipped: readonly Sk
   const { topology, names } = cluster;
   const identifierOf = (id: ActorId): string => names.instances[id] ?? id;
   const withIdentifiers = (text: string): string => text.replace(/\b(W|R\d+)\b/g, identifierOf);
+  const findings = listFindings(cluster);
+  const undecided = listUndecided(cluster);
+  const verdictWithoutFindings = undecided.length > 0 ? 'undecided' : 'clear';
   return {
     cluster: names.cluster,
-    findings: listFindings(cluster).map(({ id, headline, detail, instances, fix }) => ({
+    region: names.region ?? null,
+    verdict: findings.length > 0 ? 'weak' : verdictWithoutFindings,
+    findings: findings.map(({ id, headline, detail, instances, fix }) => ({
       id,
       message: `${headline} ${withIdentifiers(detail)}`,
       instances: instances.map(identifierOf),
       fixCommand: fix.command,
     })),
+    undecided,
     drills: runDrills(listDrills(topology)).map(({ drill, run, promoted, ...result }) => ({
       fault: drill.fault,
       title: drill.title,

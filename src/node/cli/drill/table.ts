@@ -36,14 +36,19 @@ function formatPromoted({ promoted, recovered, published }: DrillRow): string {
   return published === null ? 'no failover' : 'none (writer recreated)';
 }
 
-function formatFindings({ findings, assumptions }: DrillReport): readonly string[] {
-  if (findings.length === 0)
+function formatFindings({ verdict, findings, assumptions }: DrillReport): readonly string[] {
+  if (verdict === 'clear')
     return [assumptions.length === 0 ? 'No findings.' : 'No findings, but see the assumptions.'];
   return findings.flatMap(({ id, message, fixCommand }) => [
     `Finding (${id}): ${message}`,
     ...fixCommand.split('\n').map((command) => `  Fix: ${command}`),
   ]);
 }
+
+const formatUndecided = ({ undecided }: DrillReport): readonly string[] => [
+  ...undecided.map(({ id, question }) => `Undecided (${id}): Could not check ${question}.`),
+  ...new Set(undecided.flatMap(({ needs }) => needs.map((need) => `  ${need}`))),
+];
 
 const formatInstances = ({ instances }: DrillReport): readonly string[] =>
   alignColumns([
@@ -91,8 +96,11 @@ export function formatDrillTable(report: DrillReport): string {
       `${printable(identifier ?? '(unnamed)')}: ${reason.split('. ')[0]}.`,
   );
   return [
-    [`Cluster ${printable(report.cluster ?? '(unnamed)')}`],
+    [
+      `Cluster ${printable(report.cluster ?? '(unnamed)')}${report.region ? ` in ${report.region}` : ''}`,
+    ],
     formatFindings(report),
+    formatUndecided(report),
     formatInstances(report),
     formatDrills(report),
     formatNotes(report),

@@ -21,7 +21,7 @@ import { LINK_COLUMN_HEADER } from '../export/table-formats.ts';
 
 type FileOpenContext = Pick<AppServices, 'player' | 'store' | 'frames' | 'questions'>;
 
-const AWS_OUTPUT_PATTERN = /DB(?:Cluster|Instance)/i;
+const AWS_OUTPUT_PATTERN = /DB(?:Cluster|Instance)|"aws_rds_cluster/i;
 
 /**
  * Opens a scenario file or an exported run, or imports tables from SQL or delimited text. The

@@ -2,10 +2,23 @@ import { DEFAULT_TIER } from '../../../../sim/aurora/settings/deployment.ts';
 import { capacityOfSize } from '../../../../sim/aurora/settings/instance-size.ts';
 import { MAX_REPLICAS } from '../../../../sim/aurora/volume/topology.ts';
 import { err, ok, type Result } from '../../../../sim/engine/result.ts';
-import { formatList } from '../../../../text/format.ts';
+import { describeServerless } from '../capacity.ts';
 import { type ImportedCluster, instanceIdAt } from '../cluster.ts';
+import { listFindings } from '../findings.ts';
+import { readerPrefix } from '../fix-commands.ts';
+import { listUndecided } from '../undecided.ts';
+import {
+  describeCluster,
+  describePendingClasses,
+  describeRoles,
+  describeStatuses,
+  isLost,
+  listConfirmed,
+  listGaps,
+} from './assumptions.ts';
 import { DESCRIBE_CLUSTERS, DESCRIBE_INSTANCES, RUN_BOTH_COMMANDS } from './commands.ts';
-import type { InstanceEntry, Inventory } from './inventory.ts';
+import type { InstanceEntry } from './entries.ts';
+import type { Inventory } from './inventory.ts';
 import {
   compareIdentifiers,
   isAuroraEngine,
@@ -28,12 +41,20 @@ export interface ClusterImport {
 }
 
 const MAX_INSTANCES = MAX_REPLICAS + 1;
-/** An instance with such a status will not become available by itself, so it cannot be promoted. */
-const LOST_STATUS = /^(delet|failed|incompatible-|inaccessible-)/;
 
-function findRefusal({ engine, engineMode, members, instances }: JoinedCluster): string | null {
+function findRefusal({
+  engine,
+  engineMode,
+  members,
+  instances,
+  mixes,
+}: JoinedCluster): string | null {
   if (!isAuroraEngine(engine))
     return `The engine "${engine}" is not Aurora. Only aurora-mysql and aurora-postgresql can be drilled: list them with "${DESCRIBE_CLUSTERS} --filters Name=engine,Values=aurora-mysql,aurora-postgresql".`;
+  if (mixes !== null)
+    return `The input mixes clusters of different ${mixes} that it does not distinguish by name. Use the full output of one account and region at a time. ${RUN_BOTH_COMMANDS}`;
+  if (members === 'ambiguous')
+    return `The plan does not show which cluster each instance belongs to. Refer to the cluster's "cluster_identifier" instead of its "id", or apply the plan first. ${RUN_BOTH_COMMANDS}`;
   if (engineMode === 'serverless')
     return `Aurora Serverless v1 has no instances to fail over between. Choose a provisioned or Serverless v2 cluster from "${DESCRIBE_CLUSTERS}".`;
   if (instances.length === 0 && members === 'flattened')
@@ -42,7 +63,7 @@ function findRefusal({ engine, engineMode, members, instances }: JoinedCluster):
     return `The cluster has no instances, so there is nothing to fail over. Add one with "aws rds create-db-instance", then run "${DESCRIBE_CLUSTERS}" again.`;
   if (instances.length === 0)
     return `The input lists no instances of the cluster. If --query renamed or removed DBClusterMembers, leave it out. ${RUN_BOTH_COMMANDS}`;
-  if (instances.length > MAX_INSTANCES)
+  if (instances.filter((each) => !isLost(each)).length > MAX_INSTANCES)
     return `The input lists ${instances.length} instances for one cluster, but Aurora allows at most ${MAX_INSTANCES}. ${RUN_BOTH_COMMANDS}`;
   if (instances.filter(({ isWriter }) => isWriter).length > 1)
     return `The input lists several writers for one cluster, perhaps from different regions or times. ${RUN_BOTH_COMMANDS}`;
@@ -54,65 +75,15 @@ function memoryOf(instance: InstanceEntry): number {
   return size === null ? 0 : capacityOfSize(size).memoryGiB;
 }
 
-const isLost = ({ status }: InstanceEntry): boolean => LOST_STATUS.test(status ?? '');
-
-/** Returns the stated writer, or else the largest working instance. */
-const chooseWriter = (instances: readonly InstanceEntry[]): InstanceEntry =>
-  instances.find(({ isWriter }) => isWriter) ??
-  instances.reduce((best, each) =>
-    !isLost(each) && (isLost(best) || memoryOf(each) > memoryOf(best)) ? each : best,
+/** Returns the stated writer if it will remain, or else the largest instance that could be the writer. */
+function chooseWriter(instances: readonly InstanceEntry[]): InstanceEntry {
+  const remaining = instances.filter((each) => !isLost(each));
+  const possible = remaining.filter(({ isWriter }) => isWriter !== false);
+  const choices = [possible, remaining].find(({ length }) => length > 0) ?? instances;
+  return (
+    choices.find(({ isWriter }) => isWriter) ??
+    choices.reduce((best, each) => (memoryOf(each) > memoryOf(best) ? each : best))
   );
-
-function describeCluster(cluster: JoinedCluster): readonly string[] {
-  const hasOnlyInstances =
-    cluster.members !== 'listed' && cluster.instances.every(({ isWriter }) => isWriter === null);
-  const sentences = [
-    hasOnlyInstances &&
-      !cluster.isExcerpt &&
-      "The input does not list the cluster's members. The report assumes that the list of instances was not filtered.",
-    hasOnlyInstances &&
-      cluster.identifier === null &&
-      'The input does not name the cluster. The report assumes that all instances belong to one.',
-    cluster.engine === null &&
-      'The input does not name the engine. The drills assume Aurora MySQL.',
-    cluster.engine === 'aurora-postgresql' &&
-      'The drills simulate Aurora MySQL. Aurora PostgreSQL has the same storage and promotion rules, but its errors, caches and timing differ.',
-    cluster.isGlobal &&
-      'The cluster belongs to a global database. The drills simulate this region only, as the primary.',
-    cluster.hasConflicts &&
-      'An instance appears more than once with different values. The drills use the first.',
-    cluster.isExcerpt &&
-      'The input is an excerpt, so the cluster may have more instances. No finding depends on their number or zones.',
-  ];
-  return sentences.filter((text) => text !== false);
-}
-
-function describeStatuses(
-  all: readonly InstanceEntry[],
-  simulated: readonly InstanceEntry[],
-): readonly string[] {
-  return all.flatMap((instance) => {
-    const { status } = instance;
-    if (status === null || status === 'available') return [];
-    const index = simulated.indexOf(instance);
-    return index < 0
-      ? `A reader has the status "${status}", so the drills leave it out.`
-      : `${instanceIdAt(index)} has the status "${status}". The drills assume that it is available.`;
-  });
-}
-
-function describeRoles([writer, ...readers]: readonly InstanceEntry[]): readonly string[] {
-  const untiered = readers.flatMap(({ tier }, i) => (tier === null ? [instanceIdAt(i + 1)] : []));
-  const consequence = 'and no finding checks which reader is first in line';
-  const unknownWriter = [writer, ...readers].every((each) => each?.isWriter === false)
-    ? 'The cluster has no writer, as in a secondary region of a global database. The drills assume that W is the writer'
-    : 'The input does not say which instance is the writer. The drills assume that it is W';
-  const sentences = [
-    !writer?.isWriter && readers.length > 0 && `${unknownWriter}, ${consequence}.`,
-    untiered.length > 0 &&
-      `The input has no promotion tier for ${formatList(untiered, 'disjunction')}. The drills assume tier ${DEFAULT_TIER}, ${consequence}.`,
-  ];
-  return sentences.filter((text) => text !== false);
 }
 
 function importCluster(cluster: JoinedCluster): ImportedCluster {
@@ -120,16 +91,25 @@ function importCluster(cluster: JoinedCluster): ImportedCluster {
   const readers = cluster.instances.filter((each) => each !== writer && !isLost(each));
   const instances = [writer, ...readers];
   const placement = placeInstances(cluster, instances);
-  const sizing = sizeInstances(instances, cluster.maxAcus);
-  const roleAssumptions = describeRoles(instances);
-  const lacksRoles = cluster.members !== 'listed' && writer.isWriter === null;
-  const lacksDetails = instances.some((each) => each.zone === null || each.instanceClass === null);
+  const sizing = sizeInstances(instances, cluster);
+  const roleAssumptions = describeRoles(cluster, instances);
+  const lacksRoles =
+    cluster.members !== 'listed' &&
+    (writer.isWriter === null || readers.some(({ tier }) => tier === null));
+  const lacksDetails = instances.some(
+    (each) => (each.zone === null && each.status !== 'creating') || each.instanceClass === null,
+  );
+  const topology = instances.map(({ tier }, index) => ({
+    az: placement.azs[index] ?? 'A',
+    tier: tier ?? DEFAULT_TIER,
+    size: sizing.sizes[index] ?? '',
+  }));
+  const { serverless } = sizing;
+  const confirmed = listConfirmed(cluster);
+  const gaps = listGaps(cluster, instances);
   return {
-    topology: instances.map(({ tier }, index) => ({
-      az: placement.azs[index] ?? 'A',
-      tier: tier ?? DEFAULT_TIER,
-      size: sizing.sizes[index] ?? '',
-    })),
+    topology,
+    serverless,
     names: {
       cluster: cluster.identifier,
       instances: Object.fromEntries(
@@ -140,22 +120,64 @@ function importCluster(cluster: JoinedCluster): ImportedCluster {
     },
     engine: isAuroraEngine(cluster.engine) ? cluster.engine : null,
     assumed: {
-      membership: cluster.isExcerpt,
+      membership: cluster.isExcerpt || cluster.hasMemberConflicts,
       roles: roleAssumptions.length > 0,
       zones: instances.some(({ zone }) => zone === null),
       sizes: sizing.assumedIds,
+      reader: readers.length > 0 && confirmed.length < 2,
+      spread:
+        new Set(placement.azs).size > 1 &&
+        new Set(confirmed.flatMap(({ zone }) => zone ?? [])).size < 2,
+      gaps,
     },
     assumptions: [
       ...roleAssumptions,
       ...placement.assumptions,
+      ...describeServerless({ topology, serverless }),
       ...sizing.assumptions,
+      ...describePendingClasses(instances),
       ...new Set(describeStatuses(cluster.instances, instances)),
       ...describeCluster(cluster),
     ],
     missingCommands: [
       ...(lacksRoles || cluster.isExcerpt ? [DESCRIBE_CLUSTERS] : []),
-      ...(lacksDetails ? [DESCRIBE_INSTANCES] : []),
+      ...(lacksDetails || gaps.includes('no-status') ? [DESCRIBE_INSTANCES] : []),
     ],
+  };
+}
+
+/** Imports the cluster as it is now, or as it will be if its pending changes make it worse. */
+function importWorseState(cluster: JoinedCluster): ImportedCluster {
+  const now = importCluster(cluster);
+  const instances = cluster.instances.map((each) => ({
+    ...each,
+    instanceClass: each.pendingClass ?? each.instanceClass,
+  }));
+  const later = importCluster({ ...cluster, instances });
+  const added =
+    listFindings(later).length - listFindings(now).length ||
+    listUndecided(later).length - listUndecided(now).length;
+  return added > 0 ? later : now;
+}
+
+/** Adds what a fix command needs to know about the rest of the input. */
+function importAmong(cluster: JoinedCluster, all: readonly JoinedCluster[]): ImportedCluster {
+  const imported = importWorseState(cluster);
+  const prefix = readerPrefix(imported.names);
+  const taken = all
+    .flatMap(({ instances }) => instances)
+    .flatMap(({ identifier, pendingIdentifier }) => [identifier, pendingIdentifier ?? ''])
+    .filter((name) => name.startsWith(prefix));
+  const region =
+    all.some(
+      (other) =>
+        other !== cluster &&
+        other.identifier === cluster.identifier &&
+        isAuroraEngine(other.engine),
+    ) && cluster.region;
+  return {
+    ...imported,
+    names: { ...imported.names, ...(taken.length > 0 && { taken }), ...(region && { region }) },
   };
 }
 
@@ -170,7 +192,7 @@ export function importClusters(inventories: readonly Inventory[]): Result<Cluste
   );
   for (const cluster of joined) {
     const reason = findRefusal(cluster);
-    if (reason === null) clusters.push(importCluster(cluster));
+    if (reason === null) clusters.push(importAmong(cluster, joined));
     else skipped.push({ identifier: cluster.identifier, reason });
   }
   const [first, ...others] = clusters;

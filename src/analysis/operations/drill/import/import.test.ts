@@ -90,7 +90,10 @@ describe('importing both outputs', () => {
       child_modules: [{ resources: [instance(1, 'us-east-1b'), instance(0, 'us-east-1a')] }],
     };
     const state = JSON.stringify({ format_version: '1.0', values: { root_module } });
-    expect(importOne(state)).toEqual(importOne(...describeCluster(PAIR)));
+    expect(importOne(state)).toEqual({
+      ...importOne(...describeCluster(PAIR)),
+      assumptions: [expect.stringContaining('Terraform does not record')],
+    });
     const broken = [state.slice(0, -9), state.replace('"hunter2"', 'hunter2')];
     expect(JSON.stringify([state, ...broken].map(readAwsOutput))).not.toContain('hunter2');
   });
@@ -178,9 +181,9 @@ describe('assumptions', () => {
 
   it('states that repeated instances disagree', () => {
     const moved = instances.replace('"db.r6g.large"', '"db.r6g.xlarge"');
-    const { topology, assumptions } = importOne(clusters, instances, moved);
-    expect(topology).toEqual(expected.topology);
-    expect(assumptions).toEqual([expect.stringContaining('more than once')]);
+    const { assumed, assumptions } = importOne(clusters, instances, moved);
+    expect(assumed.sizes).toEqual(['R2']);
+    expect(assumptions).toContainEqual(expect.stringContaining('more than once'));
   });
 });
 

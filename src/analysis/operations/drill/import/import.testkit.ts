@@ -1,5 +1,7 @@
 import { err, type Result } from '../../../../sim/engine/result.ts';
 import type { ImportedCluster } from '../cluster.ts';
+import { listFindings } from '../findings.ts';
+import { listUndecided } from '../undecided.ts';
 import { type ClusterImport, importClusters } from './import-clusters.ts';
 import { readAwsOutput } from './read-output.ts';
 
@@ -15,20 +17,25 @@ export function tryImport(...inputs: readonly unknown[]): Result<ClusterImport> 
   return importClusters(inventories);
 }
 
-export function importOne(...inputs: readonly unknown[]): ImportedCluster {
+export function importAll(...inputs: readonly unknown[]): ClusterImport['clusters'] {
   const result = tryImport(...inputs);
   if (!result.ok) throw new Error(result.problem);
-  if (result.value.clusters.length > 1) throw new Error('The input has several clusters');
-  return result.value.clusters[0];
+  return result.value.clusters;
+}
+
+export function importOne(...inputs: readonly unknown[]): ImportedCluster {
+  const [cluster, other] = importAll(...inputs);
+  if (other) throw new Error('The input has several clusters');
+  return cluster;
 }
 
 /**
- * Returns the output of both commands. Each instance is written as "zone tier class [status]", such
- * as "a 1 r6g.large", and the first is the writer.
+ * Returns the output of both commands. Each instance is written as
+ * "zone tier class [status] [pending class]", such as "a 1 r6g.large", and the first is the writer.
  */
 export function describeCluster(specs: readonly string[], overrides: object = {}, name = 'shop') {
   const instances = specs.map((spec, index) => {
-    const [zone, tier, size, status = 'available'] = spec.split(' ');
+    const [zone, tier, size, status = 'available', pending] = spec.split(' ');
     return {
       DBInstanceIdentifier: `${name}-${index}`,
       DBClusterIdentifier: name,
@@ -37,6 +44,7 @@ export function describeCluster(specs: readonly string[], overrides: object = {}
       PromotionTier: Number(tier),
       DBInstanceClass: `db.${size}`,
       DBInstanceStatus: status,
+      PendingModifiedValues: pending ? { DBInstanceClass: `db.${pending}` } : {},
     };
   });
   const cluster = {
@@ -52,3 +60,9 @@ export function describeCluster(specs: readonly string[], overrides: object = {}
   };
   return [{ DBClusters: [cluster] }, { DBInstances: instances }] as const;
 }
+
+/** Returns the findings, then the undecided checks with a question mark. An all-clear is empty. */
+export const verdictOf = (cluster: ImportedCluster): readonly string[] => [
+  ...listFindings(cluster).map(({ id }) => id),
+  ...listUndecided(cluster).map(({ id }) => `${id}?`),
+];

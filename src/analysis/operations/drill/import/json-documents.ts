@@ -9,7 +9,7 @@ export interface ScannedText {
 }
 
 /** Matches a key of the output with its value, but not a `--query` expression in a prompt. */
-const DATABASE_KEY = /"(DB(Cluster|Instance)\w{0,20}|format_version)"\s*:\s*["[{]/;
+const DATABASE_KEY = /"(DB(Cluster|Instance)\w{0,20}|(format|terraform)_version)"\s*:\s*["[{]/;
 
 /** Matches color codes, and the lines that a pager adds between screens. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: terminal escape sequences start with ESC

@@ -2,7 +2,7 @@
 import { AZS, type Az } from '../../../../sim/aurora/volume/topology.ts';
 import { formatList } from '../../../../text/format.ts';
 import { type ClusterNames, instanceIdAt } from '../cluster.ts';
-import type { InstanceEntry } from './inventory.ts';
+import type { InstanceEntry } from './entries.ts';
 import type { JoinedCluster } from './join-entries.ts';
 
 interface Placement {
@@ -61,7 +61,12 @@ export function placeInstances(
   const readerAzs = AZS.filter((az) => az !== azs[0]);
   for (const zone of used.slice(AZS.length))
     letters.set(zone, leastUsedZone(readerAzs, [...letters.values()]));
-  const isOneZone = cluster.isMultiAz === false && used.length <= 1;
+  // `MultiAZ` does not count an instance that is still waiting for its zone.
+  const isOutdated =
+    cluster.hasConflicts ||
+    cluster.hasMemberConflicts ||
+    instances.some(({ zone, status }) => zone === null && status === 'creating');
+  const isOneZone = cluster.isMultiAz === false && used.length <= 1 && !isOutdated;
   const placed = instances.map(({ zone }, index) => {
     const assumed = isOneZone ? (azs.find(Boolean) ?? 'A') : leastUsedZone(AZS, azs);
     const az = (zone === null ? undefined : letters.get(zone)) ?? assumed;

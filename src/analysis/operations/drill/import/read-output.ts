@@ -1,7 +1,7 @@
 import { decodeFileText, MAX_FILE_BYTES } from '../../../../scenario/files/file-text.ts';
 import { err, ok, type Result } from '../../../../sim/engine/result.ts';
 import { DESCRIBE_CLUSTERS, DESCRIBE_INSTANCES, RUN_BOTH_COMMANDS } from './commands.ts';
-import { extractInventory, hasRenamedKeys, type Inventory } from './inventory.ts';
+import { extractInventory, hasRenamedKeys, type Inventory, isEmptyInventory } from './inventory.ts';
 import { scanJsonDocuments } from './json-documents.ts';
 
 export const TOO_LARGE_MESSAGE = `The input is larger than 4 MB. Describe one cluster only: run "${DESCRIBE_CLUSTERS} --db-cluster-identifier NAME" and "${DESCRIBE_INSTANCES} --filters Name=db-cluster-id,Values=NAME".`;
@@ -21,8 +21,15 @@ const WRONG_FORMATS: readonly (readonly [pattern: RegExp, cause: string])[] = [
   [/^(DBCLUSTERS|DBINSTANCES|DBCLUSTERMEMBERS)\s/m, 'This is text output, not JSON.'],
   [/^DB\w{7,8}Identifier +:/m, 'This is a PowerShell list, not JSON.'],
   [/^[ \t]*resource "aws_/m, 'This is Terraform text, not the output of "terraform show -json".'],
+  [
+    /^PK.{0,40}tfplan/s,
+    'This is a binary Terraform plan. Convert it with "terraform show -json FILE".',
+  ],
   [/“DB(Cluster|Instance)/, 'An editor has replaced the quotes in this JSON with curly ones.'],
 ];
+
+/** Also matches the log that "terraform plan -json" prints. */
+const TERRAFORM_JSON = /"((format|terraform)_version|terraform\.ui)"/;
 
 const CLI_FAILURE =
   /Unable to locate credentials|You must specify a region|Could not connect to the endpoint|[Tt]oken has expired|Error (loading|when retrieving) (SSO )?[Tt]oken|config profile .{0,80} could not be found|aws: (\[ERROR\]|error|command not found)/;
@@ -60,12 +67,15 @@ export function readAwsOutput(input: Uint8Array | string): Result<Inventory> {
     return err(
       `${DEFECT_MESSAGES[defect]} Save it to a file: run "${DESCRIBE_CLUSTERS} > clusters.json" and "${DESCRIBE_INSTANCES} > instances.json".`,
     );
+  const inventory = extractInventory(documents);
+  if (isEmptyInventory(inventory) && TERRAFORM_JSON.test(text))
+    return err(
+      `This Terraform output describes no cluster that exists or is planned. Use "terraform show -json" on a state or a saved plan that has one, or use the AWS CLI. ${RUN_BOTH_COMMANDS}`,
+    );
   // Otherwise, a valid output in the same input would hide that this one was not read.
   if (documents.some(hasRenamedKeys)) return err(`${RENAMED_KEYS_MESSAGE} ${RUN_BOTH_COMMANDS}`);
-  const inventory = extractInventory(documents);
   // An empty list is valid output: a cluster without instances is explained when it is imported.
   const isEmptyList = /"DB(Clusters|Instances)"\s*:\s*\[\s*\]/.test(text);
-  if (inventory.clusters.length + inventory.instances.length > 0 || isEmptyList)
-    return ok(inventory);
+  if (!isEmptyInventory(inventory) || isEmptyList) return ok(inventory);
   return err(`${diagnoseMissingDatabases(text, documents.length > 0)} ${RUN_BOTH_COMMANDS}`);
 }

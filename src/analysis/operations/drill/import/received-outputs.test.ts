@@ -49,6 +49,16 @@ describe('received outputs', () => {
     const [first, ...rest] = instances.DBInstances;
     const pages = [{ DBInstances: [first], NextToken: 'x' }, { DBInstances: rest }];
     expect(clustersOf(clusters, ...pages)).toEqual([importOne(clusters, instances)]);
+    expect(clustersOf(...pages)).toEqual([importOne(instances)]);
+    expect(clustersOf(...pages.toReversed())).toEqual([importOne(instances)]);
+  });
+
+  it('are kept beside a cluster of the same name in another region', () => {
+    const other = JSON.parse(JSON.stringify(instances).replaceAll('us-east', 'eu-west'));
+    expect(clustersOf(instances, other).map(({ names }) => names.region)).toEqual([
+      'eu-west-1',
+      'us-east-1',
+    ]);
   });
 
   it.each([

@@ -1,8 +1,9 @@
 /** Collects the outputs that the user pastes or drops, over several steps. */
 import { deepEqual } from '../../../../scenario/json-values.ts';
 import { ok, type Result } from '../../../../sim/engine/result.ts';
+import { type InstanceEntry, mayShareRegion, type Scope } from './entries.ts';
 import { importClusters } from './import-clusters.ts';
-import type { InstanceEntry, Inventory } from './inventory.ts';
+import { type Inventory, isEmptyInventory } from './inventory.ts';
 
 /** The command that an output came from. */
 export type OutputKind = 'clusters' | 'instances';
@@ -20,23 +21,37 @@ const isMember = ({ zone, instanceClass, isWriter }: InstanceEntry): boolean =>
 function partOf(inventory: Inventory, kind: OutputKind): readonly Inventory[] {
   const clusters = kind === 'clusters' ? inventory.clusters : [];
   const instances = inventory.instances.filter((each) => isMember(each) === (kind === 'clusters'));
-  return clusters.length + instances.length === 0 ? [] : [{ ...inventory, clusters, instances }];
+  const part = { clusters, instances, hasLastPage: inventory.hasLastPage && kind === 'instances' };
+  return isEmptyInventory(part) && !part.hasLastPage ? [] : [part];
 }
 
-/** Adds newer outputs. They replace the older entries of the same clusters, except for excerpts. */
+/**
+ * Adds newer outputs. A whole list replaces an older whole list of the same cluster, whereas pages
+ * and excerpts accumulate.
+ */
 function merge(older: readonly Inventory[], newer: readonly Inventory[]): readonly Inventory[] {
-  const complete = newer.filter(({ isExcerpt }) => !isExcerpt);
-  const names = new Set(complete.flatMap(({ instances }) => instances.map((each) => each.cluster)));
-  const remaining = older.map((inventory) =>
-    inventory.isExcerpt
-      ? inventory
-      : {
-          ...inventory,
-          clusters: inventory.clusters.filter(({ identifier }) => !names.has(identifier)),
-          instances: inventory.instances.filter(({ cluster }) => !names.has(cluster)),
-        },
-  );
-  return [...newer, ...remaining.filter((each) => each.clusters[0] ?? each.instances[0])];
+  const clusters = newer.flatMap((each) => each.clusters);
+  const instances = newer.flatMap((each) => each.instances);
+  const hasNewerCluster = (name: string | null, scope: Scope) =>
+    clusters.some((each) => each.identifier === name && mayShareRegion(each, scope));
+  const remaining = older.map((inventory) => {
+    const isTerraform = inventory.instances.some(({ source }) => source !== null);
+    const isReplaced = (old: InstanceEntry) =>
+      hasNewerCluster(old.cluster, old) ||
+      instances.some(
+        (each) =>
+          each.cluster === old.cluster &&
+          mayShareRegion(each, old) &&
+          (each.identifier === old.identifier ||
+            (each.coverage === 'list' && (old.coverage === 'list' || isTerraform))),
+      );
+    return {
+      ...inventory,
+      clusters: inventory.clusters.filter((old) => !hasNewerCluster(old.identifier, old)),
+      instances: inventory.instances.filter((old) => !isReplaced(old)),
+    };
+  });
+  return [...newer, ...remaining.filter((each) => !isEmptyInventory(each))];
 }
 
 export const importReceived = ({ clusters, instances }: ReceivedOutputs) =>

@@ -5,21 +5,22 @@ import {
 } from '../../../../sim/aurora/settings/instance-size.ts';
 import type { ActorId } from '../../../../sim/engine/effect.ts';
 import { formatList } from '../../../../text/format.ts';
-import { instanceIdAt } from '../cluster.ts';
-import type { InstanceEntry } from './inventory.ts';
+import { GIB_PER_ACU } from '../capacity.ts';
+import { instanceIdAt, type ServerlessInstances } from '../cluster.ts';
+import type { InstanceEntry } from './entries.ts';
+import type { JoinedCluster } from './join-entries.ts';
 
 interface Sizing {
   /** The size of each instance. */
   readonly sizes: readonly string[];
   /** The instances whose size was assumed. */
   readonly assumedIds: readonly ActorId[];
+  readonly serverless: ServerlessInstances;
   readonly assumptions: readonly string[];
 }
 
 const SERVERLESS_CLASS = 'db.serverless';
 const DEFAULT_SIZE = 'r6g.large';
-/** An Aurora capacity unit is about 2 GiB (AWS documentation: How Aurora Serverless v2 works). */
-const GIB_PER_ACU = 2;
 const SERVERLESS_SIZES = ['', 'x', '2x', '4x', '8x', '12x', '16x'].map((n) => `r6g.${n}large`);
 
 /** Returns the size of a provisioned instance, or null if its class is missing or unknown. */
@@ -28,6 +29,10 @@ export function provisionedSizeOf({ instanceClass }: InstanceEntry): string | nu
   return INSTANCE_SIZE_PATTERN.test(size) ? size : null;
 }
 
+export const hasUnknownClass = (instance: InstanceEntry): boolean =>
+  ![null, SERVERLESS_CLASS].includes(instance.instanceClass) &&
+  provisionedSizeOf(instance) === null;
+
 /** Returns the smallest size with the memory of `acus`, or else the largest (protocol choice). */
 const sizeForAcus = (acus: number): string =>
   SERVERLESS_SIZES.reduce((size, larger) =>
@@ -35,7 +40,10 @@ const sizeForAcus = (acus: number): string =>
   );
 
 /** Sizes `instances`, of which the first is the writer. */
-export function sizeInstances(instances: readonly InstanceEntry[], maxAcus: number | null): Sizing {
+export function sizeInstances(
+  instances: readonly InstanceEntry[],
+  { minAcus, maxAcus }: JoinedCluster,
+): Sizing {
   const known = instances.map(provisionedSizeOf);
   const fallback = known.find((size) => size !== null) ?? DEFAULT_SIZE;
   const serverlessSize = maxAcus === null ? fallback : sizeForAcus(maxAcus);
@@ -44,16 +52,17 @@ export function sizeInstances(instances: readonly InstanceEntry[], maxAcus: numb
     instances.flatMap((_, index) => (test(index) ? [instanceIdAt(index)] : []));
   const serverless = idsWhere((index) => isServerless[index]);
   const unknown = idsWhere((index) => known[index] === null && !isServerless[index]);
-  const basis = maxAcus === null ? '' : `, based on the maximum of ${maxAcus} ACUs`;
   const assumptions = [
-    serverless.length > 0 &&
-      `Serverless v2 does not scale in the drills: they give ${formatList(serverless)} the fixed size ${serverlessSize}${basis}, and no finding compares that size. On AWS, only readers in tiers 0 and 1 keep up with the writer's capacity.`,
     unknown.length > 0 &&
       `The input has no known instance class for ${formatList(unknown, 'disjunction')}. The drills assume ${fallback}, and no finding compares that size.`,
   ];
   return {
     sizes: known.map((size, index) => size ?? (isServerless[index] ? serverlessSize : fallback)),
     assumedIds: idsWhere((index) => known[index] === null),
+    serverless:
+      serverless.length > 0
+        ? { ids: serverless, minAcus: minAcus ?? 0, maxAcus }
+        : { ids: [], minAcus: 0, maxAcus: null },
     assumptions: assumptions.filter((text) => text !== false),
   };
 }

@@ -291,8 +291,8 @@ function buildPausePredicate(
 ): ReturnType<typeof createPausePredicate> {
   const { pauseOn, filter, selection, followedTxn } = store.getState();
   if (pauseOn.length === 0) return null;
-  const { deployment } = player.run().scenario.config;
-  const passes = createFilterPredicate(filter, { selection, followedTxn, deployment });
+  const placement = player.run().scenario.config;
+  const passes = createFilterPredicate(filter, { selection, followedTxn, placement });
   return createPausePredicate(pauseOn, {
     view: () => player.view(),
     passesFilter: (event) => !isEmptyFilter(filter) && feed.narrator.rows(event).some(passes),

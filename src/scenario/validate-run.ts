@@ -2,7 +2,10 @@ import * as v from 'valibot';
 import { MAX_INSTANCE_NUMBER } from '../sim/aurora/control/instance-specs.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
 import { type ClusterConfig, clusterSettingsOf } from '../sim/aurora/settings/config.ts';
-import { supportedEngineVersion } from '../sim/aurora/settings/engine-version.ts';
+import {
+  FIRST_ENGINE_WITH_DEPLOYMENTS,
+  supportedEngineVersion,
+} from '../sim/aurora/settings/engine-version.ts';
 import { comparisonOptionsFor } from '../sim/aurora/settings/instance-settings.ts';
 import {
   AZS,
@@ -47,8 +50,6 @@ export interface RawIntervention {
 
 /** One day of simulated time. */
 const MAX_RUN_LENGTH_US = 86_400_000_000;
-
-const FIRST_ENGINE_WITH_DEPLOYMENTS = 7;
 
 const truncatedString = (maxLength: number) =>
   v.pipe(

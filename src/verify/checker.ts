@@ -22,7 +22,8 @@ import type { ActorId } from '../sim/engine/effect.ts';
 import type { Envelope } from '../sim/engine/sim-event.ts';
 import type { StallError } from '../sim/engine/stall.ts';
 import { ClientHistory } from './client-history/client-history.ts';
-import { HISTORY_RULES } from './client-history/rules.ts';
+import { NewConnections } from './client-history/new-connections.ts';
+import { HISTORY_RULES, type HistoryAnomaly } from './client-history/rules.ts';
 import { INVARIANTS } from './invariants/catalog.ts';
 import type {
   Breach,
@@ -59,6 +60,7 @@ export class InvariantChecker {
   readonly #ledger: Ledger;
   readonly #ledgerUpdater: LedgerUpdater;
   readonly #history: ClientHistory;
+  readonly #newConnections = new NewConnections();
   readonly #violationsById = new Map<string, Violation>();
   #eventCount = 0;
 
@@ -97,6 +99,9 @@ export class InvariantChecker {
     for (const sent of event.sent) this.#runChecksIfAny(SEND_CHECKS.get(sent.type), sent);
     this.#ledgerUpdater.afterChecks(event);
     this.#checkClientHistory(event);
+    this.#reportAnomaly(
+      this.#newConnections.observe(event, ledger.cluster.config.detection.endpointUs),
+    );
     this.#eventCount++;
     if (this.#eventCount % PERIODIC_CHECK_INTERVAL === 0) this.runPeriodicChecks();
   }
@@ -158,10 +163,7 @@ export class InvariantChecker {
         envelope.from,
         envelope.message,
       );
-      if (anomaly) {
-        const { rule: id, says } = anomaly;
-        this.#report({ id, ...HISTORY_RULES[id], checks: {} }, { says, evidence: {} });
-      }
+      this.#reportAnomaly(anomaly);
     }
     for (const each of sent) {
       if (each.type === 'ENDPOINT' && each.to === LOAD_GENERATOR_ID)
@@ -171,6 +173,12 @@ export class InvariantChecker {
       else if (each.type === 'QUERY' && each.from !== each.to && each.to !== RESTORED_INSTANCE_ID)
         this.#onClientQuery(each);
     }
+  }
+
+  #reportAnomaly(anomaly: HistoryAnomaly | null): void {
+    if (anomaly === null) return;
+    const { rule: id, says } = anomaly;
+    this.#report({ id, ...HISTORY_RULES[id], checks: {} }, { says, evidence: {} });
   }
 
   #onClientQuery({ from, to, message }: Envelope<QueryMessage>): void {

@@ -55,7 +55,7 @@ describe.each([
     expect(faultIn(6, untilMs, acts, overrides)).toBe(fault);
   });
 
-  it('is not reported for the current engine', () => {
+  it('is not reported for engine 7, which fixed it', () => {
     expect(faultIn(7, untilMs, acts, overrides)).toBeNull();
   });
 });

@@ -1,6 +1,6 @@
 import type { AuroraEvent } from '../sim/aurora/aurora-event.ts';
 import { currentMembership, findRepairWork } from '../sim/aurora/control/repair-state.ts';
-import { type EngineVersion, engineHasRule } from '../sim/aurora/settings/engine-version.ts';
+import { engineHasRule } from '../sim/aurora/settings/engine-version.ts';
 import { waitsForUndoSpace } from '../sim/aurora/view/undo-wait.ts';
 import {
   getClient,
@@ -14,6 +14,7 @@ import { type Az, azOfSlot, zoneOfHost } from '../sim/aurora/volume/topology.ts'
 import type { SessionId } from '../sim/database/ids.ts';
 import type { ActorId } from '../sim/engine/effect.ts';
 import { canRegainWriteQuorum, isInService, isSegmentAlive } from './invariants/availability.ts';
+import { FailoverFaultDetector } from './older-failover-faults.ts';
 
 /**
  * The known faults of older engine versions. Each description completes the sentence in
@@ -25,6 +26,12 @@ const FAULT_DESCRIPTIONS = {
   'no-repair': 'no repair starts while the cluster has no writer',
   'instance-in-failed-zone': 'an instance starts in an Availability Zone that is down',
   'undo-full': 'commits stall when the undo space is full',
+  'stale-endpoint': 'a new connection goes to a writer that has been replaced',
+  'wrong-zone': 'a writer can be recreated only in Availability Zone A',
+  'live-instance-ignored': 'a failover waits for a new instance although another is running',
+  'no-next-candidate': 'a failover waits forever for an instance that cannot reach storage',
+  'no-reader-fallback': 'the topology-aware driver does not fall back to the writer for reads',
+  'false-restart': 'a replica reports a restart that did not happen',
 } as const;
 
 export type OlderEngineFault = keyof typeof FAULT_DESCRIPTIONS;
@@ -33,27 +40,24 @@ export const olderEngineNotice = (fault: OlderEngineFault): string =>
   `This run was made with an older version of the simulator, in which ${FAULT_DESCRIPTIONS[fault]}.`;
 
 /**
- * True if this engine version has the known faults. They are preserved so that shared links always
- * replay the same run.
- */
-const hasKnownFaults = (engine: EngineVersion): boolean =>
-  !engineHasRule(engine, 'the undo log can grow');
-
-/**
- * Detects the first point at which a run of engine versions 2 to 6 behaves differently from Aurora.
- * Call `observe` after every event.
+ * Detects the first point at which a run of an older engine version hits a known fault. The faults
+ * are preserved so that shared links always replay the same run. Call `observe` after every event.
  */
 export class OlderEngineFaultDetector {
   #fault: OlderEngineFault | null = null;
   /** Sessions whose last BEGIN went to a writer. */
   readonly #begunAtWriter = new Set<SessionId>();
+  readonly #failoverFaults = new FailoverFaultDetector();
 
   get fault(): OlderEngineFault | null {
     return this.#fault;
   }
 
   observe(event: AuroraEvent, world: World): void {
-    if (this.#fault !== null || !hasKnownFaults(world.network.cluster.config.engine)) return;
+    const { engine } = world.network.cluster.config;
+    if (engineHasRule(engine, 'a live instance is preferred')) return;
+    this.#fault ??= this.#failoverFaults.observe(event, world);
+    if (this.#fault !== null || engineHasRule(engine, 'the undo log can grow')) return;
     if (this.#acknowledgesLostCommit(event, world)) this.#fault = 'lost-commit';
     else if (launchesInFailedZone(event, world)) this.#fault = 'instance-in-failed-zone';
     else if (waitsForUndoSpace(event, world)) this.#fault = 'undo-full';

@@ -148,7 +148,11 @@ export function parseInterventionArg(input: unknown, run: Run): Result<Intervent
   const position = at === undefined ? ok(null) : parsePositionArg(at);
   if (!position.ok) return position;
   const { scenario, seed } = run;
-  const interventions = [{ at: endOfInstant(0), act }];
+  // The instances that the run adds are valid targets too.
+  const additions = run.interventions
+    .map((each) => each.act)
+    .filter(({ op }) => op === 'add-instance');
+  const interventions = [act, ...additions].map((each) => ({ at: endOfInstant(0), act: each }));
   const raw = toRawRun({ scenario, seed });
   if (!raw.ok) return raw;
   const validated = validateRun({ ...raw.value, interventions }, 'The action');

@@ -1,7 +1,7 @@
 import type { KeyEventKind } from '../../sim/aurora/narration/key-events.ts';
 import type { NarrationGlyph, NarrationLine } from '../../sim/aurora/narration/narration-line.ts';
-import type { DeploymentConfig } from '../../sim/aurora/settings/deployment.ts';
 import type { LsnRange } from '../../sim/aurora/volume/record.ts';
+import type { InstancePlacement } from '../../sim/aurora/volume/topology.ts';
 import { DNS_ID, zoneOfInstance } from '../../sim/aurora/volume/topology.ts';
 import { APPLICATION_ID } from '../../sim/database/statements/connections.ts';
 import { unreachable } from '../../sim/engine/assert.ts';
@@ -12,8 +12,8 @@ import type { EntityRef, EventFilter, FilterChip } from '../store/app-store.ts';
 export interface EventFilterContext {
   readonly selection: EntityRef | null;
   readonly followedTxn: number | null;
-  /** The run's deployment, which places its instances in zones. */
-  readonly deployment?: DeploymentConfig | undefined;
+  /** The settings that place the run's instances in zones. */
+  readonly placement?: InstancePlacement;
 }
 
 const LEVEL_RANKS = { beat: 0, event: 1, trace: 2 } as const;
@@ -38,7 +38,7 @@ const containsLsn = (range: LsnRange, lsn: number): boolean =>
 export function refersToEntity(
   { refs, sentence }: NarrationLine,
   { kind, id }: EntityRef,
-  deployment?: DeploymentConfig,
+  placement: InstancePlacement = {},
 ): boolean {
   switch (kind) {
     case 'node':
@@ -58,7 +58,7 @@ export function refersToEntity(
     case 'zone':
       return (
         refs.hosts.some((host) => host.startsWith(id)) ||
-        refs.instances.some((instance) => zoneOfInstance(instance, deployment) === id)
+        refs.instances.some((instance) => zoneOfInstance(instance, placement) === id)
       );
     case 'client':
     case 'service':
@@ -73,7 +73,7 @@ function matchesChip(line: NarrationLine, chip: FilterChip, context: EventFilter
   switch (chip) {
     case 'selection':
       return (
-        context.selection === null || refersToEntity(line, context.selection, context.deployment)
+        context.selection === null || refersToEntity(line, context.selection, context.placement)
       );
     case 'transaction':
       return context.followedTxn === null || line.refs.txns.includes(context.followedTxn);

@@ -78,8 +78,8 @@ export class SummaryFeed {
 
   #createFilter(): (line: NarrationLine) => boolean {
     const { filter, selection, followedTxn } = this.#deps.store.getState();
-    const { deployment } = this.#deps.player.run().scenario.config;
-    return createFilterPredicate(filter, { selection, followedTxn, deployment });
+    const placement = this.#deps.player.run().scenario.config;
+    return createFilterPredicate(filter, { selection, followedTxn, placement });
   }
 
   get narrator(): EventNarrator {

@@ -157,6 +157,7 @@ export const toyClusterView = (timeUs: number, events: number): ClusterView => (
     chart: 'available',
     failover: null,
     failoverOrder: [],
+    recreationZone: 'A',
     suspects: [],
     patching: [],
     withoutZone: null,

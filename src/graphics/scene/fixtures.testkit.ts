@@ -226,6 +226,7 @@ export function idleClusterView(shape: ClusterShape = DEFAULT_CLUSTER_SHAPE): Cl
       chart: 'available',
       failover: null,
       failoverOrder: [],
+      recreationZone: 'A',
       suspects: [],
       patching: [],
       withoutZone: null,

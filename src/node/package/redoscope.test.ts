@@ -83,6 +83,22 @@ describe('an open run', () => {
   });
 
   it.each([
+    { op: 'crash', target: 'R3' },
+    { op: 'promote', target: 'R3' },
+    { op: 'isolate', target: 'R3', on: true },
+    { op: 'slow', target: 'R3', on: true },
+    { op: 'read', target: 'R3' },
+    { op: 'sql', session: 101, endpoint: 'R3', statements: [{ kind: 'begin' }], text: 'BEGIN' },
+  ] as const)('accepts $op on an instance once it has been added', (act) => {
+    const run = open('quiet');
+    expect(() => run.intervene(act)).toThrow(/not in this cluster/);
+    run.intervene({ op: 'add-instance', az: 'A' });
+    run.seek(10_000);
+    run.intervene(act);
+    expect(run.run().interventions.at(-1)?.act).toEqual(act);
+  });
+
+  it.each([
     { op: 'crash', target: 'B1' },
     { op: 'crash', target: 'W' },
     { op: 'crash-zone', az: 'C' },

@@ -64,7 +64,7 @@ describe('a run with a deployment and an application', () => {
   });
 
   it('draws its instances in their zones in a sequence diagram', () => {
-    expect(participantDeclarations(['W', 'R1'], deployment)).toEqual([
+    expect(participantDeclarations(['W', 'R1'], { deployment })).toEqual([
       'box transparent Availability Zone C',
       'participant W',
       'participant R1',

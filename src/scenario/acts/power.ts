@@ -75,9 +75,14 @@ function killOrRestartControlAction(view: ClusterView): Action {
   };
 }
 
+/** True for a replica that has started during a failover, and so has no writer to attach to. */
+const isWaitingForWriter = ({ instances, control }: ClusterView, id: ActorId): boolean =>
+  control.failover !== null &&
+  instances.some((each) => each.id === id && each.state === 'attaching');
+
 const promoteAction = (view: ClusterView, id: ActorId): Action => ({
   ...disableIfBlocked(
-    runningReplicas(view).some((each) => each.id === id)
+    runningReplicas(view).some((each) => each.id === id) || isWaitingForWriter(view, id)
       ? controlPlaneDownReason(view)
       : `${id} is not a running replica.`,
     enabledAction(`Promote ${id} to writer`, { op: 'promote', target: id }),

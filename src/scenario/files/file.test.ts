@@ -60,7 +60,7 @@ describe('a scenario file', () => {
       "{
         "format": "redoscope-scenario",
         "version": 1,
-        "engine": 7,
+        "engine": 8,
         "preset": "first-write",
         "about": {
           "title": "Mine"

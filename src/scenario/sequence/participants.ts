@@ -1,4 +1,4 @@
-import type { DeploymentConfig } from '../../sim/aurora/settings/deployment.ts';
+import type { InstancePlacement } from '../../sim/aurora/volume/topology.ts';
 import {
   AZS,
   type Az,
@@ -81,19 +81,19 @@ function rankOf(node: string): number {
  */
 export function participantDeclarations(
   names: readonly string[],
-  deployment: DeploymentConfig | undefined,
+  placement: InstancePlacement,
 ): readonly string[] {
   const line = (name: string): string => `participant ${name}`;
   const boxes = AZS.flatMap((az) => {
     const inside = names
-      .filter((name) => zoneOfNode(name, deployment) === az)
+      .filter((name) => zoneOfNode(name, placement) === az)
       .toSorted(compareNodeNames);
     if (inside.length === 0) return [];
     // Without "transparent", Mermaid would try to parse the title's first word as a color.
     return [`box transparent Availability Zone ${az}`, ...inside.map(line), 'end'];
   });
   const outside = names
-    .filter((name) => zoneOfNode(name, deployment) === null)
+    .filter((name) => zoneOfNode(name, placement) === null)
     .toSorted(compareNodeNames);
   return [
     ...outside.filter(isClient).map(line),
@@ -102,9 +102,9 @@ export function participantDeclarations(
   ];
 }
 
-export function zoneOfNode(node: string, deployment: DeploymentConfig | undefined): Az | null {
+export function zoneOfNode(node: string, placement: InstancePlacement): Az | null {
   if (isHost(node)) return zoneOfHost(node);
-  return isInstanceId(node) ? zoneOfInstance(node, deployment) : null;
+  return isInstanceId(node) ? zoneOfInstance(node, placement) : null;
 }
 
 /** Sorts instances before storage hosts, and numeric suffixes by value (2 before 10). */

@@ -171,7 +171,7 @@ class DiagramBuilder {
       ...comments.map(mermaidComment),
       'sequenceDiagram',
       'autonumber',
-      ...participantDeclarations(lifelines.names, scenario.config.deployment),
+      ...participantDeclarations(lifelines.names, scenario.config),
     ].join('\n');
   }
 

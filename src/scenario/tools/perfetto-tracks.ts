@@ -1,4 +1,4 @@
-import type { DeploymentConfig } from '../../sim/aurora/settings/deployment.ts';
+import type { InstancePlacement } from '../../sim/aurora/volume/topology.ts';
 import { compareNodeNames, isClient, zoneOfNode } from '../sequence/participants.ts';
 import {
   CHILD_ORDERING_EXPLICIT,
@@ -44,9 +44,9 @@ export class TrackRegistry {
   }
 
   /** Writes the descriptors of all tracks and their groups. `description` identifies the run. */
-  write(out: ProtobufWriter, description: string, deployment: DeploymentConfig | undefined): void {
+  write(out: ProtobufWriter, description: string, placement: InstancePlacement): void {
     const tracks = [...this.#tracks.values()].toSorted((a, b) => compareNodeNames(a.node, b.node));
-    const groups = [...new Set(tracks.map(({ node }) => trackGroupName(node, deployment)))];
+    const groups = [...new Set(tracks.map(({ node }) => trackGroupName(node, placement)))];
     const uuidOf = (group: string): number => this.#tracks.size + 1 + groups.indexOf(group);
     for (const group of groups)
       writeTrackDescriptor(out, () => {
@@ -59,7 +59,7 @@ export class TrackRegistry {
       writeTrackDescriptor(out, () => {
         out.uint(TRACK_DESCRIPTOR_FIELD.uuid, uuid);
         out.text(TRACK_DESCRIPTOR_FIELD.name, name);
-        out.uint(TRACK_DESCRIPTOR_FIELD.parent, uuidOf(trackGroupName(node, deployment)));
+        out.uint(TRACK_DESCRIPTOR_FIELD.parent, uuidOf(trackGroupName(node, placement)));
         out.uint(TRACK_DESCRIPTOR_FIELD.rank, rank);
         if (unit !== null)
           out.message(TRACK_DESCRIPTOR_FIELD.counter, () =>
@@ -72,8 +72,8 @@ export class TrackRegistry {
 const writeTrackDescriptor = (out: ProtobufWriter, write: () => void): void =>
   out.message(TRACE_FIELD.packet, () => out.message(PACKET_FIELD.trackDescriptor, write));
 
-function trackGroupName(node: string, deployment: DeploymentConfig | undefined): string {
-  const zone = zoneOfNode(node, deployment);
+function trackGroupName(node: string, placement: InstancePlacement): string {
+  const zone = zoneOfNode(node, placement);
   if (zone !== null) return `Availability Zone ${zone}`;
   return isClient(node) ? 'Clients' : 'Services';
 }

@@ -40,7 +40,7 @@ export function buildPerfettoTrace(
   tracks.write(
     out,
     `Redoscope: ${scenario.title}, seed ${seed}, all times simulated. ${link}`,
-    scenario.config.deployment,
+    scenario.config,
   );
   for (const entry of entries) writeTrackEvent(out, entry);
   return out.bytes;

@@ -28,6 +28,7 @@ import {
   LOAD_GENERATOR_ID,
   nextWriterId,
   REPLICA_IDS,
+  recreatesInOwnZone,
 } from './volume/topology.ts';
 import { withZoneOutages } from './zone-outages.ts';
 
@@ -94,7 +95,7 @@ function applyActDirectly(
     case 'write':
     case 'read':
     case 'workload':
-      return resultWithMessages(network, [workloadMessage(act)]);
+      return resultWithMessages(network, [workloadMessage(act, network.endpoint)]);
     case 'lose': {
       const lost: HostLostMessage = { type: 'HOST_LOST', host: act.target };
       return resultWithMessages(network, [
@@ -138,11 +139,17 @@ function applyZoneIsolation(
 type WorkloadAct = Extract<Act, { readonly op: 'sql' | 'write' | 'read' | 'workload' }>;
 
 /** Translates a workload act into a message to the load generator or to a client session. */
-function workloadMessage(act: WorkloadAct): ExternalMessage {
+function workloadMessage(act: WorkloadAct, writer: ActorId): ExternalMessage {
   switch (act.op) {
     case 'sql': {
       const { endpoint, statements, text } = act;
-      const submit: SubmitStatementsMessage = { type: 'SUBMIT', endpoint, statements, text };
+      const submit: SubmitStatementsMessage = {
+        type: 'SUBMIT',
+        endpoint,
+        writer,
+        statements,
+        text,
+      };
       return { to: clientOfSession(act.session), message: submit };
     }
     case 'write': {
@@ -203,7 +210,7 @@ function nodesInZone(
   actorExists: (actor: ActorId) => boolean,
 ): readonly ActorId[] {
   const { hosts, replicas, config } = cluster;
-  const added = config.deployment
+  const added = recreatesInOwnZone(config)
     ? POSSIBLE_INSTANCE_IDS.slice(1 + replicas.length)
     : [...REPLICA_IDS.slice(replicas.length), ...replacementWriterIds(actorExists)];
   const allInstances = [INITIAL_WRITER_ID, ...replicas, ...added.filter(actorExists)];

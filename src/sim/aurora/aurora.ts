@@ -45,6 +45,7 @@ import { instanceActorSpec } from './instance-spec.ts';
 import type { SetWorkloadMessage } from './messages/messages.ts';
 import type { TerminateMessage } from './messages/messages-deployment.ts';
 import type { FaultSimulationMessage } from './messages/messages-faults.ts';
+import type { EndpointMessage } from './messages/recovery-messages.ts';
 import type { ClusterConfig } from './settings/config.ts';
 import type { SegmentInput } from './storage/segment.ts';
 import { addedSegmentMachine, segmentMachine } from './storage/segment-chart.ts';
@@ -67,6 +68,7 @@ export function createAuroraModel(config: ClusterConfig): SystemModel<AuroraSyst
   const cluster = buildCluster(config);
   const network: NetworkState = {
     cluster,
+    endpoint: INITIAL_WRITER_ID,
     isolated: [],
     outages: [],
     slow: [],
@@ -93,6 +95,10 @@ export function createAuroraModel(config: ClusterConfig): SystemModel<AuroraSyst
     sampleLatency: sampleWorkDurationUs,
     applyIntervention: (state, { act }, actorExists) => applyAct(state, act, actorExists),
     affect: (state, message) => {
+      if (message.type === 'ENDPOINT') {
+        const endpoint = (message as EndpointMessage).writer;
+        return { network: { ...state, endpoint }, messages: [], notes: [] };
+      }
       if (message.type === 'TERMINATE') {
         const to = (message as TerminateMessage).instance;
         return { network: state, messages: [{ to, message }], notes: [] };

@@ -17,7 +17,7 @@ import {
   formatGroupSuffix,
   formatMoreSegments,
 } from './describe-storage.ts';
-import { findFailoverTarget } from './failover-target.ts';
+import { findFailoverTarget, findPreferredInstance } from './failover-target.ts';
 import { canReachReadQuorum, reachableSegments } from './reachability.ts';
 import { findRemedyOrBackup } from './remedy.ts';
 import { repairProgressPercent } from './repair.ts';
@@ -177,6 +177,14 @@ function describeMissingWriter(context: StatusContext): ClusterStatus {
   const { control, endpoint } = view;
   const candidate = findInstanceView(view, control.failover?.target ?? endpoint.writer);
   const storageAction = quorumShortfall > 0 ? findRemedyOrBackup(context).action : null;
+  const preferred = findPreferredInstance(view);
+  if (preferred)
+    return blockedStatus(
+      `No writer: ${preferred.id} will be promoted.`,
+      `It is ready sooner than ${candidate?.id}, which is still being created.`,
+      true,
+      storageAction,
+    );
   if (candidate && isNodeRestarting(candidate)) {
     const detail = candidate.isNew
       ? 'Creating an instance takes much longer than promoting a replica.'

@@ -6,6 +6,12 @@ import {
   isNodeReachable,
 } from '../components/nodes.ts';
 
+/** Returns the instance that is about to replace a failover's target that is still being created. */
+export const findPreferredInstance = (view: ClusterView): InstanceView | undefined =>
+  view.control.failover?.preferred
+    ?.map((id) => findInstanceView(view, id))
+    .find((each) => each && !isDownOrDestroyed(each) && !each.isolated);
+
 /**
  * Returns the instance that a failover would promote now. If `lostZone` is given, assumes that this
  * zone is also down.
@@ -15,7 +21,7 @@ export function findFailoverTarget(
   lostZone: string | null = null,
 ): InstanceView | undefined {
   const { failover, failoverOrder } = view.control;
-  return [failover?.target ?? null, ...failoverOrder]
+  return [findPreferredInstance(view)?.id ?? null, failover?.target ?? null, ...failoverOrder]
     .map((id) => findInstanceView(view, id))
     .find(
       (each) =>

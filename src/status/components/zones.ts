@@ -49,14 +49,9 @@ export function findOutageZone(
   return zones.find((zone) => zone.az === az && zone.unavailable === 'outage')?.az ?? null;
 }
 
-/**
- * Returns the zone in which the control plane creates a writer if it has no replica to promote: the
- * writer's own zone with a deployment, and otherwise the first writer's.
- */
-export function findRecreationZone(view: ClusterView): ZoneView | undefined {
-  const writer = view.instances.find(({ id }) => id === view.endpoint.writer);
-  return findZoneView(view, (writer?.size ? writer : view.instances[0])?.az ?? null);
-}
+/** Returns the zone in which the control plane creates a writer if it has no replica to promote. */
+export const findRecreationZone = (view: ClusterView): ZoneView | undefined =>
+  findZoneView(view, view.control.recreationZone);
 
 /** True if an instance runs in the zone. It keeps running if only the zone's storage nodes fail. */
 export const hasRunningInstance = ({ instances }: ClusterView, az: string): boolean =>

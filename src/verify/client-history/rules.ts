@@ -35,6 +35,10 @@ export const HISTORY_RULES = {
     title: 'Write forwarding keeps its consistency level',
     says: 'At session consistency a read sees the session’s own commits. At global consistency it also sees those that the replica’s writer had acknowledged.',
   },
+  H9: {
+    title: 'A new connection reaches the current writer',
+    says: 'Once cached addresses have expired after a failover, a replaced writer serves no new connection to the cluster endpoint.',
+  },
 } as const;
 
 export type HistoryRuleId = keyof typeof HISTORY_RULES;

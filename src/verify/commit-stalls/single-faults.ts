@@ -62,7 +62,7 @@ function zoneFaults(
   { deployment }: ClusterConfig,
 ): readonly SingleFault[] {
   const nodes = allNodes.filter((node) => zoneOfHost(node) === az);
-  const replicas = allReplicas.filter((replica) => zoneOfInstance(replica, deployment) === az);
+  const replicas = allReplicas.filter((replica) => zoneOfInstance(replica, { deployment }) === az);
   const crash: Act = { op: 'crash-zone', az };
   const acts: Readonly<Record<string, readonly Act[]>> = {
     crash: [crash],
@@ -99,7 +99,7 @@ const untargetedFault = (name: string, ...acts: Act[]): SingleFault => ({
 export function listSingleFaults(config: ClusterConfig): readonly SingleFault[] {
   const nodes = hostIds(config.hostsPerZone);
   const replicas = Array.from({ length: config.replicas }, (_, i) => replicaId(i));
-  const zones = AZS.filter((az) => az !== zoneOfInstance(INITIAL_WRITER_ID, config.deployment));
+  const zones = AZS.filter((az) => az !== zoneOfInstance(INITIAL_WRITER_ID, config));
   return [
     untargetedFault('no fault'),
     untargetedFault('control plane down', { op: 'control', on: false }),

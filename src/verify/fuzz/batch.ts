@@ -1,4 +1,8 @@
-import { ENGINE_VERSION, type EngineVersion } from '../../sim/aurora/settings/engine-version.ts';
+import {
+  ENGINE_VERSION,
+  type EngineVersion,
+  FIRST_ENGINE_WITH_DEPLOYMENTS,
+} from '../../sim/aurora/settings/engine-version.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import type { Violation } from '../invariants/invariant.ts';
 import { ChartCoverage, type TransitionCounts } from './chart-coverage.ts';
@@ -61,10 +65,10 @@ export function scheduleForSeed(
   seed: number,
 ): FuzzSchedule {
   const generated = generateSchedule(profileForSeed(faults, seed), seed, mutations);
-  // Older engine versions have no deployments.
-  const schedule = generated.config.deployment
-    ? generated
-    : { ...generated, config: { ...generated.config, engine } };
+  const schedule =
+    generated.config.deployment && engine < FIRST_ENGINE_WITH_DEPLOYMENTS
+      ? generated
+      : { ...generated, config: { ...generated.config, engine } };
   return shows === undefined
     ? schedule
     : { ...schedule, ignoredInvariants: invariantIdsExcept(shows) };

@@ -180,6 +180,7 @@ const randomBursts = (rng: SeededRng, lengthUs: Micros): readonly Intervention[]
  */
 function undoesFault(healing: Act, fault: Act, cluster: ClusterConfig): boolean {
   if (healing.op === 'slow') return false;
+  if (healing.op === 'partition') return fault.op === 'partition';
   if ('target' in healing && 'target' in fault) return healing.target === fault.target;
   const az = affectedZone(healing, cluster);
   return az !== null && az === affectedZone(fault, cluster);
@@ -188,7 +189,9 @@ function undoesFault(healing: Act, fault: Act, cluster: ClusterConfig): boolean 
 function affectedZone(act: Act, { deployment }: ClusterConfig): string | null {
   if ('az' in act) return act.az;
   if (!('target' in act) || act.target === null) return null;
-  return isInstanceId(act.target) ? zoneOfInstance(act.target, deployment) : zoneOfHost(act.target);
+  return isInstanceId(act.target)
+    ? zoneOfInstance(act.target, { deployment })
+    : zoneOfHost(act.target);
 }
 
 /**

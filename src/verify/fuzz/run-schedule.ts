@@ -107,7 +107,7 @@ function createQuiescenceCheck(
 }
 
 const livenessPropertiesFor = ({ profile }: FuzzSchedule): readonly LivenessProperty[] =>
-  findFaultProfile(profile)?.permanentFaults ? [LIVENESS_WITHOUT_HEALING] : LIVENESS_AFTER_HEALING;
+  findFaultProfile(profile)?.permanentFaults ? LIVENESS_WITHOUT_HEALING : LIVENESS_AFTER_HEALING;
 
 function runFinalChecks(schedule: FuzzSchedule, checker: InvariantChecker): void {
   if (unexpectedViolations(checker, schedule).length > 0) return;

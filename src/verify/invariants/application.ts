@@ -198,13 +198,15 @@ function checkSessions(ledger: Ledger): Breach | null {
   return null;
 }
 
+export const APPLICATION_RECOVERY: LivenessProperty = {
+  id: 'L7',
+  title: 'The application recovers',
+  says: 'Every request ends and new ones succeed, if the pool replaces its read-only connections, has a topology-aware driver or forwards its writes, and no other session keeps its rows locked.',
+  check: checkServing,
+};
+
 export const APPLICATION_LIVENESS: readonly LivenessProperty[] = [
-  {
-    id: 'L7',
-    title: 'The application recovers',
-    says: 'Every request ends and new ones succeed, if the pool replaces its read-only connections, has a topology-aware driver or forwards its writes, and no other session keeps its rows locked.',
-    check: checkServing,
-  },
+  APPLICATION_RECOVERY,
   {
     id: 'L8',
     title: 'Sessions do not leak',

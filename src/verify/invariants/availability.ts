@@ -21,11 +21,9 @@ import { satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
 import {
   azOfSlot,
   hostOfSegment,
-  INITIAL_WRITER_ID,
   isInstanceId,
   type SegmentId,
   zoneOfHost,
-  zoneOfInstance,
 } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Ledger } from '../ledger/ledger.ts';
@@ -55,16 +53,18 @@ export function isProgressPossible(ledger: Ledger): boolean {
   );
 }
 
-/**
- * True if an instance is in service, or the control plane can create one: in the writer's zone
- * with a deployment, and otherwise in the initial writer's.
- */
-function canRunInstance(ledger: Ledger): boolean {
-  const { world, outages } = ledger;
-  const { deployment, writer } = getControlPlane(world).context;
-  const az = zoneOfInstance(deployment ? writer : INITIAL_WRITER_ID, deployment);
+/** True if a partition blocks any of the instance's links, in either direction. */
+export const hasBlockedLink = ({ network }: World, id: ActorId): boolean =>
+  network.blocked.some(({ from, to }) => from === id || to === id);
+
+/** True if an instance is in service and fully connected, or one can be created in the writer's zone. */
+function canRunInstance({ world, outages, cluster }: Ledger): boolean {
+  const az = cluster.placeOf(getControlPlane(world).context.writer).zone;
   const canCreate = !outages.has(az) && !world.network.isolated.includes(az);
-  return canCreate || instanceIds(world).some((id) => isInService(world, id));
+  return (
+    canCreate ||
+    instanceIds(world).some((id) => isInService(world, id) && !hasBlockedLink(world, id))
+  );
 }
 
 const hostOf = ({ network }: World, id: SegmentId) =>

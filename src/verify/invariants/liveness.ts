@@ -15,12 +15,24 @@ import { clientOfSession, FIRST_POOL_SESSION } from '../../sim/database/statemen
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { formatCount, formatList } from '../../text/format.ts';
 import type { Ledger } from '../ledger/ledger.ts';
-import { APPLICATION_LIVENESS } from './application.ts';
-import { isInService, isProgressPossible } from './availability.ts';
+import { APPLICATION_LIVENESS, APPLICATION_RECOVERY } from './application.ts';
+import { hasBlockedLink, isInService, isProgressPossible } from './availability.ts';
 import { type Breach, createBreach, type LivenessProperty } from './invariant.ts';
 
+const PROMPT_FAILOVER: LivenessProperty = {
+  id: 'L9',
+  title: 'A failover does not ignore a live instance',
+  says: 'While a new writer is being created, a running replica that has not been tried is promoted within the heartbeat timeout.',
+  check: ({ idleCandidates: { ignored } }) =>
+    ignored &&
+    createBreach(
+      `${ignored.instance} was running, but the failover kept waiting for ${ignored.target} to be created.`,
+      { instances: [ignored.instance, ignored.target] },
+    ),
+};
+
 /**
- * L1 to L5, L7 and L8: the properties that must eventually hold after all faults are healed and the workload
+ * L1 to L5 and L7 to L9: the properties that must eventually hold after all faults are healed and the workload
  * has stopped.
  */
 export const LIVENESS_AFTER_HEALING: readonly LivenessProperty[] = [
@@ -114,22 +126,31 @@ export const LIVENESS_AFTER_HEALING: readonly LivenessProperty[] = [
     },
   },
   ...APPLICATION_LIVENESS,
+  PROMPT_FAILOVER,
 ];
 
-/** L6: the property that must eventually hold even if some nodes or instances never come back. */
-export const LIVENESS_WITHOUT_HEALING: LivenessProperty = {
+const WRITES_RESUME: LivenessProperty = {
   id: 'L6',
   title: 'Writes resume despite permanent faults',
   says: 'If every protection group has a read quorum and enough spare storage nodes, and an instance is up or can be created, then a writer recovers the volume, commits resume, and running read replicas catch up.',
-  check(ledger) {
-    const problem = checkProgress(ledger);
-    return problem !== null && isProgressPossible(ledger) ? problem : null;
-  },
+  check: checkProgress,
 };
+
+/** L6, L7 and L9: the properties that must hold even if some nodes or instances never come back. */
+export const LIVENESS_WITHOUT_HEALING: readonly LivenessProperty[] = [
+  ...[WRITES_RESUME, APPLICATION_RECOVERY].map((property) => ({
+    ...property,
+    check(ledger: Ledger) {
+      const problem = property.check(ledger);
+      return problem !== null && isProgressPossible(ledger) ? problem : null;
+    },
+  })),
+  PROMPT_FAILOVER,
+];
 
 export const LIVENESS_PROPERTIES: readonly LivenessProperty[] = [
   ...LIVENESS_AFTER_HEALING,
-  LIVENESS_WITHOUT_HEALING,
+  WRITES_RESUME,
 ].sort((a, b) => (a.id < b.id ? -1 : 1));
 
 function checkProgress(ledger: Ledger): Breach | null {
@@ -142,6 +163,8 @@ function checkProgress(ledger: Ledger): Breach | null {
       .join('');
     return createBreach(`No live instance is open for writing.${states}`, { instances: alive });
   }
+  // An open writer that still sends heartbeats is replaced only at the user's request.
+  if (hasBlockedLink(world, writer.id)) return null;
   const instances = [writer.id];
   if (writer.volume.vdl < writer.prevVolumeLsn)
     return createBreach(
@@ -150,7 +173,7 @@ function checkProgress(ledger: Ledger): Breach | null {
         instances,
       },
     );
-  for (const id of alive) {
+  for (const id of alive.filter((each) => !hasBlockedLink(world, each))) {
     const problem = describeStuckReads(ledger, writer, id);
     if (problem !== null) return createBreach(problem, { instances: [id] });
   }

@@ -4,7 +4,7 @@ import type { Ledger } from '../ledger/ledger.ts';
 import { type Breach, createBreach, type Invariant } from './invariant.ts';
 
 function checkNotInFailedZone(instance: ActorId, ledger: Ledger): Breach | null {
-  const az = zoneOfInstance(instance, ledger.world.network.cluster.config.deployment);
+  const az = zoneOfInstance(instance, ledger.world.network.cluster.config);
   const sinceUs = ledger.outages.get(az);
   // Allow the microsecond in which the outage begins, because each instance is stopped by a
   // separate event at that time.

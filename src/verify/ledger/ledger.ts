@@ -37,6 +37,7 @@ import { isPageBodyEqual } from '../oracle/apply-redo.ts';
 import { VolumeTimeline } from '../oracle/volume-timeline.ts';
 import { ApplicationTracker } from './application-tracker.ts';
 import type { ObservedMembershipChange } from './entries.ts';
+import { IdleCandidates } from './idle-candidates.ts';
 import { WriterIncarnation } from './incarnation.ts';
 import { MembershipHistory } from './membership-history.ts';
 import { PromotionCandidates } from './promotion-candidates.ts';
@@ -95,6 +96,7 @@ export class Ledger {
   /** The Availability Zones that are currently down, and when each outage began. */
   readonly outages = new Map<string, Micros>();
   readonly candidates: PromotionCandidates;
+  readonly idleCandidates = new IdleCandidates();
   readonly application: ApplicationTracker;
   readonly sessions = new SessionConsistencyTracker();
   readonly #replicas = new Map<ActorId, ReplicaProgress>();

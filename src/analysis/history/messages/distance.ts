@@ -1,4 +1,4 @@
-import type { DeploymentConfig } from '../../../sim/aurora/settings/deployment.ts';
+import type { InstancePlacement } from '../../../sim/aurora/volume/topology.ts';
 import {
   type Az,
   azOfSlot,
@@ -15,8 +15,8 @@ import type { NetworkDistance } from './message.ts';
 const CLIENT_ID_PATTERN = /^(?:app|you)\d/;
 
 /** Returns the zone implied by an actor's ID, or null for services and clients. */
-function zoneOf(id: ActorId, deployment: DeploymentConfig | undefined): Az | null {
-  if (isInstanceId(id)) return zoneOfInstance(id, deployment);
+function zoneOf(id: ActorId, placement: InstancePlacement): Az | null {
+  if (isInstanceId(id)) return zoneOfInstance(id, placement);
   if (!/^\d+\//.test(id)) return null;
   const { member, host } = parseSegmentId(id as SegmentId);
   if (host !== null) return zoneOfHost(host);
@@ -28,11 +28,11 @@ function zoneOf(id: ActorId, deployment: DeploymentConfig | undefined): Az | nul
 export function networkDistance(
   from: ActorId,
   to: ActorId,
-  deployment: DeploymentConfig | undefined,
+  placement: InstancePlacement,
 ): NetworkDistance {
   if (CLIENT_ID_PATTERN.test(from) || CLIENT_ID_PATTERN.test(to)) return 'to a client';
-  const fromZone = zoneOf(from, deployment);
-  const toZone = zoneOf(to, deployment);
+  const fromZone = zoneOf(from, placement);
+  const toZone = zoneOf(to, placement);
   if (fromZone === null || toZone === null) return 'to a service';
   return fromZone === toZone ? 'same zone' : 'across zones';
 }

@@ -9,8 +9,8 @@
 import type { AuroraEnvelope, AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { LOST_MESSAGE_TRAVEL_PERMILLE } from '../../../sim/aurora/cluster/network.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
-import type { DeploymentConfig } from '../../../sim/aurora/settings/deployment.ts';
 import { flightKindOf, messageContent } from '../../../sim/aurora/view/message-content.ts';
+import type { InstancePlacement } from '../../../sim/aurora/volume/topology.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -66,10 +66,10 @@ export class MessageHistory {
   readonly #cones = new WeakMap<ActorLocalEvent | SentMessage, CausalCone>();
   /** Maps LSNs to transactions, because an ack carries only LSNs. */
   readonly #txnByLsn = new Map<number, TxnId>();
-  readonly #deployment: DeploymentConfig | undefined;
+  readonly #placement: InstancePlacement;
 
-  constructor(deployment?: DeploymentConfig) {
-    this.#deployment = deployment;
+  constructor(placement: InstancePlacement = {}) {
+    this.#placement = placement;
   }
 
   /** The retained messages, in the order in which they were sent. */
@@ -168,7 +168,7 @@ export class MessageHistory {
       reach: lost === null ? 1 : LOST_MESSAGE_TRAVEL_PERMILLE / 1_000,
       arrivedN: null,
       ignored: false,
-      distance: networkDistance(from, to, this.#deployment),
+      distance: networkDistance(from, to, this.#placement),
     };
     this.#messages.push(message);
     this.#maxTransitUs = Math.max(this.#maxTransitUs, atUs - sentUs);

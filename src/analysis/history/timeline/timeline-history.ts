@@ -11,8 +11,8 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { keyEventKindOf } from '../../../sim/aurora/narration/key-events.ts';
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
-import type { DeploymentConfig } from '../../../sim/aurora/settings/deployment.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import type { InstancePlacement } from '../../../sim/aurora/volume/topology.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { isDownOrDestroyed, isUp, type WithNodeState } from '../../../status/components/nodes.ts';
 import { isZoneDown } from '../../../status/components/zones.ts';
@@ -63,8 +63,8 @@ export interface TimelineData {
   readonly availability: readonly AvailabilityChange[];
   readonly epochs: readonly VolumeEpochMarker[];
   readonly gaps: readonly HistoryGap[];
-  /** The run's deployment, which places its instances in zones. */
-  readonly deployment?: DeploymentConfig | undefined;
+  /** The settings that place the run's instances in zones. */
+  readonly placement?: InstancePlacement;
 }
 
 /**
@@ -105,8 +105,8 @@ export class TimelineHistory implements TimelineData {
   get epochs(): readonly VolumeEpochMarker[] {
     return this.#epochs;
   }
-  get deployment(): DeploymentConfig | undefined {
-    return this.#topology.deployment;
+  get placement(): InstancePlacement {
+    return this.#topology;
   }
   get gaps(): readonly HistoryGap[] {
     return this.#gaps;

@@ -23,6 +23,7 @@ import {
 import { satisfiesQuorum } from '../../../sim/aurora/volume/quorum.ts';
 import { effectiveQuorumModel, segmentKindOf } from '../../../sim/aurora/volume/quorum-model.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
+import type { InstancePlacement } from '../../../sim/aurora/volume/topology.ts';
 import {
   type Az,
   azOfSlot,
@@ -38,8 +39,9 @@ import { isUp } from '../../../status/components/nodes.ts';
 /** The cluster settings that determine the members and quorums of each protection group. */
 export type VolumeTopologyConfig = Pick<
   ClusterConfig,
-  'hostsPerZone' | 'groups' | 'quorumModel' | 'mutations' | 'replicas' | 'deployment'
->;
+  'hostsPerZone' | 'groups' | 'quorumModel' | 'mutations' | 'replicas'
+> &
+  InstancePlacement;
 
 /**
  * An immutable snapshot of which segments and instances can respond, derived from the run's events.

@@ -29,7 +29,7 @@ export function instanceRole(view: ClusterView, instance: InstanceView) {
   const { id, role, isNew } = instance;
   if (id === volumeOwner(view)?.id) return 'Writer';
   if (id.startsWith('R')) return role === 'replica' ? 'Read replica' : 'Old writer';
-  if (isNew) return 'New writer';
+  if (isNew && id === view.control.failover?.target) return 'New writer';
   // A failover makes the old writer a replica at once, but it acts as one only after a restart.
   return role === 'replica' && !isDownOrDestroyed(instance) ? 'Read replica' : 'Old writer';
 }

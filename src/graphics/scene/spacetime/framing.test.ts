@@ -13,7 +13,7 @@ import { spacetimeOptions } from './options.testkit.ts';
 /** Yields a scenario's diagrams, paused and playing, at its opening and in the 20 ms after it. */
 function* diagramsOf({ scenario, seed, interventions, at }: Demonstration) {
   const world = new Kernel(createAuroraModel(scenario.config), seed, interventions);
-  const history = new MessageHistory(scenario.config.deployment);
+  const history = new MessageHistory(scenario.config);
   for (let nowUs = at.timeUs; nowUs < at.timeUs + 20_000; nowUs += 1_700) {
     while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= nowUs) history.read(world.step()!);
     const view = buildClusterView(world);

@@ -5,6 +5,7 @@ import type { MembershipMessage, MembershipRequest } from '../messages/messages-
 import type { ClusterConfig } from '../settings/config.ts';
 import { type Epochs, INITIAL_EPOCHS } from '../volume/epochs.ts';
 import { isNewerMembership, type Membership, membersOf } from '../volume/membership.ts';
+import type { InstancePlacement } from '../volume/topology.ts';
 import {
   type Az,
   type HostId,
@@ -16,7 +17,7 @@ import {
 } from '../volume/topology.ts';
 import type { ReadOverdueMessage } from './page-fetch.ts';
 
-type PlacementSettings = Pick<ClusterConfig, 'hostsPerZone' | 'deployment'>;
+type PlacementSettings = Pick<ClusterConfig, 'hostsPerZone'> & InstancePlacement;
 
 /**
  * An instance's view of a protection group's members. `hosts` and `latencyUs` are parallel to
@@ -63,11 +64,11 @@ const OTHER_ZONE_US = 1_150;
 export function createGroupRouting(
   membership: Membership,
   instance: ActorId,
-  { hostsPerZone, deployment }: PlacementSettings,
+  settings: PlacementSettings,
 ): GroupRouting {
   const members = membersOf(membership);
-  const hosts = members.map((id) => hostOfSegment(hostsPerZone, id));
-  const zone = zoneOfInstance(instance, deployment);
+  const hosts = members.map((id) => hostOfSegment(settings.hostsPerZone, id));
+  const zone = zoneOfInstance(instance, settings);
   const latencyUs = hosts.map((host) => initialLatencyUs(host, zone));
   const epochs =
     membership.epoch === 1 ? INITIAL_EPOCHS : { ...INITIAL_EPOCHS, membership: membership.epoch };
@@ -115,11 +116,11 @@ export function applyMembershipUpdate(
   routing: GroupRouting,
   { membership, geometry }: MembershipMessage,
   instance: ActorId,
-  { deployment }: PlacementSettings,
+  settings: PlacementSettings,
 ): GroupRouting {
   const newer = isNewerMembership(membership, routing.membership);
   const next = newer
-    ? withMembership(routing, membership, zoneOfInstance(instance, deployment))
+    ? withMembership(routing, membership, zoneOfInstance(instance, settings))
     : routing;
   const epochs = { ...next.epochs, geometry: Math.max(geometry, next.epochs.geometry) };
   return { ...next, epochs };

@@ -9,9 +9,9 @@ import type {
   LinkMessage,
   ResumeRequestTimer,
 } from '../messages/messages-application.ts';
-import type { ApplicationConfig } from '../settings/application-config.ts';
 import {
   type Application,
+  type ApplicationInput,
   type Connection,
   closeSocket,
   type Handler,
@@ -149,7 +149,7 @@ const RUNNING_TRANSITIONS = {
  * loses the writer.
  */
 export const applicationMachine = setup({
-  types: {} as { context: Application; events: ApplicationEvent; input: ApplicationConfig },
+  types: {} as { context: Application; events: ApplicationEvent; input: ApplicationInput },
   actions: protocolActions,
   guards: { usesDns: ({ context }) => context.config.driver === 'plain' },
 }).createMachine({

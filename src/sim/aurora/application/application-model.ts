@@ -14,7 +14,11 @@ import { type Dns, dnsMachine } from './dns.ts';
 
 /** Returns the state machine and input of the application or of DNS, or null for any other actor. */
 export function applicationActorSpec({ config, replicas }: Cluster, id: ActorId): ActorSpec | null {
-  if (id === APPLICATION_ID) return { machine: applicationMachine, input: config.application };
+  if (id === APPLICATION_ID)
+    return {
+      machine: applicationMachine,
+      input: { config: config.application, engine: config.engine },
+    };
   if (id !== DNS_ID) return null;
   const { dnsTtlUs, dnsDelayUs } = config.deployment ?? DEFAULT_DEPLOYMENT_TUNING;
   const records = { writer: INITIAL_WRITER_ID, readers: replicas };

@@ -16,6 +16,7 @@ import type { Micros } from '../../engine/time.ts';
 import type { QueryMessage } from '../messages/messages.ts';
 import { QUIT } from '../messages/quit.ts';
 import type { ApplicationConfig, Endpoint } from '../settings/application-config.ts';
+import type { EngineVersion } from '../settings/engine-version.ts';
 import { INITIAL_WRITER_ID } from '../volume/topology.ts';
 import type { AddressCache } from './address-cache.ts';
 
@@ -46,6 +47,8 @@ export interface Connection {
   readonly isExpired: boolean;
   /** The MySQL error number of the last statement or connection attempt, if it failed. */
   readonly error: number | null;
+  /** The instances that the slot has failed to connect to since it was last open. */
+  readonly unreachable: readonly ActorId[];
 }
 
 /** A connection that a topology-aware driver uses to check an instance. */
@@ -67,8 +70,12 @@ interface Topology {
   readonly readerTurn: number;
 }
 
-export interface Application {
+export interface ApplicationInput {
   readonly config: ApplicationConfig;
+  readonly engine: EngineVersion;
+}
+
+export interface Application extends ApplicationInput {
   readonly connections: readonly Connection[];
   /** The requests that need a connection, oldest first. */
   readonly waiting: readonly Request[];
@@ -98,8 +105,9 @@ export function endpointsOf({
   return usesBoth ? [writeEndpoint, readEndpoint] : [writeEndpoint];
 }
 
-export const newApplication = (config: ApplicationConfig): Application => ({
+export const newApplication = ({ config, engine }: ApplicationInput): Application => ({
   config,
+  engine,
   connections: endpointsOf(config)
     .flatMap((endpoint) => Array.from({ length: config.poolSize }, () => endpoint))
     .map((endpoint, slot) => ({
@@ -111,6 +119,7 @@ export const newApplication = (config: ApplicationConfig): Application => ({
       request: null,
       isExpired: false,
       error: null,
+      unreachable: [],
     })),
   waiting: [],
   paused: [],

@@ -5,11 +5,12 @@
  */
 import { type ActorId, arm, disarm, send } from '../../engine/effect.ts';
 import { type Micros, millis, seconds } from '../../engine/time.ts';
+import { withItem } from '../cluster/network.ts';
 import type { QueryReply } from '../messages/messages.ts';
 import type { ConnectionTimer, DnsAnswer, DnsQuery } from '../messages/messages-application.ts';
 import { note } from '../notes/note.ts';
 import type { CloseReason } from '../notes/notes-application.ts';
-import type { Endpoint } from '../settings/application-config.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
 import { CLUSTER_ENDPOINT, DNS_ID } from '../volume/topology.ts';
 import { cachedAddress, withAddress } from './address-cache.ts';
 import {
@@ -56,7 +57,7 @@ export function fillSlot(step: Step, connection: Connection): void {
   const usesDns = step.app.config.driver === 'plain';
   const instance = usesDns
     ? cachedAddress(step.app.addresses, endpoint, step.atUs)
-    : pickFromTopology(step, endpoint);
+    : pickFromTopology(step, connection);
   if (instance !== null) {
     connect(step, connection, instance);
     return;
@@ -66,8 +67,12 @@ export function fillSlot(step: Step, connection: Connection): void {
   if (usesDns) step.effects.push(send(DNS_ID, query));
 }
 
-/** Chooses the writer, or the next reader in turn. Returns null while the writer is unknown. */
-function pickFromTopology({ app }: Step, endpoint: Endpoint): ActorId | null {
+/**
+ * Chooses the writer, or the next reader in turn. A slot that has tried every reader falls back to
+ * the writer, as in the wrapper's default `reader-or-writer` mode. Returns null while the writer is
+ * unknown.
+ */
+function pickFromTopology({ app }: Step, { endpoint, unreachable }: Connection): ActorId | null {
   const { writer, instances, readerTurn } = app.topology;
   if (endpoint === CLUSTER_ENDPOINT) return writer;
   if (endpoint !== READER_ENDPOINT) return endpoint;
@@ -75,7 +80,11 @@ function pickFromTopology({ app }: Step, endpoint: Endpoint): ActorId | null {
   // Before the first topology query, the only known instance is the writer.
   if (writer === null && app.topology.refreshedUs === 0) return null;
   app.topology = { ...app.topology, readerTurn: readerTurn + 1 };
-  return readers[readerTurn % readers.length] ?? writer;
+  const fallsBack = engineHasRule(app.engine, 'reads fall back to the writer');
+  const untried = readers.filter((id) => !fallsBack || !unreachable.includes(id));
+  return (
+    untried[readerTurn % untried.length] ?? writer ?? readers[readerTurn % readers.length] ?? null
+  );
 }
 
 export function onDnsAnswer(step: Step, answer: DnsAnswer): void {
@@ -109,14 +118,20 @@ export function onHandshakeReply(step: Step, connection: Connection, reply: Quer
       const timer = timerOf('LIFETIME_OVER', connection);
       step.effects.push(arm(lifetimeTimerName(connection), { fromUs, toUs: maxLifetimeUs }, timer));
     }
-    releaseConnection(step, connection, null);
+    releaseConnection(step, { ...connection, unreachable: [] }, null);
   }
 }
 
 /** Empties a slot whose instance refused the connection or did not answer. */
 export function failConnectionAttempt(step: Step, connection: Connection, isOpen: boolean): void {
-  if (isOpen && connection.socket) closeSocket(step, connection.socket);
-  enterPhase(step, connection, 'closed', { socket: null, error: MYSQL_ERROR.cannotConnect });
+  const { socket } = connection;
+  if (isOpen && socket) closeSocket(step, socket);
+  const unreachable = socket ? withItem(connection.unreachable, socket.instance) : [];
+  enterPhase(step, connection, 'closed', {
+    socket: null,
+    error: MYSQL_ERROR.cannotConnect,
+    unreachable,
+  });
   scheduleRefill(step, connection);
 }
 

@@ -22,8 +22,12 @@ export interface Client {
   readonly engine: EngineVersion;
   /** The instance that the most recent statement was sent to. */
   readonly endpoint: ActorId;
-  /** The cached result of the last cluster endpoint lookup. */
+  /** The instance that receives the statements for the cluster endpoint. */
   readonly writer: ActorId;
+  /** The latest address of the cluster endpoint. An open connection stays with `writer`. */
+  readonly resolved: ActorId;
+  /** True if the most recent statement was addressed to the cluster endpoint. */
+  readonly usedClusterEndpoint: boolean;
   /** The instance that the client believes it is connected to, or null if there is none. */
   readonly connectedTo: ActorId | null;
   /** True if the client believes that a transaction is open. */
@@ -53,7 +57,7 @@ export interface ClientInput {
   readonly replyTimeoutUs: Micros;
 }
 
-/** Creates an unused connection, which assumes that the initial writer is still the writer. */
+/** Creates an unused connection. */
 export const newClient = ({
   id,
   session,
@@ -67,6 +71,8 @@ export const newClient = ({
   engine,
   endpoint: INITIAL_WRITER_ID,
   writer: INITIAL_WRITER_ID,
+  resolved: INITIAL_WRITER_ID,
+  usedClusterEndpoint: false,
   connectedTo: null,
   inTransaction: false,
   unresponsive: [],
@@ -91,6 +97,8 @@ export const cloneClient = (client: Client): Mutable<Client> => ({
   engine: client.engine,
   endpoint: client.endpoint,
   writer: client.writer,
+  resolved: client.resolved,
+  usedClusterEndpoint: client.usedClusterEndpoint,
   connectedTo: client.connectedTo,
   inTransaction: client.inTransaction,
   unresponsive: client.unresponsive,

@@ -1,4 +1,11 @@
-import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
+import {
+  type ActorId,
+  arm,
+  type Delivery,
+  type Effect,
+  type RuleResult,
+  send,
+} from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { QueryReply } from '../messages/messages.ts';
@@ -31,6 +38,16 @@ export const shouldRetryOnNewWriter = (
   { current, inTransaction }: ClientStatementState<'endpoint'>,
   { refused }: QueryReply,
 ): boolean => refused !== null && current?.endpoint === CLUSTER_ENDPOINT && !inTransaction;
+
+/** True unless a statement continues a transaction or an open connection to the cluster endpoint. */
+export const canSwitchWriter = (client: Client, endpoint: ActorId): boolean =>
+  !client.inTransaction &&
+  !(
+    endpoint === CLUSTER_ENDPOINT &&
+    client.usedClusterEndpoint &&
+    client.connectedTo === client.writer
+  ) &&
+  engineHasRule(client.engine, 'new connections resolve the endpoint');
 
 /**
  * Drops the connection and schedules a cluster endpoint lookup, because the cached writer address
@@ -86,8 +103,9 @@ export function updateWriterAddress(
   client: Client,
   { message }: Delivery<EndpointMessage>,
 ): RuleResult<Client> {
-  if (message.writer === client.writer) return [client, []];
   const next = cloneClient(client);
+  next.resolved = message.writer;
+  if (message.writer === client.writer) return [next, []];
   next.writer = message.writer;
   const { session } = client;
   return [next, [note({ type: 'reconnect', session, endpoint: message.writer, state: 'found' })]];
@@ -104,7 +122,7 @@ export function onEndpointResolved(
   const { id, engine, current, endpoint, retries } = client;
   const [next, effects] = updateWriterAddress(client, delivery);
   const isAbandoned =
-    next !== client &&
+    next.writer !== client.writer &&
     (retries === 0 || engineHasRule(engine, 'retried statements time out')) &&
     current?.endpoint === CLUSTER_ENDPOINT &&
     endpoint !== next.writer;

@@ -51,6 +51,7 @@ import {
   withReadTimer,
 } from './client-read-timeout.ts';
 import {
+  canSwitchWriter,
   failWithConnectTimeout,
   hasConnectTimedOut,
   isStaleConnection,
@@ -84,6 +85,7 @@ function enqueue(client: Client, message: SubmitStatementsMessage): Client {
   const next = cloneClient(client);
   next.queue = client.queue.length === 0 ? added : [...client.queue, ...added];
   next.batchCount = batch;
+  next.resolved = message.writer;
   return next;
 }
 
@@ -108,6 +110,8 @@ function sendStatement(
   client: Mutable<Client>,
   { endpoint, statement, text }: PendingStatement,
 ): RuleResult<Client> {
+  if (client.resolved !== client.writer && canSwitchWriter(client, endpoint))
+    client.writer = client.resolved;
   const address = endpoint === CLUSTER_ENDPOINT ? client.writer : endpoint;
   const { session, connectedTo, inTransaction } = client;
   const isStrict = engineHasRule(client.engine, 'transactions belong to connections');
@@ -131,6 +135,7 @@ function sendStatement(
     client.hasReplyTimer = true;
   }
   client.endpoint = address;
+  client.usedClusterEndpoint = endpoint === CLUSTER_ENDPOINT;
   client.connectedTo = address;
   return [client, effects];
 }

@@ -109,7 +109,13 @@ function submitTo(
   endpoint: ActorId,
   statements: readonly Statement[],
 ): Effect {
-  const submit: SubmitStatementsMessage = { type: 'SUBMIT', endpoint, statements, text: '' };
+  const submit: SubmitStatementsMessage = {
+    type: 'SUBMIT',
+    endpoint,
+    writer: load.writer,
+    statements,
+    text: '',
+  };
   return send(clientOfSession((turn % load.connections) + 1), submit);
 }
 

@@ -138,12 +138,12 @@ function placeOf(this: Cluster, id: ActorId): ActorLocation {
   return place;
 }
 
-function computePlace({ hostsPerZone, deployment }: ClusterConfig, id: ActorId): ActorLocation {
+function computePlace(config: ClusterConfig, id: ActorId): ActorLocation {
   if (isSegment(id)) {
-    const host = hostOfSegment(hostsPerZone, id);
+    const host = hostOfSegment(config.hostsPerZone, id);
     return { host, zone: zoneOfHost(host), role: 'segment' };
   }
-  if (isInstanceId(id)) return { host: id, zone: zoneOfInstance(id, deployment), role: 'instance' };
+  if (isInstanceId(id)) return { host: id, zone: zoneOfInstance(id, config), role: 'instance' };
   if (isService(id)) return { host: id, zone: '', role: 'service' };
   if (/^[ABC]\d/.test(id)) return { host: id, zone: id.charAt(0), role: 'storage node' };
   return { host: id, zone: '', role: 'client' };

@@ -12,6 +12,8 @@ import type { ActiveFault } from './injected-faults.ts';
 /** The current state of the network, including all faults that affect links and hosts. */
 export interface NetworkState {
   readonly cluster: Cluster;
+  /** The instance that the cluster endpoint resolves to, even while the control plane is down. */
+  readonly endpoint: ActorId;
   /**
    * The isolated nodes, plus the names of zones that were isolated as a whole. Nodes within such a
    * zone can still reach each other.

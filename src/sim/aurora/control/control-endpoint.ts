@@ -6,6 +6,8 @@ import type {
   RoleAssignmentMessage,
 } from '../messages/recovery-messages.ts';
 import { type ControlPlaneState, isZoneAvailableFor } from './control-state.ts';
+import { isAwaitingCreation, prefersLiveInstances } from './failover-candidates.ts';
+import { withoutTried } from './failover-steps.ts';
 
 /** Returns the failover target if there is one, and otherwise the current writer. */
 export const designatedWriter = ({ failover, writer }: ControlPlaneState): ActorId =>
@@ -45,5 +47,11 @@ export function onRegisterInstance(
     writer: designatedWriter(control),
     epoch: control.volumeEpoch,
   };
-  return [{ ...control, launches }, [send(from, role)]];
+  const next = {
+    ...(isAwaitingCreation(control) ? withoutTried(control, from) : control),
+    launches,
+  };
+  if (from === control.writer && (control.deployment || prefersLiveInstances(control)))
+    next.demotedEpoch = role.writer === from ? 0 : control.endpointEpoch;
+  return [next, [send(from, role)]];
 }

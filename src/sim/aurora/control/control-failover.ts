@@ -11,28 +11,42 @@ import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { PromoteRequest } from '../messages/messages.ts';
 import type { HeartbeatMessage } from '../messages/recovery-messages.ts';
-import { nextWriterId } from '../volume/topology.ts';
+import {
+  isReplicaId,
+  nextWriterId,
+  recreatesInOwnZone,
+  zoneOfInstance,
+} from '../volume/topology.ts';
 import { endpointMessageOf } from './control-endpoint.ts';
 import {
   type ControlPlaneState,
   type DeployedControl,
   type FailoverState,
   isZoneAvailableFor,
+  placementOf,
+  recreationZoneOf,
 } from './control-state.ts';
 import { cancelDemotion } from './demotion.ts';
+import {
+  isAlive,
+  isWriterDemoted,
+  prefersLiveInstances,
+  startDueUs,
+} from './failover-candidates.ts';
 import { sortByFailoverPriority } from './failover-order.ts';
 import {
   appointTarget,
   blockFailover,
   failoverNote,
-  instanceLaunchTimeUs,
   lastHeartbeatUsOf,
+  launchTarget,
   newFailover,
   sendTakeover,
   TAKEOVER_RETRY_US,
   withPhase,
 } from './failover-steps.ts';
-import { electByTier } from './tier-election.ts';
+import { POSSIBLE_INSTANCE_IDS } from './instance-specs.ts';
+import { electByTier, promoteInDeployment } from './tier-election.ts';
 
 /** After this many takeover requests, the control plane tries another instance. */
 const MAX_TAKEOVER_ATTEMPTS = 10;
@@ -53,7 +67,8 @@ export function onHeartbeat(
     lastHeartbeatUs: control.lastHeartbeatUs.with(index, atUs),
   };
   const { failover } = control;
-  const isWriterBack = failover?.from === instance && failover.target === null;
+  const isWriterBack =
+    failover?.from === instance && failover.target === null && !isWriterDemoted(control);
   if (isWriterBack && failover !== null)
     return [{ ...updated, failover: null }, [failoverNote('cancelled', failover)]];
   const hasStaleEpoch = epoch < control.endpointEpoch && instance !== failover?.target;
@@ -79,7 +94,8 @@ export function checkHeartbeats(
     return [{ ...control, failover: started }, effects];
   }
   if (failover.phase === 'detecting') {
-    if (!hasTimedOut(failover.from)) return [control, effects];
+    const hasRejoined = isWriterDemoted(control) && !control.deployment;
+    if (!hasTimedOut(failover.from) && !hasRejoined) return [control, effects];
     effects.push(failoverNote('electing', failover));
     return [{ ...control, failover: withPhase(failover, 'electing', atUs) }, effects];
   }
@@ -102,7 +118,26 @@ export function onPromoteRequest(
   const effects: Effect[] = [disarm('reconnected')];
   const started = newFailover(writer, 'electing', atUs);
   if (target === null) return electFailoverTarget(control, started, atUs, effects);
-  return appointTarget(control, { ...started, target }, 'promoting', atUs, effects);
+  return prefersLiveInstances(control)
+    ? promoteInstance(control, started, target, atUs, effects)
+    : appointTarget(control, { ...started, target }, 'promoting', atUs, effects);
+}
+
+/** Makes an instance the failover's target, and waits for it if it is still being created. */
+export function promoteInstance(
+  control: ControlPlaneState,
+  failover: FailoverState,
+  target: ActorId,
+  atUs: Micros,
+  effects: Effect[],
+): RuleResult<ControlPlaneState> {
+  const { deployment, detection } = control;
+  if (deployment)
+    return promoteInDeployment({ ...control, deployment }, failover, target, atUs, effects);
+  const dueUs = startDueUs(control, target);
+  const bootDeadlineUs = dueUs && dueUs + detection.instanceUs;
+  const step = dueUs === 0 ? 'promoting' : 'launching';
+  return appointTarget(control, { ...failover, target, bootDeadlineUs }, step, atUs, effects);
 }
 
 function electNextTarget(
@@ -127,31 +162,30 @@ export function electFailoverTarget(
   atUs: Micros,
   effects: Effect[],
 ): RuleResult<ControlPlaneState> {
-  const { detection, instances, launches, deployment } = control;
+  const { instances, launches, deployment } = control;
   if (deployment) return electByTier({ ...control, deployment }, failover, atUs, effects);
-  const isAlive = (id: ActorId): boolean =>
-    !detection.on || atUs - lastHeartbeatUsOf(control, id) < detection.instanceUs;
   const eligible = instances.filter(
-    (id) =>
-      id !== failover.from &&
-      !failover.tried.includes(id) &&
-      isAlive(id) &&
-      isZoneAvailableFor(control, id),
+    (id) => !failover.tried.includes(id) && isAlive(control, id, atUs),
   );
-  const [target] = sortByFailoverPriority(
-    eligible.filter((id) => !launches.some(({ instance }) => instance === id)),
-  );
-  if (target !== undefined)
-    return appointTarget(control, { ...failover, target }, 'promoting', atUs, effects);
-  const pendingLaunch = launches.find(({ instance }) => eligible.includes(instance));
-  if (pendingLaunch === undefined) return launchNewWriter(control, failover, atUs, effects);
-  const bootDeadlineUs = pendingLaunch.readyUs + detection.instanceUs;
-  return appointTarget(
-    control,
-    { ...failover, target: pendingLaunch.instance, bootDeadlineUs },
-    'launching',
-    atUs,
-    effects,
+  const started = eligible.filter((id) => id !== failover.from && startDueUs(control, id) === 0);
+  const target = [
+    ...sortByFailoverPriority(started),
+    ...(isWriterDemoted(control) ? [failover.from] : []),
+    ...launches.map(({ instance }) => instance),
+  ].find((id) => eligible.includes(id));
+  return target === undefined
+    ? launchNewWriter(control, failover, atUs, effects)
+    : promoteInstance(control, failover, target, atUs, effects);
+}
+
+/** Returns the first unused writer ID in the zone where the writer is recreated, if one is left. */
+function newWriterId(control: ControlPlaneState): ActorId | undefined {
+  const { instances } = control;
+  const placement = placementOf(control);
+  if (!recreatesInOwnZone(placement)) return nextWriterId(instances);
+  const az = recreationZoneOf(control);
+  return POSSIBLE_INSTANCE_IDS.find(
+    (id) => !isReplicaId(id) && !instances.includes(id) && zoneOfInstance(id, placement) === az,
   );
 }
 
@@ -161,17 +195,15 @@ function launchNewWriter(
   atUs: Micros,
   effects: Effect[],
 ): RuleResult<ControlPlaneState> {
-  const target = nextWriterId(control.instances);
-  if (!isZoneAvailableFor(control, target)) return blockFailover(control, failover, atUs, effects);
-  const launchUs = instanceLaunchTimeUs(control);
+  const target = newWriterId(control);
+  if (target === undefined || !isZoneAvailableFor(control, target))
+    return blockFailover(control, failover, atUs, effects);
   const next: ControlPlaneState = {
     ...control,
     instances: [...control.instances, target],
     lastHeartbeatUs: [...control.lastHeartbeatUs, atUs],
   };
-  // Do not time out the new instance before it has had time to boot.
-  const bootDeadlineUs = atUs + launchUs + control.detection.instanceUs;
-  return appointTarget(next, { ...failover, target, bootDeadlineUs }, 'launching', atUs, effects);
+  return launchTarget(next, failover, target, atUs, effects);
 }
 
 /**

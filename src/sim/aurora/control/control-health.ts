@@ -14,6 +14,7 @@ import {
 } from '../../engine/effect.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
+import type { HealthyMessage } from '../messages/recovery-messages.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import {
   CONTROL_PLANE_ID,
@@ -23,6 +24,7 @@ import {
 } from '../volume/topology.ts';
 import { type ControlPlaneState, isZoneAvailableFor } from './control-state.ts';
 import { requestReplacements } from './control-suspects.ts';
+import { recordAvailableSegments } from './recovery-timeout.ts';
 import { currentMemberships, findRepairWork } from './repair-state.ts';
 
 /**
@@ -82,12 +84,13 @@ function sendHealthChecks(
 
 /** Marks a storage node as having responded to the current health check. */
 export function onHealthCheckReply(
-  control: ControlPlaneState,
-  { from }: Delivery,
+  before: ControlPlaneState,
+  reply: Delivery<HealthyMessage>,
 ): RuleResult<ControlPlaneState> {
+  const control = recordAvailableSegments(before, reply);
   const check = control.healthCheck;
   if (check === null) return [control, NO_EFFECTS];
-  const silent = check.silent.filter((host) => host !== from);
+  const silent = check.silent.filter((host) => host !== reply.from);
   return [{ ...control, healthCheck: { ...check, silent } }, NO_EFFECTS];
 }
 

@@ -11,9 +11,9 @@ import type {
   ZoneStatusMessage,
 } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
-import { INITIAL_WRITER_ID, nextReplicaId } from '../volume/topology.ts';
+import { nextReplicaId } from '../volume/topology.ts';
 import { electFailoverTarget } from './control-failover.ts';
-import { type ControlPlaneState, isZoneAvailableFor } from './control-state.ts';
+import { type ControlPlaneState, recreationZoneOf } from './control-state.ts';
 import { instanceLaunchTimeUs } from './failover-steps.ts';
 
 /** Creates a replica. If a failover is waiting for an instance, the new one becomes its target. */
@@ -50,9 +50,8 @@ export function onZoneStatus(
 ): RuleResult<ControlPlaneState> {
   const next: ControlPlaneState = { ...control, unavailableZones: message.unavailable };
   const { failover, detection, instances, lastHeartbeatUs } = next;
-  const recreated = next.deployment ? next.writer : INITIAL_WRITER_ID;
-  if (!failover?.isBlocked || !detection.on || !isZoneAvailableFor(next, recreated))
-    return [next, NO_EFFECTS];
+  const isZoneLost = message.unavailable.includes(recreationZoneOf(next));
+  if (!failover?.isBlocked || !detection.on || isZoneLost) return [next, NO_EFFECTS];
   // Go back to waiting for the old writer. It probably restarts with its zone, and will be ready
   // long before a new instance would be.
   return [

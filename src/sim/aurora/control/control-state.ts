@@ -7,7 +7,14 @@ import { engineHasRule } from '../settings/engine-version.ts';
 import type { TruncationRange } from '../volume/epochs.ts';
 import type { Membership } from '../volume/membership.ts';
 import type { GroupId } from '../volume/record.ts';
-import { type Az, type HostId, type SegmentId, zoneOfInstance } from '../volume/topology.ts';
+import {
+  type Az,
+  type HostId,
+  type InstancePlacement,
+  recreatesInOwnZone,
+  type SegmentId,
+  zoneOfInstance,
+} from '../volume/topology.ts';
 import type { RepairState } from './repair-state.ts';
 
 /** The settings that the control plane needs to grow the volume. */
@@ -41,6 +48,8 @@ export interface FailoverState {
   readonly target: ActorId | null;
   /** Earlier targets that failed to take over. */
   readonly tried: readonly ActorId[];
+  /** The last instance that this failover has created, if any. */
+  readonly created: ActorId | null;
   /** The number of takeover requests sent to the current target. */
   readonly attempts: number;
   /**
@@ -66,8 +75,6 @@ export interface DeploymentState extends DeploymentConfig {
   readonly specs: Readonly<Record<ActorId, InstanceSpec>>;
   /** Former writers that have not restarted as readers yet, and when each is due to. */
   readonly demotions: readonly { readonly instance: ActorId; readonly readyUs: Micros }[];
-  /** The `endpointEpoch` of the last writer that was demoted, so that none is demoted twice. */
-  readonly demotedEpoch: number;
   /** The writer that is to be deleted once another instance has replaced it, or null. */
   readonly leavingWriter: ActorId | null;
 }
@@ -105,11 +112,13 @@ export interface ControlPlaneState {
   readonly writer: ActorId;
   readonly endpointEpoch: number;
   readonly endpointSinceUs: Micros;
+  /** The `endpointEpoch` of the last writer that was shut down or restarted as a replica. */
+  readonly demotedEpoch: number;
   /** All instances. `lastHeartbeatUs` is a parallel array. */
   readonly instances: readonly ActorId[];
   readonly lastHeartbeatUs: readonly Micros[];
   readonly failover: FailoverState | null;
-  /** Instances that the user added and that have not registered yet. */
+  /** Instances that are being created and have not registered yet. */
   readonly launches: readonly { readonly instance: ActorId; readonly readyUs: Micros }[];
   /** Zones that are down or partitioned. Always empty before engine version 7. */
   readonly unavailableZones: readonly Az[];
@@ -117,6 +126,11 @@ export interface ControlPlaneState {
    * The health check in progress: the storage nodes that have not replied, and the attempt number.
    */
   readonly healthCheck: { readonly silent: readonly HostId[]; readonly attempt: number } | null;
+  /** While a recovery is slow, the segments that were available at `sinceUs`. */
+  readonly recoveryCheck: {
+    readonly sinceUs: Micros;
+    readonly available: readonly SegmentId[];
+  } | null;
   readonly settings: GrowthSettings;
   /** The protection group being created, or null if there is none. */
   readonly growth: VolumeGrowthState | null;
@@ -129,11 +143,20 @@ export interface ControlPlaneState {
   readonly deployment?: DeploymentState;
 }
 
+export const placementOf = ({ repair, deployment }: ControlPlaneState): InstancePlacement => ({
+  engine: repair.settings.engine,
+  deployment,
+});
+
 /** True unless the instance's Availability Zone is down or partitioned. */
-export const isZoneAvailableFor = (
-  { unavailableZones, deployment }: ControlPlaneState,
-  instance: ActorId,
-): boolean => !unavailableZones.includes(zoneOfInstance(instance, deployment));
+export const isZoneAvailableFor = (control: ControlPlaneState, instance: ActorId): boolean =>
+  !control.unavailableZones.includes(zoneOfInstance(instance, placementOf(control)));
+
+/** Returns the zone in which a failover creates a writer if it has no instance to promote. */
+export function recreationZoneOf(control: ControlPlaneState): Az {
+  const placement = placementOf(control);
+  return recreatesInOwnZone(placement) ? zoneOfInstance(control.writer, placement) : 'A';
+}
 
 export const canCreateGroupOnQuorum = ({ repair }: ControlPlaneState): boolean =>
   engineHasRule(repair.settings.engine, 'a write quorum can create a group');

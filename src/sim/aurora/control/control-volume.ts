@@ -1,5 +1,6 @@
 import {
   type ActorId,
+  affectNetwork,
   type Delivery,
   type Effect,
   type RuleResult,
@@ -41,7 +42,12 @@ export function onOpenVolume(
   if (designatedWriter(control) !== instance || expected !== control.volumeEpoch)
     return refuseVolumeClaim(control, message);
   const next = recordVolumeClaim(
-    { ...control, volumeEpoch: expected + 1, claim: { instance, boot, expected } },
+    {
+      ...control,
+      volumeEpoch: expected + 1,
+      claim: { instance, boot, expected },
+      recoveryCheck: null,
+    },
     instance,
     atUs,
   );
@@ -70,7 +76,7 @@ function sendVolumeOpened(control: ControlPlaneState, instance: ActorId, boot: n
   return send(instance, reply);
 }
 
-function refuseVolumeClaim(
+export function refuseVolumeClaim(
   control: ControlPlaneState,
   { instance, boot, expected }: OpenVolumeRequest,
 ): RuleResult<ControlPlaneState> {
@@ -128,10 +134,12 @@ export function onVolumeReady(
     ...control,
     writer: instance,
     endpointEpoch: epoch,
+    recoveryCheck: null,
     endpointSinceUs: control.writer === instance ? control.endpointSinceUs : atUs,
   };
   const effects: Effect[] = [
     ...[...control.instances, LOAD_GENERATOR_ID].map((id) => send(id, reply)),
+    affectNetwork(reply),
     note({ type: 'endpoint', writer: instance, epoch }),
   ];
   return enterReconnectingPhase(moved, instance, atUs, effects);

@@ -38,6 +38,7 @@ import type {
 } from '../messages/messages-membership.ts';
 import type {
   AddInstanceRequest,
+  HealthyMessage,
   HeartbeatMessage,
   OpenVolumeRequest,
   RecordTruncationRequest,
@@ -86,6 +87,7 @@ import {
   rearmLostHostTimers,
 } from './control-suspects.ts';
 import { onOpenVolume, onVolumeReady, recordTruncationRange } from './control-volume.ts';
+import { preferLiveInstance, withInstanceChecks, withTargetOverride } from './failover-progress.ts';
 import { newRepairState, type RepairSettings } from './repair-state.ts';
 
 export interface ControlInput {
@@ -112,12 +114,14 @@ export const newControlPlaneState = ({
   writer: INITIAL_WRITER_ID,
   endpointEpoch: 1,
   endpointSinceUs: 0,
+  demotedEpoch: 0,
   instances,
   lastHeartbeatUs: instances.map(() => 0),
   failover: null,
   launches: [],
   unavailableZones: [],
   healthCheck: null,
+  recoveryCheck: null,
   settings,
   growth: null,
   lateMembers: [],
@@ -126,7 +130,7 @@ export const newControlPlaneState = ({
 });
 
 const onControlDown = (control: ControlPlaneState): RuleResult<ControlPlaneState> => [
-  { ...control, healthCheck: null },
+  { ...control, healthCheck: null, recoveryCheck: null },
   [disarm('*'), note({ type: 'control', state: 'down' })],
 ];
 
@@ -164,7 +168,8 @@ export function onControlUp(
 const checkInstancesAndStorage = (
   control: ControlPlaneState,
   tick: SignalDelivery<'WATCH'>,
-): RuleResult<ControlPlaneState> => withHealthChecks(checkHeartbeats(control, tick));
+): RuleResult<ControlPlaneState> =>
+  withHealthChecks(preferLiveInstance(checkHeartbeats(control, tick), tick.atUs));
 
 const updateZonesAndCheckStorage = (
   control: ControlPlaneState,
@@ -174,7 +179,8 @@ const updateZonesAndCheckStorage = (
 export type ControlEvent =
   | Delivery<AddInstanceRequest>
   | Delivery<ZoneStatusMessage>
-  | SignalDelivery<'HEALTH_CHECK_DUE' | 'HEALTHY' | 'DESCRIBE_CLUSTER'>
+  | SignalDelivery<'HEALTH_CHECK_DUE' | 'DESCRIBE_CLUSTER'>
+  | Delivery<HealthyMessage>
   | Delivery<RegisterInstanceRequest>
   | Delivery<OpenVolumeRequest>
   | Delivery<RecordTruncationRequest>
@@ -220,13 +226,13 @@ export const controlMachine = setup({
         RECORD_RANGE: { actions: ruleAction(recordTruncationRange) },
         VOLUME_READY: { actions: ruleAction(onVolumeReady) },
         RESOLVE: { actions: ruleAction(onResolveEndpoint) },
-        HEARTBEAT: { actions: ruleAction(onHeartbeat) },
+        HEARTBEAT: { actions: ruleAction(withInstanceChecks(onHeartbeat)) },
         WATCH: { actions: ruleAction(checkInstancesAndStorage) },
         HEALTH_CHECK_DUE: { actions: ruleAction(onHealthCheckDue) },
         HEALTHY: { actions: ruleAction(onHealthCheckReply) },
         ZONE_STATUS: { actions: ruleAction(updateZonesAndCheckStorage) },
         ADD_INSTANCE: { actions: ruleAction(onAddInstance) },
-        PROMOTE: { actions: ruleAction(onPromoteRequest) },
+        PROMOTE: { actions: ruleAction(withTargetOverride(onPromoteRequest)) },
         ASK_AGAIN: { actions: ruleAction(retryTakeover) },
         ASK_GEOMETRY: { actions: ruleAction(onGeometryRequest) },
         HOSTED: { actions: ruleAction(onSegmentHosted) },

@@ -15,18 +15,15 @@ import {
 import { type SignalDelivery, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { RegisterInstanceRequest } from '../messages/recovery-messages.ts';
-import { designatedWriter, onRegisterInstance } from './control-endpoint.ts';
+import { onRegisterInstance } from './control-endpoint.ts';
 import {
   type ControlPlaneState,
   type DeployedControl,
   isZoneAvailableFor,
 } from './control-state.ts';
+import { isWriterDemoted } from './failover-candidates.ts';
 import { TAKEOVER_RETRY_US } from './failover-steps.ts';
 import { withDeployment } from './instance-specs.ts';
-
-/** True if the instance that the cluster endpoint points to was shut down or is now a reader. */
-export const isWriterDemoted = ({ deployment, endpointEpoch }: DeployedControl): boolean =>
-  deployment.demotedEpoch === endpointEpoch;
 
 export const withoutDemotion = (control: DeployedControl, id: ActorId): DeployedControl =>
   withDeployment(control, {
@@ -50,14 +47,13 @@ export function demoteWriter(control: DeployedControl, atUs: Micros): RuleResult
     ...deployment.demotions,
     { instance: writer, readyUs: atUs + deployment.demotionUs },
   ];
-  const next = withDeployment(control, { demotions, demotedEpoch: endpointEpoch });
+  const next = withDeployment({ ...control, demotedEpoch: endpointEpoch }, { demotions });
   return [next, [send(writer, signal('SHUT_DOWN')), ...armDemotionTimer(next, atUs)]];
 }
 
 /** Forgets the demotion of a writer that never received its shutdown and is going to stay. */
 export const cancelDemotion = (control: DeployedControl): DeployedControl =>
-  withDeployment(withoutDemotion(control, control.writer), {
-    demotedEpoch: 0,
+  withDeployment(withoutDemotion({ ...control, demotedEpoch: 0 }, control.writer), {
     leavingWriter: null,
   });
 
@@ -79,8 +75,5 @@ export function onDeployedRegistration(
 ): RuleResult<ControlPlaneState> {
   const { from } = request;
   if (!isZoneAvailableFor(control, from)) return [control, NO_EFFECTS];
-  const next = withoutDemotion(control, from);
-  if (from !== control.writer) return onRegisterInstance(next, request);
-  const demotedEpoch = designatedWriter(control) === from ? 0 : control.endpointEpoch;
-  return onRegisterInstance(withDeployment(next, { demotedEpoch }), request);
+  return onRegisterInstance(withoutDemotion(control, from), request);
 }

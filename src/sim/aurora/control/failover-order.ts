@@ -1,11 +1,11 @@
 import type { ActorId } from '../../engine/effect.ts';
 import { deriveRandom, hashText } from '../../engine/random/keyed-random.ts';
-import type { Micros } from '../../engine/time.ts';
 import type { InstanceSpec } from '../settings/deployment.ts';
 import { capacityOfSize } from '../settings/instance-size.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import { isReplicaId } from '../volume/topology.ts';
 import type { DeployedControl } from './control-state.ts';
+import { startDueUs } from './failover-candidates.ts';
 import { specOf } from './instance-specs.ts';
 
 /** Returns the numeric suffix of an instance ID. "W" counts as 1, so that it sorts before "W2". */
@@ -31,10 +31,6 @@ export function compareForPromotion(a: InstanceSpec, b: InstanceSpec): number {
   const second = capacityOfSize(b.size);
   return a.tier - b.tier || second.memoryGiB - first.memoryGiB || second.vcpus - first.vcpus;
 }
-
-/** Returns when an instance that is being created or demoted is due to start, or 0 for any other. */
-export const startDueUs = ({ launches, deployment }: DeployedControl, id: ActorId): Micros =>
-  [...launches, ...deployment.demotions].find(({ instance }) => instance === id)?.readyUs ?? 0;
 
 /**
  * Returns all instances in the order in which a failover considers them. Instances that have yet to

@@ -5,7 +5,8 @@ import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { TakeoverRequest } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
-import type { FailoverStep } from '../notes/notes-recovery.ts';
+import type { FailoverReason, FailoverStep } from '../notes/notes-recovery.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
 import type { ControlPlaneState, FailoverState } from './control-state.ts';
 /** The interval at which an unanswered takeover request is resent (protocol choice). */
 export const TAKEOVER_RETRY_US = 500_000;
@@ -28,6 +29,30 @@ export const lastHeartbeatUsOf = (
 export const failoverNote = (step: FailoverStep, { from, target }: FailoverState): Effect =>
   note({ type: 'failover', step, from, to: target });
 
+/** Adds to an election's note why it has replaced the previous target. */
+export const withReason = (
+  [control, effects]: RuleResult<ControlPlaneState>,
+  reason: FailoverReason,
+  replaced: ActorId,
+): RuleResult<ControlPlaneState> => [
+  control,
+  effects.map((effect) =>
+    effect.kind === 'note' && effect.note.type === 'failover'
+      ? { ...effect, note: { ...effect.note, reason, replaced } }
+      : effect,
+  ),
+];
+
+/** Makes an earlier target of the failover a candidate again. */
+export function withoutTried(control: ControlPlaneState, id: ActorId): ControlPlaneState {
+  const { failover } = control;
+  if (failover === null) return control;
+  return {
+    ...control,
+    failover: { ...failover, tried: failover.tried.filter((each) => each !== id) },
+  };
+}
+
 export const newFailover = (
   from: ActorId,
   phase: FailoverState['phase'],
@@ -37,6 +62,7 @@ export const newFailover = (
   from,
   target: null,
   tried: [],
+  created: null,
   attempts: 0,
   bootDeadlineUs: 0,
   claimed: false,
@@ -85,6 +111,24 @@ export function appointTarget(
   };
   effects.push(failoverNote(step, chosen));
   return sendTakeover({ ...control, failover: chosen }, chosen, effects);
+}
+
+/** Launches an instance that has just been added to the cluster's metadata, as the target. */
+export function launchTarget(
+  control: ControlPlaneState,
+  failover: FailoverState,
+  target: ActorId,
+  atUs: Micros,
+  effects: Effect[],
+): RuleResult<ControlPlaneState> {
+  const readyUs = atUs + instanceLaunchTimeUs(control);
+  // Do not time out the new instance before it has had time to boot.
+  const bootDeadlineUs = readyUs + control.detection.instanceUs;
+  const launches = engineHasRule(control.repair.settings.engine, 'a live instance is preferred')
+    ? [...control.launches, { instance: target, readyUs }]
+    : control.launches;
+  const chosen = { ...failover, target, created: target, bootDeadlineUs };
+  return appointTarget({ ...control, launches }, chosen, 'launching', atUs, effects);
 }
 
 export function sendTakeover(

@@ -10,7 +10,9 @@ export function initialSpecOf(deployment: DeploymentConfig, id: ActorId): Instan
   const [writer] = deployment.instances;
   assert(writer !== undefined, 'a deployment must describe its writer');
   const listed = id === INITIAL_WRITER_ID ? writer : deployment.instances[Number(id.slice(1))];
-  return listed ?? { az: zoneOfInstance(id, deployment), tier: DEFAULT_TIER, size: writer.size };
+  return (
+    listed ?? { az: zoneOfInstance(id, { deployment }), tier: DEFAULT_TIER, size: writer.size }
+  );
 }
 
 /** Returns the current zone, tier and size of an instance. */
@@ -50,7 +52,7 @@ export const withNewInstance = (
 /** IDs are tied to zones and never reused, so a run needs more of them than a cluster has instances. */
 export const MAX_INSTANCE_NUMBER = 99;
 
-/** Every ID that an instance of a deployment can have: W, R1 to R99, and W2 to W99. */
+/** Every ID that an instance can have: W, R1 to R99, and W2 to W99. */
 export const POSSIBLE_INSTANCE_IDS: readonly ActorId[] = [
   INITIAL_WRITER_ID,
   ...Array.from({ length: MAX_INSTANCE_NUMBER }, (_, i) => replicaId(i)),
@@ -65,5 +67,7 @@ export const unusedInstanceId = (
 ): ActorId | undefined =>
   POSSIBLE_INSTANCE_IDS.find(
     (id) =>
-      id.startsWith(prefix) && !(id in deployment.specs) && zoneOfInstance(id, deployment) === az,
+      id.startsWith(prefix) &&
+      !(id in deployment.specs) &&
+      zoneOfInstance(id, { deployment }) === az,
   );

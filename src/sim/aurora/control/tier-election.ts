@@ -14,13 +14,14 @@ import {
   type FailoverState,
   isZoneAvailableFor,
 } from './control-state.ts';
-import { demoteWriter, isWriterDemoted } from './demotion.ts';
-import { promotionOrder, startDueUs } from './failover-order.ts';
+import { demoteWriter } from './demotion.ts';
+import { isWriterDemoted, startDueUs } from './failover-candidates.ts';
+import { promotionOrder } from './failover-order.ts';
 import {
   appointTarget,
   blockFailover,
-  instanceLaunchTimeUs,
   lastHeartbeatUsOf,
+  launchTarget,
   newFailover,
 } from './failover-steps.ts';
 import { specOf, unusedInstanceId, withNewInstance } from './instance-specs.ts';
@@ -49,10 +50,10 @@ export function electByTier(
     .toSorted((a, b) => startDueUs(control, a) - startDueUs(control, b))[0];
   return target === undefined
     ? recreateWriter(control, failover, atUs, effects)
-    : promote(control, failover, target, atUs, effects);
+    : promoteInDeployment(control, failover, target, atUs, effects);
 }
 
-function promote(
+export function promoteInDeployment(
   control: DeployedControl,
   failover: FailoverState,
   target: ActorId,
@@ -79,9 +80,8 @@ function recreateWriter(
   const target = unusedInstanceId(control.deployment, 'W', spec.az);
   if (target === undefined || !isZoneAvailableFor(control, target))
     return blockFailover(control, failover, atUs, effects);
-  const bootDeadlineUs = atUs + instanceLaunchTimeUs(control) + control.detection.instanceUs;
   const next = withNewInstance(control, target, spec, atUs);
-  return appointTarget(next, { ...failover, target, bootDeadlineUs }, 'launching', atUs, effects);
+  return launchTarget(next, failover, target, atUs, effects);
 }
 
 /** Starts a planned failover, unless another failover is already promoting an instance. */
@@ -105,5 +105,5 @@ export function startPlannedFailover(
   const effects = [disarm('reconnected')];
   return target === null
     ? electByTier(control, started, atUs, effects)
-    : promote(control, started, target, atUs, effects);
+    : promoteInDeployment(control, started, target, atUs, effects);
 }

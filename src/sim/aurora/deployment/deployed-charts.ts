@@ -28,6 +28,7 @@ import type {
   DeploymentState,
 } from '../control/control-state.ts';
 import { armDemotionTimer, onDemotionDue, onDeployedRegistration } from '../control/demotion.ts';
+import { withInstanceChecks, withTargetOverride } from '../control/failover-progress.ts';
 import { initialSpecOf } from '../control/instance-specs.ts';
 import { onPlannedFailover } from '../control/tier-election.ts';
 import { asReplicaRule, type Instance } from '../instance/instance.ts';
@@ -152,8 +153,8 @@ const controlAction = <D extends Delivery>(
 const CONTROL_TRANSITIONS: TransitionsByState = {
   available: {
     REGISTER: controlAction(onDeployedRegistration),
-    HEARTBEAT: controlAction(onDeployedHeartbeat),
-    PROMOTE: controlAction(onPlannedFailover),
+    HEARTBEAT: controlAction(withInstanceChecks(onDeployedHeartbeat)),
+    PROMOTE: controlAction(withTargetOverride(onPlannedFailover)),
     DEMOTION_DUE: controlAction(onDemotionDue),
     VOLUME_READY: controlAction(onDeployedVolumeReady),
     ADD_INSTANCE: controlAction(onAddDeployedInstance),
@@ -214,7 +215,6 @@ export function deployActor(
       seed,
       specs,
       demotions: [],
-      demotedEpoch: 0,
       leavingWriter: null,
     };
     return {

@@ -13,7 +13,7 @@ import { designatedWriter } from '../control/control-endpoint.ts';
 import type { ControlPlaneState, DeployedControl } from '../control/control-state.ts';
 import { onVolumeReady } from '../control/control-volume.ts';
 import { withoutDemotion } from '../control/demotion.ts';
-import { startDueUs } from '../control/failover-order.ts';
+import { startDueUs } from '../control/failover-candidates.ts';
 import { instanceLaunchTimeUs } from '../control/failover-steps.ts';
 import {
   specOf,

@@ -12,7 +12,17 @@ export const scheduleHeartbeat = ({ settings }: Instance): readonly Effect[] =>
 
 /** Sends a heartbeat with the instance's role and epoch to the control plane (SIGMOD'17 §5). */
 export function sendHeartbeat(instance: Instance): RuleResult<Instance> {
-  const { id, role, epoch } = instance;
-  const message: HeartbeatMessage = { type: 'HEARTBEAT', instance: id, role, epoch };
+  const { id, role, epoch, boot } = instance;
+  const follows = role === 'replica' ? instance.writer : null;
+  const state = role === 'writer' ? instance.recovery : null;
+  const recovery = state?.polls.length ? { boot, sinceUs: state.sinceUs } : null;
+  const message: HeartbeatMessage = {
+    type: 'HEARTBEAT',
+    instance: id,
+    role,
+    epoch,
+    follows,
+    recovery,
+  };
   return [instance, [send(CONTROL_PLANE_ID, message), ...scheduleHeartbeat(instance)]];
 }

@@ -59,7 +59,8 @@ export const attachToEndpointWriter = (
 ): RuleResult<Replica> => attachToWriter(replica, message.writer, message.epoch);
 
 function attachToWriter(replica: Replica, writer: string, epoch: number): RuleResult<Replica> {
-  const [abandoned, clientEffects] = abortReplicaTransactions(replica, NEW_WRITER_ERROR);
+  const cause = writer === replica.writer ? 'writer-restart' : 'failover';
+  const [abandoned, clientEffects] = abortReplicaTransactions(replica, NEW_WRITER_ERROR, cause);
   const [next, attachEffects] = requestStreamAttach({
     ...abandoned,
     writer,

@@ -6,7 +6,7 @@ import { note } from '../notes/note.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
 import { abortReplicaTransactions } from '../replica/replica-abort.ts';
 import { replayMissedStream } from '../replica/replica-stream.ts';
-import { abortSessionTransaction } from '../replica/replica-transactions.ts';
+import { abortedSessions } from '../replica/replica-transactions.ts';
 import type { Instance } from './instance.ts';
 import { restartInstance } from './instance-lifecycle.ts';
 import { withSurvivingCache } from './surviving-cache.ts';
@@ -24,7 +24,7 @@ export function onStreamResumed(
 ): RuleResult<Replica> {
   const effects: Effect[] = [disarm('attach')];
   const next = cloneReplica(replica);
-  if (!message.held) next.sessions = replica.sessions.map(abortSessionTransaction);
+  if (!message.held) next.sessions = abortedSessions(replica, 'stream-gap');
   const missed = message.parts.filter(({ sequence }) => sequence > replica.sequence);
   effects.push(
     note({

@@ -285,6 +285,8 @@ export interface QueryReply {
 export interface SubmitStatementsMessage {
   readonly type: 'SUBMIT';
   readonly endpoint: ActorId;
+  /** The instance that the cluster endpoint resolves to, in case a connection has to be opened. */
+  readonly writer: ActorId;
   readonly statements: readonly Statement[];
   readonly text: string;
 }

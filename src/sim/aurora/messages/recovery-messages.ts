@@ -137,6 +137,15 @@ export interface HeartbeatMessage {
   readonly instance: ActorId;
   readonly role: 'writer' | 'replica';
   readonly epoch: number;
+  /** The writer that a replica follows or is attaching to. Null for a writer. */
+  readonly follows: ActorId | null;
+  /** Set from the instance's successful claim of the volume until it has opened it. */
+  readonly recovery: { readonly boot: number; readonly sinceUs: Micros } | null;
+}
+/** A storage node's reply to a health check, with the segments that it stores. */
+export interface HealthyMessage {
+  readonly type: 'HEALTHY';
+  readonly segments: readonly SegmentId[];
 }
 /**
  * Instructs an instance to become the writer. `epoch` is the current volume epoch, which the

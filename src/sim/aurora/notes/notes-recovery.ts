@@ -120,6 +120,9 @@ export type RecoveryNote =
       readonly step: FailoverStep;
       readonly from: ActorId;
       readonly to: ActorId | null;
+      /** Why `to` takes the place of `replaced`, an earlier target that is still running. */
+      readonly reason?: FailoverReason;
+      readonly replaced?: ActorId;
     }
   | { readonly type: 'endpoint'; readonly writer: ActorId; readonly epoch: number }
   | {
@@ -142,3 +145,5 @@ export type FailoverStep =
   | 'reconnecting'
   | 'done'
   | 'cancelled';
+
+export type FailoverReason = 'live-instance' | 'recovery-timeout';

@@ -5,7 +5,7 @@ import { replyWithError } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { abortAllForwarding } from './forwarding-session.ts';
 import { cloneReplica, type Replica } from './replica.ts';
-import { abortSessionTransaction } from './replica-transactions.ts';
+import { abortedSessions, type SnapshotLossCause } from './replica-transactions.ts';
 
 export function failStatement(
   replica: Replica,
@@ -21,10 +21,14 @@ export function failStatement(
 }
 
 /** Aborts all transactions and fails all running statements with `problem`. */
-export function abortReplicaTransactions(replica: Replica, problem: string): RuleResult<Replica> {
+export function abortReplicaTransactions(
+  replica: Replica,
+  problem: string,
+  cause?: SnapshotLossCause,
+): RuleResult<Replica> {
   const [interrupted, effects] = failRunningStatements(replica, problem);
   const next = cloneReplica(interrupted);
-  next.sessions = interrupted.sessions.map(abortSessionTransaction);
+  next.sessions = abortedSessions(interrupted, cause);
   return [
     next,
     next.forwardingSessions.length > 0 ? [...effects, ...abortAllForwarding(next)] : effects,

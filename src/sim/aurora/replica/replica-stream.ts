@@ -41,7 +41,7 @@ import {
 } from './replica.ts';
 import { applyDdl } from './replica-ddl.ts';
 import { updateReplicaGeometry } from './replica-growth.ts';
-import { abortSessionTransaction, activeReadViews } from './replica-transactions.ts';
+import { abortedSessions, activeReadViews } from './replica-transactions.ts';
 import { updateStreamRate } from './stream-rate.ts';
 
 /** How long a gap in the redo stream may last before the missing message is considered lost. */
@@ -379,7 +379,7 @@ export function onAttachResponse(
   message.tails.forEach((tail, id) => {
     next.groups = withVolumeEpoch(withTail(next.groups, id, tail), id, message.epoch);
   });
-  next.sessions = replica.sessions.map(abortSessionTransaction);
+  next.sessions = abortedSessions(replica, 'stream-gap');
   next.history = message.history;
   next.vdl = message.vdl;
   next.writerVdl = message.vdl;

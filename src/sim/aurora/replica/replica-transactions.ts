@@ -82,16 +82,35 @@ export function activeReadViews({ work, view, txn }: ReplicaSession): readonly L
   return txnView === null ? views : [...views, txnView];
 }
 
+const SNAPSHOT_LOSS_ERRORS = {
+  failover:
+    'The cluster failed over to a new writer, so the replica rolled back this transaction. Start it again.',
+  'writer-restart':
+    'The writer restarted, so the replica rolled back this transaction. Start it again.',
+  'stream-gap':
+    'The replica lost contact with the writer for too long, so it rolled back this transaction. Start it again.',
+} as const;
+
+/** Why a replica that has not restarted must abort its transactions. */
+export type SnapshotLossCause = keyof typeof SNAPSHOT_LOSS_ERRORS;
+
 /**
- * Aborts the session's transaction, if it has one. The next statement then fails once with an
- * error.
+ * Returns the replica's sessions with their transactions aborted. The next statement of each then
+ * fails once, with an error that names `cause` or, by default, a restart.
  */
-export const abortSessionTransaction = (session: ReplicaSession): ReplicaSession => ({
-  ...session,
-  work: null,
-  txn: null,
-  txnLost: session.txnLost || session.txn !== null,
-});
+export function abortedSessions(
+  { sessions, settings }: Replica,
+  cause?: SnapshotLossCause,
+): readonly ReplicaSession[] {
+  const isNamed = cause && engineHasRule(settings.engine, 'lost snapshots name their cause');
+  const lost = isNamed ? SNAPSHOT_LOSS_ERRORS[cause] : true;
+  return sessions.map((session) => ({
+    ...session,
+    work: null,
+    txn: null,
+    txnLost: session.txnLost || (session.txn !== null && lost),
+  }));
+}
 
 export const LOST_TRANSACTION_ERROR =
   'The replica restarted and lost this transaction’s snapshot. Start the transaction again.';

@@ -2,17 +2,19 @@
  * The version of the simulator's behavior. Links and saved files record their version, so that an
  * older run always replays exactly as it did when it was created.
  */
-export type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7;
+export type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7 | 8;
 
 /** The current engine version, used for all new runs. */
-export const ENGINE_VERSION: EngineVersion = 7;
+export const ENGINE_VERSION: EngineVersion = 8;
+
+export const FIRST_ENGINE_WITH_DEPLOYMENTS: EngineVersion = 7;
 
 /**
  * Returns the engine version that replays a run saved with `savedVersion`. Versions older than the
  * oldest supported one map to that one, and future versions map to the current one.
  */
 export const supportedEngineVersion = (savedVersion: number): EngineVersion =>
-  ([2, 3, 4, 5, 6] as const).find((engine) => savedVersion < engine + 1) ?? ENGINE_VERSION;
+  ([2, 3, 4, 5, 6, 7] as const).find((engine) => savedVersion < engine + 1) ?? ENGINE_VERSION;
 
 /**
  * Maps each behavior change that affects a run's events to the engine version that introduced it.
@@ -164,6 +166,20 @@ const RULE_INTRODUCED_IN = {
    * durable. See `sim/database/transactions/durability-wait.ts`.
    */
   'results wait for durability': 7,
+  /** A client resolves the cluster endpoint for every new connection, not only after an error. */
+  'new connections resolve the endpoint': 8,
+  /** Without a deployment too, a writer is recreated in its own zone instead of in zone A. */
+  'a writer is recreated in its own zone': 8,
+  /** A failover stops waiting for an instance that is being created once another one is running. */
+  'a live instance is preferred': 8,
+  /** If an instance cannot recover the volume although storage is healthy, another one is tried. */
+  'a stuck recovery times out': 8,
+  /** A topology-aware driver reads from the writer if it cannot connect to any reader. */
+  'reads fall back to the writer': 8,
+  /** The error for a transaction that a replica has lost gives the actual cause. */
+  'lost snapshots name their cause': 8,
+  /** A replica that was created during the run can inject a fault into itself. */
+  'added replicas can inject faults': 8,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** True if the engine version includes the given behavior change. */

@@ -18,6 +18,7 @@ import type {
   SegmentErasedMessage,
   SegmentReadyMessage,
 } from '../messages/messages-membership.ts';
+import type { HealthyMessage } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
 import { CONTROL_PLANE_ID, type SegmentId } from '../volume/topology.ts';
 import { enqueueDiskJob, finishDiskJob, runBackgroundJob } from './storage-disk.ts';
@@ -134,10 +135,10 @@ function finishPatchIfReady(node: StorageNode): RuleResult<StorageNode> {
   return [{ ...node, patching: null }, [send(CONTROL_PLANE_ID, patched)]];
 }
 
-const reportHealthy = (node: StorageNode): RuleResult<StorageNode> => [
-  node,
-  [send(CONTROL_PLANE_ID, signal('HEALTHY'))],
-];
+function reportHealthy(node: StorageNode): RuleResult<StorageNode> {
+  const reply: HealthyMessage = { type: 'HEALTHY', segments: node.segments };
+  return [node, [send(CONTROL_PLANE_ID, reply)]];
+}
 
 /**
  * Finishes a restart: brings the node's segments up from disk and applies any faults injected

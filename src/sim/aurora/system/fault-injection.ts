@@ -94,10 +94,14 @@ export function executeSimulateQuery(
 }
 
 function findTargetReplicas(server: Server, name: string | null): Result<readonly ActorId[]> {
+  const { instances, engine } = server.settings;
+  const known = engineHasRule(engine, 'added replicas can inject faults')
+    ? [...new Set([...instances, server.id])]
+    : instances;
   const all =
     server.role === 'writer'
       ? server.replicas.map(({ id }) => id).toSorted()
-      : server.settings.instances.filter((id) => id !== server.writer);
+      : known.filter((id) => id !== server.writer);
   if (all.length === 0) return err('This cluster has no read replicas.');
   const named = all.filter((id) => name === null || id === name.toUpperCase());
   if (named.length > 0) return ok(named);

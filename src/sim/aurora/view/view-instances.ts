@@ -84,7 +84,7 @@ export function instanceView(world: World, id: ActorId): InstanceView {
     state === 'absent' ||
     (state === 'restarting' && context.boot === BOOT_COUNT_AT_LAUNCH && isNewlyCreated(world, id));
   const common: CommonInstanceFields = {
-    az: zoneOfInstance(id, undefined),
+    az: zoneOfInstance(id, world.network.cluster.config),
     ...getControlPlane(world).context.deployment?.specs[id],
     chart,
     state: STATE_BY_CHART_STATE[state] ?? 'open',

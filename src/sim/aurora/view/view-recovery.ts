@@ -1,5 +1,7 @@
 import { forEachEntry } from '../../database/sorted-map.ts';
 import type { ActorId } from '../../engine/effect.ts';
+import { recreationZoneOf } from '../control/control-state.ts';
+import { isAwaitingCreation } from '../control/failover-candidates.ts';
 import { promotionOrder, sortByFailoverPriority } from '../control/failover-order.ts';
 import type {
   ControlPlaneView,
@@ -104,7 +106,7 @@ export function pendingRollbackCount({ db }: Writer): number {
 
 type FailureDetectionView = Pick<
   ControlPlaneView,
-  'failover' | 'failoverOrder' | 'suspects' | 'launching'
+  'failover' | 'failoverOrder' | 'recreationZone' | 'suspects' | 'launching'
 >;
 
 /**
@@ -117,6 +119,10 @@ export function failureDetectionView(world: World): FailureDetectionView {
   const nowUs = world.position.timeUs;
   const isHeartbeatLate = (_: ActorId, i: number): boolean =>
     nowUs - (lastHeartbeatUs[i] ?? 0) > 2 * detection.heartbeatUs;
+  const failoverOrder = deployment
+    ? promotionOrder({ ...control, deployment }, world.seed)
+    : sortByFailoverPriority(instances);
+  const launching = launches.map(({ instance }) => instance);
   return {
     failover: failover && {
       phase: failover.phase,
@@ -125,12 +131,17 @@ export function failureDetectionView(world: World): FailureDetectionView {
       sinceUs: failover.sinceUs,
       phaseSinceUs: failover.phaseSinceUs,
       ...(failover.isBlocked && { isBlocked: true }),
+      ...(detection.on &&
+        isAwaitingCreation(control) && {
+          preferred: [...failoverOrder.filter((id) => id !== failover.from), failover.from].filter(
+            (id) => !failover.tried.includes(id) && !launching.includes(id),
+          ),
+        }),
     },
-    failoverOrder: deployment
-      ? promotionOrder({ ...control, deployment }, world.seed)
-      : sortByFailoverPriority(instances),
+    failoverOrder,
+    recreationZone: recreationZoneOf(control),
     suspects: detection.on ? instances.filter(isHeartbeatLate) : [],
-    ...(launches.length > 0 && { launching: launches.map(({ instance }) => instance) }),
+    ...(launches.length > 0 && { launching }),
   };
 }
 

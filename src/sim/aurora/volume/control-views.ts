@@ -94,6 +94,11 @@ export interface FailoverView {
   readonly phaseSinceUs: Micros;
   /** True while there is no instance to promote and none can be created. */
   readonly isBlocked?: boolean;
+  /**
+   * While the target is being created, the instances that replace it as soon as one of them is
+   * running. Absent at other times.
+   */
+  readonly preferred?: readonly ActorId[];
 }
 
 /** The control plane's state: suspected failures and operations in progress. */
@@ -105,7 +110,9 @@ export interface ControlPlaneView {
   readonly suspects: readonly ActorId[];
   /** All instances, in the order in which a failover considers them. */
   readonly failoverOrder: readonly ActorId[];
-  /** Instances that the user added and that are still being created; absent if there are none. */
+  /** The zone in which a failover creates a writer if it has no instance to promote. */
+  readonly recreationZone: Az;
+  /** Instances that are still being created; absent if there are none. */
   readonly launching?: readonly ActorId[];
   /** The hosts that remain in a rolling patch, starting with the one being patched. */
   readonly patching: readonly HostId[];

@@ -8,7 +8,9 @@
  * `recovery-points.ts` recomputes them after a crash, and `epochs.ts` defines the epochs used for
  * fencing (SIGMOD'18 §2.3, §2.4).
  */
+
 import type { DeploymentConfig } from '../settings/deployment.ts';
+import { type EngineVersion, engineHasRule } from '../settings/engine-version.ts';
 import type { GroupId } from './record.ts';
 
 /** The location of an actor, which determines its network latency and the faults that affect it. */
@@ -84,24 +86,34 @@ export const REPLICA_IDS: readonly string[] = Array.from({ length: MAX_REPLICAS 
  * zone already has five replicas.
  */
 export const nextReplicaId = (instances: readonly string[], az: Az): string | null =>
-  REPLICA_IDS.find((id) => zoneOfInstance(id, undefined) === az && !instances.includes(id)) ?? null;
+  REPLICA_IDS.find((id) => zoneOfInstance(id, {}) === az && !instances.includes(id)) ?? null;
 
 /** True if the instance was created as a replica, even if it has since been promoted. */
 export const isReplicaId = (id: string): boolean => id.startsWith('R');
 
+/** The settings that place instances in zones. The engine version defaults to the current one. */
+export interface InstancePlacement {
+  readonly engine?: EngineVersion;
+  readonly deployment?: DeploymentConfig | undefined;
+}
+
+/** False if every writer that a failover creates is in zone A. */
+export const recreatesInOwnZone = ({ engine, deployment }: InstancePlacement): boolean =>
+  deployment !== undefined ||
+  engine === undefined ||
+  engineHasRule(engine, 'a writer is recreated in its own zone');
+
 /**
  * Returns an instance's zone, which its ID determines for the whole run. A replica that the
- * deployment does not list rotates through B, C and A. Without a deployment, all writers are in A.
- * With one, W2, W3, … rotate from the zone of W, so that a writer can be recreated in any zone.
+ * deployment does not list rotates through B, C and A. W2, W3, … rotate from the zone of W, so that
+ * a writer can be recreated in any zone.
  */
-export function zoneOfInstance(id: string, deployment: DeploymentConfig | undefined): Az {
+export function zoneOfInstance(id: string, placement: InstancePlacement): Az {
   const number = Number(id.slice(1));
-  const placed = deployment?.instances;
+  const placed = placement.deployment?.instances;
   if (isReplicaId(id)) return placed?.[number]?.az ?? AZS[number % AZS.length] ?? 'A';
-  const writerZone = placed?.[0]?.az;
-  return (
-    (writerZone && AZS[(AZS.indexOf(writerZone) + Math.max(number - 2, 0)) % AZS.length]) ?? 'A'
-  );
+  const turns = recreatesInOwnZone(placement) ? Math.max(number - 2, 0) : 0;
+  return AZS[(AZS.indexOf(placed?.[0]?.az ?? 'A') + turns) % AZS.length] ?? 'A';
 }
 
 interface ParsedSegmentId {

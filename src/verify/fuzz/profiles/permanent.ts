@@ -26,20 +26,22 @@ const failNode: f.FaultGenerator = (rng, cluster) => {
   ];
 };
 
-const failInstance: f.FaultGenerator = (rng, cluster) => {
+export const failInstance: f.FaultGenerator = (rng, cluster) => {
   const target = rng.pick(f.allInstanceIds(cluster)) ?? 'W';
   return [rng.chancePermille(700) ? { op: 'crash', target } : { op: 'isolate', target, on: true }];
 };
 
 /** Crashes or partitions one zone. Half of the time it is zone A, where the initial writer runs. */
-const failZone: f.FaultGenerator = (rng) => {
+export const failZone: f.FaultGenerator = (rng) => {
   const az = rng.chancePermille(250) ? 'A' : (rng.pick(AZS) ?? 'A');
   return [
     rng.chancePermille(800) ? { op: 'crash-zone', az } : { op: 'isolate-zone', az, on: true },
   ];
 };
 
-const addInstance: f.FaultGenerator = (rng) => [{ op: 'add-instance', az: rng.pick(AZS) ?? 'B' }];
+export const addInstance: f.FaultGenerator = (rng) => [
+  { op: 'add-instance', az: rng.pick(AZS) ?? 'B' },
+];
 
 const TRANSIENT_FAULTS: readonly f.FaultGenerator[] = [
   ...[

@@ -11,6 +11,7 @@
 import * as f from '../faults.ts';
 import { APPLICATION_PROFILE } from './application.ts';
 import { DEPLOYMENT_PROFILE } from './deployment.ts';
+import { FAILOVER_PROFILES } from './failovers.ts';
 import { FORWARDING_PROFILE } from './forwarding.ts';
 import { FAULT_INJECTION_PROFILE } from './injection.ts';
 import { INSTANCE_PROFILES } from './instances.ts';
@@ -103,6 +104,7 @@ export const FAULT_PROFILES: readonly FaultProfile[] = [
   SINGLE_FAULT_PROFILE,
   DEPLOYMENT_PROFILE,
   APPLICATION_PROFILE,
+  ...FAILOVER_PROFILES,
 ];
 
 export const findFaultProfile = (id: string): FaultProfile | undefined =>

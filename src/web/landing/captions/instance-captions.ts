@@ -1,6 +1,9 @@
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { classifyWriter } from '../../../status/cluster/classify.ts';
-import { findFailoverTarget } from '../../../status/cluster/failover-target.ts';
+import {
+  findFailoverTarget,
+  findPreferredInstance,
+} from '../../../status/cluster/failover-target.ts';
 import {
   currentWriter,
   isComingOnline,
@@ -79,6 +82,13 @@ export function writerCaption(context: CaptionContext): LandingCaption | null {
       restartPrompt(context),
     );
   }
+  const preferred = state !== 'recovering' && findPreferredInstance(view);
+  if (preferred)
+    return makeCaption(
+      'promoting',
+      `${preferred.id} is back and will become the writer.`,
+      `It is ready sooner than ${view.control.failover?.target}, which is still being created.`,
+    );
   const recoveryText = 'It asks a read quorum of storage nodes which redo records are durable.';
   if (state === 'unavailable') return writerUnavailableCaption(context, writer, failoverTarget);
   return instance === writer

@@ -53,8 +53,8 @@ const incidentLabel = ({ kind, id }: Pick<IncidentSpan, 'kind' | 'id'>): string 
   INCIDENT_LABELS[kind](id);
 
 /** True if the instance or storage node is in the given Availability Zone. */
-const isHostInZone = ({ deployment }: TimelineData, host: string, az: string): boolean =>
-  (isInstanceId(host) ? zoneOfInstance(host, deployment) : zoneOfHost(host)) === az;
+const isHostInZone = ({ placement = {} }: TimelineData, host: string, az: string): boolean =>
+  (isInstanceId(host) ? zoneOfInstance(host, placement) : zoneOfHost(host)) === az;
 
 const covers = (us: number, { fromUs, toUs }: IncidentSpan): boolean =>
   fromUs <= us && (toUs === null || us < toUs);

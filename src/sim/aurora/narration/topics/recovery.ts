@@ -2,7 +2,7 @@ import { formatCount } from '../../../../text/format.ts';
 import { messageDisplayName } from '../../../../text/message-names.ts';
 import { clientOfSession } from '../../../database/statements/connections.ts';
 import type { NoteOf } from '../../notes/notes.ts';
-import type { FailoverStep, RecoveryNote } from '../../notes/notes-recovery.ts';
+import type { FailoverReason, FailoverStep, RecoveryNote } from '../../notes/notes-recovery.ts';
 import type { RecoveryPhase } from '../../volume/control-views.ts';
 import { formatDuration, formatLsnRange, groupLabel } from '../format.ts';
 import {
@@ -236,16 +236,30 @@ const FAILOVER_STEP_TEXT: Readonly<Record<FailoverStep, StepText>> = {
   cancelled: {
     glyph: 'heal',
     phrase: (from) => `Control plane receives a heartbeat from ${from} and cancels the failover`,
-    why: 'The writer was slow or briefly partitioned, and no other instance had been promoted yet.',
+    why: 'The writer was slow or partitioned, and no other instance had been promoted yet.',
     rule: PUBLISHED_RULES.failover,
   },
 };
 
+const FAILOVER_REASON_TEXT: Readonly<Record<FailoverReason, Pick<StepText, 'phrase' | 'why'>>> = {
+  'live-instance': {
+    phrase: (replaced, to) => `Control plane promotes ${to} instead of waiting for ${replaced}`,
+    why: 'A running instance is ready sooner than one that is being created. The new instance will join as a replica.',
+  },
+  'recovery-timeout': {
+    phrase: (replaced, to) => `Control plane tries ${to}: ${replaced} has not finished recovery`,
+    why: 'A write quorum answers the control plane’s health checks, so another instance may be able to reach it.',
+  },
+};
+
 function describeFailoverStep(
-  { step, from, to }: NoteOf<'failover'>,
+  { step, from, to, reason, replaced = from }: NoteOf<'failover'>,
   { nameOf }: NarrationContext,
 ): NoteDescription {
-  const { glyph, phrase, why, rule } = FAILOVER_STEP_TEXT[step];
-  const sentence = phrase(nameOf(from), to === null ? 'another instance' : nameOf(to));
-  return { glyph, sentence, why, rule, refs: { instances: to === null ? [from] : [from, to] } };
+  const { glyph, phrase, why, rule } = {
+    ...FAILOVER_STEP_TEXT[step],
+    ...(reason && FAILOVER_REASON_TEXT[reason]),
+  };
+  const sentence = phrase(nameOf(replaced), to === null ? 'another instance' : nameOf(to));
+  return { glyph, sentence, why, rule, refs: { instances: to === null ? [from] : [replaced, to] } };
 }

@@ -55,7 +55,7 @@ export const promoteBehindPartition: Disruption = (rng, cluster) => {
 };
 
 export const crashWriterZone: Disruption = (_, { deployment }) => {
-  const az = zoneOfInstance(INITIAL_WRITER_ID, deployment);
+  const az = zoneOfInstance(INITIAL_WRITER_ID, { deployment });
   return { start: [{ op: 'crash-zone', az }], end: [{ op: 'restore-zone', az }] };
 };
 

@@ -12,7 +12,7 @@ const MAX_LOOKBACK_EVENTS = 10_000;
 export const MESSAGE_HISTORY: ViewHistory<MessageHistory> = {
   createReader: () =>
     new IncrementalRunReader(
-      ({ scenario }) => new MessageHistory(scenario.config.deployment),
+      ({ scenario }) => new MessageHistory(scenario.config),
       MAX_LOOKBACK_EVENTS,
     ),
   read: 'readToPlayhead',

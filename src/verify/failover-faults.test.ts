@@ -1,0 +1,242 @@
+/** The faults that engine version 8 fixed. Each is also shown to exist, and be reported, in version 7. */
+import { describe, expect, it } from 'vitest';
+import { endingsOf } from '../sim/aurora/application/application.testkit.ts';
+import { instanceOf, spec, targetsOf } from '../sim/aurora/deployment/deployment.testkit.ts';
+import { begin, put, selectOrders } from '../sim/aurora/integration/faults.testkit.ts';
+import {
+  actAt,
+  type ConfigOverrides,
+  idleConfig,
+  sqlAct,
+  TestCluster,
+} from '../sim/aurora/integration/test-cluster.testkit.ts';
+import type { Act, Intervention } from '../sim/aurora/intervention.ts';
+import { DEFAULT_APPLICATION } from '../sim/aurora/settings/application-config.ts';
+import { DEFAULT_CLUSTER_TUNING } from '../sim/aurora/settings/config.ts';
+import { DEFAULT_DEPLOYMENT_TUNING } from '../sim/aurora/settings/deployment.ts';
+import { buildClusterView } from '../sim/aurora/view/cluster-view.ts';
+import { InvariantChecker } from './checker.ts';
+import { scheduleForSeed } from './fuzz/batch.ts';
+import { runSchedule } from './fuzz/run-schedule.ts';
+import { OlderEngineFaultDetector } from './older-engine-faults.ts';
+
+const { detection } = DEFAULT_CLUSTER_TUNING;
+const at = (s: number, act: Act) => actAt(s * 1_000, act);
+const kill = (s: number, target: string) => at(s, { op: 'crash', target });
+const restart = (s: number, target: string) => at(s, { op: 'restore', target });
+const isolate = (s: number, target: string, on = true) => at(s, { op: 'isolate', target, on });
+const promote = (s: number, target: string | null) => at(s, { op: 'promote', target });
+const cut = (s: number, id: string, on = true) =>
+  at(s, { op: 'partition', from: [id], to: ['A1', 'A2', 'C1'], on });
+const read = (s: number, session: number, endpoint = 'cluster') =>
+  at(s, sqlAct(session, [selectOrders(1_000)], endpoint));
+
+const deployment = {
+  ...DEFAULT_DEPLOYMENT_TUNING,
+  instances: [spec('A', 2), spec('B', 0), spec('C', 1)],
+  promotionUs: 500_000,
+  demotionUs: 700_000,
+};
+
+describe.each([
+  ['without a deployment', {}],
+  ['with a deployment', { deployment }],
+])('%s', (_, base: ConfigOverrides) => {
+  function run(untilS: number, acts: readonly Intervention[], overrides: ConfigOverrides = {}) {
+    const layout = { groups: 1, pagesPerGroup: 31, hostsPerZone: 2, detection };
+    const cluster = new TestCluster(idleConfig({ ...layout, ...base, ...overrides }), acts);
+    const checker = new InvariantChecker(cluster.kernel);
+    const detector = new OlderEngineFaultDetector();
+    let reply = '';
+    cluster.watch((event) => {
+      checker.observe(event, cluster.kernel);
+      detector.observe(event, cluster.kernel);
+      const { type, from, message } = event.envelope;
+      if (type === 'REPLY') reply = `${from}: ${message.problem ?? JSON.stringify(message.result)}`;
+    });
+    const { endpoint } = buildClusterView(cluster.runTo(untilS * 1_000).kernel);
+    const violated = checker.violations.map(({ invariant }) => invariant);
+    if (overrides.engine === undefined) expect(checker.violations).toEqual([]);
+    const writer = endpoint.moving ? null : endpoint.writer;
+    return { cluster, reply, writer, violated, fault: detector.fault, targets: targetsOf(cluster) };
+  }
+
+  describe('a new connection', () => {
+    const failover = [
+      read(0.1, 101),
+      read(0.1, 104, 'W'),
+      isolate(1, 'W'),
+      at(12, sqlAct(102, [put(1_000, 'fresh')], 'R1')),
+    ];
+
+    it.each([
+      ['of a new session', [read(20, 103)]],
+      ['while the control plane is down', [at(19, { op: 'control', on: false }), read(20, 103)]],
+      ['after a read from a replica', [read(19, 101, 'R2'), read(20, 101)]],
+      ['of a session that had named the old writer', [read(20, 104)]],
+    ])('%s reaches the new writer', (_, acts) => {
+      expect(run(21, [...failover, ...acts]).reply).toMatch(/^R1: .*fresh/);
+    });
+
+    it('of the workload reaches the new writer', () => {
+      expect(run(21, [...failover, at(20, { op: 'write', count: 1 })]).reply).toMatch(
+        /^R1: .*done/,
+      );
+    });
+
+    it('does not replace one that is open', () => {
+      expect(run(21, [...failover, read(20, 101)]).reply).toMatch(/^W: .*rows/);
+    });
+
+    it('violates H9 in engine 7', () => {
+      expect(run(21, [...failover, read(20, 103)], { engine: 7 })).toMatchObject({
+        violated: ['H9'],
+        fault: 'stale-endpoint',
+      });
+    });
+  });
+
+  it('a writer is recreated in its own zone, and fails with that zone', () => {
+    const acts = [
+      at(1, { op: 'crash-zone', az: 'A' }),
+      kill(20, 'R1'),
+      at(151, { op: 'crash-zone', az: 'B' }),
+    ];
+    const { cluster, writer } = run(150, acts, { replicas: 1 });
+    expect(writer).toBe('W3');
+    expect(instanceOf(cluster.runTo(152_000), 'W3')).toMatchObject({ az: 'B', state: 'down' });
+    expect(run(30, acts, { replicas: 1, engine: 7 }).fault).toBe(
+      base.deployment ? null : 'wrong-zone',
+    );
+  });
+
+  describe('while a writer is being created', () => {
+    it.each([
+      ['the writer restarts', 0, [kill(1, 'W'), restart(20, 'W')], 'W'],
+      [
+        'a promoted replica restarts',
+        1,
+        [isolate(1, 'W'), kill(10, 'R1'), restart(20, 'R1')],
+        'R1',
+      ],
+      ['a replica restarts', 1, [kill(0, 'R1'), kill(1, 'W'), restart(20, 'R1')], 'R1'],
+      [
+        'a replica is reconnected',
+        1,
+        [isolate(0, 'R1'), kill(1, 'W'), isolate(20, 'R1', false)],
+        'R1',
+      ],
+    ])('%s and is promoted', (_, replicas, acts, id) => {
+      const { writer, cluster } = run(24, acts, { replicas });
+      expect(writer).toBe(id);
+      const { replaced = '' } = cluster.notesOf('failover').find(({ reason }) => reason) ?? {};
+      expect(cluster.runTo(140_000).stateOf(replaced)).toBe('following');
+      expect(run(35, acts, { replicas, engine: 7 }).fault).toBe('live-instance-ignored');
+    });
+
+    it('a target that had died restarts and is promoted', () => {
+      const acts = [isolate(1, 'W'), kill(5, 'R1'), restart(20, 'R1')];
+      expect(run(24, acts, { replicas: 1 })).toMatchObject({
+        writer: 'R1',
+        targets: ['promoting R1', ...(base.deployment ? ['promoting W'] : []), 'launching W2', 'promoting R1'],
+      });
+    });
+
+    it('the writer is reconnected and stays, and a waiting replica attaches to it', () => {
+      const acts = [kill(0, 'R1'), isolate(1, 'W'), restart(20.5, 'R1'), isolate(20.7, 'W', false)];
+      const { writer, cluster } = run(130, acts, { replicas: 1 });
+      expect([writer, cluster.stateOf('R1'), cluster.stateOf('W2')]).toEqual([
+        'W',
+        'following',
+        'following',
+      ]);
+    });
+
+    it.each(['W', null])('a manual promotion of %s works', (target) => {
+      const acts = [kill(1, 'W'), promote(2, null), restart(3, 'W'), promote(4, target)];
+      expect(run(6, acts, { replicas: 0, detection: { ...detection, on: false } }).writer).toBe(
+        'W',
+      );
+    });
+
+    it('a planned failover to an added instance waits for it', () => {
+      const acts = [at(1, { op: 'add-instance', az: 'A' }), promote(2, 'R3')];
+      expect(run(125, acts)).toMatchObject({ writer: 'R3', targets: ['launching R3'] });
+    });
+  });
+
+  describe('an instance that cannot reach storage', () => {
+    it.each([
+      ['a failover', [cut(0, 'R1'), kill(1, 'W')], 2, 'R1', 'R2'],
+      ['a restart', [cut(0, 'W'), kill(1, 'W'), restart(1.1, 'W')], 2, 'W', 'R1'],
+      ['a patch', [cut(0, 'W'), at(1, { op: 'patch', target: 'W' })], 2, 'W', 'R1'],
+      ['a planned failover', [cut(0, 'R1'), promote(1, 'R1')], 1, 'R1', 'W'],
+    ])('after %s is replaced and becomes a replica', (_, acts, replicas, stuck, next) => {
+      const { writer, cluster } = run(20, acts, { replicas });
+      expect([writer, cluster.stateOf(stuck)]).toEqual([next, 'following']);
+      expect(run(20, acts, { replicas, engine: 7 })).toMatchObject({
+        writer: null,
+        fault: 'no-next-candidate',
+      });
+    });
+
+    it('is replaced by a new one if it is the last, unless it recovers first', () => {
+      const acts = [cut(0, 'R1'), isolate(1, 'W')];
+      expect(run(140, acts, { replicas: 1 }).writer).toBe('W2');
+      expect(run(31, [...acts, cut(30, 'R1', false)], { replicas: 1 }).writer).toBe('R1');
+    });
+
+    it('can be replaced by the user', () => {
+      const acts = [cut(0, 'R1'), promote(1, 'R1'), promote(8, 'R2')];
+      expect(run(10, acts, { detection: { ...detection, on: false } }).writer).toBe('R2');
+    });
+
+    it('stays the target while storage itself has no write quorum', () => {
+      const acts = [...['W', 'A1', 'A2', 'C1'].map((id) => kill(1, id)), restart(30, 'C1')];
+      expect(run(40, acts)).toMatchObject({ writer: 'R1', targets: ['promoting R1'] });
+    });
+  });
+
+  it.each([
+    ['its only reader crashes', 1, [kill(1, 'R1')], 'W'],
+    ['its only reader is partitioned', 1, [isolate(1, 'R1')], 'W'],
+    ['both readers crash', 2, [kill(1, 'R1'), kill(1, 'R2')], 'W'],
+    ['one of two readers crashes', 2, [kill(1, 'R1')], 'R2'],
+  ])('a topology-aware driver keeps reading if %s', (_, replicas, acts, server) => {
+    const application = {
+      ...DEFAULT_APPLICATION,
+      ...({ driver: 'topology-aware', request: 'read', readEndpoint: 'reader' } as const),
+      ...{ requestsPerSecond: 4, poolSize: 2, readTimeoutUs: 1_000_000 },
+    };
+    expect(endingsOf(run(15, acts, { replicas, application }).cluster, 10)).toEqual([
+      `succeeded on ${server}`,
+    ]);
+    expect(run(15, acts, { replicas, application, engine: 7 }).fault).toBe(
+      server === 'W' ? 'no-reader-fallback' : null,
+    );
+  });
+
+  it.each([
+    ['The cluster failed over', [promote(1, 'R1')], 'false-restart'],
+    ['The writer restarted', [at(1, { op: 'patch', target: 'W' })], 'false-restart'],
+    [
+      'The replica lost contact',
+      [
+        isolate(1, 'R2'),
+        at(1.1, { op: 'write', count: 4 }),
+        isolate(6, 'R2', false),
+        at(7, { op: 'write', count: 4 }),
+      ],
+      'false-restart',
+    ],
+    ['The replica restarted', [kill(1, 'R2'), restart(2, 'R2')], null],
+  ])('a lost snapshot is explained with "%s"', (cause, faults, fault) => {
+    const acts = [
+      at(0.1, sqlAct(101, [begin, selectOrders(1_000)], 'R2')),
+      ...faults,
+      read(10, 101, 'R2'),
+    ];
+    expect(run(11, acts).reply).toContain(cause);
+    expect(run(11, acts, { engine: 7 }).fault).toBe(fault);
+  });
+});

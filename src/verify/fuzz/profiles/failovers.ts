@@ -1,0 +1,82 @@
+/** Profiles in which a failover itself meets a fault that never heals. */
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
+import * as f from '../faults.ts';
+import { APPLICATION_PROFILE } from './application.ts';
+import { DEPLOYMENT_PROFILE } from './deployment.ts';
+import { addInstance, failInstance, failZone } from './permanent.ts';
+import type { FaultProfile } from './profile.ts';
+
+/** Cuts an instance off from a write quorum, in one direction. Its heartbeats continue. */
+const cutFromStorage: f.FaultGenerator = (rng, cluster) => {
+  const instance = rng.sample(f.allInstanceIds(cluster), 1);
+  const hosts = rng.sample(f.storageHostIds(cluster), rng.between(3, 6));
+  const [from, to] = rng.chancePermille(500) ? [instance, hosts] : [hosts, instance];
+  return [{ op: 'partition', from, to, on: true }];
+};
+
+/** Sessions that the background requests do not use, so that each opens a new connection. */
+const NEW_SESSIONS = [105, 106, 107];
+
+const readAtClusterEndpoint = (session: number): Act => ({
+  op: 'sql',
+  session,
+  endpoint: CLUSTER_ENDPOINT,
+  statements: [
+    {
+      kind: 'select',
+      table: { database: 'shop', table: 'orders' },
+      columns: 'all',
+      where: [],
+      limit: 1,
+    },
+  ],
+  text: '',
+});
+
+export const FAILOVER_PROFILES: readonly FaultProfile[] = [
+  {
+    id: 'failovers',
+    title: 'Failovers that go wrong',
+    says: 'Writers and their successors fail, restart or lose their links to storage, with or without a deployment, while new sessions connect. Some faults never heal.',
+    matrixRows: ['F4', 'F9', 'F10', 'F11'],
+    overrides: (rng) => ({
+      ...(rng.chancePermille(400)
+        ? DEPLOYMENT_PROFILE.overrides(rng)
+        : { replicas: rng.pick([0, 1, 1, 2, 3]) }),
+      detectsFailures: true,
+      source: 'sql',
+      hostsPerZone: 2,
+      perSecond: 100,
+    }),
+    script: (rng) =>
+      NEW_SESSIONS.map((session) => ({
+        atPermille: rng.below(1_000),
+        act: readAtClusterEndpoint(session),
+      })),
+    permanentFaults: (rng, cluster) =>
+      rng
+        .sample(
+          [failZone, failInstance, failInstance, cutFromStorage, cutFromStorage],
+          rng.between(1, 3),
+        )
+        .flatMap((fail) => fail(rng, cluster)),
+    faults: [
+      ...[f.crashWriter, f.crashRandomInstance, f.crashRandomInstance, f.restoreRandomInstance],
+      ...[f.promoteReplica, f.toggleIsolation(f.allInstanceIds), f.toggleControlPlane, addInstance],
+    ],
+    faultCount: [1, 6],
+    lengthMs: [150, 500],
+  },
+  {
+    ...APPLICATION_PROFILE,
+    id: 'lost-readers',
+    title: 'An application that loses its readers',
+    says: 'Some or all replicas crash and never return, while an application with random settings runs.',
+    matrixRows: ['F9', 'F12'],
+    permanentFaults: (rng, cluster) =>
+      [f.crashReplica, f.crashReplica].flatMap((crash) => crash(rng, cluster)),
+    faults: [f.crashWriter, f.promoteReplica, f.partitionApplication, addInstance],
+    faultCount: [0, 2],
+  },
+];

@@ -138,7 +138,12 @@ describe.each([
       const acts = [isolate(1, 'W'), kill(5, 'R1'), restart(20, 'R1')];
       expect(run(24, acts, { replicas: 1 })).toMatchObject({
         writer: 'R1',
-        targets: ['promoting R1', ...(base.deployment ? ['promoting W'] : []), 'launching W2', 'promoting R1'],
+        targets: [
+          'promoting R1',
+          ...(base.deployment ? ['promoting W'] : []),
+          'launching W2',
+          'promoting R1',
+        ],
       });
     });
 
@@ -239,4 +244,19 @@ describe.each([
     expect(run(11, acts).reply).toContain(cause);
     expect(run(11, acts, { engine: 7 }).fault).toBe(fault);
   });
+});
+
+it.each([
+  ['failovers', 44, 'H9'],
+  ['failovers', 13, 'L6'],
+  ['failovers', 32, 'L6'],
+  ['failovers', 2, 'L9'],
+  ['lost-readers', 6, 'L7'],
+])('the %s profile with seed %i violates %s only in engine 7', (faults, seed, rule) => {
+  const violated = ([7, 8] as const).map((engine) =>
+    runSchedule(scheduleForSeed({ faults, mutations: [], engine }, seed)).violations.map(
+      ({ invariant }) => invariant,
+    ),
+  );
+  expect(violated).toEqual([[rule], []]);
 });

@@ -17,7 +17,11 @@ import {
   formatGroupSuffix,
   formatMoreSegments,
 } from './describe-storage.ts';
-import { findFailoverTarget, findPreferredInstance } from './failover-target.ts';
+import {
+  describeRecoveryTimeout,
+  findFailoverTarget,
+  findPreferredInstance,
+} from './failover-target.ts';
 import { canReachReadQuorum, reachableSegments } from './reachability.ts';
 import { findRemedyOrBackup } from './remedy.ts';
 import { repairProgressPercent } from './repair.ts';
@@ -72,7 +76,7 @@ function canRecoveryProgress({ view }: StatusContext, instance: InstanceView): b
  * Describes an instance that is recovering the volume, including anything that blocks the recovery.
  */
 function describeRecovery(context: StatusContext, instance: InstanceView): ClusterStatus {
-  const { view, group, quorumShortfall, detection } = context;
+  const { view, quorumShortfall, detection } = context;
   const subject = capitalizedName(instance.id);
   if (instance.isolated)
     return blockedStatus(
@@ -102,8 +106,23 @@ function describeRecovery(context: StatusContext, instance: InstanceView): Clust
       'Until then, too few segments are available for a quorum.',
       true,
     );
+  return describeMissingQuorum(context, instance);
+}
+
+/** Describes a recovering instance that can reach too few segments. */
+function describeMissingQuorum(context: StatusContext, instance: InstanceView): ClusterStatus {
+  const { view, group, quorumShortfall } = context;
+  const subject = capitalizedName(instance.id);
   const groupSuffix = formatGroupSuffix(view, group);
   const { action, isWaiting } = findRemedyOrBackup(context);
+  const timeout = describeRecoveryTimeout(view, instance);
+  if (timeout)
+    return blockedStatus(
+      `${subject} cannot recover: it cannot reach a quorum.`,
+      timeout,
+      true,
+      action,
+    );
   const willProgress = isWaiting || canRecoveryProgress(context, instance);
   if (!canReachReadQuorum(view, group, instance)) {
     const headline = `${subject} cannot recover yet: it needs ${formatMoreSegments(quorumShortfall)}${groupSuffix}.`;

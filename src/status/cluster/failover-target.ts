@@ -5,6 +5,7 @@ import {
   isDownOrDestroyed,
   isNodeReachable,
 } from '../components/nodes.ts';
+import { findRecreationZone } from '../components/zones.ts';
 
 /** Returns the instance that is about to replace a failover's target that is still being created. */
 export const findPreferredInstance = (view: ClusterView): InstanceView | undefined =>
@@ -31,6 +32,21 @@ export function findFailoverTarget(
         !isDownOrDestroyed(each) &&
         !each.isolated,
     );
+}
+
+/**
+ * For an instance that cannot reach a quorum, returns what the control plane does about it, or null
+ * if no other instance would do better.
+ */
+export function describeRecoveryTimeout(view: ClusterView, stuck: InstanceView): string | null {
+  if (!stuck.recovery?.timesOut || !view.groups.every(({ writesOk }) => writesOk)) return null;
+  const next = findInstanceView(view, view.control.failover?.target ?? null);
+  if (next && next !== stuck)
+    return `${next.id} is being ${next.isNew ? 'created' : 'promoted'} to replace it.`;
+  const hasAlternative =
+    !findRecreationZone(view)?.unavailable ||
+    view.instances.some((each) => each !== stuck && !isDownOrDestroyed(each) && !each.isolated);
+  return hasAlternative ? 'After a timeout, the control plane tries another instance.' : null;
 }
 
 /** Explains why a failover does not start immediately. */

@@ -6,8 +6,8 @@ import type {
   RoleAssignmentMessage,
 } from '../messages/recovery-messages.ts';
 import { type ControlPlaneState, isZoneAvailableFor } from './control-state.ts';
-import { isAwaitingCreation, prefersLiveInstances } from './failover-candidates.ts';
-import { withoutTried } from './failover-steps.ts';
+import { isAwaitingCreation, prefersLiveInstances } from './failover/candidates.ts';
+import { withoutTried } from './failover/steps.ts';
 
 /** Returns the failover target if there is one, and otherwise the current writer. */
 export const designatedWriter = ({ failover, writer }: ControlPlaneState): ActorId =>

@@ -14,7 +14,7 @@ import { note } from '../notes/note.ts';
 import { nextReplicaId } from '../volume/topology.ts';
 import { electFailoverTarget } from './control-failover.ts';
 import { type ControlPlaneState, recreationZoneOf } from './control-state.ts';
-import { instanceLaunchTimeUs } from './failover-steps.ts';
+import { instanceLaunchTimeUs } from './failover/steps.ts';
 
 /** Creates a replica. If a failover is waiting for an instance, the new one becomes its target. */
 export function onAddInstance(

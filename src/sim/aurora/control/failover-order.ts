@@ -5,7 +5,7 @@ import { capacityOfSize } from '../settings/instance-size.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import { isReplicaId } from '../volume/topology.ts';
 import type { DeployedControl } from './control-state.ts';
-import { startDueUs } from './failover-candidates.ts';
+import { startDueUs } from './failover/candidates.ts';
 import { specOf } from './instance-specs.ts';
 
 /** Returns the numeric suffix of an instance ID. "W" counts as 1, so that it sorts before "W2". */

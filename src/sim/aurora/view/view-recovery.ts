@@ -1,8 +1,9 @@
 import { forEachEntry } from '../../database/sorted-map.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import { recreationZoneOf } from '../control/control-state.ts';
-import { isAwaitingCreation } from '../control/failover-candidates.ts';
+import { isAwaitingCreation } from '../control/failover/candidates.ts';
 import { promotionOrder, sortByFailoverPriority } from '../control/failover-order.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
 import type {
   ControlPlaneView,
   EndpointView,
@@ -36,6 +37,7 @@ const hasPhaseTimer = (world: World, id: ActorId): boolean =>
 /** Returns the progress of a writer's recovery, or null if the writer is not recovering. */
 export function recoveryView(world: World, writer: Writer, chart: string): RecoveryView | null {
   const { recovery, epoch } = writer;
+  const { detection, engine } = writer.settings;
   const phase = PHASES.find((name) => chart.endsWith(`› ${name}`));
   if (recovery === null || phase === undefined) return null;
   const groups = recovery.polls.flatMap((poll, id) => {
@@ -52,6 +54,7 @@ export function recoveryView(world: World, writer: Writer, chart: string): Recov
       QUORUM_WAIT_PHASES.includes(phase) &&
       groups.every(({ complete }) => complete) &&
       !hasPhaseTimer(world, writer.id),
+    ...(detection.on && engineHasRule(engine, 'a stuck recovery times out') && { timesOut: true }),
     vcl: recovery.points?.vcl ?? null,
     vdl: recovery.points?.vdl ?? null,
     range: recovery.range,

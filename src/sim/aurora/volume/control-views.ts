@@ -44,6 +44,8 @@ export interface RecoveryView {
    * engine versions before 7.
    */
   readonly hangs: boolean;
+  /** True if the control plane tries another instance when this one cannot reach healthy storage. */
+  readonly timesOut?: boolean;
   /** The recovered VCL, or null until the segments' logs have been read. */
   readonly vcl: Lsn | null;
   readonly vdl: Lsn | null;

@@ -1,13 +1,13 @@
 /** The steps of a failover that do not depend on how its target is chosen. */
 
-import { type ActorId, arm, type Effect, type RuleResult, send } from '../../engine/effect.ts';
-import { signal } from '../../engine/signal.ts';
-import type { Micros } from '../../engine/time.ts';
-import type { TakeoverRequest } from '../messages/recovery-messages.ts';
-import { note } from '../notes/note.ts';
-import type { FailoverReason, FailoverStep } from '../notes/notes-recovery.ts';
-import { engineHasRule } from '../settings/engine-version.ts';
-import type { ControlPlaneState, FailoverState } from './control-state.ts';
+import { type ActorId, arm, type Effect, type RuleResult, send } from '../../../engine/effect.ts';
+import { signal } from '../../../engine/signal.ts';
+import type { Micros } from '../../../engine/time.ts';
+import type { TakeoverRequest } from '../../messages/recovery-messages.ts';
+import { note } from '../../notes/note.ts';
+import type { FailoverReason, FailoverStep } from '../../notes/notes-recovery.ts';
+import { engineHasRule } from '../../settings/engine-version.ts';
+import type { ControlPlaneState, FailoverState } from '../control-state.ts';
 /** The interval at which an unanswered takeover request is resent (protocol choice). */
 export const TAKEOVER_RETRY_US = 500_000;
 

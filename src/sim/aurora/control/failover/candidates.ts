@@ -1,9 +1,9 @@
 /** Determines which instances a failover can promote. */
-import type { ActorId } from '../../engine/effect.ts';
-import type { Micros } from '../../engine/time.ts';
-import { engineHasRule } from '../settings/engine-version.ts';
-import { type ControlPlaneState, isZoneAvailableFor } from './control-state.ts';
-import { lastHeartbeatUsOf } from './failover-steps.ts';
+import type { ActorId } from '../../../engine/effect.ts';
+import type { Micros } from '../../../engine/time.ts';
+import { engineHasRule } from '../../settings/engine-version.ts';
+import { type ControlPlaneState, isZoneAvailableFor } from '../control-state.ts';
+import { lastHeartbeatUsOf } from './steps.ts';
 
 export const prefersLiveInstances = ({ repair }: ControlPlaneState): boolean =>
   engineHasRule(repair.settings.engine, 'a live instance is preferred');

@@ -158,6 +158,7 @@ const layers: Readonly<Record<string, Layer>> = {
       'analysis/operations',
       'lessons',
       'scenario',
+      'status/cluster',
       'verify',
       ...model,
       'node:',

@@ -61,7 +61,8 @@ function computeStatus(
     const hasUnhealthySegments = view.groups.some(({ healthy, copies }) => healthy < copies);
     // If writes continue with some segments unavailable, omit the detail, because nothing is
     // waiting for those segments.
-    const detail = blocksWrites || !hasUnhealthySegments ? status.detail : '';
+    const detail =
+      hasUnhealthySegments && headline.startsWith('Writes continue') ? '' : status.detail;
     return {
       headline,
       detail,

@@ -1,10 +1,12 @@
 import type { Experiment } from '../../analysis/experiments/experiment.ts';
+import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
 import {
   type FailedSeed,
   type FuzzBatchResult,
   type FuzzTask,
   runFuzzBatch,
 } from '../../verify/fuzz/batch.ts';
+import { withStatusFailures } from '../../verify/status-check/fuzz-status.ts';
 
 /** Results summed over all fuzz batches. */
 export interface FuzzTotals {
@@ -73,8 +75,10 @@ function lowerSeedFailure(a: FailedSeed | null, b: FailedSeed | null): FailedSee
 export const FUZZ_EXPERIMENT: Experiment<FuzzTask, FuzzBatchResult, FuzzTotals> = {
   id: 'fuzz',
   jobCount: ({ from, to }) => to - from + 1,
-  runBatch: (task, from, to) =>
-    runFuzzBatch({ ...task, from: task.from + from - 1, to: task.from + to - 1 }),
+  runBatch(task, from, to) {
+    const part = { ...task, from: task.from + from - 1, to: task.from + to - 1 };
+    return withStatusFailures(part, runFuzzBatch(part), describeClusterStatus);
+  },
   initialResult: () => EMPTY_FUZZ_TOTALS,
   merge: addBatchToTotals,
 };

@@ -2,6 +2,7 @@ import { encodeFailureLink } from '../../analysis/experiments/broken-rule/failur
 import type { BatchRequest } from '../../analysis/experiments/experiment.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
+import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
 import { formatCount, formatNumber } from '../../text/format.ts';
 import {
   type FailedSeed,
@@ -11,6 +12,8 @@ import {
   shrinkFailedSeed,
 } from '../../verify/fuzz/batch.ts';
 import { STALL_VIOLATION_ID } from '../../verify/stall-violation.ts';
+import { STATUS_VIOLATION_ID } from '../../verify/status-check/check-status.ts';
+import { shrinkStatusFailure } from '../../verify/status-check/fuzz-status.ts';
 import { type FuzzProgress, FuzzProgressLog } from './fuzz-log.ts';
 import {
   addBatchToTotals,
@@ -168,7 +171,10 @@ function formatProgressLine(
 }
 
 function reportFirstFailure(task: FuzzTask, failed: FailedSeed): FirstFailureReport {
-  const failure = shrinkFailedSeed(task, failed);
+  const failure =
+    failed.violation.invariant === STATUS_VIOLATION_ID
+      ? shrinkStatusFailure(task, failed, describeClusterStatus)
+      : shrinkFailedSeed(task, failed);
   const { invariant, at, says } = failure.violation;
   return {
     seed: failed.seed,

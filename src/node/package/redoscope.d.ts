@@ -1026,6 +1026,8 @@ interface InstanceView {
   readonly skipped: number;
   readonly hits: number;
   readonly misses: number;
+  /** When the instance last confirmed a commit. Absent if it has not since it became the writer. */
+  readonly lastCommitUs?: Micros;
   readonly waitingCommits: readonly {
     readonly txn: TxnId;
     readonly lsn: Lsn;
@@ -1049,6 +1051,15 @@ interface InstanceView {
    * sessions are waiting for that space.
    */
   readonly undoHeldBy?: readonly ActorId[];
+  /** Present while the workload or the application waits for a lock of an idle console session. */
+  readonly blockingLock?: {
+    readonly table: string;
+    readonly key: Key;
+    /** The session's number in the SQL console, from 1. */
+    readonly holder: number;
+    /** The number of connections that wait for such locks, directly or behind one another. */
+    readonly waiters: number;
+  };
   /**
    * The number of undo entries in overflow pages, and its limit. Present only while the undo log
    * has outgrown its fixed pages.
@@ -1156,6 +1167,8 @@ interface SessionView {
    * for a lock.
    */
   readonly heldBy: SessionId | null;
+  /** When the session's latest statement started. Present on a writer. */
+  readonly sinceUs?: Micros;
   readonly detail: string;
 }
 
@@ -1184,6 +1197,9 @@ interface ReplicaStatus {
   /** The column active_txns: the number of open transactions on this replica. */
   readonly activeTransactions: number;
 }
+
+/** A primary key value. All keys in a table have the same type. */
+type Key = number | string;
 
 interface HostView {
   readonly id: HostId;
@@ -1240,6 +1256,12 @@ interface GroupView {
   readonly copies: number;
   /** The number of counted slots whose segment is up and reachable. */
   readonly healthy: number;
+  /**
+   * The storage nodes that get the writer's records only by gossip, and can acknowledge them.
+   * Present only if the other segments are too few for a write quorum.
+   */
+  readonly viaGossip?: readonly HostId[];
+  /** Unlike `writesOk`, `writes continue` also needs a writer that a write quorum can acknowledge. */
   readonly health: 'writes continue' | 'writes wait' | 'reads only' | 'data at risk';
   readonly firstPage: PageNo;
   readonly lastPage: PageNo;
@@ -1536,9 +1558,6 @@ interface Row {
   readonly deleted: boolean;
 }
 
-/** A primary key value. All keys in a table have the same type. */
-type Key = number | string;
-
 /** The location of an undo entry, which holds the previous version of a row. */
 interface UndoPointer {
   readonly page: PageNo;
@@ -1553,6 +1572,8 @@ interface ClientView {
    */
   readonly kind: 'console' | 'application';
   readonly endpoint: ActorId;
+  /** The instance that the client takes for the writer. */
+  readonly writer?: ActorId;
   readonly chart: string;
   readonly waitingSinceUs: Micros | null;
   readonly queued: number;

@@ -140,11 +140,13 @@ export class StatusTestCluster {
   /** True if the cluster's visible state changes within the timeout without any intervention. */
   changesOverTime(): boolean {
     const before = clusterFingerprint(buildClusterView(this.#world));
+    const headline = this.status()?.headline;
     const fork = this.#world.fork([]) as World;
     const untilUs = fork.position.timeUs + PROGRESS_TIMEOUT_US;
     while (fork.position.timeUs < untilUs) {
       runTo(fork, fork.position.timeUs + POLL_INTERVAL_US);
       if (clusterFingerprint(buildClusterView(fork)) !== before) return true;
+      if (this.status(fork)?.headline !== headline) return true;
     }
     return false;
   }

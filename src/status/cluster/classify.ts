@@ -26,6 +26,12 @@ export function classifyWriter(view: ClusterView): WriterStatus {
   return { state: 'unavailable', instance };
 }
 
+const RECENT_COMMIT_US = 100_000;
+
+/** True if the instance has just confirmed a commit, so a wait on it does not stop all writes. */
+export const isCommitting = ({ timeUs }: ClusterView, { lastCommitUs }: InstanceView): boolean =>
+  lastCommitUs !== undefined && timeUs - lastCommitUs < RECENT_COMMIT_US;
+
 /** Returns the IDs of the storage nodes that are restarting. */
 export const restartingHostIds = ({ hosts }: ClusterView): readonly string[] =>
   hosts.filter(isNodeRestarting).map(({ id }) => id);

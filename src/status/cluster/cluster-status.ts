@@ -7,19 +7,22 @@
  * protection group is from a quorum. `remedy.ts`, `repair.ts` and `suggested-actions.ts` choose the
  * action that would restore it.
  */
+
 import type { FailureDetectionConfig } from '../../sim/aurora/settings/config.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import { findLeastHealthyGroup } from '../components/groups.ts';
-import { classifyWriter } from './classify.ts';
+import { classifyWriter, isCommitting } from './classify.ts';
 import { describeClientReconnect } from './describe-clients.ts';
 import { describeFailoverReadiness } from './describe-failover-readiness.ts';
 import { describeInjectedFault } from './describe-injected-fault.ts';
 import { describePatchStatus } from './describe-patch.ts';
 import { describeStorageStatus } from './describe-storage.ts';
 import { describeUndoStall } from './describe-undo.ts';
+import { describeWaitingWrites } from './describe-waiting-writes.ts';
 import { describeWriterStatus } from './describe-writer.ts';
-import { findBlockedGroup } from './status-group.ts';
-import type { ClusterStatus } from './status-types.ts';
+import { canOtherGroupsCommit, findBlockedGroup } from './status-group.ts';
+import type { ClusterStatus, StatusContext } from './status-types.ts';
+import { suggestReconnectLinks } from './suggested-actions.ts';
 
 /**
  * Returns the cluster's most important current status, giving priority to anything that blocks
@@ -34,7 +37,11 @@ export function describeClusterStatus(
   const blocked = findBlockedGroup(view);
   const group = blocked?.group ?? selectedGroup ?? findLeastHealthyGroup(view);
   if (!group) return null;
-  const context = { view, detection, writer, group, quorumShortfall: blocked?.shortfall ?? 0 };
+  const waiting = describeWaitingWrites(view);
+  const quorumShortfall = blocked?.shortfall ?? 0;
+  const isVolumeBlocked =
+    blocked !== null && (waiting?.blocksWrites || !canOtherGroupsCommit(view));
+  const context = { view, detection, writer, group, quorumShortfall, isVolumeBlocked };
   const simulated = describeInjectedFault(context);
   if (simulated?.blocksWrites) return simulated;
   const status =
@@ -43,7 +50,39 @@ export function describeClusterStatus(
     simulated ??
     describeStorageStatus(context) ??
     describeFailoverReadiness(view);
-  if (status?.blocksWrites) return status;
+  if (status?.blocksWrites) return allowForOldWriter(view, status);
+  if (waiting && !blocked && !describeClientReconnect(view))
+    return withRemedy(context, waiting, status);
+  return describeWritableCluster(context, status);
+}
+
+/** A writer that is being replaced keeps committing until storage fences it. */
+function allowForOldWriter(view: ClusterView, status: ClusterStatus): ClusterStatus {
+  const old = view.instances.find(
+    (each) => each.role === 'zombie' && !each.isolated && isCommitting(view, each),
+  );
+  if (!old) return status;
+  const detail = `The old writer, ${old.id}, can commit only until storage fences it.`;
+  return { ...status, detail, blocksWrites: false };
+}
+
+/** Suggests undoing a fault that may be behind waiting writes. Without one, the writer's retries end the wait. */
+function withRemedy(
+  { view, writer }: StatusContext,
+  waiting: ClusterStatus,
+  fault: ClusterStatus | null,
+): ClusterStatus {
+  if (writer?.blockingLock) return waiting;
+  const hasCutLink = [...view.hosts, ...view.instances].some(({ cutFrom }) => cutFrom.length > 0);
+  const action = hasCutLink ? suggestReconnectLinks(view) : (fault?.action ?? null);
+  return { ...waiting, action, isWaiting: action === null };
+}
+
+/** Gives the clients' problems and a patch priority over a `status` that does not block writes. */
+function describeWritableCluster(
+  { view, writer }: StatusContext,
+  status: ClusterStatus | null,
+): ClusterStatus | null {
   const headline = view.application?.problem;
   if (headline) {
     const detail = 'Select the client to see where its connections lead.';

@@ -1,6 +1,17 @@
-import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { currentWriter, isActiveWriter } from '../components/nodes.ts';
+import { isCommitting } from './classify.ts';
 import type { ClusterStatus } from './status-types.ts';
+
+/** True if some of the workload can reach the writer without looking up the cluster endpoint. */
+export function hasWorkloadFound(view: ClusterView, instance: InstanceView): boolean {
+  if (isCommitting(view, instance)) return true;
+  const { clients, endpoint } = view;
+  const { id } = instance;
+  const workload = clients.filter(({ kind }) => kind === 'application');
+  if (workload.length === 0) return endpoint.writer === id;
+  return workload.some(({ writer, chart }) => writer === id && chart !== 'reconnecting');
+}
 
 /**
  * Returns a status if a failover has produced a new writer but no application client has
@@ -17,7 +28,7 @@ export function describeClientReconnect(view: ClusterView): ClusterStatus | null
     headline: `${writer.id} is the writer, but clients have not reconnected.`,
     detail: 'They keep using the old address until their DNS cache expires.',
     action: null,
-    blocksWrites: true,
+    blocksWrites: !isCommitting(view, writer),
     isWaiting: true,
   };
 }

@@ -17,6 +17,7 @@ export function describeInjectedFault({
   writer,
   group,
   quorumShortfall,
+  isVolumeBlocked,
 }: StatusContext): ClusterStatus | null {
   const all = view.simulated ?? [];
   const fault =
@@ -24,11 +25,12 @@ export function describeInjectedFault({
   if (!fault) return null;
   const seconds = Math.ceil((fault.untilUs - view.timeUs) / 1_000_000);
   const segmentsText = group.healthy < group.copies ? `${describeAvailableSegments(group)} ` : '';
+  const blockedText = isVolumeBlocked ? 'are blocked' : `to PG ${group.id} are blocked`;
   return {
-    headline: `Writes ${quorumShortfall > 0 ? 'are blocked' : 'continue'}. A query injected ${FAULT_LABELS[fault.is]}.`,
+    headline: `Writes ${quorumShortfall > 0 ? blockedText : 'continue'}. A query injected ${FAULT_LABELS[fault.is]}.`,
     detail: `${segmentsText}The fault ends within ${seconds} s.`,
     action: suggestSegmentRestore(view, writer),
-    blocksWrites: quorumShortfall > 0,
+    blocksWrites: isVolumeBlocked,
     isWaiting: true,
   };
 }

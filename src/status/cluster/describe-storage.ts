@@ -1,7 +1,7 @@
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import { capitalize, formatCount, plural, spellCount } from '../../text/format.ts';
 import { formatNodesWithVerb } from '../components/node-names.ts';
-import { classifyStorage, restartingHostIds } from './classify.ts';
+import { classifyStorage, isCommitting, restartingHostIds } from './classify.ts';
 import { laggingHostsBlockingWrites } from './reachability.ts';
 import { findRemedy, findRemedyOrBackup } from './remedy.ts';
 import { countRecordsNotBackedUp, repairProgressPercent } from './repair.ts';
@@ -17,8 +17,11 @@ export const describeAvailableSegments = ({ healthy, copies }: GroupView): strin
  * Returns a suffix that names the protection group, or an empty string if all groups are equally
  * healthy.
  */
-export const formatGroupSuffix = ({ groups }: ClusterView, { id, healthy }: GroupView): string =>
-  groups.every((each) => each.healthy === healthy) ? '' : ` in PG ${id}`;
+export const formatGroupSuffix = (
+  { groups }: ClusterView,
+  { id, healthy, health }: GroupView,
+): string =>
+  groups.every((each) => each.healthy === healthy && each.health === health) ? '' : ` in PG ${id}`;
 
 export const describeRestartingNodes = (names: readonly string[]): string =>
   `${formatNodesWithVerb(names)} restarting`;
@@ -36,18 +39,24 @@ function describeStorageRestart(names: readonly string[], blocksWrites: boolean)
 export const describeRepairProgress = (percent: number): string =>
   `Repair is rebuilding a segment: ${percent}% copied.`;
 
-/** Describes a protection group that has too few available segments for a write quorum. */
-function describeLostWriteQuorum(context: StatusContext): ClusterStatus {
-  const { view, group, quorumShortfall } = context;
-  const { healthy } = group;
-  const remedy = findRemedyOrBackup(context);
-  const groupSuffix = formatGroupSuffix(view, group);
-  const base = { blocksWrites: true, ...remedy };
-  const notBackedUpCount = countRecordsNotBackedUp(group);
-  const isAtRisk = healthy > 0 && !group.readsOk && notBackedUpCount > 0;
+function lostQuorumDetail(group: GroupView, notBackedUpCount: number): string {
+  const { healthy, writesOk, readsOk } = group;
+  if (writesOk && readsOk)
+    return 'Enough segments are up, but links between them and the writer are cut.';
+  const isAtRisk = healthy > 0 && !readsOk && notBackedUpCount > 0;
   const reads = healthy > 0 ? 'Reads continue.' : 'A node that is down keeps its data.';
   const risk = `${formatCount(notBackedUpCount, 'redo record is', 'redo records are')} not backed up yet.`;
-  const detail = `${describeAvailableSegments(group)} ${isAtRisk ? risk : reads}`;
+  return `${describeAvailableSegments(group)} ${isAtRisk ? risk : reads}`;
+}
+
+/** Describes a protection group that has too few available segments for a write quorum. */
+function describeLostWriteQuorum(context: StatusContext): ClusterStatus {
+  const { view, group, quorumShortfall, isVolumeBlocked } = context;
+  const remedy = findRemedyOrBackup(context);
+  const groupSuffix = formatGroupSuffix(view, group);
+  const base = { blocksWrites: isVolumeBlocked, ...remedy };
+  const notBackedUpCount = countRecordsNotBackedUp(group);
+  const detail = lostQuorumDetail(group, notBackedUpCount);
   if (remedy.action === null && !remedy.isWaiting)
     return { ...base, headline: `Too many segments are destroyed${groupSuffix}.`, detail };
   if (remedy.action?.target === 'S3') {
@@ -61,6 +70,12 @@ function describeLostWriteQuorum(context: StatusContext): ClusterStatus {
       detail: backupText,
     };
   }
+  if (!isVolumeBlocked)
+    return {
+      ...base,
+      headline: `PG ${group.id} has no write quorum: it needs ${formatMoreSegments(quorumShortfall)}.`,
+      detail: 'The first write to it will block all later commits.',
+    };
   const percent = repairProgressPercent(view, group);
   const progressText = percent === null ? detail : describeRepairProgress(percent);
   const headline =
@@ -81,12 +96,15 @@ function describeLaggingSegments(context: StatusContext): ClusterStatus | null {
       findLaggingGroups(view).flatMap((group) => laggingHostsBlockingWrites(view, group, writer)),
     ),
   ];
-  if (lagging.length === 0) return null;
+  if (!writer || lagging.length === 0) return null;
+  const isQueueMoving =
+    isCommitting(view, writer) &&
+    (writer.lastCommitUs ?? 0) > (writer.waitingCommits[0]?.sinceUs ?? 0);
   return {
-    headline: `Writes are blocked: ${formatNodesWithVerb(lagging)} catching up.`,
+    headline: `Writes are ${isQueueMoving ? 'slow' : 'blocked'}: ${formatNodesWithVerb(lagging)} catching up.`,
     detail: 'A segment counts toward the write quorum only after it has filled its gaps.',
     action: findRemedy(context).action,
-    blocksWrites: true,
+    blocksWrites: !isQueueMoving,
     isWaiting: true,
   };
 }
@@ -99,7 +117,7 @@ export function describeStorageStatus(context: StatusContext): ClusterStatus | n
   const { view, group, quorumShortfall, writer } = context;
   const state = classifyStorage(view, group, quorumShortfall === 0);
   if (state === 'restarting')
-    return describeStorageRestart(restartingHostIds(view), quorumShortfall > 0);
+    return describeStorageRestart(restartingHostIds(view), context.isVolumeBlocked);
   if (state === 'no-quorum') return describeLostWriteQuorum(context);
   const lagging = describeLaggingSegments(context);
   if (lagging) return lagging;

@@ -10,6 +10,7 @@ import { spellOrdinal } from '../components/ordinals.ts';
 import { isControlPlaneUp } from '../components/services.ts';
 import { findOutageZone, findRecreationZone } from '../components/zones.ts';
 import { classifyWriter, restartingHostIds } from './classify.ts';
+import { hasWorkloadFound } from './describe-clients.ts';
 import { describePatchStatus } from './describe-patch.ts';
 import {
   describeRepairProgress,
@@ -252,12 +253,9 @@ const canReopenVolume = (
  */
 export function describeWriterStatus(context: StatusContext): ClusterStatus | null {
   const { view } = context;
-  const { control, endpoint } = view;
   const { state, instance } = classifyWriter(view);
   const hasWriter = state === 'writing';
-  const isEndpointCurrent =
-    instance?.id === endpoint.writer && control.failover?.phase !== 'reconnecting';
-  if (hasWriter && (isEndpointCurrent || isControlPlaneUp(view))) return null;
+  if (hasWriter && (isControlPlaneUp(view) || hasWorkloadFound(view, instance))) return null;
   if (!isControlPlaneUp(view)) {
     const subject = hasWriter
       ? `Clients cannot find ${instanceDisplayName(instance.id)}`

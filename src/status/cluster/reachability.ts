@@ -36,16 +36,17 @@ export const isSegmentDataIntact = (view: ClusterView, { state, host }: SegmentV
 };
 
 /**
- * Returns the segments of a group that the instance can reach. The storage nodes in `restoredHosts`
- * are assumed to be reachable again.
+ * Returns the segments of a group that the instance can reach, if only by gossip. The storage nodes
+ * in `restoredHosts` are assumed to be reachable again.
  */
 export function reachableSegments(
   view: ClusterView,
-  { segments }: GroupView,
+  { segments, viaGossip }: GroupView,
   instance: InstanceView | undefined,
   restoredHosts: readonly string[] = [],
 ): readonly SegmentView[] {
-  const cut = instance ? hostsPartitionedFrom(view, instance) : [];
+  const partitioned = instance ? hostsPartitionedFrom(view, instance) : [];
+  const cut = partitioned.filter((host) => !viaGossip?.includes(host));
   return segments.filter((segment) => {
     const node = findHostView(view, segment.host);
     const isReachable = node !== undefined && isNodeReachable(node) && !cut.includes(node.id);

@@ -19,6 +19,14 @@ export function findBlockedGroup(
   return group && shortfall > 0 ? { group, shortfall } : null;
 }
 
+/**
+ * True if writes to other groups can still commit although a group has lost its quorum. That ends
+ * with the first record for that group, because the VDL cannot pass it.
+ */
+export const canOtherGroupsCommit = ({ groups }: ClusterView): boolean =>
+  groups.some(({ health }) => health === 'writes continue') &&
+  groups.every(({ health, pgcl, tail }) => health === 'writes continue' || pgcl >= tail);
+
 /** Returns the groups that delay commits until their segments have caught up. */
 export function findLaggingGroups(view: ClusterView): readonly GroupView[] {
   const writer = classifyWriter(view).instance;

@@ -30,4 +30,6 @@ export interface StatusContext {
    */
   readonly group: GroupView;
   readonly quorumShortfall: number;
+  /** True if the missing quorum holds up every write, and not only those to its own group. */
+  readonly isVolumeBlocked: boolean;
 }

@@ -23,11 +23,12 @@ const MAX_SHRINK_RUNS = 160;
 export function shrinkFailure(
   failure: FuzzFailure,
   maxRuns: number = MAX_SHRINK_RUNS,
+  check: ScheduleCheck = (schedule) => runSchedule(schedule).violations,
 ): FuzzFailure {
   // Do not shrink a stalled simulation, because every attempt that reproduces it would run until
   // the kernel's stall limit.
   if (failure.violation.invariant === STALL_VIOLATION_ID) return failure;
-  const shrinker = new Shrinker(failure, maxRuns);
+  const shrinker = new Shrinker(failure, maxRuns, check);
   shrinker.trimEnd();
   shrinker.dropInterventions();
   for (const reduce of CONFIG_REDUCTIONS) shrinker.attempt(withConfig(reduce));
@@ -37,6 +38,7 @@ export function shrinkFailure(
   return shrinker.best;
 }
 
+type ScheduleCheck = (schedule: FuzzSchedule) => readonly Violation[];
 type ShrinkStep = (schedule: FuzzSchedule) => FuzzSchedule | null;
 
 const withConfig =
@@ -94,8 +96,10 @@ const CONFIG_REDUCTIONS: readonly ((config: ClusterConfig) => Partial<ClusterCon
 class Shrinker {
   best: FuzzFailure;
   #runsLeft: number;
+  readonly #check: ScheduleCheck;
 
-  constructor(failure: FuzzFailure, maxRuns: number) {
+  constructor(failure: FuzzFailure, maxRuns: number, check: ScheduleCheck) {
+    this.#check = check;
     this.best = failure;
     this.#runsLeft = maxRuns;
   }
@@ -109,7 +113,7 @@ class Shrinker {
     if (schedule === null) return false;
     this.#runsLeft--;
     const { invariant } = this.best.violation;
-    const found = runSchedule(schedule).violations.find((each) => each.invariant === invariant);
+    const found = this.#check(schedule).find((each) => each.invariant === invariant);
     if (found === undefined) return false;
     this.best = { schedule, violation: found };
     return true;

@@ -104,6 +104,7 @@ const CHECKS: Record<CaptionState, Check> = {
     expect(picture.unit).not.toBe('durable');
     expect(caption).toContain('read quorum of three');
   },
+  'writes-wait': ({ up }) => expect(up).toBeGreaterThanOrEqual(4),
   'no-current-node': nodesLeft,
   'all-down': ({ up, acks, greenSectors }) => expect([up, acks, greenSectors]).toEqual([0, 0, 0]),
   partitioned: (picture, caption) => {
@@ -188,6 +189,8 @@ function scriptsFor(seed: number): readonly (readonly [Script, Partial<ClusterCo
     [[kill('W'), pause, restart('W'), pause]],
     [inTurn([kill('R1'), restart('R1')])],
     [[kill('W'), [60, 40]], quickFailover],
+    [[{ op: 'partition', from: first, to: ['W'], on: true }, pause]],
+    [[{ op: 'partition', from: ['W'], to: first, on: true }, pause]],
     [[[8, 1]], { application: WRITING_TO_REPLICA }],
     [[...stale.map(partition), [8, 1], ...current.map(kill), ...stale.map(reconnect), pause]],
     [

@@ -1,8 +1,9 @@
 import type { GroupQuorumStatus } from '../../analysis/history/group-status.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { classifyStorage, restartingHostIds } from '../../status/cluster/classify.ts';
+import { describeWaitingWrites } from '../../status/cluster/describe-waiting-writes.ts';
 import { formatNodesWithVerb } from '../../status/components/node-names.ts';
-import { nodeStatus } from '../../status/components/nodes.ts';
+import { isActiveWriter, nodeStatus } from '../../status/components/nodes.ts';
 import { laggingSegments } from '../../status/components/segment-lag.ts';
 import { downZoneIds, hasRunningInstance, zoneStatus } from '../../status/components/zones.ts';
 import { plural, spellCount, spellNumber } from '../../text/format.ts';
@@ -66,11 +67,14 @@ function introCaption(context: CaptionContext): LandingCaption {
 function nodeRecoveryCaption(
   { view, group, quorumStatus }: CaptionContext,
   hasRestartingNode: boolean,
+  waiting: LandingCaption | null,
 ): LandingCaption | null {
   const behind = laggingSegments(group).map(({ host }) => host);
   const writeStatus =
-    quorumStatus.writesOk && !quorumStatus.isWriteStalled ? 'continue' : 'wait for a write quorum';
-  const detail = `Writes ${writeStatus}. Playback speeds up in the meantime.`;
+    quorumStatus.writesOk && !quorumStatus.isWriteStalled
+      ? (waiting?.headline ?? 'Writes continue.')
+      : 'Writes wait for a write quorum.';
+  const detail = `${writeStatus} Playback speeds up in the meantime.`;
   if (hasRestartingNode)
     return makeCaption(
       'restarting',
@@ -204,13 +208,28 @@ function writesStoppedCaption(context: CaptionContext): LandingCaption {
   return makeCaption('writes-stop', `${nodesLeftText(reachable)}: writes stop.`, detail, prompt);
 }
 
+/** Returns the caption for writes that wait although enough storage nodes are up, or else null. */
+function waitingWritesCaption({ view, group }: CaptionContext): LandingCaption | null {
+  if (!group.writesOk || !view.instances.some(isActiveWriter)) return null;
+  if (group.health !== 'writes continue')
+    return makeCaption(
+      'writes-wait',
+      'Links to storage are cut: writes stop.',
+      'Too few acks reach the writer for a write quorum.',
+    );
+  const status = describeWaitingWrites(view);
+  return status && makeCaption('writes-wait', status.headline, status.detail);
+}
+
 /** Returns the caption for the cluster's current state, worded for a first-time visitor. */
 export function landingCaption(context: CaptionContext): LandingCaption {
   const { view, quorumStatus, interventions, group } = context;
   const storage = classifyStorage(view, group);
+  const waiting = waitingWritesCaption(context);
   const priorityCaption =
     writerCaption(context) ??
-    nodeRecoveryCaption(context, storage === 'restarting') ??
+    nodeRecoveryCaption(context, storage === 'restarting', waiting) ??
+    waiting ??
     partitionCaption(context);
   if (priorityCaption) return priorityCaption;
   if (storage === 'no-quorum') return writesStoppedCaption(context);

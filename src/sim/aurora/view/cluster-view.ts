@@ -36,6 +36,9 @@ export function buildClusterView(world: World): ClusterView {
   const actorIds = world.actorIds();
   const flights = flightViews(world, pending);
   const instances = instanceIds(world).map((id) => instanceView(world, id));
+  const active = instances.find(
+    ({ role, state, isolated }) => role === 'writer' && state === 'open' && !isolated,
+  );
   return {
     timeUs: world.position.timeUs,
     volume: {
@@ -52,7 +55,7 @@ export function buildClusterView(world: World): ClusterView {
     zones: AZS.map((az) => zoneView(world, az, hosts)),
     instances,
     hosts,
-    groups: [...writer.groups].map((group) => groupView(world, group, pending)),
+    groups: [...writer.groups].map((group) => groupView(world, group, pending, active?.id)),
     flights,
     transactions: transactionViews(world),
     rebuilds: pageRebuildViews(world, actorIds, pending),

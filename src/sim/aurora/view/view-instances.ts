@@ -38,6 +38,7 @@ import {
   getSegment,
   type World,
 } from './view-actors.ts';
+import { blockingLockView } from './view-locks.ts';
 import { pendingRollbackCount, recoveryView } from './view-recovery.ts';
 
 const pagesByRecency = memoize(({ pages }: PageCache) => {
@@ -140,6 +141,8 @@ function writerView(world: World, writer: Writer, common: CommonInstanceFields):
     refusedBy: common.state === 'fenced' ? getControlPlane(world).context.volumeEpoch : null,
     recovery: recoveryView(world, writer, common.chart),
     ...(writer.patch && patchViewOf(writer, world.position.timeUs)),
+    ...(counters.lastCommitUs > 0 && { lastCommitUs: counters.lastCommitUs }),
+    ...blockingLockView(db),
     ...undoHeldBy(writer),
     ...undoOverflow(writer),
     undoLeft: pendingRollbackCount(writer),
@@ -181,7 +184,7 @@ function writerSessionViews(writer: Writer): readonly SessionView[] {
     const heldBy = blockersOf(writer.db, id, session.waiting?.wait)[0] ?? null;
     const txn = session.txn?.id ?? null;
     const { state, detail } = sessionState(writer, session, commits);
-    out.push({ session: id, txn, heldBy, state, detail });
+    out.push({ session: id, txn, heldBy, state, detail, sinceUs: session.statementUs });
   });
   return out;
 }
@@ -385,6 +388,7 @@ export function clientViews(world: World, actorIds: readonly ActorId[]): readonl
       id,
       kind: context.isApplication ? 'application' : 'console',
       endpoint: context.endpoint,
+      writer: context.writer,
       chart,
       waitingSinceUs: context.sinceUs,
       queued: context.queue.length,

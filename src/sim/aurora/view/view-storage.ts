@@ -31,6 +31,7 @@ import {
 } from './view-actors.ts';
 import { corruptPageViews } from './view-backup.ts';
 import { quorumSlotView, segmentStateOf } from './view-members.ts';
+import { writePathView } from './view-write-path.ts';
 
 /** The maximum length of `SegmentView.recent`. */
 const MAX_RECENT_LSNS = 12;
@@ -69,7 +70,12 @@ const describeQuorums = memoize((membership: Membership) => {
 });
 
 /** Builds the view of a protection group and its segments. */
-export function groupView(world: World, group: WriterGroup, pending = world.pending): GroupView {
+export function groupView(
+  world: World,
+  group: WriterGroup,
+  pending: World['pending'],
+  activeWriter: string | undefined,
+): GroupView {
   const { config } = world.network.cluster;
   const { members, membership } = group;
   const write = writeQuorumOf(membership);
@@ -87,6 +93,16 @@ export function groupView(world: World, group: WriterGroup, pending = world.pend
   const counted = places.filter(({ struck }) => !struck);
   const writesOk = satisfiesQuorum(write, reachable);
   const readsOk = satisfiesQuorum(read, reachable);
+  const path =
+    activeWriter !== undefined && world.network.blocked.length > 0
+      ? writePathView(
+          world,
+          activeWriter,
+          write,
+          segments.filter(({ id }) => reachable(id)),
+        )
+      : null;
+  const canWrite = activeWriter !== undefined && (path?.hasQuorum ?? writesOk);
   return {
     id: group.id,
     pgcl: group.points.pgcl,
@@ -102,10 +118,11 @@ export function groupView(world: World, group: WriterGroup, pending = world.pend
     segments,
     copies: counted.length,
     healthy: countSlotsWhere(membership, reachable),
-    health: writesOk ? 'writes continue' : readsOk ? 'writes wait' : 'data at risk',
+    health: canWrite ? 'writes continue' : writesOk || readsOk ? 'writes wait' : 'data at risk',
     firstPage: group.id * config.pagesPerGroup,
     lastPage: (group.id + 1) * config.pagesPerGroup - 1,
     meter: quorumMeterView(world, group, segments, pending, quorums.needed),
+    ...(path?.viaGossip && { viaGossip: path.viaGossip }),
   };
 }
 

@@ -1,4 +1,4 @@
-import type { Lsn, PageNo, SessionId, TxnId } from '../../database/ids.ts';
+import type { Key, Lsn, PageNo, SessionId, TxnId } from '../../database/ids.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { ReplicaStatus } from '../replica/replica-status.ts';
@@ -149,6 +149,8 @@ export interface InstanceView {
   readonly skipped: number;
   readonly hits: number;
   readonly misses: number;
+  /** When the instance last confirmed a commit. Absent if it has not since it became the writer. */
+  readonly lastCommitUs?: Micros;
   readonly waitingCommits: readonly {
     readonly txn: TxnId;
     readonly lsn: Lsn;
@@ -172,6 +174,15 @@ export interface InstanceView {
    * sessions are waiting for that space.
    */
   readonly undoHeldBy?: readonly ActorId[];
+  /** Present while the workload or the application waits for a lock of an idle console session. */
+  readonly blockingLock?: {
+    readonly table: string;
+    readonly key: Key;
+    /** The session's number in the SQL console, from 1. */
+    readonly holder: number;
+    /** The number of connections that wait for such locks, directly or behind one another. */
+    readonly waiters: number;
+  };
   /**
    * The number of undo entries in overflow pages, and its limit. Present only while the undo log
    * has outgrown its fixed pages.
@@ -201,6 +212,8 @@ export interface SessionView {
    * for a lock.
    */
   readonly heldBy: SessionId | null;
+  /** When the session's latest statement started. Present on a writer. */
+  readonly sinceUs?: Micros;
   readonly detail: string;
 }
 
@@ -327,6 +340,12 @@ export interface GroupView {
   readonly copies: number;
   /** The number of counted slots whose segment is up and reachable. */
   readonly healthy: number;
+  /**
+   * The storage nodes that get the writer's records only by gossip, and can acknowledge them.
+   * Present only if the other segments are too few for a write quorum.
+   */
+  readonly viaGossip?: readonly HostId[];
+  /** Unlike `writesOk`, `writes continue` also needs a writer that a write quorum can acknowledge. */
   readonly health: 'writes continue' | 'writes wait' | 'reads only' | 'data at risk';
   readonly firstPage: PageNo;
   readonly lastPage: PageNo;
@@ -369,6 +388,8 @@ export interface ClientView {
    */
   readonly kind: 'console' | 'application';
   readonly endpoint: ActorId;
+  /** The instance that the client takes for the writer. */
+  readonly writer?: ActorId;
   readonly chart: string;
   readonly waitingSinceUs: Micros | null;
   readonly queued: number;

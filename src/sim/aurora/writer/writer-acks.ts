@@ -187,7 +187,7 @@ function replyToDurableCommits(writer: Mutable<Writer>, atUs: Micros, effects: E
   }
   if (replied === 0) return;
   writer.commits = commits.drop(replied);
-  incrementCounter(writer, 'commits', replied);
+  incrementCounter(writer, 'commits', replied, atUs);
   if (writer.forwarded.length > 0) relayRepliesToReplicas(writer, atUs, effects);
 }
 

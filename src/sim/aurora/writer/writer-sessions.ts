@@ -316,7 +316,7 @@ function queueCommit(
     return;
   }
   effects.push(...commitReplyEffects(waiting, atUs));
-  incrementCounter(writer, 'commits', 1);
+  incrementCounter(writer, 'commits', 1, atUs);
 }
 
 /**

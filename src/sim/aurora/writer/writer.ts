@@ -136,6 +136,8 @@ export interface WriterCounters {
   readonly batches: number;
   readonly hits: number;
   readonly misses: number;
+  /** When this writer last confirmed a commit, or 0 if it has not. Only the view reads it. */
+  readonly lastCommitUs: Micros;
 }
 
 /**
@@ -280,7 +282,7 @@ export function newWriter(input: WriterInput): Writer {
     geometryChanged: false,
     stuckGroups: [],
     suspectCheckArmed: false,
-    counters: { commits: 0, batches: 0, hits: 0, misses: 0 },
+    counters: { commits: 0, batches: 0, hits: 0, misses: 0, lastCommitUs: 0 },
   };
 }
 
@@ -380,9 +382,10 @@ export function incrementCounter(
   writer: Mutable<Writer>,
   counter: keyof WriterCounters,
   amount: number,
+  lastCommitUs = writer.counters.lastCommitUs,
 ): void {
   const { commits, batches, hits, misses } = writer.counters;
-  const counters: Mutable<WriterCounters> = { commits, batches, hits, misses };
+  const counters: Mutable<WriterCounters> = { commits, batches, hits, misses, lastCommitUs };
   counters[counter] += amount;
   writer.counters = counters;
 }

@@ -20,6 +20,7 @@ export type CaptionState =
   | 'unsafe-quorum'
   | 'zone-down'
   | 'writes-stop'
+  | 'writes-wait'
   | 'below-read-quorum'
   | 'no-current-node'
   | 'all-down'

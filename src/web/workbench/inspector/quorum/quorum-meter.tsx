@@ -87,7 +87,7 @@ function Row({ row, isOnlyRow, meter, group }: RowProps) {
           <i key={index} data-filled={index < acked || undefined} />
         ))}
       </span>
-      {describeAckProgress(row, meter, group.health !== 'writes continue')}
+      {describeAckProgress(row, meter, !group.writesOk)}
     </p>
   );
 }

@@ -1,0 +1,132 @@
+import { describe, expect, it } from 'vitest';
+import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
+import { millis } from '../../sim/engine/time.ts';
+import {
+  type DescribeStatus,
+  findStatusViolations,
+} from '../../verify/status-check/check-status.ts';
+import { groupStatusText } from '../components/groups.ts';
+import { StatusTestCluster } from './advice-fuzzer.testkit.ts';
+import { describeClusterStatus } from './cluster-status.ts';
+
+const base = SIX_COPIES_PRESET.config;
+const config = {
+  ...base,
+  workload: { ...base.workload, on: true, perSecond: 200, skewPermille: 900 },
+};
+const ZONES_B_AND_C = ['B1', 'B2', 'C1', 'C2'];
+
+const sql = (...statements: Statement[]): Act => ({
+  op: 'sql',
+  session: 102,
+  endpoint: 'cluster',
+  statements,
+  text: '',
+});
+const LOCK_ROW = sql(
+  { kind: 'begin' },
+  {
+    kind: 'update',
+    table: { database: 'shop', table: 'orders' },
+    set: [{ column: 'item', value: 'x' }],
+    where: [{ column: 'id', is: '=', value: 1_000 }],
+  },
+);
+const DROP_RECORDS: Act = { op: 'partition', from: ['W'], to: ZONES_B_AND_C, on: true };
+const DROP_ACKS: Act = { op: 'partition', from: ZONES_B_AND_C, to: ['W'], on: true };
+const DROP_GOSSIP: Act = { op: 'partition', from: ['A1', 'A2'], to: ZONES_B_AND_C, on: true };
+
+function clusterAfter(ms: number, ...acts: Act[]): StatusTestCluster {
+  const cluster = new StatusTestCluster(config, 1);
+  cluster.advance(millis(10));
+  cluster.act(acts);
+  cluster.advance(millis(ms));
+  return cluster;
+}
+
+it('names the lock that blocks the workload and its session, until the transaction ends', () => {
+  const cluster = clusterAfter(2_000, LOCK_ROW);
+  expect(cluster.status()).toMatchObject({
+    headline: 'The workload is blocked by a row lock.',
+    detail: expect.stringMatching(/^Session 2 has locked row 1000 of .*orders\./),
+    blocksWrites: true,
+  });
+  cluster.act([sql({ kind: 'rollback' })]);
+  cluster.advance(millis(50));
+  expect(cluster.status()).toBeNull();
+});
+
+it.each<[string, Act[], RegExp, string, string]>([
+  ['records are dropped', [DROP_RECORDS], /^Writes are slow/, 'writes continue', 'writes continue'],
+  [
+    'acks are dropped',
+    [DROP_ACKS],
+    /^Writes are blocked/,
+    'writes wait',
+    'writes blocked by a partition',
+  ],
+  [
+    'gossip is dropped too',
+    [DROP_RECORDS, DROP_GOSSIP],
+    /^Writes are blocked/,
+    'writes wait',
+    'writes blocked by a partition',
+  ],
+  [
+    'the writer is down',
+    [{ op: 'crash', target: 'W' }],
+    /^No writer/,
+    'writes wait',
+    'write quorum intact, no writer',
+  ],
+])('describes the cluster and its group when %s', (_, acts, headline, health, text) => {
+  const cluster = clusterAfter(50, ...acts);
+  const view = buildClusterView(cluster.world);
+  expect(cluster.status()?.headline).toMatch(headline);
+  expect(view.groups.map((group) => [group.health, groupStatusText(view, group)])).toEqual([
+    [health, text],
+  ]);
+});
+
+describe('the fuzzer’s status check', () => {
+  const check = (act: Act, status: DescribeStatus) => {
+    const interventions = [{ at: { timeUs: millis(10), n: 0 }, act }];
+    const schedule = {
+      profile: '',
+      config,
+      seed: 1,
+      interventions,
+      healedUs: null,
+      endUs: millis(3_000),
+      ignoredInvariants: [],
+    };
+    return findStatusViolations(schedule, status).map(({ says }) => says);
+  };
+
+  it.each([LOCK_ROW, DROP_RECORDS, DROP_ACKS])('accepts the real status (%#)', (act) => {
+    expect(check(act, describeClusterStatus)).toEqual([]);
+  });
+
+  it('catches a status that ignores locks', () => {
+    const status: DescribeStatus = (view, detection) =>
+      describeClusterStatus(
+        { ...view, instances: view.instances.map(({ blockingLock: _, ...rest }) => rest) },
+        detection,
+      );
+    expect(check(LOCK_ROW, status)).toEqual([expect.stringMatching(/^No write committed/)]);
+  });
+
+  it('catches a status that ignores gossip', () => {
+    const status: DescribeStatus = (view, detection) => {
+      const groups = view.groups.map(({ viaGossip: _, ...rest }) => ({
+        ...rest,
+        health: 'writes wait' as const,
+      }));
+      return describeClusterStatus({ ...view, groups }, detection);
+    };
+    expect(check(DROP_RECORDS, status)).toEqual([expect.stringMatching(/^A new write committed/)]);
+  });
+});

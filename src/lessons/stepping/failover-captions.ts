@@ -6,7 +6,7 @@ import {
 } from '../../analysis/history/write-lifecycle.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
-import { findFailoverTarget } from '../../status/cluster/failover-target.ts';
+import { findFailoverTarget, findPreferredInstance } from '../../status/cluster/failover-target.ts';
 import { instanceDisplayName } from '../../status/cluster/suggested-actions.ts';
 import { findInstanceView, isNodeRestarting } from '../../status/components/nodes.ts';
 import { findOutageZone } from '../../status/components/zones.ts';
@@ -36,7 +36,7 @@ function describeRecords(moment: WriteMoment): string {
 function describeSuccessor({ view, request }: WriteMoment): string {
   const writer = findInstanceView(view, responsibleInstance(request));
   if (writer && isNodeRestarting(writer)) return 'Recovery starts once an instance is ready.';
-  const target = findFailoverTarget(view);
+  const target = findPreferredInstance(view) ?? findFailoverTarget(view);
   return target ? `${target.id} can take over.` : 'No read replica can take over.';
 }
 

@@ -191,7 +191,7 @@ interface ClusterConfig {
  * The version of the simulator's behavior. Links and saved files record their version, so that an
  * older run always replays exactly as it did when it was created.
  */
-type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7;
+type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7 | 8;
 
 /**
  * How the PGCL is computed: from the segments' SCLs, as the paper defines it, or by counting each
@@ -1101,6 +1101,8 @@ interface RecoveryView {
    * engine versions before 7.
    */
   readonly hangs: boolean;
+  /** True if the control plane tries another instance when this one cannot reach healthy storage. */
+  readonly timesOut?: boolean;
   /** The recovered VCL, or null until the segments' logs have been read. */
   readonly vcl: Lsn | null;
   readonly vdl: Lsn | null;
@@ -1596,7 +1598,9 @@ interface ControlPlaneView {
   readonly suspects: readonly ActorId[];
   /** All instances, in the order in which a failover considers them. */
   readonly failoverOrder: readonly ActorId[];
-  /** Instances that the user added and that are still being created; absent if there are none. */
+  /** The zone in which a failover creates a writer if it has no instance to promote. */
+  readonly recreationZone: Az;
+  /** Instances that are still being created; absent if there are none. */
   readonly launching?: readonly ActorId[];
   /** The hosts that remain in a rolling patch, starting with the one being patched. */
   readonly patching: readonly HostId[];
@@ -1622,6 +1626,11 @@ interface FailoverView {
   readonly phaseSinceUs: Micros;
   /** True while there is no instance to promote and none can be created. */
   readonly isBlocked?: boolean;
+  /**
+   * While the target is being created, the instances that replace it as soon as one of them is
+   * running. Absent at other times.
+   */
+  readonly preferred?: readonly ActorId[];
 }
 
 /** The phases of a failover (SIGMOD'17 §5). Their durations are a protocol choice. */
@@ -1735,7 +1744,7 @@ type QueryResult =
 /** A violated invariant, with the position in the run at which the violation was first detected. */
 export interface Violation extends Breach {
   /**
-   * The invariant's ID, such as I1 to I44 (protocol), H1 to H8 (client history) or L1 to L8
+   * The invariant's ID, such as I1 to I44 (protocol), H1 to H9 (client history) or L1 to L9
    * (liveness).
    */
   readonly invariant: string;

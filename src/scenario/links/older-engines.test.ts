@@ -12,6 +12,7 @@ import BY_ENGINE_5 from './engine-5.json' with { type: 'json' };
 import ANSWERED_BY_5 from './engine-5-answers.json' with { type: 'json' };
 import ANSWERED_BY_6 from './engine-6-answers.json' with { type: 'json' };
 import BY_ENGINE_7 from './engine-7.json' with { type: 'json' };
+import FAILOVERS_BY_7 from './engine-7-failovers.json' with { type: 'json' };
 import { decodeLink } from './link.ts';
 
 function runOf(link: string): Run {
@@ -50,6 +51,16 @@ it.each(
   timeline.seek(endOfInstant(millis(untilMs)));
   expect(timeline.hash()).toBe(hash);
 });
+
+/** The incidents, and the failovers that engine 8 changed, with and without a deployment. */
+it.each(FAILOVERS_BY_7)(
+  'engine 7 reproduces the recorded hash of $says',
+  ({ link, untilMs, hash }) => {
+    const timeline = createTimeline(runOf(link));
+    timeline.seek(endOfInstant(millis(untilMs)));
+    expect(timeline.hash()).toBe(hash);
+  },
+);
 
 /** These runs include SQL statements whose results differ between engine versions. */
 it.each([

@@ -26,13 +26,13 @@ import {
   placementOf,
   recreationZoneOf,
 } from './control-state.ts';
+import { cancelDemotion } from './demotion.ts';
 import {
   isAlive,
   isWriterDemoted,
   prefersLiveInstances,
   startDueUs,
 } from './failover/candidates.ts';
-import { cancelDemotion } from './failover/demotion.ts';
 import {
   appointTarget,
   blockFailover,
@@ -44,9 +44,9 @@ import {
   TAKEOVER_RETRY_US,
   withPhase,
 } from './failover/steps.ts';
-import { electByTier, promoteInDeployment } from './failover/tier-election.ts';
 import { sortByFailoverPriority } from './failover-order.ts';
 import { POSSIBLE_INSTANCE_IDS } from './instance-specs.ts';
+import { electByTier, promoteInDeployment } from './tier-election.ts';
 
 /** After this many takeover requests, the control plane tries another instance. */
 const MAX_TAKEOVER_ATTEMPTS = 10;

@@ -24,7 +24,7 @@ import {
 } from '../volume/topology.ts';
 import { type ControlPlaneState, isZoneAvailableFor } from './control-state.ts';
 import { requestReplacements } from './control-suspects.ts';
-import { recordAvailableSegments } from './failover/recovery-timeout.ts';
+import { recordAvailableSegments } from './recovery-timeout.ts';
 import { currentMemberships, findRepairWork } from './repair-state.ts';
 
 /**

@@ -4,8 +4,8 @@
  *
  * This file holds the state machine, and `control-state.ts` its state. The other files hold its
  * rules by topic: volume epochs (`control-volume.ts`), failover (`control-failover.ts` and
- * `failover/`), volume growth (`control-growth.ts`), patching (`control-patch.ts`), and segment
- * replacement through membership changes (SIGMOD'18 §4.1; `control-membership.ts`,
+ * `failover-progress.ts`), volume growth (`control-growth.ts`), patching (`control-patch.ts`), and
+ * segment replacement through membership changes (SIGMOD'18 §4.1; `control-membership.ts`,
  * `control-steps.ts` and `repair-state.ts`).
  */
 import { setup } from 'xstate';
@@ -87,7 +87,7 @@ import {
   rearmLostHostTimers,
 } from './control-suspects.ts';
 import { onOpenVolume, onVolumeReady, recordTruncationRange } from './control-volume.ts';
-import { preferLiveInstance, withInstanceChecks, withTargetOverride } from './failover/progress.ts';
+import { preferLiveInstance, withInstanceChecks, withTargetOverride } from './failover-progress.ts';
 import { newRepairState, type RepairSettings } from './repair-state.ts';
 
 export interface ControlInput {

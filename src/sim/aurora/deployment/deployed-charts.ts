@@ -3,8 +3,8 @@
  * promotion tier and a size, and a failover restarts both its target and the old writer.
  *
  * This file extends the usual state machines of the control plane and the instances. The control
- * plane chooses a target (`control/failover/tier-election.ts`), restarts the old writer as a reader
- * (`control/failover/demotion.ts`), and adds, deletes and re-tiers instances (`instance-changes.ts`).
+ * plane chooses a target (`control/tier-election.ts`), restarts the old writer as a reader
+ * (`control/demotion.ts`), and adds, deletes and re-tiers instances (`instance-changes.ts`).
  * `instance-restarts.ts` and `held-queries.ts` have the instances' side.
  */
 
@@ -27,14 +27,10 @@ import type {
   DeployedControl,
   DeploymentState,
 } from '../control/control-state.ts';
-import {
-  armDemotionTimer,
-  onDemotionDue,
-  onDeployedRegistration,
-} from '../control/failover/demotion.ts';
-import { withInstanceChecks, withTargetOverride } from '../control/failover/progress.ts';
-import { onPlannedFailover } from '../control/failover/tier-election.ts';
+import { armDemotionTimer, onDemotionDue, onDeployedRegistration } from '../control/demotion.ts';
+import { withInstanceChecks, withTargetOverride } from '../control/failover-progress.ts';
 import { initialSpecOf } from '../control/instance-specs.ts';
+import { onPlannedFailover } from '../control/tier-election.ts';
 import { asReplicaRule, type Instance } from '../instance/instance.ts';
 import {
   ATTACHING_STATE,

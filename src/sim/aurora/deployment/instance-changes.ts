@@ -12,14 +12,9 @@ import {
 import { designatedWriter } from '../control/control-endpoint.ts';
 import type { ControlPlaneState, DeployedControl } from '../control/control-state.ts';
 import { onVolumeReady } from '../control/control-volume.ts';
+import { withoutDemotion } from '../control/demotion.ts';
 import { startDueUs } from '../control/failover/candidates.ts';
-import { withoutDemotion } from '../control/failover/demotion.ts';
 import { instanceLaunchTimeUs } from '../control/failover/steps.ts';
-import {
-  electByTier,
-  isCandidate,
-  startPlannedFailover,
-} from '../control/failover/tier-election.ts';
 import {
   specOf,
   unusedInstanceId,
@@ -27,6 +22,7 @@ import {
   withNewInstance,
   withSpec,
 } from '../control/instance-specs.ts';
+import { electByTier, isCandidate, startPlannedFailover } from '../control/tier-election.ts';
 import type {
   RemoveInstanceRequest,
   ReplicaRemovedMessage,

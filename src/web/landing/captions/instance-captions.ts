@@ -1,9 +1,11 @@
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { classifyWriter } from '../../../status/cluster/classify.ts';
 import {
+  describeRecoveryTimeout,
   findFailoverTarget,
   findPreferredInstance,
 } from '../../../status/cluster/failover-target.ts';
+import { groupQuorumShortfall } from '../../../status/cluster/reachability.ts';
 import {
   currentWriter,
   isComingOnline,
@@ -60,6 +62,26 @@ function writerUnavailableCaption(
   return makeCaption('writer-away', headline, 'No read replica is available for failover.', prompt);
 }
 
+/** Returns the caption for a failover whose target may give way to another instance, or null. */
+function changingTargetCaption(view: ClusterView): LandingCaption | null {
+  const { state, instance } = classifyWriter(view);
+  if (state === 'recovering') {
+    const detail =
+      view.groups.some((group) => groupQuorumShortfall(view, group, instance) > 0) &&
+      describeRecoveryTimeout(view, instance);
+    return detail
+      ? makeCaption('promoting', `${instance.id} cannot reach a write quorum.`, detail)
+      : null;
+  }
+  const preferred = findPreferredInstance(view);
+  if (!preferred) return null;
+  return makeCaption(
+    'promoting',
+    `${preferred.id} is back and will become the writer.`,
+    `It is ready sooner than ${view.control.failover?.target}, which is still being created.`,
+  );
+}
+
 /**
  * Returns the caption for a writer outage, restart or failover, or null if the writer is reachable.
  */
@@ -82,13 +104,8 @@ export function writerCaption(context: CaptionContext): LandingCaption | null {
       restartPrompt(context),
     );
   }
-  const preferred = state !== 'recovering' && findPreferredInstance(view);
-  if (preferred)
-    return makeCaption(
-      'promoting',
-      `${preferred.id} is back and will become the writer.`,
-      `It is ready sooner than ${view.control.failover?.target}, which is still being created.`,
-    );
+  const changing = changingTargetCaption(view);
+  if (changing) return changing;
   const recoveryText = 'It asks a read quorum of storage nodes which redo records are durable.';
   if (state === 'unavailable') return writerUnavailableCaption(context, writer, failoverTarget);
   return instance === writer

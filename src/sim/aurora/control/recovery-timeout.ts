@@ -10,19 +10,19 @@ import {
   NO_EFFECTS,
   type RuleResult,
   send,
-} from '../../../engine/effect.ts';
-import { signal } from '../../../engine/signal.ts';
-import type { Micros } from '../../../engine/time.ts';
-import type { HealthyMessage } from '../../messages/recovery-messages.ts';
-import { writeQuorumOf } from '../../volume/membership.ts';
-import { satisfiesQuorum } from '../../volume/quorum.ts';
-import { hostIds, type SegmentId } from '../../volume/topology.ts';
-import { RECOVERY_RETRY_US } from '../../writer/recovery.ts';
-import { electFailoverTarget } from '../control-failover.ts';
-import { type ControlPlaneState, isZoneAvailableFor } from '../control-state.ts';
-import { currentMemberships } from '../repair-state.ts';
-import { hasLiveCandidate, isAlive } from './candidates.ts';
-import { newFailover, withReason } from './steps.ts';
+} from '../../engine/effect.ts';
+import { signal } from '../../engine/signal.ts';
+import type { Micros } from '../../engine/time.ts';
+import type { HealthyMessage } from '../messages/recovery-messages.ts';
+import { writeQuorumOf } from '../volume/membership.ts';
+import { satisfiesQuorum } from '../volume/quorum.ts';
+import { hostIds, type SegmentId } from '../volume/topology.ts';
+import { RECOVERY_RETRY_US } from '../writer/recovery.ts';
+import { electFailoverTarget } from './control-failover.ts';
+import { type ControlPlaneState, isZoneAvailableFor } from './control-state.ts';
+import { hasLiveCandidate, isAlive } from './failover/candidates.ts';
+import { newFailover, withReason } from './failover/steps.ts';
+import { currentMemberships } from './repair-state.ts';
 
 /** A recovery is left alone until it has had time to retry a lost request. */
 const CHECK_AFTER_US = 2 * RECOVERY_RETRY_US;

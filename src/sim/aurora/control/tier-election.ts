@@ -5,26 +5,26 @@ import {
   type Effect,
   NO_EFFECTS,
   type RuleResult,
-} from '../../../engine/effect.ts';
-import type { Micros } from '../../../engine/time.ts';
-import type { PromoteRequest } from '../../messages/messages.ts';
+} from '../../engine/effect.ts';
+import type { Micros } from '../../engine/time.ts';
+import type { PromoteRequest } from '../messages/messages.ts';
 import {
   type ControlPlaneState,
   type DeployedControl,
   type FailoverState,
   isZoneAvailableFor,
-} from '../control-state.ts';
-import { promotionOrder } from '../failover-order.ts';
-import { specOf, unusedInstanceId, withNewInstance } from '../instance-specs.ts';
-import { isWriterDemoted, startDueUs } from './candidates.ts';
+} from './control-state.ts';
 import { demoteWriter } from './demotion.ts';
+import { isWriterDemoted, startDueUs } from './failover/candidates.ts';
 import {
   appointTarget,
   blockFailover,
   lastHeartbeatUsOf,
   launchTarget,
   newFailover,
-} from './steps.ts';
+} from './failover/steps.ts';
+import { promotionOrder } from './failover-order.ts';
+import { specOf, unusedInstanceId, withNewInstance } from './instance-specs.ts';
 
 /** True if the instance is sending heartbeats or is due to start, and its zone is available. */
 export function isCandidate(control: DeployedControl, id: ActorId, atUs: Micros): boolean {

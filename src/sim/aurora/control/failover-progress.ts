@@ -10,24 +10,24 @@ import {
   NO_EFFECTS,
   type RuleResult,
   send,
-} from '../../../engine/effect.ts';
-import type { Micros } from '../../../engine/time.ts';
-import type { PromoteRequest } from '../../messages/messages.ts';
-import type { EndpointMessage, HeartbeatMessage } from '../../messages/recovery-messages.ts';
-import { engineHasRule } from '../../settings/engine-version.ts';
-import { designatedWriter, endpointMessageOf } from '../control-endpoint.ts';
-import { electFailoverTarget, promoteInstance } from '../control-failover.ts';
-import type { ControlPlaneState } from '../control-state.ts';
-import { refuseVolumeClaim } from '../control-volume.ts';
+} from '../../engine/effect.ts';
+import type { Micros } from '../../engine/time.ts';
+import type { PromoteRequest } from '../messages/messages.ts';
+import type { EndpointMessage, HeartbeatMessage } from '../messages/recovery-messages.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
+import { designatedWriter, endpointMessageOf } from './control-endpoint.ts';
+import { electFailoverTarget, promoteInstance } from './control-failover.ts';
+import type { ControlPlaneState } from './control-state.ts';
+import { refuseVolumeClaim } from './control-volume.ts';
 import {
   hasLiveCandidate,
   isAlive,
   isAwaitingCreation,
   isWriterDemoted,
   prefersLiveInstances,
-} from './candidates.ts';
+} from './failover/candidates.ts';
+import { failoverNote, withoutTried, withReason } from './failover/steps.ts';
 import { watchRecovery } from './recovery-timeout.ts';
-import { failoverNote, withoutTried, withReason } from './steps.ts';
 
 type Result = RuleResult<ControlPlaneState>;
 

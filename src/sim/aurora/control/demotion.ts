@@ -11,19 +11,19 @@ import {
   NO_EFFECTS,
   type RuleResult,
   send,
-} from '../../../engine/effect.ts';
-import { type SignalDelivery, signal } from '../../../engine/signal.ts';
-import type { Micros } from '../../../engine/time.ts';
-import type { RegisterInstanceRequest } from '../../messages/recovery-messages.ts';
-import { onRegisterInstance } from '../control-endpoint.ts';
+} from '../../engine/effect.ts';
+import { type SignalDelivery, signal } from '../../engine/signal.ts';
+import type { Micros } from '../../engine/time.ts';
+import type { RegisterInstanceRequest } from '../messages/recovery-messages.ts';
+import { onRegisterInstance } from './control-endpoint.ts';
 import {
   type ControlPlaneState,
   type DeployedControl,
   isZoneAvailableFor,
-} from '../control-state.ts';
-import { withDeployment } from '../instance-specs.ts';
-import { isWriterDemoted } from './candidates.ts';
-import { TAKEOVER_RETRY_US } from './steps.ts';
+} from './control-state.ts';
+import { isWriterDemoted } from './failover/candidates.ts';
+import { TAKEOVER_RETRY_US } from './failover/steps.ts';
+import { withDeployment } from './instance-specs.ts';
 
 export const withoutDemotion = (control: DeployedControl, id: ActorId): DeployedControl =>
   withDeployment(control, {

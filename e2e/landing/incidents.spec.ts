@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { HIKARI_DISCARD, MYSQL2_DISCARD } from '../../src/lessons/incidents/samples/discard.ts';
 import {
   expect,
   expectAccessible,
@@ -12,9 +13,13 @@ test.use(FIRST_VISIT);
 
 const BUDGET = { controls: 16, words: 80 } as const;
 
+const codePanel = (page: Page) => page.getByRole('region', { name: 'In your code' });
+
 async function expectWithinBudget(page: Page): Promise<void> {
   expect(await countControls(page)).toBeLessThanOrEqual(BUDGET.controls);
-  expect(await countWords(page)).toBeLessThanOrEqual(BUDGET.words);
+  // A sample is as long as it must be to be safe, so its words do not count.
+  const sampleWords = (await codePanel(page).allInnerTexts()).join().match(/\p{L}{2,}/gu) ?? [];
+  expect((await countWords(page)) - sampleWords.length).toBeLessThanOrEqual(BUDGET.words);
 }
 
 /** Activates a control by keyboard, because hovering over the picture adds a button per node. */
@@ -48,12 +53,20 @@ test('an operator gets from the first screen to a setting for error 1290, and ba
   await expect(page.getByRole('button', { name: 'SELECT @@innodb_read_only' })).toBeFocused();
 
   await press(page, 'button', /^Discard/);
-  await expect(page.getByText('rejectReadOnly=true')).toBeVisible();
+  await expect(page.getByText('RejectReadOnly = true')).toBeVisible();
   await expect(picture(page)).toHaveAccessibleName(
     /No fix: .*failing\. Discard on error: .*Recovered/,
   );
   await expect(page.locator('#playback')).toBeFocused();
   await expectWithinBudget(page);
+  for (const [{ tool, code }, label] of [
+    [HIKARI_DISCARD, 'Checked against documentation only'],
+    [MYSQL2_DISCARD, `Run with ${MYSQL2_DISCARD.runWith}`],
+  ] as const) {
+    await codePanel(page).getByRole('combobox').selectOption({ label: tool });
+    await expect(codePanel(page).getByText(label)).toBeInViewport();
+    await expect(codePanel(page).getByRole('code')).toHaveJSProperty('textContent', code);
+  }
   await expectAccessibleInBothThemes(page);
 
   await page.getByRole('slider', { name: 'Time' }).fill('22');

@@ -119,7 +119,7 @@ test('an incident and the drill, whose identifiers are never translated', async 
   for (const page of translated) {
     const requests = await readRequestedText(page);
     expect(requests).toContain('A failover would promote a smaller instance.');
-    expect(requests).not.toMatch(/canary|aws rds|rejectReadOnly=true/);
+    expect(requests).not.toMatch(/canary|aws rds|RejectReadOnly = true/);
     // Playback must not discard the translation of a label that has not changed.
     expect(new Map(await readRequests(page)).get('Play') ?? 0).toBeLessThan(10);
   }

@@ -51,7 +51,7 @@ async function fixReadOnlyIncident(page: Page): Promise<void> {
   await page.getByText('The pool reconnected before DNS changed').waitFor();
   await page.getByRole('button', { name: 'Try another fix' }).press('Enter');
   await page.getByRole('button', { name: /^Discard/ }).press('Enter');
-  await page.getByText('rejectReadOnly=true').waitFor();
+  await page.getByText('RejectReadOnly = true').waitFor();
   await waitUntilPaused(page);
 }
 

@@ -1,11 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { CODE_SAMPLES } from './code-samples.ts';
 
-const countWords = (text: string) => text.split(/\s+/).filter((word) => /\w/.test(word)).length;
-
 describe.each(Object.entries(CODE_SAMPLES))('the code samples for %s', (_key, samples) => {
-  it('number two or three, each with its own heading', () => {
-    expect([2, 3]).toContain(samples.length);
+  it('each have their own heading', () => {
     expect(new Set(samples.map(({ tool }) => tool)).size).toBe(samples.length);
   });
 
@@ -13,12 +10,21 @@ describe.each(Object.entries(CODE_SAMPLES))('the code samples for %s', (_key, sa
     for (const { source } of samples) expect(new URL(source).protocol).toBe('https:');
   });
 
-  it('have at most three lines of 48 characters each', () => {
-    for (const { code } of samples) expect(code).toMatch(/^.{1,48}(\n.{1,48}){0,2}$/);
+  it('fit the 46 columns of a phone', () => {
+    for (const { code } of samples) expect(code).not.toMatch(/.{47}/);
   });
+});
 
-  it('use at most 28 of the screen’s 80 words', () => {
-    const text = samples.flatMap(({ tool, code, note = '' }) => [tool, code, note]).join(' ');
-    expect(countWords(text)).toBeLessThanOrEqual(28);
-  });
+it.each([
+  [/1290/, /1836/],
+  [/beginTransaction/, /rollback/],
+  [/AWS (JDBC|Python|Go) Wrapper/, /clusterId|cluster_id/],
+  [/AWS NodeJS Wrapper/, / wrapperQueryTimeout/],
+  [/AWS CLI/, /^aws rds /],
+])('every sample with %s also has %s', (subject, required) => {
+  const samples = Object.values(CODE_SAMPLES)
+    .flat()
+    .filter(({ tool, code }) => subject.test(`${tool}\n${code}`));
+  expect(samples).not.toEqual([]);
+  for (const { code } of samples) expect(code).toMatch(required);
 });

@@ -30,10 +30,12 @@ export interface CodeSample {
   /** The language and driver, or the tool, such as "Go · go-sql-driver/mysql". */
   readonly tool: string;
   readonly code: string;
-  /** One short sentence, if the code needs one. */
+  /** What to know before using the code. */
   readonly note?: string;
   /** The URL of the documentation or source file that the sample was checked against. */
   readonly source: string;
+  /** The driver and version with which `npm run test:drivers` ran this exact code, if it does. */
+  readonly runWith?: string;
 }
 
 export interface Fix {

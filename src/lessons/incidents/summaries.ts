@@ -12,7 +12,7 @@ export interface IncidentSummary {
 export const INCIDENT_SUMMARIES: Readonly<Record<IncidentName, IncidentSummary>> = {
   'read-only': {
     title: 'Read-only after failover',
-    symptom: 'Writes get error 1290.',
+    symptom: 'Writes get error 1290 or 1836.',
     keywords: [
       'ERROR 1290',
       '1836',

@@ -1,0 +1,117 @@
+/** Samples for AWS's topology-aware drivers. No test runs them, because they may contact AWS. */
+import type { CodeSample } from '../incident.ts';
+
+const JDBC_DOCS =
+  'https://github.com/aws/aws-advanced-jdbc-wrapper/blob/main/docs/using-the-jdbc-driver';
+const NODE_DOCS =
+  'https://github.com/aws/aws-advanced-nodejs-wrapper/blob/main/docs/using-the-nodejs-wrapper';
+
+const FAILOVER_NOTE =
+  'A failover still fails the statement in progress. It may have committed, so retry a write only with an idempotency key.';
+
+// From the versions named here, the default plugins check the role of each new connection.
+export const JDBC_WRAPPER: CodeSample = {
+  tool: 'Java · AWS JDBC Wrapper 3.0+',
+  code: `// Give each cluster its own ID. The default,
+// "1", mixes up two clusters' instances.
+props.setProperty("clusterId", "my-cluster");
+// Without these, a probe can hang too.
+props.setProperty(
+  "monitoring-connectTimeout", "10000");
+props.setProperty(
+  "monitoring-socketTimeout", "10000");
+Connection conn = DriverManager.getConnection(
+  "jdbc:aws-wrapper:mysql://"
+    + "my-cluster-endpoint/my-db", props);`,
+  note: FAILOVER_NOTE,
+  source: `${JDBC_DOCS}/UsingTheJdbcDriver.md`,
+};
+
+export const NODE_WRAPPER: CodeSample = {
+  tool: 'Node.js · AWS NodeJS Wrapper 2.1.1+',
+  code: `const client = new AwsMySQLClient({
+  ...params,
+  host: 'my-cluster-endpoint',
+  // By default, any query fails after 20 s.
+  // Allow more than your slowest one takes.
+  wrapperQueryTimeout: 120_000,
+  // Keep the monitors' timeouts short.
+  monitoring_wrapperQueryTimeout: 10_000,
+  topology_monitoring_wrapperQueryTimeout:
+    10_000,
+});
+await client.connect();`,
+  note: FAILOVER_NOTE,
+  source:
+    'https://github.com/aws/aws-advanced-nodejs-wrapper/blob/main/common/lib/wrapper_property.ts',
+};
+
+export const PYTHON_WRAPPER: CodeSample = {
+  tool: 'Python · AWS Python Wrapper 3.0+',
+  code: `# Give each cluster its own ID. The default,
+# "1", mixes up two clusters' instances.
+conn = AwsWrapperConnection.connect(
+    mysql.connector.Connect, **params,
+    cluster_id="my-cluster")`,
+  note: FAILOVER_NOTE,
+  source: 'https://github.com/aws/aws-advanced-python-wrapper',
+};
+
+export const GO_WRAPPER: CodeSample = {
+  tool: 'Go · AWS Go Wrapper',
+  code: `// Import the wrapper's mysql-driver package.
+// Give each cluster its own ID. The default,
+// "1", mixes up two clusters' instances.
+db, err := sql.Open("awssql-mysql",
+  user + ":" + password +
+  "@tcp(my-cluster-endpoint:3306)/my-db" +
+  "?clusterId=my-cluster" +
+  "&monitoring-timeout=10s" +
+  "&monitoring-readTimeout=10s")
+if err != nil {
+  return err
+}`,
+  note: FAILOVER_NOTE,
+  source:
+    'https://github.com/aws/aws-advanced-go-wrapper/blob/main/docs/user-guide/UsingTheGoWrapper.md',
+};
+
+// Without the wait, a pool that fills at startup falls back to DNS and lands on one replica.
+export const JDBC_ROUND_ROBIN: CodeSample = {
+  tool: 'Java · AWS JDBC Wrapper 4.1+',
+  code: `// Give each cluster its own ID. The default,
+// "1", mixes up two clusters' instances.
+props.setProperty("clusterId", "my-cluster");
+props.setProperty(
+  "initialConnectionHostSelectorStrategy",
+  "roundRobin");
+props.setProperty(
+  "waitForInitialTopologyMs", "30000");
+// Without these, a probe can hang too.
+props.setProperty(
+  "monitoring-connectTimeout", "10000");
+props.setProperty(
+  "monitoring-socketTimeout", "10000");
+Connection conn = DriverManager.getConnection(
+  "jdbc:aws-wrapper:mysql://"
+    + "my-reader-endpoint/my-db", props);`,
+  source: `${JDBC_DOCS}/using-plugins/UsingTheAuroraInitialConnectionStrategyPlugin.md`,
+};
+
+export const NODE_ROUND_ROBIN: CodeSample = {
+  tool: 'Node.js · AWS NodeJS Wrapper 2.1.1+',
+  code: `const client = new AwsMySQLClient({
+  ...params,
+  host: 'my-reader-endpoint',
+  readerHostSelectorStrategy: 'roundRobin',
+  // By default, any query fails after 20 s.
+  // Allow more than your slowest one takes.
+  wrapperQueryTimeout: 120_000,
+  // Keep the monitors' timeouts short.
+  monitoring_wrapperQueryTimeout: 10_000,
+  topology_monitoring_wrapperQueryTimeout:
+    10_000,
+});
+await client.connect();`,
+  source: `${NODE_DOCS}/using-plugins/UsingTheAuroraInitialConnectionStrategyPlugin.md`,
+};

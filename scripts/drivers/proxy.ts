@@ -13,7 +13,7 @@ const READ_ONLY_ERRORS = {
 export type ReadOnlyError = keyof typeof READ_ONLY_ERRORS;
 
 /** How an instance treats its connections. A change also applies to those that are open. */
-export interface Instance {
+interface Instance {
   /** The error that a demoted writer returns for each write. */
   readOnlyError?: ReadOnlyError;
   isSilent?: boolean;

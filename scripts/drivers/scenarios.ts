@@ -7,7 +7,7 @@ import type { Client } from './client.ts';
 import { type Session, selectNumber } from './mysql-server.ts';
 import type { Endpoint, ReadOnlyError } from './proxy.ts';
 
-export interface Fixture {
+interface Fixture {
   /** The sample's text, or the code that lacks the fix. */
   readonly code: string;
   readonly folder: string;

@@ -18,7 +18,7 @@ export const CLI_ADD_REPLICA: CodeSample = {
 };
 
 export const TERRAFORM_ADD_REPLICA: CodeSample = {
-  tool: 'Terraform',
+  tool: 'Terraform · aws_rds_cluster_instance',
   code: `# Add an instance. Changing the AZ of an
 # existing one destroys and replaces it.
 resource "aws_rds_cluster_instance" "b" {
@@ -86,7 +86,7 @@ export const CLI_TIER: CodeSample = {
 };
 
 export const TERRAFORM_TIER: CodeSample = {
-  tool: 'Terraform',
+  tool: 'Terraform · aws_rds_cluster_instance',
   code: `# In the small aws_rds_cluster_instance:
 promotion_tier = 15`,
   note: 'Terraform’s default, 0, is promoted first.',

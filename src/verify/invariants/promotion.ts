@@ -1,4 +1,5 @@
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
+import type { EngineVersion } from '../../sim/aurora/settings/engine-version.ts';
 import { capacityOfSize } from '../../sim/aurora/settings/instance-size.ts';
 import { getControlPlane } from '../../sim/aurora/view/view-actors.ts';
 import type { Ledger } from '../ledger/ledger.ts';
@@ -6,9 +7,9 @@ import type { PromotionCandidate } from '../ledger/promotion-candidates.ts';
 import { type Breach, createBreach, type Invariant } from './invariant.ts';
 
 /** Restates the documented order, so that a bug in the control plane's comparison cannot hide. */
-function outranks(a: PromotionCandidate, b: PromotionCandidate): boolean {
+function outranks(a: PromotionCandidate, b: PromotionCandidate, engine: EngineVersion): boolean {
   if (a.tier !== b.tier) return a.tier < b.tier;
-  const [first, second] = [capacityOfSize(a.size), capacityOfSize(b.size)];
+  const [first, second] = [capacityOfSize(a.size, engine), capacityOfSize(b.size, engine)];
   if (first.memoryGiB !== second.memoryGiB) return first.memoryGiB > second.memoryGiB;
   return first.vcpus > second.vcpus;
 }
@@ -43,7 +44,7 @@ function checkTarget({ step, from, to }: NoteOf<'failover'>, ledger: Ledger): Br
       each.id !== from &&
       !tried.has(each.id) &&
       isLive(each, ledger) &&
-      (isLastResort || outranks(each, chosen)),
+      (isLastResort || outranks(each, chosen, ledger.cluster.config.engine)),
   );
   if (better === undefined) return null;
   return createBreach(

@@ -25,6 +25,8 @@ const textOf = (...args: Parameters<typeof describeCluster>) =>
 
 describe('sizes', () => {
   it.each<[string, string, object?]>([
+    ['a 1 r8g.48xlarge, b 1 r6i.32xlarge', "128 vCPUs instead of the writer's 192"],
+    ['a 1 r5.large, b 1 r4.large', '15.25 GiB'],
     ['a 1 r6g.12xlarge, b 1 x2g.8xlarge', "32 vCPUs instead of the writer's 48"],
     ['a 1 r6g.8xlarge, b 1 serverless', 'at most 8 GiB', acus(4)],
     ['a 1 r6g.8xlarge, b 1 serverless', 'at most 200 GiB', acus(100)],

@@ -1,6 +1,7 @@
 import type { ActorId } from '../../engine/effect.ts';
 import { deriveRandom, hashText } from '../../engine/random/keyed-random.ts';
 import type { InstanceSpec } from '../settings/deployment.ts';
+import type { EngineVersion } from '../settings/engine-version.ts';
 import { capacityOfSize } from '../settings/instance-size.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import { isReplicaId } from '../volume/topology.ts';
@@ -26,9 +27,13 @@ export const sortByFailoverPriority = (candidates: readonly ActorId[]): readonly
  * availability). Size is measured by memory, then by vCPUs (protocol choice). Returns 0 if either
  * instance may be promoted.
  */
-export function compareForPromotion(a: InstanceSpec, b: InstanceSpec): number {
-  const first = capacityOfSize(a.size);
-  const second = capacityOfSize(b.size);
+export function compareForPromotion(
+  a: InstanceSpec,
+  b: InstanceSpec,
+  engine?: EngineVersion,
+): number {
+  const first = capacityOfSize(a.size, engine);
+  const second = capacityOfSize(b.size, engine);
   return a.tier - b.tier || second.memoryGiB - first.memoryGiB || second.vcpus - first.vcpus;
 }
 
@@ -44,7 +49,7 @@ export function promotionOrder(control: DeployedControl, seed: number): readonly
   return control.instances.toSorted(
     (a, b) =>
       startDueUs(control, a) - startDueUs(control, b) ||
-      compareForPromotion(specOf(control, a), specOf(control, b)) ||
+      compareForPromotion(specOf(control, a), specOf(control, b), control.repair.settings.engine) ||
       tieBreaker(a) - tieBreaker(b),
   );
 }

@@ -25,7 +25,7 @@ export const withSize = <T extends { readonly settings: InstanceSettings }>(
   size: string,
 ): T => ({
   ...instance,
-  settings: { ...instance.settings, vcpus: capacityOfSize(size).vcpus },
+  settings: { ...instance.settings, vcpus: capacityOfSize(size, instance.settings.engine).vcpus },
 });
 
 export function launchWithSize(

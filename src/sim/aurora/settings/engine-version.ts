@@ -166,6 +166,8 @@ const RULE_INTRODUCED_IN = {
    * durable. See `sim/database/transactions/durability-wait.ts`.
    */
   'results wait for durability': 7,
+  /** A 48xlarge instance has 192 vCPUs, and r3 and r4 have less memory than later families. */
+  'instance sizes are exact': 8,
   /** A client resolves the cluster endpoint for every new connection, not only after an error. */
   'new connections resolve the endpoint': 8,
   /** Without a deployment too, a writer is recreated in its own zone instead of in zone A. */

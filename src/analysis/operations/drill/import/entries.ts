@@ -66,6 +66,10 @@ export interface InstanceEntry extends Scope {
   readonly allowedZones: readonly string[];
 }
 
+/** RDS identifiers are not case-sensitive, unlike the Terraform addresses that can replace them. */
+const asIdentifier = (value: unknown): string | null =>
+  asText(value)?.replace(/^[a-z0-9-]+$/i, (name) => name.toLowerCase()) ?? null;
+
 function toScope(arn: unknown, zone: unknown): Scope {
   const [, , , region, account] = asText(arn)?.split(':') ?? [];
   const regionOf = (text: unknown) => /^[a-z]{2,4}(-[a-z]+){1,2}-\d+/.exec(asText(text) ?? '')?.[0];
@@ -88,14 +92,14 @@ function asMember(value: unknown): JsonObject {
 }
 
 export function toInstanceEntries(object: JsonObject): readonly InstanceEntry[] {
-  const identifier = asText(object['DBInstanceIdentifier']);
+  const identifier = asIdentifier(object['DBInstanceIdentifier']);
   if (identifier === null) return [];
   const subnets = asList(asObject(object['DBSubnetGroup'])['Subnets']);
   const pending = asMember(object['PendingModifiedValues']);
   const entry: InstanceEntry = {
     ...toScope(object['DBInstanceArn'], object['AvailabilityZone']),
     identifier,
-    cluster: asText(object['DBClusterIdentifier']),
+    cluster: asIdentifier(object['DBClusterIdentifier']),
     engine: asKeyword(object['Engine']),
     isWriter: asBoolean(object['IsClusterWriter']),
     tier: asTier(object['PromotionTier']),
@@ -103,7 +107,7 @@ export function toInstanceEntries(object: JsonObject): readonly InstanceEntry[] 
     instanceClass: asText(object['DBInstanceClass']),
     status: asKeyword(object['DBInstanceStatus']),
     pendingClass: asText(pending['DBInstanceClass']),
-    pendingIdentifier: asText(pending['DBInstanceIdentifier']),
+    pendingIdentifier: asIdentifier(pending['DBInstanceIdentifier']),
     source: null,
     coverage: 'list',
     isClusterInferred: false,
@@ -117,7 +121,7 @@ export function toInstanceEntries(object: JsonObject): readonly InstanceEntry[] 
 export function toClusterEntry(
   object: JsonObject,
 ): readonly [ClusterEntry, readonly InstanceEntry[]] {
-  const identifier = asText(object['DBClusterIdentifier']);
+  const identifier = asIdentifier(object['DBClusterIdentifier']);
   const listed = object['DBClusterMembers'] ?? null;
   const members = asList(listed).flatMap((member) =>
     toInstanceEntries({ ...asMember(member), DBClusterIdentifier: identifier }),

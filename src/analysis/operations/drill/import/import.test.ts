@@ -42,6 +42,7 @@ describe('importing both outputs', () => {
   it.each<[string, ...unknown[]]>([
     ['the other order', instances, clusters],
     ['one paste', instances + clusters],
+    ['identifiers in capitals', clusters.replaceAll('orders', 'Orders'), instances],
     ['repeated outputs', clusters, instances, clusters + instances],
     ['UTF-16 with CRLF', utf16(clusters), utf16(instances).swap16()],
     ['UTF-16 appended to UTF-8', Buffer.concat([Buffer.from(clusters), utf16(instances)])],

@@ -7,7 +7,7 @@ import { type ImportedCluster, qualifiedName } from '../../analysis/operations/d
 import {
   DESCRIBE_CLUSTERS,
   DESCRIBE_INSTANCES,
-} from '../../analysis/operations/drill/import/commands.ts';
+} from '../../analysis/operations/drill/describe-commands.ts';
 import { importClusters } from '../../analysis/operations/drill/import/import-clusters.ts';
 import { readAwsOutput } from '../../analysis/operations/drill/import/read-output.ts';
 import { SAMPLE_OUTPUTS } from '../../analysis/operations/drill/samples.ts';

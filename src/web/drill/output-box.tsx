@@ -5,7 +5,7 @@ import { type ImportedCluster, instanceIdAt } from '../../analysis/operations/dr
 import {
   DESCRIBE_CLUSTERS,
   DESCRIBE_INSTANCES,
-} from '../../analysis/operations/drill/import/commands.ts';
+} from '../../analysis/operations/drill/describe-commands.ts';
 import type { OutputKind } from '../../analysis/operations/drill/import/received-outputs.ts';
 import { spellCount } from '../../text/format.ts';
 import { Icon } from '../screen/icon.tsx';

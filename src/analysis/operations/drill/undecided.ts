@@ -5,8 +5,8 @@
 import { formatList } from '../../../text/format.ts';
 import { type CapacityGap, compareCandidates, listInstances } from './capacity.ts';
 import type { ImportedCluster, InputGap } from './cluster.ts';
+import { DESCRIBE_CLUSTERS, DESCRIBE_INSTANCES } from './describe-commands.ts';
 import { type Finding, listFindings } from './findings.ts';
-import { DESCRIBE_CLUSTERS, DESCRIBE_INSTANCES } from './import/commands.ts';
 
 export interface UndecidedCheck {
   readonly id: Finding['id'];

@@ -4,6 +4,7 @@ import { MAX_REPLICAS } from '../../../../sim/aurora/volume/topology.ts';
 import { err, ok, type Result } from '../../../../sim/engine/result.ts';
 import { describeServerless } from '../capacity.ts';
 import { type ImportedCluster, instanceIdAt } from '../cluster.ts';
+import { DESCRIBE_CLUSTERS, DESCRIBE_INSTANCES, RUN_BOTH_COMMANDS } from '../describe-commands.ts';
 import { listFindings } from '../findings.ts';
 import { readerPrefix } from '../fix-commands.ts';
 import { listUndecided } from '../undecided.ts';
@@ -16,7 +17,6 @@ import {
   listConfirmed,
   listGaps,
 } from './assumptions.ts';
-import { DESCRIBE_CLUSTERS, DESCRIBE_INSTANCES, RUN_BOTH_COMMANDS } from './commands.ts';
 import type { InstanceEntry } from './entries.ts';
 import type { Inventory } from './inventory.ts';
 import {

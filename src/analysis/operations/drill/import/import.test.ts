@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { DESCRIBE_CLUSTERS, DESCRIBE_INSTANCES } from '../describe-commands.ts';
 import { SAMPLE_OUTPUTS } from '../samples.ts';
-import { DESCRIBE_CLUSTERS, DESCRIBE_INSTANCES } from './commands.ts';
 import { describeCluster, importOne, tryImport } from './import.testkit.ts';
 import { readAwsOutput } from './read-output.ts';
 

@@ -1,6 +1,6 @@
 import { decodeFileText, MAX_FILE_BYTES } from '../../../../scenario/files/file-text.ts';
 import { err, ok, type Result } from '../../../../sim/engine/result.ts';
-import { DESCRIBE_CLUSTERS, DESCRIBE_INSTANCES, RUN_BOTH_COMMANDS } from './commands.ts';
+import { DESCRIBE_CLUSTERS, DESCRIBE_INSTANCES, RUN_BOTH_COMMANDS } from '../describe-commands.ts';
 import { extractInventory, hasRenamedKeys, type Inventory, isEmptyInventory } from './inventory.ts';
 import { scanJsonDocuments } from './json-documents.ts';
 

@@ -25,7 +25,7 @@ export function Name({ name }: { readonly name: string | null | undefined }) {
 }
 
 /** A command. Each word is a box, so that lines do not break at the hyphens of an option. */
-export function Code({ command }: { readonly command: string }) {
+function Code({ command }: { readonly command: string }) {
   const parts = [...command.matchAll(/(\S+)|\s/g)].map(({ 0: text, 1: word, index }) =>
     word ? <span key={index}>{word}</span> : text,
   );

@@ -1,7 +1,8 @@
 import { useLayoutEffect, useMemo, useRef } from 'react';
+import { compareCandidates, listInstances } from '../../analysis/operations/drill/capacity.ts';
 import type { ImportedCluster } from '../../analysis/operations/drill/cluster.ts';
 import { createClusterRun } from '../../analysis/operations/drill/drills.ts';
-import { firstInLine, listFindings } from '../../analysis/operations/drill/findings.ts';
+import { listFindings } from '../../analysis/operations/drill/findings.ts';
 import {
   type DeploymentOptions,
   layoutDeployment,
@@ -39,11 +40,12 @@ function drawTopology(
   names: Readonly<Record<string, string>> | null,
   { widthPx, theme, measure }: Viewport,
 ): Picture<HitTarget> {
-  const [first, tied] = cluster.assumed.roles ? [] : firstInLine(cluster.topology);
+  const [writer] = listInstances(cluster.topology);
+  const [first, tied] = writer && !cluster.assumed.roles ? compareCandidates(cluster, writer) : [];
   const options: DeploymentOptions = {
     memoryOf: (size) => capacityOfSize(size).memoryGiB,
     // A tie has no arrow, because AWS may promote any of the tied readers.
-    ...(first !== undefined && tied === undefined && { firstInLine: first }),
+    ...(first !== undefined && tied === undefined && { firstInLine: first.id }),
     isFirstInLineSafe: listFindings(cluster).every(({ id }) => id !== 'smaller-first-in-line'),
     ...(names && { extraLabels: names }),
   };

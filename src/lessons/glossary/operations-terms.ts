@@ -37,7 +37,7 @@ export const OPERATIONS_TERMS = {
   'idempotency key': {
     term: 'Idempotency key',
     definition:
-      'A unique value that the application chooses once per request and stores with the row. If a retry gets a duplicate-key error, the first attempt has committed, so nothing is written twice.',
+      'A unique value that the application chooses once per request and stores with the row. If a retry conflicts on this key, the first attempt has committed, so nothing is written twice.',
     source: { label: 'Vitess', url: 'https://github.com/vitessio/vitess/issues/2085' },
     demoLink: '#q=duplicate',
   },

@@ -161,7 +161,7 @@ export const duplicateIncident: Incident = {
       apply: changeApplication({ usesIdempotencyKey: true }),
       explanation: {
         resolves: true,
-        text: 'A retry reuses the key, and a duplicate-key error counts as success.',
+        text: 'A retry reuses the key, and only a duplicate of that key counts as success.',
       },
     },
   ],

@@ -4,6 +4,7 @@ import type { CodeSample } from '../incident.ts';
 export const GO_DISCARD: CodeSample = {
   tool: 'Go · go-sql-driver/mysql 1.9+',
   code: `// Before 1.9, the driver misses error 1836.
+// In a DSN, this is rejectReadOnly=true.
 func openDB(dsn string) (*sql.DB, error) {
   cfg, err := mysql.ParseDSN(dsn)
   if err != nil {
@@ -12,7 +13,6 @@ func openDB(dsn string) (*sql.DB, error) {
   cfg.RejectReadOnly = true
   return sql.Open("mysql", cfg.FormatDSN())
 }`,
-  note: 'Or add rejectReadOnly=true to the DSN.',
   source: 'https://github.com/go-sql-driver/mysql#rejectreadonly',
   runWith: 'go-sql-driver 1.10',
 };

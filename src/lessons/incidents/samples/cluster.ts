@@ -22,11 +22,12 @@ export const TERRAFORM_ADD_REPLICA: CodeSample = {
   code: `# Add an instance. Changing the AZ of an
 # existing one destroys and replaces it.
 resource "aws_rds_cluster_instance" "b" {
-  cluster_identifier = "my-cluster"
-  identifier         = "my-replica"
-  engine             = "aurora-mysql"
-  instance_class     = "my-writer-class"
-  availability_zone  = "us-east-1b"
+  cluster_identifier   = "my-cluster"
+  identifier           = "my-replica"
+  engine               = "aurora-mysql"
+  instance_class       = "my-writer-class"
+  db_subnet_group_name = "my-cluster-subnets"
+  availability_zone    = "us-east-1b"
 }`,
   note: 'Choose an AZ of the cluster’s subnet group other than the writer’s. AWS bills for the new instance.',
   source: TERRAFORM_INSTANCE,

@@ -100,3 +100,24 @@ it('vouches only for the checkouts that the audit saw', () => {
     'The first 80 checkouts placed exactly one order each.',
   );
 });
+
+it('does not take a moving hot spot for balanced reads', () => {
+  const { run, assess } = INCIDENTS['one-reader'];
+  const rotatingEvery = (periodS: number) =>
+    recordOf(300, (second) => ({ instance: `R${1 + (Math.floor(second / periodS) % 3)}` }));
+  expect(assess(rotatingEvery(20), run)).toMatchObject({
+    isResolved: false,
+    label: 'Busiest peaks at 100%',
+  });
+  expect(assess(rotatingEvery(1), run)).toMatchObject({
+    isResolved: true,
+    label: 'Busiest peaks at 40%',
+  });
+});
+
+it('does not say that requests still fail once they succeed again', () => {
+  expect(assessAfterKill('read-only', recordOf(120, failDuring([80, 114])))).toMatchObject({
+    isResolved: false,
+    headline: 'Requests have succeeded for only 6 seconds.',
+  });
+});

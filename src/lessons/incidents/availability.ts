@@ -9,6 +9,8 @@ import type { Outcome } from './incident.ts';
 
 /** A run counts as recovered if every request succeeds during this period at its end. */
 const FINAL_PERIOD_US = seconds(10);
+/** Requests no longer count as failing once they have all succeeded for this long. */
+const MIN_RECOVERY_US = seconds(3);
 const SATURATED_CPU_PERCENT = 90;
 
 const wholeSeconds = (us: Micros): number => Math.round(us / seconds(1));
@@ -26,7 +28,7 @@ export const latestMetric = (
     .map(({ values }) => values.at(-1) ?? null)
     .find((value) => value !== null) ?? null;
 
-/** Returns the outcome if requests still fail or hang at the end of the run, and otherwise null. */
+/** Returns the outcome if requests fail or hang in the run's final period, and otherwise null. */
 export function findOngoingOutage(record: OperationsRecord): Outcome | null {
   const { requests, untilUs } = record;
   const recent = requests.filter(
@@ -35,6 +37,14 @@ export function findOngoingOutage(record: OperationsRecord): Outcome | null {
   const hanging = recent.filter((request) => experienceOf(request, untilUs) === 'hanging');
   const failed = recent.filter((each) => each.outcome === 'failed' && !hanging.includes(each));
   if (hanging.length + failed.length === 0) return null;
+  const recoveredForUs = untilUs - (outageOf(record)?.toUs ?? untilUs);
+  if (recoveredForUs >= MIN_RECOVERY_US)
+    return {
+      isResolved: false,
+      label: 'Too soon to tell',
+      headline: `Requests have succeeded for only ${formatCount(wholeSeconds(recoveredForUs), 'second')}.`,
+      detail: describeFailover(record),
+    };
   const share = formatPercent(hanging.length + failed.length, recent.length);
   const mostlyHangs = hanging.length > failed.length;
   return {

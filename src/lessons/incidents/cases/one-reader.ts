@@ -2,6 +2,7 @@
  * The reader endpoint balances connections, not queries. A pool that opens all of its connections
  * at once gets the same cached DNS answer for each.
  */
+import { greatest, groups, rollups } from 'd3-array';
 import type { OperationsRecord } from '../../../analysis/operations/record.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { seconds } from '../../../sim/engine/time.ts';
@@ -11,46 +12,55 @@ import { APPLICATION_LOG, cloudWatch } from '../evidence.ts';
 import type { Incident, Outcome } from '../incident.ts';
 import { addReplica, changeApplication, incidentRun, instanceIn } from '../incident-run.ts';
 
-/** The load counts as spread if no replica serves more than this share of the run's reads. */
+/**
+ * The load counts as spread if no replica serves more than this share in any window. A total over
+ * the run would take a hot spot that moves between replicas for balance.
+ */
 const MAX_SHARE = 2 / 3;
+const WINDOW_S = 10;
+/** A fix gets this long to take effect. */
+const SETTLING_US = seconds(60);
 const SIZE = 'r6g.large';
 
-function assess(record: OperationsRecord, run: Run): Outcome {
-  const reads = new Map<string, number>();
-  let total = 0;
-  for (const { instance, outcome } of record.requests) {
-    if (instance === null || outcome !== 'succeeded') continue;
-    reads.set(instance, (reads.get(instance) ?? 0) + 1);
-    total++;
-  }
-  const [busiest, count] = [...reads].sort(([, a], [, b]) => b - a)[0] ?? ['No replica', 0];
-  const share = formatPercent(count, total);
-  const label = `Busiest serves ${share}`;
-  const spread = `The reads went to ${spellCount(reads.size, 'instance')}.`;
-  if (count <= MAX_SHARE * total) {
-    return (
-      findOngoingOutage(record) ?? {
-        isResolved: true,
-        label,
-        headline: `The busiest replica now serves ${share} of reads.`,
-        detail: spread,
-      }
+function assessBalance({ requests }: OperationsRecord, run: Run): Outcome {
+  const reads = requests.filter(
+    ({ outcome, startUs }) => outcome === 'succeeded' && startUs >= SETTLING_US,
+  );
+  const windows = groups(reads, ({ startUs }) => Math.floor(startUs / seconds(WINDOW_S))).map(
+    ([, inWindow]) => inWindow,
+  );
+  // A window that an outage or the run's end cut short has too few reads to judge.
+  const minReads = reads.length / windows.length / 2;
+  const shares = windows
+    .filter(({ length }) => length >= minReads)
+    .flatMap((all) =>
+      rollups(
+        all,
+        ({ length }) => length / all.length,
+        ({ instance }) => instance,
+      ),
     );
+  const [busiest, peak] = greatest(shares, ([, share]) => share) ?? ['No replica', 0];
+  const share = formatPercent(peak, 1);
+  const used = new Set(reads.map(({ instance }) => instance)).size;
+  const detail = `The reads went to ${spellCount(used, 'instance')}.`;
+  const isResolved = peak <= MAX_SHARE;
+  if (used > 1) {
+    const headline = isResolved
+      ? `No replica serves more than ${share} of reads.`
+      : `For ${WINDOW_S} seconds, ${busiest} still served ${share} of reads.`;
+    return { isResolved, label: `Busiest peaks at ${share}`, headline, detail };
   }
-  // This incident has no fault of its own. After the user's, a replica without reads may be down.
-  if (run.interventions.length > 0) {
-    const headline = `${busiest} served ${share} of reads.`;
-    return findOngoingOutage(record) ?? { isResolved: false, label, headline, detail: spread };
-  }
-  const idle = run.scenario.config.replicas - [...reads.keys()].filter((id) => id !== 'W').length;
+  const idle = spellCount(run.scenario.config.replicas - 1, 'replica sits', 'replicas sit');
   return {
     isResolved: false,
-    label,
+    label: `Busiest serves ${share}`,
     headline: `${busiest} serves ${share} of reads.`,
+    // This incident has no fault of its own. After the user's, a replica without reads may be down.
     detail:
-      idle > 0
-        ? `The pool uses the reader endpoint, yet ${spellCount(idle, 'replica sits', 'replicas sit')} idle.`
-        : 'The pool uses the reader endpoint, yet the load is uneven.',
+      run.interventions.length > 0
+        ? detail
+        : `The pool uses the reader endpoint, yet ${idle} idle.`,
   };
 }
 
@@ -83,8 +93,8 @@ export const oneReaderIncident: Incident = {
       shortLabel: 'Maximum lifetime',
       apply: changeApplication({ maxLifetimeUs: seconds(30) }),
       explanation: {
-        resolves: true,
-        text: 'New connections pick a random replica, so load evens out only on average.',
+        resolves: false,
+        text: 'Load evens out only on average. Connections that reopen together share a DNS answer, so the hot spot moves.',
       },
     },
     {
@@ -98,5 +108,5 @@ export const oneReaderIncident: Incident = {
       },
     },
   ],
-  assess,
+  assess: (record, run) => findOngoingOutage(record) ?? assessBalance(record, run),
 };

@@ -1,6 +1,7 @@
 import { formatDuration } from '../../sim/aurora/narration/format.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { groupHealthScore } from '../../status/components/groups.ts';
+import { FAILOVER_TIME_CAVEAT } from '../../text/failover-time.ts';
 import { formatCount, formatList, formatNumber, spellCount } from '../../text/format.ts';
 import type { DryRunRecorder, DryRunSample, GroupHealthSample } from './dry-run-recorder.ts';
 
@@ -21,6 +22,7 @@ export interface DryRunComparison {
   readonly withAct: DryRunRecorder;
   readonly baseline: DryRunRecorder;
   readonly isFinal: boolean;
+  readonly hasDeployment: boolean;
   /**
    * The period over which commits are compared. In a final comparison, both simulations have
    * covered it.
@@ -29,8 +31,8 @@ export interface DryRunComparison {
 }
 
 /**
- * Describes the effect of an action in at most two sentences. Returns an empty list if no effect is
- * known yet.
+ * Describes the effect of an action in at most two sentences, plus a caveat if they time a
+ * shortened failover. Returns an empty list if no effect is known yet.
  */
 export function describeDryRun(comparison: DryRunComparison): readonly string[] {
   const found = [
@@ -40,7 +42,13 @@ export function describeDryRun(comparison: DryRunComparison): readonly string[] 
     describeClusterChange,
   ].flatMap((sentence) => sentence(comparison) ?? []);
   const commits = comparison.isFinal ? describeCommitImpact(comparison, found.length === 0) : null;
-  return [...found, ...(commits === null ? [] : [commits])].slice(0, MAX_SENTENCES);
+  const sentences = [...found, ...(commits === null ? [] : [commits])].slice(0, MAX_SENTENCES);
+  const { withAct, hasDeployment } = comparison;
+  const { writer } = withAct.last;
+  const promotesReplica = writer?.startsWith('R') && writer !== initialSample(comparison).writer;
+  const needsCaveat =
+    promotesReplica && !hasDeployment && describeWriterImpact(comparison) !== null;
+  return needsCaveat ? [...sentences, FAILOVER_TIME_CAVEAT] : sentences;
 }
 
 const initialSample = ({ baseline }: DryRunComparison): DryRunSample =>

@@ -89,7 +89,7 @@ describe('a dry run predicts the actual outcome', () => {
     const player = await createLightLoadPlayer();
     const prediction = previewText(player, crash('W'));
     const [, next, seconds] =
-      /^(\w+) would become the writer after ([\d.]+) s; writes would be blocked until then\.$/.exec(
+      /^(\w+) would become the writer after ([\d.]+) s; writes would be blocked until then\. This run omits restart and DNS delays\. .* under 60 s.*Guide\)\.$/.exec(
         prediction,
       ) ?? [];
     const fromUs = player.position().timeUs;
@@ -158,7 +158,7 @@ describe('a dry run predicts the actual outcome', () => {
     const player = await createLightLoadPlayer();
     const act: Act = { op: 'partition', from: ['W'], to: ['control'], on: true };
     expect(previewText(player, act)).toMatch(
-      /^R1 would become the writer after [\d.]+ s; writes would be blocked for the last [\d.]+ ms\.$/,
+      /^R1 would become the writer after [\d.]+ s; writes would be blocked for the last [\d.]+ ms\. This run omits .*Guide\)\.$/,
     );
   });
 

@@ -64,9 +64,10 @@ export function* dryRunAct(
 ): SlicedTask {
   const baseline = new DryRunRecorder(player.fork(null));
   const withAct = new DryRunRecorder(player.fork(act));
+  const hasDeployment = Boolean(player.run().scenario.config.deployment);
   let windowUs = MIN_WINDOW_US;
   const buildPreview = (isFinal: boolean): ActPreview => ({
-    sentences: describeDryRun({ withAct, baseline, isFinal, windowUs }),
+    sentences: describeDryRun({ withAct, baseline, isFinal, windowUs, hasDeployment }),
     simulatedUs: withAct.afterUs,
     done: isFinal,
   });

@@ -15,7 +15,9 @@ it('loses no commit when the writer crashes, and continues on the promoted repli
   expect(currentWriter(player.view())?.id).toBe('R1');
   expect(caption()).toMatchObject({
     headline: 'Failover: R1 is promoted, and no commit is lost.',
-    detail: expect.stringContaining('Writes paused for 7 seconds. R1 raised the epoch to 2'),
+    detail: expect.stringContaining(
+      'Writes paused for 7 seconds, omitting restart and DNS delays (AWS: typically under 60 s). R1 raised the epoch to 2',
+    ),
     isAnswered: true,
   });
   expect(questions.moment().lostCommitCount).toBe(0);

@@ -5,6 +5,7 @@ import {
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
 import { QUESTION_TITLES } from '../../scenario/question-titles.ts';
+import { FAILOVER_TIME_CAVEAT, PUBLISHED_FAILOVER } from '../../text/failover-time.ts';
 import { insertOrder } from '../setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
@@ -73,8 +74,7 @@ export const FAILOVER_CHAPTER: Chapter = {
       action: { label: 'Kill the writer', acts: [{ op: 'crash', target: 'W' }], autoplay: true },
       until: { noted: { type: 'failover', step: 'promoting' } },
       hint: 'Select the writer, press X, and let the simulation run. “Skip idle time” shortens the wait.',
-      outcome:
-        'The control plane began promoting R1 {took} after the crash. Nearly all of that time is the failure detection timeout. You can change it, but a shorter timeout would trigger a failover on every brief glitch.',
+      outcome: `The control plane began promoting R1 {took} after the crash. Nearly all of that time is the failure detection timeout. You can change it, but a shorter timeout would trigger a failover on every brief glitch. ${FAILOVER_TIME_CAVEAT}`,
       placeholders: {
         took: {
           from: { type: 'instance', state: 'down' },
@@ -132,8 +132,7 @@ export const FAILOVER_CHAPTER: Chapter = {
         all: [{ noted: { type: 'commit-returned' } }, { check: 'failover', inProgress: false }],
       },
       hint: 'Press W, then let the simulation run until the failover is complete.',
-      outcome:
-        'Failover is often said to take only 30 seconds because the replica already has all the data loaded. The time is about right: under 60 seconds, and often under 30 (Aurora User Guide, June 2023). But no data has to be loaded, because the volume is shared. In this run, most of the time went to detecting the failure and to clients finding the new address.',
+      outcome: `Failover is often said to take only 30 seconds because the replica already has all the data loaded. The time is about right: ${PUBLISHED_FAILOVER.range} (Aurora User Guide, June 2023). But no data has to be loaded, because the volume is shared. This run was faster, because R1 did not restart and its clients did not wait for DNS.`,
       claims: [
         { noted: { type: 'endpoint', writer: 'R1' } },
         { noted: { type: 'failover', step: 'done' } },

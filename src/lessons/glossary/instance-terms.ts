@@ -1,3 +1,4 @@
+import { OMITTED_FAILOVER_STEPS, PUBLISHED_FAILOVER } from '../../text/failover-time.ts';
 import { citeSigmod2017, citeSigmod2018, citeUserGuide, type GlossaryEntry } from './entry.ts';
 
 /** Glossary entries for database instances, failover and the comparison with MySQL. */
@@ -53,9 +54,8 @@ export const INSTANCE_TERMS = {
   },
   failover: {
     term: 'Failover',
-    definition:
-      'When the writer fails, a read replica is promoted to replace it and clients reconnect. No committed write is lost, because both instances use the same storage.',
-    source: citeSigmod2018('3.2'),
+    definition: `When the writer fails, a read replica is promoted on the same storage, so no committed write is lost. On AWS this is ${PUBLISHED_FAILOVER.range}; most runs here are faster because they omit ${OMITTED_FAILOVER_STEPS}.`,
+    source: citeUserGuide('High availability', 'Concepts.AuroraHighAvailability'),
     demoLink: '#q=writer',
   },
   recovery: {

@@ -4,6 +4,7 @@
  * apply redo continuously. This file defines the sweep and its report. `recovery-run.ts` simulates
  * one crash on each system, and `checks/recovery-time.ts` calculates the expected times.
  */
+import { OMITTED_FAILOVER_STEPS, PUBLISHED_FAILOVER_TEXT } from '../../../text/failover-time.ts';
 import { formatNumber } from '../../../text/format.ts';
 import { estimateAuroraRecoveryUs, estimateMysqlRecoveryUs } from '../checks/recovery-time.ts';
 import {
@@ -77,8 +78,7 @@ const BASIS_TEXT = {
   log: `The writer crashes at ${WRITES_PER_SECOND} writes per second, on a volume of ${GROUP_COUNTS[0]} protection groups. MySQL’s checkpoints are disabled, so it replays the whole redo log.`,
   volume: `The writer crashes after ${TRANSACTION_COUNTS[0]} writes. In this model, recovery reads undo pages from every protection group: Aurora from many storage nodes, MySQL from one volume.`,
 };
-const CAVEATS_TEXT =
-  'The time per hop and per replayed record is an estimate, so compare the shapes of the curves, not the milliseconds. Failure detection and restart time are not included. The published recovery time is generally under 10 s (SIGMOD’17 §4.3).';
+const CAVEATS_TEXT = `The time per hop and per replayed record is an estimate, so compare the shapes of the curves, not the milliseconds. Failure detection, ${OMITTED_FAILOVER_STEPS} are not included. The published recovery time is generally under 10 s (SIGMOD’17 §4.3). ${PUBLISHED_FAILOVER_TEXT}`;
 const CALCULATION_TEXT =
   'The calculation adds up single hops: for Aurora, six round trips that each wait for the slowest response; for MySQL, every redo record and page. It ignores that Aurora retries a slow read on a second segment, which helps when there are few storage nodes.';
 /** The tolerance is wide because the mean of only a few seeds is noisy. */

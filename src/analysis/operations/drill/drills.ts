@@ -1,4 +1,5 @@
 /** Defines the drills of a topology. Each is a run with one fault and a well-behaved application. */
+
 import { IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
@@ -10,6 +11,8 @@ import { DEFAULT_DEPLOYMENT_TUNING } from '../../../sim/aurora/settings/deployme
 import { AZS, type Az, INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import { endOfInstant, seconds } from '../../../sim/engine/time.ts';
+import { PUBLISHED_FAILOVER } from '../../../text/failover-time.ts';
+import { capitalize } from '../../../text/format.ts';
 import type { Topology } from './cluster.ts';
 import { firstInLine } from './findings.ts';
 import { CLUSTER_DESCRIPTION } from './links.ts';
@@ -55,10 +58,9 @@ const APPLICATION: ApplicationConfig = {
 export const DRILL_TIMING_NOTE =
   'Times are simulated, not measured on AWS. They assume a client that times out after 2 s, discards read-only connections and respects the DNS TTL.';
 
-const source =
-  'https://docs.aws.amazon.com/AmazonRDS/latest/AuroraUserGuide/Concepts.AuroraHighAvailability.html';
+const source = PUBLISHED_FAILOVER.url;
 const PUBLISHED = {
-  promotion: { text: 'Typically under 60 s, often under 30 s', source },
+  promotion: { text: capitalize(PUBLISHED_FAILOVER.range), source },
   recreation: { text: 'Typically under 10 minutes', source },
   noZoneLeft: { text: 'Until you create an instance in another zone', source },
 };

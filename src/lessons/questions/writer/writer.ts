@@ -6,6 +6,7 @@
  * This file defines the run and its captions. `picture.ts` draws it, and `recovery-progress.ts`
  * derives the progress of recovery from the run's events.
  */
+
 import type { SixLogs } from '../../../analysis/history/recovery-logs-types.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
@@ -19,6 +20,7 @@ import {
   isNodeRestarting,
   runningReplicas,
 } from '../../../status/components/nodes.ts';
+import { OMITTED_FAILOVER_STEPS, PUBLISHED_FAILOVER } from '../../../text/failover-time.ts';
 import { capitalize, formatCount, formatList, plural } from '../../../text/format.ts';
 import { nodeDisplayName } from '../describe-nodes.ts';
 import { isVolumeOpenedEvent } from '../pause-conditions.ts';
@@ -122,10 +124,11 @@ function promotedCaption({ id, epoch }: InstanceView, moment: QuestionMoment): Q
   const pauseText =
     durationUs === null
       ? ''
-      : `Writes paused for ${formatCount(Math.round(durationUs / seconds(1)), 'second')}. `;
+      : `Writes paused for ${formatCount(Math.round(durationUs / seconds(1)), 'second')}, omitting ${OMITTED_FAILOVER_STEPS} (AWS: ${PUBLISHED_FAILOVER.typical}). `;
   return {
     headline: `Failover: ${id} is promoted, and no commit is lost.`,
-    detail: `${pauseText}${id} raised the epoch to ${epoch}, fencing the old writer. It replays no log.`,
+    detail: `${pauseText}${id} raised the epoch to ${epoch}, fencing the old writer.`,
+    assumptions: `This run times only failure detection and recovery, which replays no log. On AWS, the promoted replica also restarts, and clients wait for DNS to change. The incidents and the failover drill simulate both. A real failover is ${PUBLISHED_FAILOVER.range} (${PUBLISHED_FAILOVER.title}).`,
     action: { label: `Write to ${id}`, ...updateRowAction(id, run) },
     isAnswered: true,
   };

@@ -17,6 +17,7 @@ import {
   runningReplicas,
 } from '../../../status/components/nodes.ts';
 import { findOutageZone } from '../../../status/components/zones.ts';
+import { FAILOVER_TIME_CAVEAT } from '../../../text/failover-time.ts';
 import { capitalize, spellNumber } from '../../../text/format.ts';
 import {
   type CaptionContext,
@@ -130,10 +131,14 @@ export function failoverCaption(context: CaptionContext): LandingCaption | null 
   const writer = currentWriter(view)?.id;
   if (writer === 'W') return null;
   const down = unreachableReplicas(view).find(isDownOrDestroyed);
+  // Only a deployment's instances have a size, and its failover includes every step.
+  const isShortened = writer?.startsWith('R') && !currentWriter(view)?.size;
   return makeCaption(
     'promoted',
     `${writer} is now the writer. No commit was lost.`,
-    'A failover copies no data, because all instances share the same storage.',
+    isShortened
+      ? `No data was copied. ${FAILOVER_TIME_CAVEAT}`
+      : 'A failover copies no data, because all instances share the same storage.',
     down && `Restart ${down.id} as a read replica.`,
   );
 }

@@ -1,0 +1,17 @@
+const TYPICAL = 'typically under 60 s';
+
+/** How long AWS says that a failover to a read replica interrupts service. */
+export const PUBLISHED_FAILOVER = {
+  typical: TYPICAL,
+  range: `${TYPICAL}, often under 30 s`,
+  title: 'Aurora User Guide, “High availability”',
+  url: 'https://docs.aws.amazon.com/AmazonRDS/latest/AuroraUserGuide/Concepts.AuroraHighAvailability.html',
+} as const;
+
+/** The steps of a real failover that a scenario without a deployment skips. */
+export const OMITTED_FAILOVER_STEPS = 'restart and DNS delays';
+
+export const PUBLISHED_FAILOVER_TEXT = `Real failovers are ${PUBLISHED_FAILOVER.range} (Aurora User Guide).`;
+
+/** Follows the time of a failover in a scenario without a deployment. */
+export const FAILOVER_TIME_CAVEAT = `This run omits ${OMITTED_FAILOVER_STEPS}. ${PUBLISHED_FAILOVER_TEXT}`;

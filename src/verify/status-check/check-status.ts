@@ -2,8 +2,10 @@
  * Compares the status that users see with the replies that the workload gets, once a schedule's last
  * fault is in place. The caller supplies the status, because `verify` may not import it.
  */
+
 import { createAuroraModel } from '../../sim/aurora/aurora.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
 import type { FailureDetectionConfig } from '../../sim/aurora/settings/config.ts';
 import { buildClusterView, type World } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
@@ -31,6 +33,10 @@ const MAX_UNREPORTED_US = millis(1_000);
 
 const driver = createCompiledDriver();
 
+/** True if the writer ran a write, but the user had deleted its row or dropped its table. */
+const hadNothingToWrite = ({ result, problem }: QueryReply): boolean =>
+  result?.kind === 'done' ? result.says.startsWith('0 rows') : /does not exist/.test(problem ?? '');
+
 class StatusMonitor {
   readonly #readStatus: () => ReturnType<DescribeStatus>;
   #status: ReturnType<DescribeStatus> = null;
@@ -51,6 +57,7 @@ class StatusMonitor {
       isApplicationClient(to) &&
       message.statements.some(({ kind }) => kind !== 'select');
     if (isWrite || message.type === 'RAW') this.#unreportedSinceUs ??= timeUs;
+    if (message.type === 'REPLY' && hadNothingToWrite(message)) this.#unreportedSinceUs = null;
     if (notes.some((note) => this.#commitsWhileBlocked(note)))
       return `A new write committed, but the status says “${this.#status?.headline}”`;
     if (timeUs < this.#sampleAtUs) return null;

@@ -59,10 +59,18 @@ export const CLUSTER_CAPTION_CLAIMS: readonly CaptionClaim[] = [
       m.view.clients.every((client) => client.kind === 'console' || client.endpoint !== id),
   ],
   [
-    /^Writes are blocked: .+ catching up\.$/,
+    /^Writes are (?:blocked|slow): .+ catching up\.$/,
     (m) =>
       countLiveSegments(m) >= 4 &&
       memberSegments(m).filter(({ state }) => state === 'complete').length < 4,
+  ],
+  [
+    /^Writes are stalled\.$/,
+    (m) => activeWriters(m).some(({ lastCommitUs = 0 }) => m.view.timeUs - lastCommitUs > 500_000),
+  ],
+  [
+    /^PG (\d+) has no write quorum: it needs (\w+) more segments?\.$/,
+    (m, [, id, n]) => m.view.groups[Number(id)]?.healthy === 4 - parseCount(n),
   ],
   [
     /^Writes are waiting for undo space\.$/,

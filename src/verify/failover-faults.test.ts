@@ -110,6 +110,19 @@ describe.each([
     );
   });
 
+  it('an added replica can inject a fault into itself', () => {
+    const statement = {
+      kind: 'system',
+      does: 'simulate',
+      fault: { is: 'replica-failure', replica: 'R3' },
+      ppm: 1,
+      seconds: 1,
+    } as const;
+    const acts = [at(1, { op: 'add-instance', az: 'A' }), at(125, sqlAct(101, [statement], 'R3'))];
+    expect(run(126, acts).reply).toMatch(/^R3: .*done/);
+    expect(run(126, acts, { engine: 7 }).reply).toContain('does not exist');
+  });
+
   describe('while a writer is being created', () => {
     it.each([
       ['the writer restarts', 0, [kill(1, 'W'), restart(20, 'W')], 'W'],

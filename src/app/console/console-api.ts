@@ -134,7 +134,7 @@ export function createConsoleCommands({ player }: Pick<ConsoleApiDeps, 'player'>
       const { parseInterventionArg } = await import('./console-runs.ts');
       return executeIntervention(
         player,
-        unwrapOrThrow(parseInterventionArg(intervention, player.run())),
+        unwrapOrThrow(parseInterventionArg(intervention, player.run(), player.position())),
       );
     },
     async undo(): Promise<boolean> {

@@ -16,7 +16,7 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
-import { endOfInstant, type Position } from '../../sim/engine/time.ts';
+import { comparePositions, endOfInstant, type Position } from '../../sim/engine/time.ts';
 import { parsePositionArg } from './console-arguments.ts';
 
 /** Parses the runs and acts passed to the console API. This module is loaded on first use. */
@@ -141,15 +141,20 @@ function toRawIntervention(input: unknown): Result<RawRun['interventions'][numbe
 /**
  * Parses a bare act or an `{at, act}` intervention, and validates it against the run's scenario.
  */
-export function parseInterventionArg(input: unknown, run: Run): Result<InterventionRequest> {
+export function parseInterventionArg(
+  input: unknown,
+  run: Run,
+  now: Position,
+): Result<InterventionRequest> {
   const json = tryJsonClone(input);
   const intervention = isRecord(json) && 'act' in json ? json : { act: json };
   const { act, at } = intervention as { readonly act: unknown; readonly at?: unknown };
   const position = at === undefined ? ok(null) : parsePositionArg(at);
   if (!position.ok) return position;
   const { scenario, seed } = run;
-  // The instances that the run adds are valid targets too.
+  // The instances that the run has added by then are valid targets too.
   const additions = run.interventions
+    .filter((each) => comparePositions(each.at, position.value ?? now) <= 0)
     .map((each) => each.act)
     .filter(({ op }) => op === 'add-instance');
   const interventions = [act, ...additions].map((each) => ({ at: endOfInstant(0), act: each }));

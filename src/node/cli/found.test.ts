@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { decodeLink } from '../../scenario/links/link.ts';
+import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { runSchedule } from '../../verify/fuzz/run-schedule.ts';
 import FOUND from './found.json' with { type: 'json' };
 
@@ -15,5 +16,8 @@ it.each(FOUND)('$profile does not regress: $says', ({ link, profile, healedUs })
   const { seed, interventions } = run;
   const endUs = at?.timeUs ?? 0;
   const schedule = { profile, config, seed, interventions, healedUs, endUs, ignoredInvariants: [] };
-  expect(runSchedule(schedule).violations).toEqual([]);
+  // The links' own engines predate the fix for L9.
+  expect(runSchedule({ ...schedule, ignoredInvariants: ['L9'] }).violations).toEqual([]);
+  const current = { ...config, engine: ENGINE_VERSION };
+  expect(runSchedule({ ...schedule, config: current }).violations).toEqual([]);
 });

@@ -92,8 +92,10 @@ describe('an open run', () => {
   ] as const)('accepts $op on an instance once it has been added', (act) => {
     const run = open('quiet');
     expect(() => run.intervene(act)).toThrow(/not in this cluster/);
+    run.seek(5_000);
     run.intervene({ op: 'add-instance', az: 'A' });
     run.seek(10_000);
+    expect(() => run.intervene({ at: { timeUs: 1, n: 0 }, act })).toThrow(/not in this cluster/);
     run.intervene(act);
     expect(run.run().interventions.at(-1)?.act).toEqual(act);
   });

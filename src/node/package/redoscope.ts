@@ -139,7 +139,9 @@ export function open(source: string | Uint8Array | object): Redoscope {
       return player.count() !== before;
     },
     intervene(what) {
-      const { act, at: position } = unwrapOrThrow(parseInterventionArg(what, player.run()));
+      const { act, at: position } = unwrapOrThrow(
+        parseInterventionArg(what, player.run(), player.position()),
+      );
       if (position) redoscope.seek(position);
       const says = withFaultCheck(() => player.executeAct(act));
       if (says === interventionLimitMessage()) throw new Error(says);

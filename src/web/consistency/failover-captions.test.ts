@@ -31,7 +31,7 @@ function textsAt(times: readonly number[], replicas: number, acts: readonly Inte
       lostCommitCount: 0,
     });
     return [caption, describeClusterStatus(view, config.detection)].map(
-      (text) => `${ms}: ${text?.headline} ${text?.detail}`,
+      (text) => `${ms}: ${text ? `${text.headline} ${text.detail}` : 'healthy'}`,
     );
   });
 }
@@ -81,7 +81,7 @@ it('describes a recovery that gives way to the next candidate', () => {
       "10000: R1 cannot reach a write quorum. After a timeout, the control plane tries another instance.",
       "10000: R1 cannot recover: it cannot reach a quorum. After a timeout, the control plane tries another instance.",
       "20000: R2 is now the writer. No commit was lost. A failover copies no data, because all instances share the same storage.",
-      "20000: undefined undefined",
+      "20000: healthy",
       "20000: R1 cannot reach a write quorum. W2 is being created to replace it.",
       "20000: R1 cannot recover: it cannot reach a quorum. W2 is being created to replace it.",
     ]

@@ -39,7 +39,11 @@ export function createEmbedCommands(player: RunPlayer, notifier: Notifier): Embe
     play: ({ rateUs }) => play(rateUs as number | undefined).then(flushAndGetCaption),
     pause: () => pause().then(flushAndGetCaption),
     intervene: async ({ act, at }) => {
-      const parsed = parseInterventionArg(at === undefined ? act : { act, at }, player.run());
+      const parsed = parseInterventionArg(
+        at === undefined ? act : { act, at },
+        player.run(),
+        player.position(),
+      );
       const message = await executeIntervention(player, unwrapOrThrow(parsed));
       if (message === interventionLimitMessage()) throw new Error(message);
       notifier.flush();

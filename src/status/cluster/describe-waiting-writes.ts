@@ -29,7 +29,7 @@ function describeLock(view: ClusterView, writer: InstanceView): ClusterStatus | 
   const { table, key, holder, waiters } = blockingLock;
   const pooled = view.application?.connections.filter(({ instance }) => instance === id) ?? [];
   const blocksAll =
-    waiters >= workloadClients(view).length + pooled.length && !isCommitting(view, writer);
+    waiters >= (workloadClients(view).length || pooled.length) && !isCommitting(view, writer);
   const subject = blocksAll ? 'The workload is' : formatCount(waiters, 'write is', 'writes are');
   return status(
     `${subject} blocked by a row lock.`,

@@ -6,9 +6,13 @@ import {
 } from '../../analysis/history/write-lifecycle.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
-import { findFailoverTarget, findPreferredInstance } from '../../status/cluster/failover-target.ts';
+import { findFailoverTarget } from '../../status/cluster/failover-target.ts';
 import { instanceDisplayName } from '../../status/cluster/suggested-actions.ts';
-import { findInstanceView, isNodeRestarting } from '../../status/components/nodes.ts';
+import {
+  findInstanceView,
+  findPreferredInstance,
+  isNodeRestarting,
+} from '../../status/components/nodes.ts';
 import { findOutageZone } from '../../status/components/zones.ts';
 import { capitalize, spellCount, spellNumber } from '../../text/format.ts';
 import { describeActResult, withActResult } from './acts.ts';

@@ -2,6 +2,7 @@ import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { capitalize, formatCount } from '../../text/format.ts';
 import {
   findInstanceView,
+  findPreferredInstance,
   isDownOrDestroyed,
   isNodeRestarting,
   nodeStatus,
@@ -18,11 +19,7 @@ import {
   formatGroupSuffix,
   formatMoreSegments,
 } from './describe-storage.ts';
-import {
-  describeRecoveryTimeout,
-  findFailoverTarget,
-  findPreferredInstance,
-} from './failover-target.ts';
+import { describeRecoveryTimeout, findFailoverTarget } from './failover-target.ts';
 import { canReachReadQuorum, reachableSegments } from './reachability.ts';
 import { findRemedyOrBackup } from './remedy.ts';
 import { repairProgressPercent } from './repair.ts';

@@ -2,16 +2,11 @@ import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import {
   currentWriter,
   findInstanceView,
+  findPreferredInstance,
   isDownOrDestroyed,
   isNodeReachable,
 } from '../components/nodes.ts';
 import { findRecreationZone } from '../components/zones.ts';
-
-/** Returns the instance that is about to replace a failover's target that is still being created. */
-export const findPreferredInstance = (view: ClusterView): InstanceView | undefined =>
-  view.control.failover?.preferred
-    ?.map((id) => findInstanceView(view, id))
-    .find((each) => each && !isDownOrDestroyed(each) && !each.isolated);
 
 /**
  * Returns the instance that a failover would promote now. If `lostZone` is given, assumes that this

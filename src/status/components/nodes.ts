@@ -137,3 +137,9 @@ export const findRecoveringInstance = ({ instances }: ClusterView): InstanceView
       (last, each) => ((last?.recovery?.epoch ?? 0) < (each.recovery?.epoch ?? 1) ? each : last),
       undefined,
     );
+
+/** Returns the instance that is about to replace a failover's target that is still being created. */
+export const findPreferredInstance = (view: ClusterView): InstanceView | undefined =>
+  view.control.failover?.preferred
+    ?.map((id) => findInstanceView(view, id))
+    .find((each) => each && !isDownOrDestroyed(each) && !each.isolated);

@@ -1,5 +1,6 @@
 import { assert, expect, it } from 'vitest';
 import { groupQuorumStatus } from '../../analysis/history/group-status.ts';
+import { instanceRole } from '../../graphics/scene/landing/instances.ts';
 import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import {
   actAt,
@@ -62,7 +63,7 @@ it('describes a live instance that replaces one being created', () => {
       "20050: No writer: R1 will be promoted. It is ready sooner than W3, which is still being created.",
       "21000: R1 is back and will become the writer. It is ready sooner than W3, which is still being created.",
       "21000: No writer: R1 will be promoted. It is ready sooner than W3, which is still being created.",
-      "30000: R1 is now the writer. No commit was lost. A failover copies no data, because all instances share the same storage.",
+      "30000: R1 is now the writer. No commit was lost. No data was copied. This run omits restart and DNS delays. Real failovers are typically under 60 s, often under 30 s (Aurora User Guide).",
       "30000: Writes continue. W3 is starting. Next it asks the control plane for its role: writer or replica.",
     ]
   `);
@@ -80,10 +81,20 @@ it('describes a recovery that gives way to the next candidate', () => {
     [
       "10000: R1 cannot reach a write quorum. After a timeout, the control plane tries another instance.",
       "10000: R1 cannot recover: it cannot reach a quorum. After a timeout, the control plane tries another instance.",
-      "20000: R2 is now the writer. No commit was lost. A failover copies no data, because all instances share the same storage.",
+      "20000: R2 is now the writer. No commit was lost. No data was copied. This run omits restart and DNS delays. Real failovers are typically under 60 s, often under 30 s (Aurora User Guide).",
       "20000: healthy",
       "20000: R1 cannot reach a write quorum. W2 is being created to replace it.",
       "20000: R1 cannot recover: it cannot reach a quorum. W2 is being created to replace it.",
     ]
   `);
+});
+
+it('draws an instance as the new writer only until a live one is preferred', () => {
+  const acts = [kill(1_000, 'W'), actAt(10_000, { op: 'restore', target: 'W' })];
+  const cluster = new TestCluster(idleConfig({ ...SIX_COPIES_PRESET.config, replicas: 0 }), acts);
+  const roles = [9_000, 10_500].map((ms) => {
+    const view = buildClusterView(cluster.runTo(ms).kernel);
+    return view.instances.map((each) => instanceRole(view, each)).at(-1);
+  });
+  expect(roles).toEqual(['New writer', 'Read replica']);
 });

@@ -10,9 +10,12 @@ import { laggingSegments } from '../../status/components/segment-lag.ts';
  */
 const FAST_FORWARD_RATE_US = 25_000;
 
-const isRecovering = ({ hosts, instances, groups }: ClusterView): boolean =>
+const isRecovering = ({ hosts, instances, groups, endpoint }: ClusterView): boolean =>
   hosts.some(isNodeRestarting) ||
-  instances.some((each) => each.role === 'replica' && isNodeRestarting(each)) ||
+  // Creating an instance takes minutes, which is too long to skip while a writer is serving.
+  instances.some(
+    (each) => each.role === 'replica' && isNodeRestarting(each) && (!each.isNew || endpoint.moving),
+  ) ||
   groups.some((group) => laggingSegments(group).length > 0);
 
 /**

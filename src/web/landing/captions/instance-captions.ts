@@ -3,11 +3,11 @@ import { classifyWriter } from '../../../status/cluster/classify.ts';
 import {
   describeRecoveryTimeout,
   findFailoverTarget,
-  findPreferredInstance,
 } from '../../../status/cluster/failover-target.ts';
 import { groupQuorumShortfall } from '../../../status/cluster/reachability.ts';
 import {
   currentWriter,
+  findPreferredInstance,
   isComingOnline,
   isDownOrDestroyed,
   isNodeReachable,

@@ -72,17 +72,8 @@ export default defineConfig(({ isSsrBuild }) => ({
     staticPagesPlugin,
     linkPreviewPlugin,
     firstRequestsPlugin,
-    // Most of the simulator does not run at startup, so compiling it early would waste time.
-    eagerCompilePlugin([
-      'player',
-      'app',
-      'links',
-      'incidents',
-      'questions',
-      'shell',
-      'diagrams',
-      'workbench',
-    ]),
+    // Other chunks run little of their code at startup, so compiling all of it would waste memory.
+    eagerCompilePlugin(['player']),
     standalonePagePlugin,
     elementIifePlugin,
     precacheManifestPlugin,

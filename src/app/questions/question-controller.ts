@@ -35,6 +35,7 @@ import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { skipToEvent } from '../run/skip.ts';
 import { isStatusChangeOrConsoleReply } from '../run/skip-target.ts';
+import { undoAndReturn } from '../run/undo-and-return.ts';
 import { LifecycleTracker } from '../selectors/lifecycle-tracker.ts';
 import type { StepSelection } from '../stepping/step-selection.ts';
 import { suspendStepping } from '../stepping/suspend-stepping.ts';
@@ -328,7 +329,7 @@ export class QuestionController {
   #writeStep = () => (this.question?.stepsThroughWrite ? this.#writeSteps.moment() : null);
 
   /** Undoes the user's last action. Returns false if there is none. */
-  undo = (): boolean => (this.#writeStep() ? this.#writeSteps.undo() : this.#deps.player.undo());
+  undo = (): boolean => undoAndReturn(this.#deps.player);
 
   /**
    * Returns the question's caption for the current state. During playback, an action that only

@@ -3,7 +3,6 @@ import type { WriteMoment } from '../../lessons/stepping/step-moment.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { comparePositions, endOfInstant, millis } from '../../sim/engine/time.ts';
-import { positionOfDivergence } from '../run/run-history.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { RequestFollower } from '../stepping/request-follower.ts';
 import { WRITE } from '../stepping/request-kinds.ts';
@@ -63,15 +62,5 @@ export class UserWriteSteps {
   async apply(acts: readonly Act[]): Promise<void> {
     await this.#settle();
     this.#follower()?.apply(acts);
-  }
-
-  /** Undoes the last act, and returns to the step at which it was applied. */
-  undo(): boolean {
-    const player = this.#player;
-    const [before, now] = [player.run(), player.position()];
-    if (!player.undo()) return false;
-    const changedAt = positionOfDivergence(before, player.run());
-    if (changedAt && comparePositions(changedAt, now) < 0) player.seek(changedAt);
-    return true;
   }
 }

@@ -52,3 +52,13 @@ it('describes the logs after the user’s own kills, and again from the link', a
   await runAction();
   expect(caption().headline).toBe('The writer has recovered, and no commit is lost.');
 });
+
+it('returns to the moment before the crash on Undo', async () => {
+  const { caption, runAction, player, questions, playUntilPaused } =
+    await openTestQuestion('writer');
+  const before = [player.position(), caption().headline];
+  await runAction();
+  questions.undo();
+  playUntilPaused();
+  expect([player.position(), caption().headline]).toEqual(before);
+});

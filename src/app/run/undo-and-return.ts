@@ -1,0 +1,13 @@
+import { comparePositions } from '../../sim/engine/time.ts';
+import { positionOfDivergence } from './run-history.ts';
+import type { RunPlayer } from './run-player.ts';
+
+/** Undoes the last act, and returns to the moment at which it was applied. False if there is none. */
+export function undoAndReturn(player: RunPlayer): boolean {
+  const [before, now] = [player.run(), player.position()];
+  if (!player.undo()) return false;
+  const after = player.run();
+  const changedAt = after.scenario === before.scenario && positionOfDivergence(before, after);
+  if (changedAt && comparePositions(changedAt, now) < 0) player.seek(changedAt);
+  return true;
+}

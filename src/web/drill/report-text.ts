@@ -25,8 +25,15 @@ export function shortenName(name: string, fits: (text: string) => boolean): stri
   return text;
 }
 
-const sizeOf = ({ topology }: ImportedCluster, id: ActorId): string =>
-  topology.find((_, index) => instanceIdAt(index) === id)?.size ?? '';
+/** Names the size that the input states, which is not always the one that the drills simulate. */
+export function describeSize(
+  { topology, serverless, assumed }: ImportedCluster,
+  id: ActorId,
+): string {
+  if (serverless.ids.includes(id)) return 'serverless';
+  const size = topology.find((_, index) => instanceIdAt(index) === id)?.size;
+  return size === undefined || assumed.sizes.includes(id) ? 'size unknown' : size;
+}
 
 /** Says which reader a failover would promote. */
 function describeFailoverOrder(cluster: ImportedCluster): string {
@@ -56,7 +63,7 @@ export function formatPromoted(
   { promoted, recovered, drill }: DrillResult,
   cluster: ImportedCluster,
 ): string {
-  if (promoted !== null) return `${promoted} · ${sizeOf(cluster, promoted)}`;
+  if (promoted !== null) return `${promoted} · ${describeSize(cluster, promoted)}`;
   if (!recovered) return 'No instance left';
   return drill.published === null ? 'No failover' : 'Writer recreated';
 }

@@ -22,7 +22,7 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import styles from './report.module.css';
-import { displayName, shortenName } from './report-text.ts';
+import { describeSize, displayName, shortenName } from './report-text.ts';
 
 /** The part of a card's width that its name cannot use, if a short ID is beside or above it. */
 const CARD_INSET_PX = { beside: 76, stacked: 14 };
@@ -44,6 +44,7 @@ function drawTopology(
   const [first, tied] = writer && !cluster.assumed.roles ? compareCandidates(cluster, writer) : [];
   const options: DeploymentOptions = {
     memoryOf: (size) => capacityOfSize(size).memoryGiB,
+    sizeLabelOf: (id) => describeSize(cluster, id),
     // A tie has no arrow, because AWS may promote any of the tied readers.
     ...(first !== undefined && tied === undefined && { firstInLine: first.id }),
     isFirstInLineSafe: listFindings(cluster).every(({ id }) => id !== 'smaller-first-in-line'),

@@ -8,6 +8,8 @@ type Az = InstanceView['az'];
 export interface DeploymentOptions {
   /** Returns the memory of an instance class. Instances with less memory are drawn narrower. */
   memoryOf(size: string): number;
+  /** Returns the text to show in place of an instance's simulated size. */
+  sizeLabelOf?(id: string): string;
   /** The number of instances to leave room for in each zone, so that adding one moves nothing. */
   readonly plannedCounts?: Readonly<Partial<Record<Az, number>>>;
   /** The instance that a failover would promote, which gets an arrow. */

@@ -7,7 +7,7 @@
  */
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { findHostView, isNodeReachable } from '../../../status/components/nodes.ts';
-import { isZoneDown } from '../../../status/components/zones.ts';
+import { hasRunningInstance, isZoneDown } from '../../../status/components/zones.ts';
 import { formatCount } from '../../../text/format.ts';
 import { bottom, center, right } from '../drawing/geometry.ts';
 import { hexagonPath, sectorPath } from '../drawing/hexagon.ts';
@@ -87,7 +87,12 @@ export function drawDeployment(
   const isBrief = options.isBrief ?? false;
   for (const zone of layout.zones)
     pen.withOwner(zone.az, 1, () =>
-      drawZone(pen, zone, isZoneDown(view, zone.az), layout.isNarrow),
+      drawZone(
+        pen,
+        zone,
+        isZoneDown(view, zone.az) && !hasRunningInstance(view, zone.az),
+        layout.isNarrow,
+      ),
     );
   drawStorage(pen, view, layout, isBrief);
   if (view.application) drawConnections(pen, view.application, layout);
@@ -99,7 +104,7 @@ export function drawDeployment(
 export function describeDeployment(
   view: ClusterView,
   { nodes }: DeploymentLayout,
-  { firstInLine, extraLabels }: DeploymentOptions,
+  { firstInLine, extraLabels, sizeLabelOf }: DeploymentOptions,
 ): string {
   const connections = view.application?.connections ?? [];
   const instances = view.instances.map((instance) => {
@@ -111,7 +116,7 @@ export function describeDeployment(
     const facts = [
       extraLabels?.[id],
       instanceRole(instance),
-      size && `tier ${tier}, ${size}`,
+      size && `tier ${tier}, ${sizeLabelOf?.(id) ?? size}`,
       id === firstInLine && 'first in line for promotion',
       ...counts,
     ];

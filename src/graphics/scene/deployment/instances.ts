@@ -19,7 +19,7 @@ export function instanceRole(instance: InstanceView): string {
 }
 
 /** Returns the ways to write an instance's tier and size, longest first. */
-const specTexts = ({ tier, size }: InstanceView): readonly string[] =>
+const specTexts = ({ tier }: InstanceView, size: string | undefined): readonly string[] =>
   size === undefined
     ? ['']
     : [`tier ${tier} · ${size}`, `tier ${tier} · ${size.replace(/.*\./, '')}`];
@@ -153,7 +153,7 @@ export function drawInstances(
   pen: Pen,
   view: ClusterView,
   layout: DeploymentLayout,
-  { firstInLine, isFirstInLineSafe, extraLabels, isBrief }: DeploymentOptions,
+  { firstInLine, isFirstInLineSafe, extraLabels, isBrief, sizeLabelOf }: DeploymentOptions,
 ): void {
   const { colors } = pen;
   const sizes = new Set(view.instances.map(({ size }) => size));
@@ -169,7 +169,7 @@ export function drawInstances(
     drawLabels(pen, box, {
       name: instance.id,
       roles: roleTexts(instance, isBrief),
-      specs: showsSpecs ? specTexts(instance) : [],
+      specs: showsSpecs ? specTexts(instance, sizeLabelOf?.(instance.id) ?? instance.size) : [],
       extra: extraLabels?.[instance.id] ?? '',
       roleFill: trouble ?? colors.text,
       specFill: highlight ?? colors.muted,

@@ -104,3 +104,16 @@ test('evidence that opens before the recording has caught up is completed', asyn
   });
   await expect(page.getByRole('dialog').getByRole('table')).toContainText(/failover/i);
 });
+
+test('Search opens a driver’s sample, which expands to its full length', async ({ page }) => {
+  await page.goto('/#q=incidents');
+  await expect(questionCaption(page)).toHaveText(/What’s wrong/);
+  await page.keyboard.press('Control+k');
+  await page.getByRole('combobox').fill('sequelize');
+  await page.keyboard.press('Enter');
+  await expect(codePanel(page).getByRole('combobox')).toHaveValue(/Sequelize/);
+  await press(page, 'button', 'Expand');
+  await expect(page.getByRole('dialog').getByRole('code')).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('button', { name: 'Expand' })).toBeFocused();
+});

@@ -114,6 +114,16 @@ it('keeps the scripted fault and the user’s faults in every attempt, and expla
   expect(controls.endUs()).toBe(READ_ONLY_RUN.scenario.lengthUs);
 });
 
+it('does not credit a fix with a recovery that the user’s kill caused', async () => {
+  const { controls, finish, results, caption } = await openIncident('#q=read-only');
+  controls.tryFix(SHORT_DNS);
+  await finish();
+  controls.act({ op: 'crash', target: 'W' });
+  await finish();
+  expect(results().map(([, isResolved]) => isResolved)).toEqual([true, true]);
+  expect(caption()?.detail).toContain('also ends without this fix');
+});
+
 it('shows the first screen for a run that is not the incident’s', async () => {
   const { player, store, frames } = await openIncident('#q=hang', false);
   player.open(createLandingRun());

@@ -121,3 +121,13 @@ it('does not say that requests still fail once they succeed again', () => {
     headline: 'Requests have succeeded for only 6 seconds.',
   });
 });
+
+it('does not blame a later outage on a failover that requests recovered from', () => {
+  const failovers = [
+    { to: 'R1', openedUs: seconds(36) },
+  ] as unknown as OperationsRecord['failovers'];
+  const headline = (...periods: [number, number][]) =>
+    assessAfterKill('read-only', { ...recordOf(130, failDuring(...periods)), failovers }).headline;
+  expect(headline([20, 38], [80, 130])).toBe('Requests began to fail 50 seconds ago.');
+  expect(headline([20, 130])).toBe('R1 became the writer 94 seconds ago. Requests still fail.');
+});

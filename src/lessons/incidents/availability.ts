@@ -50,9 +50,18 @@ export function findOngoingOutage(record: OperationsRecord): Outcome | null {
   return {
     isResolved: false,
     label: `${share} ${mostlyHangs ? 'hanging' : 'failing'}`,
-    headline: `${describeFailover(record)} Requests still ${mostlyHangs ? 'hang' : 'fail'}.`,
+    headline: describeOngoingOutage(record, mostlyHangs ? 'hang' : 'fail'),
     detail: mostlyHangs ? describeHang(record) : describeFailure(record, failed),
   };
+}
+
+/** Mentions the last failover unless requests recovered from it before the current outage began. */
+function describeOngoingOutage(record: OperationsRecord, verb: 'hang' | 'fail'): string {
+  const sinceUs = firstRequestsOfOutages(record).at(-1)?.startUs ?? 0;
+  const openedUs = record.failovers.at(-1)?.openedUs ?? Number.POSITIVE_INFINITY;
+  return sinceUs > openedUs + FINAL_PERIOD_US
+    ? `Requests began to ${verb} ${formatCount(wholeSeconds(record.untilUs - sinceUs), 'second')} ago.`
+    : `${describeFailover(record)} Requests still ${verb}.`;
 }
 
 function describeFailover({ failovers, untilUs }: OperationsRecord): string {
@@ -81,11 +90,14 @@ function describeFailure(record: OperationsRecord, failed: readonly RequestRecor
 const affectedRequests = ({ requests, untilUs }: OperationsRecord): readonly RequestRecord[] =>
   requests.filter((request) => (experienceOf(request, untilUs) ?? 'succeeded') !== 'succeeded');
 
-/** Returns the length of each outage. One ends once requests succeed for `FINAL_PERIOD_US`. */
-function outageLengthsUs(record: OperationsRecord): readonly Micros[] {
-  const firstRequests = affectedRequests(record).filter(
+/** An outage ends once requests succeed for `FINAL_PERIOD_US`. */
+const firstRequestsOfOutages = (record: OperationsRecord): readonly RequestRecord[] =>
+  affectedRequests(record).filter(
     ({ startUs }, i, all) => startUs - (all[i - 1]?.startUs ?? -Infinity) > FINAL_PERIOD_US,
   );
+
+function outageLengthsUs(record: OperationsRecord): readonly Micros[] {
+  const firstRequests = firstRequestsOfOutages(record);
   return firstRequests.flatMap(({ id }, i) => {
     const requests = record.requests.slice(id, firstRequests[i + 1]?.id);
     const outage = outageOf({ ...record, requests });

@@ -20,6 +20,7 @@ it.each([
   [/beginTransaction/, /rollback/],
   [/AWS (JDBC|Python|Go) Wrapper/, /clusterId|cluster_id/],
   [/AWS NodeJS Wrapper/, / wrapperQueryTimeout/],
+  [/Wrapper.*my-cluster-endpoint|Python Wrapper|function once/s, /idempotency key/],
   [/AWS CLI/, /^aws rds /],
 ])('every sample with %s also has %s', (subject, required) => {
   const samples = Object.values(CODE_SAMPLES)

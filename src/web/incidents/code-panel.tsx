@@ -1,17 +1,45 @@
-import { Copy, ExternalLink } from 'lucide-react';
-import { useState } from 'react';
+import { Copy, ExternalLink, Maximize2 } from 'lucide-react';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import type { CodeSample } from '../../lessons/incidents/incident.ts';
 import { useAppState } from '../kit/hooks/page.ts';
+import { useChosenTool } from './chosen-sample.ts';
 import styles from './code-panel.module.css';
+import { IncidentDialog } from './incident-dialog.tsx';
+
+const describeTesting = ({ runWith }: CodeSample): string =>
+  runWith ? `Run with ${runWith} in our tests` : 'Checked against documentation only';
+
+/** The note comes first, so that a long sample cannot push a warning out of view. */
+function SampleText({ sample: { note, code } }: { readonly sample: CodeSample }) {
+  return (
+    <>
+      {note ? <p>{note}</p> : null}
+      <code translate="no">{code}</code>
+    </>
+  );
+}
+
+export function CodeDialog({ sample, onClose }: { readonly sample: CodeSample; onClose(): void }) {
+  const subtitle = `${sample.tool}. ${describeTesting(sample)}.`;
+  return (
+    <IncidentDialog title="Code sample" subtitle={subtitle} label="Code" onClose={onClose}>
+      <SampleText sample={sample} />
+    </IncidentDialog>
+  );
+}
+
+interface CodePanelProps {
+  readonly samples: readonly CodeSample[];
+  onExpand(sample: CodeSample): void;
+}
 
 /** Shows the real code behind a fix, for one tool at a time, and says whether it has been run. */
-export function CodePanel({ samples }: { readonly samples: readonly CodeSample[] }) {
+export function CodePanel({ samples, onExpand }: CodePanelProps) {
   const toast = useAppState((state) => state.toast);
-  const [index, setIndex] = useState(0);
-  const sample = samples[index];
+  const sample =
+    useChosenTool(({ tool }) => samples.find((each) => each.tool === tool)) ?? samples[0];
   if (!sample) return null;
-  const { tool, code, note, source, runWith } = sample;
+  const { tool, code, source } = sample;
   const copy = async (): Promise<void> => {
     if (await browserUrl.copyToClipboard(code)) toast('Copied');
     else toast('The code could not be copied. Select it instead.', { tone: 'problem' });
@@ -20,19 +48,17 @@ export function CodePanel({ samples }: { readonly samples: readonly CodeSample[]
     <section className={styles['code']} aria-labelledby="code-title">
       <div className={styles['head']}>
         <h3 id="code-title">In your code</h3>
-        <p aria-live="polite">
-          {runWith ? `Run with ${runWith} in our tests` : 'Checked against documentation only'}
-        </p>
+        <p aria-live="polite">{describeTesting(sample)}</p>
       </div>
       <div className={styles['tools']}>
         {samples.length > 1 ? (
           <select
             aria-label="Sample"
-            value={index}
-            onChange={({ target }) => setIndex(target.selectedIndex)}
+            value={tool}
+            onChange={({ target }) => useChosenTool.setState({ tool: target.value })}
           >
-            {samples.map((each, i) => (
-              <option key={each.tool} value={i}>
+            {samples.map((each) => (
+              <option key={each.tool} value={each.tool}>
                 {each.tool}
               </option>
             ))}
@@ -42,6 +68,15 @@ export function CodePanel({ samples }: { readonly samples: readonly CodeSample[]
         )}
         <button type="button" aria-label="Copy" title="Copy" onClick={() => void copy()}>
           <Copy />
+        </button>
+        <button
+          type="button"
+          aria-label="Expand"
+          title="Expand"
+          aria-haspopup="dialog"
+          onClick={() => onExpand(sample)}
+        >
+          <Maximize2 />
         </button>
         <a
           href={source}
@@ -55,8 +90,7 @@ export function CodePanel({ samples }: { readonly samples: readonly CodeSample[]
       </div>
       {/* The keyboard must be able to scroll a long sample. The key resets the scroll position. */}
       <section key={tool} className={styles['sample']} tabIndex={0} aria-label={tool}>
-        <code translate="no">{code}</code>
-        {note ? <p>{note}</p> : null}
+        <SampleText sample={sample} />
       </section>
     </section>
   );

@@ -1,10 +1,9 @@
 // biome-ignore-all lint/suspicious/noArrayIndexKey: a row has no identity but its position.
 
 import { Search } from 'lucide-react';
-import { memo, useLayoutEffect, useRef, useState } from 'react';
+import { memo, useState } from 'react';
 import type { OperationsRecord } from '../../analysis/operations/record.ts';
 import { EVIDENCE_TIMEOUT_SECONDS, runEvidenceQuery } from '../../app/questions/evidence-query.ts';
-import { pauseTemporarily } from '../../app/run/pause-temporarily.ts';
 import { describeMetricPlot, drawMetricPlot } from '../../graphics/scene/deployment/metric-plot.ts';
 import type { Evidence } from '../../lessons/incidents/incident.ts';
 import {
@@ -14,10 +13,9 @@ import {
 } from '../../lessons/questions/incident/application-log.ts';
 import { metricUnit } from '../../lessons/questions/incident/plot-data.ts';
 import { usePage } from '../kit/hooks/page.ts';
-import landingStyles from '../landing/landing.module.css';
-import { Icon } from '../screen/icon.tsx';
-import styles from './evidence-dialog.module.css';
 import incidentStyles from './incident.module.css';
+import styles from './incident-dialog.module.css';
+import { IncidentDialog } from './incident-dialog.tsx';
 import { SmallPicture } from './small-picture.tsx';
 import { useIncident } from './use-incident.ts';
 
@@ -147,45 +145,20 @@ function Content({ evidence, nowUs }: { readonly evidence: Evidence; readonly no
   }
 }
 
-/** Shows what an operator would see at one moment of an incident. It pauses playback. */
+/** Shows what an operator would see at one moment of an incident. */
 export function EvidenceDialog({ evidence, onClose }: { evidence: Evidence; onClose(): void }) {
   const { player } = usePage();
   const [nowUs] = useState(player.position().timeUs);
-  const dialog = useRef<HTMLDialogElement>(null);
-  useLayoutEffect(() => {
-    dialog.current?.showModal();
-    return pauseTemporarily(player);
-  }, [player]);
-  // Closing the element before it is unmounted returns the focus to the button that opened it.
-  const close = (): void => dialog.current?.close();
   const resolution = evidence.kind === 'cloudwatch' ? ', with one point per second' : '';
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape closes a modal dialog.
-    <dialog
-      ref={dialog}
-      className={styles['dialog']}
-      aria-labelledby="evidence-title"
+    <IncidentDialog
+      title={TITLES[evidence.kind]}
+      subtitle={`Simulated, at ${formatSeconds(nowUs)}${resolution}`}
+      label={evidenceLabel(evidence)}
       onClose={onClose}
-      // The content covers the whole dialog, so only a click on the backdrop has it as its target.
-      onClick={({ target }) => target === dialog.current && close()}
     >
-      <div className={styles['head']}>
-        <h2 id="evidence-title">{TITLES[evidence.kind]}</h2>
-        <p>{`Simulated, at ${formatSeconds(nowUs)}${resolution}`}</p>
-        <button
-          type="button"
-          className={landingStyles['button']}
-          aria-label="Close"
-          onClick={close}
-        >
-          <Icon name="close" />
-        </button>
-      </div>
-      {/* The keyboard must be able to scroll a long table. */}
-      <section className={styles['body']} tabIndex={0} aria-label={evidenceLabel(evidence)}>
-        <Content evidence={evidence} nowUs={nowUs} />
-      </section>
-    </dialog>
+      <Content evidence={evidence} nowUs={nowUs} />
+    </IncidentDialog>
   );
 }
 

@@ -3,14 +3,15 @@ import { flushSync } from 'react-dom';
 import { encodeReportLink } from '../../analysis/operations/drill/links.ts';
 import type { IncidentControls } from '../../app/questions/incident-controls.ts';
 import { CODE_SAMPLES } from '../../lessons/incidents/code-samples.ts';
-import type { Evidence, Fix } from '../../lessons/incidents/incident.ts';
+import type { CodeSample, Evidence, Fix } from '../../lessons/incidents/incident.ts';
 import { INCIDENT_NAMES } from '../../lessons/incidents/names.ts';
+import { isResolvedByUser } from '../../lessons/questions/incident/attempts.ts';
 import { isIncidentName, questionFragment } from '../../lessons/questions/names.ts';
 import { useAppState } from '../kit/hooks/page.ts';
 import { Icon } from '../screen/icon.tsx';
 import { ScreenFooter } from '../screen/screen-frame.tsx';
 import { useFocusFallback } from '../screen/use-focus-fallback.ts';
-import { CodePanel } from './code-panel.tsx';
+import { CodeDialog, CodePanel } from './code-panel.tsx';
 import { EvidenceButtons, EvidenceDialog } from './evidence-dialog.tsx';
 import styles from './incident.module.css';
 import { IncidentCaption } from './incident-caption.tsx';
@@ -22,7 +23,8 @@ function readIncident(controls: IncidentControls) {
   const [question, attempts] = [controls.question, controls.attempts()];
   if (!question || !attempts) return null;
   const { isPlayed, recording } = attempts.current;
-  const isResolved = isPlayed && recording.outcome?.isResolved === true;
+  const isResolved =
+    isPlayed && recording.outcome?.isResolved === true && !isResolvedByUser(attempts);
   return { question, attempts, isPlayed, isResolved };
 }
 
@@ -45,7 +47,7 @@ function Incident(props: NonNullable<ReturnType<typeof readIncident>>) {
   const sliderSteps = useAppState((state) => state.sliderSteps);
   const footer = useRef<HTMLElement>(null);
   const frame = useFocusFallback<HTMLDivElement>(footer);
-  const [opened, setOpened] = useState<Evidence | null>(null);
+  const [opened, setOpened] = useState<Evidence | CodeSample | null>(null);
   // The attempts after which the user asked to try another fix.
   const [retriedAfter, setRetriedAfter] = useState<readonly number[]>();
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new `question` resets the screen.
@@ -74,7 +76,7 @@ function Incident(props: NonNullable<ReturnType<typeof readIncident>>) {
     <OperationsFrame ref={frame} className={styles['incident']}>
       <IncidentStage question={question} endUs={controls.endUs()} frame={frame} caption={caption}>
         {samples ? (
-          <CodePanel key={fixKey} samples={samples} />
+          <CodePanel samples={samples} onExpand={setOpened} />
         ) : (
           <EvidenceButtons offered={evidence} onOpen={setOpened} />
         )}
@@ -99,8 +101,16 @@ function Incident(props: NonNullable<ReturnType<typeof readIncident>>) {
           </>
         )}
       </ScreenFooter>
-      {opened && <EvidenceDialog evidence={opened} onClose={() => setOpened(null)} />}
+      {opened && <Details of={opened} onClose={() => setOpened(null)} />}
     </OperationsFrame>
+  );
+}
+
+function Details({ of, onClose }: { readonly of: Evidence | CodeSample; onClose(): void }) {
+  return 'code' in of ? (
+    <CodeDialog sample={of} onClose={onClose} />
+  ) : (
+    <EvidenceDialog evidence={of} onClose={onClose} />
   );
 }
 

@@ -6,13 +6,16 @@ const JDBC_DOCS =
 const NODE_DOCS =
   'https://github.com/aws/aws-advanced-nodejs-wrapper/blob/main/docs/using-the-nodejs-wrapper';
 
-const FAILOVER_NOTE =
-  'A failover still fails the statement in progress. It may have committed, so retry a write only with an idempotency key.';
+const FAILOVER_WARNING = `// A failover fails the statement in progress.
+// It may have committed, so retry a write
+// only with an idempotency key.`;
 
 // From the versions named here, the default plugins check the role of each new connection.
 export const JDBC_WRAPPER: CodeSample = {
   tool: 'Java · AWS JDBC Wrapper 3.0+',
-  code: `// Give each cluster its own ID. The default,
+  code: `${FAILOVER_WARNING}
+
+// Give each cluster its own ID. The default,
 // "1", mixes up two clusters' instances.
 props.setProperty("clusterId", "my-cluster");
 // Without these, a probe can hang too.
@@ -23,13 +26,14 @@ props.setProperty(
 Connection conn = DriverManager.getConnection(
   "jdbc:aws-wrapper:mysql://"
     + "my-cluster-endpoint/my-db", props);`,
-  note: FAILOVER_NOTE,
   source: `${JDBC_DOCS}/UsingTheJdbcDriver.md`,
 };
 
 export const NODE_WRAPPER: CodeSample = {
   tool: 'Node.js · AWS NodeJS Wrapper 2.1.1+',
-  code: `const client = new AwsMySQLClient({
+  code: `${FAILOVER_WARNING}
+
+const client = new AwsMySQLClient({
   ...params,
   host: 'my-cluster-endpoint',
   // By default, any query fails after 20 s.
@@ -41,25 +45,27 @@ export const NODE_WRAPPER: CodeSample = {
     10_000,
 });
 await client.connect();`,
-  note: FAILOVER_NOTE,
   source:
     'https://github.com/aws/aws-advanced-nodejs-wrapper/blob/main/common/lib/wrapper_property.ts',
 };
 
 export const PYTHON_WRAPPER: CodeSample = {
   tool: 'Python · AWS Python Wrapper 3.0+',
-  code: `# Give each cluster its own ID. The default,
+  code: `${FAILOVER_WARNING.replaceAll('//', '#')}
+
+# Give each cluster its own ID. The default,
 # "1", mixes up two clusters' instances.
 conn = AwsWrapperConnection.connect(
     mysql.connector.Connect, **params,
     cluster_id="my-cluster")`,
-  note: FAILOVER_NOTE,
   source: 'https://github.com/aws/aws-advanced-python-wrapper',
 };
 
 export const GO_WRAPPER: CodeSample = {
   tool: 'Go · AWS Go Wrapper',
-  code: `// Import the wrapper's mysql-driver package.
+  code: `${FAILOVER_WARNING}
+
+// Import the wrapper's mysql-driver package.
 // Give each cluster its own ID. The default,
 // "1", mixes up two clusters' instances.
 db, err := sql.Open("awssql-mysql",
@@ -71,7 +77,6 @@ db, err := sql.Open("awssql-mysql",
 if err != nil {
   return err
 }`,
-  note: FAILOVER_NOTE,
   source:
     'https://github.com/aws/aws-advanced-go-wrapper/blob/main/docs/user-guide/UsingTheGoWrapper.md',
 };

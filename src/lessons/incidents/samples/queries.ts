@@ -48,7 +48,10 @@ export const MYSQL2_RUN_ONCE: CodeSample = {
   code: `// Create requestId (a UUID) once per order.
 // After a connection error, call this again
 // with the same ID. work(conn) must make all
-// its changes through conn.
+// its changes through conn. It can run again,
+// so a payment or any other outside call
+// needs its own idempotency key.
+// pool comes from mysql2/promise.
 async function once(pool, requestId, work) {
   const conn = await pool.getConnection();
   try {
@@ -72,7 +75,6 @@ async function once(pool, requestId, work) {
     conn.release();
   }
 }`,
-  note: 'The pool comes from mysql2/promise. A call to another service, such as a payment, needs its own idempotency key.',
   source: 'https://github.com/sidorares/node-mysql2/blob/master/lib/constants/errors.js',
   runWith: 'mysql2 3.27',
 };

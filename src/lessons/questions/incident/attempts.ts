@@ -26,6 +26,10 @@ export interface AttemptStack {
   readonly added: readonly Intervention[];
 }
 
+/** True if the user's own acts end the incident even without a fix, so that the run proves no fix. */
+export const isResolvedByUser = ({ all: [unfixed], added }: AttemptStack): boolean =>
+  added.length > 0 && unfixed?.recording.outcome?.isResolved === true;
+
 /** The part of a moment that the attempts depend on. */
 export interface AttemptsMoment extends Pick<QuestionMoment, 'run' | 'sliderSteps'> {
   readonly view: Pick<QuestionMoment['view'], 'timeUs'>;

@@ -11,7 +11,7 @@ import type { Run } from '../../../scenario/run.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { type Micros, START_POSITION, seconds } from '../../../sim/engine/time.ts';
 import { formatCount, plural } from '../../../text/format.ts';
-import type { Fix } from '../../incidents/incident.ts';
+import type { Fix, Outcome } from '../../incidents/incident.ts';
 import type {
   PauseCondition,
   Question,
@@ -20,7 +20,13 @@ import type {
   QuestionOpening,
   QuestionRenderer,
 } from '../question.ts';
-import { type AttemptStack, Attempts, type AttemptsMoment, type Replay } from './attempts.ts';
+import {
+  type AttemptStack,
+  Attempts,
+  type AttemptsMoment,
+  isResolvedByUser,
+  type Replay,
+} from './attempts.ts';
 import { findMilestones } from './milestones.ts';
 import { createIncidentRenderer } from './picture.ts';
 
@@ -72,6 +78,16 @@ function describeConnections(
   return application ? `${share(healthy)} ${plural(healthy, 'is', 'are')} healthy.` : '';
 }
 
+function explainOutcome(attempts: AttemptStack, { isResolved, detail }: Outcome): string {
+  const { fix } = attempts.current;
+  if (!fix) return detail;
+  if (isResolved && isResolvedByUser(attempts))
+    return 'After your own changes, the incident also ends without this fix.';
+  // An explanation describes the scripted failure, which the user's own faults may have changed.
+  const isExplained = attempts.added.length === 0 && fix.explanation.resolves === isResolved;
+  return isExplained ? fix.explanation.text : detail;
+}
+
 export class IncidentQuestion implements Question {
   readonly title: string;
   readonly replay: Replay;
@@ -119,15 +135,13 @@ export class IncidentQuestion implements Question {
 
   caption(moment: QuestionMoment): QuestionCaption {
     const { view } = moment;
-    const { current, added } = this.attempts(moment);
-    const { fix, recording } = current;
+    const attempts = this.attempts(moment);
+    const { fix, recording } = attempts.current;
     const lostQuorum = describeLostQuorum(view);
     const { run, outcome } = recording;
     if (outcome && view.timeUs >= run.scenario.lengthUs) {
-      // An explanation describes the scripted failure, which the user's own faults may have changed.
-      const isExplained = added.length === 0 && fix?.explanation.resolves === outcome.isResolved;
-      const detail = fix && isExplained ? fix.explanation.text : outcome.detail;
-      return { headline: outcome.headline, detail: lostQuorum ?? detail, isAnswered: true };
+      const detail = lostQuorum ?? explainOutcome(attempts, outcome);
+      return { headline: outcome.headline, detail, isAnswered: true };
     }
     const milestone = findMilestones(run, recording.record()).findLast(
       ({ atUs }) => atUs <= view.timeUs,

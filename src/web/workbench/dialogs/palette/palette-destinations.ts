@@ -23,7 +23,7 @@ type DestinationContext = Pick<PageServices, 'links' | 'questions' | 'player' | 
 
 /** A palette entry that opens content such as a chapter, puzzle, question or glossary term. */
 export interface PaletteDestination
-  extends Pick<PaletteEntry, 'id' | 'name' | 'category' | 'keywords' | 'description'> {
+  extends Pick<PaletteEntry, 'id' | 'name' | 'category' | 'keywords' | 'description' | 'weight'> {
   open(page: DestinationContext): void;
 }
 

@@ -27,7 +27,7 @@ const ERROR_TOPICS: readonly (readonly [entryId: string, phrase: RegExp])[] = [
   ['page inject', /crashed as requested|no fault was injected|has a dispatcher|holds no segments/i],
   [
     'question reader',
-    /replica (?:timed out|missed|fell|restarted|stopped|is unavailable|was lost)|has no read replicas/i,
+    /replica (?:timed out|missed|lost contact|fell|restarted|stopped|is unavailable|was lost)|has no read replicas/i,
   ],
   [
     'question writer',

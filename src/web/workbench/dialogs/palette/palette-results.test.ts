@@ -199,6 +199,9 @@ it.each([
   ['colours: monochrome', 'do colours-monochrome'],
   ['self-healing', 'chapter s10'],
   ['read view', 'word read point'],
+  ['knex', 'sample read-only/discard Node.js · Knex'],
+  ['sequelize', 'sample read-only/discard Node.js · Sequelize 6'],
+  ['pool_pre_ping', 'sample read-only/discard Python · SQLAlchemy'],
   ['perfetto', 'page trace'],
   [
     'The MySQL server is running with the --read-only option so it cannot execute this statement',

@@ -28,6 +28,7 @@ import { type PaletteEntry, rankEntries } from './palette-entries.ts';
 import { findErrorEntry } from './palette-errors.ts';
 import { pageCommandEntries } from './palette-page.ts';
 import { paperGuideEntries } from './palette-papers.ts';
+import { SAMPLE_DESTINATIONS } from './palette-samples.ts';
 
 type PaletteContext = Pick<
   PageServices,
@@ -131,6 +132,7 @@ export function allPaletteEntries(
     ),
     // Listed after the commands, so that a command wins if an incident shares its keyword.
     ...destinationEntries(page, OPERATIONS_DESTINATIONS),
+    ...destinationEntries(page, SAMPLE_DESTINATIONS),
     ...invariantEntries(page, checker),
     ...(view && view.groups.length > 1 ? groupFocusEntries(page) : []),
     ...(view ? entityEntries(view) : []).map(({ selection, ...entry }) => ({

@@ -25,8 +25,9 @@ test('writes continue without one AZ, block when another node fails, and resume 
   const blockedCaption = captionRegion(page).getByText(
     /^Writes are blocked: the write quorum needs one more segment/,
   );
-  await expect(blockedCaption).toBeVisible();
+  await expect(captionRegion(page)).toContainText(/PG \d has no write quorum/);
   await advanceMs(page, 500);
+  await expect(blockedCaption).toBeVisible();
   const waiting = await readState(page);
   await advanceMs(page, 500);
   const whileBlocked = await readState(page);
@@ -48,9 +49,9 @@ test('with an AZ still down, repair rebuilds a fourth segment from the remaining
   await selectAndPressKey(page, /^Availability Zone C, up/, 'x');
   await chooseMenuItem(page, /^Storage node B1, healthy/, /^Destroy B1/);
   const blockedCaption = captionRegion(page).getByText(/^Writes are blocked/);
-  await expect(blockedCaption).toBeVisible();
   await expect(clusterButton(page, /^PG \d, writes blocked$/).first()).toBeVisible();
   await advanceMs(page, 2_000);
+  await expect(blockedCaption).toBeVisible();
   await expect(captionRegion(page)).toContainText(/Repair is rebuilding a segment: \d+% copied\./);
   const waiting = await readState(page);
   expect(waiting.groups.some(({ writesOk }) => !writesOk)).toBe(true);

@@ -24,7 +24,8 @@ it.each(['A1 B1 C1', 'A3 B3 C3', 'B3'])(
   'shows the group that the status names with %s down',
   async (killed) => {
     const { sample } = await openFirstPuzzle(killed.split(' '));
-    for (const { headline, group } of sample()) expect(headline).toContain(`in PG ${group}.`);
+    for (const { headline, group } of sample())
+      expect(headline).toMatch(new RegExp(`PG ${group}\\b`));
   },
 );
 

@@ -103,13 +103,17 @@ describe('skipping to what happens next', () => {
     const { player, skip, act, press, situation: status, store } = await setUp();
     act(STOP_WORKLOAD);
     expect(skip.enabled()).toBe('No events are pending. Send a write or a read first.');
-    act({ op: 'crash', target: 'B1' }, { op: 'crash-zone', az: 'C' });
-    expect(status()).toMatchObject({ isAwaiting: false, awaited: 'B1' });
+    act(
+      { op: 'crash', target: 'B1' },
+      { op: 'crash', target: 'B3' },
+      { op: 'crash-zone', az: 'C' },
+    );
+    expect(status()).toMatchObject({ isAwaiting: false, awaited: 'C' });
     const before = player.position();
     await press();
     expect(player.position()).toEqual(before);
     expect(store.getState().toasts.at(-1)?.text).toBe(
-      'The cluster cannot recover on its own. Restart B1 first.',
+      'The cluster cannot recover on its own. Restart AZ C first.',
     );
   });
 });

@@ -51,7 +51,7 @@ it('names the lock that blocks the workload and its session, until the transacti
   const cluster = clusterAfter(2_000, LOCK_ROW);
   expect(cluster.status()).toMatchObject({
     headline: 'The workload is blocked by a row lock.',
-    detail: expect.stringMatching(/^Session 2 has locked row 1000 of .*orders\./),
+    detail: expect.stringMatching(/^SQL session 2 has locked row 1000 of .*orders\./),
     blocksWrites: true,
   });
   cluster.act([sql({ kind: 'rollback' })]);

@@ -33,7 +33,7 @@ function describeLock(view: ClusterView, writer: InstanceView): ClusterStatus | 
   const subject = blocksAll ? 'The workload is' : formatCount(waiters, 'write is', 'writes are');
   return status(
     `${subject} blocked by a row lock.`,
-    `Session ${holder} has locked row ${key} of ${table}. Run COMMIT or ROLLBACK there.`,
+    `SQL session ${holder} has locked row ${key} of ${table}. Run COMMIT or ROLLBACK there.`,
     blocksAll,
   );
 }

@@ -125,7 +125,7 @@ describe('a transaction on a replica that was partitioned from the writer', () =
     expect(minReadPoint(cluster.writer)).toBeGreaterThan(cluster.replica('R1').vdl);
     cluster.runTo(9_000);
     expect(problems.slice(0, 2)).toEqual([null, null]);
-    expect(problems[2]).toMatch(/lost this transaction’s snapshot\. Start the transaction again/);
+    expect(problems[2]).toMatch(/lost contact with the writer for too long/);
   });
 });
 

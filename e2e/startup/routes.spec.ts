@@ -69,6 +69,7 @@ test('an embed loads neither the app nor React', async ({ page }) => {
   const chunks = recordChunks(page);
   await page.goto(`./${runLink({})}&embed=1`);
   await expect(page.getByRole('button', { name: 'Restart B2' })).toBeVisible();
+  await expect.poll(() => chunks).toContain('older-engine');
   expect(chunks.filter((name) => ['app', 'shell'].includes(name))).toEqual([]);
 });
 

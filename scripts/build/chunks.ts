@@ -21,6 +21,8 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   links: [
     'app/url/route.ts',
     'app/console/console-api.ts',
+    'app/run/current-engine.ts',
+    'app/selectors/background-checker.ts',
     'scenario/preset-run.ts',
     'web/landing/terms/term-popover.ts',
     'web/landing/seek-progress-banner.ts',

@@ -62,7 +62,7 @@ test('an empty selection shows the volume summary, and a filter with no matches 
 test('blocked writes show their cause and a button that unblocks them', async ({ page }) => {
   await openWarmedUpRun(page);
   await crash(page, 'A1', 'B1', 'C1');
-  await advanceMs(page, 5);
+  await advanceMs(page, 300);
   const blockedCaption = captionRegion(page).getByText(
     /^Writes are blocked: the write quorum needs one more segment in PG \d\.$/,
   );
@@ -81,7 +81,7 @@ test('below the read quorum, the caption shows how many records are not backed u
   await openWarmedUpRun(page);
   await crash(page, 'A1', 'A2', 'B1', 'B2');
   await expect(captionRegion(page)).toContainText(
-    /^Writes are blocked: .* needs two more segments/,
+    /^PG \d has no write quorum: it needs two more segments/,
   );
   await expect(captionRegion(page)).toContainText(/\d+ redo records? (is|are) not backed up yet\./);
   await expectAccessible(page);

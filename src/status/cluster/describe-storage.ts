@@ -74,7 +74,7 @@ function describeLostWriteQuorum(context: StatusContext): ClusterStatus {
     return {
       ...base,
       headline: `PG ${group.id} has no write quorum: it needs ${formatMoreSegments(quorumShortfall)}.`,
-      detail: 'The first write to it will block all later commits.',
+      detail: group.readsOk ? 'The first write to it will block all later commits.' : detail,
     };
   const percent = repairProgressPercent(view, group);
   const progressText = percent === null ? detail : describeRepairProgress(percent);

@@ -62,6 +62,18 @@ function speedUpFrames(factor: number): void {
   window.requestAnimationFrame = (callback) => request((ms) => callback(ms * factor));
 }
 
+/**
+ * Runs in the page. Headless Chromium has its own cursor at (0, 0), which it reports at a random
+ * moment after a navigation. A picture would then reveal the controls that it shows on hover.
+ */
+function ignoreIdleCursor(): void {
+  const onMove = (event: PointerEvent): void => {
+    if (event.isTrusted && event.x === 0 && event.y === 0) event.stopImmediatePropagation();
+    else removeEventListener('pointermove', onMove, true);
+  };
+  addEventListener('pointermove', onMove, true);
+}
+
 /** A test that fails on console errors, uncaught errors and requests to any other origin. */
 export const test = base.extend<Fixtures, { readonly pagePool: PagePool }>({
   pagePool: [({ browser }, use) => use(new PagePool(browser)), { scope: 'worker' }],
@@ -101,6 +113,7 @@ export const test = base.extend<Fixtures, { readonly pagePool: PagePool }>({
   },
   page: async ({ context, playbackSpeedup }, use) => {
     const page = context.pages()[0] ?? (await context.newPage());
+    await page.addInitScript(ignoreIdleCursor);
     if (playbackSpeedup !== 1) await page.addInitScript(speedUpFrames, playbackSpeedup);
     await use(page);
   },

@@ -92,6 +92,7 @@ class PooledPage {
     await page.emulateMedia({ media: null, colorScheme, reducedMotion, forcedColors, contrast });
     if (viewport) await page.setViewportSize(viewport);
     if (permissions) await page.context().grantPermissions(permissions);
+    await page.mouse.move(-1, -1);
     this.#hasLastingChanges = false;
   }
 
@@ -107,8 +108,6 @@ class PooledPage {
       await target.unrouteAll({ behavior: 'ignoreErrors' });
     }
     await context.clearPermissions();
-    // A new document can ignore input until it has painted, so the pointer must leave this one.
-    await page.mouse.move(-1, -1);
     await page.goto(IDLE_URL);
     return true;
   }

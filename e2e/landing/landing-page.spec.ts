@@ -65,6 +65,23 @@ test('the first screen labels its picture and stays within 16 controls and 79 wo
   expect(Math.max(...frames.map((texts) => wordsIn(texts).length))).toBeLessThanOrEqual(79);
 });
 
+test('the playback bar has its labels before the first frame', async ({ page }) => {
+  await page.addInitScript(() => {
+    new MutationObserver((_, observer) => {
+      const buttons = [...document.querySelectorAll('footer button:not([hidden])')];
+      if (buttons.length === 0) return;
+      observer.disconnect();
+      const labels = buttons.map((button) => button.ariaLabel ?? button.textContent);
+      document.body.dataset['firstLabels'] = labels.join();
+    }).observe(document, { subtree: true, childList: true });
+  });
+  await page.goto('/');
+  await expect(page.locator('body')).toHaveAttribute(
+    'data-first-labels',
+    /^(Play|Pause),Step through a write,12 questions$/,
+  );
+});
+
 test('a click on the first picture works before the rest of the app has loaded', async ({
   page,
 }) => {

@@ -90,6 +90,9 @@ export class LandingPlaybackBar {
       clock,
       this.#questionsButton,
     );
+    // The bar is in the page before the first frame, and its buttons must already have their names.
+    this.renderSteps(null);
+    this.render();
   }
 
   /** While the list of steps replaces the slider, the arrow keys move through the steps. */

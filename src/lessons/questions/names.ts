@@ -1,4 +1,5 @@
 import { INCIDENT_NAMES, type IncidentName } from '../incidents/names.ts';
+import { isPracticeName, type PracticeName } from '../practice/names.ts';
 
 /** The names of the twelve questions as they appear in URLs, in display order. */
 const QUESTION_NAMES = [
@@ -15,7 +16,7 @@ export type OperationsScreenName = 'incidents' | IncidentName | 'drill';
  * A screen that `#q=` can name. The question sequence consists of the twelve questions, the summary
  * of all answers (`answers`), and the sandbox (`own`). The screens for operators are not part of it.
  */
-export type QuestionScreenName = QuestionName | 'answers' | 'own' | OperationsScreenName;
+export type QuestionScreenName = QuestionName | 'answers' | 'own' | PracticeName | OperationsScreenName;
 
 export const isIncidentName = (name: unknown): name is IncidentName =>
   INCIDENT_NAMES.some((each) => each === name);
@@ -37,7 +38,7 @@ export const questionFragment = (name: QuestionScreenName): string => `#q=${name
 /** Parses a screen name or a question number. Returns null if `text` is neither. */
 export const parseQuestionScreenName = (text: unknown): QuestionScreenName | null =>
   SCREEN_ORDER.find((name) => name === text || `${questionNumber(name) ?? ''}` === text) ??
-  (isOperationsScreen(text) ? text : null);
+  (isOperationsScreen(text) || isPracticeName(text) ? text : null);
 
 /**
  * Returns the next screen if `direction` is 1, or the previous one if it is -1. Returns null at

@@ -50,6 +50,7 @@ const belowRender = [
     'lessons/questions',
     'lessons/stepping',
     'lessons/incidents',
+    'lessons/practice',
     'graphics/scene',
     'analysis/experiments',
     'analysis/operations',
@@ -123,6 +124,9 @@ const layers: Readonly<Record<string, Layer>> = {
     ],
   },
   'lessons/incidents': { imports: ['analysis/operations', 'scenario', ...model, 'd3-array'] },
+  'lessons/practice': {
+    imports: ['lessons/questions', 'graphics/scene', 'scenario', ...model, 'd3-array'],
+  },
   'graphics/render': {
     imports: ['d3-selection', 'd3-zoom'],
     types: ['graphics/scene'],

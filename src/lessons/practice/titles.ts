@@ -1,5 +1,4 @@
-import type { QuestionName } from '../questions/names.ts';
-import type { PracticeName } from './names.ts';
+import type { PracticeName, QuestionName } from '../questions/names.ts';
 
 export const PRACTICE_TITLES: Readonly<Record<PracticeName, string>> = {
   'practice-quorum': 'Can it write, read and recover?',

@@ -1,5 +1,4 @@
 import { INCIDENT_NAMES, type IncidentName } from '../incidents/names.ts';
-import { isPracticeName, type PracticeName } from '../practice/names.ts';
 
 /** The names of the twelve questions as they appear in URLs, in display order. */
 const QUESTION_NAMES = [
@@ -8,6 +7,19 @@ const QUESTION_NAMES = [
 ] as const;
 
 export type QuestionName = (typeof QUESTION_NAMES)[number];
+
+/** The kinds of practice problem as they appear in URLs, in display order. */
+export const PRACTICE_NAMES = [
+  'practice-quorum',
+  'practice-vdl',
+  'practice-page',
+  'practice-recovery',
+] as const;
+
+export type PracticeName = (typeof PRACTICE_NAMES)[number];
+
+export const isPracticeName = (name: unknown): name is PracticeName =>
+  PRACTICE_NAMES.some((each) => each === name);
 
 /** A screen for operators: the list of incidents, one incident, or the failover drill. */
 export type OperationsScreenName = 'incidents' | IncidentName | 'drill';

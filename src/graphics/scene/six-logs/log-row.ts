@@ -19,7 +19,7 @@ export function drawSclMark(pen: Pen, x: number, y: number, size: number): void 
   pen.poly('scl-mark', 'mark', corners, { fill: pen.colors.text }, true);
 }
 
-function drawRecord(pen: Pen, name: string, box: Rect, state: RecordState): void {
+export function drawRecord(pen: Pen, name: string, box: Rect, state: RecordState): void {
   const { colors } = pen;
   const isAnnulled = state === 'annulled' || state === 'truncated';
   pen.rect(name, 'pip', box, Math.min(3, box.w / 4), {

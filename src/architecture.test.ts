@@ -67,7 +67,7 @@ const belowRender = [
 const belowWeb = ['app', 'graphics/host', 'graphics/render', ...belowRender];
 const react = ['react', 'react-dom', 'radix-ui', 'lucide-react', 'react-error-boundary', 'zustand'];
 const belowScreens = ['web/screen', 'web/kit', 'web/landing', ...belowWeb, ...react];
-const screens = ['web/questions', 'web/incidents', 'web/drill'];
+const screens = ['web/course', 'web/questions', 'web/incidents', 'web/drill'];
 
 const layers: Readonly<Record<string, Layer>> = {
   // Formatting of plurals, lists, numbers and terms. Every other layer may import this one.
@@ -143,7 +143,8 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   'web/kit': { imports: ['web/landing', ...belowWeb, ...react, 'uqr'] },
   'web/screen': { imports: ['web/kit', 'web/landing', ...belowWeb, ...react] },
-  'web/questions': { imports: [...belowScreens, 'd3-ease'] },
+  'web/course': { imports: belowScreens },
+  'web/questions': { imports: ['web/course', ...belowScreens, 'd3-ease'] },
   'web/incidents': { imports: belowScreens },
   'web/drill': { imports: ['web/incidents', ...belowScreens] },
   'web/workbench': {

@@ -165,7 +165,8 @@ export class QuestionController {
     question: Question | null,
     restart: boolean,
   ): Promise<void> {
-    const { screen } = this.#deps.store.getState();
+    const { screen, openCourse } = this.#deps.store.getState();
+    if (name === 'course') return openCourse();
     // If the user is returning to the same question, its state was saved when they left.
     if (screen.kind === 'question' && screen.question !== name) this.saveState();
     const saved = restart ? undefined : this.#savedStates.get(name);
@@ -359,10 +360,11 @@ export class QuestionController {
    */
   shortUrlHash(): string | undefined {
     const { player, store } = this.#deps;
-    const { question, screen, sliderSteps } = store.getState();
+    const { question, screen, sliderSteps, course } = store.getState();
+    if (course !== null) return course === 'course' ? questionFragment(course) : undefined;
     const initialRun = this.question?.opening()?.run;
     const isUnmodified =
-      question === 'answers' ||
+      (question === 'answers' && sliderSteps.length === 0) ||
       (isOperationsScreen(question) && this.question === null) ||
       (sliderSteps.length === 0 && initialRun !== undefined && deepEqual(player.run(), initialRun));
     // A drill's run comes from its link, so the name alone would not reproduce it.

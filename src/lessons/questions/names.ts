@@ -28,7 +28,7 @@ export type OperationsScreenName = 'incidents' | IncidentName | 'drill';
  * A screen that `#q=` can name. The question sequence consists of the twelve questions, the summary
  * of all answers (`answers`), and the sandbox (`own`). The screens for operators are not part of it.
  */
-export type QuestionScreenName = QuestionName | 'answers' | 'own' | PracticeName | OperationsScreenName;
+export type QuestionScreenName = QuestionName | 'answers' | 'own' | 'course' | PracticeName | OperationsScreenName;
 
 export const isIncidentName = (name: unknown): name is IncidentName =>
   INCIDENT_NAMES.some((each) => each === name);
@@ -50,7 +50,7 @@ export const questionFragment = (name: QuestionScreenName): string => `#q=${name
 /** Parses a screen name or a question number. Returns null if `text` is neither. */
 export const parseQuestionScreenName = (text: unknown): QuestionScreenName | null =>
   SCREEN_ORDER.find((name) => name === text || `${questionNumber(name) ?? ''}` === text) ??
-  (isOperationsScreen(text) || isPracticeName(text) ? text : null);
+  (text === 'course' || isOperationsScreen(text) || isPracticeName(text) ? text : null);
 
 /**
  * Returns the next screen if `direction` is 1, or the previous one if it is -1. Returns null at

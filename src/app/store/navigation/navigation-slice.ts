@@ -27,8 +27,12 @@ interface NavigationState {
   readonly linkProblem: LinkProblem | null;
 }
 
-/** Every action sends an event to the navigation machine. */
+/** The course covers the screen without replacing it. Every other action sends an event to the navigation machine. */
 export interface NavigationSlice extends NavigationState {
+  /** Null while the course is closed. Otherwise its expanded rows, as `expanded-rows.ts` encodes them. */
+  readonly course: string | null;
+  openCourse(expanded?: string): void;
+  closeCourse(): void;
   navigate(event: NavigationEvent): void;
   /** Call this before loading a screen. The returned function is false once the user has moved on. */
   beginLoad(): () => boolean;
@@ -79,10 +83,18 @@ export function navigationSlice(
   const navigate = (event: NavigationEvent): void => {
     actor.send(event);
     const next = mirror(actor.getSnapshot(), get().screen);
-    set({ ...next, ...screenState(next, get(), event.type === 'OPEN') });
+    set({ ...next, course: null, ...screenState(next, get(), event.type === 'OPEN') });
+  };
+  const setCourse = (course: string | null): void => {
+    // Like a change of screen, this supersedes a screen that is still loading.
+    actor.send({ type: 'LOAD' });
+    set({ course });
   };
   return {
     ...mirror(actor.getSnapshot()),
+    course: null,
+    openCourse: (expanded = 'course') => setCourse(expanded),
+    closeCourse: () => setCourse(null),
     navigate,
     beginLoad: () => {
       actor.send({ type: 'LOAD' });

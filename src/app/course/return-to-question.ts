@@ -1,0 +1,8 @@
+import { questionOfLesson } from '../../lessons/course/outline.ts';
+import type { QuestionController } from '../questions/question-controller.ts';
+
+/** Opens the question of a chapter, a puzzle or a kind of practice, as the reader last left it. */
+export const returnToQuestion = (
+  questions: Pick<QuestionController, 'open'>,
+  lessonId: string,
+): Promise<void> => questions.open(questionOfLesson(lessonId));

@@ -1,6 +1,6 @@
 import type { PageReadLifecycle } from '../../../analysis/history/page-read-lifecycle.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, clamp, right } from '../drawing/geometry.ts';
+import { bottom, clamp, overlapArea, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Lsn, RebuildRow } from '../drawing/view-types.ts';
 import type { LandingLayout } from './layout.ts';
@@ -19,11 +19,6 @@ interface PageMetrics {
 
 const pageMetrics = ({ narrow }: LandingLayout): PageMetrics =>
   narrow ? { w: 94, headerHeight: 26, rowHeight: 17 } : { w: 150, headerHeight: 30, rowHeight: 23 };
-
-/** The area that two rectangles share. */
-const overlapArea = (a: Rect, b: Rect): number =>
-  Math.max(0, Math.min(right(a), right(b)) - Math.max(a.x, b.x)) *
-  Math.max(0, Math.min(bottom(a), bottom(b)) - Math.max(a.y, b.y));
 
 /** Returns the areas that a page should avoid covering. */
 function obstacles({ cards, center, r, seats, zones }: LandingLayout): readonly Rect[] {

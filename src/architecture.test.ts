@@ -51,6 +51,7 @@ const belowRender = [
     'lessons/stepping',
     'lessons/incidents',
     'lessons/practice',
+    'lessons/course',
     'graphics/scene',
     'analysis/experiments',
     'analysis/operations',
@@ -127,6 +128,7 @@ const layers: Readonly<Record<string, Layer>> = {
   'lessons/practice': {
     imports: ['lessons/questions', 'graphics/scene', 'scenario', ...model, 'd3-array'],
   },
+  'lessons/course': { imports: ['lessons/practice', 'lessons/questions'] },
   'graphics/render': {
     imports: ['d3-selection', 'd3-zoom'],
     types: ['graphics/scene'],

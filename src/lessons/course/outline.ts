@@ -3,9 +3,8 @@
  * question that it deepens. This file holds only their IDs, so any screen can import it cheaply.
  */
 import { formatCount } from '../../text/format.ts';
-import { PRACTICE_NAMES, type PracticeName } from '../practice/names.ts';
 import { PRACTICE_QUESTIONS } from '../practice/titles.ts';
-import type { QuestionName, QuestionScreenName } from '../questions/names.ts';
+import { PRACTICE_NAMES, type PracticeName, type QuestionName, type QuestionScreenName } from '../questions/names.ts';
 
 /** A question with the IDs of its chapters and puzzles, in reading order. */
 export interface CourseUnit {

@@ -51,6 +51,7 @@ export function readScreen(suggestedAction: string): Screen {
   const controlName = (control: HTMLElement): string => {
     const isRemedy =
       control.matches('[data-stepping] *') && /^Re(start|connect) /.test(nameOf(control));
+    if (control.matches('[data-is=choice]')) return `Predict: ${nameOf(control)}`;
     if (isRemedy || control.matches('[data-is=action]')) return suggestedAction;
     return control.matches(`[data-questions], ${questionList}`) ? 'Questions' : nameOf(control);
   };
@@ -76,7 +77,7 @@ export function readScreen(suggestedAction: string): Screen {
   return {
     ...identify(),
     headline: textOf('#headline, #caption p'),
-    detail: textOf('#headline + p'),
+    detail: `${textOf('#headline + p')} ${textOf('[data-verdict]')}`.trim(),
     steps: all('[aria-label=Steps] li').map((step) =>
       step.ariaCurrent ? `[${nameOf(step)}]` : nameOf(step),
     ),

@@ -12,21 +12,21 @@ const groupLayout = ({ groups }: ClusterView) =>
   ]);
 
 it('adds a protection group whenever the newest one is full', async () => {
-  const { caption, runAction, openingDurationMs, player } = await openTestQuestion('growth');
+  const { caption, runToResult, openingDurationMs, player } = await openTestQuestion('growth');
   const groups = (): number => player.view().groups.length;
   expect(openingDurationMs).toBe(0);
   expect(caption().headline).toBe('This volume’s only protection group is full: 10 GB.');
   expect(groups()).toBe(1);
-  expect(await runAction()).toBeLessThan(5_000);
+  expect(await runToResult()).toBeLessThan(5_000);
   expect(groups()).toBe(2);
   expect(caption()).toMatchObject({
     headline: 'Aurora adds a protection group for every 10 GB.',
-    detail: expect.stringContaining('the 256 TiB limit: 26,215 groups'),
+    detail: expect.stringContaining('The limit is 256 TiB: 26,215 groups'),
     isAnswered: true,
   });
   for (let clicks = 0; clicks < 3; clicks++) {
     const before = groups();
-    expect(await runAction()).toBeLessThan(6_000);
+    expect(await runToResult()).toBeLessThan(6_000);
     expect(groups()).toBeGreaterThanOrEqual(before + 9);
     expect(caption().headline).toBe(
       `${groups()} protection groups hold up to ${groups() * 10} GB.`,
@@ -35,38 +35,38 @@ it('adds a protection group whenever the newest one is full', async () => {
 });
 
 it('grows while a node is down', async () => {
-  const { runAction, questions, playUntilPaused, player } = await openTestQuestion('growth');
+  const { runToResult, questions, playUntilPaused, player } = await openTestQuestion('growth');
   await questions.act({ op: 'crash', target: 'B1' });
   playUntilPaused();
-  await runAction();
+  await runToResult();
   expect(player.view().groups).toHaveLength(2);
   expect(player.view().clients.filter(({ waitingSinceUs }) => waitingSinceUs !== null)).toEqual([]);
 });
 
 it('in engine 6, waits for six available nodes before growing', async () => {
-  const { caption, runAction, questions, playUntilPaused, player } =
+  const { caption, runToResult, questions, playUntilPaused, player } =
     await openTestQuestion('growth');
   player.open(withEngine(player.run(), 6), player.position());
   await questions.act({ op: 'crash', target: 'B1' });
   playUntilPaused();
-  await runAction();
+  await runToResult();
   expect(caption()).toMatchObject({
     headline: 'The new protection group cannot be created yet.',
     action: { label: 'Restart B1' },
   });
-  expect(await runAction()).toBeLessThan(5_000);
+  expect(await runToResult()).toBeLessThan(5_000);
   expect(player.view().groups).toHaveLength(2);
   expect(caption().isAnswered).toBe(true);
 });
 
 it.each([1, 2, 3, 4, 5])('shows accurate captions with seed %i', async (seed) => {
-  const { caption, runAction, player } = await openTestQuestion('growth');
+  const { caption, runToResult, player } = await openTestQuestion('growth');
   player.open({ ...player.run(), seed }, player.position());
   const before = groupLayout(player.view());
   const [[first = 0, last = 0] = []] = before;
   expect(caption().detail).toContain(`${Number(last) - Number(first) + 1} pages stand for 10 GB`);
-  await runAction();
-  expect(caption().detail).toContain('Existing data does not move.');
+  await runToResult();
+  expect(caption().detail).toContain('Existing data does not move');
   expect(groupLayout(player.view()).slice(0, 1)).toEqual(before);
   expect(player.view().groups[1]?.segments).toHaveLength(6);
   player.undo();
@@ -74,8 +74,8 @@ it.each([1, 2, 3, 4, 5])('shows accurate captions with seed %i', async (seed) =>
 });
 
 it('can zoom into a single group', async () => {
-  const { runAction, questions, caption } = await openTestQuestion('growth');
-  await runAction();
+  const { runToResult, questions, caption } = await openTestQuestion('growth');
+  await runToResult();
   await questions.zoom(1, 'group:1');
   expect(caption().action?.label).toBe('Back to the question');
 });

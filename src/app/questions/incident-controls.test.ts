@@ -176,3 +176,21 @@ it('never publishes an incident’s run under the name of the previous screen', 
   expect([...seen]).toContain('read-only incident-read-only');
   expect([...seen]).not.toContain('hang incident-read-only');
 });
+
+it('steps back to each caption that playback passed, and stays there', async () => {
+  const { controls, finish, caption } = await openIncident('#q=read-only');
+  controls.play();
+  await finish();
+  const headlines = [];
+  for (const direction of [-1, -1, -1, 1] as const) {
+    controls.step(direction);
+    await finish();
+    headlines.push(caption()?.headline);
+  }
+  expect(headlines).toEqual([
+    'Failover: R1 is now the writer.',
+    'W crashes.',
+    'Read-only after failover',
+    'W crashes.',
+  ]);
+});

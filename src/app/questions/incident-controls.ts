@@ -2,6 +2,7 @@ import type { Fix } from '../../lessons/incidents/incident.ts';
 import { withInterventions } from '../../lessons/questions/incident/attempt-runs.ts';
 import type { AttemptStack } from '../../lessons/questions/incident/attempts.ts';
 import { IncidentQuestion, playToEnd } from '../../lessons/questions/incident/incident-question.ts';
+import { findMilestones } from '../../lessons/questions/incident/milestones.ts';
 import { MAX_INTERVENTIONS, type Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { endOfInstant, type Micros, START_POSITION } from '../../sim/engine/time.ts';
@@ -87,6 +88,22 @@ export class IncidentControls {
 
   seek(timeUs: Micros): void {
     this.#deps.player.seek(endOfInstant(timeUs));
+  }
+
+  /** Returns the time of the next (1) or previous (-1) caption: the setting, a milestone or the outcome. */
+  #adjacentStepUs(direction: 1 | -1): Micros | undefined {
+    const recording = this.attempts()?.current.recording;
+    if (!recording) return undefined;
+    const milestones = findMilestones(recording.run, recording.record());
+    const times = [0, ...milestones.map(({ atUs }) => atUs), this.endUs()];
+    const nowUs = Math.min(this.#deps.player.destination().timeUs, this.endUs());
+    return direction > 0 ? times.find((us) => us > nowUs) : times.findLast((us) => us < nowUs);
+  }
+
+  /** Pauses at the next or previous caption, because playback is too fast to read them. */
+  step(direction: 1 | -1): void {
+    const timeUs = this.#adjacentStepUs(direction);
+    if (timeUs !== undefined) this.seek(timeUs);
   }
 
   /** Replays the same failure with a fix. */

@@ -7,34 +7,34 @@ const msText = (us: number): string => (us / 1_000).toFixed(1);
 
 describe('the question of why Aurora is faster than mirrored MySQL', () => {
   it('shows each answer within five seconds', async () => {
-    const { caption, runAction, openingDurationMs } = await openTestQuestion('mysql');
+    const { caption, runToResult, openingDurationMs } = await openTestQuestion('mysql');
     expect(openingDurationMs).toBe(0);
     expect(caption().headline).toBe('Two databases commit the same update.');
     expect(caption().isAnswered).toBeUndefined();
-    expect(await runAction()).toBeLessThan(5_000);
+    expect(await runToResult()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({
       headline: 'One parallel round trip instead of 12 sequential hops.',
       isAnswered: true,
     });
-    expect(await runAction()).toBeLessThan(5_000);
+    expect(await runToResult()).toBeLessThan(5_000);
     expect(caption().detail).toContain('35 times as many transactions (SIGMOD 2017, Table 1)');
   });
 
   it.each([97, 1, 2, 3])(
     'reports the measured latencies of both systems (seed %i)',
     async (seed) => {
-      const { player, caption, runAction } = await openTestQuestion('mysql');
+      const { player, caption, runToResult } = await openTestQuestion('mysql');
       player.open({ ...player.run(), seed }, player.position());
       // Allow extra time, because MySQL may have to read a page before its write starts.
       const measured = () => compareWithMysql(player.run(), player.position().timeUs + millis(60));
 
-      await runAction();
+      await runToResult();
       const once = measured();
       expect([once.aurora.transactions, once.mysql.transactions]).toEqual([1, 1]);
       expect(once.mysql.synchronousHops).toBe(12);
       expect(once.mysql.commitUs.p50).toBeGreaterThan(2 * once.aurora.commitUs.p50);
 
-      await runAction();
+      await runToResult();
       const { aurora, mysql } = measured();
       expect([aurora.transactions, mysql.transactions]).toEqual([2, 2]);
       const waits = player
@@ -50,10 +50,10 @@ describe('the question of why Aurora is faster than mirrored MySQL', () => {
   );
 
   it('undoes to the previous comparison, then to the start', async () => {
-    const { player, caption, runAction } = await openTestQuestion('mysql');
-    await runAction();
+    const { player, caption, runToResult } = await openTestQuestion('mysql');
+    await runToResult();
     const { headline } = caption();
-    await runAction();
+    await runToResult();
     player.undo();
     expect(caption().headline).toBe(headline);
     player.undo();
@@ -62,9 +62,9 @@ describe('the question of why Aurora is faster than mirrored MySQL', () => {
   });
 
   it('reports which system is still waiting during the commit', async () => {
-    const { player, caption, runAction } = await openTestQuestion('mysql');
+    const { player, caption, runToResult } = await openTestQuestion('mysql');
     const { timeUs } = player.position();
-    await runAction();
+    await runToResult();
     player.seek({ timeUs: timeUs + 300, n: 0 });
     expect(caption().headline).toBe('Both are writing the update.');
     player.seek({ timeUs: timeUs + 4_000, n: 0 });

@@ -9,25 +9,25 @@ const hostOf = ({ group }: QuestionMoment, segment: string): string | undefined 
 const RECONSTRUCTED_HEADLINE = 'B1 reconstructed this page from its redo log.';
 
 it('reconstructs a page from one segment’s log when a replica reads a row on it', async () => {
-  const { caption, runAction, openingDurationMs, questions } = await openTestQuestion('page');
+  const { caption, runToResult, openingDurationMs, questions } = await openTestQuestion('page');
   expect(openingDurationMs).toBeLessThan(5_000);
   expect(caption().headline).toBe('B1 has an old page and three newer redo records.');
   expect(caption().action?.label).toBe('Read row 1970 on R1');
-  const ms = await runAction();
+  const ms = await runToResult();
   expect(ms).toBeLessThan(5_000);
   expect(ms).toBeGreaterThan(2_000);
   expect(caption()).toMatchObject({ headline: RECONSTRUCTED_HEADLINE, isAnswered: true });
   expect(questions.moment().page).toMatchObject({ segment: '0/c', recordCount: 3 });
   // Three other pages of the segment also have new redo records.
   for (let pages = 0; pages < 3; pages++) {
-    expect(await runAction()).toBeLessThan(5_000);
+    expect(await runToResult()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({ headline: RECONSTRUCTED_HEADLINE, isAnswered: true });
   }
   expect(caption().action).toBeUndefined();
 });
 
 it('continues after the preferred storage node and the replica fail', async () => {
-  const { caption, runAction, playUntilPaused, questions } = await openTestQuestion('page');
+  const { caption, runToResult, playUntilPaused, questions } = await openTestQuestion('page');
   const { headline } = caption();
   await questions.act({ op: 'crash', target: 'B1' });
   playUntilPaused();
@@ -35,24 +35,24 @@ it('continues after the preferred storage node and the replica fail', async () =
     headline: 'B1 is down. Its log and pages are still on disk.',
     detail: 'Five other storage nodes can reconstruct the same page from the same redo records.',
   });
-  expect(await runAction()).toBeLessThan(5_000);
+  expect(await runToResult()).toBeLessThan(5_000);
   expect(caption().headline).toBe('B2 reconstructed this page from its redo log.');
   await questions.act({ op: 'crash', target: 'R1' });
   playUntilPaused();
   expect(caption().headline).toBe('R1 is down. It held only cached pages.');
-  expect(await runAction()).toBeLessThan(5_000);
+  expect(await runToResult()).toBeLessThan(5_000);
   expect(caption().action?.label).toBe('Read another row');
   expect(headline).not.toBe(caption().headline);
 });
 
 it.each([1, 2, 3, 4, 5, 6])('shows accurate captions with seed %i', async (seed) => {
-  const { caption, runAction, player, questions } = await openTestQuestion('page');
+  const { caption, runToResult, player, questions } = await openTestQuestion('page');
   player.open({ ...player.run(), seed }, { timeUs: 50_000, n: 0 });
   await player.settled();
   questions.resume({ kind: 'question', question: 'page' }, questions.question);
   for (let pages = 0; caption().action && pages < 6; pages++) {
     const before = player.count();
-    expect(await runAction()).toBeLessThan(5_000);
+    expect(await runToResult()).toBeLessThan(5_000);
     const notes = [...questions.moment().eventsNewestFirst()]
       .slice(0, player.count() - before)
       .flatMap((event) => event.notes);

@@ -5,6 +5,7 @@ import { createPausedTestApp } from '../app.testkit.ts';
 
 /** The wall-clock timeout for playback to pause. */
 const MAX_PLAYBACK_MS = 60_000;
+const MAX_WAITING_STEPS = 4;
 
 /**
  * Opens a question on the landing page of a test app with a fake clock, and plays its opening. If
@@ -44,6 +45,17 @@ export async function openTestQuestion(name: QuestionScreenName, reducedMotion =
     await questions.runAction(action);
     return playUntilPaused();
   };
+  /** Like `runAction`, and then takes the steps that only let its result play out. */
+  const runToResult = async (): Promise<number> => {
+    let ms = await runAction();
+    for (
+      let k = 0;
+      k < MAX_WAITING_STEPS && /^(Next step|Continue)$/.test(caption().action?.label ?? '');
+      k++
+    )
+      ms += await runAction();
+    return ms;
+  };
   /** Simulates a page reload by opening the current link in a new app. */
   const reload = () =>
     openTestQuestion(name, reducedMotion, links.currentLink().replace(/.*#/, '#'));
@@ -57,6 +69,7 @@ export async function openTestQuestion(name: QuestionScreenName, reducedMotion =
     openingDurationMs,
     caption,
     runAction,
+    runToResult,
     playUntilPaused,
   };
 }

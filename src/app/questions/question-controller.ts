@@ -3,9 +3,8 @@
  * crashes?"
  *
  * The questions are defined in `lessons/questions/` and loaded on demand. `QuestionController`
- * opens a question's run in the player, computes its caption, and applies the user's actions. After
- * each action, `QuestionPlayback` plays until the result is visible, using `StopConditionTracker`
- * to decide when to pause.
+ * opens a question's run in the player. The classes in `runner/` compute its caption, apply actions
+ * and play until their result is visible. `guide/` presents that to the reader one step at a time.
  */
 
 import { loadQuestion } from '../../lessons/questions/load.ts';
@@ -14,7 +13,6 @@ import {
   type QuestionScreenName,
   questionFragment,
 } from '../../lessons/questions/names.ts';
-import { pauseConditionForAct } from '../../lessons/questions/outcome.ts';
 import type {
   Question,
   QuestionAction,
@@ -23,28 +21,29 @@ import type {
   QuestionOpening,
 } from '../../lessons/questions/question.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
-import {
-  createLandingRun,
-  LANDING_SIM_US_PER_SECOND,
-  LANDING_START_POSITION,
-} from '../../scenario/landing-run.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import type { Micros } from '../../sim/engine/time.ts';
-import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { skipToEvent } from '../run/skip.ts';
 import { isStatusChangeOrConsoleReply } from '../run/skip-target.ts';
 import { undoAndReturn } from '../run/undo-and-return.ts';
-import { LifecycleTracker } from '../selectors/lifecycle-tracker.ts';
 import type { StepSelection } from '../stepping/step-selection.ts';
 import { suspendStepping } from '../stepping/suspend-stepping.ts';
 import type { AppStore } from '../store/app-store.ts';
 import type { NavigationEvent } from '../store/navigation/navigation-machine.ts';
 import { FIRST_SCREEN, type Screen } from '../store/navigation/screen.ts';
-import { QuestionPlayback } from './question-playback.ts';
-import { QuestionZoom } from './question-zoom.ts';
-import { UserWriteSteps } from './user-write-steps.ts';
+import { type GuideState, START_STATE, UNGUIDED_STATE } from './guide/guide-state.ts';
+import { QuestionGuide } from './guide/question-guide.ts';
+import { QuestionActions } from './runner/question-actions.ts';
+import { QuestionMoments } from './runner/question-moments.ts';
+import {
+  countPresetInterventions,
+  idleOpening,
+  LANDING_OPENING,
+} from './runner/question-openings.ts';
+import { QuestionPlayback } from './runner/question-playback.ts';
+import { QuestionZoom } from './runner/question-zoom.ts';
+import { UserWriteSteps } from './runner/user-write-steps.ts';
 
 /** Loads the code that renders a question, so that the run and the screen can switch together. */
 export type LoadScreen = (name: QuestionScreenName, hasLesson: boolean) => Promise<void>;
@@ -60,52 +59,16 @@ interface QuestionControllerDeps {
 const QUESTION_LOAD_ERROR =
   'This question could not be loaded. Check your connection and try again.';
 
-/** True if the action only advances time. */
-const isWaitOnlyAction = ({ acts, opensRun, resetsZoom }: QuestionAction): boolean =>
-  !(acts?.length || opensRun || resetsZoom);
-
-/**
- * Counts the leading interventions of a run that come from the question's own setup rather than
- * from the user.
- */
-function countPresetInterventions(run: Run, question: Question | null): number {
-  const { interventions } = run;
-  const preset = question?.opening(run)?.run.interventions ?? [];
-  const firstDifference = preset.findIndex((each, i) => !deepEqual(each, interventions[i]));
-  return firstDifference < 0 ? preset.length : firstDifference;
-}
-
-/** The first question uses the same run that the landing page shows on a first visit. */
-const LANDING_OPENING: QuestionOpening = {
-  run: createLandingRun(),
-  at: LANDING_START_POSITION,
-  rateUs: LANDING_SIM_US_PER_SECOND,
-};
-
-/**
- * Returns a paused run for the operators' screens that show none. It gives them their own entry in
- * the browser's history, and it has no deployment, which a link to `drill` would play.
- */
-const idleOpening = (name: QuestionScreenName): QuestionOpening | null =>
-  isOperationsScreen(name) ? { ...LANDING_OPENING } : null;
-
 /** Opens questions and drives the player for them. It does not depend on the DOM. */
 export class QuestionController {
   readonly #deps: QuestionControllerDeps;
-  readonly #lifecycles: LifecycleTracker;
+  readonly guide: QuestionGuide;
+  readonly #moments: QuestionMoments;
   readonly #playback: QuestionPlayback;
-  readonly #writeSteps: UserWriteSteps;
+  readonly #actions: QuestionActions;
   /** The run, position, and playback rate that each question had when the user left it. */
-  readonly #savedStates = new Map<QuestionScreenName, QuestionOpening>();
+  readonly #savedStates = new Map<QuestionScreenName, QuestionOpening & { guide: GuideState }>();
   readonly #listeners = new Set<() => void>();
-  #moment: QuestionMoment | null = null;
-  #captionCache: {
-    readonly moment: QuestionMoment;
-    readonly question: Question | null;
-    readonly caption: QuestionCaption | null;
-  } | null = null;
-  /** The question's default playback rate. A pause condition can override it. */
-  #baseRateUs: Micros | null = null;
   readonly #zoom = new QuestionZoom({
     screenName: () => this.#deps.store.getState().question,
     moment: () => this.moment(),
@@ -116,9 +79,12 @@ export class QuestionController {
 
   constructor(deps: QuestionControllerDeps) {
     this.#deps = deps;
-    this.#lifecycles = new LifecycleTracker(deps.player);
-    this.#writeSteps = new UserWriteSteps(deps.player);
-    this.#playback = new QuestionPlayback(deps, () => this.#baseRateUs);
+    const writeSteps = new UserWriteSteps(deps.player);
+    this.#playback = new QuestionPlayback(deps, () => this.#actions.baseRateUs);
+    const shared = { ...deps, writeSteps, playback: this.#playback, question: () => this.question };
+    this.#moments = new QuestionMoments({ ...shared, readerPlace: () => this.guide.readerPlace() });
+    this.#actions = new QuestionActions({ ...shared, moments: this.#moments });
+    this.guide = new QuestionGuide({ ...shared, runner: this, actions: this.#actions });
     deps.player.subscribe(() => this.#matchRunToQuestion());
     let resumeStepping = (): void => {};
     deps.store.subscribe(({ screen }, before) => {
@@ -175,8 +141,9 @@ export class QuestionController {
     this.#setQuestion(null);
     // The address bar must not record the new run under the previous question's name.
     this.#deps.player.batch(() => {
-      if (saved) this.#openRun(saved, question);
-      else if (opening) this.#openRun(opening, question);
+      if (saved) this.#actions.openRun(saved, question);
+      else if (opening) this.#actions.openRun(opening, question);
+      this.guide.restore(saved?.guide ?? (question?.prediction ? START_STATE : UNGUIDED_STATE));
       this.#activate({ type: 'OPEN_QUESTION', question: name }, question, saved?.sliderSteps);
     });
     if (!saved) await this.#playOpening(opening);
@@ -204,7 +171,8 @@ export class QuestionController {
    */
   async #playOpening(opening: QuestionOpening | null | undefined): Promise<void> {
     const { player, reducedMotion } = this.#deps;
-    if (opening !== LANDING_OPENING) await this.#playback.playOpening(opening?.until);
+    if (opening !== LANDING_OPENING)
+      await this.#playback.playOpening(opening?.until, this.guide.isAsking());
     else if (!reducedMotion()) player.play();
   }
 
@@ -212,16 +180,22 @@ export class QuestionController {
   saveState(): void {
     const { player, store } = this.#deps;
     const [run, at] = [player.run(), player.position()];
-    const rateUs = this.#baseRateUs ?? player.rateUs();
+    const rateUs = this.#actions.baseRateUs ?? player.rateUs();
     const { question, sliderSteps } = store.getState();
-    this.#savedStates.set(question, { run, at, rateUs, sliderSteps });
+    this.#savedStates.set(question, { run, at, rateUs, sliderSteps, guide: this.guide.state });
   }
 
   /** Opens a screen on the run that a link or a file has opened. `question` is the screen's, if any. */
-  resume(screen: Screen, question: Question | null, sliderSteps?: readonly number[]): void {
+  resume(
+    screen: Screen,
+    question: Question | null,
+    sliderSteps?: readonly number[],
+    guide = UNGUIDED_STATE,
+  ): void {
     const { player } = this.#deps;
-    this.#baseRateUs = question?.opening()?.rateUs ?? null;
+    this.#actions.baseRateUs = question?.opening()?.rateUs ?? null;
     player.lockActs(countPresetInterventions(player.run(), question));
+    this.guide.restore(guide);
     this.#activate({ type: 'OPEN', screen }, question, sliderSteps);
   }
 
@@ -246,7 +220,7 @@ export class QuestionController {
   ): void {
     const { store, stepSelection } = this.#deps;
     this.#setQuestion(question);
-    this.#moment = null;
+    this.#moments.invalidate();
     store.getState().navigate(event);
     store.getState().setSliderSteps(sliderSteps);
     stepSelection.setState(null);
@@ -277,82 +251,13 @@ export class QuestionController {
     }
   }
 
-  #openRun({ run, at, rateUs }: QuestionOpening, question: Question | null): void {
-    const { player } = this.#deps;
-    this.#baseRateUs = rateUs;
-    player.pause();
-    player.setRate(rateUs);
-    player.open(run, at, null, countPresetInterventions(run, question));
-  }
-
-  /**
-   * Returns the simulation state that questions render. The same object is returned until that
-   * state changes.
-   */
-  moment(): QuestionMoment {
-    const { player } = this.#deps;
-    const view = player.view();
-    const writeStep = this.#writeStep();
-    const cached = this.#moment;
-    if (cached?.view === view && cached.run === player.run() && cached.writeStep === writeStep)
-      return cached;
-    // An incident shows nothing that the tracker finds, and plays hundreds of events in each frame.
-    const tracker = isOperationsScreen(this.#deps.store.getState().question)
-      ? null
-      : this.#lifecycles;
-    // Most questions show neither lifecycle, so during playback they are found only if they are read.
-    let lifecycles = player.state() === 'playing' ? undefined : tracker?.current();
-    const latest = () => {
-      lifecycles ??= tracker?.current();
-      return lifecycles;
-    };
-    const group = view.groups[lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
-    if (!group) throw new Error('the volume has no protection group');
-    this.#moment = {
-      run: player.run(),
-      view,
-      group,
-      get write() {
-        return writeStep?.request ?? latest()?.write ?? null;
-      },
-      writeStep,
-      get page() {
-        return latest()?.page ?? null;
-      },
-      lostCommitCount: tracker?.lostCommitCount() ?? 0,
-      sliderSteps: this.#deps.store.getState().sliderSteps,
-      eventsNewestFirst: () => this.#lifecycles.eventsNewestFirst(),
-      inspect: player.inspect,
-    };
-    return this.#moment;
-  }
-
-  #writeStep = () => (this.question?.stepsThroughWrite ? this.#writeSteps.moment() : null);
+  moment = (): QuestionMoment => this.#moments.moment();
 
   /** Undoes the user's last action. Returns false if there is none. */
   undo = (): boolean => undoAndReturn(this.#deps.player);
 
-  /**
-   * Returns the question's caption for the current state. During playback, an action that only
-   * advances time is omitted.
-   */
-  caption(): QuestionCaption | null {
-    const moment = this.moment();
-    const { question } = this;
-    // A step's text appears when the player arrives at it, and not on the way.
-    const isMoving = ['stepping', 'seeking'].includes(this.#deps.player.state());
-    if (isMoving && moment.writeStep && this.#captionCache?.moment.writeStep)
-      return this.#captionCache.caption;
-    // Cache the caption, because the state is unchanged in most frames.
-    if (this.#captionCache?.moment !== moment || this.#captionCache.question !== question) {
-      this.#captionCache = { moment, question, caption: question?.caption(moment) ?? null };
-    }
-    const { caption } = this.#captionCache;
-    if (!caption?.action || !isWaitOnlyAction(caption.action) || !this.#deps.player.isPlaying())
-      return caption;
-    const { action: _, ...rest } = caption;
-    return rest;
-  }
+  /** The caption of the current moment. `guide.step()` decides when the reader sees it. */
+  caption = (): QuestionCaption | null => this.#moments.caption();
 
   /**
    * Returns the short URL fragment for the question, or undefined if the user has modified the
@@ -373,7 +278,8 @@ export class QuestionController {
   }
 
   /** True unless the user has moved away from the moment at which the question opened. */
-  isAtOpening = (): boolean => this.question === null || this.#playback.isAtOpening();
+  isAtOpening = (): boolean =>
+    this.question === null || (this.#playback.isAtOpening() && !this.guide.canGoBack());
 
   setSlider(slider: number, step: number): void {
     this.#deps.store.getState().setSliderStep(slider, step);
@@ -382,60 +288,20 @@ export class QuestionController {
 
   /** Recomputes the caption and the picture after a change that did not come from the player. */
   refresh(): void {
-    this.#moment = null;
+    this.#moments.invalidate();
     this.#notify();
   }
 
   /** Runs an action suggested by the question, then plays until its result is visible. */
-  async runAction({
-    acts = [],
-    opensRun,
-    until,
-    resetsZoom,
-    isWriteStep,
-  }: QuestionAction): Promise<void> {
-    const { player, store } = this.#deps;
-    if (isWriteStep)
-      return acts.length > 0 ? this.#writeSteps.apply(acts) : this.#writeSteps.forward();
-    if (resetsZoom) {
+  runAction(action: QuestionAction): Promise<void> {
+    if (action.resetsZoom) {
       this.#zoom.clear();
       this.#notify();
     }
-    if (opensRun?.until)
-      // Subscribers must not see the new run with the previous run's slider steps.
-      player.batch(() => {
-        this.#openRun(opensRun, this.question);
-        if (opensRun.sliderSteps) store.getState().setSliderSteps(opensRun.sliderSteps);
-        this.#moment = null;
-      });
-    // With no opening sequence to play, use `replaceRun` so that undo can restore the previous run.
-    else if (opensRun) player.replaceRun(opensRun.run, opensRun.at);
-    const stopCondition = until ?? opensRun?.until;
-    if (!stopCondition) return this.#applyAndPlay(acts);
-    for (const act of acts) player.intervene(act);
-    await this.#playback.playUntil(stopCondition);
+    return this.#actions.run(action);
   }
 
-  /**
-   * Applies an act that the user triggered in the diagram. If it matches the suggested action, runs
-   * that action instead.
-   */
-  async act(act: Act): Promise<void> {
-    if (this.#writeStep()) return this.#writeSteps.apply([act]);
-    const action = this.caption()?.action;
-    if (action && deepEqual(action.acts?.at(-1), act)) return this.runAction(action);
-    await this.#applyAndPlay([act]);
-  }
-
-  /** Applies the acts, then plays until the effect of the last act is visible. */
-  async #applyAndPlay(acts: readonly Act[]): Promise<void> {
-    const last = acts.at(-1);
-    if (!last) return;
-    const { player } = this.#deps;
-    const until = pauseConditionForAct(player.view(), last, this.#baseRateUs ?? player.rateUs());
-    for (const act of acts) player.intervene(act);
-    await this.#playback.playUntil(until);
-  }
+  act = (act: Act): Promise<void> => this.#actions.act(act);
 
   zoom = (direction: 1 | -1, name: string | null): Promise<void> =>
     this.#zoom.step(direction, name);

@@ -40,7 +40,7 @@ function rowsAt(player: RunPlayer, endpoint: string): number | undefined {
 
 describe.each([114, 2, 33])('a write quorum of three, with seed %i', (seed) => {
   it('loses a committed row that a write quorum of four keeps', async () => {
-    const { caption, runAction, openingDurationMs, player, questions, playUntilPaused } =
+    const { caption, runToResult, openingDurationMs, player, questions, playUntilPaused } =
       await openTestQuestion('three');
     expect(openingDurationMs).toBeLessThan(5_000);
     if (seed !== 114) {
@@ -60,15 +60,15 @@ describe.each([114, 2, 33])('a write quorum of three, with seed %i', (seed) => {
     expect(player.view().groups[0]?.writeText).toBe('3/6 of abcdef');
     expect(rowsAt(player, 'W')).toBe(1);
 
-    expect(await runAction()).toBeLessThan(5_000);
+    expect(await runToResult()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({ headline: 'A committed row was lost.', isAnswered: true });
     expect(rowsAt(player, 'R1')).toBe(0);
 
-    expect(await runAction()).toBeLessThan(5_000);
+    expect(await runToResult()).toBeLessThan(5_000);
     expect(caption().headline).toBe('This commit had to wait for four acks.');
     expect(player.view().groups[0]?.writeText).toBe('4/6 of abcdef');
 
-    expect(await runAction()).toBeLessThan(5_000);
+    expect(await runToResult()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({ headline: 'The committed row survived.', isAnswered: true });
     expect(rowsAt(player, 'R1')).toBe(1);
   });
@@ -76,43 +76,43 @@ describe.each([114, 2, 33])('a write quorum of three, with seed %i', (seed) => {
 
 describe('when the user deviates from the suggested actions', () => {
   it('reports no lost commit if the write was never committed', async () => {
-    const { caption, runAction, player, questions, playUntilPaused } =
+    const { caption, runToResult, player, questions, playUntilPaused } =
       await openTestQuestion('three');
-    await runAction();
-    await runAction();
+    await runToResult();
+    await runToResult();
     player.seek({ timeUs: 3_600, n: 0 });
     expect(caption().headline).toBe('The writer can reach three storage nodes.');
     await questions.act({ op: 'crash', target: 'W' });
     playUntilPaused();
     expect(caption().headline).toBe('The writer is down. Will the row survive?');
-    await runAction();
+    await runToResult();
     expect(caption()).toMatchObject({
       headline: 'R1 can reach three storage nodes.',
       action: { label: 'Reconnect the network' },
     });
-    await runAction();
+    await runToResult();
     expect(caption().headline).toBe('No commit was lost.');
   });
 
   it('keeps the row if the partition heals in time', async () => {
-    const { caption, runAction, player, questions, playUntilPaused } =
+    const { caption, runToResult, player, questions, playUntilPaused } =
       await openTestQuestion('three');
     await questions.act({ op: 'crash', target: 'C2' });
     playUntilPaused();
-    await runAction();
+    await runToResult();
     expect(caption()).toMatchObject({
       headline: 'R1 can reach two storage nodes.',
       action: { label: 'Reconnect the network' },
     });
-    await runAction();
+    await runToResult();
     expect(caption().headline).toBe('The committed row survived.');
     expect(rowsAt(player, 'R1')).toBe(1);
   });
 
   it('cannot undo the question’s setup', async () => {
-    const { player, runAction } = await openTestQuestion('three');
+    const { player, runToResult } = await openTestQuestion('three');
     expect(player.canUndo()).toBe(false);
-    await runAction();
+    await runToResult();
     expect(player.canUndo()).toBe(true);
     player.undo();
     expect(player.canUndo()).toBe(false);

@@ -19,17 +19,17 @@ it('keeps slider positions while other questions are open', async () => {
 });
 
 it('after a reload, cannot undo the setup of the question’s second run', async () => {
-  const { runAction, reload } = await openTestQuestion('three');
-  await runAction();
-  await runAction();
+  const { runToResult, reload } = await openTestQuestion('three');
+  await runToResult();
+  await runToResult();
   const { player, caption } = await reload();
   expect(caption().headline).toBe('This commit had to wait for four acks.');
   expect(player.canUndo()).toBe(false);
 });
 
 it('after a reload, can undo the user’s acts but not the question’s setup', async () => {
-  const { runAction, reload } = await openTestQuestion('three');
-  await runAction();
+  const { runToResult, reload } = await openTestQuestion('three');
+  await runToResult();
   const { player } = await reload();
   expect(player.canUndo()).toBe(true);
   player.undo();

@@ -21,18 +21,18 @@ function notesOf(run: Run, untilUs: number) {
 
 describe('a lost segment', () => {
   it('is rebuilt from a peer', async () => {
-    const { caption, runAction, openingDurationMs, player } = await openTestQuestion('repair');
+    const { caption, runToResult, openingDurationMs, player } = await openTestQuestion('repair');
     expect(openingDurationMs).toBeLessThan(5_000);
     expect(caption()).toMatchObject({ action: { label: 'Kill A2' } });
     expect(caption().isAnswered).toBeUndefined();
 
-    expect(await runAction()).toBeLessThan(5_000);
+    expect(await runToResult()).toBeLessThan(5_000);
     expect(caption().headline).toBe('A3 is copying the segment from C1.');
     expect(caption().isAnswered).toBeUndefined();
     const [group] = player.view().groups;
     expect(group?.writeText).toBe('4/6 of abcdef AND 4/6 of acdefg');
 
-    expect(await runAction()).toBeLessThan(5_000);
+    expect(await runToResult()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({
       headline: 'A3 copied the 10 GB segment from C1 in 8 seconds.',
       detail: expect.stringContaining('from C1 by gossip'),
@@ -42,26 +42,26 @@ describe('a lost segment', () => {
   });
 
   it('is not replaced if its node restarts before the copy finishes', async () => {
-    const { caption, runAction, player, questions, playUntilPaused } =
+    const { caption, runToResult, player, questions, playUntilPaused } =
       await openTestQuestion('repair');
-    await runAction();
+    await runToResult();
     await questions.act({ op: 'restore', target: 'A2' });
     playUntilPaused();
-    while (caption().headline !== 'A2 is back and keeps its segment.') await runAction();
+    while (caption().headline !== 'A2 is back and keeps its segment.') await runToResult();
     expect(player.view().groups[0]?.writeText).toBe('4/6 of abcdef');
-    expect(await runAction()).toBeLessThan(5_000);
+    expect(await runToResult()).toBeLessThan(5_000);
     expect(caption().headline).toMatch(/^A3 copied the 10 GB segment from \w+ in 8 seconds\.$/);
   });
 
   it('is rebuilt from another peer if the first source also fails', async () => {
-    const { caption, runAction, questions, playUntilPaused, player } =
+    const { caption, runToResult, questions, playUntilPaused, player } =
       await openTestQuestion('repair');
-    await runAction();
+    await runToResult();
     await questions.act({ op: 'crash', target: 'C1' });
     playUntilPaused();
     expect(caption().headline).toBe('C1 is down too. Another peer will continue the copy.');
     expect(player.view().groups[0]?.places[1]?.replacement?.percent).toBeGreaterThan(60);
-    await runAction();
+    await runToResult();
     expect(player.view().groups[0]?.places[1]?.segment).toBe('0/g@A3');
   });
 

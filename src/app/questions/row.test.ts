@@ -14,17 +14,17 @@ async function openRowQuestion() {
     const field = caption().inputs?.[0];
     if (field?.kind !== 'text') throw new Error('the caption has no text field');
     await questions.runAction(field.actionFor(text));
-    return playUntilPaused();
+    return playUntilPaused() + (await question.runToResult());
   };
   return { ...question, type, found: () => locateLastInsertedRow(questions.moment()) };
 }
 
 it('traces a row to its page, its protection group, and six storage nodes', async () => {
-  const { openingDurationMs, caption, runAction, found: locateRow } = await openRowQuestion();
+  const { openingDurationMs, caption, runToResult, found: locateRow } = await openRowQuestion();
   expect(openingDurationMs).toBe(0);
   expect(caption().headline).toBe('Type a word to insert it as a row.');
   expect(locateRow()).toBeNull();
-  expect(await runAction()).toBeLessThan(5_000);
+  expect(await runToResult()).toBeLessThan(5_000);
   const row = locateRow();
   expect(row?.holders).toHaveLength(6);
   const { no = 0 } = row?.leaf ?? {};

@@ -27,7 +27,6 @@ it.each(SEEDS)(
     expect(caption()).toMatchObject({
       headline: 'Lose an AZ plus one node (AZ+1): writes stop, but data survives.',
       action: { label: 'Read all rows' },
-      isAnswered: true,
     });
     const blockedWrite = questions.moment().write;
     expect(questions.moment().group.meter).toMatchObject({ acked: 3, durable: false });

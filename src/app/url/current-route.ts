@@ -1,3 +1,4 @@
+import { guideStateToLink } from '../questions/guide/guide-state.ts';
 import { plainScreenFor } from '../store/navigation/screen.ts';
 import { linkUiFromState } from './link-ui.ts';
 import type { RouteDeps } from './open-route.ts';
@@ -39,6 +40,7 @@ export function currentRoute(
     step: stepSelection.getState(),
     ui: {
       ...(include.view && { ...linkUiFromState(state), ...(zoom !== null && { zoom }) }),
+      ...(include.view && screen.kind === 'question' && guideStateToLink(questions.guide.state)),
       ...(include.rate && { rate: player.rateUs() }),
       ...(include.theme && { theme: state.settings.theme }),
     },

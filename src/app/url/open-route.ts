@@ -2,12 +2,14 @@
  * Opens a route in two phases. Loading fetches the screen's code and changes nothing. Showing then
  * switches the run, the screen and its settings at once, so no screen ever describes another's run.
  */
+
 import type { QuestionScreenName } from '../../lessons/questions/names.ts';
 import type { Question } from '../../lessons/questions/question.ts';
 import { formatStepRef, type StoryStepRef } from '../../lessons/steps/step-ref.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { parseFleetLinkOptions } from '../browser/fleet-link-options.ts';
 import { showScenarioDescription } from '../browser/scenario-description.ts';
+import { guideStateFromLink } from '../questions/guide/guide-state.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { StepSelection } from '../stepping/step-selection.ts';
@@ -179,7 +181,7 @@ function showRun(
     stepSelection.setState(null);
     player.open(run, at ?? START_POSITION);
     state.select(null);
-    questions.resume(screen, question, sliderStepsFromLink(ui));
+    questions.resume(screen, question, sliderStepsFromLink(ui), guideStateFromLink(ui));
     applyLinkUi(route, deps);
     state.setFleet(fleet.options);
     stepSelection.setState(screen.kind === 'question' ? route.step : null);

@@ -4,6 +4,7 @@ import type { Question } from './question.ts';
 
 /** Each question is imported on demand, when it is opened or prefetched. */
 const QUESTION_LOADERS: Partial<Record<QuestionScreenName, () => Promise<Question>>> = {
+  quorum: async () => (await import('./quorum/quorum.ts')).quorumQuestion,
   reader: async () => (await import('./reader/reader.ts')).replicaLagQuestion,
   own: async () => (await import('./own/own.ts')).sandboxQuestion,
   write: async () => (await import('./write/write.ts')).writePathQuestion,

@@ -4,6 +4,7 @@ import {
   type WriteLifecycle,
 } from '../../analysis/history/write-lifecycle.ts';
 import { findNewWriter } from '../../sim/aurora/narration/writer-change.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { type Micros, seconds } from '../../sim/engine/time.ts';
 import type { PauseCondition } from './question.ts';
 
@@ -50,3 +51,12 @@ export function untilWriteStage(
     timeoutUs,
   };
 }
+
+/** Pauses at the next note of the given type. */
+export const untilNote = (type: AuroraNote['type'], timeoutUs: Micros): PauseCondition => ({
+  matches: ({ notes }) => notes.some((note) => note.type === type),
+  timeoutUs,
+});
+
+/** Pauses as soon as the immediate effects of an act are visible. */
+export const UNTIL_APPLIED: PauseCondition = { matches: () => false, timeoutUs: 10 };

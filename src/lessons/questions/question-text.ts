@@ -1,5 +1,6 @@
 import { QUESTION_TITLES } from '../../scenario/question-titles.ts';
 import type { QuestionName, QuestionScreenName } from './names.ts';
+import { questionOf } from './names.ts';
 
 interface QuestionSummary {
   readonly name: QuestionName;
@@ -86,7 +87,7 @@ export const QUESTION_SUMMARIES: readonly QuestionSummary[] = [
 const EXTRA_SCREEN_TITLES = { answers: 'All 12 answers', own: 'Try your own' } as const;
 
 const findSummary = (name: QuestionScreenName): QuestionSummary | undefined =>
-  QUESTION_SUMMARIES.find((each) => each.name === name);
+  QUESTION_SUMMARIES.find((each) => each.name === questionOf(name));
 
 /** Returns the title used to label links to a screen. */
 export const questionScreenTitle = (name: QuestionScreenName): string =>

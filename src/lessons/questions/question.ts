@@ -19,6 +19,7 @@ import type { LessonAction } from '../../scenario/acts/lesson-action.ts';
 import type { PositionedRun as RunOpening } from '../../scenario/preset-run.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { Micros } from '../../sim/engine/time.ts';
@@ -82,12 +83,17 @@ export type QuestionInput =
       actionFor(input: string): QuestionAction;
     };
 
-/** The text and controls that a question shows for one moment of its run. */
-export interface QuestionCaption {
+export interface CaptionText {
   /** One sentence, shown in large type. */
   readonly headline: string;
   /** One line of explanation, shown below the headline. */
   readonly detail: string;
+}
+
+/** The text and controls that a question shows for one moment of its run. */
+export interface QuestionCaption extends CaptionText {
+  /** Other explanations of the same moment, which the reader steps through first. */
+  readonly leadIn?: readonly CaptionText[];
   readonly action?: QuestionAction;
   readonly inputs?: readonly QuestionInput[];
   /** The assumptions and sources behind the caption's numbers, shown on request. */
@@ -110,6 +116,10 @@ export interface QuestionMoment {
   readonly write: WriteLifecycle | null;
   /** The current step of the user's own write, in a question that steps through it. */
   readonly writeStep?: WriteMoment | null;
+  /** True until the reader has made a prediction. The picture must not give the answer away. */
+  readonly isPredicting?: boolean;
+  /** The number of lead-ins that the reader has passed. Infinity stands for all of them. */
+  readonly leadInIndex?: number;
   readonly page: PageReadLifecycle | null;
   /** The number of acknowledged commits that the current writer's recovery did not find. */
   readonly lostCommitCount: number;
@@ -138,8 +148,29 @@ export type QuestionRenderer = (
   display: LandingDisplayOptions,
 ) => QuestionPicture;
 
+export type TimedNote = AuroraNote & { readonly timeUs: Micros };
+
+/** What a question asks before it plays. It stores no right answer: the run supplies that. */
+export interface Prediction {
+  /** What the reader needs in order to understand the prompt. */
+  readonly leadIn?: readonly CaptionText[];
+  readonly prompt: CaptionText;
+  /** Links store the index of a choice, so the order must not change. */
+  readonly choices: readonly string[];
+  /** The components to outline in the picture while the prompt is shown. */
+  readonly outlines?: readonly { readonly ids: readonly string[]; readonly label: string }[];
+  /** Returns the action that starts the test. Defaults to the caption's action. */
+  test?(moment: QuestionMoment): QuestionAction;
+  /**
+   * Returns what the run did, as one of the choices if any fits, or null if the run has not decided.
+   * `notes` are the run's notes so far, oldest first.
+   */
+  observe(notes: readonly TimedNote[], moment: QuestionMoment): string | null;
+}
+
 /** A question's run, captions, and picture. */
 export interface Question {
+  readonly prediction?: Prediction;
   /** If set, the question follows the user's write step by step, and a kill does not advance time. */
   readonly stepsThroughWrite?: true;
   /**

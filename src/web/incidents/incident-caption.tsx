@@ -24,6 +24,8 @@ export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) 
       shown.current = { attempts, caption: questions.caption() };
     return shown.current.caption;
   });
+  const isPaused = useIncident(() => !player.isPlaying());
+  const isAtStart = useIncident(() => player.destination().timeUs === 0);
   if (!caption) return null;
   const { headline, isAnswered } = caption;
   const detail = isRetrying && isAnswered ? 'Each fix replays the same failure.' : caption.detail;
@@ -35,7 +37,7 @@ export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) 
         tabIndex={-1}
         className={landingStyles['headline']}
         // During playback, captions change faster than they can be spoken.
-        aria-live={isAnswered ? 'polite' : 'off'}
+        aria-live={isAnswered || isPaused ? 'polite' : 'off'}
         aria-atomic="true"
       >
         <IncidentText text={headline} />
@@ -45,6 +47,8 @@ export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) 
           <IncidentText text={detail} precedingText={headline} />
         </span>{' '}
         <span className={landingStyles['prompt']}>
+          {isAtStart ? null : <StepButton direction={-1} />}
+          {isAnswered ? null : <StepButton direction={1} />}
           {attempts.added.length > 0 && (
             <button type="button" className={landingStyles['link']} onClick={() => controls.undo()}>
               Undo
@@ -53,5 +57,18 @@ export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) 
         </span>
       </p>
     </section>
+  );
+}
+
+function StepButton({ direction }: { readonly direction: 1 | -1 }) {
+  const controls = useIncidentControls();
+  return (
+    <button
+      type="button"
+      className={landingStyles['link']}
+      onClick={() => controls.step(direction)}
+    >
+      {direction > 0 ? 'Next step' : 'Previous step'}
+    </button>
   );
 }

@@ -3,12 +3,12 @@ import { openTestQuestion } from '../../app/questions/question-controller.testki
 import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import type { QuestionScreenName } from '../../lessons/questions/names.ts';
-import { QUESTION_SUMMARIES } from '../../lessons/questions/question-text.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { findPictureMismatches } from './caption-claims/picture.testkit.ts';
 import { isCaptionTrue } from './caption-claims.testkit.ts';
 import { fallbackCaption } from './fallback-caption.ts';
+import { LESSON_NAMES } from './steps/reader.testkit.ts';
 
 /**
  * The seeds with which each question is run. Set the `SEEDS` environment variable, for example to
@@ -16,11 +16,8 @@ import { fallbackCaption } from './fallback-caption.ts';
  */
 const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 2) }, (_, i) => i + 1);
 const RANDOM_STEPS = 7;
-const SUGGESTED_STEPS = 4;
-const SCREEN_NAMES: readonly QuestionScreenName[] = [
-  ...QUESTION_SUMMARIES.slice(1).map(({ name }) => name),
-  'own',
-];
+const SUGGESTED_STEPS = 6;
+const SCREEN_NAMES: readonly QuestionScreenName[] = [...LESSON_NAMES, 'own'];
 
 /** Returns a seeded generator of integers from 0 to `sides` - 1. */
 function createRng(seed: number) {
@@ -50,7 +47,11 @@ function expectCaptionHolds(
   const questionCaption = questions.caption();
   const caption = questionCaption ?? fallbackCaption(moment);
   const failureContext = `“${caption.headline} ${caption.detail}” after ${appliedActions.join(', ')} (${player.position().timeUs} µs)`;
-  expect.soft(isCaptionTrue(caption, moment), failureContext).toBe(true);
+  const texts = [...(caption.leadIn ?? []), caption];
+  for (const text of texts)
+    expect
+      .soft(isCaptionTrue(text, moment), `“${text.headline}” with ${failureContext}`)
+      .toBe(true);
   const display = {
     theme: 'light',
     shownUs: player.shownUs(),
@@ -60,11 +61,9 @@ function expectCaptionHolds(
   const draw = questions.question?.createRenderer(estimateTextWidth);
   if (!draw) throw new Error('no question is open');
   for (const viewport of VIEWPORTS) {
-    const mismatches = findPictureMismatches(
-      caption,
-      questionCaption !== null,
-      draw(moment, viewport, display),
-      moment,
+    const picture = draw(moment, viewport, display);
+    const mismatches = texts.flatMap((text) =>
+      findPictureMismatches(text, questionCaption !== null, picture, moment),
     );
     expect
       .soft(mismatches, `${failureContext} at ${viewport.widthPx} px: ${mismatches.join('; ')}`)
@@ -93,6 +92,7 @@ async function openWithSeed(name: QuestionScreenName, seed: number): Promise<Tes
   player.open({ ...player.run(), seed }, player.position());
   await player.settled();
   playUntilPaused();
+  question.questions.resume({ kind: 'question', question: name }, question.questions.question);
   expectCaptionHolds(question, []);
   return question;
 }

@@ -124,10 +124,12 @@ const HEADLINE_CLAIMS: readonly CaptionClaim[] = [
     (m, [, id]) => findNode(m, parseInstanceId(id))?.state === 'recovering',
   ],
   [
-    /^(The writer|\w+) finds the end of the log: the volume complete LSN \(VCL\)\.$/,
-    (m, [, id]) =>
-      findNode(m, parseInstanceId(id))?.state === 'recovering' &&
-      lastNoteOfType(m, 'recovery-points')?.instance === parseInstanceId(id),
+    /^(Recovery starts from the highest SCL|It cuts the log back|A transaction survives if)/,
+    (m) => findNode(m, lastNoteOfType(m, 'recovery-points')?.instance)?.state === 'recovering',
+  ],
+  [
+    /^(\w+) opens the volume without replaying the log\.$/,
+    (m, [, id = '']) => isWriterActive(m, id),
   ],
   [
     /^The writer is down\. The storage nodes still have the data\.$/,
@@ -161,7 +163,16 @@ const HEADLINE_CLAIMS: readonly CaptionClaim[] = [
     (m) => countLiveSegments(m) === 3 && [...'ABC'].some((az) => areZoneHostsDown(m, az)),
   ],
   [/^Three nodes left: writes stop, but the data survives\.$/, (m) => countLiveSegments(m) === 3],
-  [/^Reads continue\. Writes wait for one more node\.$/, (m) => countLiveSegments(m) === 3],
+  [
+    /^Reads continue\. Writes wait for (\w+) more/,
+    (m, [, n]) => countLiveSegments(m) + parseCount(n) === 4,
+  ],
+  [/^Recovery needs three segments/, (m) => countLiveSegments(m) === 3],
+  [
+    /^(\w+) nodes? left: too few for recovery/,
+    (m, [, n]) => countLiveSegments(m) === parseCount(n) && parseCount(n) < 3,
+  ],
+  [/^A normal read needs only one/, (m) => !!lastNoteOfType(m, 'page-base')],
   [
     /^(\w+) is back, and the write commits\.$/,
     (m, [, id]) => isNodeAlive(m, id) && m.write?.stages.length === 5,
@@ -325,7 +336,7 @@ const DETAIL_CLAIMS: readonly CaptionClaim[] = [
     (m, [, n]) => countSegmentsWithWrite(m) === parseCount(n),
   ],
   [
-    /the (\d+) TiB limit: ([\d,]+) groups/,
+    /limit is (\d+) TiB: ([\d,]+) groups/,
     (m, [, tib, n]) =>
       parseCount(n) === Math.ceil((parseCount(tib) * 1_024) / 10) &&
       parseCount(n) === m.run.scenario.config.maxGroups,

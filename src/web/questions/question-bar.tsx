@@ -3,6 +3,7 @@ import {
   adjacentQuestionScreen,
   type QuestionScreenName,
   questionNumber,
+  questionOf,
 } from '../../lessons/questions/names.ts';
 import { QUESTION_SUMMARIES, questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { usePage } from '../kit/hooks/page.ts';
@@ -78,7 +79,7 @@ function Progress({ name, timelineStart }: Pick<QuestionBarProps, 'name' | 'time
     <>
       <div className={styles['progress']}>
         {(isSandbox ? [{ name }] : QUESTION_SUMMARIES).map((section, i) =>
-          section.name === name && timelineStart !== undefined ? (
+          section.name === questionOf(name) && timelineStart !== undefined ? (
             <span key={section.name} className={landingStyles['time']} data-is="current">
               <TimeSlider timeline={timeline} clock={clock} />
             </span>

@@ -1,14 +1,17 @@
+import type { CSSProperties } from 'react';
 import { type FormEvent, useLayoutEffect, useRef } from 'react';
-import { questionNumber } from '../../lessons/questions/names.ts';
-import { questionScreenTitle, relatedChapterId } from '../../lessons/questions/question-text.ts';
-import { parseStepRef } from '../../lessons/steps/step-ref.ts';
+import { questionNumber, questionOf } from '../../lessons/questions/names.ts';
+import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
+import { QuestionLessons } from '../course/question-lessons.tsx';
 import { usePage } from '../kit/hooks/page.ts';
 import { TermText } from '../kit/term-text.tsx';
 import landingStyles from '../landing/landing.module.css';
 import { buttonClass } from '../screen/button-class.ts';
 import { Icon } from '../screen/icon.tsx';
 import styles from './questions.module.css';
-import { currentCaption, type QuestionContent } from './use-question-content.ts';
+import { Choices, VerdictLine } from './steps/prediction.tsx';
+import { shownStep } from './steps/shown-step.ts';
+import type { QuestionContent } from './use-question-content.ts';
 
 interface ContentProps {
   readonly content: QuestionContent;
@@ -19,17 +22,23 @@ export function Caption({ content, topY }: ContentProps & { readonly topY: numbe
   const { questions, headerActions } = usePage();
   const { name, headline, detail, sliders } = content;
   return (
-    <section className={styles['caption']} style={{ insetBlockStart: topY }}>
-      <button
-        type="button"
-        className={styles['title']}
-        aria-haspopup="dialog"
-        onClick={headerActions.openQuestions}
-      >
-        <Icon name="list" />
-        <b>{questionNumber(name)}</b>
-        <span>{questionScreenTitle(name)}</span>
-      </button>
+    <section
+      className={styles['caption']}
+      style={{ '--caption-top': topY && `${topY}px` } as CSSProperties}
+    >
+      <div className={styles['overline']}>
+        <button
+          type="button"
+          className={styles['title']}
+          aria-haspopup="dialog"
+          onClick={headerActions.openQuestions}
+        >
+          <Icon name="list" />
+          <b>{questionNumber(name)}</b>
+          <span>{questionScreenTitle(name)}</span>
+        </button>
+        <VerdictLine verdict={content.verdict} />
+      </div>
       <div>
         <h2
           id="headline"
@@ -37,6 +46,7 @@ export function Caption({ content, topY }: ContentProps & { readonly topY: numbe
           tabIndex={-1}
           aria-live="polite"
           aria-atomic
+          aria-busy={content.isHeld}
         >
           <TermText text={headline} />
         </h2>
@@ -74,32 +84,28 @@ function useFocusOnFirstButton(content: QuestionContent) {
   useLayoutEffect(() => {
     if (content === previous.current) return;
     previous.current = content;
-    const isTyping = focused instanceof HTMLInputElement && focused.isConnected;
-    if (focused && !isTyping)
-      (form.current?.querySelector('button') ?? document.getElementById('headline'))?.focus();
+    if (!focused || (focused.isConnected && focused.matches('input, [data-is=previous]'))) return;
+    const first = form.current?.querySelector<HTMLElement>('button:not([data-is=previous])');
+    (first ?? document.getElementById('headline'))?.focus();
   });
   return form;
 }
 
 function Actions({ content }: ContentProps) {
-  const { questions, story } = usePage();
+  const { questions } = usePage();
   const { name, textField, actionLabel, canUndo, assumptions, isAnswered } = content;
   const form = useFocusOnFirstButton(content);
   const input = useRef<HTMLInputElement>(null);
-  const chapter = isAnswered ? relatedChapterId(name) : null;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    const caption = currentCaption(questions);
+    const caption = shownStep(questions);
     const field = caption.inputs?.find((each) => each.kind === 'text');
     const action = field && input.current ? field.actionFor(input.current.value) : caption.action;
-    if (action) void questions.runAction(action);
-  };
-  const openChapter = (id: string): void => {
-    questions.saveState();
-    void story.open(parseStepRef(id));
+    void questions.guide.next(action);
   };
   return (
     <form ref={form} className={styles['actions']} onSubmit={submit}>
+      {content.choices ? <Choices choices={content.choices} /> : null}
       {textField ? (
         <input
           key={textField.example}
@@ -117,10 +123,24 @@ function Actions({ content }: ContentProps) {
         // Once the question is answered, the bar's next button is the filled one.
         <button
           type="submit"
-          className={buttonClass(isAnswered ? 'line' : 'filled', styles['action'])}
+          className={buttonClass(
+            isAnswered || content.isHeld ? 'line' : 'filled',
+            styles['action'],
+          )}
           data-is="action"
         >
           {actionLabel}
+        </button>
+      ) : null}
+      {content.canGoBack ? (
+        <button
+          type="button"
+          className={`${landingStyles['link']} ${styles['previous']}`}
+          data-is="previous"
+          aria-keyshortcuts="ArrowLeft"
+          onClick={() => void questions.guide.back()}
+        >
+          Previous<span className={styles['about']}> step</span>
         </button>
       ) : null}
       {canUndo ? (
@@ -137,15 +157,7 @@ function Actions({ content }: ContentProps) {
           <p>{assumptions}</p>
         </details>
       ) : null}
-      {chapter ? (
-        <button
-          type="button"
-          className={landingStyles['link']}
-          onClick={() => openChapter(chapter)}
-        >
-          More<span className={styles['about']}> about this</span>
-        </button>
-      ) : null}
+      {isAnswered ? <QuestionLessons name={questionOf(name)} /> : null}
     </form>
   );
 }

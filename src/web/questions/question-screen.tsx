@@ -3,25 +3,27 @@
  * and the `QuestionController` runs them. React renders when the caption changes, while the canvas
  * and the time slider follow the player directly.
  */
+
 import { useEffect, useRef } from 'react';
 import { singleClientY } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { questionOf } from '../../lessons/questions/names.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { ScreenFrame, ScreenMain } from '../screen/screen-frame.tsx';
 import { useScreenExport } from '../screen/use-screen-export.ts';
-import { openAdjacent, usePreloadNext } from './navigation.ts';
+import { usePreloadNext } from './navigation.ts';
 import { QuestionBar } from './question-bar.tsx';
 import { Caption } from './question-caption.tsx';
 import styles from './questions.module.css';
 import { SandboxSql } from './sandbox-sql.tsx';
-import { usePresenterKeys } from './use-presenter-keys.ts';
-import { currentCaption, useQuestionContent } from './use-question-content.ts';
+import { useStepKeys } from './steps/use-step-keys.ts';
+import { useQuestionContent } from './use-question-content.ts';
 import { useQuestionPicture } from './use-question-picture.ts';
 
 /** The gap between the sandbox's SQL input and the client in the picture. */
 const SQL_GAP_PX = 12;
 
 export function QuestionScreen() {
-  const { questions, store } = usePage();
+  const { store } = usePage();
   const isPresenting = useAppState((state) => state.presenting);
   const container = useRef<HTMLDivElement>(null);
   const { host, viewport, isSideways } = useQuestionPicture(container, isPresenting);
@@ -29,16 +31,9 @@ export function QuestionScreen() {
   const { name, isAnswered, startCount } = content;
   usePreloadNext(name);
   useEffect(() => {
-    if (isAnswered) store.getState().markQuestionSeen(name);
+    if (isAnswered) store.getState().markQuestionSeen(questionOf(name));
   }, [isAnswered, name, store]);
-  usePresenterKeys({
-    next: () => {
-      const caption = currentCaption(questions);
-      if (caption.action && !caption.isAnswered) void questions.runAction(caption.action);
-      else openAdjacent(questions, name, 1);
-    },
-    back: () => questions.undo() || openAdjacent(questions, name, -1),
-  });
+  useStepKeys(name);
   useScreenExport(() => ({
     says: content.headline,
     displayList: () => host?.displayList() ?? [],

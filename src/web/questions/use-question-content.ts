@@ -1,15 +1,11 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import type { AppServices } from '../../app/app.ts';
-import type { QuestionController } from '../../app/questions/question-controller.ts';
 import { isOperationsScreen } from '../../lessons/questions/names.ts';
-import type { Question, QuestionCaption } from '../../lessons/questions/question.ts';
+import type { Question } from '../../lessons/questions/question.ts';
 import { usePage } from '../kit/hooks/page.ts';
-import { fallbackCaption } from './fallback-caption.ts';
+import { shownStep } from './steps/shown-step.ts';
 
 type Services = Pick<AppServices, 'player' | 'questions' | 'store'>;
-
-export const currentCaption = (questions: QuestionController): QuestionCaption =>
-  questions.caption() ?? fallbackCaption(questions.moment());
 
 /** Calls `listener` now and on each frame of the question. Returns a function that unsubscribes. */
 export function watchQuestion(
@@ -31,14 +27,16 @@ export function watchQuestion(
 
 /** Leaves out the action itself, which can change while its label stays the same. */
 function readContent({ player, questions, store }: Services) {
-  const { action, inputs = [], ...caption } = currentCaption(questions);
+  const { action, inputs = [], ...caption } = shownStep(questions);
   return {
     ...caption,
     name: store.getState().question,
     actionLabel: action?.label,
     sliders: inputs.filter((input) => input.kind === 'slider'),
     textField: inputs.find((input) => input.kind === 'text'),
-    canUndo: player.canUndo(),
+    canGoBack: questions.guide.canGoBack(),
+    // In a guided question, Previous step also undoes.
+    canUndo: !questions.guide.isGuiding() && player.canUndo(),
   };
 }
 

@@ -12,6 +12,7 @@ import {
   entityIdAt,
   hasLayoutMoved,
 } from '../../graphics/scene/lesson-diagrams/transition.ts';
+import { withOutlines } from '../../lessons/questions/annotations/outlines.ts';
 import type { Question, QuestionRenderer } from '../../lessons/questions/question.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import landingStyles from '../landing/landing.module.css';
@@ -51,8 +52,12 @@ function createPainter(app: AppServices, host: PictureHost<HitTarget>, stage: HT
     const { draw } = renderer;
     const reducedMotion = app.reducedMotion();
     const time = { shownUs: player.shownUs(), rateUs: player.rateUs(), reducedMotion };
+    const outlines = moment.isPredicting && questions.guide.step().prediction?.outlines;
     host.show(({ theme }) => {
-      const picture = draw(moment, viewport, { ...time, theme });
+      const drawn = draw(moment, viewport, { ...time, theme });
+      const picture = outlines
+        ? withOutlines(drawn, outlines, viewport, theme, host.viewport.measure)
+        : drawn;
       const { scene, boxes } = picture;
       fade.style.visibility = picture.endsAboveCaption ? 'hidden' : '';
       const from = lastFrame;
@@ -94,7 +99,8 @@ export function useQuestionPicture(
   // Clicking a target kills or restarts it. A target with no such action is zoomed into instead.
   const picture = usePictureHost(
     container,
-    ({ action, id }) => void (action?.act ? questions.act(action.act) : questions.zoom(1, id)),
+    ({ action, id }) =>
+      void (action?.act ? questions.guide.act(action.act) : questions.zoom(1, id)),
   );
   const layout = useMemo(() => {
     const { widthPx = 0, heightPx = 0 } = picture?.viewport ?? {};

@@ -9,8 +9,9 @@ import {
   isNodeReachable,
 } from '../../../status/components/nodes.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
-import { untilCommits } from '../pause-conditions.ts';
+import { untilCommits, untilNote } from '../pause-conditions.ts';
 import type {
+  PauseCondition,
   Question,
   QuestionAction,
   QuestionCaption,
@@ -19,6 +20,7 @@ import type {
 } from '../question.ts';
 import { CURRENT_VOLUME_LIMIT, createVolumeRenderer } from '../volume-picture.ts';
 import { bulkInsertAct } from '../write-acts.ts';
+import { prediction } from './prediction.ts';
 
 /** Protection groups are tiny here so that the user can watch one fill up. */
 const PAGES_PER_GROUP = 8;
@@ -60,6 +62,12 @@ const opening = (): QuestionOpening => ({
   rateUs: 1_800,
 });
 
+/** A commit occurs on the writer, so this plays on while the reply travels to the client. */
+const untilInserted = (statements: number): PauseCondition => ({
+  ...untilCommits(statements, millis(200)),
+  lingerUs: 700,
+});
+
 /**
  * Returns an action that inserts rows and plays until all of them commit. `rateUs` overrides the
  * playback rate, so that a large insert takes only a few seconds to watch.
@@ -71,9 +79,7 @@ function insertRowsAction(
   rateUs?: number,
 ): Omit<QuestionAction, 'label'> {
   const firstId = 5_000 + 300 * run.interventions.length;
-  // The commit event occurs on the writer, so keep playing briefly while the reply travels to the
-  // client.
-  const untilCommitted = { ...untilCommits(statements, millis(200)), lingerUs: 700 };
+  const untilCommitted = untilInserted(statements);
   const until = rateUs === undefined ? untilCommitted : { ...untilCommitted, rateUs };
   return { acts: [bulkInsertAct(writer, firstId, statements, rows)], until };
 }
@@ -127,13 +133,17 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   if (!writer || !isNodeReachable(writer) || view.groups.some(({ writesOk }) => !writesOk))
     return null;
   if (view.clients.some(({ waitingSinceUs }) => waitingSinceUs !== null))
-    return growingCaption(moment);
+    return { action: { label: 'Next step', until: untilInserted(1) }, ...growingCaption(moment) };
   const { length } = view.groups;
   if (length === 1) {
     return {
       headline: `This volume’s only protection group is full: ${GROUP_GB} GB.`,
       detail: `In this simulation, ${PAGES_PER_GROUP} pages stand for ${GROUP_GB} GB. Where do new rows go?`,
-      action: { label: 'Insert more rows', ...insertRowsAction(moment, writer.id, SMALL_INSERT) },
+      action: {
+        label: 'Insert more rows',
+        ...insertRowsAction(moment, writer.id, SMALL_INSERT),
+        until: untilNote('growth-placed', millis(20)),
+      },
     };
   }
   return {
@@ -141,7 +151,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
       length === 2
         ? `Aurora adds a protection group for every ${GROUP_GB} GB.`
         : `${formatCount(length, 'protection group')} hold up to ${formatNumber(length * GROUP_GB)} GB.`,
-    detail: `Each has its own six segments. Existing data does not move. The gray grid shows the ${CURRENT_VOLUME_LIMIT.size} limit: ${formatNumber(CURRENT_VOLUME_LIMIT.groups)} groups.`,
+    detail: `Each has its own six segments. Existing data does not move, and there is no downtime. The limit is ${CURRENT_VOLUME_LIMIT.size}: ${formatNumber(CURRENT_VOLUME_LIMIT.groups)} groups.`,
     action: {
       label: 'Keep inserting',
       ...insertRowsAction(moment, writer.id, LARGE_INSERT, 12_000),
@@ -155,6 +165,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
  * Aurora add protection groups (SIGMOD'17 §2.2).
  */
 export const growthQuestion: Question = {
+  prediction,
   opening,
   caption,
   createRenderer: (measure) =>

@@ -6,11 +6,11 @@
  * `picture.ts` draws them on the shared axis from `time-axis.ts`. This file defines the run and the
  * captions.
  */
-import { withActs } from '../../../scenario/acts/lesson-action.ts';
+
 import { PUBLISHED_IO_RESULTS } from '../../../scenario/comparison/compare.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
-import { type Micros, millis, START_POSITION } from '../../../sim/engine/time.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
 import type {
   Question,
   QuestionAction,
@@ -20,12 +20,8 @@ import type {
 } from '../question.ts';
 import { updateRowAction } from '../write-acts.ts';
 import { createMysqlRenderer } from './picture.ts';
-import {
-  type CommitRace,
-  commitRaceFor,
-  currentCommitRace,
-  latestSqlIntervention,
-} from './race.ts';
+import { prediction } from './prediction.ts';
+import { type CommitRace, currentCommitRace, latestSqlIntervention } from './race.ts';
 
 const RATE_US = 2_000;
 /**
@@ -59,36 +55,14 @@ const opening = (): QuestionOpening => ({
   rateUs: RATE_US,
 });
 
-/**
- * Returns an action that updates a row on both systems and plays until MySQL, the slower one, has
- * committed.
- */
+/** Returns an action that updates a row on both systems, and plays until Aurora has committed. */
 function raceWriteAction(
-  moment: QuestionMoment,
+  { run }: QuestionMoment,
   label: string,
-  rateUs: number,
-  setupAct?: Act,
+  ...setup: readonly Act[]
 ): QuestionAction {
-  const [act] = updateRowAction('W', moment.run).acts;
-  const [{ timeUs, n } = START_POSITION] = moment.eventsNewestFirst();
-  const at = { timeUs, n };
-  const acts = setupAct ? [setupAct, act] : [act];
-  const nextRun = withActs(moment.run, at, acts);
-  let appliedUs: Micros | null = null;
-  return {
-    label,
-    acts,
-    until: {
-      matches: ({ timeUs: nowUs }) => {
-        // The first event is the act itself, so its time is when the update was submitted.
-        appliedUs ??= nowUs;
-        const race = commitRaceFor(nextRun, { at, act });
-        return race !== null && nowUs > appliedUs + race.startDelayUs + race.mysql.waitedUs;
-      },
-      timeoutUs: millis(100),
-      rateUs,
-    },
-  };
+  const { acts, until } = updateRowAction('W', run);
+  return { label, acts: [...setup, ...acts], until };
 }
 
 const formatMs = (us: number): string => (us / 1_000).toFixed(1);
@@ -112,7 +86,7 @@ function resultCaption(
     headline: `One parallel round trip instead of ${mysql.steps.length} sequential hops.`,
     detail:
       'MySQL writes its redo log through a chain of mirrors, then its binlog through the same chain.',
-    action: raceWriteAction(moment, 'Slow down one disk', SLOW_RATE_US, {
+    action: raceWriteAction(moment, 'Slow down one disk', {
       op: 'slow',
       target: SLOW_NODE_ID,
       on: true,
@@ -130,26 +104,42 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
       headline: 'Two databases commit the same update.',
       detail:
         'Aurora keeps six copies. Mirrored MySQL keeps four, on a primary and a standby. Which commits first?',
-      action: raceWriteAction(moment, 'Update a row', RATE_US),
+      action: raceWriteAction(moment, 'Update a row'),
     };
   }
   const { race } = started;
   const elapsedUs = view.timeUs - started.startUs;
+  const priorActs = run.interventions.slice(0, run.interventions.indexOf(started.write));
+  const isSlow = priorActs.some(({ act }) => act.op === 'slow' && act.on);
+  const playTo = (waitedUs: Micros): QuestionAction => ({
+    label: 'Next step',
+    until: {
+      matches: () => false,
+      timeoutUs: waitedUs - elapsedUs + 1,
+      rateUs: isSlow ? SLOW_RATE_US : RATE_US,
+    },
+  });
   if (elapsedUs < race.aurora.waitedUs) {
     return {
       headline: 'Both are writing the update.',
       detail: 'Neither commits until the write is durable.',
+      action: playTo(race.aurora.waitedUs),
     };
   }
   if (elapsedUs < race.mysql.waitedUs) {
     return {
       headline: 'Aurora has committed. MySQL is still waiting.',
-      detail: 'Each hop starts only when the previous one ends.',
+      detail:
+        'Neither commits until the write is durable, and each of MySQL’s hops starts only when the previous one ends.',
+      action: playTo(race.mysql.waitedUs),
     };
   }
-  const priorActs = run.interventions.slice(0, run.interventions.indexOf(started.write));
-  const isSlow = priorActs.some(({ act }) => act.op === 'slow' && act.on);
   return resultCaption(race, moment, isSlow);
 }
 
-export const mysqlQuestion: Question = { opening, caption, createRenderer: createMysqlRenderer };
+export const mysqlQuestion: Question = {
+  prediction,
+  opening,
+  caption,
+  createRenderer: createMysqlRenderer,
+};

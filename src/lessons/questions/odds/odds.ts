@@ -6,21 +6,23 @@
  * `risks.ts` maps the sliders to the lab's quorum calculation, `picture.ts` plots the results on a
  * logarithmic axis of years, and this file defines the captions.
  */
+
 import {
   formatApproximate,
   formatFrequency,
-  MAX_REPORTED_YEARS,
 } from '../../../graphics/scene/experiments/quorum-text.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { START_POSITION } from '../../../sim/engine/time.ts';
 import { formatNumber } from '../../../text/format.ts';
 import type { Question, QuestionCaption, QuestionMoment, QuestionOpening } from '../question.ts';
 import { createOddsRenderer, hasSixCopies } from './picture.ts';
+import { prediction } from './prediction.ts';
 import {
   annualLossRatesFor,
   failureRateSliders,
   formatRiskSetting,
   quorumParamsFromSliders,
+  safetyFactorFor,
 } from './risks.ts';
 
 const GROUP_TB = 0.01;
@@ -58,8 +60,7 @@ function describeAssumptions(sliderSteps: readonly number[]): string {
  * because the estimate is no more precise than that.
  */
 function formatSafetyFactor(sliderSteps: readonly number[]): string {
-  const { three, six } = annualLossRatesFor(sliderSteps);
-  const factor = Math.min(1 / six, MAX_REPORTED_YEARS) * three;
+  const factor = safetyFactorFor(sliderSteps);
   const magnitude = 10 ** Math.floor(Math.log10(factor));
   return formatApproximate(Math.floor(factor / magnitude) * magnitude);
 }
@@ -88,6 +89,7 @@ function caption(moment: QuestionMoment): QuestionCaption {
 }
 
 export const oddsQuestion: Question = {
+  prediction,
   opening: () => openingWithQuorum('2/3'),
   caption,
   createRenderer: createOddsRenderer,

@@ -7,7 +7,10 @@ import {
   type QuorumExperimentParams,
   type QuorumSettingName,
 } from '../../../analysis/experiments/quorum/quorum-settings.ts';
-import { formatSettingValue } from '../../../graphics/scene/experiments/quorum-text.ts';
+import {
+  formatSettingValue,
+  MAX_REPORTED_YEARS,
+} from '../../../graphics/scene/experiments/quorum-text.ts';
 import type { QuestionInput } from '../question.ts';
 
 /** The expected number of data losses per year, with three copies and with six. */
@@ -68,4 +71,10 @@ export function annualLossRatesFor(sliderSteps: readonly number[]): AnnualLossRa
   const risks = lossRateCache.get(key) ?? { three: perYear('2/3'), six: perYear('4/6') };
   lossRateCache.set(key, risks);
   return risks;
+}
+
+/** Returns how many times safer six copies are than three. */
+export function safetyFactorFor(sliderSteps: readonly number[]): number {
+  const { three, six } = annualLossRatesFor(sliderSteps);
+  return Math.min(1 / six, MAX_REPORTED_YEARS) * three;
 }

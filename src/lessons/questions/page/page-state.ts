@@ -14,14 +14,6 @@ import type { QuestionMoment } from '../question.ts';
 import type { SegmentFocus } from '../segment/segment-picture.ts';
 import { findUncachedRows, type UncachedRow } from '../uncached-rows.ts';
 
-/**
- * A row for the user to read next, and the number of redo records that must be applied to its page.
- */
-export interface NextPageRead {
-  readonly row: UncachedRow;
-  readonly changes: number;
-}
-
 /** The state of the page question, derived from one moment of the run. */
 export interface PageQuestionState {
   /** The page read caused by the user's last query, or null if there is none. */
@@ -30,7 +22,7 @@ export interface PageQuestionState {
    * The row that the user is invited to read next. Its page is not in the replica's cache, and has
    * the most changed rows of all such pages.
    */
-  readonly nextRead: NextPageRead | null;
+  readonly nextRead: UncachedRow | null;
   readonly focus: SegmentFocus;
   /** The page being shown, or null if all of the segment's pages are shown. */
   readonly page: SegmentPageView | null;
@@ -91,7 +83,7 @@ const countPendingRows = ({ laterRecords, materialized }: SegmentPageView): numb
 const pickReplica = (view: ClusterView): InstanceView | undefined =>
   runningReplicas(view)[0] ?? view.instances.find(({ role }) => role === 'replica');
 
-function findNextRead(moment: QuestionMoment): NextPageRead | null {
+function findNextRead(moment: QuestionMoment): UncachedRow | null {
   const { view, group, eventsNewestFirst, inspect } = moment;
   const replica = pickReplica(view);
   const segment = replica && inspect((world) => nearestSegment(world, replica.id, group.id));
@@ -100,14 +92,13 @@ function findNextRead(moment: QuestionMoment): NextPageRead | null {
   const rows = new Map(
     [...findUncachedRows(replica, eventsNewestFirst())].reverse().map((row) => [row.page, row]),
   );
-  let best: NextPageRead | null = null;
+  let best: UncachedRow | null = null;
   let maxPending = -1;
   for (const row of rows.values()) {
     if (row.page < group.firstPage || row.page > group.lastPage) continue;
     const page = inspect((world) => segmentContentsView(world, segment).page(row.page));
     const count = countPendingRows(page);
-    if (count > maxPending)
-      [best, maxPending] = [{ row, changes: page.laterRecords.length }, count];
+    if (count > maxPending) [best, maxPending] = [row, count];
   }
   return best;
 }
@@ -115,12 +106,11 @@ function findNextRead(moment: QuestionMoment): NextPageRead | null {
 function chooseFocus(
   { group, inspect }: QuestionMoment,
   read: PageReadLifecycle | null,
-  next: NextPageRead | null,
+  next: UncachedRow | null,
 ): SegmentFocus {
   if (read) return { segment: read.segment, page: read.page, requesterId: read.instance };
-  const nearest = next && inspect((world) => nearestSegment(world, next.row.replica, group.id));
-  if (next && nearest)
-    return { segment: nearest, page: next.row.page, requesterId: next.row.replica };
+  const nearest = next && inspect((world) => nearestSegment(world, next.replica, group.id));
+  if (next && nearest) return { segment: nearest, page: next.page, requesterId: next.replica };
   const [first] = group.segments;
   if (!first) throw new Error('the protection group has no segments');
   return { segment: first.id, page: null };

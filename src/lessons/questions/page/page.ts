@@ -6,6 +6,7 @@
  * `page-state.ts` chooses the row to read and the segment to show. This file defines the run, the
  * playback rates, and the captions. The picture comes from the `segment` folder.
  */
+
 import {
   PAGE_READ_STAGES,
   type PageReadLifecycle,
@@ -13,7 +14,6 @@ import {
 import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
-import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { SegmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
 import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
@@ -28,6 +28,7 @@ import { capitalize, spellCount } from '../../../text/format.ts';
 import type {
   PauseCondition,
   Question,
+  QuestionAction,
   QuestionCaption,
   QuestionMoment,
   QuestionOpening,
@@ -35,8 +36,8 @@ import type {
 import { ROWS_PER_PAGE } from '../segment/page-grid.ts';
 import { describePageContents } from '../segment/page-lines.ts';
 import { createSegmentRenderer } from '../segment/segment-picture.ts';
-import type { UncachedRow } from '../uncached-rows.ts';
-import { getPageQuestionState, type NextPageRead, type PageQuestionState } from './page-state.ts';
+import { getPageQuestionState, type PageQuestionState } from './page-state.ts';
+import { prediction } from './prediction.ts';
 
 /** The number of stages that a page read has completed once its page is reconstructed. */
 const STAGE_COUNT_WHEN_BUILT = PAGE_READ_STAGES.indexOf('built') + 1;
@@ -63,17 +64,17 @@ const opening = (): QuestionOpening => ({
   rateUs: 300,
 });
 
-/**
- * Returns a predicate that matches notes of `type` for this page and replica only, because other
- * page reads can run concurrently.
- */
-const matchPageNote =
-  (
-    { page, replica }: UncachedRow,
-    type: `page-${'requested' | 'base' | 'answered' | 'admitted'}`,
-  ) =>
-  ({ notes }: AuroraEvent): boolean =>
-    notes.some((note) => note.type === type && note.page === page && note.instance === replica);
+/** Pauses at a stage of one instance's read of one page. Other reads can run concurrently. */
+const untilPageNote = (
+  { page, instance }: Pick<PageReadLifecycle, 'page' | 'instance'>,
+  type: `page-${'requested' | 'base' | 'answered' | 'admitted'}`,
+  rateUs: Micros,
+): PauseCondition => ({
+  matches: ({ notes }) =>
+    notes.some((note) => note.type === type && note.page === page && note.instance === instance),
+  timeoutUs: Math.min(millis(5), 8 * rateUs),
+  rateUs,
+});
 
 /**
  * The playback rate for each phase of a read, in simulated microseconds per second. A message takes
@@ -86,53 +87,42 @@ const PLAYBACK_RATE_US = { query: 1_000, request: 300, timeout: 1_000, response:
  */
 const rebuildRateUs = (changes: number): Micros => 4 + 3 * changes;
 
-/**
- * Plays a page read until the replica caches the page, with a separate rate for each phase. If
- * `isNodeDown` is true, the first request times out and is retried on another node.
- */
-const untilPageDelivered = (
-  { row, changes }: NextPageRead,
-  isNodeDown: boolean,
-): PauseCondition => ({
-  matches: matchPageNote(row, 'page-requested'),
-  timeoutUs: millis(5),
-  rateUs: PLAYBACK_RATE_US.query,
-  next: {
-    matches: matchPageNote(row, 'page-base'),
-    timeoutUs: millis(5),
-    rateUs: isNodeDown ? PLAYBACK_RATE_US.timeout : PLAYBACK_RATE_US.request,
-    next: {
-      matches: matchPageNote(row, 'page-answered'),
-      timeoutUs: 100,
-      rateUs: rebuildRateUs(changes),
-      next: {
-        matches: matchPageNote(row, 'page-admitted'),
-        timeoutUs: millis(5),
-        rateUs: PLAYBACK_RATE_US.response,
-      },
-    },
-  },
-});
+/** Plays a pending read's next step. If its node is down, the request is retried on another. */
+function continueReadAction(read: PageReadLifecycle, isNodeDown: boolean): QuestionAction {
+  const { timeout, request, response } = PLAYBACK_RATE_US;
+  const until =
+    read.recordCount === null || isNodeDown
+      ? untilPageNote(read, 'page-base', isNodeDown ? timeout : request)
+      : {
+          ...untilPageNote(read, 'page-answered', rebuildRateUs(read.recordCount)),
+          next: untilPageNote(read, 'page-admitted', response),
+        };
+  return { label: 'Next step', until };
+}
 
 /**
  * Returns the action for the next read, or no action if the replica has cached every recently
  * changed page.
  */
-function nextReadAction(
-  { nextRead, lastRead }: PageQuestionState,
-  isNodeDown: boolean,
-): Pick<QuestionCaption, 'action'> {
+function nextReadAction({
+  nextRead,
+  lastRead,
+}: PageQuestionState): Pick<QuestionCaption, 'action'> {
   if (!nextRead) return {};
-  const [row] = nextRead.row.where;
+  const [row] = nextRead.where;
   const label =
     !lastRead && row && 'value' in row
-      ? `Read row ${row.value} on ${nextRead.row.replica}`
+      ? `Read row ${row.value} on ${nextRead.replica}`
       : 'Read another row';
   return {
     action: {
       label,
-      acts: [nextRead.row.readAct],
-      until: untilPageDelivered(nextRead, isNodeDown),
+      acts: [nextRead.readAct],
+      until: untilPageNote(
+        { page: nextRead.page, instance: nextRead.replica },
+        'page-requested',
+        PLAYBACK_RATE_US.query,
+      ),
     },
   };
 }
@@ -184,11 +174,13 @@ function pendingReadCaption(
   return recordCount === null
     ? {
         headline: `${instance} asks ${host} for this page.`,
-        detail: 'Any storage node with an up-to-date redo log can serve it.',
+        detail:
+          'The request names a read point: the LSN as of which it wants the page. Any segment that is complete up to there can serve it.',
       }
     : {
         headline: `${host} applies the redo records to its old page.`,
-        detail: 'It applies them one at a time, in LSN order.',
+        detail:
+          'It applies only this page’s records at or below the read point, in LSN order. It skips later records, and those of other pages.',
       };
 }
 
@@ -266,14 +258,23 @@ function segmentCaption(
   const isAnswered = lastRead !== null && !isPending;
   if (isDownOrDestroyed(node)) {
     const others = countOtherServingSegments(moment, state);
-    const action = isPending || others === 0 ? {} : nextReadAction(state, true);
+    const action =
+      others === 0
+        ? {}
+        : isPending
+          ? { action: continueReadAction(lastRead, true) }
+          : nextReadAction(state);
     return { ...nodeDownCaption(node, others, isPending), isAnswered, ...action };
   }
-  if (isPending) return pendingReadCaption(lastRead, node.id);
+  if (isPending)
+    return {
+      ...pendingReadCaption(lastRead, node.id),
+      action: continueReadAction(lastRead, false),
+    };
   const baseCaption = lastRead
     ? afterReadCaption(lastRead, state, node.id)
     : beforeReadCaption(state, node.id);
-  return { ...baseCaption, isAnswered, ...nextReadAction(state, false) };
+  return { ...baseCaption, isAnswered, ...nextReadAction(state) };
 }
 
 function caption(moment: QuestionMoment): QuestionCaption | null {
@@ -288,6 +289,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 }
 
 export const pageQuestion: Question = {
+  prediction,
   opening,
   caption,
   createRenderer: (measure: MeasureText) =>

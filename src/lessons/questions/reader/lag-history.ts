@@ -15,6 +15,9 @@ const LAG_SAMPLE_COUNT = 5;
 /** The simulated duration of the animation that moves the replica to its new position. */
 const CATCH_UP_ANIMATION_US = 200;
 
+/** Commit latency counts as unchanged if it is below this multiple of its earlier value. */
+export const UNCHANGED_LATENCY_RATIO = 1.3;
+
 /** A commit and the latency that its client saw. */
 export interface CommitSample {
   readonly lsn: Lsn;

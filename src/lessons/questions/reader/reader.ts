@@ -5,6 +5,7 @@
  * `lag-history.ts` derives the lag from recent events. `layout.ts` and `picture.ts` draw the
  * replica trailing the writer on the redo log. This file defines the run and the captions.
  */
+
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../../scenario/published.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
@@ -31,8 +32,10 @@ import {
   type ReplicaLagHistory,
   replicaLagHistory,
   replicaLagUs,
+  UNCHANGED_LATENCY_RATIO,
 } from './lag-history.ts';
 import { createReplicaLagRenderer } from './picture.ts';
+import { prediction } from './prediction.ts';
 
 const RATE_US = 500;
 /**
@@ -120,9 +123,6 @@ const lastSpeedChange = ({ run, view }: QuestionMoment, id: string): Interventio
       at.timeUs <= view.timeUs && (act.op === 'slow' || act.op === 'restore') && act.target === id,
   );
 
-/** Commit latency counts as unchanged if it is below this multiple of its earlier value. */
-const UNCHANGED_LATENCY_RATIO = 1.3;
-
 const medianCommitLatencyUs = (recentCommits: readonly CommitSample[]): number =>
   medianUs(recentCommits.map(({ waitedUs }) => waitedUs));
 const formatMedianLatency = (recentCommits: readonly CommitSample[]): string =>
@@ -138,7 +138,7 @@ function slowReplicaCaption(
 ): QuestionCaption {
   const before = commits.filter(({ atUs }) => atUs <= sinceUs);
   const since = commits.filter(({ atUs }) => atUs > sinceUs);
-  const staleText = `Only queries sent to ${replica.id} see stale rows, until it catches up.`;
+  const staleText = `${replica.id}’s read point falls behind, so only queries sent to it see stale rows.`;
   const isLatencyUnchanged =
     since.length > 0 &&
     medianCommitLatencyUs(since) < UNCHANGED_LATENCY_RATIO * medianCommitLatencyUs(before);
@@ -225,6 +225,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 }
 
 export const replicaLagQuestion: Question = {
+  prediction: { ...prediction, test: () => slowDownAction('R1') },
   opening,
   caption,
   createRenderer: createReplicaLagRenderer,

@@ -7,6 +7,7 @@
  * `layout.ts`, `picture.ts`, and `gossip-arc.ts` draw them. This file defines the run and the
  * captions.
  */
+
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { NoteOf } from '../../../sim/aurora/notes/notes.ts';
@@ -20,9 +21,11 @@ import {
   isNodeRestarting,
 } from '../../../status/components/nodes.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
+import { UNTIL_APPLIED } from '../pause-conditions.ts';
 import type {
   PauseCondition,
   Question,
+  QuestionAction,
   QuestionCaption,
   QuestionMoment,
   QuestionOpening,
@@ -39,6 +42,7 @@ import {
   newestReplacementSegment,
 } from './last-repair.ts';
 import { createRepairRenderer } from './picture.ts';
+import { prediction } from './prediction.ts';
 
 /**
  * The playback rate: slow enough to show the failure detection delay, and fast enough to copy 10 GB
@@ -91,6 +95,8 @@ const untilMembershipSettles = (step: NoteOf<'membership'>['step']): PauseCondit
 });
 
 const crashAct = (target: string): Act => ({ op: 'crash', target });
+
+const KILL_A2: QuestionAction = { label: 'Kill A2', acts: [crashAct('A2')], until: UNTIL_APPLIED };
 
 /**
  * Returns the caption for a node that is down but not yet being replaced, or null if no node is
@@ -218,7 +224,7 @@ function healthyGroupCaption(moment: QuestionMoment): QuestionCaption {
   return {
     headline: 'Six segments with the same 10 GB form a protection group.',
     detail: 'Each segment is on a different storage node. What if a node never comes back?',
-    action: { label: 'Kill A2', acts: [crashAct('A2')], until: untilPartlyCopied },
+    action: KILL_A2,
   };
 }
 
@@ -234,6 +240,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 }
 
 export const segmentRepairQuestion: Question = {
+  prediction: { ...prediction, test: () => KILL_A2 },
   opening,
   caption,
   createRenderer: createRepairRenderer,

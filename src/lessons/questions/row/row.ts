@@ -6,6 +6,7 @@
  * row in the B+tree. `layout.ts` and `picture.ts` draw the result. This file defines the run and
  * the captions.
  */
+
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
 import { millis, START_POSITION } from '../../../sim/engine/time.ts';
@@ -15,7 +16,7 @@ import {
   isNodeReachable,
 } from '../../../status/components/nodes.ts';
 import { spellCount } from '../../../text/format.ts';
-import { untilCommits } from '../pause-conditions.ts';
+import { untilCommits, untilNote } from '../pause-conditions.ts';
 import type {
   Question,
   QuestionAction,
@@ -26,6 +27,7 @@ import type {
 } from '../question.ts';
 import { consoleInsertOrdersAct } from '../write-acts.ts';
 import { createRowLocationRenderer } from './picture.ts';
+import { prediction } from './prediction.ts';
 import { type InsertedRowLocation, locateLastInsertedRow } from './row-location.ts';
 import { INITIAL_ROW_WORDS, primaryKeyForWord } from './word-keys.ts';
 
@@ -79,7 +81,7 @@ function insertControls(
   const actionFor = (input: string): QuestionAction => ({
     label,
     acts: [consoleInsertOrdersAct(writer, primaryKeyForWord(input, nth), [input])],
-    until: { ...untilCommits(1, millis(20)), lingerUs: 600 },
+    until: untilNote('commit-queued', millis(20)),
   });
   const example = EXAMPLE_WORDS[(nth - 1) % EXAMPLE_WORDS.length] ?? '';
   const field: QuestionInput = { kind: 'text', label: 'Word to insert', example, actionFor };
@@ -114,16 +116,19 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
       ...rowLocationCaption(row, moment),
       ...insertControls(moment, writer.id, 'Insert another row'),
     };
+  const action = { label: 'Next step', until: { ...untilCommits(1, millis(20)), lingerUs: 600 } };
   if (row && isQueryPending) {
     return {
       headline: `The row goes on page ${row.leaf.no}, in key order.`,
-      detail: `That page is in protection group ${row.group.id}, so the redo record goes to that group’s six segments.`,
+      detail: `A B+tree keeps the rows in that order. The page is in protection group ${row.group.id}, so the redo record goes to that group’s segments.`,
+      action,
     };
   }
   if (isQueryPending)
     return {
       headline: 'The writer looks up the page for the new row.',
       detail: 'A B+tree keeps the rows in key order.',
+      action,
     };
   return {
     headline: 'Type a word to insert it as a row.',
@@ -133,6 +138,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 }
 
 export const rowLocationQuestion: Question = {
+  prediction,
   opening,
   caption,
   createRenderer: createRowLocationRenderer,

@@ -7,6 +7,7 @@
  * This file defines the run and its captions. `picture.ts` draws it, using `halves.ts` and
  * `client-reply.ts`.
  */
+
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
@@ -35,6 +36,7 @@ import {
   writeQuorumSizeOf,
 } from './group-state.ts';
 import { createQuorumOfThreeRenderer } from './picture.ts';
+import { prediction } from './prediction.ts';
 
 const RATE_US = 500;
 /**
@@ -86,7 +88,7 @@ const openingWithQuorum = (writeQuorum: 3 | 4): QuestionOpening => ({
   },
   at: endOfInstant(INSERT_AT_US),
   rateUs: RATE_US,
-  until: untilWriteStage('answered', null, seconds(1)),
+  until: untilWriteStage(writeQuorum === 3 ? 'answered' : 'stored', null, seconds(1)),
 });
 
 const killWriter: Omit<QuestionAction, 'until'> = {
@@ -102,14 +104,13 @@ const untilVolumeOpens: PauseCondition = {
  * Skips the seconds before the replica starts recovery, then slows down so that the user can watch
  * the segments reply.
  */
-const untilFailoverCompletes: PauseCondition = {
+const untilReadQuorum: PauseCondition = {
   ...UNTIL_NEW_WRITER,
   next: {
     matches: ({ notes }) =>
       notes.some((note) => note.type === 'recovery-answered' && note.hasReadQuorum),
     timeoutUs: millis(3),
     rateUs: millis(1.2),
-    next: untilVolumeOpens,
   },
 };
 
@@ -122,7 +123,7 @@ const reconnectAction = (until: PauseCondition): QuestionAction => ({
 
 /** The caption for when the client has received its commit and no failover has happened yet. */
 function committedCaption(moment: QuestionMoment): QuestionCaption {
-  const action = { ...killWriter, until: untilFailoverCompletes };
+  const action = { ...killWriter, until: untilReadQuorum };
   const writeQuorum = writeQuorumSizeOf(moment.group);
   if (isNetworkPartitioned(moment)) {
     return {
@@ -215,7 +216,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
     return {
       headline: 'The writer is down. Will the row survive?',
       detail: FAILOVER_DELAY_TEXT,
-      action: { label: 'Continue', until: untilFailoverCompletes },
+      action: { label: 'Continue', until: untilReadQuorum },
     };
   }
   if (writer.id !== 'W') return afterFailoverCaption(writer.id, moment);
@@ -230,6 +231,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 
 /** The question "Why not a write quorum of three?" */
 export const quorumOfThreeQuestion: Question = {
+  prediction,
   opening: (run) => openingWithQuorum(run?.scenario.config.mutations.length === 0 ? 4 : 3),
   caption,
   createRenderer: createQuorumOfThreeRenderer,

@@ -31,6 +31,7 @@ import type {
 } from '../question.ts';
 import { updateRowAction } from '../write-acts.ts';
 import { createWritePathRenderer } from './picture.ts';
+import { prediction } from './prediction.ts';
 import { latestUserWrite } from './user-write.ts';
 
 /** Simulated microseconds per second of playback. This is slow enough to follow each message. */
@@ -172,6 +173,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 
 /** The question "What does a write send?" */
 export const writePathQuestion: Question = {
+  prediction,
   stepsThroughWrite: true,
   opening,
   caption,

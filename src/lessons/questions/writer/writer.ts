@@ -20,19 +20,25 @@ import {
   isNodeRestarting,
   runningReplicas,
 } from '../../../status/components/nodes.ts';
-import { OMITTED_FAILOVER_STEPS, PUBLISHED_FAILOVER } from '../../../text/failover-time.ts';
+import {
+  OMITTED_FAILOVER_STEPS,
+  PUBLISHED_FAILOVER,
+  PUBLISHED_FAILOVER_TEXT,
+} from '../../../text/failover-time.ts';
 import { capitalize, formatCount, formatList, plural } from '../../../text/format.ts';
 import { nodeDisplayName } from '../describe-nodes.ts';
-import { isVolumeOpenedEvent } from '../pause-conditions.ts';
+import { UNTIL_APPLIED } from '../pause-conditions.ts';
 import type {
-  PauseCondition,
   Question,
+  QuestionAction,
   QuestionCaption,
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
 import { updateRowAction } from '../write-acts.ts';
 import { createFailoverRenderer } from './picture.ts';
+import { prediction } from './prediction.ts';
+import { recoveryCaption, UNTIL_READ_QUORUM } from './recovery-captions.ts';
 import { failoverDurationUs, recoveryLogsAt } from './recovery-progress.ts';
 
 const RATE_US = 500;
@@ -55,11 +61,10 @@ const opening = (): QuestionOpening => ({
   },
 });
 
-/** Pauses once the new writer has computed the VCL, so that the user can read the caption. */
-const untilVclFound: PauseCondition = {
-  matches: ({ notes }) => notes.some(({ type }) => type === 'recovery-points'),
-  timeoutUs: seconds(30),
-  rateUs: 2 * RATE_US,
+const KILL_WRITER: QuestionAction = {
+  label: 'Kill the writer',
+  acts: [{ op: 'crash', target: 'W' }],
+  until: UNTIL_APPLIED,
 };
 
 /** The caption shown while the original writer is still running. */
@@ -71,44 +76,7 @@ function healthyWriterCaption({ view }: QuestionMoment): QuestionCaption {
       replicas.length === 0
         ? 'No read replica is available for a failover.'
         : `${formatList(replicas)} ${plural(replicas.length, 'is a read replica', 'are read replicas')}. If the writer crashes, a failover promotes a replica. What is lost?`,
-    action: {
-      label: 'Kill the writer',
-      acts: [{ op: 'crash', target: 'W' }],
-      until: untilVclFound,
-    },
-  };
-}
-
-/** Explains how the replies lead to the VDL in the picture. */
-function recoveryDetail({ recovery, columns, vdlBeforeCrash }: SixLogs): string {
-  const { replies, readQuorum, vcl, vdl } = recovery;
-  if (vdl === null)
-    return `Each reply carries a segment’s SCL. It has ${replies} so far, and a read quorum needs ${readQuorum}.`;
-  const result =
-    vcl === vdl
-      ? `These ${replies} reach LSN ${vdl}, the new VDL.`
-      : `These ${replies} reach LSN ${vcl}, and the last whole mini-transaction ends at ${vdl}, the new VDL.`;
-  const annulled = columns.filter(({ lsn, isAnnulled }) => isAnnulled && lsn > vdl);
-  const sentences = [`Any ${readQuorum} replies, a read quorum, include the last commit.`, result];
-  if (annulled.length > 0) sentences.push('Later records are annulled.');
-  else if (columns.some(({ lsn, followsJump }) => followsJump && lsn === vdlBeforeCrash))
-    sentences.push(`An earlier recovery skipped ahead to ${vdlBeforeCrash}.`);
-  return sentences.join(' ');
-}
-
-function recoveryCaption({ id }: InstanceView, logs: SixLogs): QuestionCaption {
-  const name = capitalize(nodeDisplayName(id));
-  const { vcl } = logs.recovery;
-  return {
-    headline:
-      vcl === null
-        ? `${name} asks the storage nodes where the log ends.`
-        : `${name} finds the end of the log: the volume complete LSN (VCL).`,
-    detail: recoveryDetail(logs),
-    action: {
-      label: 'Finish recovery',
-      until: { matches: isVolumeOpenedEvent, timeoutUs: seconds(1), rateUs: 2 * RATE_US },
-    },
+    action: KILL_WRITER,
   };
 }
 
@@ -124,10 +92,16 @@ function promotedCaption({ id, epoch }: InstanceView, moment: QuestionMoment): Q
   const pauseText =
     durationUs === null
       ? ''
-      : `Writes paused for ${formatCount(Math.round(durationUs / seconds(1)), 'second')}, omitting ${OMITTED_FAILOVER_STEPS} (AWS: ${PUBLISHED_FAILOVER.typical}). `;
+      : `Writes paused for ${formatCount(Math.round(durationUs / seconds(1)), 'second')}, omitting ${OMITTED_FAILOVER_STEPS}. `;
   return {
+    leadIn: [
+      {
+        headline: `${id} opens the volume without replaying the log.`,
+        detail: `Storage nodes apply redo records themselves. ${id} raised the epoch to ${epoch}, fencing the old writer.`,
+      },
+    ],
     headline: `Failover: ${id} is promoted, and no commit is lost.`,
-    detail: `${pauseText}${id} raised the epoch to ${epoch}, fencing the old writer.`,
+    detail: `${pauseText}${PUBLISHED_FAILOVER_TEXT}`,
     assumptions: `This run times only failure detection and recovery, which replays no log. On AWS, the promoted replica also restarts, and clients wait for DNS to change. The incidents and the failover drill simulate both. A real failover is ${PUBLISHED_FAILOVER.range} (${PUBLISHED_FAILOVER.title}).`,
     action: { label: `Write to ${id}`, ...updateRowAction(id, run) },
     isAnswered: true,
@@ -157,6 +131,7 @@ function logsCaption(logs: SixLogs, moment: QuestionMoment): QuestionCaption | n
     return {
       headline: 'The writer is down. The storage nodes still have the data.',
       detail: FAILOVER_DELAY_TEXT,
+      action: { label: 'Next step', until: UNTIL_READ_QUORUM },
     };
   }
   if (!isNodeReachable(writer) || !group.writesOk || logs.recovery.vdl === null) return null;
@@ -188,6 +163,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 
 /** The question "What if the writer crashes?" */
 export const writerCrashQuestion: Question = {
+  prediction: { ...prediction, test: () => KILL_WRITER },
   opening,
   caption,
   createRenderer: createFailoverRenderer,

@@ -3,15 +3,11 @@
  * continue. After one more node fails, writes stop but reads continue. Restarting a node lets the
  * waiting write commit.
  */
+
 import {
   type GroupQuorumStatus,
   groupQuorumStatus,
 } from '../../../analysis/history/group-status.ts';
-import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
-import type { Act } from '../../../sim/aurora/intervention.ts';
-import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
-import { printStatement } from '../../../sim/database/statements/print-statement.ts';
-import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import { suggestSegmentRestore } from '../../../status/cluster/suggested-actions.ts';
 import {
@@ -25,82 +21,23 @@ import { downZoneIds } from '../../../status/components/zones.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { RESTART_TIMING } from '../outcome.ts';
 import { untilWriteStage } from '../pause-conditions.ts';
-import type {
-  PauseCondition,
-  Question,
-  QuestionAction,
-  QuestionCaption,
-  QuestionMoment,
-  QuestionOpening,
-} from '../question.ts';
-import { createSixNodeRenderer } from '../six-node-picture.ts';
-
-const RATE_US = 700;
-const { config } = SIX_COPIES_PRESET;
-
-/** Opens a run with back-to-back writes, so that the effect of a fault is visible immediately. */
-const opening = (): QuestionOpening => ({
-  run: {
-    scenario: {
-      ...SIX_COPIES_PRESET,
-      config: { ...config, workload: { ...config.workload, perSecond: 700 } },
-    },
-    seed: 114,
-    interventions: [],
-  },
-  at: { timeUs: 2_530, n: 0 },
-  rateUs: RATE_US,
-});
-
-/** Pauses when a newly sent write is one ack short of its quorum. */
-function untilOneAckShort(): PauseCondition {
-  let isSent = false;
-  return {
-    matches: ({ notes }) => {
-      isSent ||= notes.some(({ type }) => type === 'batch-sent');
-      return (
-        isSent && notes.some((note) => note.type === 'acked' && note.copies === note.needed - 1)
-      );
-    },
-    timeoutUs: millis(3),
-  };
-}
+import { pastInterventions } from '../prediction/observations.ts';
+import type { Question, QuestionAction, QuestionCaption, QuestionMoment } from '../question.ts';
+import {
+  belowReadQuorumText,
+  createRenderer,
+  opening,
+  readAllRowsAction,
+  servingHost,
+  untilOneAckShort,
+} from '../quorum/failure-run.ts';
+import { prediction } from './prediction.ts';
 
 const killZoneAction = (): QuestionAction => ({
   label: 'Kill AZ C',
   acts: [{ op: 'crash-zone', az: 'C' }],
   until: untilWriteStage('answered', null, millis(3)),
 });
-
-/**
- * Returns an action that reads the whole table. The table does not fit in the writer's buffer
- * cache, so a storage node has to serve a page.
- */
-function readAllRowsAction(endpoint: string): QuestionAction {
-  const statement: Statement = {
-    kind: 'select',
-    table: { database: 'shop', table: 'orders' },
-    columns: 'all',
-    where: [],
-    limit: null,
-  };
-  const text = printStatement(statement);
-  return {
-    label: 'Read all rows',
-    acts: [{ op: 'sql', session: FIRST_CONSOLE_SESSION, endpoint, statements: [statement], text }],
-    until: {
-      matches: ({ notes }) => notes.some(({ type }) => type === 'page-answered'),
-      lingerUs: 60,
-      timeoutUs: millis(3),
-    },
-  };
-}
-
-/** Returns the interventions applied up to this moment, oldest first. */
-const pastInterventions = ({ run, view }: QuestionMoment) =>
-  run.interventions.filter(({ at }) => at.timeUs <= view.timeUs);
-
-const isCrashAct = ({ op }: Act): boolean => op === 'crash' || op === 'crash-zone';
 
 /**
  * Returns a caption action that restarts the node that the stalled write is waiting for. Returns an
@@ -116,35 +53,30 @@ function restartNodeControls({ view, write }: QuestionMoment): Pick<QuestionCapt
   return { action: { label: suggestion.label, acts: [suggestion.act], until } };
 }
 
-/** The caption for when the group is one node short of a write quorum. */
+/** The caption for when too few nodes are left for a write quorum. */
 function writeQuorumLostCaption(
   moment: QuestionMoment,
-  { reachable, writeQuorum }: GroupQuorumStatus,
+  { reachable, writeQuorum, readQuorum }: GroupQuorumStatus,
   writer: string,
-): QuestionCaption {
-  const lastCrashUs =
-    pastInterventions(moment).findLast(({ act }) => isCrashAct(act))?.at.timeUs ?? 0;
-  const { page } = moment;
-  const [requestStage] = page?.stages ?? [];
-  const hasReadSinceCrash =
-    page !== null && page.stages.length > 2 && (requestStage?.timeUs ?? 0) >= lastCrashUs;
-  if (!hasReadSinceCrash) {
+): QuestionCaption | null {
+  const from = servingHost(moment);
+  if (from)
     return {
-      headline:
-        downZoneIds(moment.view).length > 0
-          ? 'Lose an AZ plus one node (AZ+1): writes stop, but data survives.'
-          : `${capitalize(spellCount(reachable, 'node'))} left: writes stop, but the data survives.`,
-      detail: `${capitalize(spellCount(reachable, 'copy', 'copies'))} are a read quorum, the minimum needed for recovery. A fourth can be rebuilt from them.`,
-      action: readAllRowsAction(writer),
+      headline: `Reads continue. Writes wait for ${spellCount(writeQuorum - reachable, 'more node')}.`,
+      detail: `${from} sent a page: a normal read needs one up-to-date segment. A write needs ${spellCount(writeQuorum, 'ack')}.`,
+      ...restartNodeControls(moment),
       isAnswered: true,
     };
-  }
-  const from = moment.group.segments.find(({ id }) => id === page.segment)?.host;
+  if (pastInterventions(moment).at(-1)?.act.op === 'sql') return null;
+  const action = readAllRowsAction(writer);
+  if (reachable < readQuorum) return { ...belowReadQuorumText(reachable), action };
   return {
-    headline: 'Reads continue. Writes wait for one more node.',
-    detail: `${from} sent a page: a normal read needs one up-to-date node. A write needs ${spellCount(writeQuorum, 'ack')}.`,
-    ...restartNodeControls(moment),
-    isAnswered: true,
+    headline:
+      downZoneIds(moment.view).length > 0
+        ? 'Lose an AZ plus one node (AZ+1): writes stop, but data survives.'
+        : `${capitalize(spellCount(reachable, 'node'))} left: writes stop, but the data survives.`,
+    detail: `${capitalize(spellCount(reachable, 'copy', 'copies'))} are a read quorum, so recovery can still find every commit. A fourth can be rebuilt from them.`,
+    action,
   };
 }
 
@@ -184,7 +116,7 @@ function zoneDownCaption(
   const target = alive.at(-1)?.host;
   return {
     headline: `Availability Zone ${zone} is down. Writes continue.`,
-    detail: `${capitalize(spellCount(reachable, 'storage node'))} are left, and the write quorum is ${spellNumber(writeQuorum)}. What if one more fails?`,
+    detail: `${capitalize(spellCount(reachable, 'storage node'))} are left, and the write quorum is ${spellNumber(writeQuorum)}.`,
     ...(target
       ? {
           action: {
@@ -205,8 +137,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   const { reachable, copies, writeQuorum, isWriteStalled } = status;
   if (view.hosts.some(isNodeRestarting) || (isWriteStalled && laggingSegments(group).length > 0))
     return null;
-  if (reachable === writeQuorum - 1) return writeQuorumLostCaption(moment, status, writer.id);
-  if (reachable < writeQuorum) return null;
+  if (reachable < writeQuorum) return writeQuorumLostCaption(moment, status, writer.id);
   const [zone] = downZoneIds(view);
   if (zone) return zoneDownCaption(moment, status, zone);
   return {
@@ -222,7 +153,8 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 
 /** The question "What if an Availability Zone fails?" */
 export const zoneFailureQuestion: Question = {
+  prediction: { ...prediction, test: killZoneAction },
   opening,
   caption,
-  createRenderer: (measure) => createSixNodeRenderer(measure),
+  createRenderer,
 };

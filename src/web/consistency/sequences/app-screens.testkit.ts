@@ -2,6 +2,7 @@
  * Stands in for the DOM. Captions, pictures and hit targets come from the code that the pages use.
  * The other controls are listed here, so only the Chromium driver can notice that one is missing.
  */
+
 import type { AppServices } from '../../../app/app.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { IncidentControls } from '../../../app/questions/incident-controls.ts';
@@ -25,7 +26,7 @@ import { formatStepRef, parseStepRef } from '../../../lessons/steps/step-ref.ts'
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { LandingPresenter } from '../../landing/landing-presenter.ts';
 import { createScreenPicture } from '../../landing/picture.ts';
-import { fallbackCaption } from '../../questions/fallback-caption.ts';
+import { shownStep } from '../../questions/steps/shown-step.ts';
 import { powerMenuAction } from '../../workbench/actions/power-action.ts';
 import { type Screen, SUGGESTED_ACTION } from './driver.testkit.ts';
 
@@ -137,7 +138,7 @@ export class AppScreens {
   #questionContent(question: Question, apply: (act: Act) => unknown) {
     const { questions, store } = this.#app;
     const moment = questions.moment();
-    const caption = questions.caption() ?? fallbackCaption(moment);
+    const caption = shownStep(questions);
     const draw = question.createRenderer(estimateTextWidth);
     const picture = this.#show(draw(moment, QUESTION_VIEWPORT, this.#displayOptions()), apply);
     const { headline, detail } = caption;
@@ -147,11 +148,15 @@ export class AppScreens {
   #question(question: Question): Content {
     const { questions, player, story } = this.#app;
     const { controls } = this;
-    const content = this.#questionContent(question, (act) => questions.act(act));
+    const content = this.#questionContent(question, (act) => questions.guide.act(act));
     const { place } = content;
-    const { action, isAnswered } = questions.caption() ?? fallbackCaption(questions.moment());
-    if (action) controls.set(SUGGESTED_ACTION, () => questions.runAction(action));
-    if (player.canUndo()) controls.set('Undo', questions.undo);
+    const { action, isAnswered, choices, verdict } = shownStep(questions);
+    const { guide } = questions;
+    if (action || choices) controls.set(SUGGESTED_ACTION, () => guide.next(action));
+    for (const [i, choice] of choices?.entries() ?? [])
+      controls.set(`Predict: ${choice}`, () => guide.choose(i));
+    if (guide.canGoBack()) controls.set('Previous step', () => guide.back());
+    if (!guide.isGuiding() && player.canUndo()) controls.set('Undo', questions.undo);
     const chapter = isAnswered && relatedChapterId(place);
     if (chapter)
       controls.set('More about this', () => {
@@ -164,7 +169,11 @@ export class AppScreens {
       if (name) controls.set(prefix + questionScreenTitle(name), () => questions.open(name));
     }
     this.#offerQuestionList();
-    return { kind: 'question', ...content };
+    return {
+      kind: 'question',
+      ...content,
+      detail: `${content.detail} ${verdict?.text ?? ''}`.trim(),
+    };
   }
 
   #incidentScreen(question: Question): Content {

@@ -27,9 +27,9 @@ const ALL_ASPECTS = Object.keys(ASPECTS) as readonly Aspect[];
 export const isSame = (a: ScreenSummary, b: ScreenSummary, aspect: Aspect): boolean =>
   ASPECTS[aspect](a) === ASPECTS[aspect](b);
 
-/** During playback, the workbench updates its text only a few times per second. */
+/** During playback, the workbench updates its text rarely, and a question holds its last caption. */
 const isTextCurrent = ({ kind, isPlaying }: ScreenSummary): boolean =>
-  kind !== 'workbench' || !isPlaying;
+  (kind !== 'workbench' && kind !== 'question') || !isPlaying;
 
 /** Reports the first aspect in which `actual`, the result of `action`, differs from `expected`. */
 export function compareScreens(

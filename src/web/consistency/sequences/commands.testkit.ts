@@ -16,6 +16,7 @@ type Precondition = Command['check'];
 
 const MAX_COMMANDS = 12;
 const MAX_PRESSES_TO_OUTCOME = 10;
+const MAX_QUESTION_STEPS = 16;
 const MAX_REMEDIES = 4;
 /** Longer than any question plays before it pauses. */
 const QUESTION_PLAYBACK_MS = 30_000;
@@ -90,11 +91,26 @@ export async function stepAndReturn(session: Session): Promise<void> {
 }
 
 async function answerAndReadMore(session: Session): Promise<void> {
-  for (let k = 0; k < 5 && !session.offers('More about this'); k++) {
+  for (let k = 0; k < MAX_QUESTION_STEPS && !session.offers('More about this'); k++) {
     if (!session.screen.isPlaying) await session.press(SUGGESTED_ACTION);
     if (session.screen.isPlaying) await wait(session, QUESTION_PLAYBACK_MS);
   }
   await session.press('More about this');
+}
+
+const QUESTION_STEP = new RegExp(`^Predict: |^${SUGGESTED_ACTION}$`);
+
+const canStepInQuestion: Precondition = (session) =>
+  session.screen.kind === 'question' && !session.screen.isPlaying && session.offers(QUESTION_STEP);
+
+async function stepQuestionAndReturn(session: Session, choice: number): Promise<void> {
+  const before = session.screen;
+  await session.press(QUESTION_STEP, choice);
+  if (session.screen.isPlaying) await wait(session, QUESTION_PLAYBACK_MS);
+  // The sandbox has no steps.
+  if (!session.offers('Previous step')) return;
+  await session.press('Previous step');
+  session.report(compareScreens('Previous step', before, session.screen));
 }
 
 async function goHome(session: Session): Promise<void> {
@@ -167,6 +183,8 @@ const RUN_COMMANDS = [
   press(16, 'Undo'),
   press(8, 'Pause'),
   press(10, SUGGESTED_ACTION),
+  press(40, /^Predict: /),
+  command(30, canStepInQuestion, fc.nat(3), stepQuestionAndReturn),
   PLAY,
   command(10, hasPlayback, fc.integer({ min: -30, max: 30 }), async (session, tenthsOfMs) => {
     const timeUs = Math.max(0, session.screen.position.timeUs + 100 * tenthsOfMs);
@@ -190,10 +208,7 @@ const DEPARTURES = [
     await session.press('Puzzles');
     await session.press(new RegExp(title.replace('+', '\\+')));
   }),
-  followOneOf(
-    7,
-    QUESTION_SUMMARIES.map(({ name }) => `#q=${name}`),
-  ),
+  followOneOf(7, ['#q=quorum', ...QUESTION_SUMMARIES.map(({ name }) => `#q=${name}`)]),
   followOneOf(2, ['#q=incidents', '#q=drill', '#q=answers', '#q=own']),
   followOneOf(
     1,

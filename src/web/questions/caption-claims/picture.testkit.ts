@@ -86,7 +86,7 @@ const PICTURE_CLAIMS: readonly (readonly [
   [/replica lag is ([\d.]+ ms)/, (d, [, lag = '']) => showsLabels(d, lag, 'replica lag')],
   [/^Replica lag grows/, (d) => showsLabels(d, 'replica lag')],
 
-  [/volume complete LSN|no commit is lost/, showsRecomputedVdl],
+  [/highest SCL among|no commit is lost/, showsRecomputedVdl],
   [/(\d+), the new VDL/, (d, [, lsn]) => recomputedVdlOf(d) === lsn],
   [/(?:These|It has) (\d) (?:reach|so far)/, (d, [, n]) => countItems(d, /\.reply$/) === Number(n)],
   [/records are annulled/, (d) => showsLabels(d, 'annulled')],

@@ -1,8 +1,8 @@
-import type { PauseCondition } from '../../lessons/questions/question.ts';
-import type { Run } from '../../scenario/run.ts';
-import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { PauseCondition } from '../../../lessons/questions/question.ts';
+import type { Run } from '../../../scenario/run.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { endOfInstant, type Micros } from '../../../sim/engine/time.ts';
+import type { RunPlayer } from '../../run/run-player.ts';
 import { StopConditionTracker } from './stop-condition-tracker.ts';
 
 interface QuestionPlaybackDeps {
@@ -22,6 +22,7 @@ export class QuestionPlayback {
   #stopRateSync = (): void => {};
   /** True while playing a chain of pause conditions, each of which can set its own rate. */
   isMultiPhase = false;
+  #tracker: StopConditionTracker | null = null;
   /** The last opening's run, and the time at which it paused. The time is null until then. */
   #opening: { readonly run: Run; endUs: Micros | null } | null = null;
 
@@ -31,10 +32,10 @@ export class QuestionPlayback {
     deps.player.subscribe(() => this.#recordOpeningEnd());
   }
 
-  /** Plays a question's opening sequence, if it has one. */
-  async playOpening(until: PauseCondition | undefined): Promise<void> {
+  /** Plays a question's opening sequence, if it has one. `isSkipped` jumps to its end. */
+  async playOpening(until: PauseCondition | undefined, isSkipped: boolean): Promise<void> {
     const run = this.#deps.player.run();
-    if (until) await this.playUntil(until);
+    if (until) await this.playUntil(until, isSkipped);
     this.#opening = { run, endUs: null };
     this.#recordOpeningEnd();
   }
@@ -54,7 +55,7 @@ export class QuestionPlayback {
   /**
    * Plays until the condition is met or times out. With reduced motion, jumps there immediately.
    */
-  async playUntil(until: PauseCondition): Promise<void> {
+  async playUntil(until: PauseCondition, isSkipped = false): Promise<void> {
     const { player, reducedMotion } = this.#deps;
     // An act may have triggered a replay that takes longer than one frame, so wait for it.
     if (player.state() === 'seeking' && !(await player.settled())) return;
@@ -66,15 +67,11 @@ export class QuestionPlayback {
       if (rateUs !== player.rateUs()) player.setRate(rateUs);
     };
     syncRate();
-    if (reducedMotion()) {
+    if (isSkipped || reducedMotion()) {
       if (until.endUs !== undefined) return player.seek(endOfInstant(until.endUs));
-      player.stepTo((event) => tracker.shouldStopAt(event) || event.timeUs >= tracker.deadlineUs());
-      const timeUs = (await player.settled()) ? tracker.deadlineUs() : Number.POSITIVE_INFINITY;
-      // A step always ends at an event, which may be well past the deadline. If so, seek back to
-      // the deadline.
-      if (player.position().timeUs > timeUs) player.seek({ timeUs, n: 0 });
-      return;
+      return this.#jump(tracker);
     }
+    this.#tracker = tracker;
     const matches = (event: AuroraEvent): boolean => tracker.shouldStopAt(event);
     player.playUntil({ matches, deadlineUs: tracker.deadlineUs, onTimeout: () => {} });
     this.isMultiPhase = until.next !== undefined;
@@ -84,5 +81,24 @@ export class QuestionPlayback {
       this.isMultiPhase = false;
       this.#stopRateSync();
     });
+  }
+
+  /** Skips the rest of the playback in progress. */
+  async finish(): Promise<void> {
+    const { player } = this.#deps;
+    if (player.isWaiting() && this.#tracker) return this.#jump(this.#tracker);
+    await player.settled();
+    if (player.state() === 'stepping') player.finishStep();
+  }
+
+  async #jump(tracker: StopConditionTracker): Promise<void> {
+    const { player } = this.#deps;
+    player.stepTo((event) => tracker.shouldStopAt(event) || event.timeUs >= tracker.deadlineUs());
+    if (player.state() === 'seeking' && !(await player.settled())) return;
+    if (player.state() === 'stepping') player.finishStep();
+    const timeUs = tracker.deadlineUs();
+    // A step always ends at an event, which may be well past the deadline. If so, seek back to
+    // the deadline.
+    if (player.position().timeUs > timeUs) player.seek({ timeUs, n: 0 });
   }
 }

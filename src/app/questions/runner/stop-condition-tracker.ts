@@ -1,6 +1,6 @@
-import type { PauseCondition } from '../../lessons/questions/question.ts';
-import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import type { Micros } from '../../sim/engine/time.ts';
+import type { PauseCondition } from '../../../lessons/questions/question.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
 
 /**
  * Tracks progress through a chain of pause conditions. Each condition has its own timeout and can

@@ -1,11 +1,11 @@
-import { startWrite, type WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
-import type { WriteMoment } from '../../lessons/stepping/step-moment.ts';
-import type { Run } from '../../scenario/run.ts';
-import type { Act } from '../../sim/aurora/intervention.ts';
-import { comparePositions, endOfInstant, millis } from '../../sim/engine/time.ts';
-import type { RunPlayer } from '../run/run-player.ts';
-import { RequestFollower } from '../stepping/request-follower.ts';
-import { WRITE } from '../stepping/request-kinds.ts';
+import { startWrite, type WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
+import type { WriteMoment } from '../../../lessons/stepping/step-moment.ts';
+import type { Run } from '../../../scenario/run.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { comparePositions, endOfInstant, millis } from '../../../sim/engine/time.ts';
+import type { RunPlayer } from '../../run/run-player.ts';
+import { RequestFollower } from '../../stepping/request-follower.ts';
+import { WRITE } from '../../stepping/request-kinds.ts';
 
 /** A statement reaches its instance within this time. */
 const MAX_DELIVERY_US = millis(20);

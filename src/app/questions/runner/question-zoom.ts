@@ -1,6 +1,6 @@
-import type { QuestionScreenName } from '../../lessons/questions/names.ts';
-import type { Question, QuestionMoment } from '../../lessons/questions/question.ts';
-import { formatZoomLevel, type ZoomLevel } from '../../lessons/questions/zoom/zoom-level.ts';
+import type { QuestionScreenName } from '../../../lessons/questions/names.ts';
+import type { Question, QuestionMoment } from '../../../lessons/questions/question.ts';
+import { formatZoomLevel, type ZoomLevel } from '../../../lessons/questions/zoom/zoom-level.ts';
 
 interface QuestionZoomDeps {
   screenName(): QuestionScreenName;
@@ -55,7 +55,7 @@ export class QuestionZoom {
 
   async #loadLevels() {
     const [levels] = await Promise.all([
-      import('../../lessons/questions/zoom/zoom-question.ts'),
+      import('../../../lessons/questions/zoom/zoom-question.ts'),
       this.#deps.loadScreen(),
     ]);
     return levels;

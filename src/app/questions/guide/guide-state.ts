@@ -1,0 +1,63 @@
+/** The reader's place in a question, and its form in a link. */
+import { type LinkUiSettings, MAX_UI_VALUE_LENGTH } from '../../../scenario/links/payload.ts';
+import type { Run } from '../../../scenario/run.ts';
+import { type Position, START_POSITION } from '../../../sim/engine/time.ts';
+
+/** A step that the reader has left, and can return to. */
+export interface PastStep {
+  readonly at: Position;
+  /** True if the question was still asking for a prediction. */
+  readonly isAsking: boolean;
+  /** Set if the next step opened another run. A link holds one run, so this one is then `unknown`. */
+  readonly leftRun?: Run | 'unknown';
+}
+
+export interface GuideState {
+  /** The index of the predicted choice, or null if the reader made no prediction. */
+  readonly choice: number | 'asking' | null;
+  /** The index of the lead-in on screen. Null, or an index past the last, shows the caption itself. */
+  readonly leadIn: number | null;
+  readonly trail: readonly PastStep[];
+}
+
+export const START_STATE: GuideState = { choice: 'asking', leadIn: 0, trail: [] };
+export const UNGUIDED_STATE: GuideState = { choice: null, leadIn: null, trail: [] };
+
+const OTHER_RUN = 'r';
+
+/** Formats as many of the latest steps as fit in a link. */
+function formatTrail(trail: readonly PastStep[]): string {
+  const first = Math.max(
+    0,
+    trail.findLastIndex(({ leftRun }) => leftRun),
+  );
+  const parts = trail
+    .slice(first)
+    .map(({ at, isAsking, leftRun }) =>
+      leftRun ? OTHER_RUN : `${at.timeUs}.${at.n}${isAsking ? '?' : ''}`,
+    );
+  while (parts.join().length > MAX_UI_VALUE_LENGTH) parts.shift();
+  return parts.join();
+}
+
+function parseStep(text: string): readonly PastStep[] {
+  if (text === OTHER_RUN) return [{ at: START_POSITION, isAsking: false, leftRun: 'unknown' }];
+  const [, timeUs, n, mark] = /^(\d+)\.(\d+)(\?)?$/.exec(text) ?? [];
+  return timeUs ? [{ at: { timeUs: Number(timeUs), n: Number(n) }, isAsking: mark === '?' }] : [];
+}
+
+export const guideStateToLink = ({ choice, leadIn, trail }: GuideState): LinkUiSettings => ({
+  ...(choice !== null && { choice }),
+  ...(leadIn !== null && { leadIn }),
+  ...(trail.length > 0 && { trail: formatTrail(trail) }),
+});
+
+const parseIndex = (value: unknown): number | null =>
+  typeof value === 'number' && Number.isInteger(value) && value >= 0 ? value : null;
+
+/** A link without these keys shows its moment's caption, and asks nothing. */
+export const guideStateFromLink = ({ choice, leadIn, trail }: LinkUiSettings): GuideState => ({
+  choice: choice === 'asking' ? choice : parseIndex(choice),
+  leadIn: parseIndex(leadIn),
+  trail: typeof trail === 'string' ? trail.split(',').flatMap(parseStep) : [],
+});

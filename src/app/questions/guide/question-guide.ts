@@ -1,0 +1,267 @@
+/**
+ * Presents a question at the reader's pace. It asks for a prediction first, and then shows one
+ * caption for each press. A caption stays on screen while its action plays, so none appears only in
+ * passing. The guide records where each press happened, so that the reader can step back.
+ */
+
+import type {
+  CaptionText,
+  Prediction,
+  Question,
+  QuestionAction,
+  QuestionCaption,
+  QuestionMoment,
+} from '../../../lessons/questions/question.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { comparePositions, type Position, START_POSITION } from '../../../sim/engine/time.ts';
+import type { RunPlayer } from '../../run/run-player.ts';
+import { undoAndReturn } from '../../run/undo-and-return.ts';
+import type { QuestionActions } from '../runner/question-actions.ts';
+import { countPresetInterventions } from '../runner/question-openings.ts';
+import type { QuestionPlayback } from '../runner/question-playback.ts';
+import { type GuideState, type PastStep, UNGUIDED_STATE } from './guide-state.ts';
+import { judge, type Verdict } from './verdict.ts';
+
+interface QuestionGuideDeps {
+  readonly player: RunPlayer;
+  readonly playback: QuestionPlayback;
+  readonly actions: QuestionActions;
+  readonly runner: {
+    moment(): QuestionMoment;
+    caption(): QuestionCaption | null;
+    runAction(action: QuestionAction): Promise<void>;
+    refresh(): void;
+  };
+  question(): Question | null;
+}
+
+/** What the reader sees. */
+export interface GuideStep {
+  readonly moment: QuestionMoment;
+  /** Null if the question has no caption of its own for `moment`. */
+  readonly caption: QuestionCaption | null;
+  /** Set while the step offers the prediction's choices. */
+  readonly prediction?: Prediction;
+  readonly verdict?: Verdict | null;
+  /** True while the run plays on from this step to the next. */
+  readonly isHeld?: true;
+}
+
+const NEXT_STEP: QuestionAction = { label: 'Next step' };
+/** More actions than any question suggests in one run. */
+const MAX_REPLAYED_ACTIONS = 20;
+
+export class QuestionGuide {
+  readonly #deps: QuestionGuideDeps;
+  #state = UNGUIDED_STATE;
+  /** The position to which the state's lead-in belongs. */
+  #leadInAt: Position = START_POSITION;
+  #held: GuideStep | null = null;
+  /** The number of moves whose code is still running. The player may pause briefly during one. */
+  #pendingMoves = 0;
+
+  constructor(deps: QuestionGuideDeps) {
+    this.#deps = deps;
+    deps.player.subscribe(() => this.#releaseOnArrival());
+  }
+
+  get state(): GuideState {
+    const hasMoved = comparePositions(this.#leadInAt, this.#deps.player.destination()) !== 0;
+    return hasMoved && this.#state.choice !== 'asking'
+      ? { ...this.#state, leadIn: null }
+      : this.#state;
+  }
+
+  /** Call this after opening the run that `state` belongs to. */
+  restore(state: GuideState): void {
+    this.#state = state;
+    this.#held = null;
+    this.#leadInAt = this.#deps.player.destination();
+  }
+
+  /** The sandbox, the zoom levels and the incidents have no prediction, and are not guided. */
+  #prediction = (): Prediction | undefined => this.#deps.question()?.prediction;
+
+  isGuiding = (): boolean => this.#prediction() !== undefined;
+
+  isAsking = (): boolean => this.#state.choice === 'asking' && this.isGuiding();
+
+  /** What a picture needs in order not to run ahead of its caption. */
+  readerPlace = () => ({
+    isPredicting: this.isAsking(),
+    leadInIndex: (this.#held ? this.#state : this.state).leadIn ?? Infinity,
+  });
+
+  canGoBack = (): boolean =>
+    this.isGuiding() &&
+    (!this.isAsking() || this.#leadInIndex() > 0 || this.#deps.player.canUndo());
+
+  #leadIns(): readonly CaptionText[] {
+    return (this.isAsking() ? this.#prediction() : this.#deps.runner.caption())?.leadIn ?? [];
+  }
+
+  #leadInIndex = (): number => Math.min(this.state.leadIn ?? Infinity, this.#leadIns().length);
+
+  step(): GuideStep {
+    const { runner, player } = this.#deps;
+    const question = this.#deps.question();
+    const prediction = question?.prediction;
+    if (this.#held && prediction) return this.#held;
+    const moment = runner.moment();
+    const leadIn = this.#leadIns()[this.#leadInIndex()];
+    const step = { moment, caption: leadIn ? { ...leadIn, action: NEXT_STEP } : runner.caption() };
+    const { choice } = this.#state;
+    if (!prediction || choice === null) return step;
+    if (choice === 'asking')
+      return leadIn ? step : { moment, caption: prediction.prompt, prediction };
+    return player.state() === 'paused'
+      ? { ...step, verdict: judge(question, choice, step, player) }
+      : step;
+  }
+
+  /** Records a prediction, or null for none, and starts the run that tests it. */
+  choose(choice: number | null): Promise<void> {
+    const { runner } = this.#deps;
+    const caption = runner.caption();
+    // A caption with inputs has to be seen before its action runs.
+    const action =
+      this.#prediction()?.test?.(runner.moment()) ?? (!caption?.inputs && caption?.action);
+    return this.#moveOn(() => action && runner.runAction(action), { choice });
+  }
+
+  /** Takes the next step with the action on screen. During playback, skips to where it will pause. */
+  async next(action: QuestionAction | undefined): Promise<void> {
+    const { runner, playback } = this.#deps;
+    if (!this.isGuiding()) return action && runner.runAction(action);
+    if (this.#held) return this.#move({}, () => playback.finish());
+    if (this.#leadInIndex() < this.#leadIns().length) return this.#turnLeadIn(1);
+    if (this.isAsking()) return this.choose(null);
+    if (action)
+      await this.#moveOn(() => runner.runAction(action), {}, action.opensRun !== undefined);
+  }
+
+  /** Applies the reader's own act. Time stands still until they have chosen. */
+  async act(act: Act): Promise<void> {
+    const { actions, player } = this.#deps;
+    if (!this.isGuiding()) await actions.act(act);
+    else if (this.isAsking()) player.executeAct(act);
+    else await this.#moveOn(() => actions.act(act));
+  }
+
+  /** Returns to the previous step, and undoes the acts that followed it. */
+  async back(): Promise<void> {
+    const { player } = this.#deps;
+    if (!this.canGoBack()) return;
+    if (this.isAsking() && undoAndReturn(player)) return;
+    if (!this.#held && this.#leadInIndex() > 0) return this.#turnLeadIn(-1);
+    const trail = this.#earlierSteps();
+    const step = trail.at(-1);
+    // A link may have no trail. Its acts then lead back to the prediction.
+    const isAsking = step ? step.isAsking : !player.canUndo();
+    const choice = isAsking ? 'asking' : this.#state.choice;
+    await this.#move({ choice, leadIn: null, trail: trail.slice(0, -1) }, () => {
+      player.pause();
+      return step ? this.#returnTo(step) : undoAndReturn(player) || this.#reopen();
+    });
+  }
+
+  #turnLeadIn(direction: 1 | -1): void {
+    this.restore({ ...this.#state, leadIn: this.#leadInIndex() + direction });
+    this.#deps.runner.refresh();
+  }
+
+  /** Returns the trail without the steps that the timeline or Undo has already gone back over. */
+  #earlierSteps(): readonly PastStep[] {
+    const { player } = this.#deps;
+    const { trail } = this.#state;
+    const isEarlier = ({ at, isAsking, leftRun }: PastStep): boolean => {
+      if (leftRun) return leftRun !== player.run();
+      const order = comparePositions(at, player.destination());
+      return order < 0 || (order === 0 && (isAsking || this.#held !== null));
+    };
+    return trail.slice(0, trail.findLastIndex(isEarlier) + 1);
+  }
+
+  #trailToHere(leavesRun = false): readonly PastStep[] {
+    const { player } = this.#deps;
+    const here = { at: player.position(), isAsking: this.isAsking() };
+    return [...this.#earlierSteps(), leavesRun ? { ...here, leftRun: player.run() } : here];
+  }
+
+  #moveOn(move: () => unknown, change: Partial<GuideState> = {}, leavesRun = false): Promise<void> {
+    return this.#move(
+      {
+        ...change,
+        leadIn: 0,
+        trail: this.#held ? this.#state.trail : this.#trailToHere(leavesRun),
+      },
+      move,
+    );
+  }
+
+  /** Keeps the current step on screen until `move` has ended and the player has paused. */
+  async #move(change: Partial<GuideState>, move: () => unknown): Promise<void> {
+    const { moment, caption, verdict = null } = this.step();
+    this.#held = { moment, caption, verdict, isHeld: true };
+    this.#state = { ...this.#state, ...change };
+    this.#pendingMoves++;
+    try {
+      await move();
+    } finally {
+      this.#pendingMoves--;
+      this.#releaseOnArrival();
+    }
+  }
+
+  #releaseOnArrival(): void {
+    const { player, runner } = this.#deps;
+    if (!this.#held || this.#pendingMoves > 0 || player.isWaiting()) return;
+    if (player.state() === 'seeking' || player.state() === 'stepping') return;
+    this.restore(this.#state);
+    runner.refresh();
+  }
+
+  async #returnTo({ at, leftRun }: PastStep): Promise<void> {
+    const { player, actions, question } = this.#deps;
+    if (leftRun === 'unknown') return this.#replayFirstRun();
+    if (leftRun) {
+      const rateUs = question()?.opening(leftRun)?.rateUs ?? player.rateUs();
+      return actions.openRun({ run: leftRun, at, rateUs }, question());
+    }
+    const hasLaterAct = () =>
+      player
+        .run()
+        .interventions.slice(countPresetInterventions(player.run(), question()))
+        .some((each) => comparePositions(each.at, at) >= 0);
+    player.batch(() => {
+      // Undo replays the run up to the playhead, so it is cheaper after the seek.
+      player.seek(at);
+      while (hasLaterAct() && player.canUndo()) player.undo();
+      player.seek(at);
+    });
+  }
+
+  async #reopen(): Promise<void> {
+    const { actions, playback, question } = this.#deps;
+    const opening = question()?.opening();
+    if (!opening) return;
+    actions.openRun(opening, question());
+    await playback.playOpening(opening.until, true);
+  }
+
+  /** Rebuilds the run that preceded a link's run, by taking the suggested actions again. */
+  async #replayFirstRun(): Promise<void> {
+    const { runner, playback, player } = this.#deps;
+    await this.#reopen();
+    const trail = [{ at: player.position(), isAsking: true }];
+    for (let count = 0; count < MAX_REPLAYED_ACTIONS && this.#held; count++) {
+      const action = runner.caption()?.action;
+      if (!action || action.opensRun) break;
+      if (count > 0) trail.push({ at: player.position(), isAsking: false });
+      await runner.runAction(action);
+      await playback.finish();
+    }
+    // The hold has ended if the reader opened another screen in the meantime.
+    if (this.#held) this.#state = { ...this.#state, trail };
+  }
+}

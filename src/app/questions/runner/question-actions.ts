@@ -1,0 +1,84 @@
+import { pauseConditionForAct } from '../../../lessons/questions/outcome.ts';
+import type {
+  Question,
+  QuestionAction,
+  QuestionOpening,
+} from '../../../lessons/questions/question.ts';
+import { deepEqual } from '../../../scenario/json-values.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
+import type { RunPlayer } from '../../run/run-player.ts';
+import type { AppStore } from '../../store/app-store.ts';
+import type { QuestionMoments } from './question-moments.ts';
+import { countPresetInterventions } from './question-openings.ts';
+import type { QuestionPlayback } from './question-playback.ts';
+import type { UserWriteSteps } from './user-write-steps.ts';
+
+interface QuestionActionsDeps {
+  readonly player: RunPlayer;
+  readonly store: AppStore;
+  readonly moments: QuestionMoments;
+  readonly playback: QuestionPlayback;
+  readonly writeSteps: UserWriteSteps;
+  question(): Question | null;
+}
+
+/** Applies a question's actions and the user's own acts to the player. */
+export class QuestionActions {
+  readonly #deps: QuestionActionsDeps;
+  /** The question's default playback rate. A pause condition can override it. */
+  baseRateUs: Micros | null = null;
+
+  constructor(deps: QuestionActionsDeps) {
+    this.#deps = deps;
+  }
+
+  openRun({ run, at, rateUs }: QuestionOpening, question: Question | null): void {
+    const { player } = this.#deps;
+    this.baseRateUs = rateUs;
+    player.pause();
+    player.setRate(rateUs);
+    player.open(run, at, null, countPresetInterventions(run, question));
+  }
+
+  /** Runs an action suggested by the question, then plays until its result is visible. */
+  async run({ acts = [], opensRun, until, isWriteStep }: QuestionAction): Promise<void> {
+    const { player, store } = this.#deps;
+    if (isWriteStep)
+      return acts.length > 0 ? this.#deps.writeSteps.apply(acts) : this.#deps.writeSteps.forward();
+    if (opensRun?.until)
+      // Subscribers must not see the new run with the previous run's slider steps.
+      player.batch(() => {
+        this.openRun(opensRun, this.#deps.question());
+        if (opensRun.sliderSteps) store.getState().setSliderSteps(opensRun.sliderSteps);
+        this.#deps.moments.invalidate();
+      });
+    // With no opening sequence to play, use `replaceRun` so that undo can restore the previous run.
+    else if (opensRun) player.replaceRun(opensRun.run, opensRun.at);
+    const stopCondition = until ?? opensRun?.until;
+    if (!stopCondition) return this.#applyAndPlay(acts);
+    for (const act of acts) player.intervene(act);
+    await this.#deps.playback.playUntil(stopCondition);
+  }
+
+  /**
+   * Applies an act that the user triggered in the diagram. If it matches the suggested action, runs
+   * that action instead.
+   */
+  async act(act: Act): Promise<void> {
+    if (this.#deps.moments.writeStep()) return this.#deps.writeSteps.apply([act]);
+    const action = this.#deps.moments.caption()?.action;
+    if (action && deepEqual(action.acts?.at(-1), act)) return this.run(action);
+    await this.#applyAndPlay([act]);
+  }
+
+  /** Applies the acts, then plays until the effect of the last act is visible. */
+  async #applyAndPlay(acts: readonly Act[]): Promise<void> {
+    const last = acts.at(-1);
+    if (!last) return;
+    const { player } = this.#deps;
+    const until = pauseConditionForAct(player.view(), last, this.baseRateUs ?? player.rateUs());
+    for (const act of acts) player.intervene(act);
+    await this.#deps.playback.playUntil(until);
+  }
+}

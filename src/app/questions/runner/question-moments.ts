@@ -1,0 +1,114 @@
+import { isOperationsScreen } from '../../../lessons/questions/names.ts';
+import type {
+  Question,
+  QuestionAction,
+  QuestionCaption,
+  QuestionMoment,
+} from '../../../lessons/questions/question.ts';
+import { lastWrittenGroupId } from '../../../status/components/groups.ts';
+import type { RunPlayer } from '../../run/run-player.ts';
+import { LifecycleTracker } from '../../selectors/lifecycle-tracker.ts';
+import type { AppStore } from '../../store/app-store.ts';
+import type { UserWriteSteps } from './user-write-steps.ts';
+
+interface QuestionMomentsDeps {
+  readonly player: RunPlayer;
+  readonly store: AppStore;
+  readonly writeSteps: UserWriteSteps;
+  question(): Question | null;
+  readerPlace(): Pick<QuestionMoment, 'isPredicting' | 'leadInIndex'>;
+}
+
+/** True if the action only advances time. */
+const isWaitOnlyAction = ({ acts, opensRun, resetsZoom }: QuestionAction): boolean =>
+  !(acts?.length || opensRun || resetsZoom);
+
+/** Computes and caches what a question shows at the playhead. */
+export class QuestionMoments {
+  readonly #deps: QuestionMomentsDeps;
+  readonly #lifecycles: LifecycleTracker;
+  #moment: QuestionMoment | null = null;
+  #captionCache: {
+    readonly moment: QuestionMoment;
+    readonly question: Question | null;
+    readonly caption: QuestionCaption | null;
+  } | null = null;
+
+  constructor(deps: QuestionMomentsDeps) {
+    this.#deps = deps;
+    this.#lifecycles = new LifecycleTracker(deps.player);
+  }
+
+  /** Discards the cached moment after a change that did not come from the player. */
+  invalidate(): void {
+    this.#moment = null;
+  }
+
+  /**
+   * Returns the simulation state that questions render. The same object is returned until that
+   * state changes.
+   */
+  moment(): QuestionMoment {
+    const { player } = this.#deps;
+    const view = player.view();
+    const writeStep = this.writeStep();
+    const cached = this.#moment;
+    if (cached?.view === view && cached.run === player.run() && cached.writeStep === writeStep)
+      return cached;
+    // An incident shows nothing that the tracker finds, and plays hundreds of events in each frame.
+    const tracker = isOperationsScreen(this.#deps.store.getState().question)
+      ? null
+      : this.#lifecycles;
+    // Most questions show neither lifecycle, so during playback they are found only if they are read.
+    let lifecycles = player.state() === 'playing' ? undefined : tracker?.current();
+    const latest = () => {
+      lifecycles ??= tracker?.current();
+      return lifecycles;
+    };
+    const group = view.groups[lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
+    if (!group) throw new Error('the volume has no protection group');
+    this.#moment = {
+      run: player.run(),
+      view,
+      group,
+      get write() {
+        return writeStep?.request ?? latest()?.write ?? null;
+      },
+      writeStep,
+      ...this.#deps.readerPlace(),
+      get page() {
+        return latest()?.page ?? null;
+      },
+      lostCommitCount: tracker?.lostCommitCount() ?? 0,
+      sliderSteps: this.#deps.store.getState().sliderSteps,
+      eventsNewestFirst: () => this.#lifecycles.eventsNewestFirst(),
+      inspect: player.inspect,
+    };
+    return this.#moment;
+  }
+
+  writeStep = () =>
+    this.#deps.question()?.stepsThroughWrite ? this.#deps.writeSteps.moment() : null;
+
+  /**
+   * Returns the question's caption for the current state. During playback, an action that only
+   * advances time is omitted.
+   */
+  caption(): QuestionCaption | null {
+    const moment = this.moment();
+    const question = this.#deps.question();
+    // A step's text appears when the player arrives at it, and not on the way.
+    const isMoving = ['stepping', 'seeking'].includes(this.#deps.player.state());
+    if (isMoving && moment.writeStep && this.#captionCache?.moment.writeStep)
+      return this.#captionCache.caption;
+    // Cache the caption, because the state is unchanged in most frames.
+    if (this.#captionCache?.moment !== moment || this.#captionCache.question !== question) {
+      this.#captionCache = { moment, question, caption: question?.caption(moment) ?? null };
+    }
+    const { caption } = this.#captionCache;
+    if (!caption?.action || !isWaitOnlyAction(caption.action) || !this.#deps.player.isPlaying())
+      return caption;
+    const { action: _, ...rest } = caption;
+    return rest;
+  }
+}

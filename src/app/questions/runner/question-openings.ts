@@ -1,0 +1,34 @@
+import { isOperationsScreen, type QuestionScreenName } from '../../../lessons/questions/names.ts';
+import type { Question, QuestionOpening } from '../../../lessons/questions/question.ts';
+import { deepEqual } from '../../../scenario/json-values.ts';
+import {
+  createLandingRun,
+  LANDING_SIM_US_PER_SECOND,
+  LANDING_START_POSITION,
+} from '../../../scenario/landing-run.ts';
+import type { Run } from '../../../scenario/run.ts';
+
+/**
+ * Counts the leading interventions of a run that come from the question's own setup rather than
+ * from the user.
+ */
+export function countPresetInterventions(run: Run, question: Question | null): number {
+  const { interventions } = run;
+  const preset = question?.opening(run)?.run.interventions ?? [];
+  const firstDifference = preset.findIndex((each, i) => !deepEqual(each, interventions[i]));
+  return firstDifference < 0 ? preset.length : firstDifference;
+}
+
+/** The first question uses the same run that the landing page shows on a first visit. */
+export const LANDING_OPENING: QuestionOpening = {
+  run: createLandingRun(),
+  at: LANDING_START_POSITION,
+  rateUs: LANDING_SIM_US_PER_SECOND,
+};
+
+/**
+ * Returns a paused run for the operators' screens that show none. It gives them their own entry in
+ * the browser's history, and it has no deployment, which a link to `drill` would play.
+ */
+export const idleOpening = (name: QuestionScreenName): QuestionOpening | null =>
+  isOperationsScreen(name) ? { ...LANDING_OPENING } : null;

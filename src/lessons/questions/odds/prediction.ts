@@ -1,0 +1,24 @@
+import type { Prediction } from '../question.ts';
+import { hasSixCopies } from './picture.ts';
+import { safetyFactorFor } from './risks.ts';
+
+const CHOICES = {
+  small: 'Under 10 times',
+  medium: '10 to 10,000 times',
+  large: 'Over 10,000 times',
+};
+
+export const prediction: Prediction = {
+  prompt: {
+    headline: 'How much safer are six copies than three?',
+    detail:
+      'Data is lost if too many copies fail before one is repaired. Assume that failures are independent.',
+  },
+  choices: Object.values(CHOICES),
+  observe(_notes, moment) {
+    if (!hasSixCopies(moment)) return null;
+    const factor = safetyFactorFor(moment.sliderSteps);
+    if (factor < 10) return CHOICES.small;
+    return factor <= 10_000 ? CHOICES.medium : CHOICES.large;
+  },
+};

@@ -1,0 +1,102 @@
+/** The run and the actions with which questions 1 and 6 test what survives failed nodes. */
+
+import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
+import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
+import { printStatement } from '../../../sim/database/statements/print-statement.ts';
+import type { Statement } from '../../../sim/database/statements/statement.ts';
+import { millis } from '../../../sim/engine/time.ts';
+import { capitalize, spellCount } from '../../../text/format.ts';
+import { pastInterventions } from '../prediction/observations.ts';
+import type {
+  CaptionText,
+  PauseCondition,
+  Question,
+  QuestionAction,
+  QuestionMoment,
+  QuestionOpening,
+} from '../question.ts';
+import { createSixNodeRenderer, toLandingMoment } from '../six-node-picture.ts';
+
+/** Long enough for a read to be retried on other nodes. */
+export const READ_TIMEOUT_US = millis(6);
+const RATE_US = 700;
+const { config } = SIX_COPIES_PRESET;
+
+/** Opens a run with back-to-back writes, so that the effect of a fault is visible immediately. */
+export const opening = (): QuestionOpening => ({
+  run: {
+    scenario: {
+      ...SIX_COPIES_PRESET,
+      config: { ...config, workload: { ...config.workload, perSecond: 700 } },
+    },
+    seed: 114,
+    interventions: [],
+  },
+  at: { timeUs: 2_530, n: 0 },
+  rateUs: RATE_US,
+});
+
+/** Pauses when a newly sent write is one ack short of its quorum. */
+export function untilOneAckShort(): PauseCondition {
+  let isSent = false;
+  return {
+    matches: ({ notes }) => {
+      isSent ||= notes.some(({ type }) => type === 'batch-sent');
+      return (
+        isSent && notes.some((note) => note.type === 'acked' && note.copies === note.needed - 1)
+      );
+    },
+    timeoutUs: millis(3),
+  };
+}
+
+/**
+ * Returns an action that reads the whole table. The table does not fit in the writer's buffer
+ * cache, so a storage node has to serve a page.
+ */
+export function readAllRowsAction(endpoint: string): QuestionAction {
+  const statement: Statement = {
+    kind: 'select',
+    table: { database: 'shop', table: 'orders' },
+    columns: 'all',
+    where: [],
+    limit: null,
+  };
+  const text = printStatement(statement);
+  return {
+    label: 'Read all rows',
+    acts: [{ op: 'sql', session: FIRST_CONSOLE_SESSION, endpoint, statements: [statement], text }],
+    until: {
+      matches: ({ notes }) => notes.some(({ type }) => type === 'page-answered'),
+      lingerUs: 60,
+      timeoutUs: READ_TIMEOUT_US,
+      rateUs: 2 * RATE_US,
+    },
+  };
+}
+
+/** Returns the node that has served a page since the user's latest act, if that was a read. */
+export function servingHost(moment: QuestionMoment): string | undefined {
+  const { page, group } = moment;
+  const last = pastInterventions(moment).at(-1);
+  const builtUs = page?.stages[2]?.timeUs ?? -1;
+  if (last?.act.op !== 'sql' || builtUs < last.at.timeUs) return undefined;
+  return group.segments.find(({ id }) => id === page?.segment)?.host;
+}
+
+export const belowReadQuorumText = (reachable: number): CaptionText => ({
+  headline: `${capitalize(spellCount(reachable, 'node'))} left: too few for recovery.`,
+  detail:
+    'Without a read quorum, a new writer could miss a commit. This writer is still running, though. Can it read?',
+});
+
+/** Hides the count of acks until the reader has predicted, because it names the write quorum. */
+export const createRenderer: Question['createRenderer'] = (measure) =>
+  createSixNodeRenderer(measure, {
+    mapMoment: (moment) =>
+      toLandingMoment(
+        moment.isPredicting
+          ? { ...moment, write: null, group: { ...moment.group, meter: null } }
+          : moment,
+      ),
+  });

@@ -1,0 +1,105 @@
+/**
+ * Question 1 as a lesson. Storage nodes fail one at a time, which shows how many segments a write, a
+ * recovery and a normal read each need (SIGMOD'17 §2.1 and §4.2.3).
+ */
+
+import {
+  type GroupQuorumStatus,
+  groupQuorumStatus,
+} from '../../../analysis/history/group-status.ts';
+import { millis } from '../../../sim/engine/time.ts';
+import {
+  currentWriter,
+  isNodeReachable,
+  isNodeRestarting,
+} from '../../../status/components/nodes.ts';
+import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
+import { UNTIL_APPLIED, untilWriteStage } from '../pause-conditions.ts';
+import type {
+  CaptionText,
+  PauseCondition,
+  Question,
+  QuestionAction,
+  QuestionCaption,
+  QuestionMoment,
+} from '../question.ts';
+import {
+  belowReadQuorumText,
+  createRenderer,
+  opening,
+  readAllRowsAction,
+  servingHost,
+  untilOneAckShort,
+} from './failure-run.ts';
+import { prediction } from './prediction.ts';
+
+/** Spreads the failures over the zones, and spares the writer's nearest node. */
+const KILL_ORDER = ['C2', 'B2', 'A2', 'C1', 'B1', 'A1'];
+
+function killAction({ view }: QuestionMoment, until: PauseCondition): QuestionAction {
+  const isUp = (id: string) => view.hosts.some((host) => host.id === id && isNodeReachable(host));
+  const target = KILL_ORDER.find(isUp) ?? '';
+  return { label: `Kill ${target}`, acts: [{ op: 'crash', target }], until };
+}
+
+function writingText({ reachable, copies }: GroupQuorumStatus): CaptionText {
+  return {
+    headline:
+      reachable === copies
+        ? `${reachable} of ${copies} storage nodes are up.`
+        : `${capitalize(spellCount(reachable, 'node'))} left: writes continue.`,
+    detail:
+      reachable >= copies - 1
+        ? 'The writer sends each change to every segment. A segment that has stored it replies with an acknowledgment (ack).'
+        : 'The writer does not wait for the missing acks. It does not matter which nodes reply, only how many.',
+  };
+}
+
+function readQuorumCaption({
+  reachable,
+  copies,
+  writeQuorum,
+  readQuorum,
+}: GroupQuorumStatus): QuestionCaption {
+  const [all, write, read] = [copies, writeQuorum, readQuorum].map((count) => spellNumber(count));
+  return {
+    leadIn: [
+      {
+        headline: `${capitalize(spellCount(reachable, 'node'))} left: writes stop, but the data survives.`,
+        detail: `A commit needs acks from ${write} of the ${all} segments. That is the write quorum.`,
+      },
+    ],
+    headline: `Recovery needs ${read} segments: a read quorum.`,
+    detail: `Any ${read} overlap any ${write}, so after a crash, a new writer finds every commit on them. It needs ${write} to write again.`,
+  };
+}
+
+function caption(moment: QuestionMoment): QuestionCaption | null {
+  const { view, group, write } = moment;
+  const writer = currentWriter(view);
+  if (!writer || !isNodeReachable(writer) || view.hosts.some(isNodeRestarting)) return null;
+  const status = groupQuorumStatus(view, group, write);
+  const { reachable, writeQuorum, readQuorum, isWriteStalled, readsOk } = status;
+  if (reachable >= writeQuorum) {
+    const until =
+      reachable > writeQuorum ? untilWriteStage('answered', null, millis(3)) : untilOneAckShort();
+    return isWriteStalled ? null : { ...writingText(status), action: killAction(moment, until) };
+  }
+  if (reachable >= readQuorum)
+    return { ...readQuorumCaption(status), action: killAction(moment, UNTIL_APPLIED) };
+  if (!readsOk) return null;
+  const host = servingHost(moment);
+  if (!host) return { ...belowReadQuorumText(reachable), action: readAllRowsAction(writer.id) };
+  return {
+    headline: 'A normal read needs only one up-to-date segment.',
+    detail: `${host} sent a page of rows. A running instance tracks which segments have every commit, so it needs no quorum to read.`,
+    isAnswered: true,
+  };
+}
+
+export const quorumQuestion: Question = {
+  prediction,
+  opening,
+  caption,
+  createRenderer,
+};

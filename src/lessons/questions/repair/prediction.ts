@@ -1,0 +1,19 @@
+import { notesOfType } from '../prediction/observations.ts';
+import type { Prediction } from '../question.ts';
+
+const CHOICES = {
+  writer: 'From the writer',
+  backup: 'From a backup in S3',
+  peer: 'From another storage node',
+};
+
+export const prediction: Prediction = {
+  prompt: {
+    headline: 'A2 fails for good. Where does a new copy come from?',
+    detail:
+      'Six segments with the same 10 GB form a protection group. Each is on a different storage node.',
+  },
+  choices: Object.values(CHOICES),
+  outlines: [{ ids: ['A2'], label: 'fails' }],
+  observe: (notes) => (notesOfType(notes, 'copied').length > 0 ? CHOICES.peer : null),
+};

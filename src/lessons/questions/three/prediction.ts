@@ -1,0 +1,23 @@
+import { notesOfType } from '../prediction/observations.ts';
+import type { Prediction } from '../question.ts';
+
+const CHOICES = {
+  lost: 'Opens without the row',
+  found: 'Opens with the row',
+  refuses: 'Reports a damaged log',
+};
+
+export const prediction: Prediction = {
+  prompt: {
+    headline: 'The writer crashes now. What does its successor do?',
+    detail:
+      'Here the write quorum is three. The network is partitioned, and a row has just committed on three storage nodes.',
+  },
+  choices: Object.values(CHOICES),
+  observe(notes) {
+    const [commit] = notesOfType(notes, 'commit-returned');
+    if (!commit || notesOfType(notes, 'volume-opened', commit.timeUs).length === 0) return null;
+    const isKept = notesOfType(notes, 'recovery-points').every(({ vdl }) => vdl >= commit.lsn);
+    return isKept ? CHOICES.found : CHOICES.lost;
+  },
+};

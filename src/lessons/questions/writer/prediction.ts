@@ -1,0 +1,24 @@
+import { notesOfType } from '../prediction/observations.ts';
+import type { Prediction } from '../question.ts';
+
+const CHOICES = { survives: 'It survives', lost: 'It is lost', torn: 'Half of it is applied' };
+
+export const prediction: Prediction = {
+  prompt: {
+    headline: 'The writer crashes now. What happens to this write?',
+    detail:
+      'The writer has sent its redo records, but has no ack yet. In a failover, a read replica becomes the new writer.',
+  },
+  choices: Object.values(CHOICES),
+  outlines: [{ ids: ['W'], label: 'crashes' }],
+  observe(notes) {
+    const [recovery] = notesOfType(notes, 'recovery-points');
+    if (!recovery) return null;
+    const commit = notesOfType(notes, 'commit-queued', 0, recovery.timeUs).at(-1);
+    const [opened] = notesOfType(notes, 'volume-opened', recovery.timeUs);
+    if (!commit || !opened) return null;
+    // If the first recovery was interrupted, a later one may have kept less.
+    const attempts = notesOfType(notes, 'recovery-points', 0, opened.timeUs);
+    return attempts.every(({ vdl }) => commit.lsn <= vdl) ? CHOICES.survives : CHOICES.lost;
+  },
+};

@@ -1,0 +1,73 @@
+import { expect, it } from 'vitest';
+import { LESSON_NAMES, Reader } from './reader.testkit.ts';
+
+/** The right choice in each question's undisturbed run. */
+const RIGHT_CHOICES = [1, 2, 0, 2, 0, 1, 2, 0, 1, 1, 2, 0];
+
+it.each(LESSON_NAMES.map((name, i) => [name, RIGHT_CHOICES[i]!] as const))(
+  '%s waits for a choice, and the run confirms choice %i',
+  async (name, choice) => {
+    const reader = await Reader.open(name, false);
+    expect(reader.app.openingDurationMs).toBe(0);
+    expect(reader.app.questions.isAtOpening()).toBe(true);
+    await reader.choose(choice);
+    const verdict = await reader.verdict();
+    expect(verdict?.kind).toBe('right');
+    expect((await reader.reload()).step.verdict).toEqual(verdict);
+  },
+);
+
+it('names the result after a wrong prediction, and gives no verdict after “Just show me”', async () => {
+  const reader = await Reader.open('zone');
+  await reader.choose(0);
+  await reader.readToEnd();
+  expect(reader.step.verdict).toEqual({
+    kind: 'wrong',
+    text: 'You predicted “Both reads and writes”. Result: “Reads, but not writes”.',
+  });
+  await reader.readBack();
+  await reader.readToEnd();
+  expect(reader.step.verdict).toBeUndefined();
+});
+
+it.each([
+  ['zone', ['A1', 'A2', 'B1', 'B2'], 'Neither reads nor writes'],
+  ['reader', ['A1', 'B1', 'C1'], 'They stop'],
+  ['row', ['B1'], 'Five'],
+  ['three', ['C2'], 'Opens with the row'],
+] as const)('%s: killing %j before choosing changes the result', async (name, nodes, result) => {
+  const reader = await Reader.open(name);
+  const { timeUs } = reader.app.player.position();
+  await reader.act('crash', ...nodes);
+  expect(reader.app.player.position().timeUs).toBe(timeUs);
+  expect((await reader.reload()).step.choices).toHaveLength(3);
+  await reader.choose(RIGHT_CHOICES[LESSON_NAMES.indexOf(name)]!);
+  expect((await reader.verdict())?.text).toContain(`Result: “${result}”`);
+});
+
+it('counts the kills that follow the choice', async () => {
+  const reader = await Reader.open('zone');
+  await reader.choose(2);
+  await reader.act('crash', 'A1', 'A2', 'B1', 'B2');
+  expect((await reader.verdict())?.kind).toBe('right');
+});
+
+it('loses the write in flight if the nodes that reply never received it', async () => {
+  const reader = await Reader.open('writer');
+  await reader.act('crash', 'A1', 'A2', 'B1', 'B2', 'C1', 'C2');
+  await reader.choose(1);
+  expect(reader.step.verdict?.kind).toBe('untested');
+  await reader.act('restore', 'B1', 'B2', 'C1', 'C2');
+  await reader.readToEnd();
+  expect(reader.step.verdict?.text).toBe('You were right: “It is lost”.');
+});
+
+it.each([
+  ['repair', ['A3']],
+  ['quorum', ['A1', 'B1', 'C1']],
+] as const)('%s: says so if killing %j prevents the test', async (name, nodes) => {
+  const reader = await Reader.open(name);
+  await reader.act('crash', ...nodes);
+  await reader.choose(1);
+  expect((await reader.verdict())?.text).toBe('This run has not tested your prediction.');
+});

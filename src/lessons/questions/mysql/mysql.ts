@@ -10,7 +10,7 @@
 import { PUBLISHED_IO_RESULTS } from '../../../scenario/comparison/compare.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
-import type { Micros } from '../../../sim/engine/time.ts';
+import { type Micros, millis } from '../../../sim/engine/time.ts';
 import type {
   Question,
   QuestionAction,
@@ -114,8 +114,8 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   const playTo = (waitedUs: Micros): QuestionAction => ({
     label: 'Next step',
     until: {
-      matches: () => false,
-      timeoutUs: waitedUs - elapsedUs + 1,
+      matches: ({ timeUs }) => timeUs >= started.startUs + waitedUs,
+      timeoutUs: waitedUs + millis(100),
       rateUs: isSlow ? SLOW_RATE_US : RATE_US,
     },
   });

@@ -1,4 +1,9 @@
-import { commitsWithin, firstActUs } from '../prediction/observations.ts';
+import {
+  commitsWithin,
+  firstActUs,
+  notesOfType,
+  pastInterventions,
+} from '../prediction/observations.ts';
 import type { Prediction } from '../question.ts';
 import { medianUs, UNCHANGED_LATENCY_RATIO } from './lag-history.ts';
 
@@ -7,8 +12,8 @@ const CHOICES = {
   stopped: 'They stop',
   unchanged: 'They are as fast as before',
 };
-/** The time over which commits are measured after the slowdown. */
-const TEST_US = 3_000;
+/** A shorter time has too few commits to compare. */
+const MIN_TEST_US = 4_000;
 
 export const prediction: Prediction = {
   prompt: {
@@ -19,11 +24,15 @@ export const prediction: Prediction = {
   choices: Object.values(CHOICES),
   observe(notes, moment) {
     const slowUs = firstActUs(moment, 'slow');
-    if (moment.view.timeUs < slowUs + TEST_US) return null;
+    // The reader's next act ends the test.
+    const endUs =
+      pastInterventions(moment).find(({ at }) => at.timeUs > slowUs)?.at.timeUs ??
+      moment.view.timeUs;
+    if (endUs < slowUs + MIN_TEST_US) return null;
+    if (commitsWithin(notes, slowUs, endUs).length === 0) return CHOICES.stopped;
     const latencyUs = (fromUs: number, toUs: number) =>
-      medianUs(commitsWithin(notes, fromUs, toUs).map(({ waitedUs }) => waitedUs));
-    const sinceUs = latencyUs(slowUs, slowUs + TEST_US);
-    if (sinceUs === 0) return CHOICES.stopped;
+      medianUs(notesOfType(notes, 'commit-returned', fromUs, toUs).map(({ waitedUs }) => waitedUs));
+    const sinceUs = latencyUs(slowUs, endUs);
     return sinceUs < UNCHANGED_LATENCY_RATIO * latencyUs(0, slowUs)
       ? CHOICES.unchanged
       : CHOICES.slower;

@@ -127,7 +127,7 @@ function logsCaption(logs: SixLogs, moment: QuestionMoment): QuestionCaption | n
   if (recovering) return group.writesOk ? recoveryCaption(recovering, logs) : null;
   const writer = currentWriter(view);
   if (!writer) return null;
-  if (isDownOrDestroyed(writer) && isFailoverPending(view)) {
+  if (isDownOrDestroyed(writer) && isFailoverPending(view) && group.writesOk) {
     return {
       headline: 'The writer is down. The storage nodes still have the data.',
       detail: FAILOVER_DELAY_TEXT,

@@ -1,3 +1,4 @@
+import { canGroupServeReads } from '../../../status/components/segment-lag.ts';
 import {
   commitsWithin,
   firstActUs,
@@ -33,7 +34,10 @@ export const prediction: Prediction = {
     // A later kill or restart ends the test.
     const endUs = acts.find(({ at }) => at.timeUs > readUs)?.at.timeUs ?? moment.view.timeUs;
     if (notesOfType(notes, 'page-answered', readUs, endUs).length === 0)
-      return endUs >= readUs + READ_TIMEOUT_US ? CHOICES.neither : null;
+      return endUs >= readUs + READ_TIMEOUT_US ||
+        (endUs > readUs && !canGroupServeReads(moment.view, moment.group))
+        ? CHOICES.neither
+        : null;
     return commitsWithin(notes, crash.at.timeUs, endUs).length > 0 ? CHOICES.both : CHOICES.reads;
   },
 };

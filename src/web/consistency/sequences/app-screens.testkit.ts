@@ -145,18 +145,25 @@ export class AppScreens {
     return { place: store.getState().question, headline, detail, ...picture };
   }
 
-  #question(question: Question): Content {
-    const { questions, player, story } = this.#app;
+  #offerSteps(): void {
+    const { questions, player } = this.#app;
     const { controls } = this;
-    const content = this.#questionContent(question, (act) => questions.guide.act(act));
-    const { place } = content;
-    const { action, isAnswered, choices, verdict } = shownStep(questions);
+    const { action, choices } = shownStep(questions);
     const { guide } = questions;
     if (action || choices) controls.set(SUGGESTED_ACTION, () => guide.next(action));
     for (const [i, choice] of choices?.entries() ?? [])
       controls.set(`Predict: ${choice}`, () => guide.choose(i));
     if (guide.canGoBack()) controls.set('Previous step', () => guide.back());
     if (!guide.isGuiding() && player.canUndo()) controls.set('Undo', questions.undo);
+  }
+
+  #question(question: Question): Content {
+    const { questions, story } = this.#app;
+    const { controls } = this;
+    const content = this.#questionContent(question, (act) => questions.guide.act(act));
+    const { place } = content;
+    const { isAnswered, verdict } = shownStep(questions);
+    this.#offerSteps();
     const chapter = isAnswered && relatedChapterId(place);
     if (chapter)
       controls.set('More about this', () => {

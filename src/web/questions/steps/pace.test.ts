@@ -5,7 +5,6 @@ import { LESSON_NAMES, Reader } from './reader.testkit.ts';
 it.each(LESSON_NAMES)('%s: no caption vanishes, and each can be stepped back to', async (name) => {
   const reader = await Reader.open(name, false);
   const texts = await reader.readToEnd();
-  console.log(texts.map((t) => `>> ${t}`).join('\n'));
   expect(reader.step.isAnswered).toBe(true);
   expect(texts.filter((text, i) => text === texts[i - 1])).toEqual([]);
   const reloaded = await reader.reload();

@@ -139,7 +139,8 @@ const layers: Readonly<Record<string, Layer>> = {
   app: { imports: [...belowRender, 'zustand/vanilla', 'xstate', 'valibot'] },
   // The small player and its two other hosts may not import React.
   'web/landing': { imports: [...belowWeb, 'd3-ease'] },
-  'web/embed': { imports: ['web/landing', ...belowWeb] },
+  'web/tours': { imports: ['web/landing', ...belowWeb] },
+  'web/embed': { imports: ['web/tours', 'web/landing', ...belowWeb] },
   'web/standalone': {
     imports: ['web/embed', 'web/landing', 'app', 'graphics/host', ...belowRender],
   },
@@ -153,7 +154,7 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: [...screens, 'web/embed', ...belowScreens, 'cmdk', 'd3-array', 'd3-dsv', 'fflate'],
     lazy: ['mediabunny'],
   },
-  'web/shell': { imports: ['web/workbench', ...screens, ...belowScreens] },
+  'web/shell': { imports: ['web/tours', 'web/workbench', ...screens, ...belowScreens] },
   'web/reference': { imports: ['graphics/render', 'lessons/questions', 'lessons'] },
   'web/transcript': { imports: ['web/reference', 'app', 'graphics/render', ...belowRender] },
   'node/package': {

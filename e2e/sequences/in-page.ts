@@ -39,8 +39,12 @@ export async function advanceFrames(playMs: number): Promise<void> {
 /** Reads the screen through the DOM and the console API. */
 export function readScreen(suggestedAction: string): Screen {
   const api = window.redoscope!;
+  // A tour hides these parts of the first screen, but they must stay correct.
+  const hiddenByTour = '[data-status-only] :is(#headline + p, [aria-label=Steps]:not([hidden]) li)';
   const all = (selector: string, root: ParentNode = document): HTMLElement[] =>
-    [...root.querySelectorAll<HTMLElement>(selector)].filter((each) => each.checkVisibility());
+    [...root.querySelectorAll<HTMLElement>(selector)].filter(
+      (each) => each.checkVisibility() || each.matches(hiddenByTour),
+    );
   const nameOf = (element: HTMLElement | undefined): string =>
     (element?.ariaLabel ?? element?.textContent ?? '').trim();
   const textOf = (selector: string): string => nameOf(all(selector)[0]);
@@ -65,7 +69,7 @@ export function readScreen(suggestedAction: string): Screen {
     const lesson = textOf('article[aria-label], aside section:has(#puzzle-rules)');
     if (view) return { kind: 'workbench', place: `${view} ${lesson}` };
     if (lesson) return { kind: 'chapter', place: lesson };
-    if (textOf('[data-questions]') || textOf('[aria-label=Steps]'))
+    if (textOf('[data-questions], [data-status-only]') || textOf('[aria-label=Steps]'))
       return { kind: 'first screen', place: '' };
     if (textOf(questionList)) return { kind: 'question', place: textOf(questionList) };
     const { id, config } = api.run().scenario;
@@ -76,6 +80,7 @@ export function readScreen(suggestedAction: string): Screen {
   const view = api.state() as PageState & { readonly fault: string | null };
   return {
     ...identify(),
+    tourCaption: textOf('#tour blockquote'),
     headline: textOf('#headline, #caption p'),
     detail: `${textOf('#headline + p')} ${textOf('[data-verdict]')}`.trim(),
     steps: all('[aria-label=Steps] li').map((step) =>

@@ -19,7 +19,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   player: ['web/shell/start-first-screen.ts'],
   // What embeds share with the app.
   links: [
-    'app/url/route.ts',
+    ...['app/url/tour-route.ts', 'app/tours/tour-player.ts', 'web/tours'],
     'app/console/console-api.ts',
     'app/run/current-engine.ts',
     'app/selectors/background-checker.ts',

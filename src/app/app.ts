@@ -43,6 +43,7 @@ import type { CheckerVerdict } from './selectors/verdict.ts';
 import { type AppStore, createAppStore } from './store/app-store.ts';
 import { createSettingsStorage, type KeyValueStorage } from './store/storage.ts';
 import { StoryLoader } from './story/story-loader.ts';
+import { TourDraft } from './tours/tour-draft.ts';
 import { frontEndOf } from './url/fragment.ts';
 import { LinkSync } from './url/link-sync.ts';
 import type { UrlAdapter } from './url/session-history.ts';
@@ -73,6 +74,7 @@ export interface AppServices {
   readonly store: AppStore;
   readonly commands: readonly Command[];
   readonly links: LinkSync;
+  readonly tourDraft: TourDraft;
   readonly sqlRunner: SqlRunner;
   /** Previews the effect of an action before the user applies it. */
   readonly actionPreview: ActPreviewer;
@@ -129,6 +131,11 @@ function isGuided(store: AppStore, player: RunPlayer): boolean {
   return settings.pace === 'guided' || story !== null || isShortened;
 }
 
+function isMotionReduced(store: AppStore, platform: Platform): boolean {
+  const { motion } = store.getState().settings;
+  return motion === 'system' ? platform.reducedMotion() : motion === 'reduced';
+}
+
 /** Creates the store and the subscriptions that react to its changes. */
 function createWiredStore(platform: Platform): AppStore {
   const store = createAppStore(createSettingsStorage(platform.storage));
@@ -163,23 +170,20 @@ export function createApp(
   platform: Platform,
   playing = createPlayer(platform.frames, DEFAULT_RUN, DEFAULT_PLAYER_HOOKS),
 ): AppServices {
-  const { target, version, loadScreen } = platform;
+  const { target, version, loadScreen, addressBar: address } = platform;
   const store = createWiredStore(platform);
   const { player, frames, stats, stepSelection } = playing;
   const core = { player, store, frames, stepSelection };
   const announcements = new AnnouncementBus();
   const { announce } = announcements;
-  const reducedMotion = (): boolean => {
-    const { motion } = store.getState().settings;
-    return motion === 'system' ? platform.reducedMotion() : motion === 'reduced';
-  };
+  const reducedMotion = (): boolean => isMotionReduced(store, platform);
   const timelineFeed: TimelineDataFeed = new TimelineDataFeed(player);
   const checker: BackgroundChecker = createChecker(core, () => feed.refresh());
   const verdict = (): CheckerVerdict => checker.verdict;
   const feed: SummaryFeed = new SummaryFeed({ ...core, verdict });
   const story: StoryLoader = new StoryLoader({ ...core, verdict, reducedMotion, announce });
   const questions = new QuestionController({ ...core, loadScreen, reducedMotion });
-  const links = new LinkSync({ ...core, story, questions, address: platform.addressBar });
+  const links = new LinkSync({ ...core, story, questions, reducedMotion, address });
   const sqlRunner = new SqlRunner({ player, store, parse: platform.parse ?? parseSqlLazily });
   const actionPreview = new ActPreviewer({ ...core, announce });
   playing.setHooks({
@@ -218,6 +222,7 @@ export function createApp(
     player,
     store,
     links,
+    tourDraft: new TourDraft(platform.storage),
     sqlRunner,
     actionPreview,
     story,

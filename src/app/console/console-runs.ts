@@ -4,6 +4,7 @@ import {
   parseScenarioFile,
   SCENARIO_FILE_FORMAT,
 } from '../../scenario/files/file.ts';
+import { namesTourFormat } from '../../scenario/files/tour-file.ts';
 import { isRecord } from '../../scenario/json-values.ts';
 import { decodeLink, findLinkInText } from '../../scenario/links/link.ts';
 import { collectLoadWarnings } from '../../scenario/links/load-warnings.ts';
@@ -71,7 +72,9 @@ function parseRunText(text: string): Result<ParsedRunSource> {
   if (opening) return ok({ ...opening, remarks: [] });
   const file = parseRunFile(text);
   const isFile =
-    namesScenarioFormat(text) || (FILE_START_PATTERN.test(text) && findLinkInText(text) === '');
+    namesScenarioFormat(text) ||
+    namesTourFormat(text) ||
+    (FILE_START_PATTERN.test(text) && findLinkInText(text) === '');
   if (file.ok || isFile) return file;
   // What remains is a URL with an empty fragment, or text that needs a more fitting error message.
   if (!text.includes('#') && findLinkInText(text) === '') {

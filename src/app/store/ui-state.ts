@@ -46,7 +46,7 @@ export type DialogName =
   | 'chart';
 
 /** The tabs of the Share dialog, one per export format. */
-export type ShareTab = 'link' | 'image' | 'data' | 'video' | 'embed' | 'page';
+export type ShareTab = 'link' | 'image' | 'data' | 'video' | 'embed' | 'page' | 'tour';
 
 /**
  * The volume that the Fleet view shows: the run's own (`live`), or a modeled one with this many

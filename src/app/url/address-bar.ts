@@ -4,8 +4,8 @@ import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 import type { Screen } from '../store/navigation/screen.ts';
-import type { Route } from './route.ts';
 import { type HistoryEntry, SessionHistory, type UrlAdapter } from './session-history.ts';
+import type { PageRoute } from './tour-route.ts';
 import { WriteBudget } from './write-budget.ts';
 
 interface AddressBarDeps {
@@ -13,8 +13,8 @@ interface AddressBarDeps {
   readonly store: AppStore;
   readonly frames: FrameScheduler;
   readonly address: UrlAdapter;
-  currentRoute(): Route;
-  formatRoute(route: Route): string;
+  currentRoute(): PageRoute;
+  formatRoute(route: PageRoute): string;
   isPartialLink(fragment: string): boolean;
   /** Shows an entry that the user has navigated to. */
   openEntry(entry: HistoryEntry): Promise<void> | undefined;
@@ -22,7 +22,7 @@ interface AddressBarDeps {
 
 /** The page's state at one moment. Taking it is cheap, because the route is not encoded. */
 interface Snapshot {
-  readonly route: Route;
+  readonly route: PageRoute;
   readonly screen: Screen;
   readonly run: Run;
 }
@@ -31,8 +31,11 @@ const RUN_TOO_LARGE_MESSAGE =
   'This run is too large for a link. It survives a reload, but to share it, save it as a file.';
 
 /** Omits the run, which is compared by identity, and the position that playback keeps changing. */
-const settingsOf = ({ route }: Snapshot, isPlaying: boolean): object =>
-  route.kind === 'run' ? { ...route, run: null, at: isPlaying ? null : route.at } : route;
+function settingsOf(route: PageRoute, isPlaying: boolean): object {
+  if (route.kind === 'tour')
+    return { ...route, own: route.own && settingsOf(route.own, isPlaying) };
+  return route.kind === 'run' ? { ...route, run: null, at: isPlaying ? null : route.at } : route;
+}
 
 /**
  * Keeps the browser's history in step with the page. Another screen or another run gets a new
@@ -160,7 +163,7 @@ export class AddressBarSync {
     if (written?.run !== latest.run) return true;
     const { player } = this.#deps;
     const isMoving = player.isPlaying();
-    return !deepEqual(settingsOf(written, isMoving), settingsOf(latest, isMoving));
+    return !deepEqual(settingsOf(written.route, isMoving), settingsOf(latest.route, isMoving));
   }
 
   #writeSoon(kind: 'entry' | 'act'): void {
@@ -207,7 +210,8 @@ export class AddressBarSync {
     const fragment = this.#deps.formatRoute(route);
     this.#budget.spend();
     this.#written = this.#latest;
-    this.#isPartial = route.kind === 'run' && this.#deps.isPartialLink(fragment);
+    const ownFragment = route.kind === 'tour' && route.own && this.#deps.formatRoute(route.own);
+    this.#isPartial = route.kind !== 'invalid' && this.#deps.isPartialLink(ownFragment || fragment);
     return [fragment, this.#isPartial ? run : undefined];
   }
 }

@@ -8,7 +8,8 @@ import { questionFragment } from '../../lessons/questions/names.ts';
  * Matches a Redoscope URL fragment, even if it is corrupted or its "#" was percent-encoded. Does
  * not match unrelated fragments such as "#top".
  */
-const APP_FRAGMENT_PATTERN = /(#|%23)(?=\W*(v\d|v$|(ch|q|t|play|simple)\W)|.*(%|\.[djz]\.)).*/is;
+const APP_FRAGMENT_PATTERN =
+  /(#|%23)(?=\W*(v\d|v$|(ch|q|t|tour|play|simple)\W)|.*(%|\.[djz]\.)).*/is;
 
 /** Returns the Redoscope fragment of a URL, or an empty string if there is none. */
 export const fragmentOf = (url: string): string => APP_FRAGMENT_PATTERN.exec(url)?.[0] ?? '';

@@ -6,8 +6,12 @@
  * page, and `open-route.ts` shows one. `Router` connects them to `AddressBarSync`, which keeps the
  * browser's history current through a `UrlAdapter`.
  */
+import type { Tour } from '../../scenario/tours/tour.ts';
+import type { Result } from '../../sim/engine/result.ts';
+import type { TourPlayer } from '../tours/tour-player.ts';
 import type { LinkOptions } from './current-route.ts';
 import { Router, type RouterDeps } from './router.ts';
+import { createTourRoute, validateTour } from './tour-route.ts';
 
 export type { LinkIncludeFlags } from './current-route.ts';
 
@@ -32,6 +36,23 @@ export class LinkSync {
    */
   open(text: string): boolean {
     return this.#router.open(text);
+  }
+
+  get tours(): TourPlayer {
+    return this.#router.tours;
+  }
+
+  /** Opens a tour from a file or from the editor. An invalid one changes nothing. */
+  openTour(tour: Tour, index = 0): Result<Tour> {
+    const valid = validateTour(tour);
+    if (valid.ok) this.#router.openRoute(createTourRoute(valid.value, index, this.#deps.address));
+    return valid;
+  }
+
+  /** Ends the tour and stays on its screen. Back returns to the tour. */
+  leaveTour(): void {
+    this.#router.addressBar.requestEntry();
+    this.tours.close();
   }
 
   /** Resolves when the last link or history entry has opened. Its seek may still be running. */

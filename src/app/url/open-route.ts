@@ -25,6 +25,8 @@ export interface RouteDeps {
   readonly store: AppStore;
   readonly story: StoryLoader;
   readonly questions: QuestionController;
+  /** True if a tour is about to play to the route's position, so its run must not be opened again. */
+  isRunOpen?(): boolean;
 }
 
 /** Shows a loaded route. Null if loading failed, after a toast has reported it. */
@@ -177,21 +179,22 @@ function showRun(
   const { run, at, screen, ui, adjusted = [], engineWarning } = route;
   const state = store.getState();
   const fleet = parseFleetLinkOptions(ui);
+  const opensRun = !deps.isRunOpen?.();
   player.batch(() => {
     stepSelection.setState(null);
-    player.open(run, at ?? START_POSITION);
+    if (opensRun) player.open(run, at ?? START_POSITION);
     state.select(null);
     questions.resume(screen, question, sliderStepsFromLink(ui), guideStateFromLink(ui));
     applyLinkUi(route, deps);
     state.setFleet(fleet.options);
-    stepSelection.setState(screen.kind === 'question' ? route.step : null);
+    stepSelection.setState(opensRun && screen.kind === 'question' ? route.step : null);
   });
   state.setLinkTitle(route.title);
   showScenarioDescription(store, run.scenario, at, screen);
   notifyAdjustedSettings(store, [...adjusted, ...fleet.adjustments]);
   if (engineWarning) state.toast(engineWarning, { tone: 'problem' });
   const finish = (hasArrived: boolean): void => {
-    if (player.run().scenario !== run.scenario) return;
+    if (opensRun && player.run().scenario !== run.scenario) return;
     afterSeek?.();
     if (route.play && hasArrived) player.play();
   };

@@ -1,19 +1,24 @@
 import { isPartialLink } from '../../scenario/links/link.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
+import { TourPlayer } from '../tours/tour-player.ts';
 import { AddressBarSync } from './address-bar.ts';
 import { addressBarRoute, currentRoute, type LinkOptions } from './current-route.ts';
 import { fragmentOf, frontEndOf, HOME_FRAGMENT } from './fragment.ts';
 import { loadRoute, type RouteDeps, type ShowRoute } from './open-route.ts';
-import { formatRoute, parseRoute, type Route, type RunRoute } from './route.ts';
+import { loadTourRoute } from './open-tour.ts';
+import { formatRoute, parseRoute, type Route } from './route.ts';
 import type { HistoryEntry, UrlAdapter } from './session-history.ts';
+import { formatPageRoute, type PageRoute, parseTourRoute } from './tour-route.ts';
 
 export interface RouterDeps extends RouteDeps {
   readonly frames: FrameScheduler;
   readonly address: UrlAdapter;
+  reducedMotion(): boolean;
 }
 
 /** Replaces a link's partial run with the whole one from its history entry, if that is valid. */
-async function withStoredRun(route: RunRoute, storedRun: unknown): Promise<RunRoute> {
+async function withStoredRun(route: Route, storedRun: unknown): Promise<Route> {
+  if (route.kind !== 'run') return route;
   const { parseRunSource } = await import('../console/console-runs.ts');
   const parsed = parseRunSource(storedRun);
   return parsed.ok ? { ...route, run: parsed.value.run, adjusted: [] } : route;
@@ -22,6 +27,7 @@ async function withStoredRun(route: RunRoute, storedRun: unknown): Promise<RunRo
 /** Opens the routes of links and history entries, and reports the page's changes to the address bar. */
 export class Router {
   readonly addressBar: AddressBarSync;
+  readonly tours: TourPlayer;
   /** Resolves when the most recently requested route is shown or superseded. */
   loading: Promise<void> | undefined;
   readonly #deps: RouterDeps;
@@ -29,10 +35,16 @@ export class Router {
 
   constructor(deps: RouterDeps) {
     this.#deps = deps;
+    this.tours = new TourPlayer({
+      ...deps,
+      open: (place) => this.openRoute({ kind: 'tour', ...place }),
+      screen: () => deps.store.getState().screen,
+      snapshot: () => currentRoute(deps, {}),
+    });
     this.addressBar = new AddressBarSync({
       ...deps,
-      currentRoute: () => addressBarRoute(deps),
-      formatRoute,
+      currentRoute: () => this.#addressBarRoute(),
+      formatRoute: formatPageRoute,
       isPartialLink,
       openEntry: (entry) => this.#openEntry(entry),
     });
@@ -41,7 +53,8 @@ export class Router {
   /** Resolves when the screen that the URL names is open. */
   start(): Promise<void> {
     const { player, store, stepSelection, questions } = this.#deps;
-    for (const source of [player, store, stepSelection, questions])
+    for (const source of [store, questions]) source.subscribe(this.tours.refresh);
+    for (const source of [this.tours.state, player, store, stepSelection, questions])
       source.subscribe(this.addressBar.update);
     // A link's title describes only the link's own scenario.
     let { scenario } = player.run();
@@ -60,9 +73,34 @@ export class Router {
 
   /** Opens a link in a new history entry. Returns false if it is invalid. */
   open(text: string): boolean {
-    const route = parseRoute(text);
-    if (route) void this.#show(loadRoute(route, this.#deps));
+    const route = this.#parse(text);
+    // The reader can return to a tour from any screen that they explore. The logo ends it.
+    if (route) void this.#show(this.#load(route), text === HOME_FRAGMENT);
     return route?.kind !== 'invalid';
+  }
+
+  openRoute(route: PageRoute): void {
+    void this.#show(this.#load(route), false);
+  }
+
+  #parse = (text: string): PageRoute | null =>
+    parseTourRoute(text, this.#deps.address) ?? parseRoute(text);
+
+  #load = (route: PageRoute): ShowRoute | Promise<ShowRoute> =>
+    route.kind === 'tour'
+      ? loadTourRoute(route, this.tours, this.#deps)
+      : loadRoute(route, this.#deps);
+
+  async #loadWithStoredRun(route: PageRoute, run: unknown): Promise<ShowRoute> {
+    if (route.kind !== 'tour') return this.#load(await withStoredRun(route, run));
+    return this.#load({ ...route, own: route.own && (await withStoredRun(route.own, run)) });
+  }
+
+  #addressBarRoute(): PageRoute {
+    const state = this.tours.state.getState();
+    if (!state) return addressBarRoute(this.#deps);
+    const own = state.phase === 'exploring' ? addressBarRoute(this.#deps) : undefined;
+    return { kind: 'tour', ...state, own, isPresenting: this.#deps.store.getState().presenting };
   }
 
   #openEntry({ fragment, run, isSameVisit }: HistoryEntry): Promise<void> | undefined {
@@ -71,14 +109,12 @@ export class Router {
     this.#isFirstEntry = false;
     // Without a link, the page has already started its default run.
     if (isFirstEntry && fragmentOf(fragment) === '') return undefined;
-    const route = parseRoute(fragment === '' && isLanding ? HOME_FRAGMENT : fragment);
+    const route = this.#parse(fragment === '' && isLanding ? HOME_FRAGMENT : fragment);
     if (!route) return undefined;
     if (!isFirstEntry) this.#leaveFor(fragment);
     if (isSameVisit && this.#showViewOf(route)) return undefined;
-    const load = (whole: Route) => loadRoute(whole, this.#deps);
-    return this.#show(
-      run && route.kind === 'run' ? withStoredRun(route, run).then(load) : load(route),
-    );
+    const loaded = run ? this.#loadWithStoredRun(route, run) : this.#load(route);
+    return this.#show(loaded, route.kind !== 'tour');
   }
 
   #leaveFor(fragment: string): void {
@@ -90,7 +126,7 @@ export class Router {
   }
 
   /** Switches to a route's view and list, but keeps the run and the position. */
-  #showViewOf(route: Route): boolean {
+  #showViewOf(route: PageRoute): boolean {
     if (route.kind !== 'run' || route.screen.kind === 'question') return false;
     const { setTab, setStoryPage } = this.#deps.store.getState();
     if (route.screen.kind === 'workbench') setStoryPage(route.screen.list);
@@ -98,7 +134,7 @@ export class Router {
     return true;
   }
 
-  #show(loaded: ShowRoute | Promise<ShowRoute>): Promise<void> | undefined {
+  #show(loaded: ShowRoute | Promise<ShowRoute>, endsTour: boolean): Promise<void> | undefined {
     const { player, store } = this.#deps;
     const { beginLoad, setLinkTitle } = store.getState();
     const { scenario } = player.run();
@@ -108,6 +144,7 @@ export class Router {
       if (!showRoute || !isCurrent() || player.run().scenario !== scenario) return;
       this.addressBar.requestEntry();
       setLinkTitle('');
+      if (endsTour) this.tours.close();
       showRoute();
     };
     this.loading = loaded instanceof Promise ? loaded.then(show) : show(loaded);

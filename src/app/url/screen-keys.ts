@@ -1,9 +1,11 @@
 /** The keys of a link that name its screen. The entry script reads them, so they need no simulator code. */
+
 import { isOperationsScreen, parseQuestionScreenName } from '../../lessons/questions/names.ts';
 import { formatStepRef, parseStepRef } from '../../lessons/steps/step-ref.ts';
 import { findLinkCandidates } from '../../scenario/links/extract-links.ts';
 import { decodePayload } from '../../scenario/links/link-body.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import { parseTourFragment, unpackTour } from '../../scenario/tours/tour-link.ts';
 import { type RunScreen, STORY_INDEX_TABS } from '../store/navigation/screen.ts';
 import { isViewTab } from '../store/views.ts';
 import { frontEndOf } from './fragment.ts';
@@ -42,9 +44,18 @@ export interface LinkPreview {
   readonly isZoomed: boolean;
 }
 
+/** Returns a URL's fragment or, for a tour, that of its current moment. */
+function screenFragmentOf(url: string): string {
+  const [fragment = ''] = findLinkCandidates(url);
+  const place = parseTourFragment(fragment);
+  if (!place) return fragment;
+  const tour = unpackTour(place.body);
+  return place.own ?? (tour.ok ? tour.value.moments[place.index]?.link : undefined) ?? '';
+}
+
 /** Predicts the screen that a URL opens. Nothing is validated, so the result is good only for prefetching. */
 export function previewLink(url: string): LinkPreview {
-  const [fragment = ''] = findLinkCandidates(url);
+  const fragment = screenFragmentOf(url);
   const [body = ''] = fragment.slice(1).split('&');
   const payload = decodePayload(body);
   const keys = payload.ok

@@ -6,12 +6,18 @@
  * (`trace.ts`), or from any text that contains a link. `file-text.ts` and `lenient-json.ts`
  * tolerate the encodings and comments that come from editing by hand.
  */
+
 import * as v from 'valibot';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import { deepDiff, isRecord } from '../json-values.ts';
-import { type DecodedLink, decodeLink, findLinkInText } from '../links/link.ts';
+import {
+  type DecodedLink,
+  decodeLink,
+  findLinkInText,
+  TOUR_IS_NO_RUN_MESSAGE,
+} from '../links/link.ts';
 import {
   basePresetOf,
   configDiffFromPreset,
@@ -26,6 +32,7 @@ import { validateWithSchema } from '../validation.ts';
 import { parseLenientJson } from './lenient-json.ts';
 import { parseTraceHeader } from './parse-trace-header.ts';
 import { embedScenarioInHtml, extractScenarioFromHtml } from './run-page.ts';
+import { namesTourFormat } from './tour-file.ts';
 
 /** The value of a scenario file's `format` field. */
 export const SCENARIO_FILE_FORMAT = 'redoscope-scenario';
@@ -120,6 +127,7 @@ const optionalField = (name: string, value: unknown): object =>
 export function parseScenarioFile(input: string): Result<ParsedScenarioFile> {
   const isHtml = input.trimStart().startsWith('<');
   const text = isHtml ? extractScenarioFromHtml(input) : input.replace(/^\ufeff/, '');
+  if (!namesScenarioFormat(text) && namesTourFormat(text)) return err(TOUR_IS_NO_RUN_MESSAGE);
   const exported = namesScenarioFormat(text) ? null : parseExportedRun(input);
   if (exported) return exported;
   if (isHtml && text === '') return err(NO_RUN_MESSAGE);

@@ -48,7 +48,7 @@ const unwrapProofpointUrls = (text: string): string =>
     // Proofpoint's version 3 replaces each special character with "*" and lists the originals at
     // the end of the URL. In a Redoscope link the first such character is "#", so restore it.
     .replace(/https:\/\/urldefense\.[\w.]+\/v3\/__(\S{1,70000}?)__;\S*/, (_, url: string) =>
-      url.replace(/\*(?=v\d+\.|q=|ch=)/, '#'),
+      url.replace(/\*(?=v\d+\.|q=|ch=|tour=)/, '#'),
     );
 
 function tryDecodeUri(escapes: string): string {
@@ -63,7 +63,7 @@ function tryDecodeUri(escapes: string): string {
  * Matches the trailing "=" or backslash that email or a shell adds when wrapping a line, but not
  * the "=" after a parameter name.
  */
-const SOFT_LINE_BREAK = /(?<!(?:\W|26)(?:t|play|part|simple|ch|q)\\?)=$|\\$/;
+const SOFT_LINE_BREAK = /(?<!(?:\W|26)(?:t|play|part|simple|tour|m|own|ch|q)\\?)=$|\\$/;
 
 /**
  * Joins wrapped lines and strips email quote markers (">"). An empty line becomes a space, which
@@ -84,7 +84,7 @@ function joinWrappedLines(text: string): string {
  * break.
  */
 const decodeQuotedPrintable = (text: string): string =>
-  /(?:^|[&?])(?:t|play|part|simple|ch|q)=+3D/.test(text)
+  /(?:^|[&?])(?:t|play|part|simple|tour|m|own|ch|q)=+3D/.test(text)
     ? text.replace(/=(?!3D)/g, '').replaceAll('=3D', '=')
     : text;
 
@@ -96,7 +96,7 @@ export const unescapeAndJoinLines = (text: string): string => unescapeText(text,
  * and at the start of the text.
  */
 const LINK_START =
-  /#\W{0,9}(?=v\d|v$|(?:ch|q)=|(?:t|play|simple)=|\d*\.?[djz]\.\w)|^\W{0,9}(?=v\d+\.[a-z]\.|ch=s)/i;
+  /#\W{0,9}(?=v\d|v$|(?:ch|q|tour)=|(?:t|play|simple)=|\d*\.?[djz]\.\w)|^\W{0,9}(?=v\d+\.[a-z]\.|ch=s|tour=\d)/i;
 
 /**
  * Returns the first link in the text in canonical form, such as "#v1.d.abc&t=12.850ms", or '' if
@@ -113,6 +113,7 @@ function canonicalFragment(text: string): string {
   // Trailing punctuation is dropped, but other stray characters indicate corruption. They are kept,
   // so that decoding reports the link as damaged.
   const [body = ''] = /^(?:(?!:~:)[\w!$%*+./:=@^~-])*[\w-]/.exec(rest) ?? [];
+  if (/^tour=/i.test(rest)) return canonicalTourFragment(body, rest);
   const [, timeParam] = /[&?]t=+([^&?]*)/.exec(rest) ?? [];
   const [at = timeParam] = /^\d+(?:\.\d+)?(?:[muµμ]?s)(?:\.\d+)?/.exec(timeParam ?? '') ?? [];
   const flags = ['play', 'part', 'simple'].filter((name) =>
@@ -123,6 +124,13 @@ function canonicalFragment(text: string): string {
     ...(at === undefined ? [] : [`t=${at}`]),
     ...flags.map((name) => `${name}=1`),
   ].join('&');
+}
+
+function canonicalTourFragment(body: string, rest: string): string {
+  const parameters = [...rest.matchAll(/[&?](m=+\d+|own=+[\w-]+)/g)].map(([, each = '']) =>
+    each.replace(/=+/, '='),
+  );
+  return [`#tour=${body.slice('tour'.length).replaceAll('=', '')}`, ...parameters].join('&');
 }
 
 /**

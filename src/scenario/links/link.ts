@@ -45,6 +45,11 @@ export const DEFAULT_LINK: LinkContent = {
 const NO_LINK_MESSAGE =
   'This is not a link to a run, which would contain "#v1.". Copy the link again from its source.';
 const BROWSER_ONLY_MESSAGE = 'Links to questions and Story chapters open only in a browser.';
+export const TOUR_IS_NO_RUN_MESSAGE =
+  'This is a tour, not a single run. Open it in the app, or use the link of one of its moments.';
+
+/** Many mail and chat programs break a longer link. */
+export const MAX_SHAREABLE_LINK_LENGTH = 8_000;
 
 const PARTIAL_RUN_PARAM = 'part=1';
 const PARTIAL_RUN_WARNING =
@@ -121,6 +126,7 @@ const failedAttempt = (problem: string): DecodeAttempt => ({
 function decodeFragment(fragment: string): DecodeAttempt {
   const [body = '', ...parameters] = fragment.slice(1).split('&');
   if (/^(ch|q)=/.test(body)) return failedAttempt(BROWSER_ONLY_MESSAGE);
+  if (body.startsWith('tour=')) return failedAttempt(TOUR_IS_NO_RUN_MESSAGE);
   const payload = decodePayload(body);
   if (!payload.ok) return failedAttempt(payload.problem);
   const content = parseLinkPayload(payload.value);
@@ -160,7 +166,8 @@ export function rateLinkLength(link: string): {
 } {
   const characters = link.length;
   if (characters <= 2_000) return { characters, advice: 'Short enough to paste anywhere.' };
-  if (characters <= 8_000) return { characters, advice: 'Chat apps may truncate it.' };
+  if (characters <= MAX_SHAREABLE_LINK_LENGTH)
+    return { characters, advice: 'Chat apps may truncate it.' };
   return { characters, advice: 'Too long for many apps: share a file instead.' };
 }
 

@@ -104,8 +104,18 @@ const parseTimeParam = (text = ''): Position | null => {
   return position.ok ? position.value : null;
 };
 
+const TOUR_LINK = /(#tour=[^&]*(?:&(?:m=|own=|hall)[^&]*)*)(.*)/s;
+
 /** Parses the fragment of an embed URL. */
 export function parseEmbedParams(fragment: string): EmbedParams {
+  const [, tour, rest = ''] = TOUR_LINK.exec(unescapeAndJoinLines(fragment)) ?? [];
+  // A tour has its own controls, and the reader starts each of its moments.
+  return tour
+    ? { ...parseRunParams(`#${rest}`), run: tour, plays: false, show: 'controls' }
+    : parseRunParams(fragment);
+}
+
+function parseRunParams(fragment: string): EmbedParams {
   const [, run = '', parameters = ''] =
     /#((?!\w+=)[^&]*)?(.*)/s.exec(unescapeAndJoinLines(fragment)) ?? [];
   const { values, problems } = validateParams(parameters);

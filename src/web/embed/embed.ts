@@ -16,18 +16,11 @@ import {
 } from '../../app/player/create-player.ts';
 import { needsManualRecovery } from '../../app/selectors/manual-recovery.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
-import { FIRST_SCREEN } from '../../app/store/navigation/screen.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
-import { formatRoute, parseRunRoute, type RunRoute } from '../../app/url/route.ts';
+import { formatRoute, type RunRoute } from '../../app/url/route.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
-import {
-  createLandingRun,
-  LANDING_SIM_US_PER_SECOND,
-  LANDING_START_POSITION,
-} from '../../scenario/landing-run.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
-import type { Result } from '../../sim/engine/result.ts';
 import { LandingPage } from '../landing/landing-page.ts';
 import { mountSeekProgressBanner } from '../landing/seek-progress-banner.ts';
 import { installTermPopover } from '../landing/terms/term-popover.ts';
@@ -36,51 +29,21 @@ import styles from './embed.module.css';
 import { createEmbedHeader, embedCaptionHeight } from './embed-chrome.ts';
 import { EmbedNotifier } from './embed-notifier.ts';
 import { type EmbedParams, parseEmbedParams } from './embed-params.ts';
+import { type ParsedEmbedLink, parseEmbedLink, rateOf } from './embed-route.ts';
+import { followEmbeddedTour } from './embed-tour.ts';
 import { emitEmbedEvent, forwardKeysToParent, listenForEmbedRequests } from './parent-messaging.ts';
 import { onceVisible, pauseWhenOffscreen } from './visibility.ts';
-
-interface ParsedEmbedLink {
-  readonly link: RunRoute;
-  readonly problems: readonly string[];
-}
-
-/**
- * Decodes the run in the embed URL. If the URL specifies no run, returns the landing page's default
- * run.
- */
-function parseEmbedLink({ run, from, problems }: EmbedParams): Result<ParsedEmbedLink> {
-  if (run === '') {
-    const link: RunRoute = {
-      kind: 'run',
-      screen: FIRST_SCREEN,
-      step: null,
-      run: createLandingRun(),
-      at: from ?? LANDING_START_POSITION,
-      play: false,
-      title: '',
-      ui: {},
-    };
-    return { ok: true, value: { link, problems } };
-  }
-  const link = parseRunRoute(run, true);
-  if (link.kind === 'invalid') return { ok: false, problem: link.problem.message };
-  const { adjusted = [], engineWarning } = link;
-  const notice = engineWarning ?? [];
-  return {
-    ok: true,
-    value: { link: { ...link, at: from }, problems: [...problems, ...adjusted].concat(notice) },
-  };
-}
 
 /**
  * Opens the run at the start of its time range. If autoplay is requested, playback starts when the
  * embed becomes visible.
  */
 function startPlayback(
-  { run, at, ui, step }: RunRoute,
+  link: RunRoute,
   params: EmbedParams,
   reducedMotion: () => boolean,
 ): PlayerHandle {
+  const { run, at, step } = link;
   const playerHandle: PlayerHandle = createPlayer(pauseWhenOffscreen(browserFrameScheduler), run, {
     ...DEFAULT_PLAYER_HOOKS,
     reducedMotion,
@@ -88,10 +51,7 @@ function startPlayback(
     describeAct: describeActWithTime,
   });
   const { player } = playerHandle;
-  const rate = ui['rate'];
-  player.setRate(
-    typeof rate === 'number' && rate >= 1 && rate <= 1e9 ? rate : LANDING_SIM_US_PER_SECOND,
-  );
+  player.setRate(rateOf(link));
   player.open(run, at ?? undefined, params.until?.timeUs);
   playerHandle.stepSelection.setState(params.plays ? null : step);
   if (params.plays && !reducedMotion())
@@ -104,12 +64,12 @@ function startPlayback(
 
 /** Mounts the landing page with the embed header, and connects it to the parent page. */
 function mountStage(
-  { link, problems }: ParsedEmbedLink,
+  { link, tour, problems }: ParsedEmbedLink,
   params: EmbedParams,
   playerHandle: PlayerHandle,
 ): void {
   const { player } = playerHandle;
-  const currentLink = (): string => {
+  let currentLink = (): string => {
     const step = playerHandle.stepSelection.getState();
     return (
       browserUrl.base() + formatRoute({ ...link, step, run: player.run(), at: player.position() })
@@ -121,7 +81,7 @@ function mountStage(
     selected = `${kind} ${id}`;
     emitEmbedEvent('select', { kind, id });
   };
-  const header = createEmbedHeader(problems, currentLink);
+  const header = createEmbedHeader(problems, () => currentLink());
   const stage = new LandingPage(document.body, playerHandle, {
     header,
     // Use `<main>` only outside an iframe, because the parent page has its own main landmark.
@@ -142,18 +102,15 @@ function mountStage(
   stage.root.dataset['show'] = params.show;
   stage.reserveCaptionSpace(embedCaptionHeight(params.show));
   stage.show(true);
+  const headline = stage.root.querySelector('#headline') as Node;
+  if (tour) currentLink = followEmbeddedTour(tour, playerHandle, stage);
   mountSeekProgressBanner(player);
   installTermPopover(player, { appUrl: browserUrl.base(), opensNewTab: true });
   const notifier = new EmbedNotifier(player, () => stage.says, problems);
   // A click can change the caption without changing the player's position.
-  new MutationObserver(() => notifier.scheduleFlush()).observe(
-    stage.root.querySelector('#headline') as Node,
-    {
-      childList: true,
-    },
-  );
+  new MutationObserver(() => notifier.scheduleFlush()).observe(headline, { childList: true });
   listenForEmbedRequests(createEmbedCommands(player, notifier));
-  if (link.run.scenario.config.engine !== ENGINE_VERSION)
+  if (player.run().scenario.config.engine !== ENGINE_VERSION)
     void import('./older-engine.ts').then(({ mountOlderEngineNotice }) =>
       mountOlderEngineNotice(playerHandle, header),
     );

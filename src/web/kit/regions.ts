@@ -4,7 +4,7 @@ import type { EntityKind, EntityRef } from '../../app/store/app-store.ts';
  * The IDs of the page's regions, in the order that F6 visits them. Some are absent at certain
  * screen sizes.
  */
-const REGIONS = ['header', 'stage', 'caption', 'panel', 'playback'];
+const REGIONS = ['header', 'stage', 'caption', 'panel', 'playback', 'tour'];
 
 /** Moves focus to the next or previous region that is present. */
 export function focusAdjacentRegion(direction: 1 | -1): void {

@@ -68,6 +68,12 @@ const TOUCH_MEDIA_QUERY = matchMedia('(hover: none)');
  */
 export type ExtraCaptionHeight = (widthPx: number, heightPx: number) => number;
 
+/** Leaves one line below the picture, or two on a phone. */
+const statusOnlyHeight: ExtraCaptionHeight = (widthPx, heightPx) => {
+  const { captionY, narrow } = layoutLanding(widthPx, heightPx);
+  return captionY - heightPx + (narrow ? 52 : 36);
+};
+
 /** The landing page: a picture of the quorum, a caption and a playback bar. */
 export class LandingPage {
   readonly root: HTMLElement;
@@ -160,6 +166,14 @@ export class LandingPage {
     this.#applyLayout();
   }
 
+  /** Reduces the page to its picture and its status, while a tour supplies the words and controls. */
+  setControlsHidden(isHidden: boolean): void {
+    this.#bar.root.hidden = isHidden;
+    this.root.toggleAttribute('data-status-only', isHidden);
+    if (this.#isShown) this.#applyLayout();
+    else this.root.remove();
+  }
+
   /** Attaches the page, or detaches it so that another view can show the same run. */
   show(on: boolean): void {
     if (this.#isShown === on) return;
@@ -175,7 +189,8 @@ export class LandingPage {
 
   #computeLayout(): LandingLayout {
     const { widthPx, heightPx } = this.#host.viewport;
-    return layoutLanding(widthPx, heightPx, this.#extraCaptionPx(widthPx, heightPx));
+    const extraPx = this.#bar.root.hidden ? statusOnlyHeight : this.#extraCaptionPx;
+    return layoutLanding(widthPx, heightPx, extraPx(widthPx, heightPx));
   }
 
   /** Recomputes the layout and aligns the DOM overlays with the picture. */

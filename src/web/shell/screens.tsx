@@ -46,6 +46,10 @@ export function ActiveScreen() {
   );
 }
 
+/** A tour's controls stay in place from one screen to the next, so they keep the focus. */
+const isFollowingTour = (focused: Element | null): boolean =>
+  focused?.matches('body:has(> #tour), #tour *') === true;
+
 /** Moves the focus to a new screen, because the control that opened it has been unmounted. */
 function useFocusOnChange(module: ScreenModule | null): void {
   const previous = useRef(module);
@@ -55,7 +59,13 @@ function useFocusOnChange(module: ScreenModule | null): void {
     const before = previous.current;
     if (module === null || module === before) return;
     previous.current = module;
-    if (before === null || before === 'linkProblem' || module === 'linkProblem') return;
+    if (
+      before === null ||
+      before === 'linkProblem' ||
+      module === 'linkProblem' ||
+      isFollowingTour(focused)
+    )
+      return;
     if (module === 'workbench') focusWhenMounted('show-simple');
     else if (before === 'workbench') focusWhenMounted(ALL_TOOLS_BUTTON_ID);
     else if (!focused?.isConnected)

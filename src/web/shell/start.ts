@@ -30,6 +30,7 @@ import { showLoadFailure } from './load-failure.ts';
 import { listenForLongPresses } from './long-presses.ts';
 import { createPageServices, showPage } from './page.ts';
 import { loadScreen, questionModuleOf } from './screen-modules.ts';
+import { followTours } from './tour.ts';
 
 const PRINT_UNAVAILABLE_TEXT = 'Printing could not be loaded. Reload the page to print.';
 
@@ -83,6 +84,7 @@ export function startApp(root: HTMLElement, landing?: LandingApp): AppHandle {
   addEventListener('paste', (event) => redirectAwsOutput(event, app));
   const started = app.start();
   const page = createPageServices(app, started, landing?.stage);
+  followTours(page);
   started.then(() => showPage(root, page, landing?.stage)).catch(showLoadFailure);
   const openFiles = async (files: readonly File[]): Promise<void> => {
     // Load the file reader on demand. Wait for startup too, so that the file is opened after the

@@ -62,6 +62,7 @@ class AppDriver implements Driver {
     return {
       ...{ place: '', headline: '', detail: '', steps: [], picture: [], description: '' },
       ...this.#screens.render(),
+      tourCaption: this.#renderTour(),
       controls: [...this.#screens.controls.keys()],
       text: linkTitle,
       run: player.run(),
@@ -74,6 +75,21 @@ class AppDriver implements Driver {
       historyIndex: address.index,
       errors: [...problems, ...this.#errors.splice(0)],
     };
+  }
+
+  /** Offers the tour bar's controls, and returns its caption. */
+  #renderTour(): string {
+    const { links } = this.#page.app;
+    const { tours } = links;
+    const state = tours.state.getState();
+    if (!state) return '';
+    const { controls } = this.#screens;
+    if (tours.canStep(1)) controls.set('Next moment', () => tours.step(1));
+    if (tours.canStep(-1)) controls.set('Previous moment', () => tours.step(-1));
+    if (state.phase === 'exploring')
+      controls.set('Return to the tour', () => tours.go(state.index));
+    controls.set('Leave tour', () => links.leaveTour());
+    return state.tour.moments[state.index]!.caption;
   }
 
   press(name: string): Promise<void> {

@@ -38,6 +38,9 @@ export function compareScreens(
   actual: ScreenSummary,
   aspects: readonly Aspect[] = expected.kind === 'page' ? ['screen'] : ALL_ASPECTS,
 ): readonly Fault[] {
+  // A link to one moment leaves the tour behind.
+  if (action !== 'shared link' && expected.tourCaption !== actual.tourCaption)
+    return [{ kind: `${action}: wrong moment of the tour`, message: actual.tourCaption }];
   const hasText = isTextCurrent(expected) && isTextCurrent(actual);
   const aspect = aspects.find(
     (each) => (each !== 'caption' || hasText) && !isSame(expected, actual, each),
@@ -109,7 +112,7 @@ const CHECKS: Readonly<Record<string, (screen: Screen) => Iterable<string>>> = {
       kind === 'first screen'
         ? STEP.test(name) || name === SUGGESTED_ACTION || name === 'Close'
         : name === SUGGESTED_ACTION || FORWARD.test(name) || startsDrill(name);
-    if (!controls.some(leadsOn)) yield headline;
+    if (!controls.some(leadsOn) && !controls.includes('Leave tour')) yield headline;
   },
   *'the headline contradicts the engine'(screen) {
     if (!isTextCurrent(screen) || screen.kind === 'incident') return;

@@ -1,4 +1,5 @@
 /** What a user can do. To cover a new feature, add a command here and its controls to `app-screens`. */
+
 import fc from 'fast-check';
 import { VIEW_TABS } from '../../../app/store/views.ts';
 import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
@@ -10,6 +11,7 @@ import { compareScreens, isSame, STEP } from './checks.testkit.ts';
 import { type Driver, SUGGESTED_ACTION } from './driver.testkit.ts';
 import type { Session } from './session.testkit.ts';
 import { isStepping } from './stepper-checks.testkit.ts';
+import { followOwnTour, moveInTour, TOUR_MOVE } from './tour-actions.testkit.ts';
 
 type Command = fc.AsyncCommand<Session, Driver>;
 type Precondition = Command['check'];
@@ -240,6 +242,12 @@ const NAVIGATION_COMMANDS = [
   ),
   command(12, always, none, (session) => session.reload()),
   command(6, always, none, openAddressAfresh),
+  command(14, always, fc.nat(4), followOwnTour),
+  command(40, offers(TOUR_MOVE), fc.nat(5), (session, choice) => {
+    const names = session.find(TOUR_MOVE).toSorted();
+    return moveInTour(session, names[choice % names.length]!);
+  }),
+  press(8, /^(Leave tour|Explore from here)$/),
 ];
 
 const sequenceOf = (commands: readonly fc.WeightedArbitrary<Command>[]) =>

@@ -24,6 +24,8 @@ export interface Screen {
   readonly kind: 'first screen' | 'question' | 'incident' | 'page' | 'workbench' | 'chapter';
   /** Identifies the screen within its kind: the question, or the view and its chapter or puzzle. */
   readonly place: string;
+  /** The author's caption, while a tour is open. */
+  readonly tourCaption: string;
   readonly headline: string;
   readonly detail: string;
   /** The stepper's list of steps, with the current one in brackets. Empty unless stepping. */

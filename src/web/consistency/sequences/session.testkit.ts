@@ -12,6 +12,8 @@ export class Session {
   readonly actions: string[] = [];
   /** The screens at which the user's seeks ended. */
   readonly seekResults: Screen[] = [];
+  /** The links to all screens so far. */
+  readonly links = new Set<string>();
   screen: Screen;
   readonly #history: Screen[] = [];
   readonly #onFault: (fault: Fault) => void;
@@ -93,6 +95,7 @@ export class Session {
     const screen = await this.driver.read();
     this.screen = screen;
     this.#history[screen.historyIndex] = screen;
+    this.links.add(screen.link);
     this.report(checkScreen(screen));
     const shared = await this.driver.readInNewTab(screen.link);
     this.report(shared.errors.map((message) => ({ kind: 'shared link: error', message })));

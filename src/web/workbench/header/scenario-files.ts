@@ -9,6 +9,7 @@ import {
   serializeScenarioFile,
 } from '../../../scenario/files/file.ts';
 import { decodeFileText, MAX_FILE_BYTES } from '../../../scenario/files/file-text.ts';
+import { namesTourFormat, parseTourFile } from '../../../scenario/files/tour-file.ts';
 import { findLinkInText, newerEngineWarning } from '../../../scenario/links/link.ts';
 import type { Position } from '../../../sim/engine/time.ts';
 import {
@@ -19,12 +20,12 @@ import {
 import { downloadText } from '../export/download.ts';
 import { LINK_COLUMN_HEADER } from '../export/table-formats.ts';
 
-type FileOpenContext = Pick<AppServices, 'player' | 'store' | 'frames' | 'questions'>;
+type FileOpenContext = Pick<AppServices, 'player' | 'store' | 'frames' | 'questions' | 'links'>;
 
 const AWS_OUTPUT_PATTERN = /DB(?:Cluster|Instance)|"aws_rds_cluster/i;
 
 /**
- * Opens a scenario file or an exported run, or imports tables from SQL or delimited text. The
+ * Opens a scenario file, a tour or an exported run, or imports tables from SQL or delimited text. The
  * AWS CLI's output goes to the failover drill, which is the only reader of several files. Shows an
  * error toast if the first file cannot be opened, or if the others are ignored.
  */
@@ -48,6 +49,10 @@ export async function openUserFiles(page: FileOpenContext, files: readonly File[
     return importTableFile(page, file, namedFormat, { text, adjusted });
   }
   const parsed = parseScenarioFile(text);
+  if (!parsed.ok && (namesTourFormat(text) || findLinkInText(text).startsWith('#tour='))) {
+    reportIgnoredFiles();
+    return openTour(page, file, { text, adjusted });
+  }
   if (!parsed.ok && AWS_OUTPUT_PATTERN.test(text))
     return (await import('../../drill/inbox.ts')).sendToDrill(page.questions, files);
   reportIgnoredFiles();
@@ -55,6 +60,23 @@ export async function openUserFiles(page: FileOpenContext, files: readonly File[
   const format = guessTableFormat(file.name, text);
   if (format) return importTableFile(page, file, format, { text, adjusted });
   toast(parsed.problem, { tone: 'problem' });
+}
+
+function openTour(
+  { links, store }: FileOpenContext,
+  file: File,
+  { text, adjusted }: ReturnType<typeof decodeFileText>,
+): void {
+  const { toast, openDialog } = store.getState();
+  openDialog(null);
+  if (file.size >= MAX_FILE_BYTES)
+    toast('This file is too large to be a tour (the limit is 4 MB).', { tone: 'problem' });
+  else if (namesTourFormat(text)) {
+    const tour = parseTourFile(text);
+    const opened = tour.ok ? links.openTour(tour.value) : tour;
+    if (opened.ok) notifyAdjustedSettings(store, adjusted);
+    else toast(opened.problem, { tone: 'problem' });
+  } else links.open(text);
 }
 
 function openRun(

@@ -13,7 +13,10 @@ import { downloadRunFile, promptOpenFile } from '../../header/scenario-files.ts'
 import { downloadApp } from '../../offline/download-app.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 
-type PageContext = Pick<PageServices, 'questions' | 'playing' | 'player' | 'store' | 'frames'>;
+type PageContext = Pick<
+  PageServices,
+  'questions' | 'playing' | 'player' | 'store' | 'links' | 'frames'
+>;
 
 /** Returns the entries for page-level commands that have no keyboard shortcut. */
 export const pageCommandEntries = (page: PageContext): readonly PaletteEntry[] => [
@@ -59,6 +62,24 @@ export const pageCommandEntries = (page: PageContext): readonly PaletteEntry[] =
 ];
 
 const fileEntries = (page: PageContext): readonly PaletteEntry[] => [
+  {
+    id: 'page tour',
+    name: 'Make a tour',
+    category: 'share',
+    description:
+      'Put moments and exercises in one link, with your own captions. Use it as slides or as homework.',
+    keywords: [
+      'tour',
+      'add this moment',
+      'caption',
+      'bookmark',
+      'slides',
+      'homework',
+      'teaching',
+      'annotate',
+    ],
+    onSelect: () => page.store.getState().openDialog('share'),
+  },
   {
     id: 'page picture',
     name: 'Save an image',

@@ -22,7 +22,7 @@ export function useQrCodeShortcut(toggle: () => void): void {
   const singleKeys = useAppState((state) => state.settings.singleKeys);
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
     const { target, repeat } = event;
-    const isTyping = target instanceof HTMLInputElement && !target.readOnly;
+    const isTyping = target instanceof Element && target.matches(':read-write');
     if (isTyping || repeat || !(isShortcut(event, 'S') || isShortcut(event, 'Shift+S'))) return;
     event.preventDefault();
     toggle();

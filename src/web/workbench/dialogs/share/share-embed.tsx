@@ -12,7 +12,7 @@ import { usePage } from '../../../kit/hooks/page.ts';
 import { CopyField, useClipboard } from './clipboard.tsx';
 import { DisclosureRow, SelectRow } from './form-rows.tsx';
 import styles from './share.module.css';
-import { LinkTooLargeNotice } from './share-link.tsx';
+import { LinkTooLargeNotice, type ShareLinkTabProps } from './share-link.tsx';
 
 const SHOW_OPTIONS: readonly (readonly [EmbedCodeOptions['show'], string])[] = [
   ['controls', 'all controls'],
@@ -36,8 +36,19 @@ const AUTOPLAY_OPTIONS = [
 const SNIPPET_BUILDERS = { element: customElementEmbedCode, frame: iframeEmbedCode } as const;
 
 /** The Embed tab. Generates the HTML that embeds the run in an article or a slide. */
-export function ShareEmbedTab() {
+export function ShareEmbedTab({ shared }: ShareLinkTabProps) {
   const { links } = usePage();
+  if (shared)
+    return shared.link.ok ? (
+      <EmbedForm key="tour" link={shared.link.value} isTour />
+    ) : (
+      <p>{shared.link.problem}</p>
+    );
+  const link = links.currentLink({ include: { view: false, rate: true, theme: false } });
+  return isPartialLink(link) ? <LinkTooLargeNotice /> : <EmbedForm link={link} />;
+}
+
+function EmbedForm({ link, isTour }: { readonly link: string; readonly isTour?: true }) {
   const [options, setOptions] = useState<EmbedCodeOptions>({
     show: 'controls',
     theme: 'system',
@@ -45,8 +56,6 @@ export function ShareEmbedTab() {
   });
   const [kind, setKind] = useState<keyof typeof SNIPPET_BUILDERS>('element');
   const clipboard = useClipboard();
-  const link = links.currentLink({ include: { view: false, rate: true, theme: false } });
-  if (isPartialLink(link)) return <LinkTooLargeNotice />;
   const frameUrl = iframeUrl(link, options);
   const copy = (snippetKind: keyof typeof SNIPPET_BUILDERS): void => {
     setKind(snippetKind);
@@ -57,18 +66,22 @@ export function ShareEmbedTab() {
   return (
     <>
       <CopyField label="Embed code" value={SNIPPET_BUILDERS[kind](link, options)} {...clipboard} />
-      <SelectRow
-        label="Below the picture"
-        options={SHOW_OPTIONS}
-        selected={options.show}
-        onChange={(show) => setOptions({ ...options, show })}
-      />
-      <SelectRow
-        label="Starts"
-        options={AUTOPLAY_OPTIONS}
-        selected={options.autoplay}
-        onChange={(autoplay) => setOptions({ ...options, autoplay })}
-      />
+      {isTour ? null : (
+        <>
+          <SelectRow
+            label="Below the picture"
+            options={SHOW_OPTIONS}
+            selected={options.show}
+            onChange={(show) => setOptions({ ...options, show })}
+          />
+          <SelectRow
+            label="Starts"
+            options={AUTOPLAY_OPTIONS}
+            selected={options.autoplay}
+            onChange={(autoplay) => setOptions({ ...options, autoplay })}
+          />
+        </>
+      )}
       <SelectRow
         label="Theme"
         options={THEMES}

@@ -1,15 +1,16 @@
-import { Check, Copy, QrCode, Share2 } from 'lucide-react';
+import { Download } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { AppServices } from '../../../../app/app.ts';
-import { isPartialLink } from '../../../../scenario/links/link.ts';
+import { isPartialLink, rateLinkLength } from '../../../../scenario/links/link.ts';
+import { formatCount } from '../../../../text/format.ts';
 import { Button } from '../../../kit/button.tsx';
-import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
+import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { downloadRunFile } from '../../header/scenario-files.ts';
-import { CopyField, useClipboard } from './clipboard.tsx';
+import { isPanelOpening, LinkActions } from './link-actions.tsx';
 import { defaultLinkStart, describeLink, type LinkStart } from './link-description.ts';
 import { type LinkExtras, LinkOptions } from './link-options.tsx';
-import { LinkQrCode, useQrCodeShortcut } from './link-qr-code.tsx';
 import styles from './share.module.css';
+import { downloadTour, type SharedTour } from './tour/share-subject.tsx';
 
 function buildLink(
   { links, questions }: AppServices,
@@ -24,10 +25,12 @@ export interface ShareLinkTabProps {
   /** True once the user has asked for more options. */
   readonly isExpanded: boolean;
   onExpand(): void;
+  /** The tour to share instead of this moment. */
+  readonly shared: SharedTour | undefined;
 }
 
 /** The link and its options. The link encodes the entire run, so nothing is stored on a server. */
-export function ShareLinkTab({ isExpanded, onExpand }: ShareLinkTabProps) {
+export function ShareLinkTab({ isExpanded, onExpand, shared }: ShareLinkTabProps) {
   const page = usePage();
   // A step or a seek can end after the panel opens, and the link must follow it.
   useRunSummary((summary) => summary.position);
@@ -39,43 +42,26 @@ export function ShareLinkTab({ isExpanded, onExpand }: ShareLinkTabProps) {
     rate: true,
     theme: false,
   });
-  const clipboard = useClipboard();
-  const [showsQrCode, setShowsQrCode] = useState(false);
-  const toggleQrCode = (): void => setShowsQrCode(!showsQrCode);
-  useQrCodeShortcut(toggleQrCode);
   const link = buildLink(page, start, extras);
   const moreOptions = isExpanded ? null : (
     <Button kind="quiet" className={styles['more']} onClick={onExpand}>
       More options
     </Button>
   );
+  if (shared) return <TourLink {...shared}>{moreOptions}</TourLink>;
   if (isPartialLink(link)) return <LinkTooLargeNotice>{moreOptions}</LinkTooLargeNotice>;
-  const isCopied = clipboard.lastCopy?.succeeded && clipboard.lastCopy.text === link;
   return (
-    <div className={styles['link']} data-short={start === 'screen'}>
-      {showsQrCode ? <LinkQrCode link={link} /> : null}
-      <CopyField label="Link" value={link} {...clipboard} />
-      <p className={styles['opens']}>{describeLink(page, start)}</p>
-      <div className={styles['actions']}>
-        <Button
-          kind="primary"
-          icon={isCopied ? Check : Copy}
-          autoFocus={!isExpanded}
-          onClick={() => void clipboard.copy(link)}
-        >
-          {isCopied ? 'Copied' : 'Copy link'}
-        </Button>
-        <Button icon={QrCode} title="QR code (S)" aria-pressed={showsQrCode} onClick={toggleQrCode}>
-          QR code
-        </Button>
-        <NativeShareButton title={extras.title.trim()} link={link} />
-        {showsQrCode ? null : moreOptions}
-      </div>
-      {isExpanded && !showsQrCode ? (
+    <LinkActions
+      link={link}
+      title={extras.title.trim()}
+      description={describeLink(page, start)}
+      isShort={start === 'screen'}
+      moreButtons={moreOptions}
+    >
+      {isExpanded ? (
         <LinkOptions {...{ link, start, extras }} onStartChange={setStart} onChange={setExtras} />
       ) : null}
-      <OfflineNotice />
-    </div>
+    </LinkActions>
   );
 }
 
@@ -89,7 +75,7 @@ export function LinkTooLargeNotice({ children }: { readonly children?: ReactNode
         it.
       </p>
       <div className={styles['actions']}>
-        <Button kind="primary" autoFocus onClick={() => downloadRunFile(page)}>
+        <Button kind="primary" autoFocus={isPanelOpening()} onClick={() => downloadRunFile(page)}>
           Save this run as a file
         </Button>
         {children}
@@ -98,31 +84,31 @@ export function LinkTooLargeNotice({ children }: { readonly children?: ReactNode
   );
 }
 
-/**
- * Opens the operating system's share sheet. Renders nothing if the Web Share API is unavailable.
- */
-function NativeShareButton({ title, link }: { readonly title: string; readonly link: string }) {
-  if (typeof navigator.share !== 'function') return null;
-  const send = (): void => {
-    // The promise rejects if the user dismisses the share sheet, which is not an error.
-    navigator.share({ title: title || 'Redoscope', url: link }).catch(() => {});
-  };
-  return (
-    <Button icon={Share2} onClick={send}>
-      Send to…
-    </Button>
+/** A tour's link, or the reason that it has none. Either way, it can be saved as a file. */
+function TourLink({ tour, link, children }: SharedTour & { readonly children: ReactNode }) {
+  const buttons = (
+    <>
+      {children}
+      <Button icon={Download} onClick={() => downloadTour(tour)}>
+        Save as a file
+      </Button>
+    </>
   );
-}
-
-/**
- * Explains that sharing still works offline. Only the recipient needs to be able to load the app.
- */
-function OfflineNotice() {
-  const online = useAppState((state) => state.online);
-  return online ? null : (
-    <p className={styles['note']}>
-      <strong>Offline.</strong> You can still copy the link. It opens on any device that is online
-      or has visited Redoscope before.
-    </p>
+  if (!link.ok)
+    return (
+      <>
+        <p role="alert">{link.problem}</p>
+        <div className={styles['actions']}>{buttons}</div>
+      </>
+    );
+  const { advice } = rateLinkLength(link.value);
+  const description = `This link opens a tour of ${formatCount(tour.moments.length, 'moment')}. ${advice}`;
+  return (
+    <LinkActions
+      link={link.value}
+      title={tour.title}
+      description={description}
+      moreButtons={buttons}
+    />
   );
 }

@@ -1,9 +1,10 @@
 /**
- * The Share panel of every screen. It opens with only the link. "More options" adds one tab per
- * output format, each in its own file in this folder. The tabs build their forms from
+ * The Share panel of every screen. It opens with the link and the tour editor. "More options" adds
+ * one tab per output format, each in its own file in this folder. The tabs build their forms from
  * `form-rows.tsx`. Images, tables and traces are generated in the `export` folder, and videos in
  * the `video` folder.
  */
+
 import { X } from 'lucide-react';
 import { Activity, type ComponentType, useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
@@ -20,6 +21,9 @@ import { ShareEmbedTab } from './share-embed.tsx';
 import { ShareLinkTab, type ShareLinkTabProps } from './share-link.tsx';
 import { ShareWebPageTab } from './share-page.tsx';
 import { SharePictureTab } from './share-picture.tsx';
+import { CopyQuestion } from './tour/copy-question.tsx';
+import { SubjectChoice, useShareSubject } from './tour/share-subject.tsx';
+import { TourEditor } from './tour/tour-editor.tsx';
 
 interface FormatTab {
   readonly id: ShareTab;
@@ -43,7 +47,10 @@ const TABS: readonly FormatTab[] = [
 /** Shares the run as a link, an image, data, a video, an embed or a standalone web page. */
 export function ShareDialog() {
   const { player, store } = usePage();
-  const [tab, setTab] = useState<ShareTab>(store.getState().shareTab);
+  const { shareTab } = store.getState();
+  const subject = useShareSubject();
+  const tourToCopy = shareTab === 'tour' && subject.othersTour;
+  const [tab, setTab] = useState<ShareTab>(shareTab === 'tour' ? 'link' : shareTab);
   const [visited, setVisited] = useState<ReadonlySet<ShareTab>>(new Set([tab]));
   const [isExpanded, setExpanded] = useState(tab !== 'link');
   // Pause while the dialog is open so that "this moment" stays fixed. Playback resumes on close.
@@ -74,11 +81,14 @@ export function ShareDialog() {
       {isExpanded ? (
         <TabList label="What to share" group="share" tabs={TABS} selected={tab} onSelect={select} />
       ) : null}
-      {TABS.filter(({ id }) => visited.has(id)).map(({ id, Panel }) => (
+      {tourToCopy ? <CopyQuestion tour={tourToCopy} actionsClassName={styles['actions']} /> : null}
+      {TABS.filter(({ id }) => visited.has(id) && !tourToCopy).map(({ id, Panel }) => (
         // Keep visited tabs mounted so that they retain their settings.
         <Activity key={id} mode={tab === id ? 'visible' : 'hidden'}>
           <div {...(isExpanded && tabPanelProps('share', id))}>
-            <Panel isExpanded={isExpanded} onExpand={expand} />
+            {id === 'link' || id === 'embed' ? <SubjectChoice {...subject} /> : null}
+            <Panel isExpanded={isExpanded} onExpand={expand} shared={subject.shared} />
+            {id === 'link' ? <TourEditor /> : null}
           </div>
         </Activity>
       ))}

@@ -1,0 +1,150 @@
+/**
+ * The tour that the user is writing. Each edit is applied to the stored draft and names its moment
+ * by ID, so two tabs can edit one draft without losing each other's changes.
+ */
+import * as v from 'valibot';
+import { createStore } from 'zustand/vanilla';
+import { deepEqual } from '../../scenario/json-values.ts';
+import type { Tour } from '../../scenario/tours/tour.ts';
+import type { KeyValueStorage } from '../store/storage.ts';
+
+const STORAGE_KEY = 'redoscope:tour-draft';
+
+const momentSchema = v.object({
+  id: v.number(),
+  link: v.string(),
+  caption: v.string(),
+  /** The slots of the segments that were reachable when the moment was added, for its thumbnail. */
+  slots: v.optional(v.array(v.string())),
+});
+const draftSchema = v.object({ title: v.string(), moments: v.array(momentSchema) });
+const storedSchema = v.pipe(v.string(), v.parseJson(), draftSchema);
+
+export type DraftMoment = v.InferOutput<typeof momentSchema>;
+export type CapturedMoment = Pick<DraftMoment, 'link' | 'slots'>;
+type Draft = v.InferOutput<typeof draftSchema>;
+type Edit = (draft: Draft) => Draft;
+
+const EMPTY: Draft = { title: '', moments: [] };
+
+interface DraftState {
+  readonly draft: Draft;
+  /** False if the browser refused to store the last edit. */
+  readonly isSaved: boolean;
+  /** The edits that discarded something, oldest first. */
+  readonly undoSteps: readonly { readonly message: string; readonly revert: Edit }[];
+}
+
+const editMoments =
+  (change: (moments: DraftMoment[]) => DraftMoment[]): Edit =>
+  (draft) => ({ ...draft, moments: change(draft.moments) });
+
+const editMoment = (id: number, fields: Partial<DraftMoment>): Edit =>
+  editMoments((moments) => moments.map((each) => (each.id === id ? { ...each, ...fields } : each)));
+
+/** Puts a moment at an index, whether or not the draft already has it. */
+const placeMoment = (moment: DraftMoment, index: number): Edit =>
+  editMoments((moments) =>
+    moments.filter(({ id }) => id !== moment.id).toSpliced(Math.max(0, index), 0, moment),
+  );
+
+/** Drops the fields that only the editor uses. */
+export const toTour = ({ title, moments }: Tour): Tour => ({
+  title,
+  moments: moments.map(({ link, caption }) => ({ link, caption })),
+});
+
+export class TourDraft {
+  readonly state = createStore<DraftState>(() => ({ draft: EMPTY, isSaved: true, undoSteps: [] }));
+  readonly #storage: () => KeyValueStorage | null;
+
+  constructor(storage: () => KeyValueStorage | null) {
+    this.#storage = storage;
+    this.reload();
+  }
+
+  /** Reads the stored draft, which another tab may have changed. Unsaved edits take precedence. */
+  readonly reload = (): Draft => {
+    const { draft, isSaved } = this.state.getState();
+    try {
+      const stored = v.safeParse(storedSchema, isSaved && this.#storage()?.getItem(STORAGE_KEY));
+      if (stored.success && !deepEqual(stored.output, draft))
+        this.state.setState({ draft: stored.output });
+    } catch {
+      this.state.setState({ isSaved: false });
+    }
+    return this.state.getState().draft;
+  };
+
+  #apply(edit: Edit): void {
+    const draft = edit(this.reload());
+    try {
+      const storage = this.#storage();
+      storage?.setItem(STORAGE_KEY, JSON.stringify(draft));
+      this.state.setState({ draft, isSaved: storage !== null });
+    } catch {
+      this.state.setState({ draft, isSaved: false });
+    }
+  }
+
+  #applyWithUndo(edit: Edit, message: string, revert: Edit): void {
+    this.#apply(edit);
+    this.state.setState(({ undoSteps }) => ({ undoSteps: [...undoSteps, { message, revert }] }));
+  }
+
+  /** Calls `use` unless another tab has removed the moment. */
+  #withMoment(id: number, use: (moment: DraftMoment, index: number) => void): void {
+    const { moments } = this.reload();
+    const moment = moments.find((each) => each.id === id);
+    if (moment) use(moment, moments.indexOf(moment));
+  }
+
+  equals = (tour: Tour): boolean => deepEqual(toTour(this.state.getState().draft), tour);
+
+  setTitle = (title: string): void => this.#apply((draft) => ({ ...draft, title }));
+
+  setCaption = (id: number, caption: string): void => this.#apply(editMoment(id, { caption }));
+
+  add(moment: CapturedMoment): void {
+    this.#apply(editMoments((all) => [...all, { ...moment, id: Math.random(), caption: '' }]));
+  }
+
+  move(id: number, direction: 1 | -1): void {
+    this.#withMoment(id, (moment, index) => this.#apply(placeMoment(moment, index + direction)));
+  }
+
+  remove(id: number): void {
+    const edit = editMoments((moments) => moments.filter((each) => each.id !== id));
+    this.#withMoment(id, (moment, index) =>
+      this.#applyWithUndo(edit, `Removed moment ${index + 1}.`, placeMoment(moment, index)),
+    );
+  }
+
+  /** Changes what a moment shows, and keeps its caption. */
+  replaceMoment(id: number, moment: CapturedMoment): void {
+    this.#withMoment(id, ({ link, slots }, index) => {
+      const revert = editMoment(id, { link, slots });
+      this.#applyWithUndo(editMoment(id, moment), `Replaced moment ${index + 1}.`, revert);
+    });
+  }
+
+  /** Replaces the whole draft, or deletes it. Undo keeps any moments that were added since. */
+  replace(tour: Tour = EMPTY): void {
+    const before = this.reload();
+    const moments = tour.moments.map((moment) => ({ ...moment, id: Math.random() }));
+    const edit = (): Draft => ({ title: tour.title, moments });
+    const isAdded = ({ id }: DraftMoment): boolean => moments.every((each) => each.id !== id);
+    const message = tour === EMPTY ? 'Deleted your tour.' : 'Copied the tour to your draft.';
+    this.#applyWithUndo(edit, message, (now) => ({
+      title: before.title,
+      moments: [...before.moments, ...now.moments.filter(isAdded)],
+    }));
+  }
+
+  undo(): void {
+    const { undoSteps } = this.state.getState();
+    const last = undoSteps.at(-1);
+    if (last) this.#apply(last.revert);
+    this.state.setState({ undoSteps: undoSteps.slice(0, -1) });
+  }
+}

@@ -1,0 +1,136 @@
+/**
+ * Follows a tour. It holds the current moment, plays from one moment to the next, and detects when
+ * the reader has changed what the author showed. Its host, the router or an embed, opens the screens.
+ */
+import { createStore } from 'zustand/vanilla';
+import { deepEqual } from '../../scenario/json-values.ts';
+import type { LinkContent } from '../../scenario/links/payload.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { Tour } from '../../scenario/tours/tour.ts';
+import type { PlayerHandle } from '../player/create-player.ts';
+import { continueRun, playTo } from './play-to.ts';
+
+export interface TourPlace {
+  readonly tour: Tour;
+  /** The tour as its address holds it. */
+  readonly body: string;
+  readonly index: number;
+}
+
+export interface TourState extends TourPlace {
+  /** `exploring` means that the screen no longer shows the author's moment. */
+  readonly phase: 'arriving' | 'arrived' | 'exploring';
+}
+
+/** A moment that is a position in a run, as opposed to the start of a lesson. */
+type RunMoment = LinkContent & { readonly step: string | null };
+
+interface TourHost
+  extends Pick<PlayerHandle, 'player' | 'frames' | 'stepSelection' | 'reducedMotion'> {
+  /** Loads the moment's screen, and then calls `show`. */
+  open(place: TourPlace): void;
+  /** Returns the same value for as long as the same screen is open. */
+  screen(): unknown;
+  /** Returns everything that a link to the page would hold. */
+  snapshot(): object;
+}
+
+export class TourPlayer {
+  /** Null while no tour is open. */
+  readonly state = createStore<TourState | null>(() => null);
+  readonly #host: TourHost;
+  /** Runs ahead of the shown moment while a screen loads, so that no key press is lost. */
+  #requestedIndex = 0;
+  #target: { run: Run; screen: unknown; timeUs: number | undefined } | null = null;
+  /** The page as it was on arrival. */
+  #original: object | null = null;
+  #stopPlayback = (): void => {};
+
+  constructor(host: TourHost) {
+    this.#host = host;
+    host.player.subscribe(this.refresh);
+    host.stepSelection.subscribe(this.refresh);
+  }
+
+  /** Opens a moment as its author left it. Does nothing past either end of the tour. */
+  go(index: number): void {
+    const state = this.state.getState();
+    if (!state?.tour.moments[index]) return;
+    this.#requestedIndex = index;
+    this.#host.open({ tour: state.tour, body: state.body, index });
+  }
+
+  canStep = (direction: 1 | -1): boolean =>
+    this.state.getState()?.tour.moments[this.#requestedIndex + direction] !== undefined;
+
+  step = (direction: 1 | -1): void => this.go(this.#requestedIndex + direction);
+
+  /**
+   * Shows a loaded moment, or the reader's `own` version of it. `showScreen` must leave the run and
+   * the stepper alone if its argument is true, because playback will then lead to the moment.
+   */
+  show(
+    { tour, body, index }: TourPlace,
+    moment: RunMoment | 'lesson' | 'own',
+    showScreen: (isRunOpen: boolean) => void,
+  ): void {
+    const { player, stepSelection, reducedMotion } = this.#host;
+    const before = this.state.getState();
+    const mayPlay = before?.tour === tour && index > before.index && !reducedMotion();
+    const paused = typeof moment === 'object' && !moment.play ? moment : null;
+    player.batch(() => {
+      this.#forgetMoment();
+      this.#requestedIndex = index;
+      this.state.setState({
+        tour,
+        body,
+        index,
+        phase: moment === 'own' ? 'exploring' : 'arriving',
+      });
+      const at = paused?.at;
+      const plays = mayPlay && at && continueRun(player, paused.run, at);
+      showScreen(Boolean(plays));
+      if (plays)
+        this.#stopPlayback = playTo(this.#host, at, () => stepSelection.setState(paused.step));
+      if (moment !== 'own')
+        this.#target = { run: player.run(), screen: this.#host.screen(), timeUs: at?.timeUs };
+    });
+    this.refresh();
+  }
+
+  /** Ends the tour, and leaves its screen open. */
+  close(): void {
+    this.#forgetMoment();
+    this.state.setState(null);
+  }
+
+  #forgetMoment(): void {
+    this.#target = null;
+    this.#original = null;
+    this.#stopPlayback();
+  }
+
+  /** Call this after any change that a link may hold. */
+  readonly refresh = (): void => {
+    if (this.#original)
+      this.#setPhase(deepEqual(this.#original, this.#host.snapshot()) ? 'arrived' : 'exploring');
+    // A screen may still be restoring its settings, or playback changing its speed.
+    else if (this.#target) queueMicrotask(() => this.#checkArrival());
+  };
+
+  #checkArrival(): void {
+    const { player, screen, snapshot } = this.#host;
+    const target = this.#target;
+    if (!target) return;
+    const isUnchanged = player.run() === target.run && screen() === target.screen;
+    if (isUnchanged && (player.state() !== 'paused' || player.isWaiting())) return;
+    const { timeUs } = player.position();
+    this.#forgetMoment();
+    if (isUnchanged && timeUs === (target.timeUs ?? timeUs)) this.#original = snapshot();
+    this.#setPhase(this.#original ? 'arrived' : 'exploring');
+  }
+
+  #setPhase(phase: TourState['phase']): void {
+    if (this.state.getState()?.phase !== phase) this.state.setState({ phase });
+  }
+}

@@ -1,0 +1,39 @@
+import { createLandingRun, LANDING_SIM_US_PER_SECOND } from '../../scenario/landing-run.ts';
+import { encodeLink } from '../../scenario/links/link.ts';
+import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import type { Tour } from '../../scenario/tours/tour.ts';
+import { formatTourFragment, packTour } from '../../scenario/tours/tour-link.ts';
+import { endOfInstant } from '../../sim/engine/time.ts';
+
+/** Links to the first screen's run, in which `killed` fail one by one from 3 ms on. */
+export function momentLink(
+  timeUs: number,
+  killed: readonly string[] = [],
+  ui: LinkUiSettings = {},
+) {
+  const interventions = killed.map((target, i) => ({
+    at: endOfInstant(3_000 + 437 * i),
+    act: { op: 'crash', target } as const,
+  }));
+  const run = { ...createLandingRun(), interventions };
+  const link = { run, at: endOfInstant(timeUs), play: false, title: '' };
+  const simple = ui['view'] ? '' : '&simple=1';
+  return encodeLink({ ...link, ui: { ...ui, rate: LANDING_SIM_US_PER_SECOND } }) + simple;
+}
+
+export const SAMPLE_TOUR: Tour = {
+  title: 'Quorums',
+  moments: [
+    { link: momentLink(2_900), caption: 'Count the acks.' },
+    { link: momentLink(3_600, ['C1', 'C2']), caption: 'هل لاحظ العميل؟ 🙂' },
+    {
+      link: momentLink(90_000, ['C1', 'C2', 'B1']),
+      caption: '<b>Why</b> wait? https://example.org',
+    },
+    { link: momentLink(3_600, ['A1'], { view: 'log' }), caption: 'One "gap",\n// two lines' },
+    { link: '#q=zone', caption: '' },
+  ],
+};
+
+export const tourFragment = (tour: Tour, index = 0): string =>
+  formatTourFragment({ body: packTour(tour)!, index });

@@ -1,0 +1,45 @@
+import * as v from 'valibot';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
+import { upgradeToCurrentVersion } from '../links/versions.ts';
+import { TOUR_FORMAT, type Tour } from '../tours/tour.ts';
+import { validateWithSchema } from '../validation.ts';
+import { parseLenientJson } from './lenient-json.ts';
+
+const TOUR_FILE_FORMAT = 'redoscope-tour';
+
+const fileSchema = v.strictObject({
+  format: v.literal(TOUR_FILE_FORMAT),
+  version: v.number(),
+  title: v.optional(v.string(), ''),
+  moments: v.array(v.unknown()),
+});
+const momentSchema = v.strictObject({ link: v.string(), caption: v.optional(v.string(), '') });
+
+/** True if the text is meant to be a tour file, even if an editor has curled its quotes. */
+export const namesTourFormat = (text: string): boolean =>
+  new RegExp(String.raw`format[^\w\\]{1,99}${TOUR_FILE_FORMAT}`).test(text);
+
+export function serializeTourFile({ title, moments }: Tour): string {
+  const file = { format: TOUR_FILE_FORMAT, version: TOUR_FORMAT.version, title, moments };
+  return `${JSON.stringify(file, null, 2)}\n`;
+}
+
+/** Reads a tour file. Its limits and the moments' links are not checked. */
+export function parseTourFile(text: string): Result<Tour> {
+  const json = parseLenientJson(text.replace(/^\ufeff/, ''));
+  if (!json.ok)
+    return err(
+      `This tour file has invalid JSON at ${json.problem}. Check the commas and quotes there.`,
+    );
+  const version = Number(Object(json.value).version);
+  const current = upgradeToCurrentVersion(TOUR_FORMAT, version, json.value);
+  const file = current.ok ? validateWithSchema(fileSchema, current.value, 'The tour') : current;
+  if (!file.ok) return file;
+  const moments = [];
+  for (const [index, each] of file.value.value.moments.entries()) {
+    const moment = validateWithSchema(momentSchema, each, `Moment ${index + 1}`);
+    if (!moment.ok) return moment;
+    moments.push(moment.value.value);
+  }
+  return ok({ title: file.value.value.title, moments });
+}

@@ -1,0 +1,182 @@
+/**
+ * The bar below every screen of a tour: the author's caption and the tour's controls. Embeds show it
+ * too, so like the small player it uses no React. Screens leave `--tour-height` free for it.
+ */
+import type { RunPlayer } from '../../app/run/run-player.ts';
+import type { TourPlayer, TourState } from '../../app/tours/tour-player.ts';
+import {
+  createButton,
+  createElement,
+  createIcon,
+  type DomIconName,
+  setText,
+} from '../../graphics/host/dom.ts';
+import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
+import shared from '../landing/landing.module.css';
+import styles from './tour-bar.module.css';
+
+/** A longer caption is set in smaller type. */
+const SHORT_CAPTION_LENGTH = 110;
+/** With more moments than this, their marks would be too close to tell apart. */
+const MAX_MARKS = 12;
+
+const buttonClass = (...kinds: readonly string[]): string =>
+  ['button', ...kinds].map((kind) => shared[kind]).join(' ');
+
+function createRoundButton(label: string, icon: DomIconName, onClick: () => void) {
+  const button = createButton(buttonClass('line', 'round', 'back'), onClick, createIcon(icon));
+  return Object.assign(button, { ariaLabel: label, title: label });
+}
+
+/** Creates a quiet button for `TourBarHost.links`. */
+export const createTourLink = (label: string, onClick: () => void): HTMLButtonElement =>
+  createButton(styles['link'], onClick, label);
+
+interface TourBarHost {
+  readonly tours: TourPlayer;
+  readonly player: RunPlayer;
+  readonly links: readonly HTMLElement[];
+  /** True if the small player is on screen. The bar then stands in for its controls. */
+  showsSmallPlayer(): boolean;
+  setControlsHidden(isHidden: boolean): void;
+}
+
+export class TourBar {
+  readonly root = createElement('section', styles['bar']);
+  readonly #host: TourBarHost;
+  readonly #title = createElement('cite', undefined);
+  readonly #caption = createElement('blockquote', styles['caption']);
+  readonly #count = createElement('span', styles['count']);
+  readonly #marks = createElement('div', styles['marks']);
+  readonly #clock = createElement('bdi', styles['clock']);
+  readonly #announcement = createElement('p', 'visually-hidden');
+  readonly #previous = createRoundButton('Previous moment', 'back', () => this.#step(-1));
+  readonly #next = createButton(buttonClass('filled'), () => this.#step(1));
+  readonly #play = createButton(buttonClass('line', 'round'), () => this.#togglePlayback());
+  readonly #explore = createButton(buttonClass('line'), () => this.#toggleExploring());
+  /** True once the reader has asked for the small player's own controls. */
+  #wantsControls = false;
+  #replacesControls = false;
+  #rendered: TourState | null = null;
+
+  constructor(host: TourBarHost) {
+    this.#host = host;
+    Object.assign(this.root, { id: 'tour', ariaLabel: 'Tour', tabIndex: -1 });
+    // `dir` also isolates the author's text, so that it cannot reorder the words around it.
+    Object.assign(this.#caption, { dir: 'auto', tabIndex: 0 });
+    this.#title.dir = 'auto';
+    this.#clock.title = 'Simulated time';
+    this.#announcement.ariaLive = 'polite';
+    this.root.dataset['playback'] = '';
+    const author = createElement('span', undefined, 'Written by the tour’s author');
+    const credit = createElement('figcaption', undefined, author, this.#title);
+    this.root.append(
+      createElement('figure', styles['quote'], credit, this.#caption),
+      createElement('div', styles['steps'], this.#previous, this.#next, this.#play),
+      createElement('div', styles['progress'], this.#marks, this.#count, this.#clock),
+      createElement('div', styles['explore'], this.#explore),
+      createElement('div', styles['links'], ...host.links),
+      this.#announcement,
+    );
+    // Resizing the screen from within the observer's callback would be reported as a loop.
+    new ResizeObserver(() => requestAnimationFrame(() => this.#reserveSpace())).observe(this.root);
+    host.tours.state.subscribe(this.render);
+    host.player.subscribe(() => this.#replacesControls && this.#renderPlayback());
+  }
+
+  #step = (direction: 1 | -1): void => this.#host.tours.step(direction);
+
+  #togglePlayback(): void {
+    const { player } = this.#host;
+    if (player.isPlaying()) player.pause();
+    else player.play();
+  }
+
+  #hasLeft = (): boolean => this.#wantsControls || this.#rendered?.phase === 'exploring';
+
+  #toggleExploring(): void {
+    const returns = this.#hasLeft();
+    this.#wantsControls = !returns;
+    if (returns) this.#host.tours.go(this.#rendered?.index ?? 0);
+    this.render();
+  }
+
+  #reserveSpace(): void {
+    document.documentElement.style.setProperty('--tour-height', `${this.root.offsetHeight}px`);
+  }
+
+  /** Call this when `showsSmallPlayer` changes. The bar follows the tour by itself. */
+  readonly render = (): void => {
+    const state = this.#host.tours.state.getState();
+    const before = this.#rendered;
+    this.#rendered = state;
+    if (state && (state.tour !== before?.tour || state.index !== before.index))
+      this.#renderMoment(state);
+    const replacesControls = !!state && !this.#wantsControls && this.#host.showsSmallPlayer();
+    this.#renderControls(replacesControls);
+    // The bar comes first in the document, so that a screen reader starts with the author's words.
+    if (!state) this.root.remove();
+    else if (!before) document.body.prepend(this.root);
+    this.#reserveSpace();
+    if (replacesControls !== this.#replacesControls) this.#host.setControlsHidden(replacesControls);
+    this.#replacesControls = replacesControls;
+  };
+
+  #renderControls(replacesControls: boolean): void {
+    const focused = this.root.querySelector(':focus');
+    this.root.toggleAttribute('data-large', replacesControls);
+    this.#play.hidden = !replacesControls;
+    this.#clock.hidden = !replacesControls;
+    this.#explore.hidden = !replacesControls && !this.#hasLeft();
+    setText(this.#explore, this.#hasLeft() ? 'Return to the tour' : 'Explore from here');
+    if (focused?.matches('[hidden]')) this.#next.focus();
+    this.#renderPlayback();
+  }
+
+  #renderMoment({ tour: { title, moments }, index }: TourState): void {
+    this.#wantsControls = false;
+    const caption = moments[index]?.caption.trim() ?? '';
+    const count = `Moment ${index + 1} of ${moments.length}`;
+    const isLast = index === moments.length - 1;
+    setText(this.#title, title);
+    setText(this.#caption, caption);
+    this.#caption.hidden = caption === '';
+    this.#caption.toggleAttribute('data-long', caption.length > SHORT_CAPTION_LENGTH);
+    this.#caption.scrollTop = 0;
+    setText(this.#count, count);
+    setText(this.#announcement, caption ? `${count}. The author writes: ${caption}` : count);
+    this.#previous.ariaDisabled = `${index === 0}`;
+    this.#next.ariaDisabled = `${isLast}`;
+    if (isLast) setText(this.#next, 'End of tour');
+    else setText(this.#next, 'Next moment', ['Next moment', createIcon('next')]);
+    this.#renderMarks(index, moments.length);
+  }
+
+  /** Shows a mark for each moment or, in a long tour, for those near the current one. */
+  #renderMarks(current: number, total: number): void {
+    const length = Math.min(total, MAX_MARKS);
+    const first = Math.max(0, Math.min(current - MAX_MARKS / 2, total - length));
+    const marks = Array.from({ length }, (_, offset) => {
+      const index = first + offset;
+      const label = `Moment ${index + 1}`;
+      const mark = createButton(undefined, () => this.#host.tours.go(index));
+      if (index === current) mark.ariaCurrent = 'step';
+      // The arrow keys move between moments, so one tab stop is enough.
+      const tabIndex = index === current ? 0 : -1;
+      return Object.assign(mark, { ariaLabel: label, title: label, tabIndex });
+    });
+    const hadFocus = this.#marks.matches(':focus-within');
+    this.#marks.replaceChildren(...marks);
+    if (hadFocus) marks[current - first]?.focus();
+  }
+
+  #renderPlayback(): void {
+    const { player } = this.#host;
+    const label = player.isPlaying() ? 'Pause' : 'Play';
+    setText(this.#clock, formatClockTime(Math.floor(player.shownUs())));
+    if (this.#play.dataset['label'] === label) return;
+    this.#play.dataset['label'] = label;
+    this.#play.ariaLabel = label;
+    this.#play.replaceChildren(createIcon(player.isPlaying() ? 'pause' : 'play'));
+  }
+}

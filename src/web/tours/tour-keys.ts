@@ -1,0 +1,46 @@
+import type { TourPlayer } from '../../app/tours/tour-player.ts';
+
+type Directions = Readonly<Record<string, 1 | -1>>;
+
+const PAGE_KEYS: Directions = { PageDown: 1, PageUp: -1 };
+const ARROW_KEYS: Directions = { ArrowRight: 1, ArrowLeft: -1 };
+/** The other keys that presentation remotes send. */
+const HALL_KEYS: Directions = { ' ': 1, Enter: 1, ArrowDown: 1, ArrowUp: -1, Backspace: -1 };
+
+const USES_ALL_KEYS = 'textarea, dialog, [role=dialog], [role=menu]';
+const FIELDS = 'input, select, [role=slider]';
+/** A keyboard user moves within these by arrow keys. A presenter who has just clicked one does not. */
+const COMPOSITE_WIDGETS = '#stage *, #panel *, [role=tab], [role=separator]';
+
+/** Moves through an open tour by key. Call this before other key handlers are added, to precede them. */
+export function listenForTourKeys(
+  tours: TourPlayer,
+  layout: () => 'page' | 'hall' | 'embed',
+): void {
+  let isTabbing = false;
+  const directionOf = (key: string, target: Element): 1 | -1 | undefined => {
+    if (target.closest(USES_ALL_KEYS)) return undefined;
+    if (key in PAGE_KEYS || target.closest(FIELDS)) return PAGE_KEYS[key];
+    if (layout() === 'hall') return ARROW_KEYS[key] ?? HALL_KEYS[key];
+    return isTabbing && target.matches(COMPOSITE_WIDGETS) ? undefined : ARROW_KEYS[key];
+  };
+  const activatesButton = (key: string, target: Element): boolean =>
+    isTabbing && [' ', 'Enter'].includes(key) && target.matches('button, a');
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const { key, target, altKey, ctrlKey, metaKey, shiftKey } = event;
+    isTabbing ||= ['Tab', 'F6'].includes(key);
+    if (!tours.state.getState() || altKey || ctrlKey || metaKey || shiftKey) return;
+    const direction = target instanceof Element && directionOf(key, target);
+    // Past either end of an embedded tour, the key belongs to the slide deck around it.
+    if (!direction || (layout() === 'embed' && !tours.canStep(direction))) return;
+    event.stopImmediatePropagation();
+    if (activatesButton(key, target)) return;
+    event.preventDefault();
+    if (!event.repeat) tours.step(direction);
+  };
+  const onPointerDown = (): void => {
+    isTabbing = false;
+  };
+  addEventListener('keydown', onKeyDown, { capture: true });
+  addEventListener('pointerdown', onPointerDown, { capture: true });
+}

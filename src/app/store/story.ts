@@ -20,6 +20,8 @@ export interface ActiveStoryStep extends StoryStepRef {
   readonly showsHint: boolean;
   /** The index of the prediction that the user chose, or null if none yet. */
   readonly choice: number | null;
+  /** True once the user has made the selections that the step asks for. The run cannot show that. */
+  readonly hasInspected: boolean;
   /** Values from the run for the placeholders in the step's text. */
   readonly figures: ReadonlyMap<string, string>;
 }

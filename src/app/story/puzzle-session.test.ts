@@ -1,9 +1,10 @@
-import { expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { Puzzle } from '../../lessons/puzzles/puzzle.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
+import type { TimedActs } from '../../lessons/setup/openings.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
-import { openPuzzle, restartPuzzle, startPuzzleCheck } from './puzzle-session.ts';
+import { checkPuzzleAhead, openPuzzle, restartPuzzle, startPuzzleCheck } from './puzzle-session.ts';
 
 const puzzle = PUZZLES.find(({ id }) => id === 'without-the-writer') as Puzzle;
 const LATER = endOfInstant(millis(1_500));
@@ -71,5 +72,45 @@ it('reports that a run cannot be checked if the simulation throws', async () => 
   expect(onResult).toHaveBeenCalledExactlyOnceWith({
     solvedAt: null,
     violation: expect.objectContaining({ message: expect.stringContaining('cannot be checked') }),
+  });
+});
+
+describe.each(PUZZLES)('Check in $id', (each) => {
+  /** Applies the acts, the first without playing at all, and checks right after the last. */
+  async function checkAfter(acts: TimedActs) {
+    const { app, frames } = await createPausedTestApp();
+    const { player, store } = app;
+    const deps = { player, store, frames };
+    openPuzzle(app, each);
+    for (const [ms, act] of acts) {
+      const timeUs = each.opening.at.timeUs + millis(ms - acts[0]![0]);
+      if (timeUs > player.position().timeUs) player.seek(endOfInstant(timeUs));
+      await player.settled();
+      player.intervene(act);
+    }
+    const before = player.position();
+    const onResult = vi.fn();
+    frames.costMs = 50;
+    checkPuzzleAhead(deps, each, onResult);
+    expect(onResult, 'the check yields to the page').not.toHaveBeenCalled();
+    frames.costMs = 0;
+    frames.advance(1_000);
+    await player.settled();
+    return { deps, before, onResult };
+  }
+
+  it('accepts the solution at once, and moves to a position where a link shows it solved', async () => {
+    const { deps, onResult } = await checkAfter(each.solution);
+    const verdict = { solvedAt: deps.player.position(), violation: null };
+    startPuzzleCheck(deps, each, onResult);
+    expect(onResult.mock.calls).toEqual([[verdict], [verdict]]);
+  });
+
+  it('rejects a wrong answer, and leaves the playhead in place', async () => {
+    const { acts } = each.nearMisses.find(({ violates }) => violates === null)!;
+    const { deps, before, onResult } = await checkAfter(acts);
+    expect(onResult).toHaveBeenCalledExactlyOnceWith({ solvedAt: null, violation: null });
+    expect(deps.player.position()).toEqual(before);
+    expect(deps.store.getState().settings.story.done).toEqual([]);
   });
 });

@@ -1,6 +1,7 @@
 import { PUZZLES_CHAPTER_ID } from '../../lessons/chapters/chapter-number.ts';
 import {
   judgePuzzleRun,
+  lookaheadPosition,
   type PuzzleVerdict,
   startsFromPuzzleSetup,
 } from '../../lessons/puzzles/judge.ts';
@@ -51,7 +52,7 @@ export function restartPuzzle({ player, store }: PuzzleDeps, { opening }: Puzzle
 }
 
 /**
- * Checks whether the run solves the puzzle up to the playhead, and passes the verdict to
+ * Checks whether the run solves the puzzle by `upTo`, and passes the verdict to
  * `onResult`. The check runs in time slices and marks a solved puzzle as done. Returns a function
  * that cancels it.
  */
@@ -59,8 +60,9 @@ export function startPuzzleCheck(
   { player, store, frames }: PuzzleDeps & { readonly frames: FrameScheduler },
   puzzle: Puzzle,
   onResult: (result: PuzzleVerdict) => void,
+  upTo = player.position(),
 ): () => void {
-  const work = judgePuzzleRun(puzzle, player.run(), player.position());
+  const work = judgePuzzleRun(puzzle, player.run(), upTo);
   const slice = new TimeSlice(() => frames.now());
   let cancel = (): void => {};
   const runSlice = (): IteratorResult<void, PuzzleVerdict> => {
@@ -90,4 +92,24 @@ export function startPuzzleCheck(
   };
   resume();
   return () => cancel();
+}
+
+/**
+ * Checks what the user's acts will lead to, on a copy of the run. A solution moves the playhead to
+ * the goal, so that the picture and a link show it. Any other verdict leaves the playhead in place.
+ */
+export function checkPuzzleAhead(
+  deps: PuzzleDeps & { readonly frames: FrameScheduler },
+  puzzle: Puzzle,
+  onResult: (result: PuzzleVerdict) => void,
+): () => void {
+  const { player } = deps;
+  player.pause();
+  const run = player.run();
+  const showResult = (result: PuzzleVerdict): void => {
+    if (player.run() !== run) return;
+    if (result.solvedAt) player.seek(result.solvedAt);
+    onResult(result);
+  };
+  return startPuzzleCheck(deps, puzzle, showResult, lookaheadPosition(run, player.position()));
 }

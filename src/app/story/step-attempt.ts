@@ -89,3 +89,15 @@ export const isCompletionStillValid = (
 export const isBeforeAttempt = (position: Position, { start }: StepAttempt): boolean =>
   comparePositions(position, start) < 0 &&
   comparePositions(start, endOfInstant(position.timeUs)) !== 0;
+
+/**
+ * True if the run has only some of the acts that set the step up, and none of the user's. Links
+ * from releases in which the chapter began earlier have such runs.
+ */
+export function lacksStepSetup({ span }: StepAttempt, { interventions }: Run): boolean {
+  const setup = span.start.run.interventions;
+  return (
+    interventions.length < setup.length &&
+    interventions.every(({ act }, i) => deepEqual(act, setup[i]?.act))
+  );
+}

@@ -97,7 +97,7 @@ it.each(openings)('opens %s.%s at its start, neither done nor diverged', async (
 
 it('starts the next step where the previous one was completed, even if the run continued', async () => {
   const { app, frames } = await createPausedTestApp({ reducedMotion: true });
-  await app.story.open({ chapter: 's10', step: 'lose' });
+  await app.story.open({ chapter: 's10', step: 'suspect' });
   app.story.navigate('show');
   frames.advance(1_000);
   const completedAt = app.player.position();
@@ -108,7 +108,7 @@ it('starts the next step where the previous one was completed, even if the run c
   frames.advance(100);
   expect(app.player.position()).toEqual(completedAt);
   expect(app.store.getState().story).toMatchObject({
-    step: 'suspect',
+    step: 'both',
     done: false,
     hasLeftRun: false,
   });
@@ -198,22 +198,23 @@ it("does not start the next step at a checker violation that meets only part of 
  * Opens a step that waits for one write, and returns helpers to advance time, seek and count the
  * acts.
  */
-async function openCountStep() {
+async function openWriteStep() {
   const test = await createPausedTestApp();
   const { app, frames } = test;
-  await app.story.open(COUNT_STEP);
+  await app.story.open({ chapter: 's03', step: 'another-group' });
   await app.player.settled();
+  const setupActs = app.player.run().interventions.length;
   const wait = (ms: number): void => frames.advance(ms);
   const goTo = async (timeUs: number): Promise<void> => {
     app.player.seek({ timeUs, n: 0 });
     await app.player.settled();
     wait(200);
   };
-  return { ...test, wait, goTo, acts: () => app.player.run().interventions.length };
+  return { ...test, wait, goTo, acts: () => app.player.run().interventions.length - setupActs };
 }
 
 it('applies the acts of a step only once, whether the user or autoplay requests them', async () => {
-  const { app, wait, acts } = await openCountStep();
+  const { app, wait, acts } = await openWriteStep();
   app.story.navigate('show');
   app.story.navigate('show');
   expect(acts()).toBe(1);
@@ -222,14 +223,14 @@ it('applies the acts of a step only once, whether the user or autoplay requests 
   expect(acts()).toBe(0);
   // During autoplay, the user may click the button just before the timer would have triggered it.
   app.store.getState().setAutoplay(true);
-  wait(readingTimeMs(CHAPTERS.find(({ id }) => id === 's05')!.steps[0].intro) - 1_000);
+  wait(readingTimeMs(CHAPTERS.find(({ id }) => id === 's03')!.steps[0].intro) - 1_000);
   app.story.navigate('show');
   wait(2_000);
   expect(acts()).toBe(1);
 });
 
 it('stops autoplay when the user opens another run, and keeps that run', async () => {
-  const { app, wait } = await openCountStep();
+  const { app, wait } = await openWriteStep();
   app.store.getState().setAutoplay(true);
   const busy = app.player.scenarios().find(({ id }) => id === 'busy')!;
   app.player.open({ scenario: busy, seed: 5, interventions: [] });
@@ -239,7 +240,7 @@ it('stops autoplay when the user opens another run, and keeps that run', async (
 });
 
 it('keeps the completion position of a step across seeks in both directions', async () => {
-  const { app, wait, goTo } = await openCountStep();
+  const { app, wait, goTo } = await openWriteStep();
   app.story.navigate('show');
   wait(30_000);
   const completedAt = app.player.position();
@@ -253,7 +254,7 @@ it('keeps the completion position of a step across seeks in both directions', as
 });
 
 it('marks a step as not done when its act is undone', async () => {
-  const { app, wait } = await openCountStep();
+  const { app, wait } = await openWriteStep();
   app.story.navigate('show');
   wait(30_000);
   app.player.undo();
@@ -271,15 +272,13 @@ describe('the outcome of a step', () => {
     await app.story.open(COUNT_STEP);
     const controller = await app.story.load();
     announcements.length = 0;
-    controller?.choosePrediction(1);
     controller?.choosePrediction(2);
-    expect(announcements).toEqual([
-      'Any four of the six segments overlap with any three. So whichever three are asked later, at least one has the record.',
-    ]);
+    controller?.choosePrediction(1);
+    expect(announcements).toEqual([]);
     app.story.navigate('show');
     frames.advance(30_000);
     expect(announcements.at(-1)).toMatch(
-      /^The fourth ack advanced the volume durable LSN \(VDL\) to the .* returned after \d+ µs\./,
+      /^The fourth ack made the commit record .* after \d+ µs\..* prediction was right\. Any four/,
     );
   });
 

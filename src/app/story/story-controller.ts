@@ -7,6 +7,7 @@
  * the chapters lazily. `story-autoplay.ts` advances steps on a timer, and `puzzle-session.ts` opens
  * and checks puzzles.
  */
+
 import { createActor } from 'xstate';
 import { needsChecker } from '../../lessons/conditions/condition.ts';
 import {
@@ -18,8 +19,11 @@ import {
 import { proseToPlainText } from '../../lessons/glossary/prose.ts';
 import { stepFitsLandingPage } from '../../lessons/steps/fits-landing-page.ts';
 import { resolvePlaceholders } from '../../lessons/steps/placeholders.ts';
-import type { Chapter } from '../../lessons/steps/step.ts';
+import { currentStepRef } from '../../lessons/steps/removed-steps.ts';
+import { type Chapter, predictionFeedback, type StoryStep } from '../../lessons/steps/step.ts';
 import { formatStepRef, type StoryStepRef } from '../../lessons/steps/step-ref.ts';
+import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
@@ -32,6 +36,7 @@ import {
   createStepAttempt,
   isBeforeAttempt,
   isCompletionStillValid,
+  lacksStepSetup,
   pendingStepActs,
   type StepAttempt,
   stepCompletionAt,
@@ -59,6 +64,13 @@ export interface StoryDeps {
   announce(sentence: string): void;
 }
 
+/** A completed step as the user left it. */
+interface FinishedStep {
+  readonly attempt: StepAttempt;
+  readonly run: Run;
+  readonly progress: ActiveStoryStep;
+}
+
 /**
  * Guides the user through the story's steps. A step is completed as soon as its condition holds,
  * whether the user or the story applied the acts.
@@ -68,6 +80,7 @@ export class StoryController {
   readonly #deps: StoryDeps;
   readonly #chart = createActor(storyMachine).start();
   readonly #autoplay: StoryAutoplay;
+  readonly #finished = new Map<StoryStep, FinishedStep>();
   #attempt: StepAttempt | null = null;
   #cancelHint: (() => void) | null = null;
 
@@ -104,17 +117,25 @@ export class StoryController {
   resolve(place: StoryStepRef): StoryStepRef | null {
     const found = this.#findStep(place);
     const step = found?.chapter.steps[found.stepIndex];
-    return step ? { chapter: place.chapter, step: step.id } : null;
+    return found && step ? { chapter: found.chapter.id, step: step.id } : null;
   }
 
   /** Resumes the step that a link has opened, keeping the link's run, view and playback state. */
-  resumeFromLink(): void {
-    const { screen } = this.#deps.store.getState();
+  resumeFromLink({ choice, inspected }: LinkUiSettings): void {
+    const { player, store } = this.#deps;
+    const { screen } = store.getState();
     const found = screen.kind === 'chapter' ? this.#findStep(screen.step) : null;
     const attempt = found && createStepAttempt(found.chapter, found.stepIndex, null);
     if (!attempt) return;
+    if (lacksStepSetup(attempt, player.run()) && player.position().timeUs <= attempt.start.timeUs) {
+      this.#enterStep(attempt.chapter, attempt.stepIndex, null);
+      return;
+    }
     this.#showChapter(attempt);
     this.#beginAttempt(attempt);
+    if (typeof choice === 'number') this.choosePrediction(choice);
+    if (inspected === true)
+      for (const key of attempt.step.action.selects ?? []) attempt.inspected.add(key);
     this.#evaluateStep();
     this.#scheduleAutoplay();
   }
@@ -127,6 +148,7 @@ export class StoryController {
     const attempt = this.#attempt;
     if (!attempt) return;
     const { chapter, stepIndex } = attempt;
+    this.#rememberOutcome(attempt);
     const nextStep = chapter.steps[stepIndex + 1];
     const continuesRun = this.#state() === 'done' && !nextStep?.opening;
     const start = continuesRun ? (attempt.completion?.at ?? null) : null;
@@ -134,25 +156,39 @@ export class StoryController {
     else this.#changeChapter(1);
   }
 
-  /** Opens the previous step at its scripted start. */
+  /** Opens the previous step: at its outcome if the user completed it, and otherwise at its start. */
   back(): void {
     if (!this.#attempt) return;
     const { chapter, stepIndex } = this.#attempt;
-    if (stepIndex > 0) this.#enterStep(chapter, stepIndex - 1, null);
+    const previous = chapter.steps[stepIndex - 1];
+    const finished = previous && this.#finished.get(previous);
+    if (finished) this.#returnToOutcome(finished);
+    else if (previous) this.#enterStep(chapter, stepIndex - 1, null);
     else this.#changeChapter(-1);
   }
 
-  /**
-   * Records the user's answer to the step's prediction and announces the feedback. Only the first
-   * answer counts.
-   */
+  #rememberOutcome(attempt: StepAttempt): void {
+    const { player, store } = this.#deps;
+    const { story: progress } = store.getState();
+    if (progress?.done) this.#finished.set(attempt.step, { attempt, run: player.run(), progress });
+  }
+
+  #returnToOutcome({ attempt, run, progress }: FinishedStep): void {
+    this.#attempt = null;
+    this.#showChapter(attempt);
+    this.#deps.player.open(run, attempt.completion?.at);
+    this.#applyViewSettings(attempt);
+    this.#beginAttempt(attempt);
+    this.#chart.send({ type: 'COMPLETE' });
+    this.#updateActiveStep(progress);
+    this.#finished.delete(attempt.step);
+    this.#scheduleAutoplay();
+  }
+
+  /** Records the user's prediction, which can change until the step's outcome is shown. */
   choosePrediction(choice: number): void {
-    const { store, announce } = this.#deps;
-    const { story, setStory } = store.getState();
-    const chosen = this.#attempt?.step.prediction?.choices[choice];
-    if (!story || !chosen || story.choice !== null) return;
-    setStory({ ...story, choice });
-    announce(proseToPlainText(chosen.feedback, new Map()));
+    if (this.#attempt?.step.prediction?.choices[choice] && this.#state() !== 'done')
+      this.#updateActiveStep({ choice });
   }
 
   /**
@@ -278,10 +314,8 @@ export class StoryController {
 
   #state = (): string => this.#chart.getSnapshot().value;
 
-  #findStep({
-    chapter: id,
-    step: name,
-  }: StoryStepRef): Pick<StepAttempt, 'chapter' | 'stepIndex'> | null {
+  #findStep(place: StoryStepRef): Pick<StepAttempt, 'chapter' | 'stepIndex'> | null {
+    const { chapter: id, step: name } = currentStepRef(place);
     const chapter = this.chapters.find((each) => each.id === id);
     const stepIndex = chapter?.steps.findIndex((step) => name === '' || step.id === name) ?? -1;
     return chapter && stepIndex >= 0 ? { chapter, stepIndex } : null;
@@ -292,7 +326,7 @@ export class StoryController {
    * the step's own run if `start` is null.
    */
   #enterStep(chapter: Chapter, stepIndex: number, start: Position | null): boolean {
-    const { player, store } = this.#deps;
+    const { player } = this.#deps;
     const attempt = createStepAttempt(
       chapter,
       stepIndex,
@@ -308,16 +342,21 @@ export class StoryController {
       // The run may have continued since `start`, possibly past the event that this step waits for.
       if (comparePositions(player.position(), start) !== 0) player.seek(start);
     }
+    this.#applyViewSettings(attempt);
+    this.#beginAttempt(attempt);
+    this.refresh();
+    this.#scheduleAutoplay();
+    return true;
+  }
+
+  #applyViewSettings(attempt: StepAttempt): void {
+    const { player, store } = this.#deps;
     const { select, setFocusGroup, setKillMode, setTab } = store.getState();
     select(null);
     setKillMode(false);
     setTab(attempt.step.view);
     setFocusGroup(focusedGroupOfStep(attempt.step));
     player.setRate(stepPlaybackRate(attempt.span));
-    this.#beginAttempt(attempt);
-    this.refresh();
-    this.#scheduleAutoplay();
-    return true;
   }
 
   #showChapter(attempt: StepAttempt): void {
@@ -340,6 +379,7 @@ export class StoryController {
       showsHint: false,
       skippedAnimation: false,
       choice: null,
+      hasInspected: false,
       figures: new Map(),
     });
     this.#cancelHint?.();
@@ -384,7 +424,10 @@ export class StoryController {
     attempt.completion = stepCompletionAt(player.run(), found?.at ?? player.position());
     this.#cancelHint?.();
     this.#chart.send({ type: 'COMPLETE' });
-    this.#updateActiveStep({ figures: resolvePlaceholders(attempt.step, progress) });
+    this.#updateActiveStep({
+      figures: resolvePlaceholders(attempt.step, progress),
+      hasInspected: 'selected' in until,
+    });
     store.getState().markStepDone(formatStepRef(storyLocationOf(attempt)));
     this.#scheduleAutoplay();
   }
@@ -393,7 +436,10 @@ export class StoryController {
     const { store, announce } = this.#deps;
     const { story } = store.getState();
     if (!story || !this.#attempt) return;
-    const outcome = proseToPlainText(this.#attempt.step.outcome, story.figures);
+    const { step } = this.#attempt;
+    const chosen = story.choice === null ? undefined : step.prediction?.choices[story.choice];
+    const text = chosen ? `${step.outcome} ${predictionFeedback(chosen)}` : step.outcome;
+    const outcome = proseToPlainText(text, story.figures);
     announce(story.skippedAnimation ? `${ANIMATION_SKIPPED_MESSAGE} ${outcome}` : outcome);
   }
 
@@ -416,12 +462,13 @@ export class StoryController {
   }
 
   /**
-   * True if the playhead is before the step's start, or if the run has a different seed or
+   * True if the playhead is before the step's start, or if the run has a different setup, seed or
    * configuration.
    */
   #hasDiverged(attempt: StepAttempt): boolean {
     const { player } = this.#deps;
     if (isBeforeAttempt(player.position(), attempt) && player.state() !== 'seeking') return true;
+    if (attempt.stepIndex === 0 && lacksStepSetup(attempt, player.run())) return true;
     return !hasSameSeedAndConfig(player.run(), attempt.span.start.run);
   }
 

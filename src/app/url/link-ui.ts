@@ -18,6 +18,8 @@ export function linkUiFromState(state: AppState): LinkUiSettings {
     ...(focusPinned && canFocus(screen, focusGroup) && { pg: focusGroup }),
     ...(fleet.scale !== 'live' && { fleet: fleet.scale }),
     ...(fleet.form !== 'comb' && { form: fleet.form }),
+    ...(state.story && state.story.choice !== null && { choice: state.story.choice }),
+    ...(state.story?.hasInspected && { inspected: true }),
     ...(!isLanding && workbenchUi(state)),
   };
 }

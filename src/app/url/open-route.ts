@@ -148,7 +148,7 @@ async function loadChapterRun(
   const found = controller.resolve(step);
   if (!found) return withoutLesson(route, deps, unknownStepMessage(step));
   const resolved = { ...route, screen: { ...route.screen, step: found } };
-  return () => showRun(resolved, deps, null, () => controller.resumeFromLink());
+  return () => showRun(resolved, deps, null, () => controller.resumeFromLink(route.ui));
 }
 
 function loadPuzzleRun(route: RunRoute, id: string, deps: RouteDeps): Promise<ShowRoute> {

@@ -45,7 +45,7 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
     correction:
       'Only the nodes that store the page process its records, but the other nodes have nothing to ignore. The writer sends each record directly to the six segments of the page’s protection group.',
     source: 'SIGMOD 2017, §3.2 and §5',
-    shownIn: 's03.one-group',
+    shownIn: 's03.another-group',
   },
   {
     id: '4',
@@ -170,7 +170,7 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
     correction:
       'The limit depends on the engine version: 64 TB at first, 128 TiB later, and 256 TiB in recent versions.',
     source: 'SIGMOD 2017, §2.2; Aurora User Guide, June 2023; AWS re:Invent 2025',
-    shownIn: 's13.fill',
+    shownIn: 's13.grow',
   },
   {
     id: '18',
@@ -197,7 +197,7 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
     correction:
       'The saving comes from what the writer no longer has to send: data pages, doublewrites and checkpoints. In the 2017 paper, Aurora needed 0.95 I/Os per transaction and mirrored MySQL 7.4.',
     source: 'SIGMOD 2017, §3.2 and Table 1',
-    shownIn: 's02.send',
+    shownIn: 's02.change',
   },
   {
     id: '21',
@@ -215,6 +215,6 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
     correction:
       'A read never waits for replication, and a cache hit is immediate. A cache miss costs a round trip to one storage node, which may first have to apply redo records to the page.',
     source: 'SIGMOD 2017, §4.2.3; SIGMOD 2018, §3.1',
-    shownIn: 's07.miss',
+    shownIn: 's07.change',
   },
 ];

@@ -6,10 +6,13 @@ import { createTimeline } from '../../scenario/open.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { bootstrapVolume } from '../../sim/database/volume.ts';
-import type { Micros } from '../../sim/engine/time.ts';
+import { type Micros, START_POSITION } from '../../sim/engine/time.ts';
 import { isNoteOfType } from '../../sim/mysql/baseline.testkit.ts';
 import type { BaselineNote, BaselineNoteOf, BaselineNoteType } from '../../sim/mysql/notes.ts';
+import { findTermIntroduction } from '../glossary/term-introduction.ts';
 import { type SimulatedStep, simulateChapter } from '../steps/simulate-chapter.ts';
+import { CONSISTENCY_POINT_STEPS } from './s05-consistency-points.ts';
+import { WRITE_QUORUM_CHAPTER } from './s05-write-quorum.ts';
 import { VOLUME_GROWTH_CHAPTER } from './s13-volume-growth.ts';
 import { MYSQL_COMPARISON_CHAPTER } from './s14-mysql-comparison.ts';
 
@@ -17,6 +20,29 @@ import { MYSQL_COMPARISON_CHAPTER } from './s14-mysql-comparison.ts';
 
 const stepOf = (simulatedSteps: readonly SimulatedStep[], id: string): SimulatedStep =>
   simulatedSteps.find(({ step }) => step.id === id)!;
+
+describe('the consistency points in the write quorum chapter', () => {
+  const [first, ...rest] = CONSISTENCY_POINT_STEPS;
+  const simulatedSteps = simulateChapter({ ...WRITE_QUORUM_CHAPTER, steps: [first!, ...rest] });
+
+  it('quotes the SCLs of the run, whose fourth highest is the PGCL', () => {
+    const { step, view } = stepOf(simulatedSteps, 'pgcl');
+    const scls = view.groups[0]!.segments.map(({ scl }) => scl).toSorted((a, b) => b - a);
+    const [pg0, pg1] = view.groups.map(({ pgcl }) => pgcl);
+    expect(step.outcome).toContain(`${scls.join(', ')}. The fourth highest`);
+    expect(pg0).toBe(scls[3]);
+    expect(rest[0]?.intro).toContain(`${pg0} in PG 0 and ${pg1} in PG 1`);
+  });
+
+  it('introduces the VCL and the VDL together, with different values', () => {
+    const { step, view } = stepOf(simulatedSteps, 'vcl');
+    const { vcl, vdl } = view.volume;
+    for (const term of ['VCL', 'VDL'] as const) expect(findTermIntroduction(term)?.step).toBe(step);
+    expect([vdl, ...view.groups.map(({ pgcl }) => pgcl)]).not.toContain(vcl);
+    expect(step.outcome).toContain(`VCL stays at ${vcl}`);
+    expect(step.outcome).toContain(`VDL is ${vdl}`);
+  });
+});
 
 describe('page placement in the volume growth chapter', () => {
   const simulatedSteps = simulateChapter(VOLUME_GROWTH_CHAPTER);
@@ -57,14 +83,33 @@ describe('page placement in the volume growth chapter', () => {
     expect(withBank.length).toBeGreaterThan(0);
     for (const databases of withBank) expect(databases.length).toBeGreaterThan(1);
   });
-
-  it('uses the new group once the others are full', () => {
-    expect(databasesAfter('fill')[2]?.length).toBeGreaterThan(0);
-  });
 });
 
 describe('MySQL in the comparison chapter', () => {
-  const simulatedSteps = simulateChapter(MYSQL_COMPARISON_CHAPTER);
+  const {
+    opening,
+    steps: [load, zone],
+  } = MYSQL_COMPARISON_CHAPTER;
+  // The text also describes the opening's write and a slow disk, so simulate those as steps.
+  const simulatedSteps = simulateChapter({
+    ...MYSQL_COMPARISON_CHAPTER,
+    opening: { ...opening, at: START_POSITION },
+    steps: [
+      {
+        ...load,
+        id: 'same',
+        action: { label: '', autoplay: true },
+        until: { check: 'clock', atLeastUs: opening.at.timeUs },
+      },
+      load,
+      {
+        ...load,
+        id: 'slow',
+        action: { ...load.action, acts: [{ op: 'slow', target: 'B1', on: true }] },
+      },
+      zone!,
+    ],
+  });
   const emitted = mysqlNotes(simulatedSteps.at(-1)!);
 
   /** Returns the notes of one type that the MySQL model emitted during a step. */

@@ -1,16 +1,13 @@
 import { insertOrder } from '../setup/lesson-acts.ts';
-import { idleClusterOpening } from '../setup/openings.ts';
+import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
-
-/** All of the volume's protection groups. */
-const GROUPS = [0, 1, 2, 3];
 
 export const TWO_TIERS_CHAPTER: Chapter = {
   id: 's01',
-  title: 'Two tiers, one volume',
+  title: 'The parts of a cluster',
   minutes: 1,
-  question: 'What are the parts of an Aurora cluster, and which of them can fail?',
-  opening: idleClusterOpening(),
+  question: 'What are the two tiers of an Aurora cluster, and what does each hold?',
+  opening: openingAfterActs(idleClusterOpening(), [insertOrder(7, 'tea')], 0.476),
   corrections: ['2', '14'],
   steps: [
     {
@@ -24,7 +21,7 @@ export const TWO_TIERS_CHAPTER: Chapter = {
       until: { selected: ['instance'], distinct: 1 },
       hint: 'Click the instance labeled “Writer”, or move to it with the arrow keys and press Enter.',
       outcome:
-        'An instance keeps all of its state in memory. A crash erases that state, yet no committed row is lost. The next chapters explain why.',
+        'An instance keeps all of its state in memory. A crash erases that state, yet no committed row is lost, because the lower tier has it.',
       claims: [{ check: 'instance', id: 'W', is: 'writer' }],
       presenterNotes:
         'Point to the number of cached pages in the Inspect panel. That cache is the only data an instance holds.',
@@ -62,77 +59,6 @@ export const TWO_TIERS_CHAPTER: Chapter = {
         { check: 'healthy', group: 0, copies: 6 },
       ],
       presenterNotes: 'Read out the AZs around the hexagon: A, A, B, B, C, C.',
-    },
-    {
-      id: 'lose-a-zone',
-      title: 'Lose an Availability Zone',
-      intro:
-        'Aurora places two segments in each [[Availability Zone|AZ]] so that it can survive the failure of an entire AZ. Kill AZ C, which takes down one replica and four storage nodes at once.',
-      view: 'cluster',
-      focus: ['zone:C'],
-      prediction: {
-        question: 'Which of these can crash without losing data?',
-        choices: [
-          {
-            text: 'A storage node, but not the writer',
-            feedback:
-              'The writer seems critical, but it holds only memory. Every row that it reported as committed is on the storage nodes.',
-          },
-          {
-            text: 'A storage node or the writer, but not an AZ',
-            feedback:
-              'An AZ contains a third of the nodes, but only two of each group’s six segments. The other four are in other AZs.',
-          },
-          {
-            text: 'Any of them: a node, the writer, or an AZ',
-            correct: true,
-            feedback:
-              'Losing an AZ costs two of six segments. One more node could fail as well: the remaining three still hold all the data, as chapter 9 shows.',
-          },
-        ],
-      },
-      action: {
-        label: 'Kill AZ C',
-        acts: [{ op: 'crash-zone', az: 'C' }],
-        autoplay: true,
-      },
-      until: {
-        all: [
-          { noted: { type: 'zone', state: 'down' } },
-          ...GROUPS.map((group) => ({ check: 'healthy', group, copies: 4 }) as const),
-        ],
-      },
-      hint: 'Select AZ C, or any node in it, and press Shift+X. Avoid AZ A, because the writer runs there.',
-      outcome:
-        'Every protection group lost two segments and kept four. No data was lost, and four segments are exactly a [[write quorum]]. The nodes did not have to coordinate or elect anything.',
-      claims: [
-        ...GROUPS.map((group) => ({ check: 'writes', group, are: 'possible' }) as const),
-        ...GROUPS.map((group) => ({ check: 'reads', group, are: 'possible' }) as const),
-      ],
-      presenterNotes:
-        'First ask the audience whether they expect any rows to be lost. Killing AZ A would also kill the writer; chapter 12 covers that case.',
-    },
-    {
-      id: 'still-writing',
-      title: 'Write with an AZ down',
-      intro:
-        'Now write a row. Each protection group has only four segments left, so all four must acknowledge the write.',
-      view: 'cluster',
-      focus: ['group:1'],
-      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], autoplay: true },
-      until: { noted: { type: 'commit-returned' } },
-      hint: 'Press W, then let the simulation run.',
-      outcome:
-        'The write committed in {waited}, with a third of the storage nodes down. When the AZ comes back, its nodes will fetch what they missed from the others. Those are the parts of a cluster. The next chapter looks at what travels between the two tiers.',
-      placeholders: {
-        waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
-      },
-      claims: [
-        { noted: { type: 'acked', copies: 4 } },
-        { not: { noted: { type: 'acked', copies: 5 } } },
-      ],
-      presenterNotes:
-        'Point to the hexagon: four segments have the write and two are down, which is enough to make it durable.',
     },
   ],
 };

@@ -1,72 +1,54 @@
-import { QUESTION_TITLES } from '../../scenario/question-titles.ts';
 import { insertOrder } from '../setup/lesson-acts.ts';
-import { idleClusterOpening } from '../setup/openings.ts';
+import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 export const SQL_TO_REDO_CHAPTER: Chapter = {
   id: 's02',
-  title: 'From SQL to redo',
+  title: 'Anatomy of a write',
   minutes: 2,
-  question: QUESTION_TITLES.write,
-  opening: idleClusterOpening(),
+  question: 'How are the changes of one statement grouped, numbered, and committed?',
+  opening: openingAfterActs(idleClusterOpening(), [insertOrder(7, 'tea')], 0.28),
   corrections: ['11', '20'],
   steps: [
     {
       id: 'change',
       title: 'A row becomes redo records',
       intro:
-        'An INSERT reaches the [[writer]], which changes two [[pages|page]] in memory: the page that receives the row, and an undo page that records how to roll the change back. A page is 16 KB in Aurora MySQL (AWS FAQ). Memory does not survive a crash, so the writer must send something to storage before it can commit.',
-      view: 'cluster',
-      focus: ['instance:W'],
+        'An INSERT has changed two [[pages|page]] in the [[writer]]’s memory: the page that receives the row, and an undo page that records how to roll it back. Each change produced a [[redo record]], one column of the Log view. Records that belong together form a [[mini-transaction (MTR)|MTR]]: either all of them take effect or none does. They now wait in a [[batch]] for their [[protection group|PG]].',
+      view: 'log',
+      focus: ['instance:W', 'group:1'],
       prediction: {
-        question: 'For one row, how much data does the writer send to each of the six copies?',
+        question: 'When does the writer send the batch?',
         choices: [
           {
-            text: 'The changed pages, 16 KB each',
+            text: 'When it is full',
             feedback:
-              'Most databases eventually write changed pages back to disk. Aurora’s writer never sends a page, even when it drops one from its cache.',
+              'Full batches would save messages, but on a quiet database a commit could wait indefinitely.',
           },
           {
-            text: 'Each changed page twice, in case a crash tears one',
-            feedback:
-              'MySQL does this with its [[double-write]] buffer: 32 KB or more for a change of a few bytes (AWS re:Invent 2019). Aurora does not need one.',
+            text: 'When a fixed timer expires',
+            feedback: 'A timer would add its delay to every commit on a quiet database.',
           },
           {
-            text: 'A few hundred bytes of log',
+            text: 'As soon as the network is ready',
             correct: true,
             feedback:
-              'The writer sends only a log of what changed. Storage can reconstruct the pages from that log (SIGMOD 2017, §3.2).',
+              'The first record starts the send, and later records join the batch until it leaves (SIGMOD 2018, §2.2).',
           },
         ],
       },
-      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], autoplay: true },
-      until: { noted: { type: 'mtr-closed' } },
-      hint: 'Press W, then press the period key (.) to advance one event at a time until the writer has logged the change.',
-      outcome:
-        'Each change to a page produced a [[redo record]], which holds the page number, the change, and a sequence number. Records that belong together form a [[mini-transaction (MTR)|MTR]], which is atomic: either all of its records take effect or none does. Nothing has left the writer yet.',
-      claims: [{ not: { noted: { type: 'batch-sent' } } }],
-      presenterNotes:
-        'Ask the audience to guess the number of bytes, and write the guesses down for the next step.',
-    },
-    {
-      id: 'send',
-      title: 'Only the log is sent',
-      intro:
-        'The writer collects the redo records for one [[protection group|PG]] into a [[batch]] and sends it to the group’s six [[segments|segment]]. It never waits for a batch to fill: as soon as the network is ready, it sends whatever it has. Run the simulation until the batch is sent.',
-      view: 'cluster',
-      focus: ['instance:W'],
-      action: { label: 'Send the batch', autoplay: true },
+      action: { label: 'Run the simulation', autoplay: true },
       until: { noted: { type: 'batch-sent' } },
       hint: 'Press the period key (.) until the records leave the writer.',
       outcome:
-        'In this run the batch carries {records} records, or {bytes} bytes to each of the six segments. It is sometimes said that Aurora saves network traffic because storage nodes apply the log. More precisely, the saving comes from the writer never sending a page (SIGMOD 2017, §3.2).',
+        'The batch left at once with only {records} records, or {bytes} bytes for each of the six [[segments|segment]]. Aurora saves network traffic because the writer never sends a 16 KB page (SIGMOD 2017, §3.2). MySQL writes each changed page twice, because of its [[double-write]] buffer.',
       placeholders: {
         records: { of: { type: 'batch-sent' }, field: 'count', as: 'number', which: 'first' },
         bytes: { of: { type: 'batch-sent' }, field: 'bytes', as: 'number', which: 'first' },
       },
       claims: [{ not: { noted: { type: 'commit-returned' } } }],
       presenterNotes:
-        'Compare the result with the guesses. Table 1 of SIGMOD 2017 reports 7.7 times fewer I/Os per transaction than mirrored MySQL.',
+        'Ask the audience to guess the size of the batch. Table 1 of SIGMOD 2017 reports 7.7 times fewer I/Os per transaction than mirrored MySQL.',
     },
     {
       id: 'number',
@@ -92,7 +74,7 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
       id: 'durable',
       title: 'The commit waits for the log',
       intro:
-        'A transaction ends with a [[commit record]]. The writer replies “committed” once the log is durable up to that record, meaning that it is stored on enough segments to survive a crash. The point up to which the log is durable is the [[volume durable LSN (VDL)|VDL]]. Run the simulation until the VDL reaches the commit record.',
+        'A transaction ends with a [[commit record]]. The writer replies “committed” once the log is durable up to that record, meaning that it is stored on enough segments to survive a crash. Run the simulation until the commit returns.',
       view: 'cluster',
       focus: ['instance:W'],
       action: { label: 'Run the simulation', autoplay: true },

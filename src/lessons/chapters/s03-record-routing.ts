@@ -1,65 +1,43 @@
 import { insertOrder, insertOrdersInTransaction, USER_SESSION } from '../setup/lesson-acts.ts';
-import { idleClusterOpening } from '../setup/openings.ts';
+import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 export const RECORD_ROUTING_CHAPTER: Chapter = {
   id: 's03',
-  title: 'Where a record goes',
+  title: 'Where a write goes',
   minutes: 2,
   question: 'Which storage nodes receive a redo record, and what decides that?',
-  opening: idleClusterOpening(),
+  opening: openingAfterActs(idleClusterOpening(), [insertOrder(7, 'tea')], 1.032),
   corrections: ['3', '4', '5'],
   steps: [
     {
-      id: 'one-group',
-      title: 'Six nodes out of 12',
+      id: 'another-group',
+      title: 'Another row of the same table',
       intro:
-        'These 12 storage nodes hold four [[protection groups (PGs)|PG]] of six [[segments|segment]] each, so every node serves some groups but not others. Which nodes receive the [[redo records|redo record]] for a row? Write one row and watch where they go.',
+        'These 12 storage nodes hold four [[protection groups (PGs)|PG]] of six [[segments|segment]] each. The writer has sent one row’s [[redo records|redo record]] to the six nodes of PG 1. Now write a row at the other end of the same table.',
       view: 'cluster',
-      focus: ['group:1'],
+      focus: ['group:0', 'group:1'],
       prediction: {
-        question: 'Which nodes receive this row’s redo records?',
+        question: 'Which nodes receive the second row’s redo records?',
         choices: [
+          {
+            text: 'The same six, because it is the same table',
+            feedback:
+              'Storage deals in page numbers, not tables. One table can span many protection groups.',
+          },
+          {
+            text: 'The six that store the row’s page',
+            correct: true,
+            feedback:
+              'Only the nodes of the page’s protection group receive the records (SIGMOD 2017, §3.2).',
+          },
           {
             text: 'All 12; nodes without the page ignore them',
             feedback:
               'A broadcast would work, but half of the traffic would be wasted. The writer knows which nodes store each page.',
           },
-          {
-            text: 'Three, one per Availability Zone',
-            feedback:
-              'Three Availability Zones (AZs) suggest three copies. Aurora keeps two in each, so that it can lose an AZ plus one more node.',
-          },
-          {
-            text: 'Six, two per Availability Zone',
-            correct: true,
-            feedback:
-              'Only the six nodes that hold the page’s protection group receive the records (SIGMOD 2017, §3.2).',
-          },
         ],
       },
-      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], autoplay: true },
-      until: { noted: { type: 'commit-returned' } },
-      hint: 'Press W, then let the simulation run.',
-      outcome:
-        'The writer sent the records directly to the six nodes of PG {group}. A common misconception is that the other nodes receive them too and ignore them. In fact, nothing is sent to those nodes (SIGMOD 2017, §3.2 and §5).',
-      placeholders: {
-        group: { of: { type: 'batch-sent' }, which: 'first', field: 'group', as: 'name' },
-      },
-      claims: [
-        { noted: { type: 'batch-sent', group: 1 } },
-        ...[0, 2, 3].map((group) => ({ not: { noted: { type: 'batch-sent' as const, group } } })),
-        { noted: { type: 'received', segment: '1/f' } },
-      ],
-      presenterNotes: 'Ask the audience to find a node that received nothing, and to explain why.',
-    },
-    {
-      id: 'another-group',
-      title: 'Different page, different nodes',
-      intro:
-        'Now write a row at the other end of the same table. It lands on a different page, which belongs to a different protection group.',
-      view: 'cluster',
-      focus: ['group:0'],
       action: {
         label: 'Write a row with a distant key',
         acts: [insertOrder(2195, 'pot')],
@@ -73,7 +51,7 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
       },
       hint: 'Press W until a row lands in a protection group other than PG 1.',
       outcome:
-        'This time PG {group} received the records. Aurora is often said to send its log to “six storage nodes”. That is true of one protection group, but each group has its own six. A 64 TB volume has 6,400 groups, or 38,400 segments, spread over many nodes (SIGMOD 2018, §4).',
+        'This time PG {group} received the records, and nothing was sent to the other six nodes. Aurora is often said to send its log to “six storage nodes”. That is true of one protection group, but each group has its own six. A 64 TB volume has 6,400 groups, or 38,400 segments, spread over many nodes (SIGMOD 2018, §4).',
       placeholders: {
         group: { of: { type: 'batch-sent' }, which: 'first', field: 'group', as: 'name' },
       },

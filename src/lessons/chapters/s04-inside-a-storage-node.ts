@@ -1,5 +1,5 @@
 import { insertOrder, insertOrders } from '../setup/lesson-acts.ts';
-import { idleClusterOpening } from '../setup/openings.ts';
+import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 /**
@@ -17,14 +17,18 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
   minutes: 2,
   question:
     'What does a storage node do with a redo record, and how much of that does the client wait for?',
-  opening: idleClusterOpening(FREQUENT_MAINTENANCE),
+  opening: openingAfterActs(
+    idleClusterOpening(FREQUENT_MAINTENANCE),
+    [insertOrder(7, 'tea')],
+    0.35,
+  ),
   corrections: ['6', '18'],
   steps: [
     {
       id: 'receive',
       title: '① Receive',
       intro:
-        'A [[storage node|node]] does its work in eight steps: ① receive [[redo records|redo record]], ② write them to disk, ③ sort them, ④ fetch missing ones, ⑤ apply them to pages, ⑥ back up, ⑦ collect garbage, and ⑧ check for corruption. Write one row and follow its records to node B3, which holds a [[segment]] (one of six copies) of [[protection group|PG]] 1.',
+        'A [[storage node|node]] does its work in eight steps: ① receive [[redo records|redo record]], ② write them to disk, ③ sort them, ④ fetch missing ones, ⑤ apply them to pages, ⑥ back up, ⑦ collect garbage, and ⑧ check for corruption. One row’s records are on their way to node B3, which holds a [[segment]] (one of six copies) of [[protection group|PG]] 1.',
       view: 'cluster',
       focus: ['segment:1/c'],
       prediction: {
@@ -48,14 +52,9 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
           },
         ],
       },
-      action: {
-        label: 'Write one row',
-        acts: [insertOrder(7, 'tea')],
-        selects: ['segment:1/c'],
-        autoplay: true,
-      },
+      action: { label: 'Deliver the records', selects: ['segment:1/c'], autoplay: true },
       until: { noted: { type: 'received' } },
-      hint: 'Click the highlighted segment on node B3. Press W, then press the period key (.) until a node receives the records.',
+      hint: 'Press the period key (.) until a node receives the records.',
       outcome:
         'Step ①: the records wait in an in-memory queue, and the node has not acknowledged them. If it crashed now, it would lose them, but the writer is not yet relying on this copy.',
       claims: [{ not: { noted: { type: 'persisted' } } }, { not: { noted: { type: 'acked' } } }],

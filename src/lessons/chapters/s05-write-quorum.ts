@@ -6,53 +6,58 @@ import {
   steadyLoadAct,
   updateOrder,
 } from '../setup/lesson-acts.ts';
-import { idleClusterOpening } from '../setup/openings.ts';
+import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
+import { CONSISTENCY_POINT_STEPS } from './s05-consistency-points.ts';
 
 const COMMIT_RETURNED = { type: 'commit-returned' } as const;
 const ACKED_BY_FOUR = { type: 'acked', copies: 4 } as const;
 
 export const WRITE_QUORUM_CHAPTER: Chapter = {
   id: 's05',
-  title: 'Four of six',
-  minutes: 3,
-  question: 'How many segments must acknowledge a write before it commits?',
-  opening: idleClusterOpening(NO_FAILURE_DETECTION),
+  title: 'When a write commits',
+  minutes: 5,
+  question: 'How does the writer work out how much of the log is durable?',
+  opening: openingAfterActs(idleClusterOpening(NO_FAILURE_DETECTION), [insertOrder(7, 'tea')], 0.6),
   corrections: ['1', '12', '21'],
   steps: [
     {
       id: 'count',
       title: 'Count the acks',
       intro:
-        'With an Availability Zone (AZ) down, four [[acknowledgments (acks)|acknowledgement]] were enough to commit. Does the writer wait for all six when all six are up? Or would three do, one per AZ? The redo records go to six [[segments|segment]], and each sends an ack once they are on its disk. Watch the hexagon count the acks, and note when the commit returns.',
+        'A row’s redo records have been sent to six [[segments|segment]], two in each Availability Zone (AZ). Each segment sends an [[acknowledgment (ack)|acknowledgement]] once the records are on its disk. The hexagon counts the acks. Note which segments have replied when the commit returns.',
       view: 'cluster',
       focus: ['group:1'],
       prediction: {
-        question: 'After how many acks does the commit return?',
+        question: 'All six segments are up. Which acks does the commit wait for?',
         choices: [
           {
-            text: 'Three, one per AZ',
+            text: 'One from each AZ',
             feedback:
-              'This is a common misconception. Three of six is not a majority: after a crash, a writer that could reach only the other three would never find the record. A write needs four (SIGMOD 2017, §2.1).',
+              'This is a common misconception. Three of six is not a majority: after a crash, a writer that could reach only the other three would never find the record (SIGMOD 2017, §2.1).',
           },
           {
-            text: 'Four of six',
+            text: 'The first four, from any AZs',
             correct: true,
             feedback:
               'Any four of the six segments overlap with any three. So whichever three are asked later, at least one has the record.',
           },
           {
-            text: 'All six',
+            text: 'Four, with at least one from each AZ',
             feedback:
-              'Then every commit would wait for the slowest disk, and a single failed node would stop all writes.',
+              'Then losing an AZ would stop all writes. Any four segments already span two AZs.',
+          },
+          {
+            text: 'Those of all segments that are up',
+            feedback: 'Then every commit would wait for the slowest disk.',
           },
         ],
       },
-      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], autoplay: true },
+      action: { label: 'Run the simulation', autoplay: true },
       until: { noted: COMMIT_RETURNED },
-      hint: 'Press W, then let the simulation run.',
+      hint: 'Press Space.',
       outcome:
-        'The fourth ack advanced the [[volume durable LSN (VDL)|VDL]] to the [[commit record]], and the commit returned after {waited}. The writer did not wait for the other two. Four of six is the [[write quorum]] of a [[protection group (PG)|PG]]: the number of segments that must store a record before it is durable.',
+        'The fourth ack made the [[commit record]] durable, and the commit returned after {waited}. The writer did not wait for the other two. Four of six is the [[write quorum]] of a [[protection group (PG)|PG]]: the number of segments that must store a record before it is durable.',
       placeholders: { waited: { of: COMMIT_RETURNED, field: 'waitedUs', as: 'duration' } },
       claims: [{ noted: ACKED_BY_FOUR }, { not: { noted: { type: 'acked', copies: 5 } } }],
       presenterNotes:
@@ -69,7 +74,7 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
       until: { noted: COMMIT_RETURNED, times: 200 },
       hint: 'Press U to start the workload, then let the simulation run for 200 commits.',
       outcome:
-        'In this step, median commit latency was {median} and p99 was {most}. To chart both, click “Max latency” in the Inspect tab. A commit waits only for the fourth of six acks, so one or two slow segments should make no difference. Let’s test that.',
+        'In this step, median commit latency was {median} and p99 was {most}. To chart both, click “Max latency” in the Inspect tab.',
       placeholders: {
         median: { of: COMMIT_RETURNED, rank: 0.5, field: 'waitedUs' },
         most: { of: COMMIT_RETURNED, rank: 0.99, field: 'waitedUs' },
@@ -110,6 +115,7 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
       presenterNotes:
         'Ask what two slow nodes would do, and then three. The quorum hides two slow segments in a protection group, but not three.',
     },
+    ...CONSISTENCY_POINT_STEPS,
     {
       id: 'three',
       title: 'Only three acks',
@@ -140,7 +146,7 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
     },
     {
       id: 'own-four',
-      title: 'Four acks are not always enough',
+      title: 'A second commit',
       intro:
         'While that commit is waiting, write a row to PG 0, where no messages are lost. Will this second commit return? Also read a row from the writer, to check whether the writer is blocked.',
       view: 'cluster',

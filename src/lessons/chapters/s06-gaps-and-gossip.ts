@@ -1,6 +1,6 @@
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import { dropNextMessageTo, insertOrder, steadyLoadAct } from '../setup/lesson-acts.ts';
-import { idleClusterOpening } from '../setup/openings.ts';
+import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 const COMMIT_RETURNED = { type: 'commit-returned' } as const;
@@ -9,32 +9,28 @@ const GOSSIP_FILLED = { type: 'gossip-filled' } as const;
 
 export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
   id: 's06',
-  title: 'Lost and late records',
+  title: 'Lost and late messages',
   minutes: 2,
   question: 'What happens when a redo record never arrives?',
-  opening: idleClusterOpening(NO_FAILURE_DETECTION),
+  opening: openingAfterActs(
+    idleClusterOpening(NO_FAILURE_DETECTION),
+    [...dropNextMessageTo('C3'), insertOrder(5, 'tea')],
+    0.95,
+  ),
   corrections: ['12'],
   steps: [
     {
       id: 'lost',
       title: 'A message is lost',
       intro:
-        'In chapter 4, a segment missed a message and caught up from a peer. Now follow the same process in the Log view, where each line is a [[segment]] and each column is a [[redo record]]. Drop the next message to node C3, insert a row, and watch C3’s log.',
+        'In the Log view, each line is a [[segment]] and each column is a [[redo record]]. The writer has sent one row’s records to six segments, but the network dropped the message to node C3. Does the commit wait for C3? Does C3 notice?',
       view: 'log',
       focus: ['node:C3', 'group:1'],
-      action: {
-        label: 'Drop the message to C3 and write a row',
-        acts: [...dropNextMessageTo('C3'), insertOrder(5, 'tea')],
-        autoplay: true,
-      },
+      action: { label: 'Run the simulation', autoplay: true },
       until: {
-        all: [
-          { noted: { type: 'drop-armed' } },
-          { noted: COMMIT_RETURNED },
-          { noted: { type: 'acked', copies: 5 } },
-        ],
+        all: [{ noted: COMMIT_RETURNED }, { noted: { type: 'acked', copies: 5 } }],
       },
-      hint: 'Select node C3 and press D. Then press W until a row lands in one of C3’s protection groups.',
+      hint: 'Press Space.',
       outcome:
         'Five of the six segments acknowledged, and the commit returned after {waited}, as fast as usual. Node C3 does not yet know that it missed anything.',
       placeholders: { waited: { of: COMMIT_RETURNED, field: 'waitedUs', as: 'duration' } },
@@ -48,7 +44,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
     },
     {
       id: 'gap',
-      title: 'The gap is detected',
+      title: 'The next message arrives',
       intro:
         'Write another row, and this time let the message arrive. Every redo record carries a [[backlink|previous record]] to the previous record in its protection group. What can C3 conclude from the new records? And what will it report as its [[segment complete LSN (SCL)|SCL]]?',
       view: 'log',

@@ -6,11 +6,10 @@ import {
   updateEvictAndReread,
   updateOrder,
 } from '../setup/lesson-acts.ts';
-import { idleClusterOpening } from '../setup/openings.ts';
+import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 const COMMIT_RETURNED = { type: 'commit-returned' } as const;
-const PAGE_REQUESTED = { type: 'page-requested' } as const;
 const PAGE_ADMITTED = { type: 'page-admitted' } as const;
 /** The leaf page that holds orders 1960 to 2010. */
 const UNCACHED_PAGE = 25;
@@ -31,63 +30,18 @@ const UPDATED_PAGE_ANSWERED = { type: 'page-answered', page: UPDATED_PAGE } as c
 
 export const READ_PATH_CHAPTER: Chapter = {
   id: 's07',
-  title: 'Reading without a quorum',
+  title: 'The read path',
   minutes: 2,
-  question: 'How many segments does a read contact, and where is the page reconstructed?',
-  opening: OPENING,
+  question: 'What happens to a page between one read from storage and the next?',
+  opening: openingAfterActs(OPENING, [readOneOrder(2000, 'W')], 0.852),
   corrections: ['8', '22'],
   steps: [
     {
-      id: 'miss',
-      title: 'A cache miss',
-      intro:
-        'The writer keeps pages in its [[buffer cache]], which holds only 16 here. Most reads are served from that cache. Read order 2000, whose page is not cached. This is a [[cache miss|miss]], so the page must come from storage.',
-      view: 'cluster',
-      focus: ['instance:W', 'group:1'],
-      prediction: {
-        question: 'A write needs four of six segments. How many does a read contact?',
-        choices: [
-          {
-            text: 'One',
-            correct: true,
-            feedback:
-              'The writer knows from the acks which segments are up to date. Any one of those is enough.',
-          },
-          {
-            text: 'Three, to overlap with the write quorum',
-            feedback:
-              'The arithmetic is right, and an instance with no other information would need three. But the writer has tracked every ack, so it knows which segment to ask.',
-          },
-          {
-            text: 'All six, keeping the newest version',
-            feedback:
-              'That would send six pages over the network instead of one. Even an ordinary quorum system needs only three, though in practice it asks about five (SIGMOD 2018, §3).',
-          },
-        ],
-      },
-      action: { label: 'Read order 2000', acts: [readOneOrder(2000, 'W')], autoplay: true },
-      until: { all: [{ noted: PAGE_REQUESTED }, { noted: PAGE_ADMITTED }] },
-      hint: 'Press R until you read a row whose page is not cached.',
-      outcome:
-        'The writer asked only one segment, {segment}, and the page arrived after {waited}. Reads are sometimes said to return immediately, but that is true only of cache hits. This read took a network round trip, plus some work on the storage node (SIGMOD 2017, §4.2.3).',
-      placeholders: {
-        segment: { of: PAGE_REQUESTED, field: 'segment', as: 'name' },
-        waited: { of: PAGE_ADMITTED, field: 'waitedUs', as: 'duration' },
-      },
-      claims: [
-        { noted: { type: 'page-requested', page: UNCACHED_PAGE, hedged: false } },
-        { not: { noted: PAGE_REQUESTED, times: 2 } },
-        { check: 'cached', instance: 'W', page: UNCACHED_PAGE, is: true },
-      ],
-      presenterNotes:
-        'The instance asks a second segment if the first is slower than expected, and occasionally to measure latency (SIGMOD 2018, §3.1). This improves speed; it is not needed for correctness.',
-    },
-    {
       id: 'change',
-      title: 'Update the row twice',
+      title: 'After a cache miss',
       intro:
-        'The page is now in the writer’s buffer cache. Update the row twice. The writer changes the cached page and sends storage the [[redo records|redo record]] for both updates, but never the page itself.',
-      view: 'cluster',
+        'In the Space-time view, time runs to the right and each slanted line is a message. The writer needed order 2000, whose page was not in its [[buffer cache]]. This [[cache miss|miss]] cost a round trip to one segment; only cache hits return immediately (SIGMOD 2017, §4.2.3). Now update the row twice. Where is the current page afterward?',
+      view: 'spacetime',
       focus: ['instance:W', 'segment:1/a'],
       action: {
         label: 'Update order 2000 twice',
@@ -137,7 +91,7 @@ export const READ_PATH_CHAPTER: Chapter = {
       id: 'rebuild',
       title: 'Old version plus redo records',
       intro:
-        'The page that holds order 2000 is no longer cached. Read that order again. The request includes a [[read point]], which is the [[VDL]] at the time of the read. In the Space-time view, time runs to the right and each slanted line is a message. Watch the segment that receives the request.',
+        'The page that holds order 2000 is no longer cached. Read that order again. The request includes a [[read point]], which is the [[VDL]] at the time of the read. Watch the segment that receives the request.',
       view: 'spacetime',
       focus: ['segment:1/a'],
       action: {
@@ -167,12 +121,33 @@ export const READ_PATH_CHAPTER: Chapter = {
     },
     {
       id: 'behind',
-      title: 'Reads avoid stale segments',
+      title: 'Two stale segments',
       intro:
-        'The cluster has been reset. The nearest segments that hold order 1000 are on A3 and A4, in the writer’s own Availability Zone (AZ). Make both of them miss an update to that row. Then evict its page and read the row again before they catch up. Which segment does the writer ask?',
+        'The cluster has been reset. The nearest segments that hold order 1000 are on A3 and A4, in the writer’s own Availability Zone (AZ). Make both of them miss an update to that row. Then evict its page and read the row again before they catch up.',
       view: 'spacetime',
       focus: ['segment:1/a', 'segment:1/b'],
       opening: OPENING,
+      prediction: {
+        question: 'Which segments does the writer ask for the page?',
+        choices: [
+          {
+            text: 'The nearest, which refuses, and then another',
+            feedback:
+              'That would work, but it wastes a round trip. The writer has received no ack from the nearest two.',
+          },
+          {
+            text: 'Three, to overlap with the write quorum',
+            feedback:
+              'An instance with no other information would need three. But the writer has tracked every ack.',
+          },
+          {
+            text: 'Only one, in another AZ',
+            correct: true,
+            feedback:
+              'The acks show which segments are up to date. Any one of those is enough (SIGMOD 2018, §3.1).',
+          },
+        ],
+      },
       action: {
         label: 'Drop two messages, update, evict, and read',
         acts: [...dropNextMessageTo('1/a', '1/b'), updateEvictAndReread(1000, 'jar', 1200, 1990)],

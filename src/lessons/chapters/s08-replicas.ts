@@ -1,8 +1,7 @@
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../scenario/published.ts';
-import { QUESTION_TITLES } from '../../scenario/question-titles.ts';
-import { insertOrder, readOneOrder, steadyLoadAct, updateOrder } from '../setup/lesson-acts.ts';
-import { idleClusterOpening } from '../setup/openings.ts';
+import { insertOrder, readOneOrder, updateOrder } from '../setup/lesson-acts.ts';
+import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 const COMMIT_RETURNED = { type: 'commit-returned' } as const;
@@ -22,26 +21,27 @@ export const REPLICAS_CHAPTER: Chapter = {
   id: 's08',
   title: 'Read replicas',
   minutes: 3,
-  question: QUESTION_TITLES.reader,
-  opening: idleClusterOpening({ ...NO_FAILURE_DETECTION, cachePages: 16 }),
+  question: 'How does a write become visible on a read replica?',
+  opening: openingAfterActs(
+    idleClusterOpening({ ...NO_FAILURE_DETECTION, cachePages: 16 }),
+    [insertOrder(7, 'tea')],
+    0.5,
+  ),
   corrections: ['7', '9', '10', '16'],
   steps: [
     {
       id: 'write',
       title: 'The redo stream',
       intro:
-        'R1 and R2 are [[read replicas|replica]]. They read the same storage [[volume]] as the [[writer]], but never write to it. Write a row, and watch where the writer sends its [[redo records|redo record]] besides storage.',
+        'R1 and R2 are [[read replicas|replica]]. They read the same storage [[volume]] as the [[writer]], but never write to it. A row’s [[redo records|redo record]] are in flight. Watch where they go besides storage.',
       view: 'cluster',
       focus: ['instance:R1', 'instance:R2'],
-      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], autoplay: true },
+      action: { label: 'Run the simulation', autoplay: true },
       until: { noted: COMMIT_RETURNED },
-      hint: 'Press W, then let the simulation run.',
+      hint: 'Press Space.',
       outcome:
         'The writer also sent the records to both replicas, as a [[redo stream|log stream]]. A common misconception is that replicas need no log, because storage applies the changes for them. They need it to keep their cached pages current. Commits never wait for this stream (SIGMOD 2017, §4.2.4).',
-      claims: [
-        { noted: { type: 'stream-sent', replicas: 2 } },
-        { not: { noted: { type: 'replica-applied' } } },
-      ],
+      claims: [{ not: { noted: { type: 'replica-applied' } } }],
       presenterNotes: 'The writer sends two kinds of messages. Ask which kind a commit waits for.',
     },
     {
@@ -83,7 +83,7 @@ export const REPLICAS_CHAPTER: Chapter = {
     },
     {
       id: 'lag',
-      title: 'Lag is small, but not zero',
+      title: 'Measure the lag',
       intro:
         'R1 can now see the first row. Write another one. How long after the writer will R1 show it? That delay is the [[replica lag]].',
       view: 'metrics',
@@ -97,7 +97,7 @@ export const REPLICAS_CHAPTER: Chapter = {
         ],
       },
       hint: 'Press W, then let the simulation run.',
-      outcome: `R1 showed the new row {lag} after the writer learned that it was durable. Aurora is sometimes said to have “no replication lag”. The lag is small, but not zero: the paper measured ${PUBLISHED_REPLICA_LAG_TEXT} in a benchmark, and reports that it is typically 20 ms or less (SIGMOD 2017, Table 4 and §4.2.4).`,
+      outcome: `R1 showed the new row {lag} after the writer learned that it was durable. Aurora is sometimes said to have “no replication lag”. The lag is small, but not zero: the paper measured ${PUBLISHED_REPLICA_LAG_TEXT} in a benchmark, and reports that it is typically 20 ms or less (SIGMOD 2017, Table 4 and §4.2.4). A slow replica lags more, but does not delay commits.`,
       placeholders: { lag: { of: R1_READ_VIEW, field: 'lagUs', as: 'duration' } },
       claims: [
         { noted: R1_RECORD_APPLIED, times: 3 },
@@ -108,7 +108,7 @@ export const REPLICAS_CHAPTER: Chapter = {
     },
     {
       id: 'private',
-      title: 'Each instance has its own cache',
+      title: 'A page that is not cached',
       intro:
         'Order 2000 is on a page that is not in any instance’s [[buffer cache]]. Update it on the writer. As always, the redo stream goes to both replicas. What does a replica do with a redo record for a page that it has not cached?',
       view: 'cluster',
@@ -159,36 +159,6 @@ export const REPLICAS_CHAPTER: Chapter = {
       ],
       presenterNotes:
         'A replica needs no copy of the data, so nothing is copied when a replica is added.',
-    },
-    {
-      id: 'slow',
-      title: 'Commits ignore a slow replica',
-      intro:
-        'Make R1 ten times slower, and have the application write 400 times per second. Watch R1’s [[replica lag]] and the commit latency.',
-      view: 'metrics',
-      focus: ['instance:R1', 'instance:R2'],
-      action: {
-        label: 'Slow down R1 and start the workload',
-        acts: [{ op: 'slow', target: 'R1', on: true }, steadyLoadAct(400)],
-        autoplay: true,
-      },
-      until: {
-        all: [
-          { noted: COMMIT_RETURNED, times: 100 },
-          { check: 'lag', instance: 'R1', atLeastUs: 3_000 },
-        ],
-      },
-      hint: 'Select R1 and press Z, then press U to start the workload.',
-      outcome:
-        'R1’s lag reached {most}, while R2’s never exceeded {other}. Median commit latency was {median}, the same as with two fast replicas. A slow replica does not delay commits. Its own queries see older data, and storage keeps old page versions for it a little longer.',
-      placeholders: {
-        most: { of: R1_READ_VIEW, rank: 1, field: 'lagUs' },
-        other: { of: { type: 'read-view', replica: 'R2' }, rank: 1, field: 'lagUs' },
-        median: { of: COMMIT_RETURNED, rank: 0.5, field: 'waitedUs' },
-      },
-      claims: [{ quantile: 0.5, of: COMMIT_RETURNED, field: 'waitedUs', atMostUs: 1_150 }],
-      presenterNotes:
-        'A replica that falls too far behind restarts and drops any cached pages that may have changed. That requires no copying either.',
     },
   ],
 };

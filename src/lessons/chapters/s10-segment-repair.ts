@@ -1,6 +1,5 @@
-import { QUESTION_TITLES } from '../../scenario/question-titles.ts';
 import { insertOrder } from '../setup/lesson-acts.ts';
-import { idleClusterOpening } from '../setup/openings.ts';
+import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 /** One protection group, with a spare third node in each zone to host a replacement segment. */
@@ -16,38 +15,21 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
   id: 's10',
   title: 'Repairing a segment',
   minutes: 3,
-  question: QUESTION_TITLES.repair,
-  opening: idleClusterOpening(ONE_GROUP_CONFIG),
+  question: 'Which segments count toward a quorum while one is being replaced?',
+  opening: openingAfterActs(
+    idleClusterOpening(ONE_GROUP_CONFIG),
+    [{ op: 'lose', target: 'B2' }],
+    0,
+  ),
   corrections: [],
   steps: [
-    {
-      id: 'lose',
-      title: 'Destroy a node',
-      intro:
-        'A crashed [[storage node|node]] usually comes back with its disk intact, but some never do. This volume has one [[protection group (PG)|PG]], stored as six copies called [[segments|segment]], and node B2 holds one of them. Destroy B2 and its disk. Does a repair start?',
-      view: 'cluster',
-      focus: ['node:B2', 'group:0'],
-      action: { label: 'Destroy node B2', acts: [{ op: 'lose', target: 'B2' }], autoplay: true },
-      until: { check: 'healthy', group: 0, copies: 5 },
-      hint: 'Select node B2, press M for its actions, and choose “Destroy B2”.',
-      outcome:
-        'Not yet. Five segments remain, one more than the [[write quorum]]. A node that stops responding may come back, so Aurora waits briefly before replacing its segments.',
-      claims: [
-        { check: 'node', id: 'B2', is: 'lost' },
-        { check: 'healthy', group: 0, copies: 5 },
-        { check: 'writes', group: 0, are: 'possible' },
-        { not: { noted: { type: 'suspected' } } },
-      ],
-      presenterNotes:
-        'Ask which component should detect the failure, and how. The writer notices a missing ack only when it writes, so something else must also monitor the nodes.',
-    },
     {
       id: 'suspect',
       title: 'Detecting the failure',
       intro:
-        'Write one row and let the simulation run. Five segments acknowledge it, but the sixth does not. A segment becomes suspect when the writer stops getting its acks, or when a monitoring agent cannot reach its node (SIGMOD 2018, §4.1). The [[control plane]], which tracks the members of every protection group, then picks a replacement node in the same Availability Zone.',
+        'Node B2 has been destroyed, along with one of this [[protection group|PG]]’s six [[segments|segment]]. No repair has started, because a silent node may come back. A segment becomes suspect when the writer stops getting its acks, or when a monitoring agent cannot reach its node (SIGMOD 2018, §4.1). The [[control plane]], which tracks every group’s members, then picks a replacement in the same Availability Zone. Write one row.',
       view: 'cluster',
-      focus: ['group:0'],
+      focus: ['node:B2', 'group:0'],
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], autoplay: true },
       until: {
         all: [
@@ -73,9 +55,9 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
     },
     {
       id: 'both',
-      title: 'Two memberships at once',
+      title: 'A write during the repair',
       intro:
-        'The new segment is empty, and the suspect one may still come back. So during this [[membership change|quorum set]], two member lists are in force: the old six and the new six, which differ in one segment. Write a row while both apply.',
+        'The new segment is empty, and the suspect one may still come back. This [[membership change|quorum set]] leads from the old six segments to the new six, which differ in one member. Write a row before it finishes.',
       view: 'cluster',
       focus: ['group:0'],
       prediction: {

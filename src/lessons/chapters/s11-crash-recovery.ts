@@ -7,7 +7,7 @@ import {
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { insertOrder } from '../setup/lesson-acts.ts';
-import { idleClusterOpening } from '../setup/openings.ts';
+import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 /**
@@ -26,23 +26,23 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
   title: 'Crash recovery',
   minutes: 3,
   question: 'What survives when the writer crashes, and does the log have to be replayed?',
-  opening: idleClusterOpening({ ...NO_FAILURE_DETECTION, replicas: 0 }),
+  opening: openingAfterActs(
+    idleClusterOpening({ ...NO_FAILURE_DETECTION, replicas: 0 }),
+    [sqlAct(userSessionId(3), 'cluster', BEGIN, updateOrderStatement(2190, 'never'))],
+    1.9,
+  ),
   corrections: ['11'],
   steps: [
     {
       id: 'open',
       title: 'An uncommitted transaction',
       intro:
-        'Begin a transaction and update a row in [[protection group (PG)|PG]] 0, but do not commit. The writer does not hold back [[redo records|redo record]] until the commit. It sends them to storage immediately.',
+        'The writer is about to crash, and this log is all that will remain. A transaction has updated a row in [[protection group (PG)|PG]] 0, but has not committed. The writer sent its [[redo records|redo record]] to storage anyway. Can they become durable without a commit?',
       view: 'log',
       focus: ['instance:W', 'group:0'],
-      action: {
-        label: 'Update a row without committing',
-        acts: [sqlAct(userSessionId(3), 'cluster', BEGIN, updateOrderStatement(2190, 'never'))],
-        autoplay: true,
-      },
+      action: { label: 'Run the simulation', autoplay: true },
       until: { all: [{ noted: { type: 'vdl' } }, { check: 'open transactions', atLeast: 1 }] },
-      hint: "In the SQL panel, run: BEGIN; UPDATE shop.orders SET item = 'never' WHERE id = 2190;",
+      hint: 'Press Space.',
       outcome:
         'The [[volume durable LSN (VDL)|VDL]] has reached {vdl}, the last record of this update. So the update is durable, but not committed. Durable means that a record will survive a crash. Committed means that its transaction has taken effect.',
       placeholders: { vdl: { of: { type: 'vdl' }, field: 'to', as: 'name' } },
@@ -139,7 +139,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
       until: { noted: { type: 'recovery-points' } },
       hint: 'Reconnect the nodes by pressing I on each. Then select the writer and press X.',
       outcome:
-        'In every protection group, at least three of six segments replied. That is a [[read quorum]], which overlaps every write quorum. From the replies, the writer recomputed the [[VCL]] and the [[VDL]]. The VDL is {vdl}, as it was before the crash. The {annulled} records after the gap are above the VDL, so they will be truncated.',
+        'In every protection group, at least three of six segments replied. That is a [[read quorum]], which overlaps every write quorum. So recovery starts from each group’s highest SCL, not the fourth highest, to recompute the [[VCL]] and the [[VDL]]. The VDL is {vdl}, as it was before the crash. The {annulled} records after the gap are above the VDL, so they will be truncated.',
       placeholders: {
         vdl: { of: { type: 'recovery-points' }, field: 'vdl', as: 'name' },
         annulled: { of: { type: 'recovery-points' }, field: 'annulled', as: 'number' },
@@ -158,7 +158,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
     },
     {
       id: 'cut',
-      title: 'Truncate the log and open',
+      title: 'Truncate the log',
       intro:
         'Next, recovery has the segments store a [[truncation range|truncated]]. The range invalidates every LSN above the VDL, up to the old writer’s [[LSN allocation limit|LAL]], so that records that arrive late are ignored. Redoscope also copies the surviving records to four segments in every group. Then the writer opens the volume. A traditional database would replay its redo log at this point. Does Aurora?',
       view: 'log',
@@ -189,9 +189,9 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
     },
     {
       id: 'undo',
-      title: 'Undo runs in the background',
+      title: 'The unfinished transaction',
       intro:
-        'The open transaction’s first update survived the crash, but it can never commit now. The writer must roll it back, which it does by [[background undo|undo]]. Does a new client have to wait for that? Write one row.',
+        'The open transaction’s first update survived the crash, but it can never commit now. The writer must roll it back, which is called [[undo recovery|undo]]. Does a new client have to wait for that? Write one row.',
       view: 'log',
       focus: ['instance:W', 'group:0'],
       action: { label: 'Write one row', acts: [insertOrder(7, 'milk')], autoplay: true },

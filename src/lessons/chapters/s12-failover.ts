@@ -4,52 +4,59 @@ import {
   sqlAct,
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
-import { QUESTION_TITLES } from '../../scenario/question-titles.ts';
 import { FAILOVER_TIME_CAVEAT, PUBLISHED_FAILOVER } from '../../text/failover-time.ts';
 import { insertOrder } from '../setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
+/** R1 has read all orders into its cache. */
+const WARM_REPLICA = openingAfterActs(
+  idleClusterOpening(),
+  [sqlAct(userSessionId(1), 'R1', selectAllOrdersStatement())],
+  2.981,
+);
+
 export const FAILOVER_CHAPTER: Chapter = {
   id: 's12',
   title: 'Failover',
   minutes: 3,
-  question: QUESTION_TITLES.writer,
-  opening: idleClusterOpening(),
+  question: 'What happens between the writer’s crash and the next commit?',
+  opening: openingAfterActs(WARM_REPLICA, [{ op: 'crash', target: 'W' }], 4),
   corrections: ['15'],
   steps: [
-    {
-      id: 'warm',
-      title: 'A replica’s own cache',
-      intro:
-        'Before anything fails, read all orders from [[read replica|replica]] R1. It fetches any [[pages|page]] that it lacks from the shared storage [[volume]], and keeps them in its own [[buffer cache]]. The [[writer]] and its cache are not involved.',
-      view: 'cluster',
-      focus: ['instance:R1'],
-      action: {
-        label: 'Read all orders from R1',
-        acts: [sqlAct(userSessionId(1), 'R1', selectAllOrdersStatement())],
-        autoplay: true,
-      },
-      until: { noted: { type: 'replied', instance: 'R1' } },
-      hint: 'Select R1 and press R. Or choose R1 in the SQL panel and run: SELECT * FROM shop.orders;',
-      outcome:
-        'R1 fetched {pages} pages from storage to answer the query. Its cache now holds what its own clients have read. That is rarely the whole volume, but it gives R1 a warm start if it becomes the writer.',
-      placeholders: { pages: { of: { type: 'page-admitted', instance: 'R1' }, count: true } },
-      claims: [
-        { noted: { type: 'page-admitted', instance: 'R1' } },
-        { check: 'cached', instance: 'R1', page: 57, is: true },
-        { not: { noted: { type: 'page-admitted', instance: 'W' } } },
-      ],
-      presenterNotes:
-        'Select R1 and show its cached pages in the Inspect panel, under Details. Note one of them for later.',
-    },
     {
       id: 'crash',
       title: 'The writer stops responding',
       intro:
-        'Kill the writer. The crash cannot be observed directly: the [[control plane]] notices only that the writer’s heartbeat (here, one message per second) has stopped, and it waits to be sure. Then it promotes a replica. AWS picks the one with the best [[promotion tier|tier]]; Redoscope picks the lowest-numbered one. This process is called [[failover]].',
+        'The [[writer]] has crashed. [[Read replica|replica]] R1 still has its own [[buffer cache]], with the pages that its clients have read. The [[control plane]] notices only that the writer’s heartbeat (here, one message per second) has stopped, and it waits to be sure. Then it promotes a replica, which is called [[failover]]. AWS picks the one with the best [[promotion tier|tier]]; Redoscope picks the lowest-numbered one.',
       view: 'cluster',
       focus: ['instance:W', 'instance:R1'],
+      action: { label: 'Run the simulation', autoplay: true },
+      until: { noted: { type: 'failover', step: 'promoting' } },
+      hint: 'Press Space. “Skip idle time” shortens the wait.',
+      outcome: `The control plane began promoting R1 {took} after it first missed a heartbeat. Most of that time is the failure detection timeout. You can change it, but a shorter timeout would trigger a failover on every brief glitch. ${FAILOVER_TIME_CAVEAT}`,
+      placeholders: {
+        took: {
+          from: { type: 'failover', step: 'detecting' },
+          to: { type: 'failover', step: 'promoting' },
+        },
+      },
+      claims: [
+        { noted: { type: 'failover', step: 'detecting' } },
+        { noted: { type: 'failover', step: 'electing' } },
+        { noted: { type: 'failover', step: 'promoting', to: 'R1' } },
+        { since: { type: 'failover', step: 'detecting' }, elapsedUs: 4_000_000 },
+      ],
+      presenterNotes:
+        'The heartbeat, the timeouts, and the phases are Redoscope’s choices. AWS has published only the total times, and that an agent on each instance monitors its health (SIGMOD 2017, §5).',
+    },
+    {
+      id: 'recover',
+      title: 'R1 recovers the volume',
+      intro:
+        'R1 now runs [[crash recovery|recovery]], as a restarted writer would. It raises the [[epoch]], queries a [[read quorum]] (3 of 6 segments) in every protection group, and computes the [[volume durable LSN (VDL)|VDL]]. Then it truncates the log above the VDL and opens the volume.',
+      view: 'cluster',
+      focus: ['instance:R1'],
       prediction: {
         question: 'What must be copied before R1 can accept writes?',
         choices: [
@@ -71,32 +78,6 @@ export const FAILOVER_CHAPTER: Chapter = {
           },
         ],
       },
-      action: { label: 'Kill the writer', acts: [{ op: 'crash', target: 'W' }], autoplay: true },
-      until: { noted: { type: 'failover', step: 'promoting' } },
-      hint: 'Select the writer, press X, and let the simulation run. “Skip idle time” shortens the wait.',
-      outcome: `The control plane began promoting R1 {took} after the crash. Nearly all of that time is the failure detection timeout. You can change it, but a shorter timeout would trigger a failover on every brief glitch. ${FAILOVER_TIME_CAVEAT}`,
-      placeholders: {
-        took: {
-          from: { type: 'instance', state: 'down' },
-          to: { type: 'failover', step: 'promoting' },
-        },
-      },
-      claims: [
-        { noted: { type: 'failover', step: 'detecting' } },
-        { noted: { type: 'failover', step: 'electing' } },
-        { noted: { type: 'failover', step: 'promoting', to: 'R1' } },
-        { since: { type: 'instance', state: 'down' }, elapsedUs: 5_000_000 },
-      ],
-      presenterNotes:
-        'The heartbeat, the timeouts, and the phases are Redoscope’s choices. AWS has published only the total times, and that an agent on each instance monitors its health (SIGMOD 2017, §5).',
-    },
-    {
-      id: 'recover',
-      title: 'R1 recovers the volume',
-      intro:
-        'R1 now runs [[crash recovery|recovery]], as a restarted writer would. It raises the [[epoch]], queries a [[read quorum]] (3 of 6 segments) in every protection group, and computes the [[volume durable LSN (VDL)|VDL]]. Then it truncates the log above the VDL and opens the volume. Is any data copied?',
-      view: 'cluster',
-      focus: ['instance:R1'],
       action: { label: 'Run the simulation', autoplay: true },
       until: {
         all: [
@@ -106,7 +87,7 @@ export const FAILOVER_CHAPTER: Chapter = {
       },
       hint: 'Let the simulation run for a few simulated milliseconds.',
       outcome:
-        'No. R1 read only a few pages that list the open transactions. After {took} it was the writer, with its buffer cache intact. The cache is safe to keep: a replica never applies records above the VDL, so no cached page can contain a truncated change.',
+        'Nothing was copied. R1 read only a few pages that list the open transactions. After {took} it was the writer, with its buffer cache intact. The cache is safe to keep: a replica never applies records above the VDL, so no cached page can contain a truncated change.',
       placeholders: {
         took: { of: { type: 'volume-opened' }, field: 'tookUs', as: 'duration' },
       },
@@ -118,7 +99,7 @@ export const FAILOVER_CHAPTER: Chapter = {
         { not: { noted: { type: 'copied' } } },
       ],
       presenterNotes:
-        'Show R1’s cache again: the page you noted is still there. Replicas keep their caches in Aurora MySQL 2.10 and later (Aurora User Guide). The rule that a replica applies nothing above the VDL is from the 2017 paper (§4.2.4); the 2018 paper prints the condition reversed (§3.3).',
+        'Show R1’s cached pages in the Inspect panel, under Details. Replicas keep their caches in Aurora MySQL 2.10 and later (Aurora User Guide). The rule that a replica applies nothing above the VDL is from the 2017 paper (§4.2.4); the 2018 paper prints the condition reversed (§3.3).',
     },
     {
       id: 'endpoint',

@@ -108,14 +108,14 @@ export const VOLUME_GROWTH_CHAPTER: Chapter = {
       id: 'grow',
       title: 'Add a protection group',
       intro:
-        'A volume grows one [[protection group|PG]] at a time. Add one manually and watch. The [[control plane]] picks six storage nodes, two per AZ, and creates the group’s segments on them. It then raises the [[geometry epoch]], the version number of the volume’s layout, much as the volume epoch changes with each new writer.',
+        'A volume grows automatically as it fills, one [[protection group|PG]] at a time. Add one manually to see how. The [[control plane]] picks six storage nodes, two per AZ, and creates the group’s segments on them. It then raises the [[geometry epoch]], the version number of the volume’s layout, much as the volume epoch changes with each new writer.',
       view: 'fleet',
       focus: ['group:1'],
       action: { label: 'Add a protection group', acts: [{ op: 'grow' }], autoplay: true },
       until: { noted: { type: 'geometry-learnt' } },
       hint: 'Select a protection group, press M for its actions, and choose “Grow the volume by one PG”.',
       outcome:
-        'PG {group} now has six segments on six nodes. No data moved, because pages never change groups when the volume grows. An instance that sends a request with an older geometry epoch is rejected, and must fetch the new layout.',
+        'PG {group} now has six segments on six nodes. No data moved, because pages never change groups when the volume grows. An instance that sends a request with an older geometry epoch is rejected, and must fetch the new layout. The maximum size depends on the engine version: 64 TB (SIGMOD 2017), 128 TiB (Aurora User Guide, June 2023), or 256 TiB (AWS re:Invent 2025).',
       placeholders: { group: { of: { type: 'group-founded' }, field: 'group', as: 'name' } },
       claims: [
         { noted: { type: 'growth-placed' } },
@@ -125,41 +125,6 @@ export const VOLUME_GROWTH_CHAPTER: Chapter = {
       ],
       presenterNotes:
         'A protection group here holds 12 pages instead of 10 GB, so that you can watch it fill up.',
-    },
-    {
-      id: 'fill',
-      title: 'Automatic growth',
-      intro:
-        'Normally the volume grows automatically. Insert rows into all three databases until the first two protection groups are full, and watch where the redo records go next.',
-      view: 'fleet',
-      focus: ['group:2'],
-      action: {
-        label: 'Fill the volume',
-        acts: [0, 1, 2].flatMap((n) => [
-          insertRowsAct(userSessionId(1), 'shop', 'orders', 5_000 + 100 * n),
-          insertRowsAct(userSessionId(2), 'blog', 'posts', 5_000 + 100 * n),
-          insertRowsAct(userSessionId(3), 'bank', 'accounts', 5_000 + 100 * n),
-        ]),
-        autoplay: true,
-      },
-      until: {
-        all: [
-          { noted: { type: 'batch-sent', group: 2 } },
-          { noted: { type: 'growth-asked' } },
-          { check: 'groups', atLeast: 4 },
-        ],
-      },
-      hint: 'Press B a few times for bursts of writes, and let the simulation run.',
-      outcome:
-        'New pages went to PG 2, and the writer requested the next protection group while commits continued. Sources quote different maximum volume sizes, such as “over 100 TB”, because the limit has grown with engine versions: 64 TB (SIGMOD 2017), 128 TiB (Aurora User Guide, June 2023), and 256 TiB (AWS re:Invent 2025).',
-      claims: [
-        { noted: { type: 'growth-asked' } },
-        { noted: { type: 'commit-returned' } },
-        { not: { noted: { type: 'statement-failed' } } },
-        { noted: { type: 'group-founded' } },
-      ],
-      presenterNotes:
-        'A 256 TiB volume has 26,215 protection groups, and the storage fleet must place six segments for each.',
     },
   ],
 };

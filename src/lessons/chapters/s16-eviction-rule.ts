@@ -57,7 +57,7 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
       id: 'change',
       title: 'A change that is not durable',
       intro:
-        'This chapter and the next three each break a rule on purpose, and a checker that examines every event reports the violation. Here, three of six [[segments|segment]] are down, so no write can become durable. Update two orders in one transaction anyway. The writer changes their pages in its [[buffer cache]], sends the [[redo records|redo record]], and waits.',
+        'This chapter breaks a rule on purpose, and a checker that examines every event reports the violation. Here, three of six [[segments|segment]] are down, so no write can become durable. Update two orders in one transaction anyway. The writer changes their pages in its [[buffer cache]], sends the [[redo records|redo record]], and waits.',
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
       action: {

@@ -19,7 +19,7 @@ const FIRST_FIVE_RECORDS_SENT_MS = 14;
  * An opening that reproduces Figure 3 up to record 104. The nodes are partitioned from each other,
  * so that gossip cannot fill the figure's gaps.
  */
-function figure3Opening(mutations: readonly MutationName[]): PositionedRun {
+function figure3Opening(mutations: readonly MutationName[], atMs: number): PositionedRun {
   const script = WRITE_DEMO_SCRIPTS.find(({ id }) => id === 'figure-3');
   const hosts = hostIds(HOSTS_PER_ZONE);
   const isolateNodes = { op: 'partition', from: hosts, to: hosts, on: true } as const;
@@ -27,7 +27,7 @@ function figure3Opening(mutations: readonly MutationName[]): PositionedRun {
   return openingWithTimedActs(
     { ...script?.config?.(IDLE_CONFIG), mutations },
     [[0.5, isolateNodes], ...figureActs],
-    0.8,
+    atMs,
   );
 }
 
@@ -44,7 +44,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
   title: 'Figure 3 versus the text',
   minutes: 3,
   question: 'Does a record that is stored after a gap count toward the write quorum?',
-  opening: figure3Opening(['per-record-with-max-scl']),
+  opening: figure3Opening(['per-record-with-max-scl'], 15.8),
   corrections: [],
   steps: [
     {
@@ -76,7 +76,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
           },
         ],
       },
-      action: { label: 'Run the figure’s writes', autoplay: true },
+      action: { label: 'Deliver the remaining acks', autoplay: true },
       until: { noted: { type: 'commit-returned', lsn: FIGURE_RECORD_104_LSN } },
       hint: 'Press Space, or step with the period key (.), until LSN 1005 is durable.',
       outcome:
@@ -128,7 +128,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         'The paper’s text defines a different rule: the [[PGCL]] is the highest LSN that the [[SCLs|SCL]] of four segments have reached. This run has the same records and gaps, but uses that rule. Will the commit at LSN 1005 return?',
       view: 'log',
       focus: ['group:2'],
-      opening: figure3Opening([]),
+      opening: figure3Opening([], 0.8),
       action: { label: 'Run the figure’s writes again', autoplay: true },
       until: {
         all: [

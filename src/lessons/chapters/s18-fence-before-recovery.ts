@@ -1,7 +1,7 @@
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { insertOrder } from '../setup/lesson-acts.ts';
-import { openingWithTimedActs } from '../setup/openings.ts';
+import { openingAfterActs, openingWithTimedActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 /**
@@ -27,26 +27,26 @@ const slowReplicaOpening = (mutations: readonly MutationName[]) =>
 
 export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
   id: 's18',
-  title: 'Fence before recovery',
+  title: 'When to fence the old writer',
   minutes: 3,
   question: 'Should recovery fence the old writer before or after it queries the segments?',
-  opening: slowReplicaOpening(['epoch-after-recovery-read']),
+  opening: openingAfterActs(
+    slowReplicaOpening(['epoch-after-recovery-read']),
+    [{ op: 'promote', target: 'R1' }],
+    22,
+  ),
   corrections: [],
   steps: [
     {
       id: 'ask',
       title: 'Query first, fence later',
       intro:
-        'A new writer locks out the old one by raising the [[epoch]], a number that every request carries. Chapter 11 did that first. The 2018 paper (§2.4) describes another order: ask the [[segments|segment]] how far the log is complete, truncate the rest, and only then raise the epoch. Promote [[replica]] R1 using that order, while writer W is still running. R1 is slowed down so that you can follow along.',
+        'A new writer locks out the old one by raising the [[epoch]], a number that every request carries. Chapter 11 did that first. The 2018 paper (§2.4) describes another order: ask the [[segments|segment]] how far the log is complete, truncate the rest, and only then raise the epoch. [[Replica|replica]] R1 is being promoted in that order, slowly, while writer W is still running.',
       view: 'cluster',
       focus: ['instance:R1', 'instance:W'],
-      action: {
-        label: 'Promote R1',
-        acts: [{ op: 'promote', target: 'R1' }],
-        autoplay: true,
-      },
+      action: { label: 'Run the simulation', autoplay: true },
       until: { noted: { type: 'recovery', phase: 'truncating' } },
-      hint: 'Select R1, press M for its actions, and choose “Promote R1 to writer”. Then let the simulation run.',
+      hint: 'Press Space.',
       outcome:
         'All six segments replied, and R1 has decided where to truncate the log. But none of them has seen a new epoch, so they all still accept writes from W.',
       claims: [
@@ -142,7 +142,7 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
     },
     {
       id: 'refused',
-      title: 'The same write, rejected',
+      title: 'The same write again',
       intro:
         'Write the same row on W, at the same moment. It needs a [[write quorum]] of four, and any four segments overlap the [[read quorum]] of three that replied to R1. Will it get four acks?',
       view: 'cluster',

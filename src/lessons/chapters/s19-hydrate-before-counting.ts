@@ -49,22 +49,22 @@ const crashWriterSideAndRecover = [
 
 export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
   id: 's19',
-  title: 'Hydrate before counting',
+  title: 'When a new segment counts',
   minutes: 4,
   question: 'When can a new segment count toward a read quorum?',
-  opening: partitionedOpening(['count-empty-member']),
+  opening: partitionedOpening(['count-empty-member'], [[1.5, insertOrder(7, 'tea')]], 2.1),
   corrections: [],
   steps: [
     {
       id: 'write',
       title: 'Four segments have the row',
       intro:
-        'The network is partitioned. The writer can reach nodes A1, A2, B1, and C2. Nodes B2 and C1 are on the other side, along with the spare node C3. Four of six [[segments|segment]] are still a [[write quorum]], so write a row.',
+        'The network is partitioned. The writer can reach nodes A1, A2, B1, and C2. Nodes B2 and C1 are on the other side, along with the spare node C3. Four of six [[segments|segment]] are still a [[write quorum]], and a row is on its way to them.',
       view: 'cluster',
       focus: ['group:0', 'node:B2', 'node:C1'],
-      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], autoplay: true },
+      action: { label: 'Run the simulation', autoplay: true },
       until: { noted: { type: 'commit-returned' } },
-      hint: 'Press W, then let the simulation run.',
+      hint: 'Press Space.',
       outcome:
         'The commit returned after {waited}, with four acks. Nodes B2 and C1 did not receive the row, and cannot get it while the network is partitioned.',
       placeholders: {
@@ -192,7 +192,7 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
       },
       hint: 'Select node A1 and press X, then let the simulation run.',
       outcome:
-        'Recovery found the row and kept it. [[Gossip|gossip]] also delivered it to the new segment, which is now hydrated and counts toward quorums. Every acknowledged commit survived, and no invariant was violated. That is the end of the story. The cluster is yours to experiment with.',
+        'Recovery found the row and kept it. [[Gossip|gossip]] also delivered it to the new segment, which is now hydrated and counts toward quorums. Every acknowledged commit survived, and no invariant was violated.',
       claims: [
         { noted: { type: 'recovery-points', vdl: 1003 } },
         { noted: { type: 'hydrated', segment: NEW_SEGMENT, scl: 1003 } },

@@ -36,14 +36,14 @@ export const INSTANCE_TERMS = {
     definition:
       'The pages that a database instance holds in memory; MySQL calls it the buffer pool. Each instance has its own, and reads from storage only when a page is not in it.',
     source: citeSigmod2017('4.2.3'),
-    demoLink: '#ch=s07.miss',
+    demoLink: '#ch=s07.change',
   },
   miss: {
     term: 'Cache miss',
     definition:
       'A query needs a page that is not in the instance’s buffer cache. The instance reads the page from one up-to-date storage node.',
     source: citeSigmod2017('4.2.3'),
-    demoLink: '#ch=s07.miss',
+    demoLink: '#ch=s07.change',
   },
   eviction: {
     term: 'Eviction',
@@ -127,6 +127,6 @@ export const INSTANCE_TERMS = {
     definition:
       'MySQL writes each changed page to disk twice, so that a crash during one write leaves an intact copy. Aurora does not need this, because its instances never write pages.',
     source: citeSigmod2017('3.1'),
-    demoLink: '#ch=s14.same',
+    demoLink: '#ch=s14.load',
   },
 } as const satisfies Readonly<Record<string, GlossaryEntry>>;

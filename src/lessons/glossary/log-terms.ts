@@ -92,7 +92,7 @@ export const LOG_TERMS = {
     definition:
       'Redo records for one protection group that travel in one message. A batch leaves as soon as the network can take it, so it never waits to fill up.',
     source: citeSigmod2018('2.2'),
-    demoLink: '#ch=s02.send',
+    demoLink: '#ch=s02.change',
   },
   'previous record': {
     term: 'Backlink',

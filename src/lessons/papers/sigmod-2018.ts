@@ -93,7 +93,7 @@ export const SIGMOD_2018_CLAIMS: readonly PaperClaim[] = [
     section: '3.1',
     claim: 'A read goes to one segment, not to a quorum.',
     glyph: 'one',
-    target: { step: 's07.miss' },
+    target: { step: 's07.behind' },
   },
   {
     section: '3.2',
@@ -125,7 +125,7 @@ export const SIGMOD_2018_CLAIMS: readonly PaperClaim[] = [
     exhibits: ['Figure 5'],
     claim: 'A membership change replaces a segment without blocking I/O.',
     glyph: 'repair',
-    target: { step: 's10.lose' },
+    target: { step: 's10.suspect' },
   },
   {
     section: '4.1',

@@ -3,7 +3,7 @@ import { createWorld } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
-import { comparePositions, type Position } from '../../sim/engine/time.ts';
+import { comparePositions, endOfInstant, type Position } from '../../sim/engine/time.ts';
 import { hasReachedPosition } from '../conditions/has-reached.ts';
 import {
   advancePatternWatch,
@@ -47,6 +47,13 @@ const EMPTY_CONTEXT: ConditionContext = { selected: [], violated: [] };
 const CHECK_INTERVAL_US = 5_000;
 
 const EVENTS_PER_YIELD = 32;
+
+/** The simulated time in which the solution of every puzzle takes effect. */
+const LOOKAHEAD_US = 1_500_000;
+
+/** Returns a position by which all the acts of a run have had time to solve a puzzle. */
+export const lookaheadPosition = ({ interventions }: Run, playhead: Position): Position =>
+  endOfInstant(Math.max(playhead.timeUs, interventions.at(-1)?.at.timeUs ?? 0) + LOOKAHEAD_US);
 
 /**
  * Simulates `run` until `upTo` and returns a verdict for whichever comes first: reaching the goal

@@ -35,7 +35,7 @@ const slowDownActs = (...targets: readonly string[]): readonly TimedActs[number]
 const STOP_COMMITS: Puzzle = {
   id: 'stop-commits',
   title: 'Stop all commits',
-  goal: 'Stall all commits for at least half a second by killing as few storage nodes as you can. Three are enough.',
+  goal: 'Stall all commits for at least half a second by killing as few storage nodes as you can.',
   opening: openingWithTimedActs(
     { ...NO_FAILURE_DETECTION, workload: steadyWorkload(200, { readPermille: 0 }) },
     [],
@@ -48,7 +48,12 @@ const STOP_COMMITS: Puzzle = {
       message: 'You may only kill individual storage nodes, not Availability Zones or instances.',
       only: [{ ops: ['crash'], targetKind: 'node' }],
     },
-    { id: 'three', message: 'Kill at most three nodes.', atMost: 3, of: [{ ops: ['crash'] }] },
+    {
+      id: 'three',
+      message: 'Kill no more nodes than necessary.',
+      atMost: 3,
+      of: [{ ops: ['crash'] }],
+    },
   ],
   hints: [
     'A commit waits when its protection group cannot reach a write quorum (4 of 6). Which nodes hold segments of the same group?',
@@ -66,7 +71,7 @@ const STOP_COMMITS: Puzzle = {
 
 const RECOVER_FROM_AZ_PLUS_ONE: Puzzle = {
   id: 'without-the-zone',
-  title: 'Recover from AZ+1',
+  title: 'An AZ and a node are down',
   goal: 'Availability Zone C is down, and node B1 has been destroyed. Commit a row without restarting AZ C.',
   opening: openingWithTimedActs(
     { ...SINGLE_GROUP_CONFIG, hostsPerZone: 3, copyMbps: 1_000_000 },
@@ -153,7 +158,7 @@ const LAGGING_REPLICA: Puzzle = {
 const TRUNCATE_THREE_RECORDS: Puzzle = {
   id: 'three-records',
   title: 'Exactly three records',
-  goal: 'Kill the writer so that crash recovery truncates exactly three redo records.',
+  goal: 'Kill and restart the writer so that crash recovery truncates exactly three redo records.',
   opening: openingWithTimedActs(SINGLE_GROUP_CONFIG, [], 5),
   solvedWhen: { noted: { type: 'recovery-points', annulled: 3 } },
   rules: [
@@ -176,7 +181,7 @@ const TRUNCATE_THREE_RECORDS: Puzzle = {
   hints: [
     'Inserting one row produces three redo records. Recovery keeps a record only if no earlier record is missing.',
     'Leave a gap that no segment can fill: drop the first row’s records on their way to all six segments.',
-    'Select each of the six nodes and press D. Write two rows, then kill the writer immediately.',
+    'Select each of the six nodes and press D. Write two rows, play until the second is stored, then kill and restart the writer.',
   ],
   solution: [
     ...scheduleAt(

@@ -55,7 +55,7 @@ export const openingAfterActs = (
   ms: number,
 ): PositionedRun => ({
   run: withActs(run, at, acts),
-  at: endOfInstant(millis(ms)),
+  at: endOfInstant(Math.round(millis(ms))),
 });
 
 /** A list of acts, each with its time in simulated milliseconds. */

@@ -32,6 +32,12 @@ export interface PredictionQuiz {
   }[];
 }
 
+export const predictionFeedback = ({
+  correct,
+  feedback,
+}: PredictionQuiz['choices'][number]): string =>
+  `Your prediction was ${correct ? 'right' : 'wrong'}. ${feedback}`;
+
 /**
  * The action that a step asks the user to perform. The "Show me" button performs it automatically.
  */
@@ -68,7 +74,7 @@ export type TextPlaceholder =
  * [[words|term]], and values from the run as {name}.
  */
 export interface StoryStep {
-  /** A lowercase ID, unique within the chapter. It appears in links, so it must never change. */
+  /** A lowercase ID, unique within the chapter. Links name it: see `removed-steps.ts`. */
   readonly id: string;
   readonly title: string;
   /** The text shown before the action. At most 75 words. */
@@ -102,6 +108,7 @@ export interface Chapter {
   readonly minutes: number;
   /** The question that the chapter answers. */
   readonly question: string;
+  /** A moment that shows the chapter's topic, such as a fault or a write in progress. */
   readonly opening: PositionedRun;
   readonly steps: readonly [StoryStep, ...StoryStep[]];
   /** The IDs of the entries in `MISCONCEPTIONS` that the chapter corrects. */

@@ -25,7 +25,7 @@ type DeliveryPattern = string;
  * Returns the acts that write one record to a protection group, and drop it for the segments marked
  * "." in `pattern`.
  */
-function recordActs(
+export function recordActs(
   ms: number,
   group: number,
   pattern: DeliveryPattern,
@@ -42,7 +42,7 @@ function recordActs(
  * A cluster that writes only raw redo records, with no background activity and enough protection
  * groups for the papers' figures.
  */
-const RAW_RECORDS_CONFIG: Partial<ClusterConfig> = {
+export const RAW_RECORDS_CONFIG: Partial<ClusterConfig> = {
   ...NO_FAILURE_DETECTION,
   source: 'records',
   groups: 3,

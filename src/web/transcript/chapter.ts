@@ -5,6 +5,7 @@ import { MISCONCEPTIONS, type Misconception } from '../../lessons/articles/misco
 import { VERDICT_LABELS } from '../../lessons/articles/verdict.ts';
 import { chapterNumberOf } from '../../lessons/chapters/chapter-number.ts';
 import { resolvePlaceholders } from '../../lessons/steps/placeholders.ts';
+import { formerStepNames } from '../../lessons/steps/removed-steps.ts';
 import type { Chapter, PredictionQuiz } from '../../lessons/steps/step.ts';
 import { formatStepRef } from '../../lessons/steps/step-ref.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
@@ -47,8 +48,11 @@ function stepHtml({ id }: Chapter, recorded: RecordedStep, context: FigureRender
   const anchor = `${id}-${step.id}`;
   const place = formatStepRef({ chapter: id, step: step.id });
   const related = MISCONCEPTIONS.filter(({ shownIn }) => shownIn === place);
+  const formerAnchors = formerStepNames(place).map(
+    (name) => `<span id="${name.replace('.', '-')}"></span>`,
+  );
   return `<article class="step" id="${anchor}" aria-labelledby="${anchor}-title">
-<h3 id="${anchor}-title">${escapeXml(step.title)}</h3>
+<h3 id="${anchor}-title">${formerAnchors.join('')}${escapeXml(step.title)}</h3>
 <p>${proseHtml(step.intro)}</p>
 ${step.prediction ? predictionHtml(step.prediction) : ''}
 <p class="action"><span>Action</span> ${proseHtml(step.action.label)}.</p>

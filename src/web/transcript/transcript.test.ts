@@ -8,6 +8,7 @@ import { GLOSSARY, glossaryAnchor, isTermKey } from '../../lessons/glossary/glos
 import { proseToPlainText } from '../../lessons/glossary/prose.ts';
 import { stepTexts } from '../../lessons/glossary/step-texts.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
+import { RELEASED_STEPS } from '../../lessons/steps/released-steps.testkit.ts';
 import { chapterHtml } from './chapter.ts';
 import { SvgFragmentPool } from './svg-fragment-pool.ts';
 import { ThemeVariables } from './theme-variables.ts';
@@ -124,6 +125,11 @@ describe('the transcript', () => {
     const termAnchors = Object.keys(GLOSSARY).filter(isTermKey).map(glossaryAnchor);
     expect(ids).toEqual(expect.arrayContaining([...recap, 'read', 'glossary', ...termAnchors]));
     expect(links).toContain('./papers.html');
+  });
+
+  it('keeps the anchor of every released step', () => {
+    const anchors = RELEASED_STEPS.map(({ chapter, step }) => `${chapter}-${step}`);
+    expect(ids).toEqual(expect.arrayContaining(anchors));
   });
 
   it('links to each misconception from exactly one step', () => {

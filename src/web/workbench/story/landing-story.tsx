@@ -1,6 +1,7 @@
-import { ArrowLeft, ArrowRight, Play, RotateCcw, X } from 'lucide-react';
+import { ArrowLeft, Play, RotateCcw, X } from 'lucide-react';
 import { useState } from 'react';
 import { createPortal } from 'react-dom';
+import { returnToQuestion } from '../../../app/course/return-to-question.ts';
 import type { StoryController } from '../../../app/story/story-controller.ts';
 import { formatStepRef } from '../../../lessons/steps/step-ref.ts';
 import { Button, IconButton } from '../../kit/button.tsx';
@@ -9,6 +10,7 @@ import { STORY_PANEL_ID } from '../../landing/landing-page.ts';
 import { prerequisiteTermsLabel, TermDefinitions, useChapterTerms } from './chapter-terms.tsx';
 import styles from './landing-story.module.css';
 import { PredictionForm } from './prediction.tsx';
+import { NextButton, QuestionLink } from './question-link.tsx';
 import { StoryText } from './story-text.tsx';
 import { type CurrentStoryStep, useCurrentStoryStep, useStoryController } from './use-story.ts';
 
@@ -30,11 +32,11 @@ interface StepProps {
 }
 
 function LandingStep({ current, controller }: StepProps) {
-  const { story } = usePage();
+  const { questions } = usePage();
   const { progress, chapter, chapterNumber, step, stepIndex } = current;
   const terms = useChapterTerms(current, controller.chapters);
   // The definitions and the step text do not both fit, so the definitions replace the text until
-  // the step or its result changes.
+  // the step changes or is completed.
   const contentKey = `${formatStepRef(progress)} ${progress.done}`;
   const [termsShownFor, setTermsShownFor] = useState<string | null>(null);
   const showsTerms = termsShownFor === contentKey;
@@ -50,6 +52,7 @@ function LandingStep({ current, controller }: StepProps) {
             </button>
           ) : null}
         </p>
+        <QuestionLink lessonId={chapter.id} />
       </header>
       <div
         key={`${contentKey} ${showsTerms}`}
@@ -65,37 +68,45 @@ function LandingStep({ current, controller }: StepProps) {
         )}
       </div>
       <div className={styles['navigation']} data-playback>
-        <IconButton label="Leave the story" icon={X} onClick={() => story.close()} />
-        <IconButton label="Back" icon={ArrowLeft} onClick={() => controller.back()} />
+        <IconButton
+          label="Leave the story"
+          icon={X}
+          onClick={() => void returnToQuestion(questions, chapter.id)}
+        />
+        <IconButton
+          label="Back"
+          icon={ArrowLeft}
+          aria-disabled={stepIndex === 0}
+          onClick={() => stepIndex > 0 && controller.back()}
+        />
         <StepActionPrompt current={current} controller={controller} />
-        <Button
-          kind={progress.done ? 'primary' : 'plain'}
-          icon={ArrowRight}
-          onClick={() => controller.next()}
-        >
-          Next
-        </Button>
+        <NextButton current={current} />
       </div>
     </article>
   );
+}
+
+function scrollIntoView(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
 }
 
 function StepText({ current: { progress, step }, controller }: StepProps) {
   return (
     <>
       <p>
-        {progress.done ? (
-          <StoryText text={step.outcome} values={progress.figures} />
-        ) : (
-          <StoryText text={step.intro} />
-        )}
+        <StoryText text={step.intro} />
       </p>
-      {step.prediction && !progress.done ? (
+      {step.prediction ? (
         <PredictionForm
           prediction={step.prediction}
           controller={controller}
           precedingText={step.intro}
         />
+      ) : null}
+      {progress.done ? (
+        <p ref={scrollIntoView} className={styles['result']}>
+          <StoryText text={step.outcome} values={progress.figures} precedingText={step.intro} />
+        </p>
       ) : null}
     </>
   );

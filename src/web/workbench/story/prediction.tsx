@@ -1,6 +1,6 @@
 import { Check, X } from 'lucide-react';
 import type { StoryController } from '../../../app/story/story-controller.ts';
-import type { PredictionQuiz } from '../../../lessons/steps/step.ts';
+import { type PredictionQuiz, predictionFeedback } from '../../../lessons/steps/step.ts';
 import { useAppState } from '../../kit/hooks/page.ts';
 import styles from './story-panel.module.css';
 import { StoryText } from './story-text.tsx';
@@ -13,11 +13,12 @@ interface PredictionFormProps {
 }
 
 /**
- * A multiple-choice question that asks the reader to predict the step's outcome. Answers are not
- * scored, and feedback appears immediately.
+ * A multiple-choice question that asks the reader to predict the step's outcome. The answer is
+ * revealed once the step has run.
  */
 export function PredictionForm({ prediction, controller, precedingText }: PredictionFormProps) {
   const choice = useAppState((state) => state.story?.choice ?? null);
+  const isRevealed = useAppState((state) => state.story?.done ?? false);
   const selected = choice === null ? null : (prediction.choices[choice] ?? null);
   return (
     <section className={styles['prediction']} aria-label="Your prediction">
@@ -31,23 +32,24 @@ export function PredictionForm({ prediction, controller, precedingText }: Predic
               type="button"
               className={styles['choice']}
               aria-pressed={choice === i}
-              data-correct={(choice !== null && correct) || undefined}
+              aria-disabled={isRevealed}
+              data-correct={(isRevealed && correct) || undefined}
               onClick={() => controller.choosePrediction(i)}
             >
               <span>{text}</span>
-              {choice !== null && correct ? (
+              {isRevealed && correct ? (
                 <Check className={styles['icon']} data-success aria-label="Correct" />
               ) : null}
-              {choice === i && !correct ? (
+              {isRevealed && choice === i && !correct ? (
                 <X className={styles['icon']} aria-label="Incorrect" />
               ) : null}
             </button>
           </li>
         ))}
       </ul>
-      {selected ? (
+      {isRevealed && selected ? (
         <p className={styles['feedback']}>
-          <StoryText text={selected.feedback} precedingText={precedingText} />
+          <StoryText text={predictionFeedback(selected)} precedingText={precedingText} />
         </p>
       ) : null}
     </section>

@@ -1,14 +1,14 @@
 import { Check, Lightbulb, Link, List, RotateCcw, Target, X } from 'lucide-react';
 import { restartPuzzle } from '../../../app/story/puzzle-session.ts';
-import type { PuzzleVerdict } from '../../../lessons/puzzles/judge.ts';
 import type { Puzzle } from '../../../lessons/puzzles/puzzle.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { Button } from '../../kit/button.tsx';
-import { useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import { useCommand, usePage } from '../../kit/hooks/page.ts';
+import { QuestionLink } from './question-link.tsx';
 import styles from './story-list-page.module.css';
 import storyStyles from './story-panel.module.css';
 import { StoryText } from './story-text.tsx';
-import { usePuzzleResult } from './use-puzzle-result.ts';
+import { type PuzzleCheckState, usePuzzleResult } from './use-puzzle-result.ts';
 
 interface PuzzlePanelProps {
   readonly puzzle: Puzzle;
@@ -19,9 +19,11 @@ interface PuzzlePanelProps {
 export function PuzzlePanel({ puzzle, hintsShown }: PuzzlePanelProps) {
   const page = usePage();
   const { setStoryPage } = page.store.getState();
-  const { result, check } = usePuzzleResult(puzzle);
+  const checkState = usePuzzleResult(puzzle);
+  const { result, check } = checkState;
   return (
     <div className={styles['puzzle']}>
+      <QuestionLink lessonId={puzzle.id} />
       <p className={styles['goal']}>
         <Target className={storyStyles['icon']} aria-hidden="true" />{' '}
         <span>
@@ -38,7 +40,7 @@ export function PuzzlePanel({ puzzle, hintsShown }: PuzzlePanelProps) {
           ))}
         </ul>
       </section>
-      <PuzzleResult result={result} />
+      <PuzzleResult state={checkState} />
       <div className={styles['buttons']}>
         <Button kind="primary" icon={Check} onClick={check}>
           Check
@@ -56,16 +58,16 @@ export function PuzzlePanel({ puzzle, hintsShown }: PuzzlePanelProps) {
 }
 
 /** Shows the puzzle's result in a live region, so that screen readers announce changes. */
-function PuzzleResult({ result }: { readonly result: PuzzleVerdict | null }) {
+function PuzzleResult({ state }: { readonly state: PuzzleCheckState }) {
+  const { result } = state;
   const copyLink = useCommand('copy-link');
   const solved = result?.solvedAt ?? null;
-  const isPlaying = useRunSummary(({ state }) => state === 'playing');
   return (
     <div className={styles['outcome']}>
       <p role="status" data-solved={solved !== null || undefined}>
         {solved ? <Check className={storyStyles['icon']} data-success aria-hidden="true" /> : null}
         {result?.violation ? <X className={storyStyles['icon']} aria-hidden="true" /> : null}{' '}
-        {result ? describeResult(result, isPlaying) : ''}
+        {describeResult(state)}
       </p>
       {solved ? (
         <Button icon={Link} onClick={() => void copyLink.run()}>
@@ -76,12 +78,16 @@ function PuzzleResult({ result }: { readonly result: PuzzleVerdict | null }) {
   );
 }
 
-function describeResult({ solvedAt, violation }: PuzzleVerdict, isPlaying: boolean): string {
+const CHECK_PROMPT = 'Make your changes, then click Check.';
+
+function describeResult({ result, isRequested }: PuzzleCheckState): string {
+  if (!result) return isRequested ? 'Running ahead…' : CHECK_PROMPT;
+  const { solvedAt, violation } = result;
   if (solvedAt) return `Solved at ${formatClockTime(solvedAt.timeUs)}, with no rules broken.`;
-  if (!violation && isPlaying)
-    return 'The simulation is running. Pause it or click Check to see the result.';
   if (!violation)
-    return 'Not solved yet, and no rules broken. You may need to let the simulation run longer.';
+    return isRequested
+      ? 'Not solved: the simulation ran ahead and did not reach the goal.'
+      : CHECK_PROMPT;
   if (violation.rule === null) return `${violation.message} Start over to try the puzzle.`;
   return `Rule broken at ${formatClockTime(violation.at.timeUs)}: ${violation.message} Undo your action, or start over.`;
 }

@@ -1,20 +1,9 @@
-import {
-  ArrowLeft,
-  ArrowRight,
-  Clapperboard,
-  Lightbulb,
-  List,
-  Pause,
-  Play,
-  RotateCcw,
-} from 'lucide-react';
-import { type KeyboardEvent, useEffect, useRef } from 'react';
+import { ArrowLeft, Clapperboard, Lightbulb, List, Pause, Play, RotateCcw } from 'lucide-react';
+import { type KeyboardEvent, useEffect, useLayoutEffect, useRef } from 'react';
 import {
   ANIMATION_SKIPPED_MESSAGE,
   type StoryController,
 } from '../../../app/story/story-controller.ts';
-import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
-import type { Chapter } from '../../../lessons/steps/step.ts';
 import { formatStepRef } from '../../../lessons/steps/step-ref.ts';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
@@ -22,6 +11,7 @@ import { hasBrowserModifier } from '../../kit/modifiers.ts';
 import { ChapterTerms, useChapterTerms } from './chapter-terms.tsx';
 import { ChapterMisconceptions } from './misconception-cards.tsx';
 import { PredictionForm } from './prediction.tsx';
+import { NextButton, QuestionLink } from './question-link.tsx';
 import styles from './story-panel.module.css';
 import { StoryText } from './story-text.tsx';
 import { useHeadingFocus } from './use-heading-focus.ts';
@@ -36,17 +26,17 @@ interface StepPanelProps {
  * Renders one story step: its text, its optional prediction, the action to take, and the result.
  */
 export function StepPanel({ current, controller }: StepPanelProps) {
-  const { progress, chapter, chapterNumber, step, stepIndex } = current;
+  const { progress, chapter, step, stepIndex } = current;
   const presenting = useAppState((state) => state.presenting);
   const terms = useChapterTerms(current, controller.chapters);
   const lastStepIndex = chapter.steps.length - 1;
   const scrollContainer = useRef<HTMLDivElement>(null);
   const stepKey = formatStepRef(progress);
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll to the top whenever `stepKey` changes.
-  useEffect(() => {
+  useLayoutEffect(() => {
     scrollContainer.current?.scrollTo({ top: 0 });
     // On a phone, the whole panel scrolls instead of the text.
-    scrollContainer.current?.parentElement?.scrollIntoView({ block: 'start' });
+    scrollContainer.current?.parentElement?.scrollTo({ top: 0 });
   }, [stepKey]);
   const heading = useHeadingFocus(`${stepKey} ${progress.hasLeftRun}`);
   return (
@@ -55,7 +45,7 @@ export function StepPanel({ current, controller }: StepPanelProps) {
       onKeyDown={(event) => onPageKey(event, controller)}
       aria-label={`${chapter.title}: ${step.title}`}
     >
-      <StepHeader current={current} lastChapter={controller.chapters.at(-1) ?? chapter} />
+      <StepHeader current={current} />
       {/* Focusable so that long text can be scrolled with the keyboard. */}
       <div
         ref={scrollContainer}
@@ -65,6 +55,7 @@ export function StepPanel({ current, controller }: StepPanelProps) {
         tabIndex={0}
         data-presenting={presenting || undefined}
       >
+        <QuestionLink lessonId={chapter.id} />
         <h2 ref={heading} tabIndex={-1}>
           {stepIndex === 0 ? chapter.title : step.title}
         </h2>
@@ -81,28 +72,18 @@ export function StepPanel({ current, controller }: StepPanelProps) {
           />
         ) : null}
         <StepActionPrompt current={current} controller={controller} />
-        {progress.done ? <StepResult current={current} /> : null}
+        {progress.done ? <StepResult key={stepKey} current={current} /> : null}
         {progress.done && stepIndex === lastStepIndex ? (
           <ChapterMisconceptions chapter={chapter} />
         ) : null}
         {presenting ? <p className={styles['notes']}>{step.presenterNotes}</p> : null}
       </div>
-      <StepNavigation
-        controller={controller}
-        isFirstStep={chapterNumber === 0 && stepIndex === 0}
-        current={current}
-      />
+      <StepNavigation controller={controller} current={current} />
     </article>
   );
 }
 
-function StepHeader({
-  current,
-  lastChapter,
-}: {
-  readonly current: CurrentStoryStep;
-  readonly lastChapter: Chapter;
-}) {
+function StepHeader({ current }: Pick<StepPanelProps, 'current'>) {
   const { store } = usePage();
   const isAutoplaying = useAppState((state) => state.autoplay);
   const { chapter, chapterNumber, stepIndex } = current;
@@ -111,8 +92,7 @@ function StepHeader({
     <div className={styles['header']}>
       <IconButton label="All chapters" icon={List} onClick={leave} />
       <p>
-        Chapter {chapterNumber} of {chapterNumberOf(lastChapter)} · step {stepIndex + 1} of{' '}
-        {chapter.steps.length}
+        Chapter {chapterNumber} · step {stepIndex + 1} of {chapter.steps.length}
       </p>
       <IconButton
         label={isAutoplaying ? 'Stop autoplay' : 'Autoplay the story'}
@@ -202,28 +182,19 @@ function onPageKey(event: KeyboardEvent, controller: StoryController): void {
   else controller.back();
 }
 
-interface StepNavigationProps extends StepPanelProps {
-  readonly isFirstStep: boolean;
-}
-
-function StepNavigation({ current, controller, isFirstStep }: StepNavigationProps) {
-  const { progress, chapter, stepIndex } = current;
-  const isLastStep =
-    stepIndex === chapter.steps.length - 1 && chapter === controller.chapters.at(-1);
+function StepNavigation({ current, controller }: StepPanelProps) {
+  const isFirstStep = current.stepIndex === 0;
   return (
     <div className={styles['navigation']} data-playback>
-      <Button icon={ArrowLeft} aria-disabled={isFirstStep} onClick={() => controller.back()}>
+      <Button
+        icon={ArrowLeft}
+        aria-disabled={isFirstStep}
+        onClick={() => !isFirstStep && controller.back()}
+      >
         Back
       </Button>
       <span className={styles['spacer']} />
-      <Button
-        kind={progress.done ? 'primary' : 'plain'}
-        icon={ArrowRight}
-        aria-disabled={isLastStep}
-        onClick={() => controller.next()}
-      >
-        Next
-      </Button>
+      <NextButton current={current} />
     </div>
   );
 }

@@ -124,11 +124,13 @@ export const COMMAND_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
 /** Additional search terms for story chapters, keyed by chapter ID. */
 export const CHAPTER_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   s00: ['first steps', 'introduction', 'kill a machine'],
-  s01: ['architecture', 'overview', 'what is aurora', 'compute and storage'],
-  s02: ['redo log', 'write-ahead log', 'wal', 'log record'],
+  s01: ['two tiers', 'architecture', 'overview', 'what is aurora', 'compute and storage'],
+  s02: ['from sql to redo', 'redo log', 'write-ahead log', 'wal', 'log record'],
   s03: ['protection groups', 'placement', 'sharding'],
   s04: ['storage node', 'materialise', 'materialize', 'background work'],
   s05: [
+    'four of six',
+    'fourth highest',
     '3 of 6',
     '3/6',
     'quorum',
@@ -158,7 +160,7 @@ export const CHAPTER_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   s14: ['comparison', 'mysql', 'mirrored disks', 'ebs'],
   s16: ['eviction', 'buffer cache', 'dirty page'],
   s17: ['PGCL definition', 'erratum'],
-  s18: ['fencing', 'split brain', 'epoch'],
+  s18: ['fence before recovery', 'fencing', 'split brain', 'epoch'],
   s19: ['membership change', 'new copy', 'hydration'],
 };
 

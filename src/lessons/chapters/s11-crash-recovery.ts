@@ -139,7 +139,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
       until: { noted: { type: 'recovery-points' } },
       hint: 'Reconnect the nodes by pressing I on each. Then select the writer and press X.',
       outcome:
-        'In every protection group, at least three of six segments replied. That is a [[read quorum]], which overlaps every write quorum. So recovery starts from each group’s highest SCL, not the fourth highest, to recompute the [[VCL]] and the [[VDL]]. The VDL is {vdl}, as it was before the crash. The {annulled} records after the gap are above the VDL, so they will be truncated.',
+        'In every protection group, at least three of six segments replied. That is a [[read quorum]], which overlaps every write quorum. So recovery starts from each group’s highest [[segment complete LSN (SCL)|SCL]], not the fourth highest, to recompute the [[VCL]] and the [[VDL]]. The VDL is {vdl}, as it was before the crash. The {annulled} records after the gap are above the VDL, so they will be truncated.',
       placeholders: {
         vdl: { of: { type: 'recovery-points' }, field: 'vdl', as: 'name' },
         annulled: { of: { type: 'recovery-points' }, field: 'annulled', as: 'number' },

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { courseLink } from '../course-page.ts';
 import {
   expect,
   expectAccessibleInBothThemes,
@@ -10,42 +11,6 @@ import {
 test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK });
 
 const questionButton = (page: Page, title: string) => page.getByRole('button', { name: title });
-const questionList = (page: Page) => page.getByRole('dialog', { name: 'Questions' });
-
-test('the question list opens from the title, remembers answered questions, and restores focus', async ({
-  page,
-}) => {
-  await page.goto('/#q=writer');
-  await page.getByRole('button', { name: 'Kill the writer' }).click();
-  await page.getByRole('button', { name: 'Finish recovery' }).click();
-  await expect(page.locator('#headline')).toHaveText(
-    'Failover: R1 is promoted, and no commit is lost.',
-  );
-  const question = questionButton(page, 'What if the writer crashes?');
-  await question.press('Enter');
-  const currentItem = questionList(page).getByRole('button', {
-    name: 'What if the writer crashes?',
-  });
-  await expect(currentItem).toBeFocused();
-  await expect(currentItem).toHaveAttribute('aria-current', 'step');
-  await expectAccessibleInBothThemes(page);
-  await page.keyboard.press('ArrowUp');
-  await expect(currentItem).not.toBeFocused();
-  await page.keyboard.press('Escape');
-  await expect(questionList(page)).toBeHidden();
-  await expect(question).toBeFocused();
-
-  await page.goto('/#q=odds');
-  await page.reload();
-  await questionButton(page, 'How likely is data loss?').click();
-  const seen = questionList(page).getByRole('button', { name: 'What if the writer crashes?' });
-  await expect(seen.getByRole('img', { name: 'answered' })).toBeVisible();
-  await seen.click();
-  await expect(questionButton(page, 'What if the writer crashes?')).toBeVisible();
-  await questionButton(page, 'What if the writer crashes?').click();
-  await questionList(page).getByRole('button', { name: 'Puzzles' }).click();
-  await expect(page.getByRole('heading', { name: 'Puzzles' })).toBeVisible();
-});
 
 test('the answer sheet has a Print button and prints on one page', async ({ page }) => {
   await page.addInitScript(() => {
@@ -68,28 +33,7 @@ test('the answer sheet has a Print button and prints on one page', async ({ page
     page.getByText(new URL('/#q=1', page.url()).href.slice('http://'.length)),
   ).toBeVisible();
   await expect(print).toBeHidden();
-});
-
-test('the answer sheet links to the questions, and both the sheet and the question list link to the reference pages', async ({
-  page,
-}) => {
-  const expectReferenceLinks = async (): Promise<void> => {
-    await expect(page.getByRole('link', { name: 'Glossary' })).toHaveAttribute(
-      'href',
-      'glossary.html',
-    );
-    await expect(page.getByRole('link', { name: 'Guide to the papers' })).toHaveAttribute(
-      'href',
-      'papers.html',
-    );
-  };
-  await page.goto('/#q=answers');
-  await expectReferenceLinks();
-  const row = page.getByRole('listitem').filter({ hasText: 'Where is my row?' });
-  await expect(row.getByRole('link')).toHaveAttribute('href', '#q=row');
-  await row.click({ position: { x: 150, y: 20 } });
-  await questionButton(page, 'Where is my row?').click();
-  await expectReferenceLinks();
+  await expect(page.getByRole('listitem').getByRole('heading')).toHaveCount(12);
 });
 
 test('the “Try your own” screen does not show the result of a statement from another question', async ({
@@ -99,7 +43,7 @@ test('the “Try your own” screen does not show the result of a statement from
   await page.goto('/#q=write');
   await page.getByRole('button', { name: 'Update a row' }).click();
   await questionButton(page, 'What does a write send?').click();
-  await questionList(page).getByRole('button', { name: 'Try your own' }).click();
+  await courseLink(page, 'Try your own').click();
   const reply = page.locator('#stage form output');
   await expect(page.getByRole('textbox', { name: 'SQL' })).toBeVisible();
   await expect(reply).toBeEmpty();

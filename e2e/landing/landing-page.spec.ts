@@ -319,7 +319,7 @@ test('stepping and the questions are still offered once writes stop', async ({ p
   await page.locator('#stage').getByRole('button', { name: 'Restart B1' }).click();
   await expect(page.getByRole('button', { name: 'Next step' })).toBeEnabled();
   await page.getByRole('button', { name: '12 questions' }).click();
-  await page.getByRole('button', { name: 'What does a write send?' }).click();
+  await page.getByRole('link', { name: 'What does a write send?' }).click();
   await expect(page.locator('#stage')).toContainText('What does a write send?');
   await expect(caption(page)).not.toHaveText(/nodes left/);
 });
@@ -496,7 +496,10 @@ test('after the last step, the first question returns to the running cluster, an
   };
   await stepToCommit();
   await page.getByRole('button', { name: 'Continue with the questions' }).click();
-  await page.getByRole('button', { name: /How many nodes can fail/ }).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('link', { name: /^Redoscope/ })
+    .click();
   await expect(page.getByText('Click a node to kill it.')).toBeVisible();
   await stepToCommit();
   await nodeButton(page, 'A1').click();

@@ -110,7 +110,9 @@ test('the main path teaches all 16 terms and the nine exam answers within its bu
   await click(buttonNamed('12 questions'));
   const title = page.locator('#stage button[aria-haspopup=dialog] b');
   for (let number = 2; number <= 12; number++) {
-    await click(number === 2 ? buttonNamed('What does a write send?') : nextButton(page));
+    await click(
+      number === 2 ? page.getByRole('link', { name: 'What does a write send?' }) : nextButton(page),
+    );
     await expect(title).toHaveText(String(number));
     await readQuestion();
     while ((await nextButton(page).getAttribute('data-answered')) !== 'true') {

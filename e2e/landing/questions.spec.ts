@@ -112,7 +112,7 @@ test('all twelve questions can be completed with the mouse and revisited in reve
   }
   await page.getByRole('button', { name: '12 questions' }).click();
   for (const [name, title] of QUESTION_ENTRIES) {
-    const next = name === 'write' ? page.getByRole('button', { name: title }) : nextButton(page);
+    const next = name === 'write' ? page.getByRole('link', { name: title }) : nextButton(page);
     await expect(next).toHaveText(title);
     await next.click();
     await expect(questionTitle(page)).toContainText(title);

@@ -43,7 +43,7 @@ export function readScreen(suggestedAction: string): Screen {
   const hiddenByTour = '[data-status-only] :is(#headline + p, [aria-label=Steps]:not([hidden]) li)';
   const all = (selector: string, root: ParentNode = document): HTMLElement[] =>
     [...root.querySelectorAll<HTMLElement>(selector)].filter(
-      (each) => each.checkVisibility() || each.matches(hiddenByTour),
+      (each) => each.checkVisibility({ visibilityProperty: true }) || each.matches(hiddenByTour),
     );
   const nameOf = (element: HTMLElement | undefined): string =>
     (element?.ariaLabel ?? element?.textContent ?? '').trim();
@@ -53,6 +53,8 @@ export function readScreen(suggestedAction: string): Screen {
 
   const questionList = 'main button[aria-haspopup=dialog]:has(b)';
   const controlName = (control: HTMLElement): string => {
+    if (control.matches('[aria-label=Course] [aria-expanded]'))
+      return `Lessons of ${control.closest('li')?.querySelector('a')?.textContent}`;
     const isRemedy =
       control.matches('[data-stepping] *') && /^Re(start|connect) /.test(nameOf(control));
     if (control.matches('[data-is=choice]')) return `Predict: ${nameOf(control)}`;
@@ -79,7 +81,7 @@ export function readScreen(suggestedAction: string): Screen {
   };
   const view = api.state() as PageState & { readonly fault: string | null };
   return {
-    ...identify(),
+    ...(textOf('[aria-label=Course]') ? { kind: 'course', place: '' } : identify()),
     tourCaption: textOf('#tour blockquote'),
     headline: textOf('#headline, #caption p'),
     detail: `${textOf('#headline + p')} ${textOf('[data-verdict]')}`.trim(),

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { CHAPTERS } from '../../src/lessons/chapters/chapters.ts';
+import { courseLink, openCourse } from '../course-page.ts';
 import { expect, expectAccessibleInBothThemes, test } from '../fixtures.ts';
 
 const openTranscript = async (page: Page, fragment = ''): Promise<void> => {
@@ -46,8 +47,8 @@ test('the transcript lists all chapters, and a chapter link opens its first step
   await page.getByRole('link', { name: 'Run chapter 5 yourself' }).click();
   const story = page.getByRole('complementary', { name: 'Story' });
   await expect(story.getByRole('article', { name: 'Four of six: Count the acks' })).toBeVisible();
-  await story.getByRole('button', { name: 'All chapters' }).click();
-  await story.getByRole('link', { name: 'Read the whole story on one page' }).click();
+  await openCourse(page);
+  await courseLink(page, 'Chapters on one page').click();
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
 });
 

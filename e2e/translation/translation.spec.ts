@@ -77,6 +77,7 @@ test('the first screen and the questions', async ({ compare }) => {
   const { run, translated } = await compare('chrome');
   await run(open(''), advance(3_000), press('Kill B2'), advance(3_000));
   await run(press('Step through a write'), pressKey('Enter'), press('12 questions'));
+  await run(press('3 chapters'));
   const act: Step = settled((page) => page.locator('[data-is=action]').press('Enter'));
   await run(open('#q=write'), act, open('#q=writer'), act, act, open('#q=odds'), act);
   await run((page) => page.getByRole('slider', { name: 'Each node fails' }).press('ArrowLeft'));

@@ -118,9 +118,9 @@ const CONTROL_PATHS: readonly (readonly [
   [
     [
       ['tab', 'Story'],
-      ['button', 'Chapters'],
+      ['button', 'Open the course'],
     ],
-    [['button', /Four of six/]],
+    [['link', 'Crash recovery']],
   ],
   [
     [

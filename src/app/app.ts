@@ -25,6 +25,7 @@ import {
   type ConsoleApiHandle,
   installConsoleApi,
 } from './console/console-api.ts';
+import { holdPlaybackUnderCourse } from './course/hold-playback.ts';
 import { ActPreviewer } from './feeds/act-previewer.ts';
 import { type AnnouncerInput, initialAnnouncerState, nextAnnouncement } from './feeds/announcer.ts';
 import { createFilterPredicate, isEmptyFilter } from './feeds/filter-match.ts';
@@ -137,11 +138,12 @@ function isMotionReduced(store: AppStore, platform: Platform): boolean {
 }
 
 /** Creates the store and the subscriptions that react to its changes. */
-function createWiredStore(platform: Platform): AppStore {
+function createWiredStore(platform: Platform, player: RunPlayer): AppStore {
   const store = createAppStore(createSettingsStorage(platform.storage));
   openWorkbenchWhenNeeded(store);
   openInspectorOnSelect(store);
   warnWhenSettingsNotSaved(store);
+  holdPlaybackUnderCourse(player, store);
   return store;
 }
 
@@ -171,7 +173,7 @@ export function createApp(
   playing = createPlayer(platform.frames, DEFAULT_RUN, DEFAULT_PLAYER_HOOKS),
 ): AppServices {
   const { target, version, loadScreen, addressBar: address } = platform;
-  const store = createWiredStore(platform);
+  const store = createWiredStore(platform, playing.player);
   const { player, frames, stats, stepSelection } = playing;
   const core = { player, store, frames, stepSelection };
   const announcements = new AnnouncementBus();

@@ -1,8 +1,9 @@
 import { questionOfLesson } from '../../lessons/course/outline.ts';
+import { lessonScreenOf } from '../../lessons/questions/names.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
 
 /** Opens the question of a chapter, a puzzle or a kind of practice, as the reader last left it. */
 export const returnToQuestion = (
   questions: Pick<QuestionController, 'open'>,
   lessonId: string,
-): Promise<void> => questions.open(questionOfLesson(lessonId));
+): Promise<void> => questions.open(lessonScreenOf(questionOfLesson(lessonId)));

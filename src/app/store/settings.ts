@@ -8,6 +8,17 @@ import {
   type UserSettings,
 } from './storage.ts';
 
+/** The finished questions, practice, chapter steps and puzzles. */
+type Progress = Pick<UserSettings, 'seen' | 'story'>;
+
+const mergeProgress = (a: Progress, b: Progress): Progress => ({
+  seen: [...new Set([...a.seen, ...b.seen])],
+  story: {
+    done: [...new Set([...a.story.done, ...b.story.done])],
+    last: a.story.last ?? b.story.last,
+  },
+});
+
 /** User preferences, which are persisted in this browser. */
 export interface SettingsSlice {
   readonly settings: UserSettings;
@@ -36,6 +47,13 @@ export interface SettingsSlice {
   saveStoryPosition(step: string): void;
   /** Records that the user has seen the answer to a landing page question. */
   markQuestionSeen(question: QuestionScreenName): void;
+  /** What the last reset in this tab removed, until it is restored. */
+  readonly clearedProgress: Progress | null;
+  resetProgress(): void;
+  /** Undoes the reset, and keeps whatever any tab has finished since. */
+  restoreProgress(): void;
+  /** Takes over the stored progress, which another tab may have changed. */
+  reloadProgress(): void;
 }
 
 /**
@@ -85,6 +103,23 @@ export const settingsSlice =
       markQuestionSeen: (question) => {
         if (get().settings.seen.includes(question)) return;
         persist((settings) => ({ ...settings, seen: [...new Set([...settings.seen, question])] }));
+      },
+      clearedProgress: null,
+      resetProgress: () => {
+        const { seen, story } = storage.defaults;
+        set({ clearedProgress: mergeProgress(get().settings, storage.read()) });
+        persist((settings) => ({ ...settings, seen, story }));
+      },
+      restoreProgress: () => {
+        const cleared = get().clearedProgress;
+        if (cleared) persist((settings) => ({ ...settings, ...mergeProgress(settings, cleared) }));
+        set({ clearedProgress: null });
+      },
+      reloadProgress: () => {
+        const { seen, story } = storage.read();
+        // Progress that could not be saved exists only in this tab.
+        if (get().storageBlocked || storage.isBlocked()) return;
+        set({ settings: { ...get().settings, seen, story } });
       },
     };
   };

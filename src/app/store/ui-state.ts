@@ -41,7 +41,6 @@ export type DialogName =
   | 'history'
   | 'import'
   | 'raw-link'
-  | 'questions'
   | 'palette'
   | 'chart';
 

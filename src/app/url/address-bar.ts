@@ -24,6 +24,7 @@ interface AddressBarDeps {
 interface Snapshot {
   readonly route: PageRoute;
   readonly screen: Screen;
+  readonly showsCourse: boolean;
   readonly run: Run;
 }
 
@@ -108,7 +109,8 @@ export class AddressBarSync {
 
   #snapshot(): Snapshot {
     const { currentRoute, store, player } = this.#deps;
-    return { route: currentRoute(), screen: store.getState().screen, run: player.run() };
+    const { screen, course } = store.getState();
+    return { route: currentRoute(), screen, showsCourse: course !== null, run: player.run() };
   }
 
   #followNavigation(): void {
@@ -143,7 +145,8 @@ export class AddressBarSync {
   }
 
   #isEntryDue(): boolean {
-    const { screen } = this.#deps.store.getState();
+    const { screen, course } = this.#deps.store.getState();
+    if ((course !== null) !== this.#latest.showsCourse) return true;
     return this.#isAnotherRun() || !deepEqual(screen, this.#latest.screen);
   }
 
@@ -216,6 +219,6 @@ export class AddressBarSync {
   }
 }
 
-/** True if two screens differ only in the workbench's view or list. */
+/** True if two screens differ at most in the workbench's view. */
 const isViewChange = (a: Screen, b: Screen): boolean =>
-  deepEqual({ ...a, view: null, list: null }, { ...b, view: null, list: null });
+  deepEqual({ ...a, view: null }, { ...b, view: null });

@@ -33,6 +33,7 @@ export function currentRoute(
   return {
     kind: 'run',
     screen: include.view && screen.kind !== 'linkProblem' ? screen : plainScreenFor(screen),
+    course: include.view ? state.course : null,
     run: player.run(),
     at: start === 'beginning' ? null : player.destination(),
     play: start === 'playing',

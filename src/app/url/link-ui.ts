@@ -39,8 +39,7 @@ function workbenchUi(state: AppState): LinkUiSettings {
 
 /** Returns the panel that a link opens if it names none. Undefined means the user's saved choice. */
 function impliedPanel(screen: Screen, hasSelection: boolean): 'story' | 'inspect' | undefined {
-  const isList = screen.kind === 'workbench' && screen.list !== 'questions';
-  if (isList || screen.kind === 'chapter' || screen.kind === 'puzzle') return 'story';
+  if (screen.kind === 'chapter' || screen.kind === 'puzzle') return 'story';
   return hasSelection ? 'inspect' : undefined;
 }
 

@@ -6,7 +6,6 @@ import type { AppServices } from '../app.ts';
 import { FIRST_SCREEN, WORKBENCH_SCREEN } from '../store/navigation/screen.ts';
 import { activePanel } from '../store/settings.ts';
 import { openPuzzle } from '../story/puzzle-session.ts';
-import { openStoryIndex } from '../story/story-list.ts';
 import { fragmentOf, HOME_FRAGMENT } from './fragment.ts';
 
 const COUNT_STEP = { chapter: 's05', step: 'count' };
@@ -48,7 +47,7 @@ const SCREENS: Record<string, (app: AppServices) => unknown> = {
   'the drill': ({ links }) => links.open('#q=drill'),
   'a chapter in the simple view': ({ story }) => story.open(COUNT_STEP),
   'a chapter in the workbench': ({ links }) => links.open('#ch=s07'),
-  'the chapter list': ({ store }) => openStoryIndex(store, 'chapters'),
+  'a puzzle by its address': ({ links }) => links.open('#ch=s15.late-replica'),
   'a puzzle': (app) => {
     openPuzzle(app, PUZZLES[0]!);
     app.player.executeAct({ op: 'crash', target: 'B1' });
@@ -129,7 +128,7 @@ describe('the position', () => {
   });
 });
 
-describe('after “More about this”', () => {
+describe('in a chapter that was opened from a question', () => {
   async function openChapterFromQuestion() {
     const page = await openAfresh('#q=zone');
     const question = await observe(page);

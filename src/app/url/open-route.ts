@@ -2,7 +2,7 @@
  * Opens a route in two phases. Loading fetches the screen's code and changes nothing. Showing then
  * switches the run, the screen and its settings at once, so no screen ever describes another's run.
  */
-
+import { PUZZLES_CHAPTER_ID } from '../../lessons/chapters/chapter-number.ts';
 import type { QuestionScreenName } from '../../lessons/questions/names.ts';
 import type { Question } from '../../lessons/questions/question.ts';
 import { formatStepRef, type StoryStepRef } from '../../lessons/steps/step-ref.ts';
@@ -48,6 +48,8 @@ export function notifyAdjustedSettings(store: AppStore, adjusted: readonly strin
 const unknownStepMessage = (place: StoryStepRef): string =>
   `The story has no ${place.step ? 'step' : 'chapter'} “${formatStepRef(place)}”.`;
 
+const unknownPuzzleMessage = (id: string): string => `There is no puzzle “${id}”.`;
+
 /** Loads the code that a route needs. The result is synchronous if it needs none. */
 export function loadRoute(route: Route, deps: RouteDeps): ShowRoute | Promise<ShowRoute> {
   switch (route.kind) {
@@ -56,7 +58,9 @@ export function loadRoute(route: Route, deps: RouteDeps): ShowRoute | Promise<Sh
     case 'question':
       return loadQuestionStart(route, deps);
     case 'chapter':
-      return loadChapterStart(route, deps);
+      return route.step.chapter === PUZZLES_CHAPTER_ID
+        ? loadPuzzleStart(route.step.step, deps)
+        : loadChapterStart(route, deps);
     case 'run':
       return loadRun(route, deps);
   }
@@ -75,11 +79,13 @@ async function loadQuestionStart(
   return () => {
     void questions.start(route.question, question, true);
     const state = store.getState();
+    if (route.isPresenting) state.setPresenting(true);
+    // The covered screen keeps its view settings.
+    if (route.question === 'course') return;
     state.select(null);
     state.setFocusGroup(null);
     state.setAsTable(false);
     state.followTxn(null);
-    if (route.isPresenting) state.setPresenting(true);
   };
 }
 
@@ -99,6 +105,31 @@ async function loadChapterStart(
       showProblem({ message, raw: formatRoute(route), needsUpdate: false }, deps);
     }
   };
+}
+
+/** The puzzles are the steps of chapter 15. Without a known puzzle, the course lists them all. */
+function loadPuzzleStart(id: string, deps: RouteDeps): Promise<ShowRoute> {
+  const { openCourse, toast } = deps.store.getState();
+  return Promise.all([
+    import('../../lessons/puzzles/puzzles.ts'),
+    import('../story/puzzle-session.ts'),
+  ]).then(
+    ([{ PUZZLES }, { openPuzzle, restartPuzzle }]) =>
+      () => {
+        const puzzle = PUZZLES.find((each) => each.id === id);
+        if (puzzle) {
+          openPuzzle(deps, puzzle);
+          restartPuzzle(deps, puzzle);
+          return;
+        }
+        openCourse('puzzles');
+        if (id) toast(unknownPuzzleMessage(id), { tone: 'problem' });
+      },
+    () => {
+      toast(STORY_LOAD_ERROR, { tone: 'problem' });
+      return null;
+    },
+  );
 }
 
 function loadRun(route: RunRoute, deps: RouteDeps): ShowRoute | Promise<ShowRoute> {
@@ -155,7 +186,7 @@ function loadPuzzleRun(route: RunRoute, id: string, deps: RouteDeps): Promise<Sh
   return import('../../lessons/puzzles/puzzles.ts').then(
     ({ PUZZLES }) => {
       const puzzle = PUZZLES.find((each) => each.id === id);
-      if (!puzzle) return withoutLesson(route, deps, `There is no puzzle “${id}”.`);
+      if (!puzzle) return withoutLesson(route, deps, unknownPuzzleMessage(id));
       const { hints } = route.ui;
       return () => {
         showRun(route, deps);
@@ -189,13 +220,17 @@ function showRun(
     state.setFleet(fleet.options);
     stepSelection.setState(opensRun && screen.kind === 'question' ? route.step : null);
   });
+  if (route.course) state.openCourse(route.course);
   state.setLinkTitle(route.title);
   showScenarioDescription(store, run.scenario, at, screen);
   notifyAdjustedSettings(store, [...adjusted, ...fleet.adjustments]);
   if (engineWarning) state.toast(engineWarning, { tone: 'problem' });
   const finish = (hasArrived: boolean): void => {
     if (opensRun && player.run().scenario !== run.scenario) return;
+    const { course } = store.getState();
     afterSeek?.();
+    // Resuming a chapter is a navigation, which closes the course.
+    if (course) state.openCourse(course);
     if (route.play && hasArrived) player.play();
   };
   if (player.seekProgress() === null) finish(true);

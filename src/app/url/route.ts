@@ -15,12 +15,14 @@ import {
 import type { LinkContent } from '../../scenario/links/payload.ts';
 import { isSimpleScreen, type LinkProblem, type RunScreen } from '../store/navigation/screen.ts';
 import { fragmentOf, frontEndOf } from './fragment.ts';
-import { formatScreen, parseScreen } from './screen-keys.ts';
+import { formatScreen, parseCourse, parseScreen } from './screen-keys.ts';
 
 /** A run at a position on a screen. `ui` holds the remaining view settings, such as the selection. */
 export interface RunRoute extends LinkContent {
   readonly kind: 'run';
   readonly screen: RunScreen;
+  /** The expanded rows of the course, if it covers the screen. */
+  readonly course?: string | null;
   /** The request that the stepper follows, or null if it is closed. */
   readonly step: string | null;
   /** One message for each value that parsing had to adjust. */
@@ -63,7 +65,8 @@ export function parseRunRoute(text: string, isSimple: boolean) {
   const route: RunRoute = {
     ...link,
     kind: 'run',
-    screen: parseScreen({ q, ch, puzzle, list, view }, isSimple),
+    screen: parseScreen({ q, ch, puzzle, view }, isSimple),
+    course: parseCourse({ q, list }),
     step: typeof step === 'string' ? step : null,
     ui,
     adjusted,
@@ -87,9 +90,14 @@ export function formatRoute(route: Route): string {
     case 'invalid':
       return fragmentOf(route.problem.raw);
     case 'run': {
-      const { screen, step, at, play } = route;
+      const { screen, course, step, at, play } = route;
       const isStepping = step !== null && at !== null && !play;
-      const ui = { ...formatScreen(screen), ...route.ui, ...(isStepping && { step }) };
+      const ui = {
+        ...formatScreen(screen),
+        ...(course && { list: course }),
+        ...route.ui,
+        ...(isStepping && { step }),
+      };
       return encodeLink({ ...route, ui }) + (isSimpleScreen(screen) ? '&simple=1' : '');
     }
   }

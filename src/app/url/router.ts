@@ -111,26 +111,32 @@ export class Router {
     if (isFirstEntry && fragmentOf(fragment) === '') return undefined;
     const route = this.#parse(fragment === '' && isLanding ? HOME_FRAGMENT : fragment);
     if (!route) return undefined;
-    if (!isFirstEntry) this.#leaveFor(fragment);
+    this.#prepareFor(route, fragment, isFirstEntry);
     if (isSameVisit && this.#showViewOf(route)) return undefined;
     const loaded = run ? this.#loadWithStoredRun(route, run) : this.#load(route);
     return this.#show(loaded, route.kind !== 'tour');
   }
 
-  #leaveFor(fragment: string): void {
+  #prepareFor(route: PageRoute, fragment: string, isFirstEntry: boolean): void {
+    const isCourse = route.kind === 'question' && route.question === 'course';
+    // In a new tab, the course covers the first screen.
+    if (isFirstEntry && isCourse) void this.#deps.questions.start('copies', null, true);
+    if (isFirstEntry) return;
     const { isLanding, openDialog, openMenu, updateSettings } = this.#deps.store.getState();
     openDialog(null);
     openMenu(null);
     // Like “Simple view”, leaving the workbench by Back or by the logo holds for the next visit.
-    if (!isLanding && frontEndOf(fragment) === 'simple') updateSettings({ simple: true });
+    if (!isLanding && !isCourse && frontEndOf(fragment) === 'simple')
+      updateSettings({ simple: true });
   }
 
-  /** Switches to a route's view and list, but keeps the run and the position. */
+  /** Switches to a route's view, and opens or closes the course, but keeps the run and the position. */
   #showViewOf(route: PageRoute): boolean {
-    if (route.kind !== 'run' || route.screen.kind === 'question') return false;
-    const { setTab, setStoryPage } = this.#deps.store.getState();
-    if (route.screen.kind === 'workbench') setStoryPage(route.screen.list);
-    setTab(route.screen.view);
+    if (route.kind !== 'run') return false;
+    const { setTab, openCourse, closeCourse } = this.#deps.store.getState();
+    if ('view' in route.screen) setTab(route.screen.view);
+    if (route.course) openCourse(route.course);
+    else closeCourse();
     return true;
   }
 

@@ -8,7 +8,7 @@ it.each<RunScreen>([
   { kind: 'question', question: 'copies' },
   { kind: 'question', question: 'repair' },
   { kind: 'question', question: 'drill' },
-  { kind: 'workbench', view: 'fleet', list: 'puzzles' },
+  { kind: 'workbench', view: 'fleet' },
   { kind: 'puzzle', view: 'log', id: 'any' },
 ])('predicts the screen of a link to %j, also after a mail program escaped it', (screen) => {
   const fragment = formatRoute({ ...DEFAULT_LINK, kind: 'run', screen, step: null });

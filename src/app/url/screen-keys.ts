@@ -6,23 +6,29 @@ import { findLinkCandidates } from '../../scenario/links/extract-links.ts';
 import { decodePayload } from '../../scenario/links/link-body.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import { parseTourFragment, unpackTour } from '../../scenario/tours/tour-link.ts';
-import { type RunScreen, STORY_INDEX_TABS } from '../store/navigation/screen.ts';
+import { FIRST_SCREEN, type RunScreen } from '../store/navigation/screen.ts';
 import { isViewTab } from '../store/views.ts';
 import { frontEndOf } from './fragment.ts';
 
 export function parseScreen(
-  keys: Partial<Record<'q' | 'ch' | 'puzzle' | 'list' | 'view', unknown>>,
+  keys: Partial<Record<'q' | 'ch' | 'puzzle' | 'view', unknown>>,
   isSimple: boolean,
 ): RunScreen {
   const view = isViewTab(keys.view) ? keys.view : 'cluster';
   const step = parseStepRef(keys.ch);
   if (step) return { kind: 'chapter', view, step, isSimple };
+  if (keys.q === 'course') return FIRST_SCREEN;
   // A link to an incident or a drill needs no `simple=1`, because the workbench has no such screen.
   if (isSimple || isOperationsScreen(keys.q))
     return { kind: 'question', question: parseQuestionScreenName(keys.q) ?? 'copies' };
   if (typeof keys.puzzle === 'string') return { kind: 'puzzle', view, id: keys.puzzle };
-  const list = STORY_INDEX_TABS.find((each) => each === keys.list) ?? 'questions';
-  return { kind: 'workbench', view, list };
+  return { kind: 'workbench', view };
+}
+
+/** Returns the expanded rows if a link shows the course over its screen, and otherwise null. */
+export function parseCourse({ q, list }: Partial<Record<'q' | 'list', unknown>>): string | null {
+  if (typeof list === 'string') return list;
+  return q === 'course' ? q : null;
 }
 
 export function formatScreen(screen: RunScreen): LinkUiSettings {
@@ -34,7 +40,7 @@ export function formatScreen(screen: RunScreen): LinkUiSettings {
     case 'puzzle':
       return { puzzle: screen.id, ...view };
     case 'workbench':
-      return screen.list === 'questions' ? view : { list: screen.list, ...view };
+      return view;
   }
 }
 
@@ -42,6 +48,7 @@ export interface LinkPreview {
   readonly screen: RunScreen;
   readonly hasRun: boolean;
   readonly isZoomed: boolean;
+  readonly showsCourse: boolean;
 }
 
 /** Returns a URL's fragment or, for a tour, that of its current moment. */
@@ -62,5 +69,10 @@ export function previewLink(url: string): LinkPreview {
     ? { ...Object(payload.value).ui }
     : Object.fromEntries(new URLSearchParams(body));
   const screen = parseScreen(keys, frontEndOf(fragment) === 'simple');
-  return { screen, hasRun: payload.ok, isZoomed: 'zoom' in keys };
+  return {
+    screen,
+    hasRun: payload.ok,
+    isZoomed: 'zoom' in keys,
+    showsCourse: parseCourse(keys) !== null,
+  };
 }

@@ -4,7 +4,12 @@
  */
 import { formatCount } from '../../text/format.ts';
 import { PRACTICE_QUESTIONS } from '../practice/titles.ts';
-import { PRACTICE_NAMES, type PracticeName, type QuestionName, type QuestionScreenName } from '../questions/names.ts';
+import {
+  PRACTICE_NAMES,
+  type PracticeName,
+  type QuestionName,
+  type QuestionScreenName,
+} from '../questions/names.ts';
 
 /** A question with the IDs of its chapters and puzzles, in reading order. */
 export interface CourseUnit {
@@ -58,7 +63,7 @@ export const COURSE_UNITS: readonly CourseUnit[] = COURSE_PARTS.flatMap(({ units
 export const COURSE_TITLE = `Aurora’s storage in ${COURSE_UNITS.length} questions`;
 
 export const unitOf = (name: QuestionScreenName): CourseUnit | undefined =>
-  COURSE_UNITS.find(({ question }) => question === name);
+  COURSE_UNITS.find(({ question }) => question === questionOf(name));
 
 export const practiceOf = ({ question }: CourseUnit): PracticeName | undefined =>
   PRACTICE_NAMES.find((name) => PRACTICE_QUESTIONS[name].includes(question));

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { splitAtTerms } from '../../text/terms.ts';
 import { CHAPTERS } from '../chapters/chapters.ts';
-import { QUESTION_SUMMARIES } from '../questions/question-text.ts';
 import { glossaryTermsUsedIn, parseProseWithAutoTerms } from './auto-terms.ts';
 import { prerequisiteTerms } from './chapter-terms.ts';
 import { GLOSSARY, type GlossaryEntry } from './glossary.ts';
@@ -58,11 +57,8 @@ it('lists no prerequisite terms for the first chapter, and only earlier terms fo
   expect(failover).not.toContain('scrub');
 });
 
-const LINKED = QUESTION_SUMMARIES.flatMap(({ name, chapter }) =>
-  chapter ? [[name, CHAPTERS.find(({ id }) => id === chapter)!] as const] : [],
-);
-
-describe.each(LINKED)('the chapter that question "%s" links to', (_, chapter) => {
+// A reader can enter any chapter from its question.
+describe.each(CHAPTERS)('chapter $id', (chapter) => {
   const texts = chapter.steps.flatMap(stepTexts);
 
   it('lists or introduces every term that it uses', () => {

@@ -6,8 +6,6 @@ interface QuestionSummary {
   readonly name: QuestionName;
   readonly question: string;
   readonly answer: string;
-  /** The id of the story chapter that covers the topic in depth. */
-  readonly chapter?: string;
 }
 
 /** The twelve questions in display order, each with its short answer. */
@@ -21,55 +19,46 @@ export const QUESTION_SUMMARIES: readonly QuestionSummary[] = [
     name: 'write',
     question: QUESTION_TITLES.write,
     answer: 'Redo records, never pages.',
-    chapter: 's02',
   },
   {
     name: 'page',
     question: 'Where do pages come from?',
     answer: 'A storage node reconstructs them from its redo log.',
-    chapter: 's04',
   },
   {
     name: 'reader',
     question: QUESTION_TITLES.reader,
     answer: 'Milliseconds, and the writer does not wait for them.',
-    chapter: 's08',
   },
   {
     name: 'writer',
     question: QUESTION_TITLES.writer,
     answer: 'Failover: a replica is promoted, and no commit is lost.',
-    chapter: 's12',
   },
   {
     name: 'zone',
     question: QUESTION_TITLES.zone,
     answer: 'Writes continue. Lose one more node (AZ+1) and data survives.',
-    chapter: 's09',
   },
   {
     name: 'repair',
     question: QUESTION_TITLES.repair,
     answer: 'A new node copies it from a peer, in seconds.',
-    chapter: 's10',
   },
   {
     name: 'growth',
     question: 'How does the volume grow?',
     answer: 'Aurora adds a protection group for every 10 GB.',
-    chapter: 's13',
   },
   {
     name: 'row',
     question: 'Where is my row?',
     answer: 'On one page, in one protection group, on six storage nodes.',
-    chapter: 's01',
   },
   {
     name: 'mysql',
     question: QUESTION_TITLES.mysql,
     answer: 'One parallel round trip instead of 12 sequential hops.',
-    chapter: 's14',
   },
   {
     name: 'odds',
@@ -80,7 +69,6 @@ export const QUESTION_SUMMARIES: readonly QuestionSummary[] = [
     name: 'three',
     question: 'Why not a write quorum of three?',
     answer: 'Two sets of three need not overlap, so a commit can be lost.',
-    chapter: 's18',
   },
 ];
 
@@ -94,6 +82,3 @@ export const questionScreenTitle = (name: QuestionScreenName): string =>
   name === 'answers' || name === 'own'
     ? EXTRA_SCREEN_TITLES[name]
     : (findSummary(name)?.question ?? '');
-
-export const relatedChapterId = (name: QuestionScreenName): string | null =>
-  findSummary(name)?.chapter ?? null;

@@ -107,6 +107,8 @@ function canonicalFragment(text: string): string {
   if (start === null) return '';
   const [rest = ''] =
     /^\S*/.exec(decodeQuotedPrintable(text.slice(start.index + start[0].length))) ?? [];
+  const [, chapter] = /^ch=(\d\d?)\b/i.exec(rest) ?? [];
+  if (chapter !== undefined) return `#ch=s${chapter.padStart(2, '0')}`;
   const [step] =
     /^(?:ch=s\d\d(?:\.[a-z\d]+(?:-[a-z\d]+)*)?|q=[a-z\d]+(?:-[a-z]+)?)/i.exec(rest) ?? [];
   if (step !== undefined) return `#${step.toLowerCase()}`;

@@ -12,7 +12,7 @@ export interface HeaderActions {
   share(): void;
   openTools(): void;
   openLink(fragment: string): void;
-  /** Opens the list of the twelve guided questions. */
+  /** Opens the course, which lists the twelve questions. */
   openQuestions(): void;
   openMenu(subject: EntityRef): void;
 }

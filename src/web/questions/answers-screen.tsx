@@ -1,10 +1,8 @@
-import type { MouseEvent } from 'react';
 import { NARROW_WIDTH_PX } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
-import { type QuestionName, questionFragment } from '../../lessons/questions/names.ts';
 import { QUESTION_SUMMARIES } from '../../lessons/questions/question-text.ts';
+import { QuestionGlyph } from '../course/question-glyph.tsx';
 import { useAppState, useCommand, usePage } from '../kit/hooks/page.ts';
 import { useMediaQuery } from '../kit/hooks/use-media.ts';
-import { hasBrowserModifier } from '../kit/modifiers.ts';
 import { QrCode } from '../kit/qr-code.tsx';
 import { TermText } from '../kit/term-text.tsx';
 import { buttonClass } from '../screen/button-class.ts';
@@ -14,33 +12,30 @@ import { useScreenExport } from '../screen/use-screen-export.ts';
 import styles from './answers-screen.module.css';
 import { openAdjacent } from './navigation.ts';
 import { QuestionBar } from './question-bar.tsx';
-import { QuestionGlyph } from './question-glyph.tsx';
 import questionStyles from './questions.module.css';
-import { ReferenceLinks } from './reference-links.tsx';
 import { usePresenterKeys } from './use-presenter-keys.ts';
 
 const TITLE = 'How Amazon Aurora stores your data';
 const ANSWERS = QUESTION_SUMMARIES.map(({ answer }) => answer);
 
 /**
- * Lists all twelve answers. When printed, the questions are left of a fold line, so the sheet can be
- * used as a quiz.
+ * Sums up the finished questions, and the others on request. The printout has every answer, with the
+ * questions left of a fold line, so the sheet can be used as a quiz.
  */
 export function AnswersScreen() {
-  const { questions } = usePage();
+  const { questions, headerActions } = usePage();
   const isPresenting = useAppState((state) => state.presenting);
   const isNarrow = useMediaQuery(`(width < ${NARROW_WIDTH_PX}px)`);
+  const seen = useAppState((state) => state.settings.seen);
+  // Stored like a question's slider, so that links keep it.
+  const showsAll = useAppState((state) => state.sliderSteps[0] === 1);
+  const toggleAll = (): void => questions.setSlider(0, showsAll ? 0 : 1);
+  const isFinished = QUESTION_SUMMARIES.every(({ name }) => seen.includes(name));
   usePresenterKeys({
-    next: () => openAdjacent(questions, 'answers', 1),
+    next: () => (!(showsAll || isFinished) ? toggleAll() : openAdjacent(questions, 'answers', 1)),
     back: () => openAdjacent(questions, 'answers', -1),
   });
   useScreenExport(() => ({ says: TITLE }));
-  // A plain click resumes the question where the user left it, which its URL would not.
-  const resume = (event: MouseEvent, name: QuestionName): void => {
-    if (hasBrowserModifier(event) || event.shiftKey) return;
-    event.preventDefault();
-    void questions.open(name);
-  };
   const address = `${location.host}${location.pathname}#q=1`;
   return (
     <ScreenFrame
@@ -59,19 +54,25 @@ export function AnswersScreen() {
         </div>
         <ol>
           {QUESTION_SUMMARIES.map(({ name, question, answer }, i) => (
-            <li key={name}>
+            <li key={name} data-withheld={!(showsAll || seen.includes(name)) || undefined}>
               <QuestionGlyph name={name} />
-              <a href={questionFragment(name)} onClick={(event) => resume(event, name)}>
-                {question}
-              </a>
+              <p>{question}</p>
+              <small>Not finished yet</small>
               <h2>
                 <TermText text={answer} precedingText={ANSWERS.slice(0, i).join(' ')} />
               </h2>
             </li>
           ))}
         </ol>
-        <nav aria-label="Reference">
-          <ReferenceLinks />
+        <nav aria-label="Answers">
+          {isFinished ? null : (
+            <button type="button" onClick={toggleAll}>
+              {showsAll ? 'Hide unfinished answers' : 'Show all answers'}
+            </button>
+          )}
+          <button type="button" aria-haspopup="dialog" onClick={headerActions.openQuestions}>
+            Open the course
+          </button>
         </nav>
         <p className={styles['fold']}>Fold here to quiz yourself.</p>
       </ScreenMain>

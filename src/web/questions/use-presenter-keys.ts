@@ -23,10 +23,11 @@ const COMMAND_BY_KEY: Readonly<Record<string, 'next' | 'back' | 'exit'>> = {
 export function usePresenterKeys(handlers: { next(): void; back(): void }): void {
   const { store } = usePage();
   const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
-    const { presenting, story, setPresenting } = store.getState();
+    const { presenting, story, course, setPresenting } = store.getState();
     const { key, target, repeat } = event;
     const command = COMMAND_BY_KEY[key];
-    if (!command || !presenting || story !== null || hasBrowserModifier(event)) return;
+    if (!command || !presenting || story !== null || course !== null || hasBrowserModifier(event))
+      return;
     if (target instanceof Element && target.closest('dialog, [role=dialog], [role=menu]')) return;
     // Prevent the browser and the app's other shortcuts from also handling the key.
     event.preventDefault();

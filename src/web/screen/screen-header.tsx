@@ -22,29 +22,13 @@ export function ScreenHeader({
   const link = back ?? 'Incidents';
   return (
     <header id="header" tabIndex={-1} className={styles['header']}>
-      <a className={styles['brand']} href={HOME_FRAGMENT} title="Home" onClick={follow}>
-        <svg viewBox={LOGO.viewBox} aria-hidden="true">
-          <path d={LOGO.lit.join('')} />
-          <path d={LOGO.unlit.join('')} />
-        </svg>
-        <h1>Redoscope</h1>
-        <p className={styles['tagline']}>{TAGLINE}</p>
-      </a>
+      <BrandLink />
       {children}
       <a className={styles['button']} href={LINKS[link]} aria-label={link} onClick={follow}>
         <Icon name={back ? 'back' : 'incidents'} />
         <span>{link}</span>
       </a>
-      <button
-        type="button"
-        className={styles['button']}
-        aria-label="Share"
-        aria-haspopup="dialog"
-        onClick={headerActions.share}
-      >
-        <Icon name="share" />
-        <span>Share</span>
-      </button>
+      <ShareButton />
       <button
         type="button"
         id={ALL_TOOLS_BUTTON_ID}
@@ -56,5 +40,40 @@ export function ScreenHeader({
         <span>All tools</span>
       </button>
     </header>
+  );
+}
+
+export function BrandLink() {
+  const { headerActions } = usePage();
+  return (
+    <a
+      className={styles['brand']}
+      href={HOME_FRAGMENT}
+      title="Home"
+      onClick={(event) => followInApp(event.nativeEvent, event.currentTarget, headerActions)}
+    >
+      <svg viewBox={LOGO.viewBox} aria-hidden="true">
+        <path d={LOGO.lit.join('')} />
+        <path d={LOGO.unlit.join('')} />
+      </svg>
+      <h1>Redoscope</h1>
+      <p className={styles['tagline']}>{TAGLINE}</p>
+    </a>
+  );
+}
+
+export function ShareButton() {
+  const { headerActions } = usePage();
+  return (
+    <button
+      type="button"
+      className={styles['button']}
+      aria-label="Share"
+      aria-haspopup="dialog"
+      onClick={headerActions.share}
+    >
+      <Icon name="share" />
+      <span>Share</span>
+    </button>
   );
 }

@@ -10,6 +10,7 @@ import { LiveRegions } from '../workbench/notices/live-regions.tsx';
 import { Toasts } from '../workbench/notices/toasts.tsx';
 import { resolvePrintSheetReady } from '../workbench/print/sheet-ready.ts';
 import { ActionMenu } from '../workbench/stage/action-menu-loader.tsx';
+import { CourseLayer } from './course-layer.tsx';
 import { showLoadFailure } from './load-failure.ts';
 import { ActiveScreen } from './screens.tsx';
 
@@ -43,6 +44,7 @@ export function App() {
           {isStoryOpen ? <LandingStory /> : null}
         </ErrorBoundary>
       ) : null}
+      <CourseLayer />
       <ActiveDialog />
       <ErrorBoundary fallback={null}>
         <PreviewPopoverHost />

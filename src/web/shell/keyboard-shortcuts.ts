@@ -26,11 +26,12 @@ export function listenForShortcuts({
 }: Pick<AppServices, 'store' | 'commands'>): void {
   window.addEventListener('keydown', (event) => {
     if (event.defaultPrevented) return;
-    const { settings, dialog } = store.getState();
+    const { settings, dialog, course } = store.getState();
     const { singleKeys } = settings;
+    const pageFocus = course === null ? focusContextOf(event.target) : 'read-only dialog';
     // An open dialog may still be loading and not have focus yet. Keys pressed meanwhile are meant
     // for the dialog.
-    const focus = dialog === null ? focusContextOf(event.target) : dialogContextOf(dialog);
+    const focus = dialog === null ? pageFocus : dialogContextOf(dialog);
     const command = findCommandForKey(keyPressOf(event), focus, commands, {
       singleKeys,
       isApple: isApplePlatform,

@@ -16,7 +16,7 @@ export function createPageServices(
   const headerActions: HeaderActions = {
     share: () => void started.then(() => store.getState().openDialog('share')),
     openMenu: (subject) => store.getState().openMenu(subject),
-    openQuestions: () => void started.then(() => store.getState().openDialog('questions')),
+    openQuestions: () => void started.then(() => store.getState().openCourse()),
     // The first screen needs its history entry before the user leaves it.
     openTools: () =>
       void started.then(
@@ -41,13 +41,18 @@ export async function showPage(
   const { store, questions } = page;
   const currentModule = () => moduleOf(store.getState().screen, questions.question !== null);
   let landing = shown;
-  if (!landing && currentModule() === 'first') {
+  const showsCourse = store.getState().course !== null;
+  if (!landing && !showsCourse && currentModule() === 'first') {
     root.replaceChildren();
     landing = page.landingPage();
     landing.setDisplayOptions(displayOptionsOf(store.getState()));
     landing.show(true);
   }
-  const [{ mountApp }] = await Promise.all([import('./mount.tsx'), loadScreen(currentModule())]);
+  const [{ mountApp }] = await Promise.all([
+    import('./mount.tsx'),
+    loadScreen(currentModule()),
+    showsCourse && loadScreen('course'),
+  ]);
   if (currentModule() !== 'first') landing?.show(false);
   mountApp(root, page);
 }

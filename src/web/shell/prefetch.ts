@@ -9,14 +9,15 @@ import { loadScreen, moduleOf } from './screen-modules.ts';
  * piece. The app's own requests report any failure.
  */
 export function prefetchRoute(url: string): void {
-  const { screen, hasRun, isZoomed } = previewLink(url);
+  const { screen, hasRun, isZoomed, showsCourse } = previewLink(url);
   const isQuestion = screen.kind === 'question';
   const module = moduleOf(screen, isQuestion && screen.question === 'drill' ? hasRun : isZoomed);
   // The first screen is drawn without React, whose download would delay it.
-  if (isQuestion && module === 'first') return;
+  if (isQuestion && module === 'first' && !showsCourse) return;
   void Promise.allSettled([
     import('./mount.tsx'),
     loadScreen(module),
+    showsCourse && loadScreen('course'),
     ...requestLesson(screen, hasRun),
     isZoomed && import('../../lessons/questions/zoom/zoom-question.ts'),
     !isQuestion && screen.view !== 'cluster' && VIEW_MODULES[screen.view](),

@@ -5,6 +5,7 @@ import { isIncidentName, type QuestionScreenName } from '../../lessons/questions
 const LOADERS = {
   first: async () => (await import('../questions/first-screen.tsx')).FirstScreen,
   question: async () => (await import('../questions/question-screen.tsx')).QuestionScreen,
+  course: async () => (await import('../course/course-screen.tsx')).CourseScreen,
   answers: async () => (await import('../questions/answers-screen.tsx')).AnswersScreen,
   incidents: async () => (await import('../incidents/incident-list-screen.tsx')).IncidentListScreen,
   incident: async () => (await import('../incidents/incident-screen.tsx')).IncidentScreen,
@@ -26,7 +27,7 @@ export function moduleOf(screen: Screen, hasLesson: boolean): ScreenModule {
 export function questionModuleOf(question: QuestionScreenName, hasLesson: boolean): ScreenModule {
   if (question === 'copies') return hasLesson ? 'question' : 'first';
   if (question === 'drill') return hasLesson ? 'incident' : 'drill';
-  if (question === 'answers' || question === 'incidents') return question;
+  if (question === 'course' || question === 'answers' || question === 'incidents') return question;
   return isIncidentName(question) ? 'incident' : 'question';
 }
 

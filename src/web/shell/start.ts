@@ -82,6 +82,7 @@ export function startApp(root: HTMLElement, landing?: LandingApp): AppHandle {
   listenForTypeAhead(app);
   listenForLongPresses();
   addEventListener('paste', (event) => redirectAwsOutput(event, app));
+  addEventListener('storage', app.store.getState().reloadProgress);
   const started = app.start();
   const page = createPageServices(app, started, landing?.stage);
   followTours(page);

@@ -6,7 +6,7 @@ import { assign, type SnapshotFrom, setup } from 'xstate';
 import type { QuestionScreenName } from '../../../lessons/questions/names.ts';
 import type { StoryStepRef } from '../../../lessons/steps/step-ref.ts';
 import type { ViewTab } from '../views.ts';
-import { isSimpleScreen, type LinkProblem, type Screen, type StoryIndexTab } from './screen.ts';
+import { isSimpleScreen, type LinkProblem, type Screen } from './screen.ts';
 
 export type NavigationEvent =
   /** A link or a history entry names the whole screen. */
@@ -14,7 +14,6 @@ export type NavigationEvent =
   | { readonly type: 'OPEN_QUESTION'; readonly question: QuestionScreenName }
   | { readonly type: 'OPEN_CHAPTER'; readonly step: StoryStepRef; readonly fitsSimple: boolean }
   | { readonly type: 'OPEN_PUZZLE'; readonly id: string }
-  | { readonly type: 'SHOW_LIST'; readonly list: StoryIndexTab }
   | { readonly type: 'SHOW_VIEW'; readonly view: ViewTab }
   | { readonly type: 'SHOW_TOOLS' }
   | { readonly type: 'SHOW_SIMPLE' }
@@ -27,7 +26,6 @@ interface NavigationContext {
   /** True if a chapter or a puzzle has replaced the question's run. */
   readonly isQuestionSuspended: boolean;
   readonly view: ViewTab;
-  readonly list: StoryIndexTab;
   readonly step: StoryStepRef;
   /** True if the simple view can show `step`. */
   readonly fitsSimple: boolean;
@@ -41,7 +39,6 @@ const DEFAULT_CONTEXT: Omit<NavigationContext, 'requestId'> = {
   question: 'copies',
   isQuestionSuspended: false,
   view: 'cluster',
-  list: 'questions',
   step: { chapter: '', step: '' },
   fitsSimple: false,
   puzzleId: '',
@@ -53,9 +50,9 @@ function contextOfScreen(screen: Screen): Partial<NavigationContext> {
     case 'question':
       return { question: screen.question };
     case 'workbench':
-      return { view: screen.view, list: screen.list };
+      return { view: screen.view };
     case 'puzzle':
-      return { view: screen.view, list: 'puzzles', puzzleId: screen.id };
+      return { view: screen.view, puzzleId: screen.id };
     case 'chapter':
       return { view: screen.view, step: screen.step, fitsSimple: screen.isSimple };
     case 'linkProblem':
@@ -72,9 +69,7 @@ function contextOfEvent(event: NavigationEvent): Partial<NavigationContext> {
     case 'OPEN_CHAPTER':
       return { step: event.step, fitsSimple: event.fitsSimple };
     case 'OPEN_PUZZLE':
-      return { list: 'puzzles', puzzleId: event.id };
-    case 'SHOW_LIST':
-      return { list: event.list };
+      return { puzzleId: event.id };
     case 'SHOW_VIEW':
       return { view: event.view };
     default:
@@ -116,7 +111,6 @@ export const navigationMachine = setup({
     OPEN_QUESTION: { target: '.question', actions: 'remember' },
     OPEN_CHAPTER: { target: '.chapter', actions: 'remember' },
     OPEN_PUZZLE: { target: '.puzzle', actions: 'remember' },
-    SHOW_LIST: { target: '.workbench', actions: 'remember' },
     SHOW_VIEW: { actions: 'remember' },
     LOAD: { actions: 'supersedeLoads' },
   },
@@ -157,14 +151,14 @@ export const navigationMachine = setup({
 export type NavigationSnapshot = SnapshotFrom<typeof navigationMachine>;
 
 export function screenOf({ value, context }: NavigationSnapshot): Screen {
-  const { question, view, list, step, puzzleId, problem } = context;
+  const { question, view, step, puzzleId, problem } = context;
   switch (value) {
     case 'question':
       return { kind: 'question', question };
     case 'simpleChapter':
       return { kind: 'chapter', view: 'cluster', step, isSimple: true };
     case 'workbench':
-      return { kind: 'workbench', view, list };
+      return { kind: 'workbench', view };
     case 'chapter':
       return { kind: 'chapter', view, step, isSimple: false };
     case 'puzzle':

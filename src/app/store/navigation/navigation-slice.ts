@@ -10,7 +10,7 @@ import {
   navigationMachine,
   screenOf,
 } from './navigation-machine.ts';
-import { isSimpleScreen, type LinkProblem, type Screen, type StoryIndexTab } from './screen.ts';
+import { isSimpleScreen, type LinkProblem, type Screen } from './screen.ts';
 
 /** A read-only copy of the navigation machine's state, for components to select from. */
 interface NavigationState {
@@ -23,7 +23,6 @@ interface NavigationState {
   /** True if a chapter or a puzzle has replaced the question's run. */
   readonly isQuestionSuspended: boolean;
   readonly tab: ViewTab;
-  readonly storyPage: StoryIndexTab;
   readonly linkProblem: LinkProblem | null;
 }
 
@@ -38,7 +37,6 @@ export interface NavigationSlice extends NavigationState {
   beginLoad(): () => boolean;
   setLanding(on: boolean): void;
   setTab(tab: ViewTab): void;
-  setStoryPage(page: StoryIndexTab): void;
   /** Kill mode needs clickable nodes, so turning it on also shows the cluster diagram. */
   setKillMode(on: boolean): void;
 }
@@ -47,14 +45,13 @@ type State = NavigationSlice & UiSlice & StorySlice;
 
 function mirror(snapshot: NavigationSnapshot, previous?: Screen): NavigationState {
   const screen = screenOf(snapshot);
-  const { question, isQuestionSuspended, list } = snapshot.context;
+  const { question, isQuestionSuspended } = snapshot.context;
   return {
     screen: previous && deepEqual(previous, screen) ? previous : screen,
     isLanding: isSimpleScreen(screen),
     question,
     isQuestionSuspended,
     tab: 'view' in screen ? screen.view : 'cluster',
-    storyPage: list,
     linkProblem: screen.kind === 'linkProblem' ? screen.problem : null,
   };
 }
@@ -93,7 +90,11 @@ export function navigationSlice(
   return {
     ...mirror(actor.getSnapshot()),
     course: null,
-    openCourse: (expanded = 'course') => setCourse(expanded),
+    openCourse: (expanded = 'course') => {
+      // An invalid link's address could not record that the course is open.
+      if (get().linkProblem) navigate({ type: 'SHOW_SIMPLE' });
+      setCourse(expanded);
+    },
     closeCourse: () => setCourse(null),
     navigate,
     beginLoad: () => {
@@ -103,7 +104,6 @@ export function navigationSlice(
     },
     setLanding: (on) => navigate({ type: on ? 'SHOW_SIMPLE' : 'SHOW_TOOLS' }),
     setTab: (view) => navigate({ type: 'SHOW_VIEW', view }),
-    setStoryPage: (list) => navigate({ type: 'SHOW_LIST', list }),
     setKillMode: (killMode) => {
       if (killMode) navigate({ type: 'SHOW_VIEW', view: 'cluster' });
       set(killMode ? { killMode, asTable: false } : { killMode });

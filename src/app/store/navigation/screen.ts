@@ -2,10 +2,6 @@ import type { QuestionScreenName } from '../../../lessons/questions/names.ts';
 import type { StoryStepRef } from '../../../lessons/steps/step-ref.ts';
 import type { ViewTab } from '../views.ts';
 
-/** The lists that the Story panel shows while no chapter or puzzle is open. */
-export const STORY_INDEX_TABS = ['questions', 'chapters', 'puzzles', 'read'] as const;
-export type StoryIndexTab = (typeof STORY_INDEX_TABS)[number];
-
 /** A link that could not be opened, with the error message and the link's original text. */
 export interface LinkProblem {
   readonly message: string;
@@ -17,7 +13,7 @@ export interface LinkProblem {
 /** A screen that shows a run. `question` includes the first screen, the incidents and the drill. */
 export type RunScreen =
   | { readonly kind: 'question'; readonly question: QuestionScreenName }
-  | { readonly kind: 'workbench'; readonly view: ViewTab; readonly list: StoryIndexTab }
+  | { readonly kind: 'workbench'; readonly view: ViewTab }
   | { readonly kind: 'puzzle'; readonly view: ViewTab; readonly id: string }
   | {
       readonly kind: 'chapter';
@@ -30,11 +26,7 @@ export type RunScreen =
 export type Screen = RunScreen | { readonly kind: 'linkProblem'; readonly problem: LinkProblem };
 
 export const FIRST_SCREEN: RunScreen = { kind: 'question', question: 'copies' };
-export const WORKBENCH_SCREEN: RunScreen = {
-  kind: 'workbench',
-  view: 'cluster',
-  list: 'questions',
-};
+export const WORKBENCH_SCREEN: RunScreen = { kind: 'workbench', view: 'cluster' };
 
 /** True if the screen uses the landing page's layout instead of the workbench's. */
 export const isSimpleScreen = (screen: Screen): boolean =>

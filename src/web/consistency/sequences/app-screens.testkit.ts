@@ -4,11 +4,10 @@
  */
 
 import type { AppServices } from '../../../app/app.ts';
+import { courseRow } from '../../../app/course/course-rows.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { IncidentControls } from '../../../app/questions/incident-controls.ts';
 import { VIEW_TABS } from '../../../app/store/views.ts';
-import { openPuzzle } from '../../../app/story/puzzle-session.ts';
-import { openStoryIndex } from '../../../app/story/story-list.ts';
 import { HOME_FRAGMENT } from '../../../app/url/fragment.ts';
 import { renderClusterScene } from '../../../graphics/scene/cluster/cluster-scene.ts';
 import type { Scene } from '../../../graphics/scene/drawing/display-list.ts';
@@ -18,11 +17,16 @@ import { layoutLanding } from '../../../graphics/scene/landing/layout.ts';
 import { layoutCluster, layoutTopologyOf } from '../../../graphics/scene/layout/layout.ts';
 import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
-import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
-import { adjacentQuestionScreen, isOperationsScreen } from '../../../lessons/questions/names.ts';
+import { isRowExpanded, toggleRow } from '../../../lessons/course/expanded-rows.ts';
+import { COURSE_UNITS, countLessons, unitOf } from '../../../lessons/course/outline.ts';
+import {
+  adjacentQuestionScreen,
+  isOperationsScreen,
+  questionNumber,
+} from '../../../lessons/questions/names.ts';
 import type { Question } from '../../../lessons/questions/question.ts';
-import { questionScreenTitle, relatedChapterId } from '../../../lessons/questions/question-text.ts';
-import { formatStepRef, parseStepRef } from '../../../lessons/steps/step-ref.ts';
+import { questionScreenTitle } from '../../../lessons/questions/question-text.ts';
+import { formatStepRef } from '../../../lessons/steps/step-ref.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { LandingPresenter } from '../../landing/landing-presenter.ts';
 import { createScreenPicture } from '../../landing/picture.ts';
@@ -61,9 +65,10 @@ export class AppScreens {
 
   render(): Content {
     const { store, questions } = this.#app;
-    const { isLanding, story, question } = store.getState();
+    const { isLanding, story, question, course } = store.getState();
     this.controls.clear();
     this.controls.set('Redoscope', () => this.#follow(HOME_FRAGMENT));
+    if (course !== null) return this.#course(course);
     this.#offerCommand(isLanding ? 'All tools' : 'Simple view', 'simple');
     if (story) this.#offerCommand('Next', 'story-next');
     if (!isLanding) return this.#workbench();
@@ -91,12 +96,22 @@ export class AppScreens {
   }
 
   #offerQuestionList(): void {
-    // The dialog has no state in the app, so its Puzzles button is always offered.
-    this.controls.set('Questions', () => {});
-    this.controls.set('Puzzles', () => {
-      this.#app.questions.saveState();
-      openStoryIndex(this.#app.store, 'puzzles');
-    });
+    this.controls.set('Questions', () => this.#app.store.getState().openCourse());
+  }
+
+  #course(list: string): Content {
+    const { controls } = this;
+    const { openCourse, closeCourse, resetProgress } = this.#app.store.getState();
+    controls.set('Close', closeCourse);
+    controls.set('Reset progress', resetProgress);
+    for (const unit of COURSE_UNITS) {
+      const { question, chapters, puzzles } = courseRow(this.#app, unit);
+      const shown = isRowExpanded(list, unit) ? [...chapters, ...puzzles] : [];
+      for (const { title, open } of [question, ...shown]) controls.set(title, open);
+      if (chapters.length > 0)
+        controls.set(`Lessons of ${question.title}`, () => openCourse(toggleRow(list, unit)));
+    }
+    return { kind: 'course' };
   }
 
   #displayOptions() {
@@ -158,18 +173,17 @@ export class AppScreens {
   }
 
   #question(question: Question): Content {
-    const { questions, story } = this.#app;
+    const { questions, store } = this.#app;
     const { controls } = this;
     const content = this.#questionContent(question, (act) => questions.guide.act(act));
     const { place } = content;
     const { isAnswered, verdict } = shownStep(questions);
     this.#offerSteps();
-    const chapter = isAnswered && relatedChapterId(place);
-    if (chapter)
-      controls.set('More about this', () => {
-        questions.saveState();
-        return story.open(parseStepRef(chapter));
-      });
+    const unit = unitOf(place);
+    if (isAnswered && unit?.chapters.length)
+      controls.set(countLessons({ ...unit, puzzles: [] }), () =>
+        store.getState().openCourse(`${questionNumber(place)}`),
+      );
     for (const direction of place === 'own' ? [] : ([-1, 1] as const)) {
       const name = adjacentQuestionScreen(place, direction);
       const prefix = direction < 0 ? 'Back: ' : '';
@@ -199,11 +213,8 @@ export class AppScreens {
   #workbench(): Content {
     const { store } = this.#app;
     const { controls } = this;
-    const { tab, setTab, story, puzzle, storyPage, summary } = store.getState();
+    const { tab, setTab, story, puzzle, summary } = store.getState();
     for (const { id, title } of VIEW_TABS) controls.set(title, () => setTab(id));
-    if (puzzle) controls.set('All puzzles', () => store.getState().setStoryPage('puzzles'));
-    else if (!story && storyPage === 'puzzles')
-      for (const each of PUZZLES) controls.set(each.title, () => openPuzzle(this.#app, each));
     this.#offerPlayback();
     this.#offerCommand('Undo', 'undo');
     return {

@@ -36,7 +36,9 @@ export function compareScreens(
   action: string,
   expected: ScreenSummary,
   actual: ScreenSummary,
-  aspects: readonly Aspect[] = expected.kind === 'page' ? ['screen'] : ALL_ASPECTS,
+  aspects: readonly Aspect[] = ['page', 'course'].includes(expected.kind)
+    ? ['screen']
+    : ALL_ASPECTS,
 ): readonly Fault[] {
   // A link to one moment leaves the tour behind.
   if (action !== 'shared link' && expected.tourCaption !== actual.tourCaption)
@@ -110,7 +112,7 @@ const CHECKS: Readonly<Record<string, (screen: Screen) => Iterable<string>>> = {
   *'no way forward'({ kind, controls, headline }) {
     const leadsOn = (name: string): boolean =>
       kind === 'first screen'
-        ? STEP.test(name) || name === SUGGESTED_ACTION || name === 'Close'
+        ? STEP.test(name) || name === SUGGESTED_ACTION
         : name === SUGGESTED_ACTION || FORWARD.test(name) || startsDrill(name);
     if (!controls.some(leadsOn) && !controls.includes('Leave tour')) yield headline;
   },

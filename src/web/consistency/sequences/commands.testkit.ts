@@ -23,6 +23,10 @@ const MAX_REMEDIES = 4;
 /** Longer than any question plays before it pauses. */
 const QUESTION_PLAYBACK_MS = 30_000;
 const LINK_TITLE = 'Tuesday’s <b>outage</b>';
+const CHAPTER_COUNT = /^\d chapters?$/;
+const LESSON_TITLE = new RegExp(
+  `^(${[...CHAPTERS, ...PUZZLES].map(({ title }) => title.replace(/\W/g, '\\$&')).join('|')})$`,
+);
 
 const always: Precondition = () => true;
 const offers =
@@ -93,11 +97,22 @@ export async function stepAndReturn(session: Session): Promise<void> {
 }
 
 async function answerAndReadMore(session: Session): Promise<void> {
-  for (let k = 0; k < MAX_QUESTION_STEPS && !session.offers('More about this'); k++) {
+  for (let k = 0; k < MAX_QUESTION_STEPS && !session.offers(CHAPTER_COUNT); k++) {
     if (!session.screen.isPlaying) await session.press(SUGGESTED_ACTION);
     if (session.screen.isPlaying) await wait(session, QUESTION_PLAYBACK_MS);
   }
-  await session.press('More about this');
+  await session.press(CHAPTER_COUNT);
+  await session.press(LESSON_TITLE);
+}
+
+/** Close must return to the very screen that the course covered. */
+async function visitCourse(session: Session, reloads: boolean): Promise<void> {
+  const before = session.screen;
+  if (session.offers('Questions')) await session.press('Questions');
+  else await follow(session, '#q=course');
+  if (reloads) await session.reload();
+  await session.press('Close');
+  session.report(compareScreens('closing the course', before, session.screen));
 }
 
 const QUESTION_STEP = new RegExp(`^Predict: |^${SUGGESTED_ACTION}$`);
@@ -205,21 +220,21 @@ const RUN_COMMANDS = [
 /** The ways to leave the first screen. */
 const DEPARTURES = [
   press(6, 'All tools'),
-  command(3, offers('Questions'), fc.constantFrom(...PUZZLES), async (session, { title }) => {
+  command(3, offers('Questions'), fc.nat(43), async (session, choice) => {
     await session.press('Questions');
-    await session.press('Puzzles');
-    await session.press(new RegExp(title.replace('+', '\\+')));
+    await session.press(/^Lessons of /, choice);
+    await session.press(LESSON_TITLE, choice);
   }),
   followOneOf(7, ['#q=quorum', ...QUESTION_SUMMARIES.map(({ name }) => `#q=${name}`)]),
-  followOneOf(2, ['#q=incidents', '#q=drill', '#q=answers', '#q=own']),
+  followOneOf(2, ['#q=incidents', '#q=drill', '#q=answers', '#q=own', '#q=course']),
   followOneOf(
     1,
     INCIDENT_NAMES.map((name) => `#q=${name}`),
   ),
-  followOneOf(
-    2,
-    CHAPTERS.map(({ id }) => `#ch=${id}`),
-  ),
+  followOneOf(2, [
+    ...CHAPTERS.map(({ id }) => `#ch=${id}`),
+    ...PUZZLES.map(({ id }) => `#ch=s15.${id}`),
+  ]),
 ];
 
 const NAVIGATION_COMMANDS = [
@@ -227,6 +242,8 @@ const NAVIGATION_COMMANDS = [
   press(12, 'Simple view'),
   press(20, new RegExp(`^(${VIEW_TABS.map(({ title }) => title).join('|')})$`)),
   press(2, 'Incidents'),
+  command(5, ({ screen }) => screen.kind !== 'course', fc.boolean(), visitCourse),
+  press(10, /^(Close|Reset progress)$/),
   press(6, /^Back: |\?$/),
   press(10, /^(Next|Leave the story|All puzzles)$/),
   command(8, ({ screen }) => screen.kind !== 'first screen', none, goHome),

@@ -21,7 +21,14 @@ export const ADDRESS_DELAY_MS = 1_100;
 /** Everything that the test can observe at one moment. */
 export interface Screen {
   /** A `page` shows no run: the list of incidents, the drill's form, or the twelve answers. */
-  readonly kind: 'first screen' | 'question' | 'incident' | 'page' | 'workbench' | 'chapter';
+  readonly kind:
+    | 'first screen'
+    | 'question'
+    | 'incident'
+    | 'page'
+    | 'workbench'
+    | 'chapter'
+    | 'course';
   /** Identifies the screen within its kind: the question, or the view and its chapter or puzzle. */
   readonly place: string;
   /** The author's caption, while a tour is open. */

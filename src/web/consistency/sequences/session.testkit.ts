@@ -73,9 +73,9 @@ export class Session {
     if (!expected) return;
     const label = direction < 0 ? 'Back' : 'Forward';
     const after = await this.#observe(`go ${label}`, () => this.driver.traverse(direction));
-    // Between two of the workbench's views of one run, the run stays where it is.
+    // Between two of the workbench's views of one run, or out of the course, the run stays where it is.
     const keepsRun =
-      [before, expected].every(({ kind }) => kind === 'workbench') &&
+      (before.kind === 'course' || [before, expected].every(({ kind }) => kind === 'workbench')) &&
       before.run.scenario.id === expected.run.scenario.id &&
       isSame(before, after, 'events');
     this.report(compareScreens(label, expected, after, keepsRun ? ['screen'] : undefined));

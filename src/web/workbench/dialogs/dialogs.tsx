@@ -21,9 +21,6 @@ const DIALOGS: Readonly<Record<DialogName, ComponentType>> = {
   import: lazyComponent(
     async () => (await import('../sql-console/import-dialog.tsx')).ImportDialog,
   ),
-  questions: lazyComponent(
-    async () => (await import('../../questions/question-list-dialog.tsx')).QuestionListDialog,
-  ),
   'raw-link': lazyComponent(async () => (await import('./raw-link.tsx')).RawLinkDialog),
 };
 

@@ -46,6 +46,7 @@ function DescriptionStrip() {
       ref={strip}
       className={styles['description']}
       aria-label={scenario ? 'Scenario description' : 'Link title'}
+      data-titled={linkTitle !== '' || undefined}
       data-simple={isLanding || undefined}
     >
       <p>

@@ -1,5 +1,7 @@
 import { Command as Menu } from 'cmdk';
+import { useState } from 'react';
 import { openScenario } from '../../../app/browser/open-scenario.ts';
+import { groupByTopic } from '../../../scenario/demonstrations/topics.ts';
 import { formatCount } from '../../../text/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
@@ -13,33 +15,45 @@ import { SeedField } from './seed-field.tsx';
 export function ScenarioList({ close }: { close(): void }) {
   const { player, store } = usePage();
   const current = useRunSummary((summary) => summary.scenarioId);
+  const [query, setQuery] = useState('');
   const presets = player.scenarios();
   const choose = (id: string): void => {
     player.keepPlayingAcross(() => openScenario(player, store, id));
     close();
   };
+  const itemsOf = (scenarios: typeof presets) =>
+    scenarios.map(({ id, title, says }) => (
+      <Menu.Item
+        key={id}
+        value={id}
+        keywords={[title, says]}
+        title={says}
+        data-current={id === current || undefined}
+        className={styles['item']}
+        onSelect={() => choose(id)}
+      >
+        {title}
+      </Menu.Item>
+    ));
   return (
     <>
       <Menu label="Scenarios" defaultValue={current} loop>
         <Menu.Input
+          value={query}
+          onValueChange={setQuery}
           placeholder={`Search ${formatCount(presets.length, 'scenario')}`}
           className={styles['search']}
         />
         <Menu.List className={styles['list']}>
           <Menu.Empty className={styles['empty']}>No scenarios match.</Menu.Empty>
-          {presets.map(({ id, title, says }) => (
-            <Menu.Item
-              key={id}
-              value={id}
-              keywords={[title, says]}
-              title={says}
-              data-current={id === current || undefined}
-              className={styles['item']}
-              onSelect={() => choose(id)}
-            >
-              {title}
-            </Menu.Item>
-          ))}
+          {/* Search results form one list, so that the best match comes first. */}
+          {query
+            ? itemsOf(presets)
+            : groupByTopic(presets).map(({ topic, scenarios }) => (
+                <Menu.Group key={topic} heading={topic} className={styles['group']}>
+                  {itemsOf(scenarios)}
+                </Menu.Group>
+              ))}
         </Menu.List>
       </Menu>
       <div className={styles['footer']}>

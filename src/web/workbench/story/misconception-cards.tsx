@@ -1,5 +1,4 @@
 import { CircleAlert, CircleX } from 'lucide-react';
-import type { ReactNode } from 'react';
 import { MISCONCEPTIONS, type Misconception } from '../../../lessons/articles/misconceptions.ts';
 import { type MisconceptionVerdict, VERDICT_LABELS } from '../../../lessons/articles/verdict.ts';
 import { APPENDIX_TITLES } from '../../../lessons/contents.ts';
@@ -34,21 +33,14 @@ function VerdictLabel({ verdict }: { readonly verdict: MisconceptionVerdict }) {
   );
 }
 
-interface MisconceptionCardProps {
-  readonly misconception: Misconception;
-  /** Extra content at the bottom of the card, such as a button that opens the related step. */
-  readonly children?: ReactNode;
-}
-
 /** A card for one misconception: the claim, the verdict, the correction and its source. */
-export function MisconceptionCard({ misconception, children }: MisconceptionCardProps) {
+function MisconceptionCard({ misconception }: { readonly misconception: Misconception }) {
   return (
     <article className={styles['card']} data-verdict={misconception.verdict}>
       <p className={styles['claim']}>“{misconception.claim}”</p>
       <VerdictLabel verdict={misconception.verdict} />
       <p>{misconception.correction}</p>
       <p className={styles['source']}>Source: {misconception.source}</p>
-      {children}
     </article>
   );
 }

@@ -18,7 +18,7 @@ interface PuzzlePanelProps {
 /** Shows an open puzzle: its goal, rules, current result and hints. */
 export function PuzzlePanel({ puzzle, hintsShown }: PuzzlePanelProps) {
   const page = usePage();
-  const { setStoryPage } = page.store.getState();
+  const { openCourse } = page.store.getState();
   const checkState = usePuzzleResult(puzzle);
   const { result, check } = checkState;
   return (
@@ -48,7 +48,7 @@ export function PuzzlePanel({ puzzle, hintsShown }: PuzzlePanelProps) {
         <Button icon={RotateCcw} onClick={() => restartPuzzle(page, puzzle)}>
           Start over
         </Button>
-        <Button icon={List} onClick={() => setStoryPage('puzzles')}>
+        <Button icon={List} onClick={() => openCourse('puzzles')}>
           All puzzles
         </Button>
       </div>

@@ -87,7 +87,7 @@ function StepHeader({ current }: Pick<StepPanelProps, 'current'>) {
   const { store } = usePage();
   const isAutoplaying = useAppState((state) => state.autoplay);
   const { chapter, chapterNumber, stepIndex } = current;
-  const leave = (): void => store.getState().setStoryPage('chapters');
+  const leave = (): void => store.getState().openCourse('chapters');
   return (
     <div className={styles['header']}>
       <IconButton label="All chapters" icon={List} onClick={leave} />

@@ -1,48 +1,38 @@
 /**
- * The story panel: the UI for the guided tour, the twelve questions and the puzzles. A story has
- * chapters, each made of steps; a `StoryController`, loaded on demand by `use-story.ts`, drives the
- * run through them. `step-panel.tsx` renders the current step, and `landing-story.tsx` does the
- * same on the landing page. When no step is open, the panel shows `question-list.tsx` or a page
- * from `story-list-page.tsx`. `story-text.tsx` renders prose with glossary terms and values from
- * the run.
+ * The Story panel shows the open chapter's step or the open puzzle, and otherwise leads to the
+ * course. A `StoryController`, loaded on demand by `use-story.ts`, drives the run through a chapter.
  */
-import { RotateCcw } from 'lucide-react';
+import { List, Play, RotateCcw } from 'lucide-react';
 import { STORY_LOAD_ERROR } from '../../../app/story/story-loader.ts';
+import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
+import { COURSE_TITLE } from '../../../lessons/course/outline.ts';
+import type { Puzzle } from '../../../lessons/puzzles/puzzle.ts';
+import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
+import { parseStepRef } from '../../../lessons/steps/step-ref.ts';
 import { Button } from '../../kit/button.tsx';
-import { useAppState } from '../../kit/hooks/page.ts';
-import { QuestionList } from './question-list.tsx';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
+import { PuzzlePanel } from './puzzle-panel.tsx';
 import { StepPanel } from './step-panel.tsx';
-import { StoryListPage } from './story-list-page.tsx';
 import styles from './story-panel.module.css';
+import { useHeadingFocus } from './use-heading-focus.ts';
 import { useCurrentStoryStep, useStoryController } from './use-story.ts';
 
-/**
- * Shows the current story step if one is open, and otherwise the question list or another list
- * page.
- */
 export function StoryPanel() {
+  const isChapter = useAppState((state) => state.screen.kind === 'chapter');
+  const puzzle = useAppState((state) => PUZZLES.find(({ id }) => id === state.puzzle?.id));
   return (
     <div className={styles['story']}>
-      <StoryContent />
+      {isChapter ? <ChapterPage /> : null}
+      {puzzle ? <PuzzlePage key={puzzle.id} puzzle={puzzle} /> : null}
+      {isChapter || puzzle ? null : <IdlePage />}
     </div>
   );
 }
 
-function StoryContent() {
+function ChapterPage() {
   const { controller, failed, retry } = useStoryController();
   const current = useCurrentStoryStep(controller);
-  const page = useAppState((state) => state.storyPage);
-  const isStoryOpen = useAppState((state) => state.story !== null);
   if (controller && current) return <StepPanel current={current} controller={controller} />;
-  // The question list does not need the chapters, so it can render before they load.
-  if (page === 'questions' && !isStoryOpen) return <QuestionList />;
-  if (controller)
-    return (
-      <StoryListPage
-        page={page === 'questions' ? 'chapters' : page}
-        chapters={controller.chapters}
-      />
-    );
   if (!failed) return <div aria-busy="true" />;
   return (
     <div className={styles['page']}>
@@ -50,6 +40,42 @@ function StoryContent() {
       <Button icon={RotateCcw} onClick={retry}>
         Try again
       </Button>
+    </div>
+  );
+}
+
+function PuzzlePage({ puzzle }: { readonly puzzle: Puzzle }) {
+  const hintsShown = useAppState((state) => state.puzzle?.hintsShown ?? 0);
+  const heading = useHeadingFocus();
+  return (
+    <section className={styles['page']} aria-label={puzzle.title}>
+      <h2 ref={heading} tabIndex={-1}>
+        {puzzle.title}
+      </h2>
+      <PuzzlePanel puzzle={puzzle} hintsShown={hintsShown} />
+    </section>
+  );
+}
+
+function IdlePage() {
+  const { story, store } = usePage();
+  const last = parseStepRef(useAppState((state) => state.settings.story.last));
+  return (
+    <div className={styles['page']}>
+      <h2>{COURSE_TITLE}</h2>
+      <p>The course lists every question, with its chapters, puzzles and practice.</p>
+      <Button
+        icon={List}
+        aria-haspopup="dialog"
+        onClick={() => store.getState().openCourse('chapters')}
+      >
+        Open the course
+      </Button>
+      {last ? (
+        <Button icon={Play} onClick={() => void story.open()}>
+          {`Continue chapter ${chapterNumberOf({ id: last.chapter })}`}
+        </Button>
+      ) : null}
     </div>
   );
 }

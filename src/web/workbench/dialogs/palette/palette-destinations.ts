@@ -1,5 +1,4 @@
 import { openPuzzle } from '../../../../app/story/puzzle-session.ts';
-import { openStoryIndex } from '../../../../app/story/story-list.ts';
 import { chapterNumberOf } from '../../../../lessons/chapters/chapter-number.ts';
 import { CHAPTERS } from '../../../../lessons/chapters/chapters.ts';
 import {
@@ -7,12 +6,15 @@ import {
   chaptersWithPuzzles,
   PUZZLES_CHAPTER,
 } from '../../../../lessons/contents.ts';
+import { COURSE_TITLE } from '../../../../lessons/course/outline.ts';
 import { GLOSSARY, type GlossaryEntry, isTermKey } from '../../../../lessons/glossary/glossary.ts';
 import { CODE_SAMPLES } from '../../../../lessons/incidents/code-samples.ts';
 import { INCIDENT_NAMES } from '../../../../lessons/incidents/names.ts';
 import { INCIDENT_SUMMARIES } from '../../../../lessons/incidents/summaries.ts';
+import { PRACTICE_TITLES } from '../../../../lessons/practice/titles.ts';
 import { PUZZLES } from '../../../../lessons/puzzles/puzzles.ts';
 import type { QuestionScreenName } from '../../../../lessons/questions/names.ts';
+import { PRACTICE_NAMES } from '../../../../lessons/questions/names.ts';
 import { QUESTION_SUMMARIES } from '../../../../lessons/questions/question-text.ts';
 import type { Chapter } from '../../../../lessons/steps/step.ts';
 import type { PageServices } from '../../../kit/hooks/page.ts';
@@ -49,7 +51,7 @@ const PUZZLES_DESTINATION: PaletteDestination = {
   category: `chapter · ${chapterNumberOf(PUZZLES_CHAPTER)}`,
   description: PUZZLES_CHAPTER.question,
   keywords: [`chapter ${chapterNumberOf(PUZZLES_CHAPTER)}`, 'exercises', 'challenges', 'quiz'],
-  open: ({ store }) => openStoryIndex(store, 'puzzles'),
+  open: ({ store }) => store.getState().openCourse('puzzles'),
 };
 
 /** The story's chapters in order, the puzzles and the glossary page. */
@@ -108,6 +110,41 @@ export const QUESTION_DESTINATIONS: readonly PaletteDestination[] = QUESTION_SUM
   }),
 );
 
+/** The course, and what it links to besides questions, chapters and puzzles. */
+const COURSE_DESTINATIONS: readonly PaletteDestination[] = [
+  {
+    id: 'course',
+    name: 'Course',
+    category: 'course',
+    description: `${COURSE_TITLE}, with their chapters, puzzles and practice.`,
+    keywords: [
+      'table of contents',
+      'questions',
+      'chapters',
+      'lessons',
+      'tutorial',
+      'learn',
+      'reset progress',
+    ],
+    open: openScreen('course'),
+  },
+  ...PRACTICE_NAMES.map((name) => ({
+    id: name,
+    name: `Practice: ${PRACTICE_TITLES[name]}`,
+    category: 'practice',
+    description: 'Solve as many problems as you like. The simulator sets and grades them.',
+    keywords: [name.replace('-', ' '), 'homework', 'problems'],
+    open: openScreen(name),
+  })),
+  {
+    id: 'list misconceptions',
+    name: APPENDIX_TITLES.read,
+    category: 'course',
+    keywords: ['misconceptions', 'myths'],
+    open: () => location.assign('./papers.html#misconceptions'),
+  },
+];
+
 /** Returns the drivers and tools for which an incident has code samples. */
 const toolsOf = (incident: string): readonly string[] =>
   Object.entries(CODE_SAMPLES)
@@ -157,4 +194,5 @@ export const OPERATIONS_DESTINATIONS: readonly PaletteDestination[] = [
 export const STORY_AND_GLOSSARY_DESTINATIONS: readonly PaletteDestination[] = [
   ...STORY_DESTINATIONS,
   ...GLOSSARY_DESTINATIONS,
+  ...COURSE_DESTINATIONS,
 ];

@@ -92,10 +92,7 @@ export const COMMAND_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   'colours-okabe-ito': ['colour blind', 'color blind', 'colorblind', 'colourblind'],
   legend: ['symbols', 'what the marks mean'],
   follow: ['trace a write', 'track a transaction'],
-  story: [
-    ...['tutorial', 'learn', 'chapters', 'introduction', 'guide', 'lessons'],
-    ...['how does it work', 'what is this', 'how do i use it'],
-  ],
+  story: [...['introduction', 'guide'], ...['how does it work', 'what is this', 'how do i use it']],
   'copy-link': ['link', 'url', 'address', 'permalink', 'reproduce'],
   share: ['export', 'download', 'sequence diagram', 'embed', 'qr code'],
   print: ['pdf'],

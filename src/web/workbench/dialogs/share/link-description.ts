@@ -20,8 +20,7 @@ const isStepping = ({ playing }: LinkSource): boolean => playing.stepSelection.g
 /** Prefers the short link, unless it would lose the user's changes, position or current step. */
 export const defaultLinkStart = (app: LinkSource): LinkStart =>
   app.questions.shortUrlHash() &&
-  app.questions.isAtOpening() &&
-  !isStepping(app) &&
+  (app.store.getState().course !== null || (app.questions.isAtOpening() && !isStepping(app))) &&
   !app.store.getState().linkTitle
     ? 'screen'
     : 'paused';
@@ -35,7 +34,8 @@ export const downNodeNames = (view: ClusterView): readonly string[] =>
 
 /** Describes what the short link opens. */
 export function describeScreen({ store }: LinkSource): string {
-  const { question } = store.getState();
+  const { question, course } = store.getState();
+  if (course !== null) return 'the course, without your progress';
   if (isIncidentName(question)) return 'this incident from its start';
   return questionNumber(question) === null ? 'this page' : 'this question from its start';
 }
@@ -43,8 +43,8 @@ export function describeScreen({ store }: LinkSource): string {
 /** Returns one sentence that says what the link opens. */
 export function describeLink(app: LinkSource, start: LinkStart): string {
   const { player, store } = app;
-  const { isLanding, question } = store.getState();
-  if (start === 'screen') return `This link opens ${describeScreen(app)}.`;
+  const { isLanding, question, course } = store.getState();
+  if (start === 'screen' || course !== null) return `This link opens ${describeScreen(app)}.`;
   if (isLanding && question === 'drill') {
     const subject = player.run().interventions.length === 0 ? 'report' : 'drill';
     return `This link opens this ${subject}, without your identifiers.`;

@@ -1,0 +1,90 @@
+import type { Page } from '@playwright/test';
+import { course, courseLink, openCourse } from '../course-page.ts';
+import {
+  expect,
+  expectAccessibleInBothThemes,
+  FIRST_VISIT,
+  REDUCED_MOTION,
+  test,
+} from '../fixtures.ts';
+import { openPanel } from '../workbench-page.ts';
+
+test.use({ ...FIRST_VISIT, ...REDUCED_MOTION });
+
+const button = (page: Page, name: string | RegExp) =>
+  page.getByRole('button', { name, exact: true });
+
+test('the course works by keyboard, and Close restores the question and the focus', async ({
+  page,
+}) => {
+  await page.goto('/#q=writer');
+  const title = button(page, /What if the writer crashes/);
+  await title.press('Enter');
+  await expect(courseLink(page, 'Continue')).toBeFocused();
+  await expect(courseLink(page, 'What if the writer crashes?')).toHaveAttribute(
+    'aria-current',
+    'step',
+  );
+  await expect(title).toBeHidden();
+  for (const key of ['ArrowLeft', 'ArrowLeft', 'Enter']) await page.keyboard.press(key);
+  await expect(courseLink(page, 'Crash recovery')).toHaveAttribute('href', '#ch=s11');
+  await expectAccessibleInBothThemes(page);
+  await page.keyboard.press('Control+k');
+  await page.getByRole('combobox').press('Escape');
+  await expect(course(page)).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(title).toBeFocused();
+});
+
+test('Close returns to the workbench with its undo history and unsent SQL', async ({ page }) => {
+  await page.goto('/#q=course');
+  await button(page, 'Close').click();
+  await button(page, 'All tools').click();
+  await openPanel(page, 'SQL');
+  await button(page, 'Kill B2').click();
+  await page.getByRole('textbox').fill('SELECT 7');
+  await openCourse(page);
+  await page.keyboard.press('Control+z');
+  await button(page, 'Close').click();
+  await expect(page.getByRole('textbox')).toHaveValue('SELECT 7');
+  await button(page, 'Restart B2').press('Control+z');
+  await expect(button(page, 'Kill B2')).toBeVisible();
+});
+
+test('progress follows another tab, can be reset, and decides which answers show', async ({
+  page,
+}) => {
+  await page.goto('/#q=course');
+  await expect(courseLink(page, 'Start')).toBeVisible();
+  const other = await page.context().newPage();
+  await other.goto('/glossary.html');
+  await other.evaluate(() =>
+    localStorage.setItem('redoscope:settings', '{"seen":["copies","page"]}'),
+  );
+  await other.close();
+  const status = course(page).getByRole('status');
+  await expect(status).toContainText('You have finished two.');
+  await button(page, 'Reset progress').click();
+  await expect(course(page).getByRole('img', { name: /^finished/ })).toHaveCount(0);
+  await button(page, 'Undo reset').click();
+  await expect(courseLink(page, 'Continue')).toHaveAttribute('href', '#q=write');
+  await courseLink(page, 'All 12 answers').click();
+  const answers = page.getByRole('listitem').getByRole('heading');
+  await expect(answers).toHaveCount(2);
+  await button(page, 'Show all answers').click();
+  await page.reload();
+  await expect(answers).toHaveCount(12);
+});
+
+test('the course leads to the reference pages, which lead back to a chapter', async ({ page }) => {
+  await page.goto('/#q=course');
+  await expect(courseLink(page, 'Guide to the papers')).toHaveAttribute('href', 'papers.html');
+  await courseLink(page, 'Misconceptions').click();
+  await expect(page.locator('#misconceptions').getByRole('link', { name: /^Show me/ })).toHaveCount(
+    22,
+  );
+  await page.goBack();
+  await courseLink(page, 'Glossary').click();
+  await page.getByRole('link', { name: 'Show me: Backlink' }).press('Enter');
+  await expect(page.getByRole('article', { name: /^Inside a storage node: / })).toBeVisible();
+});

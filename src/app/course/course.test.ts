@@ -1,0 +1,135 @@
+import { describe, expect, it } from 'vitest';
+import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
+import { isRowExpanded, toggleRow } from '../../lessons/course/expanded-rows.ts';
+import { COURSE_UNITS, practiceOf, unitOf } from '../../lessons/course/outline.ts';
+import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
+import { PRACTICE_NAMES } from '../../lessons/questions/names.ts';
+import { QUESTION_SUMMARIES } from '../../lessons/questions/question-text.ts';
+import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
+import { createTestApp, type TestApp } from '../app.testkit.ts';
+import { FIRST_SCREEN } from '../store/navigation/screen.ts';
+import { courseRow } from './course-rows.ts';
+import { returnToQuestion } from './return-to-question.ts';
+
+const visit = (hash: string) => createTestApp({ hash, reducedMotion: true });
+const KILL = { op: 'crash', target: 'B1' } as const;
+
+async function observe({ app }: TestApp) {
+  await app.links.settled();
+  const { screen, course, story, puzzle, selection } = app.store.getState();
+  const { player } = app;
+  return {
+    screen,
+    course,
+    step: story?.step,
+    puzzle,
+    selection,
+    at: player.position(),
+    hash: player.hash(),
+  };
+}
+
+it('lists every question in order, and every other lesson under a question', () => {
+  const ids = (all: readonly { readonly id: string }[]) => all.map(({ id }) => id).toSorted();
+  expect(COURSE_UNITS.map(({ question }) => question)).toEqual(
+    QUESTION_SUMMARIES.map(({ name }) => name),
+  );
+  expect(COURSE_UNITS.flatMap(({ chapters }) => chapters).toSorted()).toEqual(ids(CHAPTERS));
+  expect(COURSE_UNITS.flatMap(({ puzzles }) => puzzles).toSorted()).toEqual(ids(PUZZLES));
+  expect(COURSE_UNITS.map(practiceOf)).toEqual(expect.arrayContaining([...PRACTICE_NAMES]));
+});
+
+it('expands and collapses one row at a time', () => {
+  const writer = unitOf('writer')!;
+  expect(['course', '5', '12', 'puzzles'].map((list) => toggleRow(list, writer))).toEqual([
+    '5',
+    'course',
+    '5,12',
+    '1,2,4,7,10',
+  ]);
+  expect(isRowExpanded('12', unitOf('copies')!)).toBe(false);
+});
+
+describe('closing the course', () => {
+  it.each(['', '#q=copies', '#q=zone', '#ch=s07', '#ch=s15.stop-commits'])(
+    'returns to “%s” as the reader left it, also by Back and after a reload',
+    async (hash) => {
+      const page = await visit(hash);
+      const { player, store, questions } = page.app;
+      player.executeAct(KILL);
+      store.getState().select({ kind: 'node', id: 'A1' });
+      const [before, run] = [await observe(page), player.run()];
+      for (const close of [store.getState().closeCourse, () => page.address.back()]) {
+        await questions.open('course');
+        expect(await observe(page)).toEqual({ ...before, course: 'course' });
+        expect(questions.shortUrlHash()).toBe('#q=course');
+        close();
+        expect(await observe(page)).toEqual(before);
+        expect(player.run()).toBe(run);
+        expect(player.canUndo()).toBe(true);
+      }
+      page.address.type('#q=course');
+      await page.app.links.settled();
+      store.getState().openCourse('2,5');
+      const reloaded = await page.reload();
+      expect(await observe(reloaded)).toEqual({ ...before, course: '2,5' });
+      reloaded.app.store.getState().closeCourse();
+      expect(await observe(reloaded)).toEqual(before);
+    },
+  );
+
+  it('resumes playback from where it was held', async () => {
+    const { app, frames } = await createTestApp();
+    frames.advance(500);
+    app.store.getState().openCourse();
+    const at = app.player.position();
+    frames.advance(2_000);
+    app.store.getState().closeCourse();
+    expect([app.player.position(), app.player.state()]).toEqual([at, 'playing']);
+  });
+
+  it('leads to the first screen in a new tab', async () => {
+    const page = await visit('#q=course');
+    expect(await observe(page)).toMatchObject({ course: 'course', screen: FIRST_SCREEN });
+    page.app.store.getState().closeCourse();
+    expect(await observe(page)).toEqual(await observe(await visit('#q=copies')));
+  });
+
+  it('happens by itself when a command changes the run', async () => {
+    const { app } = await visit('#q=course');
+    app.player.executeAct(KILL);
+    expect(app.store.getState().course).toBeNull();
+  });
+});
+
+it.each(['chapters', 'puzzles'] as const)(
+  'returns from its %s to the question’s run',
+  async (kind) => {
+    const page = await visit('#q=reader');
+    page.app.player.executeAct(KILL);
+    const [before, unit] = [await observe(page), unitOf('reader')!];
+    page.app.store.getState().openCourse();
+    await courseRow(page.app, unit)[kind][0]!.open();
+    expect(await observe(page)).toMatchObject({
+      course: null,
+      screen: { kind: kind.slice(0, -1) },
+    });
+    await returnToQuestion(page.app.questions, unit[kind][0]!);
+    expect(await observe(page)).toEqual(before);
+  },
+);
+
+it.each<[string, object]>([
+  ['#ch=15', { course: 'puzzles' }],
+  ['#ch=s15', { course: 'puzzles', toasts: [] }],
+  ['#ch=s15.nope', { course: 'puzzles', toasts: [{ text: 'There is no puzzle “nope”.' }] }],
+  ['#ch=s15.late-replica', { course: null, puzzle: { id: 'late-replica' } }],
+  ['#ch=5', { story: { chapter: 's05' } }],
+  ['#q=answers', { course: null, question: 'answers' }],
+  ...['questions', 'chapters', 'puzzles', 'read'].map((list): [string, object] => [
+    encodeLink({ ...DEFAULT_LINK, ui: { list, view: 'log' } }),
+    { course: list, tab: 'log' },
+  ]),
+])('leads from %s to its subject', async (hash, expected) => {
+  expect((await visit(hash)).app.store.getState()).toMatchObject(expected);
+});

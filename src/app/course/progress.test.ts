@@ -1,0 +1,122 @@
+import { expect, it } from 'vitest';
+import { COURSE_UNITS, unitOf } from '../../lessons/course/outline.ts';
+import { createTestApp } from '../app.testkit.ts';
+import { createAppStore } from '../store/app-store.ts';
+import { createSettingsStorage } from '../store/storage.ts';
+import { MemoryTab } from '../url/memory-tab.testkit.ts';
+import { courseRow, nextQuestion } from './course-rows.ts';
+
+/** The steps and puzzles that every release before the course had. */
+const RELEASED_STEPS = {
+  s00: 'kill go-on',
+  s01: 'database storage group lose-a-zone still-writing',
+  s02: 'change send number durable',
+  s03: 'one-group another-group the-map two-groups',
+  s04: 'receive store gossip coalesce back-up scrub',
+  s05: 'count pace slow three own-four together',
+  s06: 'lost gap gossip away back noise',
+  s07: 'miss change evict rebuild behind',
+  s08: 'write at-once lag private from-storage slow',
+  s09: 'two-each zone one-more read back',
+  s10: 'lose suspect both filled again back',
+  s11: 'open ragged crash ask cut undo',
+  s12: 'warm crash recover endpoint zombie',
+  s13: 'mixed another grow fill',
+  s14: 'same load slow zone',
+  s15: 'stop-commits without-the-zone late-replica three-records two-slow-nodes without-the-writer',
+  s16: 'change evict gone turned',
+  s17: 'drawn lost text kept',
+  s18: 'ask commit lost promise refused',
+  s19: 'write join miss wait kept',
+};
+const ALL_STEPS = Object.entries(RELEASED_STEPS).flatMap(([chapter, steps]) =>
+  steps.split(' ').map((step) => `${chapter}.${step}`),
+);
+
+/** Everything is done except the end of chapter 11. */
+const story = { done: ALL_STEPS.filter((step) => step !== 's11.undo'), last: 's11.undo' };
+const panels = {
+  console: { size: 22, collapsed: false },
+  inspector: { size: 24, collapsed: true },
+};
+const [panel, seen] = [{ open: 'story', size: 30 }, ['copies', 'write', 'zone']];
+
+it.each([
+  ['6eea5ed', { story, panels }, []],
+  ['0dc3f30', { simple: true, story, panels }, []],
+  ['82f3d7db', { simple: true, story, seen, panel }, seen],
+  ['5d8c7bff', { simple: false, story, seen, prices: {}, panel }, seen],
+])('carries over the progress that release %s stored', async (_, stored, questions) => {
+  const address = new MemoryTab('#q=course');
+  address.localStorage.set('redoscope:settings', JSON.stringify(stored));
+  const { app } = await createTestApp({ address, reducedMotion: true });
+  const finished = COURSE_UNITS.filter((unit) => courseRow(app, unit).question.isFinished);
+  expect(finished.map(({ question }) => question)).toEqual(questions);
+  expect(nextQuestion(app.store.getState())).toBe(questions.length > 0 ? 'page' : 'copies');
+  const unfinished = COURSE_UNITS.map((unit) => courseRow(app, unit))
+    .flatMap(({ chapters, puzzles }) => [...chapters, ...puzzles])
+    .filter(({ isFinished }) => !isFinished);
+  expect(unfinished.map(({ fragment }) => fragment)).toEqual(['#ch=s11']);
+  await unfinished[0]!.open();
+  expect(app.store.getState().story).toMatchObject({ chapter: 's11', step: 'undo' });
+});
+
+it('still has a place for every step that a release could store', async () => {
+  const controller = await (await createTestApp({ reducedMotion: true })).app.story.load();
+  const lost = ALL_STEPS.filter((name) => {
+    const [chapter = '', step = ''] = name.split('.');
+    return chapter !== 's15' && !controller!.resolve({ chapter, step });
+  });
+  expect(lost).toEqual([]);
+});
+
+function openTab(items: Map<string, string>, isFull = false) {
+  const setItem = (key: string, value: string): void => {
+    if (isFull) throw new Error('the quota is exceeded');
+    items.set(key, value);
+  };
+  const storage = createSettingsStorage(() => ({
+    getItem: (key) => items.get(key) ?? null,
+    setItem,
+  }));
+  return createAppStore(storage).getState;
+}
+
+it('resets only the progress, and Undo loses nothing that either tab finished', () => {
+  const items = new Map<string, string>();
+  const [one, two] = [openTab(items), openTab(items)];
+  one().updateSettings({ theme: 'dark' });
+  one().markQuestionSeen('write');
+  two().markQuestionSeen('practice-vdl');
+  two().markStepDone('s15.stop-commits');
+  two().saveStoryPosition('s05.count');
+  one().resetProgress();
+  two().reloadProgress();
+  for (const tab of [one, two, openTab(items)])
+    expect(tab().settings).toMatchObject({ seen: [], story: { done: [], last: null } });
+  two().markQuestionSeen('zone');
+  one().restoreProgress();
+  expect(openTab(items)().settings).toMatchObject({
+    theme: 'dark',
+    seen: ['zone', 'write', 'practice-vdl'],
+    story: { done: ['s15.stop-commits'], last: 's05.count' },
+  });
+});
+
+it('keeps progress for the visit when the storage is full', () => {
+  const tab = openTab(new Map(), true);
+  tab().markQuestionSeen('write');
+  tab().reloadProgress();
+  expect(tab().settings.seen).toEqual(['write']);
+});
+
+it('starts a question afresh after a reset', async () => {
+  const { app } = await createTestApp({ hash: '#q=zone', reducedMotion: true });
+  const opening = app.player.run();
+  app.player.executeAct({ op: 'crash', target: 'B1' });
+  app.store.getState().markQuestionSeen('zone');
+  app.store.getState().openCourse();
+  app.store.getState().resetProgress();
+  await courseRow(app, unitOf('zone')!).question.open();
+  expect(app.player.run()).toEqual(opening);
+});

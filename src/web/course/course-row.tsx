@@ -1,0 +1,102 @@
+import { courseRow, type Lesson, nextQuestion } from '../../app/course/course-rows.ts';
+import { isRowExpanded, toggleRow } from '../../lessons/course/expanded-rows.ts';
+import { type CourseUnit, countLessons } from '../../lessons/course/outline.ts';
+import { questionNumber } from '../../lessons/questions/names.ts';
+import { useAppState, usePage } from '../kit/hooks/page.ts';
+import { buttonClass } from '../screen/button-class.ts';
+import { Icon } from '../screen/icon.tsx';
+import styles from './course.module.css';
+import { LessonLink } from './lesson-link.tsx';
+import { QuestionGlyph } from './question-glyph.tsx';
+
+/** One question, with its chapters, puzzles and practice. */
+export function CourseRow({ unit }: { readonly unit: CourseUnit }) {
+  const page = usePage();
+  const list = useAppState((state) => state.course ?? '');
+  const { seen } = useAppState((state) => state.settings);
+  const isNext = useAppState(nextQuestion) === unit.question;
+  const { question, chapters, puzzles, practice } = courseRow(page, unit);
+  const isExpanded = isRowExpanded(list, unit);
+  const number = questionNumber(unit.question);
+  const titleId = `course-${unit.question}`;
+  return (
+    <li className={styles['row']}>
+      <QuestionGlyph name={unit.question} />
+      <span className={styles['number']}>{number}</span>
+      <LessonLink
+        id={titleId}
+        className={styles['question']}
+        lesson={question}
+        aria-current={isNext ? 'step' : undefined}
+      />
+      <span className={styles['extras']}>
+        {chapters.length > 0 ? (
+          <button
+            type="button"
+            aria-expanded={isExpanded}
+            aria-describedby={titleId}
+            onClick={() => page.store.getState().openCourse(toggleRow(list, unit))}
+          >
+            {countLessons(unit)}
+            <Tick isShown={[...chapters, ...puzzles].every((each) => each.isFinished)} />
+          </button>
+        ) : null}
+        {practice ? (
+          <LessonLink lesson={practice} title={practice.title}>
+            Practice
+            <Tick isShown={practice.isFinished} />
+          </LessonLink>
+        ) : null}
+      </span>
+      {isNext ? (
+        <LessonLink
+          className={buttonClass('filled', styles['continue'])}
+          lesson={question}
+          aria-describedby={titleId}
+          data-continue
+        >
+          {seen.length === 0 && number === 1 ? 'Start' : 'Continue'}
+        </LessonLink>
+      ) : (
+        <span
+          className={styles['status']}
+          role="img"
+          aria-label={question.isFinished ? 'finished' : 'not finished'}
+        >
+          {question.isFinished ? <Icon name="done" /> : null}
+        </span>
+      )}
+      {isExpanded ? (
+        <div className={styles['lessons']} data-lessons>
+          <Lessons kind="Chapter" lessons={chapters} />
+          <Lessons kind="Puzzle" lessons={puzzles} />
+        </div>
+      ) : null}
+    </li>
+  );
+}
+
+interface LessonsProps {
+  readonly kind: string;
+  readonly lessons: readonly Lesson[];
+}
+
+const Lessons = ({ kind, lessons }: LessonsProps) =>
+  lessons.length === 0 ? null : (
+    <p>
+      <span>{lessons.length > 1 ? `${kind}s:` : `${kind}:`}</span>
+      {lessons.map((lesson) => (
+        <LessonLink key={lesson.fragment} lesson={lesson}>
+          {lesson.title}
+          <Tick isShown={lesson.isFinished} />
+        </LessonLink>
+      ))}
+    </p>
+  );
+
+const Tick = ({ isShown }: { readonly isShown: boolean }) =>
+  isShown ? (
+    <span className={styles['tick']} role="img" aria-label="finished">
+      <Icon name="done" />
+    </span>
+  ) : null;

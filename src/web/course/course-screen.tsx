@@ -1,0 +1,113 @@
+/**
+ * The table of contents of all lessons. It covers the open screen, which stays mounted, so Close
+ * returns to that screen with its run, its undo history and any text that the reader had typed.
+ */
+import { useEffect, useRef } from 'react';
+import { screenLesson } from '../../app/course/course-rows.ts';
+import { COURSE_PARTS, COURSE_TITLE, COURSE_UNITS } from '../../lessons/course/outline.ts';
+import { spellNumber } from '../../text/format.ts';
+import { classNames } from '../kit/class-names.ts';
+import { useAppState, usePage } from '../kit/hooks/page.ts';
+import landingStyles from '../landing/landing.module.css';
+import { Icon } from '../screen/icon.tsx';
+import { BrandLink, ShareButton } from '../screen/screen-header.tsx';
+import styles from './course.module.css';
+import { CourseRow } from './course-row.tsx';
+import { LessonLink } from './lesson-link.tsx';
+import { moveFocusByArrow, useCoverScreen } from './use-cover-screen.ts';
+
+export function CourseScreen() {
+  const { closeCourse, reloadProgress } = usePage().store.getState();
+  const hasLinkTitle = useAppState((state) => state.linkTitle !== '');
+  const root = useRef<HTMLDivElement>(null);
+  useCoverScreen(root);
+  // A page that the browser had frozen has missed the other tabs' storage events.
+  useEffect(reloadProgress, [reloadProgress]);
+  return (
+    <div
+      ref={root}
+      className={classNames(landingStyles['landing'], styles['course'])}
+      role="dialog"
+      aria-label="Course"
+      data-titled={hasLinkTitle || undefined}
+      onKeyDown={moveFocusByArrow}
+    >
+      <div className={classNames(landingStyles['header'], styles['header'])}>
+        <BrandLink />
+        <ShareButton />
+        <button
+          type="button"
+          className={landingStyles['button']}
+          aria-label="Close"
+          onClick={closeCourse}
+        >
+          <Icon name="close" />
+          <span>Close</span>
+        </button>
+      </div>
+      <div className={styles['contents']}>
+        <h2>{COURSE_TITLE}</h2>
+        <Progress />
+        {COURSE_PARTS.map(({ title, units }) => (
+          <section key={title} className={styles['part']}>
+            <h3>{title}</h3>
+            <ol>
+              {units.map((unit) => (
+                <CourseRow key={unit.question} unit={unit} />
+              ))}
+            </ol>
+          </section>
+        ))}
+        <FurtherLinks />
+      </div>
+    </div>
+  );
+}
+
+function describeProgress(finished: number): string {
+  if (finished === 0) return 'Predict each answer, then run it.';
+  return `You have finished ${finished === COURSE_UNITS.length ? 'them all' : spellNumber(finished)}.`;
+}
+
+function Progress() {
+  const { resetProgress, restoreProgress } = usePage().store.getState();
+  const { seen, story } = useAppState((state) => state.settings);
+  const isBlocked = useAppState((state) => state.storageBlocked);
+  const hasProgress = seen.length > 0 || story.done.length > 0 || story.last !== null;
+  const canUndo = useAppState((state) => state.clearedProgress !== null) && !hasProgress;
+  const finished = COURSE_UNITS.filter(({ question }) => seen.includes(question)).length;
+  const note = isBlocked
+    ? 'This browser cannot save your progress.'
+    : 'Chapters and practice are optional.';
+  return (
+    <p className={styles['progress']}>
+      <span role="status">
+        {canUndo ? 'Your progress has been reset.' : `${describeProgress(finished)} ${note}`}
+      </span>
+      {hasProgress || canUndo ? (
+        <button type="button" onClick={canUndo ? restoreProgress : resetProgress}>
+          {canUndo ? 'Undo reset' : 'Reset progress'}
+        </button>
+      ) : null}
+    </p>
+  );
+}
+
+function FurtherLinks() {
+  const page = usePage();
+  const isMisconceptionsLink = useAppState((state) => state.course === 'read');
+  return (
+    <nav className={styles['further']} aria-label="Beyond the course">
+      <LessonLink lesson={screenLesson(page, 'incidents', 'Incidents')} />
+      <LessonLink lesson={screenLesson(page, 'own')} />
+      <LessonLink lesson={screenLesson(page, 'answers')} />
+      <a href="#q=1&hall">Lecture hall</a>
+      <a href="transcript.html">Chapters on one page</a>
+      <a href="papers.html#misconceptions" data-requested={isMisconceptionsLink || undefined}>
+        Misconceptions
+      </a>
+      <a href="papers.html">Guide to the papers</a>
+      <a href="glossary.html">Glossary</a>
+    </nav>
+  );
+}

@@ -17,6 +17,7 @@ const SPELLINGS = {
   'AZ+1': /AZ\+1/,
   AZ: /Availability Zones?(?: \(AZs?\))?|AZs?/,
   node: /storage nodes?/,
+  instance: /instances?/,
   segment: /segments?/,
   PG: /protection groups?(?: \(PGs?\))?/,
   acknowledgement: /acknowledgments?(?: \(acks?\))?|acknowledges|acks?/,

@@ -61,6 +61,8 @@ export interface LogSegment {
   readonly records: readonly RecordState[];
   /** True if the recovering instance received its reply, even if the node has since failed. */
   readonly hasReplied: boolean;
+  /** True if the earlier replies were already a read quorum. */
+  readonly isLateReply?: boolean;
 }
 
 export interface LogInstance extends Component {

@@ -33,7 +33,7 @@ import type {
   SixLogs,
 } from './recovery-logs-types.ts';
 
-interface SixLogsSource {
+export interface SixLogsSource {
   readonly view: ClusterView;
   readonly group: GroupView;
   eventsNewestFirst(): Iterable<AuroraEvent>;
@@ -174,14 +174,19 @@ export function deriveSixLogs(source: SixLogsSource): SixLogs {
   const before = attempt?.oldWriter ?? history.writer;
   const oldWriter = before.id ?? view.instances[0]?.id ?? view.endpoint.writer;
   const writer = history.attempt?.instance ?? oldWriter;
+  const replies = attempt?.replies.filter((reply) => reply.group === group.id) ?? [];
   const nodesIn = (az: string): readonly LogNode[] => {
     const nodes = hostsInZone(view, az).map((host): LogNode => {
       const segment = group.segments.find((each) => each.host === host.id);
       if (!segment) return { ...componentOf(host), segment: null };
       const { id, slot, scl } = segment;
       const records = columns.map((column) => recordState(segment, column, history));
-      const hasReplied = attempt?.replies.some((reply) => reply.segment === id) ?? false;
-      return { ...componentOf(host), segment: { slot, scl, records, hasReplied } };
+      const order = replies.findIndex((reply) => reply.segment === id);
+      const isLateReply = replies[order - 1]?.hasReadQuorum ?? false;
+      return {
+        ...componentOf(host),
+        segment: { slot, scl, records, hasReplied: order >= 0, isLateReply },
+      };
     });
     return nodes.length > MIN_NODES_PER_ZONE ? nodes.filter(({ segment }) => segment) : nodes;
   };

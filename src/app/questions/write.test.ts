@@ -29,6 +29,8 @@ it.each(SEEDS)('sends redo records, but no pages, to six segments, with seed %i'
   expect(caption().isAnswered).toBeUndefined();
 
   expect(await runAction()).toBeLessThan(5_000);
+  expect(caption().headline).toBe('The writer changes the page in its buffer cache.');
+  expect(await runAction()).toBeLessThan(5_000);
   expect(caption().headline).toBe('The writer sends redo records to all six storage nodes.');
   const fromWriter = player.view().flights.filter(({ from, to }) => from === 'W' && to !== 'R1');
   expect(fromWriter.map(({ kind }) => kind)).toEqual(Array(6).fill('redo'));
@@ -52,10 +54,9 @@ it.each(SEEDS)('sends redo records, but no pages, to six segments, with seed %i'
   expect(await runAction()).toBeLessThan(5_000);
   expect(caption()).toMatchObject({
     headline: 'Committed. A write sends redo records, never pages.',
-    isAnswered: true,
+    action: { label: 'Work out a VDL' },
   });
   expect(caption().detail).toContain(`each storage node ${bytes} bytes instead of a 16 KB page`);
-  expect(caption().action).toBeUndefined();
 });
 
 it('reports how many nodes are up, and blocks a write without a quorum', async () => {
@@ -68,16 +69,18 @@ it('reports how many nodes are up, and blocks a write without a quorum', async (
   expect(caption().headline).toBe('5 of 6 storage nodes are up.');
   await kill('A2');
   await runAction();
+  await runAction();
   await kill('B1');
   expect(questions.moment().group.meter?.durable).toBe(false);
   while (caption().action?.label === 'Next step') await runAction();
   expect(caption().headline).toBe('This write is stuck at three acks.');
-  while (caption().action) await runAction();
+  while (!caption().action?.opensRun) await runAction();
   expect(caption().headline).toBe('Committed. A write sends redo records, never pages.');
 });
 
 it('follows the write through a failover, and Undo returns to the kill', async () => {
   const { caption, runAction, questions } = await openTestQuestion('write');
+  await runAction();
   await runAction();
   const before = caption().headline;
   await questions.act({ op: 'crash', target: 'W' });
@@ -94,6 +97,6 @@ it('sends the write to the promoted replica after a failover', async () => {
   await questions.act({ op: 'crash', target: 'W' });
   playUntilPaused();
   expect(currentWriter(player.view())?.id).toBe('R1');
-  while (caption().action) await runAction();
+  while (!caption().action?.opensRun) await runAction();
   expect(caption().headline).toBe('Committed. A write sends redo records, never pages.');
 });

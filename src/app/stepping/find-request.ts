@@ -1,13 +1,14 @@
 /** Moves the player to the start of the request that the stepper follows next. */
 
-// Reading a row back sends a query to the replica, whose rules are loaded lazily.
 import { followWrite, startWrite, writeOutcome } from '../../analysis/history/write-lifecycle.ts';
+// Reading a row back sends a query to the replica, whose rules are loaded lazily.
+import { selectAct } from '../../lessons/questions/uncached-rows.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { comparePositions, millis, seconds } from '../../sim/engine/time.ts';
-import { findInstanceView } from '../../status/components/nodes.ts';
+import { findInstanceView, runningReplicas } from '../../status/components/nodes.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { findRowUncachedOnReplica } from '../selectors/uncached-row.ts';
 
@@ -121,6 +122,31 @@ export async function seekToReadBack(player: RunPlayer, commitLsn: Lsn): Promise
     const result = await seekTo(player, MAX_WAIT_FOR_READ_US, seesCommit);
     if (result !== 'found') return result;
   }
+  return seekToPageRequest(player, replica, act);
+}
+
+/**
+ * Reads a changed row on a replica, and moves to the resulting page request. If the replica has
+ * cached all changed rows, it reads a whole table instead.
+ */
+export async function seekToStorageRead(player: RunPlayer): Promise<SearchResult> {
+  const row = findRowUncachedOnReplica(player);
+  if (row) return seekToPageRequest(player, row.replica, row.readAct);
+  const [replica] = runningReplicas(player.view());
+  const [table] = player
+    .run()
+    .scenario.config.volume.databases.flatMap(({ name, tables }) =>
+      tables.map(({ create }) => ({ ...create.name, database: name })),
+    );
+  if (!replica || !table) return 'none';
+  return seekToPageRequest(player, replica.id, selectAct({ table, where: [] }, replica.id));
+}
+
+async function seekToPageRequest(
+  player: RunPlayer,
+  replica: string,
+  act: Act,
+): Promise<SearchResult> {
   // After stepping back, the read and the kills during it are still part of the run.
   const isRecorded = player
     .run()

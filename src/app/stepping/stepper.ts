@@ -21,7 +21,12 @@ import { comparePositions } from '../../sim/engine/time.ts';
 import { hasSameScenarioAndSeed, positionOfDivergence } from '../run/run-history.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { findRowUncachedOnReplica } from '../selectors/uncached-row.ts';
-import { findLatestWrite, seekToNextWrite, seekToReadBack } from './find-request.ts';
+import {
+  findLatestWrite,
+  seekToNextWrite,
+  seekToReadBack,
+  seekToStorageRead,
+} from './find-request.ts';
 import { RequestFollower } from './request-follower.ts';
 import { READ, WRITE } from './request-kinds.ts';
 import {
@@ -190,6 +195,16 @@ export class Stepper {
     const result = await seekToReadBack(this.#player, commitLsn ?? 0);
     if (result === 'found') this.#follow('read');
     return result !== 'none' || this.#followNextWrite();
+  }
+
+  /** Starts stepping through a replica's read. Resolves to false if it requested no page. */
+  followRead(): Promise<boolean> {
+    return this.#enqueue(async () => {
+      // A double click must not send a second query.
+      if (this.#follower) return true;
+      const result = await seekToStorageRead(this.#player);
+      return result === 'found' ? this.#follow('read') : result === 'canceled';
+    });
   }
 
   back(): Promise<void> {

@@ -42,3 +42,16 @@ export function findIllegibleTexts(scene: Scene): readonly string[] {
       .map((b) => `${a.text} | ${b.text}`),
   ]);
 }
+
+/** Returns the numbers in hexagons that have no word to say what they count. */
+export function findUnlabeledCounts(scene: Scene): readonly string[] {
+  const texts = sceneTextItems(scene);
+  const isLabelOf = (count: TextItem, { id, text }: TextItem): boolean =>
+    id !== count.id &&
+    id.replace(/(?:unit|needed|counted)$/, 'count') === count.id &&
+    !/^(?:durable|of \d)$/.test(text);
+  return texts
+    .filter(({ id, text }) => /(?:^|\.)count$/.test(id) && /^\d+%?$/.test(text))
+    .filter((count) => !texts.some((each) => isLabelOf(count, each)))
+    .map(({ text }) => text);
+}

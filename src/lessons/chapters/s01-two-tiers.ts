@@ -14,7 +14,7 @@ export const TWO_TIERS_CHAPTER: Chapter = {
       id: 'database',
       title: 'The database tier',
       intro:
-        'An Aurora cluster has two tiers. The upper tier holds the database instances, which handle SQL, transactions, and locks. Only the [[writer]], W, can change data. The two [[read replicas|replica]], R1 and R2, serve read-only queries. Data is divided into fixed-size [[pages|page]], and each instance keeps recently used pages in memory, in its [[buffer cache]]. No instance stores data on a local disk. Select the writer.',
+        'An Aurora cluster has two tiers. The upper tier holds the [[database instances|instance]], which handle SQL, transactions, and locks. Only the [[writer]], W, can change data. The two [[read replicas|replica]], R1 and R2, serve read-only queries. Data is divided into fixed-size [[pages|page]], and each instance keeps recently used pages in memory, in its [[buffer cache]]. No instance stores data on a local disk. Select the writer.',
       view: 'cluster',
       focus: ['instance:W'],
       action: { label: 'Select the writer', selects: ['instance:W'], autoplay: false },

@@ -3,6 +3,13 @@ import { citeSigmod2017, citeSigmod2018, citeUserGuide, type GlossaryEntry } fro
 
 /** Glossary entries for database instances, failover and the comparison with MySQL. */
 export const INSTANCE_TERMS = {
+  instance: {
+    term: 'Database instance',
+    definition:
+      'A server that runs SQL and caches pages in memory: the writer or a read replica. The data itself is on the storage nodes, which all of a cluster’s instances share.',
+    source: citeSigmod2017('3.2'),
+    demoLink: '#q=reader',
+  },
   writer: {
     term: 'Writer',
     definition:

@@ -51,7 +51,7 @@ export const LOG_TERMS = {
     term: 'Protection group complete LSN',
     acronym: 'PGCL',
     definition:
-      'The protection group complete LSN (PGCL) is the highest log sequence number up to which 4 of a group’s 6 segments have every redo record. The writer computes it from their acks.',
+      'The protection group complete LSN (PGCL) is the highest log sequence number up to which 4 of a group’s 6 segments have every redo record. It is the fourth highest segment complete LSN (SCL) in their acks.',
     source: citeSigmod2018('2.3'),
     demoLink: '#ch=s17.drawn',
   },
@@ -59,15 +59,15 @@ export const LOG_TERMS = {
     term: 'Volume complete LSN',
     acronym: 'VCL',
     definition:
-      'The volume complete LSN (VCL) is the log sequence number up to which every redo record has reached its write quorum (4 of 6). After a crash, the new writer recomputes it and discards all later records.',
+      'The volume complete LSN (VCL) is the log sequence number up to which every redo record has reached its write quorum: with one protection group, the fourth highest segment complete LSN (SCL). Crash recovery instead takes the highest SCL among the replies.',
     source: citeSigmod2017('4.1'),
-    demoLink: '#q=writer',
+    demoLink: '#q=write',
   },
   VDL: {
     term: 'Volume durable LSN',
     acronym: 'VDL',
     definition:
-      'The volume durable LSN (VDL) is the log sequence number up to which the log is durable and ends on a complete mini-transaction (an atomic group of records). A commit returns once the VDL reaches its commit record.',
+      'The volume durable LSN (VDL) is the last end of a mini-transaction (an atomic group of records) at or below the volume complete LSN (VCL), up to which four segments have every record. A commit returns once the VDL reaches its commit record.',
     source: citeSigmod2017('4.1'),
     demoLink: '#q=write',
   },

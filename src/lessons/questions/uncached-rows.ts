@@ -45,21 +45,28 @@ export function* findUncachedRows(
     if (envelope.type !== 'QUERY') continue;
     const { statement } = envelope.message;
     if (page !== null && statement.kind === 'update')
-      yield toUncachedRow(statement, page, replica.id);
+      yield {
+        page,
+        replica: replica.id,
+        where: statement.where,
+        readAct: selectAct(statement, replica.id),
+      };
     page = null;
   }
 }
 
-function toUncachedRow(
-  { table, where }: UpdateStatement,
-  page: PageNo,
+/** Returns the act that selects a table's matching rows on a replica. */
+export function selectAct(
+  { table, where }: Pick<UpdateStatement, 'table' | 'where'>,
   replica: ActorId,
-): UncachedRow {
+): Act {
   const statement = { kind: 'select', table, columns: 'all', where, limit: null } as const;
   const text = printStatement(statement);
-  const readAct: Act = {
-    ...{ op: 'sql', session: FIRST_CONSOLE_SESSION, endpoint: replica },
-    ...{ statements: [statement], text },
+  return {
+    op: 'sql',
+    session: FIRST_CONSOLE_SESSION,
+    endpoint: replica,
+    statements: [statement],
+    text,
   };
-  return { page, replica, where, readAct };
 }

@@ -24,10 +24,7 @@ import type { QuestionMoment, QuestionRenderer } from './question.ts';
 const latestLimit = VOLUME_SIZE_LIMITS.at(-1);
 if (!latestLimit) throw new Error('there is no published volume limit');
 
-/**
- * The latest published volume size limit. The picture draws one cell for each protection group that
- * the limit allows.
- */
+/** The latest published volume size limit. */
 export const CURRENT_VOLUME_LIMIT: VolumeSizeLimit = latestLimit;
 
 /**
@@ -46,6 +43,9 @@ const groupAppearances = (moment: QuestionMoment): readonly GroupAppearance[] =>
     });
   });
 
+/** The sectors of a smaller hexagon are too small to click. */
+const MIN_CLICKABLE_RADIUS_PX = 36;
+
 /**
  * Returns the hit targets of the protection groups and storage nodes. The nodes come last, so that
  * they lie on top of their group's target.
@@ -55,23 +55,20 @@ function volumeHitTargets(
   { view }: QuestionMoment,
 ): readonly HitTarget[] {
   const boxes = volumeBoxes(volume, view);
-  return [...groupHitTargets(boxes), ...powerHitTargets(view, boxes)];
+  const hasNodes = volume.focus.hexagon.r >= MIN_CLICKABLE_RADIUS_PX;
+  return [...groupHitTargets(boxes), ...(hasNodes ? powerHitTargets(view, boxes) : [])];
 }
 
 /**
  * Creates a renderer for the whole volume. The protection group that `focusGroupOf` picks is drawn
- * at full size, surrounded by the other groups and the remaining capacity.
+ * in the middle, surrounded by the other groups.
  */
 export const createVolumeRenderer = (
   measure: MeasureText,
   focusGroupOf: (moment: QuestionMoment) => GroupView = ({ group }) => group,
 ): QuestionRenderer =>
   createLayeredRenderer(measure, {
-    layout: (moment, viewport) =>
-      layoutVolumeDiagram(
-        { view: moment.view, large: focusGroupOf(moment), maxGroups: CURRENT_VOLUME_LIMIT.groups },
-        viewport,
-      ),
+    layout: (moment, viewport) => layoutVolumeDiagram(moment.view, focusGroupOf(moment), viewport),
     drawGround: drawVolumeCapacity,
     drawActors: (pen, volume, moment) =>
       drawVolumeGroups(pen, volume, moment.view, groupAppearances(moment)),

@@ -39,7 +39,7 @@ function describeRecords(moment: WriteMoment): string {
 
 function describeSuccessor({ view, request }: WriteMoment): string {
   const writer = findInstanceView(view, responsibleInstance(request));
-  if (writer && isNodeRestarting(writer)) return 'Recovery starts once an instance is ready.';
+  if (writer && isNodeRestarting(writer)) return 'Recovery starts once a writer is ready.';
   const target = findPreferredInstance(view) ?? findFailoverTarget(view);
   return target ? `${target.id} can take over.` : 'No read replica can take over.';
 }
@@ -72,7 +72,7 @@ function takeoverCaption({ request: write, group }: WriteMoment): StepCaption {
 function recoveryCaption({ request: { recovery } }: WriteMoment): StepCaption {
   return {
     headline: `Recovery sets the VDL to ${recovery?.vdl}.`,
-    detail: `${capitalize(spellCount(recovery?.replied.length ?? 0, 'segment'))} replied. Any redo records above this volume durable LSN are annulled.`,
+    detail: `${capitalize(spellCount(recovery?.replied.length ?? 0, 'node'))} replied. Recovery keeps the longest gap-free log among them, up to its last whole mini-transaction.`,
   };
 }
 
@@ -128,7 +128,7 @@ function stuckCaption(moment: WriteMoment): StepCaption {
   return left < written
     ? {
         headline: 'Recovery is stuck without a write quorum.',
-        detail: `It must record where the log ends on ${spellCount(written, 'segment')}, ${but}`,
+        detail: `It must record where the log ends on ${spellCount(written, 'storage node')}, ${but}`,
       }
     : {
         headline: 'Recovery is stuck on a gap in the log.',
@@ -173,7 +173,7 @@ export function failoverCaption(moment: WriteMoment): StepCaption {
     case 'refused':
       return {
         headline: 'A client has a write, but finds no writer.',
-        detail: 'It retries until an instance has recovered the volume.',
+        detail: 'It retries until a writer has recovered the volume.',
       };
     case 'answered':
       return {
@@ -182,8 +182,9 @@ export function failoverCaption(moment: WriteMoment): StepCaption {
       };
     case 'launch':
       return {
-        headline: `With no replica to promote, Aurora starts ${view.control.failover?.target ?? 'an instance'}.`,
-        detail: 'Creating an instance takes much longer than promoting a read replica.',
+        headline: `With no replica to promote, Aurora starts ${view.control.failover?.target ?? 'a new writer'}.`,
+        detail:
+          'Creating an instance (a database server) takes much longer than promoting a read replica.',
       };
     case 'failover':
       return takeoverCaption(moment);

@@ -60,7 +60,8 @@ function stageCaption({ request, group }: ReadMoment): StepCaption {
     default:
       return {
         headline: `${reader} receives the page.`,
-        detail: 'A normal read asks one storage node, not a quorum.',
+        detail:
+          'A normal read asks one storage node, not a quorum. A read quorum is for recovery, when no writer knows which nodes are up to date.',
       };
   }
 }

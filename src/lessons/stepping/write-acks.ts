@@ -67,7 +67,13 @@ export function steppedLandingMoment(moment: WriteMoment): LandingMoment {
     isStalled: isWaiting && !write.reply && writeOutcome(write) === null,
     selectedLsn: null,
     stepping: true,
-    tally: { slots, acked: countAcks(moment), needed, durable: write.isDurable },
+    tally: {
+      slots,
+      acked: countAcks(moment),
+      needed,
+      durable: write.isDurable,
+      isIdle: write.stages.length < 2,
+    },
     ...(write.reply?.problem && {
       clientError: write.reply.lost ? 'error: connection lost' : 'error',
     }),

@@ -31,10 +31,14 @@ function statementKindText({ text }: WriteLifecycle): string {
   return `${/^[IU]/.test(verb) ? 'an' : 'a'} ${verb}`;
 }
 
+/** Says why the latest ack moved the VDL. */
+const describeVdlAdvance = (moment: WriteMoment): string =>
+  `The ${spellOrdinal(countAcks(moment))} highest SCL covers the whole write, so the volume durable LSN (VDL) advances to ${moment.view.volume.vdl}.`;
+
 function quorumCaption(moment: WriteMoment): StepCaption {
   const { acked = [], gossiped = [] } = progressInGroup(moment) ?? {};
   const headline = `${capitalize(spellCount(acked.length, 'ack'))}: the write is durable.`;
-  const vdl = `The volume durable LSN (VDL) advances to ${moment.view.volume.vdl}.`;
+  const vdl = describeVdlAdvance(moment);
   const last = acked.at(-1);
   if (last && gossiped.includes(last))
     return { headline, detail: `${hostOf(moment.group, last)} caught up by gossip. ${vdl}` };
@@ -50,7 +54,7 @@ function stageCaption(moment: WriteMoment): StepCaption {
       return {
         headline: `A client sends ${statementKindText(write)} to the writer.`,
         detail:
-          'The writer changes the page in its buffer cache and logs the change as redo records.',
+          'The writer is an instance: a database server. It changes the page in its buffer cache and logs redo records.',
       };
     case 'sent':
       return {
@@ -64,7 +68,7 @@ function stageCaption(moment: WriteMoment): StepCaption {
         detail:
           scl < (progressInGroup(moment)?.lastLsn ?? 0)
             ? 'Its log has an earlier gap, so this ack does not count toward the write quorum yet.'
-            : 'The ack carries its segment complete LSN (SCL), up to which its log has no gaps.',
+            : 'Its copy of the data is a segment. The ack carries its segment complete LSN (SCL), up to which its log has no gaps.',
       };
     }
     case 'durable':

@@ -29,7 +29,7 @@ const STATUS_PATTERNS: readonly (readonly [pattern: RegExp, ...names: string[]])
   [/writes? (go on|continue)|are enough|quorum intact/i, 'writes continue'],
   [/writes? (will )?(waits?|stop|(are )?blocked)/i, 'writes wait'],
   [
-    /(writes blocked, data )?at risk|below the read quorum|read quorum is lost|reads go on, writes wait/i,
+    /(writes blocked, data )?at risk|only reads still work|read quorum is lost|reads go on, writes wait/i,
     'data at risk',
   ],
 ];

@@ -247,8 +247,13 @@ const showsRead: Check = ({ writer, text, writeMarks, acks, unit, allText }, cap
 };
 
 const STEP_CHECKS: Record<string, Check> = {
-  Query: ({ acks, unit, greenSectors, writeMarks, text }, caption) => {
-    expect([acks, unit, greenSectors, writeMarks]).toEqual([0, 'of 4 acks', 0, []]);
+  Query: ({ greenSectors, writeMarks, text }, caption) => {
+    expect([text('count'), text('protection'), greenSectors, writeMarks]).toEqual([
+      '',
+      'protection',
+      0,
+      [],
+    ]);
     expect(caption).toContain(text('news').split(' ')[0]);
   },
   'Redo sent': ({ acks, writeMarks, allText, redoPlaces }) => {

@@ -73,7 +73,7 @@ function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
 }
 
 const WRITES_CONTINUE = /writes continue|just enough|Aurora sends/;
-const WRITES_STOP = /writes stop|below the read quorum|nodes are down/;
+const WRITES_STOP = /writes stop|only reads still work|nodes are down/;
 
 describe('the landing caption', () => {
   it.each(COMBINATIONS.map((downHosts) => [downHosts]))(

@@ -6,7 +6,7 @@ import { formatNodesWithVerb } from '../../status/components/node-names.ts';
 import { isActiveWriter, nodeStatus } from '../../status/components/nodes.ts';
 import { laggingSegments } from '../../status/components/segment-lag.ts';
 import { downZoneIds, hasRunningInstance, zoneStatus } from '../../status/components/zones.ts';
-import { plural, spellCount, spellNumber } from '../../text/format.ts';
+import { capitalize, plural, spellCount, spellNumber } from '../../text/format.ts';
 import {
   type CaptionContext,
   clickVerb,
@@ -49,7 +49,12 @@ function introCaption(context: CaptionContext): LandingCaption {
   const acks = spellCount(writeQuorum, 'ack');
   const kill = `${clickVerb(context)} a node to kill it.`;
   if (writeQuorum === 4 && copies === 6)
-    return makeCaption('healthy', `Aurora ${sends}.`, `${acks} make a write quorum.`, kill);
+    return makeCaption(
+      'healthy',
+      `Aurora ${sends}.`,
+      `The hexagon is their protection group. ${capitalize(acks)} make a write quorum.`,
+      kill,
+    );
   return makeCaption(
     'other-quorum',
     `What if the write quorum were ${writeQuorum} of ${copies}?`,
@@ -200,8 +205,8 @@ function writesStoppedCaption(context: CaptionContext): LandingCaption {
   if (reachable < readQuorum)
     return makeCaption(
       'below-read-quorum',
-      `${nodesLeftText(reachable)}: below the read quorum of ${spellNumber(readQuorum)}.`,
-      'A running instance can still read from an up-to-date node, but a new writer could not recover.',
+      `${nodesLeftText(reachable)}: only reads still work.`,
+      `A read asks one up-to-date node. If the writer crashed, recovery would need a read quorum of ${spellNumber(readQuorum)} to find the last commit.`,
       prompt,
     );
   const detail = `Nothing is lost. A read quorum (${readQuorum} of ${copies}) still has every committed write.`;

@@ -81,7 +81,7 @@ export class LandingPage {
   readonly #playerHandle: PlayerHandle;
   readonly #host: PictureHost<LandingHitTarget>;
   readonly #picture;
-  readonly #captionBox = new CaptionBox();
+  readonly #captionBox = new CaptionBox(() => void this.#presenter.showRead());
   readonly #bar: LandingPlaybackBar;
   readonly #quorumSelect: QuorumSelect;
   /** An empty panel that the app fills with the guided story. */
@@ -219,7 +219,7 @@ export class LandingPage {
     if (!screen.steps && this.#marks.refresh())
       this.#bar.renderMarks(this.#marks.faults, this.#marks.commits);
     this.#bar.renderSteps(screen.steps);
-    this.#captionBox.render(screen.caption, this.#captionLink(screen));
+    this.#captionBox.render(screen.caption, this.#captionLink(screen), screen.offersRead);
   }
 
   /** Paints the current state. Called for every frame in which something changes. */

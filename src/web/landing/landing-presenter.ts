@@ -2,6 +2,7 @@
  * Decides what the landing page shows, and what its controls do. It does not use the DOM, so tests
  * can drive the page without a browser.
  */
+
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { describeEngineFault } from '../../app/player/engine-fault-text.ts';
 import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
@@ -10,6 +11,7 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
+import { isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
 import { type Caption, landingCaption } from './landing-caption.ts';
 import { hasFailure, type LandingScreen, steppingScreen } from './landing-screen.ts';
 import { deriveLandingState } from './landing-state.ts';
@@ -18,6 +20,11 @@ import { describeRecordOrigin, type RecordOriginTarget } from './record-origins.
 const NO_WRITE_CAPTION: Caption = {
   headline: 'There is no write to step through.',
   detail: 'No client can send one at this point in the run. Choose Play to continue.',
+};
+
+const NO_READ_CAPTION: Caption = {
+  headline: 'The read replica requested no page.',
+  detail: 'It asks a storage node only for a page that is not in its buffer cache.',
 };
 
 export interface PresenterOptions {
@@ -97,7 +104,10 @@ export class LandingPresenter {
       isTouch,
     });
     const link = hasFailure(state.moment) && player.canUndo() ? 'undo' : null;
-    return { moment: state.moment, logs: null, caption, link, steps: null };
+    const [replica] = runningReplicas(player.view());
+    const offersRead =
+      caption.state === 'below-read-quorum' && !!replica && isNodeReachable(replica);
+    return { moment: state.moment, logs: null, caption, link, offersRead, steps: null };
   }
 
   #withNotice(screen: LandingScreen): LandingScreen {
@@ -107,11 +117,17 @@ export class LandingPresenter {
         headline: 'The simulation has stopped.',
         detail: describeEngineFault(fault),
       };
-      return { ...screen, caption, link: null };
+      return { ...screen, caption, link: null, offersRead: false };
     }
     if (!this.#notice) return screen;
     const { caption, lsn } = this.#notice;
-    return { ...screen, caption, link: null, moment: { ...screen.moment, selectedLsn: lsn } };
+    return {
+      ...screen,
+      caption,
+      link: null,
+      offersRead: false,
+      moment: { ...screen.moment, selectedLsn: lsn },
+    };
   }
 
   #showNotice(caption: Caption, lsn: Lsn | null): void {
@@ -122,6 +138,10 @@ export class LandingPresenter {
   /** Starts stepping, or runs the current step's main action. */
   async forward(): Promise<void> {
     if (!(await this.#handle.stepper.forward())) this.#showNotice(NO_WRITE_CAPTION, null);
+  }
+
+  async showRead(): Promise<void> {
+    if (!(await this.#handle.stepper.followRead())) this.#showNotice(NO_READ_CAPTION, null);
   }
 
   back(): Promise<void> {

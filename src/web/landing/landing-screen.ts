@@ -33,6 +33,8 @@ export interface LandingScreen {
   readonly caption: Caption;
   /** The link at the end of the caption. */
   readonly link: 'undo' | 'questions' | null;
+  /** True if the caption also has a link that steps through a read. */
+  readonly offersRead?: boolean;
   /** Null unless the user is stepping. */
   readonly steps: StepControls | null;
 }

@@ -81,6 +81,15 @@ const HEADLINE_CLAIMS: readonly CaptionClaim[] = [
         (note) => note.type === 'commit-returned' && note.lsn === m.write?.commitLsn,
       ),
   ],
+  [
+    /^(?:So the .*\(VDL\) is|As the gaps fill.* to) (\d+)\.$/,
+    (m, [, lsn]) => m.view.volume.vdl === Number(lsn),
+  ],
+  [
+    /^The VCL is (\d+), and the VDL is (\d+)\.$/,
+    ({ view: { volume } }, [, vcl, vdl]) =>
+      volume.vcl === Number(vcl) && volume.vdl === Number(vdl),
+  ],
 
   // The record count in this headline is checked against the picture, in `picture.testkit.ts`.
   [/^(\w+) has an old page and \w+ newer redo records?\.$/, (m, [, id]) => !isNodeDown(m, id)],

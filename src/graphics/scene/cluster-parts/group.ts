@@ -50,8 +50,6 @@ function layoutSubHexagons(count: number, { x, y, r }: HexagonLayout): readonly 
 }
 
 const MEMBER_LETTER_MIN_RADIUS_PX = 30;
-const COUNT_MIN_RADIUS_PX = 28;
-const CAPTION_MIN_RADIUS_PX = 84;
 /** The minimum radius at which the caption "of 4 acks" fits between the sectors. */
 const UNIT_MIN_RADIUS_PX = 100;
 
@@ -83,15 +81,6 @@ function drawMembershipChanges(
   }
 }
 
-/**
- * Fits the center label to the hexagon. The number is hidden if the hexagon is too small, and
- * enlarged if the label has no caption.
- */
-function fitCenterLabel(label: HexagonCenterLabel, { r }: HexagonLayout): HexagonCenterLabel {
-  if (r < COUNT_MIN_RADIUS_PX) return { ...label, value: '' };
-  return label.caption === undefined ? { ...label, valuePx: Math.round(r * 0.58) } : label;
-}
-
 function drawQuorumSet(
   pen: Pen,
   place: HexagonLayout,
@@ -106,50 +95,36 @@ function drawQuorumSet(
     const id = `${idPrefix}${segment?.id ?? member}`;
     return { id, slot, host: segment?.host ?? '', appearance: SECTOR_STYLES[state] };
   });
-  drawGroupHexagon(pen, place, sectors, fitCenterLabel(label, place));
+  drawGroupHexagon(pen, place, sectors, label);
   drawMembershipChanges(pen, place, quorumSet);
 }
 
-/**
- * Returns the center label: the number of acks, captioned with the number needed or with "durable".
- */
+/** Returns the center label: the number of acks or, during a recovery, of replies. */
 function ackCountLabel(
   { writesOk }: GroupView,
   { acked, needed, hasQuorum }: QuorumSetStatus,
   isRecovering: boolean,
   r: number,
 ): HexagonCenterLabel {
-  const isDurable = hasQuorum && (isRecovering || writesOk);
-  const unit = isRecovering || r < UNIT_MIN_RADIUS_PX ? '' : ' acks';
-  const caption =
-    isDurable && !isRecovering ? 'durable' : needed === null ? '' : `of ${needed}${unit}`;
-  return {
-    value: String(acked),
-    hasQuorum: isDurable,
-    ...(r < CAPTION_MIN_RADIUS_PX || caption === '' ? {} : { caption }),
-  };
+  const value = String(acked);
+  const status = needed === null ? undefined : `of ${needed}`;
+  if (isRecovering) return { value, caption: plural(acked, 'reply', 'replies'), status, hasQuorum };
+  const caption = plural(acked, 'ack');
+  if (hasQuorum && writesOk) return { value, caption, status: 'durable', hasQuorum };
+  return status && r >= UNIT_MIN_RADIUS_PX
+    ? { value, caption: `${status} acks` }
+    : { value, caption, status };
 }
 
 /** Draws a protection group that has no writes yet, labeled with its number of healthy segments. */
-function drawIdleGroup(
-  pen: Pen,
-  view: ClusterView,
-  group: GroupView,
-  place: HexagonLayout,
-  isSmall: boolean,
-): void {
+function drawIdleGroup(pen: Pen, view: ClusterView, group: GroupView, place: HexagonLayout): void {
   const idleStyle = ({ state }: SegmentView): SegmentAppearance =>
     state === 'absent' ? 'empty' : 'idle';
   const sectors = segmentSectorsOf({ view, group }, idleStyle).map((sector, k) => {
     return { ...sector, id: group.segments[k]?.id ?? sector.host };
   });
-  const small = isSmall ? {} : { caption: plural(group.healthy, 'copy', 'copies') };
-  drawGroupHexagon(
-    pen,
-    place,
-    sectors,
-    fitCenterLabel({ value: String(group.healthy), ...small }, place),
-  );
+  const caption = plural(group.healthy, 'copy', 'copies');
+  drawGroupHexagon(pen, place, sectors, { value: String(group.healthy), caption });
 }
 
 /**
@@ -172,12 +147,11 @@ export function drawFocusedGroup(
   group: GroupView,
   place: HexagonLayout,
 ): void {
-  const isSmall = place.r < CAPTION_MIN_RADIUS_PX;
   const recovery = findRecoveringInstance(view)?.recovery ?? null;
   const quorumSets = displayedQuorumSets(group, recovery);
   const [only, second] = quorumSets;
   if (!only) {
-    drawIdleGroup(pen, view, group, place, isSmall);
+    drawIdleGroup(pen, view, group, place);
     return;
   }
   const labelOf = (quorumSet: QuorumSetStatus, { r }: HexagonLayout): HexagonCenterLabel =>

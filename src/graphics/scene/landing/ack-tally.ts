@@ -44,7 +44,8 @@ export function tallyAcks(moment: LandingMoment): AckTally {
       durable: false,
       countsReads: true,
     };
-  if (!meter || isMeterStale(meter, moment)) return { slots: [], acked: 0, needed, durable: false };
+  if (!meter || isMeterStale(meter, moment))
+    return { slots: [], acked: 0, needed, durable: false, isIdle: !meter };
   // An ack stays valid after its node fails, but the displayed count must not exceed the number of
   // healthy nodes.
   if (writesOk) return { ...meter, acked: Math.min(meter.acked, healthy) };

@@ -95,6 +95,12 @@ function drawText(pen: Pen, moment: LandingMoment, instance: InstanceView, area:
   pen.text(prefix + part, text.detail, ...text.detailAt, { face: DETAIL_FACE, fill: detailFill });
 }
 
+/** Returns the place of a cached page, inside the left end of an instance's card. */
+export function cachedPageRect(card: Rect): Rect {
+  const h = Math.min(card.h * 0.62, card.w * 0.2);
+  return { x: card.x + h * 0.45, y: center(card).y - h / 2, w: h * 0.78, h };
+}
+
 /** Draws an instance in its AZ, and its link to the protection group. */
 export function drawInstanceCard(
   pen: Pen,
@@ -112,7 +118,8 @@ export function drawInstanceCard(
     ? [solid, colors.faint]
     : [{ stroke: colors.failStroke, width: 2, dash: [6, 4] }, colors.failText];
   const pad = Math.round(Math.min(box.w * 0.08, box.h * 0.3));
-  const iconPx = box.w < ICON_MIN_WIDTH_PX ? 0 : box.w < 140 ? 14 : 18;
+  const pagePx = moment.pageHolder === instance.id ? right(cachedPageRect(box)) - box.x - pad : 0;
+  const iconPx = box.w - pagePx < ICON_MIN_WIDTH_PX ? 0 : box.w < 140 ? 14 : 18;
   pen.withOwner(instance.id, 1, () => {
     const [from, to] = stemEnds(layout, instance.az);
     pen.lines('stem', 'edge', [from.x, from.y, to.x, to.y], edge);
@@ -121,5 +128,9 @@ export function drawInstanceCard(
     if (iconPx)
       drawIcon(pen, 'power', right(box) - pad - iconPx / 2, center(box).y, iconPx, iconColor);
   });
-  drawText(pen, moment, instance, { ...box, x: box.x + pad, w: box.w - 2 * pad - iconPx });
+  drawText(pen, moment, instance, {
+    ...box,
+    x: box.x + pad + pagePx,
+    w: box.w - 2 * pad - iconPx - pagePx,
+  });
 }

@@ -15,6 +15,8 @@ export type AckTally = Omit<QuorumMeterView, 'lsn'> & {
   readonly countsReads?: true;
   /** Set if `acked` counts the replies to a recovering writer. */
   readonly countsReplies?: true;
+  /** True if nothing has been sent, so the hexagon shows its name instead of a count. */
+  readonly isIdle?: boolean;
 };
 
 /**
@@ -34,6 +36,8 @@ export interface LandingMoment {
   readonly selectedLsn: Lsn | null;
   /** True while the user is stepping through the write. The picture then also shows LSNs. */
   readonly stepping?: boolean;
+  /** The instance whose card leaves space for a page in its buffer cache. */
+  readonly pageHolder?: string | undefined;
   /** A short label for the error that the client received, such as "error: connection lost". */
   readonly clientError?: string | undefined;
   /**

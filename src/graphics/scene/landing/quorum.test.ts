@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { Pen } from '../drawing/pen.ts';
 import { estimateTextWidth } from '../measure.testkit.ts';
+import { findUnlabeledCounts } from '../texts.testkit.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
 import { CARD_SLOTS, layoutLanding } from './layout.ts';
 import { drawQuorumHexagon } from './quorum.ts';
@@ -20,4 +21,19 @@ it('fills one sector per counted ack, including those of nodes that failed after
     (item) => item.kind === 'path' && item.role === 'sector' && item.fill === colors.ack,
   );
   expect(filled).toHaveLength(count.acked);
+});
+
+it.each([
+  [1_440, 900],
+  [844, 390],
+  [390, 844],
+  [320, 568],
+  [400, 300],
+])('says what its number counts at %i × %i', (width, height) => {
+  for (const durable of [false, true]) {
+    const pen = new Pen(sceneColors('light'), estimateTextWidth);
+    drawQuorumHexagon(pen, layoutLanding(width, height), [], { acked: 4, needed: 4, durable });
+    const scene = { width, height, background: '', ground: [], actors: pen.items, front: [] };
+    expect(findUnlabeledCounts(scene)).toEqual([]);
+  }
 });

@@ -1,11 +1,12 @@
 import type { QuorumMeterView } from '../../../sim/aurora/view/view.ts';
 import { plural } from '../../../text/format.ts';
+import { drawCountWithUnit } from '../drawing/count-with-unit.ts';
 import type { PaintStyle, Point } from '../drawing/display-list.ts';
 import { clamp } from '../drawing/geometry.ts';
 import { hexagonPath, sectorCenter, sectorPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { sectorHatchPath } from '../drawing/sector-hatch.ts';
-import type { CanvasFontName } from '../theme/fonts.ts';
+import { type CanvasFontName, canvasFonts } from '../theme/fonts.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 import type { AckTally } from './ack-tally.ts';
 import type { LandingLayout } from './layout.ts';
@@ -91,7 +92,7 @@ function countLabels({
   if (countsReplies) return [plural(acked, 'reply', 'replies')];
   return countsNodes
     ? [`${plural(acked, 'node')} up`, 'up']
-    : [`of ${needed} acks`, `of ${needed}`];
+    : [`of ${needed} acks`, plural(acked, 'ack')];
 }
 
 /**
@@ -104,7 +105,7 @@ export function drawQuorumHexagon(
   slots: readonly QuorumSlot[],
   tally: Omit<AckTally, 'slots'>,
 ): void {
-  const { acked, durable } = tally;
+  const { durable } = tally;
   const { colors } = pen;
   const { center, r } = layout;
   const { x, y } = center;
@@ -122,12 +123,9 @@ export function drawQuorumHexagon(
   });
   for (const slot of slots)
     pen.withOwner(`seat:${slot.slot}`, 1, () => drawSector(pen, slot, center, shape, !small));
-  const pending = countLabels(tally);
-  const face = unitFace(r);
-  const unit = durable
-    ? 'durable'
-    : pen.pickFittingText(pending, face, shape.r * shape.hole * 1.75);
-  drawCount(pen, layout, acked, unit, durable);
+  const holePx = shape.r * shape.hole * 1.75;
+  if (tally.isIdle) drawIdleLabel(pen, layout, holePx);
+  else drawCount(pen, layout, tally, holePx);
 }
 
 /** Names the protection group, beside the hexagon's upper right corner. */
@@ -136,18 +134,30 @@ export function drawGroupName(pen: Pen, { center, r }: LandingLayout, group: num
   pen.text('group-name', `PG ${group}`, center.x + r * 0.866 + 4, center.y - r / 2 - 4, style);
 }
 
+/** Names the hexagon while it has nothing to count. */
+function drawIdleLabel(pen: Pen, { center: { x, y }, r }: LandingLayout, holePx: number): void {
+  const face = canvasFonts[unitFace(r)];
+  const style = { face, fill: pen.colors.muted, align: 'center' } as const;
+  const first = pen.pickFittingText(['protection', ''], face, holePx + 4);
+  pen.text('protection', first, x, y - 1, style);
+  pen.text('group', 'group', x, y + (first ? face.size + 1 : 4), style);
+}
+
 function drawCount(
   pen: Pen,
   { center: { x, y }, r }: LandingLayout,
-  count: number,
-  unit: string,
-  durable: boolean,
+  tally: Omit<AckTally, 'slots'>,
+  holePx: number,
 ): void {
+  const { acked, durable } = tally;
   const { colors } = pen;
   const [fill, muted] = durable ? [colors.ackText, colors.ackText] : [colors.text, colors.muted];
   const baseline = y + r * (r < 90 ? 0.04 : 0.07);
-  pen.text('count', String(count), x, baseline, { face: countFace(r), fill, align: 'center' });
-  const face = unitFace(r);
+  const face = canvasFonts[unitFace(r)];
+  const acks = plural(acked, 'ack');
+  const label = pen.pickFittingText(durable ? ['durable', acks] : countLabels(tally), face, holePx);
+  const count = [String(acked), canvasFonts[countFace(r)]] as const;
+  drawCountWithUnit(pen, { x, y: baseline }, count, [label === 'durable' ? acks : '', face], fill);
   const below = baseline + clamp(r * 0.16, 14, 22);
-  pen.text('needed', unit, x, below, { face, fill: muted, align: 'center' });
+  pen.text('needed', label, x, below, { face, fill: muted, align: 'center' });
 }

@@ -1,6 +1,7 @@
 import { interpolateNumber } from 'd3-interpolate';
 import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { findHostView, isDownOrDestroyed } from '../../../status/components/nodes.ts';
+import { drawCountWithUnit } from '../drawing/count-with-unit.ts';
 import type { PaintStyle, Point, Rect } from '../drawing/display-list.ts';
 import {
   type HexagonShape,
@@ -69,15 +70,21 @@ export const segmentSectorsOf = (
 /** The number in the center of a hexagon, and a caption that says what it counts. */
 export interface HexagonCenterLabel {
   readonly value: string;
-  readonly caption?: string;
-  /** The font size of the number. By default, it scales with the hexagon. */
-  readonly valuePx?: number;
+  /** It may be empty only if `value` is empty or explains itself, as "PG 3" does. */
+  readonly caption: string;
+  /** A status such as "durable". If it fits, it goes below the number, and the caption beside it. */
+  readonly status?: string | undefined;
   /** True if a quorum has been reached, which turns the label and outline green. */
   readonly hasQuorum?: boolean;
 }
 
 /** Below this radius, the sectors are too small for node names. */
 const MIN_LABELED_RADIUS_PX = 84;
+
+/** Below this radius, a number's caption does not fit, so the number is left out too. */
+export const MIN_COUNT_RADIUS_PX = 36;
+/** Below this radius, the sectors are thinner, to leave space for the caption. */
+const MIN_THICK_RADIUS_PX = 64;
 
 /** Returns the fill and outline of a segment's sector. */
 export function segmentStyle(appearance: SegmentAppearance, colors: SceneColors): PaintStyle {
@@ -120,7 +127,7 @@ function labelColor(appearance: SegmentAppearance, colors: SceneColors): string 
 /** Returns the sector geometry for a hexagon of radius `r`. */
 export const hexagonShapeFor = (r: number): HexagonShape => ({
   r: r * 0.94,
-  hole: 0.5,
+  hole: r >= MIN_COUNT_RADIUS_PX && r < MIN_THICK_RADIUS_PX ? 0.68 : 0.5,
   gap: Math.max(2, r * 0.037),
   pairGap: Math.max(3, r * 0.081),
 });
@@ -191,23 +198,22 @@ export function drawGroupHexagon(
 export function drawHexagonLabel(
   pen: Pen,
   { x, y, r }: Hexagon,
-  { value, caption, valuePx, hasQuorum = false }: HexagonCenterLabel,
+  { value, caption, status, hasQuorum = false }: HexagonCenterLabel,
 ): void {
+  if (caption && r < MIN_COUNT_RADIUS_PX) return;
   const { colors } = pen;
   const fill = hasQuorum ? colors.ackText : colors.text;
-  const size = valuePx ?? Math.round(r * (/%|.../.test(value) ? 0.29 : 0.46));
-  const captionPx = Math.max(13, Math.round(r * 0.115));
+  const size = Math.round(r * (/%|.../.test(value) ? 0.29 : 0.46));
+  const isLarge = r >= MIN_LABELED_RADIUS_PX;
+  const face = createCanvasFont('ui', Math.max(13, Math.round(r * 0.115)), 600);
+  const [beside, below] = status && isLarge ? [caption, status] : ['', caption];
   // The caption has a minimum font size, so in a small hexagon move both lines up to keep the
   // caption clear of the sectors.
-  const offsetY = caption === undefined ? size * 0.36 : size * 0.2 - (captionPx - r * 0.115) * 1.2;
-  pen.text('count', value, x, y + offsetY, {
-    face: createCanvasFont('ui', size, 700),
-    fill,
-    align: 'center',
-  });
-  if (caption === undefined) return;
-  pen.text('counted', caption, x, y + offsetY + captionPx * 1.45, {
-    face: createCanvasFont('ui', captionPx, 600),
+  const offsetY = caption ? Math.max(0, size * 0.2 - (face.size - r * 0.115) * 1.2) : size * 0.36;
+  const count = [value, createCanvasFont('ui', size, 700)] as const;
+  drawCountWithUnit(pen, { x, y: y + offsetY }, count, [beside, face], fill);
+  pen.text('counted', below, x, y + offsetY + face.size * (isLarge ? 1.45 : 1.05), {
+    face,
     fill: hasQuorum ? colors.ackText : colors.muted,
     align: 'center',
   });

@@ -1,17 +1,17 @@
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { polygonPath } from '../drawing/geometry.ts';
+import { center, polygonPath, rect } from '../drawing/geometry.ts';
 import { hexagonCorners, hexagonPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { SQRT_3 } from '../fleet/hex-grid.ts';
 import { CLOSED_OUTLINE_PATH, COMPACT_HEXAGON, sectorsPath, UNIT_RADIUS } from '../fleet/shapes.ts';
-import { layoutGroupHexagons } from './group-positions.ts';
-import { layoutVolumeHexGrid, type VolumeHexGrid } from './hex-grid.ts';
+import { layoutHoneycomb } from './honeycomb.ts';
 import type { QuestionViewport } from './question-viewport.ts';
 import {
   drawGroupHexagon,
   type Hexagon,
   hexagonRect,
+  MIN_COUNT_RADIUS_PX,
   type SegmentAppearance,
   segmentSectorRect,
   segmentSectorsOf,
@@ -25,35 +25,38 @@ interface PlacedGroup {
 }
 
 /**
- * The layout of a volume: one group drawn large, the others around it, and a grid that shows the
- * capacity for more.
+ * The layout of a volume as a honeycomb. Every group holds 10 GB, so all have the same size. The
+ * focused group is in the middle.
  */
 export interface VolumeDiagramLayout {
-  readonly grid: VolumeHexGrid;
-  readonly large: PlacedGroup;
+  readonly area: Rect;
+  readonly focus: PlacedGroup;
   readonly others: readonly PlacedGroup[];
   /** The position of the next group to be added. */
   readonly next: Hexagon | undefined;
 }
 
-export interface VolumeDiagramInput {
-  readonly view: ClusterView;
-  /** The group to draw large. */
-  readonly large: GroupView;
-  /** The maximum number of groups in a volume. */
-  readonly maxGroups: number;
-}
+/** The radius of a group's hexagon, as a fraction of its cell's radius. */
+const CELL_FILL_RATIO = 0.92;
+/** The height of the strip above the caption in which the picture fades out. */
+const FADE_PX = 24;
 
 export function layoutVolumeDiagram(
-  { view, large, maxGroups }: VolumeDiagramInput,
-  viewport: QuestionViewport,
+  view: ClusterView,
+  focus: GroupView,
+  { widthPx, top, captionY, narrow, scale }: QuestionViewport,
 ): VolumeDiagramLayout {
-  const grid = layoutVolumeHexGrid(viewport, maxGroups - 1);
-  const others = view.groups.filter((group) => group !== large);
-  const positions = layoutGroupHexagons(grid, viewport, others.length + 1);
+  const area = rect(0, top, Math.max(1, widthPx), captionY - top - FADE_PX);
+  const others = view.groups.filter((group) => group !== focus);
+  const maxR = Math.max(1, (narrow ? 73 : 134) * scale);
+  const [middle, ...positions] = layoutHoneycomb(area, maxR, others.length + 2).map((cell) => ({
+    ...cell,
+    r: cell.r * CELL_FILL_RATIO,
+  }));
+  if (!middle) throw new Error('the honeycomb has no cell');
   return {
-    grid,
-    large: { group: large, hexagon: grid.large },
+    area,
+    focus: { group: focus, hexagon: middle },
     others: positions.flatMap((hexagon, i) => {
       const group = others[i];
       return group ? [{ group, hexagon }] : [];
@@ -62,25 +65,18 @@ export function layoutVolumeDiagram(
   };
 }
 
-/** The radius of a small hexagon, as a fraction of its cell's radius. */
-const CELL_FILL_RATIO = 0.8;
-
-/** Draws the volume's capacity as thousands of empty hexagons, using a single repeating pattern. */
-export function drawVolumeCapacity(pen: Pen, { grid }: VolumeDiagramLayout): void {
-  const { large, r, area, unusedAreas, gap } = grid;
-  const background = { fill: pen.colors.stage };
+/** Draws the space for more groups as empty cells, using a single repeating pattern. */
+export function drawVolumeCapacity(pen: Pen, { area, focus }: VolumeDiagramLayout): void {
+  const r = focus.hexagon.r / CELL_FILL_RATIO;
   const [tileW, tileH] = [SQRT_3 * r, 3 * r];
   // A tile contains one whole hexagon and parts of four others.
   const centers = [0, 1].flatMap((x) => [-0.5, 2.5].map((y) => [x * tileW, y * r] as const));
   const d = [[tileW / 2, r] as const, ...centers]
     .map(([x, y]) => polygonPath(hexagonCorners(r * CELL_FILL_RATIO, { x, y }), 3))
     .join('');
-  const at = { x: large.x - tileW / 2, y: large.y - r };
-  pen.pattern('room', 'band', area, { at, tileW, tileH, parts: [{ d, fill: pen.colors.line }] });
-  unusedAreas.forEach((rest, i) => {
-    pen.rect(`over ${i}`, 'band', rest, 0, background);
-  });
-  pen.poly('gap', 'band', gap, background, true);
+  const at = { x: center(area).x - tileW / 2, y: center(area).y - r };
+  const tile = { at, tileW, tileH, parts: [{ d, fill: pen.colors.band }] };
+  pen.pattern('room', 'band', { ...area, h: area.h + FADE_PX }, tile);
 }
 
 /** Smaller hexagons are drawn without sectors. */
@@ -93,7 +89,7 @@ const MIN_SECTORS_RADIUS_PX = 11;
 export type GroupAppearance = Extract<SegmentAppearance, 'full' | 'redo' | 'idle'>;
 
 /**
- * Draws one of the groups around the large one. If it is too small for sectors, it is a solid
+ * Draws a group that is too small for a label. If it is too small for sectors, it is a solid
  * hexagon, in red if its writes are blocked.
  */
 function drawSmallGroup(
@@ -105,7 +101,6 @@ function drawSmallGroup(
   const { colors } = pen;
   const { x, y, r } = hexagon;
   const healthyStyle = segmentStyle(appearance, colors);
-  clearCell(pen, hexagon);
   if (r < MIN_SECTORS_RADIUS_PX) {
     const style = group.writesOk ? healthyStyle : { fill: colors.fail };
     pen.path('all', 'sector', hexagonPath(r * 0.9), [x, y, 1], style);
@@ -137,13 +132,9 @@ function drawSmallGroup(
 
 const ALL_SEGMENTS_MASK = 63;
 
-const clearCell = (pen: Pen, { x, y, r }: Hexagon): void =>
-  pen.path('place', 'band', hexagonPath(r * 1.2), [x, y, 1], { fill: pen.colors.stage });
-
 /** Draws a dotted outline for a group that is being added to the volume. */
 function drawPendingGroup(pen: Pen, at: Hexagon): void {
   const stroke = { stroke: pen.colors.redoStroke, width: 1.75, dash: [1, 4] };
-  clearCell(pen, at);
   pen.path('coming', 'seal', hexagonPath(at.r * 0.95), [at.x, at.y, 1], stroke);
 }
 
@@ -153,37 +144,48 @@ function drawPendingGroup(pen: Pen, at: Hexagon): void {
  */
 export function drawVolumeGroups(
   pen: Pen,
-  { large, others, next }: VolumeDiagramLayout,
+  { focus, others, next }: VolumeDiagramLayout,
   view: ClusterView,
   appearances: readonly GroupAppearance[],
 ): void {
-  const appearanceOf = ({ group }: PlacedGroup): GroupAppearance => appearances[group.id] ?? 'idle';
-  const sectors = segmentSectorsOf({ view, group: large.group }, () => appearanceOf(large));
-  drawGroupHexagon(pen, large.hexagon, sectors, { value: '10', caption: 'GB' });
-  for (const each of others)
-    pen.withOwner(`group:${each.group.id}`, 1, () =>
-      drawSmallGroup(pen, each, view, appearanceOf(each)),
-    );
+  const draw = (placed: PlacedGroup, idPrefix: string): void => {
+    const { group, hexagon } = placed;
+    const appearance = appearances[group.id] ?? 'idle';
+    if (placed !== focus && hexagon.r < MIN_COUNT_RADIUS_PX) {
+      drawSmallGroup(pen, placed, view, appearance);
+      return;
+    }
+    const sectors = segmentSectorsOf({ view, group }, () => appearance).map((sector) => ({
+      ...sector,
+      id: idPrefix + sector.host,
+    }));
+    drawGroupHexagon(pen, hexagon, sectors, { value: '10', caption: 'GB' });
+  };
+  draw(focus, '');
+  for (const each of others) {
+    const owner = `group:${each.group.id}`;
+    pen.withOwner(owner, 1, () => draw(each, `${owner}.`));
+  }
   if (view.control.growing && next) drawPendingGroup(pen, next);
 }
 
 /**
- * Returns the bounds of the groups and of the large group's segments, for animating transitions
+ * Returns the bounds of the groups and of the focused group's segments, for animating transitions
  * between diagrams.
  */
 export const volumeBoxes = (
-  { large, others }: VolumeDiagramLayout,
+  { focus, others }: VolumeDiagramLayout,
   view: ClusterView,
 ): Readonly<Record<string, Rect>> => ({
   ...Object.fromEntries(
     others.map(({ group, hexagon }) => [`group:${group.id}`, hexagonRect(hexagon)]),
   ),
-  [`group:${large.group.id}`]: hexagonRect(large.hexagon),
-  group: hexagonRect(large.hexagon),
+  [`group:${focus.group.id}`]: hexagonRect(focus.hexagon),
+  group: hexagonRect(focus.hexagon),
   ...Object.fromEntries(
-    segmentSectorsOf({ view, group: large.group }, () => 'full').map(({ host, slot }) => [
+    segmentSectorsOf({ view, group: focus.group }, () => 'full').map(({ host, slot }) => [
       host,
-      segmentSectorRect(large.hexagon, slot),
+      segmentSectorRect(focus.hexagon, slot),
     ]),
   ),
 });

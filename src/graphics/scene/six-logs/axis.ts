@@ -1,8 +1,10 @@
 /** Draws what the logs share: the LSN axis, the mini-transactions, and the highlighted columns. */
+
 import type { LogColumn, SixLogs } from '../../../analysis/history/recovery-logs-types.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, clamp, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
+import type { Lsn } from '../drawing/view-types.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
 import { baselineIn, type SixLogsLayout } from './layout.ts';
 import { drawSclMark } from './log-row.ts';
@@ -80,11 +82,12 @@ export function drawSpans(pen: Pen, logs: SixLogs, layout: SixLogsLayout): void 
   pen.text('legend', legend, nameX + 18, y, { face: fonts.label, fill: colors.muted });
 }
 
-/** Labels as many columns as fit, starting with the VDLs and the ends of mini-transactions. */
+/** Labels as many columns as fit, starting with the last of `keyLsns`, and then the ends of mini-transactions. */
 export function drawLsnAxis(
   pen: Pen,
-  { columns, recovery, vdlBeforeCrash }: SixLogs,
+  { columns }: SixLogs,
   { axis, fonts, nameX, xOf }: SixLogsLayout,
+  keyLsns: readonly (Lsn | null)[],
 ): void {
   const { colors } = pen;
   if (axis.h === 0) return;
@@ -93,7 +96,7 @@ export function drawLsnAxis(
   const titlePx = pen.text('axis', 'LSN', nameX, y, { face: fonts.strong, fill: colors.muted });
   place({ ...axis, x: nameX, w: titlePx });
   const priority = ({ lsn, endsMtr }: LogColumn): number =>
-    lsn === recovery.vdl ? 3 : lsn === vdlBeforeCrash ? 2 : Number(endsMtr);
+    2 * keyLsns.indexOf(lsn) + Number(endsMtr);
   for (const column of columns.toSorted((a, b) => priority(b) - priority(a) || b.lsn - a.lsn)) {
     const { lsn, isAnnulled, isInWrite } = column;
     const w = pen.measure(String(lsn), fonts.axis.font) + 6;
@@ -119,10 +122,10 @@ export function drawJumps(
   }
 }
 
-/** Draws a bracket over each mini-transaction with a diamond at its end, and the SCLs' heading. */
+/** Draws a bracket over each mini-transaction with a diamond at its end. */
 export function drawMiniTransactions(pen: Pen, { columns }: SixLogs, layout: SixLogsLayout): void {
   const { colors } = pen;
-  const { mtrs, xOf, fonts, logLeft, sclRight, isLarge, nameX } = layout;
+  const { mtrs, xOf, logLeft, isLarge } = layout;
   if (mtrs.h === 0) return;
   const [{ y }, r] = [center(mtrs), isLarge ? 6 : 4.5];
   const stroke = { stroke: colors.tick, width: 1.25 };
@@ -141,7 +144,11 @@ export function drawMiniTransactions(pen: Pen, { columns }: SixLogs, layout: Six
     align: 'right',
   } as const;
   const baseline = baselineIn(mtrs, style.face);
-  const title = nameX - mtrs.x > 100 ? 'mini-transactions' : 'MTR';
+  const title = logLeft - mtrs.x > 134 ? 'mini-transactions' : 'MTR';
   pen.text('mtrs', title, logLeft, baseline, style);
-  pen.text('scls', 'SCL', sclRight, baseline, { ...style, face: fonts.strong });
+}
+
+export function drawSclHeading(pen: Pen, { mtrs, fonts, sclRight }: SixLogsLayout): void {
+  const style = { face: fonts.strong, fill: pen.colors.muted, align: 'right' } as const;
+  if (mtrs.h > 0) pen.text('scls', 'SCL', sclRight, baselineIn(mtrs, style.face), style);
 }

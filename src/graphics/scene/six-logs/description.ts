@@ -2,7 +2,7 @@ import type { LogColumn, LogNode, SixLogs } from '../../../analysis/history/reco
 import { formatList, plural } from '../../../text/format.ts';
 import { CLIENT_LABELS, instanceTitle } from './instances.ts';
 
-function describeNode({ id, status, segment }: LogNode): string {
+export function describeLogNode({ id, status, segment }: LogNode): string {
   const facts = [
     status,
     segment ? `SCL ${segment.scl}` : 'no segment',
@@ -43,7 +43,7 @@ export function describeSixLogs({
       ...instances.map(
         (each) => `${instanceTitle(each)} in AZ ${az}: ${each.status ?? 'running'}.`,
       ),
-      ...nodes.map(describeNode),
+      ...nodes.map(describeLogNode),
     ]),
   ]
     .filter(Boolean)

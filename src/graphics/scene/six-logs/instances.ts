@@ -22,7 +22,7 @@ export const instanceTitle = ({ id, role }: LogInstance): string =>
 
 export function drawZoneLabel(
   pen: Pen,
-  { fonts, isBrief }: SixLogsLayout,
+  { fonts, isBrief, isReadOnly }: SixLogsLayout,
   { zone, label }: ZoneLayout,
 ): void {
   const { colors } = pen;
@@ -35,7 +35,8 @@ export function drawZoneLabel(
   );
   const end =
     label.x + 6 + pen.text('label', text, label.x + 6, baselineIn(label, face), { face, fill });
-  if (end + 20 <= right(label)) drawIcon(pen, 'power', end + 13, center(label).y, 14, colors.faint);
+  if (!isReadOnly && end + 20 <= right(label))
+    drawIcon(pen, 'power', end + 13, center(label).y, 14, colors.faint);
 }
 
 function drawCardText(pen: Pen, instance: LogInstance, box: Rect): void {

@@ -19,6 +19,8 @@ export interface SixLogsViewport extends PictureSize {
   readonly captionY: number;
   /** True to use the shortest labels at any size, as in a question, which has a word budget. */
   readonly isBrief?: boolean;
+  /** True if nothing can be killed. The picture then has no instances, power icons or replies. */
+  readonly isReadOnly?: boolean;
 }
 
 export interface ZoneLayout {
@@ -33,6 +35,7 @@ export interface ZoneLayout {
 export interface SixLogsLayout {
   readonly isLarge: boolean;
   readonly isBrief: boolean;
+  readonly isReadOnly: boolean;
   readonly fonts: Readonly<Record<'label' | 'strong' | 'name' | 'scl' | 'axis', CanvasFont>>;
   /** The horizontal strips, from top to bottom. */
   readonly client: Rect;
@@ -70,14 +73,19 @@ function pictureBounds({ widthPx, heightPx, captionY, top }: SixLogsViewport): R
 }
 
 /** Divides the bounds into strips. The shorter they are, the fewer annotations surround the logs. */
-function layoutStrips({ x, y, w, h }: Rect, hasClient: boolean, hasHexagon: boolean) {
+function layoutStrips(
+  { x, y, w, h }: Rect,
+  hasClient: boolean,
+  hasHexagon: boolean,
+  isReadOnly: boolean,
+) {
   const from = (minHeightPx: number, px: number): number => (h >= minHeightPx ? px : 0);
   const sharesStrip = w >= 600;
   const client = rect(x, y, w, hasClient && !sharesStrip ? from(220, 22) : 0);
   const markers = rect(x, bottom(client), w, from(440, 32) || from(240, 26) || from(96, 20));
-  const mtrs = rect(x, bottom(markers), w, from(440, 26) || from(280, 20));
-  const footerPx = hasHexagon ? 0 : from(190, 24);
-  const spansPx = from(hasHexagon ? 170 : 230, 22);
+  const mtrs = rect(x, bottom(markers), w, from(440, 26) || from(isReadOnly ? 96 : 280, 20));
+  const [footerPx, spansPx] =
+    hasHexagon || isReadOnly ? [0, from(170, 22)] : [from(190, 24), from(230, 22)];
   const axisPx = from(440, 30) || from(240, 22) || from(120, 16);
   const body = rect(x, bottom(mtrs), w, y + h - bottom(mtrs) - axisPx - spansPx - footerPx);
   const axis = rect(x, bottom(body), w, axisPx);
@@ -149,10 +157,16 @@ const fontsFor = (isLarge: boolean, isShort: boolean): SixLogsLayout['fonts'] =>
 
 /** The widths of the parts that flank the logs. */
 const WIDTHS_PX = {
-  large: { side: 236, name: 72, status: 124 },
-  medium: { side: 156, name: 40, status: 104 },
-  narrow: { side: 96, name: 36, status: 28 },
+  large: { side: 236, label: 96, name: 72, status: 124 },
+  medium: { side: 156, label: 96, name: 40, status: 104 },
+  narrow: { side: 96, label: 40, name: 36, status: 28 },
 } as const;
+
+/** Without instances, the side of a zone holds only its label. */
+const sideWidth = (
+  { side, label }: Record<'side' | 'label', number>,
+  { isReadOnly }: SixLogsViewport,
+): number => (isReadOnly ? label : side);
 
 export function layoutSixLogs(
   { columns, zones, client }: SixLogs,
@@ -163,15 +177,17 @@ export function layoutSixLogs(
   const isNarrow = viewport.widthPx < NARROW_PX;
   const isLarge = bounds.w >= 1_100 && bounds.h >= 340;
   const hexagonPx = isLarge ? 228 : bounds.w >= 800 && bounds.h >= 170 ? 168 : 0;
+  const isReadOnly = viewport.isReadOnly === true;
   const strips = layoutStrips(
     { ...bounds, w: bounds.w - hexagonPx },
     client !== null,
     hexagonPx > 0,
+    isReadOnly,
   );
   const { body } = strips;
   const fonts = fontsFor(isLarge, body.h < 160);
   const widths = WIDTHS_PX[isLarge ? 'large' : isNarrow ? 'narrow' : 'medium'];
-  const sidePx = isNarrow && body.h >= 242 ? 0 : widths.side;
+  const sidePx = isNarrow && body.h >= 242 ? 0 : sideWidth(widths, viewport);
   const scls = zones.flatMap(({ nodes }) => nodes.map(({ segment }) => segment?.scl ?? 0));
   const sclRight = right(body) - widths.status;
   const logLeft = body.x + sidePx + widths.name;
@@ -183,6 +199,7 @@ export function layoutSixLogs(
     ...strips,
     isLarge,
     isBrief: viewport.isBrief === true,
+    isReadOnly,
     fonts,
     zones: layoutZones(zones, body, sidePx),
     hexagon:

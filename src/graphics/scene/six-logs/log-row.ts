@@ -11,7 +11,7 @@ import type { Pen } from '../drawing/pen.ts';
 import { baselineIn, type SixLogsLayout } from './layout.ts';
 
 /** A shorter row shows only its log, because its labels would overlap those of the next row. */
-const MIN_LABELED_ROW_PX = 10;
+export const MIN_LABELED_ROW_PX = 10;
 
 /** Draws the triangle that marks an SCL, with its tip at `x`, `y`. */
 export function drawSclMark(pen: Pen, x: number, y: number, size: number): void {
@@ -115,7 +115,8 @@ export function drawLogRow(
   if (box.h < MIN_LABELED_ROW_PX) return;
   const fill = status ? colors.failText : colors.text;
   pen.text('name', id, nameX, baselineIn(box, fonts.name), { face: fonts.name, fill });
-  if (layout.isLarge) drawIcon(pen, 'power', logLeft - 18, center(box).y, 14, colors.faint);
+  if (layout.isLarge && !layout.isReadOnly)
+    drawIcon(pen, 'power', logLeft - 18, center(box).y, 14, colors.faint);
   if (segment)
     pen.text('scl', String(segment.scl), sclRight, baselineIn(box, fonts.scl), {
       face: fonts.scl,

@@ -10,19 +10,24 @@ import {
 } from '../lesson-diagrams/segments.ts';
 import { baselineIn, type SixLogsLayout } from './layout.ts';
 
-/** A smaller hexagon has no space for a word under its count. */
-const MIN_CAPTIONED_RADIUS_PX = 72;
-
+/** Fills the sectors of the read quorum, and only outlines those that replied after it. */
 const sectorsOf = ({ zones }: SixLogs): readonly SegmentSector[] =>
   zones
     .flatMap(({ nodes }) => nodes)
     .flatMap(({ id, isDown, segment }): SegmentSector[] => {
       if (!segment) return [];
-      const appearance = segment.hasReplied ? 'acked' : isDown ? 'dead' : 'pending';
+      const replied = segment.isLateReply ? 'stored' : 'acked';
+      const appearance = segment.hasReplied ? replied : isDown ? 'dead' : 'pending';
       return [{ id: `sector:${id}`, slot: segment.slot, host: id, appearance }];
     })
     // A segment and its replacement share a slot.
     .filter(({ slot }, i, all) => all.findIndex((each) => each.slot === slot) === i);
+
+function readQuorumText(logs: SixLogs): string {
+  const { replies, readQuorum } = logs.recovery;
+  const late = sectorsOf(logs).filter(({ appearance }) => appearance === 'stored').length;
+  return late > 0 ? `the first ${replies - late} sufficed` : `a read quorum needs ${readQuorum}`;
+}
 
 function drawBesideLogs(
   pen: Pen,
@@ -31,31 +36,24 @@ function drawBesideLogs(
   hexagon: Hexagon,
 ): void {
   const { colors } = pen;
-  const { replies, readQuorum, hasReadQuorum, missingWriteQuorum } = logs.recovery;
+  const { replies, hasReadQuorum, missingWriteQuorum } = logs.recovery;
   const { x, y, r } = hexagon;
-  const isCaptioned = r >= MIN_CAPTIONED_RADIUS_PX;
   drawGroupHexagon(pen, hexagon, sectorsOf(logs), {
     value: String(replies),
     hasQuorum: hasReadQuorum,
-    ...(isCaptioned && { caption: plural(replies, 'reply', 'replies') }),
+    caption: plural(replies, 'reply', 'replies'),
   });
   const line = (name: string, text: string, dy: number, fill: string, face = fonts.strong) =>
     pen.text(name, text, x, y + dy, { face, fill, align: 'center' });
-  if (!isBrief || !isCaptioned)
-    line('group', isCaptioned ? 'protection group' : 'replies', -r - 14, colors.muted, fonts.label);
-  line(
-    'read-quorum',
-    `a read quorum needs ${readQuorum}`,
-    r + 24,
-    hasReadQuorum ? colors.ackText : colors.muted,
-  );
+  if (!isBrief) line('group', 'protection group', -r - 14, colors.muted, fonts.label);
+  line('read-quorum', readQuorumText(logs), r + 24, hasReadQuorum ? colors.ackText : colors.muted);
   if (missingWriteQuorum)
     line('write-quorum', `reopening needs ${missingWriteQuorum} up`, r + 44, colors.failText);
 }
 
 function drawInFooter(pen: Pen, logs: SixLogs, { footer, fonts }: SixLogsLayout): void {
   const { colors } = pen;
-  const { replies, readQuorum, hasReadQuorum, missingWriteQuorum } = logs.recovery;
+  const { replies, hasReadQuorum, missingWriteQuorum } = logs.recovery;
   const hexagon = { x: footer.x + 16, y: footer.y + footer.h / 2, r: 12 };
   const shape = { r: 11, hole: 0.4, gap: 1.5, pairGap: 1.5 };
   for (const sector of sectorsOf(logs))
@@ -70,7 +68,7 @@ function drawInFooter(pen: Pen, logs: SixLogs, { footer, fonts }: SixLogsLayout)
     );
   const need = missingWriteQuorum
     ? `reopening needs ${missingWriteQuorum} up`
-    : `a read quorum needs ${readQuorum}`;
+    : readQuorumText(logs);
   const text = `${replies} ${plural(replies, 'reply', 'replies')}; ${need}`;
   pen.text('replies', text, footer.x + 32, baselineIn(footer, fonts.strong), {
     face: fonts.strong,

@@ -10,7 +10,7 @@ import { Pen } from '../drawing/pen.ts';
 import type { EntityKind, HitTarget, Picture } from '../drawing/picture.ts';
 import type { Theme } from '../theme/palettes.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
-import { drawJumps, drawLsnAxis, drawMiniTransactions, drawSpans } from './axis.ts';
+import { drawJumps, drawLsnAxis, drawMiniTransactions, drawSclHeading, drawSpans } from './axis.ts';
 import { describeSixLogs } from './description.ts';
 import { drawClient, drawInstance, drawZoneLabel } from './instances.ts';
 import { layoutSixLogs, type SixLogsLayout, type SixLogsViewport } from './layout.ts';
@@ -71,7 +71,8 @@ export function sixLogsPicture(
   drawSpans(pen, logs, layout);
   drawVdlMarkers(pen, logs, layout);
   drawMiniTransactions(pen, logs, layout);
-  drawLsnAxis(pen, logs, layout);
+  drawSclHeading(pen, layout);
+  drawLsnAxis(pen, logs, layout, [logs.vdlBeforeCrash, logs.recovery.vdl]);
   for (const each of layout.zones) {
     pen.withOwner(`zone:${each.zone.az}`, 1, () => drawZoneLabel(pen, layout, each));
     for (const { instance, box } of each.cards)

@@ -275,7 +275,11 @@ function drawQuorumMarker(
       appearance: quorumHosts.includes(host) ? 'acked' : 'pending',
     }),
   );
-  drawGroupHexagon(pen, quorumMarkerHexagon(layout), sectors, { value: '', hasQuorum: true });
+  drawGroupHexagon(pen, quorumMarkerHexagon(layout), sectors, {
+    value: '',
+    caption: '',
+    hasQuorum: true,
+  });
 }
 
 /** Places the quorum marker on the time axis at Aurora's fourth ack. */

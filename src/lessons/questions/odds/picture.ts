@@ -149,7 +149,7 @@ function drawRiskMarker(pen: Pen, { hexagon, axisPoint, sectors }: RiskMarker): 
   const stem = [hexagon.x, hexagon.y + hexagon.r, axisPoint.x, axisPoint.y];
   pen.lines('stem', 'edge', stem, { stroke: color, width: 2.5 });
   pen.path('end', 'mark', hexagonPath(7), [axisPoint.x, axisPoint.y, 1], { fill: color });
-  drawGroupHexagon(pen, hexagon, sectors, { value: String(sectors.length) });
+  drawGroupHexagon(pen, hexagon, sectors, { value: String(sectors.length), caption: 'copies' });
 }
 
 const OFF_SCALE_LABEL = 'over 10 billion years';

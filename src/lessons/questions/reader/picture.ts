@@ -41,8 +41,6 @@ import {
 
 /** Caps the playback rate used to size message trails. */
 const MAX_TRAIL_RATE_US = 500;
-/** A hexagon smaller than this has no room for a caption below its count. */
-const MIN_LABELED_RADIUS_PX = 90;
 
 interface ReplicaLagScene {
   readonly layout: ReplicaLagLayout;
@@ -130,11 +128,7 @@ function drawActors(pen: Pen, { layout, writer }: ReplicaLagScene, moment: Quest
     pen.withOwner(writer.id, 1, () => drawInstance(pen, box, instanceAppearance(writer, true)));
   }
   const { healthy } = moment.group;
-  const value = String(healthy);
-  const centerLabel =
-    layout.hexagon.r < MIN_LABELED_RADIUS_PX
-      ? { value }
-      : { value, caption: plural(healthy, 'copy', 'copies') };
+  const centerLabel = { value: String(healthy), caption: plural(healthy, 'copy', 'copies') };
   drawGroupHexagon(pen, layout.hexagon, segmentSectorsOf(moment), centerLabel);
   const { x, y, r } = layout.hexagon;
   const textStyle = { face: createCanvasFont('ui', 13, 600), fill: pen.colors.muted };

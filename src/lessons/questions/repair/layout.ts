@@ -1,5 +1,7 @@
-import type { Rect } from '../../../graphics/scene/drawing/display-list.ts';
+import { greatest, min, range } from 'd3-array';
+import type { Point, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import { sectorSide } from '../../../graphics/scene/drawing/hexagon.ts';
+import { volumeOwner } from '../../../graphics/scene/landing/instances.ts';
 import {
   centeredRect,
   type QuestionViewport,
@@ -10,7 +12,7 @@ import {
 } from '../../../graphics/scene/lesson-diagrams/ribbon.ts';
 import type { Hexagon } from '../../../graphics/scene/lesson-diagrams/segments.ts';
 import type { Route } from '../../../graphics/scene/messages/route.ts';
-import type { HostView } from '../../../sim/aurora/view/view.ts';
+import type { ClusterView, HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { QuestionMoment } from '../question.ts';
 import { activeRepairsOf, spareHostsFor } from './active-repairs.ts';
 
@@ -25,6 +27,7 @@ export interface RepairLayout {
   readonly ribbon: Route | null;
   /** The storage nodes that hold no segment of the group. Empty while two sets are shown. */
   readonly spares: readonly { readonly host: HostView; readonly box: Rect }[];
+  readonly writer: { readonly instance: InstanceView; readonly box: Rect } | undefined;
   readonly scale: number;
 }
 
@@ -39,6 +42,21 @@ const SPARE_POSITIONS = {
   wide: { A: [390, 318], B: [720, 540], C: [1_050, 318] },
   narrow: { A: [32, 238], B: [195, 400], C: [358, 238] },
 } as const;
+
+const WRITER_POSITIONS = {
+  wide: { A: [430, 130], B: [900, 560], C: [1_010, 130] },
+  narrow: { A: [68, 90], B: [300, 420], C: [322, 90] },
+} as const;
+
+function placeWriter(view: ClusterView, at: Point | undefined): RepairLayout['writer'] {
+  const instance = volumeOwner(view);
+  return instance && at && { instance, box: centeredRect(at, 116, 44) };
+}
+
+const distanceToRoute = ({ x, y }: Point, { samples }: Route): number | undefined =>
+  min(range(0, samples.length, 2), (i) =>
+    Math.hypot((samples[i] ?? 0) - x, (samples[i + 1] ?? 0) - y),
+  );
 
 /** Lays out one set of six segments in the center, with the spare nodes around it. */
 function layoutSingleSet(
@@ -60,7 +78,9 @@ function layoutSingleSet(
       ),
     };
   });
-  return { oldSet, newSet: null, ribbon: null, spares, scale };
+  const [x, y] = WRITER_POSITIONS[narrow ? 'narrow' : 'wide'][volumeOwner(view)?.az ?? 'A'];
+  const writer = placeWriter(view, toScreen(x, y));
+  return { oldSet, newSet: null, ribbon: null, spares, writer, scale };
 }
 
 /**
@@ -86,5 +106,13 @@ export function layoutRepair(moment: QuestionMoment, viewport: QuestionViewport)
   const ribbon =
     sourceSegment &&
     ribbonRoute(sectorSideAt(oldSet, sourceSegment.slot), sectorSideAt(newSet, first.slot), minPx);
-  return { oldSet, newSet, ribbon: ribbon ?? null, spares: [], scale };
+  // The writer takes whichever free place between the sets is farther from the copy.
+  const places = [1, -1].map((sign) =>
+    narrow
+      ? toScreen(195 + sign * side * above * 122, 253 - sign * 150)
+      : toScreen(720, 290 - sign * 180),
+  );
+  const at = greatest(places, (place) => (ribbon ? distanceToRoute(place, ribbon) : 0));
+  const writer = placeWriter(moment.view, at);
+  return { oldSet, newSet, ribbon: ribbon ?? null, spares: [], writer, scale };
 }

@@ -24,6 +24,7 @@ import { activeRepairsOf, downHostsInGroup } from './active-repairs.ts';
 import { drawGossipArc } from './gossip-arc.ts';
 import { lastCompletedRepair } from './last-repair.ts';
 import { layoutRepair, type RepairLayout } from './layout.ts';
+import { commitCountText, drawCommitCount, drawWriter } from './writer.ts';
 
 /**
  * Page icons move along the ribbon from the source segment to the new one. This is the simulated
@@ -92,7 +93,7 @@ function drawMemberSets(
 ): void {
   const { oldSet, newSet, scale } = layout;
   const upCount = 6 - downHostsInGroup(moment.view, moment.group).length;
-  const caption = upCount === 6 ? 'segments' : 'left';
+  const caption = plural(upCount, 'segment');
   drawGroupHexagon(pen, oldSet, segmentSectorsOf(moment), { value: String(upCount), caption });
   drawSpareNodes(pen, layout);
   const last = lastCompletedRepair(moment);
@@ -118,7 +119,7 @@ function drawMemberSets(
 }
 
 function entityBoxes(
-  { oldSet, newSet, spares }: RepairLayout,
+  { oldSet, newSet, spares, writer }: RepairLayout,
   { group }: QuestionMoment,
 ): Readonly<Record<string, Rect>> {
   const memberBoxes = group.segments
@@ -132,6 +133,7 @@ function entityBoxes(
     : [];
   return {
     group: hexagonRect(oldSet),
+    ...(writer && { [writer.instance.id]: writer.box }),
     ...Object.fromEntries([...memberBoxes, ...replacementBoxes]),
     ...Object.fromEntries(spares.map(({ host, box }) => [host.id, box])),
   };
@@ -152,7 +154,7 @@ function describePicture(moment: QuestionMoment): string {
   const gossip = last?.gossipPeer
     ? ` ${last.host} caught up by gossip with ${last.gossipPeer}.`
     : '';
-  return `A protection group of six segments. ${state}${repairs.join('')}${gossip}`;
+  return `A protection group of six segments. ${state}${repairs.join('')}${gossip} The writer has completed ${commitCountText(moment)}.`;
 }
 
 function layoutInputs(moment: QuestionMoment): readonly unknown[] {
@@ -191,12 +193,14 @@ export const createRepairRenderer = (measure: MeasureText): QuestionRenderer =>
       const { ribbon, scale } = layout;
       const width = (viewport.narrow ? 30 : 56) * scale;
       if (ribbon) pen.withOwner('fills', 1, () => drawRibbon(pen, ribbon, width));
+      drawWriter(pen, layout, moment);
       drawMemberSets(pen, layout, moment, viewport);
     },
     actorInputs: (layout) => [layout],
     drawFront: (pen, layout, moment, display) => {
       drawCopyProgress(pen, layout, moment);
       drawCopyStream(pen, layout, display);
+      drawCommitCount(pen, layout, moment);
     },
     groundInputs: ({ newSet }) => [newSet === null],
     layoutInputs,

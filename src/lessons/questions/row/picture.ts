@@ -104,7 +104,7 @@ function drawRowLocation(pen: Pen, layout: RowScene, moment: QuestionMoment): vo
   if (!row) {
     const placeholderPage = { title: 'page ?', lines: [], state: 'requested' } as const;
     pen.withOwner('page', 1, () => drawPageWithRows(pen, pageBox, placeholderPage));
-    drawGroupHexagon(pen, zoomedGroup, PLACEHOLDER_SECTORS, { value: 'PG ?' });
+    drawGroupHexagon(pen, zoomedGroup, PLACEHOLDER_SECTORS, { value: 'PG ?', caption: '' });
     return;
   }
   const { leaf, group } = row;
@@ -114,7 +114,10 @@ function drawRowLocation(pen: Pen, layout: RowScene, moment: QuestionMoment): vo
     state: 'materialized',
   } as const;
   pen.withOwner(pageBoxKey(leaf.no), 1, () => drawPageWithRows(pen, pageBox, page));
-  drawGroupHexagon(pen, zoomedGroup, sectorsAt(moment, row), { value: `PG ${group.id}` });
+  drawGroupHexagon(pen, zoomedGroup, sectorsAt(moment, row), {
+    value: `PG ${group.id}`,
+    caption: '',
+  });
 }
 
 const rowGroupCell = (

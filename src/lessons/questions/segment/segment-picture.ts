@@ -90,9 +90,7 @@ function drawActors(pen: Pen, layout: SegmentPictureLayout, moment: QuestionMome
   const host = findHostView(moment.view, segment.host);
   drawLogRuler(pen, ruler);
   drawStorageNodeName(pen, layout, segment.host, host !== undefined && isDownOrDestroyed(host));
-  pen.withOwner('group', 1, () =>
-    drawGroupHexagon(pen, group, groupSectors(moment, layout), { value: '' }),
-  );
+  pen.withOwner('group', 1, () => drawGroupHexagon(pen, group, groupSectors(moment, layout), null));
   drawRequester(pen, layout);
   if (focus.page === null) drawPageGrid(pen, visiblePages, layoutPageGrid(contents.pages, pages));
   else drawReconstructedPage(pen, layout);

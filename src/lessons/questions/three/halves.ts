@@ -17,6 +17,7 @@ import { writerWireRoutes } from '../../../graphics/scene/lesson-diagrams/writer
 import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { findInstanceView } from '../../../status/components/nodes.ts';
+import { plural } from '../../../text/format.ts';
 
 /**
  * The layout of one half of a partitioned protection group, drawn below the instance that can reach
@@ -152,11 +153,12 @@ export function drawHalfHexagon(
     pen.withOwner(sector.host, 1, () => drawSegmentSector(pen, hexagon, sector, shape));
   }
   const size = Math.round(r * 0.36);
-  pen.text('count', String(count), x + side * r * 0.24, y + size * 0.36, {
-    face: createCanvasFont('ui', size, 700),
-    fill: hasRow ? colors.ackText : colors.text,
-    align: 'center',
-  });
+  const style = { fill: hasRow ? colors.ackText : colors.text, align: 'center' } as const;
+  const [labelX, baseline] = [x + side * r * 0.24, y + size * 0.15];
+  const face = createCanvasFont('ui', size, 700);
+  pen.text('count', String(count), labelX, baseline, { ...style, face });
+  const unit = plural(count, 'copy', 'copies');
+  pen.text('counted', unit, labelX, baseline + 14, { ...style, face: 'caption' });
 }
 
 /**

@@ -1,19 +1,21 @@
 import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display-list.ts';
-import { center } from '../../../graphics/scene/drawing/geometry.ts';
+import { center, overlaps, rect } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { findFreeRects } from '../../../graphics/scene/landing/free-space.ts';
+import { cachedPageRect } from '../../../graphics/scene/landing/instance-card.ts';
 import { volumeOwner } from '../../../graphics/scene/landing/instances.ts';
 import type { LandingMoment } from '../../../graphics/scene/landing/landing-moment.ts';
 import type { LandingLayout } from '../../../graphics/scene/landing/layout.ts';
 import { drawPageOutline } from '../../../graphics/scene/lesson-diagrams/page-outline.ts';
 import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
-import type { Az } from '../../../sim/aurora/volume/topology.ts';
+import { findInstanceView, isNodeReachable } from '../../../status/components/nodes.ts';
 import { steppedSixLogs } from '../../stepping/recovery-logs.ts';
 import { steppedLandingMoment } from '../../stepping/write-acks.ts';
 import { withLogsDuringRecovery } from '../logs-picture.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
 import { createSixNodeRenderer, toLandingMoment } from '../six-node-picture.ts';
+import { isWorkedExample } from './lossy-run.ts';
 import { latestUserWrite } from './user-write.ts';
+import { createVdlRenderer } from './vdl-picture.ts';
 
 /**
  * Converts a moment for the landing page's renderer, showing only the user's write. The ack counter
@@ -26,30 +28,24 @@ function userWriteMoment(moment: QuestionMoment): LandingMoment {
   return { ...toLandingMoment({ ...moment, write, group }), stepping: write !== null };
 }
 
-const PAGE_LABEL_PX = 44;
-
-/** The page's bounds, and the area that it covers together with its label, if it has one. */
-interface PagePlace {
-  readonly box: Rect;
-  readonly area: Rect;
+function withCachedPage(moment: LandingMoment): LandingMoment {
+  const writer = volumeOwner(moment.view);
+  return writer && isNodeReachable(writer) ? { ...moment, pageHolder: writer.id } : moment;
 }
 
-/** Places the page in the free space nearest to the writer, inside the writer's AZ. */
-function findPagePlace(layout: LandingLayout, az: Az): PagePlace | undefined {
-  const writer = layout.seats[az].box;
-  const [h, labelPx] = layout.narrow || layout.r < 90 ? [26, 0] : [writer.h * 0.85, PAGE_LABEL_PX];
-  const w = h * 0.78;
-  const [area] = findFreeRects(layout, az, center(writer), [w + labelPx, h], [6, 12]);
-  return area && { area, box: { ...area, x: area.x + labelPx, w } };
-}
+const PAGE_LABEL_PX = 48;
 
-let lastPlace: { layout: LandingLayout; az: Az; place: PagePlace | undefined } | undefined;
-
-function pagePlace(layout: LandingLayout, { view }: LandingMoment): PagePlace | undefined {
-  const az = volumeOwner(view)?.az ?? 'A';
-  if (lastPlace?.layout !== layout || lastPlace.az !== az)
-    lastPlace = { layout, az, place: findPagePlace(layout, az) };
-  return lastPlace.place;
+/** Places the page inside the writer's card, and its label beside the card if there is space. */
+function pagePlace(
+  { seats, cards }: LandingLayout,
+  { view, pageHolder }: LandingMoment,
+): { readonly box: Rect; readonly label: Rect | null } | null {
+  const writer = findInstanceView(view, pageHolder ?? null);
+  if (!writer) return null;
+  const card = seats[writer.az].box;
+  const label = rect(card.x - PAGE_LABEL_PX, center(card).y - 10, PAGE_LABEL_PX, 20);
+  const fits = label.x >= 0 && !cards.some((each) => overlaps(each, label));
+  return { box: cachedPageRect(card), label: fits ? label : null };
 }
 
 /** Draws the page in the writer's buffer cache, highlighting the row that the write changes. */
@@ -57,7 +53,7 @@ function drawCachedPage(pen: Pen, moment: LandingMoment, layout: LandingLayout):
   const { colors } = pen;
   const place = pagePlace(layout, moment);
   if (!place) return;
-  const { box, area } = place;
+  const { box, label } = place;
   const { x, y, w, h } = box;
   const rowLine = (yFraction: number, xFraction: number): readonly number[] => [
     ...[x + w * 0.18, y + h * yFraction],
@@ -71,27 +67,34 @@ function drawCachedPage(pen: Pen, moment: LandingMoment, layout: LandingLayout):
     pen.rect('row', 'drama', changed, 1.5, {
       fill: moment.write ? colors.redo : colors.lineStrong,
     });
-    if (area.x === x) return;
+    if (!label) return;
     const textStyle = { face: createCanvasFont('ui', 15, 600), fill: colors.pageText };
-    pen.text('name', 'page', area.x, y + h * 0.5 + 5, textStyle);
+    pen.text('name', 'page', label.x, y + h * 0.5 + 4, textStyle);
+    const pointer = [label.x + 40, y + h / 2, x, y + h / 2];
+    pen.lines('pointer', 'drama', pointer, { stroke: colors.pageStroke, width: 1.25 });
   });
 }
 
 /** Draws one write going to six storage nodes, while the page stays on the writer. */
 const createNodesRenderer = (measure: MeasureText): QuestionRenderer =>
   createSixNodeRenderer(measure, {
-    mapMoment: userWriteMoment,
+    mapMoment: (moment) => withCachedPage(userWriteMoment(moment)),
     draw: drawCachedPage,
     boxes: (layout, moment) => {
       const place = pagePlace(layout, moment);
       return place ? { page: place.box } : {};
     },
-    obstacles: (layout, moment) => [pagePlace(layout, moment)?.area ?? []].flat(),
+    obstacles: (layout, moment) => [pagePlace(layout, moment)?.label ?? []].flat(),
   });
 
-export const createWritePathRenderer = (measure: MeasureText): QuestionRenderer =>
-  withLogsDuringRecovery(
+export function createWritePathRenderer(measure: MeasureText): QuestionRenderer {
+  const [drawNodes, drawVdl] = [createNodesRenderer(measure), createVdlRenderer(measure)];
+  return withLogsDuringRecovery(
     measure,
     ({ writeStep }) => (writeStep ? steppedSixLogs(writeStep) : null),
-    createNodesRenderer(measure),
+    (moment, viewport, display) =>
+      isWorkedExample(moment.run)
+        ? drawVdl(moment, viewport, display)
+        : drawNodes(moment, viewport, display),
   );
+}

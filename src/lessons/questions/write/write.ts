@@ -3,7 +3,8 @@
  * then steps through that write to its outcome, with the same steps as on the first screen.
  *
  * This file defines the run and the captions of an undisturbed write. `picture.ts` adds the cached
- * page to the landing page's picture.
+ * page to the landing page's picture. The question then works out a VDL on a second run
+ * (`lossy-run.ts`, `vdl-captions.ts`, `vdl-picture.ts`).
  */
 
 import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
@@ -22,7 +23,6 @@ import type { WriteMoment } from '../../stepping/step-moment.ts';
 import { writeStepCaption } from '../../stepping/write-captions.ts';
 import { untilWriteStage } from '../pause-conditions.ts';
 import type {
-  PauseCondition,
   Question,
   QuestionAction,
   QuestionCaption,
@@ -30,9 +30,11 @@ import type {
   QuestionOpening,
 } from '../question.ts';
 import { updateRowAction } from '../write-acts.ts';
+import { isLossyRun, isWorkedExample, LOSSY_OPENING, lossyLogsAt } from './lossy-run.ts';
 import { createWritePathRenderer } from './picture.ts';
 import { prediction } from './prediction.ts';
 import { latestUserWrite } from './user-write.ts';
+import { vdlCaption } from './vdl-captions.ts';
 
 /** Simulated microseconds per second of playback. This is slow enough to follow each message. */
 const RATE_US = 250;
@@ -42,7 +44,7 @@ const { config } = SIX_COPIES_PRESET;
  * Opens just after a background write has finished. Background writes are rare in this run, so the
  * user's write is the only one in flight.
  */
-const opening = (): QuestionOpening => ({
+const writeOpening = (): QuestionOpening => ({
   run: {
     scenario: {
       ...SIX_COPIES_PRESET,
@@ -56,6 +58,11 @@ const opening = (): QuestionOpening => ({
   at: { timeUs: 2_600, n: 0 },
   rateUs: RATE_US,
 });
+
+const opening = (run?: Run): QuestionOpening =>
+  run && isLossyRun(run) ? LOSSY_OPENING : writeOpening();
+
+const WORK_OUT_VDL: QuestionAction = { label: 'Work out a VDL', opensRun: LOSSY_OPENING };
 
 /** Returns the number of redo bytes that the writer sent to each storage node for this write. */
 function bytesSentPerNode(
@@ -73,19 +80,10 @@ function bytesSentPerNode(
   return bytes;
 }
 
-/**
- * Pauses shortly after the writer sends the redo records, while they are still in flight to the
- * storage nodes.
- */
-const untilRedoSent = (): PauseCondition => ({
-  ...untilWriteStage('sent', null, millis(1)),
-  lingerUs: 55,
-});
-
 const updateAction = (run: Run, writer: string): QuestionAction => ({
   label: 'Update a row',
   ...updateRowAction(writer, run),
-  until: untilRedoSent(),
+  until: untilWriteStage('asked', null, millis(1)),
 });
 
 /** The caption shown before the user has written anything. */
@@ -113,7 +111,8 @@ function writeStageCaption(write: WriteLifecycle, moment: QuestionMoment): Quest
     case 1:
       return {
         headline: 'The writer changes the page in its buffer cache.',
-        detail: 'It logs the change as redo records. Nothing has been sent yet.',
+        detail:
+          'It logs the change as redo records, each describing one change to one page. Nothing has been sent yet.',
       };
     case 2:
       return {
@@ -132,7 +131,7 @@ function writeStageCaption(write: WriteLifecycle, moment: QuestionMoment): Quest
       return {
         headline: 'Committed. A write sends redo records, never pages.',
         detail: `The writer sent each storage node ${formatCount(bytesSentPerNode(write, moment), 'byte')} instead of a 16 KB page.`,
-        isAnswered: true,
+        action: WORK_OUT_VDL,
       };
   }
 }
@@ -144,7 +143,7 @@ function stepCaption(step: WriteMoment, moment: QuestionMoment): QuestionCaption
     write.isAccepted && !hasLostWriter(write) && (outcome ?? 'committed') === 'committed';
   const text =
     (isOnCourse && !act && !isStuck && writeStageCaption(write, moment)) || writeStepCaption(step);
-  if (outcome === 'committed') return { ...text, isAnswered: true };
+  if (outcome === 'committed') return { ...text, action: WORK_OUT_VDL };
   if (outcome) {
     const writer = currentWriter(view);
     return writer && isNodeReachable(writer)
@@ -156,6 +155,8 @@ function stepCaption(step: WriteMoment, moment: QuestionMoment): QuestionCaption
 }
 
 function caption(moment: QuestionMoment): QuestionCaption | null {
+  if (isLossyRun(moment.run))
+    return isWorkedExample(moment.run) ? vdlCaption(lossyLogsAt(moment)) : null;
   if (moment.writeStep) return stepCaption(moment.writeStep, moment);
   const { view, group } = moment;
   const writer = currentWriter(view);

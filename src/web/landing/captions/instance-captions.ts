@@ -52,7 +52,7 @@ function writerUnavailableCaption(
   if (failoverTarget) {
     const { id, az } = failoverTarget;
     const failover = outage
-      ? `An instance runs in one AZ, but its storage spans three. Failover will promote ${id} in AZ ${az}.`
+      ? `The writer runs in one AZ, but its storage spans three. Failover will promote ${id} in AZ ${az}.`
       : 'Failover to a read replica begins once the writer has missed enough heartbeats.';
     const detail = isNodeRestarting(failoverTarget)
       ? `${id} is starting and will become the writer.`
@@ -138,7 +138,7 @@ export function failoverCaption(context: CaptionContext): LandingCaption | null 
     `${writer} is now the writer. No commit was lost.`,
     isShortened
       ? `No data was copied. ${FAILOVER_TIME_CAVEAT}`
-      : 'A failover copies no data, because all instances share the same storage.',
+      : 'A failover copies no data, because the new writer uses the same storage.',
     down && `Restart ${down.id} as a read replica.`,
   );
 }

@@ -70,14 +70,14 @@ describe.each(HOST_SUBSETS.map((downHosts) => [downHosts]))('with %j down', (dow
     const isRead = noteTypesUntil(player, millis(60)).includes('page-admitted');
     expect(isRead).toBe(downHosts.length < 6);
     if (downHosts.length >= 3)
-      expect(/still has every committed write|can still read/.test(caption)).toBe(isRead);
+      expect(/still has every committed write|reads still work/.test(caption)).toBe(isRead);
   });
 });
 
 describe.each([2, 3, 4, 5])('with %d nodes down', (count) => {
   it('a new writer needs three nodes to recover and four to write, and the caption agrees', () => {
     const player = runWithHostsDown(HOSTS.slice(0, count));
-    expect(/below the read quorum of three/.test(captionText(player))).toBe(count > 3);
+    expect(/recovery would need a read quorum of three/.test(captionText(player))).toBe(count > 3);
     player.intervene({ op: 'crash', target: 'W' });
     player.seek({ timeUs: seconds(9), n: 0 });
     const failoverTarget = findInstanceView(player.view(), 'R1');

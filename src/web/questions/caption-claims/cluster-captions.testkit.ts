@@ -130,7 +130,7 @@ export const CLUSTER_CAPTION_CLAIMS: readonly CaptionClaim[] = [
     (m, [, n]) => countLiveSegments(m) === parseCount(n) && canClusterWrite(m),
   ],
   [
-    /^(\w+) nodes? left: (?:writes stop|below the read quorum|a new writer)/,
+    /^(\w+) nodes? left: (?:writes stop|only reads still work|a new writer)/,
     (m, [, n]) => countLiveSegments(m) === parseCount(n) && !canClusterWrite(m),
   ],
   [/^All six nodes are down\.$/, (m) => countLiveSegments(m) === 0],

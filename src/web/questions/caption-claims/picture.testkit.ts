@@ -4,6 +4,7 @@ import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.t
 import { center } from '../../../graphics/scene/drawing/geometry.ts';
 import {
   findIllegibleTexts,
+  findUnlabeledCounts,
   sceneItems,
   sceneTexts,
 } from '../../../graphics/scene/texts.testkit.ts';
@@ -52,7 +53,7 @@ const PICTURE_CLAIMS: readonly (readonly [
 ])[] = [
   [
     /^You update one row|^Your UPDATE|^The writer changes the page/,
-    ({ centerLabel }) => centerLabel === '0',
+    (d) => d.centerLabel === undefined && showsLabels(d, 'group'),
   ],
   [/^Four acks make a write quorum|^Committed\./, (d) => showsLabels(d, 'durable')],
   [
@@ -62,7 +63,7 @@ const PICTURE_CLAIMS: readonly (readonly [
   ],
 
   [/has a log sequence number/, ({ texts }) => texts.some((word) => word.startsWith('LSN '))],
-  [/segment complete LSN/, (d) => showsLabels(d, `SCL ${d.moment.write?.commitLsn}`)],
+  [/carries its segment complete LSN/, (d) => showsLabels(d, `SCL ${d.moment.write?.commitLsn}`)],
   [/\(VDL\) advances to (\d+)/, (d, [, lsn]) => showsLabels(d, `VDL ${lsn}`)],
 
   [
@@ -109,9 +110,9 @@ const PICTURE_CLAIMS: readonly (readonly [
 
   [
     /^(\d+) protection groups hold/,
-    (d, [, n]) => countItems(d, /^group:\d+\.place$/) === parseCount(n) - 1,
+    (d, [, n]) => countItems(d, /^group:\d+\.(?:outline|all)$/) === parseCount(n) - 1,
   ],
-  [/^Aurora adds a protection group/, (d) => countItems(d, /^group:\d+\.place$/) === 1],
+  [/^Aurora adds a protection group/, (d) => countItems(d, /^group:\d+\.(?:outline|all)$/) === 1],
 
   [
     /^On page\s(\d+), in protection group (\d+)/,
@@ -202,6 +203,7 @@ export function findPictureMismatches(
     ...missing.map((id) => `does not draw ${id}`),
     ...findWronglyHatched(picture, boxes).map((id) => `shows the wrong state for ${id}`),
     ...findMisplacedZones(picture, boxes),
+    ...findUnlabeledCounts(scene).map((text) => `unlabeled: ${text}`),
     ...findIllegibleTexts(scene).map((text) => `illegible: ${text}`),
   ];
 }

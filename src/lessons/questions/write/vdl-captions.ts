@@ -1,0 +1,88 @@
+/** The second half of question 2: from six logs to the VDL, one rule at a time (SIGMOD'18 §2.3). */
+import type { DurabilityLogs } from '../../../analysis/history/durability-logs.ts';
+import type { DurabilityStage } from '../../../graphics/scene/six-logs/durability.ts';
+import { seconds } from '../../../sim/engine/time.ts';
+import { formatList, spellCount } from '../../../text/format.ts';
+import type { QuestionCaption } from '../question.ts';
+import { LOSSY_OPENING } from './lossy-run.ts';
+
+/** One explanation, and how much of the picture it shows. */
+interface VdlStep extends Pick<QuestionCaption, 'headline' | 'detail'> {
+  readonly stage: DurabilityStage;
+}
+
+/** Returns the worked example, or no steps if the logs do not show every rule at this moment. */
+export function vdlSteps(figure: DurabilityLogs): readonly VdlStep[] {
+  const { logs, ranking, otherGroupRecords, vcl, vdl } = figure;
+  const [other] = otherGroupRecords;
+  const gapped = logs.zones
+    .flatMap(({ nodes }) => nodes)
+    .find(({ segment }) => segment?.records.includes('beyond gap'));
+  const mtrEnd = logs.columns.find(({ lsn, endsMtr }) => endsMtr && lsn > vcl);
+  if (!gapped?.segment || !other || !mtrEnd || vcl === vdl || ranking[3]?.scl !== vcl) return [];
+  const { scl } = gapped.segment;
+  const highest = formatList(ranking.slice(0, 4).map((each) => String(each.scl)));
+  return [
+    {
+      stage: 'logs',
+      headline: 'In this run, the network lost some redo records.',
+      detail: `Each row is one segment’s log. All six skip ${other.lsn}, because its page is in another protection group. How much is durable?`,
+    },
+    {
+      stage: 'scl',
+      headline: 'A segment complete LSN (SCL) stops at the first gap.',
+      detail: `${gapped.id} is missing ${scl + 1}, so its SCL, the triangle, is ${scl}. The hollow records after the gap do not count yet.`,
+    },
+    {
+      stage: 'vcl',
+      headline: 'The fourth highest SCL is the volume complete LSN (VCL).',
+      detail: `The top four are ${highest}. So four segments, a write quorum, are complete up to ${vcl}.`,
+    },
+    {
+      stage: 'vcl',
+      headline: 'With several protection groups, check each one.',
+      detail: `The VCL stops just before the first record that is above its own group’s fourth highest SCL. That is ${other.lsn}, with ${spellCount(other.acks, 'ack')}.`,
+    },
+    {
+      stage: 'mtr',
+      headline: 'A mini-transaction counts whole or not at all.',
+      detail: `Its records make one change, such as a page split, and a diamond marks its end. The VCL cuts through the one from ${vdl + 1} to ${mtrEnd.lsn}.`,
+    },
+    {
+      stage: 'vdl',
+      headline: `So the volume durable LSN (VDL) is ${vdl}.`,
+      detail: `The VDL is the last mini-transaction end at or below the VCL, ${vcl}. A commit waits until the VDL reaches its last record.`,
+    },
+  ];
+}
+
+export function vdlCaption(figure: DurabilityLogs): QuestionCaption {
+  const { logs, otherGroupRecords, vcl, vdl } = figure;
+  const [other] = otherGroupRecords;
+  const lastLsn = logs.columns.at(-1)?.lsn ?? vdl;
+  if (other && vdl === lastLsn)
+    return {
+      headline: `As the gaps fill, the VDL advances to ${vdl}.`,
+      detail:
+        'Segments fetch missing records from each other, by gossip. The VCL now ends a mini-transaction, so the VDL equals it.',
+      isAnswered: true,
+    };
+  const steps = vdlSteps(figure);
+  const { headline, detail } = steps.at(-1) ?? {
+    headline: `The VCL is ${vcl}, and the VDL is ${vdl}.`,
+    detail: 'The writer recomputes both whenever an ack reports a higher SCL.',
+  };
+  return {
+    headline,
+    detail,
+    leadIn: steps.slice(0, -1),
+    action: {
+      label: 'Let the gaps fill',
+      until: {
+        matches: ({ notes }) => notes.some((note) => note.type === 'vdl' && note.to >= lastLsn),
+        timeoutUs: seconds(1),
+        rateUs: LOSSY_OPENING.rateUs,
+      },
+    },
+  };
+}

@@ -1,0 +1,53 @@
+import { expect, it } from 'vitest';
+import { endOfInstant, millis } from '../../../sim/engine/time.ts';
+import { type FirstScreen, openFirstScreen, reopen } from '../stepping.testkit.ts';
+
+const NODES = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
+const SURVIVORS = NODES.flatMap((a, i) => NODES.slice(i + 1).map((b) => [a, b]));
+
+function wait({ player, stepper }: FirstScreen): void {
+  stepper.stop();
+  player.seek(endOfInstant(player.position().timeUs + millis(4)));
+}
+
+async function expectReadToSucceed(screen: FirstScreen): Promise<void> {
+  expect(screen.seen().headline).toBe('Two nodes left: only reads still work.');
+  expect(screen.presenter.screen().offersRead).toBe(true);
+  await screen.presenter.showRead();
+  expect(screen.seen().headline).toMatch(/^Read replica R1 needs page/);
+  for (let left = 12; left > 0 && screen.seen().steps?.action === 'step'; left--)
+    await screen.press();
+  expect(screen.seen().headline).toBe('Read replica R1 receives the page.');
+  expect(screen.seen().detail).toContain('A read quorum is for recovery');
+  expect(reopen(screen).seen()).toEqual(screen.seen());
+}
+
+it.each(SURVIVORS)('shows a read when only %s and %s are left', async (...survivors) => {
+  const screen = openFirstScreen();
+  await screen.click(...NODES.filter((id) => !survivors.includes(id)));
+  await expectReadToSucceed(screen);
+  // The replica has now cached the changed row, so a second read needs another page.
+  wait(screen);
+  await expectReadToSucceed(screen);
+});
+
+it('offers no read without a replica', async () => {
+  const screen = openFirstScreen();
+  await screen.click('R1', ...NODES.slice(2));
+  expect(screen.presenter.screen().offersRead).toBe(false);
+});
+
+it('explains the hexagon, an instance and a segment where it first names them', async () => {
+  const screen = openFirstScreen();
+  const sentences: string[] = [];
+  for (let step = 0; step < 6; step++) {
+    const { headline, detail } = screen.seen();
+    sentences.push(headline, ...detail.split('. '));
+    await screen.press();
+  }
+  const firstWith = (term: string) => sentences.find((sentence) => sentence.includes(term));
+  expect(firstWith('protection group')).toContain('hexagon');
+  expect(firstWith('instance')).toContain('a database server');
+  expect(firstWith('segment')).toContain('copy of the data');
+  expect(firstWith('VDL')).toContain('fourth highest SCL');
+});

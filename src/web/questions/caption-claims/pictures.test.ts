@@ -1,0 +1,164 @@
+/** Checks that the questions' pictures show what their captions teach. */
+import { describe, expect, it } from 'vitest';
+import { openTestQuestion } from '../../../app/questions/question-controller.testkit.ts';
+import { encloses } from '../../../graphics/scene/drawing/geometry.ts';
+import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
+import {
+  findIllegibleTexts,
+  findUnlabeledCounts,
+  sceneItems,
+  sceneTexts,
+} from '../../../graphics/scene/texts.testkit.ts';
+import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
+import { withOutlines } from '../../../lessons/questions/annotations/outlines.ts';
+import type { QuestionMoment } from '../../../lessons/questions/question.ts';
+import { QUESTION_SUMMARIES } from '../../../lessons/questions/question-text.ts';
+
+type TestQuestion = Awaited<ReturnType<typeof openTestQuestion>>;
+
+const VIEWPORTS = [
+  createQuestionViewport(1_440, 900),
+  createQuestionViewport(1_280, 720),
+  createQuestionViewport(1_280, 590),
+  createQuestionViewport(768, 1_024),
+  createQuestionViewport(390, 844),
+  createQuestionViewport(375, 667),
+  createQuestionViewport(422, 390, 'beside'),
+];
+
+/** Draws the current moment at every size. */
+function pictures({ questions, player }: TestQuestion, change: Partial<QuestionMoment> = {}) {
+  const draw = questions.question!.createRenderer(estimateTextWidth);
+  const display = {
+    theme: 'light',
+    shownUs: player.shownUs(),
+    rateUs: 250,
+    reducedMotion: true,
+  } as const;
+  return VIEWPORTS.map((viewport) => ({
+    ...draw({ ...questions.moment(), ...change }, viewport, display),
+    viewport,
+  }));
+}
+
+async function actUntil(question: TestQuestion, isDone: (moment: QuestionMoment) => unknown) {
+  for (let count = 0; !isDone(question.questions.moment()); count++) {
+    expect(count).toBeLessThan(10);
+    await question.runAction();
+  }
+}
+
+it.each(QUESTION_SUMMARIES.slice(1))('labels the hexagon’s number in $name', async ({ name }) => {
+  for (const { scene } of pictures(await openTestQuestion(name, true)))
+    expect(findUnlabeledCounts(scene)).toEqual([]);
+});
+
+describe('question 2', () => {
+  it('keeps the page inside the writer while the redo records travel', async () => {
+    const question = await openTestQuestion('write', true);
+    await actUntil(question, ({ writeStep }) => writeStep?.request.stages.length === 2);
+    for (const { boxes } of pictures(question))
+      expect(encloses(boxes['W']!, boxes['page']!)).toBe(true);
+  });
+
+  it.each([true, false])(
+    'works out the engine’s VDL (reduced motion: %s)',
+    async (reducedMotion) => {
+      const question = await openTestQuestion('write', reducedMotion);
+      await actUntil(question, ({ view }) => view.groups.length > 1);
+      const { volume, groups } = question.player.view();
+      const { segments } = groups[0]!;
+      const scls = segments.map(({ scl }) => scl);
+      expect(segments.map(({ ackedScl }) => ackedScl)).toEqual(scls);
+      // No wrong rule may give the right answer: the fourth highest is no tie, and the VDL is no SCL.
+      expect(scls).toEqual([1010, 1009, 1002, 1007, 1010, 1003]);
+      expect(volume).toMatchObject({ vcl: 1007, vdl: 1005 });
+
+      const caption = question.caption();
+      const steps = [...(caption.leadIn ?? []), caption];
+      expect(steps.map(({ headline, detail }) => `${headline} ${detail}`)).toEqual(
+        [
+          /skip 1008/,
+          /stops at the first gap.*B1 is missing 1003.* is 1002/,
+          /fourth highest.*1010, 1010, 1009 and 1007/,
+          /several protection groups.*1008, with three acks/,
+          /mini-transaction.*from 1006 to 1008/,
+          /\(VDL\) is 1005.*at or below the VCL, 1007/,
+        ].map((pattern) => expect.stringMatching(pattern)),
+      );
+      for (const leadInIndex of steps.keys())
+        for (const { scene, description } of pictures(question, { leadInIndex })) {
+          expect(findIllegibleTexts(scene)).toEqual([]);
+          expect(sceneTexts(scene).includes('VCL: 1007')).toBe(leadInIndex >= 2);
+          expect(sceneItems(scene).some(({ id }) => id === 'mtr-1005')).toBe(leadInIndex >= 4);
+          expect(sceneTexts(scene).includes('VDL: 1005')).toBe(leadInIndex === 5);
+          expect(description?.includes('VDL: 1005')).toBe(leadInIndex === 5);
+        }
+      expect((await question.reload()).caption().headline).toBe(caption.headline);
+
+      await question.runAction();
+      expect(question.player.view().volume).toMatchObject({ vcl: 1010, vdl: 1010 });
+      expect(question.caption().isAnswered).toBe(true);
+      const notes = [...question.questions.moment().eventsNewestFirst()].flatMap(
+        (each) => each.notes,
+      );
+      expect(notes.map(({ type }) => type)).toContain('gossip-filled');
+
+      for (const direction of [-1, 1, 1, 1] as const) {
+        await question.questions.zoom(direction, null);
+        expect(sceneItems(pictures(question)[0]!.scene).length).toBeGreaterThan(0);
+      }
+    },
+  );
+});
+
+it('question 5 fills only the read quorum’s three sectors', async () => {
+  const question = await openTestQuestion('writer', true);
+  await actUntil(question, ({ view }) => view.instances.some(({ recovery }) => recovery?.vdl));
+  const { ack } = sceneColors('light');
+  for (const { scene } of pictures(question)) {
+    const sectors = sceneItems(scene).filter(({ role }) => role === 'sector');
+    expect(sectors.filter((item) => 'fill' in item && item.fill === ack)).toHaveLength(3);
+  }
+});
+
+it('question 7 shows the writer committing to both sets during the repair', async () => {
+  const question = await openTestQuestion('repair', true);
+  const before = question.player.view().counters.commits;
+  await actUntil(question, ({ group }) => group.segments.length > 6);
+  const { commits } = question.player.view().counters;
+  expect(commits).toBeGreaterThan(before);
+  for (const { scene } of pictures(question)) {
+    expect(sceneTexts(scene)).toEqual(expect.arrayContaining(['Writer', `${commits} commits`]));
+    expect(sceneItems(scene).filter(({ id }) => id.endsWith('wire.redo'))).toHaveLength(2);
+    expect(findIllegibleTexts(scene)).toEqual([]);
+  }
+});
+
+it('question 8 draws the second group as large as the first', async () => {
+  const question = await openTestQuestion('growth', true);
+  await actUntil(question, ({ view }) => view.groups.length > 1);
+  for (const { boxes, scene } of pictures(question)) {
+    expect(boxes['group:1']!.h).toBe(boxes['group:0']!.h);
+    expect(sceneTexts(scene).filter((text) => text === 'GB')).toHaveLength(2);
+  }
+});
+
+it('outlines what is about to fail, without covering a label', async () => {
+  const outlines = [
+    { ids: ['C1', 'C2'], label: 'fails first' },
+    { ids: ['B1'], label: 'fails next' },
+  ];
+  for (const picture of pictures(await openTestQuestion('zone', true))) {
+    const { scene, description } = withOutlines(
+      picture,
+      outlines,
+      picture.viewport,
+      'light',
+      estimateTextWidth,
+    );
+    expect(findIllegibleTexts(scene)).toEqual(findIllegibleTexts(picture.scene));
+    expect(description).toContain('C1 and C2: fails first. B1: fails next.');
+  }
+});

@@ -81,7 +81,7 @@ describe('question 2', () => {
         [
           /skip 1008/,
           /stops at the first gap.*B1 is missing 1003.* is 1002/,
-          /fourth highest.*1010, 1010, 1009 and 1007/,
+          /fourth highest.*1010, 1010, 1009, and 1007/,
           /several protection groups.*1008, with three acks/,
           /mini-transaction.*from 1006 to 1008/,
           /\(VDL\) is 1005.*at or below the VCL, 1007/,

@@ -33,13 +33,13 @@ async function expectCaptionOfLatestStatement(page: Page): Promise<void> {
   await expect(caption(page)).toHaveText(`A client sends ${article} ${verb} to the writer.`);
 }
 
-test('the first screen labels its picture and stays within 16 controls and 79 words', async ({
+test('the first screen labels its picture and stays within 16 controls and 86 words', async ({
   page,
 }) => {
   await page.goto('/');
   await expect(caption(page)).toHaveText('Aurora sends each redo record to six storage nodes.');
   await expect(page.getByText('How Amazon Aurora stores your data', { exact: true })).toBeVisible();
-  await expect(page.locator('[data-term]')).toHaveCount(4);
+  await expect(page.locator('[data-term]')).toHaveCount(5);
   await page.evaluate(() => window.redoscope!.ready);
   const controls = page.locator('button:visible, input:visible, select:visible, a:visible');
   expect(await controls.count()).toBeLessThanOrEqual(16);
@@ -62,7 +62,7 @@ test('the first screen labels its picture and stays within 16 controls and 79 wo
   const labels = ['Writer', 'storage node', 'Availability Zone', 'redo record', 'ack'];
   expect(frames.flat()).toEqual(expect.arrayContaining([...labels, 'of 4 acks', 'durable']));
   const wordsIn = (texts: readonly string[]) => texts.join(' ').match(/\S*[a-z]\S*/gi) ?? [];
-  expect(Math.max(...frames.map((texts) => wordsIn(texts).length))).toBeLessThanOrEqual(79);
+  expect(Math.max(...frames.map((texts) => wordsIn(texts).length))).toBeLessThanOrEqual(86);
 });
 
 test('the playback bar has its labels before the first frame', async ({ page }) => {

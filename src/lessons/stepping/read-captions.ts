@@ -61,7 +61,7 @@ function stageCaption({ request, group }: ReadMoment): StepCaption {
       return {
         headline: `${reader} receives the page.`,
         detail:
-          'A normal read asks one storage node, not a quorum. A read quorum is for recovery, when no writer knows which nodes are up to date.',
+          'A normal read asks one storage node. A read quorum is for recovery, which must find the last commit.',
       };
   }
 }

@@ -100,5 +100,7 @@ export function stepList(
   const { steps, shown } = moment.request;
   const taken = steps.map(({ kind }) => kind);
   const ahead = taken.includes('failed') ? [] : PAGE_READ_STAGES.slice(shown.stages.length);
-  return toItems(taken, ahead, moment.isStuck ? ahead[0] : undefined, READ_LABELS);
+  // A retry adds a fifth label, which leaves no space for the long ones on a phone.
+  const brief = isBrief && taken.includes('retry') && { built: 'Applied', returned: 'Returned' };
+  return toItems(taken, ahead, moment.isStuck ? ahead[0] : undefined, { ...READ_LABELS, ...brief });
 }

@@ -41,11 +41,11 @@ export function vdlSteps(figure: DurabilityLogs): readonly VdlStep[] {
     {
       stage: 'vcl',
       headline: 'With several protection groups, check each one.',
-      detail: `The VCL stops just before the first record that is above its own group’s fourth highest SCL. That is ${other.lsn}, with ${spellCount(other.acks, 'ack')}.`,
+      detail: `The VCL stops just before the first record above its own group’s fourth highest SCL. Here that record is ${other.lsn}, with ${spellCount(other.acks, 'ack')}.`,
     },
     {
       stage: 'mtr',
-      headline: 'A mini-transaction counts whole or not at all.',
+      headline: 'A mini-transaction (MTR) counts whole or not at all.',
       detail: `Its records make one change, such as a page split, and a diamond marks its end. The VCL cuts through the one from ${vdl + 1} to ${mtrEnd.lsn}.`,
     },
     {

@@ -9,6 +9,7 @@ import {
   type PracticeName,
   type QuestionName,
   type QuestionScreenName,
+  questionOf,
 } from '../questions/names.ts';
 
 /** A question with the IDs of its chapters and puzzles, in reading order. */

@@ -13,8 +13,11 @@ import { INCIDENT_NAMES } from '../../../../lessons/incidents/names.ts';
 import { INCIDENT_SUMMARIES } from '../../../../lessons/incidents/summaries.ts';
 import { PRACTICE_TITLES } from '../../../../lessons/practice/titles.ts';
 import { PUZZLES } from '../../../../lessons/puzzles/puzzles.ts';
-import type { QuestionScreenName } from '../../../../lessons/questions/names.ts';
-import { PRACTICE_NAMES } from '../../../../lessons/questions/names.ts';
+import {
+  lessonScreenOf,
+  PRACTICE_NAMES,
+  type QuestionScreenName,
+} from '../../../../lessons/questions/names.ts';
 import { QUESTION_SUMMARIES } from '../../../../lessons/questions/question-text.ts';
 import type { Chapter } from '../../../../lessons/steps/step.ts';
 import type { PageServices } from '../../../kit/hooks/page.ts';
@@ -106,7 +109,7 @@ export const QUESTION_DESTINATIONS: readonly PaletteDestination[] = QUESTION_SUM
     name: question,
     category: `question · ${i + 1}`,
     keywords: [`question ${i + 1}`, ...(QUESTION_KEYWORDS[name] ?? [])],
-    open: openScreen(name),
+    open: openScreen(lessonScreenOf(name)),
   }),
 );
 

@@ -72,7 +72,7 @@ test('a question can be completed and leads to the next question', async ({ visi
     await visitor.waitUntilSettled();
     await visitor.expectText(`${action}, ${answered}`, /\w/);
     if ((await visitor.count(answered)) > 0) break;
-    expect(actions).toBeLessThan(8);
+    expect(actions).toBeLessThan(16);
     const before = await visitor.textOf('#headline');
     await visitor.click(await visitor.textOf(action));
     await expectPoll(() => visitor.textOf('#headline')).not.toBe(before);

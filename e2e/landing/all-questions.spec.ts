@@ -41,7 +41,7 @@ test('the “Try your own” screen does not show the result of a statement from
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/#q=write');
-  await page.getByRole('button', { name: 'Update a row' }).click();
+  await page.getByRole('button', { name: 'Just show me' }).click();
   await questionButton(page, 'What does a write send?').click();
   await courseLink(page, 'Try your own').click();
   const reply = page.locator('#stage form output');
@@ -53,6 +53,7 @@ test('the “Try your own” screen does not show the result of a statement from
 
 test('the sliders work by keyboard, and the assumptions open with one click', async ({ page }) => {
   await page.goto('/#q=odds');
+  await page.getByRole('button', { name: 'Just show me' }).click();
   const caption = page.locator('#headline');
   await expect(caption).toHaveText('With three copies, data is lost once in 81 years.');
   const failureRateSlider = page.getByRole('slider', { name: 'Each node fails' });
@@ -66,7 +67,7 @@ test('the sliders work by keyboard, and the assumptions open with one click', as
   await expectAccessibleInBothThemes(page);
   await page.getByRole('button', { name: 'Add three copies' }).click();
   await expect(caption).toHaveText('Six copies are over 2 billion times safer than three.');
-  await page.getByRole('button', { name: 'Undo' }).click();
+  await page.getByRole('button', { name: 'Previous step' }).click();
   await expect(caption).toHaveText('With three copies, data is lost once in 4.9 years.');
   await expect
     .poll(() => page.evaluate(() => location.href === window.redoscope!.url()))

@@ -1,10 +1,12 @@
 import type { Page } from '@playwright/test';
+import { expect } from '../fixtures.ts';
+import { waitUntilSettled } from '../page-api.ts';
 
 /**
  * The maximum number of controls and words that a question may show. Glossary terms do not count as
  * controls.
  */
-export const QUESTION_BUDGET = { controls: 14, words: 75 } as const;
+export const QUESTION_BUDGET = { controls: 16, words: 80 } as const;
 
 export const questionCaption = (page: Page) => page.locator('#headline');
 export const actionButton = (page: Page) => page.locator('[data-is=action]');
@@ -24,3 +26,21 @@ export const countWords = (page: Page): Promise<number> =>
     const texts = [visibleText, ...items.flatMap(({ text }) => text ?? [])];
     return texts.join(' ').match(/\p{L}{2,}/gu)?.length ?? 0;
   });
+
+/** The maximum number of steps needed to answer a question. */
+const MAX_STEPS = 16;
+
+/** Calls `press` to take each step until the question is answered. */
+export async function answerQuestion(
+  page: Page,
+  press = () => actionButton(page).click(),
+): Promise<void> {
+  for (let i = 0; i < MAX_STEPS; i++) {
+    await expect(questionCaption(page)).toBeVisible();
+    await waitUntilSettled(page);
+    await expect(questionCaption(page)).not.toHaveAttribute('aria-busy');
+    if ((await nextButton(page).getAttribute('data-answered')) === 'true') return;
+    await press();
+  }
+  throw new Error(`not answered: ${await questionCaption(page).textContent()}`);
+}

@@ -9,6 +9,7 @@ import {
 import { openPage, waitUntilSettled } from '../page-api.ts';
 import {
   actionButton,
+  answerQuestion,
   countControls,
   countWords,
   nextButton,
@@ -33,28 +34,8 @@ const QUESTIONS = {
   three: 'Why not a write quorum of three?',
 } as const;
 const QUESTION_ENTRIES = Object.entries(QUESTIONS);
-/** The maximum number of actions needed to answer a question. */
-const MAX_ACTIONS = 8;
 
 const questionTitle = (page: Page) => page.locator('#stage button[aria-haspopup=dialog]');
-
-/**
- * Calls `press` to perform each suggested action until the question is answered. Returns the
- * captions shown.
- */
-async function completeQuestion(
-  page: Page,
-  press: () => Promise<void>,
-): Promise<readonly string[]> {
-  const captions: string[] = [];
-  for (let i = 0; i < MAX_ACTIONS; i++) {
-    await waitUntilSettled(page);
-    captions.push((await questionCaption(page).textContent()) ?? '');
-    if ((await nextButton(page).getAttribute('data-answered')) === 'true') return captions;
-    await press();
-  }
-  throw new Error(`not answered after ${MAX_ACTIONS} actions: ${captions.join(' ')}`);
-}
 
 for (const [name, title] of QUESTION_ENTRIES) {
   test(`“${title}” is accessible and stays within its budget of controls and words`, async ({
@@ -102,6 +83,31 @@ test('in presentation mode, Page Down advances from the first question to the se
   await expect(questionTitle(page)).toContainText(QUESTIONS.write);
 });
 
+test('a prediction survives a reload, and every step can be taken back, also in a lecture hall', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page, '#q=zone');
+  const press = async (key: string, text: string): Promise<void> => {
+    await page.keyboard.press(key);
+    await expect(questionCaption(page)).toContainText(text);
+  };
+  await page.getByRole('button', { name: 'Both reads and writes' }).click();
+  await answerQuestion(page);
+  await page.reload();
+  await expect(page.getByText('Result: “Reads, but not writes”')).toBeVisible();
+  await expectAccessibleInBothThemes(page);
+  await page.getByRole('button', { name: 'Previous step' }).click();
+  await expect(questionCaption(page)).toContainText('AZ+1');
+  await press('ArrowLeft', 'Zone C is down');
+  await page.keyboard.press('p');
+  await press('PageUp', 'What still works?');
+  await press('2', 'Zone C is down');
+  await press('PageDown', 'AZ+1');
+  await press('PageDown', 'Reads continue');
+  await expect(page.getByText('You were right')).toBeVisible();
+});
+
 test('all twelve questions can be completed with the mouse and revisited in reverse', async ({
   page,
 }) => {
@@ -116,7 +122,7 @@ test('all twelve questions can be completed with the mouse and revisited in reve
     await expect(next).toHaveText(title);
     await next.click();
     await expect(questionTitle(page)).toContainText(title);
-    await completeQuestion(page, () => actionButton(page).click());
+    await answerQuestion(page, () => actionButton(page).click());
   }
   await expect(nextButton(page)).toHaveText('All 12 answers');
   for (const [, title] of QUESTION_ENTRIES.toReversed()) {
@@ -125,7 +131,7 @@ test('all twelve questions can be completed with the mouse and revisited in reve
     await expect(nextButton(page)).toHaveAttribute('data-answered', 'true');
     await page.getByRole('button', { name: /^Back: / }).click();
   }
-  await expect(page.getByRole('button', { name: 'Restart A1' })).toBeVisible();
+  await expect(questionTitle(page)).toContainText('How many nodes can fail?');
 });
 
 test('all twelve questions can be completed by keyboard with reduced motion', async ({ page }) => {
@@ -133,7 +139,7 @@ test('all twelve questions can be completed by keyboard with reduced motion', as
   await openPage(page, '#q=write');
   for (const [, title] of QUESTION_ENTRIES) {
     await expect(questionTitle(page)).toContainText(title);
-    await completeQuestion(page, async () => {
+    await answerQuestion(page, async () => {
       await actionButton(page).focus();
       await page.keyboard.press('Enter');
     });
@@ -149,7 +155,7 @@ test.describe('on a phone', () => {
     await openPage(page, '#q=write');
     for (const [, title] of QUESTION_ENTRIES) {
       await expect(questionTitle(page)).toContainText(title);
-      await completeQuestion(page, () => actionButton(page).tap());
+      await answerQuestion(page, () => actionButton(page).tap());
       await nextButton(page).tap();
     }
   });

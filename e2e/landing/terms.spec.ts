@@ -97,7 +97,7 @@ test('a definition never covers the controls that step or play', async ({ page }
   await page.getByRole('button', { name: 'Next step' }).click();
   await expectControlsUncovered();
   await page.goto('/#q=write');
-  await page.getByRole('button', { name: 'Update a row' }).click();
+  await page.getByRole('button', { name: 'Just show me' }).click();
   await page.getByRole('button', { name: 'Next step' }).click();
   await expectControlsUncovered();
   await page.goto(`/${GLOSSARY['write quorum'].demoLink}`);

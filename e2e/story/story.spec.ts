@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { GLOSSARY } from '../../src/lessons/glossary/glossary.ts';
 import { expect, expectAccessible, FAST_PLAYBACK, FIRST_VISIT, test } from '../fixtures.ts';
+import { answerQuestion } from '../landing/question-page.ts';
 import { evaluateWhenSettled, openPage } from '../page-api.ts';
 import { openPanel, openWarmedUpRun } from '../workbench-page.ts';
 
@@ -132,8 +133,7 @@ test.describe('on a first visit', () => {
 
   test('"More about this" opens a chapter that defines the terms it needs', async ({ page }) => {
     await page.goto('/#q=writer');
-    await page.getByRole('button', { name: 'Kill the writer' }).click();
-    await page.getByRole('button', { name: 'Finish recovery' }).click();
+    await answerQuestion(page);
     await page.getByRole('button', { name: /^More/ }).click();
     const first = page.getByRole('article', { name: /^Failover: / });
     await first.getByText('Terms from earlier chapters').click();

@@ -79,7 +79,15 @@ test('the first screen and the questions', async ({ compare }) => {
   await run(press('Step through a write'), pressKey('Enter'), press('12 questions'));
   await run(press('3 chapters'));
   const act: Step = settled((page) => page.locator('[data-is=action]').press('Enter'));
-  await run(open('#q=write'), act, open('#q=writer'), act, act, open('#q=odds'), act);
+  await run(
+    open('#q=write'),
+    act,
+    open('#q=writer'),
+    ...Array<Step>(7).fill(act),
+    open('#q=odds'),
+    act,
+    act,
+  );
   await run((page) => page.getByRole('slider', { name: 'Each node fails' }).press('ArrowLeft'));
   await run(open('#q=answers'), open('#q=own'));
   await run(settled((page) => page.getByRole('textbox', { name: 'SQL' }).press('Enter')));

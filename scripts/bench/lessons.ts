@@ -36,8 +36,11 @@ const playLesson = (page: Page, buttonSelector: string) =>
           frames++;
           playedMs += current.wallMs - previous.wallMs;
           stillFrames = 0;
-        } else if (++stillFrames === pauseFrames)
-          document.querySelector<HTMLElement>(selector)?.click();
+        } else if (++stillFrames % pauseFrames === 0) {
+          // Some steps of a question only change the caption. A click during playback would skip it.
+          const isPaused = Reflect.get(window.redoscope?.state() ?? {}, 'state') === 'paused';
+          if (isPaused) document.querySelector<HTMLElement>(selector)?.click();
+        }
         previous = current;
       }
       if (frames === 0) throw new Error('The lesson did not play.');

@@ -14,10 +14,11 @@ describe('the question of why Aurora is faster than mirrored MySQL', () => {
     expect(await runToResult()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({
       headline: 'One parallel round trip instead of 12 sequential hops.',
-      isAnswered: true,
+      action: { label: 'Slow down one disk' },
     });
     expect(await runToResult()).toBeLessThan(5_000);
     expect(caption().detail).toContain('35 times as many transactions (SIGMOD 2017, Table 1)');
+    expect(caption().isAnswered).toBe(true);
   });
 
   it.each([97, 1, 2, 3])(

@@ -50,6 +50,7 @@ it('redraws a repair only when its membership changes', async () => {
     await test.questions.runAction(test.caption().action ?? { label: '' });
     return play();
   };
+  await playAction();
   expect(reusedShare(await playAction())).toBeGreaterThan(0.7);
   await playAction();
   expect(test.caption().isAnswered).toBe(true);

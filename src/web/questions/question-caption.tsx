@@ -86,7 +86,8 @@ function useFocusOnFirstButton(content: QuestionContent) {
     previous.current = content;
     if (!focused || (focused.isConnected && focused.matches('input, [data-is=previous]'))) return;
     const first = form.current?.querySelector<HTMLElement>('button:not([data-is=previous])');
-    (first ?? document.getElementById('headline'))?.focus();
+    // Enter, pressed once too often, must not make a prediction.
+    ((!content.choices && first) || document.getElementById('headline'))?.focus();
   });
   return form;
 }

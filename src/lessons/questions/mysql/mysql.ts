@@ -91,7 +91,6 @@ function resultCaption(
       target: SLOW_NODE_ID,
       on: true,
     }),
-    isAnswered: true,
   };
 }
 

@@ -1,4 +1,7 @@
 import { expect, it } from 'vitest';
+import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
+import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
 import { LESSON_NAMES, Reader } from './reader.testkit.ts';
 
 /** The right choice in each question's undisturbed run. */
@@ -70,4 +73,20 @@ it.each([
   await reader.act('crash', ...nodes);
   await reader.choose(1);
   expect((await reader.verdict())?.text).toBe('This run has not tested your prediction.');
+});
+
+it.each([
+  ['quorum', /of 4|quorum/],
+  ['zone', /of 4|quorum/],
+  ['row', /PG \?/],
+] as const)('%s: the picture does not show %s before the choice', async (name, giveaway) => {
+  const { questions } = (await Reader.open(name)).app;
+  const draw = questions.question!.createRenderer(estimateTextWidth);
+  const display = { theme: 'light', shownUs: 0, rateUs: 1, reducedMotion: true } as const;
+  const { scene, description } = draw(
+    questions.moment(),
+    createQuestionViewport(1_440, 900),
+    display,
+  );
+  expect([...sceneTexts(scene), description].join()).not.toMatch(giveaway);
 });

@@ -28,6 +28,10 @@ const playLesson = (page: Page, buttonSelector: string) =>
         wallMs: await new Promise(requestAnimationFrame),
         simUs: window.redoscope?.time() ?? 0,
       });
+      // During playback, a question's button would skip ahead.
+      const clickIfPaused = () =>
+        Object(window.redoscope?.state()).state === 'paused' &&
+        document.querySelector<HTMLElement>(selector)?.click();
       let [frames, playedMs, stillFrames] = [0, 0, 0];
       let previous = await nextFrame();
       while (playedMs < sampleMs && stillFrames < 4 * pauseFrames) {
@@ -36,11 +40,7 @@ const playLesson = (page: Page, buttonSelector: string) =>
           frames++;
           playedMs += current.wallMs - previous.wallMs;
           stillFrames = 0;
-        } else if (++stillFrames % pauseFrames === 0) {
-          // Some steps of a question only change the caption. A click during playback would skip it.
-          const isPaused = Reflect.get(window.redoscope?.state() ?? {}, 'state') === 'paused';
-          if (isPaused) document.querySelector<HTMLElement>(selector)?.click();
-        }
+        } else if (++stillFrames % pauseFrames === 0) clickIfPaused();
         previous = current;
       }
       if (frames === 0) throw new Error('The lesson did not play.');

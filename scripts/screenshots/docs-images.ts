@@ -27,6 +27,7 @@ const pauseDuringWrite = (page: Page): Promise<void> =>
 async function waitUntilPaused(page: Page): Promise<void> {
   await page.evaluate(() => new Promise(requestAnimationFrame));
   await page.waitForFunction(() => Object(window.redoscope?.state()).state === 'paused');
+  await page.locator('#headline[aria-busy]').waitFor({ state: 'detached' });
   await page.evaluate(() => new Promise(requestAnimationFrame));
 }
 

@@ -8,12 +8,14 @@
  */
 
 import {
+  belongsToRead,
   PAGE_READ_STAGES,
   type PageReadLifecycle,
 } from '../../../analysis/history/page-read-lifecycle.ts';
 import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
+import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { SegmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
 import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
@@ -67,7 +69,7 @@ const opening = (): QuestionOpening => ({
 /** Pauses at a stage of one instance's read of one page. Other reads can run concurrently. */
 const untilPageNote = (
   { page, instance }: Pick<PageReadLifecycle, 'page' | 'instance'>,
-  type: `page-${'requested' | 'base' | 'answered' | 'admitted'}`,
+  type: `page-${'requested' | 'answered' | 'admitted'}`,
   rateUs: Micros,
 ): PauseCondition => ({
   matches: ({ notes }) =>
@@ -90,12 +92,20 @@ const rebuildRateUs = (changes: number): Micros => 4 + 3 * changes;
 /** Plays a pending read's next step. If its node is down, the request is retried on another. */
 function continueReadAction(read: PageReadLifecycle, isNodeDown: boolean): QuestionAction {
   const { timeout, request, response } = PLAYBACK_RATE_US;
-  const until =
+  const delivered = untilPageNote(read, 'page-admitted', response);
+  // With no records to apply, there is no step between the request and the delivery.
+  const startsRebuild = (note: AuroraNote): boolean =>
+    belongsToRead(read, note) && note.type === 'page-base' && note.records.length > 0;
+  const until: PauseCondition =
     read.recordCount === null || isNodeDown
-      ? untilPageNote(read, 'page-base', isNodeDown ? timeout : request)
+      ? {
+          matches: (event) => event.notes.some(startsRebuild) || delivered.matches(event),
+          timeoutUs: millis(5),
+          rateUs: isNodeDown ? timeout : request,
+        }
       : {
           ...untilPageNote(read, 'page-answered', rebuildRateUs(read.recordCount)),
-          next: untilPageNote(read, 'page-admitted', response),
+          next: delivered,
         };
   return { label: 'Next step', until };
 }

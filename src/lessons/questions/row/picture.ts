@@ -101,6 +101,8 @@ function drawRowLocation(pen: Pen, layout: RowScene, moment: QuestionMoment): vo
     });
   }
   drawGroupCells(pen, layout, moment);
+  // The placeholders would show that one group stores the row.
+  if (moment.isPredicting) return;
   if (!row) {
     const placeholderPage = { title: 'page ?', lines: [], state: 'requested' } as const;
     pen.withOwner('page', 1, () => drawPageWithRows(pen, pageBox, placeholderPage));

@@ -41,13 +41,13 @@ it.each([
 
 it.each(CHAPTERS)('opens $id on a picture in which something is happening', async ({ id }) => {
   const { app } = await openLink(`#ch=${id}`);
-  const { flights, hosts, instances, groups, transactions, counters } = app.player.view();
+  const { flights, hosts, instances, groups, volume, counters } = app.player.view();
   const hasFault = [...hosts, ...instances].some(
     ({ state }) => state === 'down' || state === 'lost',
   );
   const hasContent: Readonly<Record<string, boolean>> = {
     cluster: flights.length > 0 || hasFault,
-    log: flights.length > 0 || transactions.length > 0,
+    log: groups.some(({ segments }) => segments.some(({ highest }) => highest > volume.vdl)),
     spacetime: app.player.run().interventions.length > 0 && app.player.position().timeUs > 0,
     fleet: groups.length > 1,
     compare: counters.commits > 0,

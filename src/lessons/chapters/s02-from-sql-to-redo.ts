@@ -7,18 +7,18 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
   title: 'Anatomy of a write',
   minutes: 2,
   question: 'How are the changes of one statement grouped, numbered, and committed?',
-  opening: openingAfterActs(idleClusterOpening(), [insertOrder(7, 'tea')], 0.28),
+  opening: openingAfterActs(idleClusterOpening(), [insertOrder(7, 'tea')], 0.8),
   corrections: ['11', '20'],
   steps: [
     {
       id: 'change',
       title: 'A row becomes redo records',
       intro:
-        'An INSERT has changed two [[pages|page]] in the [[writer]]’s memory: the page that receives the row, and an undo page that records how to roll it back. Each change produced a [[redo record]], one column of the Log view. Records that belong together form a [[mini-transaction (MTR)|MTR]]: either all of them take effect or none does. They now wait in a [[batch]] for their [[protection group|PG]].',
+        'An INSERT has changed two [[pages|page]] in the [[writer]]’s memory: the page that receives the row, and an undo page that records how to roll it back. Each change produced a [[redo record]], one column of the Log view. Records that belong together form a [[mini-transaction (MTR)|MTR]]: either all of them take effect or none does. They travel in one [[batch]] to their [[protection group|PG]].',
       view: 'log',
       focus: ['instance:W', 'group:1'],
       prediction: {
-        question: 'When does the writer send the batch?',
+        question: 'When does the writer send a batch?',
         choices: [
           {
             text: 'When it is full',
@@ -38,14 +38,11 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
         ],
       },
       action: { label: 'Run the simulation', autoplay: true },
-      until: { noted: { type: 'batch-sent' } },
-      hint: 'Press the period key (.) until the records leave the writer.',
+      until: { noted: { type: 'persisted' } },
+      hint: 'Press the period key (.) until another node has stored the records.',
       outcome:
-        'The batch left at once with only {records} records, or {bytes} bytes for each of the six [[segments|segment]]. Aurora saves network traffic because the writer never sends a 16 KB page (SIGMOD 2017, §3.2). MySQL writes each changed page twice, because of its [[double-write]] buffer.',
-      placeholders: {
-        records: { of: { type: 'batch-sent' }, field: 'count', as: 'number', which: 'first' },
-        bytes: { of: { type: 'batch-sent' }, field: 'bytes', as: 'number', which: 'first' },
-      },
+        'Another [[segment]] stored the batch. It holds only {records} small records, because the writer sent it without waiting for more. Aurora saves network traffic because the writer never sends a 16 KB page (SIGMOD 2017, §3.2). MySQL writes each changed page twice, because of its [[double-write]] buffer.',
+      placeholders: { records: { of: { type: 'persisted' }, field: 'count', as: 'number' } },
       claims: [{ not: { noted: { type: 'commit-returned' } } }],
       presenterNotes:
         'Ask the audience to guess the size of the batch. Table 1 of SIGMOD 2017 reports 7.7 times fewer I/Os per transaction than mirrored MySQL.',

@@ -29,27 +29,22 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
       view: 'cluster',
       focus: ['group:1'],
       prediction: {
-        question: 'All six segments are up. Which acks does the commit wait for?',
+        question: 'Two acks have arrived, both from AZ A. Which others does the commit need?',
         choices: [
           {
-            text: 'One from each AZ',
+            text: 'One from AZ B and one from AZ C',
             feedback:
-              'This is a common misconception. Three of six is not a majority: after a crash, a writer that could reach only the other three would never find the record (SIGMOD 2017, §2.1).',
+              'A common misconception is that every AZ must acknowledge. Then losing an AZ would stop all writes (SIGMOD 2017, §2.1).',
           },
           {
-            text: 'The first four, from any AZs',
+            text: 'Any two, even from the same AZ',
             correct: true,
             feedback:
               'Any four of the six segments overlap with any three. So whichever three are asked later, at least one has the record.',
           },
           {
-            text: 'Four, with at least one from each AZ',
-            feedback:
-              'Then losing an AZ would stop all writes. Any four segments already span two AZs.',
-          },
-          {
-            text: 'Those of all segments that are up',
-            feedback: 'Then every commit would wait for the slowest disk.',
+            text: 'Two that the writer chose in advance',
+            feedback: 'Then one slow disk among the chosen segments would delay every commit.',
           },
         ],
       },

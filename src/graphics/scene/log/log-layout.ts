@@ -15,6 +15,8 @@ export interface LogDisplayOptions {
   readonly hovered: number | null;
   /** The column width, or null to use the default for the viewport. */
   readonly columnPx: number | null;
+  /** True to spread out a short log and label every record, for a lesson that cites LSNs. */
+  readonly numbersRecords?: boolean;
   /** The scroll position, as the number of latest columns hidden past the right edge. */
   readonly scrollColumns: number;
   readonly cursor: { readonly row: number; readonly column: number } | null;
@@ -29,6 +31,9 @@ const COMPACT_HEIGHT_PX = 340;
 /** The width of an annulled range of unused LSNs, in record columns. */
 const ANNULLED_RANGE_COLUMNS = 3;
 const ZONE_GAP_PX = 8;
+const NUMBERED_COLUMN_PX = { min: 34, max: 72 };
+/** The height of a record's LSN and protection group below the tracks. */
+const RECORD_LABELS_PX = 30;
 
 /** The layout of the log view, along with the data that it shows. */
 export interface LogLayout extends PictureSize {
@@ -41,6 +46,8 @@ export interface LogLayout extends PictureSize {
   readonly from: number;
   readonly to: number;
   readonly columnPx: number;
+  /** The height of the labels of individual records, or 0 if there are none. */
+  readonly recordLabelsPx: number;
   readonly narrow: boolean;
   /**
    * `left` and `right` are the ends of the tracks, and `top` and `bottom` are the edges of the AZ
@@ -76,29 +83,38 @@ export function planLogLayout(
   const columns = buildLogColumns(entries, options.group, view);
   const narrow = widthPx < NARROW_VIEWPORT_PX;
   const [left, right] = narrow ? [44, widthPx - 10] : [92, widthPx - 36];
-  const columnPx = options.columnPx ?? (narrow ? 16 : 24);
-  const widthOf = (index: number): number =>
-    columnPx * (columns[index]?.kind === 'cancelled' ? ANNULLED_RANGE_COLUMNS : 1);
-  const { from, to, xs } = fitColumns(
-    columns.length,
-    options.scrollColumns,
-    widthOf,
-    right - left - POWER_BUTTON_SPACE_PX,
-  );
+  const availablePx = right - left - POWER_BUTTON_SPACE_PX;
+  const spreadPx =
+    options.numbersRecords && options.columnPx === null
+      ? spreadColumnPx(columns, availablePx)
+      : null;
+  const recordLabelsPx = spreadPx === null ? 0 : RECORD_LABELS_PX;
+  const columnPx = options.columnPx ?? spreadPx ?? (narrow ? 16 : 24);
+  const widthOf = (index: number): number => columnPx * spanOf(columns[index]);
+  const { from, to, xs } = fitColumns(columns.length, options.scrollColumns, widthOf, availablePx);
   const top = heightPx < COMPACT_HEIGHT_PX ? 34 : clamp(heightPx * 0.15, 56, 100);
-  const bottom = heightPx - (heightPx < COMPACT_HEIGHT_PX ? 26 : 42);
+  const bottom = heightPx - (heightPx < COMPACT_HEIGHT_PX ? 26 : 42) - recordLabelsPx;
   const zones = [...new Set(tracks.map(({ az }) => az))];
   const rowPx = Math.max(4, (bottom - top - (zones.length - 1) * ZONE_GAP_PX) / tracks.length);
   const recovery = findRecoveringInstance(view)?.recovery;
   const lsn = recovery ? recovery.vdl : view.volume.vdl;
   return {
     ...{ view, options, groups, tracks, columns, from, to, columnPx, narrow },
-    ...{ widthPx, heightPx, left, right, top, bottom, rowPx },
+    ...{ widthPx, heightPx, left, right, top, bottom, rowPx, recordLabelsPx },
     durable:
       lsn === null ? null : { lsn, completeSegments: segmentsCompleteTo(lsn, groups, entries) },
     xOf: (column) => left + (xs[column - from] ?? 0),
     yOf: (row) => top + row * rowPx + zones.indexOf(tracks[row]?.az ?? '') * ZONE_GAP_PX,
   };
+}
+
+const spanOf = (column: LogColumn | undefined): number =>
+  column?.kind === 'cancelled' ? ANNULLED_RANGE_COLUMNS : 1;
+
+/** Returns a column width that shows the whole log with labels, or null if the log is too long. */
+function spreadColumnPx(columns: readonly LogColumn[], availablePx: number): number | null {
+  const px = Math.floor(availablePx / columns.reduce((sum, column) => sum + spanOf(column), 0));
+  return px < NUMBERED_COLUMN_PX.min ? null : Math.min(px, NUMBERED_COLUMN_PX.max);
 }
 
 /**

@@ -7,6 +7,8 @@ import { type LogLayout, lsnRightEdgeX, trackBaselineY } from './log-layout.ts';
 import { drawConsistencyPoint } from './record-bars.ts';
 
 const VDL_FONT = createCanvasFont('mono', 15, 650);
+/** Below numbered records, the VDL and VCL labels move apart so that both fit. */
+const LABEL_SHIFT_PX = 22;
 
 /** A label on the axis below the tracks. */
 interface AxisLabel extends Pick<TextStyle, 'fill'> {
@@ -21,6 +23,7 @@ export function drawLsnMarkers(pen: Pen, layout: LogLayout): void {
   const { durable, top, bottom, groups, view } = layout;
   const vdlX = durable && lsnRightEdgeX(layout, durable.lsn);
   const labels: AxisLabel[] = [];
+  const isNumbered = layout.recordLabelsPx > 0;
   if (durable && vdlX !== null) {
     drawVdlLine(pen, layout, vdlX);
     labels.push({ x: vdlX, text: `VDL ${durable.lsn}`, fill: colors.ackText, isVdl: true });
@@ -39,9 +42,14 @@ export function drawLsnMarkers(pen: Pen, layout: LogLayout): void {
       width: 1.25,
       dash: [5, 4],
     });
-    labels.push({ x, text: name, fill: colors.ackText });
+    labels.push({ x, text: isNumbered ? `${name} ${lsn}` : name, fill: colors.ackText });
   }
-  drawAxisLabels(pen, layout, [...labels, ...recordAxisLabels(pen, layout)]);
+  const shiftPx = isNumbered && labels.length > 1 ? LABEL_SHIFT_PX : 0;
+  const shifted = labels.map((each) => ({
+    ...each,
+    x: each.x + (each.isVdl ? -shiftPx : shiftPx),
+  }));
+  drawAxisLabels(pen, layout, [...shifted, ...recordAxisLabels(pen, layout)]);
 }
 
 function drawVdlLine(pen: Pen, layout: LogLayout, x: number): void {
@@ -67,7 +75,7 @@ function drawVdlLine(pen: Pen, layout: LogLayout, x: number): void {
 
 /**
  * Draws the consistency points. Returns labels for the selected record and for the last and first
- * visible records.
+ * visible records, unless it has numbered every record.
  */
 function recordAxisLabels(pen: Pen, layout: LogLayout): readonly AxisLabel[] {
   const { columns, from, to, xOf, columnPx, bottom, options } = layout;
@@ -78,6 +86,14 @@ function recordAxisLabels(pen: Pen, layout: LogLayout): readonly AxisLabel[] {
     );
   for (const { lsn, cpl, x } of records)
     if (cpl) drawConsistencyPoint(pen, `cpl ${lsn}`, x, bottom + 6);
+  if (layout.recordLabelsPx > 0) {
+    const style = { face: canvasFonts.figure, fill: pen.colors.muted, align: 'center' } as const;
+    for (const { lsn, group, x } of records) {
+      pen.text(`lsn ${lsn}`, String(lsn), x, bottom + 24, style);
+      pen.text(`group of ${lsn}`, `PG ${group}`, x, bottom + 38, style);
+    }
+    return [];
+  }
   const labeled = [records.find(({ lsn }) => lsn === options.selected), records.at(-1), records[0]];
   return labeled.flatMap((record, i) =>
     record
@@ -93,7 +109,7 @@ function recordAxisLabels(pen: Pen, layout: LogLayout): readonly AxisLabel[] {
 /** Draws the labels in order of priority, skipping any that would overlap an earlier one. */
 function drawAxisLabels(
   pen: Pen,
-  { bottom, heightPx, widthPx }: LogLayout,
+  { bottom, heightPx, widthPx, recordLabelsPx }: LogLayout,
   labels: readonly AxisLabel[],
 ): void {
   const occupied: (readonly [number, number])[] = [];
@@ -103,7 +119,7 @@ function drawAxisLabels(
     const middle = clamp(x, half, widthPx - half);
     if (occupied.some(([left, right]) => middle + half > left && middle - half < right)) continue;
     occupied.push([middle - half, middle + half]);
-    const y = Math.min(heightPx - 3, bottom + 26);
+    const y = Math.min(heightPx - 3, bottom + recordLabelsPx + 26);
     pen.text(`figure ${occupied.length}`, text, middle, y, { face, fill, align: 'center' });
   }
 }

@@ -97,7 +97,9 @@ function StatusCaption() {
     ) : (
       <SecondLine text={detail} headline={headline} />
     );
-  const actionButton = action && (
+  // A suggested action would compete with a step's own, or give a puzzle's answer away.
+  const isInLesson = useAppState(({ story, puzzle }) => story !== null || puzzle !== null);
+  const actionButton = action && !isInLesson && (
     <Button kind="primary" data-playback onClick={action.run}>
       {action.label}
     </Button>

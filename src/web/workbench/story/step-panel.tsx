@@ -60,7 +60,6 @@ export function StepPanel({ current, controller }: StepPanelProps) {
           {stepIndex === 0 ? chapter.title : step.title}
         </h2>
         {stepIndex === 0 ? <p className={styles['question']}>{chapter.question}</p> : null}
-        <ChapterTerms key={chapter.id} terms={terms} />
         <p>
           <StoryText text={step.intro} />
         </p>
@@ -76,6 +75,7 @@ export function StepPanel({ current, controller }: StepPanelProps) {
         {progress.done && stepIndex === lastStepIndex ? (
           <ChapterMisconceptions chapter={chapter} />
         ) : null}
+        <ChapterTerms key={chapter.id} terms={terms} />
         {presenting ? <p className={styles['notes']}>{step.presenterNotes}</p> : null}
       </div>
       <StepNavigation controller={controller} current={current} />
@@ -111,16 +111,13 @@ function StepHeader({ current }: Pick<StepPanelProps, 'current'>) {
 }
 
 /**
- * Shows the step's instruction and a "Show me" button that performs it, or a way back if the run
- * has diverged from the step.
+ * Shows the step's instruction, or a way back if the run has diverged from the step.
  */
 function StepActionPrompt({ current, controller }: StepPanelProps) {
   const { progress, step } = current;
   if (progress.hasLeftRun) {
     return (
-      // The distinct key stops React from reusing this button's element for "Show me", which would
-      // then inherit keyboard focus without being announced.
-      <div key="diverged" className={styles['diverged']} role="status">
+      <div className={styles['diverged']} role="status">
         <p className={styles['instruction']}>The simulation no longer matches this step.</p>
         <Button
           kind="primary"
@@ -135,13 +132,10 @@ function StepActionPrompt({ current, controller }: StepPanelProps) {
   }
   if (progress.done) return null;
   return (
-    <div key="action" className={styles['action']}>
+    <div className={styles['action']}>
       <p className={styles['instruction']}>
         <Lightbulb className={styles['icon']} aria-hidden="true" /> {step.action.label}
       </p>
-      <Button kind="primary" data-playback icon={Play} onClick={() => controller.show()}>
-        Show me
-      </Button>
       {progress.showsHint ? (
         <p className={styles['hint']}>
           <StoryText text={step.hint} precedingText={step.intro} />
@@ -183,17 +177,22 @@ function onPageKey(event: KeyboardEvent, controller: StoryController): void {
 }
 
 function StepNavigation({ current, controller }: StepPanelProps) {
+  const { done, hasLeftRun } = current.progress;
   const isFirstStep = current.stepIndex === 0;
   return (
     <div className={styles['navigation']} data-playback>
-      <Button
+      <IconButton
+        label="Back"
         icon={ArrowLeft}
         aria-disabled={isFirstStep}
         onClick={() => !isFirstStep && controller.back()}
-      >
-        Back
-      </Button>
+      />
       <span className={styles['spacer']} />
+      {done || hasLeftRun ? null : (
+        <Button kind="primary" icon={Play} onClick={() => controller.show()}>
+          Show me
+        </Button>
+      )}
       <NextButton current={current} />
     </div>
   );

@@ -53,6 +53,7 @@ function LogGrid() {
   const selected = useAppState((state) => recordLsnOf(state.selection));
   const hovered = useAppState((state) => recordLsnOf(state.hover));
   const [columnPx, setColumnPx] = useState<number | null>(null);
+  const numbersRecords = useAppState((state) => state.story !== null);
   const renderedColumnPx = useRef(0);
   const [scrollBack, setScrollBack] = useState(0);
   const [cursor, setCursor] = useState<LogCursor | null>(null);
@@ -113,6 +114,7 @@ function LogGrid() {
           selected,
           hovered,
           columnPx,
+          numbersRecords,
           scrollColumns: Math.round(scrollBack),
           cursor,
         };

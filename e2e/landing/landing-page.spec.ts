@@ -295,7 +295,7 @@ test('the story replaces the caption until it is closed', async ({ page }) => {
   await page.evaluate(() => window.redoscope!.ready);
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox').fill('quorum');
-  await expect(page.getByRole('option').first()).toHaveText(/^Four of six/);
+  await expect(page.getByRole('option').first()).toHaveText(/^When a write commits/);
   await page.keyboard.press('Enter');
   const story = page.locator('#stage-story');
   await expect(story).toBeVisible();

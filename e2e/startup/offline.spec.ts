@@ -77,7 +77,9 @@ test('links, the transcript and the reference pages open offline', async ({ page
   await page.goto('./glossary.html#word-vdl');
   await expect(page.locator('#word-vdl')).toBeInViewport();
   await page.goto('./transcript.html#s05');
-  await expect(page.getByRole('heading', { name: 'Four of six', exact: true })).toBeInViewport();
+  await expect(
+    page.getByRole('heading', { name: 'When a write commits', exact: true }),
+  ).toBeInViewport();
 });
 
 const TYPES: Readonly<Record<string, string>> = {
@@ -191,7 +193,7 @@ test('pages open online and offline on a host that strips .html from URLs', asyn
       await context.setOffline(offline);
       await page.goto(`${base}transcript.html#s05`);
       await expect(
-        page.getByRole('heading', { name: 'Four of six', exact: true }),
+        page.getByRole('heading', { name: 'When a write commits', exact: true }),
       ).toBeInViewport();
       await page.goto(`${base}index.html`);
       await page.evaluate(() => window.redoscope!.ready);

@@ -3,7 +3,7 @@ import { readingTimeMs } from '../../src/app/story/story-autoplay.ts';
 import { escapeRegExp } from '../../src/escape-regexp.testkit.ts';
 import { CHAPTERS } from '../../src/lessons/chapters/chapters.ts';
 import { parseProse } from '../../src/lessons/glossary/prose.ts';
-import type { Chapter, StoryStep } from '../../src/lessons/steps/step.ts';
+import { type Chapter, predictionFeedback, type StoryStep } from '../../src/lessons/steps/step.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openPage } from '../page-api.ts';
 
@@ -53,27 +53,35 @@ for (const chapter of SAMPLE_CHAPTERS) {
     for (const step of chapter.steps) {
       const stepArticle = article(page, chapter, step);
       await expect(stepArticle).toBeVisible();
-      if (step.prediction) {
-        const correctChoice = step.prediction.choices.find((choice) => choice.correct)!;
+      const correctChoice = step.prediction?.choices.find((choice) => choice.correct);
+      if (correctChoice) {
         await tabTo(page, stepArticle.getByRole('button', { name: correctChoice.text }));
         await page.keyboard.press('Enter');
-        await expect(stepArticle.getByText(prosePattern(correctChoice.feedback))).toBeVisible();
       }
       await tabTo(page, stepArticle.getByRole('button', { name: 'Show me' }));
       await page.keyboard.press('Enter');
       await expect(stepArticle.getByText(prosePattern(step.outcome))).toBeVisible();
+      if (correctChoice)
+        await expect(
+          stepArticle.getByText(prosePattern(predictionFeedback(correctChoice))),
+        ).toBeVisible();
       if (step === chapter.steps.at(-1)) break;
       await tabTo(page, stepArticle.getByRole('button', { name: 'Next' }));
       await page.keyboard.press('Enter');
     }
     await expectAccessible(page);
+    await panel(page).getByRole('button', { name: 'Finish' }).press('Enter');
+    await expect(page.getByRole('button', { name: 'All tools' })).toBeVisible();
+    if (chapter.id === 's14')
+      await expect(page.getByRole('button', { name: /^Why is Aurora faster/ })).toBeVisible();
   });
 }
 
-test('autoplay runs the story from its first step to its last at reading speed', async ({
+test('autoplay runs the story at reading speed, and a phone has Next in view at every step', async ({
   page,
 }) => {
   test.setTimeout(600_000);
+  await page.setViewportSize({ width: 390, height: 844 });
   await page.clock.install();
   const [first] = CHAPTERS;
   await openPage(page, `#ch=${first!.id}.${first!.steps[0].id}`);
@@ -82,9 +90,12 @@ test('autoplay runs the story from its first step to its last at reading speed',
     for (const step of chapter.steps) {
       const stepArticle = article(page, chapter, step);
       await expect(stepArticle).toBeVisible();
-      await expect(stepArticle.getByRole('button', { name: 'Show me' })).toBeVisible();
+      await expect(stepArticle.getByRole('button', { name: 'Show me' })).toBeInViewport();
+      const next = stepArticle.getByRole('button', { name: /^(Next|Finish)$/ });
+      await expect(next).toBeInViewport({ ratio: 1 });
       await page.clock.fastForward(readingTimeMs(step.intro));
       await expect(stepArticle.getByText(prosePattern(step.outcome))).toBeVisible();
+      await expect(next).toBeInViewport({ ratio: 1 });
       await page.clock.fastForward(readingTimeMs(step.outcome));
     }
   }

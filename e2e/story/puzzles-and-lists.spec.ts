@@ -19,13 +19,13 @@ test('a puzzle can be solved, stays solved, and its solution can be shared', asy
   const puzzle = panelRegion(page, 'Catch up without a writer');
   await expect(puzzle.getByRole('heading', { level: 2 })).toBeFocused();
   await expect(puzzle.getByText('The writer must stay down.')).toBeVisible();
-  await expect(puzzle.getByRole('status')).toContainText('Not solved yet');
+  await puzzle.getByRole('button', { name: 'Check' }).press('Enter');
+  await expect(puzzle.getByRole('status')).toContainText('Not solved');
   await expect(puzzle.getByRole('button', { name: /solution/ })).toHaveCount(0);
   await expectAccessibleInBothThemes(page);
   await page.evaluate(async () => {
     for (const target of ['C2', 'C1']) await window.redoscope!.intervene({ op: 'restore', target });
   });
-  await seek(page, 1_500_000);
   await puzzle.getByRole('button', { name: 'Check' }).press('Enter');
   await expect(puzzle.getByRole('status')).toContainText('Solved at');
   await expect(puzzle.getByRole('button', { name: 'Copy link to my solution' })).toBeVisible();
@@ -56,5 +56,7 @@ test('a puzzle gives hints one at a time and reports a broken rule automatically
   const status = puzzle.getByRole('status');
   await expect(status).toContainText(': You may only kill individual storage nodes');
   await puzzle.getByRole('button', { name: 'Start over' }).press('Enter');
-  await expect(status).toContainText('Not solved yet');
+  await expect(status).toContainText('Make your changes');
+  await puzzle.getByRole('button', { name: 'Question 1: How many nodes can fail?' }).click();
+  await expect(page.getByRole('button', { name: 'All tools' })).toBeVisible();
 });

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { GLOSSARY } from '../../src/lessons/glossary/glossary.ts';
+import { courseLink, openLesson } from '../course-page.ts';
 import { expect, expectAccessible, FAST_PLAYBACK, FIRST_VISIT, test } from '../fixtures.ts';
-import { answerQuestion } from '../landing/question-page.ts';
 import { evaluateWhenSettled, openPage } from '../page-api.ts';
 import { openPanel, openWarmedUpRun } from '../workbench-page.ts';
 
@@ -16,31 +16,36 @@ const step = (page: Page, name: string) => panel(page).getByRole('article', { na
  */
 async function openChapter(page: Page, title: RegExp): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await openPanel(page, 'Story');
-  await panel(page).getByRole('button', { name: 'Chapters' }).click();
-  await panel(page).getByRole('button', { name: title }).click();
+  await openLesson(page, title);
 }
 
 test('a chapter works by keyboard: predict, Show me, read the result, and move between steps', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
-  await openChapter(page, /^5\b.*Four of six/);
-  await expect(step(page, 'Four of six: Count the acks')).toBeVisible();
-  await panel(page).getByRole('button', { name: 'Four of six', exact: true }).press('Enter');
-  await expect(panel(page).getByText(/overlap with any three/)).toBeVisible();
+  await openChapter(page, /When a write commits/);
+  await expect(step(page, 'When a write commits: Count the acks')).toBeVisible();
+  await panel(page)
+    .getByRole('button', { name: /^Any two/ })
+    .press('Enter');
+  await expect(panel(page).getByText(/overlap with any three/)).toHaveCount(0);
   await panel(page).getByRole('button', { name: 'Show me' }).press('Enter');
+  await expect(
+    panel(page).getByText(/^Your prediction was right.*overlap with any three/),
+  ).toBeVisible();
   await expect(panel(page).getByText(/^The fourth ack/)).toBeVisible();
   // The result text includes numbers from the run.
   await expect(panel(page).getByText(/commit returned after \d+ µs/)).toBeVisible();
   await expect(panel(page).getByRole('heading', { name: 'Result' })).toBeFocused();
   await expect(page.getByRole('status', { name: 'Simulation' })).toHaveText(
-    /^The fourth ack advanced the volume durable LSN \(VDL\) to/,
+    /^The fourth ack made the commit record durable/,
   );
   await page.keyboard.press('PageDown');
-  await expect(step(page, 'Four of six: Count the acks')).toHaveCount(0);
+  await expect(step(page, 'When a write commits: Count the acks')).toHaveCount(0);
   await page.keyboard.press('PageUp');
-  await expect(step(page, 'Four of six: Count the acks')).toBeVisible();
+  await expect(
+    step(page, 'When a write commits: Count the acks').getByText(/^The fourth ack/),
+  ).toBeInViewport();
   await expectAccessible(page);
 });
 
@@ -53,7 +58,7 @@ test('a step can be completed by hand, and the story can resume after another ru
   await expect(first).toBeVisible();
   await page.getByRole('button', { name: 'Kill C2' }).first().click();
   await page.keyboard.press('Space');
-  await expect(first.getByRole('button', { name: 'Next' })).toBeVisible();
+  await expect(first.getByRole('button', { name: 'Finish' })).toBeVisible();
   await page.evaluate(() => window.redoscope!.open('busy'));
   await expect(first.getByText('The simulation no longer matches this step.')).toBeVisible();
   await first.getByRole('button', { name: 'Return to the story' }).press('Enter');
@@ -70,7 +75,7 @@ test('a link created at a story step opens the same step and run', async ({
   openInNewContext,
 }) => {
   await openWarmedUpRun(page);
-  await openChapter(page, /^5\b.*Four of six/);
+  await openChapter(page, /When a write commits/);
   await panel(page).getByRole('button', { name: 'Show me' }).click();
   await expect(panel(page).getByText(/^The fourth ack/)).toBeVisible();
   const otherPage = await openInNewContext(
@@ -85,27 +90,29 @@ test('a link created at a story step opens the same step and run', async ({
 
 test('story progress persists across page loads', async ({ page }) => {
   await openWarmedUpRun(page);
-  await openChapter(page, /^5\b.*Four of six/);
+  await openChapter(page, /When a write commits/);
+  await expect(panel(page).getByRole('article')).toBeVisible();
   await page.goto('/');
   await page.evaluate(() => window.redoscope!.ready);
   await openPanel(page, 'Story');
   await panel(page).getByRole('button', { name: 'Continue chapter 5' }).click();
-  await expect(step(page, 'Four of six: Count the acks')).toBeVisible();
+  await expect(step(page, 'When a write commits: Count the acks')).toBeVisible();
 });
 
-test('if the chapters fail to load, the panel shows an error and can retry', async ({
+test('if the chapters fail to load, an error is shown and a second try works', async ({
   page,
   pageErrors,
 }) => {
   await page.route('**/assets/chapters-*.js', (route) => route.abort());
   await openWarmedUpRun(page);
   await openPanel(page, 'Story');
-  await panel(page).getByRole('button', { name: 'Chapters' }).click();
-  await expect(panel(page).getByText(/could not be loaded/)).toBeVisible();
+  const open = panel(page).getByRole('button', { name: 'Open the course' });
+  await open.click();
+  await expect(page.getByText(/could not be loaded/).first()).toBeVisible();
   await expectAccessible(page);
   await page.unroute('**/assets/chapters-*.js');
-  await panel(page).getByRole('button', { name: 'Try again' }).click();
-  await expect(panel(page).getByRole('button', { name: /^5\b.*Four of six/ })).toBeVisible();
+  await open.click();
+  await expect(courseLink(page, /When a write commits/)).toBeVisible();
   // The only expected errors are the browser's own messages about the aborted request.
   expect(pageErrors.filter((each) => !/ERR_FAILED/.test(each))).toEqual([]);
   pageErrors.length = 0;
@@ -117,10 +124,9 @@ test('a question opens in the simple view, and All tools returns to the story', 
   await openWarmedUpRun(page);
   // Open a chapter first. The question that the user clicks must then open, not the question linked
   // to that chapter.
-  await openChapter(page, /^5\b.*Four of six/);
+  await openChapter(page, /When a write commits/);
   await panel(page).getByRole('button', { name: 'All chapters' }).click();
-  await panel(page).getByRole('button', { name: 'Questions' }).click();
-  await panel(page).getByRole('button', { name: 'What if an Availability Zone fails?' }).click();
+  await courseLink(page, 'What if an Availability Zone fails?').click();
   await expect(
     page.getByRole('button', { name: 'What if an Availability Zone fails?' }),
   ).toBeVisible();
@@ -131,10 +137,9 @@ test('a question opens in the simple view, and All tools returns to the story', 
 test.describe('on a first visit', () => {
   test.use(FIRST_VISIT);
 
-  test('"More about this" opens a chapter that defines the terms it needs', async ({ page }) => {
+  test('a chapter defines the terms it needs', async ({ page }) => {
     await page.goto('/#q=writer');
-    await answerQuestion(page);
-    await page.getByRole('button', { name: /^More/ }).click();
+    await openLesson(page, /^Failover/);
     const first = page.getByRole('article', { name: /^Failover: / });
     await first.getByText('Terms from earlier chapters').click();
     await expect(first.getByRole('term').getByText('Volume durable LSN (VDL)')).toBeVisible();
@@ -148,14 +153,18 @@ test.describe('on a first visit', () => {
     await expect(page.getByRole('dialog', { name: 'Definition: Writer' })).toBeVisible();
   });
 
-  test('the simple view shows the definitions in place of the step', async ({ page }) => {
+  test('the simple view shows the definitions in place of the step, and the outcome after its text', async ({
+    page,
+  }) => {
     await openPage(page, '#ch=s10.lose');
     await page.getByRole('button', { name: 'Simple view' }).click();
-    const first = page.getByRole('article', { name: 'Repairing a segment: Destroy a node' });
+    const first = page.getByRole('article', { name: 'Repairing a segment: Detecting the failure' });
     await first.getByRole('button', { name: /^Terms from earlier chapters/ }).click();
     await expect(first.getByText(GLOSSARY.segment.definition)).toBeVisible();
     await expectAccessible(page);
     await first.getByRole('button', { name: 'Back to the step' }).click();
-    await expect(first.getByText('Does a repair start?')).toBeVisible();
+    await first.getByRole('button', { name: 'Show me' }).click();
+    await expect(first.getByText(/^The row committed/)).toBeInViewport();
+    await expect(first.getByText('No repair has started')).toBeVisible();
   });
 });

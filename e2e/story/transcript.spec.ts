@@ -20,7 +20,7 @@ test.describe('without JavaScript', () => {
     await page.getByRole('link', { name: 'the whole story' }).click();
     await expect(page.getByRole('main')).toHaveCount(1);
     const chapters = page.getByRole('navigation', { name: 'Contents' });
-    await chapters.getByRole('link', { name: 'Four of six', exact: true }).click();
+    await chapters.getByRole('link', { name: 'When a write commits', exact: true }).click();
     const step = page.getByRole('article', { name: 'Count the acks' });
     await expect(step).toBeInViewport();
     const correctAnswer = step.getByText('Any four of the six segments overlap with any three.');
@@ -46,7 +46,9 @@ test('the transcript lists all chapters, and a chapter link opens its first step
     await expect(contents.getByRole('link', { name: title, exact: true }).first()).toBeVisible();
   await page.getByRole('link', { name: 'Run chapter 5 yourself' }).click();
   const story = page.getByRole('complementary', { name: 'Story' });
-  await expect(story.getByRole('article', { name: 'Four of six: Count the acks' })).toBeVisible();
+  await expect(
+    story.getByRole('article', { name: 'When a write commits: Count the acks' }),
+  ).toBeVisible();
   await openCourse(page);
   await courseLink(page, 'Chapters on one page').click();
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();

@@ -44,11 +44,6 @@ export class StoryLoader {
     this.#controller?.[command]();
   }
 
-  /** Returns to the story index in the workbench, or to the question in the simple view. */
-  close(): void {
-    this.#deps.store.getState().navigate({ type: 'CLOSE_CHAPTER' });
-  }
-
   /** Reevaluates the current step, if there is one. */
   refresh(): void {
     this.#controller?.refresh();

@@ -3,6 +3,7 @@ import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
 import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
 import { createTestApp, type TestApp } from '../app.testkit.ts';
 import type { AppServices } from '../app.ts';
+import { returnToQuestion } from '../course/return-to-question.ts';
 import { FIRST_SCREEN, WORKBENCH_SCREEN } from '../store/navigation/screen.ts';
 import { activePanel } from '../store/settings.ts';
 import { openPuzzle } from '../story/puzzle-session.ts';
@@ -145,7 +146,7 @@ describe('in a chapter that was opened from a question', () => {
 
   it('leaving the story returns to the question and its run', async () => {
     const { page, question } = await openChapterFromQuestion();
-    page.app.story.close();
+    await returnToQuestion(page.app.questions, page.app.store.getState().story!.chapter);
     expect(await observe(page)).toEqual(question);
   });
 });

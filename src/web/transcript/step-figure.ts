@@ -77,7 +77,13 @@ function buildStepScene(recorded: RecordedStep, theme: ColorScheme): Scene {
   const baseOptions = { group, selected: null, cursor: null };
   switch (tab) {
     case 'log': {
-      const options = { ...baseOptions, hovered: null, columnPx: null, scrollColumns: 0 };
+      const options = {
+        ...baseOptions,
+        hovered: null,
+        columnPx: null,
+        scrollColumns: 0,
+        numbersRecords: true,
+      };
       return renderLogPicture(view, recorder.log.entries, options, viewport).scene;
     }
     case 'spacetime': {

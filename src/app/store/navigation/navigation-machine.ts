@@ -17,7 +17,6 @@ export type NavigationEvent =
   | { readonly type: 'SHOW_VIEW'; readonly view: ViewTab }
   | { readonly type: 'SHOW_TOOLS' }
   | { readonly type: 'SHOW_SIMPLE' }
-  | { readonly type: 'CLOSE_CHAPTER' }
   /** A screen's code has started to load. The current screen stays open meanwhile. */
   | { readonly type: 'LOAD' };
 
@@ -129,7 +128,6 @@ export const navigationMachine = setup({
         SHOW_TOOLS: 'chapter',
         SHOW_VIEW: { guard: 'isWorkbenchView', target: 'chapter', actions: 'remember' },
         OPEN_CHAPTER: { guard: 'stepFitsSimple', actions: ['remember', 'supersedeLoads'] },
-        CLOSE_CHAPTER: 'question',
       },
     },
     workbench: { entry: 'supersedeLoads', on: { SHOW_SIMPLE: 'question' } },
@@ -137,7 +135,6 @@ export const navigationMachine = setup({
       entry: ['supersedeLoads', 'suspendQuestion'],
       on: {
         SHOW_SIMPLE: [{ guard: 'stepFitsSimple', target: 'simpleChapter' }, { target: 'question' }],
-        CLOSE_CHAPTER: 'workbench',
       },
     },
     puzzle: { entry: ['supersedeLoads', 'suspendQuestion'], on: { SHOW_SIMPLE: 'question' } },

@@ -63,6 +63,13 @@ describe('the log view', () => {
       if (column.kind === 'others') expect(columns[i + 1]?.kind).not.toBe('others');
   });
 
+  it('numbers every record on request, unless the log is too long for that', () => {
+    const short = logAt(10, { numbersRecords: true });
+    expect(short.layout.columns.length).toBeGreaterThan(2);
+    expect(itemsMatching(short, /lsn \d+/)).toHaveLength(short.layout.columns.length);
+    expect(logAt(100, { numbersRecords: true }).scene).toEqual(logAt(100).scene);
+  });
+
   it('has six tracks, whether it shows one group or all', () => {
     const names = (group: LogDisplayOptions['group']) =>
       logAt(10, { group }).layout.tracks.map(({ name }) => name);

@@ -23,7 +23,6 @@ export function drawLsnMarkers(pen: Pen, layout: LogLayout): void {
   const { durable, top, bottom, groups, view } = layout;
   const vdlX = durable && lsnRightEdgeX(layout, durable.lsn);
   const labels: AxisLabel[] = [];
-  const isNumbered = layout.recordLabelsPx > 0;
   if (durable && vdlX !== null) {
     drawVdlLine(pen, layout, vdlX);
     labels.push({ x: vdlX, text: `VDL ${durable.lsn}`, fill: colors.ackText, isVdl: true });
@@ -42,14 +41,17 @@ export function drawLsnMarkers(pen: Pen, layout: LogLayout): void {
       width: 1.25,
       dash: [5, 4],
     });
-    labels.push({ x, text: isNumbered ? `${name} ${lsn}` : name, fill: colors.ackText });
+    labels.push({ x, text: markerText(name, lsn, layout), fill: colors.ackText });
   }
-  const shiftPx = isNumbered && labels.length > 1 ? LABEL_SHIFT_PX : 0;
-  const shifted = labels.map((each) => ({
-    ...each,
-    x: each.x + (each.isVdl ? -shiftPx : shiftPx),
-  }));
-  drawAxisLabels(pen, layout, [...shifted, ...recordAxisLabels(pen, layout)]);
+  drawAxisLabels(pen, layout, [...moveApart(labels, layout), ...recordAxisLabels(pen, layout)]);
+}
+
+const markerText = (name: string, lsn: number, { recordLabelsPx }: LogLayout): string =>
+  recordLabelsPx > 0 ? `${name} ${lsn}` : name;
+
+function moveApart(labels: readonly AxisLabel[], layout: LogLayout): readonly AxisLabel[] {
+  if (layout.recordLabelsPx === 0 || labels.length < 2) return labels;
+  return labels.map((each) => ({ ...each, x: each.x + LABEL_SHIFT_PX * (each.isVdl ? -1 : 1) }));
 }
 
 function drawVdlLine(pen: Pen, layout: LogLayout, x: number): void {

@@ -5,6 +5,7 @@
 
 import type { AppServices } from '../../../app/app.ts';
 import { courseRow } from '../../../app/course/course-rows.ts';
+import { returnToQuestion } from '../../../app/course/return-to-question.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { IncidentControls } from '../../../app/questions/incident-controls.ts';
 import { VIEW_TABS } from '../../../app/store/views.ts';
@@ -17,6 +18,7 @@ import { layoutLanding } from '../../../graphics/scene/landing/layout.ts';
 import { layoutCluster, layoutTopologyOf } from '../../../graphics/scene/layout/layout.ts';
 import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
+import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
 import { isRowExpanded, toggleRow } from '../../../lessons/course/expanded-rows.ts';
 import { COURSE_UNITS, countLessons, unitOf } from '../../../lessons/course/outline.ts';
 import {
@@ -26,7 +28,7 @@ import {
 } from '../../../lessons/questions/names.ts';
 import type { Question } from '../../../lessons/questions/question.ts';
 import { questionScreenTitle } from '../../../lessons/questions/question-text.ts';
-import { formatStepRef } from '../../../lessons/steps/step-ref.ts';
+import { formatStepRef, type StoryStepRef } from '../../../lessons/steps/step-ref.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { LandingPresenter } from '../../landing/landing-presenter.ts';
 import { createScreenPicture } from '../../landing/picture.ts';
@@ -70,10 +72,10 @@ export class AppScreens {
     this.controls.set('Redoscope', () => this.#follow(HOME_FRAGMENT));
     if (course !== null) return this.#course(course);
     this.#offerCommand(isLanding ? 'All tools' : 'Simple view', 'simple');
-    if (story) this.#offerCommand('Next', 'story-next');
+    if (story) this.#offerNextStep(story);
     if (!isLanding) return this.#workbench();
     if (story) {
-      this.controls.set('Leave the story', () => this.#app.story.close());
+      this.controls.set('Leave the story', () => returnToQuestion(questions, story.chapter));
       return { kind: 'chapter', place: formatStepRef(story) };
     }
     if (question === 'copies') return this.#firstScreen();
@@ -112,6 +114,12 @@ export class AppScreens {
         controls.set(`Lessons of ${question.title}`, () => openCourse(toggleRow(list, unit)));
     }
     return { kind: 'course' };
+  }
+
+  #offerNextStep({ chapter, step }: StoryStepRef): void {
+    const isLast = CHAPTERS.find(({ id }) => id === chapter)?.steps.at(-1)?.id === step;
+    if (isLast) this.controls.set('Finish', () => returnToQuestion(this.#app.questions, chapter));
+    else this.#offerCommand('Next', 'story-next');
   }
 
   #displayOptions() {

@@ -90,7 +90,9 @@ test('autoplay runs the story at reading speed, and a phone has Next in view at 
     for (const step of chapter.steps) {
       const stepArticle = article(page, chapter, step);
       await expect(stepArticle).toBeVisible();
-      await expect(stepArticle.getByRole('button', { name: 'Show me' })).toBeInViewport();
+      await expect(
+        stepArticle.getByRole('button', { name: /^(Show me|Predict)$/ }),
+      ).toBeInViewport();
       const next = stepArticle.getByRole('button', { name: /^(Next|Finish)$/ });
       await expect(next).toBeInViewport({ ratio: 1 });
       await page.clock.fastForward(readingTimeMs(step.intro));

@@ -188,7 +188,7 @@ test('the workbench: panels, views, dialogs and the story', async ({ compare }) 
     (page) => selectBySearch(page, 'Keyboard shortcuts'),
     pressKey('Escape'),
   );
-  await run(open('#ch=s05.count'), press('Show me'), press('Next'));
+  await run(open('#ch=s08.write'), press('Show me'), press('Next'));
   for (const page of translated) {
     const requests = await readRequestedText(page);
     expect(requests).toContain('Keyboard shortcuts');

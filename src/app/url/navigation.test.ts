@@ -134,7 +134,7 @@ describe('in a chapter that was opened from a question', () => {
     const page = await openAfresh('#q=zone');
     const question = await observe(page);
     page.app.questions.saveState();
-    await page.app.story.open(COUNT_STEP);
+    await page.app.story.open({ chapter: 's09', step: 'one-more' });
     return { page, question };
   }
 

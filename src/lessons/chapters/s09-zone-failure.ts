@@ -119,7 +119,7 @@ export const ZONE_FAILURE_CHAPTER: Chapter = {
       claims: [
         { quantile: 1, of: PAGE_ADMITTED, field: 'waitedUs', atMostUs: 2_000 },
         {
-          any: ['2/a', '2/b', '2/c'].map((segment) => ({
+          any: (['2/a', '2/b', '2/c'] as const).map((segment) => ({
             noted: { type: 'page-answered', segment },
           })),
         },

@@ -55,24 +55,23 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
       view: 'log',
       focus: ['group:2'],
       prediction: {
-        question:
-          'PG 2 is on A1, A2, B1, B2, C1, and C2. Up to which LSN are four of them complete, with no gap?',
+        question: 'Counted that way, when does the commit at LSN 1005 return?',
         choices: [
           {
-            text: 'LSN 1005',
+            text: 'When A2 and B2 have received 1003',
             feedback:
-              'Four segments have 1005, and the paper’s figure counts that as enough. But two of those lack 1003, so they hold 1005 after a gap.',
+              'That would give four gap-free logs, as the paper’s text requires (§2.3). The figure does not ask for them.',
           },
           {
-            text: 'LSN 1003',
+            text: 'When the acks in flight arrive',
             correct: true,
             feedback:
-              'A1, B1, C1, and C2 are all complete up to at least 1003. This is how the paper’s definition counts (SIGMOD 2018, §2.3).',
+              'Four segments have 1003, and a different four have 1005. Only two have both.',
           },
           {
-            text: 'LSN 1001',
+            text: 'When B1 and C1 have received 1005',
             feedback:
-              'All six segments are complete up to 1001. But four are enough, and four have 1003 as well.',
+              'Four other segments already have it, and the figure counts them even after a gap.',
           },
         ],
       },

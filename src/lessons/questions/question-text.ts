@@ -1,4 +1,3 @@
-import { QUESTION_TITLES } from '../../scenario/question-titles.ts';
 import type { QuestionName, QuestionScreenName } from './names.ts';
 import { questionOf } from './names.ts';
 
@@ -17,7 +16,7 @@ export const QUESTION_SUMMARIES: readonly QuestionSummary[] = [
   },
   {
     name: 'write',
-    question: QUESTION_TITLES.write,
+    question: 'What does a write send?',
     answer: 'Redo records, never pages.',
   },
   {
@@ -27,22 +26,22 @@ export const QUESTION_SUMMARIES: readonly QuestionSummary[] = [
   },
   {
     name: 'reader',
-    question: QUESTION_TITLES.reader,
+    question: 'How far behind are read replicas?',
     answer: 'Milliseconds, and the writer does not wait for them.',
   },
   {
     name: 'writer',
-    question: QUESTION_TITLES.writer,
+    question: 'What if the writer crashes?',
     answer: 'Failover: a replica is promoted, and no commit is lost.',
   },
   {
     name: 'zone',
-    question: QUESTION_TITLES.zone,
+    question: 'What if an Availability Zone fails?',
     answer: 'Writes continue. Lose one more node (AZ+1) and data survives.',
   },
   {
     name: 'repair',
-    question: QUESTION_TITLES.repair,
+    question: 'How is a lost segment repaired?',
     answer: 'A new node copies it from a peer, in seconds.',
   },
   {
@@ -57,7 +56,7 @@ export const QUESTION_SUMMARIES: readonly QuestionSummary[] = [
   },
   {
     name: 'mysql',
-    question: QUESTION_TITLES.mysql,
+    question: 'Why is Aurora faster than mirrored MySQL?',
     answer: 'One parallel round trip instead of 12 sequential hops.',
   },
   {

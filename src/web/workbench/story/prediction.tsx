@@ -12,6 +12,15 @@ interface PredictionFormProps {
   readonly precedingText: string;
 }
 
+const PREDICTION_ID = 'step-prediction';
+
+/** Brings the prediction into view, and focuses its first choice. */
+export function goToPrediction(): void {
+  const section = document.getElementById(PREDICTION_ID);
+  section?.scrollIntoView({ block: 'start' });
+  section?.querySelector<HTMLElement>('li button')?.focus({ preventScroll: true });
+}
+
 /**
  * A multiple-choice question that asks the reader to predict the step's outcome. The answer is
  * revealed once the step has run.
@@ -21,7 +30,7 @@ export function PredictionForm({ prediction, controller, precedingText }: Predic
   const isRevealed = useAppState((state) => state.story?.done ?? false);
   const selected = choice === null ? null : (prediction.choices[choice] ?? null);
   return (
-    <section className={styles['prediction']} aria-label="Your prediction">
+    <section id={PREDICTION_ID} className={styles['prediction']} aria-label="Your prediction">
       <p className={styles['prompt']} id="prediction-question">
         <StoryText text={prediction.question} precedingText={precedingText} />
       </p>

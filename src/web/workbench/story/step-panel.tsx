@@ -10,7 +10,7 @@ import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../kit/modifiers.ts';
 import { ChapterTerms, useChapterTerms } from './chapter-terms.tsx';
 import { ChapterMisconceptions } from './misconception-cards.tsx';
-import { PredictionForm } from './prediction.tsx';
+import { goToPrediction, PredictionForm } from './prediction.tsx';
 import { NextButton, QuestionLink } from './question-link.tsx';
 import styles from './story-panel.module.css';
 import { StoryText } from './story-text.tsx';
@@ -117,7 +117,8 @@ function StepActionPrompt({ current, controller }: StepPanelProps) {
   const { progress, step } = current;
   if (progress.hasLeftRun) {
     return (
-      <div className={styles['diverged']} role="status">
+      // The key stops React from reusing the focused button for "Just show me".
+      <div key="diverged" className={styles['diverged']} role="status">
         <p className={styles['instruction']}>The simulation no longer matches this step.</p>
         <Button
           kind="primary"
@@ -136,6 +137,11 @@ function StepActionPrompt({ current, controller }: StepPanelProps) {
       <p className={styles['instruction']}>
         <Lightbulb className={styles['icon']} aria-hidden="true" /> {step.action.label}
       </p>
+      {awaitsPrediction(current) ? (
+        <Button kind="quiet" onClick={() => controller.show()}>
+          Just show me
+        </Button>
+      ) : null}
       {progress.showsHint ? (
         <p className={styles['hint']}>
           <StoryText text={step.hint} precedingText={step.intro} />
@@ -188,12 +194,24 @@ function StepNavigation({ current, controller }: StepPanelProps) {
         onClick={() => !isFirstStep && controller.back()}
       />
       <span className={styles['spacer']} />
-      {done || hasLeftRun ? null : (
-        <Button kind="primary" icon={Play} onClick={() => controller.show()}>
-          Show me
-        </Button>
-      )}
+      {done || hasLeftRun ? null : <MainAction current={current} controller={controller} />}
       <NextButton current={current} />
     </div>
+  );
+}
+
+const awaitsPrediction = ({ step, progress }: CurrentStoryStep): boolean =>
+  step.prediction !== undefined && progress.choice === null;
+
+/** Runs the step, but first leads to its prediction, which may be scrolled out of view. */
+function MainAction({ current, controller }: StepPanelProps) {
+  return awaitsPrediction(current) ? (
+    <Button kind="primary" onClick={goToPrediction}>
+      Predict
+    </Button>
+  ) : (
+    <Button kind="primary" icon={Play} onClick={() => controller.show()}>
+      Show me
+    </Button>
   );
 }

@@ -51,3 +51,13 @@ test('on a phone, a stuck write offers the restart that commits it', async ({ pa
   await page.keyboard.press('ArrowRight');
   await expect(headline(page)).toHaveText(/confirms the commit/);
 });
+
+test('shows a read after four kills', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/');
+  for (const node of ['A1', 'A2', 'C1']) await button(page, `Kill ${node}`).click();
+  await press(page, 'Kill C2', 'Two nodes left: only reads still work.');
+  await press(page, 'Show a read', /^Read replica R1 needs page/);
+  await expect(headline(page)).toBeFocused();
+  await press(page, 'Next step', /finds an older version/);
+});

@@ -32,6 +32,7 @@ import {
   pendingReplacements,
 } from './caption-claims/run-facts.testkit.ts';
 import { STEP_CAPTION_CLAIMS } from './caption-claims/step-captions.testkit.ts';
+import { VDL_CAPTION_CLAIMS } from './caption-claims/vdl-captions.testkit.ts';
 
 /** Headlines that are prompts or introductions and make no checkable claim. */
 const HEADLINES_WITHOUT_CLAIMS = [
@@ -81,15 +82,7 @@ const HEADLINE_CLAIMS: readonly CaptionClaim[] = [
         (note) => note.type === 'commit-returned' && note.lsn === m.write?.commitLsn,
       ),
   ],
-  [
-    /^(?:So the .*\(VDL\) is|As the gaps fill.* to) (\d+)\.$/,
-    (m, [, lsn]) => m.view.volume.vdl === Number(lsn),
-  ],
-  [
-    /^The VCL is (\d+), and the VDL is (\d+)\.$/,
-    ({ view: { volume } }, [, vcl, vdl]) =>
-      volume.vcl === Number(vcl) && volume.vdl === Number(vdl),
-  ],
+  ...VDL_CAPTION_CLAIMS,
 
   // The record count in this headline is checked against the picture, in `picture.testkit.ts`.
   [/^(\w+) has an old page and \w+ newer redo records?\.$/, (m, [, id]) => !isNodeDown(m, id)],

@@ -1,6 +1,5 @@
 import type { QuorumMeterView } from '../../../sim/aurora/view/view.ts';
 import { plural } from '../../../text/format.ts';
-import { drawCountWithUnit } from '../drawing/count-with-unit.ts';
 import type { PaintStyle, Point } from '../drawing/display-list.ts';
 import { clamp } from '../drawing/geometry.ts';
 import { hexagonPath, sectorCenter, sectorPath } from '../drawing/hexagon.ts';
@@ -9,6 +8,7 @@ import { sectorHatchPath } from '../drawing/sector-hatch.ts';
 import { type CanvasFontName, canvasFonts } from '../theme/fonts.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 import type { AckTally } from './ack-tally.ts';
+import { drawCountWithUnit } from './count-with-unit.ts';
 import type { LandingLayout } from './layout.ts';
 
 type SlotState = QuorumMeterView['slots'][number]['state'] | 'read';

@@ -1,7 +1,6 @@
 import { interpolateNumber } from 'd3-interpolate';
 import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { findHostView, isDownOrDestroyed } from '../../../status/components/nodes.ts';
-import { drawCountWithUnit } from '../drawing/count-with-unit.ts';
 import type { PaintStyle, Point, Rect } from '../drawing/display-list.ts';
 import {
   type HexagonShape,
@@ -12,6 +11,7 @@ import {
 } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { sectorHatchPath } from '../drawing/sector-hatch.ts';
+import { drawCountWithUnit } from '../landing/count-with-unit.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 

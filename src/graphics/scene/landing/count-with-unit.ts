@@ -1,6 +1,6 @@
+import type { Point } from '../drawing/display-list.ts';
+import type { Pen } from '../drawing/pen.ts';
 import type { CanvasFont } from '../theme/fonts.ts';
-import type { Point } from './display-list.ts';
-import type { Pen } from './pen.ts';
 
 /** Draws a hexagon's number and, if there is a `unit`, the unit beside it. `at` is their center on the baseline. */
 export function drawCountWithUnit(

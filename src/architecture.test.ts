@@ -68,7 +68,7 @@ const belowRender = [
 const belowWeb = ['app', 'graphics/host', 'graphics/render', ...belowRender];
 const react = ['react', 'react-dom', 'radix-ui', 'lucide-react', 'react-error-boundary', 'zustand'];
 const belowScreens = ['web/screen', 'web/kit', 'web/landing', ...belowWeb, ...react];
-const screens = ['web/course', 'web/questions', 'web/incidents', 'web/drill'];
+const screens = ['web/course', 'web/questions', 'web/incidents', 'web/practice', 'web/drill'];
 
 const layers: Readonly<Record<string, Layer>> = {
   // Formatting of plurals, lists, numbers and terms. Every other layer may import this one.
@@ -148,6 +148,7 @@ const layers: Readonly<Record<string, Layer>> = {
   'web/screen': { imports: ['web/kit', 'web/landing', ...belowWeb, ...react] },
   'web/course': { imports: belowScreens },
   'web/questions': { imports: ['web/course', ...belowScreens, 'd3-ease'] },
+  'web/practice': { imports: belowScreens },
   'web/incidents': { imports: belowScreens },
   'web/drill': { imports: ['web/incidents', ...belowScreens] },
   'web/workbench': {

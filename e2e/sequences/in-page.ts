@@ -57,6 +57,7 @@ export function readScreen(suggestedAction: string): Screen {
       return `Lessons of ${control.closest('li')?.querySelector('a')?.textContent}`;
     const isRemedy =
       control.matches('[data-stepping] *') && /^Re(start|connect) /.test(nameOf(control));
+    if (control.matches('[data-practice] form *')) return `Answer: ${nameOf(control)}`;
     if (control.matches('[data-is=choice]')) return `Predict: ${nameOf(control)}`;
     if (isRemedy || control.matches('[data-is=action]')) return suggestedAction;
     return control.matches(`[data-questions], ${questionList}`) ? 'Questions' : nameOf(control);
@@ -79,9 +80,13 @@ export function readScreen(suggestedAction: string): Screen {
       ? { kind: 'incident', place: id }
       : { kind: 'page', place: textOf('main h2') };
   };
+  const practice = all('[data-practice]')[0]?.dataset['practice'];
+  const shown = practice
+    ? { kind: 'practice' as const, place: `${practice} ${textOf('#problem')}` }
+    : identify();
   const view = api.state() as PageState & { readonly fault: string | null };
   return {
-    ...(textOf('[aria-label=Course]') ? { kind: 'course', place: '' } : identify()),
+    ...(textOf('[aria-label=Course]') ? { kind: 'course', place: '' } : shown),
     tourCaption: textOf('#tour blockquote'),
     headline: textOf('#headline, #caption p'),
     detail: `${textOf('#headline + p')} ${textOf('[data-verdict]')}`.trim(),

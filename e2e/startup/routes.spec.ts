@@ -23,6 +23,7 @@ const ROUTES = [
   ['a first-screen link', FIRST_SCREEN_LINK, 'app'],
   ['a question', '#q=page', 'page'],
   ['a link to a run in a question', `${runLink({ q: 'own' })}&simple=1`, 'own'],
+  ['a practice problem', '#q=practice-vdl&seed=7', 'problems'],
   ['an incident', '#q=read-only', 'incidents'],
   ['a workbench link', runLink({}), 'workbench'],
   ['a link to a view', runLink({ view: 'log' }), 'log-view'],

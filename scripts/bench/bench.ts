@@ -23,6 +23,7 @@ import { heapBenchmarks } from './heap.ts';
 import { LANDING_BENCHMARKS } from './landing.ts';
 import { LESSON_BENCHMARKS } from './lessons.ts';
 import { ROUTE_BENCHMARKS } from './page-loads.ts';
+import { PRACTICE_BENCHMARKS } from './practice.ts';
 import { formatHeader, formatRow } from './report.ts';
 import { VIEW_BENCHMARKS } from './views.ts';
 import { WORKBENCH_BENCHMARKS } from './workbench.ts';
@@ -53,6 +54,7 @@ const pageBenchmarks = [
   ...VIEW_BENCHMARKS,
   ...EMBED_BENCHMARKS,
   ...LESSON_BENCHMARKS,
+  ...PRACTICE_BENCHMARKS,
 ];
 const allBenchmarks = [
   ...ENGINE_BENCHMARKS,

@@ -8,7 +8,7 @@
  * so tests can run the whole app in Node.
  */
 
-import { isOperationsScreen } from '../lessons/questions/names.ts';
+import { isOperationsScreen, isPracticeName } from '../lessons/questions/names.ts';
 import { describeActWithTime } from '../scenario/acts/acts.ts';
 import { DEFAULT_RUN, PRESETS } from '../scenario/presets.ts';
 import type { AuroraEvent } from '../sim/aurora/aurora-event.ts';
@@ -32,6 +32,7 @@ import { createFilterPredicate, isEmptyFilter } from './feeds/filter-match.ts';
 import { createPausePredicate } from './feeds/pause-on.ts';
 import { SummaryFeed } from './feeds/summary-feed.ts';
 import { createPlayer, DEFAULT_PLAYER_HOOKS, type PlayerHandle } from './player/create-player.ts';
+import { PracticeController } from './practice/practice-controller.ts';
 import { type LoadScreen, QuestionController } from './questions/question-controller.ts';
 import { ReplayThread, type ReplayWorker } from './replay/replay-thread.ts';
 import { type ParseSql, SqlRunner } from './replies/sql-runner.ts';
@@ -82,6 +83,7 @@ export interface AppServices {
   /** Loads the story (the guided tutorial) on first use. */
   readonly story: StoryLoader;
   readonly questions: QuestionController;
+  readonly practice: PracticeController;
   readonly replayThread: ReplayThread;
   readonly api: ConsoleApiHandle;
   /** Supplies the data needed to render the timeline. */
@@ -128,6 +130,7 @@ class AnnouncementBus {
 /** True if playback should skip idle time between key events. */
 function isGuided(store: AppStore, player: RunPlayer): boolean {
   const { settings, isLanding, story } = store.getState();
+  if (showsPractice(store)) return false;
   const isShortened = isLanding && !needsManualRecovery(player.view());
   return settings.pace === 'guided' || story !== null || isShortened;
 }
@@ -165,6 +168,24 @@ const createChecker = (
 ): BackgroundChecker =>
   new BackgroundChecker({ player, frames, onChange, waitsForPause: () => showsLesson(store) });
 
+/** A practice screen opens like a question, so loading that question also loads the problems. */
+function createLessons(deps: ConstructorParameters<typeof QuestionController>[0]) {
+  const loadScreen: LoadScreen = async (name, hasLesson) => {
+    await Promise.all([
+      deps.loadScreen?.(name, hasLesson),
+      isPracticeName(name) && practice.load(),
+    ]);
+  };
+  const questions = new QuestionController({ ...deps, loadScreen });
+  const practice = new PracticeController({ ...deps, questions });
+  return { questions, practice };
+}
+
+function showsPractice(store: AppStore): boolean {
+  const { screen } = store.getState();
+  return screen.kind === 'question' && isPracticeName(screen.question);
+}
+
 /**
  * Creates and connects the app's services. The caller may pass a player that is already running.
  */
@@ -184,8 +205,8 @@ export function createApp(
   const verdict = (): CheckerVerdict => checker.verdict;
   const feed: SummaryFeed = new SummaryFeed({ ...core, verdict });
   const story: StoryLoader = new StoryLoader({ ...core, verdict, reducedMotion, announce });
-  const questions = new QuestionController({ ...core, loadScreen, reducedMotion });
-  const links = new LinkSync({ ...core, story, questions, reducedMotion, address });
+  const lessons = createLessons({ ...core, loadScreen, reducedMotion });
+  const links = new LinkSync({ ...core, ...lessons, story, reducedMotion, address });
   const sqlRunner = new SqlRunner({ player, store, parse: platform.parse ?? parseSqlLazily });
   const actionPreview = new ActPreviewer({ ...core, announce });
   playing.setHooks({
@@ -193,7 +214,7 @@ export function createApp(
     reducedMotion,
     pausePredicate: () =>
       anyOf(buildPausePredicate(player, store, feed), story.createPausePredicate()),
-    skipsIdleTime: () => !questions.isMultiPhasePlayback() && isGuided(store, player),
+    skipsIdleTime: () => !lessons.questions.isMultiPhasePlayback() && isGuided(store, player),
     onSliceComputed: () => timelineFeed.data(),
     describeAct: describeActWithTime,
     onNothingAhead: (grain) =>
@@ -228,7 +249,7 @@ export function createApp(
     sqlRunner,
     actionPreview,
     story,
-    questions,
+    ...lessons,
     replayThread,
     timelineFeed,
     onClockTick: feed.onTick,
@@ -236,7 +257,7 @@ export function createApp(
     reducedMotion,
     onAnnouncement: announcements.subscribe,
     announce,
-    commands: createCommands({ player, stepper: playing.stepper, store, shell, story }),
+    commands: createCommands({ ...core, stepper: playing.stepper, shell, story }, lessons.practice),
     api,
     start: async () => {
       autoplayUnlessLinked(platform.addressBar, { player, store, reducedMotion });
@@ -347,6 +368,8 @@ function createAnnouncer({ player, store, frames, feed, say }: AnnouncerDeps): (
     const result = nextAnnouncement(announcerState, currentInput(), verbosity);
     announcerState = result.nextState;
     // An incident announces its own outcome, which a description of its last event would interrupt.
-    if (result.message !== null && !showsOperationsScreen(store)) say(result.message);
+    // In practice, that description could give the answer away.
+    if (result.message !== null && !showsOperationsScreen(store) && !showsPractice(store))
+      say(result.message);
   };
 }

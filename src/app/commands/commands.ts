@@ -6,6 +6,8 @@
  * commands, which `createCommands` combines into a single list. `keyboard.ts` maps key presses to
  * commands, and `acts.ts` has the helpers for commands that change the run, such as killing a node.
  */
+
+import type { PracticeController } from '../practice/practice-controller.ts';
 import type { AppStore } from '../store/app-store.ts';
 import { appearanceCommands } from './appearance.ts';
 import type { Command, CommandContext } from './command.ts';
@@ -14,13 +16,17 @@ import { generalCommands } from './general.ts';
 import { inspectCommands } from './inspect.ts';
 import { pageReconstructionCommand } from './page-reconstruction.ts';
 import { playbackOptionCommands } from './playback-options.ts';
+import { adaptToPractice } from './practice.ts';
 import { toggleSimpleViewCommand } from './simple-view.ts';
 import { storyCommands } from './story.ts';
 import { timeCommands } from './time.ts';
 import { workloadCommands } from './workload.ts';
 
 /** Creates all commands, in the order in which the help dialog lists them. */
-export function createCommands(context: CommandContext): readonly Command[] {
+export function createCommands(
+  context: CommandContext,
+  practice: PracticeController,
+): readonly Command[] {
   const all = [
     ...timeCommands(context),
     ...playbackOptionCommands(context),
@@ -33,7 +39,7 @@ export function createCommands(context: CommandContext): readonly Command[] {
     toggleSimpleViewCommand(context),
     ...appearanceCommands(context),
   ];
-  return all.map((command) => withEnabledCheck(command, context.store));
+  return all.map((command) => withEnabledCheck(adaptToPractice(command, practice), context.store));
 }
 
 /**

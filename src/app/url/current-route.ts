@@ -1,3 +1,4 @@
+import { formatPracticeAddress, type PracticeAddress } from '../practice/practice-address.ts';
 import { guideStateToLink } from '../questions/guide/guide-state.ts';
 import { plainScreenFor } from '../store/navigation/screen.ts';
 import { linkUiFromState } from './link-ui.ts';
@@ -18,13 +19,31 @@ export interface LinkOptions {
   readonly title?: string;
   readonly start?: 'paused' | 'playing' | 'beginning';
   readonly include?: LinkIncludeFlags;
+  /** True if the link must contain the run, even where a short address would reproduce the page. */
+  readonly needsRun?: boolean;
 }
 
 const DEFAULT_INCLUDES: LinkIncludeFlags = { view: true, rate: true, theme: false };
 
-/** Returns the route that reproduces the page. */
+/** Returns the route that reproduces the page. A practice problem has a short one, unless it needs extras. */
 export function currentRoute(
-  { player, store, stepSelection, questions }: RouteDeps,
+  deps: RouteDeps,
+  options: LinkOptions,
+): Extract<Route, { kind: 'run' | 'question' }> {
+  const route = currentRunRoute(deps, options);
+  const attempt = deps.practice.current();
+  const isShort = 'problem' in route.ui && !(options.needsRun || route.title || route.course);
+  if (!attempt || !isShort) return route;
+  const { name, problem: _, ...practice } = attempt;
+  return { kind: 'question', question: name, isPresenting: false, practice };
+}
+
+const problemToLink = (address: PracticeAddress | null) =>
+  address && { problem: formatPracticeAddress(address) };
+
+/** Returns the long form, which contains the run. */
+export function currentRunRoute(
+  { player, store, stepSelection, questions, practice }: RouteDeps,
   { title, start = 'paused', include = DEFAULT_INCLUDES }: LinkOptions,
 ): RunRoute {
   const state = store.getState();
@@ -42,6 +61,7 @@ export function currentRoute(
     ui: {
       ...(include.view && { ...linkUiFromState(state), ...(zoom !== null && { zoom }) }),
       ...(include.view && screen.kind === 'question' && guideStateToLink(questions.guide.state)),
+      ...(include.view && problemToLink(practice.current())),
       ...(include.rate && { rate: player.rateUs() }),
       ...(include.theme && { theme: state.settings.theme }),
     },
@@ -56,5 +76,6 @@ export function addressBarRoute(deps: RouteDeps): Route {
   // Playback that only waits for a reply is about to pause, so the link should open paused.
   const isPlaying = player.isPlaying() && !player.isWaiting();
   const route = currentRoute(deps, { start: isPlaying ? 'playing' : 'paused' });
+  if (route.kind === 'question') return { ...route, isPresenting: presenting };
   return presenting ? { ...route, ui: { ...route.ui, hall: true } } : route;
 }

@@ -3,12 +3,13 @@
  * switches the run, the screen and its settings at once, so no screen ever describes another's run.
  */
 import { PUZZLES_CHAPTER_ID } from '../../lessons/chapters/chapter-number.ts';
-import type { QuestionScreenName } from '../../lessons/questions/names.ts';
+import { isPracticeName, type QuestionScreenName } from '../../lessons/questions/names.ts';
 import type { Question } from '../../lessons/questions/question.ts';
 import { formatStepRef, type StoryStepRef } from '../../lessons/steps/step-ref.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { parseFleetLinkOptions } from '../browser/fleet-link-options.ts';
 import { showScenarioDescription } from '../browser/scenario-description.ts';
+import type { PracticeController } from '../practice/practice-controller.ts';
 import { guideStateFromLink } from '../questions/guide/guide-state.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -17,6 +18,7 @@ import type { AppStore } from '../store/app-store.ts';
 import { type LinkProblem, plainScreenFor } from '../store/navigation/screen.ts';
 import { STORY_LOAD_ERROR, type StoryLoader } from '../story/story-loader.ts';
 import { applyLinkUi, isIndexBelow, sliderStepsFromLink } from './link-ui.ts';
+import { loadPractice } from './open-practice.ts';
 import { formatRoute, type Route, type RunRoute } from './route.ts';
 
 export interface RouteDeps {
@@ -27,6 +29,7 @@ export interface RouteDeps {
   readonly questions: QuestionController;
   /** True if a tour is about to play to the route's position, so its run must not be opened again. */
   isRunOpen?(): boolean;
+  readonly practice: PracticeController;
 }
 
 /** Shows a loaded route. Null if loading failed, after a toast has reported it. */
@@ -56,6 +59,7 @@ export function loadRoute(route: Route, deps: RouteDeps): ShowRoute | Promise<Sh
     case 'invalid':
       return () => showProblem(route.problem, deps);
     case 'question':
+      if (isPracticeName(route.question)) return loadPractice(route.question, route, deps);
       return loadQuestionStart(route, deps);
     case 'chapter':
       return route.step.chapter === PUZZLES_CHAPTER_ID
@@ -139,6 +143,7 @@ function loadRun(route: RunRoute, deps: RouteDeps): ShowRoute | Promise<ShowRout
       return () => showRun(route, deps);
     case 'question':
       if (screen.question === 'copies' && !ui['zoom']) return () => showRun(route, deps);
+      if (isPracticeName(screen.question)) return loadPractice(screen.question, route, deps);
       return loadQuestionRun(route, screen.question, deps);
     case 'chapter':
       return loadChapterRun(route, screen.step, deps);

@@ -1,10 +1,13 @@
 /** A route is the typed form of a URL fragment. docs/scenario.md describes the text form. */
+
 import {
+  PRACTICE_NAMES,
   parseQuestionScreenName,
   type QuestionScreenName,
   questionFragment,
 } from '../../lessons/questions/names.ts';
 import { formatStepRef, parseStepRef, type StoryStepRef } from '../../lessons/steps/step-ref.ts';
+import { unescapeAndJoinLines } from '../../scenario/links/extract-links.ts';
 import {
   decodeLink,
   encodeLink,
@@ -13,6 +16,11 @@ import {
   newerEngineWarning,
 } from '../../scenario/links/link.ts';
 import type { LinkContent } from '../../scenario/links/payload.ts';
+import {
+  formatPracticeAddress,
+  type PracticeAddress,
+  parsePracticeAddress,
+} from '../practice/practice-address.ts';
 import { isSimpleScreen, type LinkProblem, type RunScreen } from '../store/navigation/screen.ts';
 import { fragmentOf, frontEndOf } from './fragment.ts';
 import { formatScreen, parseCourse, parseScreen } from './screen-keys.ts';
@@ -37,6 +45,8 @@ export type Route =
       readonly kind: 'question';
       readonly question: QuestionScreenName;
       readonly isPresenting: boolean;
+      /** The problem on a practice screen. Without it, the screen picks one. */
+      readonly practice?: PracticeAddress;
     }
   | { readonly kind: 'chapter'; readonly step: StoryStepRef }
   | { readonly kind: 'invalid'; readonly problem: LinkProblem };
@@ -45,15 +55,27 @@ export type Route =
 export function parseRoute(text: string): Route | null {
   const fragment = findLinkInText(text);
   if (fragment === '' && text.length > 1) return null;
-  const [, key, name = ''] = /^#(q|ch)=(.*)/.exec(fragment) ?? [];
-  if (key === 'q') {
-    const question = parseQuestionScreenName(name);
-    return question
-      ? { kind: 'question', question, isPresenting: /[&?]hall\b/i.test(text) }
-      : invalidRoute(`There is no question “${name}”. Use #q=1 through #q=12.`, text);
-  }
+  const [, key, name = ''] = /^#(q|ch)=([^&]*)/.exec(fragment) ?? [];
+  if (key === 'q') return parseQuestionRoute(name, fragment, text);
   const step = parseStepRef(name);
   return step ? { kind: 'chapter', step } : parseRunRoute(text, frontEndOf(fragment) === 'simple');
+}
+
+function parseQuestionRoute(name: string, fragment: string, text: string): Route {
+  const question = parseQuestionScreenName(name);
+  const valid = name.startsWith('practice')
+    ? `one of ${PRACTICE_NAMES.join(', ')}`
+    : '#q=1 through #q=12';
+  if (!question) return invalidRoute(`There is no question “${name}”. Use ${valid}.`, text);
+  const practice = parsePracticeAddress(fragment);
+  if (!practice.ok) return invalidRoute(practice.problem, text);
+  const isPresenting = /[&?]hall\b/i.test(unescapeAndJoinLines(text));
+  return {
+    kind: 'question',
+    question,
+    isPresenting,
+    ...(practice.value && { practice: practice.value }),
+  };
 }
 
 /** Parses a link to a run, for the simple view or for the workbench. */
@@ -84,7 +106,11 @@ const invalidRoute = (message: string, raw: string): Extract<Route, { kind: 'inv
 export function formatRoute(route: Route): string {
   switch (route.kind) {
     case 'question':
-      return questionFragment(route.question) + (route.isPresenting ? '&hall' : '');
+      return (
+        questionFragment(route.question) +
+        (route.practice ? formatPracticeAddress(route.practice) : '') +
+        (route.isPresenting ? '&hall' : '')
+      );
     case 'chapter':
       return `#ch=${formatStepRef(route.step)}`;
     case 'invalid':

@@ -2,7 +2,12 @@ import { isPartialLink } from '../../scenario/links/link.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { TourPlayer } from '../tours/tour-player.ts';
 import { AddressBarSync } from './address-bar.ts';
-import { addressBarRoute, currentRoute, type LinkOptions } from './current-route.ts';
+import {
+  addressBarRoute,
+  currentRoute,
+  currentRunRoute,
+  type LinkOptions,
+} from './current-route.ts';
 import { fragmentOf, frontEndOf, HOME_FRAGMENT } from './fragment.ts';
 import { loadRoute, type RouteDeps, type ShowRoute } from './open-route.ts';
 import { loadTourRoute } from './open-tour.ts';
@@ -39,7 +44,7 @@ export class Router {
       ...deps,
       open: (place) => this.openRoute({ kind: 'tour', ...place }),
       screen: () => deps.store.getState().screen,
-      snapshot: () => currentRoute(deps, {}),
+      snapshot: () => currentRunRoute(deps, {}),
     });
     this.addressBar = new AddressBarSync({
       ...deps,
@@ -52,9 +57,9 @@ export class Router {
 
   /** Resolves when the screen that the URL names is open. */
   start(): Promise<void> {
-    const { player, store, stepSelection, questions } = this.#deps;
-    for (const source of [store, questions]) source.subscribe(this.tours.refresh);
-    for (const source of [this.tours.state, player, store, stepSelection, questions])
+    const { player, store, stepSelection, questions, practice } = this.#deps;
+    for (const source of [store, questions, practice]) source.subscribe(this.tours.refresh);
+    for (const source of [this.tours.state, player, store, stepSelection, questions, practice])
       source.subscribe(this.addressBar.update);
     // A link's title describes only the link's own scenario.
     let { scenario } = player.run();

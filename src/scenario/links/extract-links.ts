@@ -63,7 +63,8 @@ function tryDecodeUri(escapes: string): string {
  * Matches the trailing "=" or backslash that email or a shell adds when wrapping a line, but not
  * the "=" after a parameter name.
  */
-const SOFT_LINE_BREAK = /(?<!(?:\W|26)(?:t|play|part|simple|tour|m|own|ch|q)\\?)=$|\\$/;
+const SOFT_LINE_BREAK =
+  /(?<!(?:\W|26)(?:t|play|part|simple|tour|m|own|seed|answer|step|ch|q)\\?)=$|\\$/;
 
 /**
  * Joins wrapped lines and strips email quote markers (">"). An empty line becomes a space, which
@@ -84,7 +85,7 @@ function joinWrappedLines(text: string): string {
  * break.
  */
 const decodeQuotedPrintable = (text: string): string =>
-  /(?:^|[&?])(?:t|play|part|simple|tour|m|own|ch|q)=+3D/.test(text)
+  /(?:^|[&?])(?:t|play|part|simple|tour|m|own|seed|answer|step|ch|q)=+3D/.test(text)
     ? text.replace(/=(?!3D)/g, '').replaceAll('=3D', '=')
     : text;
 
@@ -97,6 +98,15 @@ export const unescapeAndJoinLines = (text: string): string => unescapeText(text,
  */
 const LINK_START =
   /#\W{0,9}(?=v\d|v$|(?:ch|q|tour)=|(?:t|play|simple)=|\d*\.?[djz]\.\w)|^\W{0,9}(?=v\d+\.[a-z]\.|ch=s|tour=\d)/i;
+
+/** Returns a practice link's parameters. Invalid values are kept, so that parsing can report them. */
+function practiceParams(link: string): string {
+  if (!/^q=practice-/i.test(link)) return '';
+  const params = link.matchAll(/[&?](seed|answer|step)=+((?:[^&?#:<>()[\]"'|]*[\p{L}\p{N}])?)/giu);
+  // A Markdown link can repeat its address, so keep one value for each name.
+  const values = new Map([...params].map(([, name, value]) => [name, value]));
+  return [...values].map(([name, value]) => `&${name}=${value}`).join('');
+}
 
 /**
  * Returns the first link in the text in canonical form, such as "#v1.d.abc&t=12.850ms", or '' if
@@ -111,7 +121,7 @@ function canonicalFragment(text: string): string {
   if (chapter !== undefined) return `#ch=s${chapter.padStart(2, '0')}`;
   const [step] =
     /^(?:ch=s\d\d(?:\.[a-z\d]+(?:-[a-z\d]+)*)?|q=[a-z\d]+(?:-[a-z]+)?)/i.exec(rest) ?? [];
-  if (step !== undefined) return `#${step.toLowerCase()}`;
+  if (step !== undefined) return `#${step}${practiceParams(rest)}`.toLowerCase();
   // Trailing punctuation is dropped, but other stray characters indicate corruption. They are kept,
   // so that decoding reports the link as damaged.
   const [body = ''] = /^(?:(?!:~:)[\w!$%*+./:=@^~-])*[\w-]/.exec(rest) ?? [];

@@ -20,6 +20,7 @@ import { browserUrl } from '../../app/url/browser-url.ts';
 import { formatRoute, type RunRoute } from '../../app/url/route.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
+import { findLinkInText } from '../../scenario/links/link.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { LandingPage } from '../landing/landing-page.ts';
 import { mountSeekProgressBanner } from '../landing/seek-progress-banner.ts';
@@ -33,6 +34,8 @@ import { type ParsedEmbedLink, parseEmbedLink, rateOf } from './embed-route.ts';
 import { followEmbeddedTour } from './embed-tour.ts';
 import { emitEmbedEvent, forwardKeysToParent, listenForEmbedRequests } from './parent-messaging.ts';
 import { onceVisible, pauseWhenOffscreen } from './visibility.ts';
+
+const PRACTICE_NEEDS_APP = 'This practice problem needs the full app. Choose “Open in Redoscope”.';
 
 /**
  * Opens the run at the start of its time range. If autoplay is requested, playback starts when the
@@ -160,6 +163,11 @@ export function mountEmbed(root: HTMLElement, reducedMotion: () => boolean): voi
   forwardKeysToParent();
   const parsed = parseEmbedLink(params);
   root.replaceChildren();
+  const lesson = findLinkInText(location.hash);
+  if (lesson.startsWith('#q=practice-')) {
+    showProblem(PRACTICE_NEEDS_APP, { ...params, run: lesson, problems: [] });
+    return;
+  }
   if (!parsed.ok) {
     showProblem(parsed.problem, params);
     return;

@@ -19,6 +19,7 @@ export function prefetchRoute(url: string): void {
     loadScreen(module),
     showsCourse && loadScreen('course'),
     ...requestLesson(screen, hasRun),
+    module === 'practice' && import('../../lessons/practice/problems.ts'),
     isZoomed && import('../../lessons/questions/zoom/zoom-question.ts'),
     !isQuestion && screen.view !== 'cluster' && VIEW_MODULES[screen.view](),
   ]);

@@ -1,6 +1,10 @@
 import type { ComponentType } from 'react';
 import type { Screen } from '../../app/store/navigation/screen.ts';
-import { isIncidentName, type QuestionScreenName } from '../../lessons/questions/names.ts';
+import {
+  isIncidentName,
+  isPracticeName,
+  type QuestionScreenName,
+} from '../../lessons/questions/names.ts';
 
 const LOADERS = {
   first: async () => (await import('../questions/first-screen.tsx')).FirstScreen,
@@ -10,6 +14,7 @@ const LOADERS = {
   incidents: async () => (await import('../incidents/incident-list-screen.tsx')).IncidentListScreen,
   incident: async () => (await import('../incidents/incident-screen.tsx')).IncidentScreen,
   drill: async () => (await import('../drill/drill-screen.tsx')).DrillScreen,
+  practice: async () => (await import('../practice/practice-screen.tsx')).PracticeScreen,
   workbench: async () => (await import('../workbench/workbench-screen.tsx')).WorkbenchScreen,
   linkProblem: async () => (await import('../workbench/notices/link-problem.tsx')).LinkErrorPage,
 };
@@ -28,6 +33,7 @@ export function questionModuleOf(question: QuestionScreenName, hasLesson: boolea
   if (question === 'copies') return hasLesson ? 'question' : 'first';
   if (question === 'drill') return hasLesson ? 'incident' : 'drill';
   if (question === 'course' || question === 'answers' || question === 'incidents') return question;
+  if (isPracticeName(question)) return 'practice';
   return isIncidentName(question) ? 'incident' : 'question';
 }
 

@@ -35,6 +35,7 @@ import { createScreenPicture } from '../../landing/picture.ts';
 import { shownStep } from '../../questions/steps/shown-step.ts';
 import { powerMenuAction } from '../../workbench/actions/power-action.ts';
 import { type Screen, SUGGESTED_ACTION } from './driver.testkit.ts';
+import { renderPractice } from './practice-screen.testkit.ts';
 
 const SIZE = { widthPx: 1_440, heightPx: 760 };
 const LANDING_LAYOUT = layoutLanding(SIZE.widthPx, SIZE.heightPx);
@@ -78,6 +79,7 @@ export class AppScreens {
       this.controls.set('Leave the story', () => returnToQuestion(questions, story.chapter));
       return { kind: 'chapter', place: formatStepRef(story) };
     }
+    if (this.#app.practice.current()) return renderPractice(this.#app, this.controls);
     if (question === 'copies') return this.#firstScreen();
     if (questions.question)
       return isOperationsScreen(question)

@@ -6,7 +6,7 @@ import { type Fault, type Screen, type ScreenSummary, SUGGESTED_ACTION } from '.
 /** The controls that lead to the first screen. */
 const HOME = /^Redoscope|^How many nodes can fail/;
 export const STEP = /^(Step through a write|Next step|Next write|Read it back|Resume)$/;
-const FORWARD = /^(Play|Pause|Replay|Kill .*|Restart .*|Next.*|.*\?)$/;
+const FORWARD = /^(Play|Pause|Replay|Try another|Kill .*|Restart .*|Next.*|.*\?)$/;
 const BROKEN_TEXT = /\b(undefined|null|NaN|Infinity)\b|\[object /;
 
 const startsDrill = (name: string): boolean =>
@@ -44,9 +44,11 @@ export function compareScreens(
   if (action !== 'shared link' && expected.tourCaption !== actual.tourCaption)
     return [{ kind: `${action}: wrong moment of the tour`, message: actual.tourCaption }];
   const hasText = isTextCurrent(expected) && isTextCurrent(actual);
-  const aspect = aspects.find(
-    (each) => (each !== 'caption' || hasText) && !isSame(expected, actual, each),
-  );
+  // A link to a step of “Show me” opens at the step's end.
+  const isMidStep = expected.kind === 'practice' && expected.isPlaying;
+  const aspect = aspects
+    .filter((each) => !isMidStep || !['position', 'events'].includes(each))
+    .find((each) => (each !== 'caption' || hasText) && !isSame(expected, actual, each));
   if (!aspect) return [];
   return [
     {

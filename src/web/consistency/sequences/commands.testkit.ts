@@ -5,6 +5,7 @@ import { VIEW_TABS } from '../../../app/store/views.ts';
 import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
 import { INCIDENT_NAMES } from '../../../lessons/incidents/names.ts';
 import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
+import { PRACTICE_NAMES } from '../../../lessons/questions/names.ts';
 import { QUESTION_SUMMARIES } from '../../../lessons/questions/question-text.ts';
 import { decodeLink, encodeLink } from '../../../scenario/links/link.ts';
 import { compareScreens, isSame, STEP } from './checks.testkit.ts';
@@ -139,6 +140,8 @@ async function goHome(session: Session): Promise<void> {
 
 async function followTitledLink(session: Session): Promise<void> {
   const { link } = session.screen;
+  // A practice problem's short link has no title.
+  if (session.screen.kind === 'practice') return;
   const decoded = decodeLink(link);
   if (!decoded.ok) throw new Error(decoded.problem);
   const simple = /&simple=1/.exec(link)?.[0] ?? '';
@@ -197,6 +200,9 @@ const RUN_COMMANDS = [
   press(8, /^Kill (the (old )?writer|Writer|.*R\d)/),
   press(6, /^Kill Availability Zone/),
   press(30, /^Restart /),
+  press(60, /^Answer: /),
+  press(60, /^(Show me|Done|Try another)$/),
+  press(8, 'Back to the question'),
   press(16, 'Undo'),
   press(8, 'Pause'),
   press(10, SUGGESTED_ACTION),
@@ -219,6 +225,10 @@ const RUN_COMMANDS = [
 
 /** The ways to leave the first screen. */
 const DEPARTURES = [
+  followOneOf(
+    4,
+    PRACTICE_NAMES.flatMap((name) => [1, 7, 9].map((seed) => `#q=${name}&seed=${seed}`)),
+  ),
   press(6, 'All tools'),
   command(3, offers('Questions'), fc.nat(43), async (session, choice) => {
     await session.press('Questions');

@@ -25,6 +25,7 @@ export interface Screen {
     | 'first screen'
     | 'question'
     | 'incident'
+    | 'practice'
     | 'page'
     | 'workbench'
     | 'chapter'

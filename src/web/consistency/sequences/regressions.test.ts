@@ -4,6 +4,7 @@ import { openAppDriver } from './app-driver.testkit.ts';
 import { stepAndReturn } from './commands.testkit.ts';
 import type { Fault } from './driver.testkit.ts';
 import { Session } from './session.testkit.ts';
+import { followOwnTour } from './tour-actions.testkit.ts';
 
 /** The name of a control to press, or any other action. */
 type Action = string | ((session: Session) => Promise<void>);
@@ -26,6 +27,15 @@ const [START, NEXT] = ['Step through a write', 'Next step'];
 
 const SEQUENCES: Readonly<Record<string, readonly Action[]>> = {
   'a link keeps a kill after a scripted act of the same instant': [open('#q=three'), 'Kill A1'],
+  'a tour can hold a problem, its verdict and its solution': [
+    open('#q=practice-vdl&seed=7'),
+    'Answer: 1529',
+    'Show me',
+    'Try another',
+    (session) => followOwnTour(session, 4),
+    'Show me',
+    back,
+  ],
   'Back returns to the step before a change of quorum': [START, quorum('3 of 6'), back],
   'a dead writer’s error is not drawn as a commit': [play(300), 'Kill the writer', START],
   'the workbench does not draw an error as a commit': [

@@ -25,6 +25,8 @@ export interface PrintContent {
   readonly facts: readonly string[];
   readonly caption: string;
   readonly link: string;
+  /** A practice problem prints this in place of the run's details, which would give its answer away. */
+  readonly problemText: string | undefined;
   /** The picture as SVG markup, or null if the current view is a table. */
   readonly picture: string | null;
   readonly view: ClusterView;
@@ -52,6 +54,7 @@ export function capturePrintContent(page: PageServices): PrintContent {
     title,
     caption,
     facts,
+    problemText: page.practice.current()?.problem.prompt.detail,
     link: links.currentLink(),
     picture: scene && renderSceneSvg(scene),
     view,

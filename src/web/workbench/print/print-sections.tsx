@@ -13,7 +13,7 @@ import type { PrintContent } from './print-content.ts';
 import styles from './print-sheet.module.css';
 
 export function PrintSections(content: PrintContent) {
-  const { title, facts, caption, link, picture, keyEvents, legend } = content;
+  const { title, facts, caption, link, picture, problemText } = content;
   return (
     <>
       <h1>{title}</h1>
@@ -22,6 +22,18 @@ export function PrintSections(content: PrintContent) {
         {link}
       </p>
       {picture ? <Picture svg={picture} caption={caption} /> : null}
+      {problemText ? <p>{problemText}</p> : <RunDetails {...content} />}
+      <p className={styles['footer']}>
+        Redoscope. All times are simulated. Not affiliated with Amazon Web Services.
+      </p>
+    </>
+  );
+}
+
+function RunDetails(content: PrintContent) {
+  const { keyEvents, legend } = content;
+  return (
+    <>
       <Quorums {...content} />
       <section>
         <h2>Recent key events</h2>
@@ -34,9 +46,6 @@ export function PrintSections(content: PrintContent) {
         </ol>
       </section>
       {legend.length > 0 ? <Legend rows={legend} /> : null}
-      <p className={styles['footer']}>
-        Redoscope. All times are simulated. Not affiliated with Amazon Web Services.
-      </p>
     </>
   );
 }

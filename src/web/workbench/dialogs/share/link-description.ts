@@ -1,4 +1,5 @@
 import type { AppServices } from '../../../../app/app.ts';
+import type { PracticeAddress } from '../../../../app/practice/practice-address.ts';
 import { isIncidentName, questionNumber } from '../../../../lessons/questions/names.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { currentWriter, isDownOrDestroyed } from '../../../../status/components/nodes.ts';
@@ -10,7 +11,7 @@ import { formatList } from '../../../../text/format.ts';
  */
 export type LinkStart = 'screen' | 'paused' | 'playing' | 'beginning';
 
-type LinkSource = Pick<AppServices, 'player' | 'playing' | 'questions' | 'store'>;
+type LinkSource = Pick<AppServices, 'player' | 'playing' | 'questions' | 'practice' | 'store'>;
 
 /** A longer list would not fit on one or two lines. */
 const MAX_NAMED_NODES = 6;
@@ -40,17 +41,28 @@ export function describeScreen({ store }: LinkSource): string {
   return questionNumber(question) === null ? 'this page' : 'this question from its start';
 }
 
+function describeAttempt({ answer, step }: PracticeAddress): string {
+  const subject = step > 0 ? 'this step of the solution' : 'this problem';
+  return `This link opens ${subject}${answer === null ? '' : ', with your answer and its verdict'}.`;
+}
+
 /** Returns one sentence that says what the link opens. */
 export function describeLink(app: LinkSource, start: LinkStart): string {
   const { player, store } = app;
   const { isLanding, question, course } = store.getState();
   if (start === 'screen' || course !== null) return `This link opens ${describeScreen(app)}.`;
+  const attempt = app.practice.current();
+  if (attempt) return describeAttempt(attempt);
   if (isLanding && question === 'drill') {
     const subject = player.run().interventions.length === 0 ? 'report' : 'drill';
     return `This link opens this ${subject}, without your identifiers.`;
   }
   if (start === 'beginning') return 'This link opens this run from the beginning.';
-  const names = downNodeNames(player.view());
+  return describeMoment(app, start);
+}
+
+function describeMoment(app: LinkSource, start: LinkStart): string {
+  const names = downNodeNames(app.player.view());
   const down = names.length > MAX_NAMED_NODES ? `${names.length} nodes` : formatList(names);
   const action =
     start === 'playing'

@@ -76,7 +76,11 @@ export function ShareDataTab() {
     build: TableBuilder,
     [format, serialize, type]: (typeof FORMATS)[number],
   ): void => {
-    const table = build(player, links.currentLink(), store.getState().settings.prices);
+    const table = build(
+      player,
+      links.currentLink({ needsRun: true }),
+      store.getState().settings.prices,
+    );
     const name = exportFileName(player.run().scenario.id, table.seed, table.name);
     downloadText(`${name}.${format.toLowerCase()}`, serialize(table), type);
     store.getState().toast(`${title} saved. ${table.range}`);
@@ -150,7 +154,7 @@ function SequenceDiagramExport() {
   // Build the diagram once, on mount, so that the exported text always matches the description
   // shown.
   const [{ description, name, text }] = useState(() =>
-    exportSequenceDiagram({ player, store, link: links.currentLink() }),
+    exportSequenceDiagram({ player, store, link: links.currentLink({ needsRun: true }) }),
   );
   const { toast } = store.getState();
   const save = (): void => {
@@ -180,7 +184,7 @@ function SequenceDiagramExport() {
 function TraceExport() {
   const { player, links, store } = usePage();
   const save = (tool: TraceViewerId): void => {
-    const file = buildTraceFile(player, links.currentLink(), tool);
+    const file = buildTraceFile(player, links.currentLink({ needsRun: true }), tool);
     const { scenario, seed } = player.run();
     if (file !== null)
       downloadBlob(

@@ -1,0 +1,172 @@
+import { type Problem, type ProblemScene, parseAnswer } from '../../lessons/practice/problem.ts';
+import { isPracticeName, type PracticeName } from '../../lessons/questions/names.ts';
+import { quoteValue } from '../../scenario/quote.ts';
+import { assert } from '../../sim/engine/assert.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
+import { endOfInstant } from '../../sim/engine/time.ts';
+import { formatList } from '../../text/format.ts';
+import type { QuestionController } from '../questions/question-controller.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import type { AppStore } from '../store/app-store.ts';
+import { FIRST_SCREEN } from '../store/navigation/screen.ts';
+import { MAX_SEED, type PracticeAddress } from './practice-address.ts';
+
+/** A problem, and how far the reader has got with it. */
+export interface Attempt extends PracticeAddress {
+  readonly name: PracticeName;
+  readonly problem: Problem;
+}
+
+interface PracticeDeps {
+  readonly player: RunPlayer;
+  readonly store: AppStore;
+  readonly questions: QuestionController;
+  reducedMotion(): boolean;
+}
+
+/** How long a step of “Show me” plays. Its caption stays until the reader moves on. */
+const STEP_SECONDS = 4;
+
+/** Seeds that end in 1 start the easiest problems. */
+const randomSeed = (): number => 10 * Math.floor(Math.random() * 1_000) + 1;
+
+/**
+ * Runs the practice screens. A problem is graded on a simulation of its own. The player holds the
+ * same run for “Show me” and “All tools”, so nothing that happens to the player changes a verdict.
+ */
+export class PracticeController {
+  readonly #deps: PracticeDeps;
+  readonly #listeners = new Set<() => void>();
+  /** The last attempt of each kind, so that the reader can look up a rule and return. */
+  readonly #attempts = new Map<PracticeName, Attempt>();
+  #createProblem: ((name: PracticeName, seed: number) => Problem) | null = null;
+  #current: Attempt | null = null;
+
+  constructor(deps: PracticeDeps) {
+    this.#deps = deps;
+    const { store, questions, player } = deps;
+    store.subscribe(({ screen }, before) => screen !== before.screen && this.#followScreen());
+    questions.subscribe(() => this.#hasLostRun() && this.#followScreen());
+    // A file or the console API has changed the run, which the problem then no longer describes.
+    player.subscribe(() => this.#hasLostRun() && questions.resume(FIRST_SCREEN, null));
+  }
+
+  /** Must resolve before a practice screen opens. */
+  async load(): Promise<void> {
+    this.#createProblem = (await import('../../lessons/practice/problems.ts')).createProblem;
+  }
+
+  /** Returns the attempt on screen, or null on any other screen. */
+  current = (): Attempt | null =>
+    this.#current?.name === this.#screenName() ? this.#current : null;
+
+  subscribe = (listener: () => void): (() => void) => {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  };
+
+  /** Sets the problem that an address names, or a random one, and checks the address against it. */
+  resolve(name: PracticeName, address: PracticeAddress | null): Result<Attempt> {
+    const attempt = this.#createAttempt(name, address?.seed ?? randomSeed());
+    if (!address) return ok(attempt);
+    const { problem } = attempt;
+    const { step } = address;
+    if (step > problem.steps.length) return err(`The solution has no step ${quoteValue(step)}.`);
+    if (address.answer === null) return ok({ ...attempt, step });
+    const answer = parseAnswer(problem, address.answer);
+    if (answer !== null) return ok({ ...attempt, answer, step });
+    const choices = formatList(problem.choices).toLowerCase();
+    const hint = problem.isMultiple ? ' Join several with hyphens, or use "none".' : '';
+    return err(
+      `${quoteValue(address.answer)} is not an answer to this problem. Its choices are ${choices}.${hint}`,
+    );
+  }
+
+  open(attempt: Attempt): void {
+    const { player, questions } = this.#deps;
+    this.#attempts.set(attempt.name, attempt);
+    player.batch(() => {
+      void questions.start(attempt.name, null, true);
+      this.#show(attempt);
+    });
+  }
+
+  /** Only the first answer counts. */
+  answer(answer: string): void {
+    const attempt = this.current();
+    if (!attempt || attempt.answer !== null || attempt.step > 0) return;
+    this.#show({ ...attempt, answer });
+    if (answer === attempt.problem.solution)
+      this.#deps.store.getState().markQuestionSeen(attempt.name);
+  }
+
+  tryAnother(): void {
+    const attempt = this.current();
+    if (attempt) this.#show(this.#createAttempt(attempt.name, (attempt.seed + 1) % (MAX_SEED + 1)));
+  }
+
+  /** Moves through “Show me”. A step forward plays its part of the run. */
+  step(by: number): void {
+    const attempt = this.current();
+    const step = (attempt?.step ?? 0) + by;
+    if (!attempt || step < 0 || step > attempt.problem.steps.length) return;
+    this.#show({ ...attempt, step }, by > 0 && !this.#deps.reducedMotion());
+  }
+
+  /** Only “Show me” follows the player. */
+  sceneOf({ problem, answer, step: number }: Attempt): ProblemScene {
+    const { player, reducedMotion } = this.#deps;
+    const step = problem.steps[number - 1] ?? null;
+    const isLive = step !== null && player.run() === problem.run;
+    const shownUs = isLive ? player.shownUs() : problem.view.timeUs;
+    const time = { shownUs, rateUs: player.rateUs(), reducedMotion: reducedMotion() };
+    return { answer, step, time, view: isLive ? player.view() : problem.view };
+  }
+
+  #createAttempt(name: PracticeName, seed: number): Attempt {
+    assert(this.#createProblem, 'the practice problems have not loaded');
+    const last = this.#attempts.get(name);
+    const problem = last?.seed === seed ? last.problem : this.#createProblem(name, seed);
+    return { name, seed, problem, answer: null, step: 0 };
+  }
+
+  #screenName(): PracticeName | null {
+    const { screen } = this.#deps.store.getState();
+    return screen.kind === 'question' && isPracticeName(screen.question) ? screen.question : null;
+  }
+
+  #hasLostRun(): boolean {
+    const attempt = this.current();
+    return attempt !== null && attempt.problem.run !== this.#deps.player.run();
+  }
+
+  #followScreen(): void {
+    const name = this.#screenName();
+    if (name) this.#show(this.#attempts.get(name) ?? this.#createAttempt(name, randomSeed()));
+    else this.#current = null;
+  }
+
+  #show(attempt: Attempt, plays = false): void {
+    const { player } = this.#deps;
+    const { run, steps, view } = attempt.problem;
+    const { fromUs, idleFromUs, toUs = view.timeUs } = steps[attempt.step - 1] ?? {};
+    const startUs = plays ? (fromUs ?? toUs) : toUs;
+    this.#attempts.set(attempt.name, attempt);
+    player.batch(() => {
+      player.pause();
+      if (player.run() === run) player.seek(endOfInstant(startUs));
+      else player.open(run, endOfInstant(startUs), null, run.interventions.length);
+      this.#current = attempt;
+    });
+    for (const listener of this.#listeners) listener();
+    if (startUs < toUs) void this.#play(attempt, idleFromUs ?? toUs, toUs);
+  }
+
+  async #play(attempt: Attempt, idleFromUs: number, toUs: number): Promise<void> {
+    const { player } = this.#deps;
+    if (!(await player.settled()) || this.current() !== attempt) return;
+    player.setRate(Math.ceil((idleFromUs - player.position().timeUs) / STEP_SECONDS));
+    const onTimeout = (): void => player.seek(endOfInstant(toUs));
+    player.playUntil({ matches: () => false, deadlineUs: () => idleFromUs, onTimeout });
+  }
+}

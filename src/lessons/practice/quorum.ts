@@ -1,0 +1,159 @@
+/** Asks what still works with some nodes down. The run tries a read, a write and a recovery in turn. */
+import type { AckTally } from '../../graphics/scene/landing/landing-moment.ts';
+import { nodesScene } from '../../graphics/scene/practice/nodes-scene.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { millis } from '../../sim/engine/time.ts';
+import { capitalize, formatList, spellCount } from '../../text/format.ts';
+import { segmentsOf } from './logs.ts';
+import { formatAnswer, includesChoice, type Problem, type SolutionStep } from './problem.ts';
+import { type Recording, recordRun } from './recording.ts';
+import {
+  crash,
+  FAILOVER,
+  NODES,
+  type Period,
+  readRowOnReplica,
+  Script,
+  SETTLE_US,
+  updateRow,
+} from './script.ts';
+
+const CACHED_ROW = 1_000;
+const UNCACHED_ROW = 2_190;
+
+const RULE =
+  'A commit needs a write quorum: any 4 of the 6 segments. A normal read needs one up-to-date segment. Recovery needs a read quorum, any 3 of 6, to find every commit, although the new writer then waits for a write quorum before it serves clients.';
+
+/** One operation that the run attempts. */
+interface Trial extends SolutionStep {
+  readonly choice: string;
+  readonly works: boolean;
+  /** The headline for a reader who predicted the opposite. */
+  readonly mistake: string;
+  readonly responses: readonly { readonly segment: string; readonly timeUs: number }[];
+  readonly unit: Partial<AckTally>;
+}
+
+/** Ends playback soon after the last response, so that it does not dwell on idle time. */
+const untilSettled = (period: Period, responses: Trial['responses']) => ({
+  ...period,
+  idleFromUs: Math.min(period.toUs, (responses.at(-1)?.timeUs ?? period.toUs) + millis(1)),
+});
+
+function readTrial({ notes, returnedRows }: Recording, period: Period): Trial {
+  const works = returnedRows.length > 0;
+  const responses = notes('page-answered').slice(0, 1);
+  return {
+    ...untilSettled(period, responses),
+    choice: 'Read',
+    works,
+    responses,
+    unit: { countsReads: true },
+    headline: works ? 'The read returns its row.' : 'The read waits.',
+    detail: `R1 has not cached the page, so it asks one storage node at a time. ${works ? 'One reply is enough.' : 'None replies.'}`,
+    mistake: works
+      ? 'A normal read needs one node, not a quorum.'
+      : 'An uncached page has to come from a storage node.',
+  };
+}
+
+function writeTrial({ notes }: Recording, period: Period, upCount: number): Trial {
+  const works = notes('commit-returned').length > 0;
+  const commitLsn = notes('commit-queued')[0]?.lsn ?? Infinity;
+  const responses = notes('acked').filter(
+    ({ scl, timeUs }) => scl >= commitLsn && timeUs <= period.toUs,
+  );
+  const ackCount = new Set(responses.map(({ segment }) => segment)).size;
+  const tooFew =
+    upCount === 3
+      ? 'Three nodes are a read quorum, not a write quorum.'
+      : 'A commit needs four acks, however few nodes are up.';
+  return {
+    ...untilSettled(period, responses),
+    choice: 'Write',
+    works,
+    responses,
+    unit: {},
+    headline: works ? 'The write commits.' : 'The write waits.',
+    detail: `The writer receives ${spellCount(ackCount, 'ack')}, and the write quorum is four.`,
+    mistake: works ? 'A write needs any four nodes, not all six or every AZ.' : tooFew,
+  };
+}
+
+function recoveryTrial({ notes }: Recording, period: Period): Trial {
+  const works = notes('recovery-points').length > 0;
+  const responses = notes('recovery-answered');
+  const isClosed = works && notes('volume-opened').length === 0;
+  return {
+    ...untilSettled(period, responses),
+    choice: 'Recover',
+    works,
+    responses,
+    unit: { countsReplies: true },
+    headline: `The writer crashes, and recovery ${works ? 'finds every commit' : 'waits'}.`,
+    detail: `R1 receives ${spellCount(responses.length, 'reply', 'replies')}, and the read quorum is three.${isClosed ? ' It needs a fourth node before it can serve clients.' : ''}`,
+    mistake: works
+      ? 'Finding every commit takes only a read quorum.'
+      : 'Unlike a normal read, recovery needs a read quorum.',
+  };
+}
+
+function tallyOf({ responses, unit, choice }: Trial, view: ClusterView): AckTally {
+  const slots = segmentsOf(view)
+    .filter(({ id }) => responses.some((each) => each.segment === id && each.timeUs <= view.timeUs))
+    .map(({ slot, member, host }) => ({ slot, member, host, state: 'acked' }) as const);
+  const durable = choice === 'Write' && view.counters.commits > 0;
+  return { slots, acked: slots.length, needed: 4, durable, ...unit };
+}
+
+export function createQuorumProblem(seed: number): Problem {
+  const script = new Script(seed);
+  const down = script.shuffle(NODES).slice(0, script.pick([1, 2, 2, 2, 3, 3, 3, 3, 4, 4, 5, 6]));
+  const posed = script.add(down.map(crash), millis(1));
+  const reading = script.add([readRowOnReplica(UNCACHED_ROW)], 2 * SETTLE_US);
+  const writing = script.add([updateRow(CACHED_ROW, 'tea')], SETTLE_US);
+  const recovering = script.add(FAILOVER, millis(120));
+  const run = script.toRun();
+  const recording = recordRun(run, posed.toUs, recovering.toUs);
+  const { view } = recording;
+  const upCount = view.hosts.filter(({ state }) => state === 'up').length;
+  const read = readTrial(recording, reading);
+  const write = writeTrial(recording, writing, upCount);
+  const recovery = recoveryTrial(recording, recovering);
+  const trials = [write, read, recovery];
+  const working = trials.filter(({ works }) => works).map(({ choice }) => choice);
+  const outcome = `it can ${formatList(working).toLowerCase() || 'do none of them'}`;
+  const detail = capitalize(
+    `with ${spellCount(upCount, 'node')} up, ${outcome}. A write needs four nodes, recovery three, and a read one.`,
+  );
+  const idle: AckTally = {
+    slots: [],
+    acked: upCount,
+    needed: 4,
+    durable: false,
+    countsNodes: true,
+  };
+  return {
+    run,
+    view,
+    prompt: {
+      headline: 'What can the cluster still do?',
+      detail:
+        'Select all that work: commit a write, read an uncached page, or recover (find every commit after a writer crash). No segment is behind.',
+    },
+    facts: view.hosts.map(({ id, state }) => `Storage node ${id} is ${state}.`),
+    rule: RULE,
+    choices: trials.map(({ choice }) => choice),
+    isMultiple: true,
+    solution: formatAnswer(working),
+    steps: [read, write, recovery],
+    judge: (answer) => {
+      const wrong = trials.find(({ choice, works }) => includesChoice(answer, choice) !== works);
+      return { headline: wrong?.mistake ?? `Right: ${outcome}.`, detail };
+    },
+    draw: ({ view, step, time }, viewport) => {
+      const trial = trials.find((each) => each === step);
+      return nodesScene(view, trial ? tallyOf(trial, view) : idle, time, viewport);
+    },
+  };
+}

@@ -1,0 +1,144 @@
+/** Asks which transactions survive a writer crash. The solution comes from the new writer's recovery. */
+import type { LogFigure, LogRow } from '../../graphics/scene/practice/log-figure.ts';
+import { logsScene } from '../../graphics/scene/practice/logs-scene.ts';
+import type { SegmentView } from '../../sim/aurora/view/view.ts';
+import { assert } from '../../sim/engine/assert.ts';
+import { millis } from '../../sim/engine/time.ts';
+import { capitalize, formatList, plural, spellCount } from '../../text/format.ts';
+import { describeLogs, hasRecord, logBands, segmentsOf, spanOf } from './logs.ts';
+import {
+  type Caption,
+  formatAnswer,
+  includesChoice,
+  type Problem,
+  type ProblemScene,
+} from './problem.ts';
+import { recordRun } from './recording.ts';
+import {
+  crash,
+  dropNext,
+  FAILOVER,
+  NODES,
+  Script,
+  SETTLE_US,
+  startLog,
+  writeRecords,
+} from './script.ts';
+
+const RULE =
+  'Recovery cannot tell what the silent segments have, so it starts from the highest SCL among the replies, not the fourth highest. An SCL stops at the segment’s first gap. A transaction survives if its commit record is at or below that point, and later records are annulled.';
+
+/**
+ * The simulator's recovery also merges the replies' records, which the papers do not specify. Here
+ * no reply has the record after the highest SCL, so merging never changes the result.
+ */
+function scriptRecovery(seed: number) {
+  const script = new Script(seed);
+  const nodes = script.shuffle(NODES);
+  const replyCount = script.pick([3, 3, 4]);
+  const missingIndex = script.pick([1, 2, 2, 3, 3, 4, 5]);
+  const isLost = (txn: number, node: number): boolean => {
+    if (txn === missingIndex && node < replyCount) return true;
+    // One reply is behind, so the lowest SCL gives another answer than the highest.
+    if (txn > 0 && txn === missingIndex - 1 && node === 1) return true;
+    return txn > 0 && (node > 0 || txn > missingIndex) && script.integer(1, 5) <= 2;
+  };
+  const setup = startLog(script);
+  script.shuffle([2, 2, 2, 2, 3]).forEach((size, txn) => {
+    const drops = nodes.filter((_, node) => isLost(txn, node)).map(dropNext);
+    script.add([...drops, writeRecords(size)], millis(4));
+  });
+  const writes = { fromUs: setup.toUs, toUs: script.add([], SETTLE_US).fromUs };
+  const poll = script.add([...nodes.slice(replyCount).map(crash), ...FAILOVER], millis(40));
+  return { run: script.toRun({ source: 'records' }), writes, poll, endUs: poll.toUs + millis(60) };
+}
+
+interface Transaction {
+  readonly name: string;
+  /** The LSN of its commit record. */
+  readonly last: number;
+  readonly survives: boolean;
+}
+
+function nameMistake({ name, last, survives }: Transaction, replies: readonly SegmentView[]) {
+  const count = replies.filter((each) => hasRecord(each, last)).length;
+  if (!survives)
+    return count > 0
+      ? `You kept ${name}, but it lies beyond a gap.`
+      : `You kept ${name}, but no reply has its records.`;
+  return count === replies.length
+    ? `You dropped ${name}, but every reply has it.`
+    : `You dropped ${name}, but one complete copy is enough.`;
+}
+
+const promptOf = (replyCount: number): Caption => ({
+  headline: 'Which transactions survive recovery?',
+  detail: `The writer crashed. ${capitalize(spellCount(replyCount, 'segment'))} replied to the new writer, and each has all earlier redo records. Select all that survive.`,
+});
+
+const WRITES_CAPTION: Caption = {
+  headline: 'The old writer sends five transactions.',
+  detail: 'Some batches are lost. In this run, gossip is blocked, so it cannot fill the gaps.',
+};
+
+const pollCaption = (replies: readonly SegmentView[]): Caption => ({
+  headline: `It crashes, and ${formatList(replies.map(({ host }) => host))} reply to the new writer.`,
+  detail: 'Any three segments include one of the four that acknowledged a commit.',
+});
+
+export function createRecoveryProblem(seed: number): Problem {
+  const { run, writes, poll, endUs } = scriptRecovery(seed);
+  const { view, notes } = recordRun(run, poll.toUs, endUs);
+  const [points] = notes('recovery-points');
+  assert(points, 'a read quorum replies');
+  const { vdl } = points;
+  const mtrs = notes('mtr-closed').filter(
+    ({ timeUs }) => timeUs > writes.fromUs && timeUs < writes.toUs,
+  );
+  const records = mtrs.flatMap((mtr) => mtr.records);
+  const txns = mtrs
+    .map((mtr, i) => ({ name: `T${i + 1}`, ...spanOf(mtr.records) }))
+    .map((txn) => ({ ...txn, survives: txn.last <= vdl }));
+  const repliedIds = notes('recovery-answered').map(({ segment }) => segment);
+  const replies = segmentsOf(view).filter(({ id }) => repliedIds.includes(id));
+  const highest = replies.reduce((a, b) => (b.scl > a.scl ? b : a));
+  const survivors = txns.filter(({ survives }) => survives).map(({ name }) => name);
+  const outcome = `${formatList(survivors)} ${plural(survivors.length, 'survives', 'survive')}`;
+  const detail = `The highest SCL among the replies is ${highest.scl}, on ${highest.host}. Recovery keeps the log up to ${vdl}, so ${outcome}.`;
+  const decision = { toUs: points.timeUs, headline: `The new writer’s VDL is ${vdl}.`, detail };
+  const figureOf = ({ view, answer, step }: Omit<ProblemScene, 'time'>): LogFigure => {
+    const isDecided = step ? step === decision : answer !== null;
+    const annotate = ({ id, scl }: SegmentView): Partial<LogRow> => {
+      if (view.timeUs > poll.fromUs && !repliedIds.includes(id)) return { records: null };
+      if (isDecided && id === highest.id) return { scl, note: ['highest SCL', 'max'] };
+      return isDecided || step ? { scl } : {};
+    };
+    return {
+      spans: txns,
+      spanEndLabel: 'commit record',
+      bands: logBands(view, records, annotate),
+      markers: isDecided ? [{ lsn: vdl, text: `new VDL: ${vdl}`, isWrong: false }] : [],
+      ...(isDecided && { annulledAbove: vdl }),
+    };
+  };
+  return {
+    run,
+    view,
+    prompt: promptOf(replies.length),
+    facts: describeLogs(figureOf({ view, answer: null, step: null })),
+    rule: RULE,
+    choices: txns.map(({ name }) => name),
+    isMultiple: true,
+    solution: formatAnswer(survivors),
+    steps: [
+      { ...writes, ...WRITES_CAPTION },
+      { toUs: poll.toUs, ...pollCaption(replies) },
+      decision,
+    ],
+    judge: (answer) => {
+      const wrong = txns.find(({ name, survives }) => includesChoice(answer, name) !== survives);
+      return { headline: wrong ? nameMistake(wrong, replies) : `Right: ${outcome}.`, detail };
+    },
+    draw: (scene, viewport) => logsScene(figureOf(scene), viewport),
+  };
+}

@@ -1,0 +1,114 @@
+import type { Run } from '../../scenario/run.ts';
+import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
+import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
+import { printStatement } from '../../sim/database/statements/print-statement.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
+import { assert } from '../../sim/engine/assert.ts';
+import { finalizeHash, randomAt, randomIntBelow } from '../../sim/engine/random/keyed-random.ts';
+import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
+
+export const NODES = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'] as const;
+
+/** Longer than the slowest possible write takes to be stored and acknowledged. */
+export const SETTLE_US: Micros = 25_000;
+
+/** Keeps gossip from filling the gaps that a script leaves. */
+const BLOCK_GOSSIP: Act = { op: 'partition', from: NODES, to: NODES, on: true };
+
+/** A released preset never changes, except for its engine. Nothing happens here unless a script says so. */
+const CONFIG: ClusterConfig = {
+  ...SIX_COPIES_PRESET.config,
+  engine: 8,
+  cachePages: 16,
+  detection: { ...SIX_COPIES_PRESET.config.detection, on: false },
+  workload: { ...SIX_COPIES_PRESET.config.workload, on: false },
+};
+
+/** Builds a run from a seed's random draws. */
+export class Script {
+  readonly #seed: number;
+  readonly #interventions: Intervention[] = [];
+  #drawCount = 0;
+  nowUs: Micros = 0;
+
+  constructor(seed: number) {
+    this.#seed = seed;
+  }
+
+  /** Returns a random integer from `min` to `max`, inclusive. */
+  integer(min: number, max: number): number {
+    const random = randomAt(finalizeHash(this.#seed), this.#drawCount++);
+    return min + randomIntBelow(random, max - min + 1);
+  }
+
+  pick<T>(items: readonly T[]): T {
+    const item = items[this.integer(0, items.length - 1)];
+    assert(item !== undefined, 'there is nothing to pick from');
+    return item;
+  }
+
+  /** This is not D3's shuffle, because an upgrade must not change a published problem. */
+  shuffle<T>(items: readonly T[]): readonly T[] {
+    const rest = [...items];
+    return items.flatMap(() => rest.splice(this.integer(0, rest.length - 1), 1));
+  }
+
+  /** Applies the acts now and lets `durationUs` pass. Returns that period. */
+  add(acts: readonly Act[], durationUs: Micros): Period {
+    const fromUs = this.nowUs;
+    // Acts come just after the period's start, so that the previous period ends without them.
+    for (const act of acts) this.#interventions.push({ at: endOfInstant(fromUs + 1), act });
+    this.nowUs += durationUs;
+    return { fromUs, toUs: this.nowUs };
+  }
+
+  toRun(config: Partial<ClusterConfig> = {}): Run {
+    const scenario = {
+      ...SIX_COPIES_PRESET,
+      title: 'Practice problem',
+      config: { ...CONFIG, ...config },
+    };
+    return { scenario, seed: this.#seed, interventions: this.#interventions };
+  }
+}
+
+export interface Period {
+  readonly fromUs: Micros;
+  readonly toUs: Micros;
+}
+
+export const crash = (target: string): Act => ({ op: 'crash', target });
+export const dropNext = (target: string): Act => ({ op: 'drop-next', target });
+export const FAILOVER: readonly Act[] = [crash('W'), { op: 'promote', target: 'R1' }];
+
+/** Writes one mini-transaction to the first protection group. */
+export const writeRecords = (count: number): Act => ({
+  op: 'records',
+  groups: Array<number>(count).fill(0),
+});
+
+/** Makes a random number of records durable, so that problems do not share their LSNs. */
+export const startLog = (script: Script): Period =>
+  script.add([BLOCK_GOSSIP, writeRecords(script.integer(1, 90))], SETTLE_US);
+
+const sqlAct = (endpoint: string, session: number, statement: Statement): Act => ({
+  op: 'sql',
+  session: FIRST_CONSOLE_SESSION + session,
+  endpoint,
+  statements: [statement],
+  text: printStatement(statement),
+});
+
+const orderRow = (id: number) =>
+  ({
+    table: { database: 'shop', table: 'orders' },
+    where: [{ column: 'id', is: '=', value: id }],
+  }) as const;
+
+export const updateRow = (id: number, value: string): Act =>
+  sqlAct('W', 0, { kind: 'update', ...orderRow(id), set: [{ column: 'item', value }] });
+
+export const readRowOnReplica = (id: number): Act =>
+  sqlAct('R1', 1, { kind: 'select', ...orderRow(id), columns: 'all', limit: null });

@@ -1,0 +1,127 @@
+/** Asks for an SCL, the VCL or the VDL. The solution is the segment's or the writer's own value. */
+import type { LogFigure, LogMarker, LogRow } from '../../graphics/scene/practice/log-figure.ts';
+import { logsScene } from '../../graphics/scene/practice/logs-scene.ts';
+import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
+import { assert } from '../../sim/engine/assert.ts';
+import { describeLogs, hasGap, logBands, segmentsOf, spanOf } from './logs.ts';
+import type { Caption, Problem, ProblemScene, SolutionStep } from './problem.ts';
+import { recordRun } from './recording.ts';
+import { type Period, SETTLE_US } from './script.ts';
+import { explainVcl, judgeLsn, type Point, type VdlCase } from './vdl-feedback.ts';
+import { scriptOneGroup, scriptTwoGroups } from './vdl-script.ts';
+
+/** The seed's last digit chooses the task, so consecutive seeds from 1 to 10 get harder. */
+function taskOf(seed: number): { readonly point: Point; readonly hasTwoGroups: boolean } {
+  const level = seed % 10 || 10;
+  const point = level === 1 ? 'SCL' : [2, 3, 8].includes(level) ? 'VCL' : 'VDL';
+  return { point, hasTwoGroups: level >= 8 };
+}
+
+const RULES = {
+  scl: 'A segment’s SCL is the last record before its first gap.',
+  oneGroup: 'With one protection group, the VCL is the fourth-highest SCL.',
+  twoGroups:
+    'Each protection group stores only its own records, and its fourth-highest SCL is its PGCL. Go through all records in LSN order: the VCL is just before the first one that is above its own group’s PGCL.',
+  vdl: 'The VDL is the last end of a mini-transaction at or below the VCL.',
+};
+
+const promptOf = ({ point, segment, view }: VdlCase): Caption => ({
+  headline: {
+    SCL: `Where is ${segment.host}’s segment complete LSN (SCL)?`,
+    VCL: 'Where is the volume complete LSN (VCL)?',
+    VDL: 'Where is the volume durable LSN (VDL)?',
+  }[point],
+  detail:
+    view.groups.length > 1
+      ? 'Each redo record goes to one of two protection groups. No earlier record is missing, and the writer has every segment’s latest ack.'
+      : 'The volume has one protection group. No earlier redo record is missing, and the writer has every segment’s latest ack.',
+});
+
+/** A step that marks `point` in the picture. */
+type VdlStep = SolutionStep & { readonly point?: Point };
+
+function stepsOf(problem: VdlCase, writes: Period, resend: Period | null): readonly VdlStep[] {
+  const { view, segment, point } = problem;
+  const { timeUs: toUs, volume } = view;
+  const resent = {
+    headline: 'The writer resends the records that lack four acks.',
+    detail: 'Four segments receive this batch. It is full, so it ends inside a mini-transaction.',
+  };
+  const steps: readonly VdlStep[] = [
+    {
+      ...writes,
+      headline: 'The writer sends redo records, and some are lost.',
+      detail: 'In this run, gossip is blocked, so it cannot fill the gaps.',
+    },
+    ...(resend ? [{ ...resend, ...resent }] : []),
+    {
+      toUs,
+      point: 'SCL',
+      headline: 'Each segment acknowledges its SCL.',
+      detail: `An SCL stops at the first gap. ${segment.host} has ${segment.highest}, but its SCL is ${segment.scl}.`,
+    },
+    {
+      toUs,
+      point: 'VCL',
+      headline: `The writer’s VCL is ${volume.vcl}.`,
+      detail: explainVcl(problem),
+    },
+    { toUs, point: 'VDL', headline: `The writer’s VDL is ${volume.vdl}.`, detail: RULES.vdl },
+  ];
+  return steps.slice(0, steps.findIndex((each) => each.point === point) + 1);
+}
+
+function annotate(view: ClusterView, segment: SegmentView, point: Point): Partial<LogRow> {
+  const { scl } = segment;
+  const ranked = segmentsOf(view)
+    .filter(({ group }) => group === segment.group)
+    .toSorted((a, b) => b.scl - a.scl);
+  if (point === 'SCL' || ranked[3] !== segment) return { scl };
+  return { scl, note: [`fourth highest: ${view.groups.length > 1 ? 'PGCL' : 'VCL'}`, '4th'] };
+}
+
+const lsnOf = ({ view, segment }: Pick<VdlCase, 'view' | 'segment'>, point: Point): number =>
+  ({ SCL: segment.scl, VCL: view.volume.vcl, VDL: view.volume.vdl })[point];
+
+function markersOf(problem: VdlCase, point: Point, answer: string | null): readonly LogMarker[] {
+  const lsn = lsnOf(problem, point);
+  const name = point === 'SCL' ? `${problem.segment.host}’s SCL` : point;
+  const solution = { lsn, text: `${name}: ${lsn}`, isWrong: false };
+  if (answer === null || point !== problem.point || Number(answer) === lsn) return [solution];
+  return [solution, { lsn: Number(answer), text: `× your answer: ${answer}`, isWrong: true }];
+}
+
+export function createVdlProblem(seed: number): Problem {
+  const { point, hasTwoGroups } = taskOf(seed);
+  const { run, writes, resend } = (hasTwoGroups ? scriptTwoGroups : scriptOneGroup)(seed);
+  const { view, notes } = recordRun(run, (resend ?? writes).toUs + SETTLE_US);
+  const mtrs = notes('mtr-closed').filter(({ timeUs }) => timeUs > writes.fromUs);
+  const records = mtrs.flatMap((mtr) => mtr.records);
+  const segment = segmentsOf(view).find(hasGap);
+  assert(segment, 'the script leaves a gap');
+  const problem = { point, view, records, segment, solution: lsnOf({ view, segment }, point) };
+  const steps = stepsOf(problem, writes, resend);
+  const figureOf = ({ view, answer, step }: Omit<ProblemScene, 'time'>): LogFigure => {
+    const shown = step ? steps.find((each) => each === step)?.point : answer && point;
+    return {
+      spans: mtrs.map((mtr) => spanOf(mtr.records)),
+      spanEndLabel: 'mini-transaction end',
+      bands: logBands(view, records, (each) => (shown ? annotate(view, each, shown) : {})),
+      markers: shown ? markersOf(problem, shown, answer) : [],
+    };
+  };
+  const rules = [RULES.scl, hasTwoGroups ? RULES.twoGroups : RULES.oneGroup, RULES.vdl];
+  return {
+    run,
+    view,
+    prompt: promptOf(problem),
+    facts: describeLogs(figureOf({ view, answer: null, step: null })),
+    rule: rules.slice(0, { SCL: 1, VCL: 2, VDL: 3 }[point]).join(' '),
+    choices: records.map(({ lsn }) => `${lsn}`),
+    isMultiple: false,
+    solution: `${problem.solution}`,
+    steps,
+    judge: (answer) => judgeLsn(problem, Number(answer)),
+    draw: (scene, viewport) => logsScene(figureOf(scene), viewport),
+  };
+}

@@ -1,0 +1,30 @@
+import type { AppServices } from '../../../app/app.ts';
+import { returnToQuestion } from '../../../app/course/return-to-question.ts';
+import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
+import { formatAnswer } from '../../../lessons/practice/problem.ts';
+import { practiceContent } from '../../practice/practice-content.ts';
+
+const VIEWPORT = {
+  widthPx: 1_440,
+  heightPx: 440,
+  theme: 'light',
+  measure: estimateTextWidth,
+} as const;
+
+/** Stands in for the practice screen, and adds its controls to `controls`. */
+export function renderPractice(
+  { practice, questions }: AppServices,
+  controls: Map<string, () => unknown>,
+) {
+  const attempt = practice.current()!;
+  const { name, seed, step, problem } = attempt;
+  const { headline, detail, isAsking, forward } = practiceContent(attempt);
+  for (const choice of isAsking ? problem.choices : [])
+    controls.set(`Answer: ${choice}`, () => practice.answer(formatAnswer([choice])));
+  controls.set(forward.label, () => practice.step(forward.by));
+  controls.set('Try another', () => practice.tryAnother());
+  if (step > 0) controls.set('Previous step', () => practice.step(-1));
+  else controls.set('Back to the question', () => returnToQuestion(questions, name));
+  const picture = problem.draw(practice.sceneOf(attempt), VIEWPORT).actors;
+  return { kind: 'practice', place: `${name} ${seed}`, headline, detail, picture } as const;
+}

@@ -1,0 +1,29 @@
+import type { Attempt } from '../../app/practice/practice-controller.ts';
+import { includesChoice } from '../../lessons/practice/problem.ts';
+import { formatList } from '../../text/format.ts';
+
+function describeAnswer({ problem, answer }: Attempt): string | null {
+  if (answer === null) return null;
+  const chosen = formatList(problem.choices.filter((choice) => includesChoice(answer, choice)));
+  return `Your answer: ${chosen || 'none'} (${answer === problem.solution ? 'right' : 'wrong'})`;
+}
+
+/** Returns the screen's text, and which of its controls apply. */
+export function practiceContent(attempt: Attempt) {
+  const { problem, answer, step } = attempt;
+  const { headline, detail } =
+    problem.steps[step - 1] ?? (answer === null ? problem.prompt : problem.judge(answer));
+  const forwardLabel = step === 0 ? 'Show me' : 'Next step';
+  return {
+    headline,
+    detail,
+    verdict: describeAnswer(attempt),
+    isAsking: answer === null && step === 0,
+    forward:
+      step < problem.steps.length ? { label: forwardLabel, by: 1 } : { label: 'Done', by: -step },
+  };
+}
+
+export interface AttemptProps {
+  readonly attempt: Attempt;
+}

@@ -1,0 +1,96 @@
+/** Shows one practice problem. The problems are in `src/lessons/practice`, and `PracticeController` runs them. */
+import { useEffect, useRef, useSyncExternalStore } from 'react';
+import { useAppState, usePage } from '../kit/hooks/page.ts';
+import { useMediaQuery } from '../kit/hooks/use-media.ts';
+import { TermText } from '../kit/term-text.tsx';
+import { ScreenFrame, ScreenMain } from '../screen/screen-frame.tsx';
+import { AnswerForm } from './answer-form.tsx';
+import styles from './practice.module.css';
+import { PracticeBar } from './practice-bar.tsx';
+import { type AttemptProps, practiceContent } from './practice-content.ts';
+import { ProblemPicture } from './problem-picture.tsx';
+
+export function PracticeScreen() {
+  const { practice } = usePage();
+  const isPresenting = useAppState((state) => state.presenting);
+  const attempt = useSyncExternalStore(practice.subscribe, practice.current);
+  const isNarrow = useMediaQuery('(max-width: 599px)');
+  if (!attempt) return null;
+  return (
+    <ScreenFrame
+      className={styles['page']}
+      data-narrow={isNarrow || undefined}
+      data-projector={isPresenting || undefined}
+    >
+      <ScreenMain data-practice={attempt.name}>
+        <Caption attempt={attempt} />
+        <ProblemPicture attempt={attempt} />
+        <Answer attempt={attempt} />
+      </ScreenMain>
+      <PracticeBar attempt={attempt} />
+    </ScreenFrame>
+  );
+}
+
+/** The caption comes first in the document, so that a screen reader reads the question before the data. */
+function Caption({ attempt }: AttemptProps) {
+  const { announce } = usePage();
+  const { seed, problem } = attempt;
+  const { headline, detail, isAsking } = practiceContent(attempt);
+  const heading = useRef<HTMLHeadingElement>(null);
+  const previous = useRef(attempt);
+  useEffect(() => {
+    const before = previous.current;
+    if (before === attempt) return;
+    previous.current = attempt;
+    // “Next step” keeps the focus, so that Enter continues.
+    if (attempt.step > 0 && document.activeElement !== document.body)
+      announce(`${headline} ${detail}`);
+    else if (
+      document.activeElement === document.body ||
+      document.activeElement?.closest('#playback')
+    )
+      heading.current?.focus();
+  });
+  return (
+    <section className={styles['caption']}>
+      <p className={styles['title']}>
+        <b id="problem">{`Practice problem ${seed}`}</b>
+        {isAsking ? null : <span>{problem.prompt.headline}</span>}
+      </p>
+      <h2
+        ref={heading}
+        id="headline"
+        tabIndex={-1}
+        aria-describedby="verdict detail"
+        data-initial-focus
+      >
+        <TermText text={headline} />
+      </h2>
+      <p id="detail" className={styles['detail']}>
+        <TermText text={detail} precedingText={headline} />
+      </p>
+    </section>
+  );
+}
+
+function Answer({ attempt }: AttemptProps) {
+  const { name, seed, problem, answer, step } = attempt;
+  const { verdict, isAsking } = practiceContent(attempt);
+  return (
+    <div className={styles['answer']}>
+      {isAsking ? <AnswerForm key={`${name} ${seed}`} problem={problem} /> : null}
+      <p
+        id="verdict"
+        className={styles['verdict']}
+        data-right={answer === problem.solution}
+        hidden={!verdict}
+      >
+        {verdict}
+      </p>
+      {step > 0 ? (
+        <p className={styles['title']}>{`Step ${step} of ${problem.steps.length}`}</p>
+      ) : null}
+    </div>
+  );
+}

@@ -7,7 +7,12 @@ const recordsOf = (m: QuestionMoment) =>
   notesNewestFirst(m).flatMap((note) => (note.type === 'mtr-closed' ? note.records : []));
 
 export const VDL_CAPTION_CLAIMS: readonly CaptionClaim[] = [
-  [/^In this run, the network lost/, ({ view }) => view.counters.lost > 0],
+  [
+    /^In this run, the network lost/,
+    (m) =>
+      segmentsOf(m).some(({ scl }) => scl < m.view.volume.allocated) &&
+      !m.view.flights.some(({ kind }) => kind === 'redo'),
+  ],
   [/stops at the first gap\.$/, (m) => segmentsOf(m).some(({ scl, highest }) => scl < highest)],
   [
     /^The fourth highest SCL is/,

@@ -2,12 +2,15 @@
  * The table of contents of all lessons. It covers the open screen, which stays mounted, so Close
  * returns to that screen with its run, its undo history and any text that the reader had typed.
  */
+
 import { useEffect, useRef } from 'react';
 import { screenLesson } from '../../app/course/course-rows.ts';
+import { NARROW_WIDTH_PX } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { COURSE_PARTS, COURSE_TITLE, COURSE_UNITS } from '../../lessons/course/outline.ts';
 import { spellNumber } from '../../text/format.ts';
 import { classNames } from '../kit/class-names.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
+import { useMediaQuery } from '../kit/hooks/use-media.ts';
 import landingStyles from '../landing/landing.module.css';
 import { Icon } from '../screen/icon.tsx';
 import { BrandLink, ShareButton } from '../screen/screen-header.tsx';
@@ -19,6 +22,7 @@ import { moveFocusByArrow, useCoverScreen } from './use-cover-screen.ts';
 export function CourseScreen() {
   const { closeCourse, reloadProgress } = usePage().store.getState();
   const hasLinkTitle = useAppState((state) => state.linkTitle !== '');
+  const isNarrow = useMediaQuery(`(width < ${NARROW_WIDTH_PX}px)`);
   const root = useRef<HTMLDivElement>(null);
   useCoverScreen(root);
   // A page that the browser had frozen has missed the other tabs' storage events.
@@ -29,10 +33,11 @@ export function CourseScreen() {
       className={classNames(landingStyles['landing'], styles['course'])}
       role="dialog"
       aria-label="Course"
+      data-narrow={isNarrow || undefined}
       data-titled={hasLinkTitle || undefined}
       onKeyDown={moveFocusByArrow}
     >
-      <div className={classNames(landingStyles['header'], styles['header'])}>
+      <div className={landingStyles['header']}>
         <BrandLink />
         <ShareButton />
         <button

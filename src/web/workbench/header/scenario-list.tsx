@@ -17,6 +17,9 @@ export function ScenarioList({ close }: { close(): void }) {
   const current = useRunSummary((summary) => summary.scenarioId);
   const [query, setQuery] = useState('');
   const presets = player.scenarios();
+  const groups = groupByTopic(presets);
+  // Scrolling to a settings preset, such as the default one, would hide all the topics.
+  const isInLastGroup = groups.at(-1)?.scenarios.some(({ id }) => id === current);
   const choose = (id: string): void => {
     player.keepPlayingAcross(() => openScenario(player, store, id));
     close();
@@ -37,7 +40,7 @@ export function ScenarioList({ close }: { close(): void }) {
     ));
   return (
     <>
-      <Menu label="Scenarios" defaultValue={current} loop>
+      <Menu label="Scenarios" defaultValue={isInLastGroup ? '' : current} loop>
         <Menu.Input
           value={query}
           onValueChange={setQuery}
@@ -49,7 +52,7 @@ export function ScenarioList({ close }: { close(): void }) {
           {/* Search results form one list, so that the best match comes first. */}
           {query
             ? itemsOf(presets)
-            : groupByTopic(presets).map(({ topic, scenarios }) => (
+            : groups.map(({ topic, scenarios }) => (
                 <Menu.Group key={topic} heading={topic} className={styles['group']}>
                   {itemsOf(scenarios)}
                 </Menu.Group>

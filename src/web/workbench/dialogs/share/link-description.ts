@@ -50,7 +50,8 @@ function describeAttempt({ answer, step }: PracticeAddress): string {
 export function describeLink(app: LinkSource, start: LinkStart): string {
   const { player, store } = app;
   const { isLanding, question, course } = store.getState();
-  if (start === 'screen' || course !== null) return `This link opens ${describeScreen(app)}.`;
+  if (start === 'screen') return `This link opens ${describeScreen(app)}.`;
+  if (course !== null) return 'This link opens the course, and includes your current run.';
   const attempt = app.practice.current();
   if (attempt) return describeAttempt(attempt);
   if (isLanding && question === 'drill') {

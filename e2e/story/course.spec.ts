@@ -44,7 +44,8 @@ test('Close returns to the workbench with its undo history and unsent SQL', asyn
   await button(page, 'Kill B2').click();
   await page.getByRole('textbox').fill('SELECT 7');
   await openCourse(page);
-  await page.keyboard.press('Control+z');
+  // The covered screen must ignore its shortcuts. This one would close the panel.
+  await page.keyboard.press('t');
   await button(page, 'Close').click();
   await expect(page.getByRole('textbox')).toHaveValue('SELECT 7');
   await button(page, 'Restart B2').press('Control+z');

@@ -17,6 +17,7 @@ export function useCoverScreen(root: RefObject<HTMLElement | null>): void {
   const { store } = usePage();
   useLayoutEffect(() => {
     const opener = document.activeElement;
+    const covered = store.getState().screen;
     document.documentElement.toggleAttribute('data-course', true);
     INITIAL_FOCUS.map((selector) => root.current?.querySelector<HTMLElement>(selector))
       .find(Boolean)
@@ -29,6 +30,9 @@ export function useCoverScreen(root: RefObject<HTMLElement | null>): void {
     return () => {
       removeEventListener('keydown', closeOnEscape);
       document.documentElement.removeAttribute('data-course');
+      const { screen, isLanding } = store.getState();
+      // The Story panel focuses the heading of a new chapter or puzzle once it has loaded.
+      if (screen !== covered && !isLanding && screen.kind !== 'workbench') return;
       // A new screen gets the first chance to place the focus.
       queueMicrotask(() => {
         for (const each of [opener, document.getElementById('stage')])

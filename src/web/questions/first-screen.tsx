@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect } from 'react';
 import { landingDiagramFrame } from '../../graphics/scene/lesson-diagrams/landing-frame.ts';
 import { type DiagramFrame, entityIdAt } from '../../graphics/scene/lesson-diagrams/transition.ts';
 import { isNodeReachable } from '../../status/components/nodes.ts';
-import { useAppState, usePage } from '../kit/hooks/page.ts';
+import { usePage } from '../kit/hooks/page.ts';
 import { displayOptionsOf } from '../landing/display-options.ts';
 import type { LandingPage } from '../landing/landing-page.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
@@ -35,10 +35,6 @@ export function FirstScreen() {
     },
     back: () => landingPage().step(-1) || player.undo(),
   });
-  const isAnswered = useAppState(() => landingPage().isReadyToAdvance());
-  useEffect(() => {
-    if (isAnswered) store.getState().markQuestionSeen('copies');
-  }, [isAnswered, store]);
   usePreloadNext('copies');
   useScreenExport(landingPage);
   return null;

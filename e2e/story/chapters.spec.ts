@@ -73,7 +73,7 @@ for (const chapter of SAMPLE_CHAPTERS) {
     await panel(page).getByRole('button', { name: 'Finish' }).press('Enter');
     await expect(page.getByRole('button', { name: 'All tools' })).toBeVisible();
     if (chapter.id === 's14')
-      await expect(page.getByRole('button', { name: /^Why is Aurora faster/ })).toBeVisible();
+      await expect(page.getByRole('button', { name: /^10 Why is Aurora faster/ })).toBeVisible();
   });
 }
 

@@ -14,10 +14,12 @@ export const MAX_FOLLOW_RATE_US = 5_000;
  * the latest write. While the user follows a transaction, the latest write takes priority.
  */
 export function focusStatusGroup(player: RunPlayer, store: AppStore): void {
-  const { followedTxn, autoFocusGroup } = store.getState();
+  const { followedTxn, focusGroup, autoFocusGroup } = store.getState();
   const view = player.view();
   const isTooFast = player.state() === 'playing' && player.rateUs() > MAX_FOLLOW_RATE_US;
   const written = isTooFast ? null : lastWrittenGroupId(view);
   const group = (followedTxn === null ? troubledGroupId(view) : null) ?? written;
   if (group !== null) autoFocusGroup(group);
+  // The previous run may have had more groups than this one.
+  else if (focusGroup !== 'all' && focusGroup >= view.groups.length) autoFocusGroup(0);
 }

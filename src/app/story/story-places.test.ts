@@ -77,3 +77,14 @@ it.each(['s05.count', 's13.mixed'])(
     expect(app.player.hash()).toBe(hash);
   },
 );
+
+it.each(['s18', 's15.without-the-zone'])(
+  'shows the only group of %s after a step that showed another',
+  async (name) => {
+    const { app, frames } = await openLink('#ch=s17');
+    app.links.open(`#ch=${name}`);
+    await app.links.settled();
+    frames.advance(200);
+    expect(app.store.getState().focusGroup).toBe(0);
+  },
+);

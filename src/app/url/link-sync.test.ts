@@ -336,7 +336,7 @@ describe('a URL that names a story step', () => {
     address.type('#ch=s07');
     await app.story.load();
     await vi.waitFor(() => expect(app.store.getState().story?.chapter).toBe('s07'));
-    expect(app.store.getState()).toMatchObject({ linkProblem: null, story: { step: 'miss' } });
+    expect(app.store.getState()).toMatchObject({ linkProblem: null, story: { step: 'change' } });
   });
 
   it.each(['#ch=s05.missing', '#ch=s99.count', '#ch=s99'])(

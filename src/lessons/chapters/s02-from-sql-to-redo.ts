@@ -14,7 +14,7 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
       id: 'change',
       title: 'A row becomes redo records',
       intro:
-        'An INSERT has changed two [[pages|page]] in the [[writer]]’s memory: the page that receives the row, and an undo page that records how to roll it back. Each change produced a [[redo record]], one column of the Log view. Records that belong together form a [[mini-transaction (MTR)|MTR]]: either all of them take effect or none does. They travel in one [[batch]] to their [[protection group|PG]].',
+        'An INSERT has changed two [[pages|page]] in the [[writer]]’s memory: the page that receives the row, and an undo page that records how to roll it back. Each change, and then the commit, produced a [[redo record]], one column of the Log view. Records that belong together form a [[mini-transaction (MTR)|MTR]]: either all of them take effect or none does. They travel in one [[batch]] to their [[protection group|PG]].',
       view: 'log',
       focus: ['instance:W', 'group:1'],
       prediction: {

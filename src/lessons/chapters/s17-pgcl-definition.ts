@@ -75,7 +75,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
           },
         ],
       },
-      action: { label: 'Deliver the remaining acks', autoplay: true },
+      action: { label: 'Run the simulation', autoplay: true },
       until: { noted: { type: 'commit-returned', lsn: FIGURE_RECORD_104_LSN } },
       hint: 'Press Space, or step with the period key (.), until LSN 1005 is durable.',
       outcome:

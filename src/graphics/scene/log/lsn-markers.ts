@@ -92,7 +92,7 @@ function recordAxisLabels(pen: Pen, layout: LogLayout): readonly AxisLabel[] {
     const style = { face: canvasFonts.figure, fill: pen.colors.muted, align: 'center' } as const;
     for (const { lsn, group, x } of records) {
       pen.text(`lsn ${lsn}`, String(lsn), x, bottom + 24, style);
-      pen.text(`group of ${lsn}`, `PG ${group}`, x, bottom + 38, style);
+      pen.text(`group of ${lsn}`, `PG${group}`, x, bottom + 38, style);
     }
     return [];
   }

@@ -81,8 +81,7 @@ function LogGrid() {
     }
     return to !== undefined || key === 'Enter';
   };
-  const scaledColumnPx = (factor: number): number =>
-    clamp(renderedColumnPx.current * factor, MIN_COLUMN_PX, MAX_COLUMN_PX);
+  const scaledColumnPx = (factor: number): number => zoomColumn(renderedColumnPx.current, factor);
   const onPanZoom = (step: ZoomStep, { layout }: LogPicture): void => {
     const nextColumnPx = scaledColumnPx(step.factor);
     if (step.factor !== 1) {
@@ -138,3 +137,7 @@ const MOVE_BY_KEY: Readonly<Record<string, (from: LogCursor, layout: LogLayout) 
   Home: ({ row }) => ({ row, column: 0 }),
   End: ({ row }, { columns }) => ({ row, column: columns.length - 1 }),
 };
+
+/** A chapter's columns can exceed the maximum width, and zooming in must not shrink them. */
+const zoomColumn = (px: number, factor: number): number =>
+  clamp(px * factor, MIN_COLUMN_PX, Math.max(MAX_COLUMN_PX, px));

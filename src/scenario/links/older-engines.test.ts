@@ -3,7 +3,7 @@ import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { createTimeline } from '../open.ts';
 import { reconfigureRun } from '../reconfigure.ts';
-import type { Run } from '../run.ts';
+import { type Run, withEngine } from '../run.ts';
 import RUNS from './engine-2.json' with { type: 'json' };
 import ANSWERED_BY_2 from './engine-2-answers.json' with { type: 'json' };
 import BY_ENGINE_3 from './engine-3.json' with { type: 'json' };
@@ -13,6 +13,7 @@ import ANSWERED_BY_5 from './engine-5-answers.json' with { type: 'json' };
 import ANSWERED_BY_6 from './engine-6-answers.json' with { type: 'json' };
 import BY_ENGINE_7 from './engine-7.json' with { type: 'json' };
 import FAILOVERS_BY_7 from './engine-7-failovers.json' with { type: 'json' };
+import BY_ENGINE_8 from './engine-8.json' with { type: 'json' };
 import { decodeLink } from './link.ts';
 
 function runOf(link: string): Run {
@@ -43,6 +44,7 @@ it.each(
     // Engine 6 produces the same hashes as engine 5 for these runs.
     { ...run, engine: 6 as const, hash: BY_ENGINE_5[k] },
     { ...run, engine: 7 as const, hash: BY_ENGINE_7[k] },
+    { ...run, engine: 8 as const, hash: BY_ENGINE_8.runs[k] },
   ]),
 )('engine $engine reproduces the recorded hash of "$says"', ({ link, untilMs, engine, hash }) => {
   const run = runOf(link);
@@ -53,14 +55,16 @@ it.each(
 });
 
 /** The incidents, and the failovers that engine 8 changed, with and without a deployment. */
-it.each(FAILOVERS_BY_7)(
-  'engine 7 reproduces the recorded hash of $says',
-  ({ link, untilMs, hash }) => {
-    const timeline = createTimeline(runOf(link));
-    timeline.seek(endOfInstant(millis(untilMs)));
-    expect(timeline.hash()).toBe(hash);
-  },
-);
+it.each(
+  FAILOVERS_BY_7.flatMap((run, k) => [
+    { ...run, engine: 7 as const },
+    { ...run, engine: 8 as const, hash: BY_ENGINE_8.failovers[k] },
+  ]),
+)('engine $engine reproduces the recorded hash of $says', ({ link, untilMs, engine, hash }) => {
+  const timeline = createTimeline(withEngine(runOf(link), engine));
+  timeline.seek(endOfInstant(millis(untilMs)));
+  expect(timeline.hash()).toBe(hash);
+});
 
 /** These runs include SQL statements whose results differ between engine versions. */
 it.each([

@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
+import { exampleTourFragment } from '../../scripts/example-tour.ts';
 import { expect, test } from '../fixtures.ts';
 import { openPage, readState, seek } from '../page-api.ts';
 
@@ -22,6 +23,19 @@ const waitForServiceWorker = (page: Page): Promise<void> =>
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
+});
+
+test('a tour that was opened once can be followed to its end offline', async ({
+  page,
+  context,
+}) => {
+  await openPage(page, exampleTourFragment());
+  await waitForServiceWorker(page);
+  await context.setOffline(true);
+  await page.reload();
+  await page.getByRole('button', { name: 'Moment 5' }).click();
+  await expect(page.getByRole('button', { name: 'End of tour' })).toBeVisible();
+  await expect(page.getByRole('main')).toContainText('Practice');
 });
 
 test('after the first load, every view and the Share dialog work offline', async ({

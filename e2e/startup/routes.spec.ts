@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { exampleTourFragment } from '../../scripts/example-tour.ts';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
 import { holdRequests } from '../page-api.ts';
 
@@ -24,6 +25,7 @@ const ROUTES = [
   ['a question', '#q=page', 'page'],
   ['a link to a run in a question', `${runLink({ q: 'own' })}&simple=1`, 'own'],
   ['a practice problem', '#q=practice-vdl&seed=7', 'problems'],
+  ['a tour that starts at a question', exampleTourFragment('#q=page'), 'page'],
   ['an incident', '#q=read-only', 'incidents'],
   ['a workbench link', runLink({}), 'workbench'],
   ['a link to a view', runLink({ view: 'log' }), 'log-view'],
@@ -46,7 +48,7 @@ for (const [name, fragment, ownChunk] of ROUTES)
       '**/*.js',
       (route) => early.includes(route.request().url()) && route.fallback(),
     );
-    expect(early.map(chunkName).includes('workbench')).toBe(!/simple|q=/.test(fragment));
+    expect(early.map(chunkName).includes('workbench')).toBe(!/simple|q=|tour=/.test(fragment));
     release();
     await expect(page.locator('canvas[data-surface]').first()).toBeVisible();
     await expect(page.getByText('Loading…')).toBeHidden();

@@ -1,8 +1,10 @@
 /** Benchmarks of opening an address with a cold cache, on a connection like a good mobile one. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { sum } from 'd3-array';
+import { exampleTourFragment } from '../example-tour.ts';
 import { type BenchPage, withPage } from './bench-page.ts';
 import type { Benchmark, Build } from './benchmark.ts';
 
@@ -88,10 +90,38 @@ const routeBenchmark = (
     }),
 });
 
+const firstDrawMs = (build: Build, path: string): Promise<number> =>
+  withPage(
+    build,
+    { path, prepare },
+    async ({ page }) => (await page.evaluate(readFirstDraw)).drawnMs,
+  );
+
+/** Compares tours with a lesson link of the same build, which is opened between them. */
+const TOUR_BENCHMARK: Benchmark = {
+  id: 'routes/tour',
+  soloRounds: 7,
+  measure: async (build) => {
+    const exampleMs = await firstDrawMs(build, exampleTourFragment());
+    const lessonMs = await firstDrawMs(build, '#q=page');
+    const lessonTourMs = await firstDrawMs(build, exampleTourFragment('#q=page'));
+    const ratio = { unit: '', limit: { max: 1.2 } };
+    return [
+      { label: 'Example tour: first draw, to #q=page', value: exampleMs / lessonMs, ...ratio },
+      {
+        label: 'Tour from #q=page: first draw, to #q=page',
+        value: lessonTourMs / lessonMs,
+        ...ratio,
+      },
+    ];
+  },
+};
+
 export const ROUTE_BENCHMARKS: readonly Benchmark[] = [
   routeBenchmark('bare', 'Bare address', '', 1.15),
   routeBenchmark('first-screen', 'First-screen link', `${RUN_LINK}&simple=1`, 0.75),
   routeBenchmark('question', '#q=page', '#q=page', 0.6),
   routeBenchmark('incident', '#q=read-only', '#q=read-only', 0.6),
   routeBenchmark('workbench', 'Workbench link', RUN_LINK, 1),
+  TOUR_BENCHMARK,
 ];

@@ -2,8 +2,10 @@
  * Regenerates the images in `docs/images` from the built page: `npm run shots:docs -- [NAME...]`.
  * Without names, it regenerates all of them.
  */
+
 import type { Page } from '@playwright/test';
 import { SAMPLE_OUTPUTS } from '../../src/analysis/operations/drill/samples.ts';
+import { exampleTourFragment } from '../example-tour.ts';
 import { captureBuiltPage } from './built-page.ts';
 
 interface DocsImage {
@@ -61,6 +63,11 @@ async function drillSampleCluster(page: Page): Promise<void> {
   await page.getByRole('link', { name: 'Watch: Planned failover' }).waitFor();
 }
 
+async function showSecondMoment(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Next moment' }).press('Enter');
+  await waitUntilPaused(page);
+}
+
 const IMAGES: readonly DocsImage[] = [
   { name: 'first-screen', fragment: '', prepare: pauseDuringWrite },
   { name: 'page-reconstruction', fragment: '#q=page', prepare: answerQuestion },
@@ -68,6 +75,7 @@ const IMAGES: readonly DocsImage[] = [
   { name: 'repair', fragment: '#q=repair', prepare: answerQuestion },
   { name: 'incident', fragment: '#q=read-only', prepare: fixReadOnlyIncident },
   { name: 'drill', fragment: '#q=drill', heightPx: 825, prepare: drillSampleCluster },
+  { name: 'tour', fragment: exampleTourFragment(), prepare: showSecondMoment },
 ];
 
 const names = process.argv.slice(2);

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parseScenarioFile } from '../../scenario/files/file.ts';
 import { decodeFileText } from '../../scenario/files/file-text.ts';
@@ -27,6 +28,21 @@ describe('a tour’s link', () => {
   it.each(Object.entries({ ...TRANSFORMS, ...FINAL_TRANSFORMS }))('opens %s', (_, transform) => {
     for (const at of [0, 0.31, 0.67, 0.99])
       expect(parse(transform(LINK, at))).toMatchObject({ tour: SAMPLE_TOUR, index: 2 });
+  });
+
+  it('opens as it did when version 1 was published', () => {
+    const moments = [
+      {
+        link: '#v1.d.g6opzqzQTc4vyAS2OOBKDIGNMogjTE1MDOEOQUoiUMcAW2sQF0D8agpsdNYCAA&t=8.828ms.1&simple=1',
+        caption: 'Count the acks.',
+      },
+      { link: '#q=zone', caption: 'למה?' },
+    ];
+    expect(
+      parse(
+        '#tour=1.d.MzQvKDAsLI5WCizNLyrNBWanaCVnUDmlAHSsArC2KtYDalIuM9TTUiuxtdCzMLLILdYzVCvOzC3ISbUF5k2oLcWZFbrJ-QWZwDYL3BJDYLMO4g1TExNDuFeQEhnUO8D2HsQPkNAyBTZbgcVFtNL1OdfnXZ9iD3JBoS1YV2wsAA&m=1',
+      ),
+    ).toMatchObject({ tour: { title: 'Quorums', moments } });
   });
 
   it('opens wherever a line break falls', () => {
@@ -109,6 +125,12 @@ describe('a tour’s file', () => {
   ])('names a mistake (%#)', (changed, pattern) => {
     expect(namesTourFormat(changed)).toBe(true);
     expect(parseTourFile(changed)).toEqual(problem(pattern));
+  });
+
+  it.each(['example-tour.json', 'teaching.md'])('opens as docs/%s gives it', (name) => {
+    const [json] = /^\{.*^\}/ms.exec(readFileSync(`docs/${name}`, 'utf8'))!;
+    const tour = parseTourFile(json);
+    expect(tour.ok && validateTour(tour.value)).toEqual(tour);
   });
 
   it('is not mistaken for its first run by the command line or the console', () => {

@@ -43,6 +43,7 @@ function mountTourBar(page: PageServices): void {
   const render = (): void => {
     setText(edit, isOwnTour() ? 'Edit tour' : 'Edit a copy');
     bar.root.toggleAttribute('data-presenting', store.getState().presenting);
+    document.documentElement.toggleAttribute('data-touring', tours.state.getState() !== null);
     bar.render();
   };
   let rendered = '';

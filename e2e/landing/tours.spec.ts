@@ -1,0 +1,124 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { SAMPLE_TOUR, tourFragment } from '../../src/app/tours/tour.testkit.ts';
+import { serializeTourFile } from '../../src/scenario/files/tour-file.ts';
+import { expect, expectAccessible, FIRST_VISIT, REDUCED_MOTION, test } from '../fixtures.ts';
+import { openPage } from '../page-api.ts';
+import { shareDialog } from '../share-panel.ts';
+
+test.use({ ...FIRST_VISIT, ...REDUCED_MOTION });
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const bar = (page: Page) => page.getByRole('region', { name: 'Tour' });
+const captions = (page: Page) => shareDialog(page).locator('textarea');
+
+async function click(page: Page, ...names: readonly string[]): Promise<void> {
+  for (const name of names) await button(page, name).click();
+}
+
+async function addMoment(page: Page, caption: string): Promise<void> {
+  await click(page, 'Share', 'Add this moment');
+  await page.keyboard.type(caption);
+}
+
+async function openFile(page: Page, buffer: Buffer): Promise<void> {
+  const chooser = page.waitForEvent('filechooser');
+  await click(page, 'Open a file');
+  await (await chooser).setFiles({ name: 'tour.json', mimeType: 'application/json', buffer });
+}
+
+test('an author builds a tour in two tabs, and shares it as a link and a file', async ({
+  page,
+  context,
+}) => {
+  await openPage(page);
+  await addMoment(page, 'Six nodes');
+  const other = await context.newPage();
+  await openPage(other, SAMPLE_TOUR.moments[1]!.link);
+  await addMoment(other, 'Four');
+  await other.close();
+  await expect(captions(page)).toHaveText(['Six nodes', 'Four']);
+  await button(page, 'Move moment 1 down').press('Enter');
+  await expect(button(page, 'Move moment 2 down')).toBeFocused();
+  await click(page, 'Remove moment 1');
+  await expect(captions(page)).toHaveText(['Six nodes']);
+  await expect(button(page, 'Undo')).toBeFocused();
+  await page.keyboard.press('Enter');
+
+  await captions(page).first().fill('x'.repeat(501));
+  await expect(shareDialog(page).getByRole('alert')).toHaveText(/moment 1 has 501 characters/);
+  await captions(page).first().fill('Four');
+  const field = page.getByLabel('Link', { exact: true });
+  await expect(field).toHaveValue(/#tour=/);
+  await expect(captions(page).first()).toBeFocused();
+  await expectAccessible(page);
+  const link = await field.inputValue();
+  const download = page.waitForEvent('download');
+  await click(page, 'Save as a file');
+  await openFile(page, readFileSync(await (await download).path()));
+  await expect(page).toHaveURL(link);
+  await page.reload();
+  await expect(button(page, 'Restart C1')).toBeVisible();
+  await click(page, 'Edit tour');
+  await expect(captions(page)).toHaveText(['Four', 'Six nodes']);
+});
+
+test('another tour replaces the draft only after the user agrees', async ({ page }) => {
+  await openPage(page);
+  await addMoment(page, 'Mine');
+  const file = serializeTourFile(SAMPLE_TOUR);
+  await openFile(page, Buffer.from(file.replace('#q=zone', 'https://example.org')));
+  await expect(page.getByText(/^Moment 5: This is not a link/).first()).toBeVisible();
+  await click(page, 'Share');
+  await openFile(page, Buffer.from(file));
+  await click(page, 'Edit a copy', 'Keep my draft', 'Share');
+  await expect(captions(page)).toHaveText(['Mine']);
+  await click(page, 'Close', 'Edit a copy', 'Replace my draft');
+  await expect(captions(page)).toHaveCount(5);
+  await shareDialog(page).getByRole('button', { name: 'Undo' }).click();
+  await expect(captions(page)).toHaveText(['Mine']);
+});
+
+for (const [layout, suffix, viewport] of [
+  ['in a lecture hall', '&hall', { width: 1_280, height: 720 }],
+  ['on a phone', '', { width: 390, height: 844 }],
+] as const)
+  test(`a reader kills a node and follows a tour across screens ${layout}`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await openPage(page, tourFragment(SAMPLE_TOUR) + suffix);
+    await click(page, 'Kill A1', 'Return to the tour', 'Kill A1');
+    await expect(page.locator('#headline')).toContainText('Five nodes left');
+    await expectAccessible(page);
+    const quote = bar(page).locator('blockquote');
+    const moves = [
+      ['ArrowRight', 1],
+      ['PageDown', 2],
+      ['PageDown', 3],
+      ['ArrowRight', 4],
+      ['PageUp', 3],
+      ['ArrowLeft', 2],
+    ] as const;
+    for (const [key, index] of moves) {
+      await page.keyboard.press(key);
+      await expect(quote).toHaveText(SAMPLE_TOUR.moments[index]!.caption);
+      await expect(quote).toHaveCSS('direction', index === 1 ? 'rtl' : 'ltr');
+      await expect(page).toHaveURL(new RegExp(`&m=${index + 1}${suffix}$`));
+      const status = (await page.locator('#headline, #caption').boundingBox())!;
+      expect(status.y + status.height).toBeLessThanOrEqual((await bar(page).boundingBox())!.y);
+    }
+    await expect(quote.locator('*')).toHaveCount(0);
+    await click(page, 'Explore from here');
+    await expect(button(page, 'Step through a write')).toBeInViewport();
+    await click(page, 'Leave tour');
+    await expect(bar(page)).toBeHidden();
+  });
+
+test('an embedded tour links to the app for a moment that it cannot show', async ({ page }) => {
+  await page.goto(`./${tourFragment(SAMPLE_TOUR, 2)}&embed=1`);
+  await click(page, 'Restart B1', 'Next moment');
+  await expect(page.getByRole('alert')).toHaveText('This moment needs the full app.');
+  await expect(page.getByRole('link')).toHaveAttribute('href', /#tour=.*&m=4$/);
+  await page.keyboard.press('PageUp');
+  await expect(button(page, 'Restart B1')).toBeVisible();
+  expect(await page.evaluate(() => localStorage.length)).toBe(0);
+});

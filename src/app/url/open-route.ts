@@ -220,7 +220,12 @@ function showRun(
     stepSelection.setState(null);
     if (opensRun) player.open(run, at ?? START_POSITION);
     state.select(null);
-    questions.resume(screen, question, sliderStepsFromLink(ui), guideStateFromLink(ui));
+    questions.resume(
+      screen,
+      question,
+      sliderStepsFromLink(ui),
+      guideStateFromLink(ui, at ?? START_POSITION),
+    );
     applyLinkUi(route, deps);
     state.setFleet(fleet.options);
     stepSelection.setState(opensRun && screen.kind === 'question' ? route.step : null);

@@ -17,11 +17,13 @@ export interface GuideState {
   readonly choice: number | 'asking' | null;
   /** The index of the lead-in on screen. Null, or an index past the last, shows the caption itself. */
   readonly leadIn: number | null;
+  /** The position to which `leadIn` applies. Null while the player is on its way to a step. */
+  readonly leadInAt: Position | null;
   readonly trail: readonly PastStep[];
 }
 
-export const START_STATE: GuideState = { choice: 'asking', leadIn: 0, trail: [] };
-export const UNGUIDED_STATE: GuideState = { choice: null, leadIn: null, trail: [] };
+export const START_STATE: GuideState = { choice: 'asking', leadIn: 0, leadInAt: null, trail: [] };
+export const UNGUIDED_STATE: GuideState = { choice: null, leadIn: null, leadInAt: null, trail: [] };
 
 const OTHER_RUN = 'r';
 
@@ -56,8 +58,12 @@ const parseIndex = (value: unknown): number | null =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 ? value : null;
 
 /** A link without these keys shows its moment's caption, and asks nothing. */
-export const guideStateFromLink = ({ choice, leadIn, trail }: LinkUiSettings): GuideState => ({
+export const guideStateFromLink = (
+  { choice, leadIn, trail }: LinkUiSettings,
+  leadInAt: Position,
+): GuideState => ({
   choice: choice === 'asking' ? choice : parseIndex(choice),
   leadIn: parseIndex(leadIn),
+  leadInAt,
   trail: typeof trail === 'string' ? trail.split(',').flatMap(parseStep) : [],
 });

@@ -13,7 +13,7 @@ import type {
   QuestionMoment,
 } from '../../../lessons/questions/question.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
-import { comparePositions, type Position, START_POSITION } from '../../../sim/engine/time.ts';
+import { comparePositions } from '../../../sim/engine/time.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
 import { undoAndReturn } from '../../run/undo-and-return.ts';
 import type { QuestionActions } from '../runner/question-actions.ts';
@@ -54,8 +54,6 @@ const MAX_REPLAYED_ACTIONS = 20;
 export class QuestionGuide {
   readonly #deps: QuestionGuideDeps;
   #state = UNGUIDED_STATE;
-  /** The position to which the state's lead-in belongs. */
-  #leadInAt: Position = START_POSITION;
   #held: GuideStep | null = null;
   /** The number of moves whose code is still running. The player may pause briefly during one. */
   #pendingMoves = 0;
@@ -66,17 +64,16 @@ export class QuestionGuide {
   }
 
   get state(): GuideState {
-    const hasMoved = comparePositions(this.#leadInAt, this.#deps.player.destination()) !== 0;
+    const { leadInAt } = this.#state;
+    const hasMoved = leadInAt && comparePositions(leadInAt, this.#deps.player.destination()) !== 0;
     return hasMoved && this.#state.choice !== 'asking'
       ? { ...this.#state, leadIn: null }
       : this.#state;
   }
 
-  /** Call this after opening the run that `state` belongs to. */
   restore(state: GuideState): void {
     this.#state = state;
     this.#held = null;
-    this.#leadInAt = this.#deps.player.destination();
   }
 
   /** The sandbox, the zoom levels and the incidents have no prediction, and are not guided. */
@@ -89,7 +86,7 @@ export class QuestionGuide {
   /** What a picture needs in order not to run ahead of its caption. */
   readerPlace = () => ({
     isPredicting: this.isAsking(),
-    leadInIndex: (this.#held ? this.#state : this.state).leadIn ?? Infinity,
+    leadInIndex: this.state.leadIn ?? Infinity,
   });
 
   canGoBack = (): boolean =>
@@ -134,7 +131,8 @@ export class QuestionGuide {
     const { runner, playback } = this.#deps;
     if (!this.isGuiding()) return action && runner.runAction(action);
     if (this.#held) return this.#move({}, () => playback.finish());
-    if (this.#leadInIndex() < this.#leadIns().length) return this.#turnLeadIn(1);
+    if (this.#leadInIndex() < this.#leadIns().length)
+      return this.#showLeadIn(this.#leadInIndex() + 1);
     if (this.isAsking()) return this.choose(null);
     if (action)
       await this.#moveOn(() => runner.runAction(action), {}, action.opensRun !== undefined);
@@ -153,7 +151,7 @@ export class QuestionGuide {
     const { player } = this.#deps;
     if (!this.canGoBack()) return;
     if (this.isAsking() && undoAndReturn(player)) return;
-    if (!this.#held && this.#leadInIndex() > 0) return this.#turnLeadIn(-1);
+    if (!this.#held && this.#leadInIndex() > 0) return this.#showLeadIn(this.#leadInIndex() - 1);
     const trail = this.#earlierSteps();
     const step = trail.at(-1);
     // A link may have no trail. Its acts then lead back to the prediction.
@@ -165,8 +163,8 @@ export class QuestionGuide {
     });
   }
 
-  #turnLeadIn(direction: 1 | -1): void {
-    this.restore({ ...this.#state, leadIn: this.#leadInIndex() + direction });
+  #showLeadIn(leadIn: number | null): void {
+    this.restore({ ...this.#state, leadIn, leadInAt: this.#deps.player.destination() });
     this.#deps.runner.refresh();
   }
 
@@ -203,7 +201,7 @@ export class QuestionGuide {
   async #move(change: Partial<GuideState>, move: () => unknown): Promise<void> {
     const { moment, caption, verdict = null } = this.step();
     this.#held = { moment, caption, verdict, isHeld: true };
-    this.#state = { ...this.#state, ...change };
+    this.#state = { ...this.#state, ...change, leadInAt: null };
     this.#pendingMoves++;
     try {
       await move();
@@ -214,11 +212,10 @@ export class QuestionGuide {
   }
 
   #releaseOnArrival(): void {
-    const { player, runner } = this.#deps;
+    const { player } = this.#deps;
     if (!this.#held || this.#pendingMoves > 0 || player.isWaiting()) return;
     if (player.state() === 'seeking' || player.state() === 'stepping') return;
-    this.restore(this.#state);
-    runner.refresh();
+    this.#showLeadIn(this.#state.leadIn);
   }
 
   async #returnTo({ at, leftRun }: PastStep): Promise<void> {

@@ -12,11 +12,12 @@ export function describeLandingScene(moment: LandingMoment, hosts: readonly stri
     const host = findHostView(view, id);
     return host ? `${id} ${nodeStatus(host).label}` : [];
   });
-  const { acked, needed, durable, countsNodes } = tallyAcks(moment);
+  const { acked, needed, durable, countsNodes, isIdle } = tallyAcks(moment);
   const write = durable || countsNodes ? 'is durable' : `has ${acked} of ${needed} acks`;
+  const writeText = isIdle ? 'The hexagon is their protection group' : `The latest write ${write}`;
   const activity = page
     ? `${page.instance} ${servedPage(moment) ? 'reads' : 'has not received'} page ${page.page}`
-    : `The latest write ${write}`;
+    : writeText;
   const instances = view.instances.map(
     (each) => `${instanceRole(view, each)} ${each.id} in AZ ${each.az}: ${nodeStatus(each).label}`,
   );

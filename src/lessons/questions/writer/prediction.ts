@@ -7,7 +7,7 @@ export const prediction: Prediction = {
   prompt: {
     headline: 'The writer crashes now. What happens to this write?',
     detail:
-      'The writer has sent its redo records, but has no ack yet. In a failover, a read replica becomes the new writer.',
+      'Its redo records are sent, but no ack has arrived. A failover will promote a read replica.',
   },
   choices: Object.values(CHOICES),
   outlines: [{ ids: ['W'], label: 'crashes' }],

@@ -19,7 +19,7 @@ export const prediction: Prediction = {
   prompt: {
     headline: 'An Availability Zone fails, then one more node. What still works?',
     detail:
-      'An Availability Zone (AZ) is one or more data centers with their own power and network. Each holds two of the six segments.',
+      'An Availability Zone (AZ) is one or more data centers with their own power and network.',
   },
   choices: Object.values(CHOICES),
   outlines: [

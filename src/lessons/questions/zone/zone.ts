@@ -116,7 +116,7 @@ function zoneDownCaption(
   const target = alive.at(-1)?.host;
   return {
     headline: `Availability Zone ${zone} is down. Writes continue.`,
-    detail: `${capitalize(spellCount(reachable, 'storage node'))} are left, and the write quorum is ${spellNumber(writeQuorum)}.`,
+    detail: `Each AZ holds two of the six segments. ${capitalize(spellCount(reachable, 'storage node'))} are left, and the write quorum is ${spellNumber(writeQuorum)}.`,
     ...(target
       ? {
           action: {

@@ -14,7 +14,7 @@ import { goToPrediction, PredictionForm } from './prediction.tsx';
 import { NextButton, QuestionLink } from './question-link.tsx';
 import styles from './story-panel.module.css';
 import { StoryText } from './story-text.tsx';
-import { useHeadingFocus, useLessonHeadingFocus } from './use-heading-focus.ts';
+import { useHeadingFocus } from './use-heading-focus.ts';
 import type { CurrentStoryStep } from './use-story.ts';
 
 interface StepPanelProps {
@@ -38,7 +38,7 @@ export function StepPanel({ current, controller }: StepPanelProps) {
     // On a phone, the whole panel scrolls instead of the text.
     scrollContainer.current?.parentElement?.scrollTo({ top: 0 });
   }, [stepKey]);
-  const heading = useLessonHeadingFocus(`${stepKey} ${progress.hasLeftRun}`);
+  const heading = useHeadingFocus(`${stepKey} ${progress.hasLeftRun}`);
   return (
     <article
       className={styles['step']}

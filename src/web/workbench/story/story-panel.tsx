@@ -14,7 +14,7 @@ import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { PuzzlePanel } from './puzzle-panel.tsx';
 import { StepPanel } from './step-panel.tsx';
 import styles from './story-panel.module.css';
-import { useLessonHeadingFocus } from './use-heading-focus.ts';
+import { useHeadingFocus } from './use-heading-focus.ts';
 import { useCurrentStoryStep, useStoryController } from './use-story.ts';
 
 export function StoryPanel() {
@@ -46,7 +46,7 @@ function ChapterPage() {
 
 function PuzzlePage({ puzzle }: { readonly puzzle: Puzzle }) {
   const hintsShown = useAppState((state) => state.puzzle?.hintsShown ?? 0);
-  const heading = useLessonHeadingFocus();
+  const heading = useHeadingFocus();
   return (
     <section className={styles['page']} aria-label={puzzle.title}>
       <h2 ref={heading} tabIndex={-1}>

@@ -14,17 +14,3 @@ export function useHeadingFocus(resetKey: unknown = null): RefObject<HTMLHeading
   }, [resetKey]);
   return heading;
 }
-
-/**
- * Like `useHeadingFocus`, for the heading of a lesson that has just opened. The course leaves the
- * focus on the picture if it closes before the lesson's panel has loaded.
- */
-export function useLessonHeadingFocus(
-  resetKey: unknown = null,
-): RefObject<HTMLHeadingElement | null> {
-  const heading = useHeadingFocus(resetKey);
-  useEffect(() => {
-    if (document.activeElement?.id === 'stage') heading.current?.focus({ preventScroll: true });
-  }, [heading]);
-  return heading;
-}

@@ -30,7 +30,8 @@ function mountTourBar(page: PageServices): void {
     store.getState().openShareDialog('tour');
   });
   const showsSmallPlayer = (): boolean => {
-    const { screen } = store.getState();
+    const { screen, course } = store.getState();
+    if (course !== null) return false;
     return screen.kind === 'question' && screen.question === 'copies' && !questions.question;
   };
   const bar = new TourBar({

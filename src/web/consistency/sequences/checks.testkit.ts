@@ -40,8 +40,8 @@ export function compareScreens(
     ? ['screen']
     : ALL_ASPECTS,
 ): readonly Fault[] {
-  // A link to one moment leaves the tour behind.
-  if (action !== 'shared link' && expected.tourCaption !== actual.tourCaption)
+  // A link to one moment or to the course leaves the tour behind.
+  if (!/^shared link|the course$/.test(action) && expected.tourCaption !== actual.tourCaption)
     return [{ kind: `${action}: wrong moment of the tour`, message: actual.tourCaption }];
   const hasText = isTextCurrent(expected) && isTextCurrent(actual);
   // A link to a step of “Show me” opens at the step's end.

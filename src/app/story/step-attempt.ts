@@ -94,10 +94,16 @@ export const isBeforeAttempt = (position: Position, { start }: StepAttempt): boo
  * True if the run has only some of the acts that set the step up, and none of the user's. Links
  * from releases in which the chapter began earlier have such runs.
  */
-export function lacksStepSetup({ span }: StepAttempt, { interventions }: Run): boolean {
-  const setup = span.start.run.interventions;
+export function lacksStepSetup(attempt: StepAttempt, run: Run): boolean {
+  const { length } = run.interventions;
   return (
-    interventions.length < setup.length &&
-    interventions.every(({ act }, i) => deepEqual(act, setup[i]?.act))
+    length < attempt.span.start.run.interventions.length && countSetupActs(attempt, run) === length
   );
+}
+
+/** Returns how many of the run's first acts are those that set the step up. */
+export function countSetupActs({ span }: StepAttempt, { interventions }: Run): number {
+  const setup = span.start.run.interventions;
+  const firstOther = interventions.findIndex(({ act }, i) => !deepEqual(act, setup[i]?.act));
+  return firstOther < 0 ? interventions.length : firstOther;
 }

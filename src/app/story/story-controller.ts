@@ -33,6 +33,7 @@ import type { AppStore } from '../store/app-store.ts';
 import { parseSelection } from '../store/selection-text.ts';
 import type { ActiveStoryStep } from '../store/story.ts';
 import {
+  countSetupActs,
   createStepAttempt,
   isBeforeAttempt,
   isCompletionStillValid,
@@ -366,7 +367,8 @@ export class StoryController {
 
   /** Makes the attempt the current one, without changing the run. */
   #beginAttempt(attempt: StepAttempt): void {
-    const { store, frames } = this.#deps;
+    const { player, store, frames } = this.#deps;
+    player.lockActs(countSetupActs(attempt, player.run()));
     const place = storyLocationOf(attempt);
     this.#attempt = attempt;
     this.#chart.send({ type: 'OPEN' });

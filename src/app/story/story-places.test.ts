@@ -88,3 +88,9 @@ it.each(['s18', 's15.without-the-zone'])(
     expect(app.store.getState().focusGroup).toBe(0);
   },
 );
+
+it('does not let Undo remove the acts that set a chapter up, also after a link', async () => {
+  const { app } = await openLink('#ch=s07');
+  const linked = await openLink(app.links.currentLink());
+  expect([app.player.undo(), linked.app.player.undo()]).toEqual([false, false]);
+});

@@ -51,7 +51,7 @@ export function findUnlabeledCounts(scene: Scene): readonly string[] {
     id.replace(/(?:unit|needed|counted)$/, 'count') === count.id &&
     !/^(?:durable|of \d)$/.test(text);
   return texts
-    .filter(({ id, text }) => /(?:^|\.)count$/.test(id) && /^\d+%?$/.test(text))
+    .filter(({ id, text }) => /(?:^|\.)count$|^group:\d+\.number$/.test(id) && /^\d+%?$/.test(text))
     .filter((count) => !texts.some((each) => isLabelOf(count, each)))
     .map(({ text }) => text);
 }

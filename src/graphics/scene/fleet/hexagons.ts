@@ -4,6 +4,7 @@ import type { PaintStyle } from '../drawing/display-list.ts';
 import { type HexagonShape, sectorCenter, sectorPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { sectorHatchPath } from '../drawing/sector-hatch.ts';
+import { drawCountWithUnit } from '../landing/count-with-unit.ts';
 import { mixColors } from '../theme/color.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
@@ -348,11 +349,8 @@ function drawCenter(pen: Pen, layout: FleetLayout, cell: HexCell): void {
     ...centered,
     maxWidth: 0.8 * grid.r,
   });
-  pen.text('count', String(fleet.healthyCounts[at] ?? 0), x, y + countY, {
-    face: countFace,
-    fill,
-    ...centered,
-  });
+  const count = [String(fleet.healthyCounts[at] ?? 0), canvasFonts[countFace]] as const;
+  drawCountWithUnit(pen, { x, y: y + countY }, count, ['up', canvasFonts.caption], fill);
   if (!showsDetails || group === null) return;
   const mutedStyle = { face: 'microMono', fill: pen.colors.muted, ...centered } as const;
   pen.text('pgcl', `PGCL ${group.pgcl}`, x, y + 20, { ...mutedStyle, maxWidth: 0.85 * grid.r });

@@ -75,6 +75,12 @@ export const FLEET_LEGEND: readonly LegendEntry[] = [
     draw: sectorSymbol(SEGMENT_STATUSES.isolated),
   },
   {
+    name: 'Number',
+    description: 'how many segments are up; a smaller number below it names the protection group',
+    draw: (pen, { x, y }) =>
+      pen.text('count', '6', x, y + 5, { face: 'name', fill: pen.colors.text, align: 'center' }),
+  },
+  {
     name: 'Closed outline',
     description: 'the protection group has a write quorum',
     draw: (pen, { x, y }) =>

@@ -79,9 +79,12 @@ function drawGroupCells(pen: Pen, { groupCells, row }: RowScene, { view }: Quest
       : { fill: colors.surface, stroke, width: 1.25 };
     pen.withOwner(groupKey(group), 1, () => {
       pen.path('cell', 'sector', hexagonPath(r), [x, y, 1], style);
-      const size = Math.max(13, Math.round(r * 0.5));
-      pen.text('number', String(group.id), x, y + size * 0.36, {
-        face: createCanvasFont('ui', size, holdsRow ? 700 : 600),
+      const size = Math.max(12, Math.round(r * 0.44));
+      const face = createCanvasFont('ui', size, holdsRow ? 700 : 600);
+      // A bare number would look like a count, so a cell that is too small has no label.
+      const label = pen.pickFittingText([`PG ${group.id}`, ''], face, r * 1.7);
+      pen.text('number', label, x, y + size * 0.36, {
+        face,
         fill: holdsRow ? colors.onRedo : colors.muted,
         align: 'center',
       });

@@ -5,6 +5,7 @@ import { assert } from '../../sim/engine/assert.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 import { formatList } from '../../text/format.ts';
+import { DEFAULT_PLAYBACK_RATE } from '../player/playback.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
@@ -154,6 +155,7 @@ export class PracticeController {
     this.#attempts.set(attempt.name, attempt);
     player.batch(() => {
       player.pause();
+      player.setRate(DEFAULT_PLAYBACK_RATE);
       if (player.run() === run) player.seek(endOfInstant(startUs));
       else player.open(run, endOfInstant(startUs), null, run.interventions.length);
       this.#current = attempt;

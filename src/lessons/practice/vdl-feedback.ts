@@ -27,10 +27,10 @@ export function explainVcl({ view: { groups, volume }, records }: VdlCase): stri
     return `The fourth-highest SCL is ${volume.vcl}, so a write quorum is complete up to there.`;
   const next = records.find(({ lsn }) => lsn > volume.vcl);
   const pgcls = formatList(groups.map(({ pgcl }) => `${pgcl}`));
-  return `The PGCLs are ${pgcls}. The first record above its own group’s PGCL is ${next?.lsn}, so the VCL is ${volume.vcl}.`;
+  return `The groups’ fourth-highest SCLs (PGCLs) are ${pgcls}. The first record above its group’s PGCL is ${next?.lsn}, so the VCL is ${volume.vcl}.`;
 }
 
-export function explainVdl({ view }: VdlCase): string {
+function explainVdl({ view }: VdlCase): string {
   const { vcl, vdl } = view.volume;
   return vcl === vdl
     ? 'That ends a mini-transaction, so it is also the VDL.'
@@ -38,7 +38,7 @@ export function explainVdl({ view }: VdlCase): string {
 }
 
 function sclMistake({ segment }: VdlCase, lsn: Lsn): string {
-  if (lsn < segment.scl) return 'You stopped before the first gap.';
+  if (lsn < segment.scl) return 'You stopped early: the first gap comes later.';
   return hasRecord(segment, lsn)
     ? 'You counted records beyond a gap.'
     : `You chose a record that ${segment.host} does not have.`;

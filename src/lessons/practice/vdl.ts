@@ -45,7 +45,8 @@ function stepsOf(problem: VdlCase, writes: Period, resend: Period | null): reado
   const { timeUs: toUs, volume } = view;
   const resent = {
     headline: 'The writer resends the records that lack four acks.',
-    detail: 'Four segments receive this batch. It is full, so it ends inside a mini-transaction.',
+    detail:
+      'Acks were lost too, so the batch fills up and ends inside a mini-transaction. Four segments receive it.',
   };
   const steps: readonly VdlStep[] = [
     {

@@ -146,6 +146,9 @@ export function logsScene(figure: LogFigure, viewport: Viewport): Scene {
   const layout = layoutLogs(figure, viewport);
   for (const { band, box } of layout.bands)
     pen.rect(band.label, 'band', box, 10, { fill: colors.band });
+  const { lsns, xOf, body } = layout;
+  const guides = lsns.flatMap((lsn) => [xOf(lsn), body.y, xOf(lsn), bottom(body)]);
+  pen.lines('guides', 'ruler', guides, { stroke: colors.ghost, width: 1 }, 0.35);
   drawMarkers(pen, figure, layout);
   drawSpans(pen, figure, layout);
   for (const { band, box, rows } of layout.bands) {

@@ -483,7 +483,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('after the last step, the first question returns to the running cluster, and a kill keeps the write', async ({
+test('after the last step, the course’s logo returns to the running cluster, and a kill keeps the write', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -4,7 +4,7 @@ import { BrowserDriver } from './browser-driver.ts';
 
 test.use(FIRST_VISIT);
 
-/** These seeds cover stepping, a question and its chapter, the workbench, Back and reloading. */
+/** These seeds cover stepping, a question, the course, a chapter, the workbench, Back and reloading. */
 const SEEDS = (process.env['UI_SEEDS'] ?? '28,160').split(',').map(Number);
 
 for (const seed of SEEDS)

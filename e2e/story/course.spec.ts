@@ -32,6 +32,11 @@ test('the course works by keyboard, and Close restores the question and the focu
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox').press('Escape');
   await expect(course(page)).toBeVisible();
+  const link = () => page.evaluate(() => window.redoscope!.url());
+  const before = await link();
+  await course(page).getByRole('heading', { level: 2 }).click();
+  await page.keyboard.press('ArrowRight');
+  expect(await link()).toBe(before);
   await page.keyboard.press('Escape');
   await expect(title).toBeFocused();
 });
@@ -48,7 +53,7 @@ test('Close returns to the workbench with its undo history and unsent SQL', asyn
   await page.keyboard.press('t');
   await button(page, 'Close').click();
   await expect(page.getByRole('textbox')).toHaveValue('SELECT 7');
-  await button(page, 'Restart B2').press('Control+z');
+  await button(page, 'Undo').click();
   await expect(button(page, 'Kill B2')).toBeVisible();
 });
 

@@ -119,6 +119,20 @@ it.each(['chapters', 'puzzles'] as const)(
   },
 );
 
+it.each(['', '#q=write'])(
+  'opens practice from “%s”, and keeps the problem under the course',
+  async (hash) => {
+    const { app } = await visit(hash);
+    await app.questions.open('course');
+    await courseRow(app, unitOf('write')!).practice!.open();
+    const attempt = app.practice.current();
+    expect(attempt?.name).toBe('practice-vdl');
+    await app.questions.open('course');
+    app.store.getState().closeCourse();
+    expect(app.practice.current()).toEqual(attempt);
+  },
+);
+
 it.each<[string, object]>([
   ['#ch=15', { course: 'puzzles' }],
   ['#ch=s15', { course: 'puzzles', toasts: [] }],

@@ -33,6 +33,8 @@ export function CourseScreen() {
       className={classNames(landingStyles['landing'], styles['course'])}
       role="dialog"
       aria-label="Course"
+      // A click on the background must not hand the keys to the covered screen.
+      tabIndex={-1}
       data-narrow={isNarrow || undefined}
       data-titled={hasLinkTitle || undefined}
       onKeyDown={moveFocusByArrow}

@@ -110,6 +110,8 @@ async function answerAndReadMore(session: Session): Promise<void> {
 async function visitCourse(session: Session, reloads: boolean): Promise<void> {
   const before = session.screen;
   if (session.offers('Questions')) await session.press('Questions');
+  // Following any link ends a tour.
+  else if (before.tourCaption) return;
   else await follow(session, '#q=course');
   if (reloads) await session.reload();
   await session.press('Close');

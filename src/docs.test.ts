@@ -82,6 +82,12 @@ describe('the code blocks in the docs', () => {
       limit: 1,
       test: 'src/node/cli/shards/shards.test.ts',
     },
+    {
+      language: 'json',
+      page: 'docs/teaching.md',
+      limit: 1,
+      test: 'src/app/url/tour-route.test.ts',
+    },
     { language: 'js', page: 'docs/package.md', test: 'e2e/package/package.spec.ts' },
     { language: 'js', page: 'docs/console.md', test: 'e2e/embedding/docs-examples.spec.ts' },
     { language: 'js', page: 'docs/embedding.md', test: 'e2e/embedding/docs-examples.spec.ts' },

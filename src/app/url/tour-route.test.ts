@@ -127,8 +127,8 @@ describe('a tour’s file', () => {
     expect(parseTourFile(changed)).toEqual(problem(pattern));
   });
 
-  it.each(['example-tour.json', 'teaching.md'])('opens as docs/%s gives it', (name) => {
-    const [json] = /^\{.*^\}/ms.exec(readFileSync(`docs/${name}`, 'utf8'))!;
+  it.each(['docs/example-tour.json', 'docs/teaching.md'])('opens as %s gives it', (name) => {
+    const [json] = /^\{.*^\}/ms.exec(readFileSync(name, 'utf8'))!;
     const tour = parseTourFile(json);
     expect(tour.ok && validateTour(tour.value)).toEqual(tour);
   });

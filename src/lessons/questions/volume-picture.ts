@@ -68,15 +68,22 @@ export const createVolumeRenderer = (
   focusGroupOf: (moment: QuestionMoment) => GroupView = ({ group }) => group,
 ): QuestionRenderer =>
   createLayeredRenderer(measure, {
-    layout: (moment, viewport) => layoutVolumeDiagram(moment.view, focusGroupOf(moment), viewport),
-    drawGround: drawVolumeCapacity,
+    layout: (moment, viewport) => ({
+      ...layoutVolumeDiagram(moment.view, focusGroupOf(moment), viewport),
+      isPredicting: moment.isPredicting,
+    }),
+    // The empty places would show how the volume grows.
+    drawGround: (pen, volume, viewport) => {
+      if (!volume.isPredicting) drawVolumeCapacity(pen, volume, viewport);
+    },
     drawActors: (pen, volume, moment) =>
       drawVolumeGroups(pen, volume, moment.view, groupAppearances(moment)),
     drawFront: () => {},
     boxes: (volume, { view }) => volumeBoxes(volume, view),
     hitTargets: volumeHitTargets,
-    describe: ({ view }) => {
+    describe: ({ view, isPredicting }) => {
       const { length } = view.groups;
+      if (isPredicting) return `A volume of ${formatCount(length, 'protection group')}.`;
       return `A volume of ${formatCount(length, 'protection group')}, with room for ${formatNumber(CURRENT_VOLUME_LIMIT.groups - length)} more.`;
     },
   });

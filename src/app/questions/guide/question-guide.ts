@@ -57,6 +57,8 @@ export class QuestionGuide {
   #held: GuideStep | null = null;
   /** The number of moves whose code is still running. The player may pause briefly during one. */
   #pendingMoves = 0;
+  /** A move forward ends at a moment's first explanation, and a move back at its last. */
+  #arrivalLeadIn: 0 | null = null;
 
   constructor(deps: QuestionGuideDeps) {
     this.#deps = deps;
@@ -150,8 +152,9 @@ export class QuestionGuide {
   async back(): Promise<void> {
     const { player } = this.#deps;
     if (!this.canGoBack()) return;
-    if (this.isAsking() && undoAndReturn(player)) return;
     if (!this.#held && this.#leadInIndex() > 0) return this.#showLeadIn(this.#leadInIndex() - 1);
+    if (this.isAsking() && undoAndReturn(player)) return;
+    this.#arrivalLeadIn = null;
     const trail = this.#earlierSteps();
     const step = trail.at(-1);
     // A link may have no trail. Its acts then lead back to the prediction.
@@ -187,14 +190,10 @@ export class QuestionGuide {
   }
 
   #moveOn(move: () => unknown, change: Partial<GuideState> = {}, leavesRun = false): Promise<void> {
-    return this.#move(
-      {
-        ...change,
-        leadIn: 0,
-        trail: this.#held ? this.#state.trail : this.#trailToHere(leavesRun),
-      },
-      move,
-    );
+    this.#arrivalLeadIn = 0;
+    const trail = this.#held ? this.#state.trail : this.#trailToHere(leavesRun);
+    // On the way, the picture keeps what the lead-ins of its run have revealed.
+    return this.#move({ ...change, leadIn: leavesRun ? 0 : this.state.leadIn, trail }, move);
   }
 
   /** Keeps the current step on screen until `move` has ended and the player has paused. */
@@ -215,7 +214,7 @@ export class QuestionGuide {
     const { player } = this.#deps;
     if (!this.#held || this.#pendingMoves > 0 || player.isWaiting()) return;
     if (player.state() === 'seeking' || player.state() === 'stepping') return;
-    this.#showLeadIn(this.#state.leadIn);
+    this.#showLeadIn(this.#arrivalLeadIn);
   }
 
   async #returnTo({ at, leftRun }: PastStep): Promise<void> {

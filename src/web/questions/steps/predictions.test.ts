@@ -78,6 +78,7 @@ it.each([
 it.each([
   ['quorum', /of 4|quorum/],
   ['zone', /of 4|quorum/],
+  ['growth', /room for/],
   ['row', /PG \?/],
 ] as const)('%s: the picture does not show %s before the choice', async (name, giveaway) => {
   const { questions } = (await Reader.open(name)).app;

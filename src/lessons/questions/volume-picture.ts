@@ -67,14 +67,14 @@ export const createVolumeRenderer = (
   measure: MeasureText,
   focusGroupOf: (moment: QuestionMoment) => GroupView = ({ group }) => group,
 ): QuestionRenderer =>
-  createLayeredRenderer(measure, {
+  createLayeredRenderer<VolumeDiagramLayout & { readonly isPredicting: boolean }>(measure, {
     layout: (moment, viewport) => ({
       ...layoutVolumeDiagram(moment.view, focusGroupOf(moment), viewport),
-      isPredicting: moment.isPredicting,
+      isPredicting: moment.isPredicting === true,
     }),
     // The empty places would show how the volume grows.
-    drawGround: (pen, volume, viewport) => {
-      if (!volume.isPredicting) drawVolumeCapacity(pen, volume, viewport);
+    drawGround: (pen, volume) => {
+      if (!volume.isPredicting) drawVolumeCapacity(pen, volume);
     },
     drawActors: (pen, volume, moment) =>
       drawVolumeGroups(pen, volume, moment.view, groupAppearances(moment)),

@@ -75,8 +75,11 @@ test('another tour replaces the draft only after the user agrees', async ({ page
   await expect(captions(page)).toHaveText(['Mine']);
   await click(page, 'Close', 'Edit a copy', 'Replace my draft');
   await expect(captions(page)).toHaveCount(5);
+  await click(page, 'Add this moment');
+  await expect(captions(page).last()).toBeInViewport({ ratio: 1 });
+  await expect(button(page, 'Close')).toBeInViewport();
   await shareDialog(page).getByRole('button', { name: 'Undo' }).click();
-  await expect(captions(page)).toHaveText(['Mine']);
+  await expect(captions(page)).toHaveText(['Mine', '']);
 });
 
 for (const [layout, suffix, viewport] of [

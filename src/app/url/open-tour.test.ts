@@ -5,6 +5,11 @@ import { momentLink, SAMPLE_TOUR, tourFragment } from '../tours/tour.testkit.ts'
 
 const openAt = (index: number, reducedMotion = false) =>
   createTestApp({ hash: tourFragment(SAMPLE_TOUR, index), reducedMotion });
+const openTourOf = (...links: readonly string[]) =>
+  createTestApp({
+    hash: tourFragment({ title: '', moments: links.map((link) => ({ link, caption: '' })) }),
+    reducedMotion: true,
+  });
 const stateOf = ({ app }: TestApp) => app.links.tours.state.getState();
 
 /** Lets time pass, and returns the simulated times that were shown. */
@@ -67,6 +72,34 @@ describe('following a tour', () => {
     reloaded.app.links.tours.go(2);
     await wait(reloaded);
     await expectMoment(reloaded, 2);
+  });
+
+  it.each([0, null])('judges the reader’s prediction (%s), not the author’s', async (choice) => {
+    const author = await createTestApp({ hash: '#q=zone', reducedMotion: true });
+    await author.app.questions.guide.choose(1);
+    const test = await openTourOf('#q=zone', author.app.links.currentLink());
+    if (choice !== null) await test.app.questions.guide.choose(choice);
+    test.app.links.tours.step(1);
+    await wait(test);
+    expect(test.app.questions.guide.state.choice).toBe(choice);
+  });
+
+  it('keeps the answer to a practice problem until the reader resets its moment', async () => {
+    const problem = '#q=practice-quorum&seed=7';
+    const test = await openTourOf(momentLink(2_900), problem);
+    const answerAt = async (index: number) => {
+      test.app.links.tours.go(index);
+      await wait(test, 200);
+      return test.app.practice.current()?.answer;
+    };
+    await answerAt(1);
+    test.app.links.open(`${problem}&answer=none`);
+    await wait(test, 200);
+    expect([await answerAt(0), await answerAt(1), await answerAt(1)]).toEqual([
+      undefined,
+      'none',
+      null,
+    ]);
   });
 
   it('returns by Back after the reader leaves', async () => {

@@ -1,6 +1,17 @@
-import type { TourPlayer } from '../tours/tour-player.ts';
+import { deepEqual } from '../../scenario/json-values.ts';
+import type { TourPlace, TourPlayer } from '../tours/tour-player.ts';
+import { currentRoute } from './current-route.ts';
 import { loadRoute, type RouteDeps, type ShowRoute } from './open-route.ts';
-import { screenRouteOf, type TourRoute } from './tour-route.ts';
+import { formatRoute, type Route } from './route.ts';
+import { momentRouteOf, type TourRoute } from './tour-route.ts';
+
+/** A verdict addresses the reader, so it must not judge the prediction that the author made. */
+function withReadersPrediction(route: Route, { store, questions }: RouteDeps): Route {
+  if (route.kind !== 'run' || typeof route.ui['choice'] !== 'number') return route;
+  const { choice } = questions.guide.state;
+  const hasPredicted = choice !== 'asking' && deepEqual(route.screen, store.getState().screen);
+  return { ...route, ui: { ...route.ui, choice: hasPredicted ? choice : null } };
+}
 
 /** Like `loadRoute`, for a moment of a tour. The caption and the screen change together. */
 export async function loadTourRoute(
@@ -8,7 +19,7 @@ export async function loadTourRoute(
   tours: TourPlayer,
   deps: RouteDeps,
 ): Promise<ShowRoute> {
-  const shown = screenRouteOf(route);
+  const shown = route.own ?? withReadersPrediction(momentRouteOf(route), deps);
   let isRunOpen = false;
   const showScreen = await loadRoute(shown, { ...deps, isRunOpen: () => isRunOpen });
   if (!showScreen) return null;
@@ -26,4 +37,20 @@ export async function loadTourRoute(
       if (route.isPresenting) state.setPresenting(true);
       if (route.warning) state.toast(route.warning, { tone: 'problem' });
     });
+}
+
+/** Keeps the reader's answers to practice problems while they move through a tour. */
+export class TourAnswers {
+  /** The route of each answer, by the link of its problem. */
+  readonly #answers = new Map<string | undefined, Route>();
+
+  /** Returns the route to a moment. Returning to the current one clears its answer. */
+  move(from: TourPlace | null, to: TourPlace, deps: RouteDeps): TourRoute {
+    const [left, next] = [from, to].map((place) => place?.tour.moments[place.index]?.link);
+    const shown = currentRoute(deps, {});
+    if (left === next) this.#answers.delete(left);
+    else if (shown.kind === 'question' && formatRoute(shown).startsWith(`${left}&answer=`))
+      this.#answers.set(left, shown);
+    return { kind: 'tour', ...to, own: this.#answers.get(next) };
+  }
 }

@@ -10,7 +10,7 @@ import {
 } from './current-route.ts';
 import { fragmentOf, frontEndOf, HOME_FRAGMENT } from './fragment.ts';
 import { loadRoute, type RouteDeps, type ShowRoute } from './open-route.ts';
-import { loadTourRoute } from './open-tour.ts';
+import { loadTourRoute, TourAnswers } from './open-tour.ts';
 import { formatRoute, parseRoute, type Route } from './route.ts';
 import type { HistoryEntry, UrlAdapter } from './session-history.ts';
 import { formatPageRoute, type PageRoute, parseTourRoute } from './tour-route.ts';
@@ -40,9 +40,10 @@ export class Router {
 
   constructor(deps: RouterDeps) {
     this.#deps = deps;
+    const answers = new TourAnswers();
     this.tours = new TourPlayer({
       ...deps,
-      open: (place) => this.openRoute({ kind: 'tour', ...place }),
+      open: (place) => this.openRoute(answers.move(this.tours.state.getState(), place, deps)),
       screen: () => deps.store.getState().screen,
       snapshot: () => currentRunRoute(deps, {}),
     });

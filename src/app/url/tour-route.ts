@@ -58,7 +58,10 @@ export function validateTour(tour: Tour): Result<Tour> {
     const candidates = findLinkCandidates(text);
     const link = candidates.find((each) => parseMomentLink(each).kind !== 'invalid');
     const failure = link ? null : parseMomentLink(text);
-    if (failure?.kind === 'invalid') return err(`Moment ${index + 1}: ${failure.problem.message}`);
+    if (failure?.kind === 'invalid')
+      return err(
+        `Moment ${index + 1}: ${failure.problem.message.replace(', or ask for a file instead', '')}`,
+      );
     moments.push({ link: link ?? text, caption });
   }
   return ok({ title: tour.title, moments });
@@ -112,6 +115,6 @@ export function formatPageRoute(route: PageRoute): string {
   return formatTourFragment({ ...route, own }) + (route.isPresenting ? '&hall' : '');
 }
 
-/** Returns the route of the screen that a tour shows. */
-export const screenRouteOf = ({ tour, index, own }: TourRoute): Route =>
-  own ?? parseMomentLink(tour.moments[index]?.link ?? '');
+/** Returns the route of a moment as its author left it. */
+export const momentRouteOf = ({ tour, index }: TourPlace): Route =>
+  parseMomentLink(tour.moments[index]?.link ?? '');

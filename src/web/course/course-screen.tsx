@@ -31,6 +31,7 @@ export function CourseScreen() {
     <div
       ref={root}
       className={classNames(landingStyles['landing'], styles['course'])}
+      id="course"
       role="dialog"
       aria-label="Course"
       // A click on the background must not hand the keys to the covered screen.

@@ -4,7 +4,7 @@ import { FIRST_SCREEN } from '../../app/store/navigation/screen.ts';
 import { type TourPlace, TourPlayer } from '../../app/tours/tour-player.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import type { RunRoute } from '../../app/url/route.ts';
-import { formatPageRoute, screenRouteOf } from '../../app/url/tour-route.ts';
+import { formatPageRoute, momentRouteOf } from '../../app/url/tour-route.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { LandingPage } from '../landing/landing-page.ts';
@@ -15,10 +15,10 @@ import { createOpenInAppLink } from './embed-chrome.ts';
 import { LANDING_ROUTE, rateOf } from './embed-route.ts';
 
 /** Returns the moment's route if the small player can show it. */
-function playableRoute({ tour, body, index }: TourPlace): RunRoute | null {
-  const route = screenRouteOf({ kind: 'tour', tour, body, index });
+function playableRoute(place: TourPlace): RunRoute | null {
+  const route = momentRouteOf(place);
   if (route.kind === 'question' && route.question === 'copies') return LANDING_ROUTE;
-  if (route.kind !== 'run' || route.ui['zoom']) return null;
+  if (route.kind !== 'run' || route.ui['zoom'] || route.course) return null;
   return deepEqual(route.screen, FIRST_SCREEN) ? route : null;
 }
 

@@ -45,6 +45,7 @@ export class TourBar {
   readonly root = createElement('section', styles['bar']);
   readonly #host: TourBarHost;
   readonly #title = createElement('cite', undefined);
+  readonly #author = createElement('span', undefined);
   readonly #caption = createElement('blockquote', styles['caption']);
   readonly #count = createElement('span', styles['count']);
   readonly #marks = createElement('div', styles['marks']);
@@ -68,8 +69,7 @@ export class TourBar {
     this.#clock.title = 'Simulated time';
     this.#announcement.ariaLive = 'polite';
     this.root.dataset['playback'] = '';
-    const author = createElement('span', undefined, 'Written by the tour’s author');
-    const credit = createElement('figcaption', undefined, author, this.#title);
+    const credit = createElement('figcaption', undefined, this.#title, this.#author);
     this.root.append(
       createElement('figure', styles['quote'], credit, this.#caption),
       createElement('div', styles['steps'], this.#previous, this.#next, this.#play),
@@ -139,6 +139,7 @@ export class TourBar {
     const count = `Moment ${index + 1} of ${moments.length}`;
     const isLast = index === moments.length - 1;
     setText(this.#title, title);
+    setText(this.#author, `The tour’s author ${caption ? 'writes:' : 'chose this moment.'}`);
     setText(this.#caption, caption);
     this.#caption.hidden = caption === '';
     this.#caption.toggleAttribute('data-long', caption.length > SHORT_CAPTION_LENGTH);

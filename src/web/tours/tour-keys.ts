@@ -7,10 +7,11 @@ const ARROW_KEYS: Directions = { ArrowRight: 1, ArrowLeft: -1 };
 /** The other keys that presentation remotes send. */
 const HALL_KEYS: Directions = { ' ': 1, Enter: 1, ArrowDown: 1, ArrowUp: -1, Backspace: -1 };
 
-const USES_ALL_KEYS = 'textarea, dialog, [role=dialog], [role=menu]';
-const FIELDS = 'input, select, [role=slider]';
+/** The course is a dialog that can be a moment of a tour. */
+const USES_ALL_KEYS = 'dialog, [role=dialog]:not(#course), [role=menu]';
+const FIELDS = 'input, textarea, select, [role=slider]';
 /** A keyboard user moves within these by arrow keys. A presenter who has just clicked one does not. */
-const COMPOSITE_WIDGETS = '#stage *, #panel *, [role=tab], [role=separator]';
+const COMPOSITE_WIDGETS = '#stage *, #panel *, #course *, [role=tab], [role=separator]';
 
 /** Moves through an open tour by key. Call this before other key handlers are added, to precede them. */
 export function listenForTourKeys(

@@ -11,6 +11,8 @@ export const TOUR_MOVE = /^(Next moment|Previous moment|Return to the tour)$/;
 /** Each caption is the index of the moment's link among the session's. */
 async function checkMoment(session: Session, expectedIndex: number): Promise<void> {
   const expected = await session.driver.readInNewTab([...session.links][expectedIndex]!);
+  // A practice problem keeps the reader's answer.
+  if (session.screen.link.startsWith(`${expected.link}&answer=`)) return;
   const tourCaption = `${expectedIndex}`;
   session.report(compareScreens('tour', { ...expected, tourCaption }, session.screen));
   if (session.offers('Return to the tour'))

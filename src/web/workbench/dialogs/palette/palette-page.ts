@@ -78,7 +78,8 @@ const fileEntries = (page: PageContext): readonly PaletteEntry[] => [
       'teaching',
       'annotate',
     ],
-    onSelect: () => page.store.getState().openDialog('share'),
+    onSelect: () =>
+      page.store.getState().openShareDialog(page.links.tours.state.getState() ? 'link' : 'tour'),
   },
   {
     id: 'page picture',

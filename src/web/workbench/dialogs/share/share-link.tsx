@@ -2,6 +2,7 @@ import { Download } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { AppServices } from '../../../../app/app.ts';
 import { isPartialLink, rateLinkLength } from '../../../../scenario/links/link.ts';
+import { findLimitProblem } from '../../../../scenario/tours/tour.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { Button } from '../../../kit/button.tsx';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
@@ -84,12 +85,16 @@ export function LinkTooLargeNotice({ children }: { readonly children?: ReactNode
   );
 }
 
-/** A tour's link, or the reason that it has none. Either way, it can be saved as a file. */
+/** A tour's link, or the reason that it has none. A tour within the limits can always be saved. */
 function TourLink({ tour, link, children }: SharedTour & { readonly children: ReactNode }) {
   const buttons = (
     <>
       {children}
-      <Button icon={Download} onClick={() => downloadTour(tour)}>
+      <Button
+        disabled={findLimitProblem(tour) !== undefined}
+        icon={Download}
+        onClick={() => downloadTour(tour)}
+      >
         Save as a file
       </Button>
     </>

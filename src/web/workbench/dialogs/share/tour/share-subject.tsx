@@ -1,5 +1,5 @@
 /** Chooses what the Share panel links to: this moment, the tour that is open, or the user's draft. */
-import { useDeferredValue, useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { toTour } from '../../../../../app/tours/tour-draft.ts';
 import { withoutFragment } from '../../../../../app/url/fragment.ts';
@@ -54,8 +54,7 @@ export function useShareSubject() {
     return isEditing || store.getState().shareTab === 'tour' ? 'draft' : 'moment';
   });
   useEffect(() => tourDraft.state.subscribe(() => choose('draft')), [tourDraft]);
-  // Packing a long tour takes too long for every keystroke.
-  const tour = useDeferredValue(tours[chosen]);
+  const tour = tours[chosen];
   const shared = useMemo(() => tour && { tour, link: createTourLink(tour) }, [tour]);
   const offered = (['open', 'draft'] as const).filter((each) => tours[each]);
   const selected: Subject = tours[chosen] ? chosen : 'moment';

@@ -1,4 +1,5 @@
 /** The part of the Share panel in which the user builds a tour. `TourDraft` holds its state. */
+
 import { Plus } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
@@ -6,6 +7,7 @@ import { useStore } from 'zustand';
 import { type CapturedMoment, toTour } from '../../../../../app/tours/tour-draft.ts';
 import { isPartialLink } from '../../../../../scenario/links/link.ts';
 import { MAX_MOMENTS } from '../../../../../scenario/tours/tour.ts';
+import { formatCount } from '../../../../../text/format.ts';
 import { Button } from '../../../../kit/button.tsx';
 import { usePage } from '../../../../kit/hooks/page.ts';
 import { promptOpenFile } from '../../../header/scenario-files.ts';
@@ -24,7 +26,9 @@ function useEditorActions() {
   const editAndFocus = (edit: () => void, selector: string): void => {
     setProblem('');
     flushSync(edit);
-    root.current?.querySelector<HTMLElement>(selector)?.focus();
+    const target = [...(root.current?.querySelectorAll<HTMLElement>(selector) ?? [])].at(-1);
+    target?.focus();
+    if (target instanceof HTMLTextAreaElement) target.scrollIntoView({ block: 'center' });
   };
   const capture = (use: (moment: CapturedMoment) => void): void => {
     const moment = captureMoment(page);
@@ -43,7 +47,7 @@ function useEditorActions() {
     add(): void {
       if (tourDraft.reload().moments.length >= MAX_MOMENTS)
         setProblem(`A tour can have at most ${MAX_MOMENTS} moments. Remove one first.`);
-      else capture((moment) => editAndFocus(() => tourDraft.add(moment), 'li:last-child textarea'));
+      else capture((moment) => editAndFocus(() => tourDraft.add(moment), 'textarea'));
     },
     preview(index: number): void {
       const opened = links.openTour(toTour(tourDraft.reload()), index);
@@ -64,7 +68,11 @@ export function TourEditor() {
   return (
     <section ref={actions.root} className={styles['editor']} aria-labelledby="tour-heading">
       <div className={styles['row']}>
-        <h3 id="tour-heading">{hasMoments ? 'Your tour' : 'Make a tour'}</h3>
+        <h3 id="tour-heading">
+          {hasMoments
+            ? `Your tour of ${formatCount(draft.moments.length, 'moment')}`
+            : 'Make a tour'}
+        </h3>
         <button
           type="button"
           onClick={() => (hasMoments ? actions.preview(0) : promptOpenFile(page))}
@@ -77,32 +85,35 @@ export function TourEditor() {
           ? 'Close this panel, go to your next moment, and add it.'
           : 'Put several moments in one link, with your own captions.'}
       </p>
-      {hasMoments ? <DraftFields actions={actions} /> : null}
-      <div className={styles['footer']}>
-        <div role="status" className={styles['row']}>
-          {lastStep?.message}
-          {lastStep ? (
-            <button type="button" data-undo onClick={actions.undo}>
-              Undo
-            </button>
-          ) : null}
+      <Button
+        icon={Plus}
+        data-add
+        autoFocus={page.store.getState().shareTab === 'tour'}
+        onClick={actions.add}
+      >
+        Add this moment
+      </Button>
+      {actions.problem || (hasMoments && !isSaved) ? (
+        <div role="alert" className={styles['problem']}>
+          {actions.problem || NOT_SAVED_MESSAGE}
         </div>
-        {actions.problem || (hasMoments && !isSaved) ? (
-          <p role="alert" className={styles['problem']}>
-            {actions.problem || NOT_SAVED_MESSAGE}
-          </p>
+      ) : null}
+      {hasMoments ? <DraftFields actions={actions} /> : null}
+      <div role="status" className={styles['row']}>
+        {lastStep?.message}
+        {lastStep ? (
+          <button type="button" data-undo onClick={actions.undo}>
+            Undo
+          </button>
         ) : null}
-        <Button icon={Plus} data-add onClick={actions.add}>
-          Add this moment
-        </Button>
       </div>
-      {hasMoments ? <DraftLinks actions={actions} /> : null}
     </section>
   );
 }
 
 function DraftFields({ actions }: { readonly actions: EditorActions }) {
-  const { tourDraft } = usePage();
+  const page = usePage();
+  const { tourDraft } = page;
   const { title, moments } = useStore(tourDraft.state, ({ draft }) => draft);
   return (
     <>
@@ -127,20 +138,12 @@ function DraftFields({ actions }: { readonly actions: EditorActions }) {
           />
         ))}
       </ol>
-    </>
-  );
-}
-
-function DraftLinks({ actions }: { readonly actions: EditorActions }) {
-  const page = usePage();
-  return (
-    <>
       <p>Captions are stored in the link. Nothing is uploaded.</p>
       <div className={styles['row']}>
         <button type="button" onClick={() => promptOpenFile(page)}>
           Open a file
         </button>
-        <button type="button" onClick={() => actions.discard(() => page.tourDraft.replace())}>
+        <button type="button" onClick={() => actions.discard(() => tourDraft.replace())}>
           Delete tour
         </button>
       </div>

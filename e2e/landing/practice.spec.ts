@@ -70,3 +70,9 @@ test('an embed links to the problem', async ({ page }) => {
   await expect(page.getByRole('alert')).toHaveText(/needs the full app/);
   await expect(page.getByRole('link')).toHaveAttribute('href', /#q=practice-page&seed=7$/);
 });
+
+test('a bad seed leads to another problem of its kind', async ({ page }) => {
+  await page.goto('/#q=practice-page&seed=x');
+  await button(page, 'Open another practice problem').click();
+  await expect(page.locator('#headline')).toHaveText(/^What is row/);
+});

@@ -60,3 +60,11 @@ test('a puzzle gives hints one at a time and reports a broken rule automatically
   await puzzle.getByRole('button', { name: 'Question 1: How many nodes can fail?' }).click();
   await expect(page.getByRole('button', { name: 'All tools' })).toBeVisible();
 });
+
+test('Check is in view on a phone, below a long goal', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('/#ch=s15.late-replica');
+  await expect(page.getByRole('button', { name: 'Check', exact: true })).toBeInViewport({
+    ratio: 1,
+  });
+});

@@ -139,7 +139,7 @@ test.describe('on a first visit', () => {
 
   test('a chapter defines the terms it needs', async ({ page }) => {
     await page.goto('/#q=writer');
-    await openLesson(page, /^Failover/);
+    await openLesson(page, /^12\. Failover/);
     const first = page.getByRole('article', { name: /^Failover: / });
     await first.getByText('Terms from earlier chapters').click();
     await expect(first.getByRole('term').getByText('Volume durable LSN (VDL)')).toBeVisible();

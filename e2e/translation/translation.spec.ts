@@ -83,7 +83,7 @@ test('the first screen and the questions', async ({ compare }) => {
     open('#q=write'),
     act,
     open('#q=writer'),
-    ...Array<Step>(7).fill(act),
+    ...Array<Step>(8).fill(act),
     open('#q=odds'),
     act,
     act,

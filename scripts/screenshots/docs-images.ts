@@ -47,6 +47,13 @@ async function answerQuestion(page: Page): Promise<void> {
   }
 }
 
+async function showHighestScl(page: Page): Promise<void> {
+  while (!(await page.locator('#headline').textContent())?.includes('highest SCL')) {
+    await page.locator('[data-is=action]').press('Enter');
+    await waitUntilPaused(page);
+  }
+}
+
 /** Tries a fix that fails and then one that works, so that the image compares three attempts. */
 async function fixReadOnlyIncident(page: Page): Promise<void> {
   await page.getByText('ERROR 1290:').waitFor();
@@ -71,7 +78,7 @@ async function showSecondMoment(page: Page): Promise<void> {
 const IMAGES: readonly DocsImage[] = [
   { name: 'first-screen', fragment: '', prepare: pauseDuringWrite },
   { name: 'page-reconstruction', fragment: '#q=page', prepare: answerQuestion },
-  { name: 'failover', fragment: '#q=writer', prepare: answerQuestion },
+  { name: 'failover', fragment: '#q=writer', prepare: showHighestScl },
   { name: 'repair', fragment: '#q=repair', prepare: answerQuestion },
   { name: 'incident', fragment: '#q=read-only', prepare: fixReadOnlyIncident },
   { name: 'drill', fragment: '#q=drill', heightPx: 825, prepare: drillSampleCluster },

@@ -36,6 +36,7 @@ import { PracticeController } from './practice/practice-controller.ts';
 import { type LoadScreen, QuestionController } from './questions/question-controller.ts';
 import { ReplayThread, type ReplayWorker } from './replay/replay-thread.ts';
 import { type ParseSql, SqlRunner } from './replies/sql-runner.ts';
+import { dismissStaleUndo } from './run/dismiss-stale-undo.ts';
 import type { Grain } from './run/player-interface.ts';
 import type { RunPlayer } from './run/run-player.ts';
 import { BackgroundChecker } from './selectors/background-checker.ts';
@@ -147,6 +148,7 @@ function createWiredStore(platform: Platform, player: RunPlayer): AppStore {
   openInspectorOnSelect(store);
   warnWhenSettingsNotSaved(store);
   holdPlaybackUnderCourse(player, store);
+  dismissStaleUndo(player, store);
   return store;
 }
 

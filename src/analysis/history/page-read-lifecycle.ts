@@ -16,6 +16,7 @@ export interface PageReadLifecycle {
   readonly page: PageNo;
   readonly instance: ActorId;
   readonly segment: SegmentId;
+  readonly readPoint: Lsn;
   readonly rows: readonly Row[];
   /**
    * The number of redo records to apply to the base page. Null until the segment has loaded the
@@ -45,11 +46,11 @@ export const belongsToRead = (
   note.instance === instance;
 
 export function newPageRead(
-  { page, instance, segment }: NoteOf<'page-requested'>,
+  { page, instance, segment, readPoint }: NoteOf<'page-requested'>,
   at: Position,
 ): PageReadLifecycle {
   const initial = { rows: [], recordCount: null, lsnByKey: new Map() };
-  return { page, instance, segment, ...initial, stages: [positionOf(at)] };
+  return { page, instance, segment, readPoint, ...initial, stages: [positionOf(at)] };
 }
 
 /** A hedged request repeats an existing read on a second segment, so it starts no lifecycle. */

@@ -20,6 +20,8 @@ export interface SixLogs {
   };
   /** The state of the highlighted write's client, or null to draw no client. */
   readonly client: 'waiting' | 'error' | 'committed' | null;
+  /** What a lesson is explaining. With `commit record`, the highlighted write is that record alone. */
+  readonly focus?: 'highest SCL' | 'MTR end' | 'commit record';
 }
 
 export interface LogColumn {

@@ -1,4 +1,5 @@
 /** What the table of contents shows for the reader's progress, and where each of its links leads. */
+import { chapterNumberOf } from '../../lessons/chapters/chapter-number.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import { COURSE_UNITS, type CourseUnit, practiceOf } from '../../lessons/course/outline.ts';
 import { PRACTICE_TITLES } from '../../lessons/practice/titles.ts';
@@ -6,6 +7,7 @@ import type { Puzzle } from '../../lessons/puzzles/puzzle.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
 import {
   lessonScreenOf,
+  type PracticeName,
   type QuestionName,
   type QuestionScreenName,
   questionFragment,
@@ -37,13 +39,18 @@ export function courseRow(app: CourseDeps, unit: CourseUnit) {
     question: screenLesson(app, lessonScreenOf(unit.question), questionScreenTitle(unit.question)),
     chapters: pick(CHAPTERS, unit.chapters).map((each) => chapterLesson(app, each)),
     puzzles: pick(PUZZLES, unit.puzzles).map((each) => puzzleLesson(app, each)),
-    practice: practice && screenLesson(app, practice, PRACTICE_TITLES[practice]),
+    practice: practice && practiceLesson(app, practice, unit.question),
   };
 }
 
 /** Returns the first unfinished question from the reader's current one on, or else before it. */
-export function nextQuestion({ question, settings }: AppState): QuestionName | undefined {
+export function nextQuestion({
+  question,
+  settings,
+  clearedProgress,
+}: AppState): QuestionName | undefined {
   const names = COURSE_UNITS.map((unit) => unit.question);
+  if (clearedProgress && settings.seen.length === 0) return names[0];
   const current = names.findIndex((name) => lessonScreenOf(name) === question);
   return [...names.slice(Math.max(0, current)), ...names].find(
     (name) => !settings.seen.includes(name),
@@ -67,6 +74,15 @@ export function screenLesson(
   return { title, fragment: questionFragment(name), isFinished, open };
 }
 
+function practiceLesson(app: CourseDeps, name: PracticeName, question: QuestionName): Lesson {
+  const lesson = screenLesson(app, name, PRACTICE_TITLES[name]);
+  const open = () => {
+    app.practice.setOrigin(name, question);
+    return lesson.open();
+  };
+  return { ...lesson, open };
+}
+
 function chapterLesson(app: CourseDeps, { id, title, steps }: Chapter): Lesson {
   const { done, last } = app.store.getState().settings.story;
   // Only the last step counts, so a chapter stays finished if a release adds a step to it.
@@ -79,7 +95,7 @@ function chapterLesson(app: CourseDeps, { id, title, steps }: Chapter): Lesson {
     saveCoveredQuestion(app);
     return app.story.open(resumes ? lastStep : { chapter: id, step: '' });
   };
-  return { title, fragment: `#ch=${id}`, isFinished, open };
+  return { title: `${chapterNumberOf({ id })}. ${title}`, fragment: `#ch=${id}`, isFinished, open };
 }
 
 function puzzleLesson(app: CourseDeps, puzzle: Puzzle): Lesson {

@@ -7,6 +7,8 @@ import { PRACTICE_NAMES } from '../../lessons/questions/names.ts';
 import { QUESTION_SUMMARIES } from '../../lessons/questions/question-text.ts';
 import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
 import { createTestApp, type TestApp } from '../app.testkit.ts';
+import { performActWithToast } from '../commands/acts.ts';
+import { openRule } from '../practice/open-rule.ts';
 import { FIRST_SCREEN } from '../store/navigation/screen.ts';
 import { courseRow } from './course-rows.ts';
 import { returnToQuestion } from './return-to-question.ts';
@@ -146,4 +148,36 @@ it.each<[string, object]>([
   ]),
 ])('leads from %s to its subject', async (hash, expected) => {
   expect((await visit(hash)).app.store.getState()).toMatchObject(expected);
+});
+
+it('returns from shared practice to the question that opened it', async () => {
+  const { app } = await visit('#q=course');
+  for (const name of ['zone', 'quorum'] as const) {
+    await courseRow(app, unitOf(name)!).practice!.open();
+    await app.practice.returnToQuestion('practice-quorum');
+    expect(app.store.getState().question).toBe(name);
+  }
+});
+
+it('opens the VDL’s rule at its worked example, one Back away from the problem', async () => {
+  const page = await visit('#q=practice-vdl&seed=7');
+  await openRule(page.app, 'write');
+  await page.app.links.settled();
+  expect(page.app.questions.guide.step().caption?.headline).toMatch(/network lost some redo/);
+  page.address.back();
+  await page.app.links.settled();
+  expect(page.app.practice.current()?.seed).toBe(7);
+});
+
+it('leaves a puzzle’s Undo toast behind', async () => {
+  const { app } = await visit('#ch=s15.stop-commits');
+  performActWithToast(app.player, app.store, KILL);
+  expect(app.store.getState().toasts).toMatchObject([{ action: 'undo' }]);
+  await returnToQuestion(app.questions, 'stop-commits');
+  expect(app.store.getState().toasts).toEqual([]);
+});
+
+it('lists a chapter under the number that its steps show', async () => {
+  const { app } = await visit('#q=course');
+  expect(courseRow(app, unitOf('reader')!).chapters[0]?.title).toMatch(/^8\. /);
 });

@@ -2,7 +2,7 @@ import { questionOfLesson } from '../../lessons/course/outline.ts';
 import { lessonScreenOf } from '../../lessons/questions/names.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
 
-/** Opens the question of a chapter, a puzzle or a kind of practice, as the reader last left it. */
+/** Opens the question of a chapter or a puzzle, as the reader last left it. */
 export const returnToQuestion = (
   questions: Pick<QuestionController, 'open'>,
   lessonId: string,

@@ -1,5 +1,11 @@
 import { type Problem, type ProblemScene, parseAnswer } from '../../lessons/practice/problem.ts';
-import { isPracticeName, type PracticeName } from '../../lessons/questions/names.ts';
+import { PRACTICE_QUESTIONS } from '../../lessons/practice/titles.ts';
+import {
+  isPracticeName,
+  lessonScreenOf,
+  type PracticeName,
+  type QuestionName,
+} from '../../lessons/questions/names.ts';
 import { quoteValue } from '../../scenario/quote.ts';
 import { assert } from '../../sim/engine/assert.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
@@ -40,6 +46,8 @@ export class PracticeController {
   readonly #listeners = new Set<() => void>();
   /** The last attempt of each kind, so that the reader can look up a rule and return. */
   readonly #attempts = new Map<PracticeName, Attempt>();
+  /** The question that each kind was opened from. Several questions can share a kind. */
+  readonly #origins = new Map<PracticeName, QuestionName>();
   #createProblem: ((name: PracticeName, seed: number) => Problem) | null = null;
   #current: Attempt | null = null;
 
@@ -90,6 +98,15 @@ export class PracticeController {
       void questions.start(attempt.name, null, true);
       this.#show(attempt);
     });
+  }
+
+  setOrigin(name: PracticeName, question: QuestionName): void {
+    this.#origins.set(name, question);
+  }
+
+  returnToQuestion(name: PracticeName): Promise<void> {
+    const question = this.#origins.get(name) ?? PRACTICE_QUESTIONS[name][0];
+    return this.#deps.questions.open(lessonScreenOf(question));
   }
 
   /** Only the first answer counts. */

@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { currentWriter } from '../../status/components/nodes.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
@@ -7,9 +9,16 @@ it('loses no commit when the writer crashes, and continues on the promoted repli
     await openTestQuestion('writer');
   expect(openingDurationMs).toBeLessThan(5_000);
   expect(caption().headline).toBe('Every write goes through one writer.');
+  expect(await runToResult()).toBeLessThan(3_000);
+  expect(caption().action?.label).toBe('Kill A1 and A2');
   expect(await runToResult()).toBeLessThan(6_000);
   expect(caption().headline).toBe('A transaction survives if its commit record is kept.');
-  expect(caption().leadIn?.[0]?.detail).toContain('These 6 reach LSN 1009, the new VCL.');
+  expect(caption().leadIn?.[0]?.detail).toBe(
+    'Together, 4 replies reach LSN 1009, the new VCL. The fourth highest, 1006, could lose a commit: the silent A1 and A2 may have 1009 too.',
+  );
+  expect(player.view().groups[0]?.segments.map(({ scl }) => scl)).toEqual([
+    1009, 1009, 1009, 1006, 1009, 1006,
+  ]);
   expect(caption().isAnswered).toBeUndefined();
   expect(await runToResult()).toBeLessThan(5_000);
   expect(currentWriter(player.view())?.id).toBe('R1');
@@ -21,14 +30,14 @@ it('loses no commit when the writer crashes, and continues on the promoted repli
     leadIn: [
       {
         headline: 'R1 opens the volume without replaying the log.',
-        detail: expect.stringContaining('R1 raised the epoch to 2'),
+        detail: expect.stringContaining('raised the epoch to 2'),
       },
     ],
     isAnswered: true,
   });
   expect(questions.moment().lostCommitCount).toBe(0);
   expect(await runToResult()).toBeLessThan(5_000);
-  expect(caption().headline).toBe('R1 now writes to the same six storage nodes.');
+  expect(caption().headline).toBe('R1 now writes to the same storage nodes.');
 });
 
 it('lets the user act while the previous action is still playing', async () => {
@@ -55,7 +64,9 @@ it('describes the logs after the user’s own kills, and again from the link', a
   player.intervene({ op: 'restore', target: 'W' });
   player.stepTo(({ notes }) => notes.some(({ type }) => type === 'recovery-points'));
   await player.settled();
-  expect(caption().leadIn?.[0]?.detail).toContain('These 5 reach LSN 1009, the new VCL.');
+  expect(caption().leadIn?.[0]?.detail).toContain(
+    'Together, 5 replies reach LSN 1009, the new VCL.',
+  );
   expect((await reload()).caption().detail).toBe(caption().detail);
   await runToResult();
   expect(caption().headline).toBe('The writer has recovered, and no commit is lost.');
@@ -69,4 +80,33 @@ it('returns to the moment before the crash on Undo', async () => {
   questions.undo();
   playUntilPaused();
   expect([player.position(), caption().headline]).toEqual(before);
+});
+
+it('marks what each rule of recovery is about', async () => {
+  const { runToResult, questions } = await openTestQuestion('writer', true);
+  await runToResult();
+  await runToResult();
+  const draw = questions.question!.createRenderer(estimateTextWidth);
+  const display = { theme: 'light', shownUs: 0, rateUs: 1, reducedMotion: true } as const;
+  const labels = [0, 1, 2].map((leadInIndex) =>
+    draw({ ...questions.moment(), leadInIndex }, createQuestionViewport(390, 844), display)
+      .scene.actors.flatMap((item) => (item.kind === 'text' ? item.text : []))
+      .filter((text) => /4th|new V|commit/.test(text)),
+  );
+  expect(labels).toEqual([
+    ['4th highest: 1006', 'new VCL: 1009'],
+    ['new VDL: 1009'],
+    ['commit record', 'new VDL: 1009'],
+  ]);
+});
+
+it('explains an older link’s run, whose logs are level, without blaming the fourth highest', async () => {
+  const { player, reload } = await openTestQuestion('writer', true);
+  player.open({ ...player.run(), interventions: [] }, player.position());
+  await player.settled();
+  const { caption, runToResult } = await reload();
+  await runToResult();
+  expect(caption().leadIn?.[0]?.detail).toMatch(
+    /^Together, 6 replies reach LSN 1009.* only three replies/,
+  );
 });

@@ -69,11 +69,9 @@ export const unitOf = (name: QuestionScreenName): CourseUnit | undefined =>
 export const practiceOf = ({ question }: CourseUnit): PracticeName | undefined =>
   PRACTICE_NAMES.find((name) => PRACTICE_QUESTIONS[name].includes(question));
 
-/** Returns the question to which a chapter, a puzzle or a kind of practice belongs. */
+/** Returns the question to which a chapter or a puzzle belongs. */
 export function questionOfLesson(id: string): QuestionName {
-  const unit = COURSE_UNITS.find((each) =>
-    [...each.chapters, ...each.puzzles, practiceOf(each)].includes(id),
-  );
+  const unit = COURSE_UNITS.find((each) => [...each.chapters, ...each.puzzles].includes(id));
   if (!unit) throw new Error(`the course has no lesson “${id}”`);
   return unit.question;
 }

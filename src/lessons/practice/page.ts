@@ -70,7 +70,7 @@ function judgeItem({ key, solution, base, changes }: PageCase, answer: string): 
   if (source.key !== key) return `You applied a record for another row, ${source.key}.`;
   return source.lsn > base.readPoint
     ? 'You applied a record above the read point.'
-    : 'You stopped early: a later record overwrites that value.';
+    : 'You stopped early: the row changes again by the read point.';
 }
 
 function stepsOf(problem: PageCase, endUs: number): readonly SolutionStep[] {

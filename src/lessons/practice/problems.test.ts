@@ -106,7 +106,7 @@ it.each([
   ['practice-vdl', 7, '1530', 'You rounded up to the end of a mini-transaction.'],
   ['practice-vdl', 7, '1532', 'You counted records beyond a gap.'],
   ['practice-vdl', 7, '1527', 'You stopped inside a mini-transaction.'],
-  ['practice-quorum', 7, 'none', 'A normal read needs one node, not a quorum.'],
+  ['practice-quorum', 7, 'none', 'A normal read needs one up-to-date node, not a quorum.'],
   [
     'practice-quorum',
     3,
@@ -115,8 +115,15 @@ it.each([
   ],
   ['practice-page', 7, 'soap', 'You applied a record above the read point.'],
   ['practice-page', 7, 'chair', 'You read the old page without applying its redo records.'],
-  ['practice-recovery', 7, 't1', 'You dropped T2, but one complete copy is enough.'],
-  ['practice-recovery', 7, 't1-t2-t4', 'You kept T4, but it lies beyond a gap.'],
+  ['practice-recovery', 7, 't1', 'You dropped T2, but the highest SCL covers its commit record.'],
+  // Every reply has T1, but also T5, which is lost.
+  [
+    'practice-recovery',
+    9475,
+    'none',
+    'You dropped T1, but the highest SCL covers its commit record.',
+  ],
+  ['practice-recovery', 7, 't1-t2-t4', 'You kept T4, but it lies beyond a gap in every reply.'],
 ] as const)('%s, seed %i: names the mistake behind %s', (name, seed, answer, headline) => {
   expect(createProblem(name, seed).judge(answer).headline).toBe(headline);
 });

@@ -52,7 +52,7 @@ function readTrial({ notes, returnedRows }: Recording, period: Period): Trial {
     headline: works ? 'The read returns its row.' : 'The read waits.',
     detail: `R1 has not cached the page, so it asks one storage node at a time. ${works ? 'One reply is enough.' : 'None replies.'}`,
     mistake: works
-      ? 'A normal read needs one node, not a quorum.'
+      ? 'A normal read needs one up-to-date node, not a quorum.'
       : 'An uncached page has to come from a storage node.',
   };
 }
@@ -124,7 +124,7 @@ export function createQuorumProblem(seed: number): Problem {
   const working = trials.filter(({ works }) => works).map(({ choice }) => choice);
   const outcome = `it can ${formatList(working).toLowerCase() || 'do none of them'}`;
   const detail = capitalize(
-    `with ${spellCount(upCount, 'node')} up, ${outcome}. A write needs four nodes, recovery three, and a read one.`,
+    `with ${spellCount(upCount, 'node')} up, ${outcome}. A write needs four nodes, recovery three, and a read one that is up to date.`,
   );
   const idle: AckTally = {
     slots: [],

@@ -26,7 +26,7 @@ import {
 } from './script.ts';
 
 const RULE =
-  'Recovery cannot tell what the silent segments have, so it starts from the highest SCL among the replies, not the fourth highest. An SCL stops at the segment’s first gap. A transaction survives if its commit record is at or below that point, and later records are annulled.';
+  'Recovery cannot tell what the silent segments have, so it starts from the highest SCL among the replies, not the fourth highest. An SCL stops at the segment’s first gap. A commit record ends a mini-transaction, so a transaction survives if that record is at or below the highest SCL. Later records are annulled.';
 
 /**
  * The simulator's recovery also merges the replies' records, which the papers do not specify. Here
@@ -60,20 +60,17 @@ interface Transaction {
   readonly survives: boolean;
 }
 
+/** Only the highest SCL decides, so no sentence may suggest that the number of copies does. */
 function nameMistake({ name, last, survives }: Transaction, replies: readonly SegmentView[]) {
-  const count = replies.filter((each) => hasRecord(each, last)).length;
-  if (!survives)
-    return count > 0
-      ? `You kept ${name}, but it lies beyond a gap.`
-      : `You kept ${name}, but no reply has its records.`;
-  return count === replies.length
-    ? `You dropped ${name}, but every reply has it.`
-    : `You dropped ${name}, but one complete copy is enough.`;
+  if (survives) return `You dropped ${name}, but the highest SCL covers its commit record.`;
+  return replies.some((each) => hasRecord(each, last))
+    ? `You kept ${name}, but it lies beyond a gap in every reply.`
+    : `You kept ${name}, but no reply’s SCL reaches its commit record.`;
 }
 
 const promptOf = (replyCount: number): Caption => ({
   headline: 'Which transactions survive recovery?',
-  detail: `The writer crashed. ${capitalize(spellCount(replyCount, 'segment'))} replied to the new writer, and each has all earlier redo records. Select all that survive.`,
+  detail: `${capitalize(spellCount(replyCount, 'segment'))} replied after a writer crash, and each has all earlier records. Here, each mini-transaction ends with a commit record. Select all that survive.`,
 });
 
 const WRITES_CAPTION: Caption = {
@@ -115,7 +112,6 @@ export function createRecoveryProblem(seed: number): Problem {
     };
     return {
       spans: txns,
-      spanEndLabel: 'commit record',
       bands: logBands(view, records, annotate),
       markers: isDecided ? [{ lsn: vdl, text: `new VDL: ${vdl}`, isWrong: false }] : [],
       ...(isDecided && { annulledAbove: vdl }),

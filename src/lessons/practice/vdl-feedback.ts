@@ -74,7 +74,7 @@ function volumeMistake(problem: VdlCase, lsn: Lsn): string {
     return 'You waited for all six segments, but four are enough.';
   return point === 'VDL' && !records.some((each) => each.cpl && each.lsn === lsn)
     ? 'You stopped inside a mini-transaction.'
-    : 'You stopped early: a write quorum has later records too.';
+    : `You stopped early: ${point === 'VDL' ? 'a later mini-transaction ends within the VCL' : 'four SCLs reach the next record too'}.`;
 }
 
 export function judgeLsn(problem: VdlCase, lsn: Lsn): Caption {

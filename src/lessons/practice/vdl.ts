@@ -21,7 +21,7 @@ const RULES = {
   scl: 'A segment’s SCL is the last record before its first gap.',
   oneGroup: 'With one protection group, the VCL is the fourth-highest SCL.',
   twoGroups:
-    'Each protection group stores only its own records, and its fourth-highest SCL is its PGCL. Go through all records in LSN order: the VCL is just before the first one that is above its own group’s PGCL.',
+    'Each protection group stores only its own records, and its fourth-highest SCL is its protection group complete LSN (PGCL). Go through all records in LSN order: the VCL is just before the first one that is above its own group’s PGCL.',
   vdl: 'The VDL is the last end of a mini-transaction at or below the VCL.',
 };
 
@@ -46,7 +46,7 @@ function stepsOf(problem: VdlCase, writes: Period, resend: Period | null): reado
   const resent = {
     headline: 'The writer resends the records that lack four acks.',
     detail:
-      'Acks were lost too, so the batch fills up and ends inside a mini-transaction. Four segments receive it.',
+      'A batch has a size limit, and older records, not shown, take up most of this one. It ends inside a mini-transaction, and reaches four segments.',
   };
   const steps: readonly VdlStep[] = [
     {
@@ -106,7 +106,6 @@ export function createVdlProblem(seed: number): Problem {
     const shown = step ? steps.find((each) => each === step)?.point : answer && point;
     return {
       spans: mtrs.map((mtr) => spanOf(mtr.records)),
-      spanEndLabel: 'mini-transaction end',
       bands: logBands(view, records, (each) => (shown ? annotate(view, each, shown) : {})),
       markers: shown ? markersOf(problem, shown, answer) : [],
     };

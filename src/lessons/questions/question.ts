@@ -171,6 +171,8 @@ export interface Prediction {
 /** A question's run, captions, and picture. */
 export interface Question {
   readonly prediction?: Prediction;
+  /** Skips to the part of the question that its practice problems build on. */
+  readonly workedExample?: QuestionAction;
   /** If set, the question follows the user's write step by step, and a kill does not advance time. */
   readonly stepsThroughWrite?: true;
   /**

@@ -5,7 +5,7 @@ import styles from '../landing/landing.module.css';
 
 /** Offers an answered question's chapters, puzzles and practice. */
 export function QuestionLessons({ name }: { readonly name: QuestionScreenName }) {
-  const { questions, store } = usePage();
+  const { questions, store, practice: controller } = usePage();
   const unit = unitOf(name);
   if (!unit) return null;
   const practice = practiceOf(unit);
@@ -24,7 +24,10 @@ export function QuestionLessons({ name }: { readonly name: QuestionScreenName })
         <button
           type="button"
           className={styles['link']}
-          onClick={() => void questions.open(practice)}
+          onClick={() => {
+            controller.setOrigin(practice, unit.question);
+            void questions.open(practice);
+          }}
         >
           Practice
         </button>

@@ -1,7 +1,7 @@
 import type { FocusEvent, KeyboardEvent } from 'react';
-import { returnToQuestion } from '../../app/course/return-to-question.ts';
+import { openRule } from '../../app/practice/open-rule.ts';
 import { PRACTICE_QUESTIONS } from '../../lessons/practice/titles.ts';
-import { lessonScreenOf, questionNumber } from '../../lessons/questions/names.ts';
+import { questionNumber } from '../../lessons/questions/names.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import landingStyles from '../landing/landing.module.css';
@@ -12,7 +12,7 @@ import styles from './practice.module.css';
 import { type AttemptProps, practiceContent } from './practice-content.ts';
 
 export function PracticeBar({ attempt }: AttemptProps) {
-  const { practice, questions, headerActions } = usePage();
+  const { practice, headerActions } = usePage();
   const { name, seed, step } = attempt;
   const { isAsking, forward } = practiceContent(attempt);
   const isStepping = step > 0 && forward.by > 0;
@@ -25,7 +25,7 @@ export function PracticeBar({ attempt }: AttemptProps) {
         type="button"
         className={buttonClass('line', landingStyles['round'], landingStyles['back'])}
         aria-label={step > 0 ? 'Previous step' : 'Back to the question'}
-        onClick={() => (step > 0 ? practice.step(-1) : void returnToQuestion(questions, name))}
+        onClick={() => (step > 0 ? practice.step(-1) : void practice.returnToQuestion(name))}
       >
         <Icon name="back" />
       </button>
@@ -59,7 +59,7 @@ export function PracticeBar({ attempt }: AttemptProps) {
 }
 
 function Rule({ attempt: { name, problem } }: AttemptProps) {
-  const { questions } = usePage();
+  const page = usePage();
   const closeOnEscape = ({ key, currentTarget }: KeyboardEvent<HTMLDetailsElement>): void => {
     if (key !== 'Escape') return;
     currentTarget.open = false;
@@ -79,7 +79,7 @@ function Rule({ attempt: { name, problem } }: AttemptProps) {
             key={question}
             type="button"
             className={landingStyles['link']}
-            onClick={() => void questions.open(lessonScreenOf(question))}
+            onClick={() => void openRule(page, question)}
           >
             {`Question ${questionNumber(question)}: ${questionScreenTitle(question)}`}
           </button>

@@ -147,7 +147,7 @@ const HEADLINE_CLAIMS: readonly CaptionClaim[] = [
     (m, [, id]) => isWriterActive(m, parseInstanceId(id)) && areAllCommitsPreserved(m),
   ],
   [
-    /^(\w+) now writes to the same six storage nodes\.$/,
+    /^(\w+) now writes to the same storage nodes\.$/,
     (m, [, id = '']) => isWriterActive(m, id) && areAllCommitsPreserved(m),
   ],
   [/^A committed (?:write|row) was lost\.$/, (m) => !areAllCommitsPreserved(m)],

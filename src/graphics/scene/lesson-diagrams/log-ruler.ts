@@ -64,7 +64,7 @@ export const recordBarSize = ({
   h: Math.max(22, 42 * scale),
 });
 
-export function drawLogRuler(pen: Pen, ruler: LogRuler): void {
+export function drawLogRuler(pen: Pen, ruler: LogRuler, hasTitle: boolean): void {
   const { colors } = pen;
   const { y, left, right, step, first, records, afterGap, scale } = ruler;
   const stride = Math.ceil(MIN_TICK_GAP_PX / step);
@@ -81,6 +81,7 @@ export function drawLogRuler(pen: Pen, ruler: LogRuler): void {
   pen.lines('behind-gap', 'ruler', behindGap, { stroke: colors.muted, width: 1.5, dash: [3, 3] });
   pen.lines('free', 'ruler', free, { stroke: colors.lineStrong, width: 1.5 }, 0.5);
   pen.lines('ruler', 'ruler', [left, y, right, y], { stroke: colors.text, width: 1.75 });
+  if (!hasTitle) return;
   const textStyle = {
     face: createCanvasFont('ui', 13, 600),
     fill: colors.muted,
@@ -128,4 +129,22 @@ export function drawRulerRecords(
       });
     });
   }
+}
+
+/** Draws a read point as a dashed line just before `nextIndex`, the first record above it. */
+export function drawReadPoint(pen: Pen, ruler: LogRuler, lsn: Lsn, nextIndex: number): void {
+  const { y, left, right, scale } = ruler;
+  const x = ruler.recordX(nextIndex - 0.5);
+  if (x < left) return;
+  const [fill, text] = [pen.colors.text, `read point ${lsn}`];
+  const face = createCanvasFont('ui', Math.max(13, Math.round(15 * scale)), 600);
+  const top = y - recordBarSize(ruler).h - 4;
+  const half = pen.measure(text, face.font) / 2;
+  pen.lines('read-point-line', 'mark', [x, top, x, y + 4], {
+    stroke: fill,
+    width: 1.5,
+    dash: [4, 3],
+  });
+  const middle = clamp(x + half - 6, left + half + 6, right - half - 10);
+  pen.text('read-point', text, middle, top - 5, { face, fill, align: 'center' });
 }

@@ -4,8 +4,6 @@ import type { Lsn } from '../drawing/view-types.ts';
 export interface LogFigure {
   /** Consecutive mini-transactions, or named transactions. Together they make up the LSN axis. */
   readonly spans: readonly { readonly name?: string; readonly first: Lsn; readonly last: Lsn }[];
-  /** What the diamond at the end of a span stands for. */
-  readonly spanEndLabel: string;
   readonly bands: readonly LogBand[];
   readonly markers: readonly LogMarker[];
   readonly annulledAbove?: Lsn;

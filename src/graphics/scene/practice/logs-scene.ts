@@ -133,7 +133,7 @@ function drawLegend(pen: Pen, figure: LogFigure, layout: LogsLayout): void {
   drawMissing(pen, 'cross', x, y);
   label('missing');
   drawDiamond(pen, 'end', x, y);
-  label(figure.spanEndLabel);
+  label('mini-transaction end');
   if (!figure.bands.some(({ rows }) => rows.some(({ scl }) => scl !== undefined))) return;
   drawSclMark(pen, sclX + 6, bottom(brackets) - 15, 8);
   const heading = isWide ? 'segment complete LSN (SCL)' : 'SCL';

@@ -36,8 +36,9 @@ function spansOf({ columns }: SixLogs): readonly Span[] {
   return spans.filter(({ first }) => first.isAnnulled || first.isInWrite);
 }
 
-function spanLabel({ isAnnulled, isInWrite }: LogColumn): string {
+function spanLabel({ isAnnulled, isInWrite }: LogColumn, { focus }: SixLogs): string {
   if (!isInWrite) return 'annulled';
+  if (focus === 'commit record') return isAnnulled ? 'annulled' : focus;
   return isAnnulled ? 'this write: annulled' : 'this write’s records';
 }
 
@@ -57,7 +58,7 @@ export function drawSpans(pen: Pen, logs: SixLogs, layout: SixLogsLayout): void 
       xOf(last.lsn) - xOf(first.lsn) + pitch,
       body.h,
     );
-    const [name, text] = [`span-${first.lsn}`, spanLabel(first)];
+    const [name, text] = [`span-${first.lsn}`, spanLabel(first, logs)];
     pen.rect(name, 'band', band, 0, { fill: tint }, first.isAnnulled ? 0.09 : 0.14);
     const w = pen.measure(text, fonts.strong.font) + 16;
     const chip = rect(

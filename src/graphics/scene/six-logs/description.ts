@@ -22,6 +22,7 @@ export function describeSixLogs({
   vdlBeforeCrash,
   recovery,
   client,
+  focus,
 }: SixLogs): string {
   const { replies, readQuorum, missingWriteQuorum, vdl } = recovery;
   return [
@@ -31,7 +32,7 @@ export function describeSixLogs({
     `${replies} ${plural(replies, 'reply', 'replies')}; a read quorum needs ${readQuorum}.`,
     missingWriteQuorum && `Reopening the volume needs ${missingWriteQuorum} running nodes.`,
     listColumns(
-      'This write’s records',
+      focus === 'commit record' ? 'Last commit record' : 'This write’s records',
       columns.filter(({ isInWrite }) => isInWrite),
     ),
     listColumns(

@@ -15,7 +15,7 @@ import { describeSixLogs } from './description.ts';
 import { drawClient, drawInstance, drawZoneLabel } from './instances.ts';
 import { layoutSixLogs, type SixLogsLayout, type SixLogsViewport } from './layout.ts';
 import { drawLogRow } from './log-row.ts';
-import { drawVdlMarkers } from './markers.ts';
+import { drawRecoveryMarks } from './recovery-focus.ts';
 import { drawReplies } from './replies.ts';
 
 function actionVerb({ on, act }: ClickAction): string {
@@ -69,7 +69,7 @@ export function sixLogsPicture(
   }
   drawJumps(ground, logs, layout);
   drawSpans(pen, logs, layout);
-  drawVdlMarkers(pen, logs, layout);
+  drawRecoveryMarks(pen, logs, layout);
   drawMiniTransactions(pen, logs, layout);
   drawSclHeading(pen, layout);
   drawLsnAxis(pen, logs, layout, [logs.vdlBeforeCrash, logs.recovery.vdl]);

@@ -108,7 +108,13 @@ function chooseFocus(
   read: PageReadLifecycle | null,
   next: UncachedRow | null,
 ): SegmentFocus {
-  if (read) return { segment: read.segment, page: read.page, requesterId: read.instance };
+  if (read)
+    return {
+      segment: read.segment,
+      page: read.page,
+      requesterId: read.instance,
+      readPoint: read.readPoint,
+    };
   const nearest = next && inspect((world) => nearestSegment(world, next.replica, group.id));
   if (next && nearest) return { segment: nearest, page: next.page, requesterId: next.replica };
   const [first] = group.segments;

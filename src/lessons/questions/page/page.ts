@@ -178,14 +178,13 @@ const describeOtherSegments = (count: number): string =>
 
 /** Returns the caption for a page that has been requested but not yet reconstructed. */
 function pendingReadCaption(
-  { instance, recordCount }: PageReadLifecycle,
+  { instance, recordCount, readPoint }: PageReadLifecycle,
   host: string,
 ): QuestionCaption {
   return recordCount === null
     ? {
         headline: `${instance} asks ${host} for this page.`,
-        detail:
-          'The request names a read point: the LSN as of which it wants the page. Any segment that is complete up to there can serve it.',
+        detail: `The request names a read point, ${readPoint}: the LSN as of which it wants the page. Any segment that is complete up to there can serve it.`,
       }
     : {
         headline: `${host} applies the redo records to its old page.`,

@@ -30,7 +30,7 @@ import {
   segmentContentsView,
 } from '../../../sim/aurora/view/view-segment-contents.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
-import type { PageNo } from '../../../sim/database/ids.ts';
+import type { Lsn, PageNo } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import { findInstanceView } from '../../../status/components/nodes.ts';
 import type { QuestionMoment } from '../question.ts';
@@ -44,6 +44,8 @@ export interface SegmentFocus {
   readonly page: PageNo | null;
   /** The instance that reads the page, if the picture should include it. */
   readonly requesterId?: ActorId;
+  /** The LSN as of which that instance asked for the page. */
+  readonly readPoint?: Lsn;
 }
 
 /** The geometry of the segment picture and the data that it displays. */

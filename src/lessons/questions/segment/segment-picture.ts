@@ -11,6 +11,7 @@ import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display-
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import {
   drawLogRuler,
+  drawReadPoint,
   drawRulerRecords,
 } from '../../../graphics/scene/lesson-diagrams/log-ruler.ts';
 import { drawPageOutline } from '../../../graphics/scene/lesson-diagrams/page-outline.ts';
@@ -88,7 +89,8 @@ const groupSectors = (
 function drawActors(pen: Pen, layout: SegmentPictureLayout, moment: QuestionMoment): void {
   const { segment, ruler, contents, focus, group, pages, visiblePages } = layout;
   const host = findHostView(moment.view, segment.host);
-  drawLogRuler(pen, ruler);
+  // The read point's label takes the place of the title.
+  drawLogRuler(pen, ruler, focus.readPoint === undefined);
   drawStorageNodeName(pen, layout, segment.host, host !== undefined && isDownOrDestroyed(host));
   pen.withOwner('group', 1, () => drawGroupHexagon(pen, group, groupSectors(moment, layout), null));
   drawRequester(pen, layout);
@@ -112,6 +114,8 @@ function drawActors(pen: Pen, layout: SegmentPictureLayout, moment: QuestionMome
     ruler,
     rulerRecords.toSorted((a, b) => a.at - b.at),
   );
+  if (focus.readPoint !== undefined)
+    drawReadPoint(pen, ruler, focus.readPoint, contents.indexOfLsn(focus.readPoint + 1));
 }
 
 /**
@@ -151,7 +155,8 @@ function describeSegmentPicture({
   );
   const newer = page.changes.filter(({ isApplied }) => !isApplied).length;
   const pending = `${capitalize(spellCount(newer, 'record is', 'records are'))} waiting to be applied to page ${page.no}.`;
-  const requesterText = requesterView ? ` The page is for ${requesterView.id}.` : '';
+  const asOf = focus.readPoint === undefined ? '' : `, as of read point ${focus.readPoint}`;
+  const requesterText = requesterView ? ` The page is for ${requesterView.id}${asOf}.` : '';
   return `${log}. ${pending}${requesterText} Its contents: ${rows.join('; ') || 'empty'}.`;
 }
 

@@ -2,7 +2,7 @@
 import type { DurabilityLogs } from '../../../analysis/history/durability-logs.ts';
 import type { DurabilityStage } from '../../../graphics/scene/six-logs/durability.ts';
 import { seconds } from '../../../sim/engine/time.ts';
-import { formatList, spellCount } from '../../../text/format.ts';
+import { formatList } from '../../../text/format.ts';
 import type { QuestionCaption } from '../question.ts';
 import { LOSSY_OPENING } from './lossy-run.ts';
 
@@ -41,7 +41,7 @@ export function vdlSteps(figure: DurabilityLogs): readonly VdlStep[] {
     {
       stage: 'vcl',
       headline: 'With several protection groups, check each one.',
-      detail: `The VCL stops just before the first record above its own group’s fourth highest SCL. Here that record is ${other.lsn}, with ${spellCount(other.acks, 'ack')}.`,
+      detail: `A group’s fourth highest SCL is its protection group complete LSN (PGCL). The VCL stops before ${other.lsn}, the first record above its own group’s PGCL.`,
     },
     {
       stage: 'mtr',
@@ -51,7 +51,7 @@ export function vdlSteps(figure: DurabilityLogs): readonly VdlStep[] {
     {
       stage: 'vdl',
       headline: `So the volume durable LSN (VDL) is ${vdl}.`,
-      detail: `The VDL is the last mini-transaction end at or below the VCL, ${vcl}. A commit waits until the VDL reaches its last record.`,
+      detail: `The VDL is the last mini-transaction end at or below the VCL, ${vcl}. A transaction’s commit record is such an end, and the commit waits for the VDL to reach it.`,
     },
   ];
 }

@@ -125,7 +125,7 @@ function writeStageCaption(write: WriteLifecycle, moment: QuestionMoment): Quest
     case 4:
       return {
         headline: `${capitalize(spellCount(writeQuorum, 'ack'))} make a write quorum: the write is durable.`,
-        detail: `The volume durable LSN (VDL) advances to ${write.commitLsn}. The writer does not wait for more acks.`,
+        detail: `The database’s whole storage is called the volume. The volume durable LSN (VDL) advances to ${write.commitLsn}, without waiting for more acks.`,
       };
     default:
       return {
@@ -175,6 +175,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 /** The question "What does a write send?" */
 export const writePathQuestion: Question = {
   prediction,
+  workedExample: WORK_OUT_VDL,
   stepsThroughWrite: true,
   opening,
   caption,

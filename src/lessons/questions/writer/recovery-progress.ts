@@ -1,7 +1,12 @@
 import { deriveSixLogs } from '../../../analysis/history/recovery-logs.ts';
 import type { SixLogs } from '../../../analysis/history/recovery-logs-types.ts';
+import type { Lsn } from '../../../sim/database/ids.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { currentWriter, findRecoveringInstance } from '../../../status/components/nodes.ts';
+import {
+  currentWriter,
+  findHostView,
+  findRecoveringInstance,
+} from '../../../status/components/nodes.ts';
 import type { QuestionMoment } from '../question.ts';
 
 /**
@@ -20,7 +25,7 @@ export function recoveryLogsAt({ view, group, eventsNewestFirst }: QuestionMomen
  * there was no such failover.
  */
 export function failoverDurationUs(
-  { run, eventsNewestFirst }: QuestionMoment,
+  { run, view, eventsNewestFirst }: QuestionMoment,
   successor: string,
 ): Micros | null {
   for (const { timeUs, notes } of eventsNewestFirst()) {
@@ -29,9 +34,20 @@ export function failoverDurationUs(
     const crashes = run.interventions.filter(
       ({ at, act }) => act.op === 'crash' && at.timeUs < timeUs,
     );
-    const [crash] = crashes;
-    // With several crashes, the elapsed time would not measure a single failover.
-    return crash && crashes.length === 1 ? timeUs - crash.at.timeUs : null;
+    const [crash, another] = crashes.filter(
+      ({ act }) => act.op === 'crash' && !findHostView(view, act.target),
+    );
+    // After an earlier crash or a second instance's, the time would not measure a single failover.
+    return crash && crash === crashes[0] && !another ? timeUs - crash.at.timeUs : null;
+  }
+  return null;
+}
+
+/** Returns the LSN of the latest commit record, whether or not it reached a segment. */
+export function lastCommitLsn({ eventsNewestFirst }: QuestionMoment): Lsn | null {
+  for (const { notes } of eventsNewestFirst()) {
+    const commit = notes.findLast((note) => note.type === 'commit-queued');
+    if (commit) return commit.lsn;
   }
   return null;
 }

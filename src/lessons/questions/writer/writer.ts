@@ -8,6 +8,7 @@
  */
 
 import type { SixLogs } from '../../../analysis/history/recovery-logs-types.ts';
+import type { Run } from '../../../scenario/run.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
@@ -40,6 +41,7 @@ import { createFailoverRenderer } from './picture.ts';
 import { prediction } from './prediction.ts';
 import { recoveryCaption, UNTIL_READ_QUORUM } from './recovery-captions.ts';
 import { failoverDurationUs, recoveryLogsAt } from './recovery-progress.ts';
+import { nodesToSilence, SETUP_ACTS, unblockGossip } from './uneven-logs.ts';
 
 const RATE_US = 500;
 
@@ -51,7 +53,7 @@ const opening = (): QuestionOpening => ({
   run: {
     scenario: { ...SIX_COPIES_PRESET, config: { ...SIX_COPIES_PRESET.config, replicas: 2 } },
     seed: 114,
-    interventions: [],
+    interventions: SETUP_ACTS.map((act, i) => ({ at: { timeUs: 4_190 + i, n: 0 }, act })),
   },
   at: { timeUs: 4_200, n: 0 },
   rateUs: RATE_US,
@@ -64,7 +66,8 @@ const opening = (): QuestionOpening => ({
 const KILL_WRITER: QuestionAction = {
   label: 'Kill the writer',
   acts: [{ op: 'crash', target: 'W' }],
-  until: UNTIL_APPLIED,
+  // The redo records in flight still reach the disks.
+  until: { ...UNTIL_APPLIED, timeoutUs: millis(2), rateUs: millis(2) },
 };
 
 /** The caption shown while the original writer is still running. */
@@ -85,6 +88,16 @@ const lostCommitsCaption = (count: number): QuestionCaption => ({
   detail: `Recovery could not reach any storage node that had ${plural(count, 'it', 'them')}.`,
 });
 
+/** Plays faster than the opening, because the new writer may first have to read pages. */
+function firstWrite(label: string, writer: string, run: Run): QuestionAction {
+  const { acts, until } = updateRowAction(writer, run);
+  return {
+    label,
+    acts: [...unblockGossip(run), ...acts],
+    until: { ...until, rateUs: 2 * RATE_US },
+  };
+}
+
 /** The caption shown when a promoted replica has opened the volume. */
 function promotedCaption({ id, epoch }: InstanceView, moment: QuestionMoment): QuestionCaption {
   const { run } = moment;
@@ -97,13 +110,13 @@ function promotedCaption({ id, epoch }: InstanceView, moment: QuestionMoment): Q
     leadIn: [
       {
         headline: `${id} opens the volume without replaying the log.`,
-        detail: `Storage nodes apply redo records themselves. ${id} raised the epoch to ${epoch}, fencing the old writer.`,
+        detail: `Storage nodes apply redo records themselves. ${id} brought a write quorum up to date, and raised the epoch to ${epoch}, fencing the old writer.`,
       },
     ],
     headline: `Failover: ${id} is promoted, and no commit is lost.`,
     detail: `${pauseText}${PUBLISHED_FAILOVER_TEXT}`,
     assumptions: `This run times only failure detection and recovery, which replays no log. On AWS, the promoted replica also restarts, and clients wait for DNS to change. The incidents and the failover drill simulate both. A real failover is ${PUBLISHED_FAILOVER.range} (${PUBLISHED_FAILOVER.title}).`,
-    action: { label: `Write to ${id}`, ...updateRowAction(id, run) },
+    action: firstWrite(`Write to ${id}`, id, run),
     isAnswered: true,
   };
 }
@@ -116,24 +129,40 @@ const recoveredCaption = (
 ): QuestionCaption => ({
   headline: `${capitalize(nodeDisplayName(id))} has recovered, and no commit is lost.`,
   detail: `It kept every record up to LSN ${logs.recovery.vdl}, the new VDL. It replays no log.`,
-  action: { label: 'Update a row', ...updateRowAction(id, run) },
+  action: firstWrite('Update a row', id, run),
   isAnswered: true,
 });
+
+function writerDownCaption(logs: SixLogs, { run }: QuestionMoment): QuestionCaption {
+  const text = {
+    headline: 'The writer is down. The storage nodes still have the data.',
+    detail: FAILOVER_DELAY_TEXT,
+  };
+  const targets = nodesToSilence(run, logs);
+  if (targets.length === 0)
+    return { ...text, action: { label: 'Next step', until: UNTIL_READ_QUORUM } };
+  return {
+    leadIn: [text],
+    headline: 'The last write reached four segments, a write quorum.',
+    detail:
+      'The other two missed it, and this run blocks gossip, so they stay behind. What if two of the four fail before recovery?',
+    action: {
+      label: `Kill ${formatList(targets)}`,
+      acts: targets.map((target) => ({ op: 'crash', target })),
+      until: UNTIL_READ_QUORUM,
+    },
+  };
+}
 
 /** The caption shown over the logs, from the crash until the next write. */
 function logsCaption(logs: SixLogs, moment: QuestionMoment): QuestionCaption | null {
   const { view, group } = moment;
   const recovering = findRecoveringInstance(view);
-  if (recovering) return group.writesOk ? recoveryCaption(recovering, logs) : null;
+  if (recovering) return group.writesOk ? recoveryCaption(recovering, logs, moment.run) : null;
   const writer = currentWriter(view);
   if (!writer) return null;
-  if (isDownOrDestroyed(writer) && isFailoverPending(view) && group.writesOk) {
-    return {
-      headline: 'The writer is down. The storage nodes still have the data.',
-      detail: FAILOVER_DELAY_TEXT,
-      action: { label: 'Next step', until: UNTIL_READ_QUORUM },
-    };
-  }
+  if (isDownOrDestroyed(writer) && isFailoverPending(view) && group.writesOk)
+    return writerDownCaption(logs, moment);
   if (!isNodeReachable(writer) || !group.writesOk || logs.recovery.vdl === null) return null;
   if (moment.lostCommitCount > 0) return lostCommitsCaption(moment.lostCommitCount);
   const isPromoted = writer.id.startsWith('R') && writer.id !== logs.oldWriter;
@@ -143,20 +172,18 @@ function logsCaption(logs: SixLogs, moment: QuestionMoment): QuestionCaption | n
 function caption(moment: QuestionMoment): QuestionCaption | null {
   const logs = recoveryLogsAt(moment);
   if (logs) return logsCaption(logs, moment);
-  const { view } = moment;
+  const { view, group, run } = moment;
   const writer = currentWriter(view);
-  if (
-    !writer ||
-    !isNodeReachable(writer) ||
-    view.hosts.some((host) => isDownOrDestroyed(host) || isNodeRestarting(host))
-  ) {
-    return null;
-  }
+  if (!writer || !isNodeReachable(writer)) return null;
+  const isDegraded = view.hosts.some((host) => isDownOrDestroyed(host) || isNodeRestarting(host));
+  const hasJustWritten = group.writesOk && run.interventions.at(-1)?.act.op === 'sql';
+  if (isDegraded && !hasJustWritten) return null;
   if (moment.lostCommitCount > 0) return lostCommitsCaption(moment.lostCommitCount);
   if (writer.id === 'W') return healthyWriterCaption(moment);
   return {
-    headline: `${writer.id} now writes to the same six storage nodes.`,
-    detail: 'No commit was lost, and no data was copied. The nodes reject the old writer’s epoch.',
+    headline: `${writer.id} now writes to the same storage nodes.`,
+    detail:
+      'No commit was lost, and the volume was not copied. The nodes reject the old writer’s epoch.',
     isAnswered: true,
   };
 }

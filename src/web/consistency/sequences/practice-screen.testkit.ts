@@ -1,5 +1,4 @@
 import type { AppServices } from '../../../app/app.ts';
-import { returnToQuestion } from '../../../app/course/return-to-question.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { formatAnswer } from '../../../lessons/practice/problem.ts';
 import { practiceContent } from '../../practice/practice-content.ts';
@@ -12,10 +11,7 @@ const VIEWPORT = {
 } as const;
 
 /** Stands in for the practice screen, and adds its controls to `controls`. */
-export function renderPractice(
-  { practice, questions }: AppServices,
-  controls: Map<string, () => unknown>,
-) {
+export function renderPractice({ practice }: AppServices, controls: Map<string, () => unknown>) {
   const attempt = practice.current()!;
   const { name, seed, step, problem } = attempt;
   const { headline, detail, isAsking, forward } = practiceContent(attempt);
@@ -24,7 +20,7 @@ export function renderPractice(
   controls.set(forward.label, () => practice.step(forward.by));
   controls.set('Try another', () => practice.tryAnother());
   if (step > 0) controls.set('Previous step', () => practice.step(-1));
-  else controls.set('Back to the question', () => returnToQuestion(questions, name));
+  else controls.set('Back to the question', () => practice.returnToQuestion(name));
   const picture = problem.draw(practice.sceneOf(attempt), VIEWPORT).actors;
   return { kind: 'practice', place: `${name} ${seed}`, headline, detail, picture } as const;
 }

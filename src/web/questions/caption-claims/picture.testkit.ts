@@ -89,7 +89,11 @@ const PICTURE_CLAIMS: readonly (readonly [
 
   [/highest SCL among|no commit is lost/, showsRecomputedVdl],
   [/(\d+), the new VDL/, (d, [, lsn]) => recomputedVdlOf(d) === lsn],
-  [/(?:These|It has) (\d) (?:reach|so far)/, (d, [, n]) => countItems(d, /\.reply$/) === Number(n)],
+  [
+    /(\w+) (?:replies reach|segments? ha\w+ replied)/,
+    (d, [, n]) => countItems(d, /\.reply$/) === parseCount(n),
+  ],
+  [/names a read point, (\d+)/, (d, [, lsn]) => showsLabels(d, `read point ${lsn}`)],
   [/records are annulled/, (d) => showsLabels(d, 'annulled')],
   [
     /raised the epoch to (\d+)/,

@@ -17,7 +17,7 @@ it.each(LESSON_NAMES)('%s: no caption vanishes, and each can be stepped back to'
 
 it('keeps the reader’s place among the explanations of one moment', async () => {
   const reader = await Reader.open('writer');
-  for (let k = 0; k < 4; k++) await reader.next();
+  for (let k = 0; k < 5; k++) await reader.next();
   const { text } = reader;
   expect(text).toContain('cuts the log back');
   expect((await reader.reload()).text).toBe(text);

@@ -1,4 +1,5 @@
 import { RotateCw } from 'lucide-react';
+import { PRACTICE_NAMES, questionFragment } from '../../../lessons/questions/names.ts';
 import { Button } from '../../kit/button.tsx';
 import { CopyTextButton } from '../../kit/copy-details.tsx';
 import { HomeLink } from '../../kit/home-link.tsx';
@@ -14,6 +15,7 @@ export function LinkErrorPage() {
   const { store, links } = usePage();
   const problem = useAppState((state) => state.linkProblem);
   if (!problem) return null;
+  const practice = PRACTICE_NAMES.find((name) => problem.raw.includes(`q=${name}`));
   const openDefault = (): void => {
     // An empty link opens the default scenario.
     links.open('');
@@ -32,7 +34,12 @@ export function LinkErrorPage() {
             Reload
           </Button>
         ) : null}
-        <Button kind={problem.needsUpdate ? 'plain' : 'primary'} onClick={openDefault}>
+        {practice ? (
+          <Button kind="primary" onClick={() => links.open(questionFragment(practice))}>
+            Open another practice problem
+          </Button>
+        ) : null}
+        <Button kind={problem.needsUpdate || practice ? 'plain' : 'primary'} onClick={openDefault}>
           Open the default scenario
         </Button>
         <Button onClick={() => store.getState().openDialog('raw-link')}>Show the raw data</Button>

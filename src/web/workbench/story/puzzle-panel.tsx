@@ -20,7 +20,7 @@ export function PuzzlePanel({ puzzle, hintsShown }: PuzzlePanelProps) {
   const page = usePage();
   const { openCourse } = page.store.getState();
   const checkState = usePuzzleResult(puzzle);
-  const { result, check } = checkState;
+  const { result } = checkState;
   return (
     <div className={styles['puzzle']}>
       <QuestionLink lessonId={puzzle.id} />
@@ -42,9 +42,6 @@ export function PuzzlePanel({ puzzle, hintsShown }: PuzzlePanelProps) {
       </section>
       <PuzzleResult state={checkState} />
       <div className={styles['buttons']}>
-        <Button kind="primary" icon={Check} onClick={check}>
-          Check
-        </Button>
         <Button icon={RotateCcw} onClick={() => restartPuzzle(page, puzzle)}>
           Start over
         </Button>
@@ -59,7 +56,7 @@ export function PuzzlePanel({ puzzle, hintsShown }: PuzzlePanelProps) {
 
 /** Shows the puzzle's result in a live region, so that screen readers announce changes. */
 function PuzzleResult({ state }: { readonly state: PuzzleCheckState }) {
-  const { result } = state;
+  const { result, check } = state;
   const copyLink = useCommand('copy-link');
   const solved = result?.solvedAt ?? null;
   return (
@@ -69,6 +66,9 @@ function PuzzleResult({ state }: { readonly state: PuzzleCheckState }) {
         {result?.violation ? <X className={storyStyles['icon']} aria-hidden="true" /> : null}{' '}
         {describeResult(state)}
       </p>
+      <Button kind="primary" icon={Check} onClick={check}>
+        Check
+      </Button>
       {solved ? (
         <Button icon={Link} onClick={() => void copyLink.run()}>
           Copy link to my solution

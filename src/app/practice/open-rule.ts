@@ -1,0 +1,19 @@
+import { lessonScreenOf, type QuestionName } from '../../lessons/questions/names.ts';
+import { UNGUIDED_STATE } from '../questions/guide/guide-state.ts';
+import type { RouteDeps } from '../url/open-route.ts';
+
+/** Opens the question that teaches a problem's rule, at its worked example if it has one. */
+export async function openRule(
+  { questions, store }: Pick<RouteDeps, 'questions' | 'store'>,
+  name: QuestionName,
+): Promise<void> {
+  const screen = lessonScreenOf(name);
+  const isCurrent = store.getState().beginLoad();
+  const question = await questions.load(screen);
+  if (question === undefined || !isCurrent()) return;
+  if (!question?.workedExample) return questions.start(screen, question, false);
+  // Both moves happen at once, so that they make one entry in the browser's history.
+  const started = questions.start(screen, question, true);
+  questions.guide.restore(UNGUIDED_STATE);
+  await Promise.all([started, questions.guide.next(question.workedExample)]);
+}

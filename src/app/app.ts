@@ -12,6 +12,7 @@ import { isOperationsScreen, isPracticeName } from '../lessons/questions/names.t
 import { describeActWithTime } from '../scenario/acts/acts.ts';
 import { DEFAULT_RUN, PRESETS } from '../scenario/presets.ts';
 import type { AuroraEvent } from '../sim/aurora/aurora-event.ts';
+import { dismissStaleUndo } from './browser/dismiss-stale-undo.ts';
 import { focusStatusGroup } from './browser/group-focus.ts';
 import { openInspectorOnSelect } from './browser/inspect-selected.ts';
 import { openWorkbenchWhenNeeded } from './browser/needs-workbench.ts';
@@ -36,7 +37,6 @@ import { PracticeController } from './practice/practice-controller.ts';
 import { type LoadScreen, QuestionController } from './questions/question-controller.ts';
 import { ReplayThread, type ReplayWorker } from './replay/replay-thread.ts';
 import { type ParseSql, SqlRunner } from './replies/sql-runner.ts';
-import { dismissStaleUndo } from './run/dismiss-stale-undo.ts';
 import type { Grain } from './run/player-interface.ts';
 import type { RunPlayer } from './run/run-player.ts';
 import { BackgroundChecker } from './selectors/background-checker.ts';

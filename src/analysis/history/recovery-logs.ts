@@ -207,10 +207,3 @@ export function deriveSixLogs(source: SixLogsSource): SixLogs {
     client: write?.client ?? null,
   };
 }
-
-/** Returns the nodes that replied to recovery, from the highest SCL to the lowest. */
-export const rankReplies = ({ zones }: SixLogs) =>
-  zones
-    .flatMap(({ nodes }) => nodes)
-    .flatMap(({ id, segment }) => (segment?.hasReplied ? { id, scl: segment.scl } : []))
-    .sort((a, b) => b.scl - a.scl);

@@ -1,10 +1,11 @@
 import { lessonScreenOf, type QuestionName } from '../../lessons/questions/names.ts';
 import { UNGUIDED_STATE } from '../questions/guide/guide-state.ts';
-import type { RouteDeps } from '../url/open-route.ts';
+import type { QuestionController } from '../questions/question-controller.ts';
+import type { AppStore } from '../store/app-store.ts';
 
 /** Opens the question that teaches a problem's rule, at its worked example if it has one. */
 export async function openRule(
-  { questions, store }: Pick<RouteDeps, 'questions' | 'store'>,
+  { questions, store }: { readonly questions: QuestionController; readonly store: AppStore },
   name: QuestionName,
 ): Promise<void> {
   const screen = lessonScreenOf(name);

@@ -1,11 +1,12 @@
 /** Points out the part of the logs that one rule of recovery is about. */
-import { rankReplies } from '../../../analysis/history/recovery-logs.ts';
+
 import type { SixLogs } from '../../../analysis/history/recovery-logs-types.ts';
 import { center, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { baselineIn, type SixLogsLayout } from './layout.ts';
 import { MIN_LABELED_ROW_PX } from './log-row.ts';
 import { drawMarkers, drawVdlMarkers } from './markers.ts';
+import { rankReplies } from './replies.ts';
 
 /** Frames the highest reply, and contrasts the VCL with the fourth highest SCL if that is lower. */
 function drawHighestScl(pen: Pen, logs: SixLogs, layout: SixLogsLayout, vcl: number): void {

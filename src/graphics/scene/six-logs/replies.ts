@@ -80,3 +80,10 @@ export function drawReplies(pen: Pen, logs: SixLogs, layout: SixLogsLayout): voi
   if (layout.hexagon) drawBesideLogs(pen, logs, layout, layout.hexagon);
   else if (layout.footer.h > 0) drawInFooter(pen, logs, layout);
 }
+
+/** Returns the nodes that replied to recovery, from the highest SCL to the lowest. */
+export const rankReplies = ({ zones }: SixLogs) =>
+  zones
+    .flatMap(({ nodes }) => nodes)
+    .flatMap(({ id, segment }) => (segment?.hasReplied ? { id, scl: segment.scl } : []))
+    .sort((a, b) => b.scl - a.scl);

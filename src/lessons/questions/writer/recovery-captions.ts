@@ -1,6 +1,7 @@
 /** The rules of recovery, one caption each. */
-import { rankReplies } from '../../../analysis/history/recovery-logs.ts';
+
 import type { SixLogs } from '../../../analysis/history/recovery-logs-types.ts';
+import { rankReplies } from '../../../graphics/scene/six-logs/replies.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';

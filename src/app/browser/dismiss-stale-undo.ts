@@ -1,5 +1,5 @@
+import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
-import type { RunPlayer } from './run-player.ts';
 
 /** A toast's Undo or Switch back applies to one run, so the toast goes when that run is replaced. */
 export function dismissStaleUndo(player: RunPlayer, store: AppStore): void {

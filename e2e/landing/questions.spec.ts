@@ -160,3 +160,26 @@ test.describe('on a phone', () => {
     }
   });
 });
+
+test('the course’s Start focuses Next step, and a double click on it predicts nothing', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1_280, height: 720 });
+  await page.goto('/#q=course');
+  await page.getByRole('link', { name: /^Start/ }).press('Enter');
+  await expect.soft(actionButton(page)).toBeFocused();
+  await actionButton(page).press('Enter');
+  await actionButton(page).dblclick({ delay: 50 });
+  await expect(page.getByRole('button', { name: 'The third' })).toBeVisible();
+});
+
+test('on a phone, a long caption’s links stay clear of the timeline', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page, '#q=writer');
+  await page.getByRole('button', { name: 'It is lost' }).click();
+  await answerQuestion(page);
+  const links = (await page.locator('main form').boundingBox())!;
+  const bar = (await page.locator('#playback').boundingBox())!;
+  expect(bar.y - links.y - links.height).toBeGreaterThanOrEqual(8);
+});

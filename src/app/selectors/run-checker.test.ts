@@ -78,7 +78,8 @@ it('a question that is playing shows its own verdict, and is fully checked once 
   app.player.seek(at(200));
   advanceFrames(20);
   expect(checker().upTo.timeUs).toBe(millis(200));
-  await app.questions.open('writer');
+  await app.questions.open('zone');
+  await app.questions.guide.choose(null);
   advanceFrames(1);
   const { upTo } = checker();
   expect(upTo.timeUs).toBeLessThanOrEqual(app.player.edge().timeUs);

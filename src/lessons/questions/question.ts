@@ -19,6 +19,7 @@ import type { LessonAction } from '../../scenario/acts/lesson-action.ts';
 import type { PositionedRun as RunOpening } from '../../scenario/preset-run.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
@@ -150,17 +151,30 @@ export type QuestionRenderer = (
 
 export type TimedNote = AuroraNote & { readonly timeUs: Micros };
 
+/** A labeled, dotted frame around parts of a picture, such as the nodes that are about to fail. */
+export interface Outline {
+  /** Keys of the picture's `boxes`. Parts that the picture does not show are ignored. */
+  readonly ids: readonly string[];
+  readonly label: string;
+  /** Narrows the frame to one part of the boxes' bounds. */
+  crop?(bounds: Rect): Rect;
+}
+
 /** What a question asks before it plays. It stores no right answer: the run supplies that. */
 export interface Prediction {
   /** What the reader needs in order to understand the prompt. */
-  readonly leadIn?: readonly CaptionText[];
+  readonly leadIn?: readonly (CaptionText & Pick<Prediction, 'outlines'>)[];
   readonly prompt: CaptionText;
   /** Links store the index of a choice, so the order must not change. */
   readonly choices: readonly string[];
   /** The components to outline in the picture while the prompt is shown. */
-  readonly outlines?: readonly { readonly ids: readonly string[]; readonly label: string }[];
+  readonly outlines?: readonly Outline[];
+  /** The kills and restarts that the question suggests, in order. Any other is the reader's own. */
+  readonly plannedActs?: readonly Act[];
+  /** True if the result is a state of the cluster, which a restart can end. */
+  readonly isTemporary?: true;
   /** Returns the action that starts the test. Defaults to the caption's action. */
-  test?(moment: QuestionMoment): QuestionAction;
+  test?(moment: QuestionMoment): QuestionAction | undefined;
   /**
    * Returns what the run did, as one of the choices if any fits, or null if the run has not decided.
    * `notes` are the run's notes so far, oldest first.

@@ -35,7 +35,8 @@ export function useCoverScreen(root: RefObject<HTMLElement | null>): void {
       if (screen !== covered && !isLanding && screen.kind !== 'workbench') return;
       // A new screen gets the first chance to place the focus.
       queueMicrotask(() => {
-        for (const each of [opener, document.getElementById('stage')])
+        const initial = screen !== covered && document.querySelector('[data-initial-focus]');
+        for (const each of [initial, opener, document.getElementById('stage')])
           if (document.activeElement === document.body && each instanceof HTMLElement) each.focus();
       });
     };

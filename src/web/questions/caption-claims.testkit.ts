@@ -169,9 +169,10 @@ const HEADLINE_CLAIMS: readonly CaptionClaim[] = [
     /^Reads continue\. Writes wait for (\w+) more/,
     (m, [, n]) => countLiveSegments(m) + parseCount(n) === 4,
   ],
-  [/^Recovery needs three segments/, (m) => countLiveSegments(m) === 3],
+  [/^Recovery needs three segments/, (m) => countLiveSegments(m) <= 3],
+  [/^More nodes are down than/, (m) => countLiveSegments(m) < 3],
   [
-    /^(\w+) nodes? left: too few for recovery/,
+    /^(\w+) nodes? left: (too few for recovery|writes stop\.)/,
     (m, [, n]) => countLiveSegments(m) === parseCount(n) && parseCount(n) < 3,
   ],
   [/^A normal read needs only one/, (m) => !!lastNoteOfType(m, 'page-base')],
@@ -264,7 +265,7 @@ const HEADLINE_CLAIMS: readonly CaptionClaim[] = [
   ],
 
   [
-    /^Aurora has committed\. MySQL is still waiting\.$/,
+    /^Aurora has committed( despite the slow disk)?\. MySQL is still waiting\.$/,
     (m) => !!lastNoteOfType(m, 'commit-returned'),
   ],
   [

@@ -47,6 +47,8 @@ export function Caption({ content, topY }: ContentProps & { readonly topY: numbe
           aria-live="polite"
           aria-atomic
           aria-busy={content.isHeld}
+          data-outdated={content.isOutdated || undefined}
+          data-initial-focus={!content.actionLabel || undefined}
         >
           <TermText text={headline} />
         </h2>
@@ -129,6 +131,7 @@ function Actions({ content }: ContentProps) {
             styles['action'],
           )}
           data-is="action"
+          data-initial-focus
         >
           {actionLabel}
         </button>

@@ -52,7 +52,7 @@ function createPainter(app: AppServices, host: PictureHost<HitTarget>, stage: HT
     const { draw } = renderer;
     const reducedMotion = app.reducedMotion();
     const time = { shownUs: player.shownUs(), rateUs: player.rateUs(), reducedMotion };
-    const outlines = moment.isPredicting && questions.guide.step().prediction?.outlines;
+    const outlines = moment.isPredicting && questions.guide.step().outlines;
     host.show(({ theme }) => {
       const drawn = draw(moment, viewport, { ...time, theme });
       const picture = outlines

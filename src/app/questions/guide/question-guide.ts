@@ -45,6 +45,9 @@ export interface GuideStep {
   readonly verdict?: Verdict | null;
   /** True while the run plays on from this step to the next. */
   readonly isHeld?: true;
+  /** True if the held caption describes a moment that the picture has left. */
+  readonly isOutdated?: boolean;
+  readonly outlines?: Prediction['outlines'];
 }
 
 const NEXT_STEP: QuestionAction = { label: 'Next step' };
@@ -112,7 +115,9 @@ export class QuestionGuide {
     const { choice } = this.#state;
     if (!prediction || choice === null) return step;
     if (choice === 'asking')
-      return leadIn ? step : { moment, caption: prediction.prompt, prediction };
+      return leadIn
+        ? { ...step, outlines: prediction.leadIn?.[this.#leadInIndex()]?.outlines }
+        : { moment, caption: prediction.prompt, prediction, outlines: prediction.outlines };
     return player.state() === 'paused'
       ? { ...step, verdict: judge(question, choice, step, player) }
       : step;
@@ -120,11 +125,12 @@ export class QuestionGuide {
 
   /** Records a prediction, or null for none, and starts the run that tests it. */
   choose(choice: number | null): Promise<void> {
-    const { runner } = this.#deps;
+    const { runner, player } = this.#deps;
     const caption = runner.caption();
-    // A caption with inputs has to be seen before its action runs.
+    // The prompt stands in for the opening caption, but not for inputs or for the reader's own acts.
+    const showsCaption = caption?.inputs || player.canUndo();
     const action =
-      this.#prediction()?.test?.(runner.moment()) ?? (!caption?.inputs && caption?.action);
+      this.#prediction()?.test?.(runner.moment()) ?? (!showsCaption && caption?.action);
     return this.#moveOn(() => action && runner.runAction(action), { choice });
   }
 
@@ -198,8 +204,8 @@ export class QuestionGuide {
 
   /** Keeps the current step on screen until `move` has ended and the player has paused. */
   async #move(change: Partial<GuideState>, move: () => unknown): Promise<void> {
-    const { moment, caption, verdict = null } = this.step();
-    this.#held = { moment, caption, verdict, isHeld: true };
+    const { moment, caption, verdict = null, prediction, isOutdated = !prediction } = this.step();
+    this.#held = { moment, caption, verdict, isHeld: true, isOutdated };
     this.#state = { ...this.#state, ...change, leadInAt: null };
     this.#pendingMoves++;
     try {

@@ -1,4 +1,10 @@
+import {
+  isCrashAct,
+  isRestartAct,
+  pastInterventions,
+} from '../../../lessons/questions/prediction/observations.ts';
 import type {
+  Prediction,
   Question,
   QuestionCaption,
   QuestionMoment,
@@ -24,6 +30,29 @@ function notesSoFar(player: RunPlayer): readonly TimedNote[] {
   return notes;
 }
 
+/** Names the kind of act with which the reader left the planned test, or returns ''. */
+function describeOwnActs({ plannedActs = [] }: Prediction, moment: QuestionMoment): string {
+  const acts = pastInterventions(moment)
+    .map(({ act }) => act)
+    .filter((act) => isCrashAct(act) || isRestartAct(act));
+  const first = acts.find((act, i) => !deepEqual(act, plannedActs[i]));
+  // Later suggestions adapt to the reader's act, so only the first departure is surely theirs.
+  if (!first) return '';
+  return isCrashAct(first) ? 'kills' : 'restarts';
+}
+
+/** True if the run had its result before the latest restart. */
+function precedesRestart(
+  prediction: Prediction,
+  notes: readonly TimedNote[],
+  moment: QuestionMoment,
+): boolean {
+  const timeUs = pastInterventions(moment).findLast(({ act }) => isRestartAct(act))?.at.timeUs;
+  if (timeUs === undefined) return false;
+  const earlier = notes.filter((note) => note.timeUs <= timeUs);
+  return prediction.observe(earlier, { ...moment, view: { ...moment.view, timeUs } }) !== null;
+}
+
 /** Compares a prediction with what the run did. Returns null while the test is still under way. */
 export function judge(
   question: Question,
@@ -34,14 +63,22 @@ export function judge(
   }: { readonly moment: QuestionMoment; readonly caption: QuestionCaption | null },
   player: RunPlayer,
 ): Verdict | null {
-  const predicted = question.prediction?.choices[choice];
+  const { prediction } = question;
+  const predicted = prediction?.choices[choice];
   const isFirstRun = deepEqual(question.opening(moment.run)?.run, question.opening()?.run);
   if (!predicted || !isFirstRun) return null;
-  const observed = question.prediction?.observe(notesSoFar(player), moment);
-  if (observed === predicted) return { kind: 'right', text: `You were right: “${predicted}”.` };
-  if (observed)
-    return { kind: 'wrong', text: `You predicted “${predicted}”. Result: “${observed}”.` };
-  return caption?.action && !caption.isAnswered
-    ? null
-    : { kind: 'untested', text: 'This run has not tested your prediction.' };
+  const notes = notesSoFar(player);
+  const observed = prediction.observe(notes, moment);
+  const ownActs = describeOwnActs(prediction, moment);
+  if (!observed) {
+    if (caption?.action && !caption.isAnswered) return null;
+    const subject = ownActs ? `With your own ${ownActs}, this run` : 'This run';
+    return { kind: 'untested', text: `${subject} has not tested your prediction.` };
+  }
+  const isOver = prediction.isTemporary && precedesRestart(prediction, notes, moment);
+  const caveat = ownActs && ` This run includes your own ${ownActs}.`;
+  const result = `“${observed}”${isOver ? ', before the restart' : ''}.${caveat}`;
+  return observed === predicted
+    ? { kind: 'right', text: `You were right: ${result}` }
+    : { kind: 'wrong', text: `You predicted “${predicted}”. Result: ${result}` };
 }

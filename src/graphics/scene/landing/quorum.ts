@@ -54,6 +54,10 @@ function countFace(r: number): CanvasFontName {
 const unitFace = (r: number): CanvasFontName =>
   r >= 120 ? 'clientName' : r >= 90 ? 'name' : 'caption';
 
+/** Returns null if the sectors are too thin for their names. */
+const sectorFace = (r: number): CanvasFontName | null =>
+  r >= 90 ? 'name' : r >= 64 ? 'caption' : null;
+
 const holeRatio = (r: number): number => (r < 64 ? 0.66 : r < 120 ? 0.54 : 0.5);
 
 function drawSector(
@@ -61,7 +65,7 @@ function drawSector(
   { slot, name, state, acked }: QuorumSlot,
   { x, y }: Point,
   shape: Parameters<typeof sectorPath>[1],
-  hasName: boolean,
+  face: CanvasFontName | null,
 ): void {
   const { colors } = pen;
   // A node that failed after acknowledging keeps its fill, under the hatching and a heavier edge.
@@ -74,10 +78,10 @@ function drawSector(
       : { stroke: colors.failStroke, width: 1 };
     pen.path('hatch', 'state', sectorHatchPath(slot, shape, 7), [x, y, 1], hatch, 0.4);
   }
-  if (!hasName) return;
+  if (!face) return;
   const at = sectorCenter(slot, shape);
   const fill = slotLabelColor(kept ? 'acked' : state, colors);
-  pen.text('name', name, x + at.x, y + at.y + 5, { face: 'name', fill, align: 'center' });
+  pen.text('name', name, x + at.x, y + at.y + 5, { face, fill, align: 'center' });
 }
 
 /** Returns the alternative wordings under a count that is not a write quorum, longest first. */
@@ -122,7 +126,9 @@ export function drawQuorumHexagon(
     width: durable ? 4 : 1.25,
   });
   for (const slot of slots)
-    pen.withOwner(`seat:${slot.slot}`, 1, () => drawSector(pen, slot, center, shape, !small));
+    pen.withOwner(`seat:${slot.slot}`, 1, () =>
+      drawSector(pen, slot, center, shape, sectorFace(r)),
+    );
   const holePx = shape.r * shape.hole * 1.75;
   if (tally.isIdle) drawIdleLabel(pen, layout, holePx);
   else drawCount(pen, layout, tally, holePx);

@@ -15,14 +15,7 @@ import { canvasFonts } from '../../../graphics/scene/theme/fonts.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import { formatList } from '../../../text/format.ts';
-import type { QuestionPicture } from '../question.ts';
-
-/** A labeled, dotted frame around parts of a picture, such as the nodes that are about to fail. */
-export interface Outline {
-  /** Keys of the picture's `boxes`. Parts that the picture does not show are ignored. */
-  readonly ids: readonly string[];
-  readonly label: string;
-}
+import type { Outline, QuestionPicture } from '../question.ts';
 
 const LABEL_HEIGHT_PX = 22;
 
@@ -73,10 +66,11 @@ export function withOutlines(
   const face = canvasFonts[viewport.narrow ? 'name' : 'clientName'];
   const obstacles = [...Object.values(boxes), ...textBoxes(picture)];
   const sentences = [picture.description];
-  for (const { ids, label } of outlines) {
+  for (const { ids, label, crop } of outlines) {
     const parts = ids.flatMap((id) => boxes[id] ?? []);
     if (parts.length === 0) continue;
-    const frame = insetRect(boundsOf(parts), viewport.narrow ? -4 : -8);
+    const bounds = boundsOf(parts);
+    const frame = crop?.(bounds) ?? insetRect(bounds, viewport.narrow ? -4 : -8);
     const box = placeLabel(frame, measure(label, face.font) + 12, obstacles, viewport);
     obstacles.push(box);
     sentences.push(`${formatList(ids)}: ${label}.`);

@@ -127,9 +127,10 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   }
   if (elapsedUs < race.mysql.waitedUs) {
     return {
-      headline: 'Aurora has committed. MySQL is still waiting.',
-      detail:
-        'Neither commits until the write is durable, and each of MySQL’s hops starts only when the previous one ends.',
+      headline: `Aurora has committed${isSlow ? ' despite the slow disk' : ''}. MySQL is still waiting.`,
+      detail: isSlow
+        ? `Aurora can reach its write quorum without ${SLOW_NODE_ID}. MySQL’s chain passes through every disk, including the slow one.`
+        : 'Neither commits until the write is durable, and each of MySQL’s hops starts only when the previous one ends.',
       action: playTo(race.mysql.waitedUs),
     };
   }

@@ -2,13 +2,17 @@ import { pastInterventions } from '../prediction/observations.ts';
 import type { Prediction } from '../question.ts';
 import { commitRaceFor } from './race.ts';
 
-const CHOICES = { both: 'Both', mysql: 'Only MySQL’s', aurora: 'Only Aurora’s' };
-/** A commit counts as delayed if it takes this many times as long as before. */
+const CHOICES = {
+  both: 'Both take over twice as long',
+  mysql: 'Only MySQL takes over twice as long',
+  aurora: 'Only Aurora takes over twice as long',
+};
+/** The choices state this ratio, because even a quorum slows a little without one of its fastest disks. */
 const DELAYED_RATIO = 2;
 
 export const prediction: Prediction = {
   prompt: {
-    headline: 'One disk slows down. Whose commits are delayed?',
+    headline: 'One disk slows down. What happens to commits?',
     detail:
       'Aurora keeps six copies. Mirrored MySQL keeps four, on a primary and a standby. They first race with healthy disks.',
   },
@@ -23,6 +27,6 @@ export const prediction: Prediction = {
     const isDelayed = (system: 'aurora' | 'mysql'): boolean =>
       slow[system].waitedUs > DELAYED_RATIO * healthy[system].waitedUs;
     if (isDelayed('aurora')) return isDelayed('mysql') ? CHOICES.both : CHOICES.aurora;
-    return isDelayed('mysql') ? CHOICES.mysql : 'Neither';
+    return isDelayed('mysql') ? CHOICES.mysql : 'Neither takes over twice as long';
   },
 };

@@ -52,6 +52,8 @@ interface OddsLayout {
   readonly markers: readonly RiskMarker[];
   readonly ruler: Rect;
   readonly scale: number;
+  /** False during the prediction, because the range of the axis hints at the answer. */
+  readonly hasTicks: boolean;
   /** Maps years to an x coordinate on the logarithmic axis. */
   x(years: number): number;
 }
@@ -84,20 +86,27 @@ function layoutOdds(moment: QuestionMoment, viewport: QuestionViewport): OddsLay
   const markers = hasSixCopies(moment)
     ? [createMarker('three', 'ace', three), createMarker('group', 'abcdef', six)]
     : [createMarker('group', 'ace', three)];
-  return { markers, ruler: { x: 0, y: toScreen(0, y).y, w: widthPx, h: 40 * scale }, scale, x };
+  return {
+    markers,
+    ruler: { x: 0, y: toScreen(0, y).y, w: widthPx, h: 40 * scale },
+    scale,
+    x,
+    hasTicks: !moment.isPredicting,
+  };
 }
 
 function drawYearAxis(
   pen: Pen,
-  { ruler, x }: OddsLayout,
+  { ruler, x, hasTicks }: OddsLayout,
   { narrow, heightPx }: QuestionViewport,
 ): void {
   const { colors } = pen;
   const { y, w } = ruler;
   pen.rect('years', 'band', { x: 0, y: 0, w, h: heightPx }, 0, { fill: colors.band });
+  pen.lines('ruler', 'ruler', [0, y, w, y], { stroke: colors.text, width: 2 });
+  if (!hasTicks) return;
   const strokes = TICK_EXPONENTS.flatMap((power) => [x(10 ** power), y, x(10 ** power), y - 14]);
   pen.lines('decades', 'ruler', strokes, { stroke: colors.muted, width: 1.5 });
-  pen.lines('ruler', 'ruler', [0, y, w, y], { stroke: colors.text, width: 2 });
   const size = narrow ? 13 : 16;
   const face = createCanvasFont('ui', size, 500);
   let end = 0;

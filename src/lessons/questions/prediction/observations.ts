@@ -13,6 +13,8 @@ export const firstActUs = (moment: QuestionMoment, op: Act['op']): Micros =>
 
 export const isCrashAct = ({ op }: Act): boolean => op === 'crash' || op === 'crash-zone';
 
+export const isRestartAct = ({ op }: Act): boolean => op === 'restore' || op === 'restore-zone';
+
 export const notesOfType = <Type extends TimedNote['type']>(
   notes: readonly TimedNote[],
   type: Type,

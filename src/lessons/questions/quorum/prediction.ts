@@ -1,7 +1,9 @@
+import { center } from '../../../graphics/scene/drawing/geometry.ts';
+import { segmentSectorRect } from '../../../graphics/scene/lesson-diagrams/segments.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
-import { findHostView } from '../../../status/components/nodes.ts';
-import { commitsWithin, pastInterventions } from '../prediction/observations.ts';
+import { commitsWithin } from '../prediction/observations.ts';
 import type { Prediction } from '../question.ts';
+import { failurePeriods, KILL_ORDER } from './failure-periods.ts';
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth'];
 
@@ -11,11 +13,20 @@ export const prediction: Prediction = {
       headline: 'Instances run your SQL. Storage nodes keep the data.',
       detail:
         'An instance is a database server. One instance, the writer, makes every change. Read replicas only read.',
+      outlines: [{ ids: ['W'], label: 'instance' }],
     },
     {
       headline: 'Each storage node holds a segment: one copy of the data.',
       detail:
         'Six segments with the same data form a protection group. The hexagon has one sector for each.',
+      outlines: [
+        { ids: ['C2'], label: 'holds a segment' },
+        {
+          ids: ['group'],
+          label: 'C2’s sector',
+          crop: (box) => segmentSectorRect({ ...center(box), r: box.h / 2 }, 'f'),
+        },
+      ],
     },
   ],
   prompt: {
@@ -23,18 +34,18 @@ export const prediction: Prediction = {
     detail: 'Make a prediction, and the simulation will test it.',
   },
   choices: ['The first', 'The third', 'The fourth'],
+  plannedActs: KILL_ORDER.map((target) => ({ op: 'crash', target })),
   observe(notes, moment) {
-    const { view, group } = moment;
-    const acts = pastInterventions(moment);
-    const spareCount = group.copies - minQuorumSize(group.write);
-    let didCommit = true;
-    for (const [i, { at, act }] of acts.entries()) {
-      if (act.op !== 'crash' || !findHostView(view, act.target)) return null;
-      const commits = commitsWithin(notes, at.timeUs, acts[i + 1]?.at.timeUs);
-      // While a quorum is left, a lack of commits means only that the next kill came too soon.
-      if (commits.length === 0 && i >= spareCount) return didCommit ? `The ${ORDINALS[i]}` : null;
-      didCommit = commits.length > 0;
-    }
-    return null;
+    const { group } = moment;
+    const periods = failurePeriods(moment);
+    const writing = periods.filter(
+      ({ fromUs, toUs }) => commitsWithin(notes, fromUs, toUs).length > 0,
+    );
+    const tolerated = Math.max(0, ...writing.map(({ down }) => down.length));
+    // While a quorum is left, a lack of commits means only that the next kill came too soon.
+    if (tolerated < group.copies - minQuorumSize(group.write)) return null;
+    return periods.some(({ down }) => down.length === tolerated + 1)
+      ? `The ${ORDINALS[tolerated]}`
+      : null;
   },
 };

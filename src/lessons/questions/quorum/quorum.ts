@@ -23,6 +23,7 @@ import type {
   QuestionCaption,
   QuestionMoment,
 } from '../question.ts';
+import { failurePeriods, KILL_ORDER } from './failure-periods.ts';
 import {
   belowReadQuorumText,
   createRenderer,
@@ -32,9 +33,6 @@ import {
   untilOneAckShort,
 } from './failure-run.ts';
 import { prediction } from './prediction.ts';
-
-/** Spreads the failures over the zones, and spares the writer's nearest node. */
-const KILL_ORDER = ['C2', 'B2', 'A2', 'C1', 'B1', 'A1'];
 
 function killAction({ view }: QuestionMoment, until: PauseCondition): QuestionAction {
   const isUp = (id: string) => view.hosts.some((host) => host.id === id && isNodeReachable(host));
@@ -50,28 +48,46 @@ function writingText({ reachable, copies }: GroupQuorumStatus): CaptionText {
         : `${capitalize(spellCount(reachable, 'node'))} left: writes continue.`,
     detail:
       reachable >= copies - 1
-        ? 'The writer sends each change to every segment. A segment that has stored it replies with an acknowledgment (ack).'
+        ? 'Each write goes to every segment. A segment that has stored it replies with an acknowledgment (ack).'
         : 'The writer does not wait for the missing acks. It does not matter which nodes reply, only how many.',
   };
 }
 
-function readQuorumCaption({
+function quorumTexts({
   reachable,
   copies,
   writeQuorum,
   readQuorum,
-}: GroupQuorumStatus): QuestionCaption {
+}: GroupQuorumStatus): readonly [write: CaptionText, read: CaptionText] {
   const [all, write, read] = [copies, writeQuorum, readQuorum].map((count) => spellNumber(count));
-  return {
-    leadIn: [
-      {
-        headline: `${capitalize(spellCount(reachable, 'node'))} left: writes stop, but the data survives.`,
-        detail: `A commit needs acks from ${write} of the ${all} segments. That is the write quorum.`,
-      },
-    ],
-    headline: `Recovery needs ${read} segments: a read quorum.`,
-    detail: `Any ${read} overlap any ${write}, so after a crash, a new writer finds every commit on them. It needs ${write} to write again.`,
-  };
+  return [
+    {
+      headline: `${capitalize(spellCount(reachable, 'node'))} left: writes stop${reachable >= readQuorum ? ', but the data survives' : ''}.`,
+      detail: `A commit needs acks from ${write} of the ${all} segments. That is the write quorum.`,
+    },
+    {
+      headline: `Recovery needs ${read} segments: a read quorum.`,
+      detail: `Any ${read} overlap any ${write}, so after a crash, a new writer finds every commit on them. It needs ${write} to write again.`,
+    },
+  ];
+}
+
+/** True if the run paused at a read quorum, and went on with the kill that follows its explanation. */
+const hasExplainedQuorums = (
+  moment: QuestionMoment,
+  { copies, readQuorum }: GroupQuorumStatus,
+): boolean =>
+  failurePeriods(moment).some(
+    ({ down, fromUs, toUs }, i, periods) =>
+      copies - down.length === readQuorum &&
+      toUs > fromUs &&
+      periods[i + 1]?.down.at(-1) === KILL_ORDER.find((id) => !down.includes(id)),
+  );
+
+/** If the reader's own kills have already broken the write quorum, lets a write stall. */
+function test({ view, group, write }: QuestionMoment): QuestionAction | undefined {
+  const { reachable, writeQuorum } = groupQuorumStatus(view, group, write);
+  return reachable < writeQuorum ? { label: 'Continue', until: untilOneAckShort() } : undefined;
 }
 
 function caption(moment: QuestionMoment): QuestionCaption | null {
@@ -85,11 +101,17 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
       reachable > writeQuorum ? untilWriteStage('answered', null, millis(3)) : untilOneAckShort();
     return isWriteStalled ? null : { ...writingText(status), action: killAction(moment, until) };
   }
+  const [writeText, readText] = quorumTexts(status);
   if (reachable >= readQuorum)
-    return { ...readQuorumCaption(status), action: killAction(moment, UNTIL_APPLIED) };
+    return { leadIn: [writeText], ...readText, action: killAction(moment, UNTIL_APPLIED) };
   if (!readsOk) return null;
   const host = servingHost(moment);
-  if (!host) return { ...belowReadQuorumText(reachable), action: readAllRowsAction(writer.id) };
+  if (!host)
+    return {
+      leadIn: hasExplainedQuorums(moment, status) ? [] : [writeText, readText],
+      ...belowReadQuorumText(reachable),
+      action: readAllRowsAction(writer.id),
+    };
   return {
     headline: 'A normal read needs only one up-to-date segment.',
     detail: `${host} sent a page of rows. A running instance tracks which segments have every commit, so it needs no quorum to read.`,
@@ -98,7 +120,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 }
 
 export const quorumQuestion: Question = {
-  prediction,
+  prediction: { ...prediction, test },
   opening,
   caption,
   createRenderer,

@@ -10,7 +10,7 @@ import { medianUs, UNCHANGED_LATENCY_RATIO } from './lag-history.ts';
 const CHOICES = {
   slower: 'They slow down too',
   stopped: 'They stop',
-  unchanged: 'They are as fast as before',
+  unchanged: 'They are about as fast as before',
 };
 /** A shorter time has too few commits to compare. */
 const MIN_TEST_US = 4_000;
@@ -22,6 +22,7 @@ export const prediction: Prediction = {
       'A read replica shares the writer’s storage, and applies the writer’s stream of redo records to its own cache.',
   },
   choices: Object.values(CHOICES),
+  isTemporary: true,
   observe(notes, moment) {
     const slowUs = firstActUs(moment, 'slow');
     // The reader's next act ends the test.

@@ -14,6 +14,7 @@ export const prediction: Prediction = {
       'Six segments with the same 10 GB form a protection group. Each is on a different storage node.',
   },
   choices: Object.values(CHOICES),
+  plannedActs: [{ op: 'crash', target: 'A2' }],
   outlines: [{ ids: ['A2'], label: 'fails' }],
   observe: (notes) => (notesOfType(notes, 'copied').length > 0 ? CHOICES.peer : null),
 };

@@ -10,9 +10,9 @@ const CROSS_PATH = 'M-3.4 -3.4 3.4 3.4M3.4 -3.4 -3.4 3.4';
 /** The color, icon and label for each reply that a client can receive. */
 const REPLY_STYLES = {
   waiting: ['redo', '', 'waiting'],
-  committed: ['ack', CHECK_PATH, '“committed”'],
-  found: ['ack', CHECK_PATH, '“row found”'],
-  missing: ['fail', CROSS_PATH, '“no such row”'],
+  committed: ['ack', CHECK_PATH, 'committed'],
+  found: ['ack', CHECK_PATH, 'row found'],
+  missing: ['fail', CROSS_PATH, 'no such row'],
 } as const;
 
 export type ClientReplyKind = keyof typeof REPLY_STYLES;

@@ -133,18 +133,18 @@ const halfOutline = ({ hexagon: { x, y, r }, side }: PartitionHalfLayout): reado
 
 /**
  * Draws half a hexagon with its segments. `count` is the number of those segments that hold the
- * row.
+ * row, or null to leave it out.
  */
 export function drawHalfHexagon(
   pen: Pen,
   half: PartitionHalfLayout,
   sectors: readonly SegmentSector[],
-  count: number,
+  count: number | null,
 ): void {
   const { colors } = pen;
   const { hexagon, side } = half;
   const { x, y, r } = hexagon;
-  const hasRow = count > 0;
+  const hasRow = count !== null && count > 0;
   const stroke = hasRow ? colors.ackStroke : colors.lineStrong;
   const outline = { fill: colors.surface, stroke, width: hasRow ? 3 : 1.5 };
   pen.poly('outline', 'seal', halfOutline(half), outline, true);
@@ -152,6 +152,7 @@ export function drawHalfHexagon(
     const shape = sectorShapeAtSplit(sector.slot, r);
     pen.withOwner(sector.host, 1, () => drawSegmentSector(pen, hexagon, sector, shape));
   }
+  if (count === null) return;
   const size = Math.round(r * 0.36);
   const style = { fill: hasRow ? colors.ackText : colors.text, align: 'center' } as const;
   const [labelX, baseline] = [x + side * r * 0.24, y + size * 0.15];

@@ -120,7 +120,9 @@ function drawPartitionSide(
   drawClient(pen, half, moment, viewport, clientPlacement);
   const sideSectors = sectors.filter(({ slot }) => slots.includes(slot));
   const { length } = segmentsHoldingCommit(moment).filter(({ slot }) => slots.includes(slot));
-  pen.withOwner('group', 1, () => drawHalfHexagon(pen, half, sideSectors, length));
+  pen.withOwner('group', 1, () =>
+    drawHalfHexagon(pen, half, sideSectors, moment.isPredicting ? null : length),
+  );
 }
 
 /** Draws the lost row falling into the gap between the halves. */

@@ -14,6 +14,7 @@ export const prediction: Prediction = {
       'Here the write quorum is three. The network is partitioned, and a row has just committed on three storage nodes.',
   },
   choices: Object.values(CHOICES),
+  plannedActs: [{ op: 'crash', target: 'W' }],
   observe(notes) {
     const [commit] = notesOfType(notes, 'commit-returned');
     if (!commit || notesOfType(notes, 'volume-opened', commit.timeUs).length === 0) return null;

@@ -10,6 +10,7 @@ export const prediction: Prediction = {
       'Its redo records are sent, but no ack has arrived. A failover will promote a read replica.',
   },
   choices: Object.values(CHOICES),
+  plannedActs: [{ op: 'crash', target: 'W' }],
   outlines: [{ ids: ['W'], label: 'crashes' }],
   observe(notes) {
     const [recovery] = notesOfType(notes, 'recovery-points');

@@ -26,6 +26,12 @@ export const prediction: Prediction = {
     { ids: ['C1', 'C2'], label: 'fails first' },
     { ids: ['B2'], label: 'fails next' },
   ],
+  plannedActs: [
+    { op: 'crash-zone', az: 'C' },
+    { op: 'crash', target: 'B2' },
+    { op: 'restore', target: 'B2' },
+  ],
+  isTemporary: true,
   observe(notes, moment) {
     const readUs = firstActUs(moment, 'sql');
     const acts = pastInterventions(moment);

@@ -33,6 +33,12 @@ import {
 } from '../quorum/failure-run.ts';
 import { prediction } from './prediction.ts';
 
+const BEYOND_DESIGN = {
+  headline: 'More nodes are down than Aurora is designed for.',
+  detail:
+    'It is designed to lose an AZ plus one node (AZ+1). That leaves three segments: a read quorum, but no write quorum.',
+};
+
 const killZoneAction = (): QuestionAction => ({
   label: 'Kill AZ C',
   acts: [{ op: 'crash-zone', az: 'C' }],
@@ -69,7 +75,8 @@ function writeQuorumLostCaption(
     };
   if (pastInterventions(moment).at(-1)?.act.op === 'sql') return null;
   const action = readAllRowsAction(writer);
-  if (reachable < readQuorum) return { ...belowReadQuorumText(reachable), action };
+  if (reachable < readQuorum)
+    return { leadIn: [BEYOND_DESIGN], ...belowReadQuorumText(reachable), action };
   return {
     headline:
       downZoneIds(moment.view).length > 0

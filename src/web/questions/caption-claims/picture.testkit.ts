@@ -137,9 +137,9 @@ const PICTURE_CLAIMS: readonly (readonly [
     (d, [, a = '', b = '']) => showsLabels(d, a, b),
   ],
 
-  [/this row is committed|^This commit had to wait/, (d) => showsLabels(d, '“committed”')],
-  [/^A committed row was lost/, (d) => showsLabels(d, '“committed”', '“no such row”')],
-  [/^The committed row survived/, (d) => showsLabels(d, '“row found”')],
+  [/this row is committed|^This commit had to wait/, (d) => showsLabels(d, 'committed')],
+  [/^A committed row was lost/, (d) => showsLabels(d, 'committed', 'no such row')],
+  [/^The committed row survived/, (d) => showsLabels(d, 'row found')],
 ];
 
 /**

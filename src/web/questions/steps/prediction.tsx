@@ -1,7 +1,15 @@
+import type { MouseEvent } from 'react';
 import type { Verdict } from '../../../app/questions/guide/verdict.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 import { buttonClass } from '../../screen/button-class.ts';
 import styles from './prediction.module.css';
+
+/** The choices replace another button, so the second half of a double click on it lands on them. */
+function ignoreRepeatedClick(event: MouseEvent): void {
+  if (event.detail <= 1) return;
+  event.preventDefault();
+  event.stopPropagation();
+}
 
 export function Choices({ choices }: { readonly choices: readonly string[] }) {
   const { guide } = usePage().questions;
@@ -11,6 +19,7 @@ export function Choices({ choices }: { readonly choices: readonly string[] }) {
         className={styles['choices']}
         aria-label="Your prediction"
         aria-describedby="headline"
+        onClickCapture={ignoreRepeatedClick}
       >
         {choices.map((choice, i) => (
           <button
@@ -24,7 +33,12 @@ export function Choices({ choices }: { readonly choices: readonly string[] }) {
           </button>
         ))}
       </fieldset>
-      <button type="submit" className={styles['skip']} data-is="action">
+      <button
+        type="submit"
+        className={styles['skip']}
+        data-is="action"
+        onClick={ignoreRepeatedClick}
+      >
         Just show me
       </button>
     </>

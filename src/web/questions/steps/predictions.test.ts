@@ -4,6 +4,12 @@ import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
 import { LESSON_NAMES, Reader } from './reader.testkit.ts';
 
+function draw({ app: { questions } }: Reader, width: number, height: number) {
+  const render = questions.question!.createRenderer(estimateTextWidth);
+  const display = { theme: 'light', shownUs: 0, rateUs: 1, reducedMotion: true } as const;
+  return render(questions.moment(), createQuestionViewport(width, height), display);
+}
+
 /** The right choice in each question's undisturbed run. */
 const RIGHT_CHOICES = [1, 2, 0, 2, 0, 1, 2, 0, 1, 1, 2, 0];
 
@@ -17,6 +23,7 @@ it.each(LESSON_NAMES.map((name, i) => [name, RIGHT_CHOICES[i]!] as const))(
     const verdict = await reader.verdict();
     expect(verdict?.kind).toBe('right');
     expect((await reader.reload()).step.verdict).toEqual(verdict);
+    expect(verdict?.text).not.toContain('your own');
   },
 );
 
@@ -26,7 +33,7 @@ it('names the result after a wrong prediction, and gives no verdict after “Jus
   await reader.readToEnd();
   expect(reader.step.verdict).toEqual({
     kind: 'wrong',
-    text: 'You predicted “Both reads and writes”. Result: “Reads, but not writes”.',
+    text: 'You predicted “Both reads and writes”. Result: “Reads, but not writes”, before the restart.',
   });
   await reader.readBack();
   await reader.readToEnd();
@@ -62,7 +69,9 @@ it('loses the write in flight if the nodes that reply never received it', async 
   expect(reader.step.verdict?.kind).toBe('untested');
   await reader.act('restore', 'B1', 'B2', 'C1', 'C2');
   await reader.readToEnd();
-  expect(reader.step.verdict?.text).toBe('You were right: “It is lost”.');
+  expect(reader.step.verdict?.text).toBe(
+    'You were right: “It is lost”. This run includes your own kills.',
+  );
 });
 
 it.each([
@@ -72,7 +81,9 @@ it.each([
   const reader = await Reader.open(name);
   await reader.act('crash', ...nodes);
   await reader.choose(1);
-  expect((await reader.verdict())?.text).toBe('This run has not tested your prediction.');
+  expect((await reader.verdict())?.text).toBe(
+    'With your own kills, this run has not tested your prediction.',
+  );
 });
 
 it.each([
@@ -80,14 +91,38 @@ it.each([
   ['zone', /of 4|quorum/],
   ['growth', /room for/],
   ['row', /PG \?/],
+  ['odds', /pyramids|dinosaurs|Earth/],
+  ['three', /copies|“/],
 ] as const)('%s: the picture does not show %s before the choice', async (name, giveaway) => {
-  const { questions } = (await Reader.open(name)).app;
-  const draw = questions.question!.createRenderer(estimateTextWidth);
-  const display = { theme: 'light', shownUs: 0, rateUs: 1, reducedMotion: true } as const;
-  const { scene, description } = draw(
-    questions.moment(),
-    createQuestionViewport(1_440, 900),
-    display,
-  );
+  const { scene, description } = draw(await Reader.open(name), 1_440, 900);
   expect([...sceneTexts(scene), description].join()).not.toMatch(giveaway);
+});
+
+it('question 1 does not say what a write sends, which question 2 asks', async () => {
+  const texts = await (await Reader.open('quorum')).readToEnd();
+  expect(texts.join()).not.toMatch(/sends? [^.]*change|redo/);
+});
+
+it.each([
+  ['mysql', 'Only MySQL takes over twice as long'],
+  ['reader', 'They are about as fast as before'],
+] as const)('%s: the result states its tolerance', async (name, result) => {
+  const reader = await Reader.open(name);
+  await reader.choose(0);
+  expect((await reader.verdict())?.text).toContain(result);
+});
+
+it.each([
+  [1_280, 720],
+  [390, 844],
+])('names the hexagon’s sectors at %i × %i', async (width, height) => {
+  const { scene } = draw(await Reader.open('quorum'), width, height);
+  expect(sceneTexts(scene).filter((text) => text === 'C1')).toHaveLength(2);
+});
+
+it('outlines a segment and its sector when it introduces them', async () => {
+  const reader = await Reader.open('quorum');
+  await reader.next();
+  const { outlines } = reader.app.questions.guide.step();
+  expect(outlines?.map(({ label }) => label).join()).toMatch(/segment.*sector/);
 });

@@ -7,9 +7,9 @@ const SKIP_AHEAD: QuestionAction = { label: 'Skip ahead' };
 
 /** Returns the text and controls of the step that the reader is on. */
 export function shownStep({ guide }: QuestionController) {
-  const { moment, prediction, verdict, isHeld, ...step } = guide.step();
+  const { moment, prediction, verdict, isHeld, isOutdated, ...step } = guide.step();
   const caption = step.caption ?? fallbackCaption(moment);
   const until = guide.isGuiding() && caption.isWaiting && untilStatusChanges(moment.view);
   const action = isHeld ? SKIP_AHEAD : until ? { label: 'Continue', until } : caption.action;
-  return { ...caption, action, choices: prediction?.choices, verdict, isHeld };
+  return { ...caption, action, choices: prediction?.choices, verdict, isHeld, isOutdated };
 }

@@ -1,0 +1,54 @@
+import { expect, it } from 'vitest';
+import { LESSON_NAMES, Reader } from './reader.testkit.ts';
+
+it.each([
+  ['restore', 'C2', 'restarts'],
+  ['crash', 'W', 'kills'],
+  ['crash', 'R1', 'kills'],
+] as const)('quorum: still judges after the act %s %s', async (op, target, acts) => {
+  const reader = await Reader.open('quorum');
+  await reader.choose(1);
+  await reader.act(op, target);
+  await reader.readToEnd();
+  expect(reader.step.verdict?.text).toBe(
+    `You were right: “The third”. This run includes your own ${acts}.`,
+  );
+});
+
+it.each([
+  ['quorum', ['A1', 'B1', 'C1'], [/That is the write quorum/, /Any three overlap any four/]],
+  ['quorum', ['A1', 'B1', 'C1', 'C2'], [/That is the write quorum/, /Any three overlap any four/]],
+  ['zone', ['B1', 'B2'], [/AZ\+1/]],
+  ['writer', ['W'], [/Failover starts after/]],
+  ['repair', ['A2'], [/It may only be slow/]],
+] as const)('%s: killing %j before choosing skips no explanation', async (name, nodes, rules) => {
+  const reader = await Reader.open(name);
+  await reader.act('crash', ...nodes);
+  await reader.choose(1);
+  const texts = await reader.readToEnd();
+  for (const rule of rules) expect(texts.filter((text) => rule.test(text))).toHaveLength(1);
+});
+
+// The picture of the odds has nothing to kill.
+it.each(LESSON_NAMES.filter((name) => name !== 'odds'))(
+  '%s: the verdict mentions the reader’s own kill',
+  async (name) => {
+    const reader = await Reader.open(name);
+    await reader.act('crash', 'C1');
+    await reader.choose(0);
+    expect((await reader.verdict())?.text).toContain('your own kills');
+  },
+);
+
+it.each([
+  ['zone', 'Neither reads nor writes'],
+  ['reader', 'They stop'],
+] as const)('%s: dates the result “%s” once a restart has ended it', async (name, result) => {
+  const reader = await Reader.open(name);
+  await reader.act('crash', 'A1', 'A2', 'B1', 'B2');
+  await reader.choose(0);
+  expect((await reader.verdict())?.text).toContain(`“${result}”. This run includes your own kills`);
+  await reader.act('restore', 'A1');
+  expect(reader.step.verdict?.text).toContain(`“${result}”, before the restart.`);
+  expect((await reader.reload()).step.verdict).toEqual(reader.step.verdict);
+});

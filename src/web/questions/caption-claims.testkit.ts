@@ -170,6 +170,10 @@ const HEADLINE_CLAIMS: readonly CaptionClaim[] = [
     (m, [, n]) => countLiveSegments(m) + parseCount(n) === 4,
   ],
   [/^Recovery needs three segments/, (m) => countLiveSegments(m) <= 3],
+  [
+    /^The cluster has a writer again/,
+    (m) => !!lastNoteOfType(m, 'volume-opened') && countLiveSegments(m) >= 4,
+  ],
   [/^More nodes are down than/, (m) => countLiveSegments(m) < 3],
   [
     /^(\w+) nodes? left: (too few for recovery|writes stop\.)/,

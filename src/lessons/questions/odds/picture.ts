@@ -104,11 +104,15 @@ function drawYearAxis(
   const { y, w } = ruler;
   pen.rect('years', 'band', { x: 0, y: 0, w, h: heightPx }, 0, { fill: colors.band });
   pen.lines('ruler', 'ruler', [0, y, w, y], { stroke: colors.text, width: 2 });
-  if (!hasTicks) return;
-  const strokes = TICK_EXPONENTS.flatMap((power) => [x(10 ** power), y, x(10 ** power), y - 14]);
-  pen.lines('decades', 'ruler', strokes, { stroke: colors.muted, width: 1.5 });
   const size = narrow ? 13 : 16;
   const face = createCanvasFont('ui', size, 500);
+  if (!hasTicks) {
+    const style = { face, fill: colors.muted, align: 'center' } as const;
+    pen.text('title', 'expected time until data is lost', w / 2, y + 16 + size, style);
+    return;
+  }
+  const strokes = TICK_EXPONENTS.flatMap((power) => [x(10 ** power), y, x(10 ** power), y - 14]);
+  pen.lines('decades', 'ruler', strokes, { stroke: colors.muted, width: 1.5 });
   let end = 0;
   for (const [years, name] of LANDMARKS) {
     const at = x(years);

@@ -4,14 +4,16 @@ import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
-import { millis } from '../../../sim/engine/time.ts';
+import { millis, seconds } from '../../../sim/engine/time.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
+import { untilCommits } from '../pause-conditions.ts';
 import { pastInterventions } from '../prediction/observations.ts';
 import type {
   CaptionText,
   PauseCondition,
   Question,
   QuestionAction,
+  QuestionCaption,
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
@@ -82,6 +84,23 @@ export function servingHost(moment: QuestionMoment): string | undefined {
   const builtUs = page?.stages[2]?.timeUs ?? -1;
   if (last?.act.op !== 'sql' || builtUs < last.at.timeUs) return undefined;
   return group.segments.find(({ id }) => id === page?.segment)?.host;
+}
+
+/** Waits for the first commit after a recovery, because a kill tests nothing while no client writes. */
+export function reconnectingCaption(moment: QuestionMoment): QuestionCaption | null {
+  for (const { notes } of moment.eventsNewestFirst()) {
+    if (notes.some(({ type }) => type === 'commit-returned')) break;
+    if (notes.some(({ type }) => type === 'volume-opened'))
+      return {
+        headline: 'The cluster has a writer again.',
+        detail: 'Writes resume once the client has reconnected.',
+        action: {
+          label: 'Continue',
+          until: { ...untilCommits(1, seconds(5)), rateUs: seconds(0.5) },
+        },
+      };
+  }
+  return null;
 }
 
 export const belowReadQuorumText = (reachable: number): CaptionText => ({

@@ -29,6 +29,7 @@ import {
   createRenderer,
   opening,
   readAllRowsAction,
+  reconnectingCaption,
   servingHost,
   untilOneAckShort,
 } from './failure-run.ts';
@@ -98,8 +99,13 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   const { reachable, writeQuorum, readQuorum, isWriteStalled, readsOk } = status;
   if (reachable >= writeQuorum) {
     const until =
-      reachable > writeQuorum ? untilWriteStage('answered', null, millis(3)) : untilOneAckShort();
-    return isWriteStalled ? null : { ...writingText(status), action: killAction(moment, until) };
+      reachable > writeQuorum ? untilWriteStage('answered', null, millis(10)) : untilOneAckShort();
+    return isWriteStalled
+      ? null
+      : (reconnectingCaption(moment) ?? {
+          ...writingText(status),
+          action: killAction(moment, until),
+        });
   }
   const [writeText, readText] = quorumTexts(status);
   if (reachable >= readQuorum)

@@ -18,7 +18,7 @@ it.each([
 it.each([
   ['quorum', ['A1', 'B1', 'C1'], [/That is the write quorum/, /Any three overlap any four/]],
   ['quorum', ['A1', 'B1', 'C1', 'C2'], [/That is the write quorum/, /Any three overlap any four/]],
-  ['zone', ['B1', 'B2'], [/AZ\+1/]],
+  ['zone', ['B1', 'B2'], [/designed to lose an AZ plus one/]],
   ['writer', ['W'], [/Failover starts after/]],
   ['repair', ['A2'], [/It may only be slow/]],
 ] as const)('%s: killing %j before choosing skips no explanation', async (name, nodes, rules) => {

@@ -54,6 +54,16 @@ function writingText({ reachable, copies }: GroupQuorumStatus): CaptionText {
   };
 }
 
+function writingCaption(moment: QuestionMoment, status: GroupQuorumStatus): QuestionCaption {
+  const until =
+    status.reachable > status.writeQuorum
+      ? untilWriteStage('answered', null, millis(10))
+      : untilOneAckShort();
+  return (
+    reconnectingCaption(moment) ?? { ...writingText(status), action: killAction(moment, until) }
+  );
+}
+
 function quorumTexts({
   reachable,
   copies,
@@ -97,16 +107,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   if (!writer || !isNodeReachable(writer) || view.hosts.some(isNodeRestarting)) return null;
   const status = groupQuorumStatus(view, group, write);
   const { reachable, writeQuorum, readQuorum, isWriteStalled, readsOk } = status;
-  if (reachable >= writeQuorum) {
-    const until =
-      reachable > writeQuorum ? untilWriteStage('answered', null, millis(10)) : untilOneAckShort();
-    return isWriteStalled
-      ? null
-      : (reconnectingCaption(moment) ?? {
-          ...writingText(status),
-          action: killAction(moment, until),
-        });
-  }
+  if (reachable >= writeQuorum) return isWriteStalled ? null : writingCaption(moment, status);
   const [writeText, readText] = quorumTexts(status);
   if (reachable >= readQuorum)
     return { leadIn: [writeText], ...readText, action: killAction(moment, UNTIL_APPLIED) };

@@ -10,7 +10,7 @@ export const prediction: Prediction = {
       'Its redo records are sent, but no ack has arrived. A failover will promote a read replica.',
   },
   choices: Object.values(CHOICES),
-  plannedActs: [{ op: 'crash', target: 'W' }],
+  plannedActs: ['W', 'A1', 'A2'].map((target) => ({ op: 'crash', target })),
   outlines: [{ ids: ['W'], label: 'crashes' }],
   observe(notes) {
     const [recovery] = notesOfType(notes, 'recovery-points');

@@ -129,7 +129,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
     return {
       headline: `Aurora has committed${isSlow ? ' despite the slow disk' : ''}. MySQL is still waiting.`,
       detail: isSlow
-        ? `Aurora can reach its write quorum without ${SLOW_NODE_ID}. MySQL’s chain passes through every disk, including the slow one.`
+        ? 'Aurora can reach its write quorum without that disk. MySQL’s chain passes through every disk, including the slow one.'
         : 'Neither commits until the write is durable, and each of MySQL’s hops starts only when the previous one ends.',
       action: playTo(race.mysql.waitedUs),
     };

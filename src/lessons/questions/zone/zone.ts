@@ -28,7 +28,6 @@ import {
   createRenderer,
   opening,
   readAllRowsAction,
-  reconnectingCaption,
   servingHost,
   untilOneAckShort,
 } from '../quorum/failure-run.ts';
@@ -146,8 +145,6 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   if (view.hosts.some(isNodeRestarting) || (isWriteStalled && laggingSegments(group).length > 0))
     return null;
   if (reachable < writeQuorum) return writeQuorumLostCaption(moment, status, writer.id);
-  const reconnecting = reconnectingCaption(moment);
-  if (reconnecting) return reconnecting;
   const [zone] = downZoneIds(view);
   if (zone) return zoneDownCaption(moment, status, zone);
   return {

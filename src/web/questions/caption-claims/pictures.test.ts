@@ -82,7 +82,7 @@ describe('question 2', () => {
           /skip 1008/,
           /stops at the first gap.*B1 is missing 1003.* is 1002/,
           /fourth highest.*1010, 1010, 1009, and 1007/,
-          /several protection groups.*1008, with three acks/,
+          /several protection groups.*stops before 1008, .* PGCL/,
           /mini-transaction.*from 1006 to 1008/,
           /\(VDL\) is 1005.*at or below the VCL, 1007/,
         ].map((pattern) => expect.stringMatching(pattern)),

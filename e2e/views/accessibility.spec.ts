@@ -57,6 +57,10 @@ test('every view stays within 45 controls and 110 words, including canvas text',
     await openView(page, id);
     if (id === 'lab') await expectEventually(page.getByText(/^Simulated: 20 runs/)).toBeVisible();
     await waitUntilSettled(page);
+    // While a view is still catching up, two different frames would both be counted.
+    await expect(async () =>
+      expect(await countCanvasWords(page)).toBe(await countCanvasWords(page)),
+    ).toPass();
     const [controlCount, domWords, canvasWords] = [
       await countVisibleControls(page),
       await countVisibleWords(page),

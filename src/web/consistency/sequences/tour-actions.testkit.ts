@@ -1,5 +1,6 @@
 import { formatTourFragment, packTour } from '../../../scenario/tours/tour-link.ts';
 import { compareScreens } from './checks.testkit.ts';
+import type { ScreenSummary } from './driver.testkit.ts';
 import type { Session } from './session.testkit.ts';
 
 /** Longer than a tour plays between two moments. */
@@ -8,13 +9,27 @@ const MAX_MOMENTS = 5;
 
 export const TOUR_MOVE = /^(Next moment|Previous moment|Return to the tour)$/;
 
+/** A tour leaves out its author's prediction. */
+const withoutVerdict = (screen: ScreenSummary): ScreenSummary => ({
+  ...screen,
+  detail: screen.detail
+    .replace(/(You predicted|You were right|With your own|This run has not tested).*/, '')
+    .trim(),
+});
+
 /** Each caption is the index of the moment's link among the session's. */
 async function checkMoment(session: Session, expectedIndex: number): Promise<void> {
   const expected = await session.driver.readInNewTab([...session.links][expectedIndex]!);
   // A practice problem keeps the reader's answer.
   if (session.screen.link.startsWith(`${expected.link}&answer=`)) return;
   const tourCaption = `${expectedIndex}`;
-  session.report(compareScreens('tour', { ...expected, tourCaption }, session.screen));
+  session.report(
+    compareScreens(
+      'tour',
+      withoutVerdict({ ...expected, tourCaption }),
+      withoutVerdict(session.screen),
+    ),
+  );
   if (session.offers('Return to the tour'))
     session.report([{ kind: 'a moment of a tour changes by itself', message: expected.place }]);
 }

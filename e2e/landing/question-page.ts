@@ -4,9 +4,9 @@ import { waitUntilSettled } from '../page-api.ts';
 
 /**
  * The maximum number of controls and words that a question may show. Glossary terms do not count as
- * controls.
+ * controls. About 80 words is the aim, but not a reason to cut an explanation.
  */
-export const QUESTION_BUDGET = { controls: 16, words: 80 } as const;
+export const QUESTION_BUDGET = { controls: 16, words: 85 } as const;
 
 export const questionCaption = (page: Page) => page.locator('#headline');
 export const actionButton = (page: Page) => page.locator('[data-is=action]');

@@ -120,7 +120,7 @@ const CONTROL_PATHS: readonly (readonly [
       ['tab', 'Story'],
       ['button', 'Open the course'],
     ],
-    [['link', 'Crash recovery']],
+    [['link', '11. Crash recovery']],
   ],
   [
     [

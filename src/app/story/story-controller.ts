@@ -123,15 +123,10 @@ export class StoryController {
 
   /** Resumes the step that a link has opened, keeping the link's run, view and playback state. */
   resumeFromLink({ choice, inspected }: LinkUiSettings): void {
-    const { player, store } = this.#deps;
-    const { screen } = store.getState();
+    const { screen } = this.#deps.store.getState();
     const found = screen.kind === 'chapter' ? this.#findStep(screen.step) : null;
     const attempt = found && createStepAttempt(found.chapter, found.stepIndex, null);
     if (!attempt) return;
-    if (lacksStepSetup(attempt, player.run()) && player.position().timeUs <= attempt.start.timeUs) {
-      this.#enterStep(attempt.chapter, attempt.stepIndex, null);
-      return;
-    }
     this.#showChapter(attempt);
     this.#beginAttempt(attempt);
     if (typeof choice === 'number') this.choosePrediction(choice);
@@ -470,7 +465,11 @@ export class StoryController {
   #hasDiverged(attempt: StepAttempt): boolean {
     const { player } = this.#deps;
     if (isBeforeAttempt(player.position(), attempt) && player.state() !== 'seeking') return true;
-    if (attempt.stepIndex === 0 && lacksStepSetup(attempt, player.run())) return true;
+    const { start, span, stepIndex } = attempt;
+    const isAtScriptedStart =
+      start === span.start.at && player.destination().timeUs <= start.timeUs;
+    if ((stepIndex === 0 || isAtScriptedStart) && lacksStepSetup(attempt, player.run()))
+      return true;
     return !hasSameSeedAndConfig(player.run(), attempt.span.start.run);
   }
 

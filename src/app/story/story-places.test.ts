@@ -32,12 +32,18 @@ it.each([
   ['s02.change', 's02.change'],
   ['s12.warm', 's12.crash'],
   ['s01.lose-a-zone', 's09.two-each'],
-])('opens a link to the idle start that %s used to have at the start of %s', async (ch, now) => {
-  const { story } = await openLink(
-    encodeLink({ ...DEFAULT_LINK, ...idleClusterOpening(), ui: { ch } }),
-  );
-  expect(story()).toMatchObject({ ...parseStepRef(now), hasLeftRun: false });
-});
+])(
+  'keeps the run of a link to the former start of %s, and offers the start of %s',
+  async (ch, now) => {
+    const { app, story } = await openLink(
+      encodeLink({ ...DEFAULT_LINK, ...idleClusterOpening(), ui: { ch } }),
+    );
+    expect(app.player.run()).toEqual(idleClusterOpening().run);
+    expect(story()).toMatchObject({ ...parseStepRef(now), hasLeftRun: true });
+    (await app.story.load())?.restartStep();
+    expect(story()).toMatchObject({ ...parseStepRef(now), hasLeftRun: false });
+  },
+);
 
 it.each(CHAPTERS)('opens $id on a picture in which something is happening', async ({ id }) => {
   const { app } = await openLink(`#ch=${id}`);

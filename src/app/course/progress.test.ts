@@ -1,37 +1,19 @@
 import { expect, it } from 'vitest';
 import { COURSE_UNITS, unitOf } from '../../lessons/course/outline.ts';
+import { RELEASED_STEPS } from '../../lessons/steps/released-steps.testkit.ts';
+import { formatStepRef } from '../../lessons/steps/step-ref.ts';
 import { createTestApp } from '../app.testkit.ts';
 import { createAppStore } from '../store/app-store.ts';
 import { createSettingsStorage } from '../store/storage.ts';
 import { MemoryTab } from '../url/memory-tab.testkit.ts';
 import { courseRow, nextQuestion } from './course-rows.ts';
 
-/** The steps and puzzles that every release before the course had. */
-const RELEASED_STEPS = {
-  s00: 'kill go-on',
-  s01: 'database storage group lose-a-zone still-writing',
-  s02: 'change send number durable',
-  s03: 'one-group another-group the-map two-groups',
-  s04: 'receive store gossip coalesce back-up scrub',
-  s05: 'count pace slow three own-four together',
-  s06: 'lost gap gossip away back noise',
-  s07: 'miss change evict rebuild behind',
-  s08: 'write at-once lag private from-storage slow',
-  s09: 'two-each zone one-more read back',
-  s10: 'lose suspect both filled again back',
-  s11: 'open ragged crash ask cut undo',
-  s12: 'warm crash recover endpoint zombie',
-  s13: 'mixed another grow fill',
-  s14: 'same load slow zone',
-  s15: 'stop-commits without-the-zone late-replica three-records two-slow-nodes without-the-writer',
-  s16: 'change evict gone turned',
-  s17: 'drawn lost text kept',
-  s18: 'ask commit lost promise refused',
-  s19: 'write join miss wait kept',
-};
-const ALL_STEPS = Object.entries(RELEASED_STEPS).flatMap(([chapter, steps]) =>
-  steps.split(' ').map((step) => `${chapter}.${step}`),
-);
+const RELEASED_PUZZLES =
+  'stop-commits without-the-zone late-replica three-records two-slow-nodes without-the-writer';
+const ALL_STEPS = [
+  ...RELEASED_STEPS.map(formatStepRef),
+  ...RELEASED_PUZZLES.split(' ').map((id) => `s15.${id}`),
+];
 
 /** Everything is done except the end of chapter 11. */
 const story = { done: ALL_STEPS.filter((step) => step !== 's11.undo'), last: 's11.undo' };

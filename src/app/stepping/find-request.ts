@@ -1,7 +1,6 @@
 /** Moves the player to the start of the request that the stepper follows next. */
 
 import { followWrite, startWrite, writeOutcome } from '../../analysis/history/write-lifecycle.ts';
-// Reading a row back sends a query to the replica, whose rules are loaded lazily.
 import { selectAct } from '../../lessons/questions/uncached-rows.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';

@@ -45,7 +45,7 @@ it.each([
   },
 );
 
-it.each(CHAPTERS)('opens $id on a picture in which something is happening', async ({ id }) => {
+it.each(CHAPTERS)('opens $id on a picture that is not idle', async ({ id }) => {
   const { app } = await openLink(`#ch=${id}`);
   const { flights, hosts, instances, groups, volume, counters } = app.player.view();
   const hasFault = [...hosts, ...instances].some(

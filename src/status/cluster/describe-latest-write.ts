@@ -51,6 +51,16 @@ function describeDurableWrite(
     : `${describeAcks(acked, null)} The write quorum is ${spellNumber(needed)}.`;
 }
 
+/** Says which record the VDL is waiting for, and why. Returns null if none holds it back. */
+export function describeBlockingRecord({ volume, groups }: ClusterView): string | null {
+  const { blockingRecord } = volume;
+  if (!blockingRecord) return null;
+  const { lsn, group, acked } = blockingRecord;
+  const record = `LSN ${lsn}${groups.length > 1 ? ` in PG ${group}` : ''}`;
+  const acks = acked === 0 ? 'no acks' : `only ${spellCount(acked, 'ack')}`;
+  return `${record} has ${acks}, so the VCL stays at ${volume.vcl}`;
+}
+
 /** Describes the progress of the latest write toward its write quorum. */
 export function describeLatestWrite(
   view: ClusterView,
@@ -59,6 +69,9 @@ export function describeLatestWrite(
   const group: GroupView | undefined = view.groups[lastWrittenGroupId(view) ?? -1];
   if (!group?.meter) return 'Nothing has been written yet.';
   const { meter, copies } = group;
+  // The picture shows the group that holds back the VDL, so the headline is about that group too.
+  const blocking = view.volume.blockingRecord?.group !== group.id && describeBlockingRecord(view);
+  if (blocking) return `${blocking}.`;
   if (!meter.durable) return describePendingWrite(meter, copies, selected);
   // The VCL can still be behind if an earlier record in another protection group has not reached
   // its quorum.

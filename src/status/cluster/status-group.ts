@@ -15,7 +15,10 @@ export function findBlockedGroup(
   const writer = classifyWriter(view).instance;
   const shortfalls = view.groups.map((each) => groupQuorumShortfall(view, each, writer));
   const shortfall = Math.max(...shortfalls);
-  const group = view.groups[shortfalls.indexOf(shortfall)];
+  // Among equally blocked groups, the one that the VDL is waiting for matters first.
+  const waitedFor = view.volume.blockingRecord?.group ?? -1;
+  const group =
+    view.groups[shortfalls[waitedFor] === shortfall ? waitedFor : shortfalls.indexOf(shortfall)];
   return group && shortfall > 0 ? { group, shortfall } : null;
 }
 
@@ -38,13 +41,20 @@ export function findLaggingGroups(view: ClusterView): readonly GroupView[] {
 }
 
 /**
+ * Returns the group that has lost its quorum, or else the one whose record holds back the VDL.
+ * Returns null if there is none.
+ */
+export const blockingGroupId = (view: ClusterView): GroupId | null =>
+  findBlockedGroup(view)?.group.id ?? view.volume.blockingRecord?.group ?? null;
+
+/**
  * Returns the group that blocks writes, or else the least healthy one. Returns null if no group
  * stands out from the others.
  */
 export function troubledGroupId(view: ClusterView): GroupId | null {
   if (view.groups.length < 2) return null;
-  const blocking = findBlockedGroup(view)?.group ?? findLaggingGroups(view)[0];
-  if (blocking) return blocking.id;
+  const blocking = blockingGroupId(view) ?? findLaggingGroups(view)[0]?.id;
+  if (blocking !== undefined) return blocking;
   const worst = findLeastHealthyGroup(view);
   const standsOut = worst && view.groups.some(({ healthy }) => healthy !== worst.healthy);
   return standsOut ? worst.id : null;

@@ -3,7 +3,7 @@ import type { LatestLifecycles } from '../../app/selectors/lifecycle-tracker.ts'
 import type { LandingMoment } from '../../graphics/scene/landing/landing-moment.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
-import { findBlockedGroup } from '../../status/cluster/status-group.ts';
+import { blockingGroupId } from '../../status/cluster/status-group.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 
 /** The state that the landing page renders, derived from the run at one position. */
@@ -25,8 +25,8 @@ export function deriveLandingState(
   requestedGroup: GroupId | null,
   details: Pick<LandingMoment, 'page' | 'selectedLsn' | 'stepping'>,
 ): LandingState {
-  const blocked = details.stepping || details.page ? null : findBlockedGroup(view);
-  const automatic = blocked?.group.id ?? lastWrittenGroupId(view);
+  const blocked = details.stepping || details.page ? null : blockingGroupId(view);
+  const automatic = blocked ?? lastWrittenGroupId(view);
   const group = view.groups[requestedGroup ?? automatic ?? 0] ?? view.groups[0];
   if (!group) throw new Error('the volume has no protection group');
   const { write } = lifecycles;

@@ -36,18 +36,24 @@ export function buildLogColumns(
     const first = Math.max(range.above, last?.kind === 'record' ? last.entry.lsn : 0) + 1;
     if (first <= range.upTo) columns.push({ kind: 'cancelled', first, last: range.upTo });
   };
+  // While the VDL is held back, its line and the VCL's must not fall inside a collapsed column.
+  const breaks = volume.blockingRecord ? [volume.vdl, volume.vcl] : [];
   for (const entry of entries) {
     addAnnulledBefore(entry.lsn);
     if (group === 'all' || entry.group === group) columns.push({ kind: 'record', entry });
-    else collapseOtherGroup(columns, entry);
+    else collapseOtherGroup(columns, entry, breaks);
   }
   addAnnulledBefore(Number.POSITIVE_INFINITY);
   return columns;
 }
 
-function collapseOtherGroup(columns: LogColumn[], { lsn, group }: RedoRecordHistory): void {
+function collapseOtherGroup(
+  columns: LogColumn[],
+  { lsn, group }: RedoRecordHistory,
+  breaks: readonly Lsn[],
+): void {
   const last = columns.at(-1);
-  if (last?.kind !== 'others') {
+  if (last?.kind !== 'others' || breaks.includes(last.last)) {
     columns.push({ kind: 'others', count: 1, first: lsn, last: lsn, groups: [group] });
     return;
   }

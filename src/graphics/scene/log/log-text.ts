@@ -1,5 +1,6 @@
 import { min } from 'd3-array';
 import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
+import { describeBlockingRecord } from '../../../status/cluster/describe-latest-write.ts';
 import { findRecoveringInstance } from '../../../status/components/nodes.ts';
 import { capitalize, formatCount, plural, spellCount } from '../../../text/format.ts';
 
@@ -7,13 +8,21 @@ import { formatLsnRangeWithCount } from '../drawing/quantity-text.ts';
 import type { LogLayout } from './log-layout.ts';
 import { describeRecordOnSegment, recordCellState } from './rows.ts';
 
-/** Returns the log view's headline: the VDL, and how many segments are complete up to it. */
+/**
+ * Returns the log view's headline: the VDL, and the record that holds it back or else how many
+ * segments are complete up to it.
+ */
 export function describeDurableLsn({ durable, groups, view, options }: LogLayout): string {
   if (groups.length === 0) return `PG ${options.group} does not exist yet.`;
   if (durable === null) {
     const id = findRecoveringInstance(view)?.id;
     return `${id === 'W' ? 'The writer' : id} is asking the segments for their SCLs to find the VDL.`;
   }
+  const blocking = describeBlockingRecord(view);
+  if (blocking)
+    return view.volume.vcl === durable.lsn
+      ? `${blocking}, and so does the durable LSN (VDL).`
+      : `${blocking}. The VDL is ${durable.lsn}, where the last whole mini-transaction ends.`;
   const count = min(durable.completeSegments, ({ length }) => length) ?? 0;
   const allEqual = durable.completeSegments.every(({ length }) => length === count);
   const segments = capitalize(`${allEqual ? '' : 'at least '}${spellCount(count, 'segment')}`);

@@ -7,8 +7,8 @@ import { type LogLayout, lsnRightEdgeX, trackBaselineY } from './log-layout.ts';
 import { drawConsistencyPoint } from './record-bars.ts';
 
 const VDL_FONT = createCanvasFont('mono', 15, 650);
-/** Below numbered records, the VDL and VCL labels move apart so that both fit. */
-const LABEL_SHIFT_PX = 22;
+/** If both carry their LSNs, the VDL and VCL labels move apart so that both fit. */
+const LABEL_SHIFT_PX = 32;
 
 /** A label on the axis below the tracks. */
 interface AxisLabel extends Pick<TextStyle, 'fill'> {
@@ -46,11 +46,12 @@ export function drawLsnMarkers(pen: Pen, layout: LogLayout): void {
   drawAxisLabels(pen, layout, [...moveApart(labels, layout), ...recordAxisLabels(pen, layout)]);
 }
 
-const markerText = (name: string, lsn: number, { recordLabelsPx }: LogLayout): string =>
-  recordLabelsPx > 0 ? `${name} ${lsn}` : name;
+const markerText = (name: string, lsn: number, { recordLabelsPx, view }: LogLayout): string =>
+  recordLabelsPx > 0 || view.volume.blockingRecord ? `${name} ${lsn}` : name;
 
 function moveApart(labels: readonly AxisLabel[], layout: LogLayout): readonly AxisLabel[] {
-  if (layout.recordLabelsPx === 0 || labels.length < 2) return labels;
+  const hasLsns = layout.recordLabelsPx > 0 || layout.view.volume.blockingRecord;
+  if (!hasLsns || labels.length < 2) return labels;
   return labels.map((each) => ({ ...each, x: each.x + LABEL_SHIFT_PX * (each.isVdl ? -1 : 1) }));
 }
 

@@ -19,6 +19,7 @@ import {
   type World,
 } from './view-actors.ts';
 import { applicationView } from './view-application.ts';
+import { blockingRecordView } from './view-blocking-record.ts';
 import { flightViews } from './view-flights.ts';
 import { clientViews, instanceView, pageRebuildViews, transactionViews } from './view-instances.ts';
 import { serviceViews } from './view-services.ts';
@@ -39,6 +40,8 @@ export function buildClusterView(world: World): ClusterView {
   const active = instances.find(
     ({ role, state, isolated }) => role === 'writer' && state === 'open' && !isolated,
   );
+  const groups = [...writer.groups].map((group) => groupView(world, group, pending, active?.id));
+  const blockingRecord = active && blockingRecordView(world, writer, groups, pending);
   return {
     timeUs: world.position.timeUs,
     volume: {
@@ -51,11 +54,12 @@ export function buildClusterView(world: World): ClusterView {
       model: cluster.config.quorumModel,
       ranges: getControlPlane(world).context.ranges,
       pgmrpl: minReadPoint(writer),
+      ...(blockingRecord && { blockingRecord }),
     },
     zones: AZS.map((az) => zoneView(world, az, hosts)),
     instances,
     hosts,
-    groups: [...writer.groups].map((group) => groupView(world, group, pending, active?.id)),
+    groups,
     flights,
     transactions: transactionViews(world),
     rebuilds: pageRebuildViews(world, actorIds, pending),

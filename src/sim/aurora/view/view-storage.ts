@@ -256,7 +256,7 @@ function meterSlotState(
 }
 
 /** Returns the segments for which a batch containing `lsn` is in flight or queued for the disk. */
-function segmentsAwaitingRecord(
+export function segmentsAwaitingRecord(
   world: World,
   pending: World['pending'],
   group: GroupId,

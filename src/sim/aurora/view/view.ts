@@ -75,6 +75,15 @@ interface VolumeView {
   readonly ranges: readonly TruncationRangeView[];
   /** The lowest read point that any instance may still use. */
   readonly pgmrpl: Lsn;
+  /**
+   * The first record above the VCL. Present only if it has been sent, but cannot reach a write quorum
+   * without a retransmission, gossip or a restart. Until it does, the VDL cannot advance.
+   */
+  readonly blockingRecord?: {
+    readonly lsn: Lsn;
+    readonly group: GroupId;
+    readonly acked: number;
+  };
 }
 
 export interface ZoneView {

@@ -1,0 +1,35 @@
+import { countSlotsWhere, writeQuorumOf } from '../volume/membership.ts';
+import { satisfiesQuorum } from '../volume/quorum.ts';
+import type { SegmentId } from '../volume/topology.ts';
+import type { Writer } from '../writer/writer.ts';
+import type { ClusterView, GroupView } from './view.ts';
+import type { World } from './view-actors.ts';
+import { segmentsAwaitingRecord } from './view-storage.ts';
+
+/** Returns the record that holds back the VDL, unless a write quorum is about to acknowledge it. */
+export function blockingRecordView(
+  world: World,
+  { volume, groups }: Writer,
+  groupViews: readonly GroupView[],
+  pending: World['pending'],
+): ClusterView['volume']['blockingRecord'] {
+  const record = volume.pending.at(volume.belowVcl);
+  const [group, view] = record ? [groups.at(record.group), groupViews[record.group]] : [];
+  if (!record || !group || !view?.meter || view.meter.lsn < record.lsn) return undefined;
+  const { lsn } = record;
+  const { members, membership, points } = group;
+  // Only the `perRecord` rule has these masks, and counts an ack past a gap.
+  const ackMask = points.recordAcks.find((each) => each.lsn === lsn)?.mask ?? 0;
+  const hasAcked = (id: SegmentId): boolean => {
+    const index = members.indexOf(id);
+    return (points.scl[index] ?? 0) >= lsn || (ackMask & (1 << index)) !== 0;
+  };
+  const awaiting = segmentsAwaitingRecord(world, pending, group.id, lsn);
+  const willAck = (id: SegmentId): boolean => {
+    const segment = view.segments[members.indexOf(id)];
+    return !!segment && segment.state !== 'down' && (segment.scl >= lsn || awaiting.has(id));
+  };
+  if (satisfiesQuorum(writeQuorumOf(membership), (id) => hasAcked(id) || willAck(id)))
+    return undefined;
+  return { lsn, group: group.id, acked: countSlotsWhere(membership, hasAcked) };
+}

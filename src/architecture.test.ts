@@ -55,6 +55,7 @@ const belowRender = [
     'graphics/scene',
     'analysis/experiments',
     'analysis/operations',
+    'analysis/cluster-model',
     'analysis/history',
     'lessons',
     'scenario',
@@ -97,13 +98,23 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['status/components', 'sim/aurora', 'sim/database'],
     types: ['sim/mysql', 'sim/engine'],
   },
+  'analysis/cluster-model': {
+    imports: ['analysis/history', 'scenario', 'status/components', ...model],
+  },
   'analysis/experiments': { imports: ['scenario', 'analysis/history', 'verify', ...model] },
   'analysis/operations': {
     imports: ['scenario', 'analysis/history', 'verify', ...model, 'valibot'],
   },
   'graphics/scene': {
     imports: ['status/components', ...pureD3],
-    types: ['analysis/experiments', 'scenario', 'analysis/history', 'sim/aurora', 'sim/mysql'],
+    types: [
+      'analysis/cluster-model',
+      'analysis/experiments',
+      'analysis/history',
+      'scenario',
+      'sim/aurora',
+      'sim/mysql',
+    ],
   },
   'lessons/stepping': {
     imports: ['analysis/history', 'scenario', 'status/cluster', 'status/components', ...model],
@@ -115,6 +126,7 @@ const layers: Readonly<Record<string, Layer>> = {
       'lessons/incidents',
       'analysis/operations',
       'graphics/scene',
+      'analysis/cluster-model',
       'analysis/experiments',
       'analysis/history',
       'scenario',

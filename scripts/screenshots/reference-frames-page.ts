@@ -6,7 +6,7 @@ import { createCanvasSurface } from '../../src/graphics/render/surface.ts';
 import {
   createClusterSceneBuilder,
   renderClusterScene,
-} from '../../src/graphics/scene/cluster/cluster-scene.ts';
+} from '../../src/graphics/scene/columns/cluster-scene.ts';
 import type { Scene } from '../../src/graphics/scene/drawing/display-list.ts';
 import { idleClusterView, makeFlightView } from '../../src/graphics/scene/fixtures.testkit.ts';
 import { layoutCluster, layoutTopologyOf } from '../../src/graphics/scene/layout/layout.ts';

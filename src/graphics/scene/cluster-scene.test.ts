@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createClusterSceneBuilder, renderClusterScene } from './cluster/cluster-scene.ts';
+import { createClusterSceneBuilder, renderClusterScene } from './columns/cluster-scene.ts';
 import type { DisplayItem, Rect, Scene, TextItem } from './drawing/display-list.ts';
 import { encloses, insetRect, overlaps, rect } from './drawing/geometry.ts';
 import { isSameItem } from './drawing/same-items.ts';

@@ -3,9 +3,9 @@
  * animation.
  */
 import { describe, expect, it } from 'vitest';
-import { highlightOpacity } from './cluster/change-highlights.ts';
-import { featuredRebuild, renderClusterScene } from './cluster/cluster-scene.ts';
-import { hitTestMessage } from './cluster/hit-test-messages.ts';
+import { highlightOpacity } from './columns/change-highlights.ts';
+import { featuredRebuild, renderClusterScene } from './columns/cluster-scene.ts';
+import { hitTestMessage } from './columns/hit-test-messages.ts';
 import {
   layoutTrackTicks,
   recentGroupLsns,

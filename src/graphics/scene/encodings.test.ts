@@ -1,7 +1,7 @@
 /** Checks that color is never the only difference between two states or two kinds of message. */
 import { describe, expect, it } from 'vitest';
 import type { FlightKind, HostView, QuorumMeterView } from '../../sim/aurora/view/view.ts';
-import { renderClusterScene } from './cluster/cluster-scene.ts';
+import { renderClusterScene } from './columns/cluster-scene.ts';
 import type { DisplayItem } from './drawing/display-list.ts';
 import { DEFAULT_DISPLAY_OPTIONS } from './drawing/display-options.ts';
 import { MESSAGE_GLYPHS } from './drawing/glyphs.ts';

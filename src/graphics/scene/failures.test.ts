@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterView, HostView, SegmentView } from '../../sim/aurora/view/view.ts';
 import type { FailoverPhase, RecoveryPhase } from '../../sim/aurora/volume/control-views.ts';
-import { renderClusterScene } from './cluster/cluster-scene.ts';
+import { renderClusterScene } from './columns/cluster-scene.ts';
 import type { DisplayItem } from './drawing/display-list.ts';
 import { DEFAULT_DISPLAY_OPTIONS, type DisplayOptions } from './drawing/display-options.ts';
 import {

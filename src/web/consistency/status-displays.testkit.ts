@@ -2,7 +2,7 @@ import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
 import { downComponentNames } from '../../app/selectors/cluster-text.ts';
 import type { EntityKind, EntityRef } from '../../app/store/app-store.ts';
-import { renderClusterScene } from '../../graphics/scene/cluster/cluster-scene.ts';
+import { renderClusterScene } from '../../graphics/scene/columns/cluster-scene.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
 import { DEFAULT_DISPLAY_OPTIONS } from '../../graphics/scene/drawing/display-options.ts';
 import { describeGroup, describeSegmentState } from '../../graphics/scene/fleet/fleet-text.ts';

@@ -2,7 +2,7 @@ import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
 import { plotContextOf } from '../../app/selectors/plot-context.ts';
 import type { ViewTab } from '../../app/store/views.ts';
 import { renderSceneSvg, type SharedSvgContent } from '../../graphics/render/svg-painter.ts';
-import { renderClusterScene } from '../../graphics/scene/cluster/cluster-scene.ts';
+import { renderClusterScene } from '../../graphics/scene/columns/cluster-scene.ts';
 import type { Scene } from '../../graphics/scene/drawing/display-list.ts';
 import {
   chooseDetailLevel,

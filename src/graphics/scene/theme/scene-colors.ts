@@ -17,6 +17,8 @@ export interface SceneColors extends ThemeColors {
   readonly wire: string;
   readonly tick: string;
   readonly ghost: string;
+  /** A redo record that is not being followed. */
+  readonly record: string;
 }
 
 function computeSceneColors(theme: Theme): SceneColors {
@@ -33,6 +35,7 @@ function computeSceneColors(theme: Theme): SceneColors {
     chipFocus: dark ? mix(base.raised, base.line, 0.28) : mix(base.surface, base.raised, 0.75),
     wire: mix(base.line, base.lineStrong, dark ? 0.2 : 0.3),
     tick: mix(base.lineStrong, base.muted, dark ? 0.45 : 0.5),
+    record: mix(base.line, base.lineStrong, dark ? 0.5 : 0.36),
     ghost: mix(base.line, base.lineStrong, dark ? 0.55 : 0.5),
   };
 }

@@ -10,7 +10,7 @@ import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { IncidentControls } from '../../../app/questions/incident-controls.ts';
 import { VIEW_TABS } from '../../../app/store/views.ts';
 import { HOME_FRAGMENT } from '../../../app/url/fragment.ts';
-import { renderClusterScene } from '../../../graphics/scene/cluster/cluster-scene.ts';
+import { renderClusterScene } from '../../../graphics/scene/columns/cluster-scene.ts';
 import type { Scene } from '../../../graphics/scene/drawing/display-list.ts';
 import { DEFAULT_DISPLAY_OPTIONS } from '../../../graphics/scene/drawing/display-options.ts';
 import type { Picture } from '../../../graphics/scene/drawing/picture.ts';

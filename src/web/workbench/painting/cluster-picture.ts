@@ -8,8 +8,8 @@
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { PictureHost } from '../../../graphics/host/picture-host.ts';
 import { createCrossFade } from '../../../graphics/render/cross-fade.ts';
-import { createClusterSceneBuilder } from '../../../graphics/scene/cluster/cluster-scene.ts';
-import { hitTestMessage } from '../../../graphics/scene/cluster/hit-test-messages.ts';
+import { createClusterSceneBuilder } from '../../../graphics/scene/columns/cluster-scene.ts';
+import { hitTestMessage } from '../../../graphics/scene/columns/hit-test-messages.ts';
 import type { DisplayItem, Scene } from '../../../graphics/scene/drawing/display-list.ts';
 import { DEFAULT_DISPLAY_OPTIONS } from '../../../graphics/scene/drawing/display-options.ts';
 import type {

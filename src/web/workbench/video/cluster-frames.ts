@@ -1,5 +1,5 @@
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { createClusterSceneBuilder } from '../../../graphics/scene/cluster/cluster-scene.ts';
+import { createClusterSceneBuilder } from '../../../graphics/scene/columns/cluster-scene.ts';
 import {
   type ClusterLayout,
   layoutCluster,

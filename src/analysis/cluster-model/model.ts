@@ -1,0 +1,217 @@
+/**
+ * The plain data that the cluster picture draws. `deriveClusterModel` computes it from a run, and
+ * `graphics/scene/cluster` draws it without access to the run. A list of `Wordings` lets the
+ * drawing choose a text that fits.
+ */
+import type { ClickAction } from '../../scenario/acts/click-action.ts';
+import type { FlightView } from '../../sim/aurora/view/view.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import type { Lsn, PageNo } from '../../sim/database/ids.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import type { ComponentStatus } from '../../status/components/component-status.ts';
+import type { Interior } from './inside/interior.ts';
+
+/** Alternative wordings of one label, longest first. */
+export type Wordings = readonly string[];
+
+export type Tone = 'plain' | 'redo' | 'ack' | 'page' | 'gossip' | 'warn' | 'fail';
+
+/** A short line under a machine's name. */
+export interface Note {
+  readonly wordings: Wordings;
+  readonly tone: Tone;
+  /** Drawn in place of the text if no wording fits. */
+  readonly icon?: ComponentStatus['icon'];
+}
+
+export interface ClusterModel {
+  readonly zones: readonly ZoneModel[];
+  readonly log: LogModel;
+  /** The instance that has the volume open or is recovering it. The wires to storage start there. */
+  readonly writerId: string | null;
+  /** Null while there is no running writer to do the counting. */
+  readonly count: QuorumCount | null;
+  readonly client: ClientModel | null;
+  readonly services: readonly ServiceModel[];
+  readonly flights: readonly FlightView[];
+  /** The repairs that are copying a segment from one storage node to another. */
+  readonly copies: readonly { readonly from: string; readonly to: string }[];
+  /** What the column to the right of the logs shows. */
+  readonly disk: 'pages' | 'segments' | 'nothing';
+  readonly opened: { readonly id: string; readonly interior: Interior } | null;
+}
+
+export interface ZoneModel {
+  readonly az: string;
+  /** Null unless the zone has failed as a whole. */
+  readonly failure: ComponentStatus | null;
+  readonly action: ClickAction | null;
+  readonly instances: readonly InstanceModel[];
+  readonly nodes: readonly NodeModel[];
+  /** The storage nodes that share one row, because the zone has too many for a row each. */
+  readonly folded: { readonly ids: readonly string[]; readonly downCount: number } | null;
+}
+
+export interface MachineModel {
+  readonly id: string;
+  /** The label of its status, such as "healthy" or "partitioned". */
+  readonly status: string;
+  /** An `unreachable` machine is running or starting, but exchanges no messages. */
+  readonly health: 'up' | 'unreachable' | 'down';
+  readonly note: Note | null;
+  /** True if the machine has no part in what is being followed. */
+  readonly isDim: boolean;
+  /** What its power control does, or null if it has none. */
+  readonly action: ClickAction | null;
+}
+
+export type WireState = 'idle' | 'acked' | 'broken';
+
+export interface InstanceModel extends MachineModel {
+  readonly role: 'Writer' | 'New writer' | 'Old writer' | 'Read replica';
+  readonly names: Wordings;
+  /** A few pages of its buffer cache. An `awaited` page has been requested from storage. */
+  readonly pages: readonly {
+    readonly page: PageNo;
+    readonly state: 'cached' | 'changed' | 'awaited';
+  }[];
+  /** The wire on which a replica receives the writer's redo, or null if there is none. */
+  readonly stream: WireState | null;
+  /** The storage node that it is reading a page from or, for a replica, last read one from. */
+  readonly reads: { readonly from: string; readonly isActive: boolean } | null;
+}
+
+/**
+ * What a node's log shows for one column.
+ * - `none`: the record belongs to another protection group, or is still on its way.
+ * - `earlier`, `pending` and `durable`: it is on disk. The last two are being followed.
+ * - `collected`: it has been merged into the pages and removed from the log.
+ * - `queued`: it is in the node's memory, and not yet on disk.
+ * - `annulled`: recovery has discarded it, but it is still on this disk. A `truncated` one is gone.
+ */
+export type RecordMark =
+  | 'none'
+  | 'earlier'
+  | 'collected'
+  | 'queued'
+  | 'pending'
+  | 'durable'
+  | 'beyond gap'
+  | 'missing'
+  | 'annulled'
+  | 'truncated';
+
+export interface NodeModel extends MachineModel {
+  /** One mark per column, or null if the log is destroyed or unknown. */
+  readonly marks: readonly RecordMark[] | null;
+  /** The SCL to mark under the log, or null to mark none. */
+  readonly scl: Lsn | null;
+  /** The wire from the writer, or null if the node has no segment of the followed group. */
+  readonly wire: WireState | null;
+  readonly segments: readonly SegmentModel[];
+  /** The fraction copied so far, while the node is receiving a replacement segment. */
+  readonly copied: number | null;
+  /** The page that the node is reconstructing or has just sent, and the records that it takes. */
+  readonly rebuild: {
+    readonly page: PageNo;
+    readonly applied: readonly Lsn[];
+    readonly left: readonly Lsn[];
+  } | null;
+}
+
+export interface SegmentModel {
+  readonly id: string;
+  readonly group: GroupId;
+  readonly isFollowed: boolean;
+  /** True for a segment that stores the log but no pages. */
+  readonly isTail: boolean;
+  /** Set if the segment has a problem that its node does not have. */
+  readonly problem: ComponentStatus | null;
+}
+
+export interface LogModel {
+  /** In ascending order. A narrow picture shows only the last few. */
+  readonly columns: readonly LogColumn[];
+  /** More than 1 under load, when each column stands for a range that ends at its `lsn`. */
+  readonly lsnsPerColumn: number;
+  readonly hasAxis: boolean;
+  /** Brackets above the axis: mini-transactions, or transactions with a name. */
+  readonly spans: readonly LogSpan[];
+  readonly markers: readonly LogMarker[];
+}
+
+export interface LogColumn {
+  readonly lsn: Lsn;
+  /** When the writer issued the record, or null if that is unknown. The log scrolls then. */
+  readonly issuedUs: Micros | null;
+  readonly isAnnulled: boolean;
+  /** True if a recovery skipped the LSNs between the previous column and this one. */
+  readonly followsJump: boolean;
+}
+
+export interface LogSpan {
+  readonly first: Lsn;
+  readonly last: Lsn;
+  /** False if the span continues after the last column. */
+  readonly isClosed: boolean;
+  readonly name?: string;
+}
+
+/** A vertical line through all logs, just after `lsn`. The first marker's label has priority. */
+export interface LogMarker {
+  readonly id: string;
+  readonly lsn: Lsn;
+  readonly wordings: Wordings;
+  readonly tone: Tone;
+  readonly isDashed?: boolean;
+  /** Where the line stood before, and when it moved. */
+  readonly moved?: { readonly fromLsn: Lsn; readonly atUs: Micros };
+}
+
+/** The writer's count toward a quorum of the followed protection group. */
+export interface QuorumCount {
+  readonly unit: 'acks' | 'replies' | 'nodes up';
+  /** A repair, or a rule with tail segments, has several sets. */
+  readonly sets: readonly QuorumSetCount[];
+  readonly operator: 'and' | 'or';
+  /** `quorum` means that the record has its acks, but an earlier record holds back the VDL. */
+  readonly result: 'durable' | 'quorum' | null;
+  /** When the result was reached, if that is known. */
+  readonly reachedUs: Micros | null;
+  /** The protection group, or null if the volume has only one. */
+  readonly group: GroupId | null;
+}
+
+export interface QuorumSetCount {
+  /** Tells the set from the others, such as "old" or "full". Empty for the only set. */
+  readonly name: string;
+  readonly value: number;
+  /** Null if the set is itself a compound rule. */
+  readonly needed: number | null;
+  readonly isMet: boolean;
+  readonly sectors: readonly QuorumSector[];
+}
+
+export interface QuorumSector {
+  readonly slot: string;
+  readonly host: string;
+  /** An ack still counts after its node fails. */
+  readonly isCounted: boolean;
+  readonly isDown: boolean;
+}
+
+export interface ClientModel {
+  readonly instanceId: string;
+  readonly state: 'idle' | 'waiting' | 'committed' | 'failed';
+  /** The start of its statement, such as "UPDATE orders", or an empty string. */
+  readonly statement: string;
+  readonly wordings: Wordings;
+  readonly isConnected: boolean;
+}
+
+/** The control plane (`control`), the object store (`S3`) or a restored volume (`restored`). */
+export interface ServiceModel {
+  readonly id: string;
+  readonly wordings: Wordings;
+  readonly state: 'idle' | 'busy' | 'down';
+}

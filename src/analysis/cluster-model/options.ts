@@ -1,0 +1,75 @@
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
+import type { World } from '../../sim/aurora/view/view-actors.ts';
+import type { PageNo } from '../../sim/database/ids.ts';
+import type { PageReadLifecycle } from '../history/page-read-lifecycle.ts';
+import type { WriteLifecycle } from '../history/write-lifecycle.ts';
+import type { LogMarker, Note } from './model.ts';
+
+/** One moment of a run. */
+export interface ClusterSource {
+  readonly view: ClusterView;
+  /** The protection group that the picture follows. */
+  readonly group: GroupView;
+  /** The write and the page read that the user follows, or else the latest ones. */
+  readonly write: WriteLifecycle | null;
+  readonly page: PageReadLifecycle | null;
+  eventsNewestFirst(): Iterable<AuroraEvent>;
+  /** Calls `read` with the simulation's state. Only an opened machine needs it. */
+  inspect<T>(read: (world: World) => T): T;
+}
+
+/** The storage node or instance that is drawn opened. */
+export interface Opened {
+  readonly id: string;
+  /** The page that is opened to its rows. */
+  readonly page?: PageNo;
+  /** The only one of a storage node's eight steps to label, from 1. */
+  readonly step?: number;
+}
+
+/** Details that appear only on request. A recovery adds `axis`, `scls`, `mtrs` and `epochs`. */
+export type ClusterDetail =
+  | 'axis'
+  | 'scls'
+  | 'mtrs'
+  | 'vcl'
+  | 'epochs'
+  | 'segments'
+  /** The control plane and S3, even while they are idle. */
+  | 'services'
+  /** Heartbeats, routine gossip, and the replicas' feedback. */
+  | 'background messages';
+
+export type ClusterPart =
+  | 'client'
+  | 'instances'
+  | 'count'
+  | 'durable line'
+  | 'messages'
+  | 'pages'
+  | 'services';
+
+/** What a screen or a lesson chooses to open, label, highlight or hide. */
+export interface ClusterOptions {
+  readonly opened?: Opened | null;
+  /**
+   * Follows the source's write or page read. The count is then that write's own, and other
+   * requests' messages are hidden.
+   */
+  readonly follows?: 'write' | 'read' | null;
+  readonly show?: readonly ClusterDetail[];
+  readonly hide?: readonly ClusterPart[];
+  /** Counts the running nodes instead of acks. */
+  readonly countsNodes?: boolean;
+  /** Lines under the machines' names, by ID. A failed machine shows its status instead. */
+  readonly notes?: Readonly<Record<string, Note>>;
+  /** If set, the machines that are not listed are dimmed. */
+  readonly highlight?: readonly string[] | null;
+  /** Further lines through the logs. */
+  readonly markers?: readonly LogMarker[];
+  /** A machine that keeps its own row or card when there are too many. */
+  readonly pinned?: string | null;
+  /** The number of LSNs that one column stands for. See `chooseLsnsPerColumn`. */
+  readonly lsnsPerColumn?: number;
+}

@@ -1,0 +1,56 @@
+import type { Rect } from '../drawing/display-list.ts';
+import type { HitTarget, PictureSize } from '../drawing/picture.ts';
+import type { Lsn, Micros } from '../drawing/view-types.ts';
+import type { Theme } from '../theme/palettes.ts';
+
+/** Where the picture is drawn. */
+export interface ClusterViewport extends PictureSize {
+  /** The part of the canvas that the picture fills, with its headings and labels. */
+  readonly area: Rect;
+  /** True in a lecture hall, where the count, the labels and the wires are enlarged. */
+  readonly isHall?: boolean;
+  /** True if nothing can be killed or opened, as in a video. Those icons are then left out. */
+  readonly isReadOnly?: boolean;
+}
+
+/** The playback state of one frame. */
+export interface FrameDisplay {
+  readonly theme: Theme;
+  readonly shownUs: Micros;
+  /** The playback rate, in simulated microseconds per second of wall-clock time. */
+  readonly rateUs: Micros;
+  /**
+   * True while time advances. A paused picture shows the end of each short animation, so that it
+   * agrees with its caption.
+   */
+  readonly isPlaying: boolean;
+  readonly reducedMotion: boolean;
+}
+
+/** An outline around one of the picture's `boxes`. `awaited` rings a power icon instead. */
+export interface Emphasis {
+  readonly id: string;
+  readonly kind: 'selected' | 'hover' | 'awaited';
+}
+
+export interface ClusterDisplay extends FrameDisplay {
+  readonly emphases?: readonly Emphasis[];
+  /** Messages for which this returns false are dimmed. */
+  readonly isFollowed?: (flightId: number) => boolean;
+  /**
+   * `names` labels one message of each kind, and is the default. `contents` adds what it carries,
+   * such as its LSNs. With `few`, only lost and rejected messages are labeled.
+   */
+  readonly messageLabels?: 'names' | 'contents' | 'few';
+  readonly moreContrast?: boolean;
+}
+
+/** A button over the picture. One with an `action` kills or restarts its entity. */
+export interface ClusterTarget extends HitTarget {
+  /** What a click opens, or null if it closes the opened machine. */
+  readonly opens?: { readonly id: string; readonly page?: number } | null;
+  /** Set on the row of folded storage nodes, which the Fleet view shows one by one. */
+  readonly leadsTo?: 'fleet';
+  /** The redo record that wrote a row of an opened page. */
+  readonly lsn?: Lsn;
+}

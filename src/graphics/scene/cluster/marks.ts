@@ -1,0 +1,129 @@
+/** The marks that the cluster picture, the inside of its machines and the Log view share. */
+import type { RecordMark, Tone, Wordings } from '../../../analysis/cluster-model/model.ts';
+import type { PaintStyle, Point, Rect } from '../drawing/display-list.ts';
+import { center, rect } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { type CanvasFont, createCanvasFont } from '../theme/fonts.ts';
+import type { SceneColors } from '../theme/scene-colors.ts';
+
+export const font = (size: number, weight = 500): CanvasFont =>
+  createCanvasFont('ui', size, weight);
+
+/** Returns the baseline that centers a line of text on `y`. */
+export const baselineAt = (y: number, { size }: CanvasFont): number => Math.round(y + size * 0.35);
+
+/** Returns the longest wording that fits, or an empty string if none does. */
+export const fit = (pen: Pen, wordings: Wordings, face: CanvasFont, maxWidth: number): string =>
+  wordings.find((each) => pen.measure(each, face.font) <= maxWidth) ?? '';
+
+const TEXT_COLORS = {
+  plain: 'muted',
+  redo: 'redoText',
+  ack: 'ackText',
+  page: 'pageText',
+  gossip: 'gossipText',
+  warn: 'warnText',
+  fail: 'failText',
+} as const;
+
+export const textColor = (colors: SceneColors, tone: Tone): string => colors[TEXT_COLORS[tone]];
+
+export const DASH = [5, 4];
+
+/** Draws one record of a log, centered on a point. `w` and `h` are the size of a followed record. */
+export function drawRecordMark(pen: Pen, name: string, mark: RecordMark, { x, y, w, h }: Rect) {
+  const { colors } = pen;
+  const box = (scale: number, style: PaintStyle): void => {
+    const bounds = rect(x - (w * scale) / 2, y - (h * scale) / 2, w * scale, h * scale);
+    pen.rect(name, 'pip', bounds, Math.min(3, w / 4), style);
+  };
+  const hollow = { fill: colors.card, width: 1.25 };
+  switch (mark) {
+    case 'none':
+      return;
+    case 'earlier':
+      return box(0.66, { fill: colors.record });
+    case 'collected':
+      return box(0.6, { ...hollow, stroke: colors.record });
+    case 'queued':
+      return box(1, { ...hollow, stroke: colors.redoStroke, dash: [2, 3] });
+    case 'pending':
+      return box(1, { fill: colors.redo, stroke: colors.redoStroke, width: 1.25 });
+    case 'durable':
+      return box(1, { fill: colors.ack });
+    case 'beyond gap':
+      return box(1, { ...hollow, stroke: colors.redoStroke, width: 1.5 });
+    case 'missing': {
+      const r = Math.min(4.5, w / 2, h / 3);
+      const cross = [x - r, y - r, x + r, y + r, x + r, y - r, x - r, y + r];
+      return pen.lines(`${name}-missing`, 'mark', cross, { stroke: colors.failText, width: 1.75 });
+    }
+    case 'annulled':
+    case 'truncated': {
+      const style = mark === 'annulled' ? { fill: colors.redo } : { dash: [3, 2] };
+      box(1, { ...hollow, stroke: colors.failStroke, ...style });
+      const slash = [x - w / 2 - 3, y + h / 2, x + w / 2 + 3, y - h / 2];
+      return pen.lines(`${name}-annulled`, 'mark', slash, { stroke: colors.failStroke, width: 2 });
+    }
+  }
+}
+
+/** Draws the triangle that marks an SCL, with its tip at `x`, `y`. */
+export function drawSclMark(pen: Pen, x: number, y: number, size: number): void {
+  const corners = [x, y, x + size * 0.7, y + size, x - size * 0.7, y + size];
+  pen.poly('scl-mark', 'mark', corners, { fill: pen.colors.text }, true);
+}
+
+export interface PageStyle {
+  readonly stroke: string;
+  /** Marks one of its rows as changed by redo. */
+  readonly isChanged?: boolean;
+  /** Draws only a dashed outline, for a page that has not arrived. */
+  readonly isAwaited?: boolean;
+}
+
+/** The width of a page, relative to its height. */
+export const PAGE_ASPECT = 0.78;
+
+/** Draws a small page of height `h`, centered on a point. */
+export function drawPageIcon(pen: Pen, name: string, at: Point, h: number, style: PageStyle): void {
+  const { stroke, isChanged, isAwaited } = style;
+  const [w, fold] = [h * PAGE_ASPECT, Math.min(h * 0.24, 14)];
+  const [x, y] = [at.x - w / 2, at.y - h / 2];
+  const outline = [x, y, x + w - fold, y, x + w, y + fold, x + w, y + h, x, y + h];
+  const edge = { stroke, width: h > 24 ? 1.5 : 1.1, ...(isAwaited && { dash: [3, 3] }) };
+  pen.poly(name, 'chip', outline, { fill: pen.colors.card, ...edge }, true);
+  if (isAwaited) return;
+  const row = (k: number) => {
+    const rowY = y + h * (0.4 + k * 0.19);
+    return [x + w * 0.22, rowY, x + w * 0.78, rowY];
+  };
+  if (h > 20) pen.lines(`${name}-rows`, 'detail', [0, 1, 2].flatMap(row), { stroke }, 0.6);
+  if (isChanged)
+    pen.lines(`${name}-changed`, 'mark', row(1), { stroke: pen.colors.redo, width: h / 8 });
+}
+
+export const TAG_FONT = font(13, 600);
+export const TAG_HEIGHT_PX = 22;
+
+export const tagWidth = (pen: Pen, text: string): number => pen.measure(text, TAG_FONT.font) + 14;
+
+/** Draws a label on a tinted plate, which keeps it legible over wires. */
+export function drawTag(pen: Pen, text: string, box: Rect, tone: Tone): void {
+  const { colors } = pen;
+  const fill = textColor(colors, tone);
+  const { x, y } = center(box);
+  pen.rect('tag', 'label', box, 6, { fill: colors.surface });
+  pen.rect('tag-tint', 'label', box, 6, { fill: tone === 'redo' ? colors.redo : fill }, 0.16);
+  pen.text('tag-text', text, x, baselineAt(y, TAG_FONT), { face: TAG_FONT, fill, align: 'center' });
+}
+
+/** Draws an arrowhead at `tip` that points away from `from`. */
+export function drawArrowhead(pen: Pen, from: Point, tip: Point, stroke: string, width = 2): void {
+  const angle = Math.atan2(from.y - tip.y, from.x - tip.x);
+  const wing = (turn: number) => [
+    tip.x + 8 * Math.cos(angle + turn),
+    tip.y + 8 * Math.sin(angle + turn),
+  ];
+  pen.poly('arrow', 'mark', [...wing(0.6), tip.x, tip.y, ...wing(-0.6)], { stroke, width });
+}

@@ -500,7 +500,7 @@ test('after the last step, the course’s logo returns to the running cluster, a
     .getByRole('dialog')
     .getByRole('link', { name: /^Redoscope/ })
     .click();
-  await expect(page.getByText('Click a node to kill it.')).toBeVisible();
+  await expect(page.getByText('Click any node to kill it.')).toBeVisible();
   await stepToCommit();
   await nodeButton(page, 'A1').click();
   await expect(caption(page)).toHaveText('A1 is down: this write stays committed.');

@@ -23,3 +23,7 @@ export function findPresetRun(id: string): PositionedRun | undefined {
   const scenario = findPreset(id);
   return scenario && { run: { ...DEFAULT_RUN, scenario }, at: START_POSITION };
 }
+
+/** True for a demonstration that opens at the moment that it describes, where it must stay paused. */
+export const opensAtResult = (id: string): boolean =>
+  DEMONSTRATIONS.some((each) => each.scenario.id === id && each.opensAtResult);

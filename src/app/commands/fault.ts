@@ -1,4 +1,6 @@
 import { isPausedOrWaiting, playUntilReply } from '../replies/play-until-reply.ts';
+import { undoAndReturn } from '../run/undo-and-return.ts';
+import type { AppState } from '../store/app-store.ts';
 import { isClickToKillActive } from '../store/ui-state.ts';
 import { flushImmediateEvents } from './acts.ts';
 import { alwaysEnabled } from './always-enabled.ts';
@@ -47,6 +49,9 @@ const killModeCommand = ({ store }: CommandContext): Command => ({
   run: () => store.getState().setKillMode(!isClickToKillActive(store.getState())),
 });
 
+const isOnFirstScreen = ({ screen }: AppState): boolean =>
+  screen.kind === 'question' && screen.question === 'copies';
+
 const historyCommands = ({ player, store, stepper }: CommandContext): readonly Command[] => [
   {
     id: 'undo',
@@ -57,6 +62,8 @@ const historyCommands = ({ player, store, stepper }: CommandContext): readonly C
     enabled: () => player.canUndo() || 'There is nothing to undo.',
     run: () => {
       if (stepper.isActive()) void stepper.undo();
+      else if (isOnFirstScreen(store.getState()))
+        player.keepPlayingAcross(() => undoAndReturn(player));
       else player.undo();
       store.getState().dismissActions();
     },

@@ -1,10 +1,11 @@
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
 import {
   describeLatestWrite,
   type SelectedNodeAck,
 } from '../../status/cluster/describe-latest-write.ts';
-import { lastWrittenGroupId } from '../../status/components/groups.ts';
+import { statusGroupId } from '../../status/cluster/status-group.ts';
 import { spellCount } from '../../text/format.ts';
 import { MAX_FOLLOW_RATE_US } from '../browser/group-focus.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -29,9 +30,13 @@ function findAckRank(player: RunPlayer, host: string, lsn: Lsn): SelectedNodeAck
   return ackRank === null ? null : { host, ackRank };
 }
 
-function selectedNodeAck(player: RunPlayer, selection: EntityRef | null): SelectedNodeAck | null {
+function selectedNodeAck(
+  player: RunPlayer,
+  selection: EntityRef | null,
+  group: GroupId,
+): SelectedNodeAck | null {
   const { groups, hosts } = player.view();
-  const meter = groups[lastWrittenGroupId(player.view()) ?? -1]?.meter;
+  const meter = groups[group]?.meter;
   const host = hosts.find(
     ({ id, segments }) =>
       id === selection?.id || segments.some((segment) => segment === selection?.id),
@@ -52,6 +57,7 @@ function isTooFast(player: RunPlayer): boolean {
 function computeStatus(
   player: RunPlayer,
   selection: EntityRef | null,
+  pinnedGroup: GroupId | null,
   isFast: boolean,
 ): StatusSummary {
   const view = player.view();
@@ -71,26 +77,28 @@ function computeStatus(
       awaited: (blocksWrites && action?.target) || null,
     };
   }
+  const group = pinnedGroup ?? statusGroupId(view);
   const headline = isFast
     ? `Writes continue. All ${spellCount(view.groups[0]?.copies ?? 0, 'segment')} are available.`
-    : describeLatestWrite(view, selectedNodeAck(player, selection));
+    : describeLatestWrite(view, selectedNodeAck(player, selection, group), group);
   return { headline, detail: '', action: null, isAwaiting: false, awaited: null };
 }
 
 /**
  * Creates a memoized selector for the workbench's status line. The status describes the cluster's
- * current problem or operation, or else the progress of the latest write.
+ * current problem or operation, or else the progress of the latest write to the protection group in
+ * the picture. `pinnedGroup` is that group if the user or a chapter has chosen it.
  */
 export function createStatusSelector(
   player: RunPlayer,
-): (selection: EntityRef | null) => StatusSummary {
+): (selection: EntityRef | null, pinnedGroup?: GroupId | null) => StatusSummary {
   let lastInputs: readonly unknown[] = [];
   let status: StatusSummary;
-  return (selection) => {
+  return (selection, pinnedGroup = null) => {
     const isFast = isTooFast(player);
-    const inputs = [player.view(), selection, isFast];
+    const inputs = [player.view(), selection, pinnedGroup, isFast];
     if (inputs.some((part, i) => part !== lastInputs[i]))
-      status = computeStatus(player, selection, isFast);
+      status = computeStatus(player, selection, pinnedGroup, isFast);
     lastInputs = inputs;
     return status;
   };

@@ -13,7 +13,7 @@ import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { describeEngineFault } from '../player/engine-fault-text.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { CheckerVerdict } from '../selectors/verdict.ts';
-import type { AppStore, EngineFault, PlayerSummary } from '../store/app-store.ts';
+import type { AppState, AppStore, EngineFault, PlayerSummary } from '../store/app-store.ts';
 import { createStatusSelector } from './current-status.ts';
 import { EventNarrator, type NarrationWindow } from './event-narrator.ts';
 import { createFilterPredicate } from './filter-match.ts';
@@ -30,6 +30,9 @@ const QUIET_PERIOD_MS = 500;
  * reader announcements depend on the summary.
  */
 const LANDING_PERIOD_MS = 1_000;
+
+const pinnedGroupOf = ({ focusGroup, focusPinned }: AppState) =>
+  focusPinned && focusGroup !== 'all' ? focusGroup : null;
 
 export interface SummaryFeedDeps {
   readonly player: RunPlayer;
@@ -67,6 +70,7 @@ export class SummaryFeed {
       const same =
         now.filter === before.filter &&
         now.selection === before.selection &&
+        pinnedGroupOf(now) === pinnedGroupOf(before) &&
         now.isLanding === before.isLanding &&
         now.followedTxn === before.followedTxn;
       if (same) return;
@@ -160,7 +164,7 @@ export class SummaryFeed {
       seed,
       interventions,
       branches: player.branches(),
-      status: this.#selectStatus(store.getState().selection),
+      status: this.#selectStatus(store.getState().selection, pinnedGroupOf(store.getState())),
       fault: engineFaultOf(player),
       ...captions,
       // These are getters so that events are narrated only when a component reads the rows.

@@ -9,7 +9,7 @@
  */
 
 import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
-import { findPresetRun } from '../../scenario/preset-run.ts';
+import { findPresetRun, opensAtResult } from '../../scenario/preset-run.ts';
 import { millis } from '../../sim/engine/time.ts';
 import type { GuideLinkTarget, PaperClaim } from './paper-claim.ts';
 import { type PaperYear, sectionAnchor } from './papers.ts';
@@ -32,7 +32,8 @@ function urlFragmentFor(target: GuideLinkTarget): string {
   const opening = typeof scenario === 'string' ? findPresetRun(scenario) : scenario;
   if (!opening) throw new Error(`There is no scenario "${scenario}".`);
   const ui = { ...(view && { view }), ...(speedMs && { rate: millis(speedMs) }) };
-  return encodeLink({ ...DEFAULT_LINK, ...opening, play: !paused, ui });
+  const play = !paused && !opensAtResult(opening.run.scenario.id);
+  return encodeLink({ ...DEFAULT_LINK, ...opening, play, ui });
 }
 
 const buildGuideRows = (

@@ -1,6 +1,11 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { instanceDisplayName } from '../../status/cluster/suggested-actions.ts';
-import { findNodeOrInstance, isNodeReachable, nodeStatus } from '../../status/components/nodes.ts';
+import {
+  findInstanceView,
+  findNodeOrInstance,
+  isNodeReachable,
+  nodeStatus,
+} from '../../status/components/nodes.ts';
 import { findZoneView, zoneStatus } from '../../status/components/zones.ts';
 import { capitalize } from '../../text/format.ts';
 import { describeHosts, type StepCaption, type StepMoment } from './step-moment.ts';
@@ -23,6 +28,10 @@ export function stepActKind(act: Act): 'fault' | 'repair' | null {
       return null;
   }
 }
+
+/** True if the act concerns a database instance, and no storage node. */
+export const isInstanceAct = ({ view }: StepMoment<unknown>, act: Act): boolean =>
+  act.op === 'add-instance' || ('target' in act && !!findInstanceView(view, act.target));
 
 /** Returns the result of an act as a clause, such as "A1 and B1 are down". */
 export function describeActResult({ view }: StepMoment<unknown>, act: Act): string {

@@ -11,17 +11,37 @@ import { instanceDisplayName } from '../../status/cluster/suggested-actions.ts';
 import {
   findInstanceView,
   findPreferredInstance,
+  isNodeReachable,
   isNodeRestarting,
 } from '../../status/components/nodes.ts';
 import { findOutageZone } from '../../status/components/zones.ts';
 import { capitalize, spellCount, spellNumber } from '../../text/format.ts';
-import { describeActResult, withActResult } from './acts.ts';
+import { describeActResult, isInstanceAct, withActResult } from './acts.ts';
 import { hasNoWriter } from './remedy.ts';
 import { describeHosts, failedHosts, type StepCaption, type WriteMoment } from './step-moment.ts';
 import { progressInGroup } from './write-acks.ts';
 
 const wasSent = ({ groups, commitLsn }: WriteLifecycle): boolean =>
   groups.some(({ isSent, lastLsn }) => isSent && lastLsn === commitLsn);
+
+/** True if the write's last record is on its way to a running node that does not have it yet. */
+function hasRecordsInFlight(moment: WriteMoment): boolean {
+  const { view, group } = moment;
+  const { stored = [], lastLsn = Infinity } = progressInGroup(moment) ?? {};
+  return group.segments.some(
+    ({ id, host }) =>
+      !stored.includes(id) &&
+      view.hosts.some((each) => each.id === host && isNodeReachable(each)) &&
+      view.flights.some(
+        ({ kind, to, last, lost }) =>
+          kind === 'redo' && to === id && lost === null && (last ?? 0) >= lastLsn,
+      ),
+  );
+}
+
+/** True if a node has received the group's latest records, and is still writing them to disk. */
+const isBeingStored = ({ group }: WriteMoment): boolean =>
+  group.meter?.slots.some(({ state }) => state === 'sent') ?? false;
 
 /** Says where the write's records were when its writer failed. */
 function describeRecords(moment: WriteMoment): string {
@@ -32,9 +52,12 @@ function describeRecords(moment: WriteMoment): string {
   if (write.isDurable) return 'This write is durable, but its client has no reply yet.';
   if (!wasSent(write)) return 'This write was still in the writer’s memory.';
   const stored = progressInGroup(moment)?.stored.length ?? 0;
-  return stored === 0
-    ? 'This write’s redo records are already in flight, and can still arrive.'
-    : `This write is on ${spellCount(stored, 'disk')} so far. Records in flight can still arrive.`;
+  const disks = `This write is on ${stored === 0 ? 'no disk' : spellCount(stored, 'disk')}`;
+  if (hasRecordsInFlight(moment))
+    return stored === 0
+      ? 'This write’s redo records are already in flight, and can still arrive.'
+      : `${disks} so far. Records in flight can still arrive.`;
+  return `${disks}${isBeingStored(moment) ? ' so far' : ''}.`;
 }
 
 function describeSuccessor({ view, request }: WriteMoment): string {
@@ -69,10 +92,14 @@ function takeoverCaption({ request: write, group }: WriteMoment): StepCaption {
   };
 }
 
-function recoveryCaption({ request: { recovery } }: WriteMoment): StepCaption {
+function recoveryCaption({ request: { recovery }, view }: WriteMoment): StepCaption {
+  const replied = `${capitalize(spellCount(recovery?.replied.length ?? 0, 'node'))} replied.`;
+  const skipped = view.volume.ranges.find(({ upTo }) => upTo === recovery?.vdl);
   return {
     headline: `Recovery sets the VDL to ${recovery?.vdl}.`,
-    detail: `${capitalize(spellCount(recovery?.replied.length ?? 0, 'node'))} replied. Recovery keeps the longest gap-free log among them, up to its last whole mini-transaction.`,
+    detail: skipped
+      ? `${replied} No record was added: an earlier recovery annulled LSNs ${skipped.above + 1}–${skipped.upTo}, and the VDL skips them.`
+      : `${replied} Recovery keeps the longest gap-free log among them, up to its last whole mini-transaction.`,
   };
 }
 
@@ -137,19 +164,18 @@ function stuckCaption(moment: WriteMoment): StepCaption {
 }
 
 function actCaption(moment: WriteMoment, act: Act): StepCaption {
-  const { request: write, group, view } = moment;
+  const { request: write, group } = moment;
   const headline = `${describeActResult(moment, act)}.`;
   if (write.steps.at(-1)?.kind === 'outcome')
     return { headline, detail: outcomeCaption(moment).headline };
-  if (act.op === 'add-instance' || ('target' in act && findInstanceView(view, act.target)))
-    return {
-      headline,
-      detail: hasNoWriter(moment)
-        ? `${describeRecords(moment)} ${describeSuccessor(moment)}`
-        : 'Recovery continues, because it needs only the storage nodes.',
-    };
   const left = countUsableSegments(moment);
   const needed = Math.max(minQuorumSize(group.read), minQuorumSize(group.write));
+  if (isInstanceAct(moment, act)) {
+    if (hasNoWriter(moment))
+      return { headline, detail: `${describeRecords(moment)} ${describeSuccessor(moment)}` };
+    if (left >= needed)
+      return { headline, detail: 'Recovery continues, because it needs only the storage nodes.' };
+  }
   return {
     headline,
     detail: `Recovery needs ${spellCount(needed, 'storage node')} to finish, and will have ${left === 0 ? 'none' : spellNumber(left)}.`,

@@ -1,5 +1,6 @@
 import type { PageReadLifecycle } from '../../analysis/history/page-read-lifecycle.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
+import { findHostView, isNodeReachable, nodeStatus } from '../../status/components/nodes.ts';
 import { capitalize, plural, spellCount, spellNumber } from '../../text/format.ts';
 import { describeActResult, withActResult } from './acts.ts';
 import {
@@ -26,7 +27,19 @@ function describeAppliedRecords({ recordCount, rows, lsnByKey }: PageReadLifecyc
   return changed > 0 ? `${applied}, which changed the ${highlighted}.` : `${applied}.`;
 }
 
-function stageCaption({ request, group }: ReadMoment): StepCaption {
+/** Names the node that was asked. The instance's information is not current, so it may be down or behind. */
+function describeAskedNode({ request: { shown }, view, group }: ReadMoment): string {
+  const host = hostOf(group, shown.segment);
+  const node = findHostView(view, host);
+  if (node && !isNodeReachable(node))
+    return `one storage node, ${host}. It has not noticed that ${host} is ${nodeStatus(node).label}.`;
+  const scl = group.segments.find(({ id }) => id === shown.segment)?.scl ?? 0;
+  const isUpToDate = scl >= Math.min(group.pgcl, shown.readPoint);
+  return `one ${isUpToDate ? 'up-to-date ' : ''}storage node, ${host}.`;
+}
+
+function stageCaption(moment: ReadMoment): StepCaption {
+  const { request, group } = moment;
   const { shown: page, steps, attempts } = request;
   const { instance, recordCount } = page;
   const host = hostOf(group, page.segment);
@@ -40,7 +53,7 @@ function stageCaption({ request, group }: ReadMoment): StepCaption {
     case 'asked':
       return {
         headline: `${reader} needs page ${page.page}.`,
-        detail: `The page is not in its buffer cache, so it asks one up-to-date storage node, ${host}.`,
+        detail: `The page is not in its buffer cache, so it asks ${describeAskedNode(moment)}`,
       };
     case 'base':
       return {

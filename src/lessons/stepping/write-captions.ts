@@ -5,10 +5,9 @@ import {
 } from '../../analysis/history/write-lifecycle.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
-import { findInstanceView } from '../../status/components/nodes.ts';
 import { spellOrdinal } from '../../status/components/ordinals.ts';
 import { capitalize, formatList, plural, spellCount, spellNumber } from '../../text/format.ts';
-import { describeActResult, stepActKind, withActResult } from './acts.ts';
+import { describeActResult, isInstanceAct, stepActKind, withActResult } from './acts.ts';
 import { failoverCaption } from './failover-captions.ts';
 import { hasNoWriter } from './remedy.ts';
 import {
@@ -135,9 +134,12 @@ function prospectsCaption(moment: WriteMoment, result: string, act: Act): StepCa
 
 /** Says what the user's kill or restart means for this write. */
 function actCaption(moment: WriteMoment, act: Act): StepCaption {
-  const { request: write, view, group } = moment;
+  const { request: write, group } = moment;
   const result = describeActResult(moment, act);
-  if (act.op === 'add-instance' || ('target' in act && findInstanceView(view, act.target)))
+  if (
+    isInstanceAct(moment, act) &&
+    (write.isDurable || formsWriteQuorum(moment, possibleAcks(moment)))
+  )
     return {
       headline: `${result}: this write ${write.isDurable ? 'stays durable' : 'continues'}.`,
       detail:

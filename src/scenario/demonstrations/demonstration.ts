@@ -22,6 +22,8 @@ export interface Demonstration {
   readonly seed: number;
   readonly interventions: readonly Intervention[];
   readonly at: Position;
+  /** Set if `at` is the moment that the description is about. Otherwise it leads up to that. */
+  readonly opensAtResult?: true;
 }
 
 /**
@@ -36,6 +38,7 @@ export interface DemonstrationScript {
   readonly acts: readonly (readonly [ms: number, act: Act])[];
   /** The opening position, in simulated milliseconds. */
   readonly openAtMs: number;
+  readonly opensAtResult?: true;
   readonly lengthUs: Micros;
 }
 
@@ -51,6 +54,7 @@ export function buildDemonstration(
     seed,
     interventions: acts.map(([ms, act]) => ({ at: endOfInstant(toWholeMicros(ms)), act })),
     at: endOfInstant(toWholeMicros(openAtMs)),
+    ...(script.opensAtResult && { opensAtResult: true }),
   };
 }
 

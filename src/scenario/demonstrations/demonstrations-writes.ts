@@ -150,6 +150,7 @@ export const WRITE_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
     config: () => RAW_RECORDS_CONFIG,
     acts: FIGURE_3,
     openAtMs: 30,
+    opensAtResult: true,
     lengthUs: seconds(1),
   },
   {
@@ -159,6 +160,7 @@ export const WRITE_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
     config: () => ({ ...RAW_RECORDS_CONFIG, pgclRule: 'perRecord' }),
     acts: FIGURE_3,
     openAtMs: 30,
+    opensAtResult: true,
     lengthUs: seconds(1),
   },
   {
@@ -176,6 +178,7 @@ export const WRITE_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
       [10, { op: 'records', groups: [...Array<number>(7).fill(0), ...Array<number>(93).fill(1)] }],
     ],
     openAtMs: 20,
+    opensAtResult: true,
     lengthUs: seconds(1),
   },
   {
@@ -229,6 +232,7 @@ export const WRITE_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
     }),
     acts: multiPageWrites,
     openAtMs: 1 + (MULTI_PAGE_WORKLOAD.rounds - 1) * MULTI_PAGE_WORKLOAD.everyMs,
+    opensAtResult: true,
     lengthUs: seconds(1),
   },
 ];

@@ -1,7 +1,10 @@
 import type { ClusterView, GroupView, QuorumMeterView } from '../../sim/aurora/view/view.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { capitalize, spellCount, spellNumber } from '../../text/format.ts';
+import { describeBlockingRecord } from '../components/blocking-record.ts';
 import { lastWrittenGroupId } from '../components/groups.ts';
 import { spellOrdinal } from '../components/ordinals.ts';
+import { statusGroupId } from './status-group.ts';
 
 /**
  * The storage node that the user has selected, and the position of its ack among the acks for the
@@ -51,27 +54,22 @@ function describeDurableWrite(
     : `${describeAcks(acked, null)} The write quorum is ${spellNumber(needed)}.`;
 }
 
-/** Says which record the VDL is waiting for, and why. Returns null if none holds it back. */
-export function describeBlockingRecord({ volume, groups }: ClusterView): string | null {
-  const { blockingRecord } = volume;
-  if (!blockingRecord) return null;
-  const { lsn, group, acked } = blockingRecord;
-  const record = `LSN ${lsn}${groups.length > 1 ? ` in PG ${group}` : ''}`;
-  const acks = acked === 0 ? 'no acks' : `only ${spellCount(acked, 'ack')}`;
-  return `${record} has ${acks}, so the VCL stays at ${volume.vcl}`;
-}
-
-/** Describes the progress of the latest write toward its write quorum. */
+/**
+ * Describes the progress of the latest write to a protection group. That must be the group in the
+ * picture, whose count of acks stands above this text.
+ */
 export function describeLatestWrite(
   view: ClusterView,
   selected: SelectedNodeAck | null = null,
+  groupId: GroupId = statusGroupId(view),
 ): string {
-  const group: GroupView | undefined = view.groups[lastWrittenGroupId(view) ?? -1];
-  if (!group?.meter) return 'Nothing has been written yet.';
+  const group: GroupView | undefined = view.groups[groupId];
+  const latestId = lastWrittenGroupId(view);
+  if (!group?.meter)
+    return `Nothing has been written ${latestId === null ? '' : `to PG ${groupId} `}yet.`;
   const { meter, copies } = group;
-  // The picture shows the group that holds back the VDL, so the headline is about that group too.
-  const blocking = view.volume.blockingRecord?.group !== group.id && describeBlockingRecord(view);
-  if (blocking) return `${blocking}.`;
+  const isHeldBack = view.volume.blockingRecord?.group === groupId && groupId !== latestId;
+  if (isHeldBack) return `${describeBlockingRecord(view)}.`;
   if (!meter.durable) return describePendingWrite(meter, copies, selected);
   // The VCL can still be behind if an earlier record in another protection group has not reached
   // its quorum.

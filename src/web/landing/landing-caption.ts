@@ -2,11 +2,15 @@ import type { GroupQuorumStatus } from '../../analysis/history/group-status.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { classifyStorage, restartingHostIds } from '../../status/cluster/classify.ts';
 import { describeWaitingWrites } from '../../status/cluster/describe-waiting-writes.ts';
+import {
+  describeBlockingRecord,
+  describeHeldVdl,
+} from '../../status/components/blocking-record.ts';
 import { formatNodesWithVerb } from '../../status/components/node-names.ts';
 import { isActiveWriter, nodeStatus } from '../../status/components/nodes.ts';
 import { laggingSegments } from '../../status/components/segment-lag.ts';
 import { downZoneIds, hasRunningInstance, zoneStatus } from '../../status/components/zones.ts';
-import { capitalize, plural, spellCount, spellNumber } from '../../text/format.ts';
+import { plural, spellCount, spellNumber } from '../../text/format.ts';
 import {
   type CaptionContext,
   clickVerb,
@@ -47,18 +51,13 @@ function introCaption(context: CaptionContext): LandingCaption {
   const { copies, writeQuorum } = context.quorumStatus;
   const sends = `sends each redo record to ${spellCount(copies, 'storage node')}`;
   const acks = spellCount(writeQuorum, 'ack');
-  const kill = `${clickVerb(context)} a node to kill it.`;
+  const kill = `${clickVerb(context)} any node to kill it.`;
   if (writeQuorum === 4 && copies === 6)
-    return makeCaption(
-      'healthy',
-      `Aurora ${sends}.`,
-      `The hexagon is their protection group. ${capitalize(acks)} make a write quorum.`,
-      kill,
-    );
+    return makeCaption('healthy', `Aurora ${sends}.`, `The writer commits after ${acks}.`, kill);
   return makeCaption(
     'other-quorum',
     `What if the write quorum were ${writeQuorum} of ${copies}?`,
-    `The writer ${sends} and waits for ${acks}.`,
+    `The writer ${sends} and commits after ${acks}.`,
     canQuorumsBeDisjoint(context.quorumStatus)
       ? `Kill any ${spellCount(writeQuorum, 'node')}.`
       : kill,
@@ -253,6 +252,10 @@ export function landingCaption(context: CaptionContext): LandingCaption {
       isCrashOrIsolation(act) &&
       (!('target' in act) || group.segments.some(({ host }) => host === act.target)),
   );
+  // Under a workload, such waits are brief, and the caption would flicker.
+  const blocking =
+    view.clients.every(({ kind }) => kind === 'console') && describeBlockingRecord(view);
+  if (blocking) return makeCaption('writes-wait', `${blocking}.`, describeHeldVdl(view));
   if (!hadFault) return introCaption(context);
   return makeCaption(
     'all-back',

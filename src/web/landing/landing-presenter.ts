@@ -5,6 +5,7 @@
 
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { describeEngineFault } from '../../app/player/engine-fault-text.ts';
+import { undoAndReturn } from '../../app/run/undo-and-return.ts';
 import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
 import { interventionsUpTo, type Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -155,8 +156,8 @@ export class LandingPresenter {
   }
 
   /**
-   * Undoes the last action. If that was a change of quorum settings, the previous run is restored
-   * at the current time instead of at its start.
+   * Undoes the last action, and returns to the moment of it. If that was a change of quorum
+   * settings, the previous run is restored at the current time instead of at its start.
    */
   async undo(): Promise<void> {
     const { player, stepper } = this.#handle;
@@ -164,7 +165,7 @@ export class LandingPresenter {
     const { timeUs } = player.position();
     const { scenario } = player.run();
     player.keepPlayingAcross(() => {
-      player.undo();
+      undoAndReturn(player);
       if (player.run().scenario !== scenario) player.seek(endOfInstant(timeUs));
     });
   }

@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect } from 'react';
+import { undoAndReturn } from '../../app/run/undo-and-return.ts';
 import { landingDiagramFrame } from '../../graphics/scene/lesson-diagrams/landing-frame.ts';
 import { type DiagramFrame, entityIdAt } from '../../graphics/scene/lesson-diagrams/transition.ts';
 import { isNodeReachable } from '../../status/components/nodes.ts';
@@ -33,7 +34,7 @@ export function FirstScreen() {
       if (landingPage().isReadyToAdvance() || !node) void questions.open('write');
       else player.executeAct({ op: 'crash', target: node.id });
     },
-    back: () => landingPage().step(-1) || player.undo(),
+    back: () => landingPage().step(-1) || player.keepPlayingAcross(() => undoAndReturn(player)),
   });
   usePreloadNext('copies');
   useScreenExport(landingPage);

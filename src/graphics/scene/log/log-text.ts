@@ -1,6 +1,9 @@
 import { min } from 'd3-array';
 import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
-import { describeBlockingRecord } from '../../../status/cluster/describe-latest-write.ts';
+import {
+  describeBlockingRecord,
+  describeHeldVdl,
+} from '../../../status/components/blocking-record.ts';
 import { findRecoveringInstance } from '../../../status/components/nodes.ts';
 import { capitalize, formatCount, plural, spellCount } from '../../../text/format.ts';
 
@@ -19,10 +22,7 @@ export function describeDurableLsn({ durable, groups, view, options }: LogLayout
     return `${id === 'W' ? 'The writer' : id} is asking the segments for their SCLs to find the VDL.`;
   }
   const blocking = describeBlockingRecord(view);
-  if (blocking)
-    return view.volume.vcl === durable.lsn
-      ? `${blocking}, and so does the durable LSN (VDL).`
-      : `${blocking}. The VDL is ${durable.lsn}, where the last whole mini-transaction ends.`;
+  if (blocking) return `${blocking}. ${describeHeldVdl(view)}`;
   const count = min(durable.completeSegments, ({ length }) => length) ?? 0;
   const allEqual = durable.completeSegments.every(({ length }) => length === count);
   const segments = capitalize(`${allEqual ? '' : 'at least '}${spellCount(count, 'segment')}`);

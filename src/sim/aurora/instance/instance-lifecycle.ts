@@ -101,6 +101,7 @@ function clearWriterState(writer: Writer): RuleResult<Instance> {
     {
       ...writer,
       recovery: null,
+      ...(writer.recovery && { claimedEpoch: writer.recovery.expectedEpoch + 1 }),
       commits: AppendLog.empty(),
       db: { ...writer.db, cache, sessions: null, locks: null, waiting: [] },
       reads: [],

@@ -80,12 +80,15 @@ function connectivityOf(world: World, id: ActorId): Pick<InstanceView, 'isolated
 
 /** Builds the view of a writer or a replica. */
 export function instanceView(world: World, id: ActorId): InstanceView {
-  const { context, chart, state } = getInstance(world, id);
+  const { context, chart, state: chartState } = getInstance(world, id);
+  const az = zoneOfInstance(id, world.network.cluster.config);
+  // An instance that is still being created has nothing to crash, but an outage stops it too.
+  const state = chartState === 'absent' && world.network.outages.includes(az) ? 'down' : chartState;
   const isNew =
     state === 'absent' ||
     (state === 'restarting' && context.boot === BOOT_COUNT_AT_LAUNCH && isNewlyCreated(world, id));
   const common: CommonInstanceFields = {
-    az: zoneOfInstance(id, world.network.cluster.config),
+    az,
     ...getControlPlane(world).context.deployment?.specs[id],
     chart,
     state: STATE_BY_CHART_STATE[state] ?? 'open',
@@ -137,7 +140,7 @@ function writerView(world: World, writer: Writer, common: CommonInstanceFields):
     role: writerRoleOf(world, writer, common),
     tier: 0,
     ...common,
-    epoch: writer.epoch,
+    epoch: Math.max(writer.epoch, writer.claimedEpoch ?? 0),
     refusedBy: common.state === 'fenced' ? getControlPlane(world).context.volumeEpoch : null,
     recovery: recoveryView(world, writer, common.chart),
     ...(writer.patch && patchViewOf(writer, world.position.timeUs)),

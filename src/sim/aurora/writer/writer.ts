@@ -151,6 +151,8 @@ export interface Writer {
   readonly boot: number;
   /** Null once recovery has finished and the volume is open. */
   readonly recovery: RecoveryState | null;
+  /** The epoch that the writer was claiming or recovering in when it stopped. Only the view reads it. */
+  readonly claimedEpoch?: number;
   readonly patch: WriterPatchState | null;
   /** The volume epoch that this writer opened. */
   readonly epoch: number;

@@ -4,6 +4,7 @@
  */
 
 import type { AppServices } from '../../../app/app.ts';
+import { openScenario } from '../../../app/browser/open-scenario.ts';
 import { courseRow } from '../../../app/course/course-rows.ts';
 import { returnToQuestion } from '../../../app/course/return-to-question.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
@@ -29,12 +30,13 @@ import {
 import type { Question } from '../../../lessons/questions/question.ts';
 import { questionScreenTitle } from '../../../lessons/questions/question-text.ts';
 import { formatStepRef, type StoryStepRef } from '../../../lessons/steps/step-ref.ts';
+import { DEMONSTRATIONS } from '../../../scenario/demonstrations/demonstrations.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { LandingPresenter } from '../../landing/landing-presenter.ts';
 import { createScreenPicture } from '../../landing/picture.ts';
 import { shownStep } from '../../questions/steps/shown-step.ts';
 import { powerMenuAction } from '../../workbench/actions/power-action.ts';
-import { type Screen, SUGGESTED_ACTION } from './driver.testkit.ts';
+import { type Screen, SEARCH_PREFIX, SUGGESTED_ACTION } from './driver.testkit.ts';
 import { renderPractice } from './practice-screen.testkit.ts';
 
 const SIZE = { widthPx: 1_440, heightPx: 760 };
@@ -44,7 +46,9 @@ const QUESTION_VIEWPORT = createQuestionViewport(SIZE.widthPx, SIZE.heightPx);
 const RECORDING_LEAD_US = 2_000_000;
 
 type Content = Pick<Screen, 'kind'> &
-  Partial<Pick<Screen, 'place' | 'headline' | 'detail' | 'steps' | 'picture' | 'description'>>;
+  Partial<
+    Pick<Screen, 'place' | 'headline' | 'detail' | 'steps' | 'picture' | 'description' | 'group'>
+  >;
 
 const itemsOf = ({ ground, actors, front }: Scene) => [...ground, ...actors, ...front];
 
@@ -122,6 +126,15 @@ export class AppScreens {
     const isLast = CHAPTERS.find(({ id }) => id === chapter)?.steps.at(-1)?.id === step;
     if (isLast) this.controls.set('Finish', () => returnToQuestion(this.#app.questions, chapter));
     else this.#offerCommand('Next', 'story-next');
+    this.controls.set('Show me', () => this.#app.story.navigate('show'));
+  }
+
+  #offerDemonstrations(): void {
+    const { player, store } = this.#app;
+    for (const { scenario } of DEMONSTRATIONS)
+      this.controls.set(SEARCH_PREFIX + scenario.id, () =>
+        openScenario(player, store, scenario.id),
+      );
   }
 
   #displayOptions() {
@@ -150,9 +163,11 @@ export class AppScreens {
     controls.set('Incidents', () => this.#follow('#q=incidents'));
     this.#offerPlayback();
     this.#offerQuestionList();
+    this.#offerDemonstrations();
     const picture = this.#drawLanding(screen, LANDING_LAYOUT, this.#displayOptions());
     return {
       kind: 'first screen',
+      group: screen.moment.group.id,
       headline: caption.headline,
       detail: `${caption.detail} ${caption.prompt ?? ''}`.trim(),
       steps: steps?.items.map(({ label, isCurrent }) => (isCurrent ? `[${label}]` : label)) ?? [],
@@ -223,7 +238,7 @@ export class AppScreens {
   #workbench(): Content {
     const { store } = this.#app;
     const { controls } = this;
-    const { tab, setTab, story, puzzle, summary } = store.getState();
+    const { tab, setTab, story, puzzle, summary, focusGroup } = store.getState();
     for (const { id, title } of VIEW_TABS) controls.set(title, () => setTab(id));
     this.#offerPlayback();
     this.#offerCommand('Undo', 'undo');
@@ -231,6 +246,7 @@ export class AppScreens {
       kind: 'workbench',
       place: `${tab} ${story ? formatStepRef(story) : (puzzle?.id ?? '')}`,
       headline: summary.status.headline,
+      ...(focusGroup !== 'all' && { group: focusGroup }),
       picture: tab === 'cluster' ? itemsOf(this.#clusterView()) : [],
     };
   }

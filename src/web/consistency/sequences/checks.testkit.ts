@@ -1,6 +1,7 @@
 import { SAMPLE_OUTPUTS } from '../../../analysis/operations/drill/samples.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { spellNumber } from '../../../text/format.ts';
+import { findFalseClaims } from './caption-checks.testkit.ts';
 import { type Fault, type Screen, type ScreenSummary, SUGGESTED_ACTION } from './driver.testkit.ts';
 
 /** The controls that lead to the first screen. */
@@ -125,6 +126,13 @@ const CHECKS: Readonly<Record<string, (screen: Screen) => Iterable<string>>> = {
       if (claim && !isTrue(screen.view, claim[1] ?? '')) yield screen.headline;
     }
   },
+  *'the picture hides the group that holds back the VDL'({ view, group, kind, place, steps }) {
+    // A chapter or a stepped request chooses its own group.
+    const isAutomatic = kind === 'first screen' ? steps.length === 0 : /^\w+ $/.test(place);
+    const { blockingRecord } = view.volume;
+    if (isAutomatic && group !== undefined && blockingRecord && canWrite(view))
+      if (group !== blockingRecord.group) yield `PG ${group}, not PG ${blockingRecord.group}`;
+  },
   *'an accessible name contradicts the engine'(screen) {
     if (!isTextCurrent(screen)) return;
     for (const node of nodesOf(screen.view)) {
@@ -176,7 +184,12 @@ const CHECKS: Readonly<Record<string, (screen: Screen) => Iterable<string>>> = {
 };
 
 /** Runs the checks that every screen must pass. */
-export const checkScreen = (screen: Screen): readonly Fault[] =>
-  Object.entries(CHECKS).flatMap(([kind, check]) =>
-    [...check(screen)].map((message) => ({ kind: `${kind} (${screen.kind})`, message })),
-  );
+export function checkScreen(screen: Screen): readonly Fault[] {
+  const falseClaims = isTextCurrent(screen) ? [...findFalseClaims(screen)] : [];
+  return [
+    ...Object.entries(CHECKS).flatMap(([kind, check]) =>
+      [...check(screen)].map((message) => ({ kind, message })),
+    ),
+    ...falseClaims.map((kind) => ({ kind, message: `${screen.headline} ${screen.detail}` })),
+  ].map(({ kind, message }) => ({ kind: `${kind} (${screen.kind})`, message }));
+}

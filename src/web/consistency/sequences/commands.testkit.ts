@@ -9,7 +9,9 @@ import { PRACTICE_NAMES } from '../../../lessons/questions/names.ts';
 import { QUESTION_SUMMARIES } from '../../../lessons/questions/question-text.ts';
 import { decodeLink, encodeLink } from '../../../scenario/links/link.ts';
 import { compareScreens, isSame, STEP } from './checks.testkit.ts';
-import { type Driver, SUGGESTED_ACTION } from './driver.testkit.ts';
+import { killBetweenSteps, killWaitAndUndo, showChapterSteps } from './compound-actions.testkit.ts';
+import { type Driver, SEARCH_PREFIX, SUGGESTED_ACTION } from './driver.testkit.ts';
+import { STILL_DEMONSTRATIONS } from './press-checks.testkit.ts';
 import type { Session } from './session.testkit.ts';
 import { isStepping } from './stepper-checks.testkit.ts';
 import { followOwnTour, moveInTour, TOUR_MOVE } from './tour-actions.testkit.ts';
@@ -71,7 +73,7 @@ async function follow(session: Session, fragment: string, label = fragment): Pro
 const followOneOf = (weight: number, fragments: readonly string[]) =>
   command(weight, always, fc.constantFrom(...fragments), follow);
 
-async function stepToOutcome(session: Session): Promise<void> {
+export async function stepToOutcome(session: Session): Promise<void> {
   for (let k = 0; k < MAX_PRESSES_TO_OUTCOME; k++) await session.press('Next step');
   if (session.offers('Next step'))
     session.report([{ kind: 'no outcome within ten presses', message: session.screen.headline }]);
@@ -201,6 +203,20 @@ const RUN_COMMANDS = [
   }),
   press(8, /^Kill (the (old )?writer|Writer|.*R\d)/),
   press(6, /^Kill Availability Zone/),
+  command(
+    30,
+    offers(STEP),
+    fc.array(fc.nat(999), { minLength: 2, maxLength: 6 }),
+    killBetweenSteps,
+  ),
+  command(4, offers('Step through a write'), fc.nat(11), killWaitAndUndo),
+  press(3, new RegExp(`^${SEARCH_PREFIX}(${STILL_DEMONSTRATIONS.join('|')}|lost-packet)$`)),
+  command(
+    40,
+    (session) => session.offers('Show me') && session.screen.kind !== 'practice',
+    fc.nat(3),
+    showChapterSteps,
+  ),
   press(30, /^Restart /),
   press(60, /^Answer: /),
   press(60, /^(Show me|Done|Try another)$/),

@@ -3,9 +3,9 @@
  * after each action.
  *
  * `commands` generates the actions, and `session` performs them and models the browser's history.
- * `checks` and `stepper-checks` judge each screen, and `survey` runs, shrinks and reports sequences.
- * They reach the app only through a `Driver`: `app-driver` runs the app's services in Node, and
- * `e2e/sequences` operates the built app in Chromium.
+ * The `checks` files judge each screen and each press, and `survey` runs, shrinks and reports
+ * sequences. They reach the app only through a `Driver`: `app-driver` runs the app's services in
+ * Node, and `e2e/sequences` operates the built app in Chromium.
  */
 import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
 import type { Run } from '../../../scenario/run.ts';
@@ -14,6 +14,9 @@ import type { Position } from '../../../sim/engine/time.ts';
 
 /** A driver's name for a question's main button, and for the remedy of a stuck write. */
 export const SUGGESTED_ACTION = 'the suggested action';
+
+/** Begins the name of a control that opens a demonstration from Search. Its ID follows. */
+export const SEARCH_PREFIX = 'Search: ';
 
 /** Longer than the interval at which the app updates the address bar. */
 export const ADDRESS_DELAY_MS = 1_100;
@@ -43,6 +46,8 @@ export interface Screen {
   /** The visible text, or as much of it as the driver has. */
   readonly text: string;
   readonly picture: readonly DisplayItem[];
+  /** The protection group that the picture shows, if the driver can tell. */
+  readonly group?: number;
   /** The picture's accessible name. */
   readonly description: string;
   readonly run: Run;

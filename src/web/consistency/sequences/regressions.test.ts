@@ -1,8 +1,8 @@
 /** Shrunk sequences that once failed. They are spelled out, because new commands change every seed. */
 import { expect, it, vi } from 'vitest';
 import { openAppDriver } from './app-driver.testkit.ts';
-import { stepAndReturn } from './commands.testkit.ts';
-import type { Fault } from './driver.testkit.ts';
+import { stepAndReturn, stepToOutcome } from './commands.testkit.ts';
+import { type Fault, SEARCH_PREFIX, SUGGESTED_ACTION } from './driver.testkit.ts';
 import { Session } from './session.testkit.ts';
 import { followOwnTour } from './tour-actions.testkit.ts';
 
@@ -63,6 +63,57 @@ const SEQUENCES: Readonly<Record<string, readonly Action[]>> = {
     'Undo',
     stepAndReturn,
   ],
+  'the headline counts the acks of the group that a chapter shows': [
+    open('#ch=s04.coalesce'),
+    'Show me',
+    play(30_000),
+  ],
+  'a replica’s death does not make a stalled write continue': [
+    START,
+    'Kill A1',
+    'Kill B1',
+    'Kill C1',
+    'Kill R1',
+  ],
+  'an instance cannot start in a zone that is down': [
+    START,
+    'Kill R1',
+    'Kill the writer',
+    NEXT,
+    'Kill Availability Zone A',
+    SUGGESTED_ACTION,
+    stepToOutcome,
+  ],
+  'a dead node that missed the write is not up to date': [
+    'Kill B1',
+    START,
+    ...Array<Action>(4).fill(NEXT),
+    'Read it back',
+  ],
+  'records that have all landed are not in flight': [
+    'Kill A1',
+    'Kill B1',
+    'Kill C1',
+    START,
+    stepToOutcome,
+    'Kill the writer',
+  ],
+  'a new writer that dies keeps the epoch that it claimed': [
+    START,
+    'Kill the writer',
+    NEXT,
+    'Kill R1',
+  ],
+  'a second recovery explains the first one’s annulled LSNs': [
+    START,
+    'Kill the writer',
+    ...Array<Action>(3).fill(NEXT),
+    'Next write',
+    'Kill R1',
+    ...Array<Action>(3).fill(NEXT),
+  ],
+  'Undo returns to the moment of the kill': ['Kill the writer', play(10_000), 'Undo'],
+  'a demonstration stays at its point': [`${SEARCH_PREFIX}complete-not-durable`],
 };
 
 it.each(Object.entries(SEQUENCES))('%s', async (_, actions) => {

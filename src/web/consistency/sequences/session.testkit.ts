@@ -1,5 +1,6 @@
 import { checkScreen, compareScreens, isSame } from './checks.testkit.ts';
 import type { Driver, Fault, Screen } from './driver.testkit.ts';
+import { checkPress } from './press-checks.testkit.ts';
 import { checkStepperPress } from './stepper-checks.testkit.ts';
 
 /**
@@ -47,6 +48,7 @@ export class Session {
     if (name === undefined) return;
     const before = this.screen;
     await this.perform(`press “${name}”`, () => this.driver.press(name));
+    this.report(checkPress(name, before, this.screen));
     this.report(checkStepperPress(name, before, this.screen));
   }
 

@@ -37,7 +37,7 @@ it('offers no read without a replica', async () => {
   expect(screen.presenter.screen().offersRead).toBe(false);
 });
 
-it('explains the hexagon, an instance and a segment where it first names them', async () => {
+it('explains an instance and a segment where it first names them', async () => {
   const screen = openFirstScreen();
   const sentences: string[] = [];
   for (let step = 0; step < 6; step++) {
@@ -46,7 +46,7 @@ it('explains the hexagon, an instance and a segment where it first names them', 
     await screen.press();
   }
   const firstWith = (term: string) => sentences.find((sentence) => sentence.includes(term));
-  expect(firstWith('protection group')).toContain('hexagon');
+  expect(firstWith('ack')).toBe('The writer commits after four acks.');
   expect(firstWith('instance')).toContain('a database server');
   expect(firstWith('segment')).toContain('copy of the data');
   expect(firstWith('VDL')).toContain('fourth highest SCL');

@@ -21,7 +21,7 @@ export function ScenarioList({ close }: { close(): void }) {
   // Scrolling to a settings preset, such as the default one, would hide all the topics.
   const isInLastGroup = groups.at(-1)?.scenarios.some(({ id }) => id === current);
   const choose = (id: string): void => {
-    player.keepPlayingAcross(() => openScenario(player, store, id));
+    openScenario(player, store, id);
     close();
   };
   const itemsOf = (scenarios: typeof presets) =>

@@ -2,7 +2,7 @@ import { isSaveDataOn } from '../../../../app/browser/save-data.ts';
 import { nextTask } from '../../../../app/clock/next-task.ts';
 import { switchExperiment } from '../../../../app/experiments/switch-experiment.ts';
 import { sessionNumber } from '../../../../app/store/sql-sessions.ts';
-import { findPresetRun } from '../../../../scenario/preset-run.ts';
+import { findPresetRun, opensAtResult } from '../../../../scenario/preset-run.ts';
 import { CLUSTER_ENDPOINT } from '../../../../sim/aurora/volume/topology.ts';
 import { START_POSITION } from '../../../../sim/engine/time.ts';
 import { isUp } from '../../../../status/components/nodes.ts';
@@ -348,5 +348,7 @@ function restartRun({ player, store }: Pick<PageServices, 'player' | 'store'>): 
     { scenario: { ...scenario }, seed, interventions },
     opening?.at ?? START_POSITION,
   );
+  // A seek ends playback, which would leave the moment that the demonstration is about.
+  if (opening && opensAtResult(scenario.id)) player.seek(opening.at);
   store.getState().toast('The run started over', { action: 'undo' });
 }

@@ -157,7 +157,7 @@ export function allPaletteEntries(
       name: title,
       category: 'scenario',
       description,
-      onSelect: () => player.keepPlayingAcross(() => openScenario(player, store, id)),
+      onSelect: () => openScenario(player, store, id),
     })),
     // Branches that the user left by rewinding and taking a different action.
     ...branches.map(({ id, title, leftAt }) => ({

@@ -1,0 +1,97 @@
+/** Checks what a caption claims against the view, and what it predicts against a separate simulation. */
+import { createTimeline } from '../../../scenario/open.ts';
+import { interventionsUpTo } from '../../../scenario/run.ts';
+import type { NoteType } from '../../../sim/aurora/notes/notes.ts';
+import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
+import { seconds } from '../../../sim/engine/time.ts';
+import { spellOrdinal } from '../../../status/components/ordinals.ts';
+import { spellNumber } from '../../../text/format.ts';
+import type { Screen } from './driver.testkit.ts';
+
+/** Longer than any restart, retry or round of gossip. */
+const PREDICTION_US = seconds(1.5);
+
+/** True if the run emits such a note soon, provided that the user does nothing more. */
+function willNote({ run, position }: Screen, type: NoteType): boolean {
+  const interventions = interventionsUpTo(run, position);
+  const timeline = createTimeline({ ...run, interventions }, () => false);
+  timeline.seek(position);
+  for (let event = timeline.stepForward(); event; event = timeline.stepForward()) {
+    if (event.timeUs > position.timeUs + PREDICTION_US) break;
+    if (event.notes.some((note) => note.type === type)) return true;
+  }
+  return false;
+}
+
+const isUp = ({ hosts }: ClusterView, id: string): boolean =>
+  hosts.some((host) => host.id === id && host.state === 'up' && !host.isolated);
+
+/** Tests a claim about the group in the picture. It passes if the driver cannot tell which that is. */
+const ofShownGroup =
+  (test: (group: GroupView, subject: string) => boolean) =>
+  ({ view, group }: Screen, subject: string): boolean =>
+    group === undefined || test(view.groups[group]!, subject.toLowerCase());
+
+type Claim = readonly [kind: string, RegExp, (screen: Screen, subject: string) => boolean];
+
+const OUTRUN = 'the headline counts other acks than the picture';
+const PREDICTION = 'the caption predicts what does not happen';
+
+const CLAIMS: readonly Claim[] = [
+  [
+    OUTRUN,
+    /^(\w+) acks? received/,
+    ofShownGroup(({ meter }, count) => spellNumber(meter?.acked ?? 0) === count),
+  ],
+  [
+    OUTRUN,
+    /^The (\w+) ack made/,
+    ofShownGroup(({ meter }, rank) => !!meter && spellOrdinal(meter.acked) === rank),
+  ],
+  [OUTRUN, /^All \w+ segments have/, ofShownGroup(({ meter, copies }) => meter?.acked === copies)],
+  [OUTRUN, /^The latest redo record.* on its way/, ofShownGroup(({ meter }) => meter?.acked === 0)],
+  [
+    PREDICTION,
+    /this write (?:continues|can continue|can still commit)/,
+    (screen) => willNote(screen, 'commit-returned'),
+  ],
+  [PREDICTION, /this write will stall/, (screen) => !willNote(screen, 'commit-returned')],
+  [PREDICTION, /read.*, so it continues/, (screen) => willNote(screen, 'page-admitted')],
+  [PREDICTION, /Recovery continues/, (screen) => willNote(screen, 'volume-opened')],
+  [
+    'the caption calls a node up to date that is not',
+    /up-to-date storage node, ([ABC]\d+)/,
+    ({ view }, id) =>
+      isUp(view, id) &&
+      view.instances.some(({ pendingReads }) =>
+        pendingReads.some(({ segment, readPoint }) =>
+          view.groups.some(({ segments, pgcl }) =>
+            segments.some(
+              (each) =>
+                each.id === segment && each.host === id && each.scl >= Math.min(pgcl, readPoint),
+            ),
+          ),
+        ),
+      ),
+  ],
+  [
+    'the caption has records in flight that are not',
+    /in flight.* can still arrive/,
+    ({ view }) =>
+      view.flights.some(({ kind, lost, toHost }) => kind === 'redo' && !lost && isUp(view, toHost)),
+  ],
+  [
+    'the VDL passes annulled LSNs unexplained',
+    /Recovery sets the VDL to (\d+)/,
+    ({ view, detail }, vdl) =>
+      /annulled/.test(detail) || !view.volume.ranges.some(({ upTo }) => upTo === Number(vdl)),
+  ],
+];
+
+/** Yields the kind of each false claim in the caption. */
+export function* findFalseClaims(screen: Screen): Iterable<string> {
+  for (const [kind, pattern, isTrue] of CLAIMS) {
+    const claim = pattern.exec(`${screen.headline} ${screen.detail}`);
+    if (claim && !isTrue(screen, claim[1] ?? '')) yield kind;
+  }
+}

@@ -993,7 +993,7 @@ interface InstanceView {
   readonly state: 'open' | 'recovering' | 'attaching' | 'fenced' | 'restarting' | 'down';
   /** True while a newly created instance boots for the first time; its `state` is then `restarting`. */
   readonly isNew?: boolean;
-  /** The volume epoch that the instance uses. */
+  /** The volume epoch that the instance uses, or that it had claimed when it stopped. */
   readonly epoch: number;
   /**
    * The promotion tier, on AWS's scale from 0 (promoted first) to 15. Without a deployment, it is

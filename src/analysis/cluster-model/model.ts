@@ -29,6 +29,8 @@ export interface ClusterModel {
   readonly log: LogModel;
   /** The instance that has the volume open or is recovering it. The wires to storage start there. */
   readonly writerId: string | null;
+  /** An instance that keeps its own card when there are too many. */
+  readonly pinnedId: string | null;
   /** Null while there is no running writer to do the counting. */
   readonly count: QuorumCount | null;
   readonly client: ClientModel | null;
@@ -134,9 +136,11 @@ export interface LogModel {
   readonly columns: readonly LogColumn[];
   /** More than 1 under load, when each column stands for a range that ends at its `lsn`. */
   readonly lsnsPerColumn: number;
+  /** True if every column must be shown, however narrow the picture is. */
+  readonly isWhole?: boolean;
   readonly hasAxis: boolean;
-  /** Brackets above the axis: mini-transactions, or transactions with a name. */
-  readonly spans: readonly LogSpan[];
+  /** Brackets above the axis: mini-transactions, or transactions with a name. Null for none. */
+  readonly spans: readonly LogSpan[] | null;
   readonly markers: readonly LogMarker[];
 }
 

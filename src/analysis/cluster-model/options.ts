@@ -15,7 +15,7 @@ export interface ClusterSource {
   readonly write: WriteLifecycle | null;
   readonly page: PageReadLifecycle | null;
   eventsNewestFirst(): Iterable<AuroraEvent>;
-  /** Calls `read` with the simulation's state. Only an opened machine needs it. */
+  /** Calls `read` with the simulation's state. The view leaves out pages' contents. */
   inspect<T>(read: (world: World) => T): T;
 }
 
@@ -55,9 +55,9 @@ export interface ClusterOptions {
   readonly opened?: Opened | null;
   /**
    * Follows the source's write or page read. The count is then that write's own, and other
-   * requests' messages are hidden.
+   * requests' messages are hidden. `recovery` keeps the latest recovery's result after it has ended.
    */
-  readonly follows?: 'write' | 'read' | null;
+  readonly follows?: 'write' | 'read' | 'recovery' | null;
   readonly show?: readonly ClusterDetail[];
   readonly hide?: readonly ClusterPart[];
   /** Counts the running nodes instead of acks. */
@@ -70,6 +70,6 @@ export interface ClusterOptions {
   readonly markers?: readonly LogMarker[];
   /** A machine that keeps its own row or card when there are too many. */
   readonly pinned?: string | null;
-  /** The number of LSNs that one column stands for. See `chooseLsnsPerColumn`. */
+  /** The number of LSNs that one column stands for. See `createLogScale`. */
   readonly lsnsPerColumn?: number;
 }

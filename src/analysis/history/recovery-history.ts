@@ -4,6 +4,7 @@ import type { AuroraNote, NoteOf, NoteType } from '../../sim/aurora/notes/notes.
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
+import type { Micros } from '../../sim/engine/time.ts';
 
 /** The last instance to have the volume open, and its VDL. A field is null until an event reveals it. */
 interface WriterState {
@@ -23,6 +24,11 @@ export interface RecoveryAttempt {
 export interface RecoveryHistory {
   /** The most recent redo records, oldest first. */
   readonly records: LogRecord[];
+  readonly issuedUs: Map<Lsn, Micros>;
+  /** The batches that have reached a storage node's memory. */
+  readonly received: NoteOf<'received'>[];
+  /** The writer's latest advance of the VDL. */
+  vdlMove: { readonly fromLsn: Lsn; readonly atUs: Micros } | null;
   /** The LSN ranges that segments have stored, including those that they later truncated. */
   readonly stored: NoteOf<'persisted' | 'gossip-filled'>[];
   writer: WriterState;
@@ -35,6 +41,7 @@ const MAX_WRITE_EVENTS = 64;
 
 const LOG_NOTE_TYPES: ReadonlySet<NoteType> = new Set([
   'mtr-closed',
+  'received',
   'persisted',
   'gossip-filled',
   'vdl',
@@ -88,15 +95,22 @@ function applyRecoveryNote(history: RecoveryHistory, note: AuroraNote): void {
   if (note.type === 'volume-opened') attempt.opened = note;
 }
 
-function applyNote(history: RecoveryHistory, note: AuroraNote, actor: ActorId): void {
+function applyNote(history: RecoveryHistory, note: AuroraNote, event: AuroraEvent): void {
+  const actor = event.envelope.to;
   const { writer } = history;
   switch (note.type) {
     case 'mtr-closed':
       history.records.push(...note.records);
+      for (const { lsn } of note.records) history.issuedUs.set(lsn, event.timeUs);
       history.writer = { ...writer, id: writer.id ?? actor };
       break;
     case 'vdl':
-      if (actor === writer.id) history.writer = { ...writer, vdl: note.to };
+      if (actor !== writer.id) break;
+      history.writer = { ...writer, vdl: note.to };
+      history.vdlMove = { fromLsn: note.from, atUs: event.timeUs };
+      break;
+    case 'received':
+      history.received.push(note);
       break;
     case 'persisted':
     case 'gossip-filled':
@@ -109,8 +123,16 @@ function applyNote(history: RecoveryHistory, note: AuroraNote, actor: ActorId): 
 
 export function readRecoveryHistory(eventsNewestFirst: Iterable<AuroraEvent>): RecoveryHistory {
   const writer = { id: null, vdl: null };
-  const history: RecoveryHistory = { records: [], stored: [], writer, attempt: null };
+  const history: RecoveryHistory = {
+    records: [],
+    issuedUs: new Map(),
+    received: [],
+    vdlMove: null,
+    stored: [],
+    writer,
+    attempt: null,
+  };
   for (const event of recentLogEvents(eventsNewestFirst).toReversed())
-    for (const note of event.notes) applyNote(history, note, event.envelope.to);
+    for (const note of event.notes) applyNote(history, note, event);
   return history;
 }

@@ -3,14 +3,14 @@
  * animation.
  */
 import { describe, expect, it } from 'vitest';
-import { highlightOpacity } from './columns/change-highlights.ts';
-import { featuredRebuild, renderClusterScene } from './columns/cluster-scene.ts';
-import { hitTestMessage } from './columns/hit-test-messages.ts';
 import {
   layoutTrackTicks,
   recentGroupLsns,
   recordPresence,
 } from './cluster-parts/segment-track.ts';
+import { highlightOpacity } from './columns/change-highlights.ts';
+import { featuredRebuild, renderClusterScene } from './columns/cluster-scene.ts';
+import { hitTestMessage } from './columns/hit-test-messages.ts';
 import { changeKeysOf } from './drawing/change-keys.ts';
 import { DEFAULT_DISPLAY_OPTIONS } from './drawing/display-options.ts';
 import { formatLsnRangeWithCount, formatShortDuration } from './drawing/quantity-text.ts';

@@ -9,11 +9,12 @@
  * shared captions, acts, and renderers.
  */
 
+import type { Opened } from '../../analysis/cluster-model/options.ts';
 import type { PageReadLifecycle } from '../../analysis/history/page-read-lifecycle.ts';
 import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
+import type { ClusterTarget, FrameDisplay } from '../../graphics/scene/cluster/display.ts';
 import type { MeasureText, Rect } from '../../graphics/scene/drawing/display-list.ts';
 import type { Picture } from '../../graphics/scene/drawing/picture.ts';
-import type { LandingDisplayOptions } from '../../graphics/scene/landing/landing-moment.ts';
 import type { QuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import type { LessonAction } from '../../scenario/acts/lesson-action.ts';
 import type { PositionedRun as RunOpening } from '../../scenario/preset-run.ts';
@@ -122,6 +123,8 @@ export interface QuestionMoment {
   /** The number of lead-ins that the reader has passed. Infinity stands for all of them. */
   readonly leadInIndex?: number;
   readonly page: PageReadLifecycle | null;
+  /** The machine that the reader has opened. Null if the reader has closed the question's own. */
+  readonly opened?: Opened | null | undefined;
   /** The number of acknowledged commits that the current writer's recovery did not find. */
   readonly lostCommitCount: number;
   /** The selected step index of each slider. */
@@ -136,7 +139,7 @@ export interface QuestionMoment {
  * A picture with the bounding boxes of its entities, by key. Transitions use the boxes to animate
  * entities that two pictures share.
  */
-export interface QuestionPicture extends Picture {
+export interface QuestionPicture extends Picture<ClusterTarget> {
   readonly boxes: Readonly<Record<string, Rect>>;
   /** True if nothing extends under the caption, so the bottom of the picture need not fade out. */
   readonly endsAboveCaption?: true;
@@ -146,7 +149,7 @@ export interface QuestionPicture extends Picture {
 export type QuestionRenderer = (
   moment: QuestionMoment,
   viewport: QuestionViewport,
-  display: LandingDisplayOptions,
+  display: FrameDisplay,
 ) => QuestionPicture;
 
 export type TimedNote = AuroraNote & { readonly timeUs: Micros };

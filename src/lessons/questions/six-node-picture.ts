@@ -1,5 +1,6 @@
 import { groupQuorumStatus } from '../../analysis/history/group-status.ts';
 import type { MeasureText, Rect } from '../../graphics/scene/drawing/display-list.ts';
+import { flightPathFraction } from '../../graphics/scene/drawing/flight-progress.ts';
 import type { Pen } from '../../graphics/scene/drawing/pen.ts';
 import {
   type PlacedComponent,
@@ -21,7 +22,6 @@ import { drawFailedZone } from '../../graphics/scene/lesson-diagrams/failed-zone
 import type { QuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { hexagonRect } from '../../graphics/scene/lesson-diagrams/segments.ts';
 import { layoutSixNodes } from '../../graphics/scene/lesson-diagrams/six-node-layout.ts';
-import { flightPathFraction } from '../../graphics/scene/messages/flight-progress.ts';
 import { downZoneIds } from '../../status/components/zones.ts';
 import { createLayeredRenderer } from './layered-renderer.ts';
 import { powerHitTargets } from './power-hit-targets.ts';

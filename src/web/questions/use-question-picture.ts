@@ -51,7 +51,8 @@ function createPainter(app: AppServices, host: PictureHost<HitTarget>, stage: HT
     lastSliderSteps = moment.sliderSteps;
     const { draw } = renderer;
     const reducedMotion = app.reducedMotion();
-    const time = { shownUs: player.shownUs(), rateUs: player.rateUs(), reducedMotion };
+    const isPlaying = player.isPlaying();
+    const time = { shownUs: player.shownUs(), rateUs: player.rateUs(), isPlaying, reducedMotion };
     const outlines = moment.isPredicting && questions.guide.step().outlines;
     host.show(({ theme }) => {
       const drawn = draw(moment, viewport, { ...time, theme });

@@ -23,7 +23,7 @@ export interface FrameDisplay {
    * True while time advances. A paused picture shows the end of each short animation, so that it
    * agrees with its caption.
    */
-  readonly isPlaying: boolean;
+  readonly isPlaying?: boolean;
   readonly reducedMotion: boolean;
 }
 

@@ -13,7 +13,7 @@ export const font = (size: number, weight = 500): CanvasFont =>
 export const baselineAt = (y: number, { size }: CanvasFont): number => Math.round(y + size * 0.35);
 
 /** Returns the longest wording that fits, or an empty string if none does. */
-export const fit = (pen: Pen, wordings: Wordings, face: CanvasFont, maxWidth: number): string =>
+export const fitText = (pen: Pen, wordings: Wordings, face: CanvasFont, maxWidth: number): string =>
   wordings.find((each) => pen.measure(each, face.font) <= maxWidth) ?? '';
 
 const TEXT_COLORS = {

@@ -6,18 +6,20 @@ type Fields = Readonly<Record<string, unknown>>;
  * Compares two values structurally. Display items are plain data, so arrays, objects and primitives
  * are the only cases.
  */
-function deepEqual(a: unknown, b: unknown): boolean {
+export function isDeepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   if (Array.isArray(a))
-    return Array.isArray(b) && a.length === b.length && a.every((each, k) => deepEqual(each, b[k]));
-  for (const key in a) if (!deepEqual((a as Fields)[key], (b as Fields)[key])) return false;
+    return (
+      Array.isArray(b) && a.length === b.length && a.every((each, k) => isDeepEqual(each, b[k]))
+    );
+  for (const key in a) if (!isDeepEqual((a as Fields)[key], (b as Fields)[key])) return false;
   return Object.keys(a).length === Object.keys(b).length;
 }
 
 /** True if two items are equal, and so would be painted identically. */
-export const isSameItem: (a: DisplayItem, b: DisplayItem) => boolean = deepEqual;
+export const isSameItem: (a: DisplayItem, b: DisplayItem) => boolean = isDeepEqual;
 
 /** True if two display lists are equal, and so would be painted identically. */
 export const areItemListsEqual: (a: readonly DisplayItem[], b: readonly DisplayItem[]) => boolean =
-  deepEqual;
+  isDeepEqual;

@@ -2,6 +2,7 @@ import { interpolateNumber } from 'd3-interpolate';
 import type { FlightView } from '../../../sim/aurora/view/view.ts';
 import type { Az } from '../../../sim/aurora/volume/topology.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
+import { flightPathFraction } from '../drawing/flight-progress.ts';
 import {
   drawGlyph,
   drawLostMessageMark,
@@ -11,9 +12,8 @@ import {
 } from '../drawing/glyphs.ts';
 import { hexagonPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { pointOnRoute, type Route } from '../drawing/route.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import { flightPathFraction } from '../messages/flight-progress.ts';
-import { pointOnRoute, type Route } from '../messages/route.ts';
 import { clientInstance, seatedInstances } from './instances.ts';
 import type { LandingDisplayOptions, LandingMoment } from './landing-moment.ts';
 import type { LandingLayout } from './layout.ts';

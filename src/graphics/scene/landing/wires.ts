@@ -8,7 +8,7 @@ import {
   polar,
   right,
 } from '../drawing/geometry.ts';
-import { PathBuilder, type Route } from '../messages/route.ts';
+import { PathBuilder, type Route } from '../drawing/route.ts';
 import type { LandingLayout } from './layout.ts';
 
 /** The direction that each sector faces, in slot order, in degrees clockwise from the top. */

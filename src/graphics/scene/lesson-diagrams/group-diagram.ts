@@ -16,10 +16,10 @@ import type {
 import { isDownOrDestroyed, isNodeReachable } from '../../../status/components/nodes.ts';
 import type { DisplayItem, Rect } from '../drawing/display-list.ts';
 import type { Pen } from '../drawing/pen.ts';
+import type { Route } from '../drawing/route.ts';
 import { type DirectedRoute, drawFlight } from '../landing/flights.ts';
 import { volumeOwner } from '../landing/instances.ts';
 import type { LandingDisplayOptions } from '../landing/landing-moment.ts';
-import type { Route } from '../messages/route.ts';
 import { drawInstance } from './instance.ts';
 import { centeredRect, type QuestionViewport } from './question-viewport.ts';
 import {

@@ -6,6 +6,7 @@ export interface QuestionViewport {
   readonly heightPx: number;
   /** True on a phone in portrait orientation, for which pictures have a separate design. */
   readonly narrow: boolean;
+  readonly isHall: boolean;
   /** The factor from design coordinates to screen pixels. It does not apply to font sizes. */
   readonly scale: number;
   /**
@@ -70,6 +71,7 @@ export function createQuestionViewport(
     widthPx,
     heightPx,
     narrow,
+    isHall: placement === 'projector',
     scale,
     toScreen: (x, y) => ({ x: left + x * scale, y: offsetY + (y - design.top) * scale }),
     top,

@@ -1,7 +1,7 @@
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, center, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { PathBuilder } from '../messages/route.ts';
+import { PathBuilder } from '../drawing/route.ts';
 import { bandOutline } from './ribbon.ts';
 
 /** The ends of a connector: a record in the log, and the row that it changed. */

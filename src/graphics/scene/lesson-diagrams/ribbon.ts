@@ -3,7 +3,7 @@ import type { Point } from '../drawing/display-list.ts';
 import { polar } from '../drawing/geometry.ts';
 import { drawGlyph } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { PathBuilder, pointOnRoute, type Route } from '../messages/route.ts';
+import { PathBuilder, pointOnRoute, type Route } from '../drawing/route.ts';
 
 /**
  * The end of a ribbon: the midpoint of a shape's side, and the direction that the side faces, in

@@ -1,6 +1,6 @@
 import type { Point } from '../drawing/display-list.ts';
 import { polar } from '../drawing/geometry.ts';
-import { PathBuilder, type Route } from '../messages/route.ts';
+import { PathBuilder, type Route } from '../drawing/route.ts';
 import type { Hexagon } from './segments.ts';
 
 /** The direction that each sector faces, in slot order, in degrees clockwise from the top. */

@@ -7,10 +7,10 @@ import { isFlightHighlighted } from '../drawing/highlight.ts';
 import { type LabelRequest, placeLabels } from '../drawing/labels.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { formatLsnRangeWithCount } from '../drawing/quantity-text.ts';
+import { pointOnRoute } from '../drawing/route.ts';
 import type { ClusterLayout } from '../layout/layout-types.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 import type { FlightBundle } from './flights.ts';
-import { pointOnRoute } from './route.ts';
 
 /**
  * Base label priority of each message kind. When space is short, lower priorities are dropped

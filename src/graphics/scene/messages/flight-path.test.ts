@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { flightPathFraction, flightTimeFraction } from '../drawing/flight-progress.ts';
 import { idleClusterView, makeFlightView } from '../fixtures.testkit.ts';
 import { layoutCluster, layoutTopologyOf } from '../layout/layout.ts';
 import { allStatesView } from '../states.testkit.ts';
 import { flightPositionAt, trailPoints } from './flight-path.ts';
-import { flightPathFraction, flightTimeFraction } from './flight-progress.ts';
 import { segmentWireRoute } from './routes.ts';
 
 const layout = layoutCluster(

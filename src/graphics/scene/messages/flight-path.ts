@@ -1,9 +1,9 @@
 import type { FlightView } from '../../../sim/aurora/view/view.ts';
 import type { Point } from '../drawing/display-list.ts';
+import { flightPathFraction, flightTimeFraction } from '../drawing/flight-progress.ts';
+import { pointOnRoute, type Route } from '../drawing/route.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type { ClusterLayout } from '../layout/layout-types.ts';
-import { flightPathFraction, flightTimeFraction } from './flight-progress.ts';
-import { pointOnRoute, type Route } from './route.ts';
 import { messageRoute } from './routes.ts';
 
 /**

@@ -10,6 +10,7 @@
  */
 import type { ClusterView, FlightView } from '../../../sim/aurora/view/view.ts';
 import type { DisplayOptions } from '../drawing/display-options.ts';
+import { flightTimeFraction } from '../drawing/flight-progress.ts';
 import {
   drawGlyph,
   drawLostMessageMark,
@@ -27,7 +28,6 @@ import type { Pen } from '../drawing/pen.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type { ClusterLayout } from '../layout/layout-types.ts';
 import { type FlightPosition, flightPositionAt, trailPoints } from './flight-path.ts';
-import { flightTimeFraction } from './flight-progress.ts';
 import { hasVisibleEndpoints } from './routes.ts';
 
 /**

@@ -2,8 +2,8 @@ import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import type { DisplayOptions } from '../drawing/display-options.ts';
 import { drawGlyph, glyphColors, MESSAGE_GLYPHS } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { pointOnRoute } from '../drawing/route.ts';
 import type { ClusterLayout } from '../layout/layout-types.ts';
-import { pointOnRoute } from './route.ts';
 import { messageRoute } from './routes.ts';
 
 /** A segment is copied in 16 chunks. The hydration glyph travels its route once per chunk. */

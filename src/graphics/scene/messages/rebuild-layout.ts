@@ -1,8 +1,8 @@
 import type { PageRebuildView } from '../../../sim/aurora/view/view.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, clamp, insetRect, rect, right } from '../drawing/geometry.ts';
+import { PathBuilder, type Route } from '../drawing/route.ts';
 import type { ClusterLayout } from '../layout/layout-types.ts';
-import { PathBuilder, type Route } from './route.ts';
 import { instancePort, routeIntoHost } from './routes.ts';
 
 /** The positions of the parts of the page reconstruction animation. */

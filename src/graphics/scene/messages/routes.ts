@@ -2,8 +2,8 @@ import type { FlightView } from '../../../sim/aurora/view/view.ts';
 import type { HostId, SegmentId, Slot } from '../../../sim/aurora/volume/topology.ts';
 import type { Point } from '../drawing/display-list.ts';
 import { bottom, center, right } from '../drawing/geometry.ts';
+import { PathBuilder, type Route, reverseRoute } from '../drawing/route.ts';
 import { type ClusterLayout, findWriterLayout, type HostLayout } from '../layout/layout-types.ts';
-import { PathBuilder, type Route, reverseRoute } from './route.ts';
 import { buildSegmentWire, HEX_APOTHEM_RATIO, type HexagonPosition } from './segment-wires.ts';
 
 /** The sender and receiver of a message, and their hosts. */

@@ -1,8 +1,8 @@
 import type { Slot } from '../../../sim/aurora/volume/topology.ts';
 import type { Point } from '../drawing/display-list.ts';
 import { clamp, polar } from '../drawing/geometry.ts';
+import { PathBuilder } from '../drawing/route.ts';
 import type { HexagonLayout } from '../layout/layout-types.ts';
-import { PathBuilder } from './route.ts';
 
 const SLOT_ORDER = 'abcdef';
 /**

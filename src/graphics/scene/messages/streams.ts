@@ -4,8 +4,8 @@ import type { DisplayOptions } from '../drawing/display-options.ts';
 import { glyphColors, MESSAGE_GLYPHS } from '../drawing/glyphs.ts';
 import { isHiddenTraffic } from '../drawing/highlight.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { pointOnRoute } from '../drawing/route.ts';
 import type { ClusterLayout } from '../layout/layout-types.ts';
-import { pointOnRoute } from './route.ts';
 import { hasVisibleEndpoints, messageRoute } from './routes.ts';
 
 interface EdgeTraffic {

@@ -9,6 +9,7 @@ export interface SceneColors extends ThemeColors {
    * The background of an Availability Zone, which differs only slightly from the canvas background.
    */
   readonly band: string;
+  readonly zone: string;
   readonly bandDown: string;
   readonly node: string;
   readonly nodeLine: string;
@@ -28,6 +29,7 @@ function computeSceneColors(theme: Theme): SceneColors {
     ...base,
     dark,
     band: dark ? mix(base.stage, base.surface, 0.5) : mix(base.stage, base.raised, 0.62),
+    zone: dark ? mix(base.stage, base.surface, 0.72) : mix(base.raised, base.line, 0.12),
     bandDown: dark ? mix(base.stage, '#000000', 0.28) : mix(base.raised, base.line, 0.3),
     node: dark ? mix(base.surface, base.stage, 0.18) : base.surface,
     nodeLine: mix(base.line, base.lineStrong, dark ? 0.12 : 0.25),

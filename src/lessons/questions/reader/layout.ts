@@ -1,11 +1,11 @@
 import { interpolateNumber } from 'd3-interpolate';
 import type { Point, Rect } from '../../../graphics/scene/drawing/display-list.ts';
+import { PathBuilder, type Route } from '../../../graphics/scene/drawing/route.ts';
 import {
   centeredRect,
   type QuestionViewport,
 } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import type { Hexagon } from '../../../graphics/scene/lesson-diagrams/segments.ts';
-import { PathBuilder, type Route } from '../../../graphics/scene/messages/route.ts';
 import { memoize } from '../../../sim/aurora/view/memoize.ts';
 
 /**

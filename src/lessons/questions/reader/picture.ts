@@ -1,6 +1,7 @@
 import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import { right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import type { Route } from '../../../graphics/scene/drawing/route.ts';
 import { type DirectedRoute, drawFlight } from '../../../graphics/scene/landing/flights.ts';
 import type { LandingDisplayOptions } from '../../../graphics/scene/landing/landing-moment.ts';
 import { instanceLabel } from '../../../graphics/scene/lesson-diagrams/group-diagram.ts';
@@ -13,7 +14,6 @@ import {
   segmentSectorsOf,
 } from '../../../graphics/scene/lesson-diagrams/segments.ts';
 import type { EntityBox } from '../../../graphics/scene/lesson-diagrams/transition.ts';
-import type { Route } from '../../../graphics/scene/messages/route.ts';
 import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import type { FlightView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { currentWriter, isDownOrDestroyed } from '../../../status/components/nodes.ts';

@@ -1,6 +1,7 @@
 import { greatest, min, range } from 'd3-array';
 import type { Point, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import { sectorSide } from '../../../graphics/scene/drawing/hexagon.ts';
+import type { Route } from '../../../graphics/scene/drawing/route.ts';
 import { volumeOwner } from '../../../graphics/scene/landing/instances.ts';
 import {
   centeredRect,
@@ -11,7 +12,6 @@ import {
   ribbonRoute,
 } from '../../../graphics/scene/lesson-diagrams/ribbon.ts';
 import type { Hexagon } from '../../../graphics/scene/lesson-diagrams/segments.ts';
-import type { Route } from '../../../graphics/scene/messages/route.ts';
 import type { ClusterView, HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { QuestionMoment } from '../question.ts';
 import { activeRepairsOf, spareHostsFor } from './active-repairs.ts';

@@ -1,10 +1,10 @@
 import { bottom, center, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import { PathBuilder, type Route } from '../../../graphics/scene/drawing/route.ts';
 import { drawFlight } from '../../../graphics/scene/landing/flights.ts';
 import type { LandingDisplayOptions } from '../../../graphics/scene/landing/landing-moment.ts';
 import { drawInstance } from '../../../graphics/scene/lesson-diagrams/instance.ts';
 import { rebuildAnimationAt } from '../../../graphics/scene/messages/rebuild-animation.ts';
-import { PathBuilder, type Route } from '../../../graphics/scene/messages/route.ts';
 import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import type { QuestionMoment } from '../question.ts';
 import { drawRedoConnectors, type SegmentPictureLayout } from './layout.ts';

@@ -10,6 +10,7 @@ import {
   overlaps,
   rect,
 } from '../../../graphics/scene/drawing/geometry.ts';
+import { pointOnRoute } from '../../../graphics/scene/drawing/route.ts';
 import { placeComponents } from '../../../graphics/scene/landing/components.ts';
 import { routeForFlight } from '../../../graphics/scene/landing/flights.ts';
 import type { LandingMoment } from '../../../graphics/scene/landing/landing-moment.ts';
@@ -22,7 +23,6 @@ import { isInsideZone } from '../../../graphics/scene/landing/zones.ts';
 import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { layoutSixNodes } from '../../../graphics/scene/lesson-diagrams/six-node-layout.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
-import { pointOnRoute } from '../../../graphics/scene/messages/route.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import { createLandingRun } from '../../../scenario/landing-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';

@@ -1,4 +1,4 @@
-import type { Point } from '../drawing/display-list.ts';
+import type { Point } from './display-list.ts';
 
 /**
  * A path sampled at equal distances, so that the point at any fraction of its length is found in

@@ -1,5 +1,5 @@
 import type { FlightView } from '../../../sim/aurora/view/view.ts';
-import type { Micros } from '../drawing/view-types.ts';
+import type { Micros } from './view-types.ts';
 
 /** Returns the fraction of the message's flight time that has elapsed, from 0 to 1. */
 export const flightTimeFraction = ({ sentUs, dueUs }: FlightView, atUs: Micros): number =>

@@ -1,0 +1,70 @@
+import { findInstanceView, isNodeReachable } from '../../status/components/nodes.ts';
+import { groupQuorumStatus } from '../history/group-status.ts';
+import { hasLostWriter, type WriteLifecycle } from '../history/write-lifecycle.ts';
+import type { Context } from './context.ts';
+import type { ClientModel } from './model.ts';
+
+type ClientStatus = Pick<ClientModel, 'state' | 'statement' | 'wordings'>;
+
+const IDLE: ClientStatus = { state: 'idle', statement: '', wordings: [] };
+const waiting = (statement = '', label = 'waiting'): ClientStatus => ({
+  state: 'waiting',
+  statement,
+  wordings: [label],
+});
+
+/** Shortens a statement to its verb and table: `UPDATE shop.orders SET …` becomes `UPDATE orders`. */
+function abbreviate(statement: string): string {
+  const [verb = ''] = statement.split(' ');
+  const table = /(?:UPDATE|INTO|FROM)\s+(?:\w+\.)?(\w+)/i.exec(statement)?.[1] ?? '';
+  return `${verb} ${table}`.trim();
+}
+
+function writeStatus({ view, isFollowingWrite }: Context, write: WriteLifecycle): ClientStatus {
+  const { stages, sinceUs, reply, text } = write;
+  if (isFollowingWrite && reply?.problem)
+    return {
+      state: 'failed',
+      statement: '',
+      wordings: reply.lost ? ['connection lost', 'error'] : ['error'],
+    };
+  const answered = stages[4];
+  if (answered) {
+    const latency = `${((answered.timeUs - sinceUs) / 1_000).toFixed(2)} ms`;
+    return {
+      state: 'committed',
+      statement: '',
+      wordings: [`committed in ${latency}`, 'committed'],
+    };
+  }
+  // A write that ended in an error never reaches its last stage.
+  const isOver =
+    reply !== null ||
+    (!view.application && view.clients.every(({ waitingSinceUs }) => waitingSinceUs === null));
+  return isOver ? IDLE : waiting(abbreviate(text));
+}
+
+function clientStatus(context: Context, isConnected: boolean): ClientStatus {
+  const { view, group, write, page, options, isFollowingWrite, lsnsPerColumn } = context;
+  if (options.follows === 'read') return page && page.stages.length < 4 ? waiting('SELECT') : IDLE;
+  if (view.application?.problem && !isFollowingWrite) return waiting();
+  const isBlocked = !group.writesOk || groupQuorumStatus(view, group, write).isWriteStalled;
+  const busy = { ...IDLE, wordings: ['committing'] };
+  const own = write && (lsnsPerColumn === 1 || isBlocked) ? writeStatus(context, write) : IDLE;
+  if (isConnected) return lsnsPerColumn > 1 && !isBlocked ? busy : own;
+  if (!isFollowingWrite || own === IDLE) return waiting('', 'no writer');
+  // A check mark next to an unreachable writer would claim that it still commits.
+  return own.state === 'committed' ? { ...own, state: 'idle' } : own;
+}
+
+export function deriveClient(context: Context): ClientModel | null {
+  const { view, writer, write, page, options, hides, isFollowingWrite } = context;
+  if (hides('client') || hides('instances')) return null;
+  // A followed write's client stays with the writer that it lost.
+  const hasLost = isFollowingWrite && write !== null && write.isAccepted && hasLostWriter(write);
+  const ownId = options.follows === 'read' ? page?.instance : hasLost ? write.instance : undefined;
+  const instance = findInstanceView(view, ownId ?? null) ?? writer;
+  if (!instance) return null;
+  const isConnected = isNodeReachable(instance) && !hasLost;
+  return { ...clientStatus(context, isConnected), instanceId: instance.id, isConnected };
+}

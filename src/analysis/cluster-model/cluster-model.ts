@@ -1,0 +1,113 @@
+/**
+ * Turns one moment of a run into the `ClusterModel` that the cluster picture draws. Every screen
+ * calls `deriveClusterModel`, and differs only in its `ClusterOptions`.
+ */
+import { clickActionFor } from '../../scenario/acts/click-action.ts';
+import type { FlightView, HostView, SegmentView, ZoneView } from '../../sim/aurora/view/view.ts';
+import { isNodeReachable } from '../../status/components/nodes.ts';
+import { hasRunningInstance, hostsInZone, zoneStatus } from '../../status/components/zones.ts';
+import { deriveClient } from './client.ts';
+import { type Context, createContext } from './context.ts';
+import { deriveCount } from './count.ts';
+import { deriveInterior } from './inside/interior.ts';
+import { deriveInstance } from './instances.ts';
+import { deriveColumns, deriveLog, durableLsn } from './log.ts';
+import type { ClusterModel, ZoneModel } from './model.ts';
+import { deriveNode, type RowInputs } from './nodes.ts';
+import type { ClusterOptions, ClusterSource } from './options.ts';
+import { deriveServices } from './services.ts';
+
+/** A zone with more storage nodes gives rows only to those of the followed protection group. */
+const MAX_ROWS_PER_ZONE = 4;
+
+const BACKGROUND_KINDS: readonly FlightView['kind'][] = ['heartbeat', 'feedback', 'gossip'];
+
+function zoneFailure({ view }: Context, zone: ZoneView): ZoneModel['failure'] {
+  const status = zoneStatus(view, zone);
+  if (status.name === 'down' && hasRunningInstance(view, zone.az)) return null;
+  return status.name === 'healthy' || status.name === 'partly down' ? null : status;
+}
+
+function deriveZone(
+  context: Context,
+  zone: ZoneView,
+  segmentsByHost: ReadonlyMap<string, readonly SegmentView[]>,
+  inputs: RowInputs,
+): ZoneModel {
+  const { view, group, options, hides } = context;
+  const { az } = zone;
+  const hosts = hostsInZone(view, az);
+  const hasRow = ({ id }: HostView): boolean =>
+    hosts.length <= MAX_ROWS_PER_ZONE ||
+    id === options.pinned ||
+    id === options.opened?.id ||
+    group.segments.some(({ host }) => host === id);
+  const folded = hosts.filter((host) => !hasRow(host));
+  const downCount = folded.filter((host) => !isNodeReachable(host)).length;
+  const instances = hides('instances') ? [] : view.instances.filter((each) => each.az === az);
+  return {
+    az,
+    failure: zoneFailure(context, zone),
+    action: clickActionFor(view, az),
+    instances: instances.map((instance) => deriveInstance(context, instance)),
+    nodes: hosts
+      .filter(hasRow)
+      .map((host) => deriveNode(context, host, segmentsByHost.get(host.id) ?? [], inputs)),
+    folded: folded.length > 0 ? { ids: folded.map(({ id }) => id), downCount } : null,
+  };
+}
+
+function visibleFlights({ view, write, page, options, shows, hides, isFollowingWrite }: Context) {
+  if (hides('messages')) return [];
+  const firstLsn = (isFollowingWrite ? write?.records[0] : 0) ?? Infinity;
+  return view.flights.filter((flight) => {
+    const { kind, last, from, to } = flight;
+    if (options.follows === 'read') {
+      const isOnPath = [from, to].includes(page?.instance ?? '');
+      return isOnPath && ['query', 'reply', 'page-request', 'page', 'refusal'].includes(kind);
+    }
+    if (kind === 'redo' || kind === 'ack' || kind === 'stream') return (last ?? 0) >= firstLsn;
+    const isOpened = [flight.fromHost, flight.toHost].includes(options.opened?.id ?? '');
+    return (
+      !BACKGROUND_KINDS.includes(kind) ||
+      shows('background messages') ||
+      (isOpened && kind === 'gossip')
+    );
+  });
+}
+
+const activeCopies = ({ view }: Context): ClusterModel['copies'] =>
+  view.groups.flatMap(({ places, segments }) =>
+    places.flatMap(({ replacement }) => {
+      const source = replacement && segments.find(({ id }) => id === replacement.source);
+      return source && !replacement.hydrated ? { from: source.host, to: replacement.host } : [];
+    }),
+  );
+
+export function deriveClusterModel(
+  source: ClusterSource,
+  options: ClusterOptions = {},
+): ClusterModel {
+  const context = createContext(source, options);
+  const { view, writer, shows, hides } = context;
+  const segmentsByHost = new Map<string, SegmentView[]>(view.hosts.map(({ id }) => [id, []]));
+  for (const { segments } of view.groups)
+    for (const segment of segments) segmentsByHost.get(segment.host)?.push(segment);
+  const columns = deriveColumns(context);
+  const inputs = { columns, count: deriveCount(context), vdl: durableLsn(context) };
+  const { opened, pinned = null } = options;
+  const interior = opened && deriveInterior(source, opened);
+  return {
+    zones: view.zones.map((zone) => deriveZone(context, zone, segmentsByHost, inputs)),
+    log: deriveLog(context, columns),
+    writerId: writer?.id ?? null,
+    pinnedId: pinned,
+    count: inputs.count,
+    client: deriveClient(context),
+    services: deriveServices(context),
+    flights: visibleFlights(context),
+    copies: activeCopies(context),
+    disk: shows('segments') ? 'segments' : hides('pages') ? 'nothing' : 'pages',
+    opened: interior ? { id: opened.id, interior } : null,
+  };
+}

@@ -1,0 +1,73 @@
+import type { InstanceView } from '../../sim/aurora/view/view.ts';
+import {
+  currentWriter,
+  findInstanceView,
+  findRecoveringInstance,
+} from '../../status/components/nodes.ts';
+import {
+  type RecoveryAttempt,
+  type RecoveryHistory,
+  readRecoveryHistory,
+} from '../history/recovery-history.ts';
+import type { ClusterDetail, ClusterOptions, ClusterPart, ClusterSource } from './options.ts';
+
+/** A moment and its options, with the facts that several parts of the model need. */
+export interface Context extends ClusterSource {
+  readonly options: ClusterOptions;
+  /** The instance that is recovering the volume, or else the current writer. */
+  readonly writer: InstanceView | undefined;
+  readonly isFollowingWrite: boolean;
+  /** True while the picture is about a crash recovery, which may have ended. */
+  readonly isRecovery: boolean;
+  readonly lsnsPerColumn: number;
+  shows(detail: ClusterDetail): boolean;
+  hides(part: ClusterPart): boolean;
+  /** Reads the recent events on first use. Under load, a frame normally does not need them. */
+  history(): RecoveryHistory;
+  /** The latest recovery, unless its instance has since failed or been replaced. */
+  attempt(): RecoveryAttempt | null;
+}
+
+const RECOVERY_DETAILS: readonly ClusterDetail[] = ['axis', 'scls', 'mtrs', 'epochs'];
+/** A run whose records are issued by hand is about their LSNs. */
+const RAW_RECORD_DETAILS: readonly ClusterDetail[] = ['axis', 'scls', 'mtrs', 'vcl'];
+
+export function createContext(source: ClusterSource, options: ClusterOptions): Context {
+  const { view, write } = source;
+  const recovering = findRecoveringInstance(view);
+  const isFollowingWrite = options.follows === 'write' && write !== null;
+  const hasRecovered = isFollowingWrite && write.isAccepted && write.recovery !== null;
+  const isRecovery = recovering !== undefined || hasRecovered || options.follows === 'recovery';
+  const hasRawRecords = source.inspect(
+    ({ network }) => network.cluster.config.source === 'records',
+  );
+  const details = [
+    ...(options.show ?? []),
+    ...(isRecovery ? RECOVERY_DETAILS : []),
+    ...(hasRawRecords ? RAW_RECORD_DETAILS : []),
+  ];
+  let cached: RecoveryHistory | undefined;
+  const history = () => (cached ??= readRecoveryHistory(source.eventsNewestFirst()));
+  return {
+    view,
+    group: source.group,
+    write,
+    page: source.page,
+    eventsNewestFirst: () => source.eventsNewestFirst(),
+    inspect: (read) => source.inspect(read),
+    options,
+    writer: recovering ?? currentWriter(view),
+    isFollowingWrite,
+    isRecovery,
+    lsnsPerColumn: isRecovery || options.follows ? 1 : (options.lsnsPerColumn ?? 1),
+    shows: (detail) => details.includes(detail),
+    hides: (part) => options.hide?.includes(part) ?? false,
+    history,
+    attempt() {
+      const { attempt } = history();
+      const instance = attempt && findInstanceView(view, attempt.instance);
+      const isWriting = instance?.state === 'open' && instance.role === 'writer';
+      return isWriting || instance?.state === 'recovering' ? attempt : null;
+    },
+  };
+}

@@ -1,0 +1,121 @@
+/** Computes the writer's count toward a quorum (SIGMOD'17 §2.1, SIGMOD'18 §4.1). */
+import type { GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
+import { type Quorum, satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
+import { isDownOrDestroyed } from '../../status/components/nodes.ts';
+import { isDownOrPartitioned, segmentStatus } from '../../status/components/segments.ts';
+import type { Context } from './context.ts';
+import type { QuorumCount, QuorumSetCount } from './model.ts';
+
+/** What is being counted, and which segments count. */
+interface Tally extends Pick<QuorumCount, 'unit' | 'result'> {
+  readonly quorum: Quorum;
+  counts(segment: SegmentView): boolean;
+}
+
+const operandsOf = (quorum: Quorum): readonly Quorum[] =>
+  'k' in quorum ? [quorum] : 'and' in quorum ? quorum.and : quorum.or;
+
+const membersOf = (quorum: Quorum): readonly string[] =>
+  'k' in quorum ? quorum.of : operandsOf(quorum).flatMap(membersOf);
+
+function setName({ places, segments }: GroupView, members: readonly string[]): string {
+  const replacements = places.flatMap(({ replacement }) => replacement?.member ?? []);
+  const newCount = replacements.filter((member) => members.includes(member)).length;
+  if (newCount > 0) return newCount === replacements.length ? 'new' : 'mixed';
+  if (replacements.length > 0) return 'old';
+  const hasTail = segments.some(({ member, kind }) => kind === 'tail' && members.includes(member));
+  return hasTail ? 'any' : 'full';
+}
+
+function countSets({ view, group }: Context, { quorum, counts }: Tally): readonly QuorumSetCount[] {
+  const counted = group.segments.filter(counts).map(({ member }) => member);
+  return operandsOf(quorum).map((operand, _, all) => {
+    const members = membersOf(operand);
+    const sectors = group.segments
+      .filter(({ member }) => members.includes(member))
+      .map((segment) => ({
+        slot: segment.slot,
+        host: segment.host,
+        isCounted: counted.includes(segment.member),
+        isDown: isDownOrPartitioned(segmentStatus(view, segment)),
+      }));
+    return {
+      name: all.length > 1 ? setName(group, members) : '',
+      value: sectors.filter(({ isCounted }) => isCounted).length,
+      needed: 'k' in operand ? operand.k : null,
+      isMet: satisfiesQuorum(operand, (member) => counted.includes(member)),
+      sectors,
+    };
+  });
+}
+
+const nodeTally = ({ view, group }: Context): Tally => ({
+  unit: 'nodes up',
+  result: null,
+  quorum: group.write,
+  counts: (segment) => !isDownOrPartitioned(segmentStatus(view, segment)),
+});
+
+function replyTally({ group, attempt, writer }: Context): Tally {
+  // The events of a long recovery may have left the cache, but the writer still has its replies.
+  const replied =
+    attempt()?.replies.map(({ segment }) => segment) ??
+    writer?.recovery?.groups.find(({ id }) => id === group.id)?.answered;
+  const counts = ({ id }: SegmentView): boolean => replied?.includes(id) ?? false;
+  return { unit: 'replies', result: null, quorum: group.read, counts };
+}
+
+function followedTally({ group, write }: Context): Tally {
+  const progress = write?.groups.find(({ id }) => id === group.id);
+  return {
+    unit: 'acks',
+    result: write?.isDurable ? 'durable' : progress?.hasQuorum ? 'quorum' : null,
+    quorum: group.write,
+    counts: ({ id }) => progress?.acked.includes(id) ?? false,
+  };
+}
+
+/** Counts the acks of the group's latest record. Returns null if they would mislead. */
+function latestTally({ view, group, write, lsnsPerColumn }: Context): Tally | null {
+  const { meter, writesOk, segments, pgcl } = group;
+  const acks = { unit: 'acks', quorum: group.write } as const;
+  // The meter follows the last record sent, so it lags until a new write leaves the writer.
+  const isUnsent = write?.stages.length === 1 && write.reply === null && !write.isInterrupted;
+  if (isUnsent && (!meter || (meter.durable && meter.lsn < (write.records[0] ?? Infinity))))
+    return { ...acks, result: null, counts: () => false };
+  if (!meter || (meter.durable && !writesOk)) return null;
+  // Under load, the latest record changes in every frame, so count one that has settled.
+  const settledLsn = Math.min(pgcl, view.volume.vdl - lsnsPerColumn);
+  const lsn = lsnsPerColumn > 1 && writesOk ? settledLsn : meter.lsn;
+  const counts = ({ ackedScl }: SegmentView): boolean => ackedScl >= lsn;
+  const hasQuorum = satisfiesQuorum(group.write, (member) =>
+    segments.some((segment) => segment.member === member && counts(segment)),
+  );
+  // The acks that made the record durable may have come from segments that were since replaced.
+  if (lsn <= pgcl && !hasQuorum) return null;
+  const result = lsn <= view.volume.vdl ? 'durable' : 'quorum';
+  return { ...acks, result: lsn <= pgcl ? result : null, counts };
+}
+
+function chooseTally(context: Context): Tally {
+  if (context.isRecovery) return replyTally(context);
+  if (context.options.countsNodes) return nodeTally(context);
+  if (context.isFollowingWrite) return followedTally(context);
+  return latestTally(context) ?? nodeTally(context);
+}
+
+export function deriveCount(context: Context): QuorumCount | null {
+  const { view, group, writer, write, hides, options, lsnsPerColumn } = context;
+  const isRunning = writer && !isDownOrDestroyed(writer) && writer.state !== 'restarting';
+  if (!isRunning || hides('count') || options.follows === 'read') return null;
+  const tally = chooseTally(context);
+  const isReached = tally.result === 'durable' && lsnsPerColumn === 1;
+  return {
+    unit: tally.unit,
+    result: tally.result,
+    sets: countSets(context, tally),
+    operator: 'or' in tally.quorum ? 'or' : 'and',
+    reachedUs: (isReached ? write?.stages[3]?.timeUs : null) ?? null,
+    group: view.groups.length > 1 ? group.id : null,
+  };
+}

@@ -1,0 +1,137 @@
+import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
+import type { RecoveryPhase } from '../../sim/aurora/volume/control-views.ts';
+import {
+  findPreferredInstance,
+  isDownOrDestroyed,
+  isUp,
+  nodeStatus,
+} from '../../status/components/nodes.ts';
+import { formatCount } from '../../text/format.ts';
+import type { Context } from './context.ts';
+import { deriveMachine, healthOf, isCut, statusNote } from './machine.ts';
+import type { InstanceModel, Note, Wordings } from './model.ts';
+
+const RECOVERY_PHASE_LABELS: Readonly<Record<RecoveryPhase, string>> = {
+  claiming: 'raising the epoch',
+  polling: 'finding the VCL',
+  truncating: 'truncating the log',
+  completing: 'filling gaps',
+  opening: 'opening the volume',
+};
+
+/** A read view that is further behind the read point belongs to a long-running snapshot. */
+const OLD_READ_VIEW_LSNS = 100;
+const SHOWN_PAGE_COUNT = 3;
+
+/** True for an instance that is being created as the writer, unless a live one will take its place. */
+const isBeingCreatedAsWriter = (view: ClusterView, { id, isNew }: InstanceView): boolean =>
+  isNew === true && id === view.control.failover?.target && !findPreferredInstance(view);
+
+function roleOf(
+  { view, writer, isRecovery, attempt }: Context,
+  instance: InstanceView,
+): InstanceModel['role'] {
+  const { id, role } = instance;
+  if (id === writer?.id) {
+    const isSuccessor = isRecovery && attempt() !== null && attempt()?.oldWriter.id !== id;
+    return isSuccessor ? 'New writer' : 'Writer';
+  }
+  if (id.startsWith('R') && role === 'replica') return 'Read replica';
+  if (isBeingCreatedAsWriter(view, instance)) return 'New writer';
+  // A failover makes the old writer a replica at once, but it acts as one only after a restart.
+  return role === 'replica' && !isDownOrDestroyed(instance) ? 'Read replica' : 'Old writer';
+}
+
+function namesOf({ view }: Context, id: string, role: InstanceModel['role']): Wordings {
+  if (role === 'Read replica')
+    return [
+      `${role} ${id}`,
+      `Replica ${id}`,
+      ...(view.instances.length < 3 ? ['Replica'] : []),
+      id,
+    ];
+  const short = role === 'Old writer' ? [id] : ['Writer', id];
+  return id === 'W' ? [role, ...short] : [`${role} ${id}`, role, ...short];
+}
+
+function replicaNote({ lagUs, readPoint, oldestReadView }: InstanceView): Note | null {
+  if (readPoint - oldestReadView > OLD_READ_VIEW_LSNS)
+    return { wordings: [`snapshot at ${oldestReadView}`, 'snapshot'], tone: 'warn' };
+  if (lagUs <= 0) return null;
+  const lag = lagUs < 1e6 ? `${(lagUs / 1e3).toFixed(1)} ms` : `${(lagUs / 1e6).toFixed(1)} s`;
+  return { wordings: [`${lag} behind`], tone: 'plain' };
+}
+
+/** Returns the instance's most severe problem or current activity. */
+function instanceNote({ view, shows, writer }: Context, instance: InstanceView): Note | null {
+  const { id, refusedBy, epoch, recovery, stalled, undoLeft, role, pendingReads } = instance;
+  const status = nodeStatus(instance);
+  if (refusedBy !== null && status.name === 'fenced')
+    return statusNote(status, `${status.label}: epoch ${epoch} is stale`);
+  if (recovery && status.name === 'recovering') {
+    const phase = RECOVERY_PHASE_LABELS[recovery.phase];
+    return statusNote(status, `epoch ${recovery.epoch}: ${phase}`, phase);
+  }
+  if (status.icon) return statusNote(status);
+  if (view.control.failover?.target === id && id !== writer?.id)
+    return { wordings: ['being promoted', 'promoted'], tone: 'warn' };
+  if (stalled !== null) return { wordings: ['stalled'], tone: 'warn', icon: 'hourglass' };
+  if (undoLeft > 0) {
+    const wordings = [`rolling back ${formatCount(undoLeft, 'transaction')}`, 'rolling back'];
+    return { wordings, tone: 'warn' };
+  }
+  if (role !== 'replica')
+    return shows('epochs') ? { wordings: [`epoch ${epoch}`], tone: 'plain' } : null;
+  const [read] = pendingReads;
+  return read ? { wordings: [`needs page ${read.page}`], tone: 'page' } : replicaNote(instance);
+}
+
+/** Chooses a few cached pages: first those that a read awaits or that the latest write changed. */
+function shownPages(
+  { write, lsnsPerColumn }: Context,
+  instance: InstanceView,
+): InstanceModel['pages'] {
+  if (!isUp(instance)) return [];
+  const isCalm = lsnsPerColumn === 1;
+  const awaited = (isCalm ? instance.pendingReads.slice(0, 1) : []).map(
+    ({ page }) => ({ page, state: 'awaited' }) as const,
+  );
+  const isChanged = ({ lsn, kind }: InstanceView['cache'][number]): boolean =>
+    isCalm && kind === 'leaf' && (write?.records.includes(lsn) ?? false);
+  const changed = instance.cache.find(isChanged);
+  const others = instance.cache.slice(0, SHOWN_PAGE_COUNT + 1).filter((each) => each !== changed);
+  const cached = others.map(({ page }) => ({ page, state: 'cached' as const }));
+  const shown = changed
+    ? [...cached.slice(0, 1), { page: changed.page, state: 'changed' as const }, ...cached.slice(1)]
+    : cached;
+  return [...shown.slice(0, SHOWN_PAGE_COUNT - awaited.length), ...awaited];
+}
+
+function readsOf(
+  { view, page, lsnsPerColumn }: Context,
+  instance: InstanceView,
+): InstanceModel['reads'] {
+  const [pending] = instance.pendingReads;
+  const isLatest = page?.instance === instance.id && instance.role === 'replica';
+  const segment = pending?.segment ?? (isLatest ? page.segment : null);
+  if (!segment || lsnsPerColumn > 1 || !isUp(instance)) return null;
+  const host = view.hosts.find(({ segments }) => segments.includes(segment));
+  return host && healthOf(host) === 'up'
+    ? { from: host.id, isActive: pending !== undefined }
+    : null;
+}
+
+export function deriveInstance(context: Context, instance: InstanceView): InstanceModel {
+  const { writer } = context;
+  const role = roleOf(context, instance);
+  const isFed =
+    role === 'Read replica' && writer !== undefined && isUp(writer) && !isDownOrDestroyed(instance);
+  return {
+    ...deriveMachine(context, instance, instanceNote(context, instance)),
+    role,
+    names: namesOf(context, instance.id, role),
+    pages: shownPages(context, instance),
+    stream: isFed ? (isCut(writer, instance) ? 'broken' : 'idle') : null,
+    reads: readsOf(context, instance),
+  };
+}

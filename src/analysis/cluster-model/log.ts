@@ -1,0 +1,142 @@
+/** Chooses the columns of the logs, and the lines and brackets that go with them. */
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { TruncationRangeView } from '../../sim/aurora/volume/control-views.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import type { Lsn, PageNo } from '../../sim/database/ids.ts';
+import { isUp } from '../../status/components/nodes.ts';
+import type { Context } from './context.ts';
+import type { LogColumn, LogMarker, LogModel, LogSpan } from './model.ts';
+
+/** A column, with the facts that decide each node's mark in it. */
+export interface Column extends LogColumn {
+  /** Null under load, when a column covers the records of every protection group. */
+  readonly group: GroupId | null;
+  readonly page: PageNo | null;
+  readonly endsMtr: boolean;
+}
+
+/** A few more than the picture shows, so that the oldest can scroll out of view. */
+const MAX_COLUMNS = 14;
+/** The number of later records to show, so that they do not push a followed write out of view. */
+const MAX_COLUMNS_AFTER_WRITE = 3;
+
+export const isInRanges = (ranges: readonly TruncationRangeView[], lsn: Lsn): boolean =>
+  ranges.some(({ above, upTo }) => lsn > above && lsn <= upTo);
+
+/** The recovering instance computes its range just before the control plane records it. */
+const annulledRanges = ({ volume, instances }: ClusterView): readonly TruncationRangeView[] => [
+  ...volume.ranges,
+  ...instances.flatMap(({ recovery }) => recovery?.range ?? []),
+];
+
+function rangeColumns({ view }: Context, step: number): readonly Column[] {
+  const ranges = annulledRanges(view);
+  const last = Math.ceil(view.volume.allocated / step) * step;
+  return Array.from({ length: MAX_COLUMNS }, (_, k) => last - (MAX_COLUMNS - 1 - k) * step)
+    .filter((lsn) => lsn > 0)
+    .map((lsn) => ({
+      lsn,
+      group: null,
+      page: null,
+      issuedUs: null,
+      endsMtr: false,
+      isAnnulled: isInRanges(ranges, lsn) && isInRanges(ranges, lsn - step + 1),
+      followsJump: false,
+    }));
+}
+
+/** Returns the latest records. The segments supply those that are older than the cached events. */
+function knownRecords({ view, history, write, isFollowingWrite }: Context) {
+  const known = new Map<Lsn, Pick<Column, 'group' | 'page' | 'issuedUs' | 'endsMtr'>>();
+  const unknown = { page: null, issuedUs: null, endsMtr: false };
+  const { records, issuedUs } = history();
+  if (records.length < MAX_COLUMNS)
+    for (const { id: group, segments } of view.groups)
+      for (const { recent } of segments)
+        for (const lsn of recent) known.set(lsn, { ...unknown, group });
+  for (const { id: group, records: lsns } of (isFollowingWrite && write?.groups) || [])
+    for (const lsn of lsns) known.set(lsn, { ...unknown, group });
+  for (const { lsn, group, page, cpl } of isFollowingWrite ? records : records.slice(-MAX_COLUMNS))
+    known.set(lsn, { group, page, endsMtr: cpl, issuedUs: issuedUs.get(lsn) ?? null });
+  return [...known].sort(([a], [b]) => a - b);
+}
+
+export function deriveColumns(context: Context): readonly Column[] {
+  const { view, write, isFollowingWrite, lsnsPerColumn } = context;
+  if (lsnsPerColumn > 1) return rangeColumns(context, lsnsPerColumn);
+  const ranges = annulledRanges(view);
+  const known = knownRecords(context);
+  const lastFollowed = isFollowingWrite ? write?.records.at(-1) : undefined;
+  const followedEnd = known.findIndex(([lsn]) => lsn === lastFollowed) + 1;
+  const shown = (followedEnd ? known.slice(0, followedEnd + MAX_COLUMNS_AFTER_WRITE) : known).slice(
+    -MAX_COLUMNS,
+  );
+  return shown.map(([lsn, record], k) => ({
+    lsn,
+    ...record,
+    isAnnulled: isInRanges(ranges, lsn),
+    followsJump: ranges.some(({ upTo }) => upTo < lsn && upTo >= (shown[k - 1]?.[0] ?? lsn)),
+  }));
+}
+
+function mtrSpans(columns: readonly Column[]): readonly LogSpan[] {
+  const spans: LogSpan[] = [];
+  for (const { lsn, endsMtr, followsJump, page } of columns) {
+    // Nothing is known about the mini-transaction of a record that is older than the events.
+    if (page === null) continue;
+    const open = spans.at(-1)?.isClosed === false && !followsJump ? spans.pop() : undefined;
+    spans.push({ first: open?.first ?? lsn, last: lsn, isClosed: endsMtr });
+  }
+  return spans;
+}
+
+/** Returns the LSN up to which the volume is known to be durable, even while it has no writer. */
+export function durableLsn({ view, writer, history, attempt }: Context): Lsn {
+  if (writer && isUp(writer)) return view.volume.vdl;
+  const { writer: last, records } = history();
+  const before = (attempt()?.oldWriter ?? last).vdl;
+  // Until the first write is durable, the VDL is where the initial data ends.
+  return attempt()?.points?.vdl ?? before ?? records[0]?.prevVolumeLsn ?? view.volume.vdl;
+}
+
+function recoveryMarkers({ attempt }: Context): readonly LogMarker[] {
+  const [vdl, before] = [attempt()?.points?.vdl, attempt()?.oldWriter.vdl ?? null];
+  if (vdl === undefined) return [];
+  const wordings = [`recomputed VDL: ${vdl}`, `new VDL: ${vdl}`];
+  const result: LogMarker = { id: 'vdl', lsn: vdl, wordings, tone: 'ack' };
+  if (before === null || before >= vdl) return [result];
+  const old = [`VDL before the crash: ${before}`, `old VDL: ${before}`];
+  return [result, { id: 'old-vdl', lsn: before, wordings: old, tone: 'plain', isDashed: true }];
+}
+
+function durableMarkers(context: Context): readonly LogMarker[] {
+  const { view, shows, hides, history, isRecovery, lsnsPerColumn, writer } = context;
+  if (hides('durable line')) return [];
+  const recovered = isRecovery ? recoveryMarkers(context) : [];
+  if (recovered.length > 0) return recovered;
+  const vdl = durableLsn(context);
+  // A recovered writer's VDL starts at the end of the annulled range, where there is no record.
+  const lsn = view.volume.ranges.reduceRight(
+    (at, range) => (at === range.upTo ? range.above : at),
+    vdl,
+  );
+  const named =
+    lsn === vdl ? [`durable: VDL ${vdl}`, `VDL ${vdl}`] : [`durable up to ${lsn}`, 'durable'];
+  const wordings = shows('axis') ? named : ['confirmed durable', 'durable'];
+  const moved = lsnsPerColumn === 1 && history().vdlMove;
+  const markers: LogMarker[] = [{ id: 'vdl', lsn, wordings, tone: 'ack', ...(moved && { moved }) }];
+  const { vcl } = view.volume;
+  if (shows('vcl') && vcl > vdl && writer && isUp(writer) && lsnsPerColumn === 1) {
+    const complete = [`complete: VCL ${vcl}`, `VCL ${vcl}`];
+    markers.push({ id: 'vcl', lsn: vcl, wordings: complete, tone: 'plain', isDashed: true });
+  }
+  return markers;
+}
+
+export const deriveLog = (context: Context, columns: readonly Column[]): LogModel => ({
+  columns,
+  lsnsPerColumn: context.lsnsPerColumn,
+  hasAxis: context.shows('axis'),
+  spans: context.shows('mtrs') ? mtrSpans(columns) : null,
+  markers: [...(context.options.markers ?? []), ...durableMarkers(context)],
+});

@@ -1,0 +1,46 @@
+import { clickActionFor } from '../../scenario/acts/click-action.ts';
+import type { ComponentStatus } from '../../status/components/component-status.ts';
+import {
+  isDownOrDestroyed,
+  type NodeOrInstanceView,
+  nodeStatus,
+} from '../../status/components/nodes.ts';
+import type { Context } from './context.ts';
+import type { MachineModel, Note } from './model.ts';
+
+export const statusNote = ({ label, tone, icon }: ComponentStatus, ...longer: string[]): Note => ({
+  wordings: [...longer, label],
+  tone: tone === 'healthy' ? 'plain' : tone,
+  icon,
+});
+
+/** True if no message gets between the two machines, in at least one direction. */
+export const isCut = (a: NodeOrInstanceView, b: NodeOrInstanceView): boolean =>
+  healthOf(a) !== 'up' ||
+  healthOf(b) !== 'up' ||
+  a.cutFrom.includes(b.id) ||
+  b.cutFrom.includes(a.id);
+
+export function healthOf(machine: NodeOrInstanceView): MachineModel['health'] {
+  if (isDownOrDestroyed(machine)) return 'down';
+  const isSilent = machine.isolated || machine.state === 'restarting';
+  return isSilent || nodeStatus(machine).name === 'failing' ? 'unreachable' : 'up';
+}
+
+/** A lesson's note replaces the machine's own, unless the machine has failed. */
+export function deriveMachine(
+  { view, options }: Context,
+  machine: NodeOrInstanceView,
+  ownNote: Note | null,
+): MachineModel {
+  const { id } = machine;
+  const health = healthOf(machine);
+  return {
+    id,
+    status: nodeStatus(machine).label,
+    health,
+    note: (health === 'up' ? options.notes?.[id] : null) ?? ownNote,
+    isDim: options.highlight ? !options.highlight.includes(id) : false,
+    action: clickActionFor(view, id),
+  };
+}

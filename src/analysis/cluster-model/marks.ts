@@ -1,0 +1,78 @@
+/** Decides what a storage node's log shows in each column. */
+import type { SegmentView } from '../../sim/aurora/view/view.ts';
+import type { Lsn } from '../../sim/database/ids.ts';
+import { findHostView, isNodeReachable } from '../../status/components/nodes.ts';
+import type { Context } from './context.ts';
+import { type Column, isInRanges } from './log.ts';
+import type { RecordMark } from './model.ts';
+
+const covers = ({ first, last }: { first: Lsn | null; last: Lsn | null }, lsn: Lsn): boolean =>
+  first !== null && last !== null && first <= lsn && lsn <= last;
+
+/** Returns the mark of a record that the segment should get, but does not have on disk. */
+function absentMark(
+  { view, history }: Context,
+  segment: SegmentView,
+  lsn: Lsn,
+  vdl: Lsn,
+): RecordMark {
+  const host = findHostView(view, segment.host);
+  const isQueued =
+    host !== undefined &&
+    host.diskQueue > 0 &&
+    history().received.some((note) => note.segment === segment.id && covers(note, lsn));
+  if (isQueued) return 'queued';
+  if (segment.highest > lsn) return 'missing';
+  const isOnItsWay = view.flights.some(
+    (flight) => flight.to === segment.id && flight.kind === 'redo' && covers(flight, lsn),
+  );
+  return lsn <= vdl && !isOnItsWay && host && isNodeReachable(host) ? 'missing' : 'none';
+}
+
+function recordMark(context: Context, segment: SegmentView, column: Column, vdl: Lsn): RecordMark {
+  const { id, scl, ahead, ranges, floor } = segment;
+  const { lsn, isAnnulled } = column;
+  // Once a segment has truncated a range, its SCL passes over it, so only the events show what it
+  // held. A batch that spans a whole range holds none of that range's records.
+  if (isInRanges(ranges, lsn)) {
+    const { stored } = context.history();
+    const wasStored = stored.some(
+      (note) => note.segment === id && covers(note, lsn) && isInRanges(ranges, note.last),
+    );
+    return wasStored ? 'truncated' : 'none';
+  }
+  const isStored = lsn <= scl || ahead.some((range) => covers(range, lsn));
+  if (isAnnulled) return isStored ? 'annulled' : 'none';
+  if (!isStored) return absentMark(context, segment, lsn, vdl);
+  if (lsn > scl) return 'beyond gap';
+  if (lsn > vdl) return 'pending';
+  if (context.options.follows !== 'read' && context.write?.records.includes(lsn)) return 'durable';
+  return lsn <= floor ? 'collected' : 'earlier';
+}
+
+/** Under load, a column stands for a range of LSNs, and its mark sums up all of a node's segments. */
+function rangeMark(
+  { lsnsPerColumn }: Context,
+  segments: readonly SegmentView[],
+  { lsn, isAnnulled }: Column,
+  vdl: Lsn,
+): RecordMark {
+  const after = lsn - lsnsPerColumn;
+  if (isAnnulled || !segments.some(({ highest }) => highest > after)) return 'none';
+  if (segments.every(({ scl }) => scl <= after)) return 'beyond gap';
+  if (lsn > vdl) return 'pending';
+  return segments.every(({ floor }) => lsn <= floor) ? 'collected' : 'earlier';
+}
+
+/** `segments` are those of one node, and `vdl` is the LSN up to which the volume is durable. */
+export const deriveMarks = (
+  context: Context,
+  segments: readonly SegmentView[],
+  columns: readonly Column[],
+  vdl: Lsn,
+): readonly RecordMark[] =>
+  columns.map((column) => {
+    if (column.group === null) return rangeMark(context, segments, column, vdl);
+    const segment = segments.find(({ group }) => group === column.group);
+    return segment ? recordMark(context, segment, column, vdl) : 'none';
+  });

@@ -1,0 +1,72 @@
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { FailoverPhase } from '../../sim/aurora/volume/control-views.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import { isControlPlaneUp } from '../../status/components/services.ts';
+import type { Context } from './context.ts';
+import type { ServiceModel, Wordings } from './model.ts';
+
+const FAILOVER_LABELS: Readonly<Record<FailoverPhase, string>> = {
+  detecting: 'detecting the failure',
+  electing: 'choosing a new writer',
+  recovering: 'waiting for recovery',
+  reconnecting: 'updating the endpoint',
+};
+
+/** A backup lag of up to this length is normal and is not reported. */
+const NORMAL_BACKUP_LAG_US = 3_000_000;
+
+const formatSeconds = (us: Micros): string => `${Number((us / 1e6).toPrecision(3))} s`;
+
+/** Returns the control plane's most urgent activity, or null if it is idle. */
+function controlActivity({ control, groups }: ClusterView): Wordings | null {
+  const { failover, growing, patching, withoutZone } = control;
+  if (failover?.isBlocked) return ['failover blocked, no instance', 'failover blocked'];
+  if (failover) return [FAILOVER_LABELS[failover.phase], 'failover'];
+  if (growing) return [`adding PG ${growing.group}`, 'growing'];
+  const repaired = groups.find(({ places }) => places.some(({ replacement }) => replacement));
+  if (repaired) return [`repairing PG ${repaired.id}`, 'repairing'];
+  const [next] = patching;
+  if (next) return [`patching ${next}, ${patching.length - 1} left`, `patching ${next}`];
+  return withoutZone && [`3 of 4 quorum without AZ ${withoutZone}`, '3 of 4 quorum'];
+}
+
+function controlPlane(view: ClusterView): ServiceModel {
+  const id = 'control';
+  if (!isControlPlaneUp(view))
+    return { id, state: 'down', wordings: ['Control plane: down', 'down'] };
+  const activity = controlActivity(view);
+  if (!activity) return { id, state: 'idle', wordings: ['Control plane'] };
+  const named = activity.map((each) => `Control plane: ${each}`);
+  return { id, state: 'busy', wordings: [...named, 'Control plane', ...activity] };
+}
+
+function objectStore({ store, timeUs, flights }: ClusterView): ServiceModel | null {
+  if (!store) return null;
+  const lagUs = timeUs - store.restorableToUs;
+  if (store.behind > 0 && lagUs > NORMAL_BACKUP_LAG_US)
+    return { id: 'S3', state: 'busy', wordings: [`S3: ${formatSeconds(lagUs)} behind`, 'S3'] };
+  const isReceiving = flights.some(({ kind }) => kind === 'backup');
+  return { id: 'S3', state: isReceiving ? 'busy' : 'idle', wordings: ['S3 backup', 'S3'] };
+}
+
+function restoredVolume({ restored }: ClusterView): ServiceModel | null {
+  if (!restored) return null;
+  const { state, asOfUs, percent } = restored;
+  const wordings =
+    state === 'open'
+      ? [`Volume restored as of ${formatSeconds(asOfUs)}`, 'restored']
+      : [`Restoring a volume: ${percent}%`, `${percent}%`];
+  return { id: 'restored', state: 'busy', wordings };
+}
+
+/** Returns the services that are acting, or all of them on request. */
+export function deriveServices({ view, shows, hides, options }: Context): readonly ServiceModel[] {
+  if (hides('services')) return [];
+  const hasOpenNode = view.hosts.some(({ id }) => id === options.opened?.id);
+  return [controlPlane(view), restoredVolume(view), objectStore(view)].flatMap((service) =>
+    service &&
+    (service.state !== 'idle' || shows('services') || (hasOpenNode && service.id === 'S3'))
+      ? service
+      : [],
+  );
+}

@@ -1,0 +1,71 @@
+/** Describes the cluster picture for screen readers. */
+import type {
+  ClusterModel,
+  LogModel,
+  NodeModel,
+  QuorumCount,
+} from '../../../analysis/cluster-model/model.ts';
+import { formatCount, formatList, plural } from '../../../text/format.ts';
+
+function describeCount({ unit, sets, operator, result, group }: QuorumCount): string {
+  const where = group === null ? '' : ` in PG ${group}`;
+  const counts = sets.map(({ value, needed, name }) =>
+    [needed === null ? value : `${value} of ${needed}`, name].join(' ').trim(),
+  );
+  const [{ value = 0, needed = 0 } = {}] = sets;
+  if (unit === 'nodes up')
+    return `${formatCount(value, 'node')}${where} ${plural(value, 'is', 'are')} up`;
+  if (unit === 'replies')
+    return `Recovery has ${value} ${plural(value, 'reply', 'replies')}${where}; a read quorum needs ${needed}`;
+  if (result === 'durable')
+    return `The latest write is durable, with ${formatCount(value, 'ack')}${where}`;
+  return `The latest write has ${counts.join(` ${operator} `)} acks${where}`;
+}
+
+function describeLogOf({ id, marks, scl, wire }: NodeModel, { columns }: LogModel): string {
+  const listed = (label: string, ...kinds: string[]): string => {
+    const lsns = columns
+      .filter((_, k) => kinds.includes(marks?.[k] ?? ''))
+      .map(({ lsn }) => String(lsn));
+    return lsns.length > 0 ? `${label} ${formatList(lsns)}` : '';
+  };
+  const facts = [
+    scl !== null && `SCL ${scl}`,
+    listed('lacks', 'missing'),
+    listed('beyond a gap, has', 'beyond gap'),
+    listed('annulled', 'annulled', 'truncated'),
+    wire === 'acked' && scl !== null && 'counted',
+  ].filter(Boolean);
+  return facts.length > 0 ? `${id}: ${facts.join(', ')}` : '';
+}
+
+export function describeCluster({ zones, log, count, client, services }: ClusterModel): string {
+  const nodes = zones.flatMap((zone) => zone.nodes);
+  const foldedCount = zones.reduce((sum, { folded }) => sum + (folded?.ids.length ?? 0), 0);
+  const list = [
+    ...nodes.map(({ id, status }) => `${id} ${status}`),
+    ...(foldedCount > 0 ? [`and ${foldedCount} more`] : []),
+  ];
+  const sentences = [
+    `Storage nodes: ${list.join(', ')}`,
+    ...zones.map(({ az, failure }) => failure && `Availability Zone ${az} is ${failure.label}`),
+    ...zones.flatMap(({ az, instances }) =>
+      instances.map(({ role, id, status }) => `${role} ${id} in AZ ${az}: ${status}`),
+    ),
+    (client?.state === 'waiting' || client?.state === 'failed') && `Client: ${client.wordings[0]}`,
+    ...services.map(({ state, wordings }) => state !== 'idle' && wordings[0]),
+    ...nodes.map(({ id, rebuild }) => rebuild && `${id} reconstructs page ${rebuild.page}`),
+    ...nodes.map(
+      ({ id, copied }) =>
+        copied !== null && `${id} has copied ${Math.round(copied * 100)}% of a segment`,
+    ),
+    ...(log.hasAxis
+      ? [
+          ...log.markers.map(({ wordings }) => `Line at ${wordings[0]}`),
+          ...nodes.map((node) => describeLogOf(node, log)),
+        ]
+      : []),
+    count && describeCount(count),
+  ];
+  return `${sentences.filter(Boolean).join('. ')}.`;
+}

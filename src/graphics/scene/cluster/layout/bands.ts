@@ -1,0 +1,44 @@
+import { sum } from 'd3-array';
+import type { Rect } from '../../drawing/display-list.ts';
+import { clamp, rect } from '../../drawing/geometry.ts';
+import type { ClusterShape, Frame, ZoneShape } from './types.ts';
+
+export const rowCount = ({ nodes, hasFolded }: ZoneShape): number =>
+  nodes.length + Number(hasFolded);
+
+/** The height to which the other rows shrink while a machine is open. */
+export const thinRowPx = ({ bands }: Frame): number => clamp(Math.round(bands.h / 22), 16, 28);
+
+/** The bands' share of the height that the zone with an opened machine gets at least. */
+const MIN_OPENED_SHARE = 0.52;
+
+function bandHeights({ zones, openedId, writerId }: ClusterShape, frame: Frame, totalPx: number) {
+  const opened = zones.find(({ nodes, instances }) =>
+    [...nodes, ...instances].includes(openedId ?? ''),
+  );
+  if (!opened) {
+    const weights = zones.map((zone) => {
+      const cards = zone.instances.length + Number(zone.instances.includes(writerId ?? ''));
+      return 2 + Math.max(2, rowCount(zone), Math.min(4, cards));
+    });
+    return weights.map((weight) => (totalPx * weight) / sum(weights));
+  }
+  const thinPx = thinRowPx(frame);
+  const needs = zones.map((zone) =>
+    zone === opened ? 0 : Math.max(2, rowCount(zone)) * (thinPx + 3) + 7,
+  );
+  const shrink = Math.min(1, (totalPx * (1 - MIN_OPENED_SHARE)) / sum(needs));
+  return needs.map((need) => (need || (totalPx - sum(needs) * shrink) / shrink) * shrink);
+}
+
+/** Returns one band per zone. A zone's height grows with its machines, or to hold an opened one. */
+export function layoutBands(shape: ClusterShape, frame: Frame): readonly Rect[] {
+  const { bands } = frame;
+  const gapPx = bands.h < 300 ? 4 : frame.isNarrow ? 6 : 8;
+  let y = bands.y;
+  return bandHeights(shape, frame, bands.h - gapPx * (shape.zones.length - 1)).map((h) => {
+    const band = rect(bands.x, Math.round(y), bands.w, Math.round(y + h) - Math.round(y));
+    y += h + gapPx;
+    return band;
+  });
+}

@@ -1,0 +1,143 @@
+import type { Rect } from '../../drawing/display-list.ts';
+import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
+import { placeOpenHeader } from './nodes.ts';
+import type { ClusterShape, Frame, InstancePlace, ZonePlace } from './types.ts';
+
+const MAX_WRITER_PX = 148;
+const MAX_REPLICA_PX = 88;
+const MIN_CHIP = { w: 44, h: 20 };
+const GAP_PX = 5;
+/** The width of a hexagon, relative to its height. */
+const HEXAGON_ASPECT = 0.866;
+
+/** The width of the lane beside the replicas, in which the writer's redo stream runs. */
+export const streamLanePx = ({ isNarrow }: Frame): number => (isNarrow ? 14 : 44);
+
+/** Puts the name, the power icon and the magnifier on one line, and the note under them. */
+function placeText(box: Rect, textW: number, maxNamePx: number) {
+  const { x, y, h } = box;
+  const isRoomy = textW >= 140;
+  const pad = isRoomy ? 14 : textW < 70 ? 6 : 8;
+  const hasNote = h >= 40;
+  const lineY = hasNote ? y + clamp(h * 0.3, 14, isRoomy ? 22 : 16) : y + h / 2;
+  const magnifier = textW >= 96 ? { x: x + textW - pad - 6, y: lineY } : null;
+  const powerX = magnifier ? magnifier.x - (isRoomy ? 32 : 24) : x + textW - pad - 6;
+  const power = textW >= 56 ? { x: powerX, y: lineY } : null;
+  const nameW = (power ? powerX - 10 : x + textW - 4) - x - pad;
+  return {
+    isOpen: false,
+    name: rect(x + pad, lineY - 11, nameW, 22),
+    namePx: Math.min(maxNamePx, h < 30 ? 13 : isRoomy && h >= 52 ? 21 : 15),
+    note: hasNote
+      ? rect(x + pad, lineY + (isRoomy && h >= 52 ? 12 : 8), textW - pad - 4, 16)
+      : null,
+    power,
+    magnifier,
+  };
+}
+
+function placePages(box: Rect, note: Rect | null, hasLabel: boolean): Rect | null {
+  if (!note) return null;
+  const end = bottom(box) - (hasLabel ? 24 : 7);
+  const h = Math.min(32, end - bottom(note) - 2);
+  return h < 20 ? null : rect(note.x, end - h, note.w, h);
+}
+
+function placeWriter(
+  id: string,
+  box: Rect,
+  { isNarrow }: Frame,
+  overhangPx: number,
+): InstancePlace {
+  const base = { id, kind: 'instance', box } as const;
+  if (isNarrow && box.h >= 84) {
+    const text = placeText(box, box.w, 15);
+    const count = rect(box.x + 4, box.y + 27, box.w - 8, box.h - 30);
+    return { ...base, ...text, note: null, pages: null, count };
+  }
+  const h = Math.min(box.h + 2 * overhangPx, (box.w * 0.5) / HEXAGON_ASPECT);
+  // A small hexagon has its number and its unit beside it.
+  const w = Math.min(box.w * 0.5, Math.max(h * HEXAGON_ASPECT, isNarrow ? 44 : 124));
+  const count = rect(right(box) - w - (isNarrow ? 2 : 8), box.y + (box.h - h) / 2, w, h);
+  const text = placeText(box, count.x - box.x, 21);
+  return { ...base, ...text, pages: placePages(box, text.note, true), count };
+}
+
+function placeCard(
+  id: string,
+  box: Rect,
+  shape: ClusterShape,
+  frame: Frame,
+  isAlone: boolean,
+): InstancePlace {
+  const base = { id, kind: 'instance', box } as const;
+  const isWriter = id === shape.writerId;
+  if (id === shape.openedId) {
+    const header = placeOpenHeader(box, isWriter && id === 'W' ? 66 : Math.min(150, box.w * 0.36));
+    const size = clamp(box.h * 0.36, 44, 124);
+    const count = isWriter ? rect(right(box) - 132, bottom(header.name), 124, size) : null;
+    return { ...base, ...header, pages: null, count };
+  }
+  if (isWriter)
+    return placeWriter(id, box, frame, isAlone && box.h >= 72 && !frame.isNarrow ? 13 : -2);
+  const text = placeText(box, box.w, 17);
+  return { ...base, ...text, pages: placePages(box, text.note, false), count: null };
+}
+
+/** Returns a grid of as many of `count` cells as fit in `area`, with as few columns as possible. */
+function gridCells(count: number, area: Rect): readonly Rect[] {
+  const maxRows = Math.floor((area.h + GAP_PX) / (MIN_CHIP.h + GAP_PX));
+  const maxColumns = Math.max(1, Math.floor((area.w + GAP_PX) / (MIN_CHIP.w + GAP_PX)));
+  if (count === 0 || maxRows < 1) return [];
+  const columns = Math.min(maxColumns, Math.ceil(count / maxRows));
+  const rows = Math.min(maxRows, Math.ceil(count / columns));
+  const w = Math.floor((area.w + GAP_PX) / columns);
+  const h = Math.min(MAX_REPLICA_PX + GAP_PX, Math.floor((area.h + GAP_PX) / rows));
+  return Array.from({ length: Math.min(count, rows * columns) }, (_, k) =>
+    rect(area.x + (k % columns) * w, area.y + Math.floor(k / columns) * h, w - GAP_PX, h - GAP_PX),
+  );
+}
+
+/**
+ * Places a zone's instances in `area`. An opened instance, or else the writer, comes first and is
+ * the largest. `openedBox` is the place of an opened instance that takes a phone's whole width.
+ */
+export function layoutInstances(
+  ids: readonly string[],
+  area: Rect,
+  shape: ClusterShape,
+  frame: Frame,
+  openedBox: Rect | null,
+): { readonly places: readonly InstancePlace[]; readonly overflow: ZonePlace['overflow'] } {
+  const { openedId, writerId, pinnedId } = shape;
+  const leadId = [openedId, writerId].find((id) => ids.includes(id ?? ''));
+  const others = ids.filter((id) => id !== leadId);
+  const othersPx = Math.min(others.length * 34, Math.max(MIN_CHIP.h + GAP_PX, area.h * 0.42));
+  const maxPx = leadId === openedId ? Infinity : MAX_WRITER_PX;
+  const isBeside =
+    !openedBox && leadId !== undefined && others.length > 0 && area.h < 2 * MIN_CHIP.h + GAP_PX;
+  const leadBox = isBeside
+    ? { ...area, w: area.w - 34 }
+    : (openedBox ?? { ...area, h: Math.floor(Math.min(maxPx, area.h - othersPx)) });
+  const top = leadId && !openedBox ? bottom(leadBox) + GAP_PX : area.y;
+  const cells = isBeside
+    ? [rect(right(leadBox) + 3, area.y, 31, area.h)]
+    : gridCells(
+        others.length,
+        rect(area.x, top, area.w - streamLanePx(frame), Math.max(MIN_CHIP.h, bottom(area) - top)),
+      );
+  const isPriority = (id: string): number => Number(id === pinnedId || id === writerId);
+  const hidden =
+    cells.length < others.length
+      ? others.toSorted((a, b) => isPriority(b) - isPriority(a)).slice(cells.length - 1)
+      : [];
+  const shown = others.filter((id) => !hidden.includes(id));
+  const lastCell = cells.at(-1);
+  return {
+    places: [
+      ...(leadId ? [placeCard(leadId, leadBox, shape, frame, others.length === 0)] : []),
+      ...shown.flatMap((id, k) => (cells[k] ? placeCard(id, cells[k], shape, frame, false) : [])),
+    ],
+    overflow: lastCell && hidden.length > 0 ? { box: lastCell, ids: hidden } : null,
+  };
+}

@@ -1,0 +1,89 @@
+/**
+ * Places the parts of the cluster picture. Position has one meaning: a band is an Availability
+ * Zone, a row is a machine, and a column is an LSN. An opened machine grows in place, and the
+ * others shrink but keep their order.
+ */
+import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
+import type { Rect } from '../../drawing/display-list.ts';
+import { bottom, clamp, rect } from '../../drawing/geometry.ts';
+import { layoutBands, rowCount, thinRowPx } from './bands.ts';
+import { layoutFrame, layoutServices } from './frame.ts';
+import { layoutInstances } from './instances.ts';
+import { layoutColumns, layoutRows, placeNode, STACKED_ROW_PX } from './nodes.ts';
+import type { ClusterLayout, ClusterShape, Frame, ZoneShape } from './types.ts';
+
+/** A shorter band has its label beside its instances, instead of above them. */
+const STACKED_LABEL_BAND_PX = 52;
+const SIDE_LABEL_PX = 34;
+
+export const shapeOf = (model: ClusterModel): ClusterShape => ({
+  zones: model.zones.map(({ az, instances, nodes, folded }) => ({
+    az,
+    instances: instances.map(({ id }) => id),
+    nodes: nodes.map(({ id }) => id),
+    hasFolded: folded !== null,
+  })),
+  writerId: model.writerId,
+  openedId: model.opened?.id ?? null,
+  pinnedId: model.zones.some(({ instances }) => instances.length > 2) ? model.pinnedId : null,
+  hasClient: model.client !== null,
+  services: model.services.map(({ id }) => id),
+  disk: model.disk,
+  hasSpans: model.log.spans !== null,
+  columnCount: model.log.isWhole ? model.log.columns.length : null,
+});
+
+function layoutZone(zone: ZoneShape, band: Rect, shape: ClusterShape, frame: Frame) {
+  const { instanceX: x, instanceW: w, isNarrow, nodeX, nodeW } = frame;
+  const { openedId } = shape;
+  const hasWideNode = isNarrow && zone.nodes.includes(openedId ?? '');
+  const hasWideInstance = isNarrow && zone.instances.includes(openedId ?? '');
+  const headPx = zone.instances.length > 0 ? 30 : 22;
+  const columnPx = hasWideNode ? headPx + 2 : band.h;
+  const isStacked = columnPx >= STACKED_LABEL_BAND_PX || zone.instances.length === 0;
+  const labelPx = Math.min(columnPx, clamp(Math.round(columnPx * 0.22), 20, 30));
+  const pad = columnPx < 100 ? 4 : 9;
+  const label = isStacked
+    ? rect(x, band.y + 1, w, labelPx)
+    : rect(x - 4, band.y, SIDE_LABEL_PX, columnPx);
+  let area = isStacked
+    ? rect(x, band.y + labelPx, w, columnPx - labelPx - pad)
+    : rect(x + SIDE_LABEL_PX, band.y + pad, w - SIDE_LABEL_PX, columnPx - 2 * pad);
+  let [rowsBand, openedBox]: [Rect, Rect | null] = [band, null];
+  if (hasWideInstance) {
+    const rowsPx = Math.min(band.h * 0.36, rowCount(zone) * (thinRowPx(frame) + 3) + 7);
+    rowsBand = { ...band, y: Math.round(bottom(band) - rowsPx), h: Math.round(rowsPx) };
+    openedBox = rect(x, area.y, nodeX + nodeW - x, rowsBand.y - area.y);
+    area = rect(x, rowsBand.y + 5, w, rowsBand.h - 10);
+  }
+  const rows = layoutRows(zone, rowsBand, frame, openedId, headPx + 2);
+  const { places, overflow } = layoutInstances(zone.instances, area, shape, frame, openedBox);
+  const folded = (zone.hasFolded && rows.at(-1)) || null;
+  const nodes = zone.nodes.flatMap((id, k) => (rows[k] ? { id, box: rows[k] } : []));
+  return { place: { az: zone.az, band, label, folded, overflow }, nodes, instances: places };
+}
+
+export function layoutCluster(shape: ClusterShape, area: Rect): ClusterLayout {
+  const frame = layoutFrame(shape, area);
+  const bands = layoutBands(shape, frame);
+  const zones = shape.zones.map((zone, k) =>
+    layoutZone(zone, bands[k] ?? frame.bands, shape, frame),
+  );
+  const rows = zones.flatMap(({ nodes }) => nodes);
+  const hasStackedRows = frame.isNarrow && rows.every(({ box }) => box.h >= STACKED_ROW_PX);
+  const columns = layoutColumns(shape, frame, hasStackedRows);
+  return {
+    ...frame,
+    zones: zones.map(({ place }) => place),
+    nodes: new Map(
+      rows.map(({ id, box }) => [id, placeNode(id, box, shape, frame, columns, hasStackedRows)]),
+    ),
+    instances: new Map(
+      zones.flatMap(({ instances }) => instances.map((each) => [each.id, each] as const)),
+    ),
+    services: layoutServices(shape, frame),
+    writerId: shape.writerId,
+    columns,
+    hasStackedRows,
+  };
+}

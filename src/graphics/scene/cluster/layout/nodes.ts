@@ -1,0 +1,127 @@
+import type { Rect } from '../../drawing/display-list.ts';
+import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
+import { rowCount, thinRowPx } from './bands.ts';
+import type { ClusterShape, Frame, LogColumns, NodePlace, ZoneShape } from './types.ts';
+
+const MAX_ROW_PX = 80;
+/** A shorter row has its note beside its name. */
+const TWO_LINE_ROW_PX = 42;
+/** On a phone, a taller row has its name above its log. */
+export const STACKED_ROW_PX = 46;
+const MAX_COLUMNS = 11;
+
+/**
+ * Returns the bounds of a zone's rows, the folded one last. On a phone, an opened node takes the
+ * whole width, and so starts at least `headPx` below the top of the band.
+ */
+export function layoutRows(
+  zone: ZoneShape,
+  band: Rect,
+  frame: Frame,
+  openedId: string | null,
+  headPx: number,
+): readonly Rect[] {
+  const { nodeX, nodeW, isNarrow, instanceX } = frame;
+  const count = rowCount(zone);
+  const openedAt = zone.nodes.indexOf(openedId ?? '');
+  const isTight = openedAt >= 0 || band.h / count < 56;
+  const [pad, gap] = band.h / count < 24 ? [2, 2] : isTight ? [5, 3] : isNarrow ? [7, 6] : [10, 8];
+  const spacePx = band.h - 2 * pad - gap * (count - 1);
+  if (openedAt < 0) {
+    const h = Math.min(MAX_ROW_PX, Math.floor(spacePx / count));
+    const top = band.y + pad + Math.round((spacePx - h * count) / 2);
+    return Array.from({ length: count }, (_, k) => rect(nodeX, top + k * (h + gap), nodeW, h));
+  }
+  const thinPx = Math.min(thinRowPx(frame), Math.floor((spacePx * 0.35) / Math.max(1, count - 1)));
+  const pitch = thinPx + gap;
+  const top = band.y + Math.max(pad + openedAt * pitch, isNarrow ? headPx : 0);
+  const end = bottom(band) - pad - (count - 1 - openedAt) * pitch;
+  const x = isNarrow ? instanceX : nodeX;
+  return Array.from({ length: count }, (_, k) => {
+    if (k === openedAt) return rect(x, top, nodeX + nodeW - x, end - top);
+    const y = k < openedAt ? top - (openedAt - k) * pitch : end + gap + (k - openedAt - 1) * pitch;
+    return rect(nodeX, y, nodeW, thinPx);
+  });
+}
+
+/** Returns the width left of the logs, for names, and right of them, for pages and the magnifier. */
+function margins({ disk }: ClusterShape, { isNarrow, nodeW }: Frame, isStacked: boolean) {
+  if (isNarrow) return isStacked ? [6, disk === 'nothing' ? 6 : 32] : [nodeW < 260 ? 52 : 112, 26];
+  const diskPx = { nothing: 0, pages: 56, segments: nodeW < 620 ? 92 : 144 }[disk];
+  return [nodeW < 440 ? 96 : nodeW < 600 ? 116 : 132, diskPx + 44];
+}
+
+export function layoutColumns(shape: ClusterShape, frame: Frame, isStacked: boolean): LogColumns {
+  const [before = 0, after = 0] = margins(shape, frame, isStacked);
+  const [left, end] = [frame.nodeX + before, frame.nodeX + frame.nodeW - after];
+  const fitting = Math.floor((end - left) / (frame.isNarrow ? 19 : 24) - 0.5);
+  const count = shape.columnCount ?? clamp(fitting, 3, MAX_COLUMNS);
+  // Half a column stays free on the right, for a line after the last record.
+  const pitch = (end - left) / (count + 0.5);
+  return { firstX: left + pitch / 2, pitch, count, left, right: end };
+}
+
+/** Places the header of an opened machine. */
+export function placeOpenHeader({ x, y, w, h }: Rect, nameW: number) {
+  const headerPx = h < 170 ? 24 : 36;
+  const middle = y + headerPx / 2 + 1;
+  return {
+    isOpen: true,
+    name: rect(x + 14, y + 1, nameW, headerPx),
+    namePx: headerPx < 30 ? 14 : 19,
+    note: rect(x + nameW + 48, y + 1, Math.min(150, w - nameW - 92), headerPx),
+    power: { x: x + nameW + 28, y: middle },
+    magnifier: { x: x + w - 22, y: middle },
+  };
+}
+
+export function placeNode(
+  id: string,
+  box: Rect,
+  shape: ClusterShape,
+  frame: Frame,
+  columns: LogColumns,
+  isStacked: boolean,
+): NodePlace {
+  const { x, y, h } = box;
+  const middle = y + h / 2;
+  const recordH = Math.round(
+    isStacked ? Math.min(22, h * 0.32) : clamp(h * 0.46, Math.min(h - 5, 13), 34),
+  );
+  const record = { w: Math.round(Math.min(columns.pitch * 0.56, recordH * 0.7, 17)), h: recordH };
+  const base = { id, kind: 'node', box, record, isOpen: false, logY: middle } as const;
+  if (id === shape.openedId) return { ...base, ...placeOpenHeader(box, 34), disk: null };
+  const hasDisk = shape.disk !== 'nothing';
+  if (isStacked) {
+    const logY = Math.round(bottom(box) - h * 0.29);
+    return {
+      ...base,
+      logY,
+      name: rect(x + 9, y + 4, 32, 22),
+      namePx: 15,
+      power: { x: x + 48, y: y + 15 },
+      note: rect(x + 61, y + 4, box.w - 61 - 30, 22),
+      magnifier: { x: right(box) - 17, y: y + 15 },
+      disk: hasDisk ? rect(columns.right + 2, logY - recordH / 2 - 1, 27, recordH + 2) : null,
+    };
+  }
+  const labelW = columns.left - x;
+  const isTall = h >= TWO_LINE_ROW_PX && labelW > 60;
+  // The name sits above the middle, so that it need not move when a note appears under it.
+  const liftPx = isTall ? 7 : 0;
+  const nameX = x + (isTall ? 16 : 8);
+  const noteX = isTall ? nameX : x + 56;
+  const noteW = columns.left - noteX - 2;
+  return {
+    ...base,
+    name: rect(nameX, middle - liftPx - 11, isTall ? 42 : 27, 22),
+    namePx: isTall ? (h < 56 ? 17 : 20) : h < 20 ? 12 : 14,
+    power: h < 14 ? null : { x: isTall ? x + 70 : x + 44, y: middle - liftPx },
+    note: noteW < 30 ? null : rect(noteX, isTall ? middle + 4 : middle - 8, noteW, 16),
+    magnifier: h < 14 ? null : { x: right(box) - (frame.isNarrow ? 14 : 22), y: middle },
+    disk:
+      hasDisk && !frame.isNarrow
+        ? rect(columns.right + 8, y + 3, right(box) - 50 - columns.right, h - 6)
+        : null,
+  };
+}

@@ -1,0 +1,97 @@
+import type { Point, Rect } from '../../drawing/display-list.ts';
+
+/** The parts of a model that decide where things go. Equal shapes give equal layouts. */
+export interface ClusterShape {
+  readonly zones: readonly ZoneShape[];
+  readonly writerId: string | null;
+  readonly openedId: string | null;
+  /** Set only if a zone may have too many instances to show them all. */
+  readonly pinnedId: string | null;
+  readonly hasClient: boolean;
+  readonly services: readonly string[];
+  readonly disk: 'pages' | 'segments' | 'nothing';
+  readonly hasSpans: boolean;
+  /** The number of columns that must all be shown, or null to show as many as fit. */
+  readonly columnCount: number | null;
+}
+
+export interface ZoneShape {
+  readonly az: string;
+  readonly instances: readonly string[];
+  readonly nodes: readonly string[];
+  readonly hasFolded: boolean;
+}
+
+/** The horizontal positions that all zones share, and the space above and below them. */
+export interface Frame {
+  /** True on a phone, where the client goes above the zones and a row has two lines. */
+  readonly isNarrow: boolean;
+  readonly area: Rect;
+  /** The bounds of the three bands together. */
+  readonly bands: Rect;
+  readonly instanceX: number;
+  readonly instanceW: number;
+  readonly nodeX: number;
+  readonly nodeW: number;
+}
+
+export interface ZonePlace {
+  readonly az: string;
+  readonly band: Rect;
+  /** The zone's name and power icon. */
+  readonly label: Rect;
+  /** The row of the storage nodes that have none of their own. */
+  readonly folded: Rect | null;
+  /** The chip that counts the instances that do not fit. */
+  readonly overflow: { readonly box: Rect; readonly ids: readonly string[] } | null;
+}
+
+export interface MachinePlace {
+  readonly id: string;
+  readonly kind: 'node' | 'instance';
+  readonly box: Rect;
+  readonly isOpen: boolean;
+  /** The line of the name, and that of the note. The note is null if there is no space for it. */
+  readonly name: Rect;
+  readonly namePx: number;
+  readonly note: Rect | null;
+  /** The centers of the power icon and the magnifier. Each is null if it does not fit. */
+  readonly power: Point | null;
+  readonly magnifier: Point | null;
+}
+
+export interface NodePlace extends MachinePlace {
+  /** The line on which the log's records are centered, and the size of one record. */
+  readonly logY: number;
+  readonly record: { readonly w: number; readonly h: number };
+  /** The area for its pages or segments. */
+  readonly disk: Rect | null;
+}
+
+export interface InstancePlace extends MachinePlace {
+  /** The line of cached pages. */
+  readonly pages: Rect | null;
+  /** The area of the writer's count, which may extend above and below the card. */
+  readonly count: Rect | null;
+}
+
+/** The LSN columns, which are the same in every row. */
+export interface LogColumns {
+  readonly firstX: number;
+  readonly pitch: number;
+  /** The number of columns in view. */
+  readonly count: number;
+  readonly left: number;
+  readonly right: number;
+}
+
+export interface ClusterLayout extends Frame {
+  readonly zones: readonly ZonePlace[];
+  readonly nodes: ReadonlyMap<string, NodePlace>;
+  readonly instances: ReadonlyMap<string, InstancePlace>;
+  readonly services: ReadonlyMap<string, Rect>;
+  readonly writerId: string | null;
+  readonly columns: LogColumns;
+  /** True if a row has its name above its log. */
+  readonly hasStackedRows: boolean;
+}

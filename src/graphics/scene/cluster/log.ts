@@ -1,0 +1,242 @@
+/** Draws what moves with the LSN columns: the records, the axis, its brackets, and the lines. */
+import { easeCubicInOut, easeCubicOut } from 'd3-ease';
+import { interpolateNumber } from 'd3-interpolate';
+import type { LogMarker, LogModel, NodeModel } from '../../../analysis/cluster-model/model.ts';
+import type { Rect } from '../drawing/display-list.ts';
+import { bottom, clamp, overlaps, rect, right } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { Lsn, Micros } from '../drawing/view-types.ts';
+import { createCanvasFont } from '../theme/fonts.ts';
+import type { FrameDisplay } from './display.ts';
+import type { ClusterLayout, NodePlace } from './layout/types.ts';
+import {
+  DASH,
+  drawArrowhead,
+  drawRecordMark,
+  drawSclMark,
+  drawTag,
+  fitText,
+  font,
+  TAG_HEIGHT_PX,
+  tagWidth,
+  textColor,
+} from './marks.ts';
+import { pageStack } from './node-row.ts';
+
+/** The durations of the short animations, in seconds of wall-clock time. */
+const SECONDS = { scroll: 0.4, slide: 0.3 };
+
+/** The columns' positions at one moment. */
+export interface Axis {
+  readonly lsns: readonly Lsn[];
+  readonly xs: readonly number[];
+  /** The index of the first column that is fully in view. */
+  readonly first: number;
+}
+
+const progressSince = (atUs: Micros, seconds: number, display: FrameDisplay): number =>
+  display.isPlaying && !display.reducedMotion
+    ? clamp((display.shownUs - atUs) / (display.rateUs * seconds), 0, 1)
+    : 1;
+
+/** Returns by how many columns the log has yet to scroll, to make space for its newest records. */
+export function pendingScroll(
+  { columns }: LogModel,
+  layout: ClusterLayout,
+  display: FrameDisplay,
+): number {
+  let pending = 0;
+  for (const { issuedUs } of columns)
+    if (issuedUs !== null)
+      pending += 1 - easeCubicInOut(progressSince(issuedUs, SECONDS.scroll, display));
+  return clamp(pending, 0, Math.max(0, columns.length - layout.columns.count));
+}
+
+export const isSliding = ({ markers }: LogModel, display: FrameDisplay): boolean =>
+  markers.some(({ moved }) => moved && progressSince(moved.atUs, SECONDS.slide, display) < 1);
+
+export function placeAxis({ columns }: LogModel, layout: ClusterLayout, scroll: number): Axis {
+  const { firstX, pitch, count } = layout.columns;
+  const offset = Math.max(0, columns.length - count) - scroll;
+  return {
+    lsns: columns.map(({ lsn }) => lsn),
+    xs: columns.map((_, k) => firstX + (k - offset) * pitch),
+    first: Math.ceil(offset),
+  };
+}
+
+/** A column fades as it scrolls past either end of the log. */
+const opacityAt = (x: number, { columns: { firstX, pitch, count } }: ClusterLayout): number =>
+  clamp(
+    Math.min(1 + (2 * (x - firstX)) / pitch, 1 + (2 * (firstX + (count - 1) * pitch - x)) / pitch) +
+      1e-6,
+    0,
+    1,
+  );
+
+/** Returns the x coordinate between `lsn` and the next column. */
+function boundaryX({ lsns, xs }: Axis, { columns }: ClusterLayout, lsn: Lsn): number {
+  const x = xs[lsns.findLastIndex((each) => each <= lsn)];
+  const before = (xs[0] ?? columns.firstX) - columns.pitch;
+  return clamp((x ?? before) + columns.pitch / 2, columns.left, columns.right);
+}
+
+/** Leads each record that a reconstruction has applied to the page. */
+function drawRebuild(
+  pen: Pen,
+  { rebuild }: Pick<NodeModel, 'rebuild'>,
+  place: NodePlace,
+  axis: Axis,
+  left: number,
+): void {
+  if (!rebuild || !place.disk || rebuild.applied.length === 0) return;
+  const { logY, record, box } = place;
+  const page = pageStack(place.disk);
+  const y = Math.max(box.y + 4, logY - record.h / 2 - 9);
+  const tip = { x: page.x - page.h * 0.39 - 3, y: logY };
+  const xs = rebuild.applied.map((lsn) => Math.max(left, axis.xs[axis.lsns.indexOf(lsn)] ?? left));
+  const style = { stroke: pen.colors.pageStroke, width: 2 };
+  const turnX = tip.x - 16;
+  pen.lines(
+    'applied',
+    'mark',
+    xs.flatMap((x) => [x, logY, x, y]),
+    style,
+  );
+  pen.poly('rebuild', 'mark', [Math.min(...xs), y, turnX, y, turnX, logY, tip.x, logY], style);
+  drawArrowhead(pen, { x: turnX, y: logY }, tip, style.stroke);
+}
+
+export function drawRecords(
+  pen: Pen,
+  node: Pick<NodeModel, 'marks' | 'scl' | 'rebuild'>,
+  place: NodePlace,
+  axis: Axis,
+  layout: ClusterLayout,
+): void {
+  const { marks, scl, rebuild } = node;
+  const { logY, record, box } = place;
+  drawRebuild(pen, node, place, axis, layout.columns.left);
+  marks?.forEach((mark, k) => {
+    const [x = 0, lsn = 0] = [axis.xs[k], axis.lsns[k]];
+    const opacity = opacityAt(x, layout);
+    if (mark === 'none' || opacity === 0) return;
+    const isNeeded = rebuild !== null && [...rebuild.applied, ...rebuild.left].includes(lsn);
+    pen.withOwner(pen.owner, opacity, () =>
+      drawRecordMark(pen, `record-${lsn}`, isNeeded ? 'pending' : mark, { x, y: logY, ...record }),
+    );
+  });
+  if (scl === null) return;
+  const size = clamp(bottom(box) - logY - record.h / 2 - 3, 3, 8);
+  const x = Math.max(layout.columns.left, boundaryX(axis, layout, scl) - layout.columns.pitch / 2);
+  drawSclMark(pen, x, logY + record.h / 2 + 1, size);
+}
+
+function drawSpans(pen: Pen, { spans }: LogModel, axis: Axis, layout: ClusterLayout): void {
+  const { colors } = pen;
+  const { bands, columns } = layout;
+  const y = bands.y - 28;
+  const face = font(12, 600);
+  for (const { first, last, isClosed, name } of spans ?? []) {
+    const [start = 0, end = 0] = [first, last].map((lsn) => axis.xs[axis.lsns.indexOf(lsn)]);
+    if (opacityAt(end, layout) < 1) continue;
+    const x = Math.max(columns.left, start);
+    const text = fitText(pen, name ? [name] : [], face, end - x + columns.pitch - 12);
+    const textW = text
+      ? pen.text(`span-${last}-name`, text, x - 6, y + 4, { face, fill: colors.text })
+      : 0;
+    const bracket = text ? [Math.min(end, x + textW - 2), y, end, y] : [x, y + 5, x, y, end, y];
+    pen.poly(`span-${last}`, 'ruler', bracket, { stroke: colors.lineStrong, width: 1.25 });
+    const diamond = [end, y - 5, end + 5, y, end, y + 5, end - 5, y];
+    if (isClosed && (!text || x + textW < end + 2))
+      pen.poly(`span-${last}-end`, 'mark', diamond, { fill: colors.text }, true);
+  }
+}
+
+export function drawAxis(pen: Pen, log: LogModel, axis: Axis, layout: ClusterLayout): void {
+  const { colors } = pen;
+  const { bands, columns } = layout;
+  const face = createCanvasFont('mono', 12, 500);
+  const labelPx = pen.measure(String(axis.lsns.at(-1)), face.font) + 4;
+  const every = Math.ceil(labelPx / columns.pitch);
+  // Counting from a fixed LSN keeps the same labels while the log scrolls.
+  const phase = Math.round((axis.lsns.at(-1) ?? 0) / log.lsnsPerColumn) - axis.lsns.length + 1;
+  log.columns.forEach(({ lsn, isAnnulled, followsJump }, k) => {
+    const x = axis.xs[k] ?? 0;
+    if (opacityAt(x, layout) < 1) return;
+    if (followsJump && k > axis.first) {
+      const gapX = x - columns.pitch / 2;
+      const style = { stroke: colors.lineStrong, width: 1.25, dash: [1, 5] };
+      pen.lines(`jump-${lsn}`, 'ruler', [gapX, bands.y, gapX, bottom(bands)], style);
+    }
+    const fill = isAnnulled ? colors.failText : colors.muted;
+    const isInside = x - labelPx / 2 >= columns.left - 8 && x + labelPx / 2 <= columns.right + 10;
+    if (log.hasAxis && isInside && (phase + k) % every === 0)
+      pen.text(`lsn-${lsn}`, String(lsn), x, bands.y - 8, { face, fill, align: 'center' });
+  });
+  drawSpans(pen, log, axis, layout);
+}
+
+/** Returns the pieces of a vertical line that leave out opened machines and, on a phone, names. */
+function linePieces(
+  x: number,
+  { bands, nodes, instances, hasStackedRows, zones }: ClusterLayout,
+): number[] {
+  const covered = [...nodes.values(), ...instances.values()]
+    .filter(({ box, isOpen }) => (isOpen || hasStackedRows) && box.x < x && x < right(box))
+    .map(({ box, isOpen, name }) => (isOpen ? box : { ...name, y: box.y + 2 }))
+    .concat(zones.flatMap(({ folded }) => folded ?? []))
+    .sort((a, b) => a.y - b.y);
+  const ys = [bands.y, ...covered.flatMap((box) => [box.y, bottom(box)]), bottom(bands) + 4];
+  return ys.flatMap((y) => [x, y]);
+}
+
+/** Returns a free place for a marker's label, or null. It may move sideways but must touch its line. */
+function placeMarkerTag(
+  pen: Pen,
+  { wordings }: LogMarker,
+  x: number,
+  layout: ClusterLayout,
+  taken: readonly Rect[],
+) {
+  const { bands } = layout;
+  for (const text of wordings) {
+    const w = tagWidth(pen, text);
+    for (const left of [x - w / 2, x - w + 8, x - 8]) {
+      const box = rect(
+        Math.round(Math.min(left, right(bands) - w)),
+        bottom(bands) + 4,
+        w,
+        TAG_HEIGHT_PX,
+      );
+      if (!taken.some((other) => overlaps(other, box))) return { text, box };
+    }
+  }
+  return null;
+}
+
+export function drawMarkers(
+  pen: Pen,
+  { markers }: LogModel,
+  axis: Axis,
+  layout: ClusterLayout,
+  display: FrameDisplay,
+): void {
+  const taken = [...layout.services.values()];
+  for (const marker of markers) {
+    const { id, lsn, tone, isDashed, moved } = marker;
+    const progress = moved ? easeCubicOut(progressSince(moved.atUs, SECONDS.slide, display)) : 1;
+    const x = interpolateNumber(
+      boundaryX(axis, layout, moved?.fromLsn ?? lsn),
+      boundaryX(axis, layout, lsn),
+    )(progress);
+    const tag = placeMarkerTag(pen, marker, x, layout, taken);
+    const stroke = tone === 'ack' ? pen.colors.ackStroke : textColor(pen.colors, tone);
+    pen.withOwner(`marker:${id}`, 1, () => {
+      const style = isDashed ? { width: 1.5, dash: DASH } : { width: 2.5 };
+      pen.lines('line', 'mark', linePieces(x, layout), { stroke, cap: 'butt', ...style });
+      if (tag) drawTag(pen, tag.text, tag.box, tone);
+    });
+    if (tag) taken.push(tag.box);
+  }
+}

@@ -1,0 +1,182 @@
+/**
+ * Draws the messages in flight. A message's position depends only on the layout and the simulated
+ * time, so playback can pause, seek and reverse.
+ */
+import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
+import type { FlightView } from '../../../../sim/aurora/view/view.ts';
+import type { Point } from '../../drawing/display-list.ts';
+import { flightPathFraction } from '../../drawing/flight-progress.ts';
+import { rect } from '../../drawing/geometry.ts';
+import {
+  drawGlyph,
+  drawLostMessageMark,
+  glyphColors,
+  glyphKindOf,
+  MESSAGE_GLYPHS,
+} from '../../drawing/glyphs.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import { pointOnRoute, type Route } from '../../drawing/route.ts';
+import type { ClusterDisplay } from '../display.ts';
+import { CLIENT, routeBetween } from '../layout/routes.ts';
+import type { ClusterLayout } from '../layout/types.ts';
+import { drawPageIcon } from '../marks.ts';
+
+export interface RoutedFlight {
+  readonly flight: FlightView;
+  readonly route: Route;
+  /** False if the route has no standing wire, and must be drawn with the message. */
+  readonly hasWire: boolean;
+}
+
+export interface PlacedFlight extends RoutedFlight, Point {
+  readonly fraction: number;
+  /** True once a lost message has gone as far as it will. */
+  readonly isLost: boolean;
+}
+
+const TRAIL = { px: 70, points: 6 };
+/** A lost message turns into a cross after this share of its flight. */
+const LOSS_SHARE = 0.8;
+/** With more messages than this, those of one kind that are close together are drawn as one. */
+const MAX_GLYPHS = 60;
+const BUNDLES_PER_ROUTE = 8;
+const MAX_RECORD_BARS = 3;
+
+/** Returns the messages whose sender and receiver are both in the picture. */
+export function routeFlights(
+  { flights, client, zones }: ClusterModel,
+  layout: ClusterLayout,
+): readonly RoutedFlight[] {
+  const wired = zones.flatMap(({ nodes, instances }) => [
+    ...nodes.flatMap(({ id, wire }) => (wire ? id : [])),
+    ...instances.flatMap(({ id, stream }) => (stream ? id : [])),
+  ]);
+  const isKnown = (id: string): boolean => layout.instances.has(id);
+  return flights.flatMap((flight) => {
+    const { kind, fromHost, toHost } = flight;
+    const isClients =
+      (kind === 'query' || kind === 'reply') && !(isKnown(fromHost) && isKnown(toHost));
+    if (isClients && !client) return [];
+    const [from, to] = [
+      isClients && kind === 'query' ? CLIENT : fromHost,
+      isClients && kind === 'reply' ? CLIENT : toHost,
+    ];
+    const route = routeBetween(layout, from, to, isClients ? client?.instanceId : '');
+    const other = from === layout.writerId ? to : to === layout.writerId ? from : '';
+    const hasWire = isClients
+      ? [from, to].includes(client?.instanceId ?? '')
+      : wired.includes(other);
+    return route ? { flight, route, hasWire } : [];
+  });
+}
+
+export function placeFlights(
+  flights: readonly RoutedFlight[],
+  { shownUs }: ClusterDisplay,
+): readonly PlacedFlight[] {
+  const bundles = new Set<string>();
+  return flights.flatMap((routed) => {
+    const { flight, route } = routed;
+    const fraction = flightPathFraction(flight, shownUs);
+    if (flights.length > MAX_GLYPHS) {
+      const key = `${flight.kind} ${flight.fromHost} ${flight.toHost} ${Math.floor(fraction * BUNDLES_PER_ROUTE)}`;
+      if (bundles.has(key)) return [];
+      bundles.add(key);
+    }
+    const isLost = flight.lost !== null && fraction >= flight.reach * LOSS_SHARE;
+    return { ...routed, ...pointOnRoute(route, fraction), fraction, isLost };
+  });
+}
+
+function drawTrail(
+  pen: Pen,
+  { flight, route, fraction }: PlacedFlight,
+  stroke: string,
+  width: number,
+): void {
+  const length = Math.min(fraction, TRAIL.px / route.length);
+  const points: number[] = [];
+  for (let k = 0; k < TRAIL.points; k++) {
+    const { x, y } = pointOnRoute(route, fraction - (length * k) / (TRAIL.points - 1));
+    points.push(x, y);
+  }
+  const id = String(flight.id);
+  pen.items.push({
+    kind: 'tail',
+    id: `${id}.tail`,
+    role: 'tail',
+    of: id,
+    points,
+    stroke,
+    width,
+    alpha: pen.alpha,
+  });
+}
+
+/** A batch is drawn as its records, so that they look the same on the wire and in a log. */
+function drawBatch(pen: Pen, { flight, x, y }: PlacedFlight, scale: number): void {
+  const { colors } = pen;
+  const count = Math.max(1, Math.min(MAX_RECORD_BARS, flight.count));
+  const [pitch, h] = [5.2 * scale, 12 * scale];
+  for (let k = 0; k < count; k++) {
+    const bar = rect(x + (k - count / 2) * pitch + 0.5, y - h / 2, pitch - 1, h);
+    const isMiddle = k === Math.floor(count / 2);
+    pen.rect(isMiddle ? 'glyph' : `record-${k}`, isMiddle ? 'flight' : 'mark', bar, 1.5, {
+      fill: colors.redo,
+      stroke: colors.redoStroke,
+      width: 1,
+    });
+  }
+}
+
+function drawMessage(
+  pen: Pen,
+  placed: PlacedFlight,
+  { isNarrow }: ClusterLayout,
+  hasTrail: boolean,
+): void {
+  const { flight, route, hasWire, x, y, isLost } = placed;
+  const kind = glyphKindOf(flight);
+  const { line, color } = MESSAGE_GLYPHS[kind];
+  const { fill, stroke } = glyphColors(pen.colors, color);
+  const isMain = ['redo', 'ack', 'page', 'recovery-answer'].includes(kind);
+  const scale = (isNarrow ? 1 : 1.25) * (isMain ? (isNarrow ? 1.1 : 1.4) : 1);
+  if (!hasWire && kind !== 'heartbeat')
+    pen.withOwner(pen.owner, 0.55, () =>
+      pen.poly('way', 'edge', route.samples, {
+        stroke: line === 'dotted' ? stroke : pen.colors.ghost,
+        width: 1.25,
+        ...(line === 'dotted' && { dash: [2, 4] }),
+      }),
+    );
+  if (isLost) {
+    pen.circle('glyph', 'flight', x, y, 10, {
+      fill: pen.colors.card,
+      stroke: pen.colors.failStroke,
+      width: 1.5,
+    });
+    drawLostMessageMark(pen, x, y, 1);
+    return;
+  }
+  if (hasTrail && isMain) drawTrail(pen, placed, fill, 7 * scale);
+  const isUndo = flight.undoes > 0 && flight.undoes === flight.count;
+  if (kind === 'redo' && !isUndo) drawBatch(pen, placed, scale);
+  else if (kind === 'page') drawPageIcon(pen, 'glyph', placed, 19 * scale, { stroke });
+  else drawGlyph(pen, kind, x, y, { scale, isUndo });
+}
+
+export function drawFlights(
+  pen: Pen,
+  flights: readonly PlacedFlight[],
+  layout: ClusterLayout,
+  display: ClusterDisplay,
+): void {
+  for (const placed of flights) {
+    const { id, kind } = placed.flight;
+    const isFaint = kind === 'heartbeat' || kind === 'feedback';
+    const opacity = display.isFollowed?.(id) === false ? 0.3 : isFaint ? 0.6 : 1;
+    pen.withOwner(String(id), opacity, () =>
+      drawMessage(pen, placed, layout, !display.reducedMotion),
+    );
+  }
+}

@@ -1,0 +1,92 @@
+import type { Tone, Wordings } from '../../../../analysis/cluster-model/model.ts';
+import type { FlightView } from '../../../../sim/aurora/view/view.ts';
+import type { Rect } from '../../drawing/display-list.ts';
+import { bottom, encloses, insetRect, overlaps, rect } from '../../drawing/geometry.ts';
+import { glyphKindOf, MESSAGE_GLYPHS } from '../../drawing/glyphs.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import type { ClusterDisplay } from '../display.ts';
+import type { ClusterLayout } from '../layout/types.ts';
+import { drawTag, TAG_HEIGHT_PX, tagWidth } from '../marks.ts';
+import type { PlacedFlight } from './flights.ts';
+
+const GAP_PX = 19;
+
+const NAMES: Partial<Record<FlightView['kind'], string>> = {
+  ack: 'ack',
+  'page-request': 'page request',
+  recovery: 'request',
+  'recovery-answer': 'reply',
+  refusal: 'rejected',
+};
+
+function wordingsOf(
+  { flight, isLost }: PlacedFlight,
+  mode: ClusterDisplay['messageLabels'],
+): Wordings {
+  const { kind, first, last, count, label, page } = flight;
+  if (isLost) return ['lost'];
+  if (kind === 'refusal') return label ? [`rejected: ${label}`, 'rejected'] : ['rejected'];
+  if (mode === 'few') return [];
+  if (kind === 'page') return [`page ${page}`];
+  const lsns = [...new Set([first, last])].join('–');
+  if (kind === 'redo')
+    return [
+      mode === 'contents' ? `LSN ${lsns}` : count > 1 ? 'redo records' : 'redo record',
+      'redo',
+    ];
+  const name = NAMES[kind];
+  const isDetailed = mode === 'contents' && label !== '' && name && kind !== 'ack';
+  return [...(isDetailed ? [label] : []), ...(name ? [name] : [])];
+}
+
+const obstaclesByLayout = new WeakMap<ClusterLayout, readonly Rect[]>();
+
+function obstaclesOf(layout: ClusterLayout): readonly Rect[] {
+  const obstacles = obstaclesByLayout.get(layout) ?? [
+    ...[...layout.nodes.values()].map(({ box }) => box),
+    ...[...layout.instances.values()].flatMap(({ box, count }) => [box, count ?? box]),
+    ...layout.zones.flatMap(({ label, folded, overflow }) =>
+      [{ ...label, w: Math.min(label.w, 236) }, folded ?? [], overflow?.box ?? []].flat(),
+    ),
+  ];
+  obstaclesByLayout.set(layout, obstacles);
+  return obstacles;
+}
+
+/**
+ * Labels one message of each kind: the one that will arrive last, so that the label stays with it.
+ * The wires fan out from the writer, so the free side of the outermost one is toward the instances.
+ */
+export function drawMessageTags(
+  pen: Pen,
+  flights: readonly PlacedFlight[],
+  layout: ClusterLayout,
+  display: ClusterDisplay,
+): void {
+  if (flights.length === 0) return;
+  const area = insetRect({ ...layout.bands, h: bottom(layout.bands) - layout.bands.y }, 2);
+  const taken = [...obstaclesOf(layout), ...flights.map(({ x, y }) => rect(x - 9, y - 9, 18, 18))];
+  const labeled = new Set<string>();
+  for (const placed of flights.toSorted((a, b) => b.flight.dueUs - a.flight.dueUs)) {
+    const { flight, x, y, isLost } = placed;
+    const kind = isLost ? 'lost' : flight.kind;
+    if (labeled.has(kind) || display.isFollowed?.(flight.id) === false) continue;
+    const tag = wordingsOf(placed, display.messageLabels)
+      .flatMap((text) => {
+        const [w, h] = [tagWidth(pen, text), TAG_HEIGHT_PX];
+        const corners = [
+          [-GAP_PX - w, -h / 2],
+          [GAP_PX, -h / 2],
+          [-w / 2, -GAP_PX - h + 4],
+          [-w / 2, GAP_PX - 4],
+        ] as const;
+        return corners.map(([dx, dy]) => ({ text, box: rect(x + dx, y + dy, w, h) }));
+      })
+      .find(({ box }) => encloses(area, box) && !taken.some((other) => overlaps(other, box)));
+    if (!tag) continue;
+    labeled.add(kind);
+    taken.push(tag.box);
+    const tone: Tone = isLost ? 'fail' : MESSAGE_GLYPHS[glyphKindOf(flight)].color;
+    pen.withOwner(String(flight.id), 1, () => drawTag(pen, tag.text, tag.box, tone));
+  }
+}

@@ -1,0 +1,114 @@
+/** Draws a storage node's row, apart from the records of its log, which scroll (`log.ts`). */
+import type {
+  ClusterModel,
+  NodeModel,
+  SegmentModel,
+} from '../../../analysis/cluster-model/model.ts';
+import type { Rect } from '../drawing/display-list.ts';
+import { bottom, center, rect } from '../drawing/geometry.ts';
+import { drawIcon } from '../drawing/icons.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { LogColumns, NodePlace } from './layout/types.ts';
+import { drawCard, drawLabels } from './machine.ts';
+import { baselineAt, drawPageIcon, fitText, font } from './marks.ts';
+
+const CHIP_PX = 46;
+
+/** Returns a chip for each segment that fits. The followed one always does. */
+export function segmentChips(segments: readonly SegmentModel[], disk: Rect) {
+  const fitting = Math.max(1, Math.floor((disk.w + 2) / CHIP_PX));
+  const count = segments.length > fitting ? Math.max(1, fitting - 1) : fitting;
+  const skipped = Math.max(0, segments.findIndex(({ isFollowed }) => isFollowed) + 1 - count);
+  const [w, h] = [Math.min(disk.w, CHIP_PX - 2), Math.min(26, disk.h)];
+  return segments.slice(skipped, skipped + count).map((segment, k) => ({
+    segment,
+    box: rect(disk.x + k * CHIP_PX, center(disk).y - h / 2, w, h),
+  }));
+}
+
+function drawSegments(pen: Pen, segments: readonly SegmentModel[], disk: Rect): void {
+  const { colors } = pen;
+  const chips = segmentChips(segments, disk);
+  if (disk.h < 9) return;
+  for (const { segment, box } of chips) {
+    const { id, group, isFollowed, isTail, problem } = segment;
+    const face = font(12, isFollowed ? 700 : 500);
+    const { x, y } = center(box);
+    const tone = problem?.tone === 'fail' ? colors.failText : colors.warnText;
+    const fill = problem ? tone : isFollowed ? colors.redoText : colors.muted;
+    const plate = isTail
+      ? { stroke: colors.ghost, dash: [2, 3] }
+      : { fill: isFollowed ? colors.redo : colors.record };
+    pen.rect(`segment-${id}`, 'chip', box, 5, plate, isTail ? 1 : 0.24);
+    const iconPx = problem?.icon ? 14 : 0;
+    if (problem?.icon) drawIcon(pen, problem.icon, box.x + 9, y, 12, fill);
+    const text = fitText(pen, [`PG ${group}`, `${group}`], face, box.w - iconPx - 2);
+    pen.text(`segment-${id}-name`, text, x + iconPx / 2, baselineAt(y, face), {
+      face,
+      fill,
+      align: 'center',
+    });
+  }
+  const face = font(12);
+  const more = segments.length - chips.length;
+  const x = disk.x + chips.length * CHIP_PX + 2;
+  const text = more > 0 ? fitText(pen, [`+${more}`], face, disk.x + disk.w - x) : '';
+  pen.text('more-segments', text, x, baselineAt(center(disk).y, face), {
+    face,
+    fill: colors.muted,
+  });
+}
+
+/** Returns the center and height of the front page of a node's stack of pages. */
+export function pageStack(disk: Rect) {
+  const h = Math.min(36, disk.h - (disk.h > 30 ? 10 : 2));
+  return { x: disk.x + Math.min(disk.w / 2, 24), y: center(disk).y + (h > 24 ? 1.5 : 0), h };
+}
+
+function drawPages(
+  pen: Pen,
+  { segments, rebuild, copied }: Pick<NodeModel, 'segments' | 'rebuild' | 'copied'>,
+  disk: Rect,
+): void {
+  const { colors } = pen;
+  if (segments.every(({ isTail }) => isTail) || disk.h < 10) return;
+  const { x, y, h } = pageStack(disk);
+  const stroke = copied === null ? colors.lineStrong : colors.gossipStroke;
+  if (h > 24 && copied === null)
+    drawPageIcon(pen, 'page-behind', { x: x + 6, y: y - 3 }, h, { stroke });
+  const isChanged = rebuild !== null && rebuild.applied.length > 0;
+  drawPageIcon(pen, 'page', { x, y }, h, {
+    stroke: rebuild ? colors.pageStroke : stroke,
+    isChanged,
+  });
+}
+
+export function drawNodeRow(
+  pen: Pen,
+  node: Omit<NodeModel, 'marks' | 'scl' | 'wire'> & { readonly hasLog: boolean },
+  place: NodePlace,
+  columns: LogColumns,
+  disk: ClusterModel['disk'],
+  hasControls: boolean,
+): void {
+  const { colors } = pen;
+  const { left, right } = columns;
+  const { logY, box, isOpen } = place;
+  drawCard(pen, node, place, isOpen);
+  drawLabels(pen, node, [node.id], place, hasControls);
+  if (isOpen) return;
+  if (node.hasLog)
+    pen.lines('log', 'ruler', [left + 2, logY, right - 2, logY], {
+      stroke: colors.line,
+      width: 1.5,
+    });
+  if (node.copied !== null) {
+    const track = rect(left, bottom(box) - (box.h < 40 ? 4 : 8), right - left, 3);
+    pen.rect('copy-track', 'ruler', track, 1.5, { fill: colors.gossip }, 0.18);
+    pen.rect('copied', 'ruler', { ...track, w: track.w * node.copied }, 1.5, {
+      fill: colors.gossip,
+    });
+  }
+  if (place.disk && disk === 'segments') drawSegments(pen, node.segments, place.disk);
+  else if (place.disk) drawPages(pen, node, place.disk);
+}

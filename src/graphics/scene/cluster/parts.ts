@@ -1,0 +1,137 @@
+/** Lists the parts of the picture that change only with an event, in paint order. */
+import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { drawClient } from './client.ts';
+import { drawCount } from './count.ts';
+import type { ClusterDisplay } from './display.ts';
+import { drawInstanceCard } from './instance-card.ts';
+import type { ClusterLayout } from './layout/types.ts';
+import { type Axis, drawAxis, drawMarkers, drawRecords } from './log.ts';
+import { drawNodeRow } from './node-row.ts';
+import { drawService } from './services.ts';
+import { drawWire, wiresOf } from './wires.ts';
+import { drawFoldedNodes, drawHeadings, drawOverflowChip, drawZoneLabel } from './zones.ts';
+
+/** Something that is redrawn only when its `data` differs from the previous frame's. */
+export interface Part {
+  readonly key: string;
+  /** The ID that the part's display items carry. */
+  readonly owner: string;
+  readonly data: unknown;
+  readonly isDim?: boolean;
+  draw(pen: Pen): void;
+}
+
+const part = (
+  owner: string,
+  data: unknown,
+  draw: Part['draw'],
+  isDim = false,
+  key = owner,
+): Part => ({ key, owner, data, isDim, draw });
+
+function zoneParts(
+  model: ClusterModel,
+  layout: ClusterLayout,
+  hasControls: boolean,
+): readonly Part[] {
+  return model.zones.flatMap((zone, k): Part[] => {
+    const place = layout.zones[k];
+    if (!place) return [];
+    const { az, failure, folded } = zone;
+    const { overflow, folded: foldedBox } = place;
+    return [
+      part(`zone:${az}`, failure, (pen) => drawZoneLabel(pen, zone, place, hasControls)),
+      folded && foldedBox
+        ? part(`more:${az}`, folded, (pen) => drawFoldedNodes(pen, folded, foldedBox))
+        : [],
+      overflow ? part(`more-instances:${az}`, null, (pen) => drawOverflowChip(pen, overflow)) : [],
+      zone.instances.flatMap(({ stream, reads, pages, ...rest }) => {
+        const card = layout.instances.get(rest.id);
+        // Which pages are cached does not show, and would redraw the card on every cache hit.
+        const data = [rest, pages.map(({ state }) => state)];
+        return card
+          ? part(
+              rest.id,
+              data,
+              (pen) => drawInstanceCard(pen, { ...rest, pages }, card, hasControls),
+              rest.isDim,
+            )
+          : [];
+      }),
+      zone.nodes.flatMap(({ marks, scl, wire, ...rest }) => {
+        const [row, node] = [layout.nodes.get(rest.id), { ...rest, hasLog: marks !== null }];
+        return row
+          ? part(
+              node.id,
+              node,
+              (pen) => drawNodeRow(pen, node, row, layout.columns, model.disk, hasControls),
+              node.isDim,
+            )
+          : [];
+      }),
+    ].flat();
+  });
+}
+
+export function machineParts(
+  model: ClusterModel,
+  layout: ClusterLayout,
+  hasControls: boolean,
+): readonly Part[] {
+  const { client, count, services, disk, log } = model;
+  const writer = layout.instances.get(model.writerId ?? '');
+  const countBox = writer?.count;
+  const headings = {
+    disk,
+    client: client !== null,
+    log: { hasAxis: log.hasAxis, lsnsPerColumn: log.lsnsPerColumn },
+  };
+  return [
+    part('headings', headings, (pen) => drawHeadings(pen, headings, layout)),
+    wiresOf(model).map((wire) =>
+      part(`wire:${wire.from}-${wire.to}`, wire, (pen) => drawWire(pen, wire, layout)),
+    ),
+    client ? part('clients', client, (pen) => drawClient(pen, client, layout)) : [],
+    zoneParts(model, layout, hasControls),
+    count && countBox
+      ? part('group', count, (pen) => drawCount(pen, count, countBox, writer.box))
+      : [],
+    services.flatMap((service) => {
+      const box = layout.services.get(service.id);
+      return box ? part(service.id, service, (pen) => drawService(pen, service, box)) : [];
+    }),
+  ].flat();
+}
+
+export function logParts(
+  { zones, log }: ClusterModel,
+  layout: ClusterLayout,
+  axis: Axis,
+): readonly Part[] {
+  const rows = zones.flatMap(({ nodes }) =>
+    nodes.flatMap(({ id, marks, scl, rebuild, isDim }) => {
+      const [place, node] = [layout.nodes.get(id), { marks, scl, rebuild }];
+      if (!place || place.isOpen) return [];
+      return part(
+        id,
+        [node, axis.lsns],
+        (pen) => drawRecords(pen, node, place, axis, layout),
+        isDim,
+        `log:${id}`,
+      );
+    }),
+  );
+  return [
+    ...rows,
+    part('axis', [log.columns, log.spans, log.hasAxis], (pen) => drawAxis(pen, log, axis, layout)),
+  ];
+}
+
+export const markerPart = (
+  { log }: ClusterModel,
+  layout: ClusterLayout,
+  axis: Axis,
+  display: ClusterDisplay,
+): Part =>
+  part('markers', [log.markers, axis.lsns], (pen) => drawMarkers(pen, log, axis, layout, display));

@@ -1,0 +1,31 @@
+import type { ServiceModel } from '../../../analysis/cluster-model/model.ts';
+import type { Rect } from '../drawing/display-list.ts';
+import { center, right } from '../drawing/geometry.ts';
+import { drawIcon } from '../drawing/icons.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { baselineAt, fitText, font } from './marks.ts';
+
+const ICON_PATHS: Readonly<Record<string, string>> = {
+  control:
+    'M12 3v6M12 15v6M4 8l5.2 2.6M14.8 13.4 20 16M20 8l-5.2 2.6M9.2 13.4 4 16M12 9a3 3 0 1 0 0 6a3 3 0 1 0 0-6',
+  S3: 'M4 6c0-1.7 16-1.7 16 0M4 6c0 1.7 16 1.7 16 0M4 6l2 14c.3 1.4 11.7 1.4 12 0L20 6',
+  restored: 'M4 12a8 8 0 1 0 2.6-5.9L4 8.5M4 4v4.5h4.5M12 8v4.5l3 2',
+};
+
+/** Draws a service outside the zones. The icon of S3 is at its right end, where the backups arrive. */
+export function drawService(pen: Pen, { id, wordings, state }: ServiceModel, box: Rect): void {
+  const { colors } = pen;
+  const fill = { idle: colors.muted, busy: colors.text, down: colors.failText }[state];
+  const face = font(13, state === 'idle' ? 500 : 600);
+  const { y } = center(box);
+  const [x, side, align] =
+    id === 'S3' ? [right(box) - 10, -1, 'right' as const] : [box.x + 10, 1, 'left' as const];
+  drawIcon(pen, [id, ICON_PATHS[id] ?? ''], x, y, 17, fill);
+  if (state === 'down')
+    pen.lines('off', 'state', [x - 8, y + 8, x + 8, y - 8], { stroke: fill, width: 2 });
+  pen.text('state', fitText(pen, wordings, face, box.w - 24), x + side * 14, baselineAt(y, face), {
+    face,
+    fill,
+    align,
+  });
+}

@@ -1,0 +1,143 @@
+/** The picture's buttons, and the bounds of its parts. */
+import type {
+  ClusterModel,
+  InstanceModel,
+  MachineModel,
+} from '../../../analysis/cluster-model/model.ts';
+import type { ClickAction } from '../../../scenario/acts/click-action.ts';
+import type { Rect } from '../drawing/display-list.ts';
+import { bottom, rect, right } from '../drawing/geometry.ts';
+import { clientBox } from './client.ts';
+import type { ClusterTarget } from './display.ts';
+import type { ClusterLayout, MachinePlace, ZonePlace } from './layout/types.ts';
+import { segmentChips } from './node-row.ts';
+import { zonePowerPoint } from './zones.ts';
+
+const TOUCH_PX = 44;
+
+function actionVerb({ on, act }: ClickAction): string {
+  if (!on) return 'Kill';
+  return act?.op === 'isolate' || act?.op === 'isolate-zone' ? 'Reconnect' : 'Restart';
+}
+
+function spokenName(machine: MachineModel | InstanceModel): string {
+  if (machine.id !== 'W' || !('role' in machine)) return machine.id;
+  return machine.role === 'Writer' || machine.role === 'New writer'
+    ? 'the writer'
+    : 'the old writer';
+}
+
+/** Returns the bounds of the button that opens or closes a machine. It never covers the power icon. */
+export function magnifierBox({ box, kind, isOpen, power, magnifier }: MachinePlace): Rect | null {
+  if (!magnifier) return null;
+  const isRow = kind === 'node' && !isOpen;
+  const x = Math.max(
+    isRow ? right(box) - TOUCH_PX : magnifier.x - TOUCH_PX / 2,
+    (power?.x ?? 0) + 11,
+  );
+  return rect(x, box.y, TOUCH_PX, isRow ? box.h : Math.min(box.h, TOUCH_PX));
+}
+
+/** An opened machine is killed by its name only, so that exploring its inside is safe. */
+function killBox(place: MachinePlace): Rect {
+  const { box, kind, isOpen, power, name } = place;
+  if (isOpen)
+    return rect(
+      box.x,
+      box.y,
+      (power?.x ?? right(name)) + 18 - box.x,
+      Math.max(name.h, Math.min(TOUCH_PX, box.h / 5)),
+    );
+  return kind === 'node' ? { ...box, w: (magnifierBox(place)?.x ?? right(box)) - box.x } : box;
+}
+
+export const zoneBox = (place: ZonePlace): Rect => ({
+  ...place.label,
+  w: zonePowerPoint(place).x + 12 - place.label.x,
+  h: place.label.h - 1,
+});
+
+function machineTargets(
+  machine: MachineModel,
+  place: MachinePlace | undefined,
+): readonly ClusterTarget[] {
+  const { id, action } = machine;
+  if (!place || !action) return [];
+  const name = spokenName(machine);
+  const kill = {
+    id,
+    name: `${actionVerb(action)} ${name}`,
+    entity: { kind: place.kind, id },
+    action,
+    ...killBox(place),
+  };
+  const box = magnifierBox(place);
+  if (!box) return [kill];
+  const label = place.isOpen
+    ? { name: `Close ${name}`, opens: null }
+    : { name: `Look inside ${name}`, opens: { id } };
+  return [kill, { id: `open:${id}`, entity: null, ...label, ...box }];
+}
+
+export function clusterTargets(
+  { zones }: ClusterModel,
+  layout: ClusterLayout,
+): readonly ClusterTarget[] {
+  return zones.flatMap(({ az, action, instances, nodes, folded }, k): ClusterTarget[] => {
+    const place = layout.zones[k];
+    if (!place) return [];
+    const zone = action && {
+      id: az,
+      name: `${actionVerb(action)} Availability Zone ${az}`,
+      entity: { kind: 'zone', id: az } as const,
+      action,
+      isDeferred: true,
+      ...zoneBox(place),
+    };
+    const more = folded &&
+      place.folded && {
+        id: `more:${az}`,
+        name: `Show all storage nodes of AZ ${az} in Fleet`,
+        entity: null,
+        leadsTo: 'fleet' as const,
+        ...place.folded,
+      };
+    return [
+      zone ?? [],
+      instances.flatMap((each) => machineTargets(each, layout.instances.get(each.id))),
+      nodes.flatMap((each) => machineTargets(each, layout.nodes.get(each.id))),
+      more ?? [],
+    ].flat();
+  });
+}
+
+/**
+ * Returns the bounds of each machine, segment and service by its ID, and of `zone:A`, `log:A1`,
+ * `logs`, `client` and `group`, which is the writer's count.
+ */
+export function clusterBoxes(model: ClusterModel, layout: ClusterLayout): Record<string, Rect> {
+  const { left, right: end } = layout.columns;
+  const boxes: Record<string, Rect> = Object.fromEntries(layout.services);
+  boxes['logs'] = rect(left, layout.bands.y, end - left, layout.bands.h);
+  if (model.client) boxes['client'] = clientBox(model.client, layout);
+  for (const { az, band, overflow } of layout.zones) {
+    boxes[`zone:${az}`] = band;
+    for (const id of overflow?.ids ?? []) if (overflow) boxes[id] = overflow.box;
+  }
+  for (const { id, box, count } of layout.instances.values()) {
+    boxes[id] = box;
+    if (count && model.count) boxes['group'] = count;
+  }
+  for (const { id, segments } of model.zones.flatMap(({ nodes }) => nodes)) {
+    const place = layout.nodes.get(id);
+    if (!place) continue;
+    const { box, disk, logY, record, isOpen } = place;
+    const top = Math.max(box.y, logY - record.h / 2 - 3);
+    boxes[id] = box;
+    if (!isOpen)
+      boxes[`log:${id}`] = rect(left, top, end - left, Math.min(record.h + 6, bottom(box) - top));
+    if (disk && model.disk === 'segments')
+      for (const chip of segmentChips(segments, disk)) boxes[chip.segment.id] = chip.box;
+  }
+  return boxes;
+}

@@ -1,0 +1,57 @@
+import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
+import { createLogScale } from '../../analysis/cluster-model/log-scale.ts';
+import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
+import type { ClusterOptions, ClusterSource } from '../../analysis/cluster-model/options.ts';
+import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
+import type { ClusterViewport } from '../../graphics/scene/cluster/display.ts';
+import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
+import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
+import type { QuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import type { QuestionMoment, QuestionRenderer } from './question.ts';
+
+/**
+ * What a question chooses for one moment: the picture's options, and optionally another protection
+ * group, write or page read to follow than the latest.
+ */
+export type ClusterChoice = ClusterOptions &
+  Partial<Pick<ClusterSource, 'group' | 'write' | 'page'>>;
+
+/**
+ * Creates a renderer that draws the cluster as `choose` asks. A machine that the reader has opened
+ * takes the place of the question's own. `insetPx` keeps space free above the picture.
+ */
+export function createQuestionRenderer(
+  measure: MeasureText,
+  choose: (moment: QuestionMoment) => ClusterChoice = () => ({}),
+  insetPx = 0,
+): QuestionRenderer {
+  const render = createClusterRenderer(measure);
+  const logScale = createLogScale();
+  let shown: { moment: QuestionMoment; lsnsPerColumn: number; model: ClusterModel } | null = null;
+  let placed: { outer: QuestionViewport; viewport: ClusterViewport } | null = null;
+  return (moment, outer, display) => {
+    const lsnsPerColumn = logScale(moment.view, display.rateUs, display.isPlaying);
+    if (shown?.moment !== moment || shown.lsnsPerColumn !== lsnsPerColumn) {
+      const {
+        group = moment.group,
+        write = moment.write,
+        page = moment.page,
+        ...chosen
+      } = choose(moment);
+      const opened = moment.opened === undefined ? (chosen.opened ?? null) : moment.opened;
+      const model = deriveClusterModel(
+        { ...moment, group, write, page },
+        { lsnsPerColumn, ...chosen, opened },
+      );
+      shown = { moment, lsnsPerColumn, model };
+    }
+    if (placed?.outer !== outer)
+      placed = { outer, viewport: clusterViewportIn(outer, outer.top + insetPx, outer.captionY) };
+    const { scene, dirty, hitTargets, boxes, description } = render(
+      shown.model,
+      placed.viewport,
+      display,
+    );
+    return { scene, dirty, hitTargets, boxes, description, endsAboveCaption: true };
+  };
+}

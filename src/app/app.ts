@@ -16,6 +16,7 @@ import { dismissStaleUndo } from './browser/dismiss-stale-undo.ts';
 import { focusStatusGroup } from './browser/group-focus.ts';
 import { openInspectorOnSelect } from './browser/inspect-selected.ts';
 import { openWorkbenchWhenNeeded } from './browser/needs-workbench.ts';
+import { resetOpenedWithScenario } from './browser/reset-opened.ts';
 import { hideStaleDescription } from './browser/scenario-description.ts';
 import { warnWhenSettingsNotSaved } from './browser/storage-warning.ts';
 import type { FrameScheduler } from './clock/frame-scheduler.ts';
@@ -149,6 +150,7 @@ function createWiredStore(platform: Platform, player: RunPlayer): AppStore {
   warnWhenSettingsNotSaved(store);
   holdPlaybackUnderCourse(player, store);
   dismissStaleUndo(player, store);
+  resetOpenedWithScenario(player, store);
   return store;
 }
 

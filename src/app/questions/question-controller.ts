@@ -87,7 +87,8 @@ export class QuestionController {
     this.guide = new QuestionGuide({ ...shared, runner: this, actions: this.#actions });
     deps.player.subscribe(() => this.#matchRunToQuestion());
     let resumeStepping = (): void => {};
-    deps.store.subscribe(({ screen }, before) => {
+    deps.store.subscribe(({ screen, opened }, before) => {
+      if (opened !== before.opened) this.refresh();
       if (screen === before.screen) return;
       if (before.screen.kind === 'question')
         resumeStepping = suspendStepping(deps.player, deps.stepSelection);
@@ -223,6 +224,7 @@ export class QuestionController {
     this.#moments.invalidate();
     store.getState().navigate(event);
     store.getState().setSliderSteps(sliderSteps);
+    store.getState().setOpened(undefined);
     stepSelection.setState(null);
     this.refresh();
   }

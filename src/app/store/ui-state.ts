@@ -1,4 +1,6 @@
+import type { Opened } from '../../analysis/cluster-model/options.ts';
 import type { EntityRef } from '../../graphics/scene/drawing/picture.ts';
+import { deepEqual } from '../../scenario/json-values.ts';
 import type { Scenario } from '../../scenario/run.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
@@ -75,6 +77,11 @@ export interface UiSlice {
   readonly sliderSteps: readonly number[];
   readonly selection: EntityRef | null;
   readonly hover: EntityRef | null;
+  /**
+   * The machine that the user has opened. Undefined leaves the choice to the lesson or the stepper,
+   * and null means that the user has closed theirs.
+   */
+  readonly opened: Opened | null | undefined;
   /** The entity whose statechart has been requested but is not shown yet. */
   readonly chartRequest: EntityRef | null;
   readonly focusGroup: GroupId | 'all';
@@ -128,6 +135,7 @@ export interface UiSlice {
    */
   requestChart(subject: EntityRef | null): void;
   setHover(hover: EntityRef | null): void;
+  setOpened(opened: Opened | null | undefined): void;
   /**
    * Pins the focus to a protection group. Pass null to make the focus follow the status again.
    */
@@ -167,6 +175,7 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   sliderSteps: [],
   selection: null,
   hover: null,
+  opened: undefined,
   chartRequest: null,
   focusGroup: 0,
   focusPinned: false,
@@ -199,6 +208,9 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   // Most pointer moves stay on the same entity, so notify subscribers only when it changes.
   setHover: (hover) => {
     if (!isSameSelection(hover, get().hover)) set({ hover });
+  },
+  setOpened: (opened) => {
+    if (!deepEqual(opened, get().opened)) set({ opened });
   },
   setFocusGroup: (group) =>
     set(group === null ? { focusPinned: false } : { focusGroup: group, focusPinned: true }),

@@ -43,8 +43,9 @@ export function openPuzzle(deps: PuzzleDeps, puzzle: Puzzle): void {
 
 /** Resets the run and the view to the puzzle's initial state. */
 export function restartPuzzle({ player, store }: PuzzleDeps, { opening }: Puzzle): void {
-  const { select, setFocusGroup, setKillMode, setTab } = store.getState();
+  const { select, setFocusGroup, setKillMode, setOpened, setTab } = store.getState();
   select(null);
+  setOpened(undefined);
   setFocusGroup(null);
   setKillMode(false);
   setTab('cluster');

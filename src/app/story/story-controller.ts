@@ -347,8 +347,9 @@ export class StoryController {
 
   #applyViewSettings(attempt: StepAttempt): void {
     const { player, store } = this.#deps;
-    const { select, setFocusGroup, setKillMode, setTab } = store.getState();
+    const { select, setFocusGroup, setKillMode, setOpened, setTab } = store.getState();
     select(null);
+    setOpened(undefined);
     setKillMode(false);
     setTab(attempt.step.view);
     setFocusGroup(focusedGroupOfStep(attempt.step));

@@ -4,6 +4,7 @@ import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppState, AppStore } from '../store/app-store.ts';
 import { isSimpleScreen, type Screen } from '../store/navigation/screen.ts';
+import { formatOpened, parseOpened } from '../store/opened-text.ts';
 import { formatSelection, parseSelection } from '../store/selection-text.ts';
 import { activePanel } from '../store/settings.ts';
 import { PANEL_NAMES } from '../store/storage.ts';
@@ -15,6 +16,7 @@ export function linkUiFromState(state: AppState): LinkUiSettings {
   return {
     ...(screen.kind === 'question' && sliderSteps.length > 0 && { set: sliderSteps.join() }),
     ...(selection && { sel: formatSelection(selection) }),
+    ...(state.opened !== undefined && { open: formatOpened(state.opened) }),
     ...(focusPinned && canFocus(screen, focusGroup) && { pg: focusGroup }),
     ...(fleet.scale !== 'live' && { fleet: fleet.scale }),
     ...(fleet.form !== 'comb' && { form: fleet.form }),
@@ -60,9 +62,10 @@ export function applyLinkUi(
   { player, store }: { readonly player: RunPlayer; readonly store: AppStore },
 ): void {
   const { screen, run, ui } = route;
-  const { sel, pg, rate, theme, hall } = ui;
+  const { sel, open, pg, rate, theme, hall } = ui;
   const state = store.getState();
   state.select(parseSelection(sel));
+  state.setOpened(parseOpened(open));
   const isGroup = pg === 'all' || isIndexBelow(pg, run.scenario.config.groups);
   state.setFocusGroup(isGroup && canFocus(screen, pg) ? pg : null);
   applyWorkbenchUi(route, state);

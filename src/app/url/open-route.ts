@@ -7,6 +7,7 @@ import { isPracticeName, type QuestionScreenName } from '../../lessons/questions
 import type { Question } from '../../lessons/questions/question.ts';
 import { formatStepRef, type StoryStepRef } from '../../lessons/steps/step-ref.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
+import { findNodeOrInstance } from '../../status/components/nodes.ts';
 import { parseFleetLinkOptions } from '../browser/fleet-link-options.ts';
 import { showScenarioDescription } from '../browser/scenario-description.ts';
 import type { PracticeController } from '../practice/practice-controller.ts';
@@ -237,7 +238,10 @@ function showRun(
   if (engineWarning) state.toast(engineWarning, { tone: 'problem' });
   const finish = (hasArrived: boolean): void => {
     if (opensRun && player.run().scenario !== run.scenario) return;
-    const { course } = store.getState();
+    const { course, opened } = store.getState();
+    // A machine can join during the run, so the link's ID is checked only at the link's position.
+    const isUnknown = opened && opensRun && !findNodeOrInstance(player.view(), opened.id);
+    if (isUnknown) state.setOpened(undefined);
     afterSeek?.();
     // Resuming a chapter is a navigation, which closes the course.
     if (course) state.openCourse(course);

@@ -15,7 +15,11 @@ import {
   isNewerLinkFormat,
   newerEngineWarning,
 } from '../../scenario/links/link.ts';
-import type { LinkContent } from '../../scenario/links/payload.ts';
+import {
+  type LinkContent,
+  type LinkUiSettings,
+  MAX_UI_SETTINGS,
+} from '../../scenario/links/payload.ts';
 import {
   formatPracticeAddress,
   type PracticeAddress,
@@ -102,6 +106,12 @@ const invalidRoute = (message: string, raw: string): Extract<Route, { kind: 'inv
   problem: { message, raw, needsUpdate: isNewerLinkFormat(raw) },
 });
 
+/** Every release rejects a link with too many keys, so the opened machine is left out if it does not fit. */
+function withinKeyLimit(ui: LinkUiSettings): LinkUiSettings {
+  const { open: _, ...others } = ui;
+  return Object.keys(ui).length > MAX_UI_SETTINGS ? others : ui;
+}
+
 /** Returns a route's URL fragment, including the "#". */
 export function formatRoute(route: Route): string {
   switch (route.kind) {
@@ -124,7 +134,10 @@ export function formatRoute(route: Route): string {
         ...route.ui,
         ...(isStepping && { step }),
       };
-      return encodeLink({ ...route, ui }) + (isSimpleScreen(screen) ? '&simple=1' : '');
+      return (
+        encodeLink({ ...route, ui: withinKeyLimit(ui) }) +
+        (isSimpleScreen(screen) ? '&simple=1' : '')
+      );
     }
   }
 }

@@ -28,7 +28,7 @@ export interface LinkContent {
 
 /** Sentinel for a position's `n` that means "after every event in that microsecond". */
 const AFTER_ALL = -1;
-const MAX_UI_SETTINGS = 16;
+export const MAX_UI_SETTINGS = 16;
 const MAX_TITLE_LENGTH = 60;
 /** Large enough to hold a Lab experiment with all of its settings. */
 export const MAX_UI_VALUE_LENGTH = 200;

@@ -81,6 +81,7 @@ export class QuestionMoments {
       },
       lostCommitCount: tracker?.lostCommitCount() ?? 0,
       sliderSteps: this.#deps.store.getState().sliderSteps,
+      opened: this.#deps.store.getState().opened,
       eventsNewestFirst: () => this.#lifecycles.eventsNewestFirst(),
       inspect: player.inspect,
     };

@@ -1,12 +1,34 @@
-import type { ClusterSource, Opened } from '../options.ts';
+/** Derives what an opened storage node or instance shows. It runs after every event, so it reads little. */
+import type { LogModel } from '../model.ts';
+import type { ClusterOptions, ClusterSource } from '../options.ts';
+import { deriveInstanceInterior, type InstanceInterior } from './instance.ts';
+import { deriveNodeInterior, type NodeInterior } from './node.ts';
 
-/** What an opened storage node or instance shows. */
-export interface Interior {
-  readonly kind: 'node' | 'instance';
+export type Interior = NodeInterior | InstanceInterior;
+
+/** What a machine did before this many events no longer counts as recent. */
+const MAX_RECENT_EVENTS = 500;
+
+function recentEvents(source: ClusterSource) {
+  const events = [];
+  for (const event of source.eventsNewestFirst())
+    if (events.push(event) === MAX_RECENT_EVENTS) break;
+  return events;
 }
 
-/** Returns null if the cluster has no such machine. */
-export function deriveInterior({ view }: ClusterSource, { id }: Opened): Interior | null {
-  if (view.hosts.some((host) => host.id === id)) return { kind: 'node' };
-  return view.instances.some((instance) => instance.id === id) ? { kind: 'instance' } : null;
+/** Returns null if no machine is opened, or if the cluster has no such machine. */
+export function deriveInterior(
+  source: ClusterSource,
+  { opened, follows }: ClusterOptions,
+  log: Pick<LogModel, 'columns' | 'lsnsPerColumn'>,
+): Interior | null {
+  if (!opened) return null;
+  const { hosts, instances } = source.view;
+  const read = follows === 'read' ? source.page : null;
+  const host = hosts.find(({ id }) => id === opened.id);
+  if (host) return deriveNodeInterior(source, host, opened, read, log, recentEvents(source));
+  const instance = instances.find(({ id }) => id === opened.id);
+  return instance
+    ? deriveInstanceInterior(source, instance, opened, read, recentEvents(source))
+    : null;
 }

@@ -1,4 +1,6 @@
 import type { Rect } from '../../drawing/display-list.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import type { ClusterTarget, FrameDisplay } from '../display.ts';
 
 /** The space that the cluster's layout gives to the inside of an opened machine. */
 export interface InteriorFrame {
@@ -21,4 +23,15 @@ export interface InteriorFrame {
   readonly countBox: Rect | null;
   /** True on a phone, where the card takes the whole width. */
   readonly isNarrow: boolean;
+}
+
+/** The inside of the opened machine, laid out for one moment. */
+export interface InteriorDrawing {
+  /** Draws what changes only with an event. */
+  draw(pen: Pen): void;
+  /** Draws what moves between events. */
+  drawMotion(pen: Pen, display: FrameDisplay): void;
+  readonly targets: readonly ClusterTarget[];
+  readonly boxes: Readonly<Record<string, Rect>>;
+  readonly description: string;
 }

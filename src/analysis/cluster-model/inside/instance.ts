@@ -1,0 +1,143 @@
+/** The inside of an instance: its buffer cache, and the redo of its latest transaction. */
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { InstanceView } from '../../../sim/aurora/view/view.ts';
+import { getInstance } from '../../../sim/aurora/view/view-actors.ts';
+import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
+import { type Lsn, type PageNo, SYSTEM_TXN } from '../../../sim/database/ids.ts';
+import { peekPage } from '../../../sim/database/pages/page-cache.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
+import type { PageReadLifecycle } from '../../history/page-read-lifecycle.ts';
+import type { ClusterSource, Opened } from '../options.ts';
+import { type PageImage, pageImage, rowLine } from './page-image.ts';
+
+export interface InstanceRecord {
+  readonly lsn: Lsn;
+  readonly page: PageNo;
+  /** What it changes, such as "row" or "commit". */
+  readonly name: string;
+  /** The line of the shown page that it changed, if any. */
+  readonly lineId: string | null;
+  /**
+   * A writer's record is `pending` until it is `durable`. A replica's is `waiting` until then, and
+   * is `skipped` if its page is not cached.
+   */
+  readonly state: 'pending' | 'durable' | 'waiting' | 'applied' | 'skipped';
+  /** When it was produced, applied or skipped. */
+  readonly atUs: Micros;
+}
+
+export interface InstanceInterior {
+  readonly kind: 'instance';
+  readonly isWriter: boolean;
+  readonly isRunning: boolean;
+  readonly capacity: number;
+  /** In page order. A changed page has redo that is not durable yet, so it cannot be evicted. */
+  readonly cache: readonly { readonly page: PageNo; readonly isChanged: boolean }[];
+  readonly page: PageImage | null;
+  readonly isPageChosen: boolean;
+  readonly records: readonly InstanceRecord[];
+  /** The statement that produced the records, or an empty string. */
+  readonly statement: string;
+  readonly evicted: { readonly page: PageNo; readonly atUs: Micros } | null;
+}
+
+const MAX_RECORDS = 6;
+
+const recordName = ({ kind, delta }: LogRecord): string =>
+  kind === 'clr'
+    ? 'rollback'
+    : kind !== 'data'
+      ? kind
+      : delta.kind.endsWith('row')
+        ? 'row'
+        : 'page';
+
+/** Returns the records that a writer produced in an event, or that a replica received. */
+function recordsIn({ envelope, notes }: AuroraEvent, isWriter: boolean): readonly LogRecord[] {
+  if (isWriter) return notes.flatMap((note) => (note.type === 'mtr-closed' ? note.records : []));
+  return envelope.type === 'STREAM' ? envelope.message.records : [];
+}
+
+/** Reads what the instance has done since it last started or changed its role. */
+function readActivity(events: readonly AuroraEvent[], id: string, isWriter: boolean) {
+  const all = events.filter(({ envelope, accepted }) => envelope.to === id && accepted);
+  const start = all.findIndex(({ notes }) => notes.some(({ type }) => type === 'instance'));
+  const records = new Map<Lsn, { record: LogRecord; atUs: Micros }>();
+  const outcomes = new Map<Lsn, Pick<InstanceRecord, 'state' | 'atUs'>>();
+  let evicted: InstanceInterior['evicted'] = null;
+  for (const event of start < 0 ? all : all.slice(0, start)) {
+    const { notes, timeUs: atUs } = event;
+    for (const record of recordsIn(event, isWriter)) records.set(record.lsn, { record, atUs });
+    for (const note of notes)
+      switch (note.type) {
+        case 'replica-applied':
+          outcomes.set(note.lsn, { state: 'applied', atUs });
+          break;
+        case 'replica-skipped':
+          outcomes.set(note.lsn, { state: 'skipped', atUs });
+          break;
+        case 'evicted':
+          evicted ??= { page: note.page, atUs };
+      }
+  }
+  const sorted = [...records.values()].sort((a, b) => a.record.lsn - b.record.lsn);
+  return { records: sorted, outcomes, evicted };
+}
+
+export function deriveInstanceInterior(
+  source: ClusterSource,
+  instance: InstanceView,
+  opened: Opened,
+  read: PageReadLifecycle | null,
+  events: readonly AuroraEvent[],
+): InstanceInterior {
+  const { id, readPoint } = instance;
+  const context = source.inspect((world) => getInstance(world, id).context);
+  const isWriter = context.role === 'writer';
+  const isRunning = instance.state !== 'down' && instance.state !== 'restarting';
+  const cached = isRunning ? instance.cache : [];
+  const activity = readActivity(isRunning ? events : [], id, isWriter);
+  // A replica may never process what it received before it reattached.
+  const known = activity.records.filter(
+    ({ record: { lsn } }) => isWriter || lsn > readPoint || activity.outcomes.has(lsn),
+  );
+  const { write } = source;
+  const latest =
+    known.findLast(({ record }) => record.txn === write?.txn) ??
+    known.findLast(({ record }) => record.txn !== SYSTEM_TXN);
+  const txn = latest?.record.txn;
+  const own = known.filter(({ record }) => record.txn === txn).slice(-MAX_RECORDS);
+  const candidates = [
+    opened.page,
+    read?.instance === id ? read.page : undefined,
+    own.findLast(({ record }) => record.delta.kind === 'put-row')?.record.page,
+    cached.find(({ kind }) => kind === 'leaf')?.page,
+  ];
+  const isCached = (no?: PageNo): boolean => cached.some(({ page }) => page === no);
+  const no = candidates.find(isCached);
+  const cache = context.role === 'writer' ? context.db.cache : context.cache;
+  const page = no === undefined ? undefined : peekPage(cache, no);
+  const records = own.map(({ record, atUs }): InstanceRecord => {
+    const { lsn, delta } = record;
+    const outcome: Pick<InstanceRecord, 'state' | 'atUs'> = isWriter
+      ? { state: lsn > readPoint ? 'pending' : 'durable', atUs }
+      : (activity.outcomes.get(lsn) ?? { state: 'waiting', atUs });
+    const isShown = record.page === no && (isWriter || outcome.state === 'applied');
+    const lineId = isShown && delta.kind === 'put-row' ? rowLine(delta.row).id : null;
+    return { lsn, page: record.page, name: recordName(record), lineId, ...outcome };
+  });
+  return {
+    kind: 'instance',
+    isWriter,
+    isRunning,
+    capacity: instance.cacheCapacity,
+    cache: cached
+      .map(({ page, durable }) => ({ page, isChanged: !durable }))
+      .sort((a, b) => a.page - b.page),
+    page: page ? pageImage(page) : null,
+    isPageChosen: page !== undefined && no === opened.page,
+    records,
+    statement: isWriter && write && write.txn === txn ? write.text : '',
+    evicted: isCached(activity.evicted?.page) ? null : activity.evicted,
+  };
+}

@@ -1,0 +1,175 @@
+/** The inside of a storage node: its memory, and one of the segments on its disk. */
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { pageRecordsBetween } from '../../../sim/aurora/storage/rebuild-page.ts';
+import type { Segment } from '../../../sim/aurora/storage/segment.ts';
+import type { HostView, SegmentView } from '../../../sim/aurora/view/view.ts';
+import { getSegment, getStorageNode, type World } from '../../../sim/aurora/view/view-actors.ts';
+import type { GroupId } from '../../../sim/aurora/volume/record.ts';
+import type { Lsn, PageNo } from '../../../sim/database/ids.ts';
+import type { PageReadLifecycle } from '../../history/page-read-lifecycle.ts';
+import type { LogModel } from '../model.ts';
+import type { ClusterSource, Opened } from '../options.ts';
+import { deriveOpenedPage, type OpenedPage } from './opened-page.ts';
+import { pageKind } from './page-image.ts';
+import { recentSteps, type StepRun } from './steps.ts';
+
+/** The records and versions of one page. */
+export interface PageLane {
+  readonly page: PageNo;
+  readonly kind: string;
+  /** The columns that hold a record of the page. A merged record is part of the newest version. */
+  readonly records: readonly { readonly column: number; readonly isMerged: boolean }[];
+  /** The LSNs of the versions on disk, oldest first. */
+  readonly versions: readonly Lsn[];
+  /** The number of records that the newest version lacks. */
+  readonly waitingCount: number;
+  readonly isCorrupt: boolean;
+}
+
+export interface NodeInterior {
+  readonly kind: 'node';
+  /** A `down` node has lost its memory, and a `destroyed` one also its disk. */
+  readonly state: 'running' | 'down' | 'destroyed';
+  /** The segment that is shown, or null if the node has none. */
+  readonly segment: {
+    readonly group: GroupId;
+    readonly isTail: boolean;
+    readonly recordCount: number;
+  } | null;
+  /** The number of records that wait in memory for the disk. */
+  readonly queuedCount: number;
+  /** The columns of the log that those records belong to. */
+  readonly queuedColumns: readonly number[];
+  /** The page cache, most recently used first. */
+  readonly cache: readonly PageNo[];
+  /** The most interesting page comes first. */
+  readonly lanes: readonly PageLane[];
+  /** Null under load, when the steps follow each other too quickly to read. */
+  readonly lastRun: StepRun | null;
+  readonly litSteps: readonly number[];
+  /** The only step to label, or null to label all eight. */
+  readonly labeledStep: number | null;
+  readonly page: OpenedPage | null;
+  /** False if the page is shown because of a followed read, so that it cannot be closed. */
+  readonly isPageChosen: boolean;
+}
+
+type Columns = Pick<LogModel, 'columns' | 'lsnsPerColumn'>;
+
+const STATES = { up: 'running', down: 'down', restarting: 'down', lost: 'destroyed' } as const;
+const MAX_LANES = 4;
+/** The pages of this many of the newest records compete for a lane. */
+const RECENT_RECORDS = 24;
+
+function chooseLanePages(segment: Segment, urgent: readonly PageNo[], isBusy: boolean) {
+  const { log, pages, firstPage } = segment;
+  const hasRows = (no: PageNo) => pages[no - firstPage]?.versions.at(-1)?.body.kind === 'leaf';
+  // Under load, the pages of the newest records would change in every frame.
+  const newest = isBusy ? [] : log.slice(Math.max(0, log.length - RECENT_RECORDS), log.length);
+  const recent = newest.map(({ page }) => page).reverse();
+  const ranked = [
+    ...urgent,
+    ...recent.filter(hasRows).slice(0, 1),
+    ...recent.slice(0, 3),
+    ...recent.filter(hasRows),
+    ...recent,
+    ...pages.map((_, k) => firstPage + k).filter(hasRows),
+  ];
+  return [...new Set(ranked)].slice(0, MAX_LANES);
+}
+
+function deriveLane(segment: Segment, view: SegmentView, page: PageNo, log: Columns): PageLane[] {
+  const { columns, lsnsPerColumn } = log;
+  const index = page - segment.firstPage;
+  const stored = segment.pages[index];
+  const newest = stored?.versions.at(-1);
+  if (!stored || !newest) return [];
+  const above = (columns[0]?.lsn ?? Infinity) - lsnsPerColumn;
+  const inView = pageRecordsBetween(segment, index, above, segment.scl);
+  const records = columns.flatMap(({ lsn: last }, column) => {
+    const record = inView.findLast(({ lsn }) => lsn <= last && lsn > last - lsnsPerColumn);
+    return record ? { column, isMerged: record.lsn <= newest.lsn } : [];
+  });
+  const versions = stored.versions.map(({ lsn }) => lsn);
+  const isCorrupt = view.damage.some((each) => each.page === page);
+  const waitingCount = stored.chainLength;
+  return [{ page, kind: pageKind(newest), records, versions, waitingCount, isCorrupt }];
+}
+
+/** Returns the records that a node has received and not yet written. */
+function queuedLsns(world: World, { id, segments, state }: HostView): readonly Lsn[] {
+  if (state !== 'up') return [];
+  // A job passes between a segment and its node's disk as a message, which takes no time.
+  const passing = world.pending.flatMap(({ message, to }) =>
+    (message.type === 'DISK' && to === id) ||
+    (message.type === 'DISK_DONE' && segments.some((segment) => segment === to))
+      ? message
+      : [],
+  );
+  const waiting = getStorageNode(world, id).context.queue.map(({ request }) => request);
+  return [...passing, ...waiting].flatMap(({ job }) =>
+    job.kind === 'write' ? job.write.records.map(({ lsn }) => lsn) : [],
+  );
+}
+
+/** Returns the node's segment that has the page or, failing that, belongs to the followed group. */
+function chooseSegment({ view, group }: ClusterSource, host: HostView, page: PageNo | undefined) {
+  const owner = view.groups.filter(({ firstPage, lastPage }) =>
+    page === undefined ? false : firstPage <= page && page <= lastPage,
+  );
+  for (const each of host.state === 'lost' ? [] : [...owner, group, ...view.groups]) {
+    const shown = each.segments.find((segment) => segment.host === host.id);
+    if (shown) return { group: each, shown };
+  }
+  return null;
+}
+
+export function deriveNodeInterior(
+  source: ClusterSource,
+  host: HostView,
+  opened: Opened,
+  followed: PageReadLifecycle | null,
+  log: Columns,
+  events: readonly AuroraEvent[],
+): NodeInterior {
+  const state = STATES[host.state];
+  const served = followed && host.segments.includes(followed.segment) ? followed : null;
+  const pageNo = opened.page ?? served?.page;
+  const common = {
+    kind: 'node',
+    state,
+    labeledStep: opened.step ?? null,
+    isPageChosen: opened.page !== undefined,
+  } as const;
+  const chosen = chooseSegment(source, host, pageNo);
+  if (!chosen) {
+    const nothing = { segment: null, lastRun: null, page: null, queuedCount: 0 };
+    return { ...common, ...nothing, queuedColumns: [], cache: [], lanes: [], litSteps: [] };
+  }
+  const { group, shown } = chosen;
+  const segment = source.inspect((world) => getSegment(world, shown.id).context);
+  const queued = source.inspect((world) => queuedLsns(world, host));
+  const isBusy = log.lsnsPerColumn > 1;
+  const runs = recentSteps(state === 'running' ? events : [], group, shown.id);
+  const lastRun = isBusy ? null : (runs.next().value ?? null);
+  const urgent = [lastRun?.page ?? [], shown.damage.map(({ page }) => page)].flat();
+  const read = served?.page === pageNo ? served : null;
+  return {
+    ...common,
+    segment: {
+      group: group.id,
+      isTail: shown.kind === 'tail',
+      recordCount: segment.log.length + segment.aboveGap.length,
+    },
+    queuedCount: queued.length,
+    queuedColumns: log.columns.flatMap(({ lsn }, k) => (!isBusy && queued.includes(lsn) ? k : [])),
+    cache: segment.pageCache.map(({ no }) => no),
+    lanes: chooseLanePages(segment, urgent, isBusy).flatMap((page) =>
+      deriveLane(segment, shown, page, log),
+    ),
+    lastRun,
+    litSteps: lastRun?.steps ?? [...new Set([...runs].flatMap(({ steps }) => steps))],
+    page:
+      pageNo === undefined ? null : deriveOpenedPage(source.view, segment, pageNo, read, events),
+  };
+}

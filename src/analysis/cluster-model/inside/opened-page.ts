@@ -1,0 +1,108 @@
+/** One page of a segment: its version on disk, its newer redo records, and its image in memory. */
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { pageRecordsBetween, versionIndexAt } from '../../../sim/aurora/storage/rebuild-page.ts';
+import type { Segment } from '../../../sim/aurora/storage/segment.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import type { Lsn, PageNo } from '../../../sim/database/ids.ts';
+import { applyDelta, type PageDelta } from '../../../sim/database/pages/delta.ts';
+import type { Page } from '../../../sim/database/pages/page.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
+import type { PageReadLifecycle } from '../../history/page-read-lifecycle.ts';
+import { findChange, type PageImage, pageImage, rowLine } from './page-image.ts';
+
+export interface PageRecord {
+  readonly lsn: Lsn;
+  /** The line that it changes, or null if it changes none. */
+  readonly lineId: string | null;
+  /** The change, such as "chair → lamp". */
+  readonly text: string;
+  /** A `later` record is above the read point, so the read skips it. */
+  readonly state: 'applied' | 'waiting' | 'later';
+}
+
+export interface OpenedPage {
+  readonly stored: PageImage;
+  readonly versionCount: number;
+  /** The reconstructed image, or null if the node has none in memory. */
+  readonly built: PageImage | null;
+  /** The newest records that `stored` lacks, oldest first. `recordCount` counts all of them. */
+  readonly records: readonly PageRecord[];
+  readonly recordCount: number;
+  readonly readPoint: Lsn | null;
+  /** True while a read waits for the disk to return `stored`. */
+  readonly isLoading: boolean;
+  /** The record that is being applied, and the time that this takes. */
+  readonly applying: { readonly lsn: Lsn; readonly fromUs: Micros; readonly toUs: Micros } | null;
+}
+
+const MAX_RECORDS = 12;
+
+function describeChange(before: Page, after: Page, delta: PageDelta) {
+  // An UPDATE may write the value that the row already had.
+  const row = delta.kind === 'put-row' ? rowLine(delta.row) : null;
+  const unchanged = { lineId: row?.id ?? null, text: row ? `${row.text} → ${row.text}` : '' };
+  return findChange(pageImage(before), pageImage(after)) ?? unchanged;
+}
+
+/** `read` is the followed read, if it is of this page. Returns null if the page is not stored here. */
+export function deriveOpenedPage(
+  view: ClusterView,
+  segment: Segment,
+  no: PageNo,
+  read: PageReadLifecycle | null,
+  events: readonly AuroraEvent[],
+): OpenedPage | null {
+  const index = no - segment.firstPage;
+  const onDisk = segment.pages[index];
+  const isShown = (page: PageNo, instance: string): boolean =>
+    page === no && (read === null || instance === read.instance);
+  const active = segment.reads.find(({ base, instance }) => isShown(base.no, instance));
+  const readPoint = active?.readPoint ?? read?.readPoint ?? null;
+  // An index of -1 means that the read's version has been collected, and selects the newest one.
+  const stored = onDisk?.versions.at(versionIndexAt(onDisk, readPoint ?? Infinity));
+  if (!onDisk || !stored) return null;
+  const isLoading = active?.phase === 'reading base';
+  const built = isLoading
+    ? undefined
+    : (active?.image ?? segment.pageCache.find((page) => page.no === no));
+
+  const newer = pageRecordsBetween(segment, index, stored.lsn, segment.scl);
+  let page = stored;
+  const records = newer.flatMap(({ lsn, delta }, k): PageRecord[] => {
+    const before = page;
+    page = applyDelta(page, no, lsn, delta);
+    if (k < newer.length - MAX_RECORDS) return [];
+    const change = describeChange(before, page, delta);
+    const isApplied = built !== undefined && lsn <= built.lsn;
+    const state = isApplied ? 'applied' : lsn > (readPoint ?? lsn) ? 'later' : 'waiting';
+    return [{ lsn, ...change, state }];
+  });
+
+  const rebuild = view.rebuilds.find(
+    (each) => each.segment === segment.id && isShown(each.page, each.instance),
+  );
+  const next = isLoading ? undefined : rebuild?.left[0];
+  const began =
+    next &&
+    events.find(({ notes }) =>
+      notes.some(
+        (note) =>
+          (note.type === 'page-base' || note.type === 'record-applied') &&
+          note.segment === segment.id &&
+          note.page === no,
+      ),
+    );
+  return {
+    stored: pageImage(stored),
+    versionCount: onDisk.versions.length,
+    built: built ? pageImage(built) : null,
+    records,
+    recordCount: newer.length,
+    readPoint,
+    isLoading,
+    applying:
+      rebuild && next && began
+        ? { lsn: next.lsn, fromUs: began.timeUs, toUs: rebuild.nextUs }
+        : null,
+  };
+}

@@ -1,0 +1,95 @@
+/** Turns a page of any kind into lines of text, and finds the line that a redo record changes. */
+import { displayKey, withDisplayKey } from '../../../sim/database/collation.ts';
+import type { Lsn, PageNo, Row } from '../../../sim/database/ids.ts';
+import { pageIndexesInBitmap } from '../../../sim/database/pages/layout.ts';
+import type { Page } from '../../../sim/database/pages/page.ts';
+import { plural } from '../../../text/format.ts';
+
+export interface PageLine {
+  /** Identifies the line across versions of the page. */
+  readonly id: string;
+  readonly key: string;
+  readonly text: string;
+}
+
+/** One version of a page. */
+export interface PageImage {
+  readonly no: PageNo;
+  readonly lsn: Lsn;
+  /** What the page holds, such as "undo". Empty for a page of table rows. */
+  readonly kind: string;
+  readonly lines: readonly PageLine[];
+}
+
+const KIND_NAMES: Readonly<Record<Page['body']['kind'], string>> = {
+  leaf: '',
+  branch: 'index',
+  undo: 'undo',
+  catalogue: 'catalog',
+  space: 'space map',
+  free: 'unused',
+};
+
+/** An undo page can hold far more entries than a picture has room for. */
+const MAX_UNDO_LINES = 12;
+
+export const pageKind = ({ body }: Page): string => KIND_NAMES[body.kind];
+
+const line = (key: string, text: string, id = key): PageLine => ({ id, key, text });
+
+export function rowLine(row: Row): PageLine {
+  const { key, values, deleted } = withDisplayKey(row);
+  const others = values.toSpliced(values.indexOf(key), values.includes(key) ? 1 : 0);
+  return line(`${key}`, deleted ? '(deleted)' : others.map((value) => value ?? 'NULL').join(' '));
+}
+
+function pageLines({ body }: Page): readonly PageLine[] {
+  switch (body.kind) {
+    case 'leaf':
+      return body.rows.map(rowLine);
+    case 'branch':
+      return body.children.map(({ from, page }) =>
+        line(`${displayKey(from ?? 'first')}`, `page ${page}`),
+      );
+    case 'undo':
+      return [
+        ...body.entries.slice(-MAX_UNDO_LINES).map(({ key, before, txn, nth }) => {
+          const text = before ? `was ${rowLine(before).text}` : 'did not exist';
+          return line(`${displayKey(key, before?.values)}`, text, `${txn}.${nth}`);
+        }),
+        ...body.ends
+          .slice(-MAX_UNDO_LINES)
+          .map(({ txn, outcome }) => line(`T${txn}`, outcome.replace('-', ' '))),
+      ];
+    case 'catalogue':
+      return body.databases.map(({ name, tables }) =>
+        line(name, tables.map((table) => table.name).join(', ')),
+      );
+    case 'space': {
+      const used = pageIndexesInBitmap(body.used).length;
+      return [line(`${used}`, plural(used, 'page in use', 'pages in use'), 'used')];
+    }
+    case 'free':
+      return [];
+  }
+}
+
+export const pageImage = (page: Page): PageImage => ({
+  no: page.no,
+  lsn: page.lsn,
+  kind: pageKind(page),
+  lines: pageLines(page),
+});
+
+/** Returns the first line that differs between two versions, and a text such as "chair → lamp". */
+export function findChange(before: PageImage, after: PageImage) {
+  const oldText = new Map(before.lines.map(({ id, text }) => [id, text]));
+  const written = after.lines.find(({ id, text }) => oldText.get(id) !== text);
+  if (written) {
+    const old = oldText.get(written.id);
+    const text = old === undefined ? `+ ${written.text}` : `${old} → ${written.text}`;
+    return { lineId: written.id, text };
+  }
+  const removed = before.lines.find(({ id }) => !after.lines.some((each) => each.id === id));
+  return removed ? { lineId: removed.id, text: 'removed' } : null;
+}

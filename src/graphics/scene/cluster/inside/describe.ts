@@ -1,0 +1,60 @@
+/** Describes the inside of an opened machine for screen readers. */
+import type { InstanceInterior } from '../../../../analysis/cluster-model/inside/instance.ts';
+import type { NodeInterior, PageLane } from '../../../../analysis/cluster-model/inside/node.ts';
+import type { OpenedPage } from '../../../../analysis/cluster-model/inside/opened-page.ts';
+import type { PageImage } from '../../../../analysis/cluster-model/inside/page-image.ts';
+import type { NodeModel } from '../../../../analysis/cluster-model/model.ts';
+import { formatCount } from '../../../../text/format.ts';
+
+const sentences = (...parts: readonly (string | false | null)[]): string =>
+  parts.filter(Boolean).join(' ');
+
+const describeLines = ({ lines }: PageImage): string =>
+  lines.map(({ key, text }) => `${key} ${text}`).join('; ') || 'empty';
+
+const describeLane = ({ page, versions, waitingCount, isCorrupt }: PageLane): string =>
+  `Page ${page} has ${formatCount(versions.length, 'version')} and ${formatCount(waitingCount, 'record')} to apply${isCorrupt ? ', and is corrupted' : ''}.`;
+
+export function describeNode({ id, segments }: NodeModel, node: NodeInterior): string {
+  const { state, segment, lastRun } = node;
+  if (state === 'destroyed') return `Inside ${id}: its memory and its disk are destroyed.`;
+  return sentences(
+    state === 'down'
+      ? `Inside ${id}: its memory is lost.`
+      : `Inside ${id}, in memory: ${formatCount(node.queuedCount, 'queued record')} and ${formatCount(node.cache.length, 'cached page')}.`,
+    `On disk: ${formatCount(segments.length, 'segment')}.`,
+    segment &&
+      `The segment of protection group ${segment.group} has a log of ${formatCount(segment.recordCount, 'redo record')}${segment.isTail ? ', and no pages' : ''}.`,
+    ...node.lanes.map(describeLane),
+    lastRun &&
+      `${lastRun.steps.length > 0 ? `Step ${lastRun.steps.join(' and ')} of 8` : 'Just now'}: ${lastRun.wordings[0]}.`,
+  );
+}
+
+const RECORD_STATES = { applied: 'applied', waiting: 'not applied', later: 'after the read point' };
+
+export const describeOpenedPage = (id: string, page: OpenedPage): string =>
+  sentences(
+    `Inside ${id}, page ${page.stored.no}. On disk, at LSN ${page.stored.lsn}: ${describeLines(page.stored)}.`,
+    `The log has ${formatCount(page.recordCount, 'newer redo record')} for it.`,
+    ...page.records.map(
+      ({ lsn, text, state }) =>
+        `LSN ${lsn}${text && `, ${text.replace('→', 'to')}`}: ${RECORD_STATES[state]}.`,
+    ),
+    page.readPoint !== null && `The read point is ${page.readPoint}.`,
+    page.built
+      ? `In memory, at LSN ${page.built.lsn}: ${describeLines(page.built)}.`
+      : 'The page is not in memory.',
+  );
+
+export function describeInstance(id: string, instance: InstanceInterior): string {
+  const { cache, capacity, page, records, evicted } = instance;
+  if (!instance.isRunning) return `Inside ${id}: its buffer cache is lost.`;
+  const list = records.map(({ lsn, name, state }) => `${lsn}, ${name}, ${state}`).join('; ');
+  return sentences(
+    `Inside ${id}: its buffer cache, in memory only, holds ${cache.length} of ${capacity} pages.`,
+    page && `Page ${page.no}: ${describeLines(page)}.`,
+    list && `Redo records that it ${instance.isWriter ? 'produced' : 'received'}: ${list}.`,
+    evicted && `It evicted page ${evicted.page}, and wrote nothing.`,
+  );
+}

@@ -1,0 +1,234 @@
+/** Draws an opened instance: its buffer cache at the left, and its redo records at the right. */
+import type {
+  InstanceInterior,
+  InstanceRecord,
+} from '../../../../analysis/cluster-model/inside/instance.ts';
+import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import type { FrameDisplay } from '../display.ts';
+import { baselineAt, drawPageIcon, drawRecordMark, font } from '../marks.ts';
+import { describeInstance } from './describe.ts';
+import type { InteriorDrawing, InteriorFrame } from './frame.ts';
+import {
+  backTarget,
+  drawArrow,
+  drawBackButton,
+  drawPulse,
+  drawSheet,
+  drawTier,
+  Labels,
+  labelTier,
+  layoutSheet,
+  mono,
+  pageName,
+  pageTarget,
+  progressSince,
+  rowBox,
+  SMALL_FONT,
+  STRONG_FONT,
+} from './parts.ts';
+
+const MARKS = {
+  pending: 'pending',
+  durable: 'durable',
+  waiting: 'queued',
+  applied: 'pending',
+  skipped: 'collected',
+} as const;
+
+const LINE_PX = 20;
+const CELL = { w: 26, h: 30 };
+
+function layoutRecords({ records, isWriter }: InstanceInterior, { body, countBox }: InteriorFrame) {
+  const w = clamp(body.w * 0.36, 100, 150);
+  const below = countBox ? bottom(body) - bottom(countBox) : body.h;
+  const isBeside = countBox !== null && below < 3 * LINE_PX;
+  const x = isBeside
+    ? countBox.x - 92
+    : Math.min(right(body) - (isWriter ? 104 : w), countBox?.x ?? Infinity);
+  const h = isBeside ? body.h : below;
+  const area = rect(x, bottom(body) - h, (isBeside ? countBox.x : right(body)) - x, h);
+  const count = Math.floor(h / LINE_PX) - 1;
+  // The record of the changed row is the last one to be left out.
+  const changed = records.findLastIndex(({ lineId }) => lineId !== null);
+  const first = Math.max(0, Math.min(records.length - count, changed < 0 ? Infinity : changed));
+  const pitch = Math.min(28, (h - LINE_PX) / Math.max(1, Math.min(count, records.length)));
+  const placed = records
+    .slice(first, first + count)
+    .map((record, k) => ({ ...record, x: x + 16, y: area.y + LINE_PX + (k + 0.5) * pitch }));
+  return { area, placed };
+}
+
+function layoutInstance(instance: InstanceInterior, frame: InteriorFrame) {
+  const { body } = frame;
+  const { page, cache } = instance;
+  const { area, placed } = layoutRecords(instance, frame);
+  const memory = { ...body, w: area.x - body.x - 10 };
+  const [headH, footH] = body.h < 150 ? [22, 18] : [28, 26];
+  const sheetW = clamp(memory.w * 0.55, Math.min(112, memory.w - 24), 150);
+  const room = rect(right(memory) - sheetW - 16, body.y + headH, sheetW, body.h - headH - footH);
+  const sheet = layoutSheet(
+    room,
+    page?.lines ?? [],
+    placed.map(({ lineId }) => lineId),
+  );
+  const columns = Math.floor((room.x - memory.x - 12) / CELL.w);
+  const capacity = Math.max(0, columns) * Math.floor(room.h / CELL.h);
+  const others = cache.filter((each) => each.page !== page?.no);
+  const kept = others
+    .toSorted((a, b) => Number(b.isChanged) - Number(a.isChanged))
+    .slice(0, capacity);
+  const cells = others
+    .filter((each) => kept.includes(each))
+    .map((each, k) => {
+      const [column, line] = [k % columns, Math.floor(k / columns)];
+      return {
+        ...each,
+        box: rect(memory.x + 7 + column * CELL.w, room.y + line * CELL.h, CELL.w, CELL.h),
+      };
+    });
+  const footer = { x: memory.x + 16, y: bottom(memory) - footH / 2 };
+  return { area, placed, memory, sheet, cells, footer, headY: body.y + headH / 2 + 1 };
+}
+
+type InstanceLayout = ReturnType<typeof layoutInstance>;
+
+function recordWordings({ lsn, name, state }: InstanceRecord, isWriter: boolean) {
+  if (isWriter) return [`${lsn} ${name}`, name];
+  const reason = state === 'skipped' ? [`${name}: skipped, not cached`] : [];
+  return [...reason, `${name}: ${state}`, state];
+}
+
+function drawRecords(
+  pen: Pen,
+  labels: Labels,
+  layout: InstanceLayout,
+  { isWriter }: InstanceInterior,
+) {
+  const { colors } = pen;
+  const { area, placed, sheet } = layout;
+  const titles = isWriter
+    ? ['redo records', 'redo']
+    : ['redo from the writer', 'redo received', 'redo'];
+  const fill = placed.length > 0 ? colors.redoText : colors.muted;
+  labels.put(titles, area.x + 8, area.y + 11, { face: STRONG_FONT, fill, within: area });
+  if (placed.length === 0)
+    labels.put(['none lately'], area.x + 8, area.y + 30, { face: SMALL_FONT, within: area });
+  for (const record of placed) {
+    const { lsn, x, y, state, lineId } = record;
+    drawRecordMark(pen, `record-${lsn}`, MARKS[state], rect(x, y, 10, 16));
+    const row = rowBox(sheet, lineId);
+    const style = { face: font(isWriter ? 13 : 12), fill: row ? colors.text : colors.muted };
+    labels.put(recordWordings(record, isWriter), x + 12, y, { ...style, within: area });
+    if (!row) continue;
+    // The writer turns a change into a record, and a replica turns a record into a change.
+    const corners = [
+      [right(row) + 2, center(row).y],
+      [area.x - 14, center(row).y],
+      [area.x - 14, y],
+      [x - 8, y],
+    ];
+    const points = (isWriter ? corners : corners.toReversed()).flat();
+    drawArrow(pen, `change-${lsn}`, points, { stroke: colors.redo, width: 2 });
+  }
+}
+
+function drawCache(pen: Pen, labels: Labels, layout: InstanceLayout, instance: InstanceInterior) {
+  const { colors } = pen;
+  const { memory, sheet, cells, footer, placed } = layout;
+  const { page, cache, capacity, evicted } = instance;
+  for (const { page: no, box, isChanged } of cells)
+    drawPageIcon(pen, `cached-${no}`, center(box), CELL.h - 5, {
+      stroke: colors.lineStrong,
+      isChanged,
+    });
+  if (page)
+    drawSheet(pen, labels, 'page', sheet, page, {
+      title: pageName(page),
+      stroke: colors.pageText,
+      changedIds: placed.map(({ lineId }) => lineId),
+    });
+  const style = { face: SMALL_FONT, within: memory };
+  if (!evicted) {
+    labels.put([`${cache.length} of ${capacity} pages`], footer.x - 6, footer.y, style);
+    return;
+  }
+  drawPageIcon(pen, 'evicted', footer, 14, { stroke: colors.lineStrong, isAwaited: true });
+  const wordings = [
+    `evicted page ${evicted.page}, and wrote nothing`,
+    `evicted ${evicted.page}, wrote nothing`,
+    'evicted, no write',
+  ];
+  labels.put(wordings, footer.x + 12, footer.y, style);
+}
+
+function drawInstance(
+  pen: Pen,
+  layout: InstanceLayout,
+  instance: InstanceInterior,
+  frame: InteriorFrame,
+) {
+  const { memory, headY } = layout;
+  const { header } = frame;
+  const labels = new Labels(pen, frame);
+  drawTier(pen, 'memory', memory, !instance.isRunning);
+  const names = ['buffer cache: in memory only', 'cache: in memory only', 'in memory', 'memory'];
+  labelTier(pen, labels, 'memory', { x: memory.x + 15, y: headY }, names, memory);
+  if (!instance.isRunning) {
+    const { x, y } = center(memory);
+    const style = { fill: pen.colors.failText, align: 'center', within: memory } as const;
+    labels.put(['everything here was lost', 'lost'], x, y, style);
+    return;
+  }
+  drawCache(pen, labels, layout, instance);
+  drawRecords(pen, labels, layout, instance);
+  if (instance.isPageChosen) drawBackButton(pen, labels, frame);
+  else if (instance.statement) {
+    const face = mono(12);
+    const style = { face, fill: pen.colors.muted, maxWidth: header.w - 12 };
+    pen.text(
+      'statement',
+      instance.statement,
+      header.x + 4,
+      baselineAt(center(header).y, face),
+      style,
+    );
+  }
+}
+
+/** Rings the records that have just been handled. An evicted page fades where it is. */
+function drawMotion(
+  pen: Pen,
+  display: FrameDisplay,
+  layout: InstanceLayout,
+  { evicted }: InstanceInterior,
+) {
+  for (const record of layout.placed) {
+    const t = progressSince(record.atUs, display);
+    if (t !== null) drawPulse(pen, `pulse-${record.lsn}`, record, t, pen.colors.redo);
+  }
+  const t = evicted && progressSince(evicted.atUs, display);
+  if (t === null) return;
+  pen.withOwner(pen.owner, 1 - t, () =>
+    drawPageIcon(pen, 'evicting', layout.footer, 22 - 8 * t, { stroke: pen.colors.pageStroke }),
+  );
+}
+
+export function layoutInstanceInterior(
+  id: string,
+  instance: InstanceInterior,
+  frame: InteriorFrame,
+): InteriorDrawing {
+  const layout = layoutInstance(instance, frame);
+  const { page, isPageChosen } = instance;
+  return {
+    draw: (pen) => drawInstance(pen, layout, instance, frame),
+    drawMotion: (pen, display) => drawMotion(pen, display, layout, instance),
+    targets: [
+      ...(isPageChosen ? [backTarget(id, frame)] : []),
+      ...layout.cells.map((cell) => pageTarget(id, cell.page, cell.box)),
+    ],
+    boxes: page ? { [`page:${page.no}`]: layout.sheet.box } : {},
+    description: describeInstance(id, instance),
+  };
+}

@@ -1,0 +1,237 @@
+import { describe, expect, it } from 'vitest';
+import { deriveClusterModel } from '../../../../analysis/cluster-model/cluster-model.ts';
+import type { ClusterOptions, ClusterSource } from '../../../../analysis/cluster-model/options.ts';
+import { actAt } from '../../../../sim/aurora/integration/test-cluster.testkit.ts';
+import type { Rect, TextItem } from '../../drawing/display-list.ts';
+import { encloses, rect } from '../../drawing/geometry.ts';
+import { Pen } from '../../drawing/pen.ts';
+import { estimateTextWidth } from '../../measure.testkit.ts';
+import { findIllegibleTexts } from '../../texts.testkit.ts';
+import { sceneColors } from '../../theme/scene-colors.ts';
+import type { InteriorFrame } from './frame.ts';
+import { layoutInterior } from './interior.ts';
+import { startRun } from './moments.testkit.ts';
+
+const BODY_SIZES = [
+  [640, 290],
+  [560, 170],
+  [350, 230],
+  [380, 110],
+] as const;
+const colors = sceneColors('light');
+const B1 = { opened: { id: 'B1' } };
+const READ = { ...B1, follows: 'read' } as const;
+
+function frameOf(
+  [w, h]: readonly [number, number],
+  columns: number,
+  isWriter: boolean,
+): InteriorFrame {
+  const pitch = (w - 300) / 11;
+  return {
+    box: rect(0, 0, w + 16, h + 44),
+    body: rect(8, 36, w, h),
+    header: rect(110, 0, w - 140, 36),
+    columnXs: Array.from({ length: columns }, (_, k) => w - 180 - (columns - 1 - k) * pitch),
+    pagesX: w - 100,
+    portY: 60,
+    countBox: isWriter ? rect(w - 100, 36, 108, 104) : null,
+    isNarrow: w < 400,
+  };
+}
+
+function draw(
+  source: ClusterSource,
+  options: ClusterOptions,
+  size: readonly [number, number] = BODY_SIZES[0],
+) {
+  const model = deriveClusterModel(source, options);
+  const frame = frameOf(size, model.log.columns.length, options.opened?.id === 'W');
+  const drawing = layoutInterior(model, frame);
+  const pen = new Pen(colors, estimateTextWidth);
+  drawing.draw(pen);
+  const { items } = pen;
+  const textItems = items.filter((item): item is TextItem => item.kind === 'text');
+  const litSteps = items.flatMap((item) =>
+    item.kind === 'circle' && item.fill !== colors.card
+      ? Number(item.id.slice('step-'.length))
+      : [],
+  );
+  const rowsOf = (sheet: string) =>
+    textItems.filter(({ id }) => id.startsWith(`${sheet}-`)).map(({ text }) => text);
+  return {
+    ...drawing,
+    frame,
+    items,
+    textItems,
+    texts: textItems.map(({ text }) => text),
+    litSteps,
+    rowsOf,
+  };
+}
+
+function expectLegible(source: ClusterSource, options: ClusterOptions): void {
+  for (const size of BODY_SIZES) {
+    const { frame, items, textItems, targets } = draw(source, options, size);
+    const { w: width, h: height } = frame.box;
+    const scene = { width, height, background: '', ground: [], actors: items, front: [] };
+    expect(findIllegibleTexts(scene), `${JSON.stringify(options)} at ${size}`).toEqual([]);
+    expect(textItems.filter((item) => item.size < 12)).toEqual([]);
+    expect(new Set(items.map(({ id }) => id)).size).toBe(items.length);
+    const isOutside = (box: Rect) => !encloses(frame.box, box);
+    expect(targets.filter((target) => target.id !== 'close-page' && isOutside(target))).toEqual([]);
+  }
+}
+
+const STEP_NOTES = [
+  ['received', [1]],
+  ['persisted', [2, 3]],
+  ['gossip-filled', [4]],
+  ['coalesced', [5]],
+  ['staged', [6]],
+  ['collected', [7]],
+  ['scrubbed', [8]],
+  ['block-repaired', [8]],
+] as const;
+
+describe('an opened storage node', () => {
+  it.each(STEP_NOTES)('lights its step when the segment has %s', (type, steps) => {
+    // One segment's backup serves its whole group, so any node may be the one to take that step.
+    const run = startRun();
+    const source = type === 'staged' ? run.until(type, type) : run.until(type);
+    const { segment } = run.cluster.notesOf(type).at(-1) ?? {};
+    const id = source.group.segments.find((each) => each.id === segment)?.host ?? '';
+    const options = { opened: { id } };
+    for (const size of BODY_SIZES) expect(draw(source, options, size).litSteps).toEqual(steps);
+    expect(draw(source, options).description).toContain(`Step ${steps.join(' and ')} of 8`);
+    expectLegible(source, options);
+  });
+
+  it('labels only the step that a lesson names', () => {
+    const source = startRun().until('received');
+    expect(draw(source, B1).texts).toEqual(expect.arrayContaining(['queue', 'coalesce', 'scrub']));
+    const { texts } = draw(source, { opened: { id: 'B1', step: 5 } });
+    expect(texts).toContain('coalesce');
+    expect(texts.filter((text) => text === 'queue' || text === 'scrub')).toEqual([]);
+  });
+
+  it('holds records in memory until they are on disk', () => {
+    const run = startRun();
+    const ids = (source: ClusterSource) =>
+      draw(source, B1)
+        .items.map(({ id }) => id)
+        .join();
+    expect(ids(run.until('received'))).toMatch(/queued-/);
+    expect(ids(run.now())).not.toMatch(/record-|lane-\d+-\d/);
+    expect(ids(run.until('persisted'))).toMatch(/record-.*lane-\d+-\d/);
+  });
+
+  it('adds a version when it coalesces, and drops the old one when it collects', () => {
+    const run = startRun();
+    const source = run.until('coalesced');
+    const page = run.cluster.notesOf('coalesced').at(-1)?.page;
+    expect(draw(source, B1).description).toContain(`Page ${page} has 2 versions and 0 records`);
+    expect(draw(run.until('collected'), B1).description).not.toContain('2 versions');
+  });
+
+  it('keeps its disk when it is killed, and nothing when it is destroyed', () => {
+    const run = startRun([
+      actAt(18, { op: 'crash', target: 'B1' }),
+      actAt(19, { op: 'lose', target: 'B1' }),
+    ]);
+    run.cluster.runTo(17);
+    expect(draw(run.now(), B1).targets.map(({ name }) => name)).toContain(
+      'Open page 25 in the page cache',
+    );
+    run.cluster.runTo(18);
+    const killed = draw(run.now(), B1);
+    expect(killed.description).toMatch(/memory is lost.*Page 25 has 1 version and 3 records/);
+    expect(killed.targets.map(({ name }) => name).join()).not.toContain('cache');
+    expectLegible(run.now(), B1);
+    run.cluster.runTo(19);
+    expect(draw(run.now(), B1).texts).toContain('the disk was destroyed');
+    expect(draw(run.now(), { opened: { id: 'B1', page: 25 } }).targets).toEqual([]);
+  });
+
+  it('shows no pages for a tail segment', () => {
+    const run = startRun([], { quorumModel: 'full-tail' });
+    run.cluster.runTo(12);
+    const id = run.now().group.segments.find(({ kind }) => kind === 'tail')?.host ?? '';
+    const { targets, description } = draw(run.now(), { opened: { id, page: 25 } });
+    expect(targets).toEqual([]);
+    expect(description).toContain('9 redo records, and no pages');
+  });
+});
+
+describe('an opened page', () => {
+  it('changes the engine’s rows record by record', () => {
+    const run = startRun();
+    run.cluster.runTo(14);
+    const before = draw(run.until('page-requested'), READ);
+    expect(before.texts).toContain('not in memory');
+    for (const count of [1, 2, 3]) {
+      const source = run.until('record-applied');
+      const { rowsOf, targets } = draw(source, READ);
+      const note = run.cluster.notesOf('record-applied').at(-1);
+      expect(rowsOf('built')).toEqual(note?.after.map(({ values }) => values.join(' ')));
+      expect(rowsOf('stored')).toEqual(before.rowsOf('stored'));
+      expect(targets).toHaveLength(count);
+      expect(targets.at(-1)?.lsn).toBe(note?.lsn);
+      expectLegible(source, READ);
+    }
+    const after = draw(run.now(), READ);
+    expect(after.texts.filter((text) => text.includes('→'))).toHaveLength(3);
+    expect(after.targets[0]?.name).toBe('Show which redo record wrote row 1960');
+  });
+
+  it('opens from its lane, and closes again', () => {
+    const source = startRun().until('coalesced');
+    const opens = draw(source, B1).targets.at(-1)?.opens ?? null;
+    expect(opens).toEqual({ id: 'B1', page: expect.any(Number) });
+    expect(draw(source, { opened: opens }).targets[0]?.opens).toEqual({ id: 'B1' });
+  });
+
+  it('is legible for every kind of page', () => {
+    const run = startRun();
+    run.cluster.runTo(260);
+    const source = run.now();
+    for (let page = 0; page <= source.group.lastPage; page++)
+      for (const id of ['B1', 'W']) expectLegible(source, { opened: { id, page } });
+  });
+});
+
+describe('an opened instance', () => {
+  const [W, R1] = [{ opened: { id: 'W' } }, { opened: { id: 'R1' } }];
+
+  it('shows the writer’s changed row and the records that it produced', () => {
+    const run = startRun();
+    run.cluster.runUntil(() => run.cluster.notesOf('commit-queued').length > 0);
+    const { rowsOf, description } = draw(run.now(), W);
+    expect(rowsOf('page')).toContain('1960 lamp');
+    expect(description).toContain('1001, undo, pending; 1002, row, pending; 1003, commit, pending');
+    expectLegible(run.now(), W);
+    run.cluster.runTo(4);
+    expect(draw(run.now(), W).description).toContain('1003, commit, durable');
+  });
+
+  it('shows that a replica skips the redo of a page that it has not cached', () => {
+    const run = startRun();
+    expect(draw(run.until('stream-received', 'R1'), R1).description).toContain(
+      '1002, row, waiting',
+    );
+    run.cluster.runTo(4);
+    expect(draw(run.now(), R1).description).toContain('1002, row, skipped');
+    expectLegible(run.now(), R1);
+  });
+
+  it('shows an eviction, and an empty cache after a crash', () => {
+    const run = startRun([actAt(400, { op: 'crash', target: 'W' })]);
+    const source = run.until('evicted', 'W');
+    const page = run.cluster.notesOf('evicted').at(-1)?.page;
+    expect(draw(source, W).texts).toContain(`evicted page ${page}, and wrote nothing`);
+    expectLegible(source, W);
+    run.cluster.runTo(400);
+    expect(draw(run.now(), W).texts).toContain('everything here was lost');
+    expect(draw(run.now(), W).targets).toEqual([]);
+  });
+});

@@ -1,0 +1,218 @@
+/** Draws an opened storage node: its memory, its log, and the records and versions of a few pages. */
+import type { NodeInterior } from '../../../../analysis/cluster-model/inside/node.ts';
+import type { LogModel, NodeModel } from '../../../../analysis/cluster-model/model.ts';
+import { formatCount, plural } from '../../../../text/format.ts';
+import { bottom, center, rect, right } from '../../drawing/geometry.ts';
+import { drawIcon } from '../../drawing/icons.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import { drawPageIcon, drawRecordMark, PAGE_ASPECT } from '../marks.ts';
+import { describeNode } from './describe.ts';
+import type { InteriorDrawing, InteriorFrame } from './frame.ts';
+import { type LaneLayout, layoutNode, type NodeLayout } from './node-layout.ts';
+import { BADGE_RADIUS_PX, drawStepMotion, drawSteps, stepColor } from './node-steps.ts';
+import {
+  drawArrow,
+  drawTier,
+  Labels,
+  labelTier,
+  pageName,
+  pageTarget,
+  putHeadline,
+  SMALL_FONT,
+  STRONG_FONT,
+} from './parts.ts';
+
+interface Drawing extends NodeLayout {
+  readonly pen: Pen;
+  readonly labels: Labels;
+  readonly node: NodeInterior;
+  readonly row: NodeModel;
+  readonly log: LogModel;
+}
+
+function drawMemory({ pen, labels, node, memory, xs, markH, endX, headY }: Drawing): void {
+  const { y } = center(memory);
+  const path = [Math.min(memory.x + 176, endX), y, endX, y, endX, headY - BADGE_RADIUS_PX];
+  pen.poly('queue', 'edge', path, { stroke: pen.colors.record, width: 1.25 });
+  const h = Math.min(markH, memory.h - 10);
+  const queued = xs.filter((x, k): x is number => x !== null && node.queuedColumns.includes(k));
+  for (const x of queued) {
+    drawRecordMark(pen, `queued-${x}`, 'pending', rect(x, y, h / 2, h));
+    labels.reserve(rect(x - h / 4, y - h / 2, h / 2, h));
+  }
+  if (queued.length === 0 && node.queuedCount > 0) {
+    const count = [formatCount(node.queuedCount, 'record'), `${node.queuedCount}`];
+    labels.put(count, endX + 6, y, { fill: pen.colors.redoText });
+  }
+}
+
+function cacheSlots(node: NodeInterior, { memory, endX }: NodeLayout) {
+  const h = Math.min(32, memory.h - 8);
+  const pitch = Math.max(26, h * PAGE_ASPECT + 6);
+  const count = Math.max(1, Math.floor((right(memory) - endX - 84) / pitch));
+  return node.cache.slice(0, count).map((page, k) => ({
+    page,
+    box: rect(right(memory) - 4 - (k + 1) * pitch, center(memory).y - h / 2, pitch, h),
+  }));
+}
+
+function drawCache(drawing: Drawing): void {
+  const { pen, labels, node, memory } = drawing;
+  const slots = cacheSlots(node, drawing);
+  for (const { page, box } of slots) {
+    drawPageIcon(pen, `cached-${page}`, center(box), box.h, { stroke: pen.colors.pageStroke });
+    labels.reserve(box);
+  }
+  const wordings =
+    slots.length > 0 ? ['page cache', 'cache'] : ['page cache: empty', 'cache: empty'];
+  const x = (slots.at(-1)?.box.x ?? right(memory) - 6) - 4;
+  labels.put(wordings, x, center(memory).y, { align: 'right' });
+}
+
+function drawLog({ pen, labels, node, row, log, xs, startX, endX, logY, markH }: Drawing): void {
+  pen.lines('log', 'ruler', [startX, logY, endX, logY], { stroke: pen.colors.line, width: 1.5 });
+  const { lsns, steps: [step = 0] = [] } = node.lastRun ?? {};
+  const worked = xs.filter((x, k): x is number => {
+    const lsn = log.columns[k]?.lsn ?? 0;
+    return x !== null && step > 1 && lsns !== undefined && lsns.first <= lsn && lsn <= lsns.last;
+  });
+  const [from, to] = [worked[0], worked.at(-1)];
+  if (from !== undefined && to !== undefined) {
+    const box = rect(from - 11, logY - markH / 2 - 3, to - from + 22, markH + 6);
+    pen.rect('worked-on', 'state', box, 6, { fill: stepColor(pen, step) }, 0.13);
+  }
+  xs.forEach((x, k) => {
+    const mark = row.marks?.[k] ?? 'none';
+    if (x !== null && mark !== 'queued' && (mark !== 'missing' || !node.queuedColumns.includes(k)))
+      drawRecordMark(pen, `record-${k}`, mark, rect(x, logY, Math.min(14, markH * 0.6), markH));
+  });
+  labels.put(['redo log', 'log'], startX - 6, logY, { align: 'right' });
+}
+
+function drawVersions({ pen, labels, node, pagesX, pageH, disk }: Drawing, lane: LaneLayout): void {
+  const { colors } = pen;
+  const { y } = center(lane.box);
+  const { page, versions, isCorrupt } = lane;
+  const pitch = pageH * PAGE_ASPECT + 5;
+  const isNew = node.lastRun?.page === page && node.litSteps.includes(5);
+  const shown = versions.slice(-2);
+  shown.forEach((lsn, k) => {
+    const isNewest = k === shown.length - 1;
+    const intact = isNewest && isNew ? colors.pageStroke : colors.lineStrong;
+    const style = {
+      stroke: isCorrupt ? colors.failStroke : intact,
+      isChanged: isNewest && isNew,
+    };
+    drawPageIcon(pen, `version-${page}-${lsn}`, { x: pagesX + k * pitch, y }, pageH, style);
+  });
+  const x = pagesX + (shown.length - 0.5) * pitch + 2;
+  const style = { face: SMALL_FONT, within: disk };
+  if (isCorrupt) drawIcon(pen, 'warning', Math.min(x + 8, right(disk) - 9), y, 14, colors.failText);
+  else if (isNew) labels.put(['new'], x, y, { ...style, fill: colors.pageText });
+  else if (versions.length > 2) labels.put([`+${versions.length - 2}`], x, y, style);
+}
+
+function drawLane(drawing: Drawing, lane: LaneLayout): void {
+  const { pen, labels, xs, startX, endX, logY, markH, pagesX, pageH, disk } = drawing;
+  const { colors } = pen;
+  const { page, isFocus, waitingCount } = lane;
+  const { y } = center(lane.box);
+  const stroke = isFocus ? colors.redo : colors.line;
+  const tip = { x: pagesX - pageH * PAGE_ASPECT * 0.5 - 5, y };
+  drawArrow(pen, `lane-${page}`, [startX, y, tip.x, y], { stroke, width: isFocus ? 2 : 1.25 });
+  const [color, outline] = isFocus
+    ? [colors.redo, colors.redoStroke]
+    : [colors.record, colors.record];
+  for (const { column, isMerged } of lane.records) {
+    const x = xs[column];
+    if (x == null) continue;
+    const name = `lane-${page}-${column}`;
+    pen.lines(`${name}-drop`, 'edge', [x, logY + markH / 2, x, y], { stroke }, 0.7);
+    const style = isMerged
+      ? { fill: colors.card, stroke: color }
+      : { fill: color, stroke: outline };
+    pen.rect(name, 'pip', rect(x - 5, y - 5, 10, 10), 3, { ...style, width: 1.25 });
+  }
+  const name = isFocus ? { face: STRONG_FONT, fill: colors.text } : {};
+  labels.put(pageName({ no: page, kind: lane.kind }), startX - 6, y, {
+    ...name,
+    align: 'right',
+    within: disk,
+  });
+  drawVersions(drawing, lane);
+  if (waitingCount === 0 || lane.box.h < 28) return;
+  const within = rect(endX - 6, y - 16, tip.x - endX, 16);
+  const style = { face: SMALL_FONT, align: 'right', within } as const;
+  labels.put([`${waitingCount} to apply`], tip.x - 10, y - 8, style);
+}
+
+function drawSegments({ pen, labels, node, row, disk, footerY }: Drawing): void {
+  const { segment } = node;
+  if (footerY === null || !segment) return;
+  const others = row.segments.filter(({ group }) => group !== segment.group);
+  const name = `segment of PG ${segment.group}`;
+  const own = labels.put(
+    [`${name}: ${formatCount(segment.recordCount, 'record')} in its log`, name],
+    disk.x + 10,
+    footerY,
+    { face: SMALL_FONT, within: { ...disk, w: disk.w * (others.length > 0 ? 0.6 : 1) } },
+  );
+  if (!own || others.length === 0) return;
+  const more = `${others.length} more ${plural(others.length, 'segment')}`;
+  const listed = `${more}: PG ${others.map(({ group }) => group).join(', ')}`;
+  const style = { face: SMALL_FONT, fill: pen.colors.faint, align: 'right' } as const;
+  labels.put([listed, more], right(disk) - 10, footerY, style);
+}
+
+function drawNode(drawing: Drawing, frame: InteriorFrame): void {
+  const { pen, labels, node, memory, disk, headY, logY } = drawing;
+  const { state, segment, lastRun } = node;
+  const failure = { fill: pen.colors.failText, align: 'center' } as const;
+  drawTier(pen, 'memory', memory, state !== 'running');
+  drawTier(pen, 'disk', disk, state === 'destroyed');
+  labelTier(pen, labels, 'memory', { x: memory.x + 15, y: center(memory).y });
+  labelTier(pen, labels, 'disk', { x: disk.x + 15, y: headY });
+  const { x, y } = center(disk);
+  if (state !== 'running')
+    labels.put(['everything here was lost', 'lost'], x + 30, center(memory).y, failure);
+  if (state === 'destroyed') labels.put(['the disk was destroyed'], x, y, failure);
+  else if (!segment) labels.put(['no segments yet'], x, y, { align: 'center' });
+  if (!segment) return;
+  if (state === 'running') {
+    drawMemory(drawing);
+    drawSteps(pen, labels, node, drawing);
+    if (!segment.isTail) drawCache(drawing);
+  }
+  drawLog(drawing);
+  for (const lane of drawing.lanes.toSorted((a, b) => Number(a.isFocus) - Number(b.isFocus)))
+    drawLane(drawing, lane);
+  if (segment.isTail) {
+    const wordings = ['A tail segment stores the log, but no pages.', 'log only: no pages'];
+    labels.put(wordings, x, (logY + bottom(disk)) / 2 + 8, { align: 'center' });
+  }
+  drawSegments(drawing);
+  if (lastRun)
+    putHeadline(labels, frame, lastRun.wordings, { fill: stepColor(pen, lastRun.steps[0] ?? 0) });
+}
+
+export function layoutNodeInterior(
+  node: NodeInterior,
+  row: NodeModel,
+  log: LogModel,
+  frame: InteriorFrame,
+): InteriorDrawing {
+  const layout = layoutNode(node, frame, log.columns.length);
+  return {
+    draw: (pen) =>
+      drawNode({ ...layout, pen, labels: new Labels(pen, frame), node, row, log }, frame),
+    drawMotion: (pen, display) => drawStepMotion(pen, display, node, layout, log),
+    targets: [
+      ...cacheSlots(node, layout).map(({ page, box }) =>
+        pageTarget(row.id, page, box, ' in the page cache'),
+      ),
+      ...layout.lanes.map(({ page, box }) => pageTarget(row.id, page, box)),
+    ],
+    boxes: Object.fromEntries(layout.lanes.map(({ page, box }) => [`page:${page}`, box])),
+    description: describeNode(row, node),
+  };
+}

@@ -1,0 +1,322 @@
+/**
+ * Draws one page of an opened storage node. The stored version and the log are on disk, at the
+ * right. A ribbon leads from each applied record to the row that it changed in memory, at the left.
+ */
+import { pathRound } from 'd3-path';
+import type { NodeInterior } from '../../../../analysis/cluster-model/inside/node.ts';
+import type {
+  OpenedPage,
+  PageRecord,
+} from '../../../../analysis/cluster-model/inside/opened-page.ts';
+import type { LogModel, NodeModel } from '../../../../analysis/cluster-model/model.ts';
+import type { Rect } from '../../drawing/display-list.ts';
+import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import type { ClusterTarget, FrameDisplay } from '../display.ts';
+import { DASH, drawRecordMark, font } from '../marks.ts';
+import { describeOpenedPage } from './describe.ts';
+import type { InteriorDrawing, InteriorFrame } from './frame.ts';
+import { placeColumns } from './log-columns.ts';
+import {
+  backTarget,
+  drawArrow,
+  drawBackButton,
+  drawSheet,
+  drawTier,
+  Labels,
+  labelTier,
+  layoutSheet,
+  mono,
+  pageName,
+  putHeadline,
+  rowBox,
+  SMALL_FONT,
+  STRONG_FONT,
+} from './parts.ts';
+
+/** A record in the log, with the row that it changes if that row has room. */
+interface Link extends PageRecord {
+  readonly x: number;
+  readonly row: Rect | null;
+}
+
+const EARLIER_PITCH_PX = 18;
+
+/** Places the page's records that are older than the columns in view, to the left of those. */
+function placeRecords({ records }: OpenedPage, log: LogModel, frame: InteriorFrame, span: Rect) {
+  const lsns = log.lsnsPerColumn === 1 ? log.columns.map(({ lsn }) => lsn) : [];
+  const maxCount = Math.floor(span.w / EARLIER_PITCH_PX);
+  const shown = records.slice(-maxCount);
+  // Each record that needs a place of its own may push another column out of view.
+  for (let count = 0; ; count++) {
+    const pitch = clamp((span.w - 20) / (count + 3), EARLIER_PITCH_PX, 40);
+    const used = count === 0 ? 0 : count * pitch + 10;
+    const xs = placeColumns(frame, lsns.length, { x: span.x + used, w: span.w - used });
+    const columnX = (lsn: number) => xs[lsns.indexOf(lsn)] ?? null;
+    const earlier = shown.filter(({ lsn }) => columnX(lsn) === null);
+    if (earlier.length > count) continue;
+    const placed = shown.map((record) => ({
+      ...record,
+      x: columnX(record.lsn) ?? span.x + earlier.indexOf(record) * pitch,
+    }));
+    return { xs, placed, breakX: earlier.length > 0 ? span.x + used - pitch / 2 - 4 : null };
+  }
+}
+
+function layoutPage(page: OpenedPage, log: LogModel, frame: InteriorFrame) {
+  const { body } = frame;
+  const isShort = body.h < 150;
+  const sheetW = clamp(Math.round(body.w * 0.25), 104, 156);
+  const memory = { ...body, w: sheetW + 16 };
+  const disk = rect(right(memory) + 8, body.y, body.w - memory.w - 8, body.h);
+  const headH = isShort ? 20 : 28;
+  const markH = body.h < 210 ? 16 : 26;
+  const logY = bottom(body) - markH / 2 - (isShort ? 4 : 22);
+  const sheetH = logY - markH / 2 - (body.h < 210 ? 2 : 26) - body.y - headH;
+  const area = rect(memory.x + 8, body.y + headH, sheetW, sheetH);
+  const { lines } = page.built ?? page.stored;
+  const removed = page.stored.lines.filter(({ id }) => !lines.some((line) => line.id === id));
+  const changedIds = page.records.map(({ lineId }) => lineId);
+  const built = layoutSheet(area, [...lines, ...removed], changedIds);
+  // A narrow disk has room for the title of the stored version, but not for its rows.
+  const hasStoredRows = disk.w >= sheetW + 190;
+  const storedW = hasStoredRows ? sheetW : 104;
+  const storedBox = { ...built.box, x: right(disk) - storedW - 8, w: storedW };
+  const stored = hasStoredRows
+    ? { ...built, box: storedBox }
+    : { ...built, box: { ...storedBox, h: built.titleH }, ids: [] };
+  const endX = hasStoredRows ? storedBox.x - 12 : right(disk) - 22;
+  const span = rect(disk.x + 24, logY, endX - disk.x - 24, 0);
+  const { xs, placed, breakX } = placeRecords(page, log, frame, span);
+  const links: Link[] = placed.map((record) => ({ ...record, row: rowBox(built, record.lineId) }));
+  return {
+    memory,
+    disk,
+    headY: body.y + headH / 2 + 1,
+    markH,
+    logY,
+    built,
+    stored,
+    xs,
+    links,
+    breakX,
+  };
+}
+
+type PageLayout = ReturnType<typeof layoutPage>;
+
+/** Draws a ribbon from the top of a record to its row. `progress` is the fraction that it covers. */
+function drawRibbon(pen: Pen, { logY, markH }: PageLayout, { lsn, x, row }: Link, progress = 1) {
+  if (!row) return;
+  const [half, top, endX] = [markH / 4, logY - markH / 2, right(row)];
+  const [rise, run] = [top - bottom(row), x - half - endX];
+  const length = progress * (rise + run);
+  const path = pathRound(1);
+  path.moveTo(x + half, top);
+  if (length <= rise) path.rect(x - half, top - length, 2 * half, length);
+  else {
+    const tipX = x - half - (length - rise);
+    const bend = Math.min(8, rise, length - rise);
+    path.arcTo(x + half, row.y, tipX, row.y, Math.min(row.h, 2 * half + bend));
+    path.lineTo(tipX, row.y);
+    path.lineTo(tipX, bottom(row));
+    path.arcTo(x - half, bottom(row), x - half, top, bend);
+    path.lineTo(x - half, top);
+  }
+  pen.path(`ribbon-${lsn}`, 'tail', `${path}Z`, [0, 0, 1], { fill: pen.colors.redo }, 0.28);
+}
+
+function drawChanges(pen: Pen, labels: Labels, layout: PageLayout): void {
+  const { colors } = pen;
+  const { links, logY } = layout;
+  const applied = links.filter(({ state }) => state === 'applied');
+  const waiting = links.filter(({ state }) => state === 'waiting');
+  for (const link of applied) drawRibbon(pen, layout, link);
+  for (const { lsn, x, row } of waiting) {
+    if (!row) continue;
+    const { y } = center(row);
+    pen.lines(`stem-${lsn}`, 'edge', [x, logY, x, y], {
+      stroke: colors.redo,
+      width: 1.5,
+      dash: [2, 4],
+    });
+    pen.circle(`stem-${lsn}-end`, 'mark', x, y, 3, { fill: colors.redo });
+  }
+  labelChanges(pen, labels, layout, [...applied.toReversed(), ...waiting]);
+}
+
+/** Writes each change beside its stem. If several change one row, the first in `links` gets the label. */
+function labelChanges(
+  pen: Pen,
+  labels: Labels,
+  { disk, stored }: PageLayout,
+  links: readonly Link[],
+): void {
+  const { colors } = pen;
+  const [minX, maxX] = [disk.x + 6, (stored.ids.length > 0 ? stored.box.x : right(disk)) - 4];
+  const within = rect(disk.x, disk.y, maxX - disk.x + 2, disk.h);
+  const labeled = links.filter(
+    (link) => links.find(({ lineId }) => lineId === link.lineId) === link,
+  );
+  for (const { x, row, text, state } of labeled) {
+    if (!row) continue;
+    const { y } = center(row);
+    const isApplied = state === 'applied';
+    const face = mono(row.h >= 20 ? 13 : 12, isApplied ? 700 : 500);
+    const w = pen.measure(text, face.font);
+    const sides = [x - 12 - w, x + 12].filter((left) => left >= minX && left + w <= maxX);
+    const isClear = (left: number): boolean =>
+      !links.some(
+        (link) => link.row && link.row.y < row.y && link.x > left - 8 && link.x < left + w + 8,
+      );
+    const style = { face, within, fill: isApplied ? colors.redoText : colors.muted };
+    const wordings = [text, text.replace(/^.* →/, '→')];
+    labels.put(wordings, sides.find(isClear) ?? sides[0] ?? minX, y, style);
+  }
+}
+
+function drawLog(
+  pen: Pen,
+  labels: Labels,
+  layout: PageLayout,
+  row: NodeModel,
+  log: LogModel,
+  { readPoint }: OpenedPage,
+) {
+  const { colors } = pen;
+  const { disk, logY, markH, xs, links, breakX } = layout;
+  const endX = Math.max(...xs.map((x) => x ?? 0), ...links.map(({ x }) => x), disk.x + 60) + 14;
+  pen.lines('log', 'ruler', [disk.x + 10, logY, endX, logY], { stroke: colors.line, width: 1.5 });
+  if (breakX !== null) {
+    const slashes = [-2, 2].flatMap((dx) => [breakX + dx - 2, logY + 5, breakX + dx + 2, logY - 5]);
+    pen.lines('log-break', 'ruler', slashes, { stroke: colors.lineStrong, width: 1.25 });
+  }
+  const size = (x: number) => rect(x, logY, markH / 2 + 1, markH);
+  xs.forEach((x, k) => {
+    const mark = row.marks?.[k] ?? 'none';
+    if (x === null || mark === 'queued' || links.some((link) => link.x === x)) return;
+    // Amber is kept for this page's records.
+    const isOther = mark === 'pending' || mark === 'durable';
+    drawRecordMark(pen, `record-${k}`, isOther ? 'earlier' : mark, size(x));
+  });
+  const below = { face: SMALL_FONT, align: 'center', within: disk } as const;
+  const labelY = logY + markH / 2 + 10;
+  for (const { lsn, x, state } of links) {
+    drawRecordMark(pen, `lsn-${lsn}`, state === 'later' ? 'beyond gap' : 'pending', size(x));
+    labels.put([`${lsn}`], x, labelY, { ...below, fill: colors.redoText });
+  }
+  const last = log.columns.findLastIndex(({ lsn }) => lsn <= (readPoint ?? 0));
+  const pointX = xs[last];
+  if (pointX != null) {
+    const x = pointX + 10;
+    const line = [x, logY - markH / 2 - 3, x, logY + markH / 2 + 3];
+    pen.lines('read-point', 'mark', line, { stroke: colors.pageStroke, width: 2 });
+    const wordings = [`read point ${readPoint}`, 'read point'];
+    const style = { face: font(12, 600), fill: colors.pageText, within: disk };
+    if (!labels.put(wordings, x + 9, labelY, style))
+      labels.put(wordings, Math.min(x + 30, right(disk) - 4), logY - markH / 2 - 12, {
+        ...style,
+        align: 'right',
+      });
+  }
+  labels.put(['redo log', 'log'], endX + 8, logY, { within: disk });
+}
+
+function drawPages(
+  pen: Pen,
+  labels: Labels,
+  layout: PageLayout,
+  node: NodeInterior,
+  page: OpenedPage,
+) {
+  const { colors } = pen;
+  const { built, stored } = layout;
+  const versionAt = (lsn: number) => [`at LSN ${lsn}`, `LSN ${lsn}`];
+  if (page.versionCount > 1) {
+    const older = { ...stored.box, x: stored.box.x + 4, y: stored.box.y + 4 };
+    pen.rect('other-version', 'chip', older, 0, { stroke: colors.nodeLine });
+  }
+  const storedTitle = [`stored at LSN ${page.stored.lsn}`, ...versionAt(page.stored.lsn)];
+  drawSheet(pen, labels, 'stored', stored, page.stored, {
+    title: storedTitle,
+    stroke: colors.muted,
+  });
+  const absent =
+    node.state === 'running' ? [page.isLoading ? 'loading' : 'not in memory', 'absent'] : ['lost'];
+  drawSheet(pen, labels, 'built', built, page.built, {
+    title: page.built ? versionAt(page.built.lsn) : absent,
+    stroke: page.built || page.isLoading ? colors.pageText : colors.faint,
+    changedIds: page.records.flatMap(({ state, lineId }) => (state === 'applied' ? [lineId] : [])),
+  });
+  if (!page.isLoading && (page.built?.lsn ?? -1) < page.stored.lsn) return;
+  const y = built.box.y + built.titleH / 2 + 2;
+  const [from, tip] = [
+    { x: stored.box.x - 6, y },
+    { x: right(built.box) + 4, y },
+  ];
+  const stroke = colors.lineStrong;
+  drawArrow(pen, 'base', [from.x, y, tip.x, y], {
+    stroke,
+    width: 1.5,
+    dash: page.isLoading ? DASH : [],
+  });
+  const within = rect(layout.disk.x, y - 20, from.x - layout.disk.x, 20);
+  const wordings = ['start from the stored version', 'start from this'];
+  labels.put(wordings, from.x - 4, y - 9, { face: SMALL_FONT, align: 'right', within });
+}
+
+function rowTargets({ links }: PageLayout, { built }: OpenedPage): ClusterTarget[] {
+  return (built?.lines ?? []).flatMap(({ id, key }) => {
+    const link = links.findLast(({ lineId, state }) => lineId === id && state === 'applied');
+    const name = `Show which redo record wrote row ${key}`;
+    return link?.row ? { ...link.row, id: `row:${id}`, name, entity: null, lsn: link.lsn } : [];
+  });
+}
+
+export function layoutPageInterior(
+  node: NodeInterior,
+  page: OpenedPage,
+  row: NodeModel,
+  log: LogModel,
+  frame: InteriorFrame,
+): InteriorDrawing {
+  const layout = layoutPage(page, log, frame);
+  const { memory, disk, headY } = layout;
+  const draw = (pen: Pen): void => {
+    const labels = new Labels(pen, frame);
+    drawTier(pen, 'memory', memory, node.state !== 'running');
+    drawTier(pen, 'disk', disk, false);
+    labelTier(pen, labels, 'memory', { x: memory.x + 15, y: headY });
+    labelTier(pen, labels, 'disk', { x: disk.x + 15, y: headY });
+    if (node.isPageChosen) drawBackButton(pen, labels, frame);
+    putHeadline(labels, frame, pageName(page.stored), {
+      face: STRONG_FONT,
+      fill: pen.colors.pageText,
+    });
+    if (page.versionCount > 1)
+      labels.put([`${page.versionCount} versions`], right(disk) - 10, headY, {
+        face: SMALL_FONT,
+        align: 'right',
+      });
+    drawPages(pen, labels, layout, node, page);
+    drawChanges(pen, labels, layout);
+    drawLog(pen, labels, layout, row, log, page);
+  };
+  const drawMotion = (pen: Pen, { shownUs, reducedMotion }: FrameDisplay): void => {
+    const { applying } = page;
+    const link = layout.links.find(({ lsn }) => lsn === applying?.lsn);
+    if (!applying || !link || reducedMotion) return;
+    const progress = (shownUs - applying.fromUs) / (applying.toUs - applying.fromUs);
+    if (progress > 0) drawRibbon(pen, layout, link, Math.min(1, progress));
+  };
+  return {
+    draw,
+    drawMotion,
+    targets: [
+      ...(node.isPageChosen ? [backTarget(row.id, frame)] : []),
+      ...rowTargets(layout, page),
+    ],
+    boxes: { [`page:${page.stored.no}`]: (page.built ? layout.built : layout.stored).box },
+    description: describeOpenedPage(row.id, page),
+  };
+}

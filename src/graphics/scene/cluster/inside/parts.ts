@@ -1,0 +1,236 @@
+/** The parts that the insides of storage nodes and instances share. */
+import type { PageImage, PageLine } from '../../../../analysis/cluster-model/inside/page-image.ts';
+import type { Wordings } from '../../../../analysis/cluster-model/model.ts';
+import type { Point, Rect, StrokeStyle } from '../../drawing/display-list.ts';
+import { bottom, center, encloses, overlaps, rect, right } from '../../drawing/geometry.ts';
+import { type CustomIcon, drawIcon } from '../../drawing/icons.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import type { Micros } from '../../drawing/view-types.ts';
+import { type CanvasFont, createCanvasFont } from '../../theme/fonts.ts';
+import type { ClusterTarget, FrameDisplay } from '../display.ts';
+import { baselineAt, font } from '../marks.ts';
+import type { InteriorFrame } from './frame.ts';
+
+export const SMALL_FONT = font(12);
+export const STRONG_FONT = font(13, 650);
+export const mono = (size: number, weight = 500) => createCanvasFont('mono', size, weight);
+
+interface LabelStyle {
+  readonly face?: CanvasFont;
+  readonly fill?: string;
+  readonly align?: 'left' | 'center' | 'right';
+  /** The area that the text must stay in, if it is smaller than the card. */
+  readonly within?: Rect;
+}
+
+/** Draws labels in order of importance, and leaves out those that have no room. */
+export class Labels {
+  readonly #pen: Pen;
+  readonly #bounds: Rect;
+  readonly #taken: Rect[] = [];
+
+  constructor(pen: Pen, { box, countBox }: InteriorFrame) {
+    this.#pen = pen;
+    this.#bounds = box;
+    if (countBox) this.reserve(countBox);
+  }
+
+  reserve(box: Rect): void {
+    this.#taken.push(box);
+  }
+
+  /** Draws the first wording that fits, vertically centered on `y`, and returns its bounds. */
+  put(wordings: Wordings, x: number, y: number, style: LabelStyle = {}): Rect | null {
+    const pen = this.#pen;
+    const { face = font(13), fill = pen.colors.muted, align = 'left' } = style;
+    for (const text of wordings) {
+      const w = pen.measure(text, face.font);
+      const left = x - { left: 0, center: w / 2, right: w }[align];
+      const box = rect(left - 2, y - face.size / 2, w + 4, face.size);
+      if (!encloses(style.within ?? this.#bounds, box)) continue;
+      if (this.#taken.some((each) => overlaps(each, box))) continue;
+      pen.text(`label-${this.#taken.push(box)}`, text, x, baselineAt(y, face), {
+        face,
+        fill,
+        align,
+      });
+      return box;
+    }
+    return null;
+  }
+}
+
+/** Draws a line through `points`, with an arrowhead on its last, horizontal part. */
+export function drawArrow(pen: Pen, name: string, points: readonly number[], style: StrokeStyle) {
+  const [fromX = 0, , x = 0, y = 0] = points.slice(-4);
+  const back = x + 6 * Math.sign(fromX - x);
+  pen.poly(name, 'edge', points, style);
+  pen.poly(`${name}-head`, 'edge', [back, y - 4, x, y, back, y + 4], { ...style, dash: [] });
+}
+
+const TIER_ICONS: Readonly<Record<'memory' | 'disk', CustomIcon>> = {
+  memory: ['memory', 'M6 6h12v12H6zM10 2v4M14 2v4M10 18v4M14 18v4M2 10h4M2 14h4M18 10h4M18 14h4'],
+  disk: ['disk', 'M4 6a8 3 0 0 0 16 0A8 3 0 0 0 4 6v12a8 3 0 0 0 16 0V6M4 12a8 3 0 0 0 16 0'],
+};
+
+/** Draws the area of a machine's memory or disk. Memory is tinted, and a disk is outlined. */
+export function drawTier(pen: Pen, tier: 'memory' | 'disk', box: Rect, isLost: boolean): void {
+  const { dark, raised, chipFocus, nodeLine, failStroke } = pen.colors;
+  const intact =
+    tier === 'memory' ? { fill: dark ? chipFocus : raised } : { stroke: nodeLine, width: 1.25 };
+  pen.rect(tier, 'band', box, 8, isLost ? { stroke: failStroke, dash: [3, 4] } : intact);
+}
+
+/** Names a tier, with its icon at `at`. */
+export function labelTier(
+  pen: Pen,
+  labels: Labels,
+  tier: 'memory' | 'disk',
+  { x, y }: Point,
+  wordings: Wordings = [tier === 'memory' ? 'in memory' : 'on disk'],
+  within?: Rect,
+): void {
+  const fill = pen.colors.text;
+  drawIcon(pen, TIER_ICONS[tier], x, y, 14, pen.colors.muted);
+  labels.reserve(rect(x - 7, y - 7, 14, 14));
+  labels.put(wordings, x + 12, y, { face: STRONG_FONT, fill, ...(within && { within }) });
+}
+
+/** A page that is opened to its lines. */
+export interface Sheet {
+  readonly box: Rect;
+  readonly titleH: number;
+  readonly rowH: number;
+  /** The IDs of the lines that have room, in order. */
+  readonly ids: readonly string[];
+}
+
+const MIN_ROW_PX = 16;
+const MAX_ROW_PX = 26;
+
+/** Fits a page into `area`. If it has too many lines, those nearest to a changed one stay. */
+export function layoutSheet(
+  area: Rect,
+  all: readonly PageLine[],
+  changedIds: readonly (string | null)[],
+): Sheet {
+  const titleH = area.h < 120 ? 18 : 26;
+  const room = area.h - titleH - 4;
+  const count = Math.floor(room / (area.h < 120 ? MIN_ROW_PX : MIN_ROW_PX + 3));
+  const changed = all.flatMap(({ id }, k) => (changedIds.includes(id) ? k : []));
+  const distance = (k: number) => Math.min(all.length, ...changed.map((at) => Math.abs(at - k)));
+  const kept = [...all.keys()].sort((a, b) => distance(a) - distance(b)).slice(0, count);
+  const ids = all.filter((_, k) => kept.includes(k)).map(({ id }) => id);
+  const rowH = Math.min(MAX_ROW_PX, Math.floor(room / Math.max(1, ids.length)));
+  const h = Math.min(area.h, titleH + 4 + rowH * Math.max(3, ids.length));
+  return { box: { ...area, h }, titleH, rowH, ids };
+}
+
+export function rowBox({ box, titleH, rowH, ids }: Sheet, id: string | null): Rect | null {
+  const k = ids.indexOf(id ?? '');
+  return k < 0 ? null : rect(box.x + 1, box.y + titleH + k * rowH + 1, box.w - 2, rowH - 2);
+}
+
+interface SheetStyle {
+  readonly title: Wordings;
+  readonly stroke: string;
+  readonly changedIds?: readonly (string | null)[];
+}
+
+/** Draws a page with its lines, or a dashed outline if there is no page. */
+export function drawSheet(
+  pen: Pen,
+  labels: Labels,
+  name: string,
+  sheet: Sheet,
+  page: PageImage | null,
+  { title, stroke, changedIds = [] }: SheetStyle,
+): void {
+  const { colors } = pen;
+  const { box, titleH, rowH } = sheet;
+  const [x, y, r, b] = [box.x, box.y, right(box), bottom(box)];
+  const edge = page ? { fill: colors.card, width: 1.5 } : { dash: [4, 4] };
+  const outline = [x, y, r - 12, y, r, y + 12, r, b, x, b];
+  pen.poly(name, 'chip', outline, { stroke, ...edge }, true);
+  const heading = { face: font(12, 650), fill: stroke, within: { ...box, w: box.w - 8 } };
+  labels.put(title, x + 10, y + titleH / 2 + 1, heading);
+  const size = rowH >= 22 && box.w >= 140 ? 14 : 12;
+  const plain = { face: mono(size), fill: colors.muted };
+  const changed = { face: mono(size, 700), fill: colors.redoText };
+  for (const { id, key, text } of page?.lines ?? []) {
+    const row = rowBox(sheet, id);
+    if (!row) continue;
+    const isChanged = changedIds.includes(id);
+    const { face, fill } = isChanged ? changed : plain;
+    if (isChanged) pen.rect(`${name}-${id}-tint`, 'state', row, 0, { fill: colors.redo }, 0.28);
+    pen.text(`${name}-${id}`, `${key} ${text}`, x + 10, baselineAt(center(row).y, face), {
+      face,
+      fill,
+      maxWidth: box.w - 16,
+    });
+    labels.reserve(row);
+  }
+}
+
+export const pageName = ({ no, kind }: Pick<PageImage, 'no' | 'kind'>): Wordings => [
+  ...(kind ? [`${kind} page ${no}`, `${kind} ${no}`] : []),
+  `page ${no}`,
+];
+
+export const pageTarget = (id: string, page: number, box: Rect, suffix = ''): ClusterTarget => ({
+  ...box,
+  id: `open-page:${page}${suffix}`,
+  name: `Open page ${page}${suffix}`,
+  entity: null,
+  opens: { id, page },
+});
+
+const BACK_WIDTH_PX = 84;
+
+/** The button in the header that closes an opened page. */
+export const backTarget = (id: string, { header }: InteriorFrame): ClusterTarget => ({
+  ...rect(header.x, center(header).y - 22, Math.min(header.w, BACK_WIDTH_PX), 44),
+  id: 'close-page',
+  name: `Back to all pages of ${id}`,
+  entity: null,
+  opens: { id },
+});
+
+export function drawBackButton(pen: Pen, labels: Labels, { header }: InteriorFrame): void {
+  const style = { face: STRONG_FONT, fill: pen.colors.primary, within: header };
+  labels.put(['‹ all pages', '‹ back', '‹'], header.x + 4, center(header).y, style);
+}
+
+/** Writes a status line at the right end of the header. */
+export const putHeadline = (
+  labels: Labels,
+  { header }: InteriorFrame,
+  wordings: Wordings,
+  style: LabelStyle = {},
+) =>
+  labels.put(wordings, right(header) - 6, center(header).y, {
+    ...style,
+    align: 'right',
+    within: header,
+  });
+
+const ANIMATION_SECONDS = 0.6;
+
+/** Returns the progress of a short animation from 0 to 1, or null if it is not running. */
+export function progressSince(atUs: Micros, display: FrameDisplay): number | null {
+  const t = (display.shownUs - atUs) / (display.rateUs * ANIMATION_SECONDS);
+  return display.isPlaying && !display.reducedMotion && t >= 0 && t < 1 ? t : null;
+}
+
+/** Draws a ring that widens and fades, to mark what has just happened. */
+export function drawPulse(
+  pen: Pen,
+  name: string,
+  { x, y }: Point,
+  t: number,
+  stroke: string,
+): void {
+  pen.withOwner(pen.owner, 1 - t, () =>
+    pen.circle(name, 'light', x, y, 9 + 10 * t, { stroke, width: 2 }),
+  );
+}

@@ -53,11 +53,11 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         ],
       },
       action: { label: 'Deliver the records', selects: ['segment:1/c'], autoplay: true },
-      until: { noted: { type: 'received' } },
-      hint: 'Press the period key (.) until a node receives the records.',
+      until: { noted: { type: 'received', segment: '1/c' } },
+      hint: 'Press the period key (.) until B3 receives the records.',
       outcome:
         'Step ①: the records wait in an in-memory queue, and the node has not acknowledged them. If it crashed now, it would lose them, but the writer is not yet relying on this copy.',
-      claims: [{ not: { noted: { type: 'persisted' } } }, { not: { noted: { type: 'acked' } } }],
+      claims: [{ not: { noted: { type: 'persisted', segment: '1/c' } } }, { not: { noted: { type: 'acked', segment: '1/c' } } }],
       presenterNotes: 'Have the audience vote on the three choices, and keep the result for later.',
     },
     {
@@ -71,10 +71,10 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
       until: { noted: { type: 'commit-returned' } },
       hint: 'Press Space, or press the period key (.) until the commit returns.',
       outcome:
-        'The first disk write took {disk}, and the commit has already returned, with six steps still to go. A common misconception is that a node applies a record to pages in memory first and writes to disk later. It persists the record first. Pages are updated in the background, if at all (SIGMOD 2017, §3.3).',
+        'B3’s disk write took {disk}, and the commit has already returned, with six steps still to go. A common misconception is that a node applies a record to pages in memory first and writes to disk later. It persists the record first. Pages are updated in the background, if at all (SIGMOD 2017, §3.3).',
       placeholders: {
         disk: {
-          of: { type: 'persisted' },
+          of: { type: 'persisted', segment: '1/c' },
           which: 'first',
           field: 'diskUs',
           as: 'duration',
@@ -120,7 +120,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         { check: 'gap', segment: '1/c', open: false },
       ],
       presenterNotes:
-        'The gap appears as a notch in B3’s log. Ask where the missing records could come from: the writer, or any of five peers.',
+        'The gap appears as crosses in B3’s log. Ask where the missing records could come from: the writer, or any of five peers.',
     },
     {
       id: 'coalesce',
@@ -130,13 +130,13 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
       view: 'cluster',
       focus: ['segment:1/c'],
       action: { label: 'Write ten rows', acts: [insertOrders(TEN_ORDERS)], autoplay: true },
-      until: { noted: { type: 'coalesced' } },
+      until: { noted: { type: 'coalesced', segment: '1/c' } },
       hint: 'Press B for a burst of 20 writes, and repeat if necessary.',
       outcome:
         'The node coalesced {records} records into a new version of page {page}. A common misconception is that storage nodes flush modified pages in place. They never overwrite a page: the new version is stored next to the old one, and either can be reconstructed as long as the log is kept (SIGMOD 2018, §3.4; SIGMOD 2017, §3.2).',
       placeholders: {
-        records: { of: { type: 'coalesced' }, which: 'first', field: 'records', as: 'number' },
-        page: { of: { type: 'coalesced' }, which: 'first', field: 'page', as: 'name' },
+        records: { of: { type: 'coalesced', segment: '1/c' }, which: 'first', field: 'records', as: 'number' },
+        page: { of: { type: 'coalesced', segment: '1/c' }, which: 'first', field: 'page', as: 'name' },
       },
       claims: [{ noted: { type: 'commit-returned' }, times: 3 }],
       presenterNotes:
@@ -150,12 +150,12 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
       view: 'cluster',
       focus: ['segment:1/c'],
       action: { label: 'Run the simulation', autoplay: true },
-      until: { all: [{ noted: { type: 'backed-up' } }, { noted: { type: 'collected' } }] },
+      until: { all: [{ noted: { type: 'backed-up' } }, { noted: { type: 'collected', segment: '1/c' } }] },
       hint: 'Press Space. This takes about one simulated second, so a higher playback speed helps.',
       outcome:
         'No, the storage nodes did this on their own. A node that is busy with writes postpones such work, unless its disk is nearly full (SIGMOD 2017, §3.3). The papers do not say how often these steps run, so the intervals are Redoscope’s own.',
       claims: [
-        { noted: { type: 'staged' } },
+        { noted: { type: 'staged', segment: '1/c' } },
         { not: { noted: { type: 'throttled' } } },
         { check: 'instance', id: 'W', is: 'open' },
       ],

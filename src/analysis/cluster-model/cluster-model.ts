@@ -96,10 +96,11 @@ export function deriveClusterModel(
   const columns = deriveColumns(context);
   const inputs = { columns, count: deriveCount(context), vdl: durableLsn(context) };
   const { opened, pinned = null } = options;
-  const interior = opened && deriveInterior(source, opened);
+  const log = deriveLog(context, columns);
+  const interior = deriveInterior(source, options, log);
   return {
     zones: view.zones.map((zone) => deriveZone(context, zone, segmentsByHost, inputs)),
-    log: deriveLog(context, columns),
+    log,
     writerId: writer?.id ?? null,
     pinnedId: pinned,
     count: inputs.count,
@@ -108,6 +109,6 @@ export function deriveClusterModel(
     flights: visibleFlights(context),
     copies: activeCopies(context),
     disk: shows('segments') ? 'segments' : hides('pages') ? 'nothing' : 'pages',
-    opened: interior ? { id: opened.id, interior } : null,
+    opened: opened && interior ? { id: opened.id, interior } : null,
   };
 }

@@ -37,7 +37,6 @@ const MARKS = {
 } as const;
 
 const LINE_PX = 20;
-const CELL = { w: 26, h: 30 };
 
 function layoutRecords({ records, isWriter }: InstanceInterior, { body, countBox }: InteriorFrame) {
   const w = clamp(body.w * 0.36, 100, 150);
@@ -72,8 +71,9 @@ function layoutInstance(instance: InstanceInterior, frame: InteriorFrame) {
     page?.lines ?? [],
     placed.map(({ lineId }) => lineId),
   );
-  const columns = Math.floor((room.x - memory.x - 12) / CELL.w);
-  const capacity = Math.max(0, columns) * Math.floor(room.h / CELL.h);
+  const cell = body.h >= 280 ? { w: 38, h: 44 } : { w: 26, h: 30 };
+  const columns = Math.floor((room.x - memory.x - 12) / cell.w);
+  const capacity = Math.max(0, columns) * Math.floor(room.h / cell.h);
   const others = cache.filter((each) => each.page !== page?.no);
   const kept = others
     .toSorted((a, b) => Number(b.isChanged) - Number(a.isChanged))
@@ -84,7 +84,7 @@ function layoutInstance(instance: InstanceInterior, frame: InteriorFrame) {
       const [column, line] = [k % columns, Math.floor(k / columns)];
       return {
         ...each,
-        box: rect(memory.x + 7 + column * CELL.w, room.y + line * CELL.h, CELL.w, CELL.h),
+        box: rect(memory.x + 7 + column * cell.w, room.y + line * cell.h, cell.w, cell.h),
       };
     });
   const footer = { x: memory.x + 16, y: bottom(memory) - footH / 2 };
@@ -138,7 +138,7 @@ function drawCache(pen: Pen, labels: Labels, layout: InstanceLayout, instance: I
   const { memory, sheet, cells, footer, placed } = layout;
   const { page, cache, capacity, evicted } = instance;
   for (const { page: no, box, isChanged } of cells)
-    drawPageIcon(pen, `cached-${no}`, center(box), CELL.h - 5, {
+    drawPageIcon(pen, `cached-${no}`, center(box), box.h * 0.82, {
       stroke: colors.lineStrong,
       isChanged,
     });
@@ -226,7 +226,7 @@ export function layoutInstanceInterior(
     drawMotion: (pen, display) => drawMotion(pen, display, layout, instance),
     targets: [
       ...(isPageChosen ? [backTarget(id, frame)] : []),
-      ...layout.cells.map((cell) => pageTarget(id, cell.page, cell.box)),
+      ...layout.cells.map(({ page, box }) => pageTarget(id, page, box)),
     ],
     boxes: page ? { [`page:${page.no}`]: layout.sheet.box } : {},
     description: describeInstance(id, instance),

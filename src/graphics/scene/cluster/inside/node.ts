@@ -34,6 +34,7 @@ function drawMemory({ pen, labels, node, memory, xs, markH, endX, headY }: Drawi
   const { y } = center(memory);
   const path = [Math.min(memory.x + 176, endX), y, endX, y, endX, headY - BADGE_RADIUS_PX];
   pen.poly('queue', 'edge', path, { stroke: pen.colors.record, width: 1.25 });
+  labels.reserve(rect(endX - 2, memory.y, 4, memory.h));
   const h = Math.min(markH, memory.h - 10);
   const queued = xs.filter((x, k): x is number => x !== null && node.queuedColumns.includes(k));
   for (const x of queued) {
@@ -64,7 +65,7 @@ function drawCache(drawing: Drawing): void {
     labels.reserve(box);
   }
   const wordings =
-    slots.length > 0 ? ['page cache', 'cache'] : ['page cache: empty', 'cache: empty'];
+    slots.length > 0 ? ['page cache', 'cache'] : ['page cache: empty', 'cache: empty', 'cache'];
   const x = (slots.at(-1)?.box.x ?? right(memory) - 6) - 4;
   labels.put(wordings, x, center(memory).y, { align: 'right' });
 }
@@ -141,9 +142,9 @@ function drawLane(drawing: Drawing, lane: LaneLayout): void {
   });
   drawVersions(drawing, lane);
   if (waitingCount === 0 || lane.box.h < 28) return;
-  const within = rect(endX - 6, y - 16, tip.x - endX, 16);
+  const within = rect(endX - 6, y - 18, tip.x - endX, 16);
   const style = { face: SMALL_FONT, align: 'right', within } as const;
-  labels.put([`${waitingCount} to apply`], tip.x - 10, y - 8, style);
+  labels.put([`${waitingCount} to apply`], tip.x - 10, y - 10, style);
 }
 
 function drawSegments({ pen, labels, node, row, disk, footerY }: Drawing): void {

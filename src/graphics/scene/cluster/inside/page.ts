@@ -213,11 +213,7 @@ function drawLog(
     pen.lines('read-point', 'mark', line, { stroke: colors.pageStroke, width: 2 });
     const wordings = [`read point ${readPoint}`, 'read point'];
     const style = { face: font(12, 600), fill: colors.pageText, within: disk };
-    if (!labels.put(wordings, x + 9, labelY, style))
-      labels.put(wordings, Math.min(x + 30, right(disk) - 4), logY - markH / 2 - 12, {
-        ...style,
-        align: 'right',
-      });
+    labels.put(wordings, x + 9, labelY, style);
   }
   labels.put(['redo log', 'log'], endX + 8, logY, { within: disk });
 }
@@ -289,7 +285,9 @@ export function layoutPageInterior(
     labelTier(pen, labels, 'memory', { x: memory.x + 15, y: headY });
     labelTier(pen, labels, 'disk', { x: disk.x + 15, y: headY });
     if (node.isPageChosen) drawBackButton(pen, labels, frame);
-    putHeadline(labels, frame, pageName(page.stored), {
+    const names = pageName(page.stored);
+    const asOf = page.readPoint === null ? [] : [`${names[0]}, read point ${page.readPoint}`];
+    putHeadline(labels, frame, [...asOf, ...names], {
       face: STRONG_FONT,
       fill: pen.colors.pageText,
     });

@@ -106,7 +106,7 @@ export interface Sheet {
 }
 
 const MIN_ROW_PX = 16;
-const MAX_ROW_PX = 26;
+const MAX_ROW_PX = 32;
 
 /** Fits a page into `area`. If it has too many lines, those nearest to a changed one stay. */
 export function layoutSheet(

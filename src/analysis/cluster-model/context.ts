@@ -60,7 +60,7 @@ export function createContext(source: ClusterSource, options: ClusterOptions): C
     isFollowingWrite,
     isRecovery,
     lsnsPerColumn: isRecovery || options.follows ? 1 : (options.lsnsPerColumn ?? 1),
-    shows: (detail) => details.includes(detail),
+    shows: (detail) => details.includes(detail) && !options.hide?.includes(detail),
     hides: (part) => options.hide?.includes(part) ?? false,
     history,
     attempt() {

@@ -73,6 +73,7 @@ export const deriveMarks = (
 ): readonly RecordMark[] =>
   columns.map((column) => {
     if (column.group === null) return rangeMark(context, segments, column, vdl);
+    if (column.group !== context.group.id && context.hides('other groups')) return 'none';
     const segment = segments.find(({ group }) => group === column.group);
     return segment ? recordMark(context, segment, column, vdl) : 'none';
   });

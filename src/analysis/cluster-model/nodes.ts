@@ -101,7 +101,7 @@ export function deriveNode(
   return {
     ...machine,
     isDim: machine.isDim || (isUnused && machine.health === 'up'),
-    marks: isLost ? null : deriveMarks(context, segments, columns, vdl),
+    marks: isLost || context.hides('logs') ? null : deriveMarks(context, segments, columns, vdl),
     scl: hasScl ? followed.scl : null,
     wire:
       followed || (segments.length > 0 && context.lsnsPerColumn > 1)

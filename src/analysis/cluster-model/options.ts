@@ -46,6 +46,9 @@ export type ClusterPart =
   | 'instances'
   | 'count'
   | 'durable line'
+  | 'logs'
+  /** The records of protection groups other than the followed one. */
+  | 'other groups'
   | 'messages'
   | 'pages'
   | 'services';
@@ -59,7 +62,8 @@ export interface ClusterOptions {
    */
   readonly follows?: 'write' | 'read' | 'recovery' | null;
   readonly show?: readonly ClusterDetail[];
-  readonly hide?: readonly ClusterPart[];
+  /** A detail that is listed here stays hidden even where it would appear by itself. */
+  readonly hide?: readonly (ClusterPart | ClusterDetail)[];
   /** Counts the running nodes instead of acks. */
   readonly countsNodes?: boolean;
   /** Lines under the machines' names, by ID. A failed machine shows its status instead. */

@@ -3,7 +3,7 @@ import { easeCubicInOut, easeCubicOut } from 'd3-ease';
 import { interpolateNumber } from 'd3-interpolate';
 import type { LogMarker, LogModel, NodeModel } from '../../../analysis/cluster-model/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, clamp, overlaps, rect, right } from '../drawing/geometry.ts';
+import { bottom, center, clamp, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Lsn, Micros } from '../drawing/view-types.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
@@ -215,26 +215,35 @@ function placeMarkerTag(
   return null;
 }
 
+/** Returns the frame around the column that ends at `endX`, from above the axis to below the logs. */
+function columnFrame(endX: number, { spans }: LogModel, { bands, columns }: ClusterLayout): Rect {
+  const top = bands.y - (spans ? 36 : 22);
+  const w = clamp(columns.pitch, 34, 44);
+  return rect(endX - (columns.pitch + w) / 2, top, w, bottom(bands) + 2 - top);
+}
+
 export function drawMarkers(
   pen: Pen,
-  { markers }: LogModel,
+  log: LogModel,
   axis: Axis,
   layout: ClusterLayout,
   display: FrameDisplay,
 ): void {
   const taken = [...layout.services.values()];
-  for (const marker of markers) {
-    const { id, lsn, tone, isDashed, moved } = marker;
+  for (const marker of log.markers) {
+    const { id, lsn, tone, isDashed, isFrame, moved } = marker;
     const progress = moved ? easeCubicOut(progressSince(moved.atUs, SECONDS.slide, display)) : 1;
     const x = interpolateNumber(
       boundaryX(axis, layout, moved?.fromLsn ?? lsn),
       boundaryX(axis, layout, lsn),
     )(progress);
-    const tag = placeMarkerTag(pen, marker, x, layout, taken);
+    const frame = isFrame ? columnFrame(x, log, layout) : null;
+    const tag = placeMarkerTag(pen, marker, frame ? center(frame).x : x, layout, taken);
     const stroke = tone === 'ack' ? pen.colors.ackStroke : textColor(pen.colors, tone);
     pen.withOwner(`marker:${id}`, 1, () => {
       const style = isDashed ? { width: 1.5, dash: DASH } : { width: 2.5 };
-      pen.lines('line', 'mark', linePieces(x, layout), { stroke, cap: 'butt', ...style });
+      if (frame) pen.rect('frame', 'mark', frame, 8, { stroke, width: 1.5 });
+      else pen.lines('line', 'mark', linePieces(x, layout), { stroke, cap: 'butt', ...style });
       if (tag) drawTag(pen, tag.text, tag.box, tone);
     });
     if (tag) taken.push(tag.box);

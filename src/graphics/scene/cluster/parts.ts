@@ -85,6 +85,7 @@ export function machineParts(
   const headings = {
     disk,
     client: client !== null,
+    hasLogs: model.zones.some(({ nodes }) => nodes.some(({ marks }) => marks)),
     log: { hasAxis: log.hasAxis, lsnsPerColumn: log.lsnsPerColumn },
   };
   return [

@@ -93,9 +93,11 @@ export function drawHeadings(
     log,
     disk,
     client,
+    hasLogs,
   }: Pick<ClusterModel, 'disk'> & {
     log: Pick<ClusterModel['log'], 'hasAxis' | 'lsnsPerColumn'>;
     client: unknown;
+    hasLogs: boolean;
   },
   layout: ClusterLayout,
 ): void {
@@ -121,7 +123,7 @@ export function drawHeadings(
     log.lsnsPerColumn > 1 ? [`redo log, on disk: ${log.lsnsPerColumn} LSNs a mark`] : [];
   const heading = fitText(
     pen,
-    [...scale, 'redo log, on disk', 'redo log'],
+    hasLogs ? [...scale, 'redo log, on disk', 'redo log'] : [],
     plain,
     logRight - logLeft,
   );

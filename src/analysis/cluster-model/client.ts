@@ -44,14 +44,20 @@ function writeStatus({ view, isFollowingWrite }: Context, write: WriteLifecycle)
   return isOver ? IDLE : waiting(abbreviate(text));
 }
 
+/** Under load, single writes pass too quickly to read, so the status sums them up. */
+function workStatus(context: Context): ClientStatus {
+  const { view, group, write, lsnsPerColumn } = context;
+  const isBlocked = !group.writesOk || groupQuorumStatus(view, group, write).isWriteStalled;
+  if (lsnsPerColumn > 1 && !isBlocked) return { ...IDLE, wordings: ['committing'] };
+  return write ? writeStatus(context, write) : IDLE;
+}
+
 function clientStatus(context: Context, isConnected: boolean): ClientStatus {
-  const { view, group, write, page, options, isFollowingWrite, lsnsPerColumn } = context;
+  const { view, page, options, isFollowingWrite } = context;
   if (options.follows === 'read') return page && page.stages.length < 4 ? waiting('SELECT') : IDLE;
   if (view.application?.problem && !isFollowingWrite) return waiting();
-  const isBlocked = !group.writesOk || groupQuorumStatus(view, group, write).isWriteStalled;
-  const busy = { ...IDLE, wordings: ['committing'] };
-  const own = write && (lsnsPerColumn === 1 || isBlocked) ? writeStatus(context, write) : IDLE;
-  if (isConnected) return lsnsPerColumn > 1 && !isBlocked ? busy : own;
+  const own = workStatus(context);
+  if (isConnected) return own;
   if (!isFollowingWrite || own === IDLE) return waiting('', 'no writer');
   // A check mark next to an unreachable writer would claim that it still commits.
   return own.state === 'committed' ? { ...own, state: 'idle' } : own;
@@ -61,7 +67,7 @@ export function deriveClient(context: Context): ClientModel | null {
   const { view, writer, write, page, options, hides, isFollowingWrite } = context;
   if (hides('client') || hides('instances')) return null;
   // A followed write's client stays with the writer that it lost.
-  const hasLost = isFollowingWrite && write !== null && write.isAccepted && hasLostWriter(write);
+  const hasLost = isFollowingWrite && write?.isAccepted === true && hasLostWriter(write);
   const ownId = options.follows === 'read' ? page?.instance : hasLost ? write.instance : undefined;
   const instance = findInstanceView(view, ownId ?? null) ?? writer;
   if (!instance) return null;

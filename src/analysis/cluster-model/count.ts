@@ -75,26 +75,31 @@ function followedTally({ group, write }: Context): Tally {
   };
 }
 
+/** The meter follows the last record sent, so it lags until a new write leaves the writer. */
+function hasUnsentWrite({ write, group: { meter }, lsnsPerColumn }: Context): boolean {
+  if (write?.stages.length !== 1 || write.reply || write.isInterrupted || lsnsPerColumn > 1)
+    return false;
+  return !meter || (meter.durable && meter.lsn < (write.records[0] ?? Infinity));
+}
+
 /** Counts the acks of the group's latest record. Returns null if they would mislead. */
-function latestTally({ view, group, write, lsnsPerColumn }: Context): Tally | null {
+function latestTally(context: Context): Tally | null {
+  const { view, group, lsnsPerColumn } = context;
   const { meter, writesOk, segments, pgcl } = group;
   const acks = { unit: 'acks', quorum: group.write } as const;
-  // The meter follows the last record sent, so it lags until a new write leaves the writer.
-  const isUnsent = write?.stages.length === 1 && write.reply === null && !write.isInterrupted;
-  if (isUnsent && (!meter || (meter.durable && meter.lsn < (write.records[0] ?? Infinity))))
-    return { ...acks, result: null, counts: () => false };
+  if (hasUnsentWrite(context)) return { ...acks, result: null, counts: () => false };
   if (!meter || (meter.durable && !writesOk)) return null;
   // Under load, the latest record changes in every frame, so count one that has settled.
   const settledLsn = Math.min(pgcl, view.volume.vdl - lsnsPerColumn);
   const lsn = lsnsPerColumn > 1 && writesOk ? settledLsn : meter.lsn;
   const counts = ({ ackedScl }: SegmentView): boolean => ackedScl >= lsn;
+  if (lsn > pgcl) return { ...acks, result: null, counts };
   const hasQuorum = satisfiesQuorum(group.write, (member) =>
     segments.some((segment) => segment.member === member && counts(segment)),
   );
   // The acks that made the record durable may have come from segments that were since replaced.
-  if (lsn <= pgcl && !hasQuorum) return null;
-  const result = lsn <= view.volume.vdl ? 'durable' : 'quorum';
-  return { ...acks, result: lsn <= pgcl ? result : null, counts };
+  if (!hasQuorum) return null;
+  return { ...acks, result: lsn <= view.volume.vdl ? 'durable' : 'quorum', counts };
 }
 
 function chooseTally(context: Context): Tally {

@@ -62,24 +62,32 @@ function replicaNote({ lagUs, readPoint, oldestReadView }: InstanceView): Note |
   return { wordings: [`${lag} behind`], tone: 'plain' };
 }
 
-/** Returns the instance's most severe problem or current activity. */
-function instanceNote({ view, shows, writer }: Context, instance: InstanceView): Note | null {
-  const { id, refusedBy, epoch, recovery, stalled, undoLeft, role, pendingReads } = instance;
+function problemNote(instance: InstanceView): Note | null {
+  const { refusedBy, epoch, recovery, stalled, undoLeft } = instance;
   const status = nodeStatus(instance);
   if (refusedBy !== null && status.name === 'fenced')
     return statusNote(status, `${status.label}: epoch ${epoch} is stale`);
   if (recovery && status.name === 'recovering') {
     const phase = RECOVERY_PHASE_LABELS[recovery.phase];
-    return statusNote(status, `epoch ${recovery.epoch}: ${phase}`, phase);
+    return statusNote(
+      status,
+      `epoch ${recovery.epoch}: ${phase}`,
+      `recovering, epoch ${recovery.epoch}`,
+    );
   }
   if (status.icon) return statusNote(status);
+  if (stalled !== null) return { wordings: ['stalled'], tone: 'warn', icon: 'hourglass' };
+  const wordings = [`rolling back ${formatCount(undoLeft, 'transaction')}`, 'rolling back'];
+  return undoLeft > 0 ? { wordings, tone: 'warn' } : null;
+}
+
+/** Returns the instance's most severe problem or current activity. */
+function instanceNote({ view, shows, writer }: Context, instance: InstanceView): Note | null {
+  const { id, epoch, role, pendingReads } = instance;
+  const problem = problemNote(instance);
+  if (problem) return problem;
   if (view.control.failover?.target === id && id !== writer?.id)
     return { wordings: ['being promoted', 'promoted'], tone: 'warn' };
-  if (stalled !== null) return { wordings: ['stalled'], tone: 'warn', icon: 'hourglass' };
-  if (undoLeft > 0) {
-    const wordings = [`rolling back ${formatCount(undoLeft, 'transaction')}`, 'rolling back'];
-    return { wordings, tone: 'warn' };
-  }
   if (role !== 'replica')
     return shows('epochs') ? { wordings: [`epoch ${epoch}`], tone: 'plain' } : null;
   const [read] = pendingReads;

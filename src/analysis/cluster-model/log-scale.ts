@@ -7,7 +7,7 @@ const WINDOW_SECONDS = 2;
 const MIN_WINDOW_SECONDS = 0.15;
 const HEAVY_LOAD_LSNS = 30;
 /** The log scrolls by at most about this many columns per second of wall-clock time. */
-const MAX_COLUMNS_PER_SECOND = 5;
+const MAX_COLUMNS_PER_SECOND = 4;
 const LSNS_PER_COLUMN_STEPS = [1, 5, 20, 100, 500, 2_000, 10_000, 50_000];
 
 /**
@@ -22,6 +22,10 @@ function chooseLsnsPerColumn(lsnsPerUs: number, rateUs: Micros, previous: number
   return stepFor(1) >= previous ? stepFor(1) : Math.min(previous, stepFor(2));
 }
 
+/** A recovery skips a range of LSNs, which is no sign of load. */
+const isComparable = (start: ClusterView, view: ClusterView): boolean =>
+  start.timeUs <= view.timeUs && start.volume.epoch === view.volume.epoch && !start.endpoint.moving;
+
 /**
  * Returns a function that chooses `ClusterOptions.lsnsPerColumn` for each frame, from the rate at
  * which the writer has been issuing LSNs. While paused, every record has its own column.
@@ -30,20 +34,19 @@ export function createLogScale() {
   let start: ClusterView | null = null;
   let lsnsPerColumn = 1;
   return (view: ClusterView, rateUs: Micros, isPlaying = false): number => {
-    const { allocated, epoch } = view.volume;
-    if (!isPlaying) lsnsPerColumn = 1;
-    // A recovery skips a range of LSNs, which is no sign of load.
-    if (
-      !isPlaying ||
-      !start ||
-      view.timeUs < start.timeUs ||
-      epoch !== start.volume.epoch ||
-      view.endpoint.moving
-    ) {
-      start = isPlaying ? view : null;
-      return lsnsPerColumn;
+    if (!isPlaying) {
+      start = null;
+      lsnsPerColumn = 1;
+      return 1;
     }
-    const [lsns, elapsedUs] = [allocated - start.volume.allocated, view.timeUs - start.timeUs];
+    if (!start || !isComparable(start, view)) {
+      start = view;
+      lsnsPerColumn = 1;
+    }
+    const [lsns, elapsedUs] = [
+      view.volume.allocated - start.volume.allocated,
+      view.timeUs - start.timeUs,
+    ];
     const isHeavy = lsnsPerColumn === 1 && lsns > HEAVY_LOAD_LSNS;
     if (elapsedUs < rateUs * (isHeavy ? MIN_WINDOW_SECONDS : WINDOW_SECONDS)) return lsnsPerColumn;
     start = view;

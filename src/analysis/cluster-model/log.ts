@@ -13,6 +13,8 @@ export interface Column extends LogColumn {
   readonly group: GroupId | null;
   readonly page: PageNo | null;
   readonly endsMtr: boolean;
+  /** True for the first record after an annulled range. */
+  readonly followsRecovery: boolean;
 }
 
 /** A few more than the picture shows, so that the oldest can scroll out of view. */
@@ -42,23 +44,49 @@ function rangeColumns({ view }: Context, step: number): readonly Column[] {
       endsMtr: false,
       isAnnulled: isInRanges(ranges, lsn) && isInRanges(ranges, lsn - step + 1),
       followsJump: false,
+      followsRecovery: false,
     }));
 }
 
+type KnownRecord = Omit<Column, 'isAnnulled' | 'followsJump' | 'followsRecovery'>;
+
 /** Returns the latest records. The segments supply those that are older than the cached events. */
-function knownRecords({ view, history, write, isFollowingWrite }: Context) {
-  const known = new Map<Lsn, Pick<Column, 'group' | 'page' | 'issuedUs' | 'endsMtr'>>();
-  const unknown = { page: null, issuedUs: null, endsMtr: false };
+function knownRecords({ view, history, write, isFollowingWrite }: Context): readonly KnownRecord[] {
   const { records, issuedUs } = history();
-  if (records.length < MAX_COLUMNS)
-    for (const { id: group, segments } of view.groups)
-      for (const { recent } of segments)
-        for (const lsn of recent) known.set(lsn, { ...unknown, group });
-  for (const { id: group, records: lsns } of (isFollowingWrite && write?.groups) || [])
-    for (const lsn of lsns) known.set(lsn, { ...unknown, group });
-  for (const { lsn, group, page, cpl } of isFollowingWrite ? records : records.slice(-MAX_COLUMNS))
-    known.set(lsn, { group, page, endsMtr: cpl, issuedUs: issuedUs.get(lsn) ?? null });
-  return [...known].sort(([a], [b]) => a - b);
+  const unseen = (group: GroupId, lsns: readonly Lsn[]) =>
+    lsns.map((lsn) => ({ lsn, group, page: null, issuedUs: null, endsMtr: false }));
+  const segments =
+    records.length < MAX_COLUMNS ? view.groups.flatMap((group) => group.segments) : [];
+  const followed = (isFollowingWrite && write?.groups) || [];
+  const all: readonly KnownRecord[] = [
+    ...segments.flatMap(({ group, recent }) => unseen(group, recent)),
+    ...followed.flatMap((group) => unseen(group.id, group.records)),
+    ...records.map(({ lsn, group, page, cpl }) => ({
+      lsn,
+      group,
+      page,
+      endsMtr: cpl,
+      issuedUs: issuedUs.get(lsn) ?? null,
+    })),
+  ];
+  return [...new Map(all.map((record) => [record.lsn, record])).values()].sort(
+    (a, b) => a.lsn - b.lsn,
+  );
+}
+
+/**
+ * If so many records are waiting that the VDL would be out of view, returns only those around the
+ * VDL, the VCL and the end of the log. Otherwise returns null.
+ */
+function abridge({ view, writer, shows }: Context, known: readonly KnownRecord[]) {
+  const { vdl, vcl } = view.volume;
+  const waiting = known.filter(({ lsn }) => lsn > vdl);
+  if (!shows('vcl') || !writer || !isUp(writer) || waiting.length < MAX_COLUMNS) return null;
+  const around = [vdl, vcl].flatMap((point) => {
+    const k = known.findLastIndex(({ lsn }) => lsn <= point);
+    return [k, k + 1];
+  });
+  return known.filter((_, k) => around.includes(k) || k === known.length - 1);
 }
 
 export function deriveColumns(context: Context): readonly Column[] {
@@ -67,24 +95,25 @@ export function deriveColumns(context: Context): readonly Column[] {
   const ranges = annulledRanges(view);
   const known = knownRecords(context);
   const lastFollowed = isFollowingWrite ? write?.records.at(-1) : undefined;
-  const followedEnd = known.findIndex(([lsn]) => lsn === lastFollowed) + 1;
-  const shown = (followedEnd ? known.slice(0, followedEnd + MAX_COLUMNS_AFTER_WRITE) : known).slice(
-    -MAX_COLUMNS,
-  );
-  return shown.map(([lsn, record], k) => ({
-    lsn,
+  const followedEnd = known.findIndex(({ lsn }) => lsn === lastFollowed) + 1;
+  const latest = followedEnd ? known.slice(0, followedEnd + MAX_COLUMNS_AFTER_WRITE) : known;
+  const abridged = followedEnd ? null : abridge(context, known);
+  const shown = abridged ?? latest.slice(-MAX_COLUMNS);
+  return shown.map((record, k) => ({
     ...record,
-    isAnnulled: isInRanges(ranges, lsn),
-    followsJump: ranges.some(({ upTo }) => upTo < lsn && upTo >= (shown[k - 1]?.[0] ?? lsn)),
+    issuedUs: abridged ? null : record.issuedUs,
+    isAnnulled: isInRanges(ranges, record.lsn),
+    followsRecovery: ranges.some(({ upTo }) => record.lsn === upTo + 1),
+    followsJump: record.lsn - (shown[k - 1]?.lsn ?? record.lsn) > 1,
   }));
 }
 
 function mtrSpans(columns: readonly Column[]): readonly LogSpan[] {
   const spans: LogSpan[] = [];
-  for (const { lsn, endsMtr, followsJump, page } of columns) {
+  for (const { lsn, endsMtr, page, followsRecovery } of columns) {
     // Nothing is known about the mini-transaction of a record that is older than the events.
     if (page === null) continue;
-    const open = spans.at(-1)?.isClosed === false && !followsJump ? spans.pop() : undefined;
+    const open = spans.at(-1)?.isClosed === false && !followsRecovery ? spans.pop() : undefined;
     spans.push({ first: open?.first ?? lsn, last: lsn, isClosed: endsMtr });
   }
   return spans;

@@ -29,18 +29,21 @@ function absentMark(
   return lsn <= vdl && !isOnItsWay && host && isNodeReachable(host) ? 'missing' : 'none';
 }
 
+/**
+ * Once a segment has truncated a range, its SCL passes over it, so only the events show what it
+ * held. A batch that spans a whole range holds none of that range's records.
+ */
+function truncatedMark({ history }: Context, { id, ranges }: SegmentView, lsn: Lsn): RecordMark {
+  const wasStored = history().stored.some(
+    (note) => note.segment === id && covers(note, lsn) && isInRanges(ranges, note.last),
+  );
+  return wasStored ? 'truncated' : 'none';
+}
+
 function recordMark(context: Context, segment: SegmentView, column: Column, vdl: Lsn): RecordMark {
-  const { id, scl, ahead, ranges, floor } = segment;
+  const { scl, ahead, ranges, floor } = segment;
   const { lsn, isAnnulled } = column;
-  // Once a segment has truncated a range, its SCL passes over it, so only the events show what it
-  // held. A batch that spans a whole range holds none of that range's records.
-  if (isInRanges(ranges, lsn)) {
-    const { stored } = context.history();
-    const wasStored = stored.some(
-      (note) => note.segment === id && covers(note, lsn) && isInRanges(ranges, note.last),
-    );
-    return wasStored ? 'truncated' : 'none';
-  }
+  if (isInRanges(ranges, lsn)) return truncatedMark(context, segment, lsn);
   const isStored = lsn <= scl || ahead.some((range) => covers(range, lsn));
   if (isAnnulled) return isStored ? 'annulled' : 'none';
   if (!isStored) return absentMark(context, segment, lsn, vdl);

@@ -149,7 +149,7 @@ export interface LogColumn {
   /** When the writer issued the record, or null if that is unknown. The log scrolls then. */
   readonly issuedUs: Micros | null;
   readonly isAnnulled: boolean;
-  /** True if a recovery skipped the LSNs between the previous column and this one. */
+  /** True if LSNs before this column are left out, or were skipped by a recovery. */
   readonly followsJump: boolean;
 }
 

@@ -1,4 +1,4 @@
-import type { HostView, SegmentView } from '../../sim/aurora/view/view.ts';
+import type { FlightView, HostView, SegmentView } from '../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { isDownOrDestroyed, nodeStatus } from '../../status/components/nodes.ts';
 import { isDownOrPartitioned, segmentStatus } from '../../status/components/segments.ts';
@@ -18,23 +18,38 @@ export interface RowInputs {
 /** A page that has left its node is at most this many events old. */
 const MAX_READ_EVENTS = 200;
 
-function deriveRebuild(context: Context, host: string): NodeModel['rebuild'] {
-  const { view, lsnsPerColumn } = context;
-  if (lsnsPerColumn > 1) return null;
-  const lsnsOf = (records: readonly { readonly lsn: Lsn }[]) => records.map(({ lsn }) => lsn);
-  const rebuild = view.rebuilds.findLast((each) => each.host === host);
-  if (rebuild)
-    return { page: rebuild.page, applied: lsnsOf(rebuild.done), left: lsnsOf(rebuild.left) };
-  const sent = view.flights.findLast(({ kind, fromHost }) => kind === 'page' && fromHost === host);
-  if (!sent || sent.page === null) return null;
+/** Returns the records that a node applied to the page that it has sent. */
+function appliedRecords({ eventsNewestFirst }: Context, sent: FlightView): readonly Lsn[] {
   let age = 0;
-  for (const { notes } of context.eventsNewestFirst()) {
+  for (const { notes } of eventsNewestFirst()) {
     for (const note of notes)
       if (note.type === 'page-base' && note.segment === sent.from && note.page === sent.page)
-        return { page: note.page, applied: note.records, left: [] };
+        return note.records;
     if (++age > MAX_READ_EVENTS) break;
   }
-  return { page: sent.page, applied: [], left: [] };
+  return [];
+}
+
+function deriveRebuild(context: Context, host: HostView): NodeModel['rebuild'] {
+  const { view, lsnsPerColumn } = context;
+  if (lsnsPerColumn > 1 || isDownOrDestroyed(host)) return null;
+  const lsnsOf = (records: readonly { readonly lsn: Lsn }[]) => records.map(({ lsn }) => lsn);
+  const rebuild = view.rebuilds.findLast((each) => each.host === host.id);
+  if (rebuild)
+    return { page: rebuild.page, applied: lsnsOf(rebuild.done), left: lsnsOf(rebuild.left) };
+  const sent = view.flights.findLast(
+    ({ kind, fromHost }) => kind === 'page' && fromHost === host.id,
+  );
+  if (!sent || sent.page === null) return null;
+  return { page: sent.page, applied: appliedRecords(context, sent), left: [] };
+}
+
+function rebuildNote(rebuild: NodeModel['rebuild']): Note | null {
+  const page = `page ${rebuild?.page}`;
+  const hasRecords = rebuild && rebuild.applied.length + rebuild.left.length > 0;
+  return (
+    rebuild && { wordings: [`${hasRecords ? 'rebuilds' : 'reads'} ${page}`, page], tone: 'page' }
+  );
 }
 
 function segmentModel({ view, group }: Context, segment: SegmentView): SegmentModel {
@@ -75,40 +90,56 @@ function wireState(
   return isCounted && lsnsPerColumn === 1 ? 'acked' : 'idle';
 }
 
+function hostNote(host: HostView): Note | null {
+  const status = nodeStatus(host);
+  if (status.icon) return statusNote(status);
+  return host.segments.length === 0 ? { wordings: ['spare'], tone: 'plain' } : null;
+}
+
+const isCountedIn = (count: QuorumCount | null, { id }: HostView): boolean =>
+  count !== null &&
+  count.unit !== 'nodes up' &&
+  count.sets.some(({ sectors }) => sectors.some(({ isCounted, host }) => isCounted && host === id));
+
+type DiskContents = Pick<NodeModel, 'marks' | 'scl' | 'segments' | 'copied'>;
+
+const EMPTY_DISK: DiskContents = { marks: null, scl: null, segments: [], copied: null };
+
+function diskOf(
+  context: Context,
+  segments: readonly SegmentView[],
+  { columns, vdl }: RowInputs,
+): DiskContents {
+  const followed = segments.find(({ group }) => group === context.group.id);
+  const percent = followed?.percent ?? null;
+  return {
+    marks: deriveMarks(context, segments, columns, vdl),
+    scl: followed && percent === null && context.shows('scls') ? followed.scl : null,
+    segments: segments.map((segment) => segmentModel(context, segment)),
+    copied: percent && percent / 100,
+  };
+}
+
 export function deriveNode(
   context: Context,
   host: HostView,
   segments: readonly SegmentView[],
-  { columns, count, vdl }: RowInputs,
+  inputs: RowInputs,
 ): NodeModel {
-  const followed = segments.find(({ group }) => group === context.group.id);
-  const isCounted =
-    count?.unit !== 'nodes up' &&
-    (count?.sets ?? []).some(({ sectors }) =>
-      sectors.some((sector) => sector.isCounted && sector.host === host.id),
-    );
-  const status = nodeStatus(host);
-  const spare: Note | null = segments.length === 0 ? { wordings: ['spare'], tone: 'plain' } : null;
-  const note = status.icon
-    ? statusNote(status)
-    : followed
-      ? segmentNote(context, followed, isCounted)
-      : spare;
-  const machine = deriveMachine(context, host, note);
-  const isUnused = !followed && !context.options.highlight && context.lsnsPerColumn === 1;
-  const isLost = host.state === 'lost';
-  const hasScl = followed && context.shows('scls') && !isLost && followed.percent === null;
+  const { group, options, lsnsPerColumn } = context;
+  const followed = segments.find((segment) => segment.group === group.id);
+  const isCounted = isCountedIn(inputs.count, host);
+  const rebuild = deriveRebuild(context, host);
+  const ownNote = followed ? segmentNote(context, followed, isCounted) : null;
+  const machine = deriveMachine(context, host, hostNote(host) ?? ownNote ?? rebuildNote(rebuild));
+  // Under load, every protection group is being written.
+  const isInUse = followed !== undefined || (segments.length > 0 && lsnsPerColumn > 1);
+  const isIdle = !isInUse && !rebuild && !options.highlight && machine.health === 'up';
   return {
     ...machine,
-    isDim: machine.isDim || (isUnused && machine.health === 'up'),
-    marks: isLost || context.hides('logs') ? null : deriveMarks(context, segments, columns, vdl),
-    scl: hasScl ? followed.scl : null,
-    wire:
-      followed || (segments.length > 0 && context.lsnsPerColumn > 1)
-        ? wireState(context, host, isCounted)
-        : null,
-    segments: isLost ? [] : segments.map((segment) => segmentModel(context, segment)),
-    copied: followed && followed.percent !== null ? followed.percent / 100 : null,
-    rebuild: isDownOrDestroyed(host) ? null : deriveRebuild(context, host.id),
+    isDim: (machine.isDim || isIdle) && host.id !== options.opened?.id,
+    ...(host.state === 'lost' ? EMPTY_DISK : diskOf(context, segments, inputs)),
+    wire: isInUse ? wireState(context, host, isCounted) : null,
+    rebuild,
   };
 }

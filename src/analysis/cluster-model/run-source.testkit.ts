@@ -24,11 +24,15 @@ export class RunSource {
     this.#interventions = [...run.interventions];
   }
 
+  static fromStart(presetId: string): RunSource {
+    const preset = findPresetRun(presetId);
+    if (!preset) throw new Error(`There is no preset named ${presetId}.`);
+    return new RunSource(preset.run);
+  }
+
   /** Opens a preset or a demonstration at its opening position. */
   static preset(id: string): RunSource {
-    const preset = findPresetRun(id);
-    if (!preset) throw new Error(`There is no preset named ${id}.`);
-    return new RunSource(preset.run).to(preset.at.timeUs);
+    return RunSource.fromStart(id).to(findPresetRun(id)?.at.timeUs ?? 0);
   }
 
   step(): AuroraEvent | null {
@@ -82,7 +86,7 @@ export class RunSource {
     const view = buildClusterView(this.#world);
     const group = view.groups[groupId ?? lastWrittenGroupId(view) ?? 0];
     if (!group) throw new Error('The volume has no such protection group.');
-    const events = this.#events.slice(-5_000).reverse();
+    const events = this.#events.toReversed();
     return {
       view,
       group,

@@ -40,12 +40,13 @@ function controlPlane(view: ClusterView): ServiceModel {
   return { id, state: 'busy', wordings: [...named, 'Control plane', ...activity] };
 }
 
-function objectStore({ store, timeUs, flights }: ClusterView): ServiceModel | null {
+function objectStore({ store, timeUs, flights, control }: ClusterView): ServiceModel | null {
   if (!store) return null;
   const lagUs = timeUs - store.restorableToUs;
   if (store.behind > 0 && lagUs > NORMAL_BACKUP_LAG_US)
     return { id: 'S3', state: 'busy', wordings: [`S3: ${formatSeconds(lagUs)} behind`, 'S3'] };
-  const isReceiving = flights.some(({ kind }) => kind === 'backup');
+  // A failover is played quickly, and backups would only flicker beside it.
+  const isReceiving = !control.failover && flights.some(({ kind }) => kind === 'backup');
   return { id: 'S3', state: isReceiving ? 'busy' : 'idle', wordings: ['S3 backup', 'S3'] };
 }
 

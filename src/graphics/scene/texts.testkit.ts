@@ -24,7 +24,7 @@ const sceneTextItems = (scene: Scene): readonly TextItem[] =>
 export const sceneTexts = (scene: Scene): readonly string[] =>
   sceneTextItems(scene).map(({ text }) => text);
 
-const textBounds = ({ x, y, w, size, align }: TextItem) => ({
+export const textBounds = ({ x, y, w, size, align }: TextItem) => ({
   x: x - { left: 0, center: w / 2, right: w }[align],
   y: y - size * 0.72,
   w,

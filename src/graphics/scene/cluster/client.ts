@@ -30,38 +30,20 @@ function wrap(
   return options.find((lines) => lines.every((line) => fitText(pen, [line], face, maxWidth))) ?? [];
 }
 
-export function drawClient(pen: Pen, client: ClientModel, layout: ClusterLayout): void {
-  const { colors } = pen;
-  const { instanceId, state, statement, wordings, isConnected } = client;
+function drawClientLabels(pen: Pen, client: ClientModel, layout: ClusterLayout): void {
+  const { instanceId, state, statement, wordings } = client;
   const { isNarrow, area, bands, nodeX } = layout;
   const { x, y } = clientPoint(layout, instanceId);
-  const color = textColor(colors, TONES[state]);
-  const stroke = state === 'idle' ? colors.lineStrong : color;
-  const route = routeBetween(layout, CLIENT, instanceId, instanceId);
-  const wire =
-    isConnected && state !== 'failed' ? { stroke } : { stroke: colors.failStroke, dash: DASH };
-  if (route) pen.poly('way', 'edge', route.samples, { ...wire, width: 1.5 });
-  const scale = isNarrow ? 0.95 : 1.45;
-  const dot = { fill: state === 'committed' ? colors.ack : colors.card, stroke, width: 2.25 };
-  pen.circle('client', 'port', x, y, 8 * scale, dot);
-  if (state === 'committed')
-    pen.path('heard', 'mark', CHECK_PATH, [x, y, scale], { stroke: colors.onAck, width: 2.25 });
-  if (state === 'failed')
-    pen.path('failed', 'mark', CROSS_PATH, [x, y, scale], { stroke, width: 1.75 });
-  const [nameFace, face] = [font(isNarrow ? 13 : 15, 650), font(isNarrow ? 12 : 13)];
-  const name = { face: nameFace, fill: colors.text };
+  const fill = textColor(pen.colors, TONES[state]);
+  const [nameFace, face] = isNarrow ? [font(13, 650), font(12)] : [font(15, 650), font(13)];
+  const name = { face: nameFace, fill: pen.colors.text };
   if (isNarrow) {
-    const textX = x + 20 + pen.text('client-name', 'Client', x + 14, baselineAt(y, nameFace), name);
-    pen.text(
-      'news',
-      fitText(pen, wordings, face, nodeX - textX - 8),
-      textX,
-      baselineAt(y, nameFace),
-      {
-        face,
-        fill: color,
-      },
-    );
+    const baseline = baselineAt(y, nameFace);
+    const textX = x + 20 + pen.text('client-name', 'Client', x + 14, baseline, name);
+    pen.text('news', fitText(pen, wordings, face, nodeX - textX - 8), textX, baseline, {
+      face,
+      fill,
+    });
     return;
   }
   pen.text('client-name', 'Client', x, y - 21, { ...name, align: 'center' });
@@ -71,6 +53,25 @@ export function drawClient(pen: Pen, client: ClientModel, layout: ClusterLayout)
     .find((lines) => lines.length > 0);
   const asked = fitText(pen, [statement, statement.split(' ')[0] ?? ''], face, maxWidth);
   [asked, ...(status ?? [])].filter(Boolean).forEach((line, k) => {
-    pen.text(`news-${k}`, line, x, y + 31 + k * 17, { face, fill: color, align: 'center' });
+    pen.text(`news-${k}`, line, x, y + 31 + k * 17, { face, fill, align: 'center' });
   });
+}
+
+export function drawClient(pen: Pen, client: ClientModel, layout: ClusterLayout): void {
+  const { colors } = pen;
+  const { instanceId, state, isConnected } = client;
+  const { x, y } = clientPoint(layout, instanceId);
+  const stroke = state === 'idle' ? colors.lineStrong : textColor(colors, TONES[state]);
+  const route = routeBetween(layout, CLIENT, instanceId, instanceId);
+  const wire =
+    isConnected && state !== 'failed' ? { stroke } : { stroke: colors.failStroke, dash: DASH };
+  if (route) pen.poly('way', 'edge', route.samples, { ...wire, width: 1.5 });
+  const scale = layout.isNarrow ? 0.95 : 1.45;
+  const dot = { fill: state === 'committed' ? colors.ack : colors.card, stroke, width: 2.25 };
+  pen.circle('client', 'port', x, y, 8 * scale, dot);
+  if (state === 'committed')
+    pen.path('heard', 'mark', CHECK_PATH, [x, y, scale], { stroke: colors.onAck, width: 2.25 });
+  if (state === 'failed')
+    pen.path('failed', 'mark', CROSS_PATH, [x, y, scale], { stroke, width: 1.75 });
+  drawClientLabels(pen, client, layout);
 }

@@ -47,9 +47,6 @@ function placeDial(area: Rect): Dial {
   return { x: area.x + area.w - w / 2, y, r, label: rect(area.x, y - 8, area.w - w - 4, 16) };
 }
 
-/** Returns the center and radius of the count's hexagon, if it has only one. */
-export const countDial = (area: Rect): Point & { readonly r: number } => placeDial(area);
-
 function unitWordings(
   { unit, result }: QuorumCount,
   { value, needed, name }: QuorumSetCount,
@@ -63,79 +60,97 @@ function unitWordings(
 
 function drawSector(
   pen: Pen,
-  { slot, host, isCounted, isDown }: QuorumSector,
+  sector: QuorumSector,
   dial: Dial,
   shape: HexagonShape,
-  isAck: boolean,
+  counted: string,
 ): void {
   const { colors } = pen;
+  const { slot, host, isCounted, isDown } = sector;
   const at = [dial.x, dial.y, 1] as const;
-  const counted = isAck ? colors.ack : colors.tick;
+  const { fill, stroke, ink, downInk, downWidth } = isCounted
+    ? { fill: counted, stroke: counted, ink: colors.onAck, downInk: colors.onAck, downWidth: 2 }
+    : {
+        fill: colors.raised,
+        stroke: colors.ghost,
+        ink: colors.muted,
+        downInk: colors.failText,
+        downWidth: 1.25,
+      };
   const edge = isDown
-    ? { stroke: colors.failStroke, width: isCounted ? 2 : 1.25, dash: [3, 3] }
-    : { stroke: isCounted ? counted : colors.ghost, width: 1 };
-  pen.path('sector', 'sector', sectorPath(slot, shape), at, {
-    fill: isCounted ? counted : colors.raised,
-    ...edge,
-  });
-  if (isDown && dial.r >= MIN_RADIUS_PX.number) {
-    const stroke = isCounted ? colors.onAck : colors.failStroke;
-    pen.path('hatch', 'state', sectorHatchPath(slot, shape, 7), at, { stroke, width: 1 }, 0.35);
-  }
+    ? { stroke: colors.failStroke, width: downWidth, dash: [3, 3] }
+    : { stroke, width: 1 };
+  pen.path('sector', 'sector', sectorPath(slot, shape), at, { fill, ...edge });
+  if (isDown && dial.r >= MIN_RADIUS_PX.number)
+    pen.path(
+      'hatch',
+      'state',
+      sectorHatchPath(slot, shape, 7),
+      at,
+      { stroke: downInk, width: 1 },
+      0.35,
+    );
   if (dial.r < MIN_RADIUS_PX.names) return;
   const [face, { x, y }] = [font(12, 650), sectorCenter(slot, shape)];
-  const fill = isCounted ? colors.onAck : isDown ? colors.failText : colors.muted;
-  pen.text('name', host, dial.x + x, baselineAt(dial.y + y, face), { face, fill, align: 'center' });
+  const style = { face, fill: isDown ? downInk : ink, align: 'center' } as const;
+  pen.text('name', host, dial.x + x, baselineAt(dial.y + y, face), style);
 }
 
-function drawSet(pen: Pen, count: QuorumCount, set: QuorumSetCount, area: Rect): void {
+/** The sectors are thinner where the center must hold more. */
+function shapeFor(r: number): HexagonShape {
+  const holes = [
+    [MIN_RADIUS_PX.number, 0.4],
+    [MIN_RADIUS_PX.unit, 0.56],
+    [MIN_RADIUS_PX.names, 0.7],
+  ] as const;
+  const hole = holes.find(([limit]) => r < limit)?.[1] ?? 0.62;
+  return { r: r * 0.92, hole, gap: clamp(r / 28, 1, 3), pairGap: clamp(r / 14, 1.5, 6) };
+}
+
+function drawReading(
+  pen: Pen,
+  value: number,
+  units: Wordings,
+  { x, y, r, label }: Dial,
+  isMet: boolean,
+): void {
   const { colors } = pen;
-  const dial = placeDial(area);
-  const { x, y, r, label } = dial;
-  const isMet = count.unit !== 'nodes up' && set.isMet;
-  const edge = isMet
-    ? { stroke: colors.ackStroke, width: clamp(r / 20, 2, 4) }
-    : { stroke: colors.lineStrong, width: 1.25 };
-  pen.path('outline', 'seal', hexagonPath(r), [x, y, 1], { fill: colors.card, ...edge });
-  const hole =
-    r < MIN_RADIUS_PX.number
-      ? 0.4
-      : r < MIN_RADIUS_PX.unit
-        ? 0.56
-        : r < MIN_RADIUS_PX.names
-          ? 0.7
-          : 0.62;
-  const shape = { r: r * 0.92, hole, gap: clamp(r / 28, 1, 3), pairGap: clamp(r / 14, 1.5, 6) };
-  for (const sector of set.sectors)
-    pen.withOwner(`${pen.owner}${sector.slot}`, 1, () =>
-      drawSector(pen, sector, dial, shape, count.unit !== 'nodes up'),
-    );
   const [fill, muted] = isMet ? [colors.ackText, colors.ackText] : [colors.text, colors.muted];
   const unitFace = font(r >= 84 ? 13 : 12, 600);
   const hasNumber = r >= MIN_RADIUS_PX.number;
   if (hasNumber) {
     const face = font(Math.max(13, Math.round(r * 0.62)), 750);
-    pen.text('count', String(set.value), x, baselineAt(label ? y : y - r * 0.14, face), {
+    pen.text('count', String(value), x, baselineAt(label ? y : y - r * 0.14, face), {
       face,
       fill,
       align: 'center',
     });
   }
-  const wordings = unitWordings(count, set).map((each) =>
-    hasNumber ? each : `${set.value} ${each}`,
-  );
-  const text = fitText(
-    pen,
-    hasNumber ? wordings : [...wordings, `${set.value}`],
-    unitFace,
-    label?.w ?? shape.r * hole * 1.62,
-  );
+  const wordings = hasNumber ? units : units.map((unit) => `${value} ${unit}`);
+  const text = fitText(pen, wordings, unitFace, label?.w ?? r * shapeFor(r).hole * 1.5);
   const at = label ? center(label) : { x, y: y + r * 0.23 };
   pen.text('needed', text, at.x, baselineAt(at.y, unitFace), {
     face: unitFace,
     fill: muted,
     align: 'center',
   });
+}
+
+function drawSet(pen: Pen, count: QuorumCount, set: QuorumSetCount, area: Rect): void {
+  const { colors } = pen;
+  const dial = placeDial(area);
+  const { x, y, r } = dial;
+  const [isMet, counted] =
+    count.unit === 'nodes up' ? [false, colors.tick] : [set.isMet, colors.ack];
+  const edge = isMet
+    ? { stroke: colors.ackStroke, width: clamp(r / 20, 2, 4) }
+    : { stroke: colors.lineStrong, width: 1.25 };
+  pen.path('outline', 'seal', hexagonPath(r), [x, y, 1], { fill: colors.card, ...edge });
+  for (const sector of set.sectors)
+    pen.withOwner(`${pen.owner}${sector.slot}`, 1, () =>
+      drawSector(pen, sector, dial, shapeFor(r), counted),
+    );
+  drawReading(pen, set.value, unitWordings(count, set), dial, isMet);
 }
 
 /** Draws one hexagon for each quorum set, side by side, and the word that joins two of them. */
@@ -182,4 +197,18 @@ export function drawQuorumRipple(
   pen.withOwner('wave', 0.75 * (1 - progress), () =>
     pen.path('outline', 'light', hexagonPath(r), [x, y, 1 + 0.7 * easeCubicOut(progress)], stroke),
   );
+}
+
+/** Names the protection group that the count is for, above the writer's card. */
+export function drawGroupName(pen: Pen, group: number, card: Rect, label: Rect): void {
+  const face = font(13, 650);
+  const style = { face, fill: pen.colors.text, align: 'right' } as const;
+  if (card.y >= label.y + label.h - 1)
+    pen.text(
+      'group-name',
+      `PG ${group}`,
+      label.x + label.w - 2,
+      baselineAt(center(label).y, face),
+      style,
+    );
 }

@@ -5,6 +5,13 @@ import type { Emphasis } from './display.ts';
 import type { ClusterLayout } from './layout/types.ts';
 import { zonePowerPoint } from './zones.ts';
 
+const OUTLINE_PX = { selected: 3, hover: 1.5, awaited: 2.5 };
+
+function powerPoint({ zones, nodes, instances }: ClusterLayout, id: string) {
+  const zone = zones.find(({ az }) => az === id);
+  return zone ? zonePowerPoint(zone) : (nodes.get(id) ?? instances.get(id))?.power;
+}
+
 /** Outlines what is selected or hovered, and rings the power icon that would let writes resume. */
 export function drawEmphases(
   pen: Pen,
@@ -14,20 +21,15 @@ export function drawEmphases(
 ): void {
   const { colors } = pen;
   for (const { id, kind } of emphases) {
-    const zone = layout.zones.find(({ az }) => az === id);
-    const box = boxes[zone ? `zone:${id}` : id];
-    if (kind === 'awaited') {
-      const at = zone
-        ? zonePowerPoint(zone)
-        : (layout.nodes.get(id) ?? layout.instances.get(id))?.power;
-      if (at)
-        pen.circle(`awaited-${id}`, 'mark', at.x, at.y, 13, {
-          stroke: colors.redoStroke,
-          width: 2.5,
-        });
-    } else if (box) {
-      const style = { stroke: colors.selected, width: kind === 'selected' ? 3 : 1.5 };
+    const box = kind === 'awaited' ? null : (boxes[id] ?? boxes[`zone:${id}`]);
+    const power = kind === 'awaited' && powerPoint(layout, id);
+    const style = { stroke: colors.selected, width: OUTLINE_PX[kind] };
+    if (power)
+      pen.circle(`awaited-${id}`, 'mark', power.x, power.y, 13, {
+        ...style,
+        stroke: colors.redoStroke,
+      });
+    if (box)
       pen.rect(`${kind}-${id}`, 'mark', insetRect(box, -1), Math.min(12, box.h / 4 + 1), style);
-    }
   }
 }

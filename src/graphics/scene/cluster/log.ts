@@ -1,7 +1,12 @@
 /** Draws what moves with the LSN columns: the records, the axis, its brackets, and the lines. */
 import { easeCubicInOut, easeCubicOut } from 'd3-ease';
 import { interpolateNumber } from 'd3-interpolate';
-import type { LogMarker, LogModel, NodeModel } from '../../../analysis/cluster-model/model.ts';
+import type {
+  LogMarker,
+  LogModel,
+  LogSpan,
+  NodeModel,
+} from '../../../analysis/cluster-model/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, clamp, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -132,32 +137,33 @@ export function drawRecords(
   drawSclMark(pen, x, logY + record.h / 2 + 1, size);
 }
 
-function drawSpans(pen: Pen, { spans }: LogModel, axis: Axis, layout: ClusterLayout): void {
+function drawSpan(
+  pen: Pen,
+  { first, last, isClosed, name }: LogSpan,
+  axis: Axis,
+  layout: ClusterLayout,
+): void {
   const { colors } = pen;
   const { bands, columns } = layout;
   const y = bands.y - 28;
   const face = font(12, 600);
-  for (const { first, last, isClosed, name } of spans ?? []) {
-    const [start = 0, end = 0] = [first, last].map((lsn) => axis.xs[axis.lsns.indexOf(lsn)]);
-    if (opacityAt(end, layout) < 1) continue;
-    const x = Math.max(columns.left, start);
-    const text = fitText(pen, name ? [name] : [], face, end - x + columns.pitch - 12);
-    const textW = text
-      ? pen.text(`span-${last}-name`, text, x - 6, y + 4, { face, fill: colors.text })
-      : 0;
-    const bracket = text ? [Math.min(end, x + textW - 2), y, end, y] : [x, y + 5, x, y, end, y];
-    pen.poly(`span-${last}`, 'ruler', bracket, { stroke: colors.lineStrong, width: 1.25 });
-    const diamond = [end, y - 5, end + 5, y, end, y + 5, end - 5, y];
-    if (isClosed && (!text || x + textW < end + 2))
-      pen.poly(`span-${last}-end`, 'mark', diamond, { fill: colors.text }, true);
-  }
+  const [start = 0, end = 0] = [first, last].map((lsn) => axis.xs[axis.lsns.indexOf(lsn)]);
+  if (opacityAt(end, layout) < 1) return;
+  const x = Math.max(columns.left, start);
+  const text = fitText(pen, name ? [name] : [], face, end - x + columns.pitch - 12);
+  const textW = pen.text(`span-${last}-name`, text, x - 6, y + 4, { face, fill: colors.text });
+  const bracket = text ? [Math.min(end, x + textW - 2), y, end, y] : [x, y + 5, x, y, end, y];
+  pen.poly(`span-${last}`, 'ruler', bracket, { stroke: colors.lineStrong, width: 1.25 });
+  const diamond = [end, y - 5, end + 5, y, end, y + 5, end - 5, y];
+  if (isClosed && x + textW < end + 2)
+    pen.poly(`span-${last}-end`, 'mark', diamond, { fill: colors.text }, true);
 }
 
 export function drawAxis(pen: Pen, log: LogModel, axis: Axis, layout: ClusterLayout): void {
   const { colors } = pen;
   const { bands, columns } = layout;
   const face = createCanvasFont('mono', 12, 500);
-  const labelPx = pen.measure(String(axis.lsns.at(-1)), face.font) + 4;
+  const labelPx = pen.measure(String(axis.lsns.at(-1)), face.font) + 6;
   const every = Math.ceil(labelPx / columns.pitch);
   // Counting from a fixed LSN keeps the same labels while the log scrolls.
   const phase = Math.round((axis.lsns.at(-1) ?? 0) / log.lsnsPerColumn) - axis.lsns.length + 1;
@@ -174,7 +180,7 @@ export function drawAxis(pen: Pen, log: LogModel, axis: Axis, layout: ClusterLay
     if (log.hasAxis && isInside && (phase + k) % every === 0)
       pen.text(`lsn-${lsn}`, String(lsn), x, bands.y - 8, { face, fill, align: 'center' });
   });
-  drawSpans(pen, log, axis, layout);
+  for (const span of log.spans ?? []) drawSpan(pen, span, axis, layout);
 }
 
 /** Returns the pieces of a vertical line that leave out opened machines and, on a phone, names. */
@@ -228,8 +234,9 @@ export function drawMarkers(
   axis: Axis,
   layout: ClusterLayout,
   display: FrameDisplay,
+  services: readonly string[],
 ): void {
-  const taken = [...layout.services.values()];
+  const taken = services.flatMap((id) => layout.services.get(id) ?? []);
   for (const marker of log.markers) {
     const { id, lsn, tone, isDashed, isFrame, moved } = marker;
     const progress = moved ? easeCubicOut(progressSince(moved.atUs, SECONDS.slide, display)) : 1;

@@ -1,5 +1,5 @@
 /** Draws what storage nodes and instances share: the card, name, note and controls. */
-import type { MachineModel, Wordings } from '../../../analysis/cluster-model/model.ts';
+import type { MachineModel, Note, Wordings } from '../../../analysis/cluster-model/model.ts';
 import { center } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -36,6 +36,27 @@ function fitName(pen: Pen, names: Wordings, { name, namePx }: MachinePlace) {
   return { text: names.at(-1) ?? '', face: font(12, 700) };
 }
 
+/** Returns false if no wording fits. */
+function drawNote(pen: Pen, { wordings, tone }: Note, { box, note }: MachinePlace): boolean {
+  if (!note) return false;
+  const face = font(box.h < 56 || note.w < 110 ? 12 : 13, tone === 'plain' ? 500 : 600);
+  const style = { face, fill: textColor(pen.colors, tone) };
+  return (
+    pen.text(
+      'state',
+      fitText(pen, wordings, face, note.w),
+      note.x,
+      baselineAt(center(note).y, face),
+      style,
+    ) > 0
+  );
+}
+
+function drawMagnifier(pen: Pen, { magnifier: at, isOpen }: MachinePlace, sizePx: number): void {
+  if (at && isOpen) drawIcon(pen, ['close', LENS], at.x, at.y, 18, pen.colors.text);
+  else if (at) drawIcon(pen, ['open', `${LENS}M11 8v6`], at.x, at.y, sizePx, pen.colors.faint);
+}
+
 export function drawLabels(
   pen: Pen,
   machine: MachineModel,
@@ -45,34 +66,18 @@ export function drawLabels(
 ): void {
   const { colors } = pen;
   const { note, health, action } = machine;
-  const { box, name, power, magnifier, isOpen } = place;
+  const { box, name, power } = place;
   if (box.h < 11) return;
-  const noteFace = font(box.h < 56 ? 12 : 13, note?.tone === 'plain' ? 500 : 600);
-  const noteText = note && place.note ? fitText(pen, note.wordings, noteFace, place.note.w) : '';
+  const [fill, iconColor] =
+    health === 'up' ? [colors.text, colors.faint] : [colors.failText, colors.failText];
   const { text, face } = fitName(pen, names, place);
-  const fill = health === 'up' ? colors.text : colors.failText;
   pen.text('name', text, name.x, baselineAt(center(name).y, face), { face, fill });
-  if (note && place.note) {
-    const style = { face: noteFace, fill: textColor(colors, note.tone) };
-    pen.text('state', noteText, place.note.x, baselineAt(center(place.note).y, noteFace), style);
-  }
+  const isNoteDrawn = note !== null && drawNote(pen, note, place);
   const sizePx = place.namePx > 15 ? 18 : Math.min(14, box.h - 3);
+  const isLive = hasControls && action !== null;
   // If the note does not fit in words, its icon replaces the power icon.
-  const badge =
-    note?.icon && !noteText ? { icon: note.icon, stroke: textColor(colors, note.tone) } : null;
-  if (power && (badge || (hasControls && action))) {
-    const stroke = badge?.stroke ?? (health === 'up' ? colors.faint : colors.failText);
-    drawIcon(pen, badge?.icon ?? 'power', power.x, power.y, sizePx, stroke);
-  }
-  if (magnifier && hasControls && action) {
-    const icon = isOpen ? (['close', LENS] as const) : (['open', `${LENS}M11 8v6`] as const);
-    drawIcon(
-      pen,
-      icon,
-      magnifier.x,
-      magnifier.y,
-      isOpen ? 18 : sizePx,
-      isOpen ? colors.text : colors.faint,
-    );
-  }
+  if (power && note?.icon && !isNoteDrawn)
+    drawIcon(pen, note.icon, power.x, power.y, sizePx, textColor(colors, note.tone));
+  else if (power && isLive) drawIcon(pen, 'power', power.x, power.y, sizePx, iconColor);
+  if (isLive) drawMagnifier(pen, place, sizePx);
 }

@@ -10,7 +10,7 @@ import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { LogColumns, NodePlace } from './layout/types.ts';
 import { drawCard, drawLabels } from './machine.ts';
-import { baselineAt, drawPageIcon, fitText, font } from './marks.ts';
+import { baselineAt, drawPageIcon, fitText, font, textColor } from './marks.ts';
 
 const CHIP_PX = 46;
 
@@ -26,36 +26,41 @@ export function segmentChips(segments: readonly SegmentModel[], disk: Rect) {
   }));
 }
 
-function drawSegments(pen: Pen, segments: readonly SegmentModel[], disk: Rect): void {
+/** A tail segment has no pages, so its chip is only an outline. */
+function drawSegment(
+  pen: Pen,
+  { id, group, isFollowed, isTail, problem }: SegmentModel,
+  box: Rect,
+): void {
   const { colors } = pen;
-  const chips = segmentChips(segments, disk);
+  const [face, tint, ink] = isFollowed
+    ? [font(12, 700), colors.redo, colors.redoText]
+    : [font(12), colors.record, colors.muted];
+  const { x, y } = center(box);
+  const fill = problem ? textColor(colors, problem.tone === 'fail' ? 'fail' : 'warn') : ink;
+  if (isTail) pen.rect(`segment-${id}`, 'chip', box, 5, { stroke: colors.ghost, dash: [2, 3] });
+  else pen.rect(`segment-${id}`, 'chip', box, 5, { fill: tint }, 0.24);
+  const iconPx = problem?.icon ? 14 : 0;
+  if (problem?.icon) drawIcon(pen, problem.icon, box.x + 9, y, 12, fill);
+  const text = fitText(pen, [`PG ${group}`, `${group}`], face, box.w - iconPx - 2);
+  pen.text(`segment-${id}-name`, text, x + iconPx / 2, baselineAt(y, face), {
+    face,
+    fill,
+    align: 'center',
+  });
+}
+
+function drawSegments(pen: Pen, segments: readonly SegmentModel[], disk: Rect): void {
   if (disk.h < 9) return;
-  for (const { segment, box } of chips) {
-    const { id, group, isFollowed, isTail, problem } = segment;
-    const face = font(12, isFollowed ? 700 : 500);
-    const { x, y } = center(box);
-    const tone = problem?.tone === 'fail' ? colors.failText : colors.warnText;
-    const fill = problem ? tone : isFollowed ? colors.redoText : colors.muted;
-    const plate = isTail
-      ? { stroke: colors.ghost, dash: [2, 3] }
-      : { fill: isFollowed ? colors.redo : colors.record };
-    pen.rect(`segment-${id}`, 'chip', box, 5, plate, isTail ? 1 : 0.24);
-    const iconPx = problem?.icon ? 14 : 0;
-    if (problem?.icon) drawIcon(pen, problem.icon, box.x + 9, y, 12, fill);
-    const text = fitText(pen, [`PG ${group}`, `${group}`], face, box.w - iconPx - 2);
-    pen.text(`segment-${id}-name`, text, x + iconPx / 2, baselineAt(y, face), {
-      face,
-      fill,
-      align: 'center',
-    });
-  }
+  const chips = segmentChips(segments, disk);
+  for (const { segment, box } of chips) drawSegment(pen, segment, box);
   const face = font(12);
   const more = segments.length - chips.length;
   const x = disk.x + chips.length * CHIP_PX + 2;
   const text = more > 0 ? fitText(pen, [`+${more}`], face, disk.x + disk.w - x) : '';
   pen.text('more-segments', text, x, baselineAt(center(disk).y, face), {
     face,
-    fill: colors.muted,
+    fill: pen.colors.muted,
   });
 }
 

@@ -2,7 +2,7 @@
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { drawClient } from './client.ts';
-import { drawCount } from './count.ts';
+import { drawCount, drawGroupName } from './count.ts';
 import type { ClusterDisplay } from './display.ts';
 import { drawInstanceCard } from './instance-card.ts';
 import type { ClusterLayout } from './layout/types.ts';
@@ -74,6 +74,21 @@ function zoneParts(
   });
 }
 
+function groupNamePart({ count, zones, writerId }: ClusterModel, layout: ClusterLayout): Part | [] {
+  const card = layout.instances.get(writerId ?? '')?.box;
+  const zone =
+    layout.zones[zones.findIndex(({ instances }) => instances.some(({ id }) => id === writerId))];
+  const group = count?.group ?? null;
+  if (group === null || !card || !zone) return [];
+  return part(
+    'group',
+    group,
+    (pen) => drawGroupName(pen, group, card, zone.label),
+    false,
+    'group name',
+  );
+}
+
 export function machineParts(
   model: ClusterModel,
   layout: ClusterLayout,
@@ -82,12 +97,8 @@ export function machineParts(
   const { client, count, services, disk, log } = model;
   const writer = layout.instances.get(model.writerId ?? '');
   const countBox = writer?.count;
-  const headings = {
-    disk,
-    client: client !== null,
-    hasLogs: model.zones.some(({ nodes }) => nodes.some(({ marks }) => marks)),
-    log: { hasAxis: log.hasAxis, lsnsPerColumn: log.lsnsPerColumn },
-  };
+  const { hasAxis, lsnsPerColumn } = log;
+  const headings = { disk, hasAxis, lsnsPerColumn, hasClient: client !== null };
   return [
     part('headings', headings, (pen) => drawHeadings(pen, headings, layout)),
     wiresOf(model).map((wire) =>
@@ -98,6 +109,7 @@ export function machineParts(
     count && countBox
       ? part('group', count, (pen) => drawCount(pen, count, countBox, writer.box))
       : [],
+    groupNamePart(model, layout),
     services.flatMap((service) => {
       const box = layout.services.get(service.id);
       return box ? part(service.id, service, (pen) => drawService(pen, service, box)) : [];
@@ -129,10 +141,14 @@ export function logParts(
   ];
 }
 
-export const markerPart = (
-  { log }: ClusterModel,
+export function markerPart(
+  { log, services }: ClusterModel,
   layout: ClusterLayout,
   axis: Axis,
   display: ClusterDisplay,
-): Part =>
-  part('markers', [log.markers, axis.lsns], (pen) => drawMarkers(pen, log, axis, layout, display));
+): Part {
+  const ids = services.map(({ id }) => id);
+  return part('markers', [log.markers, axis.lsns, ids], (pen) =>
+    drawMarkers(pen, log, axis, layout, display, ids),
+  );
+}

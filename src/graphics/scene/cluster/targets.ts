@@ -3,6 +3,7 @@ import type {
   ClusterModel,
   InstanceModel,
   MachineModel,
+  NodeModel,
 } from '../../../analysis/cluster-model/model.ts';
 import type { ClickAction } from '../../../scenario/acts/click-action.ts';
 import type { Rect } from '../drawing/display-list.ts';
@@ -111,33 +112,47 @@ export function clusterTargets(
   });
 }
 
+function nodeBoxes(
+  { id, segments }: NodeModel,
+  model: ClusterModel,
+  { nodes, columns }: ClusterLayout,
+) {
+  const place = nodes.get(id);
+  if (!place) return [];
+  const { box, disk, logY, record, isOpen } = place;
+  const top = Math.max(box.y, logY - record.h / 2 - 3);
+  const log = rect(
+    columns.left,
+    top,
+    columns.right - columns.left,
+    Math.min(record.h + 6, bottom(box) - top),
+  );
+  const chips = disk && model.disk === 'segments' ? segmentChips(segments, disk) : [];
+  return [
+    [id, box] as const,
+    [`log:${id}`, isOpen ? null : log] as const,
+    ...chips.map((chip) => [chip.segment.id, chip.box] as const),
+  ];
+}
+
 /**
  * Returns the bounds of each machine, segment and service by its ID, and of `zone:A`, `log:A1`,
  * `logs`, `client` and `group`, which is the writer's count.
  */
 export function clusterBoxes(model: ClusterModel, layout: ClusterLayout): Record<string, Rect> {
-  const { left, right: end } = layout.columns;
-  const boxes: Record<string, Rect> = Object.fromEntries(layout.services);
-  boxes['logs'] = rect(left, layout.bands.y, end - left, layout.bands.h);
-  if (model.client) boxes['client'] = clientBox(model.client, layout);
-  for (const { az, band, overflow } of layout.zones) {
-    boxes[`zone:${az}`] = band;
-    for (const id of overflow?.ids ?? []) if (overflow) boxes[id] = overflow.box;
-  }
-  for (const { id, box, count } of layout.instances.values()) {
-    boxes[id] = box;
-    if (count && model.count) boxes['group'] = count;
-  }
-  for (const { id, segments } of model.zones.flatMap(({ nodes }) => nodes)) {
-    const place = layout.nodes.get(id);
-    if (!place) continue;
-    const { box, disk, logY, record, isOpen } = place;
-    const top = Math.max(box.y, logY - record.h / 2 - 3);
-    boxes[id] = box;
-    if (!isOpen)
-      boxes[`log:${id}`] = rect(left, top, end - left, Math.min(record.h + 6, bottom(box) - top));
-    if (disk && model.disk === 'segments')
-      for (const chip of segmentChips(segments, disk)) boxes[chip.segment.id] = chip.box;
-  }
-  return boxes;
+  const { bands, columns, zones, instances, services } = layout;
+  const count = model.count && instances.get(model.writerId ?? '')?.count;
+  const entries: readonly (readonly [string, Rect | null | undefined])[] = [
+    ['logs', rect(columns.left, bands.y, columns.right - columns.left, bands.h)],
+    ['client', model.client && clientBox(model.client, layout)],
+    ['group', count],
+    ...model.services.map(({ id }) => [id, services.get(id)] as const),
+    ...zones.map(({ az, band }) => [`zone:${az}`, band] as const),
+    ...zones.flatMap(
+      ({ overflow }) => overflow?.ids.map((id) => [id, overflow.box] as const) ?? [],
+    ),
+    ...[...instances.values()].map(({ id, box }) => [id, box] as const),
+    ...model.zones.flatMap(({ nodes }) => nodes.flatMap((node) => nodeBoxes(node, model, layout))),
+  ];
+  return Object.fromEntries(entries.flatMap(([id, box]) => (box ? [[id, box]] : [])));
 }

@@ -41,10 +41,11 @@ export function drawWire(pen: Pen, { from, to, state, isDim }: Wire, layout: Clu
   const { colors } = pen;
   const route = routeBetween(layout, from, to);
   if (!route) return;
-  const thin = layout.isNarrow || !layout.nodes.has(to) ? 0.5 : 0;
+  const isCrowded = (layout.instances.get(from)?.box.h ?? 0) < 60;
+  const thin = layout.isNarrow || isCrowded || !layout.nodes.has(to) ? 0.5 : 0;
   const styles: Readonly<Record<Wire['state'], readonly [StrokeStyle, number]>> = {
     idle: [{ stroke: colors.lineStrong, width: 1.75 - thin }, 0.7],
-    acked: [{ stroke: colors.ackStroke, width: 3 - thin }, 1],
+    acked: [{ stroke: colors.ackStroke, width: 3 - 2 * thin }, 1],
     broken: [{ stroke: colors.failStroke, width: 1.5, dash: DASH }, 0.6],
     read: [{ stroke: colors.pageStroke, width: 2 }, 1],
     'last read': [{ stroke: colors.pageStroke, width: 1.25, dash: DASH }, 0.5],

@@ -5,6 +5,7 @@ import type { Point, Rect } from '../drawing/display-list.ts';
 import { center, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
+import type { CanvasFont } from '../theme/fonts.ts';
 import type { ClusterLayout, ZonePlace } from './layout/types.ts';
 import { baselineAt, DASH, fitText, font } from './marks.ts';
 
@@ -18,7 +19,7 @@ export function drawBand(pen: Pen, { band }: ZonePlace, isDown: boolean): void {
 /** A wider label spells out "Availability Zone", and still ends before the writer's hexagon. */
 const LONG_LABEL_PX = 270;
 
-const labelFace = ({ w, h }: Rect) => font(w >= LONG_LABEL_PX && h >= 24 ? 14 : 13);
+const labelFace = ({ w }: Rect) => font(w >= LONG_LABEL_PX ? 14 : 13);
 
 /** The power icon has a fixed place, so that its button does not move when the zone fails. */
 export const zonePowerPoint = ({ label }: ZonePlace): Point => ({
@@ -86,52 +87,46 @@ export function drawOverflowChip(pen: Pen, { box, ids }: NonNullable<ZonePlace['
   });
 }
 
-/** Names the columns. The LSN axis takes the place of the logs' heading. */
-export function drawHeadings(
+interface Headings
+  extends Pick<ClusterModel, 'disk'>,
+    Pick<ClusterModel['log'], 'hasAxis' | 'lsnsPerColumn'> {
+  readonly hasClient: boolean;
+}
+
+function drawLogHeading(
   pen: Pen,
-  {
-    log,
-    disk,
-    client,
-    hasLogs,
-  }: Pick<ClusterModel, 'disk'> & {
-    log: Pick<ClusterModel['log'], 'hasAxis' | 'lsnsPerColumn'>;
-    client: unknown;
-    hasLogs: boolean;
-  },
+  { hasAxis, lsnsPerColumn }: Headings,
   layout: ClusterLayout,
+  minX: number,
+  face: CanvasFont,
 ): void {
-  const { colors } = pen;
-  const { bands, instanceX, nodeX, nodeW, columns, isNarrow, instances } = layout;
+  const { bands, nodeX, nodeW, columns, isNarrow } = layout;
+  const [y, fill] = [bands.y - 8, pen.colors.muted];
+  if (hasAxis) {
+    const text = columns.left - nodeX > 40 ? 'LSN' : '';
+    pen.text('lsn', text, columns.left - 10, y, { face: font(12, 600), fill, align: 'right' });
+    return;
+  }
+  const [left, end] = [Math.max(columns.left, minX + 8), isNarrow ? nodeX + nodeW : columns.right];
+  const scale = lsnsPerColumn > 1 ? [`redo log, on disk: ${lsnsPerColumn} LSNs a mark`] : [];
+  const text = fitText(pen, [...scale, 'redo log, on disk', 'redo log'], face, end - left);
+  pen.text('log', text, (left + end) / 2, y, { face, fill, align: 'center' });
+}
+
+/** Names the columns. The LSN axis takes the place of the logs' heading. */
+export function drawHeadings(pen: Pen, headings: Headings, layout: ClusterLayout): void {
+  const { disk, hasAxis, hasClient } = headings;
+  const { bands, instanceX, nodeX, columns, isNarrow, instances } = layout;
   const y = bands.y - 8;
-  const [title, plain] = [font(isNarrow ? 13 : 15, 650), font(isNarrow ? 12 : 14)];
-  const strong = { face: title, fill: colors.text };
-  const quiet = { face: plain, fill: colors.muted };
-  if (instances.size > 0 && !(isNarrow && client))
+  const [title, plain] = isNarrow ? [font(13, 650), font(12)] : [font(15, 650), font(14)];
+  const strong = { face: title, fill: pen.colors.text };
+  if (instances.size > 0 && !(isNarrow && hasClient))
     pen.text('instances', isNarrow ? 'Instances' : 'Database instances', instanceX + 2, y, strong);
-  const titlePx = isNarrow && !log.hasAxis ? 60 : columns.left - nodeX - (log.hasAxis ? 40 : 4);
-  const titleW = pen.text(
-    'storage',
-    fitText(pen, ['Storage nodes', 'Storage'], title, titlePx),
-    nodeX + 2,
-    y,
-    strong,
-  );
-  const logLeft = Math.max(columns.left, nodeX + titleW + 8);
-  const logRight = isNarrow ? nodeX + nodeW : columns.right;
-  const scale =
-    log.lsnsPerColumn > 1 ? [`redo log, on disk: ${log.lsnsPerColumn} LSNs a mark`] : [];
-  const heading = fitText(
-    pen,
-    hasLogs ? [...scale, 'redo log, on disk', 'redo log'] : [],
-    plain,
-    logRight - logLeft,
-  );
-  if (!log.hasAxis)
-    pen.text('log', heading, (logLeft + logRight) / 2, y, { ...quiet, align: 'center' });
-  else if (columns.left - nodeX > 40)
-    pen.text('lsn', 'LSN', columns.left - 8, y, { ...quiet, face: font(12, 600), align: 'right' });
+  const titlePx = hasAxis ? columns.left - nodeX - 40 : Math.max(60, columns.left - nodeX);
+  const text = fitText(pen, ['Storage nodes', 'Storage'], title, titlePx);
+  const titleEnd = nodeX + pen.text('storage', text, nodeX + 2, y, strong);
+  drawLogHeading(pen, headings, layout, titleEnd, plain);
   if (isNarrow || disk === 'nothing') return;
-  const text = fitText(pen, [`${disk}, on disk`, disk], plain, right(bands) - columns.right - 12);
-  pen.text('disk', text, columns.right + 10, y, quiet);
+  const onDisk = fitText(pen, [`${disk}, on disk`, disk], plain, right(bands) - columns.right - 14);
+  pen.text('disk', onDisk, columns.right + 12, y, { face: plain, fill: pen.colors.muted });
 }

@@ -4,42 +4,44 @@ import { placeOpenHeader } from './nodes.ts';
 import type { ClusterShape, Frame, InstancePlace, ZonePlace } from './types.ts';
 
 const MAX_WRITER_PX = 148;
-const MAX_REPLICA_PX = 88;
+const MAX_REPLICA_PX = 100;
 const MIN_CHIP = { w: 44, h: 20 };
 const GAP_PX = 5;
 /** The width of a hexagon, relative to its height. */
 const HEXAGON_ASPECT = 0.866;
 
 /** The width of the lane beside the replicas, in which the writer's redo stream runs. */
-export const streamLanePx = ({ isNarrow }: Frame): number => (isNarrow ? 14 : 44);
+export const streamLanePx = ({ isNarrow }: Frame): number => (isNarrow ? 12 : 40);
+
+const TEXT_METRICS = {
+  roomy: { pad: 14, iconPx: 32, namePx: 21, linePx: 13 },
+  tight: { pad: 7, iconPx: 22, namePx: 15, linePx: 8 },
+};
+
+/** The width that a word such as "Writer", or an ID such as "R12", keeps before any icon gets space. */
+const MIN_NAME_PX = { word: 46, id: 26 };
 
 /** Puts the name, the power icon and the magnifier on one line, and the note under them. */
-function placeText(box: Rect, textW: number, maxNamePx: number) {
+function placeText(box: Rect, textW: number, maxNamePx: number, nameW = MIN_NAME_PX.word) {
   const { x, y, h } = box;
-  const isRoomy = textW >= 140;
-  const pad = isRoomy ? 14 : textW < 70 ? 6 : 8;
-  const hasNote = h >= 40;
-  const lineY = hasNote ? y + clamp(h * 0.3, 14, isRoomy ? 22 : 16) : y + h / 2;
-  const magnifier = textW >= 96 ? { x: x + textW - pad - 6, y: lineY } : null;
-  const powerX = magnifier ? magnifier.x - (isRoomy ? 32 : 24) : x + textW - pad - 6;
-  const power = textW >= 56 ? { x: powerX, y: lineY } : null;
-  const nameW = (power ? powerX - 10 : x + textW - 4) - x - pad;
+  const { pad, iconPx, namePx, linePx } = TEXT_METRICS[textW >= 150 && h >= 52 ? 'roomy' : 'tight'];
+  const lineY = h >= 40 ? y + clamp(h * 0.3, 14, linePx + 8) : y + h / 2;
+  const iconCount = clamp(Math.floor((textW - pad - nameW - 4) / iconPx), 0, 2);
+  const iconAt = (k: number) => ({ x: x + textW - 4 - (k + 0.5) * iconPx, y: lineY });
   return {
     isOpen: false,
-    name: rect(x + pad, lineY - 11, nameW, 22),
-    namePx: Math.min(maxNamePx, h < 30 ? 13 : isRoomy && h >= 52 ? 21 : 15),
-    note: hasNote
-      ? rect(x + pad, lineY + (isRoomy && h >= 52 ? 12 : 8), textW - pad - 4, 16)
-      : null,
-    power,
-    magnifier,
+    name: rect(x + pad, lineY - 11, textW - pad - 4 - iconCount * iconPx, 22),
+    namePx: Math.min(maxNamePx, h < 30 ? 13 : namePx),
+    note: h >= 40 ? rect(x + pad, lineY + linePx, textW - pad - 4, 16) : null,
+    power: iconCount > 0 ? iconAt(iconCount - 1) : null,
+    magnifier: iconCount > 1 ? iconAt(0) : null,
   };
 }
 
 function placePages(box: Rect, note: Rect | null, hasLabel: boolean): Rect | null {
   if (!note) return null;
   const end = bottom(box) - (hasLabel ? 24 : 7);
-  const h = Math.min(32, end - bottom(note) - 2);
+  const h = Math.min(32, end - bottom(note) - 5);
   return h < 20 ? null : rect(note.x, end - h, note.w, h);
 }
 
@@ -57,7 +59,7 @@ function placeWriter(
   }
   const h = Math.min(box.h + 2 * overhangPx, (box.w * 0.5) / HEXAGON_ASPECT);
   // A small hexagon has its number and its unit beside it.
-  const w = Math.min(box.w * 0.5, Math.max(h * HEXAGON_ASPECT, isNarrow ? 44 : 124));
+  const w = Math.min(box.w * 0.5, Math.max(h * HEXAGON_ASPECT, box.w < 180 ? 44 : 104));
   const count = rect(right(box) - w - (isNarrow ? 2 : 8), box.y + (box.h - h) / 2, w, h);
   const text = placeText(box, count.x - box.x, 21);
   return { ...base, ...text, pages: placePages(box, text.note, true), count };
@@ -80,7 +82,7 @@ function placeCard(
   }
   if (isWriter)
     return placeWriter(id, box, frame, isAlone && box.h >= 72 && !frame.isNarrow ? 13 : -2);
-  const text = placeText(box, box.w, 17);
+  const text = placeText(box, box.w, 17, MIN_NAME_PX.id);
   return { ...base, ...text, pages: placePages(box, text.note, false), count: null };
 }
 

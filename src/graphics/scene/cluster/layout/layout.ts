@@ -27,36 +27,39 @@ export const shapeOf = (model: ClusterModel): ClusterShape => ({
   openedId: model.opened?.id ?? null,
   pinnedId: model.zones.some(({ instances }) => instances.length > 2) ? model.pinnedId : null,
   hasClient: model.client !== null,
-  services: model.services.map(({ id }) => id),
+  hasRestoredVolume: model.services.some(({ id }) => id === 'restored'),
   disk: model.disk,
   hasSpans: model.log.spans !== null,
   columnCount: model.log.isWhole ? model.log.columns.length : null,
 });
 
+/** Divides the left part of a band between the zone's label and its instances. */
+function splitColumn({ y, h }: Rect, { instanceX: x, instanceW: w }: Frame, hasInstances: boolean) {
+  const pad = h < 100 ? 4 : 9;
+  const labelPx = Math.min(h, clamp(Math.round(h * 0.22), 20, 30));
+  if (h >= STACKED_LABEL_BAND_PX || !hasInstances)
+    return { label: rect(x, y + 1, w, labelPx), area: rect(x, y + labelPx, w, h - labelPx - pad) };
+  return {
+    label: rect(x - 4, y, SIDE_LABEL_PX, labelPx),
+    area: rect(x + SIDE_LABEL_PX, y + pad, w - SIDE_LABEL_PX, h - 2 * pad),
+  };
+}
+
 function layoutZone(zone: ZoneShape, band: Rect, shape: ClusterShape, frame: Frame) {
   const { instanceX: x, instanceW: w, isNarrow, nodeX, nodeW } = frame;
   const { openedId } = shape;
-  const hasWideNode = isNarrow && zone.nodes.includes(openedId ?? '');
-  const hasWideInstance = isNarrow && zone.instances.includes(openedId ?? '');
-  const headPx = zone.instances.length > 0 ? 30 : 22;
-  const columnPx = hasWideNode ? headPx + 2 : band.h;
-  const isStacked = columnPx >= STACKED_LABEL_BAND_PX || zone.instances.length === 0;
-  const labelPx = Math.min(columnPx, clamp(Math.round(columnPx * 0.22), 20, 30));
-  const pad = columnPx < 100 ? 4 : 9;
-  const label = isStacked
-    ? rect(x, band.y + 1, w, labelPx)
-    : rect(x - 4, band.y, SIDE_LABEL_PX, columnPx);
-  let area = isStacked
-    ? rect(x, band.y + labelPx, w, columnPx - labelPx - pad)
-    : rect(x + SIDE_LABEL_PX, band.y + pad, w - SIDE_LABEL_PX, columnPx - 2 * pad);
+  const takesWidth = (ids: readonly string[]): boolean => isNarrow && ids.includes(openedId ?? '');
+  const headPx = zone.instances.length > 0 ? 32 : 24;
+  const column = { ...band, h: takesWidth(zone.nodes) ? headPx : band.h };
+  let { label, area } = splitColumn(column, frame, zone.instances.length > 0);
   let [rowsBand, openedBox]: [Rect, Rect | null] = [band, null];
-  if (hasWideInstance) {
+  if (takesWidth(zone.instances)) {
     const rowsPx = Math.min(band.h * 0.36, rowCount(zone) * (thinRowPx(frame) + 3) + 7);
     rowsBand = { ...band, y: Math.round(bottom(band) - rowsPx), h: Math.round(rowsPx) };
-    openedBox = rect(x, area.y, nodeX + nodeW - x, rowsBand.y - area.y);
+    openedBox = rect(area.x, area.y, nodeX + nodeW - area.x, rowsBand.y - area.y);
     area = rect(x, rowsBand.y + 5, w, rowsBand.h - 10);
   }
-  const rows = layoutRows(zone, rowsBand, frame, openedId, headPx + 2);
+  const rows = layoutRows(zone, rowsBand, frame, openedId, headPx);
   const { places, overflow } = layoutInstances(zone.instances, area, shape, frame, openedBox);
   const folded = (zone.hasFolded && rows.at(-1)) || null;
   const nodes = zone.nodes.flatMap((id, k) => (rows[k] ? { id, box: rows[k] } : []));

@@ -8,6 +8,7 @@ const MAX_ROW_PX = 80;
 const TWO_LINE_ROW_PX = 42;
 /** On a phone, a taller row has its name above its log. */
 export const STACKED_ROW_PX = 46;
+const MIN_ICON_ROW_PX = 14;
 const MAX_COLUMNS = 11;
 
 /**
@@ -46,9 +47,10 @@ export function layoutRows(
 
 /** Returns the width left of the logs, for names, and right of them, for pages and the magnifier. */
 function margins({ disk }: ClusterShape, { isNarrow, nodeW }: Frame, isStacked: boolean) {
-  if (isNarrow) return isStacked ? [6, disk === 'nothing' ? 6 : 32] : [nodeW < 260 ? 52 : 112, 26];
-  const diskPx = { nothing: 0, pages: 56, segments: nodeW < 620 ? 92 : 144 }[disk];
-  return [nodeW < 440 ? 96 : nodeW < 600 ? 116 : 132, diskPx + 44];
+  if (isStacked) return [6, disk === 'nothing' ? 6 : 32];
+  if (isNarrow) return [nodeW < 260 ? 52 : 112, 26];
+  const diskPx = { nothing: 0, pages: 56, segments: nodeW < 620 ? 98 : 144 }[disk];
+  return [clamp(Math.round(nodeW * 0.22), 104, 136), diskPx + 44];
 }
 
 export function layoutColumns(shape: ClusterShape, frame: Frame, isStacked: boolean): LogColumns {
@@ -75,6 +77,29 @@ export function placeOpenHeader({ x, y, w, h }: Rect, nameW: number) {
   };
 }
 
+const placeStackedLabels = ({ x, y, w }: Rect) => ({
+  name: rect(x + 9, y + 4, 32, 22),
+  namePx: 15,
+  power: { x: x + 48, y: y + 15 },
+  note: rect(x + 61, y + 4, w - 61 - 30, 22),
+  magnifier: { x: x + w - 17, y: y + 15 },
+});
+
+/** The name sits above the middle, so that it need not move when a note appears under it. */
+const placeTallLabels = ({ x, y, h }: Rect, logLeft: number) => ({
+  name: rect(x + 14, y + h / 2 - 18, 44, 22),
+  namePx: h < 56 ? 17 : 20,
+  power: { x: x + 70, y: y + h / 2 - 7 },
+  note: rect(x + 14, y + h / 2 + 4, logLeft - x - 14, 16),
+});
+
+const placeThinLabels = ({ x, y, h }: Rect, logLeft: number) => ({
+  name: rect(x + 8, y + h / 2 - 11, 28, 22),
+  namePx: h < 20 ? 12 : 14,
+  power: h < MIN_ICON_ROW_PX ? null : { x: x + 44, y: y + h / 2 },
+  note: logLeft - x < 86 ? null : rect(x + 55, y + h / 2 - 8, logLeft - x - 55, 16),
+});
+
 export function placeNode(
   id: string,
   box: Rect,
@@ -83,45 +108,26 @@ export function placeNode(
   columns: LogColumns,
   isStacked: boolean,
 ): NodePlace {
-  const { x, y, h } = box;
-  const middle = y + h / 2;
+  const { y, h } = box;
   const recordH = Math.round(
     isStacked ? Math.min(22, h * 0.32) : clamp(h * 0.46, Math.min(h - 5, 13), 34),
   );
   const record = { w: Math.round(Math.min(columns.pitch * 0.56, recordH * 0.7, 17)), h: recordH };
-  const base = { id, kind: 'node', box, record, isOpen: false, logY: middle } as const;
+  const base = { id, kind: 'node', box, record, isOpen: false, logY: y + h / 2 } as const;
   if (id === shape.openedId) return { ...base, ...placeOpenHeader(box, 34), disk: null };
   const hasDisk = shape.disk !== 'nothing';
   if (isStacked) {
     const logY = Math.round(bottom(box) - h * 0.29);
-    return {
-      ...base,
-      logY,
-      name: rect(x + 9, y + 4, 32, 22),
-      namePx: 15,
-      power: { x: x + 48, y: y + 15 },
-      note: rect(x + 61, y + 4, box.w - 61 - 30, 22),
-      magnifier: { x: right(box) - 17, y: y + 15 },
-      disk: hasDisk ? rect(columns.right + 2, logY - recordH / 2 - 1, 27, recordH + 2) : null,
-    };
+    const disk = rect(columns.right + 2, logY - recordH / 2 - 1, 27, recordH + 2);
+    return { ...base, ...placeStackedLabels(box), logY, disk: hasDisk ? disk : null };
   }
-  const labelW = columns.left - x;
-  const isTall = h >= TWO_LINE_ROW_PX && labelW > 60;
-  // The name sits above the middle, so that it need not move when a note appears under it.
-  const liftPx = isTall ? 7 : 0;
-  const nameX = x + (isTall ? 16 : 8);
-  const noteX = isTall ? nameX : x + 56;
-  const noteW = columns.left - noteX - 2;
+  const isTall = h >= TWO_LINE_ROW_PX && columns.left - box.x > 60;
+  const disk = rect(columns.right + 8, y + 3, right(box) - 50 - columns.right, h - 6);
+  const magnifier = { x: right(box) - (frame.isNarrow ? 14 : 22), y: y + h / 2 };
   return {
     ...base,
-    name: rect(nameX, middle - liftPx - 11, isTall ? 42 : 27, 22),
-    namePx: isTall ? (h < 56 ? 17 : 20) : h < 20 ? 12 : 14,
-    power: h < 14 ? null : { x: isTall ? x + 70 : x + 44, y: middle - liftPx },
-    note: noteW < 30 ? null : rect(noteX, isTall ? middle + 4 : middle - 8, noteW, 16),
-    magnifier: h < 14 ? null : { x: right(box) - (frame.isNarrow ? 14 : 22), y: middle },
-    disk:
-      hasDisk && !frame.isNarrow
-        ? rect(columns.right + 8, y + 3, right(box) - 50 - columns.right, h - 6)
-        : null,
+    ...(isTall ? placeTallLabels : placeThinLabels)(box, columns.left),
+    magnifier: h < MIN_ICON_ROW_PX ? null : magnifier,
+    disk: hasDisk && !frame.isNarrow ? disk : null,
   };
 }

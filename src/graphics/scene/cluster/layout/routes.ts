@@ -1,6 +1,6 @@
 /** The wires between machines. Each joins a sender to a receiver, and passes through nothing else. */
 import type { Point, Rect } from '../../drawing/display-list.ts';
-import { bottom, center, clamp, right } from '../../drawing/geometry.ts';
+import { bottom, center, right } from '../../drawing/geometry.ts';
 import { PathBuilder, type Route, reverseRoute } from '../../drawing/route.ts';
 import { streamLanePx } from './instances.ts';
 import type { ClusterLayout, MachinePlace } from './types.ts';
@@ -25,31 +25,37 @@ function elbowRoute([first, ...rest]: readonly Point[]): Route {
 export const nodePortY = ({ box, isOpen, name }: MachinePlace): number =>
   isOpen ? bottom(name) + Math.min(32, box.h * 0.12) : center(box).y;
 
+const curve = (from: Point, leave: Point, arrive: Point, to: Point): Route =>
+  new PathBuilder().lineTo(from.x, from.y).curveTo(leave, arrive, to.x, to.y).toRoute();
+
 /** The writer's wires fan out in the order of the rows. Another instance's wire arrives below them. */
 function storageRoute(layout: ClusterLayout, instance: MachinePlace, node: MachinePlace): Route {
   const { nodes, writerId, instanceX, instanceW, nodeX } = layout;
   const [a, b] = [instance.box, node.box];
-  const isWriter = instance.id === writerId;
   const rank = [...nodes.keys()].indexOf(node.id) - (nodes.size - 1) / 2;
-  const spread = isWriter
-    ? rank * Math.min(14, (a.h * 0.62) / nodes.size)
-    : Math.max(0, a.h / 2 - 16);
+  const [spread, dropPx] =
+    instance.id === writerId
+      ? [rank * Math.min(14, (a.h * 0.62) / nodes.size), 0]
+      : [Math.max(0, a.h / 2 - 16), Math.min(20, b.h * 0.27)];
   const gapX = instanceX + instanceW;
-  const endY = nodePortY(node) + (isWriter ? 0 : Math.min(20, b.h * 0.27));
-  const isAbove = center(a).y < center(b).y;
+  const [from, to] = [
+    { x: right(a), y: center(a).y + spread },
+    { x: b.x, y: nodePortY(node) + dropPx },
+  ];
+  const [leave, arrive] = [
+    { x: (gapX + nodeX) / 2, y: from.y },
+    { x: (gapX + nodeX) / 2, y: to.y },
+  ];
+  const [fromEdge, toEdge, side] =
+    center(a).y < center(b).y ? [bottom(a), b.y, 1] : [a.y, bottom(b), -1];
   // On a phone, an opened machine takes the whole width, so its wires meet its top or bottom.
-  const from =
-    right(a) > nodeX
-      ? { x: gapX + 16 - rank * (isAbove ? 5 : -5), y: isAbove ? bottom(a) : a.y }
-      : { x: right(a), y: center(a).y + spread };
-  const to =
-    b.x < nodeX
-      ? { x: nodeX - (isWriter ? 14 : 30), y: isAbove ? b.y : bottom(b) }
-      : { x: b.x, y: endY };
-  const middleX = (Math.max(from.x, gapX) + to.x) / 2;
-  const leave = right(a) > nodeX ? { x: from.x, y: to.y } : { x: middleX, y: from.y };
-  const arrive = b.x < nodeX ? { x: to.x, y: from.y } : { x: middleX, y: to.y };
-  return new PathBuilder().lineTo(from.x, from.y).curveTo(leave, arrive, to.x, to.y).toRoute();
+  if (right(a) > nodeX) {
+    const x = gapX + 16 - rank * side * 5;
+    return curve({ x, y: fromEdge }, { x, y: to.y }, { x, y: to.y }, to);
+  }
+  const x = nodeX - 14 - dropPx;
+  if (b.x < nodeX) return curve(from, { x, y: from.y }, { x, y: from.y }, { x, y: toEdge });
+  return curve(from, leave, arrive, to);
 }
 
 /** The redo stream runs down a lane beside the replicas. A chip in an inner column is fed from above. */
@@ -88,19 +94,21 @@ function marginRoute({ bands }: ClusterLayout, a: Rect, b: Rect, isStore: boolea
   return elbowRoute([{ x: right(a), y: fromY }, { x, y: fromY }, ...end]);
 }
 
+/** A wire enters an instance at its middle, or below the zone's label if that is beside it. */
+const entryY = ({ instanceX }: ClusterLayout, box: Rect): number =>
+  box.x > instanceX ? bottom(box) - 4 : center(box).y;
+
 /** The client's dot is level with its instance or, on a phone, above the zones. */
-export function clientPoint(
-  { isNarrow, area, bands, instances }: ClusterLayout,
-  instanceId: string,
-): Point {
+export function clientPoint(layout: ClusterLayout, instanceId: string): Point {
+  const { isNarrow, area, bands, instances } = layout;
   if (isNarrow) return { x: bands.x + 8, y: bands.y - 14 };
-  const y = center(instances.get(instanceId)?.box ?? bands).y;
-  return { x: (area.x + bands.x) / 2, y: clamp(y, bands.y + 24, bottom(bands) - 40) };
+  const y = entryY(layout, instances.get(instanceId)?.box ?? bands);
+  return { x: (area.x + bands.x) / 2, y: Math.min(Math.max(y, bands.y + 16), bottom(bands) - 40) };
 }
 
 /** Returns a route from outside the zones along their left edge, into an instance. */
-function sideRoute({ bands, isNarrow }: ClusterLayout, from: Point, box: Rect): Route {
-  const [x, { y }] = [bands.x + (isNarrow ? 4 : 6), center(box)];
+function sideRoute(layout: ClusterLayout, from: Point, box: Rect): Route {
+  const [x, y] = [layout.bands.x + (layout.isNarrow ? 4 : 6), entryY(layout, box)];
   const corners =
     from.y === y
       ? []
@@ -114,7 +122,12 @@ function sideRoute({ bands, isNarrow }: ClusterLayout, from: Point, box: Rect): 
 function controlRoute(layout: ClusterLayout, control: Rect, { box, kind }: MachinePlace): Route {
   if (kind === 'instance') return sideRoute(layout, { x: layout.bands.x + 6, y: control.y }, box);
   const [x, y] = [Math.min(right(control), layout.nodeX - 30), bottom(box) - 6];
-  return new PathBuilder().lineTo(x, control.y).curveTo({ x, y }, { x, y }, box.x, y).toRoute();
+  return curve({ x, y: control.y }, { x, y }, { x, y }, { x: box.x, y });
+}
+
+function machineRoute(layout: ClusterLayout, a: MachinePlace, b: MachinePlace): Route | null {
+  if (a.kind === 'node') return b.kind === 'node' ? marginRoute(layout, a.box, b.box, false) : null;
+  return b.kind === 'node' ? storageRoute(layout, a, b) : streamRoute(layout, a.box, b.box);
 }
 
 /** Returns the route in the direction in which it is defined, or null. */
@@ -129,12 +142,9 @@ function forwardRoute(
   const [control, store] = [services.get('control'), services.get('S3')];
   if (a?.kind === 'node' && to === 'S3' && store) return marginRoute(layout, a.box, store, true);
   if (!b || a === b) return null;
-  if (from === CLIENT && b.kind === 'instance')
-    return sideRoute(layout, clientPoint(layout, clientOf), b.box);
+  if (from === CLIENT) return sideRoute(layout, clientPoint(layout, clientOf), b.box);
   if (from === 'control' && control) return controlRoute(layout, control, b);
-  if (a?.kind === 'instance')
-    return b.kind === 'node' ? storageRoute(layout, a, b) : streamRoute(layout, a.box, b.box);
-  return a && b.kind === 'node' ? marginRoute(layout, a.box, b.box, false) : null;
+  return a ? machineRoute(layout, a, b) : null;
 }
 
 const routesByLayout = new WeakMap<ClusterLayout, Map<string, Route | null>>();
@@ -149,8 +159,8 @@ export function routeBetween(
   to: string,
   clientOf = '',
 ): Route | null {
-  let routes = routesByLayout.get(layout);
-  if (!routes) routesByLayout.set(layout, (routes = new Map()));
+  const routes = routesByLayout.get(layout) ?? new Map<string, Route | null>();
+  routesByLayout.set(layout, routes);
   const key = `${from} ${to} ${clientOf}`;
   const cached = routes.get(key);
   if (cached !== undefined) return cached;

@@ -8,7 +8,7 @@ export interface ClusterShape {
   /** Set only if a zone may have too many instances to show them all. */
   readonly pinnedId: string | null;
   readonly hasClient: boolean;
-  readonly services: readonly string[];
+  readonly hasRestoredVolume: boolean;
   readonly disk: 'pages' | 'segments' | 'nothing';
   readonly hasSpans: boolean;
   /** The number of columns that must all be shown, or null to show as many as fit. */

@@ -41,32 +41,38 @@ const LOSS_SHARE = 0.8;
 const MAX_GLYPHS = 60;
 const BUNDLES_PER_ROUTE = 8;
 const MAX_RECORD_BARS = 3;
+/** These messages are larger, and have a trail. */
+const MAIN_KINDS: readonly FlightView['kind'][] = ['redo', 'ack', 'page', 'recovery-answer'];
+const GLYPH_SCALES = { narrow: { main: 1.1, other: 1 }, wide: { main: 1.75, other: 1.25 } };
+
+/** One dot stands for all clients. A statement that a replica forwards joins two instances. */
+function endsOf(
+  { kind, fromHost, toHost }: FlightView,
+  { instances }: ClusterLayout,
+): readonly [string, string] {
+  if (kind === 'query' && !instances.has(fromHost)) return [CLIENT, toHost];
+  return kind === 'reply' && !instances.has(toHost) ? [fromHost, CLIENT] : [fromHost, toHost];
+}
 
 /** Returns the messages whose sender and receiver are both in the picture. */
-export function routeFlights(
-  { flights, client, zones }: ClusterModel,
-  layout: ClusterLayout,
-): readonly RoutedFlight[] {
-  const wired = zones.flatMap(({ nodes, instances }) => [
-    ...nodes.flatMap(({ id, wire }) => (wire ? id : [])),
-    ...instances.flatMap(({ id, stream }) => (stream ? id : [])),
-  ]);
-  const isKnown = (id: string): boolean => layout.instances.has(id);
+export function routeFlights(model: ClusterModel, layout: ClusterLayout): readonly RoutedFlight[] {
+  const { flights, client, zones, services } = model;
+  const wired = new Set(
+    zones.flatMap(({ nodes, instances }) =>
+      [...nodes.filter(({ wire }) => wire), ...instances.filter(({ stream }) => stream)].map(
+        ({ id }) => id,
+      ),
+    ),
+  );
+  const isAbsent = (id: string): boolean =>
+    id === CLIENT ? !client : layout.services.has(id) && !services.some((each) => each.id === id);
   return flights.flatMap((flight) => {
-    const { kind, fromHost, toHost } = flight;
-    const isClients =
-      (kind === 'query' || kind === 'reply') && !(isKnown(fromHost) && isKnown(toHost));
-    if (isClients && !client) return [];
-    const [from, to] = [
-      isClients && kind === 'query' ? CLIENT : fromHost,
-      isClients && kind === 'reply' ? CLIENT : toHost,
-    ];
-    const route = routeBetween(layout, from, to, isClients ? client?.instanceId : '');
-    const other = from === layout.writerId ? to : to === layout.writerId ? from : '';
-    const hasWire = isClients
-      ? [from, to].includes(client?.instanceId ?? '')
-      : wired.includes(other);
-    return route ? { flight, route, hasWire } : [];
+    const ends = endsOf(flight, layout);
+    if (ends.some(isAbsent)) return [];
+    const clientOf = (ends.includes(CLIENT) && client?.instanceId) || '';
+    const route = routeBetween(layout, ...ends, clientOf);
+    const isWriters = ends.includes(layout.writerId ?? '') && ends.some((id) => wired.has(id));
+    return route ? { flight, route, hasWire: isWriters || ends.includes(clientOf) } : [];
   });
 }
 
@@ -129,26 +135,28 @@ function drawBatch(pen: Pen, { flight, x, y }: PlacedFlight, scale: number): voi
   }
 }
 
+function drawRoute(pen: Pen, { flight, route }: PlacedFlight): void {
+  const { line, color } = MESSAGE_GLYPHS[flight.kind];
+  const style =
+    line === 'dotted'
+      ? { stroke: glyphColors(pen.colors, color).stroke, dash: [2, 4] }
+      : { stroke: pen.colors.ghost };
+  pen.withOwner(pen.owner, 0.55, () =>
+    pen.poly('way', 'edge', route.samples, { ...style, width: 1.25 }),
+  );
+}
+
 function drawMessage(
   pen: Pen,
   placed: PlacedFlight,
   { isNarrow }: ClusterLayout,
   hasTrail: boolean,
 ): void {
-  const { flight, route, hasWire, x, y, isLost } = placed;
+  const { flight, x, y, isLost } = placed;
   const kind = glyphKindOf(flight);
-  const { line, color } = MESSAGE_GLYPHS[kind];
-  const { fill, stroke } = glyphColors(pen.colors, color);
-  const isMain = ['redo', 'ack', 'page', 'recovery-answer'].includes(kind);
-  const scale = (isNarrow ? 1 : 1.25) * (isMain ? (isNarrow ? 1.1 : 1.4) : 1);
-  if (!hasWire && kind !== 'heartbeat')
-    pen.withOwner(pen.owner, 0.55, () =>
-      pen.poly('way', 'edge', route.samples, {
-        stroke: line === 'dotted' ? stroke : pen.colors.ghost,
-        width: 1.25,
-        ...(line === 'dotted' && { dash: [2, 4] }),
-      }),
-    );
+  const { fill, stroke } = glyphColors(pen.colors, MESSAGE_GLYPHS[kind].color);
+  const isMain = MAIN_KINDS.includes(kind);
+  const scale = GLYPH_SCALES[isNarrow ? 'narrow' : 'wide'][isMain ? 'main' : 'other'];
   if (isLost) {
     pen.circle('glyph', 'flight', x, y, 10, {
       fill: pen.colors.card,
@@ -175,8 +183,9 @@ export function drawFlights(
     const { id, kind } = placed.flight;
     const isFaint = kind === 'heartbeat' || kind === 'feedback';
     const opacity = display.isFollowed?.(id) === false ? 0.3 : isFaint ? 0.6 : 1;
-    pen.withOwner(String(id), opacity, () =>
-      drawMessage(pen, placed, layout, !display.reducedMotion),
-    );
+    pen.withOwner(String(id), opacity, () => {
+      if (!placed.hasWire && !isFaint) drawRoute(pen, placed);
+      drawMessage(pen, placed, layout, !display.reducedMotion);
+    });
   }
 }

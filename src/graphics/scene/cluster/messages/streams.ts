@@ -11,6 +11,7 @@ import type { RoutedFlight } from './flights.ts';
 
 /** The shortest time on screen for which a reader can follow one message, in seconds. */
 const MIN_HOP_SECONDS = 0.12;
+const TYPICAL_HOP_US = 300;
 const MAX_FOLLOWABLE_MESSAGES = 60;
 /** Streams turn back into messages only with this margin, so that the two do not alternate. */
 const HYSTERESIS = 1.5;
@@ -32,44 +33,52 @@ const STREAMED_KINDS: readonly FlightView['kind'][] = [
 /** Remembers which routes have recently carried messages. */
 export class Streams {
   #isOn = false;
-  readonly #lastSeen = new Map<string, RoutedFlight & { readonly seenUs: Micros }>();
+  readonly #lastSeen = new Map<
+    string,
+    Omit<RoutedFlight, 'hasWire'> & { readonly seenUs: Micros }
+  >();
   #flights: readonly RoutedFlight[] = [];
 
   /** Returns true if the frame should show streams instead of single messages. */
-  update(
-    flights: readonly RoutedFlight[],
-    isLoaded: boolean,
-    { shownUs, rateUs, isPlaying, reducedMotion }: FrameDisplay,
-  ): boolean {
-    const margin = this.#isOn ? HYSTERESIS : 1;
-    const hopUs =
-      flights.reduce((sum, { flight }) => sum + flight.dueUs - flight.sentUs, 0) / flights.length;
-    const isDense =
-      flights.length * margin > MAX_FOLLOWABLE_MESSAGES ||
-      hopUs < rateUs * MIN_HOP_SECONDS * margin;
-    this.#isOn =
-      isPlaying === true &&
-      (reducedMotion || isLoaded || (flights.length > 0 ? isDense : this.#isOn));
-    if (!this.#isOn) this.#lastSeen.clear();
-    else if (flights !== this.#flights)
-      for (const routed of flights) {
-        const { kind, fromHost, toHost, lost } = routed.flight;
-        if (lost === null && STREAMED_KINDS.includes(kind))
-          this.#lastSeen.set(`${kind}:${kind === 'query' ? '' : fromHost}-${toHost}`, {
-            ...routed,
-            seenUs: shownUs,
-          });
-      }
-    this.#flights = flights;
-    for (const [key, { seenUs }] of this.#lastSeen)
-      if (shownUs < seenUs || shownUs - seenUs > rateUs * LINGER_SECONDS)
+  update(flights: readonly RoutedFlight[], isLoaded: boolean, display: FrameDisplay): boolean {
+    const { shownUs, rateUs, isPlaying = false, reducedMotion } = display;
+    this.#isOn = isPlaying && (reducedMotion || isLoaded || this.#isDense(flights, rateUs));
+    if (!this.#isOn) this.clear();
+    else if (flights !== this.#flights) this.#remember(flights, shownUs);
+    const lingerUs = rateUs * LINGER_SECONDS;
+    for (const [key, { seenUs, flight }] of this.#lastSeen)
+      if (shownUs < seenUs || shownUs > Math.max(seenUs + lingerUs, flight.dueUs))
         this.#lastSeen.delete(key);
     return this.#isOn;
+  }
+
+  #isDense(flights: readonly RoutedFlight[], rateUs: Micros): boolean {
+    if (flights.length === 0) return this.#isOn;
+    const margin = this.#isOn ? HYSTERESIS : 1;
+    // The longest hop decides, because a client's short hop may be the only one for a moment.
+    const hopUs = Math.max(
+      ...flights.map(({ flight }) => flight.dueUs - flight.sentUs),
+      TYPICAL_HOP_US,
+    );
+    return (
+      flights.length * margin > MAX_FOLLOWABLE_MESSAGES || hopUs < rateUs * MIN_HOP_SECONDS * margin
+    );
+  }
+
+  #remember(flights: readonly RoutedFlight[], seenUs: Micros): void {
+    this.#flights = flights;
+    for (const { flight, route } of flights) {
+      const { kind, fromHost, toHost, lost } = flight;
+      const key = `${kind}:${kind === 'query' ? '' : fromHost}-${toHost}`;
+      if (lost === null && STREAMED_KINDS.includes(kind))
+        this.#lastSeen.set(key, { flight, route, seenUs });
+    }
   }
 
   /** Forgets the routes, which belong to a layout. */
   clear(): void {
     this.#lastSeen.clear();
+    this.#flights = [];
   }
 
   /** Draws evenly spaced marks that drift along each route or, with reduced motion, an arrow. */

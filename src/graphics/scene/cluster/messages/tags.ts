@@ -1,7 +1,7 @@
 import type { Tone, Wordings } from '../../../../analysis/cluster-model/model.ts';
 import type { FlightView } from '../../../../sim/aurora/view/view.ts';
 import type { Rect } from '../../drawing/display-list.ts';
-import { bottom, encloses, insetRect, overlaps, rect } from '../../drawing/geometry.ts';
+import { encloses, insetRect, overlaps, rect } from '../../drawing/geometry.ts';
 import { glyphKindOf, MESSAGE_GLYPHS } from '../../drawing/glyphs.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { ClusterDisplay } from '../display.ts';
@@ -16,27 +16,29 @@ const NAMES: Partial<Record<FlightView['kind'], string>> = {
   'page-request': 'page request',
   recovery: 'request',
   'recovery-answer': 'reply',
-  refusal: 'rejected',
+  'gossip-fill': 'gossip',
 };
+
+function namesOf({ kind, count, page }: FlightView): Wordings {
+  if (kind === 'page') return [`page ${page}`];
+  if (kind === 'redo') return [count > 1 ? 'redo records' : 'redo record', 'redo'];
+  return NAMES[kind] ? [NAMES[kind]] : [];
+}
+
+function contentsOf({ kind, first, last, label }: FlightView): Wordings {
+  if (kind === 'redo') return [`LSN ${[...new Set([first, last])].join('–')}`];
+  return label && kind !== 'ack' && NAMES[kind] ? [label] : [];
+}
 
 function wordingsOf(
   { flight, isLost }: PlacedFlight,
   mode: ClusterDisplay['messageLabels'],
 ): Wordings {
-  const { kind, first, last, count, label, page } = flight;
+  const { kind, label } = flight;
   if (isLost) return ['lost'];
   if (kind === 'refusal') return label ? [`rejected: ${label}`, 'rejected'] : ['rejected'];
   if (mode === 'few') return [];
-  if (kind === 'page') return [`page ${page}`];
-  const lsns = [...new Set([first, last])].join('–');
-  if (kind === 'redo')
-    return [
-      mode === 'contents' ? `LSN ${lsns}` : count > 1 ? 'redo records' : 'redo record',
-      'redo',
-    ];
-  const name = NAMES[kind];
-  const isDetailed = mode === 'contents' && label !== '' && name && kind !== 'ack';
-  return [...(isDetailed ? [label] : []), ...(name ? [name] : [])];
+  return mode === 'contents' ? [...contentsOf(flight), ...namesOf(flight)] : namesOf(flight);
 }
 
 const obstaclesByLayout = new WeakMap<ClusterLayout, readonly Rect[]>();
@@ -64,7 +66,7 @@ export function drawMessageTags(
   display: ClusterDisplay,
 ): void {
   if (flights.length === 0) return;
-  const area = insetRect({ ...layout.bands, h: bottom(layout.bands) - layout.bands.y }, 2);
+  const area = insetRect(layout.bands, 2);
   const taken = [...obstaclesOf(layout), ...flights.map(({ x, y }) => rect(x - 9, y - 9, 18, 18))];
   const labeled = new Set<string>();
   for (const placed of flights.toSorted((a, b) => b.flight.dueUs - a.flight.dueUs)) {

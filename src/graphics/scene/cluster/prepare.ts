@@ -1,0 +1,74 @@
+import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
+import { bottom, rect, right } from '../drawing/geometry.ts';
+import { describeCluster } from './description.ts';
+import { type InteriorDrawing, layoutInterior } from './inside/interior.ts';
+import { nodePortY } from './layout/routes.ts';
+import type { ClusterLayout } from './layout/types.ts';
+import { type Axis, placeAxis } from './log.ts';
+import { magnifyRect } from './magnify.ts';
+import { routeFlights } from './messages/flights.ts';
+import { pageStack } from './node-row.ts';
+import { clusterBoxes, clusterTargets } from './targets.ts';
+
+function openedInterior(
+  model: ClusterModel,
+  layout: ClusterLayout,
+  axis: Axis,
+): InteriorDrawing | null {
+  const id = model.opened?.id ?? '';
+  const place = layout.nodes.get(id) ?? layout.instances.get(id);
+  if (!place) return null;
+  const { box, name, note } = place;
+  const machine = model.zones
+    .flatMap(({ nodes, instances }) => [...nodes, ...instances])
+    .find((each) => each.id === id);
+  const headerX = note ? (machine?.note ? right(note) : note.x) : right(name);
+  const disk = [...layout.nodes.values()].find((node) => node.disk)?.disk;
+  return layoutInterior(model, {
+    box,
+    body: rect(box.x + 8, bottom(name), box.w - 16, bottom(box) - bottom(name) - 8),
+    header: rect(headerX, name.y, Math.max(0, right(box) - 44 - headerX), name.h),
+    columnXs: axis.xs.map((x, k) => (k < axis.first ? null : x)),
+    pagesX: disk ? pageStack(disk).x : right(box) - 40,
+    portY: nodePortY(place),
+    countBox: (model.count && layout.instances.get(id)?.count) ?? null,
+    isNarrow: layout.isNarrow,
+  });
+}
+
+/** Returns a function that calls `compute` once, when its result is first needed. */
+function once<T>(compute: () => T): () => T {
+  let cached: { readonly value: T } | null = null;
+  return () => {
+    cached ??= { value: compute() };
+    return cached.value;
+  };
+}
+
+/** Computes what depends on the model and the layout, but not on the time. */
+export function prepare(
+  model: ClusterModel,
+  layout: ClusterLayout,
+  scale: number,
+  hasControls: boolean,
+) {
+  const axis = placeAxis(model.log, layout, 0);
+  const interior = openedInterior(model, layout, axis);
+  const boxes = once(() => ({ ...clusterBoxes(model, layout), ...interior?.boxes }));
+  const targets = () =>
+    hasControls ? [...clusterTargets(model, layout), ...(interior?.targets ?? [])] : [];
+  return {
+    model,
+    layout,
+    hasControls,
+    axis,
+    interior,
+    boxes,
+    flights: routeFlights(model, layout),
+    hitTargets: once(() => targets().map((target) => magnifyRect(target, scale))),
+    scaledBoxes: once(() =>
+      Object.fromEntries(Object.entries(boxes()).map(([id, box]) => [id, magnifyRect(box, scale)])),
+    ),
+    description: once(() => `${describeCluster(model)} ${interior?.description ?? ''}`.trim()),
+  };
+}

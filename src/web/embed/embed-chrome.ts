@@ -1,6 +1,5 @@
 import { createElement, createSvg } from '../../graphics/host/dom.ts';
-import { type LandingLayout, layoutLanding } from '../../graphics/scene/landing/layout.ts';
-import type { ExtraCaptionHeight } from '../landing/landing-page.ts';
+import type { PageMargins } from '../landing/page-layout.ts';
 import styles from './embed.module.css';
 import type { EmbedDisplayMode } from './embed-params.ts';
 
@@ -8,31 +7,21 @@ import type { EmbedDisplayMode } from './embed-params.ts';
  * The height reserved below the picture for the caption and buttons, by layout and display mode.
  */
 const CAPTION_AREA_PX = {
-  narrow: { picture: 8, sentence: 132, steps: 216, controls: 216 },
-  short: { picture: 8, sentence: 72, steps: 128, controls: 128 },
-  usual: { picture: 16, sentence: 108, steps: 168, controls: 168 },
+  narrow: { picture: 0, sentence: 132, steps: 216, controls: 216 },
+  short: { picture: 0, sentence: 72, steps: 128, controls: 128 },
+  usual: { picture: 0, sentence: 108, steps: 168, controls: 168 },
 } as const;
 
-/**
- * Returns the extra caption height for an embed. The full page gives the caption a proportion of
- * its height, but an embed gives it a fixed height and leaves the rest to the picture.
- */
-export const embedCaptionHeight =
-  (show: EmbedDisplayMode): ExtraCaptionHeight =>
-  (widthPx, heightPx) => {
-    const layoutFor = (captionPx: number): LandingLayout =>
-      layoutLanding(widthPx, heightPx, captionPx);
-    const { narrow, short } = layoutFor(0);
-    const targetY = heightPx - CAPTION_AREA_PX[narrow ? 'narrow' : short ? 'short' : 'usual'][show];
-    let captionPx = 0;
-    // Solve for the extra height that puts the caption at `targetY`. Two iterations are needed
-    // because the caption moves at different rates in the small and large phone layouts.
-    for (let i = 0; i < 2; i++) {
-      const { captionY } = layoutFor(captionPx);
-      captionPx += (captionY - targetY) / (captionY - layoutFor(captionPx + 1).captionY);
-    }
-    return captionPx;
-  };
+/** The height of the link to the full app, and of the pause button. */
+const HEADER_PX = 40;
+
+/** Returns the space around an embed's picture. */
+export const embedMargins =
+  (show: EmbedDisplayMode): PageMargins =>
+  ({ isNarrow, isShort }) => ({
+    top: HEADER_PX,
+    bottom: CAPTION_AREA_PX[isNarrow ? 'narrow' : isShort ? 'short' : 'usual'][show],
+  });
 
 const EXTERNAL_LINK_PATH = 'M9 5H5v14h14v-4M13 4h7v7M20 4l-9 9';
 

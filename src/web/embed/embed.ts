@@ -27,7 +27,7 @@ import { mountSeekProgressBanner } from '../landing/seek-progress-banner.ts';
 import { installTermPopover } from '../landing/terms/term-popover.ts';
 import { createEmbedCommands } from './commands.ts';
 import styles from './embed.module.css';
-import { createEmbedHeader, embedCaptionHeight } from './embed-chrome.ts';
+import { createEmbedHeader, embedMargins, fleetFragment } from './embed-chrome.ts';
 import { EmbedNotifier } from './embed-notifier.ts';
 import { type EmbedParams, parseEmbedParams } from './embed-params.ts';
 import { type ParsedEmbedLink, parseEmbedLink, rateOf } from './embed-route.ts';
@@ -94,6 +94,8 @@ function mountStage(
         : Object.assign(createElement('div', undefined), { role: 'group' }),
     openQuestions: null,
     openMenu: select,
+    openFleet: () => void open(browserUrl.base() + fleetFragment(playerHandle), '_blank', 'noopener'),
+    margins: embedMargins(params.show),
   });
   // Listen for clicks as well, because some browsers do not focus a button when it is clicked.
   for (const eventType of ['focusin', 'click'])
@@ -103,7 +105,6 @@ function mountStage(
     });
   stage.root.classList.add(styles['embedded'] ?? '');
   stage.root.dataset['show'] = params.show;
-  stage.reserveCaptionSpace(embedCaptionHeight(params.show));
   stage.show(true);
   const headline = stage.root.querySelector('#headline') as Node;
   if (tour) currentLink = followEmbeddedTour(tour, playerHandle, stage);

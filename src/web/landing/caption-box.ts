@@ -23,20 +23,17 @@ export class CaptionBox {
   readonly #detail = createElement('span', undefined);
   readonly #prompt = createElement('span', undefined);
   readonly #link = createButton(styles['link'], () => this.#onLinkClick?.());
-  readonly #readLink: HTMLButtonElement;
   #onLinkClick: (() => void) | undefined;
   #renderedKey = '';
 
-  constructor(showRead: () => void) {
-    this.#readLink = createButton(styles['link'], showRead);
-    this.#readLink.hidden = true;
+  constructor() {
     this.#headline.ariaLive = 'polite';
     this.#headline.id = 'headline';
     this.#headline.tabIndex = -1;
     const action = createElement('span', styles['prompt'], this.#prompt, ' ', this.#link);
     this.root.append(
       this.#headline,
-      createElement('p', styles['detail'], this.#detail, ' ', this.#readLink, ' ', action),
+      createElement('p', styles['detail'], this.#detail, ' ', action),
     );
   }
 
@@ -47,11 +44,10 @@ export class CaptionBox {
   render(
     { headline, detail, prompt = '' }: Caption,
     link: CaptionLink | null,
-    offersRead = false,
   ): void {
     const [label = '', onClick] = link ?? [];
     this.#onLinkClick = onClick;
-    const key = [headline, detail, prompt, label, offersRead].join('|');
+    const key = [headline, detail, prompt, label].join('|');
     if (key === this.#renderedKey) return;
     this.#renderedKey = key;
     const focused = this.root.querySelector(':focus');
@@ -60,8 +56,6 @@ export class CaptionBox {
     setText(this.#detail, detail, markGlossaryTerms(detail, markedTerms));
     setText(this.#prompt, prompt, prompt ? [createIcon('power'), prompt] : []);
     setText(this.#link, label);
-    setText(this.#readLink, offersRead ? 'Show a read' : '');
-    this.#readLink.hidden = !offersRead;
     this.#link.hidden = link === null;
     if (focused?.matches('[hidden]') || focused?.isConnected === false) this.#headline.focus();
   }

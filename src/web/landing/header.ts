@@ -10,7 +10,8 @@ import type { PageShell } from './landing-page.ts';
 export interface HeaderActions {
   /** Opens the Share panel. */
   share(): void;
-  openTools(): void;
+  /** Opens the workbench, at the given view if there is one. */
+  openTools(view?: 'fleet'): void;
   openLink(fragment: string): void;
   /** Opens the course, which lists the twelve questions. */
   openQuestions(): void;
@@ -70,7 +71,7 @@ export function createPageShell(actions: HeaderActions): PageShell {
   const buttonClass = styles['button'] ?? '';
   const shareButton = createHeaderButton('Share', buttonClass, 'share', share);
   shareButton.ariaHasPopup = 'dialog';
-  const toolsButton = createHeaderButton('All tools', buttonClass, 'tools', openTools);
+  const toolsButton = createHeaderButton('All tools', buttonClass, 'tools', () => openTools());
   toolsButton.id = ALL_TOOLS_BUTTON_ID;
   const label = createElement('span', undefined, 'Incidents');
   const link = createElement('a', buttonClass, createIcon('incidents'), label);
@@ -84,5 +85,6 @@ export function createPageShell(actions: HeaderActions): PageShell {
     stage: createElement('main', undefined),
     openQuestions,
     openMenu,
+    openFleet: () => openTools('fleet'),
   };
 }

@@ -1,7 +1,7 @@
 /**
  * The landing page is the first screen, labeled "simple view" in the UI. It shows one protection
  * group's six storage nodes and their write quorum, and lets the user kill nodes or step through a
- * write. It uses plain DOM, without React.
+ * write or a read. It uses plain DOM, without React.
  *
  * `LandingPage` owns the elements. It renders the `LandingScreen` that `landing-presenter.ts`
  * computes, with `picture.ts` for the drawing and `playback-bar.ts` for the controls. `start.ts` is
@@ -12,8 +12,8 @@ import type { PlayerHandle } from '../../app/player/create-player.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { PictureHost } from '../../graphics/host/picture-host.ts';
+import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
-import { type LandingLayout, layoutLanding } from '../../graphics/scene/landing/layout.ts';
 import type { Theme } from '../../graphics/scene/theme/palettes.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { AutoFastForward } from './auto-fast-forward.ts';
@@ -21,7 +21,8 @@ import { CaptionBox, type CaptionLink } from './caption-box.ts';
 import styles from './landing.module.css';
 import { LandingPresenter } from './landing-presenter.ts';
 import type { LandingScreen } from './landing-screen.ts';
-import { createScreenPicture, type LandingHitTarget } from './picture.ts';
+import { captionMargins, layoutPage, type PageLayout, type PageMargins, storyMargins, withStatusOnly } from './page-layout.ts';
+import { createScreenPicture } from './picture.ts';
 import { LandingPlaybackBar } from './playback-bar.ts';
 import { QuorumSelect } from './quorum-select.ts';
 import { TimelineMarks } from './timeline-marks.ts';
@@ -40,6 +41,10 @@ export interface PageShell {
   readonly openQuestions: (() => void) | null;
   /** Opens the menu of actions for an entity. */
   openMenu(subject: EntityRef): void;
+  /** Shows the run in the Fleet view, which lists every storage node. Null if there is no app to open. */
+  readonly openFleet: (() => void) | null;
+  /** The space around the picture, if it differs from the full page's. */
+  readonly margins?: PageMargins;
 }
 
 /** Display options that the rest of the app sets on the landing page. */
@@ -54,61 +59,43 @@ export interface PageDisplayOptions {
 
 /** The ID of the element into which the guided story's text is rendered. */
 export const STORY_PANEL_ID = 'stage-story';
-/**
- * The extra space that the story's text needs compared to a caption, as a fraction of the viewport
- * height.
- */
-const STORY_HEIGHT_RATIO = 0.2;
 
 const TOUCH_MEDIA_QUERY = matchMedia('(hover: none)');
 
-/**
- * Returns the extra height in pixels to reserve below the picture, beyond the normal caption, for a
- * given viewport size.
- */
-export type ExtraCaptionHeight = (widthPx: number, heightPx: number) => number;
-
-/** Leaves one line below the picture, or two on a phone. */
-const statusOnlyHeight: ExtraCaptionHeight = (widthPx, heightPx) => {
-  const { captionY, narrow } = layoutLanding(widthPx, heightPx);
-  return captionY - heightPx + (narrow ? 52 : 36);
-};
-
-/** The landing page: a picture of the quorum, a caption and a playback bar. */
+/** The landing page: the picture of the cluster, a caption and a playback bar. */
 export class LandingPage {
   readonly root: HTMLElement;
   readonly #container: HTMLElement;
   readonly #playerHandle: PlayerHandle;
-  readonly #host: PictureHost<LandingHitTarget>;
+  readonly #host: PictureHost<ClusterTarget>;
   readonly #picture;
-  readonly #captionBox = new CaptionBox(() => void this.#presenter.showRead());
+  readonly #captionBox = new CaptionBox();
   readonly #bar: LandingPlaybackBar;
   readonly #quorumSelect: QuorumSelect;
   /** An empty panel that the app fills with the guided story. */
   readonly #story = createElement('section', styles['story']);
-  readonly #fade = createElement('div', styles['fade']);
   readonly #presenter: LandingPresenter;
   readonly #marks: TimelineMarks;
   readonly #fastForward: AutoFastForward;
   #renderedScreen: LandingScreen | null = null;
   #group: GroupId | null = null;
-  readonly #openQuestions: PageShell['openQuestions'];
+  readonly #shell: PageShell;
   /** True once the user has seen the cluster lose its write quorum. */
   #hasSeenWritesStop = false;
   #isShown = false;
-  #extraCaptionPx: ExtraCaptionHeight = () => 0;
-  #layout: LandingLayout;
+  #layout: PageLayout;
 
   /** Builds the page's elements. Nothing is painted until `show` is called. */
   constructor(
     container: HTMLElement,
     playerHandle: PlayerHandle,
-    { header, stage, openQuestions, openMenu }: PageShell,
+    shell: PageShell,
   ) {
+    const { header, stage, openQuestions, openMenu } = shell;
     const { player } = playerHandle;
     this.#container = container;
     this.#playerHandle = playerHandle;
-    this.#openQuestions = openQuestions;
+    this.#shell = shell;
     const presenter = new LandingPresenter(playerHandle, () => this.paint());
     this.#presenter = presenter;
     this.#marks = new TimelineMarks(player);
@@ -117,8 +104,10 @@ export class LandingPage {
     this.#bar = new LandingPlaybackBar(player, {
       forward: () => void presenter.forward(),
       back: () => void presenter.back(),
+      showRead: () => void presenter.showRead(),
       openQuestions,
     });
+    stage.classList.add(styles['stage'] ?? '');
     stage.setAttribute('aria-labelledby', 'headline');
     this.#story.id = STORY_PANEL_ID;
     this.#story.hidden = true;
@@ -133,7 +122,6 @@ export class LandingPage {
       activate: (target) => this.#onTargetClick(target),
       openMenu,
     });
-    this.#host.drawing.after(this.#fade);
     stage.append(this.#quorumSelect.root, this.#story, this.#captionBox.root);
     this.#picture = createScreenPicture(this.#host.viewport.measure);
     this.#layout = this.#computeLayout();
@@ -144,25 +132,17 @@ export class LandingPage {
    * space.
    */
   setDisplayOptions({ isReadingStory, isPresenting, group }: PageDisplayOptions): void {
-    this.root.toggleAttribute('data-presenting', isPresenting);
-    if (isReadingStory === this.#story.hidden) {
-      this.#captionBox.root.hidden = isReadingStory;
-      this.#story.hidden = !isReadingStory;
-      this.root.toggleAttribute('data-reading', isReadingStory);
-      this.reserveCaptionSpace((_, heightPx) =>
-        isReadingStory ? STORY_HEIGHT_RATIO * heightPx : 0,
-      );
-    }
-    if (group === this.#group) return;
+    const { root } = this;
+    const isUnchanged =
+      isPresenting === root.hasAttribute('data-presenting') &&
+      isReadingStory === root.hasAttribute('data-reading') &&
+      group === this.#group;
+    if (isUnchanged) return;
+    root.toggleAttribute('data-presenting', isPresenting);
+    root.toggleAttribute('data-reading', isReadingStory);
+    this.#captionBox.root.hidden = isReadingStory;
+    this.#story.hidden = !isReadingStory;
     this.#group = group;
-    this.#refresh();
-  }
-
-  /**
-   * Sets the extra height reserved for the caption, which may be negative, and updates the layout.
-   */
-  reserveCaptionSpace(extraCaptionPx: ExtraCaptionHeight): void {
-    this.#extraCaptionPx = extraCaptionPx;
     this.#applyLayout();
   }
 
@@ -187,39 +167,40 @@ export class LandingPage {
     this.#applyLayout();
   }
 
-  #computeLayout(): LandingLayout {
-    const { widthPx, heightPx } = this.#host.viewport;
-    const extraPx = this.#bar.root.hidden ? statusOnlyHeight : this.#extraCaptionPx;
-    return layoutLanding(widthPx, heightPx, extraPx(widthPx, heightPx));
+  #computeLayout(): PageLayout {
+    const { margins = this.#story.hidden ? captionMargins : storyMargins } = this.#shell;
+    // The picture fits its area, so it is not magnified again by the style sheet's scaling.
+    const isHall = this.root.hasAttribute('data-presenting');
+    const canvas = { ...this.#host.viewport, isHall };
+    return layoutPage(canvas, this.#bar.root.hidden ? withStatusOnly(margins) : margins);
   }
 
-  /** Recomputes the layout and aligns the DOM overlays with the picture. */
+  /** Recomputes the layout, aligns the DOM overlays with the picture, and repaints. */
   #applyLayout(): void {
     this.#layout = this.#computeLayout();
-    const { narrow, short, captionY, heightPx } = this.#layout;
-    this.root.toggleAttribute('data-narrow', narrow);
-    this.root.toggleAttribute('data-short', short);
+    const { isNarrow, isShort, captionY } = this.#layout;
+    this.root.toggleAttribute('data-narrow', isNarrow);
+    this.root.toggleAttribute('data-short', isShort);
     this.#captionBox.root.style.insetBlockStart = `${captionY}px`;
     this.#story.style.insetBlockStart = `${captionY}px`;
-    this.#fade.style.blockSize = `${heightPx - captionY + 20}px`;
-    // The fade is measured in rem, so leave room for it to be twice as long.
-    this.#host.setVisibleHeight(Math.ceil(captionY) + 28);
-    this.#refresh();
+    this.#host.setVisibleHeight(captionY);
+    const isTouch = TOUCH_MEDIA_QUERY.matches;
+    this.#presenter.setOptions({ group: this.#group, isNarrow, isTouch });
+    this.paint();
   }
 
   #captionLink({ link }: LandingScreen): CaptionLink | null {
     if (link === 'undo') return ['Undo', () => void this.#presenter.undo()];
-    return link && this.#openQuestions && ['Continue with the questions', this.#openQuestions];
+    const { openQuestions } = this.#shell;
+    return link && openQuestions && ['Continue with the questions', openQuestions];
   }
 
   #renderControls(screen: LandingScreen): void {
-    this.#quorumSelect.render(this.#layout);
-    this.#quorumSelect.root.hidden = screen.logs !== null;
     // The list of steps hides the timeline.
     if (!screen.steps && this.#marks.refresh())
       this.#bar.renderMarks(this.#marks.faults, this.#marks.commits);
     this.#bar.renderSteps(screen.steps);
-    this.#captionBox.render(screen.caption, this.#captionLink(screen), screen.offersRead);
+    this.#captionBox.render(screen.caption, this.#captionLink(screen));
   }
 
   /** Paints the current state. Called for every frame in which something changes. */
@@ -231,13 +212,18 @@ export class LandingPage {
     this.#renderedScreen = screen;
     const { moment } = screen;
     this.#fastForward.update(moment.view);
-    const layout = this.#layout;
+    const { viewport } = this.#layout;
     const time = {
       shownUs: stepper.isSeeking() ? moment.view.timeUs : player.shownUs(),
       rateUs: player.rateUs(),
+      isPlaying: player.isPlaying() || player.state() === 'stepping',
       reducedMotion: this.#playerHandle.reducedMotion(),
     };
-    this.#host.show(({ theme }) => this.#picture(screen, layout, { ...time, theme }));
+    this.#host.show(({ theme }) => {
+      const picture = this.#picture(screen, viewport, { ...time, theme });
+      this.#quorumSelect.render(picture.countBox);
+      return picture;
+    });
     this.#hasSeenWritesStop ||= !moment.group.writesOk;
     this.#bar.render();
   }
@@ -269,16 +255,11 @@ export class LandingPage {
     if (!this.#playerHandle.reducedMotion()) player.play();
   }
 
-  #onTargetClick(target: LandingHitTarget): void {
-    if (target.action?.act) void this.#presenter.act(target.action.act);
-    else if ('lsn' in target) this.#presenter.showRecordOrigin(target);
-  }
-
-  /** Repaints after a change of layout or display options. */
-  #refresh(): void {
-    const isTouch = TOUCH_MEDIA_QUERY.matches;
-    this.#presenter.setOptions({ group: this.#group, isNarrow: this.#layout.narrow, isTouch });
-    this.paint();
+  #onTargetClick({ id, action, opens, leadsTo, lsn }: ClusterTarget): void {
+    if (action?.act) void this.#presenter.act(action.act);
+    else if (opens !== undefined) this.#presenter.open(opens);
+    else if (leadsTo) this.#shell.openFleet?.();
+    else if (lsn !== undefined) this.#presenter.showRecordOrigin(id, lsn);
   }
 
   /** The headline of the current caption. */

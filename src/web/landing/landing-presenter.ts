@@ -3,6 +3,9 @@
  * can drive the page without a browser.
  */
 
+import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
+import { createLogScale } from '../../analysis/cluster-model/log-scale.ts';
+import type { Opened } from '../../analysis/cluster-model/options.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { describeEngineFault } from '../../app/player/engine-fault-text.ts';
 import { undoAndReturn } from '../../app/run/undo-and-return.ts';
@@ -14,13 +17,18 @@ import type { Lsn } from '../../sim/database/ids.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 import { isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
 import { type Caption, landingCaption } from './landing-caption.ts';
-import { hasFailure, type LandingScreen, steppingScreen } from './landing-screen.ts';
+import { hasFailure, type LandingScreen, type ScreenContent, steppingScreen } from './landing-screen.ts';
 import { deriveLandingState } from './landing-state.ts';
-import { describeRecordOrigin, type RecordOriginTarget } from './record-origins.ts';
+import { describeRecordOrigin } from './record-origins.ts';
 
 const NO_WRITE_CAPTION: Caption = {
   headline: 'There is no write to step through.',
   detail: 'No client can send one at this point in the run. Choose Play to continue.',
+};
+
+const NO_REPLICA_CAPTION: Caption = {
+  headline: 'There is no read replica to query.',
+  detail: 'These steps follow a page from a storage node to a running replica.',
 };
 
 const NO_READ_CAPTION: Caption = {
@@ -33,13 +41,18 @@ export interface PresenterOptions {
   readonly group: GroupId | null;
   readonly isNarrow: boolean;
   readonly isTouch: boolean;
+  /** The machine that the user has opened. */
+  readonly opened: Opened | null;
 }
 
 export class LandingPresenter {
   readonly #handle: PlayerHandle;
   readonly #tracker: LifecycleTracker;
   readonly #onChange: () => void;
-  #options: PresenterOptions = { group: null, isNarrow: false, isTouch: false };
+  #options: PresenterOptions = { group: null, isNarrow: false, isTouch: false, opened: null };
+  readonly #logScale = createLogScale();
+  /** True if the user has closed the node that the current read opened. */
+  #isStepNodeClosed = false;
   #screen: LandingScreen | null = null;
   /** The inputs from which `#screen` was computed. */
   #inputs: readonly unknown[] = [];
@@ -69,8 +82,10 @@ export class LandingPresenter {
     if (this.#notice?.view !== view) this.#notice = null;
     const step = stepper.moment();
     const isAnimating = player.state() === 'stepping';
+    const lsnsPerColumn = this.#logScale(view, player.rateUs(), player.isPlaying());
     const inputs = [
       view,
+      lsnsPerColumn,
       step,
       stepSelection.getState(),
       isAnimating,
@@ -81,54 +96,56 @@ export class LandingPresenter {
     if (previous && inputs.every((input, k) => input === this.#inputs[k])) return previous;
     this.#inputs = inputs;
     const screen = step
-      ? steppingScreen(stepper, step, this.#options.isNarrow)
+      ? steppingScreen(stepper, step, (read) => player.inspect(read), this.#options.isNarrow)
       : this.#clusterScreen();
     // The text changes when the step's animation arrives, and not on the way.
-    this.#screen =
+    const content =
       step && isAnimating && previous?.steps
         ? { ...screen, caption: previous.caption, link: previous.link, steps: previous.steps }
         : this.#withNotice(screen);
+    if (!content.options.opened) this.#isStepNodeClosed = false;
+    const stepNode = this.#isStepNodeClosed ? null : content.options.opened;
+    const opened = this.#options.opened ?? stepNode ?? null;
+    const model = deriveClusterModel(content.moment, { ...content.options, lsnsPerColumn, opened });
+    this.#screen = { ...content, model };
     return this.#screen;
   }
 
-  #clusterScreen(): LandingScreen {
+  /** Opens a machine. Null closes the opened one, even if a step opened it. */
+  open(opened: Opened | null): void {
+    this.#isStepNodeClosed = opened === null;
+    this.setOptions({ opened });
+    this.#onChange();
+  }
+
+  #clusterScreen(): ScreenContent {
     const { player } = this.#handle;
     const { group, isTouch } = this.#options;
-    const state = deriveLandingState(player.view(), this.#tracker.current(), group, {
-      page: null,
-      selectedLsn: null,
-    });
+    const state = deriveLandingState(player, this.#tracker, group);
     const caption = landingCaption({
       ...state,
       interventions: interventionsUpTo(player.run(), player.position()),
       lostCommitCount: this.#tracker.lostCommitCount(),
       isTouch,
     });
-    const link = hasFailure(state.moment) && player.canUndo() ? 'undo' : null;
-    const [replica] = runningReplicas(player.view());
-    const offersRead =
-      caption.state === 'below-read-quorum' && !!replica && isNodeReachable(replica);
-    return { moment: state.moment, logs: null, caption, link, offersRead, steps: null };
+    const link = hasFailure(state) && player.canUndo() ? 'undo' : null;
+    return { moment: state, options: {}, caption, link, steps: null };
   }
 
-  #withNotice(screen: LandingScreen): LandingScreen {
+  #withNotice(screen: ScreenContent): ScreenContent {
     const fault = this.#handle.player.fault();
     if (fault) {
       const caption = {
         headline: 'The simulation has stopped.',
         detail: describeEngineFault(fault),
       };
-      return { ...screen, caption, link: null, offersRead: false };
+      return { ...screen, caption, link: null };
     }
     if (!this.#notice) return screen;
     const { caption, lsn } = this.#notice;
-    return {
-      ...screen,
-      caption,
-      link: null,
-      offersRead: false,
-      moment: { ...screen.moment, selectedLsn: lsn },
-    };
+    const marker = { id: 'selected', tone: 'redo', isDashed: true } as const;
+    const markers = lsn === null ? [] : [{ ...marker, lsn, wordings: [`LSN ${lsn}`] }];
+    return { ...screen, caption, link: null, options: { ...screen.options, markers } };
   }
 
   #showNotice(caption: Caption, lsn: Lsn | null): void {
@@ -142,7 +159,9 @@ export class LandingPresenter {
   }
 
   async showRead(): Promise<void> {
-    if (!(await this.#handle.stepper.followRead())) this.#showNotice(NO_READ_CAPTION, null);
+    if (!runningReplicas(this.#handle.player.view()).some(isNodeReachable))
+      this.#showNotice(NO_REPLICA_CAPTION, null);
+    else if (!(await this.#handle.stepper.followRead())) this.#showNotice(NO_READ_CAPTION, null);
   }
 
   back(): Promise<void> {
@@ -177,12 +196,7 @@ export class LandingPresenter {
     else player.replaceRun(run, endOfInstant(player.position().timeUs));
   }
 
-  showRecordOrigin(target: RecordOriginTarget): void {
-    const { lsn, headline, statement } = describeRecordOrigin(
-      target,
-      this.screen().moment,
-      this.#tracker,
-    );
-    this.#showNotice({ headline, detail: statement }, lsn);
+  showRecordOrigin(targetId: string, lsn: Lsn): void {
+    this.#showNotice(describeRecordOrigin(targetId, lsn, this.screen().moment), lsn);
   }
 }

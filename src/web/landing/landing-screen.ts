@@ -1,18 +1,17 @@
-import type { SixLogs } from '../../analysis/history/recovery-logs-types.ts';
+import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
+import type { ClusterOptions, ClusterSource, Opened } from '../../analysis/cluster-model/options.ts';
+import { PAGE_READ_STAGES } from '../../analysis/history/page-read-lifecycle.ts';
 import { hasLostWriter } from '../../analysis/history/write-lifecycle.ts';
 import type { StepAction, Stepper } from '../../app/stepping/stepper.ts';
-import type { LandingMoment } from '../../graphics/scene/landing/landing-moment.ts';
 import { readStepCaption } from '../../lessons/stepping/read-captions.ts';
-import { steppedSixLogs } from '../../lessons/stepping/recovery-logs.ts';
 import { type StepListItem, stepList } from '../../lessons/stepping/step-list.ts';
 import {
+  hostOf,
   isReadMoment,
   type ReadMoment,
   type WriteMoment,
 } from '../../lessons/stepping/step-moment.ts';
-import { steppedLandingMoment } from '../../lessons/stepping/write-acks.ts';
 import { writeStepCaption } from '../../lessons/stepping/write-captions.ts';
-import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
 import { isDownOrDestroyed } from '../../status/components/nodes.ts';
 import type { Caption } from './landing-caption.ts';
 
@@ -27,16 +26,18 @@ export interface StepControls {
 
 /** Everything that the landing page shows, as plain data. */
 export interface LandingScreen {
-  readonly moment: LandingMoment;
-  /** If set, the picture shows these logs instead of the six nodes. */
-  readonly logs: SixLogs | null;
+  readonly moment: ClusterSource;
+  readonly model: ClusterModel;
   readonly caption: Caption;
   /** The link at the end of the caption. */
   readonly link: 'undo' | 'questions' | null;
-  /** True if the caption also has a link that steps through a read. */
-  readonly offersRead?: boolean;
   /** Null unless the user is stepping. */
   readonly steps: StepControls | null;
+}
+
+/** A screen before its picture is derived. */
+export interface ScreenContent extends Omit<LandingScreen, 'model'> {
+  readonly options: ClusterOptions;
 }
 
 const ACTION_LABELS = {
@@ -47,19 +48,16 @@ const ACTION_LABELS = {
 } as const;
 
 /** True if the picture shows a storage node or an instance that is out of service. */
-export const hasFailure = ({ view, group }: Pick<LandingMoment, 'view' | 'group'>): boolean =>
+export const hasFailure = ({ view, group }: Pick<ClusterSource, 'view' | 'group'>): boolean =>
   group.healthy < group.copies ||
   view.instances.some((each) => isDownOrDestroyed(each) || each.isolated);
 
-const readLandingMoment = ({ view, group, request }: ReadMoment): LandingMoment => ({
-  view,
-  group,
-  write: null,
-  page: request.shown,
-  needed: minQuorumSize(group.write),
-  isStalled: false,
-  selectedLsn: null,
-});
+/** Returns the storage node that is reconstructing the page, or has just done so. */
+function reconstructingNode({ group, request: { shown } }: ReadMoment): Opened | null {
+  const stage = PAGE_READ_STAGES[shown.stages.length - 1];
+  if (stage !== 'base' && stage !== 'built') return null;
+  return { id: hostOf(group, shown.segment), page: shown.page };
+}
 
 function linkFor(
   stepper: Stepper,
@@ -75,8 +73,9 @@ function linkFor(
 export function steppingScreen(
   stepper: Stepper,
   step: WriteMoment | ReadMoment,
+  inspect: ClusterSource['inspect'],
   isNarrow: boolean,
-): LandingScreen {
+): ScreenContent {
   const action = stepper.nextAction();
   const steps = {
     items: stepList(step, isNarrow),
@@ -85,11 +84,19 @@ export function steppingScreen(
     canGoBack: stepper.canGoBack(),
   };
   const link = linkFor(stepper, step, action);
+  const { view, group, eventsNewestFirst } = step;
+  const source = { view, group, write: null, page: null, eventsNewestFirst, inspect };
   return isReadMoment(step)
-    ? { moment: readLandingMoment(step), logs: null, caption: readStepCaption(step), link, steps }
+    ? {
+        moment: { ...source, page: step.request.shown },
+        options: { follows: 'read', show: ['axis'], opened: reconstructingNode(step) },
+        caption: readStepCaption(step),
+        link,
+        steps,
+      }
     : {
-        moment: steppedLandingMoment(step),
-        logs: steppedSixLogs(step),
+        moment: { ...source, write: step.request },
+        options: { follows: 'write', show: ['axis'] },
         caption: writeStepCaption(step),
         link,
         steps,

@@ -1,18 +1,14 @@
+import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
 import { type GroupQuorumStatus, groupQuorumStatus } from '../../analysis/history/group-status.ts';
-import type { LatestLifecycles } from '../../app/selectors/lifecycle-tracker.ts';
-import type { LandingMoment } from '../../graphics/scene/landing/landing-moment.ts';
-import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
+import type { RunPlayer } from '../../app/run/run-player.ts';
+import type { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { blockingGroupId } from '../../status/cluster/status-group.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 
 /** The state that the landing page renders, derived from the run at one position. */
-export interface LandingState {
-  readonly view: ClusterView;
-  readonly group: GroupView;
-  readonly lifecycles: LatestLifecycles;
+export interface LandingState extends ClusterSource {
   readonly quorumStatus: GroupQuorumStatus;
-  readonly moment: LandingMoment;
 }
 
 /**
@@ -20,18 +16,22 @@ export interface LandingState {
  * blocks writes, or else the most recently written one.
  */
 export function deriveLandingState(
-  view: ClusterView,
-  lifecycles: LatestLifecycles,
-  requestedGroup: GroupId | null,
-  details: Pick<LandingMoment, 'page' | 'selectedLsn' | 'stepping'>,
+  player: RunPlayer,
+  tracker: LifecycleTracker,
+  requestedGroup: GroupId | null = null,
 ): LandingState {
-  const blocked = details.stepping || details.page ? null : blockingGroupId(view);
-  const automatic = blocked ?? lastWrittenGroupId(view);
+  const view = player.view();
+  const automatic = blockingGroupId(view) ?? lastWrittenGroupId(view);
   const group = view.groups[requestedGroup ?? automatic ?? 0] ?? view.groups[0];
   if (!group) throw new Error('the volume has no protection group');
-  const { write } = lifecycles;
-  const quorumStatus = groupQuorumStatus(view, group, write);
-  const { writeQuorum, isWriteStalled } = quorumStatus;
-  const moment = { view, group, write, needed: writeQuorum, isStalled: isWriteStalled, ...details };
-  return { view, group, lifecycles, quorumStatus, moment };
+  const { write, page } = tracker.current();
+  return {
+    view,
+    group,
+    write,
+    page,
+    quorumStatus: groupQuorumStatus(view, group, write),
+    eventsNewestFirst: () => tracker.eventsNewestFirst(),
+    inspect: (read) => player.inspect(read),
+  };
 }

@@ -1,59 +1,35 @@
-import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
-import type { HitTarget, Picture } from '../../graphics/scene/drawing/picture.ts';
-import { describeLandingScene } from '../../graphics/scene/landing/description.ts';
+import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
 import type {
-  LandingDisplayOptions,
-  LandingMoment,
-} from '../../graphics/scene/landing/landing-moment.ts';
-import {
-  createLandingScene,
-  hostsInSlotOrder,
-} from '../../graphics/scene/landing/landing-scene.ts';
-import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
-import { sixLogsPicture } from '../../graphics/scene/six-logs/six-logs.ts';
-import { clickActionFor } from '../../scenario/acts/click-action.ts';
-import { powerToggleTargets } from './hit-targets.ts';
+  ClusterDisplay,
+  ClusterTarget,
+  ClusterViewport,
+} from '../../graphics/scene/cluster/display.ts';
+import type { MeasureText, Rect } from '../../graphics/scene/drawing/display-list.ts';
+import type { Picture } from '../../graphics/scene/drawing/picture.ts';
 import type { LandingScreen } from './landing-screen.ts';
-import { type RecordOriginTarget, recordOriginTargets } from './record-origins.ts';
+import { latestRecordTargets } from './record-origins.ts';
 
-export type LandingHitTarget = HitTarget | RecordOriginTarget;
-
-/** Returns a function that renders the six-node picture and its hit targets. */
-export function createLandingPicture(measure: MeasureText) {
-  const { frame } = createLandingScene(measure);
-  let cached: Pick<Picture<LandingHitTarget>, 'hitTargets' | 'description'> = { hitTargets: [] };
-  return (
-    moment: LandingMoment,
-    layout: LandingLayout,
-    displayOptions: LandingDisplayOptions,
-  ): Picture<LandingHitTarget> => {
-    const rendered = frame(moment, layout, displayOptions);
-    if (rendered.dirty.actors) {
-      const hosts = hostsInSlotOrder(moment);
-      const originHits = moment.stepping || moment.page ? recordOriginTargets(moment, layout) : [];
-      const hitTargets = [...powerToggleTargets(moment, hosts, layout), ...originHits];
-      cached = { hitTargets, description: describeLandingScene(moment, hosts) };
-    }
-    return { ...rendered, ...cached };
-  };
+export interface LandingPicture extends Picture<ClusterTarget> {
+  /** The bounds of the writer's count of acks, over which the user chooses the write quorum. */
+  readonly countBox: Rect | null;
 }
 
-/** Returns a function that renders a screen's picture: the six nodes or, in recovery, their logs. */
+/** Returns a function that renders a screen's picture. */
 export function createScreenPicture(measure: MeasureText) {
-  let drawNodes: ReturnType<typeof createLandingPicture> | null = null;
+  const render = createClusterRenderer(measure);
+  let cached: { from: unknown; targets: readonly ClusterTarget[] } | null = null;
   return (
-    { moment, logs }: Pick<LandingScreen, 'moment' | 'logs'>,
-    layout: LandingLayout,
-    displayOptions: LandingDisplayOptions,
-  ): Picture<LandingHitTarget> => {
-    if (logs) {
-      // The logs paint over the layers that the other renderer has cached.
-      drawNodes = null;
-      return sixLogsPicture(logs, layout, displayOptions.theme, measure, (id) =>
-        clickActionFor(moment.view, id),
-      );
+    { model, steps }: Pick<LandingScreen, 'model' | 'steps'>,
+    viewport: ClusterViewport,
+    display: ClusterDisplay,
+  ): LandingPicture => {
+    const picture = render(model, viewport, display);
+    const { scene, dirty, description, hitTargets, boxes } = picture;
+    if (cached?.from !== hitTargets) {
+      const records = steps ? latestRecordTargets(model, picture) : [];
+      cached = { from: hitTargets, targets: [...hitTargets, ...records] };
     }
-    drawNodes ??= createLandingPicture(measure);
-    return drawNodes(moment, layout, displayOptions);
+    const countBox = (model.count?.unit !== 'replies' && boxes['group']) || null;
+    return { scene, dirty, description, hitTargets: cached.targets, countBox };
   };
 }

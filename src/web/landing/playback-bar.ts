@@ -15,6 +15,7 @@ const MIN_TIMELINE_EVENTS = 400;
 export interface PlaybackBarCallbacks {
   forward(): void;
   back(): void;
+  showRead(): void;
   readonly openQuestions: (() => void) | null;
 }
 
@@ -46,6 +47,7 @@ export class LandingPlaybackBar {
   readonly #updates: readonly (() => void)[];
   readonly #backButton: HTMLButtonElement;
   readonly #stepButton: HTMLButtonElement;
+  readonly #readButton: HTMLButtonElement;
   readonly #questionsButton: HTMLButtonElement;
   readonly #stepList = createElement('ol', styles['steps']);
   readonly #marks = createSvg('0 0 1000 24', '', '');
@@ -65,6 +67,15 @@ export class LandingPlaybackBar {
     this.#backButton = createButton(`${round} ${styles['back']}`, acts.back, createIcon('back'));
     this.#backButton.ariaLabel = 'Previous step';
     this.#stepButton = createButton(undefined, acts.forward);
+    this.#readButton = createButton(
+      `${buttonClass(false)} ${styles['read']}`,
+      () => {
+        // This button is about to be hidden, and the main one takes the next step.
+        this.#stepButton.focus();
+        acts.showRead();
+      },
+      'Step through a read',
+    );
     this.#questionsButton = createButton(
       undefined,
       () => acts.openQuestions?.(),
@@ -85,6 +96,7 @@ export class LandingPlaybackBar {
       playButton,
       this.#backButton,
       this.#stepButton,
+      this.#readButton,
       time,
       this.#stepList,
       clock,
@@ -115,6 +127,7 @@ export class LandingPlaybackBar {
     const { items = [], action, canGoBack } = steps ?? {};
     this.root.toggleAttribute('data-stepping', steps !== null);
     this.#backButton.hidden = this.#stepList.hidden = !steps;
+    this.#readButton.hidden = steps !== null;
     this.#backButton.ariaDisabled = String(!canGoBack);
     this.#stepButton.replaceChildren(...stepButtonContent(steps));
     const isPrimary = action === 'step' || action === 'remedy' || action === 'write';

@@ -1,19 +1,20 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { createElement } from '../../graphics/host/dom.ts';
-import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
+import type { Rect } from '../../graphics/scene/drawing/display-list.ts';
+import { isDeepEqual } from '../../graphics/scene/drawing/same-items.ts';
 import type { Run } from '../../scenario/run.ts';
 import styles from './landing.module.css';
 import { matchesQuorum, QUORUM_OPTIONS, withQuorum } from './quorum-rules.ts';
 
 /**
- * A dropdown over the number at the center of the picture. Choosing a write quorum replays the run
+ * A dropdown over the writer's count of acks. Choosing a write quorum replays the run
  * to the same time with that setting.
  */
 export class QuorumSelect {
   readonly root = createElement('select', styles['dial']);
   readonly #player: RunPlayer;
   #renderedConfig: unknown = null;
-  #layout: LandingLayout | null = null;
+  #countBox: Rect | null = null;
 
   constructor(player: RunPlayer, replaceRun: (run: Run) => void) {
     this.#player = player;
@@ -25,16 +26,19 @@ export class QuorumSelect {
     });
   }
 
-  /** Positions the dropdown over the number and selects the run's current quorum. */
-  render(layout: LandingLayout): void {
+  /** Positions the dropdown over the count, if there is one, and selects the run's current quorum. */
+  render(countBox: Rect | null): void {
     const { config } = this.#player.run().scenario;
-    if (config === this.#renderedConfig && layout === this.#layout) return;
+    if (config === this.#renderedConfig && isDeepEqual(countBox, this.#countBox)) return;
     this.#renderedConfig = config;
-    this.#layout = layout;
-    const { center, r } = layout;
+    this.#countBox = countBox;
+    this.root.hidden = countBox === null;
+    if (!countBox) return;
     this.root.value = String(QUORUM_OPTIONS.findIndex(([, rule]) => matchesQuorum(config, rule)));
-    const size = Math.max(44, r * 0.8);
-    const [left, top] = [center.x - size / 2, center.y - size / 2];
+    const { x, y, w, h } = countBox;
+    // It covers only the number, so that the rest of the card still kills the writer.
+    const size = Math.max(44, Math.min(w, h) / 2);
+    const [left, top] = [x + (w - size) / 2, y + (h - size) / 2];
     this.root.style.cssText = `left:${left}px;top:${top}px;width:${size}px;height:${size}px`;
   }
 }

@@ -1,96 +1,54 @@
+import type { ClusterModel, RecordMark } from '../../analysis/cluster-model/model.ts';
+import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
 import { findRecordSource, findStatementForRecord } from '../../analysis/history/record-origin.ts';
-import type { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
-import type { HitTarget } from '../../graphics/scene/drawing/picture.ts';
-import { servedPage } from '../../graphics/scene/landing/ack-tally.ts';
-import type { LandingMoment } from '../../graphics/scene/landing/landing-moment.ts';
-import {
-  recentLsnsOf,
-  segmentCardRect,
-  segmentsInSlotOrder,
-} from '../../graphics/scene/landing/landing-scene.ts';
-import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
-import { cardLogRect } from '../../graphics/scene/landing/node-card.ts';
-import { pageRect, rowRects } from '../../graphics/scene/landing/page.ts';
-import type { SegmentView } from '../../sim/aurora/view/view.ts';
+import type { ClusterPicture } from '../../graphics/scene/cluster/cluster-picture.ts';
+import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
+import { placeAxis } from '../../graphics/scene/cluster/log.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
+import type { Caption } from './landing-caption.ts';
+
+const LOG_TARGET_PREFIX = 'log:';
+const MIN_TARGET_PX = 24;
+const ON_DISK: readonly RecordMark[] = ['earlier', 'pending', 'durable', 'beyond gap'];
 
 /**
- * A row or a segment's log that the user can click to see where its latest redo record came from.
+ * Returns a target on the latest record in each node's log. It covers only that record, so that the
+ * rest of the row still kills the node.
  */
-export interface RecordOriginTarget extends HitTarget {
-  readonly lsn: Lsn;
-  /** The segment whose log was clicked, or null if the target is a row. */
-  readonly segment: SegmentView | null;
-}
-
-function rowTargets(moment: LandingMoment, layout: LandingLayout): readonly RecordOriginTarget[] {
-  const page = servedPage(moment);
-  const card = page && segmentCardRect(moment, layout, page.segment);
-  if (!page || !card) return [];
-  const rects = rowRects(layout, pageRect(layout, card, page.rows.length), page.rows.length);
-  return page.rows.flatMap(({ key }, k) => {
-    const [rect, lsn] = [rects[k], page.lsnByKey.get(key)];
-    if (!rect || lsn === undefined) return [];
-    const name = `Show which redo record wrote row ${key}`;
-    return { id: `row-${key}`, name, entity: null, ...rect, lsn, segment: null };
-  });
-}
-
-/** Returns the latest LSN in `records` that the segment holds, including records above a gap. */
-const latestHeldLsn = ({ scl, ahead }: SegmentView, records: readonly Lsn[]): Lsn | undefined =>
-  records.findLast(
-    (lsn) => lsn <= scl || ahead.some(({ first, last }) => lsn >= first && lsn <= last),
-  );
-
-function logTargets(moment: LandingMoment, layout: LandingLayout): readonly RecordOriginTarget[] {
-  const segments = segmentsInSlotOrder(moment);
-  const recentLsns = recentLsnsOf(segments);
-  return segments.flatMap((segment) => {
-    const card = segmentCardRect(moment, layout, segment.id);
-    const lsn = latestHeldLsn(segment, recentLsns);
-    if (!card || lsn === undefined) return [];
-    const { host } = segment;
-    const name = `Show where ${host} got its latest redo record`;
-    return { id: `log-${host}`, name, entity: null, ...cardLogRect(card), lsn, segment };
-  });
+export function latestRecordTargets(
+  { zones, log }: ClusterModel,
+  { boxes, layout, scale }: ClusterPicture,
+): readonly ClusterTarget[] {
+  const axis = placeAxis(log, layout, 0);
+  return zones
+    .flatMap(({ nodes }) => nodes)
+    .flatMap(({ id, marks, segments }) => {
+      const box = boxes[LOG_TARGET_PREFIX + id];
+      const column = marks?.findLastIndex((mark) => ON_DISK.includes(mark)) ?? -1;
+      const lsn = log.columns[column]?.lsn;
+      if (!box || lsn === undefined || !segments.some(({ isFollowed }) => isFollowed)) return [];
+      const centerX = axis.XOF(column) * scale;
+      if (centerX < box.x) return [];
+      const [w, h] = [MIN_TARGET_PX * scale, Math.max(MIN_TARGET_PX, box.h)];
+      const name = `Show where ${id} got its latest redo record`;
+      const bounds = { x: centerX - w / 2, y: box.y + (box.h - h) / 2, w, h };
+      return { id: LOG_TARGET_PREFIX + id, name, entity: null, lsn, ...bounds };
+    });
 }
 
 /**
- * Returns the clickable logs and rows that are offered while the user steps through a write or
- * read.
+ * Returns a caption with the statement that produced a record. If the target is in a node's log, it
+ * also says whether the record came from the writer or by gossip.
  */
-export const recordOriginTargets = (
-  moment: LandingMoment,
-  layout: LandingLayout,
-): readonly RecordOriginTarget[] => [...logTargets(moment, layout), ...rowTargets(moment, layout)];
-
-/** The caption that explains where a redo record came from. */
-export interface RecordOriginCaption {
-  readonly lsn: Lsn;
-  readonly headline: string;
-  /** The SQL statement that produced the record. */
-  readonly statement: string;
-}
-
-/**
- * Returns a caption with the statement that produced the target's record and, for a log, whether
- * the record came from the writer or by gossip.
- */
-export function describeRecordOrigin(
-  { lsn, segment }: RecordOriginTarget,
-  { group }: LandingMoment,
-  tracker: LifecycleTracker,
-): RecordOriginCaption {
-  const statement =
-    findStatementForRecord(tracker.eventsNewestFirst(), lsn) ??
+export function describeRecordOrigin(targetId: string, lsn: Lsn, source: ClusterSource): Caption {
+  const detail =
+    findStatementForRecord(source.eventsNewestFirst(), lsn) ??
     'The statement that wrote it is no longer in the history.';
-  if (!segment) return { lsn, headline: `Redo record ${lsn} wrote this row.`, statement };
-  const from = findRecordSource(tracker.eventsNewestFirst(), segment.id, lsn)?.from ?? 'writer';
-  const peerHost = group.segments.find(({ id }) => id === from)?.host ?? from;
-  const source = from === 'writer' ? 'the writer' : `${peerHost}, by gossip`;
-  return {
-    lsn,
-    headline: `${segment.host} received redo record ${lsn} from ${source}.`,
-    statement,
-  };
+  const { segments } = source.group;
+  const segment = segments.find(({ host }) => LOG_TARGET_PREFIX + host === targetId);
+  if (!segment) return { headline: `Redo record ${lsn} wrote this row.`, detail };
+  const from = findRecordSource(source.eventsNewestFirst(), segment.id, lsn)?.from ?? 'writer';
+  const peerHost = segments.find(({ id }) => id === from)?.host ?? from;
+  const sender = from === 'writer' ? 'the writer' : `${peerHost}, by gossip`;
+  return { headline: `${segment.host} received redo record ${lsn} from ${sender}.`, detail };
 }

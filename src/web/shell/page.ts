@@ -18,10 +18,11 @@ export function createPageServices(
     openMenu: (subject) => store.getState().openMenu(subject),
     openQuestions: () => void started.then(() => store.getState().openCourse()),
     // The first screen needs its history entry before the user leaves it.
-    openTools: () =>
-      void started.then(
-        () => store.getState().isLanding && commands.find(({ id }) => id === 'simple')?.run(),
-      ),
+    openTools: (view) =>
+      void started.then(() => {
+        if (store.getState().isLanding) commands.find(({ id }) => id === 'simple')?.run();
+        if (view) store.getState().setTab(view);
+      }),
     openLink: (fragment) => void started.then(() => links.open(fragment)),
   };
   let landing = shown;

@@ -32,7 +32,7 @@ export async function startFirstScreen(
     openMenu: (subject) => void withApp(({ openMenu }) => openMenu(subject)),
     openQuestions: () => void withApp(({ openQuestions }) => openQuestions()),
     openLink: (fragment) => void withApp(({ openLink }) => openLink(fragment)),
-    openTools: () => void withApp(({ openTools }) => openTools()),
+    openTools: (view) => void withApp(({ openTools }) => openTools(view)),
   };
   root.replaceChildren();
   const landing = mountLandingPage(document.body, playing, actions, plays);

@@ -17,7 +17,7 @@ import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { type ParsedScenarioFile, parseScenarioFile } from '../../scenario/files/file.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
-import { createOpenInAppLink } from '../embed/embed-chrome.ts';
+import { createOpenInAppLink, fleetFragment } from '../embed/embed-chrome.ts';
 import { mountOlderEngineNotice } from '../embed/older-engine.ts';
 import { createBrandBlock } from '../landing/header.ts';
 import styles from '../landing/landing.module.css';
@@ -60,12 +60,14 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
   } else if (!prefersReducedMotion()) player.play();
   const currentLink = (): string => buildCurrentLink(playing, appUrl);
   const header = createElement('header', styles['header'], createBrandBlock());
-  if (appUrl !== null && !isSandboxedFrame()) header.append(createOpenInAppLink(currentLink));
+  const hasApp = appUrl !== null && !isSandboxedFrame();
+  if (hasApp) header.append(createOpenInAppLink(currentLink));
   const chrome = {
     header,
     stage: createElement('main', undefined),
     openQuestions: null,
     openMenu: () => {},
+    openFleet: hasApp ? () => void open(appUrl + fleetFragment(playing), '_blank', 'noopener') : null,
   };
   const stage = new LandingPage(document.body, playing, chrome);
   stage.show(true);

@@ -1,0 +1,54 @@
+import type { ClusterViewport } from '../../graphics/scene/cluster/display.ts';
+import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
+import type { PictureSize } from '../../graphics/scene/drawing/picture.ts';
+
+export interface PageSize extends PictureSize {
+  /** True on phones, where labels are shorter and the playback bar has two rows. */
+  readonly isNarrow: boolean;
+  /** True if the page is so short that its text is smaller. */
+  readonly isShort: boolean;
+}
+
+/** The heights in pixels that the header takes above the picture, and the text and controls below it. */
+export type PageMargins = (size: PageSize) => { readonly top: number; readonly bottom: number };
+
+export interface PageLayout extends PageSize {
+  /** The top of the caption. The picture ends above it. */
+  readonly captionY: number;
+  readonly viewport: ClusterViewport;
+}
+
+const NARROW_PX = 600;
+const SHORT_PX = 520;
+/** The story's text needs this much more of the page's height than a caption. */
+const STORY_HEIGHT_RATIO = 0.2;
+
+/** Leaves space for the longest caption, so that the picture does not move when the text changes. */
+export const captionMargins: PageMargins = ({ widthPx, heightPx, isNarrow, isShort }) => {
+  if (!isNarrow)
+    return isShort ? { top: 48, bottom: 128 } : { top: 68, bottom: heightPx < 800 ? 168 : 192 };
+  return { top: 56, bottom: widthPx > heightPx ? heightPx * 0.4 : heightPx < 700 ? 236 : 268 };
+};
+
+export const storyMargins: PageMargins = (size) => {
+  const { top, bottom } = captionMargins(size);
+  return { top, bottom: bottom + 20 + STORY_HEIGHT_RATIO * size.heightPx };
+};
+
+/** Leaves one line below the picture, or two on a phone. */
+export const withStatusOnly =
+  (margins: PageMargins): PageMargins =>
+  (size) => ({ top: margins(size).top, bottom: size.isNarrow ? 52 : 36 });
+
+/** Gives the picture all the height between the header and the caption. */
+export function layoutPage(
+  { widthPx, heightPx, isHall = false, isReadOnly = false }: Omit<ClusterViewport, 'area'>,
+  margins: PageMargins = captionMargins,
+): PageLayout {
+  const size = { widthPx, heightPx, isNarrow: widthPx < NARROW_PX, isShort: heightPx < SHORT_PX };
+  const { top, bottom } = margins(size);
+  const captionY = Math.round(heightPx - bottom);
+  const gapPx = size.isShort ? 0 : size.isNarrow ? 4 : 8;
+  const canvas = { widthPx, heightPx, isHall, isReadOnly };
+  return { ...size, captionY, viewport: clusterViewportIn(canvas, top, captionY - gapPx) };
+}

@@ -1,15 +1,12 @@
-import { hostsInSlotOrder } from '../../graphics/scene/landing/landing-scene.ts';
 import type { Action } from '../../scenario/acts/act-definition.ts';
 import type { GroupView } from '../../sim/aurora/view/view.ts';
-import { powerToggleTargets } from '../landing/hit-targets.ts';
 import { menuActionsFor } from '../workbench/actions/actions.ts';
 import { type MenuAction, powerMenuAction } from '../workbench/actions/power-action.ts';
 import { findPaletteActions } from '../workbench/dialogs/palette/palette-actions.ts';
 import {
   type EntityInView,
   findGroupNotOnHost,
-  LANDING_LAYOUT,
-  landingMomentOf,
+  landingPictureOf,
 } from './status-displays.testkit.ts';
 
 /** The act that a click performs, or the reason that it is disabled. */
@@ -33,11 +30,7 @@ function landingClickOutcomes(
   { id, view }: EntityInView,
   group: GroupView,
 ): readonly ClickOutcome[] {
-  const targets = powerToggleTargets(
-    { ...landingMomentOf(view), group },
-    hostsInSlotOrder({ group }),
-    LANDING_LAYOUT,
-  );
+  const targets = landingPictureOf(view, group).hitTargets;
   return targets.flatMap(({ id: name, action }) => (name === id && action ? [action] : []));
 }
 
@@ -47,7 +40,7 @@ export const POWER_CONTROLS: readonly PowerControl[] = [
     outcomesFor: (subject) => landingClickOutcomes(subject, subject.view.groups[0]!),
   },
   {
-    name: 'landing page: small node card',
+    name: 'landing page: node outside the followed group',
     outcomesFor: (subject) =>
       subject.kind === 'node'
         ? landingClickOutcomes(subject, findGroupNotOnHost(subject.view, subject.id))

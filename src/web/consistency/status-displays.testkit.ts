@@ -1,3 +1,6 @@
+import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
+import { groupQuorumStatus } from '../../analysis/history/group-status.ts';
+import { createLandingRun } from '../../scenario/landing-run.ts';
 import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
 import { downComponentNames } from '../../app/selectors/cluster-text.ts';
@@ -6,16 +9,12 @@ import { renderClusterScene } from '../../graphics/scene/columns/cluster-scene.t
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
 import { DEFAULT_DISPLAY_OPTIONS } from '../../graphics/scene/drawing/display-options.ts';
 import { describeGroup, describeSegmentState } from '../../graphics/scene/fleet/fleet-text.ts';
-import { seatedInstances, volumeOwner } from '../../graphics/scene/landing/instances.ts';
-import type { LandingMoment } from '../../graphics/scene/landing/landing-moment.ts';
-import { createLandingScene } from '../../graphics/scene/landing/landing-scene.ts';
-import { layoutLanding } from '../../graphics/scene/landing/layout.ts';
 import { layoutCluster, layoutTopologyOf } from '../../graphics/scene/layout/layout.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { LIGHT_WORKLOAD } from '../../scenario/demonstrations/base-config.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import { landingCaption } from '../landing/landing-caption.ts';
-import { deriveLandingState } from '../landing/landing-state.ts';
+import { pictureOf } from '../landing/picture.testkit.ts';
 import { downNodeNames } from '../workbench/dialogs/share/link-description.ts';
 import { entityDetails } from '../workbench/inspector/facts/entity-details.ts';
 import { entityAccessibleName } from '../workbench/stage/accessible-names.ts';
@@ -78,71 +77,42 @@ function workbenchScene(view: ClusterView): Scene {
   return renderClusterScene(view, view.timeUs, layout, DEFAULT_DISPLAY_OPTIONS, estimateTextWidth);
 }
 
-export const LANDING_LAYOUT = layoutLanding(1_280, 720);
+/** A status depends only on the view, so any run can supply the rest of a picture's source. */
+const IDLE_SOURCE = new RunSource(createLandingRun()).source();
 
-const readLandingMoment = (view: ClusterView, group = 0) =>
-  deriveLandingState(view, { write: null, page: null }, group, { page: null, selectedLsn: null });
+export const landingPictureOf = (view: ClusterView, group = view.groups[0]!) =>
+  pictureOf({ ...IDLE_SOURCE, view, group });
 
-export const landingMomentOf = (view: ClusterView, group = 0): LandingMoment =>
-  readLandingMoment(view, group).moment;
-
-function landingScene(view: ClusterView, group = 0): Scene {
-  const options = {
-    theme: 'dark',
-    shownUs: view.timeUs,
-    rateUs: 500,
-    reducedMotion: true,
-  } as const;
-  return createLandingScene(estimateTextWidth).frame(
-    landingMomentOf(view, group),
-    LANDING_LAYOUT,
-    options,
-  ).scene;
-}
-
-/**
- * Returns a protection group that has no segment on `host`. The landing page draws such a host as a
- * small card.
- */
+/** Returns a protection group that has no segment on `host`. */
 export const findGroupNotOnHost = ({ groups }: ClusterView, host: string): GroupView =>
   groups.find(({ segments }) => segments.every((each) => each.host !== host))!;
 
 export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
   {
-    name: 'landing page: node card',
-    kinds: ['node'],
+    name: 'landing page: machine',
+    kinds: ['node', 'instance'],
     omits: 'minor',
     usesLabel: true,
-    textFor: ({ id, view }) => badgeText(landingScene(view), id),
+    textFor: ({ id, view }) => badgeText(landingPictureOf(view).scene, id),
   },
   {
-    name: 'landing page: small node card',
+    name: 'landing page: node outside the followed group',
     kinds: ['node'],
-    omits: 'all but down',
-    textFor: ({ id, view }) => {
-      const { actors } = landingScene(view, findGroupNotOnHost(view, id).id);
-      return actors.some((item) => item.id === `${id}.down`) ? 'dead' : '';
-    },
-  },
-  {
-    name: 'landing page: instance',
-    kinds: ['instance'],
     omits: 'minor',
     usesLabel: true,
     textFor: ({ id, view }) =>
-      seatedInstances(landingMomentOf(view)).some((seated) => seated.id === id)
-        ? joinTextItems(landingScene(view), (item) =>
-            item.id.startsWith(volumeOwner(view)?.id === id ? 'writer-' : `${id}.`),
-          )
-        : null,
+      badgeText(landingPictureOf(view, findGroupNotOnHost(view, id)).scene, id),
   },
   {
     name: 'landing page: caption',
     kinds: ['node', 'instance', 'zone', 'group'],
     omits: 'anything',
     textFor: ({ kind, id, view }) => {
+      const group = view.groups[0]!;
       const { headline } = landingCaption({
-        ...readLandingMoment(view),
+        view,
+        group,
+        quorumStatus: groupQuorumStatus(view, group, null),
         interventions: [],
         lostCommitCount: 0,
       });

@@ -1,3 +1,5 @@
+import type { RunPlayer } from '../../app/run/run-player.ts';
+import { formatRoute } from '../../app/url/route.ts';
 import { createElement, createSvg } from '../../graphics/host/dom.ts';
 import type { PageMargins } from '../landing/page-layout.ts';
 import styles from './embed.module.css';
@@ -22,6 +24,13 @@ export const embedMargins =
     top: HEADER_PX,
     bottom: CAPTION_AREA_PX[isNarrow ? 'narrow' : isShort ? 'short' : 'usual'][show],
   });
+
+/** Opens the current moment in the Fleet view of the app at `appUrl`, in a new tab. */
+export function openFleetInApp(appUrl: string, player: RunPlayer): void {
+  const link = { run: player.run(), at: player.position(), play: false, title: '', ui: {} };
+  const screen = { kind: 'workbench', view: 'fleet' } as const;
+  open(appUrl + formatRoute({ ...link, kind: 'run', screen, step: null }), '_blank', 'noopener');
+}
 
 const EXTERNAL_LINK_PATH = 'M9 5H5v14h14v-4M13 4h7v7M20 4l-9 9';
 

@@ -1,6 +1,7 @@
 /** Follows a tour in an embed. A moment that needs more than the small player links to the full app. */
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { FIRST_SCREEN } from '../../app/store/navigation/screen.ts';
+import { parseOpened } from '../../app/store/opened-text.ts';
 import { type TourPlace, TourPlayer } from '../../app/tours/tour-player.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import type { RunRoute } from '../../app/url/route.ts';
@@ -37,7 +38,7 @@ export function followEmbeddedTour(
   });
   const appLink = (): string => {
     const isExploring = tours.state.getState()?.phase === 'exploring';
-    const own = route && isExploring ? { ...route, ...snapshot() } : undefined;
+    const own = route && isExploring ? { ...route, ...snapshot(), ui: { ...route.ui, ...stage.opened.linkUi } } : undefined;
     return browserUrl.base() + formatPageRoute({ ...place, kind: 'tour', own });
   };
   const notice = createElement('section', styles['needsApp']);
@@ -54,6 +55,7 @@ export function followEmbeddedTour(
     }
     notice.remove();
     player.setRate(rateOf(route));
+    stage.opened.show(parseOpened(route.ui['open']));
     if (isRunOpen) return;
     player.open(route.run, route.at ?? undefined);
     stepSelection.setState(route.step);

@@ -16,6 +16,7 @@ import {
 } from '../../app/player/create-player.ts';
 import { needsManualRecovery } from '../../app/selectors/manual-recovery.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
+import { parseOpened } from '../../app/store/opened-text.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { formatRoute, type RunRoute } from '../../app/url/route.ts';
 import { createElement } from '../../graphics/host/dom.ts';
@@ -23,11 +24,12 @@ import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { findLinkInText } from '../../scenario/links/link.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { LandingPage } from '../landing/landing-page.ts';
+import type { OpenedChoice } from '../landing/opened-choice.ts';
 import { mountSeekProgressBanner } from '../landing/seek-progress-banner.ts';
 import { installTermPopover } from '../landing/terms/term-popover.ts';
 import { createEmbedCommands } from './commands.ts';
 import styles from './embed.module.css';
-import { createEmbedHeader, embedMargins, fleetFragment } from './embed-chrome.ts';
+import { createEmbedHeader, embedMargins, openFleetInApp } from './embed-chrome.ts';
 import { EmbedNotifier } from './embed-notifier.ts';
 import { type EmbedParams, parseEmbedParams } from './embed-params.ts';
 import { type ParsedEmbedLink, parseEmbedLink, rateOf } from './embed-route.ts';
@@ -72,10 +74,12 @@ function mountStage(
   playerHandle: PlayerHandle,
 ): void {
   const { player } = playerHandle;
+  let opened: OpenedChoice | undefined;
   let currentLink = (): string => {
     const step = playerHandle.stepSelection.getState();
+    const ui = { ...link.ui, ...opened?.linkUi };
     return (
-      browserUrl.base() + formatRoute({ ...link, step, run: player.run(), at: player.position() })
+      browserUrl.base() + formatRoute({ ...link, step, ui, run: player.run(), at: player.position() })
     );
   };
   let selected = '';
@@ -94,7 +98,7 @@ function mountStage(
         : Object.assign(createElement('div', undefined), { role: 'group' }),
     openQuestions: null,
     openMenu: select,
-    openFleet: () => void open(browserUrl.base() + fleetFragment(playerHandle), '_blank', 'noopener'),
+    openFleet: () => openFleetInApp(browserUrl.base(), player),
     margins: embedMargins(params.show),
   });
   // Listen for clicks as well, because some browsers do not focus a button when it is clicked.
@@ -105,6 +109,8 @@ function mountStage(
     });
   stage.root.classList.add(styles['embedded'] ?? '');
   stage.root.dataset['show'] = params.show;
+  opened = stage.opened;
+  opened.show(parseOpened(link.ui['open']));
   stage.show(true);
   const headline = stage.root.querySelector('#headline') as Node;
   if (tour) currentLink = followEmbeddedTour(tour, playerHandle, stage);

@@ -5,4 +5,5 @@ export const displayOptionsOf = (state: AppState): PageDisplayOptions => ({
   isReadingStory: state.story !== null,
   isPresenting: state.presenting,
   group: state.focusPinned && state.focusGroup !== 'all' ? state.focusGroup : null,
+  opened: state.opened,
 });

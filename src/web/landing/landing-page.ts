@@ -21,6 +21,7 @@ import { CaptionBox, type CaptionLink } from './caption-box.ts';
 import styles from './landing.module.css';
 import { LandingPresenter } from './landing-presenter.ts';
 import type { LandingScreen } from './landing-screen.ts';
+import type { OpenedChoice, OpenedValue } from './opened-choice.ts';
 import { captionMargins, layoutPage, type PageLayout, type PageMargins, storyMargins, withStatusOnly } from './page-layout.ts';
 import { createScreenPicture } from './picture.ts';
 import { LandingPlaybackBar } from './playback-bar.ts';
@@ -55,6 +56,7 @@ export interface PageDisplayOptions {
   readonly isPresenting: boolean;
   /** The protection group to show, or null for the most recently written one. */
   readonly group: GroupId | null;
+  readonly opened: OpenedValue;
 }
 
 /** The ID of the element into which the guided story's text is rendered. */
@@ -65,6 +67,7 @@ const TOUCH_MEDIA_QUERY = matchMedia('(hover: none)');
 /** The landing page: the picture of the cluster, a caption and a playback bar. */
 export class LandingPage {
   readonly root: HTMLElement;
+  readonly opened: OpenedChoice;
   readonly #container: HTMLElement;
   readonly #playerHandle: PlayerHandle;
   readonly #host: PictureHost<ClusterTarget>;
@@ -98,6 +101,7 @@ export class LandingPage {
     this.#shell = shell;
     const presenter = new LandingPresenter(playerHandle, () => this.paint());
     this.#presenter = presenter;
+    this.opened = presenter.opened;
     this.#marks = new TimelineMarks(player);
     this.#fastForward = new AutoFastForward(player);
     this.#quorumSelect = new QuorumSelect(player, (run) => void presenter.replaceRun(run));
@@ -131,7 +135,8 @@ export class LandingPage {
    * Applies display options. While the story is shown, its text replaces the caption and gets more
    * space.
    */
-  setDisplayOptions({ isReadingStory, isPresenting, group }: PageDisplayOptions): void {
+  setDisplayOptions({ isReadingStory, isPresenting, group, opened }: PageDisplayOptions): void {
+    this.opened.show(opened);
     const { root } = this;
     const isUnchanged =
       isPresenting === root.hasAttribute('data-presenting') &&
@@ -257,7 +262,7 @@ export class LandingPage {
 
   #onTargetClick({ id, action, opens, leadsTo, lsn }: ClusterTarget): void {
     if (action?.act) void this.#presenter.act(action.act);
-    else if (opens !== undefined) this.#presenter.open(opens);
+    else if (opens !== undefined) this.opened.choose(opens);
     else if (leadsTo) this.#shell.openFleet?.();
     else if (lsn !== undefined) this.#presenter.showRecordOrigin(id, lsn);
   }

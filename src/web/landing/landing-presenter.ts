@@ -5,7 +5,6 @@
 
 import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
 import { createLogScale } from '../../analysis/cluster-model/log-scale.ts';
-import type { Opened } from '../../analysis/cluster-model/options.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { describeEngineFault } from '../../app/player/engine-fault-text.ts';
 import { undoAndReturn } from '../../app/run/undo-and-return.ts';
@@ -19,6 +18,7 @@ import { isNodeReachable, runningReplicas } from '../../status/components/nodes.
 import { type Caption, landingCaption } from './landing-caption.ts';
 import { hasFailure, type LandingScreen, type ScreenContent, steppingScreen } from './landing-screen.ts';
 import { deriveLandingState } from './landing-state.ts';
+import { OpenedChoice } from './opened-choice.ts';
 import { describeRecordOrigin } from './record-origins.ts';
 
 const NO_WRITE_CAPTION: Caption = {
@@ -41,18 +41,15 @@ export interface PresenterOptions {
   readonly group: GroupId | null;
   readonly isNarrow: boolean;
   readonly isTouch: boolean;
-  /** The machine that the user has opened. */
-  readonly opened: Opened | null;
 }
 
 export class LandingPresenter {
+  readonly opened: OpenedChoice;
   readonly #handle: PlayerHandle;
   readonly #tracker: LifecycleTracker;
   readonly #onChange: () => void;
-  #options: PresenterOptions = { group: null, isNarrow: false, isTouch: false, opened: null };
+  #options: PresenterOptions = { group: null, isNarrow: false, isTouch: false };
   readonly #logScale = createLogScale();
-  /** True if the user has closed the node that the current read opened. */
-  #isStepNodeClosed = false;
   #screen: LandingScreen | null = null;
   /** The inputs from which `#screen` was computed. */
   #inputs: readonly unknown[] = [];
@@ -65,6 +62,7 @@ export class LandingPresenter {
     this.#handle = handle;
     this.#tracker = new LifecycleTracker(handle.player);
     this.#onChange = onChange;
+    this.opened = new OpenedChoice(onChange);
     handle.player.subscribe(onChange);
     handle.stepper.subscribe(onChange);
   }
@@ -86,6 +84,7 @@ export class LandingPresenter {
     const inputs = [
       view,
       lsnsPerColumn,
+      this.opened.value,
       step,
       stepSelection.getState(),
       isAnimating,
@@ -103,19 +102,10 @@ export class LandingPresenter {
       step && isAnimating && previous?.steps
         ? { ...screen, caption: previous.caption, link: previous.link, steps: previous.steps }
         : this.#withNotice(screen);
-    if (!content.options.opened) this.#isStepNodeClosed = false;
-    const stepNode = this.#isStepNodeClosed ? null : content.options.opened;
-    const opened = this.#options.opened ?? stepNode ?? null;
+    const { value: opened = content.options.opened ?? null } = this.opened;
     const model = deriveClusterModel(content.moment, { ...content.options, lsnsPerColumn, opened });
     this.#screen = { ...content, model };
     return this.#screen;
-  }
-
-  /** Opens a machine. Null closes the opened one, even if a step opened it. */
-  open(opened: Opened | null): void {
-    this.#isStepNodeClosed = opened === null;
-    this.setOptions({ opened });
-    this.#onChange();
   }
 
   #clusterScreen(): ScreenContent {
@@ -155,10 +145,13 @@ export class LandingPresenter {
 
   /** Starts stepping, or runs the current step's main action. */
   async forward(): Promise<void> {
+    // Closing a node applies to one step, so that a later read can open one again.
+    if (this.opened.value === null) this.opened.choose(undefined);
     if (!(await this.#handle.stepper.forward())) this.#showNotice(NO_WRITE_CAPTION, null);
   }
 
   async showRead(): Promise<void> {
+    this.opened.choose(undefined);
     if (!runningReplicas(this.#handle.player.view()).some(isNodeReachable))
       this.#showNotice(NO_REPLICA_CAPTION, null);
     else if (!(await this.#handle.stepper.followRead())) this.#showNotice(NO_READ_CAPTION, null);

@@ -27,8 +27,8 @@ export function latestRecordTargets(
       const column = marks?.findLastIndex((mark) => ON_DISK.includes(mark)) ?? -1;
       const lsn = log.columns[column]?.lsn;
       if (!box || lsn === undefined || !segments.some(({ isFollowed }) => isFollowed)) return [];
-      const centerX = axis.XOF(column) * scale;
-      if (centerX < box.x) return [];
+      const centerX = (axis.xs[column] ?? 0) * scale;
+      if (column < axis.first) return [];
       const [w, h] = [MIN_TARGET_PX * scale, Math.max(MIN_TARGET_PX, box.h)];
       const name = `Show where ${id} got its latest redo record`;
       const bounds = { x: centerX - w / 2, y: box.y + (box.h - h) / 2, w, h };

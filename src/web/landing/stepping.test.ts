@@ -1,8 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createTraceTarget, TransactionTracer } from '../../app/tracing/transaction-tracer.ts';
-import { tallyAcks } from '../../graphics/scene/landing/ack-tally.ts';
-import { zoneFailure } from '../../graphics/scene/landing/zone-labels.ts';
 import { createLandingRun, LANDING_START_POSITION } from '../../scenario/landing-run.ts';
 import { endOfInstant, millis, seconds } from '../../sim/engine/time.ts';
 import { QUORUM_OPTIONS, withQuorum } from './quorum-rules.ts';
@@ -114,7 +112,7 @@ describe('stepping through a write', () => {
     expect(screen.seen().headline).toBe('A1 is down: this write can still commit.');
     await screen.click('B1', 'C1');
     expect((await stepToEnd(screen)).at(-1)).toBe('This write is stuck at three acks.');
-    expect(screen.seen()).toMatchObject({ tally: { acked: 3 }, steps: { label: 'Restart C1' } });
+    expect(screen.seen()).toMatchObject({ tally: [3], steps: { label: 'Restart C1' } });
     await stepToOutcome(screen);
     expect(screen.outcome()).toBe('committed');
   });
@@ -128,7 +126,7 @@ describe('stepping through a write', () => {
   it('does not label a zone as down while its writer runs', async () => {
     const screen = await openAtStep(2);
     await screen.click('A1', 'A2');
-    expect(zoneFailure(screen.presenter.screen().moment, 'A')).toBeNull();
+    expect(screen.presenter.screen().model.zones[0]?.failure).toBeNull();
   });
 
   it('waits for a new instance if there is no replica', async () => {
@@ -267,7 +265,7 @@ describe('stepping through a read', () => {
     await checkedPress(screen);
     await screen.click('R1');
     expect(labelsOf(screen)).toEqual(['Request', 'Read failed']);
-    expect(tallyAcks(screen.presenter.screen().moment).acked).toBe(0);
+    expect(screen.presenter.screen().model.count).toBeNull();
     expect(screen.seen().steps?.label).toBe('Resume');
   });
 });

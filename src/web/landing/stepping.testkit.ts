@@ -38,8 +38,9 @@ export function openFirstScreen(
     outcome: () => (stepper.moment()?.isStuck ? 'stuck' : writeOutcome(write())),
     /** What the user can read on the screen, and the engine's state behind it. */
     seen() {
-      const { caption, steps, moment } = presenter.screen();
-      return { ...caption, steps, tally: moment.tally, at: player.position(), hash: player.hash() };
+      const { caption, steps, model } = presenter.screen();
+      const tally = model.count?.sets.map(({ value }) => value);
+      return { ...caption, steps, tally, at: player.position(), hash: player.hash() };
     },
     async press(times = 1) {
       for (let k = 0; k < times; k++) await presenter.forward();

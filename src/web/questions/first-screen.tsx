@@ -47,6 +47,7 @@ function useSmallPlayer(): void {
   useLayoutEffect(() => {
     const page = landingPage();
     let lastFrame: DiagramFrame | null = null;
+    page.opened.saveWith(store.getState().setOpened);
     page.setDisplayOptions(displayOptionsOf(store.getState()));
     page.show(true);
     const unsubscribe = store.subscribe((state, before) => {

@@ -15,9 +15,10 @@ import { createElement } from '../../graphics/host/dom.ts';
 import { followForcedDarkMode } from '../../graphics/host/forced-dark.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { type ParsedScenarioFile, parseScenarioFile } from '../../scenario/files/file.ts';
+import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
-import { createOpenInAppLink, fleetFragment } from '../embed/embed-chrome.ts';
+import { createOpenInAppLink, openFleetInApp } from '../embed/embed-chrome.ts';
 import { mountOlderEngineNotice } from '../embed/older-engine.ts';
 import { createBrandBlock } from '../landing/header.ts';
 import styles from '../landing/landing.module.css';
@@ -36,8 +37,8 @@ const isSandboxedFrame = (): boolean => origin === 'null' && parent !== window;
  * Returns a link to the current position in the run. If `appUrl` is null, returns only the URL
  * fragment.
  */
-function buildCurrentLink({ player, stepSelection }: PlayerHandle, appUrl: string | null): string {
-  const ui = { rate: player.rateUs() };
+function buildCurrentLink({ player, stepSelection }: PlayerHandle, appUrl: string | null, settings: LinkUiSettings): string {
+  const ui = { rate: player.rateUs(), ...settings };
   const step = stepSelection.getState();
   const link = { run: player.run(), at: player.position(), play: false, title: '', ui };
   return (appUrl ?? '') + formatRoute({ ...link, kind: 'run', screen: FIRST_SCREEN, step });
@@ -58,18 +59,18 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
     player.open(run, at ?? START_POSITION);
     playing.stepSelection.setState(saved.step ?? null);
   } else if (!prefersReducedMotion()) player.play();
-  const currentLink = (): string => buildCurrentLink(playing, appUrl);
   const header = createElement('header', styles['header'], createBrandBlock());
   const hasApp = appUrl !== null && !isSandboxedFrame();
-  if (hasApp) header.append(createOpenInAppLink(currentLink));
   const chrome = {
     header,
     stage: createElement('main', undefined),
     openQuestions: null,
     openMenu: () => {},
-    openFleet: hasApp ? () => void open(appUrl + fleetFragment(playing), '_blank', 'noopener') : null,
+    openFleet: hasApp ? () => openFleetInApp(appUrl, player) : null,
   };
   const stage = new LandingPage(document.body, playing, chrome);
+  const currentLink = (): string => buildCurrentLink(playing, appUrl, stage.opened.linkUi);
+  if (hasApp) header.append(createOpenInAppLink(currentLink));
   stage.show(true);
   mountSeekProgressBanner(player);
   installTermPopover(player, { appUrl: isSandboxedFrame() ? null : appUrl, opensNewTab: true });

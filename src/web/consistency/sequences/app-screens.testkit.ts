@@ -15,7 +15,6 @@ import { renderClusterScene } from '../../../graphics/scene/columns/cluster-scen
 import type { Scene } from '../../../graphics/scene/drawing/display-list.ts';
 import { DEFAULT_DISPLAY_OPTIONS } from '../../../graphics/scene/drawing/display-options.ts';
 import type { Picture } from '../../../graphics/scene/drawing/picture.ts';
-import { layoutLanding } from '../../../graphics/scene/landing/layout.ts';
 import { layoutCluster, layoutTopologyOf } from '../../../graphics/scene/layout/layout.ts';
 import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
@@ -33,6 +32,7 @@ import { formatStepRef, type StoryStepRef } from '../../../lessons/steps/step-re
 import { DEMONSTRATIONS } from '../../../scenario/demonstrations/demonstrations.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { LandingPresenter } from '../../landing/landing-presenter.ts';
+import { layoutPage } from '../../landing/page-layout.ts';
 import { createScreenPicture } from '../../landing/picture.ts';
 import { shownStep } from '../../questions/steps/shown-step.ts';
 import { powerMenuAction } from '../../workbench/actions/power-action.ts';
@@ -40,7 +40,7 @@ import { type Screen, SEARCH_PREFIX, SUGGESTED_ACTION } from './driver.testkit.t
 import { renderPractice } from './practice-screen.testkit.ts';
 
 const SIZE = { widthPx: 1_440, heightPx: 760 };
-const LANDING_LAYOUT = layoutLanding(SIZE.widthPx, SIZE.heightPx);
+const LANDING_VIEWPORT = layoutPage(SIZE).viewport;
 const QUESTION_VIEWPORT = createQuestionViewport(SIZE.widthPx, SIZE.heightPx);
 /** How far ahead of the playhead an incident is recorded, as during playback. */
 const RECORDING_LEAD_US = 2_000_000;
@@ -66,6 +66,7 @@ export class AppScreens {
     this.#app = app;
     this.#follow = follow;
     this.presenter = new LandingPresenter(app.playing);
+    this.presenter.opened.saveWith(app.store.getState().setOpened);
     // This clock never advances, so an incident is not recorded to its end in the background.
     this.#incident = new IncidentControls({ ...app, frames: new FakeFrames() });
   }
@@ -153,18 +154,20 @@ export class AppScreens {
 
   #firstScreen(): Content {
     const { presenter, controls } = this;
+    presenter.opened.show(this.#app.store.getState().opened);
     const screen = presenter.screen();
     const { caption, link, steps } = screen;
     const label = steps?.action === 'remedy' ? SUGGESTED_ACTION : steps?.label;
     controls.set(label ?? 'Step through a write', () => presenter.forward());
     if (steps?.canGoBack) controls.set('Previous step', () => presenter.back());
     if (link === 'undo') controls.set('Undo', () => presenter.undo());
-    if (!screen.logs) controls.set('Write quorum', () => {});
+    if (!steps) controls.set('Step through a read', () => presenter.showRead());
     controls.set('Incidents', () => this.#follow('#q=incidents'));
     this.#offerPlayback();
     this.#offerQuestionList();
     this.#offerDemonstrations();
-    const picture = this.#drawLanding(screen, LANDING_LAYOUT, this.#displayOptions());
+    const picture = this.#drawLanding(screen, LANDING_VIEWPORT, this.#displayOptions());
+    if (picture.countBox) controls.set('Write quorum', () => {});
     return {
       kind: 'first screen',
       group: screen.moment.group.id,

@@ -12,7 +12,6 @@ function wait({ player, stepper }: FirstScreen): void {
 
 async function expectReadToSucceed(screen: FirstScreen): Promise<void> {
   expect(screen.seen().headline).toBe('Two nodes left: only reads still work.');
-  expect(screen.presenter.screen().offersRead).toBe(true);
   await screen.presenter.showRead();
   expect(screen.seen().headline).toMatch(/^Read replica R1 needs page/);
   for (let left = 12; left > 0 && screen.seen().steps?.action === 'step'; left--)
@@ -31,10 +30,11 @@ it.each(SURVIVORS)('shows a read when only %s and %s are left', async (...surviv
   await expectReadToSucceed(screen);
 });
 
-it('offers no read without a replica', async () => {
+it('says that a read needs a replica', async () => {
   const screen = openFirstScreen();
   await screen.click('R1', ...NODES.slice(2));
-  expect(screen.presenter.screen().offersRead).toBe(false);
+  await screen.presenter.showRead();
+  expect(screen.seen()).toMatchObject({ headline: 'There is no read replica to query.', steps: null });
 });
 
 it('explains an instance and a segment where it first names them', async () => {

@@ -39,10 +39,7 @@ function runWithHostsDown(downHosts: readonly string[]): RunPlayer {
 
 function captionText(player: RunPlayer): string {
   const tracker = new LifecycleTracker(player);
-  const state = deriveLandingState(player.view(), tracker.current(), null, {
-    page: null,
-    selectedLsn: null,
-  });
+  const state = deriveLandingState(player, tracker);
   const interventions = player.run().interventions;
   const { headline, detail } = landingCaption({
     ...state,

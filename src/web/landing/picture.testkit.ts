@@ -1,0 +1,21 @@
+import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
+import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
+import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
+import type { LandingScreen } from './landing-screen.ts';
+import { layoutPage } from './page-layout.ts';
+import { createScreenPicture } from './picture.ts';
+
+const DESKTOP = layoutPage({ widthPx: 1_440, heightPx: 900 });
+
+/** Draws a screen, or a moment as the first screen shows it outside the stepper. */
+export function pictureOf(shown: LandingScreen | ClusterSource, { viewport } = DESKTOP) {
+  const screen =
+    'model' in shown ? shown : { moment: shown, model: deriveClusterModel(shown), steps: null };
+  const shownUs = screen.moment.view.timeUs;
+  const display = { theme: 'light', shownUs, rateUs: 500, reducedMotion: true } as const;
+  const picture = createScreenPicture(estimateTextWidth)(screen, viewport, display);
+  const items = [...picture.scene.actors, ...picture.scene.front];
+  const texts = items.filter((item) => item.kind === 'text');
+  const text = (id: string): string => texts.find((item) => item.id === id)?.text ?? '';
+  return { ...picture, model: screen.model, items, texts, text };
+}

@@ -1,7 +1,6 @@
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
-import { groupQuorumStatus } from '../../analysis/history/group-status.ts';
-import { createLandingRun } from '../../scenario/landing-run.ts';
 import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
+import { groupQuorumStatus } from '../../analysis/history/group-status.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
 import { downComponentNames } from '../../app/selectors/cluster-text.ts';
 import type { EntityKind, EntityRef } from '../../app/store/app-store.ts';
@@ -12,6 +11,7 @@ import { describeGroup, describeSegmentState } from '../../graphics/scene/fleet/
 import { layoutCluster, layoutTopologyOf } from '../../graphics/scene/layout/layout.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { LIGHT_WORKLOAD } from '../../scenario/demonstrations/base-config.ts';
+import { createLandingRun } from '../../scenario/landing-run.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import { landingCaption } from '../landing/landing-caption.ts';
 import { pictureOf } from '../landing/picture.testkit.ts';

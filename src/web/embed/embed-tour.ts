@@ -38,7 +38,10 @@ export function followEmbeddedTour(
   });
   const appLink = (): string => {
     const isExploring = tours.state.getState()?.phase === 'exploring';
-    const own = route && isExploring ? { ...route, ...snapshot(), ui: { ...route.ui, ...stage.opened.linkUi } } : undefined;
+    const own =
+      route && isExploring
+        ? { ...route, ...snapshot(), ui: { ...route.ui, ...stage.opened.linkUi } }
+        : undefined;
     return browserUrl.base() + formatPageRoute({ ...place, kind: 'tour', own });
   };
   const notice = createElement('section', styles['needsApp']);

@@ -79,7 +79,8 @@ function mountStage(
     const step = playerHandle.stepSelection.getState();
     const ui = { ...link.ui, ...opened?.linkUi };
     return (
-      browserUrl.base() + formatRoute({ ...link, step, ui, run: player.run(), at: player.position() })
+      browserUrl.base() +
+      formatRoute({ ...link, step, ui, run: player.run(), at: player.position() })
     );
   };
   let selected = '';

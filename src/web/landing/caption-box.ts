@@ -41,10 +41,7 @@ export class CaptionBox {
     return getText(this.#headline);
   }
 
-  render(
-    { headline, detail, prompt = '' }: Caption,
-    link: CaptionLink | null,
-  ): void {
+  render({ headline, detail, prompt = '' }: Caption, link: CaptionLink | null): void {
     const [label = '', onClick] = link ?? [];
     this.#onLinkClick = onClick;
     const key = [headline, detail, prompt, label].join('|');

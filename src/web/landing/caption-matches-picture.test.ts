@@ -2,8 +2,6 @@ import { expect, it } from 'vitest';
 import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/create-player.ts';
 import { FakeFrames } from '../../app/player/player.testkit.ts';
 import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
-import { layoutLanding } from '../../graphics/scene/landing/layout.ts';
-import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { sceneColors } from '../../graphics/scene/theme/scene-colors.ts';
 import { createLandingRun } from '../../scenario/landing-run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -13,44 +11,42 @@ import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { spellNumber } from '../../text/format.ts';
 import { type CaptionState, landingCaption } from './landing-caption.ts';
 import { LandingPresenter } from './landing-presenter.ts';
+import type { LandingScreen } from './landing-screen.ts';
 import { deriveLandingState, type LandingState } from './landing-state.ts';
-import { createLandingPicture } from './picture.ts';
+import { pictureOf as draw } from './picture.testkit.ts';
 
 const HOSTS = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 const SEEDS = Array.from({ length: 12 }, (_, k) => 114 + k);
-const LAYOUT = layoutLanding(1_440, 900);
+const FAILURES = /down|destroyed|partitioned|restarting|recovering/;
 const COLORS = sceneColors('light');
 
 /** Renders a state and extracts what the user would see, using only the display list. */
-function pictureOf({ moment }: Pick<LandingState, 'moment'>) {
-  const { view } = moment;
-  const displayOptions = {
-    theme: 'light',
-    shownUs: view.timeUs,
-    rateUs: 500,
-    reducedMotion: true,
-  } as const;
-  const { scene } = createLandingPicture(estimateTextWidth)(moment, LAYOUT, displayOptions);
-  const items = [...scene.actors, ...scene.front];
-  const texts = items.filter((item) => item.kind === 'text');
-  const text = (id: string): string => texts.find((item) => item.id === id)?.text ?? '';
+function pictureOf(shown: LandingState | LandingScreen) {
+  const { view } = 'moment' in shown ? shown.moment : shown;
+  const { items, texts, text, model } = draw(shown);
   const sectors = items.filter((item) => item.id.endsWith('.sector'));
-  const inState = (state: string) => HOSTS.filter((host) => text(`${host}.state`) === state);
+  const stateOf = (id: string): string => FAILURES.exec(text(`${id}.state`))?.[0] ?? '';
+  const inState = (state: string) => HOSTS.filter((host) => stateOf(host) === state);
+  const writerId = model.writerId ?? 'W';
   return {
     text,
     inState,
     allText: texts.map((item) => item.text),
     up: inState('').length,
-    acks: Number(text('count')),
-    unit: text('needed'),
-    writer: `${text('writer-name')} ${text('writer-detail')}`.trim(),
+    acks: Number(text('seat:.count')),
+    unit: text('seat:.needed'),
+    writer: `${text(`${writerId}.name`)} ${stateOf(writerId)}`.trim(),
+    news: [0, 1, 2]
+      .map((line) => text(`clients.news-${line}`))
+      .join(' ')
+      .trim(),
     greenSectors: sectors.filter((item) => 'fill' in item && item.fill === COLORS.ack).length,
     redoPlaces: new Set(
       items
         .filter(({ of }) => view.flights.some(({ id, kind }) => kind === 'redo' && of === `${id}`))
         .map((item) => ('x' in item && 'y' in item ? `${item.x} ${item.y}` : '')),
     ).size,
-    highlightedRows: items.filter((item) => item.id.endsWith('-lit')).length,
+    highlightedRows: items.filter((item) => /^inside\.built-\d+-tint$/.test(item.id)).length,
     writeMarks: view.flights.filter(
       ({ id, kind }) => ['redo', 'ack'].includes(kind) && items.some(({ of }) => of === `${id}`),
     ),
@@ -63,13 +59,14 @@ type Check = (picture: Picture, caption: string) => void;
 const nodesLeft: Check = ({ up }, caption) =>
   expect(caption.toLowerCase()).toMatch(new RegExp(`\\b${spellNumber(up)} nodes? (left|are up)`));
 
-const noQuorum: Check = ({ acks, unit, greenSectors, up, text }) => {
+const noQuorum: Check = ({ acks, unit, greenSectors, up, news }) => {
   expect(acks).toBeLessThan(4);
   if (/^nodes? up$/.test(unit)) expect(acks).toBe(up);
-  else {
-    expect([unit, greenSectors]).toEqual(['of 4 acks', acks]);
+  // Without a running writer, nothing is counted.
+  else if (unit !== '') {
+    expect([unit, greenSectors]).toEqual([expect.stringMatching(/^of (4 acks|3 replies)$/), acks]);
     // A committed write must never be drawn with too few acks.
-    expect(text('news')).not.toMatch(/^committed/);
+    expect(news).not.toMatch(/^committed/);
   }
 };
 
@@ -123,8 +120,7 @@ const CHECKS: Record<CaptionState, Check> = {
   'all-back': allUp,
   'writer-away': ({ writer }, caption) =>
     expect(writer).toBe(caption.includes('partitioned') ? 'Writer partitioned' : 'Writer down'),
-  'replica-away': ({ text }, caption) =>
-    expect(caption).toContain(text('R1.detail').replace(/^(R1,)?/, 'R1 is')),
+  'replica-away': ({ text }, caption) => expect(caption).toContain(`R1 is ${text('R1.state')}`),
   'writer-restarting': ({ writer }) => expect(writer).toMatch(/^Writer (restarting|recovering)$/),
   'recovery-blocked': stopped,
   promoting: ({ writer }) => expect(writer).toMatch(/R1 recovering$/),
@@ -210,10 +206,7 @@ function* sampleStates(seed: number, script: Script, config?: Partial<ClusterCon
     const [ms, samples] = step;
     for (let k = 0; k < samples; k++) {
       player.seek(endOfInstant(player.position().timeUs + millis(ms / samples)));
-      const landingState = deriveLandingState(player.view(), tracker.current(), null, {
-        page: null,
-        selectedLsn: null,
-      });
+      const landingState = deriveLandingState(player, tracker);
       yield {
         ...landingState,
         interventions: player.run().interventions,
@@ -231,50 +224,48 @@ it('draws a picture that matches the caption in every state of the landing page'
         const { state, headline, detail } = landingCaption(landingState);
         const picture = pictureOf(landingState);
         reached.add(state);
-        expect(picture.acks, headline).toBeLessThanOrEqual(picture.up);
+        if (picture.unit === 'durable')
+          expect(picture.acks, headline).toBeGreaterThanOrEqual(
+            landingState.quorumStatus.writeQuorum,
+          );
         CHECKS[state](picture, `${headline} ${detail}`);
       }
   expect([...reached].sort()).toEqual(Object.keys(CHECKS).sort());
 });
 
 const showsRead: Check = ({ writer, text, writeMarks, acks, unit, allText }, caption) => {
-  expect([acks, unit]).toEqual([1, 'node read']);
+  expect([acks, unit]).toEqual([0, '']);
   if (caption.startsWith('Read replica R1')) expect(text('R1.name')).toBe('Read replica');
   if (caption.startsWith('The writer')) expect(writer).toBe('Writer');
   expect(writeMarks).toEqual([]);
   const page = /page \d+/.exec(caption)?.[0];
-  if (page) expect(allText).toContain(page);
+  if (page) expect(allText).toContainEqual(expect.stringContaining(page));
 };
 
 const STEP_CHECKS: Record<string, Check> = {
-  Query: ({ greenSectors, writeMarks, text }, caption) => {
-    expect([text('count'), text('protection'), greenSectors, writeMarks]).toEqual([
-      '',
-      'protection',
-      0,
-      [],
-    ]);
-    expect(caption).toContain(text('news').split(' ')[0]);
+  Query: ({ acks, greenSectors, writeMarks, news }, caption) => {
+    expect([acks, greenSectors, writeMarks]).toEqual([0, 0, []]);
+    expect(caption).toContain(news.split(' ')[0]);
   },
   'Redo sent': ({ acks, writeMarks, allText, redoPlaces }) => {
     expect(redoPlaces).toBeGreaterThanOrEqual(6);
     expect(acks).toBe(0);
     expect(new Set(writeMarks.map(({ kind }) => kind))).toEqual(new Set(['redo']));
-    expect(allText).toContainEqual(expect.stringMatching(/^LSN \d+–\d+$/));
+    expect(allText).toContain('LSN');
   },
   Persisted: ({ text, unit }, caption) => {
-    expect(text(`${caption.slice(0, 2)}.label`)).toMatch(/^SCL \d+$/);
+    expect(text(`${caption.slice(0, 2)}.state`)).toMatch(/^SCL \d+$/);
     expect(unit).toBe('of 4 acks');
   },
   Quorum: ({ acks, unit, greenSectors, up, text }, caption) => {
     expect([acks, greenSectors, unit]).toEqual([4, 4, 'durable']);
     expect(caption).toMatch(/^Four acks/);
-    expect(text('writer-detail')).toBe(`VDL ${/advances to (\d+)/.exec(caption)?.[1]}`);
+    expect(text('marker:vdl.tag-text')).toContain(`VDL ${/advances to (\d+)/.exec(caption)?.[1]}`);
     expect(/The last .* later/.exec(caption)?.[0]).toBe(
       [undefined, 'The last ack arrives later', 'The last two acks arrive later'][up - 4],
     );
   },
-  Commit: ({ text, unit }) => expect(`${unit}, ${text('news')}`).toMatch(/^durable, committed/),
+  Commit: ({ news, unit }) => expect(`${unit}, ${news}`).toMatch(/^durable, committed/),
   Request: showsRead,
   'Old version': (picture, caption) => {
     showsRead(picture, caption);

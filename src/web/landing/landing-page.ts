@@ -22,7 +22,14 @@ import styles from './landing.module.css';
 import { LandingPresenter } from './landing-presenter.ts';
 import type { LandingScreen } from './landing-screen.ts';
 import type { OpenedChoice, OpenedValue } from './opened-choice.ts';
-import { captionMargins, layoutPage, type PageLayout, type PageMargins, storyMargins, withStatusOnly } from './page-layout.ts';
+import {
+  captionMargins,
+  layoutPage,
+  type PageLayout,
+  type PageMargins,
+  storyMargins,
+  withStatusOnly,
+} from './page-layout.ts';
 import { createScreenPicture } from './picture.ts';
 import { LandingPlaybackBar } from './playback-bar.ts';
 import { QuorumSelect } from './quorum-select.ts';
@@ -89,11 +96,7 @@ export class LandingPage {
   #layout: PageLayout;
 
   /** Builds the page's elements. Nothing is painted until `show` is called. */
-  constructor(
-    container: HTMLElement,
-    playerHandle: PlayerHandle,
-    shell: PageShell,
-  ) {
+  constructor(container: HTMLElement, playerHandle: PlayerHandle, shell: PageShell) {
     const { header, stage, openQuestions, openMenu } = shell;
     const { player } = playerHandle;
     this.#container = container;

@@ -16,7 +16,12 @@ import type { Lsn } from '../../sim/database/ids.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 import { isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
 import { type Caption, landingCaption } from './landing-caption.ts';
-import { hasFailure, type LandingScreen, type ScreenContent, steppingScreen } from './landing-screen.ts';
+import {
+  hasFailure,
+  type LandingScreen,
+  type ScreenContent,
+  steppingScreen,
+} from './landing-screen.ts';
 import { deriveLandingState } from './landing-state.ts';
 import { OpenedChoice } from './opened-choice.ts';
 import { describeRecordOrigin } from './record-origins.ts';

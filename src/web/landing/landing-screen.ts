@@ -1,5 +1,9 @@
 import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
-import type { ClusterOptions, ClusterSource, Opened } from '../../analysis/cluster-model/options.ts';
+import type {
+  ClusterOptions,
+  ClusterSource,
+  Opened,
+} from '../../analysis/cluster-model/options.ts';
 import { PAGE_READ_STAGES } from '../../analysis/history/page-read-lifecycle.ts';
 import { hasLostWriter } from '../../analysis/history/write-lifecycle.ts';
 import type { StepAction, Stepper } from '../../app/stepping/stepper.ts';
@@ -96,7 +100,11 @@ export function steppingScreen(
       }
     : {
         moment: { ...source, write: step.request },
-        options: { follows: 'write', show: ['axis'] },
+        // The captions introduce the SCL with the first ack.
+        options: {
+          follows: 'write',
+          show: step.request.stages.length > 2 ? ['axis', 'scls'] : ['axis'],
+        },
         caption: writeStepCaption(step),
         link,
         steps,

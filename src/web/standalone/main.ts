@@ -37,7 +37,11 @@ const isSandboxedFrame = (): boolean => origin === 'null' && parent !== window;
  * Returns a link to the current position in the run. If `appUrl` is null, returns only the URL
  * fragment.
  */
-function buildCurrentLink({ player, stepSelection }: PlayerHandle, appUrl: string | null, settings: LinkUiSettings): string {
+function buildCurrentLink(
+  { player, stepSelection }: PlayerHandle,
+  appUrl: string | null,
+  settings: LinkUiSettings,
+): string {
   const ui = { rate: player.rateUs(), ...settings };
   const step = stepSelection.getState();
   const link = { run: player.run(), at: player.position(), play: false, title: '', ui };

@@ -1,5 +1,6 @@
 import { SAMPLE_OUTPUTS } from '../../../analysis/operations/drill/samples.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { spellNumber } from '../../../text/format.ts';
 import { findFalseClaims } from './caption-checks.testkit.ts';
 import { type Fault, type Screen, type ScreenSummary, SUGGESTED_ACTION } from './driver.testkit.ts';
@@ -65,6 +66,17 @@ const drawnText = ({ picture }: Screen, id: string): string | undefined =>
 
 const drawnTexts = ({ picture }: Screen): readonly string[] =>
   picture.flatMap((item) => (item.kind === 'text' ? item.text : []));
+
+/** Returns the number of acks in the writer's count, or null unless it counts one set of acks. */
+function drawnAcks(screen: Screen): number | null {
+  const isOneSet = drawnText(screen, 'seat1:.count') === undefined;
+  const countsAcks = /acks?$|^durable$|^quorum$/.test(drawnText(screen, 'seat:.needed') ?? '');
+  return isOneSet && countsAcks ? Number(drawnText(screen, 'seat:.count')) : null;
+}
+
+/** A number of acks that have arrived. A rule, such as "needs four acks", is not a count. */
+const ACKS_IN_HEADLINE =
+  /(?:^|\b(?:at|has|with|only) )(\d|one|two|three|four|five|six)(?: of \w+)? acks?\b/i;
 
 // The checks read the engine's raw states, so that they share no status code with the screens.
 const isRunning = ({ state }: { readonly state: string }): boolean =>
@@ -166,10 +178,27 @@ const CHECKS: Readonly<Record<string, (screen: Screen) => Iterable<string>>> = {
   },
   *'the picture contradicts its accessible name'(screen) {
     const described = /has (\d+ of \d+ acks)/.exec(screen.description)?.[1];
-    const count = drawnText(screen, 'count');
-    const drawn = `${count} ${drawnText(screen, 'needed')}`;
+    const count = drawnText(screen, 'seat:.count');
+    const drawn = `${count} ${drawnText(screen, 'seat:.needed')}`;
     if (described && count && described !== drawn)
       yield `“${drawn}” is described as “${described}”`;
+  },
+  *'the count calls a write durable without a quorum'(screen) {
+    const acks = drawnAcks(screen);
+    const needed = Math.min(...screen.view.groups.map(({ write }) => minQuorumSize(write)));
+    if (acks !== null && acks < needed && drawnText(screen, 'seat:.needed') === 'durable')
+      yield `${acks} acks, but a quorum needs ${needed}`;
+  },
+  *'the count contradicts the acks in the headline'(screen) {
+    const acks = drawnAcks(screen);
+    const said = ACKS_IN_HEADLINE.exec(screen.headline)?.[1]?.toLowerCase();
+    if (
+      isTextCurrent(screen) &&
+      acks !== null &&
+      said &&
+      ![`${acks}`, spellNumber(acks)].includes(said)
+    )
+      yield `${acks} above “${screen.headline}”`;
   },
   *'the picture contradicts the headline'(screen) {
     // A headline may add that the stepped write became durable before writes stopped.

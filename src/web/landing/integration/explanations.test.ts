@@ -34,7 +34,10 @@ it('says that a read needs a replica', async () => {
   const screen = openFirstScreen();
   await screen.click('R1', ...NODES.slice(2));
   await screen.presenter.showRead();
-  expect(screen.seen()).toMatchObject({ headline: 'There is no read replica to query.', steps: null });
+  expect(screen.seen()).toMatchObject({
+    headline: 'There is no read replica to query.',
+    steps: null,
+  });
 });
 
 it('explains an instance and a segment where it first names them', async () => {

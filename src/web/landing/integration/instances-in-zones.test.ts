@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
+import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
+import type { ClusterSource } from '../../../analysis/cluster-model/options.ts';
 import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../../app/player/create-player.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
+import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import type { DisplayItem, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import {
   contains,
@@ -10,29 +14,17 @@ import {
   overlaps,
   rect,
 } from '../../../graphics/scene/drawing/geometry.ts';
-import { pointOnRoute } from '../../../graphics/scene/drawing/route.ts';
-import { placeComponents } from '../../../graphics/scene/landing/components.ts';
-import { routeForFlight } from '../../../graphics/scene/landing/flights.ts';
-import type { LandingMoment } from '../../../graphics/scene/landing/landing-moment.ts';
-import {
-  buildLandingRoutes,
-  hostsInSlotOrder,
-} from '../../../graphics/scene/landing/landing-scene.ts';
-import { type LandingLayout, layoutLanding } from '../../../graphics/scene/landing/layout.ts';
-import { isInsideZone } from '../../../graphics/scene/landing/zones.ts';
-import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
-import { layoutSixNodes } from '../../../graphics/scene/lesson-diagrams/six-node-layout.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import { createLandingRun } from '../../../scenario/landing-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
-import type { Az } from '../../../sim/aurora/volume/topology.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { findNodeOrInstance } from '../../../status/components/nodes.ts';
-import { embedCaptionHeight } from '../../embed/embed-chrome.ts';
+import { embedMargins } from '../../embed/embed-chrome.ts';
 import { deriveLandingState } from '../landing-state.ts';
-import { createLandingPicture } from '../picture.ts';
+import { layoutPage, type PageLayout, type PageMargins, storyMargins } from '../page-layout.ts';
+import { pictureOf } from '../picture.testkit.ts';
+import { openFirstScreen } from '../stepping.testkit.ts';
 
 /** Returns the moment at `ms` in a run with fast failure detection. The acts happen at 2.4 ms. */
 function momentAt(ms: number, acts: readonly Act[] = [], settings: Partial<ClusterConfig> = {}) {
@@ -45,22 +37,17 @@ function momentAt(ms: number, acts: readonly Act[] = [], settings: Partial<Clust
   };
   const { player } = createPlayer(new FakeFrames(), run, DEFAULT_PLAYER_HOOKS);
   player.seek({ timeUs: millis(ms), n: 0 });
-  const lifecycles = new LifecycleTracker(player).current();
-  return deriveLandingState(player.view(), lifecycles, null, { page: null, selectedLsn: null })
-    .moment;
+  return deriveLandingState(player, new LifecycleTracker(player));
 }
 
-const DESKTOP = layoutLanding(1_440, 900);
+const layoutOf = (widthPx: number, heightPx: number, margins?: PageMargins): PageLayout =>
+  layoutPage({ widthPx, heightPx }, margins);
 
-function pictureOf(moment: LandingMoment, layout = DESKTOP) {
-  const options = {
-    theme: 'light',
-    shownUs: moment.view.timeUs,
-    rateUs: 500,
-    reducedMotion: true,
-  } as const;
-  const picture = createLandingPicture(estimateTextWidth)(moment, layout, options);
-  return { ...picture, item: (id: string) => picture.scene.actors.find((each) => each.id === id) };
+const DESKTOP = layoutOf(1_440, 900);
+
+function render(model: ClusterModel, shownUs: number, { viewport } = DESKTOP) {
+  const display = { theme: 'light', shownUs, rateUs: 500, reducedMotion: false } as const;
+  return createClusterRenderer(estimateTextWidth)(model, viewport, display);
 }
 
 const kill = (target: string): Act => ({ op: 'crash', target });
@@ -98,26 +85,21 @@ const EMBEDS = [
   [360, 480],
 ] as const;
 
-type NamedLayout = readonly [name: string, layout: LandingLayout];
+type NamedLayout = readonly [name: string, layout: PageLayout];
 const LAYOUTS: readonly NamedLayout[] = [
   ...[...WINDOWS, ...SMALL_WINDOWS].map(
-    ([w, h]): NamedLayout => [`a ${w} × ${h} window`, layoutLanding(w, h)],
+    ([w, h]): NamedLayout => [`a ${w} × ${h} window`, layoutOf(w, h)],
   ),
   ...EMBEDS.flatMap(([w, h]) =>
     (['picture', 'controls'] as const).map(
       (show): NamedLayout => [
         `a ${w} × ${h} embed with ${show}`,
-        layoutLanding(w, h, embedCaptionHeight(show)(w, h)),
+        layoutOf(w, h, embedMargins(show)),
       ],
     ),
   ),
-  ...WINDOWS.flatMap(([w, h]) =>
-    (['below', 'projector'] as const).map(
-      (caption): NamedLayout => [
-        `a ${w} × ${h} question (${caption})`,
-        layoutSixNodes(createQuestionViewport(w, h, caption)),
-      ],
-    ),
+  ...WINDOWS.map(
+    ([w, h]): NamedLayout => [`a ${w} × ${h} chapter`, layoutOf(w, Math.max(h, 704), storyMargins)],
   ),
 ];
 
@@ -141,22 +123,27 @@ const collisions = (boxes: readonly NamedRect[]): readonly string[] =>
       .flatMap((b) => (overlaps(insetRect(a, 0.01), b) ? `${a.id} overlaps ${b.id}` : [])),
   );
 
-function layoutProblems(moment: LandingMoment, layout: LandingLayout): readonly string[] {
-  const { scene, hitTargets } = pictureOf(moment, layout);
+function layoutProblems(moment: ClusterSource, layout: PageLayout): readonly string[] {
+  const { scene, hitTargets, boxes } = render(
+    deriveClusterModel(moment),
+    moment.view.timeUs,
+    layout,
+  );
   const texts = scene.actors.flatMap(textBounds);
   const screen = rect(0, 0, layout.widthPx, layout.captionY);
-  const misplaced = placeComponents(moment, hostsInSlotOrder(moment), layout).flatMap(
-    ({ id, box }) => {
-      const az = findNodeOrInstance(moment.view, id)?.az ?? (id as Az);
-      const cut = texts.filter((text) => overlaps(text, box) && !encloses(box, text));
-      return [
-        ...(isInsideZone(box, az, layout) ? [] : [`${id} is outside its AZ`]),
-        ...(encloses(screen, box) ? [] : [`${id} is off screen`]),
-        ...cut.map((text) => `${text.id} crosses the edge of ${id}`),
-      ];
-    },
-  );
-  return [...misplaced, ...collisions(hitTargets), ...collisions(texts)];
+  const misplaced = [...moment.view.hosts, ...moment.view.instances].flatMap(({ id, az }) => {
+    const [box, band] = [boxes[id], boxes[`zone:${az}`]];
+    if (!box || !band) return `${id} is not drawn`;
+    const cut = texts.filter((text) => text.id.startsWith(`${id}.`) && !encloses(box, text));
+    return [
+      ...(encloses(band, insetRect(box, 0.01)) ? [] : [`${id} is outside its AZ`]),
+      ...(encloses(screen, box) ? [] : [`${id} is off screen`]),
+      ...cut.map((text) => `${text.id} crosses the edge of ${id}`),
+    ];
+  });
+  // An instance's magnifier lies on its card.
+  const powerTargets = hitTargets.filter(({ action }) => action);
+  return [...misplaced, ...collisions(powerTargets), ...collisions(texts)];
 }
 
 it.each(LAYOUTS)('keeps everything inside its AZ, without overlaps, in %s', (_, layout) => {
@@ -164,22 +151,26 @@ it.each(LAYOUTS)('keeps everything inside its AZ, without overlaps, in %s', (_, 
   expect([...new Set(problems)]).toEqual([]);
 });
 
-it.each(Object.entries(MOMENTS))('offers and describes every instance: %s', (_, moment) => {
-  const { hitTargets, description } = pictureOf(moment);
-  for (const { id, az } of moment.view.instances) {
-    expect(hitTargets.map((target) => target.id)).toContain(id);
-    expect(description).toContain(`${id} in AZ ${az}`);
-  }
-});
+it.each(Object.entries(MOMENTS))(
+  'describes every instance, and offers those with a card: %s',
+  (_, moment) => {
+    const { hitTargets, description, texts } = pictureOf(moment);
+    for (const { id, az } of moment.view.instances) {
+      const hasCard = texts.some((text) => text.id === `${id}.name`);
+      expect(hitTargets.some((target) => target.id === id)).toBe(hasCard);
+      expect(description).toContain(`${id} in AZ ${az}`);
+    }
+  },
+);
 
 it.each([
-  ['healthy', 'A', 'Writer'],
-  ['a writer in AZ B', 'B', 'Writer R1'],
-  ['a writer in AZ C', 'C', 'Writer R2'],
-] as const)('attaches the client to the writer: %s', (name, az, text) => {
-  const { item } = pictureOf(MOMENTS[name]);
-  expect(item('writer-name')).toMatchObject({ text });
-  expect(item('client')).toMatchObject(DESKTOP.seats[az].client);
+  ['healthy', 'W', 'Writer'],
+  ['a writer in AZ B', 'R1', 'Writer R1'],
+  ['a writer in AZ C', 'R2', 'Writer R2'],
+] as const)('attaches the client to the writer: %s', (name, id, text) => {
+  const picture = pictureOf(MOMENTS[name]);
+  expect(picture.text(`${id}.name`)).toBe(text);
+  expect(picture.model.client).toMatchObject({ instanceId: id, isConnected: true });
 });
 
 it.each([
@@ -188,40 +179,28 @@ it.each([
   ['page-request', 'R1', 'A1'],
   ['page', 'B2', 'R1'],
 ] as const)('moves a %s message from %s to %s', (kind, fromHost, toHost) => {
-  const moment = MOMENTS.healthy;
-  const hosts = hostsInSlotOrder(moment);
-  const [sample] = moment.view.flights;
-  const directed =
-    sample &&
-    routeForFlight(
-      { ...sample, kind, fromHost, toHost },
-      moment,
-      hosts,
-      buildLandingRoutes(DESKTOP),
-      DESKTOP,
-    );
-  if (!directed) throw new Error('the message is not drawn');
-  const ends = (directed.isReversed ? [1, 0] : [0, 1]).map(
-    (fraction) =>
-      placeComponents(moment, hosts, DESKTOP).find(({ box }) =>
-        contains(insetRect(box, -1), pointOnRoute(directed.route, fraction)),
-      )?.id,
-  );
+  const model = deriveClusterModel(MOMENTS.healthy);
+  const flight = { ...model.flights[0]!, kind, fromHost, toHost };
+  const ends = [flight.sentUs, flight.arrivesUs - 1].map((shownUs) => {
+    const { messages, boxes } = render({ ...model, flights: [flight] }, shownUs);
+    return [fromHost, toHost].find((id) => contains(insetRect(boxes[id]!, -24), messages[0]!));
+  });
   expect(ends).toEqual([fromHost, toHost]);
 });
 
 it('says that an AZ is down, in its label and in the description', () => {
-  const { item, description } = pictureOf(MOMENTS['AZ A down']);
-  expect(item('zone:A.state')).toMatchObject({ text: 'is down' });
+  const { text, description } = pictureOf(MOMENTS['AZ A down']);
+  expect(text('zone:A.state')).toBe('down');
   expect(description).toContain('Availability Zone A is down. Writer W in AZ A: down.');
 });
 
 it('fills as many sectors as it counts after nodes that acknowledged have failed', () => {
-  const { scene, item } = pictureOf(momentAt(2.45, [ZONE_A]));
-  const filled = scene.actors.filter(
-    (each) => each.role === 'sector' && 'fill' in each && each.fill === sceneColors('light').ack,
+  const { items, text } = pictureOf(momentAt(2.45, [kill('A1'), kill('A2')]));
+  const filled = items.filter(
+    (each) =>
+      each.id.endsWith('.sector') && 'fill' in each && each.fill === sceneColors('light').ack,
   );
-  expect(item('count')).toMatchObject({ text: String(filled.length) });
+  expect(text('seat:.count')).toBe(String(filled.length));
 });
 
 describe('the client of a dead writer', () => {
@@ -229,21 +208,26 @@ describe('the client of a dead writer', () => {
     const moment = momentAt(2.402, [kill('W')]);
     const replies = moment.view.flights.filter(({ kind }) => kind === 'reply');
     expect(replies).toHaveLength(1);
-    expect(pictureOf(moment).scene.front.map(({ of }) => of)).not.toContain(`${replies[0]?.id}`);
+    expect(pictureOf(moment).items.map(({ id }) => id)).not.toContain(`${replies[0]?.id}.check`);
   });
 
   it.each([
-    [false, 'no writer'],
-    [true, 'committed'],
-  ])('has no check after the last commit (stepping: %s)', (stepping, text) => {
-    const { item } = pictureOf({ ...MOMENTS['AZ A down'], write: momentAt(2.6).write, stepping });
-    expect(item('heard')).toBeUndefined();
-    expect(item('news')).toMatchObject({ text: expect.stringContaining(text) });
+    [null, 'no writer'],
+    ['write', 'committed'],
+  ] as const)('has no check after the last commit (follows: %s)', (follows, text) => {
+    const moment = { ...MOMENTS['AZ A down'], write: momentAt(2.6).write };
+    const { client } = deriveClusterModel(moment, { follows });
+    expect(client?.state).not.toBe('committed');
+    expect(client?.wordings.at(-1)).toBe(text);
   });
 
-  it('shows its error with a cross', () => {
-    const { item } = pictureOf({ ...MOMENTS['AZ A down'], clientError: 'error: connection lost' });
-    expect(item('failed')).toBeDefined();
-    expect(item('news')).toMatchObject({ text: 'error: connection lost' });
+  it('shows its error', async () => {
+    const screen = openFirstScreen();
+    await screen.press(2);
+    await screen.click('W');
+    await screen.press();
+    const { model, description } = pictureOf(screen.presenter.screen());
+    expect(model.client?.state).toBe('failed');
+    expect(description).toContain('Client: connection lost');
   });
 });

@@ -6,13 +6,13 @@ import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { findRowUncachedOnReplica } from '../../../app/selectors/uncached-row.ts';
 import type { DisplayItem, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import { bottom, right } from '../../../graphics/scene/drawing/geometry.ts';
-import { layoutLanding } from '../../../graphics/scene/landing/layout.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { createLandingRun } from '../../../scenario/landing-run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
 import { deriveLandingState } from '../landing-state.ts';
-import { createLandingPicture } from '../picture.ts';
+import { layoutPage } from '../page-layout.ts';
+import { pictureOf as draw } from '../picture.testkit.ts';
 
 const SIZES = [
   [1_440, 900],
@@ -37,28 +37,8 @@ function runAt(timeUs: Micros, acts: readonly Act[] = [], fromMs = 3): RunPlayer
   return player;
 }
 
-function pictureOf(
-  player: RunPlayer,
-  [widthPx, heightPx]: readonly [number, number],
-  showsPage = false,
-) {
-  const lifecycles = new LifecycleTracker(player).current();
-  const state = deriveLandingState(player.view(), lifecycles, null, {
-    page: showsPage ? lifecycles.page : null,
-    selectedLsn: null,
-  });
-  const displayOptions = { theme: 'light', shownUs: 0, rateUs: 500, reducedMotion: true } as const;
-  const { scene, hitTargets } = createLandingPicture(estimateTextWidth)(
-    state.moment,
-    layoutLanding(widthPx, heightPx),
-    displayOptions,
-  );
-  const items = [...scene.ground, ...scene.actors];
-  return { items, hitTargets, text: (id: string) => textOf(items, id) };
-}
-
-const textOf = (items: readonly DisplayItem[], id: string): string | undefined =>
-  items.flatMap((item) => (item.kind === 'text' && item.id === id ? item.text : []))[0];
+const pictureOf = (player: RunPlayer, [widthPx, heightPx]: readonly [number, number]) =>
+  draw(deriveLandingState(player, new LifecycleTracker(player)), layoutPage({ widthPx, heightPx }));
 
 /** Returns the bounding box of the text and icons with the given IDs. */
 function boundingBox(items: readonly DisplayItem[], ids: readonly string[]): Rect {
@@ -91,8 +71,8 @@ const WRITERS: readonly (readonly [label: string, id: string, player: () => RunP
 describe.each(WRITERS)('the label “%s”', (label, id, player) => {
   it.each(SIZES.map((size) => [size]))('fits inside its hit target at %j', (size) => {
     const { items, hitTargets, text } = pictureOf(player(), size);
-    expect(`${text('writer-name')} ${text('writer-detail') ?? ''}`.trim()).toBe(label);
-    const name = boundingBox(items, ['writer-name', `${id}.icon-power`]);
+    expect(`${text(`${id}.name`)} ${text(`${id}.state`)}`.trim()).toBe(label);
+    const name = boundingBox(items, [`${id}.name`, `${id}.icon-power`]);
     expect(
       isInside(
         name,
@@ -127,26 +107,27 @@ it('draws the replica that reads a page', () => {
   if (!readAct) throw new Error('every page is already cached on the replica');
   player.intervene(readAct);
   player.seek({ timeUs: millis(13), n: 0 });
-  const { text } = pictureOf(player, [1_280, 720], true);
-  expect([text('R1.name'), text('R1.zone')]).toEqual(['Read replica', 'R1, in AZ B']);
+  const { text, items } = pictureOf(player, [1_280, 720]);
+  expect(text('R1.name')).toBe('Read replica');
+  expect(items.map(({ id }) => id)).toContainEqual(expect.stringMatching(/^(read|wire):R1/));
 });
 
-describe('the count at the center of the quorum', () => {
+describe('the writer’s count', () => {
   const HOSTS = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
   const count = (downCount: number) => {
     const acts = HOSTS.slice(0, downCount).map((target): Act => ({ op: 'crash', target }));
     // By 6 ms, all six nodes have the latest write.
     const { text } = pictureOf(runAt(millis(6.5), acts, 6), [1_280, 720]);
-    return `${text('count')} ${text('needed')}`;
+    return `${text('seat:.count')} ${text('seat:.needed')}`;
   };
 
   it.each([
     [0, '6 durable'],
-    [1, '5 durable'],
-    [2, '4 durable'],
+    [1, '6 durable'],
+    [2, '6 durable'],
     [3, '3 nodes up'],
     [6, '0 nodes up'],
-  ])('excludes nodes that are down (%d down)', (downCount, label) =>
+  ])('keeps the acks of nodes that fail, until writes stop (%d down)', (downCount, label) =>
     expect(count(downCount)).toBe(label),
   );
 });

@@ -34,7 +34,7 @@ export function ScreenHeader({
         id={ALL_TOOLS_BUTTON_ID}
         className={styles['button']}
         aria-label="All tools"
-        onClick={headerActions.openTools}
+        onClick={() => headerActions.openTools()}
       >
         <Icon name="tools" />
         <span>All tools</span>

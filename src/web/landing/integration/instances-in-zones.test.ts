@@ -181,7 +181,7 @@ it.each([
 ] as const)('moves a %s message from %s to %s', (kind, fromHost, toHost) => {
   const model = deriveClusterModel(MOMENTS.healthy);
   const flight = { ...model.flights[0]!, kind, fromHost, toHost };
-  const ends = [flight.sentUs, flight.arrivesUs - 1].map((shownUs) => {
+  const ends = [flight.sentUs, flight.dueUs - 1].map((shownUs) => {
     const { messages, boxes } = render({ ...model, flights: [flight] }, shownUs);
     return [fromHost, toHost].find((id) => contains(insetRect(boxes[id]!, -24), messages[0]!));
   });

@@ -55,8 +55,15 @@ const CLAIMS: readonly Claim[] = [
     /this write (?:continues|can continue|can still commit)/,
     (screen) => willNote(screen, 'commit-returned'),
   ],
-  [PREDICTION, /this write will stall/, (screen) => !willNote(screen, 'commit-returned')],
+  [PREDICTION, /[Tt]his write (?:will stall|is stuck)/, (screen) => !willNote(screen, 'commit-returned')],
   [PREDICTION, /read.*, so it continues/, (screen) => willNote(screen, 'page-admitted')],
+  [PREDICTION, /This read is stuck/, (screen) => !willNote(screen, 'page-admitted')],
+  [PREDICTION, /Recovery is stuck/, (screen) => !willNote(screen, 'volume-opened')],
+  [
+    PREDICTION,
+    /\b([RW]\d*) can take over/,
+    ({ view }, id) => view.instances.some((each) => each.id === id && each.state !== 'down'),
+  ],
   [PREDICTION, /Recovery continues/, (screen) => willNote(screen, 'volume-opened')],
   [
     'the caption calls a node up to date that is not',

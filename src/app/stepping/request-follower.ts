@@ -42,6 +42,10 @@ const isBefore = (a: Position, b: Position): boolean => comparePositions(a, b) <
 const isRepairEvent = ({ notes }: AuroraEvent): boolean =>
   notes.some(({ type }) => type === 'copied');
 
+/** True if the control plane finds that it can neither promote nor create an instance. */
+const blocksFailover = ({ notes }: AuroraEvent): boolean =>
+  notes.some((note) => note.type === 'failover' && note.step === 'blocked');
+
 /** Finds the next milestone or, if there is none, the last progress before the request stalls. */
 function lookAhead<Request extends WithSteps>(
   fork: RunFork,
@@ -180,7 +184,10 @@ export class RequestFollower<Request extends WithSteps> {
       this.#history.after(event)?.steps !== steps;
     if (act?.before.timeUs === now.timeUs) player.seek(act.after);
     else if (next === 'distant')
-      player.seekUntil(act?.before.timeUs ?? now.timeUs + MAX_FAILOVER_US, isMilestone);
+      player.seekUntil(
+        act?.before.timeUs ?? now.timeUs + MAX_FAILOVER_US,
+        (event) => isMilestone(event) || blocksFailover(event),
+      );
     else if (typeof next === 'string') return;
     else if (act && isBefore(act.before, next)) player.seek(act.after);
     else player.stepTo((event) => isMilestone(event) || !isBefore(event, next));

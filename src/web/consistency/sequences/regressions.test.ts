@@ -84,6 +84,15 @@ const SEQUENCES: Readonly<Record<string, readonly Action[]>> = {
     SUGGESTED_ACTION,
     stepToOutcome,
   ],
+  'a step ends where the failover gets blocked': [
+    START,
+    'Kill the writer',
+    ...Array<Action>(3).fill(NEXT),
+    'Kill Availability Zone B',
+    NEXT,
+    SUGGESTED_ACTION,
+    stepToOutcome,
+  ],
   'a dead node that missed the write is not up to date': [
     'Kill B1',
     START,

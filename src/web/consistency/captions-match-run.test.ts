@@ -1,0 +1,120 @@
+/** The words for situations in which a caption once contradicted the run. `sequences` searches for more. */
+import { describe, expect, it } from 'vitest';
+import { createTestApp } from '../../app/app.testkit.ts';
+import { openScenario } from '../../app/browser/open-scenario.ts';
+import { DEMONSTRATIONS } from '../../scenario/demonstrations/demonstrations.ts';
+import { endOfInstant, seconds } from '../../sim/engine/time.ts';
+import { lastWrittenGroupId } from '../../status/components/groups.ts';
+import { findInstanceView } from '../../status/components/nodes.ts';
+import { spellNumber } from '../../text/format.ts';
+import { LandingPresenter } from '../landing/landing-presenter.ts';
+import { openFirstScreen } from '../landing/stepping.testkit.ts';
+
+/** Opens the first screen. A dot presses the main button, and any other word clicks a machine or zone. */
+async function afterClicks(script: string) {
+  const screen = openFirstScreen();
+  for (const word of script.split(' ')) await (word === '.' ? screen.press() : screen.click(word));
+  return screen;
+}
+
+describe('the stepper', () => {
+  it.each([
+    ['. R1', 'R1 is down: this write continues.'],
+    ['. A1 B1 C1 R1', 'R1 is down: this write will stall.'],
+    ['. . . . . .', 'so it asks one up-to-date storage node, B1.'],
+    ['B1 . . . . . .', 'so it asks one storage node, B1. It has not noticed that B1 is down.'],
+    ['. . . W', 'This write is on one disk so far. Records in flight can still arrive.'],
+    ['A1 B1 C1 . . . . W', 'This write is on three disks. R1 can take over.'],
+    [
+      '. W . . . . R1 . . .',
+      'Recovery sets the VDL to 2003. Six nodes replied. No record was added: an earlier recovery annulled LSNs 1004–2003',
+    ],
+  ])('after “%s”, says “%s”', async (script, text) => {
+    const { headline, detail } = (await afterClicks(script)).seen();
+    expect(`${headline} ${detail}`).toContain(text);
+  });
+
+  it('offers to restart the zone in which the new writer was being created', async () => {
+    const screen = await afterClicks('. R1 W . A');
+    expect(findInstanceView(screen.player.view(), 'W2')?.state).toBe('down');
+    expect(screen.seen().headline).toBe('This write is stuck without a writer.');
+    expect(screen.seen().steps?.label).toBe('Restart AZ A');
+    await screen.press(4);
+    expect(screen.outcome()).toBe('lost');
+    expect(screen.player.position().timeUs).toBeLessThan(seconds(10));
+  });
+
+  it('keeps the epoch of a new writer that is killed while it claims the volume', async () => {
+    const screen = await afterClicks('. W .');
+    expect(findInstanceView(screen.player.view(), 'R1')?.recovery?.epoch).toBe(2);
+    await screen.click('R1');
+    expect(findInstanceView(screen.player.view(), 'R1')?.epoch).toBe(2);
+  });
+});
+
+it('counts the acks of the pinned group in the workbench’s headline', async () => {
+  const { player, store } = (await createTestApp({ isLanding: false })).app;
+  openScenario(player, store, 'two-groups');
+  let otherGroupCount = 0;
+  for (let step = 0; step < 60; step++) {
+    player.seek(endOfInstant(1_000 + 50 * step));
+    for (const { id, meter } of player.view().groups) {
+      store.getState().setFocusGroup(id);
+      const count = /^(\w+) acks? received/.exec(store.getState().summary.status.headline)?.[1];
+      if (!count) continue;
+      expect(count.toLowerCase()).toBe(spellNumber(meter!.acked));
+      if (id !== lastWrittenGroupId(player.view())) otherGroupCount++;
+    }
+  }
+  expect(otherGroupCount).toBeGreaterThan(0);
+});
+
+describe.each(['the link', 'Ctrl+Z'])('Undo on the first screen, by %s', (method) => {
+  it('returns to the moment of the kill, and plays on', async () => {
+    const { player, playing, commands } = (await createTestApp({ isLanding: true })).app;
+    const killedAt = player.position();
+    player.executeAct({ op: 'crash', target: 'W' });
+    player.seek(endOfInstant(seconds(7.1)));
+    await player.settled();
+    player.play();
+    const shownTimes = new Set<number>();
+    player.subscribe(() => shownTimes.add(player.position().timeUs));
+    if (method === 'Ctrl+Z') await commands.find(({ id }) => id === 'undo')!.run();
+    else await new LandingPresenter(playing).undo();
+    await player.settled();
+    expect([...shownTimes]).toEqual([killedAt.timeUs]);
+    expect(player.run().interventions).toEqual([]);
+    expect(player.isPlaying()).toBe(true);
+  });
+});
+
+describe('a demonstration that is opened during playback', () => {
+  async function open(id: string) {
+    const { app } = await createTestApp({ isLanding: true });
+    app.player.play();
+    openScenario(app.player, app.store, id);
+    await app.player.settled();
+    return app;
+  }
+
+  it.each(DEMONSTRATIONS.filter(({ opensAtResult }) => opensAtResult))(
+    'stays at the moment that it describes: $scenario.id',
+    async ({ scenario, at }) => {
+      const { player } = await open(scenario.id);
+      expect(player.state()).toBe('paused');
+      expect(player.position().timeUs).toBe(at.timeUs);
+    },
+  );
+
+  it('explains its VCL and VDL on the first screen', async () => {
+    const { playing } = await open('complete-not-durable');
+    expect(new LandingPresenter(playing).screen().caption).toMatchObject({
+      headline: 'LSN 1008 in PG 1 has only three acks, so the VCL stays at 1007.',
+      detail: 'The VDL is 1000, where the last whole mini-transaction ends.',
+    });
+  });
+
+  it('plays on if its point is still to come', async () => {
+    expect((await open('lost-packet')).player.isPlaying()).toBe(true);
+  });
+});

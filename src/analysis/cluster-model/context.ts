@@ -20,6 +20,10 @@ export interface Context extends ClusterSource {
   /** True while the picture is about a crash recovery, which may have ended. */
   readonly isRecovery: boolean;
   readonly lsnsPerColumn: number;
+  /** True in a run whose records are issued by hand, which is about their LSNs. */
+  readonly hasRawRecords: boolean;
+  /** The LSN at which the initial data ends. */
+  readonly firstLsn: number;
   shows(detail: ClusterDetail): boolean;
   hides(part: ClusterPart): boolean;
   /** Reads the recent events on first use. Under load, a frame normally does not need them. */
@@ -29,7 +33,6 @@ export interface Context extends ClusterSource {
 }
 
 const RECOVERY_DETAILS: readonly ClusterDetail[] = ['axis', 'scls', 'mtrs', 'epochs'];
-/** A run whose records are issued by hand is about their LSNs. */
 const RAW_RECORD_DETAILS: readonly ClusterDetail[] = ['axis', 'scls', 'mtrs', 'vcl'];
 
 export function createContext(source: ClusterSource, options: ClusterOptions): Context {
@@ -38,9 +41,8 @@ export function createContext(source: ClusterSource, options: ClusterOptions): C
   const isFollowingWrite = options.follows === 'write' && write !== null;
   const hasRecovered = isFollowingWrite && write.isAccepted && write.recovery !== null;
   const isRecovery = recovering !== undefined || hasRecovered || options.follows === 'recovery';
-  const hasRawRecords = source.inspect(
-    ({ network }) => network.cluster.config.source === 'records',
-  );
+  const { config, firstLsn } = source.inspect(({ network }) => network.cluster);
+  const hasRawRecords = config.source === 'records';
   const details = [
     ...(options.show ?? []),
     ...(isRecovery ? RECOVERY_DETAILS : []),
@@ -59,6 +61,8 @@ export function createContext(source: ClusterSource, options: ClusterOptions): C
     writer: recovering ?? currentWriter(view),
     isFollowingWrite,
     isRecovery,
+    hasRawRecords,
+    firstLsn,
     lsnsPerColumn: isRecovery || options.follows ? 1 : (options.lsnsPerColumn ?? 1),
     shows: (detail) => details.includes(detail) && !options.hide?.includes(detail),
     hides: (part) => options.hide?.includes(part) ?? false,

@@ -31,11 +31,11 @@ const annulledRanges = ({ volume, instances }: ClusterView): readonly Truncation
   ...instances.flatMap(({ recovery }) => recovery?.range ?? []),
 ];
 
-function rangeColumns({ view }: Context, step: number): readonly Column[] {
+function rangeColumns({ view, firstLsn }: Context, step: number): readonly Column[] {
   const ranges = annulledRanges(view);
   const last = Math.ceil(view.volume.allocated / step) * step;
   return Array.from({ length: MAX_COLUMNS }, (_, k) => last - (MAX_COLUMNS - 1 - k) * step)
-    .filter((lsn) => lsn > 0)
+    .filter((lsn) => lsn > firstLsn)
     .map((lsn) => ({
       lsn,
       group: null,
@@ -78,10 +78,10 @@ function knownRecords({ view, history, write, isFollowingWrite }: Context): read
  * If so many records are waiting that the VDL would be out of view, returns only those around the
  * VDL, the VCL and the end of the log. Otherwise returns null.
  */
-function abridge({ view, writer, shows }: Context, known: readonly KnownRecord[]) {
+function abridge({ view, writer, hasRawRecords }: Context, known: readonly KnownRecord[]) {
   const { vdl, vcl } = view.volume;
   const waiting = known.filter(({ lsn }) => lsn > vdl);
-  if (!shows('vcl') || !writer || !isUp(writer) || waiting.length < MAX_COLUMNS) return null;
+  if (!hasRawRecords || !writer || !isUp(writer) || waiting.length < MAX_COLUMNS) return null;
   const around = [vdl, vcl].flatMap((point) => {
     const k = known.findLastIndex(({ lsn }) => lsn <= point);
     return [k, k + 1];
@@ -165,6 +165,7 @@ function durableMarkers(context: Context): readonly LogMarker[] {
 export const deriveLog = (context: Context, columns: readonly Column[]): LogModel => ({
   columns,
   lsnsPerColumn: context.lsnsPerColumn,
+  isWhole: context.hasRawRecords && columns.some(({ followsJump }) => followsJump),
   hasAxis: context.shows('axis'),
   spans: context.shows('mtrs') ? mtrSpans(columns) : null,
   markers: [...(context.options.markers ?? []), ...durableMarkers(context)],

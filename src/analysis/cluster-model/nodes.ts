@@ -101,6 +101,11 @@ const isCountedIn = (count: QuorumCount | null, { id }: HostView): boolean =>
   count.unit !== 'nodes up' &&
   count.sets.some(({ sectors }) => sectors.some(({ isCounted, host }) => isCounted && host === id));
 
+/** Returns the segment whose state a row shows. In a run of raw records, every group matters. */
+const describedSegment = ({ group, hasRawRecords }: Context, segments: readonly SegmentView[]) =>
+  segments.find((segment) => segment.group === group.id) ??
+  (hasRawRecords && segments.length === 1 ? segments[0] : undefined);
+
 type DiskContents = Pick<NodeModel, 'marks' | 'scl' | 'segments' | 'copied'>;
 
 const EMPTY_DISK: DiskContents = { marks: null, scl: null, segments: [], copied: null };
@@ -110,7 +115,7 @@ function diskOf(
   segments: readonly SegmentView[],
   { columns, vdl }: RowInputs,
 ): DiskContents {
-  const followed = segments.find(({ group }) => group === context.group.id);
+  const followed = describedSegment(context, segments);
   const percent = followed?.percent ?? null;
   return {
     marks: deriveMarks(context, segments, columns, vdl),
@@ -126,8 +131,8 @@ export function deriveNode(
   segments: readonly SegmentView[],
   inputs: RowInputs,
 ): NodeModel {
-  const { group, options, lsnsPerColumn } = context;
-  const followed = segments.find((segment) => segment.group === group.id);
+  const { options, lsnsPerColumn } = context;
+  const followed = describedSegment(context, segments);
   const isCounted = isCountedIn(inputs.count, host);
   const rebuild = deriveRebuild(context, host);
   const ownNote = followed ? segmentNote(context, followed, isCounted) : null;
@@ -138,7 +143,9 @@ export function deriveNode(
   return {
     ...machine,
     isDim: (machine.isDim || isIdle) && host.id !== options.opened?.id,
-    ...(host.state === 'lost' ? EMPTY_DISK : diskOf(context, segments, inputs)),
+    ...(host.state === 'lost' || host.segments.length === 0
+      ? EMPTY_DISK
+      : diskOf(context, segments, inputs)),
     wire: isInUse ? wireState(context, host, isCounted) : null,
     rebuild,
   };

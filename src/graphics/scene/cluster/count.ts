@@ -101,7 +101,7 @@ function shapeFor(r: number): HexagonShape {
   const holes = [
     [MIN_RADIUS_PX.number, 0.4],
     [MIN_RADIUS_PX.unit, 0.56],
-    [MIN_RADIUS_PX.names, 0.7],
+    [MIN_RADIUS_PX.names, 0.74],
   ] as const;
   const hole = holes.find(([limit]) => r < limit)?.[1] ?? 0.62;
   return { r: r * 0.92, hole, gap: clamp(r / 28, 1, 3), pairGap: clamp(r / 14, 1.5, 6) };

@@ -8,7 +8,7 @@ import type {
   NodeModel,
 } from '../../../analysis/cluster-model/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, center, clamp, overlaps, rect, right } from '../drawing/geometry.ts';
+import { bottom, center, clamp, insetRect, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Lsn, Micros } from '../drawing/view-types.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
@@ -197,28 +197,41 @@ function linePieces(
   return ys.flatMap((y) => [x, y]);
 }
 
-/** Returns a free place for a marker's label, or null. It may move sideways but must touch its line. */
-function placeMarkerTag(
+interface MarkerTag {
+  readonly text: string;
+  readonly box: Rect;
+}
+
+/** Returns the possible labels of a line at `x`, best first. Each touches the line. */
+const markerTagChoices = (
   pen: Pen,
   { wordings }: LogMarker,
   x: number,
-  layout: ClusterLayout,
-  taken: readonly Rect[],
-) {
-  const { bands } = layout;
-  for (const text of wordings) {
+  { bands }: ClusterLayout,
+): readonly MarkerTag[] =>
+  wordings.flatMap((text) => {
     const w = tagWidth(pen, text);
-    for (const left of [x - w / 2, x - w + 8, x - 8]) {
-      const box = rect(
-        Math.round(Math.min(left, right(bands) - w)),
-        bottom(bands) + 4,
-        w,
-        TAG_HEIGHT_PX,
-      );
-      if (!taken.some((other) => overlaps(other, box))) return { text, box };
-    }
+    return [x - w / 2, x - w + 8, x - 8].map((left) => ({
+      text,
+      box: rect(Math.round(Math.min(left, right(bands) - w)), bottom(bands) + 4, w, TAG_HEIGHT_PX),
+    }));
+  });
+
+/** Chooses labels that do not overlap. If not all fit, the later ones are left out. */
+function placeMarkerTags(
+  choices: readonly (readonly MarkerTag[])[],
+  taken: readonly Rect[],
+): readonly (MarkerTag | null)[] {
+  const [own, ...rest] = choices;
+  if (!own) return [];
+  const free = own.filter(({ box }) => !taken.some((other) => overlaps(other, box)));
+  let best: readonly (MarkerTag | null)[] | null = null;
+  for (const tag of free) {
+    const placed = [tag, ...placeMarkerTags(rest, [...taken, insetRect(tag.box, -2)])];
+    if (!placed.includes(null)) return placed;
+    best ??= placed;
   }
-  return null;
+  return best ?? [null, ...placeMarkerTags(rest, taken)];
 }
 
 /** Returns the frame around the column that ends at `endX`, from above the axis to below the logs. */
@@ -236,23 +249,27 @@ export function drawMarkers(
   display: FrameDisplay,
   services: readonly string[],
 ): void {
-  const taken = services.flatMap((id) => layout.services.get(id) ?? []);
-  for (const marker of log.markers) {
-    const { id, lsn, tone, isDashed, isFrame, moved } = marker;
+  const placed = log.markers.map((marker) => {
+    const { lsn, moved, isFrame } = marker;
     const progress = moved ? easeCubicOut(progressSince(moved.atUs, SECONDS.slide, display)) : 1;
     const x = interpolateNumber(
       boundaryX(axis, layout, moved?.fromLsn ?? lsn),
       boundaryX(axis, layout, lsn),
     )(progress);
     const frame = isFrame ? columnFrame(x, log, layout) : null;
-    const tag = placeMarkerTag(pen, marker, frame ? center(frame).x : x, layout, taken);
+    return { marker, frame, x: frame ? center(frame).x : x };
+  });
+  const tags = placeMarkerTags(
+    placed.map(({ marker, x }) => markerTagChoices(pen, marker, x, layout)),
+    services.flatMap((id) => layout.services.get(id) ?? []),
+  );
+  placed.forEach(({ marker: { id, tone, isDashed }, frame, x }, k) => {
     const stroke = tone === 'ack' ? pen.colors.ackStroke : textColor(pen.colors, tone);
     pen.withOwner(`marker:${id}`, 1, () => {
       const style = isDashed ? { width: 1.5, dash: DASH } : { width: 2.5 };
       if (frame) pen.rect('frame', 'mark', frame, 8, { stroke, width: 1.5 });
       else pen.lines('line', 'mark', linePieces(x, layout), { stroke, cap: 'butt', ...style });
-      if (tag) drawTag(pen, tag.text, tag.box, tone);
+      if (tags[k]) drawTag(pen, tags[k].text, tags[k].box, tone);
     });
-    if (tag) taken.push(tag.box);
-  }
+  });
 }

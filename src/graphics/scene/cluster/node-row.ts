@@ -100,7 +100,10 @@ export function drawNodeRow(
   const { left, right } = columns;
   const { logY, box, isOpen } = place;
   drawCard(pen, node, place, isOpen);
-  drawLabels(pen, node, [node.id], place, hasControls);
+  // A node without a log has its whole row for the note.
+  const note =
+    place.note && !node.hasLog && !isOpen ? { ...place.note, w: right - place.note.x } : place.note;
+  drawLabels(pen, node, [node.id], { ...place, note }, hasControls);
   if (isOpen) return;
   if (node.hasLog)
     pen.lines('log', 'ruler', [left + 2, logY, right - 2, logY], {

@@ -50,7 +50,7 @@ function margins({ disk }: ClusterShape, { isNarrow, nodeW }: Frame, isStacked: 
   if (isStacked) return [6, disk === 'nothing' ? 6 : 32];
   if (isNarrow) return [nodeW < 260 ? 52 : 112, 26];
   const diskPx = { nothing: 0, pages: 56, segments: nodeW < 620 ? 98 : 144 }[disk];
-  return [clamp(Math.round(nodeW * 0.22), 104, 136), diskPx + 44];
+  return [clamp(Math.round(nodeW * 0.22), nodeW < 420 ? 104 : 124, 136), diskPx + 44];
 }
 
 export function layoutColumns(shape: ClusterShape, frame: Frame, isStacked: boolean): LogColumns {

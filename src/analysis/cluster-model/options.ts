@@ -26,6 +26,8 @@ export interface Opened {
   readonly page?: PageNo;
   /** The only one of a storage node's eight steps to label, from 1. */
   readonly step?: number;
+  /** Also labels the steps after `step`, up to this one. */
+  readonly lastStep?: number;
 }
 
 /** Details that appear only on request. A recovery adds `axis`, `scls`, `mtrs` and `epochs`. */

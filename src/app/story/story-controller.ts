@@ -349,7 +349,7 @@ export class StoryController {
     const { player, store } = this.#deps;
     const { select, setFocusGroup, setKillMode, setOpened, setTab } = store.getState();
     select(null);
-    setOpened(undefined);
+    setOpened(attempt.step.opens);
     setKillMode(false);
     setTab(attempt.step.view);
     setFocusGroup(focusedGroupOfStep(attempt.step));

@@ -8,16 +8,19 @@ import { formatRoute, parseRunRoute } from './route.ts';
 const openedIn = ({ app }: TestApp) => app.store.getState().opened;
 
 describe.each([true, false])('an opened machine, with isLanding %s', (isLanding) => {
-  it.each([{ id: 'B1' }, { id: 'W', page: 0 }, { id: 'A1', step: 5 }, null])(
-    'survives a shared link and a reload as %o',
-    async (opened) => {
-      const test = await createPausedTestApp({ isLanding });
-      test.app.store.getState().setOpened(opened);
-      const { hash } = new URL(test.app.links.currentLink());
-      expect(openedIn(await createPausedTestApp({ hash }))).toEqual(opened);
-      expect(openedIn(await test.reload())).toEqual(opened);
-    },
-  );
+  it.each([
+    { id: 'B1' },
+    { id: 'W', page: 0 },
+    { id: 'A1', step: 5 },
+    { id: 'A1', step: 3, lastStep: 4 },
+    null,
+  ])('survives a shared link and a reload as %o', async (opened) => {
+    const test = await createPausedTestApp({ isLanding });
+    test.app.store.getState().setOpened(opened);
+    const { hash } = new URL(test.app.links.currentLink());
+    expect(openedIn(await createPausedTestApp({ hash }))).toEqual(opened);
+    expect(openedIn(await test.reload())).toEqual(opened);
+  });
 
   it('stays open through a kill, and between the first screen and the workbench', async () => {
     const test = await createPausedTestApp({ isLanding });

@@ -82,6 +82,8 @@ export interface StoryStep {
   readonly view: StoryView;
   /** The entities to highlight in the picture during this step. */
   readonly focus: readonly EntityKey[];
+  /** The storage node to draw opened, and the first and last of its eight steps to label. */
+  readonly opens?: { readonly id: string; readonly step: number; readonly lastStep?: number };
   /** Where the step starts. Defaults to where the previous step ended. */
   readonly opening?: PositionedRun;
   readonly prediction?: PredictionQuiz;

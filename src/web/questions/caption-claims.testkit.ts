@@ -98,7 +98,7 @@ const HEADLINE_CLAIMS: readonly CaptionClaim[] = [
           pendingReads.some(({ segment }) => hostOfSegment(m, segment) === responder),
       ),
   ],
-  [/^(\w+) applies the redo records to its old page\.$/, (m, [, id]) => isNodeAlive(m, id)],
+  [/^(\w+) applies the redo records to a copy in memory\.$/, (m, [, id]) => isNodeAlive(m, id)],
   [/^(\w+) does not respond\.$/, (m, [, id]) => !isNodeAlive(m, id)],
   [
     /^(\w+) was destroyed, along with its disk\.$/,

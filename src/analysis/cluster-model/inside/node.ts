@@ -47,8 +47,8 @@ export interface NodeInterior {
   /** Null under load, when the steps follow each other too quickly to read. */
   readonly lastRun: StepRun | null;
   readonly litSteps: readonly number[];
-  /** The only step to label, or null to label all eight. */
-  readonly labeledStep: number | null;
+  /** The first and last of the only steps to label, or null to label all eight. */
+  readonly labeledSteps: readonly [number, number] | null;
   readonly page: OpenedPage | null;
   /** False if the page is shown because of a followed read, so that it cannot be closed. */
   readonly isPageChosen: boolean;
@@ -124,6 +124,9 @@ function chooseSegment({ view, group }: ClusterSource, host: HostView, page: Pag
   return null;
 }
 
+const labeledSteps = ({ step, lastStep }: Opened): NodeInterior['labeledSteps'] =>
+  step === undefined ? null : [step, lastStep ?? step];
+
 export function deriveNodeInterior(
   source: ClusterSource,
   host: HostView,
@@ -138,7 +141,7 @@ export function deriveNodeInterior(
   const common = {
     kind: 'node',
     state,
-    labeledStep: opened.step ?? null,
+    labeledSteps: labeledSteps(opened),
     isPageChosen: opened.page !== undefined,
   } as const;
   const chosen = chooseSegment(source, host, pageNo);

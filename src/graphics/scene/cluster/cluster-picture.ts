@@ -16,6 +16,7 @@ import { sceneColors } from '../theme/scene-colors.ts';
 import { drawQuorumRipple } from './count.ts';
 import type { ClusterDisplay, ClusterTarget, ClusterViewport } from './display.ts';
 import { drawEmphases } from './emphases.ts';
+import { cropToOpened } from './inside/crop.ts';
 import { layoutCluster, shapeOf } from './layout/layout.ts';
 import type { ClusterLayout, ClusterShape } from './layout/types.ts';
 import { isSliding, pendingScroll, placeAxis } from './log.ts';
@@ -168,11 +169,11 @@ class LayoutPainter {
   frame(model: ClusterModel, display: ClusterDisplay): ClusterPicture {
     const [scale, { layout, hasControls }] = [this.#scale, this.#prepared];
     if (model !== this.#prepared.model) this.#prepared = prepare(model, layout, scale, hasControls);
-    const { flights, hitTargets, scaledBoxes, description } = this.#prepared;
+    const { flights, isUncovered, hitTargets, scaledBoxes, description } = this.#prepared;
     const motion = motionOf(this.#prepared, display);
     const dirty = this.#updateStill(motion, display);
     const hasStreams = this.#streams.update(flights, model.log.lsnsPerColumn > 1, display);
-    const placed = hasStreams ? [] : placeFlights(flights, display);
+    const placed = hasStreams ? [] : placeFlights(flights, display).filter(isUncovered);
     const front = movingParts(this.#prepared, motion, display, (pen) => {
       this.#streams.draw(pen, display);
       drawFlights(pen, placed, layout, display);
@@ -206,7 +207,8 @@ class LayoutPainter {
  */
 export function createClusterRenderer(measure: MeasureText): ClusterRenderer {
   let painter: LayoutPainter | null = null;
-  return (model, viewport, display) => {
+  return (whole, viewport, display) => {
+    const model = cropToOpened(whole, magnifyRect(viewport.area, 1 / scaleFor(viewport)));
     if (!painter?.fits(model, viewport, display))
       painter = new LayoutPainter(measure, model, viewport, display);
     return painter.frame(model, display);

@@ -1,13 +1,13 @@
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
-import { bottom, rect, right } from '../drawing/geometry.ts';
+import type { Point } from '../drawing/display-list.ts';
+import { bottom, contains, insetRect, rect, right } from '../drawing/geometry.ts';
 import { describeCluster } from './description.ts';
-import { type InteriorDrawing, layoutInterior } from './inside/interior.ts';
-import { nodePortY } from './layout/routes.ts';
+import type { InteriorDrawing } from './inside/frame.ts';
+import { layoutInterior } from './inside/interior.ts';
 import type { ClusterLayout } from './layout/types.ts';
 import { type Axis, placeAxis } from './log.ts';
 import { magnifyRect } from './magnify.ts';
 import { routeFlights } from './messages/flights.ts';
-import { pageStack } from './node-row.ts';
 import { clusterBoxes, clusterTargets } from './targets.ts';
 
 function openedInterior(
@@ -23,14 +23,11 @@ function openedInterior(
     .flatMap(({ nodes, instances }) => [...nodes, ...instances])
     .find((each) => each.id === id);
   const headerX = note ? (machine?.note ? right(note) : note.x) : right(name);
-  const disk = [...layout.nodes.values()].find((node) => node.disk)?.disk;
   return layoutInterior(model, {
     box,
     body: rect(box.x + 8, bottom(name), box.w - 16, bottom(box) - bottom(name) - 8),
     header: rect(headerX, name.y, Math.max(0, right(box) - 44 - headerX), name.h),
     columnXs: axis.xs.map((x, k) => (k < axis.first ? null : x)),
-    pagesX: disk ? pageStack(disk).x : right(box) - 40,
-    portY: nodePortY(place),
     countBox: (model.count && layout.instances.get(id)?.count) ?? null,
     isNarrow: layout.isNarrow,
   });
@@ -54,6 +51,7 @@ export function prepare(
 ) {
   const axis = placeAxis(model.log, layout, 0);
   const interior = openedInterior(model, layout, axis);
+  const cover = layout.nodes.get(model.opened?.id ?? '')?.box;
   const boxes = once(() => ({ ...clusterBoxes(model, layout), ...interior?.boxes }));
   const targets = () =>
     hasControls ? [...clusterTargets(model, layout), ...(interior?.targets ?? [])] : [];
@@ -65,6 +63,8 @@ export function prepare(
     interior,
     boxes,
     flights: routeFlights(model, layout),
+    // On a phone, the wires to other machines pass behind an opened node.
+    isUncovered: (at: Point): boolean => !cover || !contains(insetRect(cover, 2), at),
     hitTargets: once(() => targets().map((target) => magnifyRect(target, scale))),
     scaledBoxes: once(() =>
       Object.fromEntries(Object.entries(boxes()).map(([id, box]) => [id, magnifyRect(box, scale)])),

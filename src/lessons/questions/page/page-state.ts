@@ -9,10 +9,18 @@ import {
   type SegmentPageView,
   segmentContentsView,
 } from '../../../sim/aurora/view/view-segment-contents.ts';
+import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
+import type { PageNo } from '../../../sim/database/ids.ts';
 import { runningReplicas } from '../../../status/components/nodes.ts';
 import type { QuestionMoment } from '../question.ts';
-import type { SegmentFocus } from '../segment/segment-picture.ts';
 import { findUncachedRows, type UncachedRow } from '../uncached-rows.ts';
+
+/** The segment whose node is opened, its page to show, and the instance that needs that page. */
+interface SegmentFocus {
+  readonly segment: SegmentId;
+  readonly page: PageNo | null;
+  readonly requesterId?: string;
+}
 
 /** The state of the page question, derived from one moment of the run. */
 export interface PageQuestionState {
@@ -108,13 +116,7 @@ function chooseFocus(
   read: PageReadLifecycle | null,
   next: UncachedRow | null,
 ): SegmentFocus {
-  if (read)
-    return {
-      segment: read.segment,
-      page: read.page,
-      requesterId: read.instance,
-      readPoint: read.readPoint,
-    };
+  if (read) return { segment: read.segment, page: read.page, requesterId: read.instance };
   const nearest = next && inspect((world) => nearestSegment(world, next.replica, group.id));
   if (next && nearest) return { segment: nearest, page: next.page, requesterId: next.replica };
   const [first] = group.segments;

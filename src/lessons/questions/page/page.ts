@@ -4,7 +4,7 @@
  * older version.
  *
  * `page-state.ts` chooses the row to read and the segment to show. This file defines the run, the
- * playback rates, and the captions. The picture comes from the `segment` folder.
+ * playback rates and the captions, and opens the node that serves the read.
  */
 
 import {
@@ -12,7 +12,6 @@ import {
   PAGE_READ_STAGES,
   type PageReadLifecycle,
 } from '../../../analysis/history/page-read-lifecycle.ts';
-import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
@@ -27,6 +26,7 @@ import {
   isUp,
 } from '../../../status/components/nodes.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
+import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
 import type {
   PauseCondition,
   Question,
@@ -35,9 +35,6 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
-import { ROWS_PER_PAGE } from '../segment/page-grid.ts';
-import { describePageContents } from '../segment/page-lines.ts';
-import { createSegmentRenderer } from '../segment/segment-picture.ts';
 import { getPageQuestionState, type PageQuestionState } from './page-state.ts';
 import { prediction } from './prediction.ts';
 
@@ -187,7 +184,7 @@ function pendingReadCaption(
         detail: `The request names a read point, ${readPoint}: the LSN as of which it wants the page. Any segment that is complete up to there can serve it.`,
       }
     : {
-        headline: `${host} applies the redo records to its old page.`,
+        headline: `${host} applies the redo records to a copy in memory.`,
         detail:
           'It applies only this page’s records at or below the read point, in LSN order. It skips later records, and those of other pages.',
       };
@@ -217,7 +214,7 @@ function beforeReadCaption({ page, focus }: PageQuestionState, host: string): Qu
     ? { headline: `${host} has the latest version of this page.`, detail: cacheMissText }
     : {
         headline: `${host} has an old page and ${spellCount(count, 'newer redo record')}.`,
-        detail: `The numbers on its log are LSNs. ${cacheMissText}`,
+        detail: `Both are on its disk, and each record has an LSN. ${cacheMissText}`,
       };
 }
 
@@ -227,10 +224,11 @@ function beforeReadCaption({ page, focus }: PageQuestionState, host: string): Qu
  * since the read. Rows are counted separately, because several records may change one row.
  */
 function describeAppliedRecords(records: number, page: SegmentPageView | null): string {
-  const { lines = [], changes = [] } = page ? describePageContents(page, false, ROWS_PER_PAGE) : {};
-  if (changes.filter(({ isApplied }) => isApplied).length !== records)
+  const applied = page?.laterRecords.filter(({ lsn }) => lsn <= page.materialized.lsn) ?? [];
+  if (applied.length !== records)
     return 'It applied the newer redo records to the old page, in LSN order.';
-  const rows = lines.filter(({ isNew }) => isNew).length;
+  const keys = applied.flatMap(({ delta }) => (delta.kind === 'put-row' ? delta.row.key : []));
+  const rows = new Set(keys).size;
   const target = rows > 0 && rows < records ? `${spellCount(rows, 'row')} of ` : '';
   const order = records > 1 ? ', in LSN order' : '';
   return `It applied ${spellCount(records, 'record')} to ${target}the old page${order}.`;
@@ -297,10 +295,30 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   return replicaDownCaption(replica) ?? segmentCaption(moment, state, node);
 }
 
+/** Opens the focused segment's node to the page, and dims the machines that have no part in the read. */
+function choosePicture(moment: QuestionMoment): ClusterChoice {
+  const { focus, lastRead } = getPageQuestionState(moment);
+  const { page, requesterId } = focus;
+  const id = moment.group.segments.find((segment) => segment.id === focus.segment)?.host;
+  if (!id) return {};
+  if (page === null || !requesterId) return { opened: { id } };
+  const lacksPage = {
+    wordings: [`has not cached page ${page}`, `lacks page ${page}`],
+    tone: 'page',
+  } as const;
+  return {
+    opened: { id, page },
+    follows: 'read',
+    page: lastRead,
+    highlight: [id, requesterId],
+    hide: ['count', 'durable line', 'services'],
+    notes: lastRead ? {} : { [requesterId]: lacksPage },
+  };
+}
+
 export const pageQuestion: Question = {
   prediction,
   opening,
   caption,
-  createRenderer: (measure: MeasureText) =>
-    createSegmentRenderer(measure, (moment) => getPageQuestionState(moment).focus),
+  createRenderer: (measure) => createQuestionRenderer(measure, choosePicture),
 };

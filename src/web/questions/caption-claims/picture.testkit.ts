@@ -40,8 +40,8 @@ const recomputedVdlOf = ({ items }: RenderedPicture): string | undefined =>
   findText(items, /^new-vdl$/)?.match(/\d+/)?.[0];
 const showsRecomputedVdl = (picture: RenderedPicture): boolean =>
   recomputedVdlOf(picture) === String(lastNoteOfType(picture.moment, 'recovery-points')?.vdl);
-const RECORD_ID_PATTERN = /^record-\d+\.bar$/;
-const HIGHLIGHTED_ROW_ID_PATTERN = /^line-\d+\.new$/;
+const RECORD_ID_PATTERN = /^inside\.lsn-\d+$/;
+const HIGHLIGHTED_ROW_ID_PATTERN = /^inside\.built-.+-tint$/;
 
 /**
  * Claims that captions make about their pictures. Each pattern is matched against the headline and
@@ -70,7 +70,7 @@ const PICTURE_CLAIMS: readonly (readonly [
     /old page and (\w+) newer redo record/,
     (d, [, n]) => countItems(d, RECORD_ID_PATTERN) === parseCount(n),
   ],
-  [/numbers on its log are LSNs/, ({ texts }) => texts.some((word) => /^LSN \d+$/.test(word))],
+  [/^\w+ has an old page.*Both are on its disk/, (d) => showsLabels(d, 'on disk', 'not in memory')],
   [
     /It applied (\w+) records? to (?:(\w+) rows? of )?the old page/,
     (d, [, records, rows = records]) =>

@@ -15,10 +15,6 @@ export interface InteriorFrame {
    * view. An opened node lines its own log up with them, unless it takes the whole width.
    */
   readonly columnXs: readonly (number | null)[];
-  /** The center of the other nodes' pages. */
-  readonly pagesX: number;
-  /** The y coordinate at which the writer's wire meets an opened node. */
-  readonly portY: number;
   /** In an opened writer, the area that its count of acks takes. */
   readonly countBox: Rect | null;
   /** True on a phone, where the card takes the whole width. */

@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { deriveClusterModel } from '../../../../analysis/cluster-model/cluster-model.ts';
 import type { ClusterOptions, ClusterSource } from '../../../../analysis/cluster-model/options.ts';
+import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
+import { STORAGE_NODE_CHAPTER } from '../../../../lessons/chapters/s04-inside-a-storage-node.ts';
+import { stepRangeOf } from '../../../../lessons/steps/step-range.ts';
 import { actAt } from '../../../../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Rect, TextItem } from '../../drawing/display-list.ts';
 import { encloses, rect } from '../../drawing/geometry.ts';
@@ -33,8 +36,6 @@ function frameOf(
     body: rect(8, 36, w, h),
     header: rect(110, 0, w - 140, 36),
     columnXs: Array.from({ length: columns }, (_, k) => w - 180 - (columns - 1 - k) * pitch),
-    pagesX: w - 100,
-    portY: 60,
     countBox: isWriter ? rect(w - 100, 36, 108, 104) : null,
     isNarrow: w < 400,
   };
@@ -114,6 +115,17 @@ describe('an opened storage node', () => {
     expect(texts).toContain('coalesce');
     expect(texts.filter((text) => text === 'queue' || text === 'scrub')).toEqual([]);
   });
+
+  it.each(STORAGE_NODE_CHAPTER.steps.map(({ id }, k) => [id, k] as const))(
+    'lights a step that the chapter labels, at the end of its step "%s"',
+    (_, k) => {
+      const opened = STORAGE_NODE_CHAPTER.steps[k]?.opens;
+      const end = stepRangeOf(STORAGE_NODE_CHAPTER, k)?.end;
+      if (!opened || !end) throw new Error('the step opens no node');
+      const source = new RunSource(end.run).to(end.at.timeUs).source(1);
+      expect(draw(source, { opened }).litSteps).toContain(opened.lastStep ?? opened.step);
+    },
+  );
 
   it('holds records in memory until they are on disk', () => {
     const run = startRun();

@@ -1,7 +1,8 @@
 import type { Rect } from '../../drawing/display-list.ts';
+import { clamp } from '../../drawing/geometry.ts';
 import type { InteriorFrame } from './frame.ts';
 
-const OWN_PITCH_PX = 20;
+const OWN_PITCH_PX = { min: 20, max: 40 };
 
 /**
  * Returns the x coordinate of each of `count` columns, or null for one that lies outside `span`.
@@ -15,8 +16,9 @@ export function placeColumns(
   const end = span.x + span.w;
   const newest = columnXs.at(-1) ?? Infinity;
   const isAligned = !isNarrow && newest <= end;
+  const pitch = clamp(Math.floor(span.w / count), OWN_PITCH_PX.min, OWN_PITCH_PX.max);
   return Array.from({ length: count }, (_, k) => {
-    const x = isAligned ? columnXs[k] : end - (count - 1 - k) * OWN_PITCH_PX;
+    const x = isAligned ? columnXs[k] : end - (count - 1 - k) * pitch;
     return x != null && x >= span.x ? x : null;
   });
 }

@@ -52,9 +52,10 @@ export function drawSteps(pen: Pen, labels: Labels, node: NodeInterior, layout: 
     drawBadge(pen, at, at.step, at.isLit);
     labels.reserve(rect(at.x - r, at.y - r + 1, 2 * r, 2 * r - 2));
   }
-  const isChosen = node.labeledStep !== null;
-  const labeled = shown.filter(({ step, isLit }) =>
-    isChosen ? step === node.labeledStep : isLit || !layout.isCrowded,
+  const isChosen = node.labeledSteps !== null;
+  const [first, last] = node.labeledSteps ?? [1, STEPS.length];
+  const labeled = shown.filter(
+    ({ step, isLit }) => first <= step && step <= last && (isChosen || isLit || !layout.isCrowded),
   );
   // A lit label keeps its weight, so that nothing moves when another step lights up.
   const face = isChosen ? STRONG_FONT : font(13);

@@ -55,7 +55,10 @@ function margins({ disk }: ClusterShape, { isNarrow, nodeW }: Frame, isStacked: 
 
 export function layoutColumns(shape: ClusterShape, frame: Frame, isStacked: boolean): LogColumns {
   const [before = 0, after = 0] = margins(shape, frame, isStacked);
-  const [left, end] = [frame.nodeX + before, frame.nodeX + frame.nodeW - after];
+  // An opened node lines its log up with the others, and keeps a page with its rows right of it.
+  const hasOpenedNode = shape.zones.some(({ nodes }) => nodes.includes(shape.openedId ?? ''));
+  const openedPx = hasOpenedNode && !frame.isNarrow ? Math.min(172, frame.nodeW * 0.27) : 0;
+  const [left, end] = [frame.nodeX + before, frame.nodeX + frame.nodeW - Math.max(after, openedPx)];
   const fitting = Math.floor((end - left) / (frame.isNarrow ? 19 : 24) - 0.5);
   const count = shape.columnCount ?? clamp(fitting, 3, MAX_COLUMNS);
   // Half a column stays free on the right, for a line after the last record.

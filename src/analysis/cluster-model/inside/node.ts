@@ -93,7 +93,9 @@ function deriveLane(segment: Segment, view: SegmentView, page: PageNo, log: Colu
   const versions = stored.versions.map(({ lsn }) => lsn);
   const isCorrupt = view.damage.some((each) => each.page === page);
   const waitingCount = stored.chainLength;
-  return [{ page, kind: pageKind(newest), records, versions, waitingCount, isCorrupt }];
+  // A new page is still stored as an unused one, and has its contents only in the log.
+  const kind = newest.body.kind === 'free' && waitingCount > 0 ? '' : pageKind(newest);
+  return [{ page, kind, records, versions, waitingCount, isCorrupt }];
 }
 
 /** Returns the records that a node has received and not yet written. */

@@ -32,9 +32,8 @@ interface Drawing extends NodeLayout {
 
 function drawMemory({ pen, labels, node, memory, xs, markH, endX, headY }: Drawing): void {
   const { y } = center(memory);
-  const path = [Math.min(memory.x + 176, endX), y, endX, y, endX, headY - BADGE_RADIUS_PX];
+  const path = [Math.min(memory.x + 104, endX), y, endX, y, endX, headY - BADGE_RADIUS_PX];
   pen.poly('queue', 'edge', path, { stroke: pen.colors.record, width: 1.25 });
-  labels.reserve(rect(endX - 2, memory.y, 4, memory.h));
   const h = Math.min(markH, memory.h - 10);
   const queued = xs.filter((x, k): x is number => x !== null && node.queuedColumns.includes(k));
   for (const x of queued) {
@@ -43,14 +42,14 @@ function drawMemory({ pen, labels, node, memory, xs, markH, endX, headY }: Drawi
   }
   if (queued.length === 0 && node.queuedCount > 0) {
     const count = [formatCount(node.queuedCount, 'record'), `${node.queuedCount}`];
-    labels.put(count, endX + 6, y, { fill: pen.colors.redoText });
+    labels.put(count, endX - 14, y - 8, { face: SMALL_FONT, fill: pen.colors.redoText, align: 'right' });
   }
 }
 
 function cacheSlots(node: NodeInterior, { memory, endX }: NodeLayout) {
   const h = Math.min(32, memory.h - 8);
   const pitch = Math.max(26, h * PAGE_ASPECT + 6);
-  const count = Math.max(1, Math.floor((right(memory) - endX - 84) / pitch));
+  const count = Math.max(1, Math.floor((right(memory) - endX - 136) / pitch));
   return node.cache.slice(0, count).map((page, k) => ({
     page,
     box: rect(right(memory) - 4 - (k + 1) * pitch, center(memory).y - h / 2, pitch, h),
@@ -65,7 +64,7 @@ function drawCache(drawing: Drawing): void {
     labels.reserve(box);
   }
   const wordings =
-    slots.length > 0 ? ['page cache', 'cache'] : ['page cache: empty', 'cache: empty', 'cache'];
+    slots.length > 0 ? ['page cache', 'cache'] : ['page cache: empty', 'cache: empty'];
   const x = (slots.at(-1)?.box.x ?? right(memory) - 6) - 4;
   labels.put(wordings, x, center(memory).y, { align: 'right' });
 }

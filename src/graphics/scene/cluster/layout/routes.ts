@@ -22,7 +22,7 @@ function elbowRoute([first, ...rest]: readonly Point[]): Route {
 }
 
 /** The y coordinate at which the writer's wire meets a node. */
-export const nodePortY = ({ box, isOpen, name }: MachinePlace): number =>
+const nodePortY = ({ box, isOpen, name }: MachinePlace): number =>
   isOpen ? bottom(name) + Math.min(32, box.h * 0.12) : center(box).y;
 
 const curve = (from: Point, leave: Point, arrive: Point, to: Point): Route =>

@@ -147,7 +147,7 @@ const layers: Readonly<Record<string, Layer>> = {
     // The renderer compares display lists to find the regions to repaint.
     files: ['graphics/scene/drawing/geometry.ts', 'graphics/scene/drawing/same-items.ts'],
   },
-  'graphics/host': { imports: ['graphics/render', 'graphics/scene'] },
+  'graphics/host': { imports: ['graphics/render', 'graphics/scene', 'd3-ease'] },
   app: { imports: [...belowRender, 'zustand/vanilla', 'xstate', 'valibot'] },
   // The small player and its two other hosts may not import React.
   'web/landing': { imports: [...belowWeb, 'd3-ease'] },
@@ -159,7 +159,7 @@ const layers: Readonly<Record<string, Layer>> = {
   'web/kit': { imports: ['web/landing', ...belowWeb, ...react, 'uqr'] },
   'web/screen': { imports: ['web/kit', 'web/landing', ...belowWeb, ...react] },
   'web/course': { imports: belowScreens },
-  'web/questions': { imports: ['web/course', ...belowScreens, 'd3-ease'] },
+  'web/questions': { imports: ['web/course', ...belowScreens] },
   'web/practice': { imports: belowScreens },
   'web/incidents': { imports: belowScreens },
   'web/drill': { imports: ['web/incidents', ...belowScreens] },

@@ -1,6 +1,6 @@
 import type { TxnId } from '../../sim/database/ids.ts';
 import type { EntityRef } from '../store/app-store.ts';
-import { isClickToKillActive } from '../store/ui-state.ts';
+import { isClickToKillActive, isClusterDiagramVisible } from '../store/ui-state.ts';
 import { VIEW_TABS } from '../store/views.ts';
 import { alwaysEnabled } from './always-enabled.ts';
 import type { Command, CommandContext } from './command.ts';
@@ -126,7 +126,7 @@ function followWriteCommand({ store }: CommandContext): Command {
 
 /**
  * Each press of Escape dismisses one layer, in this order: menu, dialog, legend, kill mode,
- * followed write, selection.
+ * opened page or machine, followed write, selection.
  */
 const escapeCommand = ({ store }: CommandContext): Command => ({
   id: 'escape',
@@ -140,6 +140,8 @@ const escapeCommand = ({ store }: CommandContext): Command => ({
     else if (state.dialog) state.openDialog(null);
     else if (state.legend) state.setLegend(false);
     else if (isClickToKillActive(state)) state.setKillMode(false);
+    else if (state.zoomable?.close?.()) return;
+    else if (state.opened && isClusterDiagramVisible(state)) state.setOpened(null);
     else if (state.followedTxn !== null) state.followTxn(null);
     else state.select(null);
   },

@@ -20,6 +20,7 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../../lessons/questions/question.ts';
+import { parseZoomLevel, type ZoomLevel } from '../../lessons/questions/zoom/zoom-level.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -70,8 +71,6 @@ export class QuestionController {
   readonly #savedStates = new Map<QuestionScreenName, QuestionOpening & { guide: GuideState }>();
   readonly #listeners = new Set<() => void>();
   readonly #zoom = new QuestionZoom({
-    screenName: () => this.#deps.store.getState().question,
-    moment: () => this.moment(),
     onChange: () => this.#notify(),
     loadScreen: () => this.#deps.loadScreen?.('copies', true),
   });
@@ -298,6 +297,7 @@ export class QuestionController {
   runAction(action: QuestionAction): Promise<void> {
     if (action.resetsZoom) {
       this.#zoom.clear();
+      this.#deps.store.getState().setOpened(undefined);
       this.#notify();
     }
     return this.#actions.run(action);
@@ -305,14 +305,32 @@ export class QuestionController {
 
   act = (act: Act): Promise<void> => this.#actions.act(act);
 
-  zoom = (direction: 1 | -1, name: string | null): Promise<void> =>
-    this.#zoom.step(direction, name);
+  /** Zooms out to the volume, unless the question's own picture is the volume already. */
+  async showVolume(): Promise<void> {
+    const isOwn = this.#deps.store.getState().question === 'growth' && this.#zoom.name === null;
+    if (!isOwn) await this.#showLevel({ kind: 'volume' });
+  }
+
+  /** Zooms in on a protection group's cluster. The default is the most recently written group. */
+  showGroup = (group = this.moment().group.id): Promise<void> =>
+    this.#showLevel({ kind: 'group', group });
+
+  async #showLevel(level: ZoomLevel): Promise<void> {
+    const isCurrent = this.#deps.store.getState().beginLoad();
+    const show = await this.#reportFailure(this.#zoom.load());
+    if (isCurrent()) show?.(level);
+  }
 
   zoomName = (): string | null => this.#zoom.name;
 
-  /** Like `QuestionZoom.load`, but shows an error toast on failure. */
+  /** Loads a link's zoom level. Returns a function that shows it, if the run has that level. */
   async loadZoom(name: string): Promise<() => void> {
-    return (await this.#reportFailure(this.#zoom.load(name))) ?? (() => {});
+    const show = await this.#reportFailure(this.#zoom.load());
+    return () => {
+      const parsed = parseZoomLevel(name, this.#deps.player.view());
+      if (parsed?.opened) this.#deps.store.getState().setOpened(parsed.opened);
+      if (parsed) show?.(parsed.level);
+    };
   }
 
   /** Skips ahead to the next change in cluster status or the next SQL reply. */

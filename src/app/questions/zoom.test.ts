@@ -1,36 +1,73 @@
 import { expect, it } from 'vitest';
+import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { PRESETS } from '../../scenario/presets.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
+import type { QuestionController } from './question-controller.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
+import ZOOM_LINKS from './runner/zoom-links.json' with { type: 'json' };
 
-it('zooms from the volume down to a page, and back up', async () => {
-  const { questions, player } = await openTestQuestion('writer');
+function draw({ question, moment }: QuestionController) {
+  if (!question) throw new Error('no question is open');
+  const shownUs = moment().view.timeUs;
+  const display = { theme: 'light', shownUs, rateUs: 500, reducedMotion: true } as const;
+  const viewport = createQuestionViewport(1_440, 900);
+  return question.createRenderer(estimateTextWidth)(moment(), viewport, display);
+}
+
+const closeButtonName = (questions: QuestionController) =>
+  draw(questions).hitTargets.find(({ opens }) => opens === null)?.name;
+
+it('zooms out to the volume, in to a page, and back to the question', async () => {
+  const { questions, player, store } = await openTestQuestion('writer');
   const headline = () => questions.caption()?.headline;
   const question = questions.question;
-  await questions.zoom(1, 'B1');
-  expect(headline()).toBe('B1’s segment holds a redo log and the pages built from it.');
-  await questions.zoom(1, 'page 3');
-  expect(headline()).toBe('This is page 3 on B1.');
-  await questions.zoom(1, null);
-  expect(headline()).toBe('This is page 3 on B1.');
-  for (let i = 0; i < 4; i++) await questions.zoom(-1, null);
+  await questions.showVolume();
   expect(headline()).toBe('This volume has one protection group.');
+  await questions.showGroup();
+  store.getState().setOpened({ id: 'B1' });
+  expect(headline()).toBe('B1 holds a redo log and the pages built from it.');
+  store.getState().setOpened({ id: 'B1', page: 3 });
+  expect(headline()).toBe('This is page 3 on B1.');
   const action = questions.caption()?.action;
   expect(action?.label).toBe('Back to the question');
   if (action) await questions.runAction(action);
   expect(questions.question).toBe(question);
+  expect(store.getState().opened).toBeUndefined();
   expect(player.canUndo()).toBe(false);
 });
 
 it.each(PRESETS.map(({ id }) => id))('shows every zoom level of "%s"', async (id) => {
-  const { questions, player } = await openTestQuestion('own');
+  const { questions, player, store } = await openTestQuestion('own');
   const scenario = PRESETS.find((preset) => preset.id === id);
   if (!scenario) throw new Error(id);
   player.open({ scenario, seed: 1, interventions: [] }, { timeUs: 3_000, n: 0 });
-  const last = player.view().groups.at(-1)?.id;
-  await questions.zoom(-1, null);
-  for (const name of [`group:${last}`, null, null]) {
-    await questions.zoom(1, name);
-    expect(questions.caption()?.headline).not.toBe('');
+  await questions.showVolume();
+  expect(draw(questions).description).toMatch(/^A volume of/);
+  const last = player.view().groups.at(-1);
+  const host = last?.segments.find(({ kind }) => kind === 'full')?.host;
+  if (!last || !host) throw new Error('the volume has no full segment');
+  await questions.showGroup(last.id);
+  // A link can name any page, even one that the volume lacks.
+  for (const page of [last.firstPage, 999_999]) {
+    store.getState().setOpened({ id: host, page });
+    expect(closeButtonName(questions)).toBe(`Close ${host}`);
+    store.getState().setOpened({ id: 'W', page });
+    expect(closeButtonName(questions)).toBe('Close the writer');
   }
-  expect(questions.caption()?.headline).toMatch(/^This is page \d+ on \w+\.$/);
+});
+
+// These links were written by the app while a segment and a page had pictures of their own.
+it.each(ZOOM_LINKS)('opens the subject of an older link to $zoom', async ({ link, ...subject }) => {
+  const test = await createPausedTestApp({ hash: link });
+  await test.app.player.settled();
+  const hash = new URL(test.app.links.currentLink()).hash;
+  for (const { app } of [test, await createPausedTestApp({ hash })]) {
+    await app.player.settled();
+    expect(app.questions.zoomName()).toBe(subject.level);
+    expect(app.store.getState().opened ?? null).toEqual(subject.opened);
+    if (subject.opened) expect(closeButtonName(app.questions)).toBe(`Close ${subject.opened.id}`);
+    if (subject.opened?.page)
+      expect(draw(app.questions).boxes).toHaveProperty([`page:${subject.opened.page}`]);
+  }
 });

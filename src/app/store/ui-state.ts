@@ -18,6 +18,8 @@ export interface Zoomable {
    * diagram does not contain the entity.
    */
   zoomTo?(selection: EntityRef): boolean;
+  /** Closes the opened page or machine, even a lesson's own. Returns false if nothing is open. */
+  close?(): boolean;
 }
 
 /** A next action that a view suggests to the user. */

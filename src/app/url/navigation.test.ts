@@ -24,6 +24,7 @@ async function observe({ app }: TestApp) {
     puzzle,
     asTable,
     linkTitle,
+    opened: state.opened,
     storyStep: story?.step,
     panel: isLanding ? null : activePanel(state),
     headline: screen.kind === 'question' ? app.questions.caption()?.headline : undefined,
@@ -41,7 +42,9 @@ const SCREENS: Record<string, (app: AppServices) => unknown> = {
   },
   'a question': ({ questions }) => questions.open('zone'),
   'a zoomed question': ({ questions }) =>
-    questions.open('zone').then(() => questions.zoom(1, 'B1')),
+    questions.open('zone').then(() => questions.showVolume()),
+  'a question with an opened node': ({ questions, store }) =>
+    questions.open('zone').then(() => store.getState().setOpened({ id: 'B1' })),
   'the answers': ({ questions }) => questions.open('answers'),
   'the incident list': ({ links }) => links.open('#q=incidents'),
   'an incident': ({ links }) => links.open('#q=stale-read'),

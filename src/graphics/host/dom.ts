@@ -78,7 +78,7 @@ export function setText(
 /** Creates a button with a click handler. The content can be an icon, text or both. */
 export function createButton(
   className: string | undefined,
-  onClick: () => void,
+  onClick: (event: MouseEvent) => void,
   ...content: readonly Content[]
 ): HTMLButtonElement {
   const node = createElement('button', className, ...content);

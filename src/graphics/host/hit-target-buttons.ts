@@ -1,6 +1,8 @@
+import type { ClusterTarget } from '../scene/cluster/display.ts';
 import type { EntityRef, HitTarget } from '../scene/drawing/picture.ts';
 import { findNearestInDirection, isArrowKey } from '../scene/drawing/spatial-navigation.ts';
 import { createButton, createElement, getText, setText } from './dom.ts';
+import { isMagnifier } from './opening-targets.ts';
 import styles from './picture.module.css';
 
 export interface HitTargetHandlers<S extends HitTarget> {
@@ -21,6 +23,8 @@ export class HitTargetButtons<S extends HitTarget> {
   /** Shows why the clicked target is disabled. */
   readonly #reasonTooltip = createElement('p', styles['reason']);
   #rejectedId = '';
+  /** True if the latest single click opened or closed something. */
+  #hasClickMovedTargets = false;
   #targets: readonly S[] = [];
   /**
    * True once the user has moved the pointer over the diagram or focused one of its buttons.
@@ -37,7 +41,7 @@ export class HitTargetButtons<S extends HitTarget> {
     this.#reasonTooltip.role = 'status';
     root.append(this.#reasonTooltip);
     root.addEventListener('contextmenu', (event) => {
-      const entity = this.#targetOf(event.target)?.entity;
+      const entity = this.targetOf(event.target)?.entity;
       if (!entity) return;
       event.preventDefault();
       handlers.openMenu(entity);
@@ -55,21 +59,24 @@ export class HitTargetButtons<S extends HitTarget> {
     root.addEventListener('focusin', onFirstInteraction, { once: true });
   }
 
-  #targetOf(target: EventTarget | null): S | undefined {
+  targetOf(target: EventTarget | null): S | undefined {
     return this.#targets.find(({ id }) => this.#buttons.get(id) === target);
   }
 
   /** Moves the focus to the nearest button in the arrow key's direction. */
   #moveFocus(event: KeyboardEvent): void {
     const { key, target, altKey, ctrlKey, metaKey, shiftKey } = event;
-    const from = this.#targetOf(target);
+    const from = this.targetOf(target);
     if (!from || !isArrowKey(key) || altKey || ctrlKey || metaKey || shiftKey) return;
     event.preventDefault();
     const next = findNearestInDirection(this.#targets, from, key, (hitTarget) => hitTarget);
     if (next) this.#buttons.get(next.id)?.focus();
   }
 
-  activate(hitTarget: S): void {
+  activate(hitTarget: S & ClusterTarget, clickCount: number): void {
+    // Opening moves the targets, so the rest of a double click could land on one that kills.
+    if (clickCount > 1 && this.#hasClickMovedTargets) return;
+    this.#hasClickMovedTargets = hitTarget.opens !== undefined;
     this.#showDisabledReason(hitTarget);
     if (!this.#rejectedId) this.#handlers.activate(hitTarget);
   }
@@ -96,37 +103,69 @@ export class HitTargetButtons<S extends HitTarget> {
     const visible = this.#targets.filter(({ isDeferred }) => this.#hasInteracted || !isDeferred);
     // Unlike assigning `hidden`, this does not invalidate styles if nothing changes.
     this.root.toggleAttribute('hidden', visible.length === 0);
-    for (const hitTarget of visible) updateButton(this.#ensureButton(hitTarget), hitTarget);
+    const added = this.#updateButtons(visible);
     for (const [id, node] of this.#buttons) {
       if (visible.some((hitTarget) => hitTarget.id === id)) continue;
+      if (node === document.activeElement) this.#passFocus(node, added);
       node.remove();
       this.#buttons.delete(id);
     }
   }
 
-  #ensureButton({ id, entity }: S): HTMLButtonElement {
-    const existing = this.#buttons.get(id);
-    if (existing) return existing;
-    const onClick = (): void => {
-      const hitTarget = this.#targetOf(node);
-      if (hitTarget) this.activate(hitTarget);
+  /** Keeps the tab order equal to the targets' order, with deferred ones last. Returns the first new button. */
+  #updateButtons(targets: readonly S[]): HTMLButtonElement | undefined {
+    let previous: Element = this.#reasonTooltip;
+    let firstAdded: HTMLButtonElement | undefined;
+    for (const hitTarget of targets) {
+      const node = this.#buttons.get(hitTarget.id) ?? this.#createButton(hitTarget);
+      updateButton(node, hitTarget);
+      if (!node.parentNode) {
+        firstAdded ??= node;
+        if (hitTarget.isDeferred) this.root.append(node);
+        else previous.after(node);
+      }
+      if (!hitTarget.isDeferred) previous = node;
+    }
+    return firstAdded;
+  }
+
+  /**
+   * Moves the focus from a button that is about to go: to one that replaces it, or else to the one
+   * before it, which for the inside of a machine is its magnifier.
+   */
+  #passFocus(node: HTMLButtonElement, replacement: HTMLButtonElement | undefined): void {
+    let next: Element | null = replacement ?? node;
+    while (next && !this.targetOf(next)) next = next.previousElementSibling;
+    if (next instanceof HTMLElement) next.focus({ preventScroll: true });
+  }
+
+  #createButton({ id, entity }: S): HTMLButtonElement {
+    const onClick = ({ detail }: MouseEvent): void => {
+      const hitTarget = this.targetOf(node);
+      if (hitTarget) this.activate(hitTarget, detail);
     };
     const node = createButton(styles['target'], onClick, createElement('span', undefined));
     if (entity) Object.assign(node.dataset, { target: entity.id, kind: entity.kind });
     this.#buttons.set(id, node);
-    this.root.append(node);
     return node;
   }
 }
 
-function updateButton(node: HTMLButtonElement, { name, action, x, y, w, h }: HitTarget): void {
+function toneOf(target: ClusterTarget): string {
+  if (target.action) return target.action.on ? 'restore' : 'kill';
+  return isMagnifier(target) ? 'open' : 'info';
+}
+
+function updateButton(node: HTMLButtonElement, target: ClusterTarget): void {
+  const { name, action, opens, x, y, w, h } = target;
   const css = `left:${x}px;top:${y}px;width:${w}px;height:${h}px`;
   const reason = action?.reason ?? '';
   const cacheKey = `${name}${reason}${css}`;
   if (node.dataset['rendered'] === cacheKey) return;
   node.dataset['rendered'] = cacheKey;
   node.style.cssText = css;
-  node.dataset['tone'] = action ? (action.on ? 'restore' : 'kill') : 'info';
+  node.dataset['tone'] = toneOf(target);
+  if (isMagnifier(target)) node.ariaExpanded = String(opens === null);
   node.ariaLabel = name;
   node.ariaDescription = reason;
   node.ariaDisabled = String(reason !== '');

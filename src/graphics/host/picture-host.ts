@@ -4,7 +4,7 @@
  *
  * `PictureHost` paints the scene on a `CanvasSurface` and tracks the container's size, the pixel
  * ratio, the theme and font loading. `HitTargetButtons` overlays an accessible button on each hit
- * target. The other files provide theme detection, the error alert, glossary markup and small DOM
+ * target. `SceneTransition` animates a machine that opens or closes. The other files provide theme detection, the error alert, glossary markup and small DOM
  * helpers.
  */
 import type { CameraTransform } from '../render/camera.ts';
@@ -20,9 +20,11 @@ import type { Theme } from '../scene/theme/palettes.ts';
 import { currentTheme, watchTheme } from './current-theme.ts';
 import { createElement } from './dom.ts';
 import { HitTargetButtons, type HitTargetHandlers } from './hit-target-buttons.ts';
+import { findCloseTarget } from './opening-targets.ts';
 import styles from './picture.module.css';
 import { watchPixelRatio } from './pixel-ratio.ts';
 import { createRenderErrorAlert } from './render-error.ts';
+import { SceneTransition } from './scene-transition.ts';
 
 /** Builds the picture of one simulated instant for a viewport. */
 export type DrawPicture<S extends HitTarget> = (viewport: Viewport) => Picture<S>;
@@ -30,6 +32,8 @@ export type DrawPicture<S extends HitTarget> = (viewport: Viewport) => Picture<S
 interface PictureHostHandlers<S extends HitTarget> extends HitTargetHandlers<S> {
   /** Called when the size, pixel ratio, theme or fonts change. The owner should call `show` again. */
   onInvalidate(): void;
+  /** Pictures change through a transition only if this is given, and returns false. */
+  reducedMotion?(): boolean;
 }
 
 /**
@@ -51,7 +55,8 @@ export class PictureHost<S extends HitTarget> {
    * and repaint everything.
    */
   #isStale = true;
-  #isCovered = false;
+  readonly #transition = new SceneTransition(() => this.#guard(() => this.#paintCanvas()));
+  readonly #allowsMotion: () => boolean;
   #visibleHeightPx = Infinity;
   #containerHeightPx = 0;
   #errorAlert: HTMLElement | null = null;
@@ -64,6 +69,7 @@ export class PictureHost<S extends HitTarget> {
   };
 
   constructor(container: HTMLElement, handlers: PictureHostHandlers<S>) {
+    this.#allowsMotion = () => handlers.reducedMotion?.() === false;
     this.#buttons = new HitTargetButtons(container, handlers);
     container.append(this.drawing, this.#buttons.root);
     this.drawing.role = 'img';
@@ -85,11 +91,11 @@ export class PictureHost<S extends HitTarget> {
       invalidate();
     };
     document.fonts.addEventListener('loadingdone', onFontsLoaded, { signal });
-    this.drawing.addEventListener('click', ({ offsetX, offsetY }) => {
+    this.drawing.addEventListener('click', ({ offsetX, offsetY, detail }) => {
       const { k, x, y } = this.#camera;
       const target =
         this.#picture && hitTargetAt(this.#picture, (offsetX - x) / k, (offsetY - y) / k);
-      if (target) this.#buttons.activate(target);
+      if (target) this.#buttons.activate(target, detail);
     });
   }
 
@@ -101,6 +107,7 @@ export class PictureHost<S extends HitTarget> {
   /** Removes the host's elements and listeners. */
   destroy(): void {
     this.#abort.abort();
+    this.#transition.stop();
     this.#resizeObserver.disconnect();
     this.#surface?.destroy();
     for (const part of [this.drawing, this.#buttons.root, this.#errorAlert]) part?.remove();
@@ -108,6 +115,7 @@ export class PictureHost<S extends HitTarget> {
 
   #setViewport(viewport: Viewport): void {
     this.viewport = viewport;
+    this.#transition.stop();
     this.#isStale = true;
   }
 
@@ -143,8 +151,12 @@ export class PictureHost<S extends HitTarget> {
   /** Draws a picture. A successful draw removes the error alert from an earlier failure. */
   show(draw: DrawPicture<S>): void {
     this.#draw = draw;
+    this.#guard(() => this.#update(draw(this.viewport)));
+  }
+
+  #guard(paint: () => void): void {
     try {
-      this.#paint(draw(this.viewport));
+      paint();
       this.#errorAlert?.remove();
       this.#errorAlert = null;
     } catch (error) {
@@ -152,16 +164,23 @@ export class PictureHost<S extends HitTarget> {
     }
   }
 
-  #paint(picture: Picture<S>): void {
+  #update(picture: Picture<S>): void {
     // Update the description and buttons first, so that they work even if painting fails.
     if (picture.description !== this.#picture?.description)
       this.drawing.ariaLabel = picture.description ?? '';
     this.#buttons.show(picture.hitTargets);
+    const [before, now] = [this.hitTargets(), picture.hitTargets];
+    const hasOpenedOrClosed = before !== now && findCloseTarget(before)?.id !== findCloseTarget(now)?.id;
+    if (hasOpenedOrClosed && (!this.#isStale || this.#transition.isRunning)) this.animateFrom(this.shownScene());
     this.#picture = picture;
-    if (this.#isCovered) {
-      this.#isStale = true;
-      return;
-    }
+    // A transition paints in its own frames.
+    if (this.#transition.isRunning) this.#isStale = true;
+    else this.#paintCanvas();
+  }
+
+  #paintCanvas(): void {
+    const picture = this.#picture;
+    if (!picture) return;
     const { widthPx, heightPx } = this.viewport;
     const surface = this.#ensureSurface();
     if (this.#isStale) {
@@ -169,9 +188,24 @@ export class PictureHost<S extends HitTarget> {
       surface.canvas.style.blockSize = canvasHeightPx < heightPx ? `${canvasHeightPx}px` : '100%';
       surface.resize(widthPx, canvasHeightPx, this.#cssScale);
     }
-    surface.paint(picture.scene, this.#isStale ? undefined : picture.dirty);
-    this.#isStale = false;
+    const scene = this.#transition.sceneToward(picture.scene);
+    surface.paint(scene, this.#isStale ? undefined : picture.dirty);
+    this.#isStale = this.#transition.isRunning;
   }
+
+  /** Returns the scene on the canvas, which during a transition lies between two pictures. */
+  shownScene = (): Scene | null => this.#picture && this.#transition.sceneToward(this.#picture.scene);
+
+  /** Reaches the next picture through a transition from `scene`, unless motion is reduced. */
+  animateFrom(scene: Scene | null): void {
+    if (!scene || !this.#allowsMotion()) return;
+    this.#transition.start(scene);
+    this.#isStale = true;
+  }
+
+  hitTargets = (): readonly S[] => this.#picture?.hitTargets ?? [];
+
+  focusedTarget = (): S | undefined => this.#buttons.targetOf(document.activeElement);
 
   /**
    * Ends the canvas where other content starts to hide it. Without a GPU, the browser copies the
@@ -190,17 +224,12 @@ export class PictureHost<S extends HitTarget> {
     this.#setViewport({ ...this.viewport, heightPx: Math.round(heightPx) });
   }
 
-  /** Suspends painting while other content covers the canvas, and repaints when it is uncovered. */
-  setCovered(on: boolean): void {
-    this.#isCovered = on;
-    if (!on && this.#draw) this.show(this.#draw);
-  }
-
   #showError(error: unknown): void {
     // A failed paint can leave the canvas in any state, so discard the surface.
     this.#surface?.destroy();
     this.#surface = null;
     this.#isStale = true;
+    this.#transition.stop();
     if (this.#errorAlert) return;
     reportError(error);
     this.#errorAlert = createRenderErrorAlert(() => this.#draw && this.show(this.#draw));

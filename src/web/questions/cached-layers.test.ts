@@ -3,10 +3,10 @@ import { IncidentControls } from '../../app/questions/incident-controls.ts';
 import { openTestQuestion } from '../../app/questions/question-controller.testkit.ts';
 import { changedItems, coveringRegions } from '../../graphics/render/damage.ts';
 import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
-import { hasLayoutMoved } from '../../graphics/scene/lesson-diagrams/transition.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import type { QuestionPicture } from '../../lessons/questions/question.ts';
 import { replicaLagHistory } from '../../lessons/questions/reader/lag-history.ts';
+import { hasLayoutMoved } from './scene-handover.ts';
 
 const VIEWPORT = createQuestionViewport(1_440, 900);
 

@@ -65,8 +65,8 @@ const touchDistance = ([a, b]: readonly Touch[]): number =>
   a && b ? Math.hypot(a.clientX - b.clientX, a.clientY - b.clientY) : 0;
 
 /**
- * Listens for wheel, pinch, and double-click gestures, which zoom between the whole volume and a
- * single row. Returns a function that removes the listeners.
+ * Listens for wheel, pinch, and double-click gestures, each of which zooms by one
+ * step. Returns a function that removes the listeners.
  */
 export function listenForZoom(stage: HTMLElement, onZoom: ZoomHandler): () => void {
   const abort = new AbortController();
@@ -94,11 +94,15 @@ export function listenForZoom(stage: HTMLElement, onZoom: ZoomHandler): () => vo
     const [a, b] = touches.map((touch) => toLocalPoint(stage, touch));
     onZoom(scale > 1 ? 1 : -1, a && b ? { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 } : null);
   });
+  // A double click on a control or on text keeps its normal behavior. Its first click decides,
+  // because a magnifier moves away before the second.
+  let isOnControl = false;
+  on('mousedown', ({ target, detail }) => {
+    if (detail === 1)
+      isOnControl = target instanceof Element && !!target.closest('button, a, input, section');
+  });
   on('dblclick', (event) => {
-    const { target, shiftKey } = event;
-    // A double click on a control or on text keeps its normal behavior.
-    if (target instanceof Element && target.closest('button, a, input, section')) return;
-    onZoom(shiftKey ? -1 : 1, toLocalPoint(stage, event));
+    if (!isOnControl) onZoom(event.shiftKey ? -1 : 1, toLocalPoint(stage, event));
   });
   return () => abort.abort();
 }

@@ -11,15 +11,16 @@ export function usePictureHost<Target extends HitTarget>(
   container: RefObject<HTMLElement | null>,
   onActivate?: (target: Target) => void,
 ): { readonly host: PictureHost<Target>; readonly viewport: Viewport } | null {
-  const { openMenu } = usePage().headerActions;
+  const { headerActions, reducedMotion } = usePage();
+  const { openMenu } = headerActions;
   const [picture, setPicture] = useState<ReturnType<typeof usePictureHost<Target>>>(null);
   const activate = useEffectEvent((target: Target) => onActivate?.(target));
   useLayoutEffect(() => {
     if (!container.current) return;
     const onInvalidate = (): void => setPicture({ host, viewport: host.viewport });
-    const host = new PictureHost<Target>(container.current, { onInvalidate, activate, openMenu });
+    const host = new PictureHost<Target>(container.current, { onInvalidate, activate, openMenu, reducedMotion });
     onInvalidate();
     return () => host.destroy();
-  }, [container, openMenu]);
+  }, [container, openMenu, reducedMotion]);
   return picture;
 }

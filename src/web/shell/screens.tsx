@@ -37,7 +37,6 @@ export function ActiveScreen() {
   }, [Screen, module]);
   useEffect(() => mountSeekProgressBanner(player), [player]);
   useFocusOnChange(Screen ? module : null);
-  useLessonZoom(module === 'first' || module === 'question');
   if (!Screen) return <div ref={(element) => element?.append(poster)} />;
   return (
     <RegionErrorBoundary key={module} name="This screen">
@@ -71,19 +70,4 @@ function useFocusOnChange(module: ScreenModule | null): void {
     else if (!focused?.isConnected)
       document.querySelector<HTMLElement>('[data-initial-focus], #playback')?.focus();
   });
-}
-
-/** Points the zoom keys at the lessons' zoom, which leads from the volume down to a single row. */
-function useLessonZoom(isEnabled: boolean): void {
-  const { store, questions } = usePage();
-  useEffect(() => {
-    if (!isEnabled) return;
-    const { setZoomable } = store.getState();
-    setZoomable({
-      zoomIn: () => void questions.zoom(1, null),
-      zoomOut: () => void questions.zoom(-1, null),
-      fit: () => void questions.runAction({ label: '', resetsZoom: true }),
-    });
-    return () => setZoomable(null);
-  }, [isEnabled, store, questions]);
 }

@@ -72,7 +72,7 @@ export interface Picture<S extends HitTarget = HitTarget> {
 
 /** Returns the topmost hit target at a point, or null if there is none. */
 export const hitTargetAt = <S extends HitTarget>(
-  picture: Picture<S>,
+  picture: Pick<Picture<S>, 'hitTargets' | 'hitTest'>,
   px: number,
   py: number,
 ): S | null =>

@@ -1,0 +1,52 @@
+/** Reads from a picture's targets what is open, and what a zoom gesture or key opens or closes. */
+import type { ClusterTarget } from '../scene/cluster/display.ts';
+import type { Point, Rect } from '../scene/drawing/display-list.ts';
+import { bottom, right } from '../scene/drawing/geometry.ts';
+
+const MAGNIFIER_PREFIX = 'open:';
+
+/** True for a machine's own button, which opens or closes it. */
+export const isMagnifier = ({ id }: ClusterTarget): boolean => id.startsWith(MAGNIFIER_PREFIX);
+
+/** Returns the opened machine's close button, if any. */
+export const findCloseTarget = (targets: readonly ClusterTarget[]): ClusterTarget | undefined =>
+  targets.find(({ opens }) => opens === null);
+
+/** Returns the target that closes the opened page or, failing that, the opened machine. */
+export const findZoomOutTarget = (targets: readonly ClusterTarget[]): ClusterTarget | undefined =>
+  targets.find((each) => each.opens && each.opens.page === undefined && !isMagnifier(each)) ??
+  findCloseTarget(targets);
+
+const distanceTo = (box: Rect, { x, y }: Point): number =>
+  Math.hypot(Math.max(box.x - x, 0, x - right(box)), Math.max(box.y - y, 0, y - bottom(box)));
+
+const nearest = (targets: readonly ClusterTarget[], at: Point): ClusterTarget | undefined =>
+  targets.toSorted((a, b) => distanceTo(a, at) - distanceTo(b, at))[0];
+
+/**
+ * Returns the target that opens the machine or page at a point, or the one with the focus. Failing
+ * that, it is a page of the opened machine, the nearest machine, or a running storage node. It
+ * never has an action.
+ */
+export function findZoomInTarget(
+  targets: readonly ClusterTarget[],
+  at: Point | null,
+  focused?: ClusterTarget,
+): ClusterTarget | undefined {
+  const magnifierOf = (target: ClusterTarget | undefined) =>
+    targets.find(
+      (each) =>
+        each.opens &&
+        isMagnifier(each) &&
+        (each === target || each.id === MAGNIFIER_PREFIX + target?.id),
+    );
+  const closed = targets.filter(magnifierOf);
+  const pages = targets.filter(({ opens }) => opens?.page !== undefined);
+  const pointed = at ? [...closed, ...pages].findLast((each) => !distanceTo(each, at)) : focused;
+  if (pointed && pages.includes(pointed)) return pointed;
+  if (pointed && closed.includes(pointed)) return magnifierOf(pointed);
+  if (findCloseTarget(targets)) return at ? nearest(pages, at) : pages[0];
+  if (at) return magnifierOf(nearest(closed, at));
+  const nodes = closed.filter(({ entity }) => entity?.kind === 'node');
+  return magnifierOf(nodes.find(({ action }) => !action?.on) ?? nodes[0]);
+}

@@ -1,0 +1,48 @@
+import { easeCubicInOut } from 'd3-ease';
+import type { Scene } from '../scene/drawing/display-list.ts';
+import { tweenScene } from './scene-tween.ts';
+
+const DURATION_MS = 450;
+/** A new picture's first frames are slow, so no frame advances the transition by more than this. */
+const MAX_FRAME_MS = 60;
+
+/** Times the transition from one scene to the next. It requests frames only while it runs. */
+export class SceneTransition {
+  readonly #onFrame: () => void;
+  #from: Scene | null = null;
+  #elapsedMs = 0;
+  #frameRequest = 0;
+
+  /** `onFrame` must paint. Its last call comes after the transition has ended. */
+  constructor(onFrame: () => void) {
+    this.#onFrame = onFrame;
+  }
+
+  get isRunning(): boolean {
+    return this.#from !== null;
+  }
+
+  start(from: Scene): void {
+    this.stop();
+    this.#from = from;
+    this.#elapsedMs = 0;
+    let lastMs: number | null = null;
+    const advance = (nowMs: number): void => {
+      this.#elapsedMs += Math.min(nowMs - (lastMs ?? nowMs), MAX_FRAME_MS);
+      lastMs = nowMs;
+      if (this.#elapsedMs < DURATION_MS) this.#frameRequest = requestAnimationFrame(advance);
+      else this.#from = null;
+      this.#onFrame();
+    };
+    this.#frameRequest = requestAnimationFrame(advance);
+  }
+
+  stop(): void {
+    cancelAnimationFrame(this.#frameRequest);
+    this.#from = null;
+  }
+
+  /** Returns the scene to paint now. `to` can change meanwhile, because the simulation keeps running. */
+  sceneToward = (to: Scene): Scene =>
+    this.#from ? tweenScene(this.#from, to, easeCubicInOut(this.#elapsedMs / DURATION_MS)) : to;
+}

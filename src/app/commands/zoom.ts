@@ -1,6 +1,12 @@
 import type { Zoomable } from '../store/ui-state.ts';
 import type { Command, CommandContext } from './command.ts';
 
+/** On the first screen and in a question, zooming opens and closes a machine. */
+const LESSON_TITLES: Readonly<Record<string, string>> = {
+  'zoom-in': 'Zoom in: look inside a machine or a page',
+  'zoom-out': 'Zoom out: close it, or show the volume',
+};
+
 /** Returns the commands that zoom the visible view. */
 export function zoomCommands({ store }: CommandContext): readonly Command[] {
   const zoomable = (): Zoomable | null => store.getState().zoomable;
@@ -13,7 +19,7 @@ export function zoomCommands({ store }: CommandContext): readonly Command[] {
   ): Command => ({
     id,
     group: 'Inspect',
-    title: () => title,
+    title: () => (store.getState().isLanding ? (LESSON_TITLES[id] ?? title) : title),
     keys,
     repeats: true,
     enabled,

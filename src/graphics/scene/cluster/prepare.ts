@@ -53,8 +53,11 @@ export function prepare(
   const interior = openedInterior(model, layout, axis);
   const cover = layout.nodes.get(model.opened?.id ?? '')?.box;
   const boxes = once(() => ({ ...clusterBoxes(model, layout), ...interior?.boxes }));
+  // An opened machine's own buttons follow its close button in the tab order.
   const targets = () =>
-    hasControls ? [...clusterTargets(model, layout), ...(interior?.targets ?? [])] : [];
+    (hasControls ? clusterTargets(model, layout) : []).flatMap((target) =>
+      target.opens === null ? [target, ...(interior?.targets ?? [])] : target,
+    );
   return {
     model,
     layout,

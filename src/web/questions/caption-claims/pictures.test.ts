@@ -105,8 +105,13 @@ describe('question 2', () => {
       );
       expect(notes.map(({ type }) => type)).toContain('gossip-filled');
 
-      for (const direction of [-1, 1, 1, 1] as const) {
-        await question.questions.zoom(direction, null);
+      for (const zoom of [
+        () => question.questions.showVolume(),
+        () => question.questions.showGroup(),
+        () => question.store.getState().setOpened({ id: 'A1' }),
+        () => question.store.getState().setOpened({ id: 'A1', page: 3 }),
+      ]) {
+        await zoom();
         expect(sceneItems(pictures(question)[0]!.scene).length).toBeGreaterThan(0);
       }
     },

@@ -7,7 +7,7 @@ import { clamp } from '../scene/drawing/geometry.ts';
 
 const LENGTHS = ['x', 'y', 'w', 'h', 'r', 'width', 'scale'] as const;
 /** The share of the movement during which an item fades. */
-const FADE_SHARE = 0.5;
+const FADE_SHARE = 0.25;
 
 /** Returns what an item must share with its counterpart, or null if it can have none. */
 function likeness(item: DisplayItem): string | null {

@@ -12,8 +12,9 @@ export const questionCaption = (page: Page) => page.locator('#headline');
 export const actionButton = (page: Page) => page.locator('[data-is=action]');
 export const nextButton = (page: Page) => page.locator('#playback button').last();
 
+/** A machine counts once, although it has a magnifier beside its kill target. */
 export const countControls = (page: Page): Promise<number> =>
-  page.locator(':is(button, input, select, a, summary):visible').count();
+  page.locator(':is(button, input, select, a, summary):not([data-tone=open]):visible').count();
 
 /** Counts the words on the page and in the picture, excluding node names and numbers. */
 export const countWords = (page: Page): Promise<number> =>

@@ -53,8 +53,10 @@ test('under Save-Data, a visit requests only the first screen, which then works 
     'rolldown-runtime.js',
     'simulator.js',
   ]);
+  await page.getByRole('button', { name: 'Look inside C1' }).click();
   await context.setOffline(true);
   await page.reload();
+  await expect(page.getByRole('button', { name: 'Close C1' })).toBeVisible();
   // A1 is still down.
   await page.getByRole('button', { name: 'Kill B1' }).click();
   await expect(page.locator('#headline')).toHaveText(/^Four nodes left/);

@@ -3,6 +3,7 @@
  * never. The first script has no link codec, so the user's changes go to session storage as JSON.
  */
 
+import type { Opened } from '../../analysis/cluster-model/options.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import type { Position } from '../../sim/engine/time.ts';
@@ -19,9 +20,10 @@ interface Draft {
   readonly at: Position;
   readonly step: string | null;
   readonly plays: boolean;
+  readonly opened?: Opened | null | undefined;
 }
 
-export function saveDraftOnUnload(tab: UrlAdapter, { player, stepSelection }: PlayerHandle): void {
+export function saveDraftOnUnload(tab: UrlAdapter, { player, stepSelection }: PlayerHandle, opened: () => Draft['opened']): void {
   tab.onUnload(() => {
     const { scenario, interventions } = player.run();
     const { quorumModel, mutations } = scenario.config;
@@ -31,26 +33,27 @@ export function saveDraftOnUnload(tab: UrlAdapter, { player, stepSelection }: Pl
       at: player.destination(),
       step: stepSelection.getState(),
       plays: player.isPlaying() && !player.isWaiting(),
+      opened: opened(),
     };
     const hasRouter = tab.state().id !== undefined;
     tab.writeSession(DRAFT_KEY, hasRouter ? null : JSON.stringify(draft));
   });
 }
 
-/** Applies the tab's draft, if any, to the default run. Resolves to false if the draft was paused. */
+/** Applies the tab's draft, if any, to the default run. Resolves to the parts that the page applies. */
 export async function restoreDraft(
   tab: UrlAdapter,
   { player, stepSelection }: PlayerHandle,
-): Promise<boolean> {
+): Promise<Pick<Draft, 'plays' | 'opened'>> {
   const draft: Draft | null = JSON.parse(tab.readSession(DRAFT_KEY) ?? 'null');
   // A draft that fails to open must not break the next reload too.
   tab.writeSession(DRAFT_KEY, null);
-  if (!draft) return true;
+  if (!draft) return { plays: true };
   const { quorum, interventions } = draft;
   const { scenario, seed } = player.run();
   const config = { ...scenario.config, ...quorum };
   player.open({ scenario: { ...scenario, config }, seed, interventions }, draft.at);
   stepSelection.setState(draft.step);
   await player.settled();
-  return draft.plays;
+  return draft;
 }

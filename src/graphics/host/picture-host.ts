@@ -200,7 +200,9 @@ export class PictureHost<S extends HitTarget> {
   animateFrom(scene: Scene | null): void {
     if (!scene || !this.#allowsMotion()) return;
     this.#transition.start(scene);
+    // The canvas may already show the next picture.
     this.#isStale = true;
+    this.#guard(() => this.#paintCanvas());
   }
 
   hitTargets = (): readonly S[] => this.#picture?.hitTargets ?? [];

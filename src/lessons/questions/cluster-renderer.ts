@@ -52,6 +52,6 @@ export function createQuestionRenderer(
       placed.viewport,
       display,
     );
-    return { scene, dirty, hitTargets, boxes, description, endsAboveCaption: true };
+    return { scene, dirty, hitTargets, boxes, description };
   };
 }

@@ -75,9 +75,9 @@ const TOUCH_MEDIA_QUERY = matchMedia('(hover: none)');
 export class LandingPage {
   readonly root: HTMLElement;
   readonly opened: OpenedChoice;
+  readonly host: PictureHost<ClusterTarget>;
   readonly #container: HTMLElement;
   readonly #playerHandle: PlayerHandle;
-  readonly #host: PictureHost<ClusterTarget>;
   readonly #picture;
   readonly #captionBox = new CaptionBox();
   readonly #bar: LandingPlaybackBar;
@@ -124,13 +124,14 @@ export class LandingPage {
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
     this.root = createElement('div', styles['landing'], ...Object.values(regions));
     container.append(this.root);
-    this.#host = new PictureHost(stage, {
+    this.host = new PictureHost(stage, {
       onInvalidate: () => this.#applyLayout(),
       activate: (target) => this.#onTargetClick(target),
       openMenu,
+      reducedMotion: () => playerHandle.reducedMotion(),
     });
     stage.append(this.#quorumSelect.root, this.#story, this.#captionBox.root);
-    this.#picture = createScreenPicture(this.#host.viewport.measure);
+    this.#picture = createScreenPicture(this.host.viewport.measure);
     this.#layout = this.#computeLayout();
   }
 
@@ -179,7 +180,7 @@ export class LandingPage {
     const { margins = this.#story.hidden ? captionMargins : storyMargins } = this.#shell;
     // The picture fits its area, so it is not magnified again by the style sheet's scaling.
     const isHall = this.root.hasAttribute('data-presenting');
-    const canvas = { ...this.#host.viewport, isHall };
+    const canvas = { ...this.host.viewport, isHall };
     return layoutPage(canvas, this.#bar.root.hidden ? withStatusOnly(margins) : margins);
   }
 
@@ -191,7 +192,7 @@ export class LandingPage {
     this.root.toggleAttribute('data-short', isShort);
     this.#captionBox.root.style.insetBlockStart = `${captionY}px`;
     this.#story.style.insetBlockStart = `${captionY}px`;
-    this.#host.setVisibleHeight(captionY);
+    this.host.setVisibleHeight(captionY);
     const isTouch = TOUCH_MEDIA_QUERY.matches;
     this.#presenter.setOptions({ group: this.#group, isNarrow, isTouch });
     this.paint();
@@ -227,7 +228,7 @@ export class LandingPage {
       isPlaying: player.isPlaying() || player.state() === 'stepping',
       reducedMotion: this.#playerHandle.reducedMotion(),
     };
-    this.#host.show(({ theme }) => {
+    this.host.show(({ theme }) => {
       const picture = this.#picture(screen, viewport, { ...time, theme });
       this.#quorumSelect.render(picture.countBox);
       return picture;
@@ -277,13 +278,13 @@ export class LandingPage {
 
   /** Returns the current picture as a scene, for export. */
   snapshot(theme: Theme): Scene | null {
-    const scene = this.#host.snapshot(theme);
+    const scene = this.host.snapshot(theme);
     // Crop off the caption area.
     return scene && { ...scene, height: this.#layout.captionY };
   }
 
   /** Returns the items drawn in the last frame, from back to front. */
   displayList(): readonly DisplayItem[] {
-    return this.#host.displayList();
+    return this.host.displayList();
   }
 }

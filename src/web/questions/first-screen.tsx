@@ -1,30 +1,23 @@
 import { useEffect, useLayoutEffect } from 'react';
 import { undoAndReturn } from '../../app/run/undo-and-return.ts';
-import { landingDiagramFrame } from '../../graphics/scene/lesson-diagrams/landing-frame.ts';
-import { type DiagramFrame, entityIdAt } from '../../graphics/scene/lesson-diagrams/transition.ts';
+import type { Scene } from '../../graphics/scene/drawing/display-list.ts';
 import { isNodeReachable } from '../../status/components/nodes.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { displayOptionsOf } from '../landing/display-options.ts';
-import type { LandingPage } from '../landing/landing-page.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import { usePreloadNext } from './navigation.ts';
-import { outgoingFrame, setOutgoingFrame, TransitionAnimator } from './transition-animator.ts';
+import { connectZoom } from './picture-zoom.ts';
+import { outgoingScene, setOutgoingScene } from './scene-handover.ts';
 import { usePresenterKeys } from './use-presenter-keys.ts';
-import { listenForZoom } from './zoom-input.ts';
-
-const frameOf = (page: LandingPage): DiagramFrame => landingDiagramFrame(page.displayList());
 
 /** Question 1. It shows the small player, which may have been on screen before React loaded. */
 export function FirstScreen() {
   const { landingPage, store, questions, player } = usePage();
   useSmallPlayer();
   useEffect(() => {
-    const stage = landingPage().root.querySelector('main');
-    if (!stage) return;
-    return listenForZoom(stage, (direction, at) => {
-      if (store.getState().story === null)
-        void questions.zoom(direction, at && entityIdAt(frameOf(landingPage()), at));
-    });
+    const { root, host } = landingPage();
+    const stage = root.querySelector('main');
+    return stage ? connectZoom({ store, questions }, stage, host) : undefined;
   }, [landingPage, questions, store]);
   usePresenterKeys({
     // Takes a step, or kills one more storage node until the question is answered.
@@ -43,30 +36,23 @@ export function FirstScreen() {
 
 /** Shows the small player, with a transition from any question and to the second one. */
 function useSmallPlayer(): void {
-  const { landingPage, store, reducedMotion } = usePage();
+  const { landingPage, store } = usePage();
   useLayoutEffect(() => {
     const page = landingPage();
-    let lastFrame: DiagramFrame | null = null;
+    let lastScene: Scene | null = null;
     page.opened.saveWith(store.getState().setOpened);
     page.setDisplayOptions(displayOptionsOf(store.getState()));
     page.show(true);
+    page.host.animateFrom(outgoingScene());
     const unsubscribe = store.subscribe((state, before) => {
       // By the time this screen unmounts, the small player has drawn the next question's run.
-      if (state.question === 'write' && before.question !== 'write') lastFrame = frameOf(page);
+      if (state.question === 'write' && before.question !== 'write') lastScene = page.host.shownScene();
       page.setDisplayOptions(displayOptionsOf(state));
     });
     return () => {
-      setOutgoingFrame(lastFrame);
+      setOutgoingScene(lastScene);
       unsubscribe();
       page.show(false);
     };
   }, [landingPage, store]);
-  useLayoutEffect(() => {
-    const from = outgoingFrame();
-    const drawing = landingPage().root.querySelector<HTMLElement>('[role=img]');
-    if (!from || !drawing || reducedMotion()) return;
-    const animator = new TransitionAnimator(drawing);
-    animator.animate(from, () => frameOf(landingPage()));
-    return () => animator.destroy();
-  }, [landingPage, reducedMotion]);
 }

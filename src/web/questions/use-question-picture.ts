@@ -8,7 +8,7 @@ import {
 } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { withOutlines } from '../../lessons/questions/annotations/outlines.ts';
 import type { Question, QuestionPicture, QuestionRenderer } from '../../lessons/questions/question.ts';
-import { usePage } from '../kit/hooks/page.ts';
+import { type PageServices, usePage } from '../kit/hooks/page.ts';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { connectZoom, groupIdOf } from './picture-zoom.ts';
 import { hasLayoutMoved, outgoingScene, setOutgoingScene } from './scene-handover.ts';
@@ -23,11 +23,11 @@ const LANDSCAPE = { minWidthPx: 600, maxHeightPx: 480 };
 /** Only the first screen can step back to the redo record that wrote a row. */
 const isUsable = ({ lsn }: ClusterTarget): boolean => lsn === undefined;
 
-function activate({ questions, store }: AppServices, target: ClusterTarget): void {
+function activate({ questions, store, headerActions }: PageServices, target: ClusterTarget): void {
   const { action, opens, leadsTo } = target;
   if (action?.act) void questions.guide.act(action.act);
   else if (opens !== undefined) store.getState().setOpened(opens);
-  else if (leadsTo) store.getState().setTab(leadsTo);
+  else if (leadsTo) headerActions.openTools(leadsTo);
   else if (target.entity?.kind === 'group') void questions.showGroup(groupIdOf(target));
 }
 

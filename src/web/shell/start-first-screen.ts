@@ -20,7 +20,7 @@ export async function startFirstScreen(
   readyRequested: Promise<void>,
 ): Promise<void> {
   const playing = createLandingPlayer(reducedMotion);
-  const plays = !isReturnToPage() || (await restoreDraft(browserUrl, playing));
+  const draft = isReturnToPage() ? await restoreDraft(browserUrl, playing) : null;
   let app: Promise<AppHandle> | null = null;
   const withApp = (use?: (handle: AppHandle) => unknown): Promise<unknown> => {
     app ??= loadApp(root, landing).finally(removeTriggers);
@@ -35,8 +35,10 @@ export async function startFirstScreen(
     openTools: (view) => void withApp(({ openTools }) => openTools(view)),
   };
   root.replaceChildren();
-  const landing = mountLandingPage(document.body, playing, actions, plays);
-  saveDraftOnUnload(browserUrl, playing);
+  const landing = mountLandingPage(document.body, playing, actions, draft?.plays ?? true);
+  const { opened } = landing.stage;
+  opened.show(draft?.opened);
+  saveDraftOnUnload(browserUrl, playing, () => opened.value);
   onDroppedFiles((files) => void withApp(({ openFiles }) => openFiles(files)));
   whenIdleAfterPaint(async () => {
     if (isSaveDataOn()) await readyRequested;

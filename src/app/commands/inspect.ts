@@ -1,5 +1,5 @@
 import type { TxnId } from '../../sim/database/ids.ts';
-import type { EntityRef } from '../store/app-store.ts';
+import type { AppState, EntityRef } from '../store/app-store.ts';
 import { isClickToKillActive, isClusterDiagramVisible } from '../store/ui-state.ts';
 import { VIEW_TABS } from '../store/views.ts';
 import { alwaysEnabled } from './always-enabled.ts';
@@ -140,9 +140,19 @@ const escapeCommand = ({ store }: CommandContext): Command => ({
     else if (state.dialog) state.openDialog(null);
     else if (state.legend) state.setLegend(false);
     else if (isClickToKillActive(state)) state.setKillMode(false);
-    else if (state.zoomable?.close?.()) return;
-    else if (state.opened && isClusterDiagramVisible(state)) state.setOpened(null);
-    else if (state.followedTxn !== null) state.followTxn(null);
-    else state.select(null);
+    else if (!closeOpened(state)) clearFollowedOrSelected(state);
   },
 });
+
+/** Returns false if the screen shows no opened machine. */
+function closeOpened(state: AppState): boolean {
+  if (state.zoomable?.close) return state.zoomable.close();
+  if (!state.opened || !isClusterDiagramVisible(state)) return false;
+  state.setOpened(null);
+  return true;
+}
+
+function clearFollowedOrSelected(state: AppState): void {
+  if (state.followedTxn === null) state.select(null);
+  else state.followTxn(null);
+}

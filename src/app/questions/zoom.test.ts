@@ -3,8 +3,8 @@ import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/que
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { PRESETS } from '../../scenario/presets.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
-import type { QuestionController } from './question-controller.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
+import type { QuestionController } from './question-controller.ts';
 import ZOOM_LINKS from './runner/zoom-links.json' with { type: 'json' };
 
 function draw({ question, moment }: QuestionController) {

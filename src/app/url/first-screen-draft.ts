@@ -23,7 +23,11 @@ interface Draft {
   readonly opened?: Opened | null | undefined;
 }
 
-export function saveDraftOnUnload(tab: UrlAdapter, { player, stepSelection }: PlayerHandle, opened: () => Draft['opened']): void {
+export function saveDraftOnUnload(
+  tab: UrlAdapter,
+  { player, stepSelection }: PlayerHandle,
+  opened: () => Draft['opened'],
+): void {
   tab.onUnload(() => {
     const { scenario, interventions } = player.run();
     const { quorumModel, mutations } = scenario.config;

@@ -170,8 +170,10 @@ export class PictureHost<S extends HitTarget> {
       this.drawing.ariaLabel = picture.description ?? '';
     this.#buttons.show(picture.hitTargets);
     const [before, now] = [this.hitTargets(), picture.hitTargets];
-    const hasOpenedOrClosed = before !== now && findCloseTarget(before)?.id !== findCloseTarget(now)?.id;
-    if (hasOpenedOrClosed && (!this.#isStale || this.#transition.isRunning)) this.animateFrom(this.shownScene());
+    const hasOpenedOrClosed =
+      before !== now && findCloseTarget(before)?.id !== findCloseTarget(now)?.id;
+    if (hasOpenedOrClosed && (!this.#isStale || this.#transition.isRunning))
+      this.animateFrom(this.shownScene());
     this.#picture = picture;
     // A transition paints in its own frames.
     if (this.#transition.isRunning) this.#isStale = true;
@@ -194,15 +196,14 @@ export class PictureHost<S extends HitTarget> {
   }
 
   /** Returns the scene on the canvas, which during a transition lies between two pictures. */
-  shownScene = (): Scene | null => this.#picture && this.#transition.sceneToward(this.#picture.scene);
+  shownScene = (): Scene | null =>
+    this.#picture && this.#transition.sceneToward(this.#picture.scene);
 
   /** Reaches the next picture through a transition from `scene`, unless motion is reduced. */
   animateFrom(scene: Scene | null): void {
     if (!scene || !this.#allowsMotion()) return;
     this.#transition.start(scene);
-    // The canvas may already show the next picture.
     this.#isStale = true;
-    this.#guard(() => this.#paintCanvas());
   }
 
   hitTargets = (): readonly S[] => this.#picture?.hitTargets ?? [];

@@ -46,7 +46,8 @@ function useSmallPlayer(): void {
     page.host.animateFrom(outgoingScene());
     const unsubscribe = store.subscribe((state, before) => {
       // By the time this screen unmounts, the small player has drawn the next question's run.
-      if (state.question === 'write' && before.question !== 'write') lastScene = page.host.shownScene();
+      if (state.question === 'write' && before.question !== 'write')
+        lastScene = page.host.shownScene();
       page.setDisplayOptions(displayOptionsOf(state));
     });
     return () => {

@@ -10,8 +10,9 @@ import {
 } from '../../graphics/host/opening-targets.ts';
 import type { PictureHost } from '../../graphics/host/picture-host.ts';
 import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
+import type { Point } from '../../graphics/scene/drawing/display-list.ts';
 import { hitTargetAt } from '../../graphics/scene/drawing/picture.ts';
-import { listenForZoom, type ZoomHandler } from './zoom-input.ts';
+import { listenForZoom } from './zoom-input.ts';
 
 /** Connects the gestures on `stage`, and the zoom keys. Returns a function that disconnects them. */
 export function connectZoom(
@@ -25,26 +26,29 @@ export function connectZoom(
     return target !== undefined;
   };
   const close = (): boolean => follow(findZoomOutTarget(host.hitTargets()));
-  const zoom: ZoomHandler = (direction, at) => {
-    const [hitTargets, focused] = [host.hitTargets(), host.focusedTarget()];
-    if (direction === 1 ? follow(findZoomInTarget(hitTargets, at, focused)) : close()) return;
-    // A chapter's text describes the cluster, so the picture must stay on it.
-    if (store.getState().story !== null) return;
-    if (direction === -1) void questions.showVolume();
-    else if (!hitTargets.some(isMagnifier)) {
-      const groups = hitTargets.filter(({ entity }) => entity?.kind === 'group');
-      const pointed = at ? hitTargetAt({ hitTargets: groups }, at.x, at.y) : focused;
-      void questions.showGroup(groupIdOf(pointed));
+  // A chapter's text describes the cluster, so the picture must stay on it.
+  const canChangeLevel = (): boolean => store.getState().story === null;
+  const zoomIn = (at: Point | null): void => {
+    const [targets, focused] = [host.hitTargets(), host.focusedTarget()];
+    if (targets.some(isMagnifier)) follow(findZoomInTarget(targets, at, focused));
+    else if (canChangeLevel()) {
+      const hitTargets = targets.filter(({ entity }) => entity?.kind === 'group');
+      void questions.showGroup(groupIdOf(at ? hitTargetAt({ hitTargets }, at.x, at.y) : focused));
     }
   };
+  const zoomOut = (): void => {
+    if (!close() && canChangeLevel()) void questions.showVolume();
+  };
   const keys = {
-    zoomIn: () => zoom(1, null),
-    zoomOut: () => zoom(-1, null),
+    zoomIn: () => zoomIn(null),
+    zoomOut,
     fit: () => void questions.runAction({ label: '', resetsZoom: true }),
     close,
   };
   setZoomable(keys);
-  const stopGestures = listenForZoom(stage, zoom);
+  const stopGestures = listenForZoom(stage, (direction, at) =>
+    direction === 1 ? zoomIn(at) : zoomOut(),
+  );
   return () => {
     stopGestures();
     if (store.getState().zoomable === keys) setZoomable(null);

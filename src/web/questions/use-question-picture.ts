@@ -7,7 +7,11 @@ import {
   type QuestionViewport,
 } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { withOutlines } from '../../lessons/questions/annotations/outlines.ts';
-import type { Question, QuestionPicture, QuestionRenderer } from '../../lessons/questions/question.ts';
+import type {
+  Question,
+  QuestionPicture,
+  QuestionRenderer,
+} from '../../lessons/questions/question.ts';
 import { type PageServices, usePage } from '../kit/hooks/page.ts';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { connectZoom, groupIdOf } from './picture-zoom.ts';

@@ -2,7 +2,7 @@ import { wheelScrollsPage } from '../../graphics/host/page-scroll.ts';
 import type { Point } from '../../graphics/scene/drawing/display-list.ts';
 
 /** Called to zoom in (1) or out (-1) at a point in the picture, or null if the point is unknown. */
-export type ZoomHandler = (direction: 1 | -1, at: Point | null) => void;
+type ZoomHandler = (direction: 1 | -1, at: Point | null) => void;
 
 /**
  * The accumulated wheel distance that triggers one zoom step. Trackpads send it as many small

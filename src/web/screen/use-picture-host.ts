@@ -18,7 +18,12 @@ export function usePictureHost<Target extends HitTarget>(
   useLayoutEffect(() => {
     if (!container.current) return;
     const onInvalidate = (): void => setPicture({ host, viewport: host.viewport });
-    const host = new PictureHost<Target>(container.current, { onInvalidate, activate, openMenu, reducedMotion });
+    const host = new PictureHost<Target>(container.current, {
+      onInvalidate,
+      activate,
+      openMenu,
+      reducedMotion,
+    });
     onInvalidate();
     return () => host.destroy();
   }, [container, openMenu, reducedMotion]);

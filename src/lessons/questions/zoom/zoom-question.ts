@@ -28,7 +28,10 @@ function groupCaption(moment: QuestionMoment): CaptionText {
   const { opened, group } = moment;
   const segment = group.segments.find(({ host }) => host === opened?.id);
   if (!segment || clusterStatusCaption(moment))
-    return clusterCaption(moment, 'Zoom in on a machine to look inside, or use its power icon to kill it.');
+    return clusterCaption(
+      moment,
+      'Zoom in on a machine to look inside, or use its power icon to kill it.',
+    );
   const { host, kind, scl } = segment;
   const detail = `Its segment has every redo record of its protection group up to LSN ${scl}, which is its SCL.`;
   if (kind !== 'full') return { headline: `${host} holds a redo log, but no pages.`, detail };

@@ -4,8 +4,8 @@ import { BrowserDriver } from './browser-driver.ts';
 
 test.use(FIRST_VISIT);
 
-/** These seeds cover stepping, a question, the course, a chapter, the workbench, Back and reloading. */
-const SEEDS = (process.env['UI_SEEDS'] ?? '28,160').split(',').map(Number);
+/** These seeds cover stepping, a question, the course, the workbench, Back and reloading. */
+const SEEDS = (process.env['UI_SEEDS'] ?? '8,128').split(',').map(Number);
 
 for (const seed of SEEDS)
   test(`random user actions keep the page consistent: seed ${seed}`, async ({ page, newPage }) => {

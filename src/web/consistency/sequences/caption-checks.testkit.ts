@@ -55,7 +55,11 @@ const CLAIMS: readonly Claim[] = [
     /this write (?:continues|can continue|can still commit)/,
     (screen) => willNote(screen, 'commit-returned'),
   ],
-  [PREDICTION, /[Tt]his write (?:will stall|is stuck)/, (screen) => !willNote(screen, 'commit-returned')],
+  [
+    PREDICTION,
+    /[Tt]his write (?:will stall|is stuck)/,
+    (screen) => !willNote(screen, 'commit-returned'),
+  ],
   [PREDICTION, /read.*, so it continues/, (screen) => willNote(screen, 'page-admitted')],
   [PREDICTION, /This read is stuck/, (screen) => !willNote(screen, 'page-admitted')],
   [PREDICTION, /Recovery is stuck/, (screen) => !willNote(screen, 'volume-opened')],

@@ -203,12 +203,7 @@ const RUN_COMMANDS = [
   }),
   press(8, /^Kill (the (old )?writer|Writer|.*R\d)/),
   press(6, /^Kill Availability Zone/),
-  command(
-    30,
-    offers(STEP),
-    fc.array(fc.nat(999), { minLength: 2, maxLength: 6 }),
-    killBetweenSteps,
-  ),
+  command(30, offers(STEP), fc.array(fc.nat(999), { maxLength: 7 }), killBetweenSteps),
   command(4, offers('Step through a write'), fc.nat(11), killWaitAndUndo),
   press(3, new RegExp(`^${SEARCH_PREFIX}(${STILL_DEMONSTRATIONS.join('|')}|lost-packet)$`)),
   command(

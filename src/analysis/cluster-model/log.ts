@@ -93,7 +93,11 @@ export function deriveColumns(context: Context): readonly Column[] {
   const { view, write, isFollowingWrite, lsnsPerColumn } = context;
   if (lsnsPerColumn > 1) return rangeColumns(context, lsnsPerColumn);
   const ranges = annulledRanges(view);
-  const known = knownRecords(context);
+  // A lesson about one segment's steps skips the records that go to other protection groups.
+  const isOneGroup = context.options.opened?.step !== undefined;
+  const known = knownRecords(context).filter(
+    ({ group }) => !isOneGroup || group === context.group.id,
+  );
   const lastFollowed = isFollowingWrite ? write?.records.at(-1) : undefined;
   const followedEnd = known.findIndex(({ lsn }) => lsn === lastFollowed) + 1;
   const latest = followedEnd ? known.slice(0, followedEnd + MAX_COLUMNS_AFTER_WRITE) : known;
@@ -104,7 +108,7 @@ export function deriveColumns(context: Context): readonly Column[] {
     issuedUs: abridged ? null : record.issuedUs,
     isAnnulled: isInRanges(ranges, record.lsn),
     followsRecovery: ranges.some(({ upTo }) => record.lsn === upTo + 1),
-    followsJump: record.lsn - (shown[k - 1]?.lsn ?? record.lsn) > 1,
+    followsJump: !isOneGroup && record.lsn - (shown[k - 1]?.lsn ?? record.lsn) > 1,
   }));
 }
 

@@ -47,9 +47,9 @@ export function layoutNode(
   const disk = rect(body.x, diskY, body.w, bottom(body) - diskY);
   const isWide = body.w >= 480;
   const startX = body.x + (isWide ? 112 : 78);
-  const maxX = right(body) - (isWide ? 150 : 110);
+  const maxX = right(body) - (isWide ? Math.min(186, Math.floor(body.w * 0.27) + 18) : 110);
   const xs = placeColumns(frame, columnCount, { x: startX + 10, w: maxX - startX - 10 });
-  const endX = Math.min(maxX, Math.max(xs.at(-1) ?? maxX, startX + 160)) + 18;
+  const endX = maxX + 18;
   const [headH, logH, labelH] = [grow(21, 28), grow(18, 36), grow(18, 24)];
   const [headY, logY] = [diskY + headH / 2 + 1, diskY + headH + logH / 2];
   const lanesY = diskY + headH + logH + labelH;

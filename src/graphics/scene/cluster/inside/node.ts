@@ -42,7 +42,11 @@ function drawMemory({ pen, labels, node, memory, xs, markH, endX, headY }: Drawi
   }
   if (queued.length === 0 && node.queuedCount > 0) {
     const count = [formatCount(node.queuedCount, 'record'), `${node.queuedCount}`];
-    labels.put(count, endX - 14, y - 8, { face: SMALL_FONT, fill: pen.colors.redoText, align: 'right' });
+    labels.put(count, endX - 14, y - 8, {
+      face: SMALL_FONT,
+      fill: pen.colors.redoText,
+      align: 'right',
+    });
   }
 }
 
@@ -98,7 +102,7 @@ function drawVersions({ pen, labels, node, pagesX, pageH, disk }: Drawing, lane:
   const shown = versions.slice(-2);
   shown.forEach((lsn, k) => {
     const isNewest = k === shown.length - 1;
-    const intact = isNewest && isNew ? colors.pageStroke : colors.lineStrong;
+    const intact = isNewest && node.lastRun?.page === page ? colors.pageStroke : colors.lineStrong;
     const style = {
       stroke: isCorrupt ? colors.failStroke : intact,
       isChanged: isNewest && isNew,

@@ -77,7 +77,9 @@ const TIER_ICONS: Readonly<Record<'memory' | 'disk', CustomIcon>> = {
 export function drawTier(pen: Pen, tier: 'memory' | 'disk', box: Rect, isLost: boolean): void {
   const { dark, card, raised, chipFocus, nodeLine, failStroke } = pen.colors;
   const intact =
-    tier === 'memory' ? { fill: dark ? chipFocus : raised } : { fill: card, stroke: nodeLine, width: 1.25 };
+    tier === 'memory'
+      ? { fill: dark ? chipFocus : raised }
+      : { fill: card, stroke: nodeLine, width: 1.25 };
   pen.rect(tier, 'band', box, 8, isLost ? { stroke: failStroke, dash: [3, 4] } : intact);
 }
 

@@ -1,4 +1,10 @@
-import { type Browser, type CDPSession, chromium, type Page } from '@playwright/test';
+import {
+  type Browser,
+  type BrowserContextOptions,
+  type CDPSession,
+  chromium,
+  type Page,
+} from '@playwright/test';
 import { findBrowser } from '../setup/browser.mjs';
 import type { Build } from './benchmark.ts';
 
@@ -11,6 +17,8 @@ export interface BenchPage {
 export interface PageOptions {
   /** Opens the workbench. By default, the page opens as on a first visit. */
   readonly workbench?: boolean;
+  /** Replaces the desktop's size and input. */
+  readonly device?: BrowserContextOptions;
   /** A path or fragment, relative to the site. */
   readonly path?: string;
   /** Lets the service worker install and download the app for offline use. */
@@ -30,13 +38,14 @@ export function launchBrowser(): Promise<Browser> {
 /** Opens the app at desktop size with an empty cache, runs `measure`, and closes the page. */
 export async function withPage<T>(
   { browser, url }: Build,
-  { workbench, path = '', serviceWorker, prepare }: PageOptions,
+  { workbench, path = '', serviceWorker, device, prepare }: PageOptions,
   measure: (benchPage: BenchPage) => Promise<T>,
 ): Promise<T> {
   // Stored settings that do not select the landing page open the workbench.
   const localStorage = workbench ? [{ name: 'redoscope:settings', value: '{}' }] : [];
   const context = await browser.newContext({
     viewport: { width: 1440, height: 900 },
+    ...device,
     serviceWorkers: serviceWorker ? 'allow' : 'block',
     storageState: { cookies: [], origins: [{ origin: new URL(url).origin, localStorage }] },
   });

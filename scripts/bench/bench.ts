@@ -16,6 +16,7 @@ import { launchBrowser } from './bench-page.ts';
 import { type Benchmark, type Build, runAlternating } from './benchmark.ts';
 import { BLANK_CANVAS_BENCHMARK } from './blank-canvas.ts';
 import { buildCommit, buildWorkingTree, resolveCommit } from './builds.ts';
+import { CLUSTER_PICTURE_BENCHMARKS } from './cluster-picture.ts';
 import { DRIVERS_BENCHMARK } from './drivers.ts';
 import { EMBED_BENCHMARKS } from './embeds.ts';
 import { ENGINE_BENCHMARKS } from './engine.ts';
@@ -29,7 +30,7 @@ import { VIEW_BENCHMARKS } from './views.ts';
 import { WORKBENCH_BENCHMARKS } from './workbench.ts';
 
 /** The revision that the ratio targets refer to. */
-const LAST_RELEASE = '5d8c7bff';
+const LAST_RELEASE = '7126fcb6';
 
 function parseCount(text: string): number {
   if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('Use a positive whole number.');
@@ -50,6 +51,7 @@ const pageBenchmarks = [
   ...ROUTE_BENCHMARKS,
   BLANK_CANVAS_BENCHMARK,
   ...LANDING_BENCHMARKS,
+  ...CLUSTER_PICTURE_BENCHMARKS,
   ...WORKBENCH_BENCHMARKS,
   ...VIEW_BENCHMARKS,
   ...EMBED_BENCHMARKS,

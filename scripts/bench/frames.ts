@@ -1,7 +1,7 @@
 /** Measures the cost and the frame rate of a page that is playing. */
 import type { Page } from '@playwright/test';
 import { type BenchPage, readCdpMetric, throttleCpu } from './bench-page.ts';
-import type { Bound, Sample } from './benchmark.ts';
+import type { Sample } from './benchmark.ts';
 
 export const SAMPLE_MS = 3_000;
 
@@ -12,15 +12,15 @@ const readFrameCount = (page: Page): Promise<number> =>
 export async function sampleFrameCost(
   { page, cdp }: BenchPage,
   name: string,
-  scriptTarget?: Bound,
-): Promise<readonly Sample[]> {
+  durationMs = SAMPLE_MS,
+): Promise<readonly [script: Sample, mainThread: Sample]> {
   const read = async () => ({
     frames: await readFrameCount(page),
     scriptMs: (await readCdpMetric(cdp, 'ScriptDuration')) * 1_000,
     taskMs: (await readCdpMetric(cdp, 'TaskDuration')) * 1_000,
   });
   const before = await read();
-  await page.waitForTimeout(SAMPLE_MS);
+  await page.waitForTimeout(durationMs);
   const after = await read();
   const perFrame = (key: 'scriptMs' | 'taskMs'): number =>
     (after[key] - before[key]) / (after.frames - before.frames);
@@ -29,7 +29,6 @@ export async function sampleFrameCost(
       label: `${name}: script per frame`,
       unit: 'ms',
       value: perFrame('scriptMs'),
-      ...(scriptTarget && { ratioTarget: scriptTarget }),
     },
     { label: `${name}: main thread per frame`, unit: 'ms', value: perFrame('taskMs') },
   ];

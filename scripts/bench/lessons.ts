@@ -98,7 +98,7 @@ const frameCostBenchmark = (kind: LessonKind, id: string): Benchmark => ({
         value: ((after[key] - before[key]) * 1_000) / frames,
       });
       return [
-        { ...perFrame('script', 'script'), ratioTarget: { max: 0.6 } },
+        { ...perFrame('script', 'script'), ratioTarget: { max: 1 } },
         perFrame('main thread', 'task'),
       ];
     }),

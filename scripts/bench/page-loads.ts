@@ -67,12 +67,7 @@ async function prepare(benchPage: BenchPage): Promise<void> {
   await waitForIdleBrowser(benchPage);
 }
 
-const routeBenchmark = (
-  name: string,
-  title: string,
-  path: string,
-  maxRatio: number,
-): Benchmark => ({
+const routeBenchmark = (name: string, title: string, path: string): Benchmark => ({
   id: `routes/${name}`,
   measure: (build) =>
     withPage(build, { path, prepare }, async ({ page }) => {
@@ -82,7 +77,7 @@ const routeBenchmark = (
           label: `${title}: first draw`,
           unit: 'ms',
           value: drawnMs,
-          ratioTarget: { max: maxRatio },
+          ratioTarget: { max: 1.05 },
         },
         { label: `${title}: files by then`, unit: '', value: paths.length },
         { label: `${title}: script by then`, unit: 'kB', value: gzippedScriptKb(build, paths) },
@@ -118,10 +113,10 @@ const TOUR_BENCHMARK: Benchmark = {
 };
 
 export const ROUTE_BENCHMARKS: readonly Benchmark[] = [
-  routeBenchmark('bare', 'Bare address', '', 1.15),
-  routeBenchmark('first-screen', 'First-screen link', `${RUN_LINK}&simple=1`, 0.75),
-  routeBenchmark('question', '#q=page', '#q=page', 0.6),
-  routeBenchmark('incident', '#q=read-only', '#q=read-only', 0.6),
-  routeBenchmark('workbench', 'Workbench link', RUN_LINK, 1),
+  routeBenchmark('bare', 'Bare address', ''),
+  routeBenchmark('first-screen', 'First-screen link', `${RUN_LINK}&simple=1`),
+  routeBenchmark('question', '#q=page', '#q=page'),
+  routeBenchmark('incident', '#q=read-only', '#q=read-only'),
+  routeBenchmark('workbench', 'Workbench link', RUN_LINK),
   TOUR_BENCHMARK,
 ];

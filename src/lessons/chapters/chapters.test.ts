@@ -1,8 +1,8 @@
+import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
+import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
 import { describe, expect, it } from 'vitest';
-import { layoutCluster, layoutTopologyOf } from '../../graphics/scene/layout/layout.ts';
 import { DEFAULT_LINK, decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { createCheckerObserver } from '../../web/transcript/checker-observer.ts';
-import { highlightKeysOf } from '../../web/workbench/stage/accessible-names.ts';
 import { evaluateCondition } from '../conditions/watch.ts';
 import { GLOSSARY } from '../glossary/glossary.ts';
 import { parseProse, proseToPlainText, wordCount } from '../glossary/prose.ts';
@@ -12,6 +12,9 @@ import { simulateChapter } from '../steps/simulate-chapter.ts';
 import { stepRangeOf } from '../steps/step-range.ts';
 import { formatStepRef } from '../steps/step-ref.ts';
 import { CHAPTERS } from './chapters.ts';
+
+/** Which machines get a row depends only on the view, so any run can supply the rest. */
+const IDLE_SOURCE = RunSource.preset('quiet').source();
 
 it('gives every chapter and step a unique ID', () => {
   const names = CHAPTERS.flatMap(({ id, steps }) => [
@@ -84,12 +87,17 @@ describe.each(SIMULATED_CHAPTERS.map((each) => [each.chapter.id, each] as const)
     it.each(clusterViewSteps.map((one) => [one.step.id, one] as const))(
       '%s focuses only on entities in the cluster view',
       (_id, { step, view }) => {
-        const viewport = { widthPx: 1_088, heightPx: 692 };
-        const options = { coarsePointer: false, focusGroup: 'all' } as const;
-        const { hitTargets } = layoutCluster(layoutTopologyOf(view), viewport, options);
-        // Add `group:0` explicitly. The picture always shows that group's hexagon, but gives it no
-        // hit target when the volume has only one group.
-        const availableKeys = [...hitTargets.flatMap(highlightKeysOf), 'group:0'];
+        const group = view.groups[0]!;
+        const { zones } = deriveClusterModel({ ...IDLE_SOURCE, view, group });
+        const availableKeys = [
+          ...view.groups.map(({ id }) => `group:${id}`),
+          ...zones.flatMap(({ az, instances, nodes }) => [
+            `zone:${az}`,
+            ...instances.map(({ id }) => `instance:${id}`),
+            ...nodes.map(({ id }) => `node:${id}`),
+            ...nodes.flatMap(({ segments }) => segments.map(({ id }) => `segment:${id}`)),
+          ]),
+        ];
         expect(step.focus.filter((key) => !availableKeys.includes(key))).toEqual([]);
       },
     );

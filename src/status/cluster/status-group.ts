@@ -63,3 +63,7 @@ export function troubledGroupId(view: ClusterView): GroupId | null {
 /** Returns the group to show unless the user has chosen one. */
 export const statusGroupId = (view: ClusterView): GroupId =>
   troubledGroupId(view) ?? lastWrittenGroupId(view) ?? 0;
+
+/** Returns the group that the user has chosen or, for `all`, the one with the latest record. */
+export const focusedGroup = (view: ClusterView, focus: GroupId | 'all'): GroupView | null =>
+  view.groups[focus === 'all' ? (lastWrittenGroupId(view) ?? 0) : focus] ?? null;

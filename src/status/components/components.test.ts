@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { serviceStatusLabel } from '../../graphics/scene/layout/service-status-label.ts';
 import {
   actAt,
   idleConfig,
@@ -79,14 +78,6 @@ it('a protection group does not say that writes continue while there is no write
   expect(statusAfter(actAt(1, { op: 'crash', target: 'W' }))).toBe(
     'write quorum intact, no writer',
   );
-});
-
-it('a blocked failover is not labeled as choosing a writer', () => {
-  const acts = [actAt(1, { op: 'crash-zone', az: 'A' }), actAt(2, { op: 'promote', target: null })];
-  const view = buildClusterView(
-    new TestCluster(idleConfig({ replicas: 0 }), acts).runTo(10).kernel,
-  );
-  expect(serviceStatusLabel(view, 'control')?.variants).toContain('failover blocked');
 });
 
 it('a partitioned node is running but unreachable', () => {

@@ -1,14 +1,15 @@
+import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
+import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
+import { findSegment } from '../workbench/actions/segments.ts';
+import { deriveWorkbenchModel } from '../workbench/painting/workbench-model.ts';
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
 import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
 import { groupQuorumStatus } from '../../analysis/history/group-status.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
 import { downComponentNames } from '../../app/selectors/cluster-text.ts';
 import type { EntityKind, EntityRef } from '../../app/store/app-store.ts';
-import { renderClusterScene } from '../../graphics/scene/columns/cluster-scene.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
-import { DEFAULT_DISPLAY_OPTIONS } from '../../graphics/scene/drawing/display-options.ts';
 import { describeGroup, describeSegmentState } from '../../graphics/scene/fleet/fleet-text.ts';
-import { layoutCluster, layoutTopologyOf } from '../../graphics/scene/layout/layout.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { LIGHT_WORKLOAD } from '../../scenario/demonstrations/base-config.ts';
 import { createLandingRun } from '../../scenario/landing-run.ts';
@@ -70,11 +71,10 @@ function badgeText(scene: Scene, id: string): string {
 }
 
 function workbenchScene(view: ClusterView): Scene {
-  const layout = layoutCluster(layoutTopologyOf(view), VIEWPORT, {
-    coarsePointer: false,
-    focusGroup: 0,
-  });
-  return renderClusterScene(view, view.timeUs, layout, DEFAULT_DISPLAY_OPTIONS, estimateTextWidth);
+  const model = deriveWorkbenchModel({ ...IDLE_SOURCE, view, group: view.groups[0]! });
+  const display = { theme: 'dark', shownUs: view.timeUs, rateUs: 500, reducedMotion: true } as const;
+  const render = createClusterRenderer(estimateTextWidth);
+  return render(model, clusterViewportIn(VIEWPORT), display).scene;
 }
 
 /** A status depends only on the view, so any run can supply the rest of a picture's source. */
@@ -134,7 +134,7 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
     kinds: ['node', 'instance', 'zone'],
     omits: 'minor',
     usesLabel: true,
-    textFor: ({ id, view }) => badgeText(workbenchScene(view), id),
+    textFor: ({ kind, id, view }) => badgeText(workbenchScene(view), kind === 'zone' ? `zone:${id}` : id),
   },
   {
     name: 'stage: service badge',
@@ -146,7 +146,7 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
     name: 'stage: segment badge',
     kinds: ['segment'],
     omits: 'anything',
-    textFor: ({ id, view }) => badgeText(workbenchScene(view), id),
+    textFor: ({ id, view }) => badgeText(workbenchScene(view), findSegment(view, id)!.host),
   },
   {
     name: 'stage: accessible name',

@@ -1,3 +1,7 @@
+import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
+import { advancePageReadLifecycle } from '../../analysis/history/page-read-lifecycle.ts';
+import { advanceWriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { LogHistory } from '../../analysis/history/log-history.ts';
 import { MessageHistory } from '../../analysis/history/messages/message-history.ts';
 import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.ts';
@@ -13,9 +17,12 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { createCheckerObserver } from './checker-observer.ts';
 
+/** The cluster picture reads at most about this many recent events. */
+const KEPT_EVENTS = 3_000;
+
 /**
  * Observes a story step from the start of its run and records the history that the step's view
- * needs: log entries, messages, or metrics.
+ * needs: recent events, log entries, messages, or metrics.
  */
 class StepRecorder {
   readonly log = new LogHistory();
@@ -23,8 +30,11 @@ class StepRecorder {
   readonly metrics: MetricsHistory;
   readonly #checker: InvariantObserver | null;
   readonly #reader: EventConsumer | null;
+  readonly #world: World;
+  readonly #events: AuroraEvent[] = [];
 
   constructor(world: World, step: StoryStep) {
+    this.#world = world;
     this.metrics = new MetricsHistory(world.network.cluster.config);
     const { log, messages: spacetime, metrics } = this;
     const readers: Partial<Record<StoryStep['view'], EventConsumer>> = { log, spacetime, metrics };
@@ -35,6 +45,21 @@ class StepRecorder {
   see(event: AuroraEvent, world: World): void {
     this.#reader?.read(event);
     this.#checker?.see(event, world);
+    if (this.#events.push(event) > 2 * KEPT_EVENTS) this.#events.splice(0, KEPT_EVENTS);
+  }
+
+  /** Returns the cluster picture's source at the end of the step, whose view is `view`. */
+  clusterSource(view: ClusterView, groupId: number): ClusterSource {
+    const group = view.groups[groupId];
+    if (!group) throw new Error(`The volume has no protection group ${groupId}.`);
+    return {
+      view,
+      group,
+      write: this.#events.reduce(advanceWriteLifecycle, null),
+      page: this.#events.reduce(advancePageReadLifecycle, null),
+      eventsNewestFirst: () => this.#events.toReversed(),
+      inspect: (read) => read(this.#world),
+    };
   }
 
   get violated(): readonly string[] {

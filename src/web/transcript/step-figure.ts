@@ -1,16 +1,13 @@
+import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
+import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
+import { deriveWorkbenchModel } from '../workbench/painting/workbench-model.ts';
 import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
 import { plotContextOf } from '../../app/selectors/plot-context.ts';
 import type { ViewTab } from '../../app/store/views.ts';
 import { renderSceneSvg, type SharedSvgContent } from '../../graphics/render/svg-painter.ts';
-import { renderClusterScene } from '../../graphics/scene/columns/cluster-scene.ts';
 import type { Scene } from '../../graphics/scene/drawing/display-list.ts';
-import {
-  chooseDetailLevel,
-  DEFAULT_DISPLAY_OPTIONS,
-} from '../../graphics/scene/drawing/display-options.ts';
 import type { Viewport } from '../../graphics/scene/drawing/picture.ts';
 import { buildFleetPicture } from '../../graphics/scene/fleet/fleet-picture.ts';
-import { layoutCluster, layoutTopologyOf } from '../../graphics/scene/layout/layout.ts';
 import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';
 import { renderChartGrid } from '../../graphics/scene/metrics/metrics-picture.ts';
 import { buildMetricsPlots } from '../../graphics/scene/metrics/plots.ts';
@@ -18,7 +15,6 @@ import { computeTimeRange } from '../../graphics/scene/metrics/time-range.ts';
 import { renderSpacetimeDiagram } from '../../graphics/scene/spacetime/diagram.ts';
 import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
 import type { StoryStep } from '../../lessons/steps/step.ts';
-import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { troubledGroupId } from '../../status/cluster/status-group.ts';
 import { estimateTextWidth } from './font-metrics.ts';
 import type { RecordedStep } from './recorder.ts';
@@ -35,11 +31,6 @@ const HEIGHT_PX: Readonly<Record<FigureViewTab, number>> = {
   fleet: 300,
   metrics: 230,
 };
-/**
- * How long a message takes to cross the screen, as passed to `chooseDetailLevel`. Figures are not
- * animated, so use a duration long enough that it never reduces the level of detail.
- */
-const HOP_MS = 1_000;
 
 /** A view that a transcript figure can show. Only views of a single system are supported. */
 export type FigureViewTab = Exclude<ViewTab, 'compare' | 'lab'>;
@@ -111,23 +102,20 @@ function buildStepScene(recorded: RecordedStep, theme: ColorScheme): Scene {
     case 'metrics':
       return buildMetricsFigure(recorded, viewport);
     case 'cluster':
-      return buildClusterFigure(view, group, theme, viewport);
+      return buildClusterFigure(recorded, group, viewport);
   }
 }
 
 function buildClusterFigure(
-  view: ClusterView,
-  group: number,
-  theme: ColorScheme,
-  viewport: Viewport,
+  { view, recorder }: RecordedStep,
+  groupId: number,
+  { theme, measure, ...size }: Viewport,
 ): Scene {
-  const layout = layoutCluster(layoutTopologyOf(view), viewport, {
-    coarsePointer: false,
-    focusGroup: group,
-  });
-  const lod = chooseDetailLevel(view.flights.length, HOP_MS, false, 0);
-  const options = { ...DEFAULT_DISPLAY_OPTIONS, theme, focusGroup: group, lod };
-  return renderClusterScene(view, view.timeUs, layout, options, estimateTextWidth);
+  const model = deriveWorkbenchModel(recorder.clusterSource(view, groupId));
+  const viewport = clusterViewportIn({ ...size, isReadOnly: true });
+  // The rate matters only while a picture plays.
+  const display = { theme, shownUs: view.timeUs, rateUs: 1, reducedMotion: false };
+  return createClusterRenderer(measure)(model, viewport, display).scene;
 }
 
 function buildMetricsFigure(

@@ -30,7 +30,7 @@ export interface FrameDisplay {
 /** An outline around one of the picture's `boxes`. `awaited` rings a power icon instead. */
 export interface Emphasis {
   readonly id: string;
-  readonly kind: 'selected' | 'hover' | 'awaited';
+  readonly kind: 'selected' | 'hover' | 'changed' | 'awaited';
 }
 
 export interface ClusterDisplay extends FrameDisplay {

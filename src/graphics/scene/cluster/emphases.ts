@@ -5,14 +5,14 @@ import type { Emphasis } from './display.ts';
 import type { ClusterLayout } from './layout/types.ts';
 import { zonePowerPoint } from './zones.ts';
 
-const OUTLINE_PX = { selected: 3, hover: 1.5, awaited: 2.5 };
+const OUTLINE_PX = { selected: 3, hover: 1.5, changed: 1.5, awaited: 2.5 };
 
 function powerPoint({ zones, nodes, instances }: ClusterLayout, id: string) {
   const zone = zones.find(({ az }) => az === id);
   return zone ? zonePowerPoint(zone) : (nodes.get(id) ?? instances.get(id))?.power;
 }
 
-/** Outlines what is selected or hovered, and rings the power icon that would let writes resume. */
+/** Outlines what is selected, hovered or changed, and rings the icon that lets writes resume. */
 export function drawEmphases(
   pen: Pen,
   emphases: readonly Emphasis[],
@@ -23,7 +23,7 @@ export function drawEmphases(
   for (const { id, kind } of emphases) {
     const box = kind === 'awaited' ? null : (boxes[id] ?? boxes[`zone:${id}`]);
     const power = kind === 'awaited' && powerPoint(layout, id);
-    const style = { stroke: colors.selected, width: OUTLINE_PX[kind] };
+    const style = { stroke: kind === 'changed' ? colors.text : colors.selected, width: OUTLINE_PX[kind] };
     if (power)
       pen.circle(`awaited-${id}`, 'mark', power.x, power.y, 13, {
         ...style,

@@ -3,6 +3,9 @@
  * The other controls are listed here, so only the Chromium driver can notice that one is missing.
  */
 
+import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
+import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
+import { FrameReader, NO_CHOICES } from '../../workbench/painting/frame-reader.ts';
 import type { AppServices } from '../../../app/app.ts';
 import { openScenario } from '../../../app/browser/open-scenario.ts';
 import { courseRow } from '../../../app/course/course-rows.ts';
@@ -11,11 +14,8 @@ import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { IncidentControls } from '../../../app/questions/incident-controls.ts';
 import { VIEW_TABS } from '../../../app/store/views.ts';
 import { HOME_FRAGMENT } from '../../../app/url/fragment.ts';
-import { renderClusterScene } from '../../../graphics/scene/columns/cluster-scene.ts';
 import type { Scene } from '../../../graphics/scene/drawing/display-list.ts';
-import { DEFAULT_DISPLAY_OPTIONS } from '../../../graphics/scene/drawing/display-options.ts';
 import type { Picture } from '../../../graphics/scene/drawing/picture.ts';
-import { layoutCluster, layoutTopologyOf } from '../../../graphics/scene/layout/layout.ts';
 import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
@@ -263,12 +263,12 @@ export class AppScreens {
       const act = 'act' in effect && effect.act;
       if (act) this.controls.set(label, () => player.executeAct(act));
     }
-    const { focusGroup } = store.getState();
-    const layout = layoutCluster(layoutTopologyOf(view), SIZE, {
-      coarsePointer: false,
-      focusGroup,
-    });
-    const options = { ...DEFAULT_DISPLAY_OPTIONS, focusGroup };
-    return renderClusterScene(view, player.shownUs(), layout, options, estimateTextWidth);
+    const { focusGroup, opened = null } = store.getState();
+    const playback = { isPlaying: false, rateUs: player.rateUs(), nowMs: 0 };
+    const choices = { ...NO_CHOICES, focusGroup, opened };
+    const { model, display } = new FrameReader(player).read(choices, playback);
+    const frame = { theme: 'dark', shownUs: player.shownUs(), reducedMotion: false } as const;
+    const render = createClusterRenderer(estimateTextWidth);
+    return render(model, clusterViewportIn(SIZE), { ...display, ...playback, ...frame }).scene;
   }
 }

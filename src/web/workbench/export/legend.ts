@@ -30,8 +30,6 @@ function markStyles(theme: Theme): MarkStyles {
     fail: { stroke: colors.failText, width: 2.5 },
     'fail-thin': { stroke: colors.failText, width: 1.75 },
     open: { stroke: colors.muted, width: 1.75 },
-    joining: { stroke: colors.pageStroke, width: 1.75, dash: [1.5, 2] },
-    suspected: { stroke: colors.warnText, width: 1.75, dash: [4, 2] },
   };
 }
 
@@ -56,7 +54,7 @@ export function buildLegendRows(
   onlyGlyphs?: readonly string[],
 ): readonly LegendRow[] {
   if (onlyGlyphs) return glyphRows(theme, onlyGlyphs);
-  const rows = view === 'cluster' ? glyphRows(theme) : customDrawnRows(view);
+  const rows = [...(view === 'cluster' ? glyphRows(theme) : []), ...customDrawnRows(view)];
   const note = LEGEND_NOTES_BY_VIEW[view];
   return note === undefined ? rows : [...rows, { symbol: null, name: '', description: note }];
 }

@@ -1,5 +1,5 @@
 import { noViolationsText } from '../../../app/selectors/verdict-text.ts';
-import { focusedGroup } from '../../../graphics/scene/cluster-parts/quorum-sets.ts';
+import { focusedGroup } from '../../../status/cluster/status-group.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { useAppState, useRunSummary } from '../../kit/hooks/page.ts';
 import { FactDefinitionList } from './facts/fact-list.tsx';

@@ -1,5 +1,5 @@
+import type { EntityTarget } from './grid-targets.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
-import type { GridHitTarget } from '../../../graphics/scene/layout/layout.ts';
 import type {
   ClusterView,
   HostView,
@@ -22,7 +22,7 @@ import { findSegment, findSegments } from '../actions/segments.ts';
 export const highlightKeysOf = ({
   entity: { kind, id },
   segments = [],
-}: GridHitTarget): readonly string[] => [
+}: EntityTarget): readonly string[] => [
   `${kind}:${id}`,
   ...segments.map((segmentId) => `segment:${segmentId}`),
 ];

@@ -1,16 +1,17 @@
+import { CLUSTER_LOG_LEGEND } from '../../../graphics/scene/cluster/legend.ts';
 import type { ViewTab } from '../../../app/store/views.ts';
 import type { LegendEntry } from '../../../graphics/scene/drawing/legend.ts';
 import { FLEET_LEGEND } from '../../../graphics/scene/fleet/legend.ts';
 import { LOG_LEGEND } from '../../../graphics/scene/log/legend.ts';
 import { SPACETIME_LEGEND } from '../../../graphics/scene/spacetime/legend.ts';
 
-/** The legend of the cluster diagram, used on screen, in exported files and in print. */
+/** The messages of the cluster diagram, used on screen, in exported files and in print. */
 export const CLUSTER_LEGEND_ROWS: readonly (readonly [
   glyph: string,
   name: string,
   says: string,
 ])[] = [
-  ['redo', 'Redo record', 'amber square, sent by the writer to each segment of a protection group'],
+  ['redo', 'Redo record', 'amber, sent by the writer to each segment of a protection group'],
   ['undo', 'Undo record', 'a redo record that rolls back one of a transaction’s changes'],
   ['ack', 'Acknowledgment', 'green ring, sent back to the writer'],
   ['stream', 'Redo stream', 'hollow square, sent to each read replica'],
@@ -18,7 +19,7 @@ export const CLUSTER_LEGEND_ROWS: readonly (readonly [
   ['page', 'Page', 'sheet with a folded corner, sent back to the instance'],
   ['gossip', 'Gossip', 'diamond on a dotted line, sent between segments'],
   ['fail', 'Lost message', 'a cross where the message was dropped'],
-  ['durable', 'Durable', 'closed hexagon: a write quorum has acknowledged'],
+  ['durable', 'Durable', 'the writer’s hexagon closes when a write quorum has acknowledged'],
   [
     'refused',
     'Rejected',
@@ -29,23 +30,16 @@ export const CLUSTER_LEGEND_ROWS: readonly (readonly [
     'Recovery request',
     'a hollow hexagon asks a segment for its SCL, and a filled one replies',
   ],
-  ['cancelled', 'Truncated LSNs', 'hatched block: discarded by crash recovery and never reused'],
-  [
-    'joining',
-    'New segment',
-    'dotted sector, with the percentage copied shown by the segment’s log',
-  ],
-  ['suspected', 'Suspect segment', 'dashed sector: a replacement is being built'],
   ['hydration', 'Segment repair', 'two sheets, sent from a healthy segment to the new one'],
-  ['damaged', 'Corrupt page', 'its page number appears by the segment’s log'],
 ];
 
 /** Explains the parts of the cluster diagram that have no legend symbol. */
 const CLUSTER_LEGEND_NOTE =
-  'Each ruler is a segment’s redo log, in LSN order. A bar is a record that some segments still lack, and it turns green when the writer has the ack. A notch is a missing record. The hexagon below the writer is the current protection group. Hatching means down, and a three-quarter ring means crash recovery.';
+  'A band is an Availability Zone, a row is a storage node’s log, and a column is an LSN, or a range of LSNs under load. A blank is another protection group’s record. The hexagon is the writer’s count of acks for the highlighted protection group (PG), with one sector for each segment. A repair needs two counts. A dashed PG is a tail segment, and hatching means down. The magnifier opens a machine.';
 
 /** The legend entries of the views that draw their own symbols. */
 export const LEGEND_ENTRIES_BY_VIEW: Partial<Readonly<Record<ViewTab, readonly LegendEntry[]>>> = {
+  cluster: CLUSTER_LOG_LEGEND,
   log: LOG_LEGEND,
   spacetime: SPACETIME_LEGEND,
   fleet: FLEET_LEGEND,

@@ -142,9 +142,10 @@ function currentViewOptions({
   store,
 }: PageServices): Pick<VideoSpec, 'isSimpleView' | 'displayOptions'> {
   const { isLanding, selection, followedTxn, focusPinned, focusGroup, settings } = store.getState();
+  const { opened = null } = store.getState();
   const { labels } = settings;
   return {
     isSimpleView: isLanding,
-    displayOptions: { selection, followedTxn, labels, focusGroup: focusPinned ? focusGroup : null },
+    displayOptions: { selection, followedTxn, opened, labels, focusGroup: focusPinned ? focusGroup : null },
   };
 }

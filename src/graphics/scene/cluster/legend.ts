@@ -1,0 +1,38 @@
+import type { RecordMark } from '../../../analysis/cluster-model/model.ts';
+import type { LegendEntry } from '../drawing/legend.ts';
+import { DASH, drawRecordMark, drawSclMark } from './marks.ts';
+
+const record = (mark: RecordMark, name: string, description: string): LegendEntry => ({
+  name,
+  description,
+  draw: (pen, center) => drawRecordMark(pen, 'record', mark, { ...center, w: 12, h: 18 }),
+});
+
+/** The marks in the storage nodes' logs. */
+export const CLUSTER_LOG_LEGEND: readonly LegendEntry[] = [
+  record('queued', 'In memory', 'the node has received the record, but not yet stored it'),
+  record('pending', 'On disk', 'stored on this node, but not yet durable'),
+  record('durable', 'Durable record', 'a record of the latest write, at or below the VDL'),
+  record('earlier', 'Earlier record', 'a durable record of an earlier write'),
+  record('collected', 'Garbage collected', 'merged into its page and removed from the log'),
+  record('missing', 'Missing record', 'the node should have this record, but does not'),
+  record('beyond gap', 'After a gap', 'stored, but not acknowledged until the gap is filled'),
+  record('annulled', 'Annulled record', 'discarded by crash recovery; hollow once truncated'),
+  {
+    name: 'Durable LSN (VDL)',
+    description: 'everything left of this line is durable',
+    draw: (pen, { x, y }) =>
+      pen.lines('vdl', 'seal', [x, 0, x, 2 * y], { stroke: pen.colors.ackStroke, width: 3 }),
+  },
+  {
+    name: 'Complete LSN (VCL)',
+    description: 'every record left of this line has a write quorum; shown if above the VDL',
+    draw: (pen, { x, y }) =>
+      pen.lines('vcl', 'seal', [x, 0, x, 2 * y], { stroke: pen.colors.muted, dash: DASH }),
+  },
+  {
+    name: 'Segment complete LSN (SCL)',
+    description: 'the node has every record up to here; shown during crash recovery',
+    draw: (pen, { x, y }) => drawSclMark(pen, x, y - 3, 7),
+  },
+];

@@ -1,0 +1,212 @@
+import { memo, useMemo } from 'react';
+import type { EntityRef } from '../../../app/store/app-store.ts';
+import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
+import type { Rect } from '../../../graphics/scene/drawing/display-list.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { APPLICATION_ID } from '../../../sim/database/statements/connections.ts';
+import { useAppState, useClusterValue, usePage } from '../../kit/hooks/page.ts';
+import { previewableAct } from '../action-preview/previewable-act.ts';
+import { type PreviewPlacement, useActionPreview } from '../action-preview/use-action-preview.ts';
+import { type MenuAction, powerMenuAction } from '../actions/power-action.ts';
+import { findSegment } from '../actions/segments.ts';
+import { useRunMenuAction } from '../hooks/use-run-action.ts';
+import { highlightKeysOf } from './accessible-names.ts';
+import type { EntityTarget } from './grid-targets.ts';
+import styles from './overlay-grid.module.css';
+
+/**
+ * True if a highlight selector matches the key, either exactly ("instance:W") or by kind
+ * ("instance").
+ */
+export const matchesHighlight = (selector: string, name: string): boolean =>
+  selector === name || name.startsWith(`${selector}:`);
+
+export const positionStyle = ({ x, y, w, h }: Rect) => ({
+  insetInlineStart: x,
+  insetBlockStart: y,
+  inlineSize: w,
+  blockSize: h,
+});
+
+/**
+ * Returns the action that kills or restarts a node or instance, or null if there is no target. The
+ * object's identity changes only when its contents do.
+ */
+function usePowerAction(idOf: ((view: ClusterView) => string) | null) {
+  const json = useClusterValue((view) => idOf && JSON.stringify(powerMenuAction(view, idOf(view))));
+  return useMemo(() => JSON.parse(json ?? 'null') as MenuAction | null, [json]);
+}
+
+interface EntityCellProps {
+  readonly target: EntityTarget;
+  readonly name: string;
+  readonly isTabStop: boolean;
+  /** True for the client of a scenario with an application, which it then stands for. */
+  readonly isApplication: boolean;
+  /** True for a protection group that cannot accept writes. */
+  readonly isBlocked: boolean;
+  /** Where to show the preview of the action's effect. */
+  readonly previewPlacement: PreviewPlacement;
+}
+
+/**
+ * The buttons for one entity. Memoized because its props rarely change during playback, so it does
+ * not re-render on every run summary.
+ */
+export const EntityCell = memo(function Cell(props: EntityCellProps) {
+  const { target, name, isTabStop, isApplication, isBlocked, previewPlacement } = props;
+  const { store } = usePage();
+  const perform = useRunMenuAction();
+  const subject: EntityRef = isApplication ? { kind: 'client', id: APPLICATION_ID } : target.entity;
+  const highlightKeys = highlightKeysOf({ ...target, entity: subject });
+  const selected = useAppState(
+    ({ selection }) =>
+      selection !== null && highlightKeys.includes(`${selection.kind}:${selection.id}`),
+  );
+  const isHighlighted = useAppState((state) =>
+    state.highlighted.some((selector) =>
+      highlightKeys.some((key) => matchesHighlight(selector, key)),
+    ),
+  );
+  const killMode = useAppState((state) => state.killMode);
+  const { select, openMenu, setHover } = store.getState();
+  const isGroup = subject.kind === 'group';
+  const isFollowed = useAppState(({ focusGroup }) => isGroup && String(focusGroup) === target.id);
+  const isPinned = useAppState(({ focusPinned }) => isFollowed && focusPinned);
+  const killable = !isGroup && subject.kind !== 'client' && subject.kind !== 'service';
+  // Killing a segment kills the storage node that hosts it.
+  const killAction = usePowerAction(
+    killMode && killable ? (view) => findSegment(view, subject.id)?.host ?? subject.id : null,
+  );
+  const { onPointerEnter, onPointerLeave, ...previewHandlers } = useActionPreview(
+    killAction && previewableAct(killAction),
+    previewPlacement,
+  );
+
+  const onClick = (): void => {
+    if (killAction) perform(killAction);
+    // Clicking a pinned group unpins it, so that the picture follows the group being written again.
+    else if (isGroup) store.getState().setFocusGroup(isPinned ? null : Number(target.id));
+    else select(subject);
+  };
+  return (
+    <div role="gridcell" className={styles['cell']} aria-selected={selected}>
+      <button
+        type="button"
+        data-target={target.id}
+        data-kind={subject.kind}
+        data-emphasized={(isHighlighted && !target.isCount) || undefined}
+        data-count={target.isCount}
+        data-blocked={isBlocked || undefined}
+        tabIndex={isTabStop ? 0 : -1}
+        className={styles['target']}
+        style={positionStyle(target)}
+        aria-label={name}
+        aria-pressed={isGroup ? isPinned : undefined}
+        aria-current={isFollowed || undefined}
+        onClick={onClick}
+        onContextMenu={(event) => {
+          event.preventDefault();
+          openMenu(subject);
+        }}
+        onDoubleClick={() => {
+          if (!killMode && !isGroup) store.getState().zoomable?.zoomTo?.(subject);
+        }}
+        {...previewHandlers}
+        onPointerEnter={(event) => {
+          setHover(subject);
+          onPointerEnter(event);
+        }}
+        onPointerLeave={(event) => {
+          setHover(null);
+          onPointerLeave(event);
+        }}
+      >
+        {isGroup && !target.isCount ? `PG ${target.id}` : null}
+      </button>
+      {target.powerButton ? (
+        <PowerButton id={target.id} box={target.powerButton} previewPlacement={previewPlacement} />
+      ) : null}
+      {target.openButton ? <OpenButton id={target.id} box={target.openButton} /> : null}
+    </div>
+  );
+});
+
+interface IconButtonProps {
+  readonly id: string;
+  readonly box: Rect;
+}
+
+function PowerButton({
+  id,
+  box,
+  previewPlacement,
+}: IconButtonProps & Pick<EntityCellProps, 'previewPlacement'>) {
+  const perform = useRunMenuAction();
+  const action = usePowerAction(() => id);
+  const previewHandlers = useActionPreview(action && previewableAct(action), previewPlacement);
+  if (!action) return null;
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      className={styles['power']}
+      style={positionStyle(box)}
+      aria-label={action.label}
+      title={action.disabledReason}
+      aria-disabled={action.disabledReason !== undefined}
+      {...previewHandlers}
+      onClick={() => perform(action)}
+    />
+  );
+}
+
+/** The zoom keys do the same for the focused machine, so this button needs no tab stop. */
+function OpenButton({ id, box }: IconButtonProps) {
+  const { store } = usePage();
+  const isOpen = useAppState(({ opened }) => opened?.id === id);
+  const label = `${isOpen ? 'Close' : 'Look inside'} ${id}`;
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      className={styles['open']}
+      style={positionStyle(box)}
+      aria-label={label}
+      aria-expanded={isOpen}
+      title={`${label} (${isOpen ? '−' : '+'})`}
+      onClick={() => store.getState().setOpened(isOpen ? null : { id })}
+    />
+  );
+}
+
+interface PictureCellProps {
+  readonly target: ClusterTarget;
+  readonly isTabStop: boolean;
+}
+
+/** The button for a row of folded storage nodes, or for a page or a row inside an opened machine. */
+export function PictureCell({ target, isTabStop }: PictureCellProps) {
+  const { store } = usePage();
+  const { id, name, entity, opens, leadsTo, lsn } = target;
+  const onClick = (): void => {
+    const { setTab, setOpened, select } = store.getState();
+    if (leadsTo) setTab(leadsTo);
+    else if (opens !== undefined) setOpened(opens);
+    else if (lsn !== undefined) select({ kind: 'record', id: String(lsn) });
+    else if (entity) select(entity);
+  };
+  return (
+    <div role="gridcell" className={styles['cell']}>
+      <button
+        type="button"
+        data-target={id}
+        tabIndex={isTabStop ? 0 : -1}
+        className={styles['target']}
+        style={positionStyle(target)}
+        aria-label={name}
+        onClick={onClick}
+      />
+    </div>
+  );
+}

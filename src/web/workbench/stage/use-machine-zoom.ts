@@ -1,0 +1,75 @@
+import { type RefObject, useEffect, useEffectEvent } from 'react';
+import type { EntityRef } from '../../../app/store/app-store.ts';
+import { listenForZoomSteps } from '../../../graphics/render/zoom-gestures.ts';
+import type { Point } from '../../../graphics/scene/drawing/display-list.ts';
+import { encloses, rect } from '../../../graphics/scene/drawing/geometry.ts';
+import { currentWriter } from '../../../status/components/nodes.ts';
+import { usePage } from '../../kit/hooks/page.ts';
+import { focusedEntity } from '../../kit/regions.ts';
+import { findSegment } from '../actions/segments.ts';
+import { useRegisterZoomTarget } from '../hooks/use-zoom-target.ts';
+import type { Grid } from './grid-targets.ts';
+
+/** A pinch by this factor, or one notch of the wheel, opens or closes a machine. */
+const GESTURE_FACTOR = 1.2;
+
+/** Makes the zoom commands and gestures open and close storage nodes and instances. */
+export function useMachineZoom(element: RefObject<HTMLElement | null>, grid: Grid | null): void {
+  const { store, player } = usePage();
+  const machineOf = (entity: EntityRef | null | undefined): string | undefined =>
+    entity?.kind === 'node' || entity?.kind === 'instance'
+      ? entity.id
+      : entity?.kind === 'segment'
+        ? findSegment(player.view(), entity.id)?.host
+        : undefined;
+  const open = (id: string | undefined): void => {
+    const { opened, setOpened } = store.getState();
+    if (id !== undefined && id !== opened?.id) setOpened({ id });
+  };
+  const close = (): void => {
+    const { opened, setOpened } = store.getState();
+    if (opened) setOpened(null);
+  };
+  // Zooming out first closes the opened page, and then its machine.
+  const zoomOut = (): void => {
+    const { opened, setOpened } = store.getState();
+    if (opened?.page === undefined) close();
+    else setOpened({ id: opened.id });
+  };
+  useRegisterZoomTarget({
+    zoomIn: () => {
+      const { selection, opened } = store.getState();
+      const fallback = opened?.id ?? currentWriter(player.view())?.id;
+      open(machineOf(focusedEntity()) ?? machineOf(selection) ?? fallback);
+    },
+    zoomOut,
+    fit: close,
+    zoomTo: (entity) => {
+      const id = machineOf(entity);
+      if (id !== undefined && id === store.getState().opened?.id) close();
+      else open(id);
+      return id !== undefined;
+    },
+  });
+
+  const onGesture = useEffectEvent((isZoomIn: boolean, { x, y }: Point): void => {
+    if (!isZoomIn) return zoomOut();
+    const targets = grid?.rows.flat() ?? [];
+    const under = targets.filter((target) => encloses(target, rect(x, y, 0, 0)));
+    open(under.map(({ entity }) => machineOf(entity)).find((id) => id !== undefined));
+  });
+  useEffect(() => {
+    if (!element.current) return;
+    let total = 1;
+    return listenForZoomSteps(
+      element.current,
+      ({ factor, to }) => {
+        total *= factor;
+        if (Math.max(total, 1 / total) < GESTURE_FACTOR) return;
+        onGesture(total > 1, to);
+        total = 1;
+      },
+      () => false,
+    );
+  }, [element]);
+}

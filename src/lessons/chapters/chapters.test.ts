@@ -1,6 +1,6 @@
+import { describe, expect, it } from 'vitest';
 import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
-import { describe, expect, it } from 'vitest';
 import { DEFAULT_LINK, decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { createCheckerObserver } from '../../web/transcript/checker-observer.ts';
 import { evaluateCondition } from '../conditions/watch.ts';

@@ -1,13 +1,11 @@
-import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
-import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
-import { findSegment } from '../workbench/actions/segments.ts';
-import { deriveWorkbenchModel } from '../workbench/painting/workbench-model.ts';
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
 import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
 import { groupQuorumStatus } from '../../analysis/history/group-status.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
 import { downComponentNames } from '../../app/selectors/cluster-text.ts';
 import type { EntityKind, EntityRef } from '../../app/store/app-store.ts';
+import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
+import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
 import { describeGroup, describeSegmentState } from '../../graphics/scene/fleet/fleet-text.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
@@ -16,8 +14,10 @@ import { createLandingRun } from '../../scenario/landing-run.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import { landingCaption } from '../landing/landing-caption.ts';
 import { pictureOf } from '../landing/picture.testkit.ts';
+import { findSegment } from '../workbench/actions/segments.ts';
 import { downNodeNames } from '../workbench/dialogs/share/link-description.ts';
 import { entityDetails } from '../workbench/inspector/facts/entity-details.ts';
+import { deriveWorkbenchModel } from '../workbench/painting/workbench-model.ts';
 import { entityAccessibleName } from '../workbench/stage/accessible-names.ts';
 import { clusterTableRows } from '../workbench/views/cluster-rows.ts';
 import {
@@ -72,7 +72,12 @@ function badgeText(scene: Scene, id: string): string {
 
 function workbenchScene(view: ClusterView): Scene {
   const model = deriveWorkbenchModel({ ...IDLE_SOURCE, view, group: view.groups[0]! });
-  const display = { theme: 'dark', shownUs: view.timeUs, rateUs: 500, reducedMotion: true } as const;
+  const display = {
+    theme: 'dark',
+    shownUs: view.timeUs,
+    rateUs: 500,
+    reducedMotion: true,
+  } as const;
   const render = createClusterRenderer(estimateTextWidth);
   return render(model, clusterViewportIn(VIEWPORT), display).scene;
 }
@@ -134,7 +139,8 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
     kinds: ['node', 'instance', 'zone'],
     omits: 'minor',
     usesLabel: true,
-    textFor: ({ kind, id, view }) => badgeText(workbenchScene(view), kind === 'zone' ? `zone:${id}` : id),
+    textFor: ({ kind, id, view }) =>
+      badgeText(workbenchScene(view), kind === 'zone' ? `zone:${id}` : id),
   },
   {
     name: 'stage: service badge',

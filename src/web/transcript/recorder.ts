@@ -1,10 +1,9 @@
 import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
-import { advancePageReadLifecycle } from '../../analysis/history/page-read-lifecycle.ts';
-import { advanceWriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
-import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { LogHistory } from '../../analysis/history/log-history.ts';
 import { MessageHistory } from '../../analysis/history/messages/message-history.ts';
 import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.ts';
+import { advancePageReadLifecycle } from '../../analysis/history/page-read-lifecycle.ts';
+import { advanceWriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
 import type { EventConsumer } from '../../app/selectors/run-reader.ts';
 import { needsChecker } from '../../lessons/conditions/condition.ts';
 import {
@@ -14,6 +13,7 @@ import {
 } from '../../lessons/steps/simulate-chapter.ts';
 import type { Chapter, StoryStep } from '../../lessons/steps/step.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { createCheckerObserver } from './checker-observer.ts';
 

@@ -1,10 +1,9 @@
-import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
-import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
-import { deriveWorkbenchModel } from '../workbench/painting/workbench-model.ts';
 import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
 import { plotContextOf } from '../../app/selectors/plot-context.ts';
 import type { ViewTab } from '../../app/store/views.ts';
 import { renderSceneSvg, type SharedSvgContent } from '../../graphics/render/svg-painter.ts';
+import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
+import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import type { Scene } from '../../graphics/scene/drawing/display-list.ts';
 import type { Viewport } from '../../graphics/scene/drawing/picture.ts';
 import { buildFleetPicture } from '../../graphics/scene/fleet/fleet-picture.ts';
@@ -16,6 +15,7 @@ import { renderSpacetimeDiagram } from '../../graphics/scene/spacetime/diagram.t
 import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
 import type { StoryStep } from '../../lessons/steps/step.ts';
 import { troubledGroupId } from '../../status/cluster/status-group.ts';
+import { deriveWorkbenchModel } from '../workbench/painting/workbench-model.ts';
 import { estimateTextWidth } from './font-metrics.ts';
 import type { RecordedStep } from './recorder.ts';
 import type { ThemeVariables } from './theme-variables.ts';

@@ -23,7 +23,10 @@ export function drawEmphases(
   for (const { id, kind } of emphases) {
     const box = kind === 'awaited' ? null : (boxes[id] ?? boxes[`zone:${id}`]);
     const power = kind === 'awaited' && powerPoint(layout, id);
-    const style = { stroke: kind === 'changed' ? colors.text : colors.selected, width: OUTLINE_PX[kind] };
+    const style = {
+      stroke: kind === 'changed' ? colors.text : colors.selected,
+      width: OUTLINE_PX[kind],
+    };
     if (power)
       pen.circle(`awaited-${id}`, 'mark', power.x, power.y, 13, {
         ...style,

@@ -131,6 +131,8 @@ function nodeBoxes(
   return [
     [id, box] as const,
     [`log:${id}`, isOpen ? null : log] as const,
+    // A segment that has no chip is represented by its node.
+    ...segments.map((segment) => [segment.id, box] as const),
     ...chips.map((chip) => [chip.segment.id, chip.box] as const),
   ];
 }

@@ -4,10 +4,10 @@ import type {
   Counterexample,
   CounterexampleStep,
 } from '../../../analysis/experiments/broken-rule/counterexample.ts';
-import { drawPowerButton } from '../cluster-parts/power.ts';
 import type { Point } from '../drawing/display-list.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import { hexagonPath } from '../drawing/hexagon.ts';
+import { drawPowerButton } from '../drawing/icons.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';

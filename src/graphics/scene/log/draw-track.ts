@@ -2,9 +2,9 @@ import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { isDownOrPartitioned, segmentStatus } from '../../../status/components/segments.ts';
-import { drawPowerButton } from '../cluster-parts/power.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { clamp } from '../drawing/geometry.ts';
+import { drawPowerButton } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 import { type LogLayout, lsnRightEdgeX, trackBaselineY } from './log-layout.ts';

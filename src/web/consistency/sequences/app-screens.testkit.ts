@@ -3,9 +3,6 @@
  * The other controls are listed here, so only the Chromium driver can notice that one is missing.
  */
 
-import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
-import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
-import { FrameReader, NO_CHOICES } from '../../workbench/painting/frame-reader.ts';
 import type { AppServices } from '../../../app/app.ts';
 import { openScenario } from '../../../app/browser/open-scenario.ts';
 import { courseRow } from '../../../app/course/course-rows.ts';
@@ -14,6 +11,8 @@ import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { IncidentControls } from '../../../app/questions/incident-controls.ts';
 import { VIEW_TABS } from '../../../app/store/views.ts';
 import { HOME_FRAGMENT } from '../../../app/url/fragment.ts';
+import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
+import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
 import type { Scene } from '../../../graphics/scene/drawing/display-list.ts';
 import type { Picture } from '../../../graphics/scene/drawing/picture.ts';
 import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
@@ -36,6 +35,7 @@ import { layoutPage } from '../../landing/page-layout.ts';
 import { createScreenPicture } from '../../landing/picture.ts';
 import { shownStep } from '../../questions/steps/shown-step.ts';
 import { powerMenuAction } from '../../workbench/actions/power-action.ts';
+import { FrameReader, NO_CHOICES } from '../../workbench/painting/frame-reader.ts';
 import { type Screen, SEARCH_PREFIX, SUGGESTED_ACTION } from './driver.testkit.ts';
 import { renderPractice } from './practice-screen.testkit.ts';
 

@@ -1,6 +1,6 @@
 import { noViolationsText } from '../../../app/selectors/verdict-text.ts';
-import { focusedGroup } from '../../../status/cluster/status-group.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { focusedGroup } from '../../../status/cluster/status-group.ts';
 import { useAppState, useRunSummary } from '../../kit/hooks/page.ts';
 import { FactDefinitionList } from './facts/fact-list.tsx';
 import { volumeDetailFacts } from './facts/volume-facts.ts';

@@ -1,4 +1,3 @@
-import type { EntityTarget } from './grid-targets.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type {
   ClusterView,
@@ -14,6 +13,7 @@ import { serviceStatus } from '../../../status/components/services.ts';
 import { findZoneView, zoneStatus } from '../../../status/components/zones.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
 import { findSegment, findSegments } from '../actions/segments.ts';
+import type { EntityTarget } from './grid-targets.ts';
 
 /**
  * Returns the keys that highlight a hit target (a clickable region of the diagram): one for its

@@ -82,6 +82,13 @@ export const EntityCell = memo(function Cell(props: EntityCellProps) {
     killAction && previewableAct(killAction),
     previewPlacement,
   );
+  const groupProps = {
+    'aria-pressed': isPinned,
+    'aria-current': isFollowed,
+    'data-blocked': isBlocked,
+    'data-count': target.isCount,
+    children: !target.isCount && `PG ${target.id}`,
+  };
 
   const onClick = (): void => {
     if (killAction) perform(killAction);
@@ -96,14 +103,10 @@ export const EntityCell = memo(function Cell(props: EntityCellProps) {
         data-target={target.id}
         data-kind={subject.kind}
         data-emphasized={(isHighlighted && !target.isCount) || undefined}
-        data-count={target.isCount}
-        data-blocked={isBlocked || undefined}
         tabIndex={isTabStop ? 0 : -1}
         className={styles['target']}
         style={positionStyle(target)}
         aria-label={name}
-        aria-pressed={isGroup ? isPinned : undefined}
-        aria-current={isFollowed || undefined}
         onClick={onClick}
         onContextMenu={(event) => {
           event.preventDefault();
@@ -121,9 +124,8 @@ export const EntityCell = memo(function Cell(props: EntityCellProps) {
           setHover(null);
           onPointerLeave(event);
         }}
-      >
-        {isGroup && !target.isCount ? `PG ${target.id}` : null}
-      </button>
+        {...(isGroup && groupProps)}
+      />
       {target.powerButton ? (
         <PowerButton id={target.id} box={target.powerButton} previewPlacement={previewPlacement} />
       ) : null}

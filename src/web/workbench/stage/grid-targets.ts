@@ -8,7 +8,7 @@ import { segmentChips } from '../../../graphics/scene/cluster/node-row.ts';
 import { zoneBox } from '../../../graphics/scene/cluster/targets.ts';
 import { zonePowerPoint } from '../../../graphics/scene/cluster/zones.ts';
 import type { Rect } from '../../../graphics/scene/drawing/display-list.ts';
-import { bottom, center, clamp, rect, right } from '../../../graphics/scene/drawing/geometry.ts';
+import { bottom, center, clamp, rect } from '../../../graphics/scene/drawing/geometry.ts';
 import type { EntityKind, EntityRef } from '../../../graphics/scene/drawing/picture.ts';
 import type { PaintedFrame } from '../painting/cluster-painter.ts';
 
@@ -165,7 +165,10 @@ export function placeGrid(frame: PaintedFrame, isTouch: boolean): Grid {
   const { client, group } = boxes;
   return {
     rows: [
-      [...(client ? [entityTarget('client', 'clients', expand(client, minPx))] : []), ...magnify(groupTargets(frame, minPx))],
+      [
+        ...(client ? [entityTarget('client', 'clients', expand(client, minPx))] : []),
+        ...magnify(groupTargets(frame, minPx)),
+      ],
       ...zones,
       magnify(services),
     ].filter((row) => row.length > 0),

@@ -1,5 +1,5 @@
-import { CLUSTER_LOG_LEGEND } from '../../../graphics/scene/cluster/legend.ts';
 import type { ViewTab } from '../../../app/store/views.ts';
+import { CLUSTER_LOG_LEGEND } from '../../../graphics/scene/cluster/legend.ts';
 import type { LegendEntry } from '../../../graphics/scene/drawing/legend.ts';
 import { FLEET_LEGEND } from '../../../graphics/scene/fleet/legend.ts';
 import { LOG_LEGEND } from '../../../graphics/scene/log/legend.ts';

@@ -52,12 +52,14 @@ export function useMachineZoom(element: RefObject<HTMLElement | null>, grid: Gri
     },
   });
 
-  const onGesture = useEffectEvent((isZoomIn: boolean, { x, y }: Point): void => {
-    if (!isZoomIn) return zoomOut();
+  const openAt = ({ x, y }: Point): void => {
     const targets = grid?.rows.flat() ?? [];
     const under = targets.filter((target) => encloses(target, rect(x, y, 0, 0)));
     open(under.map(({ entity }) => machineOf(entity)).find((id) => id !== undefined));
-  });
+  };
+  const onGesture = useEffectEvent((isZoomIn: boolean, at: Point) =>
+    isZoomIn ? openAt(at) : zoomOut(),
+  );
   useEffect(() => {
     if (!element.current) return;
     let total = 1;

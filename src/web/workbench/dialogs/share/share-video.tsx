@@ -146,6 +146,12 @@ function currentViewOptions({
   const { labels } = settings;
   return {
     isSimpleView: isLanding,
-    displayOptions: { selection, followedTxn, opened, labels, focusGroup: focusPinned ? focusGroup : null },
+    displayOptions: {
+      selection,
+      followedTxn,
+      opened,
+      labels,
+      focusGroup: focusPinned ? focusGroup : null,
+    },
   };
 }

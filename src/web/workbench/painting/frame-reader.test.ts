@@ -1,0 +1,123 @@
+import { describe, expect, it } from 'vitest';
+import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
+import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
+import { createTestApp } from '../../../app/app.testkit.ts';
+import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
+import { findPresetRun, type PositionedRun } from '../../../scenario/preset-run.ts';
+import { endOfInstant } from '../../../sim/engine/time.ts';
+import { type ClusterChoices, FrameReader, NO_CHOICES } from './frame-reader.ts';
+import { messageEntityAt } from './message-at.ts';
+import { drawWorkbench } from './workbench-picture.testkit.ts';
+
+const PAUSED = { isPlaying: false, rateUs: 500, nowMs: 0 };
+const ROUTING = CHAPTERS.find(({ id }) => id === 's03')!.opening;
+
+async function open({ run, at }: PositionedRun) {
+  const { app } = await createTestApp({ isLanding: false });
+  const { player, store } = app;
+  player.open(run, at);
+  await player.settled();
+  const reader = new FrameReader(player);
+  const read = (choices: Partial<ClusterChoices> = {}) =>
+    reader.read({ ...NO_CHOICES, focusGroup: store.getState().focusGroup, ...choices }, PAUSED);
+  const seek = (timeUs: number) => {
+    player.seek(endOfInstant(timeUs));
+    return player.settled();
+  };
+  return { player, reader, read, seek };
+}
+
+const litIds = ({ zones }: ClusterModel): string =>
+  zones
+    .flatMap(({ instances, nodes }) => [...instances, ...nodes])
+    .flatMap(({ id, isDim }) => (isDim ? [] : id))
+    .join(' ');
+
+it('still counts the ack of a node that is killed after it has acked', async () => {
+  const { player, read } = await open(ROUTING);
+  player.executeAct({ op: 'crash', target: 'A4' });
+  await player.settled();
+  const { count } = read().model;
+  expect(count).toMatchObject({ unit: 'acks', result: 'durable', group: 1, sets: [{ value: 4 }] });
+  expect(count?.sets[0]?.sectors).toContainEqual(
+    expect.objectContaining({ host: 'A4', isCounted: true, isDown: true }),
+  );
+});
+
+describe('following', () => {
+  it('a transaction dims the machines and messages that have no part in it', async () => {
+    const { player, read } = await open(ROUTING);
+    const { flights } = player.view();
+    const txn = flights.flatMap(({ txns }) => txns)[0]!;
+    const { model, display } = read({ followedTxn: txn, focusGroup: 1 });
+    expect(litIds(model)).toBe('W A3 A4 B3 B4 C3 C4');
+    expect(flights.map(({ id }) => display.isFollowed?.(id))).toEqual(
+      flights.map(({ txns }) => txns.includes(txn)),
+    );
+  });
+
+  it('a page read lights only its instance and its storage node', async () => {
+    const { player, read, seek } = await open(findPresetRun('quiet')!);
+    player.executeAct({ op: 'read', target: 'R1' });
+    const request = () => player.view().flights.find(({ kind }) => kind === 'page-request');
+    for (let us = player.view().timeUs; !request() && us < 1e4; us += 50) await seek(us);
+    expect(litIds(read().model).split(' ').sort()).toEqual([request()?.toHost, 'R1']);
+  });
+});
+
+describe('outlines', () => {
+  const idsOf = async (kind: string, choices: Partial<ClusterChoices>) => {
+    const { emphases = [] } = (await open(ROUTING)).read(choices).display;
+    return emphases.filter((each) => each.kind === kind).map(({ id }) => id);
+  };
+
+  it('a selected group in its six segments and the count', async () => {
+    const ids = await idsOf('selected', { selection: { kind: 'group', id: '1' } });
+    expect(ids).toEqual(['1/a', '1/b', '1/c', '1/d', '1/e', '1/f', 'group']);
+  });
+
+  it('a page in its segments and in the instances that cache it', async () => {
+    const { page } = RunSource.preset('quiet').source().view.instances[0]!.cache[0]!;
+    const ids = await idsOf('hover', { hover: { kind: 'page', id: String(page) } });
+    expect(ids.filter((id) => id.includes('/'))).toHaveLength(6);
+    expect(ids).toContain('W');
+  });
+
+  it('the node that the last event changed', async () => {
+    const { player, read } = await open(ROUTING);
+    player.executeAct({ op: 'crash', target: 'B2' });
+    await player.settled();
+    expect(read().display.emphases).toEqual([{ id: 'B2', kind: 'changed' }]);
+  });
+
+  it('a segment by its node, if the node has no space for it', () => {
+    const size = { widthPx: 390, heightPx: 480 };
+    const { boxes } = drawWorkbench(RunSource.preset('quiet').source(0), { size }).picture;
+    expect(boxes['2/a']).toEqual(boxes['A1']);
+  });
+});
+
+it('derives the model once per view, and a few times a second under load', async () => {
+  const { player, reader, seek } = await open(findPresetRun('busy')!);
+  expect(reader.read(NO_CHOICES, PAUSED)).toBe(reader.read(NO_CHOICES, PAUSED));
+  const [startUs, rateUs] = [player.view().timeUs, 50_000];
+  const models: ClusterModel[] = [];
+  for (let nowMs = 0; nowMs < 2_000; nowMs += 20) {
+    await seek(startUs + (nowMs * rateUs) / 1_000);
+    models.push(reader.read(NO_CHOICES, { isPlaying: true, rateUs, nowMs }).model);
+  }
+  expect(new Set(models.slice(50)).size).toBeLessThanOrEqual(6);
+  expect(new Set(models.slice(50)).size).toBeGreaterThanOrEqual(5);
+  expect(reader.read(NO_CHOICES, PAUSED).model.log.lsnsPerColumn).toBe(1);
+});
+
+it('finds the record of a message near a point, and none elsewhere', () => {
+  const run = RunSource.preset('quiet').act({ op: 'write', count: 1 }).until('batch-sent');
+  const { messages } = drawWorkbench(run.after(100).source()).picture;
+  const { x, y, flight } = messages.find((each) => each.flight.kind === 'redo')!;
+  expect(messageEntityAt(messages, { x: x + 2, y })).toEqual({
+    kind: 'record',
+    id: String(flight.last),
+  });
+  expect(messageEntityAt(messages, { x: 0, y: 0 })).toBeNull();
+});

@@ -20,12 +20,19 @@ import { deriveServices } from './services.ts';
 /** A zone with more storage nodes gives rows only to those of the followed protection group. */
 const MAX_ROWS_PER_ZONE = 4;
 
+const SEGMENT_DETAILS = ['all segments', 'segments'] as const;
+
 const BACKGROUND_KINDS: readonly FlightView['kind'][] = ['heartbeat', 'feedback', 'gossip'];
 
 function zoneFailure({ view }: Context, zone: ZoneView): ZoneModel['failure'] {
   const status = zoneStatus(view, zone);
   if (status.name === 'down' && hasRunningInstance(view, zone.az)) return null;
   return status.name === 'healthy' || status.name === 'partly down' ? null : status;
+}
+
+function shownHosts({ hides, options }: Context, hosts: readonly HostView[]): readonly HostView[] {
+  if (!hides('idle spares') || !hosts.every(isNodeReachable)) return hosts;
+  return hosts.filter(({ id, segments }) => segments.length > 0 || id === options.opened?.id);
 }
 
 function deriveZone(
@@ -36,7 +43,7 @@ function deriveZone(
 ): ZoneModel {
   const { view, group, options, hides } = context;
   const { az } = zone;
-  const hosts = hostsInZone(view, az);
+  const hosts = shownHosts(context, hostsInZone(view, az));
   const hasRow = ({ id }: HostView): boolean =>
     hosts.length <= MAX_ROWS_PER_ZONE ||
     id === options.pinned ||
@@ -60,7 +67,8 @@ function deriveZone(
 function visibleFlights({ view, write, page, options, shows, hides, isFollowingWrite }: Context) {
   if (hides('messages')) return [];
   const firstLsn = (isFollowingWrite ? write?.records[0] : 0) ?? Infinity;
-  return view.flights.filter((flight) => {
+  const flights = hides('acks') ? view.flights.filter(({ kind }) => kind !== 'ack') : view.flights;
+  return flights.filter((flight) => {
     const { kind, last, from, to } = flight;
     if (options.follows === 'read') {
       const isOnPath = [from, to].includes(page?.instance ?? '');
@@ -107,8 +115,8 @@ export function deriveClusterModel(
     client: deriveClient(context),
     services: deriveServices(context),
     flights: visibleFlights(context),
-    copies: activeCopies(context),
-    disk: shows('segments') ? 'segments' : hides('pages') ? 'nothing' : 'pages',
+    copies: [...activeCopies(context), ...(options.copies ?? [])],
+    disk: SEGMENT_DETAILS.find(shows) ?? (hides('pages') ? 'nothing' : 'pages'),
     opened: opened && interior ? { id: opened.id, interior } : null,
   };
 }

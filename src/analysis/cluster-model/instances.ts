@@ -1,5 +1,6 @@
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { RecoveryPhase } from '../../sim/aurora/volume/control-views.ts';
+import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import {
   findPreferredInstance,
   isDownOrDestroyed,
@@ -115,14 +116,27 @@ function shownPages(
   return [...shown.slice(0, SHOWN_PAGE_COUNT - awaited.length), ...awaited];
 }
 
-function readsOf(
-  { view, page, lsnsPerColumn }: Context,
-  instance: InstanceView,
-): InstanceModel['reads'] {
+/** The search for an instance's last page read covers this many events. */
+const MAX_READ_EVENTS = 1_000;
+
+function lastReadSegment({ eventsNewestFirst }: Context, id: string): SegmentId | null {
+  let age = 0;
+  for (const { notes } of eventsNewestFirst()) {
+    for (const note of notes)
+      if (note.type === 'page-requested' && note.instance === id) return note.segment;
+    if (++age > MAX_READ_EVENTS) break;
+  }
+  return null;
+}
+
+function readsOf(context: Context, instance: InstanceView): InstanceModel['reads'] {
+  const { view, page, lsnsPerColumn, shows } = context;
+  const isAlwaysShown = shows('replica wires') && instance.role === 'replica';
   const [pending] = instance.pendingReads;
   const isLatest = page?.instance === instance.id && instance.role === 'replica';
-  const segment = pending?.segment ?? (isLatest ? page.segment : null);
-  if (!segment || lsnsPerColumn > 1 || !isUp(instance)) return null;
+  const last = isLatest ? page.segment : isAlwaysShown && lastReadSegment(context, instance.id);
+  const segment = pending?.segment ?? last;
+  if (!segment || (lsnsPerColumn > 1 && !isAlwaysShown) || !isUp(instance)) return null;
   const host = view.hosts.find(({ segments }) => segments.includes(segment));
   return host && healthOf(host) === 'up'
     ? { from: host.id, isActive: pending !== undefined }
@@ -141,5 +155,6 @@ export function deriveInstance(context: Context, instance: InstanceView): Instan
     pages: shownPages(context, instance),
     stream: isFed ? (isCut(writer, instance) ? 'broken' : 'idle') : null,
     reads: readsOf(context, instance),
+    hasWireLabels: context.shows('replica wires'),
   };
 }

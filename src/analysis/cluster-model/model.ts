@@ -39,7 +39,7 @@ export interface ClusterModel {
   /** The repairs that are copying a segment from one storage node to another. */
   readonly copies: readonly { readonly from: string; readonly to: string }[];
   /** What the column to the right of the logs shows. */
-  readonly disk: 'pages' | 'segments' | 'nothing';
+  readonly disk: 'pages' | 'segments' | 'all segments' | 'nothing';
   readonly opened: { readonly id: string; readonly interior: Interior } | null;
 }
 
@@ -81,6 +81,8 @@ export interface InstanceModel extends MachineModel {
   readonly stream: WireState | null;
   /** The storage node that it is reading a page from or, for a replica, last read one from. */
   readonly reads: { readonly from: string; readonly isActive: boolean } | null;
+  /** True if `stream` and `reads` are labeled. */
+  readonly hasWireLabels?: boolean;
 }
 
 /**

@@ -52,7 +52,7 @@ function rebuildNote(rebuild: NodeModel['rebuild']): Note | null {
   );
 }
 
-function segmentModel({ view, group }: Context, segment: SegmentView): SegmentModel {
+function segmentModel({ view, group, hides }: Context, segment: SegmentView): SegmentModel {
   const status = segmentStatus(view, segment);
   // A segment is briefly catching up after most writes, which is no problem.
   const isRoutine =
@@ -60,7 +60,7 @@ function segmentModel({ view, group }: Context, segment: SegmentView): SegmentMo
   return {
     id: segment.id,
     group: segment.group,
-    isFollowed: segment.group === group.id,
+    isFollowed: segment.group === group.id && !hides('followed group'),
     isTail: segment.kind === 'tail',
     problem: isRoutine ? null : status,
   };

@@ -4,7 +4,7 @@ import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { PageNo } from '../../sim/database/ids.ts';
 import type { PageReadLifecycle } from '../history/page-read-lifecycle.ts';
 import type { WriteLifecycle } from '../history/write-lifecycle.ts';
-import type { LogMarker, Note } from './model.ts';
+import type { ClusterModel, LogMarker, Note } from './model.ts';
 
 /** One moment of a run. */
 export interface ClusterSource {
@@ -38,6 +38,10 @@ export type ClusterDetail =
   | 'vcl'
   | 'epochs'
   | 'segments'
+  /** Every segment of each node, even if that shortens the logs. */
+  | 'all segments'
+  /** Labels on the replicas' redo stream and page reads. Both wires then show even under load. */
+  | 'replica wires'
   /** The control plane and S3, even while they are idle. */
   | 'services'
   /** Heartbeats, routine gossip, and the replicas' feedback. */
@@ -52,6 +56,11 @@ export type ClusterPart =
   /** The records of protection groups other than the followed one. */
   | 'other groups'
   | 'messages'
+  | 'acks'
+  /** The highlight on the followed protection group's segments. */
+  | 'followed group'
+  /** Running nodes without a segment, in zones where no node has failed. */
+  | 'idle spares'
   | 'pages'
   | 'services';
 
@@ -74,6 +83,8 @@ export interface ClusterOptions {
   readonly highlight?: readonly string[] | null;
   /** Further lines through the logs. */
   readonly markers?: readonly LogMarker[];
+  /** Further arrows between storage nodes, such as for a transfer that has ended. */
+  readonly copies?: ClusterModel['copies'];
   /** A machine that keeps its own row or card when there are too many. */
   readonly pinned?: string | null;
   /** The number of LSNs that one column stands for. See `createLogScale`. */

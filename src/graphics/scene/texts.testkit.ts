@@ -49,7 +49,8 @@ export function findUnlabeledCounts(scene: Scene): readonly string[] {
   const isLabelOf = (count: TextItem, { id, text }: TextItem): boolean =>
     id !== count.id &&
     id.replace(/(?:unit|needed|counted)$/, 'count') === count.id &&
-    !/^(?:durable|of \d)$/.test(text);
+    // The writer's count sits at the end of the wires that it counts, so a short label is enough.
+    (id.startsWith('seat') || !/^(?:durable|of \d)$/.test(text));
   return texts
     .filter(({ id, text }) => /(?:^|\.)count$|^group:\d+\.number$/.test(id) && /^\d+%?$/.test(text))
     .filter((count) => !texts.some((each) => isLabelOf(count, each)))

@@ -4,6 +4,7 @@ import { openTestQuestion } from '../../app/questions/question-controller.testki
 import { changedItems, coveringRegions } from '../../graphics/render/damage.ts';
 import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
+import { sceneItems } from '../../graphics/scene/texts.testkit.ts';
 import type { QuestionPicture } from '../../lessons/questions/question.ts';
 import { replicaLagHistory } from '../../lessons/questions/reader/lag-history.ts';
 import { hasLayoutMoved } from './scene-handover.ts';
@@ -43,7 +44,7 @@ const reusedShare = (pictures: readonly QuestionPicture[]): number =>
   pictures.filter((each, i) => each.hitTargets === pictures[i - 1]?.hitTargets).length /
   pictures.length;
 
-it('redraws a repair only when its membership changes', async () => {
+it('keeps the bands of a repair until its membership changes', async () => {
   const test = await openTestQuestion('repair');
   const play = createCheckedPlayback(test);
   const playAction = async (): Promise<readonly QuestionPicture[]> => {
@@ -51,20 +52,31 @@ it('redraws a repair only when its membership changes', async () => {
     return play();
   };
   await playAction();
-  expect(reusedShare(await playAction())).toBeGreaterThan(0.7);
+  const pictures = await playAction();
+  expect(pictures.filter(({ dirty }) => dirty?.ground).length).toBeLessThanOrEqual(2);
+  expect(pictures.length).toBeGreaterThan(10);
   await playAction();
   expect(test.caption().isAnswered).toBe(true);
 });
 
-it('moves a lagging replica without redrawing storage or starting a transition', async () => {
+/** Returns the distance from the replica's read point to the durable line. */
+function lagPx({ scene }: QuestionPicture): number {
+  const [readX = 0, durableX = 0] = ['read-point', 'vdl'].map((marker) => {
+    const line = sceneItems(scene).find(({ id }) => id === `marker:${marker}.line`);
+    return line && 'points' in line ? line.points[0] : undefined;
+  });
+  return durableX - readX;
+}
+
+it('moves a lagging replica’s read point without redrawing the bands or starting a transition', async () => {
   const test = await openTestQuestion('reader');
   await test.questions.runAction(test.caption().action ?? { label: '' });
   const pictures = createCheckedPlayback(test)();
   const [first, last] = [pictures[0], pictures.at(-1)];
   if (!first || !last) throw new Error('the question did not play');
-  expect(last.boxes['R1']?.x).toBeLessThan((first.boxes['R1']?.x ?? 0) - 100);
+  expect(lagPx(last)).toBeGreaterThan(lagPx(first) + 100);
   expect(hasLayoutMoved(first.boxes, last.boxes)).toBe(false);
-  expect(last.scene.actors).toBe(first.scene.actors);
+  expect(last.scene.ground).toBe(first.scene.ground);
   // The history is cached by run, so a copy of the run is read from scratch.
   const moment = test.questions.moment();
   expect(replicaLagHistory(moment)).toEqual(

@@ -257,9 +257,10 @@ export class QuestionGuide {
     await this.#reopen();
     const trail = [{ at: player.position(), isAsking: true }];
     for (let count = 0; count < MAX_REPLAYED_ACTIONS && this.#held; count++) {
-      const action = runner.caption()?.action;
+      const { action, inputs } = runner.caption() ?? {};
       if (!action || action.opensRun) break;
-      if (count > 0) trail.push({ at: player.position(), isAsking: false });
+      // As in `choose`, an opening caption with inputs is a step of its own.
+      if (count > 0 || inputs) trail.push({ at: player.position(), isAsking: false });
       await runner.runAction(action);
       await playback.finish();
     }

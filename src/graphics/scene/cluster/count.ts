@@ -53,7 +53,9 @@ function unitWordings(
 ): Wordings {
   if (unit === 'nodes up') return [`${name} ${plural(value, 'node')} up`.trim(), 'up'];
   const noun = unit === 'acks' ? plural(value, 'ack') : plural(value, 'reply', 'replies');
-  if (name) return needed === null ? [name] : [`of ${needed} ${name}`, name];
+  if (name && needed === null) return [name];
+  // “5 of 4” would read as a mistake.
+  if (name) return [value > (needed ?? 0) ? `${name} ≥ ${needed}` : `of ${needed} ${name}`, name];
   if (unit === 'replies' || needed === null) return [noun];
   return result ? [`${noun}: ${result}`, result, noun] : [`of ${needed} acks`, `of ${needed}`];
 }

@@ -127,7 +127,7 @@ function nodeBoxes(
     columns.right - columns.left,
     Math.min(record.h + 6, bottom(box) - top),
   );
-  const chips = disk && model.disk === 'segments' ? segmentChips(segments, disk) : [];
+  const chips = disk && model.disk !== 'pages' ? segmentChips(segments, disk, model.disk) : [];
   return [
     [id, box] as const,
     [`log:${id}`, isOpen ? null : log] as const,

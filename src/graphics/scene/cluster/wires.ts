@@ -1,17 +1,19 @@
 /** Draws the standing wires. Any other route appears only while a message is on it. */
 import type { ClusterModel, WireState } from '../../../analysis/cluster-model/model.ts';
 import type { StrokeStyle } from '../drawing/display-list.ts';
+import { bottom, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { pointOnRoute } from '../drawing/route.ts';
 import { routeBetween } from './layout/routes.ts';
 import type { ClusterLayout } from './layout/types.ts';
-import { DASH, drawArrowhead } from './marks.ts';
+import { DASH, drawArrowhead, font } from './marks.ts';
 
 export interface Wire {
   readonly from: string;
   readonly to: string;
   readonly state: WireState | 'read' | 'last read' | 'copy';
   readonly isDim: boolean;
+  readonly isLabeled?: boolean;
 }
 
 export function wiresOf({ zones, writerId, copies }: ClusterModel): readonly Wire[] {
@@ -19,25 +21,45 @@ export function wiresOf({ zones, writerId, copies }: ClusterModel): readonly Wir
   return [
     ...zones.flatMap(({ nodes, instances }) => [
       ...nodes.flatMap(({ id: to, wire, isDim }) => (wire ? { from, to, state: wire, isDim } : [])),
-      ...instances.flatMap(({ id, stream, reads, isDim }): Wire[] => [
-        ...(stream ? [{ from, to: id, state: stream, isDim }] : []),
-        ...(reads && id !== from
-          ? [
-              {
-                from: id,
-                to: reads.from,
-                state: reads.isActive ? 'read' : 'last read',
-                isDim,
-              } as const,
-            ]
-          : []),
-      ]),
+      ...instances.flatMap(
+        ({ id, stream, reads, isDim, hasWireLabels: isLabeled = false }): Wire[] => [
+          ...(stream ? [{ from, to: id, state: stream, isDim, isLabeled }] : []),
+          ...(reads && id !== from
+            ? [
+                {
+                  from: id,
+                  to: reads.from,
+                  state: reads.isActive ? 'read' : 'last read',
+                  isDim,
+                  isLabeled,
+                } as const,
+              ]
+            : []),
+        ],
+      ),
     ]),
     ...copies.map((copy) => ({ ...copy, state: 'copy', isDim: false }) as const),
   ];
 }
 
-export function drawWire(pen: Pen, { from, to, state, isDim }: Wire, layout: ClusterLayout): void {
+/** Labels a replica's wire beside the replica's card, if there is space. */
+function drawWireLabel(pen: Pen, { from, to }: Wire, layout: ClusterLayout): void {
+  const isStream = layout.instances.has(to);
+  const card = layout.instances.get(isStream ? to : from)?.box;
+  if (!card || layout.isNarrow || card.w < 240 || card.h < 48) return;
+  const face = font(12, 600);
+  if (isStream) {
+    const style = { face, fill: pen.colors.redoText, align: 'right' } as const;
+    pen.text('label', 'redo stream', right(card) + 10, card.y - 6, style);
+  } else
+    pen.text('label', 'page reads', right(card) + 6, bottom(card) + 8, {
+      face,
+      fill: pen.colors.pageText,
+    });
+}
+
+export function drawWire(pen: Pen, wire: Wire, layout: ClusterLayout): void {
+  const { from, to, state, isDim, isLabeled } = wire;
   const { colors } = pen;
   const route = routeBetween(layout, from, to);
   if (!route) return;
@@ -52,6 +74,8 @@ export function drawWire(pen: Pen, { from, to, state, isDim }: Wire, layout: Clu
     copy: [{ stroke: colors.gossipStroke, width: 2.5 }, 1],
   };
   const [style, opacity] = styles[state];
+  // A read in progress labels its own messages.
+  if (isLabeled && state !== 'read') drawWireLabel(pen, wire, layout);
   pen.withOwner(`wire:${from}-${to}`, opacity * (isDim ? 0.4 : 1), () => {
     pen.poly('wire', 'edge', route.samples, style);
     const tip = pointOnRoute(route, 1);

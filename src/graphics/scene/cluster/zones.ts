@@ -95,7 +95,7 @@ interface Headings
 
 function drawLogHeading(
   pen: Pen,
-  { hasAxis, lsnsPerColumn }: Headings,
+  { hasAxis, lsnsPerColumn, disk }: Headings,
   layout: ClusterLayout,
   minX: number,
   face: CanvasFont,
@@ -109,7 +109,15 @@ function drawLogHeading(
   }
   const [left, end] = [Math.max(columns.left, minX + 8), isNarrow ? nodeX + nodeW : columns.right];
   const scale = lsnsPerColumn > 1 ? [`redo log, on disk: ${lsnsPerColumn} LSNs a mark`] : [];
-  const text = fitText(pen, [...scale, 'redo log, on disk', 'redo log'], face, end - left);
+  // A phone has space for only one heading, and the segments' bare numbers need it more.
+  const segments =
+    isNarrow && layout.hasStackedRows && disk === 'all segments' ? ['segments, by PG'] : [];
+  const text = fitText(
+    pen,
+    [...segments, ...scale, 'redo log, on disk', 'redo log'],
+    face,
+    end - left,
+  );
   pen.text('log', text, (left + end) / 2, y, { face, fill, align: 'center' });
 }
 
@@ -127,6 +135,7 @@ export function drawHeadings(pen: Pen, headings: Headings, layout: ClusterLayout
   const titleEnd = nodeX + pen.text('storage', text, nodeX + 2, y, strong);
   drawLogHeading(pen, headings, layout, titleEnd, plain);
   if (isNarrow || disk === 'nothing') return;
-  const onDisk = fitText(pen, [`${disk}, on disk`, disk], plain, right(bands) - columns.right - 14);
+  const name = disk === 'pages' ? disk : 'segments';
+  const onDisk = fitText(pen, [`${name}, on disk`, name], plain, right(bands) - columns.right - 14);
   pen.text('disk', onDisk, columns.right + 12, y, { face: plain, fill: pen.colors.muted });
 }

@@ -1,5 +1,3 @@
-import { easeSinInOut } from 'd3-ease';
-import { interpolateNumber } from 'd3-interpolate';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { memoize } from '../../../sim/aurora/view/memoize.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
@@ -12,8 +10,8 @@ import type { QuestionMoment } from '../question.ts';
 const HISTORY_WINDOW_US = 16_000;
 /** The typical lag is the median over this many recent read point advances. */
 const LAG_SAMPLE_COUNT = 5;
-/** The simulated duration of the animation that moves the replica to its new position. */
-const CATCH_UP_ANIMATION_US = 200;
+/** A healthy replica's lag stays below this threshold. */
+export const HIGH_LAG_US = 3_000;
 
 /** Commit latency counts as unchanged if it is below this multiple of its earlier value. */
 export const UNCHANGED_LATENCY_RATIO = 1.3;
@@ -27,7 +25,6 @@ export interface CommitSample {
 
 /** One advance of the replica's read point, with the lag that the replica measured at that time. */
 interface ReadPointAdvance {
-  readonly from: Lsn;
   readonly atUs: Micros;
   readonly lagUs: Micros;
 }
@@ -58,7 +55,7 @@ function readLagHistory(moment: QuestionMoment): ReplicaLagHistory | null {
     if (note.type === 'commit-returned') {
       commits.push({ lsn: note.lsn, atUs, waitedUs: note.waitedUs });
     } else if (note.type === 'read-view' && note.replica === replica.id) {
-      advances.push({ from: note.from, atUs, lagUs: note.lagUs });
+      advances.push({ atUs, lagUs: note.lagUs });
     }
   };
   const { run, view } = moment;
@@ -113,19 +110,3 @@ export const replicaLagUs = (history: ReplicaLagHistory, nowUs: number): number 
     typicalLagUs(history.advances, history.replica),
     oldestUnappliedAgeUs(history, history.replica.readPoint, nowUs),
   );
-
-/**
- * Returns `replicaLagUs` smoothed for drawing. After each read point advance, the value eases to
- * the new lag instead of jumping.
- */
-export function animatedReplicaLagUs(history: ReplicaLagHistory, nowUs: number): number {
-  const [last, ...earlier] = history.advances;
-  const currentLagUs = replicaLagUs(history, nowUs);
-  if (!last) return currentLagUs;
-  const progress = Math.min(1, Math.max(0, nowUs - last.atUs) / CATCH_UP_ANIMATION_US);
-  const previousLagUs = Math.max(
-    typicalLagUs(earlier, history.replica),
-    oldestUnappliedAgeUs(history, last.from, last.atUs),
-  );
-  return interpolateNumber(previousLagUs, currentLagUs)(easeSinInOut(progress));
-}

@@ -2,8 +2,8 @@
  * Question 4: how far behind read replicas are (SIGMOD'17 §4.2.4). The user slows down a replica
  * and sees its lag grow while commit latency stays the same.
  *
- * `lag-history.ts` derives the lag from recent events. `layout.ts` and `picture.ts` draw the
- * replica trailing the writer on the redo log. This file defines the run and the captions.
+ * `lag-history.ts` derives the lag from recent events. `picture.ts` labels the replica
+ * and marks its read point. This file defines the run and the captions.
  */
 
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../../scenario/published.ts';
@@ -17,6 +17,7 @@ import {
   isNodeRestarting,
   isUp,
 } from '../../../status/components/nodes.ts';
+import { createQuestionRenderer } from '../cluster-renderer.ts';
 import type {
   PauseCondition,
   Question,
@@ -28,13 +29,14 @@ import type {
 import {
   type CommitSample,
   formatUsAsMs,
+  HIGH_LAG_US,
   medianUs,
   type ReplicaLagHistory,
   replicaLagHistory,
   replicaLagUs,
   UNCHANGED_LATENCY_RATIO,
 } from './lag-history.ts';
-import { createReplicaLagRenderer } from './picture.ts';
+import { chooseReplicaLagPicture } from './picture.ts';
 import { prediction } from './prediction.ts';
 
 const RATE_US = 500;
@@ -43,8 +45,6 @@ const RATE_US = 500;
  * watch at the normal rate.
  */
 const FAST_RATE_US = 2_000;
-/** A healthy replica's lag stays below this threshold. */
-const HIGH_LAG_US = 3_000;
 const LOW_LAG_US = 1_000;
 
 /**
@@ -228,5 +228,5 @@ export const replicaLagQuestion: Question = {
   prediction: { ...prediction, test: () => slowDownAction('R1') },
   opening,
   caption,
-  createRenderer: createReplicaLagRenderer,
+  createRenderer: (measure) => createQuestionRenderer(measure, chooseReplicaLagPicture),
 };

@@ -1,6 +1,7 @@
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
+import type { Lsn } from '../../../sim/database/ids.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { QuestionMoment } from '../question.ts';
 
@@ -18,6 +19,8 @@ export interface CompletedRepair {
    * needed.
    */
   readonly gossipPeer: string | null;
+  /** The last redo record that came by gossip, or null if there was none. */
+  readonly gossipLsn: Lsn | null;
 }
 
 const REPAIR_NOTE_TYPES: readonly AuroraNote['type'][] = [
@@ -63,6 +66,7 @@ function readCompletedRepair(
     sources: [...new Set(sources)],
     durationUs: last.timeUs - first.timeUs,
     gossipPeer: peers[0] ?? null,
+    gossipLsn: notes.findLast((note) => note.type === 'gossip-filled')?.last ?? null,
   };
 }
 

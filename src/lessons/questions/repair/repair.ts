@@ -4,8 +4,7 @@
  * continue.
  *
  * `active-repairs.ts` and `last-repair.ts` extract the current and completed repairs from a moment.
- * `layout.ts`, `picture.ts`, and `gossip-arc.ts` draw them. This file defines the run and the
- * captions.
+ * `picture.ts` labels them. This file defines the run and the captions.
  */
 
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
@@ -21,6 +20,7 @@ import {
   isNodeRestarting,
 } from '../../../status/components/nodes.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
+import { createQuestionRenderer } from '../cluster-renderer.ts';
 import { UNTIL_APPLIED } from '../pause-conditions.ts';
 import type {
   PauseCondition,
@@ -41,7 +41,7 @@ import {
   lastCompletedRepair,
   newestReplacementSegment,
 } from './last-repair.ts';
-import { createRepairRenderer } from './picture.ts';
+import { chooseRepairPicture } from './picture.ts';
 import { prediction } from './prediction.ts';
 
 /**
@@ -243,5 +243,5 @@ export const segmentRepairQuestion: Question = {
   prediction: { ...prediction, test: () => KILL_A2 },
   opening,
   caption,
-  createRenderer: createRepairRenderer,
+  createRenderer: (measure) => createQuestionRenderer(measure, chooseRepairPicture),
 };

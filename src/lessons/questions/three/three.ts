@@ -4,8 +4,7 @@
  * recovers from the other three nodes and loses the row. The user can repeat the run with a write
  * quorum of four.
  *
- * This file defines the run and its captions. `picture.ts` draws it, using `halves.ts` and
- * `client-reply.ts`.
+ * This file defines the run and its captions. `picture.ts` labels the nodes that have the row.
  */
 
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
@@ -18,6 +17,7 @@ import {
   isDownOrDestroyed,
 } from '../../../status/components/nodes.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
+import { createQuestionRenderer } from '../cluster-renderer.ts';
 import { nodeDisplayName } from '../describe-nodes.ts';
 import { isVolumeOpenedEvent, UNTIL_NEW_WRITER, untilWriteStage } from '../pause-conditions.ts';
 import type {
@@ -35,7 +35,7 @@ import {
   segmentsReachableFrom,
   writeQuorumSizeOf,
 } from './group-state.ts';
-import { createQuorumOfThreeRenderer } from './picture.ts';
+import { chooseQuorumOfThreePicture } from './picture.ts';
 import { prediction } from './prediction.ts';
 
 const RATE_US = 500;
@@ -234,5 +234,5 @@ export const quorumOfThreeQuestion: Question = {
   prediction,
   opening: (run) => openingWithQuorum(run?.scenario.config.mutations.length === 0 ? 4 : 3),
   caption,
-  createRenderer: createQuorumOfThreeRenderer,
+  createRenderer: (measure) => createQuestionRenderer(measure, chooseQuorumOfThreePicture),
 };

@@ -1,7 +1,6 @@
 /** Checks what each caption claims about its picture against the picture's display list. */
 
 import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
-import { center } from '../../../graphics/scene/drawing/geometry.ts';
 import {
   findIllegibleTexts,
   findUnlabeledCounts,
@@ -42,6 +41,12 @@ const showsRecomputedVdl = (picture: RenderedPicture): boolean =>
   recomputedVdlOf(picture) === String(lastNoteOfType(picture.moment, 'recovery-points')?.vdl);
 const RECORD_ID_PATTERN = /^inside\.lsn-\d+$/;
 const HIGHLIGHTED_ROW_ID_PATTERN = /^inside\.built-.+-tint$/;
+const showsReadPoint = ({ items, moment }: RenderedPicture): boolean =>
+  findText(items, /^marker:read-point/)?.endsWith(
+    `: ${moment.view.instances.find(({ role }) => role === 'replica')?.readPoint}`,
+  ) ?? false;
+const hasText = ({ texts }: RenderedPicture, pattern: RegExp): boolean =>
+  texts.some((text) => pattern.test(text));
 
 /**
  * Claims that captions make about their pictures. Each pattern is matched against the headline and
@@ -84,8 +89,14 @@ const PICTURE_CLAIMS: readonly (readonly [
       countItems(d, HIGHLIGHTED_ROW_ID_PATTERN) > 0,
   ],
 
-  [/replica lag is ([\d.]+ ms)/, (d, [, lag = '']) => showsLabels(d, lag, 'replica lag')],
-  [/^Replica lag grows/, (d) => showsLabels(d, 'replica lag')],
+  [
+    /replica lag is ([\d.]+ ms)/,
+    (d, [, lag]) => d.texts.some((text) => text.endsWith(`lag: ${lag}`)),
+  ],
+  [
+    /^Replica lag grows/,
+    (d) => showsReadPoint(d) && d.texts.some((text) => text.includes('lag: ')),
+  ],
 
   [/highest SCL among|no commit is lost/, showsRecomputedVdl],
   [/(\d+), the new VDL/, (d, [, lsn]) => recomputedVdlOf(d) === lsn],
@@ -105,12 +116,17 @@ const PICTURE_CLAIMS: readonly (readonly [
     (d) => !showsLabels(d, 'durable'),
   ],
 
-  [/^Six segments with the same 10 GB/, (d) => d.centerLabel === '6' && showsLabels(d, 'segments')],
+  [/^Six segments with the same 10 GB/, (d) => countItems(d, /^wire:\w+-[ABC]\d\.wire$/) === 6],
   [
-    /is copying the segment/,
-    (d) => countItems(d, /^fills\.ribbon$/) === 1 && showsLabels(d, 'copied'),
+    /(\w+) is copying the segment from (\w+)/,
+    (d, [, to, from]) =>
+      countItems(d, new RegExp(`^(?:wire:${from}-${to}\\.wire|${to}\\.copied)$`)) === 2,
   ],
-  [/newest redo records from \w+ by gossip/, (d) => showsLabels(d, 'gossip')],
+  [
+    /^(\w+) copied .* newest redo records from (\w+) by gossip/,
+    (d, [, to, from]) =>
+      hasText(d, /gossip$/) && countItems(d, new RegExp(`^wire:${from}-${to}\\.wire$`)) === 1,
+  ],
 
   [
     /^(\d+) protection groups hold/,
@@ -120,8 +136,7 @@ const PICTURE_CLAIMS: readonly (readonly [
 
   [
     /^On page\s(\d+), in protection group (\d+)/,
-    (d, [, page, id]) =>
-      showsLabels(d, `page ${page}`, `PG ${id}`) && countItems(d, HIGHLIGHTED_ROW_ID_PATTERN) === 1,
+    (d, [, page, id]) => hasText(d, new RegExp(`page ${page}, PG ${id}$`)),
   ],
 
   [
@@ -137,9 +152,9 @@ const PICTURE_CLAIMS: readonly (readonly [
     (d, [, a = '', b = '']) => showsLabels(d, a, b),
   ],
 
-  [/this row is committed|^This commit had to wait/, (d) => showsLabels(d, 'committed')],
-  [/^A committed row was lost/, (d) => showsLabels(d, 'committed', 'no such row')],
-  [/^The committed row survived/, (d) => showsLabels(d, 'row found')],
+  [/this row is committed|^This commit had to wait/, (d) => hasText(d, /^committed/)],
+  [/^A committed row was lost/, (d) => hasText(d, /row:? lost$/)],
+  [/^The committed row survived/, (d) => hasText(d, /row:? found$/)],
 ];
 
 /**
@@ -161,23 +176,16 @@ function findWronglyHatched(
   });
 }
 
-/**
- * Reports misplaced AZ labels. Seen from the hexagon's center, AZ A must be in the left third, AZ B
- * in the bottom third, and AZ C in the right third.
- */
-function findMisplacedZones(
+/** Reports the AZ labels that are outside their zone's band. */
+const findMisplacedZones = (
   { items }: RenderedPicture,
-  { group }: QuestionPicture['boxes'],
-): readonly string[] {
-  if (!group) return [];
-  const { x, y } = center(group);
-  return items.flatMap((item) => {
+  boxes: QuestionPicture['boxes'],
+): readonly string[] =>
+  items.flatMap((item) => {
     if (item.kind !== 'text' || !/^zone:.\.name$/.test(item.id)) return [];
-    const degrees = (Math.atan2(item.x - x, y - item.y) * 180) / Math.PI;
-    const az = Math.abs(degrees) > 120 ? 'B' : degrees < 0 ? 'A' : 'C';
-    return az === item.text ? [] : `labels AZ ${az} as ${item.text}`;
+    const band = boxes[`zone:${item.text}`];
+    return band && (item.y < band.y || item.y > band.y + band.h) ? `misplaces AZ ${item.text}` : [];
   });
-}
 
 /**
  * Returns every way in which the picture contradicts its caption or the run. If `isQuestionCaption`

@@ -134,11 +134,51 @@ it('question 7 shows the writer committing to both sets during the repair', asyn
   await actUntil(question, ({ group }) => group.segments.length > 6);
   const { commits } = question.player.view().counters;
   expect(commits).toBeGreaterThan(before);
-  for (const { scene } of pictures(question)) {
-    expect(sceneTexts(scene)).toEqual(expect.arrayContaining(['Writer', `${commits} commits`]));
-    expect(sceneItems(scene).filter(({ id }) => id.endsWith('wire.redo'))).toHaveLength(2);
+  for (const { scene, boxes } of pictures(question)) {
+    const items = sceneItems(scene);
+    expect(items.filter(({ role }) => role === 'seal')).toHaveLength(2);
+    expect(items.filter(({ id }) => /^wire:W-[ABC]\d\.wire$/.test(id))).toHaveLength(7);
+    expect(Object.keys(boxes).filter((id) => /^[ABC]3$/.test(id))).toEqual(['A3']);
     expect(findIllegibleTexts(scene)).toEqual([]);
   }
+  expect(sceneTexts(pictures(question)[0]!.scene).join()).toMatch(/old.*new/);
+});
+
+describe('question 9', () => {
+  it('shows all 42 segments, and highlights none before the insert', async () => {
+    const { redo } = sceneColors('light');
+    const [large, laptop, , , phone] = pictures(await openTestQuestion('row', true));
+    for (const picture of [large, laptop, phone]) {
+      const chips = sceneItems(picture!.scene).filter(({ id }) =>
+        /segment-\d\/\w(?:@\w+)?$/.test(id),
+      );
+      expect(chips).toHaveLength(42);
+      expect(chips.filter((item) => 'fill' in item && item.fill === redo)).toEqual([]);
+    }
+  });
+
+  it('shows the word on its page in the writer', async () => {
+    const question = await openTestQuestion('row', true);
+    await question.runAction();
+    const [large, laptop, , , phone] = pictures(question);
+    for (const picture of [large, laptop, phone])
+      expect(sceneTexts(picture!.scene).join()).toMatch(/page 13.*sun,[\d ]*tea,[\d ]*tiger/);
+  });
+
+  it('wires only the six nodes of the row’s group, out of twelve', async () => {
+    const question = await openTestQuestion('row', true);
+    await actUntil(question, ({ view }) => view.hosts.length === 12);
+    await question.runAction();
+    expect(question.caption().detail).toMatch(/^PG 1 .* The other nodes do not\.$/);
+    const members = question.player.view().groups[1]!.segments.map(({ host }) => host);
+    for (const { scene } of pictures(question)) {
+      const wired = sceneItems(scene).flatMap(
+        ({ id }) => /^wire:W-([ABC]\d)\./.exec(id)?.[1] ?? [],
+      );
+      expect(wired).toEqual(members);
+    }
+    expect((await question.reload()).caption().headline).toBe(question.caption().headline);
+  });
 });
 
 it('question 8 draws the second group as large as the first', async () => {

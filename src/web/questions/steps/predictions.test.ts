@@ -90,7 +90,7 @@ it.each([
   ['quorum', /of 4|quorum/],
   ['zone', /of 4|quorum/],
   ['growth', /room for/],
-  ['row', /PG \?/],
+  ['row', /your row|page \d|acks/],
   ['odds', /pyramids|dinosaurs|Earth/],
   ['three', /copies|“/],
 ] as const)('%s: the picture does not show %s before the choice', async (name, giveaway) => {

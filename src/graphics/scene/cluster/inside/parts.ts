@@ -139,6 +139,10 @@ interface SheetStyle {
   readonly changedIds?: readonly (string | null)[];
 }
 
+/** Leaves out a key that is so long that the row's values would not fit. */
+const keyPrefix = (pen: Pen, key: string, { font }: CanvasFont, sheet: Rect): string =>
+  pen.measure(key, font) < sheet.w / 2 ? `${key} ` : '';
+
 /** Draws a page with its lines, or a dashed outline if there is no page. */
 export function drawSheet(
   pen: Pen,
@@ -165,11 +169,17 @@ export function drawSheet(
     const isChanged = changedIds.includes(id);
     const { face, fill } = isChanged ? changed : plain;
     if (isChanged) pen.rect(`${name}-${id}-tint`, 'state', row, 0, { fill: colors.redo }, 0.28);
-    pen.text(`${name}-${id}`, `${key} ${text}`, x + 10, baselineAt(center(row).y, face), {
-      face,
-      fill,
-      maxWidth: box.w - 16,
-    });
+    pen.text(
+      `${name}-${id}`,
+      `${keyPrefix(pen, key, plain.face, box)}${text}`,
+      x + 10,
+      baselineAt(center(row).y, face),
+      {
+        face,
+        fill,
+        maxWidth: box.w - 16,
+      },
+    );
     labels.reserve(row);
   }
 }

@@ -16,6 +16,9 @@ import type { ClusterLayout, ClusterShape, Frame, ZoneShape } from './types.ts';
 const STACKED_LABEL_BAND_PX = 52;
 const SIDE_LABEL_PX = 34;
 
+const maxSegmentsPerNode = ({ zones }: ClusterModel): number =>
+  Math.max(0, ...zones.flatMap(({ nodes }) => nodes.map(({ segments }) => segments.length)));
+
 export const shapeOf = (model: ClusterModel): ClusterShape => ({
   zones: model.zones.map(({ az, instances, nodes, folded }) => ({
     az,
@@ -28,7 +31,8 @@ export const shapeOf = (model: ClusterModel): ClusterShape => ({
   pinnedId: model.zones.some(({ instances }) => instances.length > 2) ? model.pinnedId : null,
   hasClient: model.client !== null,
   hasRestoredVolume: model.services.some(({ id }) => id === 'restored'),
-  disk: model.disk,
+  disk: model.disk === 'all segments' ? 'segments' : model.disk,
+  segmentCount: model.disk === 'all segments' ? maxSegmentsPerNode(model) : 0,
   hasSpans: model.log.spans !== null,
   columnCount: model.log.isWhole ? model.log.columns.length : null,
 });

@@ -46,11 +46,20 @@ export function layoutRows(
 }
 
 /** Returns the width left of the logs, for names, and right of them, for pages and the magnifier. */
-function margins({ disk }: ClusterShape, { isNarrow, nodeW }: Frame, isStacked: boolean) {
-  if (isStacked) return [6, disk === 'nothing' ? 6 : 32];
+function margins(shape: ClusterShape, { isNarrow, nodeW }: Frame, isStacked: boolean) {
+  const { disk, segmentCount } = shape;
+  const segmentsPx = Math.min(
+    segmentCount * 42,
+    nodeW * (isNarrow ? 0.58 : 0.44),
+    isNarrow ? Infinity : nodeW - 240,
+  );
+  if (isStacked) return [6, disk === 'nothing' ? 6 : Math.max(32, segmentsPx + 5)];
   if (isNarrow) return [nodeW < 260 ? 52 : 112, 26];
   const diskPx = { nothing: 0, pages: 56, segments: nodeW < 620 ? 98 : 144 }[disk];
-  return [clamp(Math.round(nodeW * 0.22), nodeW < 420 ? 104 : 124, 136), diskPx + 44];
+  return [
+    clamp(Math.round(nodeW * 0.22), nodeW < 420 ? 104 : 124, 136),
+    Math.max(diskPx, segmentsPx) + 44,
+  ];
 }
 
 export function layoutColumns(shape: ClusterShape, frame: Frame, isStacked: boolean): LogColumns {
@@ -121,7 +130,8 @@ export function placeNode(
   const hasDisk = shape.disk !== 'nothing';
   if (isStacked) {
     const logY = Math.round(bottom(box) - h * 0.29);
-    const disk = rect(columns.right + 2, logY - recordH / 2 - 1, 27, recordH + 2);
+    const diskW = right(box) - columns.right - 5;
+    const disk = rect(columns.right + 2, logY - recordH / 2 - 1, diskW, recordH + 2);
     return { ...base, ...placeStackedLabels(box), logY, disk: hasDisk ? disk : null };
   }
   const isTall = h >= TWO_LINE_ROW_PX && columns.left - box.x > 60;

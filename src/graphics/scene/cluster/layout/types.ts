@@ -10,6 +10,8 @@ export interface ClusterShape {
   readonly hasClient: boolean;
   readonly hasRestoredVolume: boolean;
   readonly disk: 'pages' | 'segments' | 'nothing';
+  /** The number of segments that each row must have space for, or 0 to show as many as fit. */
+  readonly segmentCount: number;
   readonly hasSpans: boolean;
   /** The number of columns that must all be shown, or null to show as many as fit. */
   readonly columnCount: number | null;

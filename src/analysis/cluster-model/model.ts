@@ -9,7 +9,7 @@ import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { ComponentStatus } from '../../status/components/component-status.ts';
-import type { Interior } from './inside/interior.ts';
+import type { Interior } from './interior-model.ts';
 
 /** Alternative wordings of one label, longest first. */
 export type Wordings = readonly string[];

@@ -1,4 +1,5 @@
 /** The inside of an instance: its buffer cache, and the redo of its latest transaction. */
+
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { getInstance } from '../../../sim/aurora/view/view-actors.ts';
@@ -7,39 +8,9 @@ import { type Lsn, type PageNo, SYSTEM_TXN } from '../../../sim/database/ids.ts'
 import { peekPage } from '../../../sim/database/pages/page-cache.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { PageReadLifecycle } from '../../history/page-read-lifecycle.ts';
+import type { InstanceInterior, InstanceRecord } from '../interior-model.ts';
 import type { ClusterSource, Opened } from '../options.ts';
-import { type PageImage, pageImage, rowLine } from './page-image.ts';
-
-export interface InstanceRecord {
-  readonly lsn: Lsn;
-  readonly page: PageNo;
-  /** What it changes, such as "row" or "commit". */
-  readonly name: string;
-  /** The line of the shown page that it changed, if any. */
-  readonly lineId: string | null;
-  /**
-   * A writer's record is `pending` until it is `durable`. A replica's is `waiting` until then, and
-   * is `skipped` if its page is not cached.
-   */
-  readonly state: 'pending' | 'durable' | 'waiting' | 'applied' | 'skipped';
-  /** When it was produced, applied or skipped. */
-  readonly atUs: Micros;
-}
-
-export interface InstanceInterior {
-  readonly kind: 'instance';
-  readonly isWriter: boolean;
-  readonly isRunning: boolean;
-  readonly capacity: number;
-  /** In page order. A changed page has redo that is not durable yet, so it cannot be evicted. */
-  readonly cache: readonly { readonly page: PageNo; readonly isChanged: boolean }[];
-  readonly page: PageImage | null;
-  readonly isPageChosen: boolean;
-  readonly records: readonly InstanceRecord[];
-  /** The statement that produced the records, or an empty string. */
-  readonly statement: string;
-  readonly evicted: { readonly page: PageNo; readonly atUs: Micros } | null;
-}
+import { pageImage, rowLine } from './page-image.ts';
 
 const MAX_RECORDS = 6;
 

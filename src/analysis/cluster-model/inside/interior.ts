@@ -1,10 +1,9 @@
 /** Derives what an opened storage node or instance shows. It runs after every event, so it reads little. */
+import type { Interior } from '../interior-model.ts';
 import type { LogModel } from '../model.ts';
 import type { ClusterOptions, ClusterSource } from '../options.ts';
-import { deriveInstanceInterior, type InstanceInterior } from './instance.ts';
-import { deriveNodeInterior, type NodeInterior } from './node.ts';
-
-export type Interior = NodeInterior | InstanceInterior;
+import { deriveInstanceInterior } from './instance.ts';
+import { deriveNodeInterior } from './node.ts';
 
 /** What a machine did before this many events no longer counts as recent. */
 const MAX_RECENT_EVENTS = 500;

@@ -1,58 +1,18 @@
 /** The inside of a storage node: its memory, and one of the segments on its disk. */
+
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { pageRecordsBetween } from '../../../sim/aurora/storage/rebuild-page.ts';
 import type { Segment } from '../../../sim/aurora/storage/segment.ts';
 import type { HostView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { getSegment, getStorageNode, type World } from '../../../sim/aurora/view/view-actors.ts';
-import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../../sim/database/ids.ts';
 import type { PageReadLifecycle } from '../../history/page-read-lifecycle.ts';
+import type { NodeInterior, PageLane } from '../interior-model.ts';
 import type { LogModel } from '../model.ts';
 import type { ClusterSource, Opened } from '../options.ts';
-import { deriveOpenedPage, type OpenedPage } from './opened-page.ts';
+import { deriveOpenedPage } from './opened-page.ts';
 import { pageKind } from './page-image.ts';
-import { recentSteps, type StepRun } from './steps.ts';
-
-/** The records and versions of one page. */
-export interface PageLane {
-  readonly page: PageNo;
-  readonly kind: string;
-  /** The columns that hold a record of the page. A merged record is part of the newest version. */
-  readonly records: readonly { readonly column: number; readonly isMerged: boolean }[];
-  /** The LSNs of the versions on disk, oldest first. */
-  readonly versions: readonly Lsn[];
-  /** The number of records that the newest version lacks. */
-  readonly waitingCount: number;
-  readonly isCorrupt: boolean;
-}
-
-export interface NodeInterior {
-  readonly kind: 'node';
-  /** A `down` node has lost its memory, and a `destroyed` one also its disk. */
-  readonly state: 'running' | 'down' | 'destroyed';
-  /** The segment that is shown, or null if the node has none. */
-  readonly segment: {
-    readonly group: GroupId;
-    readonly isTail: boolean;
-    readonly recordCount: number;
-  } | null;
-  /** The number of records that wait in memory for the disk. */
-  readonly queuedCount: number;
-  /** The columns of the log that those records belong to. */
-  readonly queuedColumns: readonly number[];
-  /** The page cache, most recently used first. */
-  readonly cache: readonly PageNo[];
-  /** The most interesting page comes first. */
-  readonly lanes: readonly PageLane[];
-  /** Null under load, when the steps follow each other too quickly to read. */
-  readonly lastRun: StepRun | null;
-  readonly litSteps: readonly number[];
-  /** The first and last of the only steps to label, or null to label all eight. */
-  readonly labeledSteps: readonly [number, number] | null;
-  readonly page: OpenedPage | null;
-  /** False if the page is shown because of a followed read, so that it cannot be closed. */
-  readonly isPageChosen: boolean;
-}
+import { recentSteps } from './steps.ts';
 
 type Columns = Pick<LogModel, 'columns' | 'lsnsPerColumn'>;
 

@@ -1,39 +1,15 @@
 /** One page of a segment: its version on disk, its newer redo records, and its image in memory. */
+
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { pageRecordsBetween, versionIndexAt } from '../../../sim/aurora/storage/rebuild-page.ts';
 import type { Segment } from '../../../sim/aurora/storage/segment.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import type { Lsn, PageNo } from '../../../sim/database/ids.ts';
+import type { PageNo } from '../../../sim/database/ids.ts';
 import { applyDelta, type PageDelta } from '../../../sim/database/pages/delta.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
-import type { Micros } from '../../../sim/engine/time.ts';
 import type { PageReadLifecycle } from '../../history/page-read-lifecycle.ts';
-import { findChange, type PageImage, pageImage, rowLine } from './page-image.ts';
-
-export interface PageRecord {
-  readonly lsn: Lsn;
-  /** The line that it changes, or null if it changes none. */
-  readonly lineId: string | null;
-  /** The change, such as "chair → lamp". */
-  readonly text: string;
-  /** A `later` record is above the read point, so the read skips it. */
-  readonly state: 'applied' | 'waiting' | 'later';
-}
-
-export interface OpenedPage {
-  readonly stored: PageImage;
-  readonly versionCount: number;
-  /** The reconstructed image, or null if the node has none in memory. */
-  readonly built: PageImage | null;
-  /** The newest records that `stored` lacks, oldest first. `recordCount` counts all of them. */
-  readonly records: readonly PageRecord[];
-  readonly recordCount: number;
-  readonly readPoint: Lsn | null;
-  /** True while a read waits for the disk to return `stored`. */
-  readonly isLoading: boolean;
-  /** The record that is being applied, and the time that this takes. */
-  readonly applying: { readonly lsn: Lsn; readonly fromUs: Micros; readonly toUs: Micros } | null;
-}
+import type { OpenedPage, PageRecord } from '../interior-model.ts';
+import { findChange, pageImage, rowLine } from './page-image.ts';
 
 const MAX_RECORDS = 12;
 

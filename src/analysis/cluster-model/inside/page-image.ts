@@ -1,25 +1,11 @@
 /** Turns a page of any kind into lines of text, and finds the line that a redo record changes. */
+
 import { displayKey, withDisplayKey } from '../../../sim/database/collation.ts';
-import type { Lsn, PageNo, Row } from '../../../sim/database/ids.ts';
+import type { Row } from '../../../sim/database/ids.ts';
 import { pageIndexesInBitmap } from '../../../sim/database/pages/layout.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
 import { plural } from '../../../text/format.ts';
-
-export interface PageLine {
-  /** Identifies the line across versions of the page. */
-  readonly id: string;
-  readonly key: string;
-  readonly text: string;
-}
-
-/** One version of a page. */
-export interface PageImage {
-  readonly no: PageNo;
-  readonly lsn: Lsn;
-  /** What the page holds, such as "undo". Empty for a page of table rows. */
-  readonly kind: string;
-  readonly lines: readonly PageLine[];
-}
+import type { PageImage, PageLine } from '../interior-model.ts';
 
 const KIND_NAMES: Readonly<Record<Page['body']['kind'], string>> = {
   leaf: '',

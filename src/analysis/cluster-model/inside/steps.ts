@@ -1,21 +1,10 @@
 /** Finds which of a storage node's eight steps (SIGMOD'17 Figure 4) a segment has just run. */
+
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
-import type { Lsn, PageNo } from '../../../sim/database/ids.ts';
-import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount } from '../../../text/format.ts';
-import type { Wordings } from '../model.ts';
-
-export interface StepRun {
-  /** From 1. A node writes a batch and sorts it in one event, which makes two steps. */
-  readonly steps: readonly number[];
-  readonly wordings: Wordings;
-  readonly atUs: Micros;
-  /** The records or the page that it worked on. */
-  readonly lsns?: { readonly first: Lsn; readonly last: Lsn };
-  readonly page?: PageNo;
-}
+import type { StepRun } from '../interior-model.ts';
 
 function describeStep(note: AuroraNote, { segments }: GroupView): Omit<StepRun, 'atUs'> | null {
   const run = (steps: readonly number[], ...wordings: string[]) => ({ steps, wordings });

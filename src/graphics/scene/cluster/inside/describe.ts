@@ -1,8 +1,11 @@
 /** Describes the inside of an opened machine for screen readers. */
-import type { InstanceInterior } from '../../../../analysis/cluster-model/inside/instance.ts';
-import type { NodeInterior, PageLane } from '../../../../analysis/cluster-model/inside/node.ts';
-import type { OpenedPage } from '../../../../analysis/cluster-model/inside/opened-page.ts';
-import type { PageImage } from '../../../../analysis/cluster-model/inside/page-image.ts';
+import type {
+  InstanceInterior,
+  NodeInterior,
+  OpenedPage,
+  PageImage,
+  PageLane,
+} from '../../../../analysis/cluster-model/interior-model.ts';
 import type { NodeModel } from '../../../../analysis/cluster-model/model.ts';
 import { formatCount } from '../../../../text/format.ts';
 

@@ -2,7 +2,7 @@
 import type {
   InstanceInterior,
   InstanceRecord,
-} from '../../../../analysis/cluster-model/inside/instance.ts';
+} from '../../../../analysis/cluster-model/interior-model.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { FrameDisplay } from '../display.ts';

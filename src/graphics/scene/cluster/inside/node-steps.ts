@@ -1,5 +1,5 @@
 /** Draws the numbers and names of a storage node's eight steps (SIGMOD'17 Figure 4). */
-import type { NodeInterior } from '../../../../analysis/cluster-model/inside/node.ts';
+import type { NodeInterior } from '../../../../analysis/cluster-model/interior-model.ts';
 import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
 import type { Point } from '../../drawing/display-list.ts';
 import { center, rect } from '../../drawing/geometry.ts';

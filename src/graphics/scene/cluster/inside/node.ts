@@ -1,5 +1,5 @@
 /** Draws an opened storage node: its memory, its log, and the records and versions of a few pages. */
-import type { NodeInterior } from '../../../../analysis/cluster-model/inside/node.ts';
+import type { NodeInterior } from '../../../../analysis/cluster-model/interior-model.ts';
 import type { LogModel, NodeModel } from '../../../../analysis/cluster-model/model.ts';
 import { formatCount, plural } from '../../../../text/format.ts';
 import { bottom, center, rect, right } from '../../drawing/geometry.ts';

@@ -2,12 +2,13 @@
  * Draws one page of an opened storage node. The stored version and the log are on disk, at the
  * right. A ribbon leads from each applied record to the row that it changed in memory, at the left.
  */
+
 import { pathRound } from 'd3-path';
-import type { NodeInterior } from '../../../../analysis/cluster-model/inside/node.ts';
 import type {
+  NodeInterior,
   OpenedPage,
   PageRecord,
-} from '../../../../analysis/cluster-model/inside/opened-page.ts';
+} from '../../../../analysis/cluster-model/interior-model.ts';
 import type { LogModel, NodeModel } from '../../../../analysis/cluster-model/model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';

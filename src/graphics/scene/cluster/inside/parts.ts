@@ -1,5 +1,5 @@
 /** The parts that the insides of storage nodes and instances share. */
-import type { PageImage, PageLine } from '../../../../analysis/cluster-model/inside/page-image.ts';
+import type { PageImage, PageLine } from '../../../../analysis/cluster-model/interior-model.ts';
 import type { Wordings } from '../../../../analysis/cluster-model/model.ts';
 import type { Point, Rect, StrokeStyle } from '../../drawing/display-list.ts';
 import { bottom, center, encloses, overlaps, rect, right } from '../../drawing/geometry.ts';

@@ -1,0 +1,130 @@
+/** The plain data that the inside of an opened machine draws. The `inside` folder derives it. */
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import type { Lsn, PageNo } from '../../sim/database/ids.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+
+export type Interior = NodeInterior | InstanceInterior;
+
+/** The records and versions of one page. */
+export interface PageLane {
+  readonly page: PageNo;
+  readonly kind: string;
+  /** The columns that hold a record of the page. A merged record is part of the newest version. */
+  readonly records: readonly { readonly column: number; readonly isMerged: boolean }[];
+  /** The LSNs of the versions on disk, oldest first. */
+  readonly versions: readonly Lsn[];
+  /** The number of records that the newest version lacks. */
+  readonly waitingCount: number;
+  readonly isCorrupt: boolean;
+}
+
+export interface NodeInterior {
+  readonly kind: 'node';
+  /** A `down` node has lost its memory, and a `destroyed` one also its disk. */
+  readonly state: 'running' | 'down' | 'destroyed';
+  /** The segment that is shown, or null if the node has none. */
+  readonly segment: {
+    readonly group: GroupId;
+    readonly isTail: boolean;
+    readonly recordCount: number;
+  } | null;
+  /** The number of records that wait in memory for the disk. */
+  readonly queuedCount: number;
+  /** The columns of the log that those records belong to. */
+  readonly queuedColumns: readonly number[];
+  /** The page cache, most recently used first. */
+  readonly cache: readonly PageNo[];
+  /** The most interesting page comes first. */
+  readonly lanes: readonly PageLane[];
+  /** Null under load, when the steps follow each other too quickly to read. */
+  readonly lastRun: StepRun | null;
+  readonly litSteps: readonly number[];
+  /** The first and last of the only steps to label, or null to label all eight. */
+  readonly labeledSteps: readonly [number, number] | null;
+  readonly page: OpenedPage | null;
+  /** False if the page is shown because of a followed read, so that it cannot be closed. */
+  readonly isPageChosen: boolean;
+}
+
+export interface StepRun {
+  /** From 1. A node writes a batch and sorts it in one event, which makes two steps. */
+  readonly steps: readonly number[];
+  /** What it did, longest wording first. */
+  readonly wordings: readonly string[];
+  readonly atUs: Micros;
+  /** The records or the page that it worked on. */
+  readonly lsns?: { readonly first: Lsn; readonly last: Lsn };
+  readonly page?: PageNo;
+}
+
+export interface PageRecord {
+  readonly lsn: Lsn;
+  /** The line that it changes, or null if it changes none. */
+  readonly lineId: string | null;
+  /** The change, such as "chair → lamp". */
+  readonly text: string;
+  /** A `later` record is above the read point, so the read skips it. */
+  readonly state: 'applied' | 'waiting' | 'later';
+}
+
+export interface OpenedPage {
+  readonly stored: PageImage;
+  readonly versionCount: number;
+  /** The reconstructed image, or null if the node has none in memory. */
+  readonly built: PageImage | null;
+  /** The newest records that `stored` lacks, oldest first. `recordCount` counts all of them. */
+  readonly records: readonly PageRecord[];
+  readonly recordCount: number;
+  readonly readPoint: Lsn | null;
+  /** True while a read waits for the disk to return `stored`. */
+  readonly isLoading: boolean;
+  /** The record that is being applied, and the time that this takes. */
+  readonly applying: { readonly lsn: Lsn; readonly fromUs: Micros; readonly toUs: Micros } | null;
+}
+
+export interface PageLine {
+  /** Identifies the line across versions of the page. */
+  readonly id: string;
+  readonly key: string;
+  readonly text: string;
+}
+
+/** One version of a page. */
+export interface PageImage {
+  readonly no: PageNo;
+  readonly lsn: Lsn;
+  /** What the page holds, such as "undo". Empty for a page of table rows. */
+  readonly kind: string;
+  readonly lines: readonly PageLine[];
+}
+
+export interface InstanceRecord {
+  readonly lsn: Lsn;
+  readonly page: PageNo;
+  /** What it changes, such as "row" or "commit". */
+  readonly name: string;
+  /** The line of the shown page that it changed, if any. */
+  readonly lineId: string | null;
+  /**
+   * A writer's record is `pending` until it is `durable`. A replica's is `waiting` until then, and
+   * is `skipped` if its page is not cached.
+   */
+  readonly state: 'pending' | 'durable' | 'waiting' | 'applied' | 'skipped';
+  /** When it was produced, applied or skipped. */
+  readonly atUs: Micros;
+}
+
+export interface InstanceInterior {
+  readonly kind: 'instance';
+  readonly isWriter: boolean;
+  readonly isRunning: boolean;
+  readonly capacity: number;
+  /** In page order. A changed page has redo that is not durable yet, so it cannot be evicted. */
+  readonly cache: readonly { readonly page: PageNo; readonly isChanged: boolean }[];
+  readonly page: PageImage | null;
+  readonly isPageChosen: boolean;
+  readonly records: readonly InstanceRecord[];
+  /** The statement that produced the records, or an empty string. */
+  readonly statement: string;
+  readonly evicted: { readonly page: PageNo; readonly atUs: Micros } | null;
+}

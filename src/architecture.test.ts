@@ -138,7 +138,14 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   'lessons/incidents': { imports: ['analysis/operations', 'scenario', ...model, 'd3-array'] },
   'lessons/practice': {
-    imports: ['lessons/questions', 'graphics/scene', 'scenario', ...model, 'd3-array'],
+    imports: [
+      'lessons/questions',
+      'graphics/scene',
+      'analysis/cluster-model',
+      'scenario',
+      ...model,
+      'd3-array',
+    ],
   },
   'lessons/course': { imports: ['lessons/practice', 'lessons/questions'] },
   'graphics/render': {

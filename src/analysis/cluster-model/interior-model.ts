@@ -3,7 +3,13 @@ import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
-export type Interior = NodeInterior | InstanceInterior;
+/** A page with all its newer records spelled out, so that the reader can reconstruct it by hand. */
+export interface RecordListInterior extends Pick<OpenedPage, 'stored' | 'built' | 'records'> {
+  readonly kind: 'record list';
+  readonly readPoint: Lsn;
+}
+
+export type Interior = NodeInterior | InstanceInterior | RecordListInterior;
 
 /** The records and versions of one page. */
 export interface PageLane {

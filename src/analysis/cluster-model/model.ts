@@ -110,6 +110,8 @@ export interface NodeModel extends MachineModel {
   readonly marks: readonly RecordMark[] | null;
   /** The SCL to mark under the log, or null to mark none. */
   readonly scl: Lsn | null;
+  /** Shows each segment as a log of its own. `marks` is then null. */
+  readonly lanes?: readonly SegmentLane[];
   /** The wire from the writer, or null if the node has no segment of the followed group. */
   readonly wire: WireState | null;
   readonly segments: readonly SegmentModel[];
@@ -121,6 +123,12 @@ export interface NodeModel extends MachineModel {
     readonly applied: readonly Lsn[];
     readonly left: readonly Lsn[];
   } | null;
+}
+
+export interface SegmentLane {
+  readonly note: Note;
+  readonly marks: readonly RecordMark[];
+  readonly scl: Lsn | null;
 }
 
 export interface SegmentModel {

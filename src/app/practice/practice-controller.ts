@@ -1,4 +1,7 @@
-import { type Problem, type ProblemScene, parseAnswer } from '../../lessons/practice/problem.ts';
+import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
+import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
+import type { FrameDisplay } from '../../graphics/scene/cluster/display.ts';
+import { type Problem, parseAnswer } from '../../lessons/practice/problem.ts';
 import { PRACTICE_QUESTIONS } from '../../lessons/practice/titles.ts';
 import {
   isPracticeName,
@@ -7,6 +10,7 @@ import {
   type QuestionName,
 } from '../../lessons/questions/names.ts';
 import { quoteValue } from '../../scenario/quote.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { assert } from '../../sim/engine/assert.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
@@ -14,6 +18,7 @@ import { formatList } from '../../text/format.ts';
 import { DEFAULT_PLAYBACK_RATE } from '../player/playback.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import { LifecycleTracker } from '../selectors/lifecycle-tracker.ts';
 import type { AppStore } from '../store/app-store.ts';
 import { FIRST_SCREEN } from '../store/navigation/screen.ts';
 import { MAX_SEED, type PracticeAddress } from './practice-address.ts';
@@ -22,6 +27,11 @@ import { MAX_SEED, type PracticeAddress } from './practice-address.ts';
 export interface Attempt extends PracticeAddress {
   readonly name: PracticeName;
   readonly problem: Problem;
+}
+
+interface ProblemFrame {
+  readonly model: ClusterModel;
+  readonly time: Omit<FrameDisplay, 'theme'>;
 }
 
 interface PracticeDeps {
@@ -50,10 +60,13 @@ export class PracticeController {
   readonly #origins = new Map<PracticeName, QuestionName>();
   #createProblem: ((name: PracticeName, seed: number) => Problem) | null = null;
   #current: Attempt | null = null;
+  readonly #lifecycles: LifecycleTracker;
+  #drawn: { attempt: Attempt; view: ClusterView; model: ClusterModel } | null = null;
 
   constructor(deps: PracticeDeps) {
     this.#deps = deps;
     const { store, questions, player } = deps;
+    this.#lifecycles = new LifecycleTracker(player);
     store.subscribe(({ screen }, before) => screen !== before.screen && this.#followScreen());
     questions.subscribe(() => this.#hasLostRun() && this.#followScreen());
     // A file or the console API has changed the run, which the problem then no longer describes.
@@ -131,14 +144,36 @@ export class PracticeController {
     this.#show({ ...attempt, step }, by > 0 && !this.#deps.reducedMotion());
   }
 
-  /** Only “Show me” follows the player. */
-  sceneOf({ problem, answer, step: number }: Attempt): ProblemScene {
+  /** Returns what the picture shows, and its playback state. Only “Show me” follows the player. */
+  frameOf(attempt: Attempt): ProblemFrame {
     const { player, reducedMotion } = this.#deps;
-    const step = problem.steps[number - 1] ?? null;
+    const { problem, answer } = attempt;
+    const step = problem.steps[attempt.step - 1] ?? null;
     const isLive = step !== null && player.run() === problem.run;
-    const shownUs = isLive ? player.shownUs() : problem.view.timeUs;
-    const time = { shownUs, rateUs: player.rateUs(), reducedMotion: reducedMotion() };
-    return { answer, step, time, view: isLive ? player.view() : problem.view };
+    const view = isLive ? player.view() : problem.posed.view;
+    if (this.#drawn?.attempt !== attempt || this.#drawn.view !== view) {
+      const source = isLive ? this.#liveSource() : problem.posed;
+      this.#drawn = { attempt, view, model: problem.modelOf({ answer, step, source }) };
+    }
+    const time = {
+      shownUs: isLive ? player.shownUs() : view.timeUs,
+      rateUs: player.rateUs(),
+      isPlaying: isLive && player.isPlaying(),
+      reducedMotion: reducedMotion(),
+    };
+    return { model: this.#drawn.model, time };
+  }
+
+  #liveSource(): ClusterSource {
+    const { player } = this.#deps;
+    const view = player.view();
+    const [group] = view.groups;
+    assert(group, 'the volume has a protection group');
+    return {
+      ...{ view, group, ...this.#lifecycles.current() },
+      eventsNewestFirst: () => this.#lifecycles.eventsNewestFirst(),
+      inspect: player.inspect,
+    };
   }
 
   #createAttempt(name: PracticeName, seed: number): Attempt {
@@ -166,8 +201,8 @@ export class PracticeController {
 
   #show(attempt: Attempt, plays = false): void {
     const { player } = this.#deps;
-    const { run, steps, view } = attempt.problem;
-    const { fromUs, idleFromUs, toUs = view.timeUs } = steps[attempt.step - 1] ?? {};
+    const { run, steps, posed } = attempt.problem;
+    const { fromUs, idleFromUs, toUs = posed.view.timeUs } = steps[attempt.step - 1] ?? {};
     const startUs = plays ? (fromUs ?? toUs) : toUs;
     this.#attempts.set(attempt.name, attempt);
     player.batch(() => {

@@ -35,7 +35,7 @@ export const CONSISTENCY_POINT_STEPS: readonly StoryStep[] = [
     id: 'pgcl',
     title: 'Six different logs',
     intro:
-      'In this new cluster, the network loses messages, so the six segments of PG 0 have different logs. Each line of the Log view is one segment, and a record shrinks to a tick once all six have it. A segment’s acks report its [[segment complete LSN (SCL)|SCL]]: its last record before any gap. Send more records. Up to which LSN does a write quorum have all of them?',
+      'In this new cluster, the network loses messages, so the six segments of PG 0 have different logs. Each row of the Log view is one segment, and a cross marks a record that it missed. A segment’s acks report its [[segment complete LSN (SCL)|SCL]]: its last record before any gap. Send more records. Up to which LSN does a write quorum have all of them?',
     view: 'log',
     focus: ['group:0'],
     opening: RAGGED_LOGS,

@@ -23,7 +23,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       id: 'lost',
       title: 'A message is lost',
       intro:
-        'In the Log view, each line is a [[segment]] and each column is a [[redo record]]. The writer has sent one row’s records to six segments, but the network dropped the message to node C3. Does the commit wait for C3? Does C3 notice?',
+        'In the Log view, each row is a [[segment]] and each column is a [[redo record]]. The writer has sent one row’s records to six segments, but the network dropped the message to node C3. Does the commit wait for C3? Does C3 notice?',
       view: 'log',
       focus: ['node:C3', 'group:1'],
       action: { label: 'Run the simulation', autoplay: true },

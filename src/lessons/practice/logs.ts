@@ -1,9 +1,19 @@
-/** What the VDL and recovery problems share: the segments' logs, as a figure and as sentences. */
-import type { LogBand, LogFigure, LogRow } from '../../graphics/scene/practice/log-figure.ts';
+/** What the VDL and recovery problems share: the segments' logs, and their description. */
+import { ascending } from 'd3-array';
+import type { LogSpan } from '../../analysis/cluster-model/model.ts';
 import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
+import type { Micros } from '../../sim/engine/time.ts';
 import { formatList } from '../../text/format.ts';
+import type { TimedNote } from './recording.ts';
+
+export interface IssuedRecord extends LogRecord {
+  readonly issuedUs: Micros;
+}
+
+export const recordsOf = (mtrs: readonly TimedNote<'mtr-closed'>[]): readonly IssuedRecord[] =>
+  mtrs.flatMap(({ records, timeUs }) => records.map((each) => ({ ...each, issuedUs: timeUs })));
 
 export const hasRecord = ({ scl, ahead }: SegmentView, lsn: Lsn): boolean =>
   lsn <= scl || ahead.some(({ first, last }) => lsn >= first && lsn <= last);
@@ -11,55 +21,39 @@ export const hasRecord = ({ scl, ahead }: SegmentView, lsn: Lsn): boolean =>
 export const hasGap = ({ ahead }: SegmentView): boolean => ahead.length > 0;
 
 export const segmentsOf = ({ groups }: ClusterView): readonly SegmentView[] =>
-  groups.flatMap(({ segments }) => segments).toSorted((a, b) => (a.host < b.host ? -1 : 1));
+  groups.flatMap(({ segments }) => segments).toSorted((a, b) => ascending(a.host, b.host));
 
-/** Arranges the logs by Availability Zone or, if there are several protection groups, by group. */
-export function logBands(
+function describeLog(segment: SegmentView, records: readonly LogRecord[]): string {
+  const own = records.filter(({ group }) => group === segment.group).map(({ lsn }) => lsn);
+  const list = (isStored: boolean): string =>
+    formatList(own.filter((lsn) => hasRecord(segment, lsn) === isStored).map(String)) || 'none';
+  return `has ${list(true)}. It lacks ${list(false)}.`;
+}
+
+/** Lists the logs by Availability Zone or, if there are several protection groups, by group. */
+export function describeLogs(
   view: ClusterView,
   records: readonly LogRecord[],
-  annotate: (segment: SegmentView) => Partial<LogRow>,
-): readonly LogBand[] {
-  const band = (
-    label: string,
-    shortLabel: string,
-    includes: (segment: SegmentView) => boolean,
-  ): LogBand => ({
-    label,
-    shortLabel,
-    rows: segmentsOf(view)
-      .filter(includes)
-      .map((segment) => ({
-        name: segment.host,
-        records: records
-          .filter(({ group }) => group === segment.group)
-          .map(({ lsn }) => ({ lsn, isStored: hasRecord(segment, lsn) })),
-        ...annotate(segment),
-      })),
-  });
-  return view.groups.length > 1
-    ? view.groups.map(({ id }) =>
-        band(`Protection group ${id}`, `Protection group ${id}`, ({ group }) => group === id),
-      )
-    : view.zones.map(({ az }) =>
-        band(`Availability Zone ${az}`, `AZ ${az}`, (segment) => segment.az === az),
-      );
+  spans: readonly LogSpan[],
+  isSilent: (segment: SegmentView) => boolean = () => false,
+): readonly string[] {
+  const placeOf = ({ group, az }: SegmentView): string =>
+    view.groups.length > 1 ? `Protection group ${group}` : `Availability Zone ${az}`;
+  return [
+    ...spans.map(
+      ({ name, first, last }) => `${name ?? 'A mini-transaction'} spans LSN ${first} to ${last}.`,
+    ),
+    ...segmentsOf(view)
+      .toSorted((a, b) => a.group - b.group)
+      .map((segment) => {
+        const log = isSilent(segment) ? 'did not reply.' : describeLog(segment, records);
+        return `${placeOf(segment)}: ${segment.host} ${log}`;
+      }),
+  ];
 }
 
-function describeRow({ name, records }: LogRow): string {
-  if (!records) return `${name} did not reply.`;
-  const list = (stored: boolean): string =>
-    formatList(records.filter(({ isStored }) => isStored === stored).map(({ lsn }) => `${lsn}`));
-  return `${name} has ${list(true) || 'none'}. It lacks ${list(false) || 'none'}.`;
-}
-
-export const describeLogs = ({ spans, bands }: LogFigure): readonly string[] => [
-  ...spans.map(
-    ({ name, first, last }) => `${name ?? 'A mini-transaction'} spans LSN ${first} to ${last}.`,
-  ),
-  ...bands.flatMap(({ label, rows }) => rows.map((row) => `${label}: ${describeRow(row)}`)),
-];
-
-export const spanOf = (records: readonly LogRecord[]) => ({
+export const spanOf = (records: readonly LogRecord[]): LogSpan => ({
+  isClosed: true,
   first: Math.min(...records.map(({ lsn }) => lsn)),
   last: Math.max(...records.map(({ lsn }) => lsn)),
 });

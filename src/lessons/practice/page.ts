@@ -1,7 +1,10 @@
 /** Asks for a row at a read point. The solution is the row that a lagging replica's query returns. */
-import { pageScene, type RowChange } from '../../graphics/scene/practice/page-scene.ts';
-import type { Row } from '../../sim/database/ids.ts';
+import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
+import type { PageImage, RecordListInterior } from '../../analysis/cluster-model/interior-model.ts';
+import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
+import type { Lsn, Row } from '../../sim/database/ids.ts';
 import { assert } from '../../sim/engine/assert.ts';
+import { segmentsOf } from './logs.ts';
 import type { Problem, ProblemScene, SolutionStep } from './problem.ts';
 import { type Recording, recordRun, type TimedNote } from './recording.ts';
 import { readRowOnReplica, Script, SETTLE_US, updateRow } from './script.ts';
@@ -33,6 +36,10 @@ function scriptPage(seed: number) {
 }
 
 const rowOf = ({ values: [key, item] }: Row) => ({ key: `${key}`, item: `${item}` });
+
+interface RowChange extends ReturnType<typeof rowOf> {
+  readonly lsn: Lsn;
+}
 
 interface PageCase {
   readonly key: string;
@@ -91,17 +98,47 @@ function stepsOf(problem: PageCase, endUs: number): readonly SolutionStep[] {
   ];
 }
 
-function figureOf({ base, applied, changes }: PageCase, { answer, step, view }: ProblemScene) {
-  const done = applied.filter(({ timeUs }) => (step ? timeUs <= view.timeUs : answer !== null));
-  const last = done.at(-1);
+/** Until there is an answer or a step, no record is applied or marked as above the read point. */
+function recordList(
+  { base, applied, changes }: PageCase,
+  { answer, step, source }: ProblemScene,
+): RecordListInterior {
+  const imageOf = (lsn: Lsn, rows: readonly Row[]): PageImage => ({
+    no: base.page,
+    lsn,
+    kind: '',
+    lines: rows.map(rowOf).map(({ key, item }) => ({ id: key, key, text: item })),
+  });
+  const isRevealed = step !== null || answer !== null;
+  const last = applied.findLast(({ timeUs }) => (step ? timeUs <= source.view.timeUs : isRevealed));
+  const built = imageOf((last ?? base).lsn, last?.after ?? base.rows);
+  const stateOf = (lsn: Lsn) =>
+    lsn <= built.lsn ? 'applied' : isRevealed && lsn > base.readPoint ? 'later' : 'waiting';
   return {
-    oldRows: base.rows.map(rowOf),
-    rows: (last?.after ?? base.rows).map(rowOf),
-    pageLsn: (last ?? base).lsn,
-    changes,
+    kind: 'record list',
+    stored: imageOf(base.lsn, base.rows),
+    built: isRevealed ? built : null,
+    records: changes.map(({ lsn, key, item }) => ({
+      lsn,
+      lineId: key,
+      text: `row ${key} = ${item}`,
+      state: stateOf(lsn),
+    })),
     readPoint: base.readPoint,
-    marksReadPoint: step !== null || answer !== null,
   };
+}
+
+function modelOf(problem: PageCase, scene: ProblemScene): ClusterModel {
+  const { source, step } = scene;
+  const { segment, instance } = problem.base;
+  const id = segmentsOf(source.view).find((each) => each.id === segment)?.host;
+  assert(id, 'a storage node serves the read');
+  const model = deriveClusterModel(source, {
+    follows: step ? 'read' : null,
+    highlight: [id, instance],
+    hide: ['client', 'count', 'durable line', 'services', ...(step ? [] : (['messages'] as const))],
+  });
+  return { ...model, opened: { id, interior: recordList(problem, scene) } };
 }
 
 export function createPageProblem(seed: number): Problem {
@@ -113,7 +150,7 @@ export function createPageProblem(seed: number): Problem {
   const candidates = [...oldRows.filter((row) => row.key === key), ...changes];
   return {
     run,
-    view: recording.view,
+    posed: recording.posed,
     prompt: {
       headline: `What is row ${key} at read point ${base.readPoint}?`,
       detail:
@@ -129,6 +166,6 @@ export function createPageProblem(seed: number): Problem {
     solution,
     steps: stepsOf(problem, reading.toUs),
     judge: (answer) => ({ headline: judgeItem(problem, answer), detail: explain(problem) }),
-    draw: (scene, viewport) => pageScene(figureOf(problem, scene), viewport),
+    modelOf: (scene) => modelOf(problem, scene),
   };
 }

@@ -5,10 +5,9 @@
  *
  * A published seed must keep its problem, so a script's acts and random draws can never change.
  */
-import type { Picture, Viewport } from '../../graphics/scene/drawing/picture.ts';
-import type { LandingDisplayOptions } from '../../graphics/scene/landing/landing-moment.ts';
+import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
+import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
 import type { Run } from '../../scenario/run.ts';
-import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
 export interface Caption {
@@ -29,14 +28,13 @@ export interface ProblemScene {
   readonly answer: string | null;
   /** The current step of “Show me”, or null. */
   readonly step: SolutionStep | null;
-  readonly view: ClusterView;
-  readonly time: Omit<LandingDisplayOptions, 'theme'>;
+  readonly source: ClusterSource;
 }
 
 export interface Problem {
   readonly run: Run;
   /** The cluster at the moment that poses the problem. */
-  readonly view: ClusterView;
+  readonly posed: ClusterSource;
   readonly prompt: Caption;
   /** What the picture shows, as sentences for screen readers. */
   readonly facts: readonly string[];
@@ -49,7 +47,7 @@ export interface Problem {
   readonly steps: readonly SolutionStep[];
   /** Confirms the solution, or names the likely mistake behind any other answer. */
   judge(answer: string): Caption;
-  draw(scene: ProblemScene, viewport: Viewport): Picture['scene'];
+  modelOf(scene: ProblemScene): ClusterModel;
 }
 
 /** Returns an answer as it appears in a URL, such as "1006", "t1-t2" or "none". */

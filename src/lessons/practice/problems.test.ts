@@ -2,10 +2,13 @@
 import { createHash } from 'node:crypto';
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
+import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
+import { findIllegibleTexts, sceneItems, sceneTexts } from '../../graphics/scene/texts.testkit.ts';
 import { PRACTICE_NAMES } from '../questions/names.ts';
-import { formatAnswer, type Problem, parseAnswer } from './problem.ts';
+import { formatAnswer, type Problem, type ProblemScene, parseAnswer } from './problem.ts';
 import { createProblem } from './problems.ts';
+import { createProblemRenderer } from './renderer.ts';
 import { readLogs, SOLVERS } from './solver.testkit.ts';
 
 const REQUESTED_SEEDS = process.env['PRACTICE_SEEDS'];
@@ -20,32 +23,52 @@ const answersOf = ({ choices, isMultiple }: Problem): readonly string[] =>
       )
     : choices;
 
-function drawUnanswered({ draw, view }: Problem, widthPx = 1_440) {
-  const time = { shownUs: view.timeUs, rateUs: 500, reducedMotion: true };
-  const viewport = { widthPx, heightPx: 420, theme: 'light', measure: estimateTextWidth } as const;
-  const { actors, front } = draw({ answer: null, step: null, view, time }, viewport);
-  const items = [...actors, ...front];
-  const texts = items.flatMap((item) => (item.kind === 'text' ? item.text : []));
-  return { ids: items.map(({ id }) => id), text: texts.join(' ') };
+/** The picture on screens of 1440 × 900, 1280 × 720 and 390 × 844 pixels. It is never lower. */
+const SIZES = [
+  { widthPx: 390, heightPx: 400 },
+  { widthPx: 1_440, heightPx: 590 },
+  { widthPx: 1_280, heightPx: 400 },
+];
+type Size = (typeof SIZES)[number];
+
+function draw({ modelOf, posed }: Problem, size: Size, changes: Partial<ProblemScene> = {}) {
+  const scene = { answer: null, step: null, source: posed, ...changes };
+  return createProblemRenderer({ ...size, measure: estimateTextWidth })(modelOf(scene), {
+    theme: 'light',
+    shownUs: scene.source.view.timeUs,
+    rateUs: 500,
+    reducedMotion: true,
+  });
 }
 
 /** The picture must show the facts that the solver read, and none of the solution's marks. */
-function checkPicture(problem: Problem, widthPx: number): void {
-  const { ids, text } = drawUnanswered(problem, widthPx);
+function checkPicture(problem: Problem, size: Size): void {
+  const scene = draw(problem, size);
+  const ids = sceneItems(scene).map(({ id }) => id.replace(/\.lane-\d/, ''));
+  const texts = sceneTexts(scene);
   const facts = textOf(problem);
   const matching = (pattern: RegExp) => ids.flatMap((id) => pattern.exec(id)?.[0] ?? []).sort();
   const { logs, ends } = readLogs(facts);
-  expect(matching(/\w\d\.record-\d+/)).toEqual(
-    logs.flatMap(({ node, stored }) => stored.map((lsn) => `${node}.record-${lsn}`)).sort(),
+  const cells = (kind: 'stored' | 'missing') =>
+    logs.flatMap((log) => log[kind].map((lsn) => `${log.node}.record-${lsn}`)).sort();
+  if (logs.length > 0) {
+    expect(matching(/\w\d\.record-\d+$/)).toEqual(cells('stored'));
+    expect(matching(/\w\d\.record-\d+(?=-missing)/)).toEqual(cells('missing'));
+    // A reader can count from the nearest label.
+    expect(matching(/^axis\.lsn-/).length).toBeGreaterThanOrEqual(4);
+  }
+  expect(matching(/span-\d+(?=-end)/)).toEqual(ends.map(({ lsn }) => `span-${lsn}`));
+  expect(texts).toEqual(expect.arrayContaining(facts.match(/T\d(?= spans)/g) ?? []));
+  expect(matching(/^\w\d(?=\.down$)/)).toEqual(facts.match(/\w\d(?= is down| did not)/g) ?? []);
+  for (const [, lsn, key, item] of facts.matchAll(/(\d+) sets row (\d+) to (\w+)/g)) {
+    expect(texts).toContain(`${lsn}: row ${key} = ${item}`);
+    expect(texts).toContain(`${key} ${new RegExp(`page, row ${key} is (\\w+)`).exec(facts)![1]}`);
+  }
+  expect(matching(/scl|^marker:|annulled|applied|read-point|^group|built-/)).toEqual([]);
+  expect(`${texts} ${problem.facts}`).not.toMatch(
+    /SCL|VCL|VDL|quorum|durable|after a gap|wait|stall|of 4|…/,
   );
-  expect(matching(/^end-\d+/)).toEqual(ends.map(({ lsn }) => `end-${lsn}`));
-  expect(matching(/\w\d(?=\.down$)/)).toEqual(facts.match(/\w\d(?= is down| did not)/g) ?? []);
-  for (const [, key, item] of facts.matchAll(/page, row (\d+) is (\w+)/g))
-    expect(text).toContain(`${key} ${item}`);
-  for (const [, lsn, key, item] of facts.matchAll(/(\d+) sets row (\d+) to (\w+)/g))
-    expect(text).toContain(`${lsn}: row ${key} = ${item}`);
-  expect(matching(/scl|complete|solution|annulled|applied|read-point-line/)).toEqual([]);
-  expect(`${text} ${problem.facts}`).not.toMatch(/SCL|VCL|VDL|quorum|durable|wait|stall|of 4|…/);
+  expect(findIllegibleTexts(scene)).toEqual([]);
 }
 
 function checkFeedback(problem: Problem): void {
@@ -70,7 +93,7 @@ describe.each(PRACTICE_NAMES)('%s', (name) => {
       const problem = createProblem(name, seed);
       expect(SOLVERS[name](textOf(problem)), `seed ${seed}`).toBe(problem.solution);
       expect(answersOf(problem)).toContain(problem.solution);
-      checkPicture(problem, seed % 3 === 0 ? 390 : 1_440);
+      checkPicture(problem, SIZES[seed % SIZES.length]!);
       checkFeedback(problem);
       return { value: problem.solution, position: answersOf(problem).indexOf(problem.solution) };
     });
@@ -81,6 +104,22 @@ describe.each(PRACTICE_NAMES)('%s', (name) => {
         `${name}: ${results.length} agree; best guess ${byValue} by value, ${byPosition} by position\n`,
       );
     expect(Math.max(byValue, byPosition)).toBeLessThanOrEqual(0.5);
+  });
+
+  it.each(SIZES)('draws every answer and step legibly at $widthPx px', (size) => {
+    for (const seed of [1, 7, 9]) {
+      const problem = createProblem(name, seed);
+      const run = new RunSource(problem.run);
+      const scenes = [
+        ...answersOf(problem)
+          .slice(0, 10)
+          .map((answer) => draw(problem, size, { answer })),
+        ...problem.steps.map((step) =>
+          draw(problem, size, { step, source: run.to(step.toUs).source() }),
+        ),
+      ];
+      for (const scene of scenes) expect(findIllegibleTexts(scene), `seed ${seed}`).toEqual([]);
+    }
   });
 
   // Teachers set seeds as homework. If this fails, restore the problem instead of the snapshot.
@@ -99,6 +138,18 @@ describe.each(PRACTICE_NAMES)('%s', (name) => {
     });
     expect(lines).toMatchSnapshot();
   });
+});
+
+it.each(SIZES)('labels both the solution and a wrong answer at $widthPx px', (size) => {
+  const problem = createProblem('practice-vdl', 7);
+  for (const answer of problem.choices.filter((each) => each !== problem.solution)) {
+    const texts = sceneTexts(draw(problem, size, { answer }));
+    expect(texts).toEqual(expect.arrayContaining(['VDL: 1528', 'durable', 'after a gap', 'SCL']));
+    expect(
+      texts.filter((text) => text.startsWith('×')),
+      answer,
+    ).toHaveLength(1);
+  }
 });
 
 it.each([

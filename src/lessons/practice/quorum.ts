@@ -1,10 +1,8 @@
 /** Asks what still works with some nodes down. The run tries a read, a write and a recovery in turn. */
-import type { AckTally } from '../../graphics/scene/landing/landing-moment.ts';
-import { nodesScene } from '../../graphics/scene/practice/nodes-scene.ts';
-import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
+import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { capitalize, formatList, spellCount } from '../../text/format.ts';
-import { segmentsOf } from './logs.ts';
 import { formatAnswer, includesChoice, type Problem, type SolutionStep } from './problem.ts';
 import { type Recording, recordRun } from './recording.ts';
 import {
@@ -30,12 +28,11 @@ interface Trial extends SolutionStep {
   readonly works: boolean;
   /** The headline for a reader who predicted the opposite. */
   readonly mistake: string;
-  readonly responses: readonly { readonly segment: string; readonly timeUs: number }[];
-  readonly unit: Partial<AckTally>;
+  readonly picture: ClusterOptions;
 }
 
 /** Ends playback soon after the last response, so that it does not dwell on idle time. */
-const untilSettled = (period: Period, responses: Trial['responses']) => ({
+const untilSettled = (period: Period, responses: readonly { readonly timeUs: number }[]) => ({
   ...period,
   idleFromUs: Math.min(period.toUs, (responses.at(-1)?.timeUs ?? period.toUs) + millis(1)),
 });
@@ -47,8 +44,7 @@ function readTrial({ notes, returnedRows }: Recording, period: Period): Trial {
     ...untilSettled(period, responses),
     choice: 'Read',
     works,
-    responses,
-    unit: { countsReads: true },
+    picture: { follows: 'read', hide: ['client', 'durable line', 'services'] },
     headline: works ? 'The read returns its row.' : 'The read waits.',
     detail: `R1 has not cached the page, so it asks one storage node at a time. ${works ? 'One reply is enough.' : 'None replies.'}`,
     mistake: works
@@ -72,8 +68,7 @@ function writeTrial({ notes }: Recording, period: Period, upCount: number): Tria
     ...untilSettled(period, responses),
     choice: 'Write',
     works,
-    responses,
-    unit: {},
+    picture: { follows: 'write', hide: ['client', 'services'] },
     headline: works ? 'The write commits.' : 'The write waits.',
     detail: `The writer receives ${spellCount(ackCount, 'ack')}, and the write quorum is four.`,
     mistake: works ? 'A write needs any four nodes, not all six or every AZ.' : tooFew,
@@ -88,8 +83,7 @@ function recoveryTrial({ notes }: Recording, period: Period): Trial {
     ...untilSettled(period, responses),
     choice: 'Recover',
     works,
-    responses,
-    unit: { countsReplies: true },
+    picture: { follows: 'recovery', hide: ['client', 'services'] },
     headline: `The writer crashes, and recovery ${works ? 'finds every commit' : 'waits'}.`,
     detail: `R1 receives ${spellCount(responses.length, 'reply', 'replies')}, and the read quorum is three.${isClosed ? ' It needs a fourth node before it can serve clients.' : ''}`,
     mistake: works
@@ -98,13 +92,17 @@ function recoveryTrial({ notes }: Recording, period: Period): Trial {
   };
 }
 
-function tallyOf({ responses, unit, choice }: Trial, view: ClusterView): AckTally {
-  const slots = segmentsOf(view)
-    .filter(({ id }) => responses.some((each) => each.segment === id && each.timeUs <= view.timeUs))
-    .map(({ slot, member, host }) => ({ slot, member, host, state: 'acked' }) as const);
-  const durable = choice === 'Write' && view.counters.commits > 0;
-  return { slots, acked: slots.length, needed: 4, durable, ...unit };
-}
+/** The count would show whether the nodes make a write quorum, so it waits for the answer. */
+const atRest = (isAnswered: boolean): ClusterOptions => ({
+  countsNodes: true,
+  hide: [
+    'client',
+    'durable line',
+    'messages',
+    'services',
+    ...(isAnswered ? [] : (['count'] as const)),
+  ],
+});
 
 export function createQuorumProblem(seed: number): Problem {
   const script = new Script(seed);
@@ -115,7 +113,7 @@ export function createQuorumProblem(seed: number): Problem {
   const recovering = script.add(FAILOVER, millis(120));
   const run = script.toRun();
   const recording = recordRun(run, posed.toUs, recovering.toUs);
-  const { view } = recording;
+  const { view } = recording.posed;
   const upCount = view.hosts.filter(({ state }) => state === 'up').length;
   const read = readTrial(recording, reading);
   const write = writeTrial(recording, writing, upCount);
@@ -126,16 +124,9 @@ export function createQuorumProblem(seed: number): Problem {
   const detail = capitalize(
     `with ${spellCount(upCount, 'node')} up, ${outcome}. A write needs four nodes, recovery three, and a read one that is up to date.`,
   );
-  const idle: AckTally = {
-    slots: [],
-    acked: upCount,
-    needed: 4,
-    durable: false,
-    countsNodes: true,
-  };
   return {
     run,
-    view,
+    posed: recording.posed,
     prompt: {
       headline: 'What can the cluster still do?',
       detail:
@@ -151,9 +142,10 @@ export function createQuorumProblem(seed: number): Problem {
       const wrong = trials.find(({ choice, works }) => includesChoice(answer, choice) !== works);
       return { headline: wrong?.mistake ?? `Right: ${outcome}.`, detail };
     },
-    draw: ({ view, step, time }, viewport) => {
-      const trial = trials.find((each) => each === step);
-      return nodesScene(view, trial ? tallyOf(trial, view) : idle, time, viewport);
-    },
+    modelOf: ({ source, step, answer }) =>
+      deriveClusterModel(
+        source,
+        trials.find((each) => each === step)?.picture ?? atRest(answer !== null),
+      ),
   };
 }

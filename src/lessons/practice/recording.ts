@@ -1,10 +1,12 @@
+import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
 import { createWorld } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
-import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { Value } from '../../sim/database/ids.ts';
+import { assert } from '../../sim/engine/assert.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 
 export type TimedNote<T extends AuroraNote['type']> = Extract<AuroraNote, { readonly type: T }> & {
@@ -13,28 +15,47 @@ export type TimedNote<T extends AuroraNote['type']> = Extract<AuroraNote, { read
 
 export interface Recording {
   /** The cluster at the moment that poses the problem. */
-  readonly view: ClusterView;
+  readonly posed: ClusterSource;
   /** The rows that queries returned to their clients. */
   readonly returnedRows: readonly (readonly Value[])[];
   notes<T extends AuroraNote['type']>(type: T): readonly TimedNote<T>[];
 }
 
+/** Advances a world to the end of an instant, and returns the events on the way. */
+function runTo(world: ReturnType<typeof createWorld>, timeUs: Micros): readonly AuroraEvent[] {
+  const events: AuroraEvent[] = [];
+  while (world.hasEventBy(endOfInstant(timeUs))) {
+    const event = world.step();
+    if (event) events.push(event);
+  }
+  world.advanceClock(timeUs);
+  return events;
+}
+
 /** Simulates a run up to `endUs`. The problem is posed at `posedUs`. */
 export function recordRun(run: Run, posedUs: Micros, endUs = posedUs): Recording {
   const world = createWorld(run);
-  const events: AuroraEvent[] = [];
-  const runTo = (timeUs: Micros): void => {
-    while (world.hasEventBy(endOfInstant(timeUs))) {
-      const event = world.step();
-      if (event) events.push(event);
-    }
-    world.advanceClock(timeUs);
-  };
-  runTo(posedUs);
+  const before = runTo(world, posedUs);
   const view = buildClusterView(world);
-  runTo(endUs);
+  const events = [...before, ...runTo(world, endUs)];
+  const [group] = view.groups;
+  assert(group, 'the volume has a protection group');
+  // `world` has moved on, so a picture that inspects the posed moment needs a replay.
+  let posedWorld: World | undefined;
+  const replay = (): World => {
+    const copy = createWorld(run);
+    runTo(copy, posedUs);
+    return copy;
+  };
   return {
-    view,
+    posed: {
+      ...{ view, group, write: null, page: null },
+      eventsNewestFirst: () => before.toReversed(),
+      inspect(read) {
+        posedWorld ??= replay();
+        return read(posedWorld);
+      },
+    },
     returnedRows: events.flatMap(({ envelope: { message } }) =>
       message.type === 'REPLY' && message.result?.kind === 'rows' ? message.result.rows : [],
     ),

@@ -1,11 +1,11 @@
 /** Asks which transactions survive a writer crash. The solution comes from the new writer's recovery. */
-import type { LogFigure, LogRow } from '../../graphics/scene/practice/log-figure.ts';
-import { logsScene } from '../../graphics/scene/practice/logs-scene.ts';
+import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
 import type { SegmentView } from '../../sim/aurora/view/view.ts';
 import { assert } from '../../sim/engine/assert.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { capitalize, formatList, plural, spellCount } from '../../text/format.ts';
-import { describeLogs, hasRecord, logBands, segmentsOf, spanOf } from './logs.ts';
+import { logModel } from './log-model.ts';
+import { describeLogs, hasRecord, recordsOf, segmentsOf, spanOf } from './logs.ts';
 import {
   type Caption,
   formatAnswer,
@@ -85,43 +85,45 @@ const pollCaption = (replies: readonly SegmentView[]): Caption => ({
 
 export function createRecoveryProblem(seed: number): Problem {
   const { run, writes, poll, endUs } = scriptRecovery(seed);
-  const { view, notes } = recordRun(run, poll.toUs, endUs);
+  const { posed, notes } = recordRun(run, poll.toUs, endUs);
   const [points] = notes('recovery-points');
   assert(points, 'a read quorum replies');
   const { vdl } = points;
   const mtrs = notes('mtr-closed').filter(
     ({ timeUs }) => timeUs > writes.fromUs && timeUs < writes.toUs,
   );
-  const records = mtrs.flatMap((mtr) => mtr.records);
+  const records = recordsOf(mtrs);
   const txns = mtrs
-    .map((mtr, i) => ({ name: `T${i + 1}`, ...spanOf(mtr.records) }))
+    .map((mtr, i) => ({ ...spanOf(mtr.records), name: `T${i + 1}` }))
     .map((txn) => ({ ...txn, survives: txn.last <= vdl }));
   const repliedIds = notes('recovery-answered').map(({ segment }) => segment);
-  const replies = segmentsOf(view).filter(({ id }) => repliedIds.includes(id));
+  const isSilent = ({ id }: SegmentView): boolean => !repliedIds.includes(id);
+  const replies = segmentsOf(posed.view).filter((segment) => !isSilent(segment));
   const highest = replies.reduce((a, b) => (b.scl > a.scl ? b : a));
   const survivors = txns.filter(({ survives }) => survives).map(({ name }) => name);
   const outcome = `${formatList(survivors)} ${plural(survivors.length, 'survives', 'survive')}`;
   const detail = `The highest SCL among the replies is ${highest.scl}, on ${highest.host}. Recovery keeps the log up to ${vdl}, so ${outcome}.`;
   const decision = { toUs: points.timeUs, headline: `The new writer’s VDL is ${vdl}.`, detail };
-  const figureOf = ({ view, answer, step }: Omit<ProblemScene, 'time'>): LogFigure => {
+  const modelOf = ({ source: { view }, answer, step }: ProblemScene): ClusterModel => {
     const isDecided = step ? step === decision : answer !== null;
-    const annotate = ({ id, scl }: SegmentView): Partial<LogRow> => {
-      if (view.timeUs > poll.fromUs && !repliedIds.includes(id)) return { records: null };
-      if (isDecided && id === highest.id) return { scl, note: ['highest SCL', 'max'] };
-      return isDecided || step ? { scl } : {};
-    };
-    return {
+    return logModel(view, {
+      records,
       spans: txns,
-      bands: logBands(view, records, annotate),
-      markers: isDecided ? [{ lsn: vdl, text: `new VDL: ${vdl}`, isWrong: false }] : [],
-      ...(isDecided && { annulledAbove: vdl }),
-    };
+      isSilent: (segment) => view.timeUs > poll.fromUs && isSilent(segment),
+      showsScls: isDecided || step !== null,
+      rankOf: ({ id }) => (isDecided && id === highest.id ? ['highest', 'max'] : null),
+      markers: isDecided
+        ? [{ id: 'solution', lsn: vdl, wordings: [`new VDL: ${vdl}`], tone: 'ack' }]
+        : [],
+      durableLsn: isDecided ? vdl : null,
+      annulsRest: true,
+    });
   };
   return {
     run,
-    view,
+    posed,
     prompt: promptOf(replies.length),
-    facts: describeLogs(figureOf({ view, answer: null, step: null })),
+    facts: describeLogs(posed.view, records, txns, isSilent),
     rule: RULE,
     choices: txns.map(({ name }) => name),
     isMultiple: true,
@@ -135,6 +137,6 @@ export function createRecoveryProblem(seed: number): Problem {
       const wrong = txns.find(({ name, survives }) => includesChoice(answer, name) !== survives);
       return { headline: wrong ? nameMistake(wrong, replies) : `Right: ${outcome}.`, detail };
     },
-    draw: (scene, viewport) => logsScene(figureOf(scene), viewport),
+    modelOf,
   };
 }

@@ -1,9 +1,9 @@
 /** Asks for an SCL, the VCL or the VDL. The solution is the segment's or the writer's own value. */
-import type { LogFigure, LogMarker, LogRow } from '../../graphics/scene/practice/log-figure.ts';
-import { logsScene } from '../../graphics/scene/practice/logs-scene.ts';
+import type { ClusterModel, LogMarker } from '../../analysis/cluster-model/model.ts';
 import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
 import { assert } from '../../sim/engine/assert.ts';
-import { describeLogs, hasGap, logBands, segmentsOf, spanOf } from './logs.ts';
+import { logModel } from './log-model.ts';
+import { describeLogs, hasGap, recordsOf, segmentsOf, spanOf } from './logs.ts';
 import type { Caption, Problem, ProblemScene, SolutionStep } from './problem.ts';
 import { recordRun } from './recording.ts';
 import { type Period, SETTLE_US } from './script.ts';
@@ -72,13 +72,11 @@ function stepsOf(problem: VdlCase, writes: Period, resend: Period | null): reado
   return steps.slice(0, steps.findIndex((each) => each.point === point) + 1);
 }
 
-function annotate(view: ClusterView, segment: SegmentView, point: Point): Partial<LogRow> {
-  const { scl } = segment;
+function isFourthHighest(view: ClusterView, segment: SegmentView): boolean {
   const ranked = segmentsOf(view)
     .filter(({ group }) => group === segment.group)
     .toSorted((a, b) => b.scl - a.scl);
-  if (point === 'SCL' || ranked[3] !== segment) return { scl };
-  return { scl, note: [`fourth highest: ${view.groups.length > 1 ? 'PGCL' : 'VCL'}`, '4th'] };
+  return ranked[3] === segment;
 }
 
 const lsnOf = ({ view, segment }: Pick<VdlCase, 'view' | 'segment'>, point: Point): number =>
@@ -87,41 +85,52 @@ const lsnOf = ({ view, segment }: Pick<VdlCase, 'view' | 'segment'>, point: Poin
 function markersOf(problem: VdlCase, point: Point, answer: string | null): readonly LogMarker[] {
   const lsn = lsnOf(problem, point);
   const name = point === 'SCL' ? `${problem.segment.host}’s SCL` : point;
-  const solution = { lsn, text: `${name}: ${lsn}`, isWrong: false };
+  const wordings = [`${name}: ${lsn}`];
+  const solution: LogMarker = { id: 'solution', lsn, wordings, tone: 'ack' };
   if (answer === null || point !== problem.point || Number(answer) === lsn) return [solution];
-  return [solution, { lsn: Number(answer), text: `× your answer: ${answer}`, isWrong: true }];
+  const wrong = [`× your answer: ${answer}`, `× yours: ${answer}`, `× ${answer}`, '×'];
+  return [
+    solution,
+    { id: 'answer', lsn: Number(answer), wordings: wrong, tone: 'fail', isDashed: true },
+  ];
 }
 
 export function createVdlProblem(seed: number): Problem {
   const { point, hasTwoGroups } = taskOf(seed);
   const { run, writes, resend } = (hasTwoGroups ? scriptTwoGroups : scriptOneGroup)(seed);
-  const { view, notes } = recordRun(run, (resend ?? writes).toUs + SETTLE_US);
+  const { posed, notes } = recordRun(run, (resend ?? writes).toUs + SETTLE_US);
+  const { view } = posed;
   const mtrs = notes('mtr-closed').filter(({ timeUs }) => timeUs > writes.fromUs);
-  const records = mtrs.flatMap((mtr) => mtr.records);
+  const records = recordsOf(mtrs);
+  const spans = mtrs.map((mtr) => spanOf(mtr.records));
   const segment = segmentsOf(view).find(hasGap);
   assert(segment, 'the script leaves a gap');
   const problem = { point, view, records, segment, solution: lsnOf({ view, segment }, point) };
   const steps = stepsOf(problem, writes, resend);
-  const figureOf = ({ view, answer, step }: Omit<ProblemScene, 'time'>): LogFigure => {
+  const modelOf = ({ source: { view }, answer, step }: ProblemScene): ClusterModel => {
     const shown = step ? steps.find((each) => each === step)?.point : answer && point;
-    return {
-      spans: mtrs.map((mtr) => spanOf(mtr.records)),
-      bands: logBands(view, records, (each) => (shown ? annotate(view, each, shown) : {})),
+    const isRanked = shown === 'VCL' || shown === 'VDL';
+    return logModel(view, {
+      records,
+      spans,
+      showsScls: Boolean(shown),
+      rankOf: (each) => (isRanked && isFourthHighest(view, each) ? ['4th highest', '4th'] : null),
       markers: shown ? markersOf(problem, shown, answer) : [],
-    };
+      durableLsn: shown === 'VDL' ? lsnOf(problem, shown) : null,
+    });
   };
   const rules = [RULES.scl, hasTwoGroups ? RULES.twoGroups : RULES.oneGroup, RULES.vdl];
   return {
     run,
-    view,
+    posed,
     prompt: promptOf(problem),
-    facts: describeLogs(figureOf({ view, answer: null, step: null })),
+    facts: describeLogs(view, records, spans),
     rule: rules.slice(0, { SCL: 1, VCL: 2, VDL: 3 }[point]).join(' '),
     choices: records.map(({ lsn }) => `${lsn}`),
     isMultiple: false,
     solution: `${problem.solution}`,
     steps,
     judge: (answer) => judgeLsn(problem, Number(answer)),
-    draw: (scene, viewport) => logsScene(figureOf(scene), viewport),
+    modelOf,
   };
 }

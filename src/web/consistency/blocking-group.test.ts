@@ -2,7 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { LogHistory } from '../../analysis/history/log-history.ts';
 import { createTestApp } from '../../app/app.testkit.ts';
 import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';
-import { sceneTexts, testViewport, VIEWPORT_SIZES } from '../../graphics/scene/texts.testkit.ts';
+import {
+  sceneItems,
+  sceneTexts,
+  testViewport,
+  VIEWPORT_SIZES,
+} from '../../graphics/scene/texts.testkit.ts';
 import { DemonstrationRunner } from '../../scenario/demonstrations/demonstration.testkit.ts';
 import { parseScenarioFile } from '../../scenario/files/file.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
@@ -71,7 +76,8 @@ describe('a record that holds back the VDL', () => {
     expect(description).toBe(
       'LSN 1004 in PG 0 has only three acks, so the VCL stays at 1003. The VDL is 1002, where the last whole mini-transaction ends.',
     );
-    expect(sceneTexts(scene)).toEqual(expect.arrayContaining(['VDL 1002', 'VCL 1003']));
+    expect(sceneTexts(scene)).toEqual(expect.arrayContaining(['VDL 1002', 'VCL 1003', '1004']));
+    expect(sceneItems(scene).filter(({ id }) => id.endsWith('.ack-1004'))).toHaveLength(3);
   });
 
   it('is not reported for records that are merely on their way', () => {

@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef } from 'react';
+import { createProblemRenderer } from '../../lessons/practice/renderer.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
@@ -13,12 +14,17 @@ export function ProblemPicture({ attempt }: AttemptProps) {
   const container = useRef<HTMLDivElement>(null);
   const picture = usePictureHost(container);
   useLayoutEffect(() => {
+    if (!picture) return;
+    const render = createProblemRenderer(picture.viewport);
     const paint = (): void =>
-      picture?.host.show((viewport) => ({
-        scene: attempt.problem.draw(practice.sceneOf(attempt), viewport),
-        hitTargets: [],
-        description: DESCRIPTION,
-      }));
+      picture.host.show(({ theme }) => {
+        const { model, time } = practice.frameOf(attempt);
+        return {
+          scene: render(model, { ...time, theme }),
+          hitTargets: [],
+          description: DESCRIPTION,
+        };
+      });
     paint();
     return attempt.step > 0 ? player.subscribe(paint) : undefined;
   }, [picture, attempt, practice, player]);

@@ -17,6 +17,7 @@ import type { ClusterLayout, NodePlace } from './layout/types.ts';
 import {
   DASH,
   drawArrowhead,
+  drawMtrEnd,
   drawRecordMark,
   drawSclMark,
   drawTag,
@@ -154,9 +155,7 @@ function drawSpan(
   const textW = pen.text(`span-${last}-name`, text, x - 6, y + 4, { face, fill: colors.text });
   const bracket = text ? [Math.min(end, x + textW - 2), y, end, y] : [x, y + 5, x, y, end, y];
   pen.poly(`span-${last}`, 'ruler', bracket, { stroke: colors.lineStrong, width: 1.25 });
-  const diamond = [end, y - 5, end + 5, y, end, y + 5, end - 5, y];
-  if (isClosed && x + textW < end + 2)
-    pen.poly(`span-${last}-end`, 'mark', diamond, { fill: colors.text }, true);
+  if (isClosed && x + textW < end + 2) drawMtrEnd(pen, `span-${last}-end`, end, y);
 }
 
 export function drawAxis(pen: Pen, log: LogModel, axis: Axis, layout: ClusterLayout): void {

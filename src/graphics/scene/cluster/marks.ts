@@ -74,6 +74,11 @@ export function drawSclMark(pen: Pen, x: number, y: number, size: number): void 
   pen.poly('scl-mark', 'mark', corners, { fill: pen.colors.text }, true);
 }
 
+/** Draws the diamond that ends a mini-transaction's bracket. */
+export function drawMtrEnd(pen: Pen, name: string, x: number, y: number): void {
+  pen.poly(name, 'mark', [x, y - 5, x + 5, y, x, y + 5, x - 5, y], { fill: pen.colors.text }, true);
+}
+
 export interface PageStyle {
   readonly stroke: string;
   /** Marks one of its rows as changed by redo. */

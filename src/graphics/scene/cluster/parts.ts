@@ -5,6 +5,7 @@ import { drawClient } from './client.ts';
 import { drawCount, drawGroupName } from './count.ts';
 import type { ClusterDisplay } from './display.ts';
 import { drawInstanceCard } from './instance-card.ts';
+import { drawLanes } from './lanes.ts';
 import type { ClusterLayout } from './layout/types.ts';
 import { type Axis, drawAxis, drawMarkers, drawRecords } from './log.ts';
 import { drawNodeRow } from './node-row.ts';
@@ -123,13 +124,16 @@ export function logParts(
   axis: Axis,
 ): readonly Part[] {
   const rows = zones.flatMap(({ nodes }) =>
-    nodes.flatMap(({ id, marks, scl, rebuild, isDim }) => {
+    nodes.flatMap(({ id, marks, scl, rebuild, lanes, isDim }) => {
       const [place, node] = [layout.nodes.get(id), { marks, scl, rebuild }];
       if (!place || place.isOpen) return [];
       return part(
         id,
-        [node, axis.lsns],
-        (pen) => drawRecords(pen, node, place, axis, layout),
+        [node, lanes, axis.lsns],
+        (pen) =>
+          lanes
+            ? drawLanes(pen, lanes, place, axis, layout)
+            : drawRecords(pen, node, place, axis, layout),
         isDim,
         `log:${id}`,
       );

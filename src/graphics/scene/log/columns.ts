@@ -13,6 +13,8 @@ export type LogColumn =
       readonly first: Lsn;
       readonly last: Lsn;
       readonly groups: readonly number[];
+      /** The record at `last`. */
+      readonly entry: RedoRecordHistory;
     }
   /** LSNs that recovery annulled and that were never assigned to a record. */
   | { readonly kind: 'cancelled'; readonly first: Lsn; readonly last: Lsn };
@@ -49,14 +51,15 @@ export function buildLogColumns(
 
 function collapseOtherGroup(
   columns: LogColumn[],
-  { lsn, group }: RedoRecordHistory,
+  entry: RedoRecordHistory,
   breaks: readonly Lsn[],
 ): void {
+  const { lsn, group } = entry;
   const last = columns.at(-1);
   if (last?.kind !== 'others' || breaks.includes(last.last)) {
-    columns.push({ kind: 'others', count: 1, first: lsn, last: lsn, groups: [group] });
+    columns.push({ kind: 'others', count: 1, first: lsn, last: lsn, groups: [group], entry });
     return;
   }
   const groups = last.groups.includes(group) ? last.groups : [...last.groups, group];
-  columns[columns.length - 1] = { ...last, count: last.count + 1, last: lsn, groups };
+  columns[columns.length - 1] = { ...last, count: last.count + 1, last: lsn, groups, entry };
 }

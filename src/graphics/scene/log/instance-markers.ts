@@ -1,15 +1,15 @@
 import { groups as groupedBy } from 'd3-array';
 import { isActiveWriter, runningReplicas } from '../../../status/components/nodes.ts';
 import { formatList, plural } from '../../../text/format.ts';
+import { baselineAt, TAG_FONT } from '../cluster/marks.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget } from '../drawing/picture.ts';
-import { canvasFonts } from '../theme/fonts.ts';
-import { type LogLayout, lsnRightEdgeX } from './log-layout.ts';
+import { INSTANCE_MARKER_PX, type LogLayout, lsnRightEdgeX } from './log-layout.ts';
 
 /**
- * A capsule above the tracks that marks the log position of the writer, or of the replicas that are
+ * A capsule below the tracks that marks the log position of the writer, or of the replicas that are
  * at the same position.
  */
 export interface InstanceMarker extends Rect {
@@ -21,8 +21,6 @@ export interface InstanceMarker extends Rect {
 }
 
 const GAP_PX = 6;
-const markerFont = ({ narrow, top }: LogLayout) =>
-  narrow || top < 56 ? canvasFonts.name : canvasFonts.clientName;
 
 /**
  * Places the markers from right to left, each as close to its LSN as the previous marker allows.
@@ -32,7 +30,7 @@ export function layoutInstanceMarkers(
   layout: LogLayout,
   { measure }: Pen,
 ): readonly InstanceMarker[] {
-  const { view, top, widthPx } = layout;
+  const { view, widthPx, heightPx } = layout;
   const replicas = groupedBy(runningReplicas(view), ({ readPoint }) =>
     lsnRightEdgeX(layout, readPoint),
   ).map(([lsnX, all]) => {
@@ -51,17 +49,17 @@ export function layoutInstanceMarkers(
       const lsnX = lsnRightEdgeX(layout, Math.max(view.volume.allocated, view.volume.vdl));
       return { lsnX, ids: [id], text: id === 'W' ? 'Writer' : `${id} (writer)`, isWriter: true };
     });
-  const h = Math.min(34, top - 12);
+  const h = INSTANCE_MARKER_PX;
   const markers: InstanceMarker[] = [];
   let freeX = widthPx - GAP_PX;
   for (const { lsnX, ...each } of [
     ...writers,
     ...replicas.toSorted((a, b) => (b.lsnX ?? 0) - (a.lsnX ?? 0)),
   ]) {
-    const w = measure(each.text, markerFont(layout).font) + h * 0.8;
+    const w = measure(each.text, TAG_FONT.font) + h * 0.8;
     const x = Math.min((lsnX ?? 0) - w / 2, freeX - w);
     if (lsnX === null || x < -w / 2) continue;
-    markers.push({ ...each, lsnX, ...rect(x, Math.max(2, (top - h) * 0.4), w, h) });
+    markers.push({ ...each, lsnX, ...rect(x, heightPx - h - 2, w, h) });
     freeX = x - GAP_PX;
   }
   // At the start of the log, markers can overflow the left edge, so shift them all to the right.
@@ -76,17 +74,16 @@ export function drawInstanceMarkers(
   markers: readonly InstanceMarker[],
 ): void {
   const { colors } = pen;
-  const face = markerFont(layout);
   for (const { ids, text, isWriter, lsnX, x, y, w, h } of markers)
     pen.withOwner(ids.join(' '), 1, () => {
-      const leaderLine = [x + w / 2, y + h, lsnX, layout.top - 2, lsnX, layout.bottom];
+      const leaderLine = [x + w / 2, y, lsnX, y - 6, lsnX, layout.top];
       pen.poly('line', 'ruler', leaderLine, { stroke: colors.lineStrong, width: 1 });
       const outline = isWriter
         ? { stroke: colors.text, width: 2 }
         : { stroke: colors.lineStrong, width: 1.25 };
       pen.rect('capsule', 'frame', rect(x, y, w, h), h / 2, { fill: colors.surface, ...outline });
-      const textStyle = { face, fill: colors.text, align: 'center' } as const;
-      pen.text('name', text, x + w / 2, y + h / 2 + face.size * 0.36, textStyle);
+      const textStyle = { face: TAG_FONT, fill: colors.text, align: 'center' } as const;
+      pen.text('name', text, x + w / 2, baselineAt(y + h / 2, TAG_FONT), textStyle);
     });
 }
 

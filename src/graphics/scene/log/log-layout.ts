@@ -1,8 +1,9 @@
 import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
 import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { findRecoveringInstance } from '../../../status/components/nodes.ts';
-import { clamp } from '../drawing/geometry.ts';
-import { NARROW_VIEWPORT_PX } from '../drawing/layers.ts';
+import { layoutCluster } from '../cluster/layout/layout.ts';
+import type { ClusterLayout, NodePlace } from '../cluster/layout/types.ts';
+import { bottom, clamp, rect } from '../drawing/geometry.ts';
 import type { PictureSize } from '../drawing/picture.ts';
 import type { Lsn } from '../drawing/view-types.ts';
 import { buildLogColumns, type LogColumn } from './columns.ts';
@@ -23,17 +24,18 @@ export interface LogDisplayOptions {
 }
 
 export const MIN_COLUMN_PX = 6;
-export const MAX_COLUMN_PX = 40;
-/** The space for a power button after the latest record. */
-export const POWER_BUTTON_SPACE_PX = 44;
-/** Below this height, the instance markers and LSN labels get less space. */
-const COMPACT_HEIGHT_PX = 340;
+export const MAX_COLUMN_PX = 56;
+/** A wide picture has space for each column's LSN. */
+const DEFAULT_COLUMN_PX = { narrow: 17, wide: 34 };
+/** The space for a line after the latest record. */
+export const END_SPACE_PX = 8;
+/** The height of the instances' markers, at the bottom. */
+export const INSTANCE_MARKER_PX = 22;
 /** The width of an annulled range of unused LSNs, in record columns. */
 const ANNULLED_RANGE_COLUMNS = 3;
-const ZONE_GAP_PX = 8;
 const NUMBERED_COLUMN_PX = { min: 34, max: 72 };
-/** The height of a record's LSN and protection group below the tracks. */
-const RECORD_LABELS_PX = 30;
+/** The height of the records' protection groups, above the brackets. */
+const RECORD_LABELS_PX = 16;
 
 /** The layout of the log view, along with the data that it shows. */
 export interface LogLayout extends PictureSize {
@@ -48,16 +50,15 @@ export interface LogLayout extends PictureSize {
   readonly columnPx: number;
   /** The height of the labels of individual records, or 0 if there are none. */
   readonly recordLabelsPx: number;
-  readonly narrow: boolean;
-  /**
-   * `left` and `right` are the ends of the tracks, and `top` and `bottom` are the edges of the AZ
-   * bands.
-   */
+  /** The bands and rows, which are those of the cluster picture. */
+  readonly cluster: ClusterLayout;
+  /** The place of each track. */
+  readonly rows: readonly NodePlace[];
+  /** `left` and `right` are the ends of the logs, and `top` and `bottom` the edges of the bands. */
   readonly left: number;
   readonly right: number;
   readonly top: number;
   readonly bottom: number;
-  readonly rowPx: number;
   /**
    * The VDL and, for each group, the segments that are complete up to it. Null while recovery has
    * not yet determined the VDL.
@@ -68,43 +69,74 @@ export interface LogLayout extends PictureSize {
   } | null;
   /** Returns the left edge of a column. */
   xOf(column: number): number;
-  /** Returns the top of a track's row. */
-  yOf(row: number): number;
+}
+
+function layoutTracks(
+  view: ClusterView,
+  tracks: readonly LogTrack[],
+  size: PictureSize,
+  y: number,
+) {
+  const zones = view.zones.map(({ az }) => ({
+    az,
+    instances: [],
+    nodes: tracks.filter((track) => track.az === az).map(({ name }) => name),
+    hasFolded: false,
+  }));
+  const marginPx = size.widthPx < 700 ? 4 : 12;
+  return layoutCluster(
+    {
+      ...{ zones, writerId: null, openedId: null, pinnedId: null, hasClient: false },
+      ...{ hasRestoredVolume: false, segmentCount: 0 },
+      ...{ disk: 'nothing', hasSpans: true, columnCount: null, isLogOnly: true },
+    },
+    rect(marginPx, y, size.widthPx - 2 * marginPx, size.heightPx - y - INSTANCE_MARKER_PX - 4),
+  );
 }
 
 export function planLogLayout(
   view: ClusterView,
   entries: readonly RedoRecordHistory[],
   options: LogDisplayOptions,
-  { widthPx, heightPx }: PictureSize,
+  size: PictureSize,
 ): LogLayout {
   const groups = view.groups.filter(({ id }) => options.group === 'all' || id === options.group);
-  const tracks = buildLogTracks(groups);
+  const tracks = buildLogTracks(view, groups);
   const columns = buildLogColumns(entries, options.group, view);
-  const narrow = widthPx < NARROW_VIEWPORT_PX;
-  const [left, right] = narrow ? [44, widthPx - 10] : [92, widthPx - 36];
-  const availablePx = right - left - POWER_BUTTON_SPACE_PX;
+  const plain = layoutTracks(view, tracks, size, 2);
+  const { left, right } = plain.columns;
+  const availablePx = right - left - END_SPACE_PX;
+  // The caption names a record that holds back the VDL, so its LSN must be on the axis.
   const spreadPx =
-    options.numbersRecords && options.columnPx === null
+    (options.numbersRecords || view.volume.blockingRecord) && options.columnPx === null
       ? spreadColumnPx(columns, availablePx)
       : null;
-  const recordLabelsPx = spreadPx === null ? 0 : RECORD_LABELS_PX;
-  const columnPx = options.columnPx ?? spreadPx ?? (narrow ? 16 : 24);
+  const recordLabelsPx = options.numbersRecords && spreadPx !== null ? RECORD_LABELS_PX : 0;
+  const columnPx =
+    options.columnPx ?? spreadPx ?? DEFAULT_COLUMN_PX[plain.isNarrow ? 'narrow' : 'wide'];
   const widthOf = (index: number): number => columnPx * spanOf(columns[index]);
   const { from, to, xs } = fitColumns(columns.length, options.scrollColumns, widthOf, availablePx);
-  const top = heightPx < COMPACT_HEIGHT_PX ? 34 : clamp(heightPx * 0.15, 56, 100);
-  const bottom = heightPx - (heightPx < COMPACT_HEIGHT_PX ? 26 : 42) - recordLabelsPx;
-  const zones = [...new Set(tracks.map(({ az }) => az))];
-  const rowPx = Math.max(4, (bottom - top - (zones.length - 1) * ZONE_GAP_PX) / tracks.length);
+  const placed = recordLabelsPx > 0 ? layoutTracks(view, tracks, size, 2 + recordLabelsPx) : plain;
+  const count = (xs.at(-1) ?? 0) / columnPx;
+  const cluster = {
+    ...placed,
+    columns: { left, right, firstX: left + columnPx / 2, pitch: columnPx, count },
+  };
+  const rows = [...cluster.nodes.values()].map((place) => ({
+    ...place,
+    magnifier: null,
+    record: { ...place.record, w: Math.round(Math.min(columnPx * 0.56, place.record.h * 0.7, 17)) },
+  }));
   const recovery = findRecoveringInstance(view)?.recovery;
   const lsn = recovery ? recovery.vdl : view.volume.vdl;
   return {
-    ...{ view, options, groups, tracks, columns, from, to, columnPx, narrow },
-    ...{ widthPx, heightPx, left, right, top, bottom, rowPx, recordLabelsPx },
+    ...{ view, options, groups, tracks, columns, from, to, columnPx, cluster, rows },
+    ...{ widthPx: size.widthPx, heightPx: size.heightPx, left, right, recordLabelsPx },
+    top: cluster.bands.y,
+    bottom: bottom(cluster.bands),
     durable:
       lsn === null ? null : { lsn, completeSegments: segmentsCompleteTo(lsn, groups, entries) },
     xOf: (column) => left + (xs[column - from] ?? 0),
-    yOf: (row) => top + row * rowPx + zones.indexOf(tracks[row]?.az ?? '') * ZONE_GAP_PX,
   };
 }
 
@@ -138,7 +170,7 @@ function fitColumns(
   return { from, to, xs };
 }
 
-const lastLsnOf = (column: LogColumn): Lsn =>
+export const lastLsnOf = (column: LogColumn): Lsn =>
   column.kind === 'record' ? column.entry.lsn : column.last;
 
 /**
@@ -154,7 +186,3 @@ export function lsnRightEdgeX({ columns, from, to, xOf }: LogLayout, lsn: Lsn): 
   }
   return xOf(from);
 }
-
-/** Returns the y coordinate of the line on which a track's records stand. */
-export const trackBaselineY = ({ yOf, rowPx }: LogLayout, row: number): number =>
-  Math.round(yOf(row) + rowPx * 0.82) + 0.5;

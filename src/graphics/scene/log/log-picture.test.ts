@@ -66,15 +66,36 @@ describe('the log view', () => {
   it('numbers every record on request, unless the log is too long for that', () => {
     const short = logAt(10, { numbersRecords: true });
     expect(short.layout.columns.length).toBeGreaterThan(2);
-    expect(itemsMatching(short, /lsn \d+/)).toHaveLength(short.layout.columns.length);
+    expect(itemsMatching(short, /^lsn-\d+/)).toHaveLength(short.layout.columns.length);
+    expect(itemsMatching(short, /^group of/)).toHaveLength(short.layout.columns.length);
     expect(logAt(100, { numbersRecords: true }).scene).toEqual(logAt(100).scene);
   });
 
-  it('has six tracks, whether it shows one group or all', () => {
+  it('has a row for each node that stores a displayed group', () => {
     const names = (group: LogDisplayOptions['group']) =>
       logAt(10, { group }).layout.tracks.map(({ name }) => name);
     expect(names(0)).toEqual(['A1', 'A2', 'B1', 'B2', 'C1', 'C2']);
-    expect(names('all')).toHaveLength(6);
+    expect(names('all')).toEqual(
+      logAt(10)
+        .layout.view.hosts.map(({ id }) => id)
+        .sort(),
+    );
+  });
+
+  it('combines the segments of all groups in six rows if there are too many nodes', () => {
+    const { view } = logAt(10).layout;
+    const [first, ...others] = view.groups;
+    const spares = view.hosts.map((host) => ({ ...host, id: `${host.id}0` }));
+    const segments = first!.segments.map((each) => ({ ...each, host: `${each.host}0` }));
+    const groups = [{ ...first!, segments }, ...others];
+    const crowded = { ...view, hosts: [...view.hosts, ...spares], groups };
+    for (const size of VIEWPORT_SIZES) {
+      const { layout, scene } = renderLogPicture(crowded, [], DEFAULT_OPTIONS, testViewport(size));
+      expect(layout.tracks.map(({ name }) => name)).toEqual(
+        [1, 2, 3, 4, 5, 6].map((k) => `Copy ${k}`),
+      );
+      expect(findIllegibleTexts(scene)).toEqual([]);
+    }
   });
 
   it('shows the latest records, and older ones when scrolled back', () => {
@@ -87,7 +108,7 @@ describe('the log view', () => {
   it('draws the VDL line between the last durable record and the next', () => {
     for (const untilMs of [1.2, 8, 20.4, 61]) {
       const picture = logAt(untilMs);
-      const [line] = itemsMatching(picture, /^safe$/);
+      const [line] = itemsMatching(picture, /^marker:vdl\.line$/);
       const x = line?.kind === 'lines' ? line.points[0]! : Number.NaN;
       for (const target of picture.hitTargets.filter(({ entity }) => entity?.kind === 'record'))
         expect(target.x < x).toBe(Number(target.entity?.id) <= picture.layout.view.volume.vdl);
@@ -104,9 +125,9 @@ describe('the log view', () => {
 
   it('marks a missing record, and later shows that gossip filled the gap', () => {
     const dropped = [interventionAt(5, { op: 'drop-next', target: '0/e' })];
-    expect(itemsMatching(logAt(40, { group: 0 }, dropped), /^0\/e\.missing/)).toHaveLength(1);
+    expect(itemsMatching(logAt(40, { group: 0 }, dropped), /^0\/e\..*missing/)).not.toEqual([]);
     const repaired = logAt(300, { group: 0, columnPx: 6 }, dropped);
-    expect(itemsMatching(repaired, /^0\/e\.missing/)).toEqual([]);
+    expect(itemsMatching(repaired, /^0\/e\..*missing/)).toEqual([]);
     expect(itemsMatching(repaired, /^0\/e\.gossip/).length).toBeGreaterThan(0);
   });
 
@@ -114,9 +135,8 @@ describe('the log view', () => {
     const { scene, layout } = logAt(200, {}, RECOVERED);
     const [range] = layout.view.volume.ranges;
     expect(layout.columns.filter(({ kind }) => kind === 'cancelled')).toHaveLength(1);
-    expect(sceneTexts(scene)).toEqual(
-      expect.arrayContaining(['truncated', `${range!.above + 1}–${range!.upTo}`]),
-    );
+    expect(sceneTexts(scene)).toContain(`truncated: ${range!.above + 1}–${range!.upTo}`);
+    expect(sceneItems(scene).filter(({ id }) => id.startsWith('annulled'))).toHaveLength(1);
   });
 
   it('reports that a group beyond the end of the volume does not exist yet', () => {

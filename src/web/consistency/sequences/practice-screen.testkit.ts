@@ -1,12 +1,12 @@
 import type { AppServices } from '../../../app/app.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { formatAnswer } from '../../../lessons/practice/problem.ts';
+import { createProblemRenderer } from '../../../lessons/practice/renderer.ts';
 import { practiceContent } from '../../practice/practice-content.ts';
 
 const VIEWPORT = {
   widthPx: 1_440,
   heightPx: 440,
-  theme: 'light',
   measure: estimateTextWidth,
 } as const;
 
@@ -21,6 +21,7 @@ export function renderPractice({ practice }: AppServices, controls: Map<string, 
   controls.set('Try another', () => practice.tryAnother());
   if (step > 0) controls.set('Previous step', () => practice.step(-1));
   else controls.set('Back to the question', () => practice.returnToQuestion(name));
-  const picture = problem.draw(practice.sceneOf(attempt), VIEWPORT).actors;
+  const { model, time } = practice.frameOf(attempt);
+  const picture = createProblemRenderer(VIEWPORT)(model, { ...time, theme: 'light' }).actors;
   return { kind: 'practice', place: `${name} ${seed}`, headline, detail, picture } as const;
 }

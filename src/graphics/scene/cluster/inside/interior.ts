@@ -5,6 +5,7 @@ import { layoutInstanceInterior } from './instance.ts';
 import { layoutNodeInterior } from './node.ts';
 import { layoutPageInterior } from './page.ts';
 import { Labels } from './parts.ts';
+import { layoutRecordList } from './record-list.ts';
 
 const MIN_BODY = { w: 220, h: 96 };
 
@@ -27,6 +28,7 @@ export function layoutInterior(model: ClusterModel, frame: InteriorFrame): Inter
 function layoutByKind({ opened, zones, log }: ClusterModel, frame: InteriorFrame): InteriorDrawing {
   if (opened?.interior.kind === 'instance')
     return layoutInstanceInterior(opened.id, opened.interior, frame);
+  if (opened?.interior.kind === 'record list') return layoutRecordList(opened.interior, frame);
   const row = zones.flatMap(({ nodes }) => nodes).find(({ id }) => id === opened?.id);
   if (!opened || !row) throw new Error('the model has no opened machine');
   const node = opened.interior;

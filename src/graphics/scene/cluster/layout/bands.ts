@@ -37,7 +37,8 @@ export function layoutBands(shape: ClusterShape, frame: Frame): readonly Rect[] 
   const gapPx = bands.h < 300 ? 4 : frame.isNarrow ? 6 : 8;
   let y = bands.y;
   return bandHeights(shape, frame, bands.h - gapPx * (shape.zones.length - 1)).map((h) => {
-    const band = rect(bands.x, Math.round(y), bands.w, Math.round(y + h) - Math.round(y));
+    // Equal zones get equal heights, so that their rows are laid out alike.
+    const band = rect(bands.x, Math.round(y), bands.w, Math.floor(h));
     y += h + gapPx;
     return band;
   });

@@ -35,6 +35,12 @@ export const shapeOf = (model: ClusterModel): ClusterShape => ({
   segmentCount: model.disk === 'all segments' ? maxSegmentsPerNode(model) : 0,
   hasSpans: model.log.spans !== null,
   columnCount: model.log.isWhole ? model.log.columns.length : null,
+  isLogOnly:
+    model.log.isWhole === true &&
+    model.disk === 'nothing' &&
+    model.zones.every(
+      ({ instances, nodes }) => instances.length === 0 && nodes.every(({ action }) => !action),
+    ),
 });
 
 /** Divides the left part of a band between the zone's label and its instances. */
@@ -77,7 +83,8 @@ export function layoutCluster(shape: ClusterShape, area: Rect): ClusterLayout {
     layoutZone(zone, bands[k] ?? frame.bands, shape, frame),
   );
   const rows = zones.flatMap(({ nodes }) => nodes);
-  const hasStackedRows = frame.isNarrow && rows.every(({ box }) => box.h >= STACKED_ROW_PX);
+  const hasStackedRows =
+    frame.isNarrow && !shape.isLogOnly && rows.every(({ box }) => box.h >= STACKED_ROW_PX);
   const columns = layoutColumns(shape, frame, hasStackedRows);
   return {
     ...frame,

@@ -62,8 +62,15 @@ function margins(shape: ClusterShape, { isNarrow, nodeW }: Frame, isStacked: boo
   ];
 }
 
+const logOnlyMargins = ({ isNarrow, nodeW }: Frame) => [
+  isNarrow ? 80 : nodeW < 1_000 ? 124 : 220,
+  8,
+];
+
 export function layoutColumns(shape: ClusterShape, frame: Frame, isStacked: boolean): LogColumns {
-  const [before = 0, after = 0] = margins(shape, frame, isStacked);
+  const [before = 0, after = 0] = shape.isLogOnly
+    ? logOnlyMargins(frame)
+    : margins(shape, frame, isStacked);
   // An opened node lines its log up with the others, and keeps a page with its rows right of it.
   const hasOpenedNode = shape.zones.some(({ nodes }) => nodes.includes(shape.openedId ?? ''));
   const openedPx = hasOpenedNode && !frame.isNarrow ? Math.min(172, frame.nodeW * 0.27) : 0;

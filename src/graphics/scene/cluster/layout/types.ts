@@ -15,6 +15,8 @@ export interface ClusterShape {
   readonly hasSpans: boolean;
   /** The number of columns that must all be shown, or null to show as many as fit. */
   readonly columnCount: number | null;
+  /** True if the logs are the whole subject, so that they take the space of the pages and the magnifier. */
+  readonly isLogOnly: boolean;
 }
 
 export interface ZoneShape {

@@ -38,7 +38,9 @@ export function LogViewPanel({
     ? [{ label: 'Truncated LSNs', value: `${range.above + 1}–${range.upTo}` }]
     : [];
   // Suggest dropping a message, because that creates a gap in the log, which this view shows well.
-  const dropTarget = layout.tracks.at(-2)?.segmentOf(layout.groups[0]?.id ?? 0);
+  const dropTarget = layout.tracks
+    .flatMap(({ segmentOf }) => segmentOf(layout.groups[0]?.id ?? 0) ?? [])
+    .at(-2);
   const dropAction = dropTarget && {
     label: `Drop a message to ${dropTarget.host}`,
     run: () => intervene({ op: 'drop-next', target: dropTarget.id }),

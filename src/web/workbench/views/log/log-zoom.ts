@@ -1,9 +1,6 @@
 import type { ZoomStep } from '../../../../graphics/render/zoom-gestures.ts';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
-import {
-  type LogLayout,
-  POWER_BUTTON_SPACE_PX,
-} from '../../../../graphics/scene/log/log-layout.ts';
+import { END_SPACE_PX, type LogLayout } from '../../../../graphics/scene/log/log-layout.ts';
 
 /**
  * Returns the number of columns to hide past the right edge after a gesture that changes the column
@@ -16,7 +13,7 @@ export function scrollColumnsAfter(
   nextColumnPx: number,
 ): number {
   const { columns, columnPx, from, to, left, right, xOf } = layout;
-  const endX = right - POWER_BUTTON_SPACE_PX;
+  const endX = right - END_SPACE_PX;
   // An annulled range is several columns wide.
   const length = columns.length - (to - from) + Math.round((xOf(to) - xOf(from)) / columnPx);
   // This is negative for a log that does not fill the picture.

@@ -1,0 +1,84 @@
+/** A legend of the marks in a model's logs, for a screen that has no other place to explain them. */
+import { sum } from 'd3-array';
+import type { ClusterModel, RecordMark } from '../../../analysis/cluster-model/model.ts';
+import { baselineAt, drawMtrEnd, drawRecordMark, drawSclMark, font } from '../cluster/marks.ts';
+import type { DisplayItem, Rect } from '../drawing/display-list.ts';
+import { center, rect } from '../drawing/geometry.ts';
+import type { LegendEntry } from '../drawing/legend.ts';
+import { Pen } from '../drawing/pen.ts';
+import type { Viewport } from '../drawing/picture.ts';
+import { sceneColors } from '../theme/scene-colors.ts';
+
+type Entry = Omit<LegendEntry, 'description'>;
+
+const MARK_NAMES: readonly (readonly [RecordMark, string])[] = [
+  ['pending', 'redo record'],
+  ['durable', 'durable'],
+  ['beyond gap', 'after a gap'],
+  ['annulled', 'annulled'],
+  ['missing', 'missing'],
+];
+const SYMBOL_PX = 16;
+const LINE_PX = 18;
+
+/** A narrow legend takes two lines. */
+export const markLegendHeight = (widthPx: number): number => LINE_PX * (widthPx < 760 ? 2 : 1);
+
+function entriesOf({ zones, log }: ClusterModel): readonly Entry[] {
+  const nodes = zones.flatMap((zone) => zone.nodes);
+  const logs = nodes.flatMap((node): Pick<typeof node, 'marks' | 'scl'>[] => [
+    ...(node.lanes ?? [node]),
+  ]);
+  const entries = MARK_NAMES.filter(([mark]) =>
+    logs.some(({ marks }) => marks?.includes(mark)),
+  ).map(
+    ([mark, name]): Entry => ({
+      name,
+      draw: (pen, { x, y }) => drawRecordMark(pen, 'mark', mark, rect(x, y, 9, 13)),
+    }),
+  );
+  if (nodes.some(({ health, marks, lanes }) => health === 'down' && !marks && !lanes))
+    entries.push({
+      name: 'no reply',
+      draw: (pen, { x, y }) =>
+        pen.hatch('mark', rect(x - 7, y - 6, 14, 12), 2, pen.colors.fail, 0.6, 4),
+    });
+  if (log.spans)
+    entries.push({
+      name: 'mini-transaction end',
+      draw: (pen, { x, y }) => drawMtrEnd(pen, 'mark', x, y),
+    });
+  if (logs.some(({ scl }) => scl !== null))
+    entries.push({ name: 'SCL', draw: (pen, { x, y }) => drawSclMark(pen, x, y - 4, 8) });
+  return entries;
+}
+
+/** Lists only the marks that the model uses, centered in `box`. */
+export function drawMarkLegend(
+  model: ClusterModel,
+  box: Rect,
+  { theme, measure }: Viewport,
+): readonly DisplayItem[] {
+  const pen = new Pen(sceneColors(theme), measure);
+  const [face, gapPx] = box.h > LINE_PX ? [font(12), 12] : [font(13), 22];
+  const widthOf = ({ name }: Entry): number => SYMBOL_PX + measure(name, face.font) + gapPx;
+  const lines: Entry[][] = [];
+  for (const entry of entriesOf(model)) {
+    const line = lines.at(-1);
+    if (line && sum([...line, entry], widthOf) - gapPx <= box.w) line.push(entry);
+    else lines.push([entry]);
+  }
+  lines.forEach((line, k) => {
+    const y = box.y + (k + 0.5) * LINE_PX;
+    let x = center(box).x - (sum(line, widthOf) - gapPx) / 2;
+    for (const entry of line) {
+      pen.withOwner(`legend:${entry.name}`, 1, () => {
+        entry.draw(pen, { x: x + 6, y });
+        const style = { face, fill: pen.colors.muted };
+        pen.text('name', entry.name, x + SYMBOL_PX, baselineAt(y, face), style);
+      });
+      x += widthOf(entry);
+    }
+  });
+  return pen.items;
+}

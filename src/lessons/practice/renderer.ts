@@ -1,0 +1,25 @@
+import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
+import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
+import type { ClusterViewport, FrameDisplay } from '../../graphics/scene/cluster/display.ts';
+import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
+import type { Scene } from '../../graphics/scene/drawing/display-list.ts';
+import { rect } from '../../graphics/scene/drawing/geometry.ts';
+import type { Viewport } from '../../graphics/scene/drawing/picture.ts';
+import { drawMarkLegend, markLegendHeight } from '../../graphics/scene/log/mark-legend.ts';
+
+/** Creates a renderer for one size. A picture of whole logs gets a legend, which is also printed. */
+export function createProblemRenderer(outer: Omit<Viewport, 'theme'>) {
+  const { widthPx, heightPx, measure } = outer;
+  const render = createClusterRenderer(measure);
+  const legendPx = markLegendHeight(widthPx);
+  const legendBox = rect(8, heightPx - legendPx, widthPx - 16, legendPx);
+  const above = (bottom: number): ClusterViewport =>
+    clusterViewportIn({ widthPx, heightPx, isReadOnly: true }, 0, bottom);
+  const [full, aboveLegend] = [above(heightPx), above(legendBox.y + 2)];
+  return (model: ClusterModel, display: FrameDisplay): Scene => {
+    if (!model.log.isWhole) return render(model, full, display).scene;
+    const { scene } = render(model, aboveLegend, display);
+    const legend = drawMarkLegend(model, legendBox, { ...outer, theme: display.theme });
+    return { ...scene, front: [...scene.front, ...legend] };
+  };
+}

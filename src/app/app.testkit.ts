@@ -1,8 +1,5 @@
-import {
-  createLandingRun,
-  LANDING_SIM_US_PER_SECOND,
-  LANDING_START_POSITION,
-} from '../scenario/landing-run.ts';
+import { createHomeRun, HOME_START_POSITION } from '../scenario/home-run.ts';
+import { LANDING_SIM_US_PER_SECOND } from '../scenario/landing-run.ts';
 import { type AppServices, createApp } from './app.ts';
 import type { ConsoleApi } from './console/console-api.ts';
 import { createPlayer, DEFAULT_PLAYER_HOOKS } from './player/create-player.ts';
@@ -50,7 +47,7 @@ export async function createTestApp(options: TestAppOptions = {}): Promise<TestA
   const { reducedMotion = false, parse, beforeStart } = options;
   const frames = new FakeFrames();
   const landing = isLanding
-    ? createPlayer(frames, createLandingRun(), DEFAULT_PLAYER_HOOKS)
+    ? createPlayer(frames, createHomeRun(), DEFAULT_PLAYER_HOOKS)
     : undefined;
   const focused: string[] = [];
   const announcements: string[] = [];
@@ -79,7 +76,7 @@ export async function createTestApp(options: TestAppOptions = {}): Promise<TestA
   if (isLanding) {
     app.store.getState().setLanding(true);
     app.player.setRate(LANDING_SIM_US_PER_SECOND);
-    app.player.seek(LANDING_START_POSITION);
+    app.player.seek(HOME_START_POSITION);
     if (!reducedMotion) app.player.play();
   }
   app.onAnnouncement((sentence) => announcements.push(sentence));

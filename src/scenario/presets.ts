@@ -2,6 +2,7 @@ import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
 import { millis, seconds } from '../sim/engine/time.ts';
 import { BASE_CONFIG, IDLE_CONFIG, LIGHT_WORKLOAD } from './demonstrations/base-config.ts';
 import { DEMONSTRATIONS } from './demonstrations/demonstrations.ts';
+import { WRITES_AND_READS_PRESET } from './home-run.ts';
 import type { Run, Scenario } from './run.ts';
 import { SIX_COPIES_PRESET } from './six-copies.ts';
 
@@ -134,6 +135,7 @@ export const PRESETS: readonly [Scenario, ...Scenario[]] = [
     seconds(60),
   ),
   SIX_COPIES_PRESET,
+  WRITES_AND_READS_PRESET,
   ...DEMONSTRATIONS.map((demonstration) => demonstration.scenario),
 ];
 

@@ -3,8 +3,8 @@ import { BASE_CONFIG, LIGHT_WORKLOAD } from './demonstrations/base-config.ts';
 import type { Scenario } from './run.ts';
 
 /**
- * The landing page's preset. It is in its own file so that the page can render before the other
- * presets have loaded.
+ * The base of the first screen's preset and of most lessons. It is in its own file so that the page
+ * can render before the other presets have loaded.
  */
 export const SIX_COPIES_PRESET: Scenario = {
   id: 'six-copies',

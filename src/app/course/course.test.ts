@@ -94,7 +94,7 @@ describe('closing the course', () => {
     const page = await visit('#q=course');
     expect(await observe(page)).toMatchObject({ course: 'course', screen: FIRST_SCREEN });
     page.app.store.getState().closeCourse();
-    expect(await observe(page)).toEqual(await observe(await visit('#q=copies')));
+    expect(await observe(page)).toEqual(await observe(await visit('#q=home')));
   });
 
   it('happens by itself when a command changes the run', async () => {

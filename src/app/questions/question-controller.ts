@@ -40,6 +40,7 @@ import { QuestionMoments } from './runner/question-moments.ts';
 import {
   countPresetInterventions,
   idleOpening,
+  HOME_OPENING,
   LANDING_OPENING,
 } from './runner/question-openings.ts';
 import { QuestionPlayback } from './runner/question-playback.ts';
@@ -130,6 +131,7 @@ export class QuestionController {
     name: QuestionScreenName,
     question: Question | null,
     restart: boolean,
+    firstOpening = HOME_OPENING,
   ): Promise<void> {
     const { screen, openCourse } = this.#deps.store.getState();
     if (name === 'course') return openCourse();
@@ -137,7 +139,7 @@ export class QuestionController {
     if (screen.kind === 'question' && screen.question !== name) this.saveState();
     const saved = restart ? undefined : this.#savedStates.get(name);
     const opening =
-      name === 'copies' ? LANDING_OPENING : (question?.opening() ?? idleOpening(name));
+      name === 'copies' ? firstOpening : (question?.opening() ?? idleOpening(name));
     this.#setQuestion(null);
     // The address bar must not record the new run under the previous question's name.
     this.#deps.player.batch(() => {
@@ -158,9 +160,9 @@ export class QuestionController {
     const isCurrent = store.getState().beginLoad();
     const question = await this.load(name);
     if (question === undefined || !isCurrent()) return;
-    const opening = name === 'copies' ? LANDING_OPENING : question?.opening();
+    const openings = name === 'copies' ? [HOME_OPENING, LANDING_OPENING] : [question?.opening()];
     const isSame = store.getState().question === name;
-    if (isSame && opening?.run.scenario.id === player.run().scenario.id)
+    if (isSame && openings.some((each) => each?.run.scenario.id === player.run().scenario.id))
       store.getState().setLanding(true);
     else await this.start(name, question, isSame);
   }
@@ -171,7 +173,7 @@ export class QuestionController {
    */
   async #playOpening(opening: QuestionOpening | null | undefined): Promise<void> {
     const { player, reducedMotion } = this.#deps;
-    if (opening !== LANDING_OPENING)
+    if (opening !== HOME_OPENING && opening !== LANDING_OPENING)
       await this.#playback.playOpening(opening?.until, this.guide.isAsking());
     else if (!reducedMotion()) player.play();
   }

@@ -14,6 +14,7 @@ import { findRowUncachedOnReplica } from '../selectors/uncached-row.ts';
 /** Bounds a look-ahead in a busy cluster. */
 const MAX_SEARCH_EVENTS = 20_000;
 const MAX_WAIT_FOR_WRITE_US = seconds(2);
+const MAX_WAIT_FOR_WORKLOAD_READ_US = millis(15);
 const MAX_WAIT_FOR_READ_US = millis(50);
 
 /** Yields the events of a copy of the run, in which `act` replaces all future acts. */
@@ -124,11 +125,36 @@ export async function seekToReadBack(player: RunPlayer, commitLsn: Lsn): Promise
   return seekToPageRequest(player, replica, act);
 }
 
+/** Returns the event in which a replica will soon request a page that has redo records to apply. */
+function findUpcomingRead(player: RunPlayer): AuroraEvent | undefined {
+  const replicas = runningReplicas(player.view()).map(({ id }) => id);
+  const requests = new Map<string, AuroraEvent>();
+  for (const event of eventsAhead(player, MAX_WAIT_FOR_WORKLOAD_READ_US))
+    for (const note of event.notes) {
+      if (note.type === 'page-requested' && !note.hedged && replicas.includes(note.instance))
+        requests.set(`${note.instance} ${note.page}`, event);
+      const request =
+        note.type === 'page-base' &&
+        note.records.length > 0 &&
+        requests.get(`${note.instance} ${note.page}`);
+      if (request) return request;
+    }
+  return undefined;
+}
+
 /**
- * Reads a changed row on a replica, and moves to the resulting page request. If the replica has
+ * Follows the workload's next read of a changed page, if one comes soon. Otherwise, it reads a
+ * changed row on a replica, and moves to the resulting page request. If the replica has
  * cached all changed rows, it reads a whole table instead.
  */
 export async function seekToStorageRead(player: RunPlayer): Promise<SearchResult> {
+  const upcoming = findUpcomingRead(player);
+  if (upcoming) {
+    // A later act of the run can prevent the read.
+    const result = await seekTo(player, MAX_WAIT_FOR_WORKLOAD_READ_US, (event) =>
+      comparePositions(event, upcoming) === 0 && deepEqual(event.notes, upcoming.notes));
+    if (result !== 'none') return result;
+  }
   const row = findRowUncachedOnReplica(player);
   if (row) return seekToPageRequest(player, row.replica, row.readAct);
   const [replica] = runningReplicas(player.view());

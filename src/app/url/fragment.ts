@@ -2,7 +2,6 @@
  * The part of routing that needs no link codec, so that the first script can choose which code to
  * load. `route.ts` parses and formats the rest.
  */
-import { questionFragment } from '../../lessons/questions/names.ts';
 
 /**
  * Matches a Redoscope URL fragment, even if it is corrupted or its "#" was percent-encoded. Does
@@ -27,4 +26,5 @@ export function frontEndOf(url: string): FrontEnd {
   return /simple(=|%)(3D)*1|^\W*(23)?q(=|%)/i.test(fragment) ? 'simple' : 'workbench';
 }
 
-export const HOME_FRAGMENT = questionFragment('copies');
+/** Opens the first screen as a visitor without a link sees it. `#q=1` keeps its published run. */
+export const HOME_FRAGMENT = '#q=home';

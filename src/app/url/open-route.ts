@@ -13,6 +13,7 @@ import { showScenarioDescription } from '../browser/scenario-description.ts';
 import type { PracticeController } from '../practice/practice-controller.ts';
 import { guideStateFromLink } from '../questions/guide/guide-state.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
+import { HOME_OPENING, LANDING_OPENING } from '../questions/runner/question-openings.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { StepSelection } from '../stepping/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
@@ -82,7 +83,7 @@ async function loadQuestionStart(
   const question = await questions.load(route.question);
   if (question === undefined) return null;
   return () => {
-    void questions.start(route.question, question, true);
+    void questions.start(route.question, question, true, route.isHome ? HOME_OPENING : LANDING_OPENING);
     const state = store.getState();
     if (route.isPresenting) state.setPresenting(true);
     // The covered screen keeps its view settings.

@@ -26,7 +26,7 @@ import {
   parsePracticeAddress,
 } from '../practice/practice-address.ts';
 import { isSimpleScreen, type LinkProblem, type RunScreen } from '../store/navigation/screen.ts';
-import { fragmentOf, frontEndOf } from './fragment.ts';
+import { fragmentOf, frontEndOf, HOME_FRAGMENT } from './fragment.ts';
 import { formatScreen, parseCourse, parseScreen } from './screen-keys.ts';
 
 /** A run at a position on a screen. `ui` holds the remaining view settings, such as the selection. */
@@ -49,6 +49,8 @@ export type Route =
       readonly kind: 'question';
       readonly question: QuestionScreenName;
       readonly isPresenting: boolean;
+      /** Set for `HOME_FRAGMENT`. */
+      readonly isHome?: true;
       /** The problem on a practice screen. Without it, the screen picks one. */
       readonly practice?: PracticeAddress;
     }
@@ -66,7 +68,8 @@ export function parseRoute(text: string): Route | null {
 }
 
 function parseQuestionRoute(name: string, fragment: string, text: string): Route {
-  const question = parseQuestionScreenName(name);
+  const isHome = `#q=${name}` === HOME_FRAGMENT;
+  const question = isHome ? 'copies' : parseQuestionScreenName(name);
   const valid = name.startsWith('practice')
     ? `one of ${PRACTICE_NAMES.join(', ')}`
     : '#q=1 through #q=12';
@@ -78,6 +81,7 @@ function parseQuestionRoute(name: string, fragment: string, text: string): Route
     kind: 'question',
     question,
     isPresenting,
+    ...(isHome && { isHome }),
     ...(practice.value && { practice: practice.value }),
   };
 }
@@ -117,7 +121,7 @@ export function formatRoute(route: Route): string {
   switch (route.kind) {
     case 'question':
       return (
-        questionFragment(route.question) +
+        (route.isHome ? HOME_FRAGMENT : questionFragment(route.question)) +
         (route.practice ? formatPracticeAddress(route.practice) : '') +
         (route.isPresenting ? '&hall' : '')
       );

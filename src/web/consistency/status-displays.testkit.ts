@@ -64,7 +64,7 @@ const joinTextItems = ({ ground, actors, front }: Scene, matches: (item: Display
 function badgeText(scene: Scene, id: string): string {
   const text = joinTextItems(scene, (item) => [`${id}.badge`, `${id}.state`].includes(item.id));
   const icons = scene.actors.flatMap((item) => item.id.split(`${id}.icon-`)[1] ?? []);
-  const iconNames = icons.filter((icon) => icon !== 'power').map((icon) => `(${icon})`);
+  const iconNames = icons.filter((icon) => !['power', 'open'].includes(icon)).map((icon) => `(${icon})`);
   // An entity that is down is drawn with hatching and may have no text.
   const isHatched = [...scene.ground, ...scene.actors].some((item) => item.id === `${id}.down`);
   return text || iconNames.join(' ') || (isHatched ? 'down' : '');

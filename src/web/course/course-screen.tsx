@@ -109,7 +109,7 @@ function FurtherLinks() {
       <LessonLink lesson={screenLesson(page, 'incidents', 'Incidents')} />
       <LessonLink lesson={screenLesson(page, 'own')} />
       <LessonLink lesson={screenLesson(page, 'answers')} />
-      <a href="#q=1&hall">Lecture hall</a>
+      <a href="#q=home&hall">Lecture hall</a>
       <a href="transcript.html">Chapters on one page</a>
       <a href="papers.html#misconceptions" data-requested={isMisconceptionsLink || undefined}>
         Misconceptions

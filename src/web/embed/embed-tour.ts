@@ -7,6 +7,7 @@ import { browserUrl } from '../../app/url/browser-url.ts';
 import type { RunRoute } from '../../app/url/route.ts';
 import { formatPageRoute, momentRouteOf } from '../../app/url/tour-route.ts';
 import { createElement } from '../../graphics/host/dom.ts';
+import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { LandingPage } from '../landing/landing-page.ts';
 import { TourBar } from '../tours/tour-bar.ts';
@@ -15,10 +16,13 @@ import styles from './embed.module.css';
 import { createOpenInAppLink } from './embed-chrome.ts';
 import { LANDING_ROUTE, rateOf } from './embed-route.ts';
 
+const HOME_ROUTE: RunRoute = { ...LANDING_ROUTE, run: createHomeRun(), at: HOME_START_POSITION };
+
 /** Returns the moment's route if the small player can show it. */
 function playableRoute(place: TourPlace): RunRoute | null {
   const route = momentRouteOf(place);
-  if (route.kind === 'question' && route.question === 'copies') return LANDING_ROUTE;
+  if (route.kind === 'question' && route.question === 'copies')
+    return route.isHome ? HOME_ROUTE : LANDING_ROUTE;
   if (route.kind !== 'run' || route.ui['zoom'] || route.course) return null;
   return deepEqual(route.screen, FIRST_SCREEN) ? route : null;
 }

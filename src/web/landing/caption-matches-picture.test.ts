@@ -103,7 +103,10 @@ const CHECKS: Record<CaptionState, Check> = {
   },
   'writes-wait': ({ up }) => expect(up).toBeGreaterThanOrEqual(4),
   'no-current-node': nodesLeft,
-  'all-down': ({ up, acks, greenSectors }) => expect([up, acks, greenSectors]).toEqual([0, 0, 0]),
+  'all-down': (picture, caption) => {
+    expect(picture.up).toBe(0);
+    noQuorum(picture, caption);
+  },
   partitioned: (picture, caption) => {
     expectNamed(picture.inState('partitioned'), caption);
     expect(caption).toContain(`reach ${spellNumber(picture.up)} node`);
@@ -235,7 +238,7 @@ it('draws a picture that matches the caption in every state of the landing page'
 
 const showsRead: Check = ({ writer, text, writeMarks, acks, unit, allText }, caption) => {
   expect([acks, unit]).toEqual([0, '']);
-  if (caption.startsWith('Read replica R1')) expect(text('R1.name')).toBe('Read replica');
+  if (caption.startsWith('Read replica R1')) expect(text('R1.name')).toBe('Read replica R1');
   if (caption.startsWith('The writer')) expect(writer).toBe('Writer');
   expect(writeMarks).toEqual([]);
   const page = /page \d+/.exec(caption)?.[0];

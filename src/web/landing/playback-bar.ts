@@ -10,7 +10,7 @@ import {
   type Timeline,
 } from './playback-controls.ts';
 
-const MIN_TIMELINE_EVENTS = 400;
+const MIN_TIMELINE_EVENTS = 800;
 
 export interface PlaybackBarCallbacks {
   forward(): void;

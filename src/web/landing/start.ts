@@ -5,11 +5,8 @@ import {
   type PlayerHandle,
 } from '../../app/player/create-player.ts';
 import { needsManualRecovery } from '../../app/selectors/manual-recovery.ts';
-import {
-  createLandingRun,
-  LANDING_SIM_US_PER_SECOND,
-  LANDING_START_POSITION,
-} from '../../scenario/landing-run.ts';
+import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
+import { LANDING_SIM_US_PER_SECOND } from '../../scenario/landing-run.ts';
 import { createPageShell, type HeaderActions } from './header.ts';
 import { LandingPage } from './landing-page.ts';
 
@@ -20,14 +17,16 @@ export interface LandingApp {
 }
 
 /**
- * Creates a player for the default run and seeks to its start position. `describeAct` formats the
+ * Creates a player for a run, by default the first screen's, and seeks to `at`. `describeAct` formats the
  * description of each act.
  */
 export function createLandingPlayer(
   reducedMotion: () => boolean,
   describeAct = DEFAULT_PLAYER_HOOKS.describeAct,
+  run = createHomeRun(),
+  at = HOME_START_POSITION,
 ): PlayerHandle {
-  const playerHandle: PlayerHandle = createPlayer(browserFrameScheduler, createLandingRun(), {
+  const playerHandle: PlayerHandle = createPlayer(browserFrameScheduler, run, {
     ...DEFAULT_PLAYER_HOOKS,
     describeAct,
     reducedMotion,
@@ -35,7 +34,7 @@ export function createLandingPlayer(
   });
   const { player } = playerHandle;
   player.setRate(LANDING_SIM_US_PER_SECOND);
-  player.seek(LANDING_START_POSITION);
+  player.seek(at);
   return playerHandle;
 }
 

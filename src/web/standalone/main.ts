@@ -15,6 +15,7 @@ import { createElement } from '../../graphics/host/dom.ts';
 import { followForcedDarkMode } from '../../graphics/host/forced-dark.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { type ParsedScenarioFile, parseScenarioFile } from '../../scenario/files/file.ts';
+import { createLandingRun, LANDING_START_POSITION } from '../../scenario/landing-run.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
@@ -49,11 +50,10 @@ function buildCurrentLink(
 }
 
 /**
- * Shows the saved run. If the page contains no run, plays the default run that first-time visitors
- * see.
+ * Shows the saved run. If the page contains no run, plays the run of the first question.
  */
 function mountStandalone(saved: ParsedScenarioFile | null): void {
-  const playing = createLandingPlayer(prefersReducedMotion, describeActWithTime);
+  const playing = createLandingPlayer(prefersReducedMotion, describeActWithTime, createLandingRun(), LANDING_START_POSITION);
   const { player, stats } = playing;
   const appUrl = saved?.page ?? null;
   if (saved) {

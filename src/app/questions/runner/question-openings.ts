@@ -1,5 +1,6 @@
 import { isOperationsScreen, type QuestionScreenName } from '../../../lessons/questions/names.ts';
 import type { Question, QuestionOpening } from '../../../lessons/questions/question.ts';
+import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
 import {
   createLandingRun,
@@ -20,6 +21,13 @@ export function countPresetInterventions(run: Run, question: Question | null): n
 }
 
 /** The first question uses the same run that the landing page shows on a first visit. */
+export const HOME_OPENING: QuestionOpening = {
+  run: createHomeRun(),
+  at: HOME_START_POSITION,
+  rateUs: LANDING_SIM_US_PER_SECOND,
+};
+
+/** What the published link `#q=1` opens. */
 export const LANDING_OPENING: QuestionOpening = {
   run: createLandingRun(),
   at: LANDING_START_POSITION,

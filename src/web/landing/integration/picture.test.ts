@@ -108,7 +108,7 @@ it('draws the replica that reads a page', () => {
   player.intervene(readAct);
   player.seek({ timeUs: millis(13), n: 0 });
   const { text, items } = pictureOf(player, [1_280, 720]);
-  expect(text('R1.name')).toBe('Read replica');
+  expect(text('R1.name')).toBe('Read replica R1');
   expect(items.map(({ id }) => id)).toContainEqual(expect.stringMatching(/^(read|wire):R1/));
 });
 

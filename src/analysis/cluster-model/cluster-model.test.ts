@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
 import { findPresetRun } from '../../scenario/preset-run.ts';
 import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
@@ -117,6 +118,17 @@ describe('the logs', () => {
     );
     expect(new Set(scales)).toEqual(new Set([1]));
   });
+});
+
+it('shows a reconstruction in its row until the next write starts', () => {
+  const run = new RunSource(createHomeRun())
+    .to(HOME_START_POSITION.timeUs)
+    .until('record-applied', 'page-admitted');
+  const { page } = run.source();
+  const reading = nodesOf(modelOf(run)).filter(({ rebuild }) => rebuild);
+  expect(reading).toMatchObject([{ rebuild: { page: page?.page, left: [] } }]);
+  expect(reading[0]?.rebuild?.applied).toHaveLength(page?.recordCount ?? Number.NaN);
+  expect(nodesOf(modelOf(run.until('commit-queued'))).filter(({ rebuild }) => rebuild)).toEqual([]);
 });
 
 it('folds the nodes of other protection groups when a zone has more than four', () => {

@@ -71,7 +71,11 @@ function visibleFlights({ view, write, page, options, shows, hides, isFollowingW
   return flights.filter((flight) => {
     const { kind, last, from, to } = flight;
     // A check mark that leaves an unreachable instance would claim that it still commits.
-    if (kind === 'reply' && view.instances.some((each) => each.id === from && !isNodeReachable(each))) return false;
+    if (
+      kind === 'reply' &&
+      view.instances.some((each) => each.id === from && !isNodeReachable(each))
+    )
+      return false;
     if (options.follows === 'read') {
       const isOnPath = [from, to].includes(page?.instance ?? '');
       return isOnPath && ['query', 'reply', 'page-request', 'page', 'refusal'].includes(kind);

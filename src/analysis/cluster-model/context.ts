@@ -34,6 +34,8 @@ export interface Context extends ClusterSource {
 
 const RECOVERY_DETAILS: readonly ClusterDetail[] = ['axis', 'scls', 'mtrs', 'epochs'];
 const RAW_RECORD_DETAILS: readonly ClusterDetail[] = ['axis', 'scls', 'mtrs', 'vcl'];
+/** When one group holds back the others, the status names the record by its LSN. */
+const BLOCKED_GROUP_DETAILS: readonly ClusterDetail[] = ['axis', 'vcl'];
 
 export function createContext(source: ClusterSource, options: ClusterOptions): Context {
   const { view, write } = source;
@@ -47,6 +49,7 @@ export function createContext(source: ClusterSource, options: ClusterOptions): C
     ...(options.show ?? []),
     ...(isRecovery ? RECOVERY_DETAILS : []),
     ...(hasRawRecords ? RAW_RECORD_DETAILS : []),
+    ...(view.volume.blockingRecord && view.groups.length > 1 ? BLOCKED_GROUP_DETAILS : []),
   ];
   let cached: RecoveryHistory | undefined;
   const history = () => (cached ??= readRecoveryHistory(source.eventsNewestFirst()));

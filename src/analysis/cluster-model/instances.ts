@@ -11,6 +11,7 @@ import { formatCount } from '../../text/format.ts';
 import type { Context } from './context.ts';
 import { deriveMachine, healthOf, isCut, statusNote } from './machine.ts';
 import type { InstanceModel, Note, Wordings } from './model.ts';
+import { isReadInView } from './rebuild.ts';
 
 const RECOVERY_PHASE_LABELS: Readonly<Record<RecoveryPhase, string>> = {
   claiming: 'raising the epoch',
@@ -139,7 +140,7 @@ function readsOf(context: Context, instance: InstanceView): InstanceModel['reads
   if (!segment || (lsnsPerColumn > 1 && !isAlwaysShown) || !isUp(instance)) return null;
   const host = view.hosts.find(({ segments }) => segments.includes(segment));
   return host && healthOf(host) === 'up'
-    ? { from: host.id, isActive: pending !== undefined }
+    ? { from: host.id, isActive: pending !== undefined || isReadInView(context) }
     : null;
 }
 

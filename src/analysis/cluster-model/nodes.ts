@@ -1,55 +1,19 @@
-import type { FlightView, HostView, SegmentView } from '../../sim/aurora/view/view.ts';
+import type { HostView, SegmentView } from '../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
-import { isDownOrDestroyed, nodeStatus } from '../../status/components/nodes.ts';
+import { nodeStatus } from '../../status/components/nodes.ts';
 import { isDownOrPartitioned, segmentStatus } from '../../status/components/segments.ts';
 import type { Context } from './context.ts';
 import type { Column } from './log.ts';
 import { deriveMachine, healthOf, isCut, statusNote } from './machine.ts';
 import { deriveMarks } from './marks.ts';
 import type { NodeModel, Note, QuorumCount, SegmentModel, WireState } from './model.ts';
+import { deriveRebuild, isReadInView, rebuildNote } from './rebuild.ts';
 
 /** The parts of the model that a node's row depends on. */
 export interface RowInputs {
   readonly columns: readonly Column[];
   readonly count: QuorumCount | null;
   readonly vdl: Lsn;
-}
-
-/** A page that has left its node is at most this many events old. */
-const MAX_READ_EVENTS = 200;
-
-/** Returns the records that a node applied to the page that it has sent. */
-function appliedRecords({ eventsNewestFirst }: Context, sent: FlightView): readonly Lsn[] {
-  let age = 0;
-  for (const { notes } of eventsNewestFirst()) {
-    for (const note of notes)
-      if (note.type === 'page-base' && note.segment === sent.from && note.page === sent.page)
-        return note.records;
-    if (++age > MAX_READ_EVENTS) break;
-  }
-  return [];
-}
-
-function deriveRebuild(context: Context, host: HostView): NodeModel['rebuild'] {
-  const { view, lsnsPerColumn } = context;
-  if (lsnsPerColumn > 1 || isDownOrDestroyed(host)) return null;
-  const lsnsOf = (records: readonly { readonly lsn: Lsn }[]) => records.map(({ lsn }) => lsn);
-  const rebuild = view.rebuilds.findLast((each) => each.host === host.id);
-  if (rebuild)
-    return { page: rebuild.page, applied: lsnsOf(rebuild.done), left: lsnsOf(rebuild.left) };
-  const sent = view.flights.findLast(
-    ({ kind, fromHost }) => kind === 'page' && fromHost === host.id,
-  );
-  if (!sent || sent.page === null) return null;
-  return { page: sent.page, applied: appliedRecords(context, sent), left: [] };
-}
-
-function rebuildNote(rebuild: NodeModel['rebuild']): Note | null {
-  const page = `page ${rebuild?.page}`;
-  const hasRecords = rebuild && rebuild.applied.length + rebuild.left.length > 0;
-  return (
-    rebuild && { wordings: [`${hasRecords ? 'rebuilds' : 'reads'} ${page}`, page], tone: 'page' }
-  );
 }
 
 function segmentModel({ view, group, hides }: Context, segment: SegmentView): SegmentModel {
@@ -80,14 +44,11 @@ function segmentNote(context: Context, segment: SegmentView, isCounted: boolean)
   return kind === 'tail' ? { wordings: ['log only', 'tail'], tone: 'plain' } : null;
 }
 
-function wireState(
-  { writer, lsnsPerColumn }: Context,
-  host: HostView,
-  isCounted: boolean,
-): WireState | null {
+function wireState(context: Context, host: HostView, isCounted: boolean): WireState | null {
+  const { writer, lsnsPerColumn } = context;
   if (!writer || healthOf(writer) === 'down' || writer.state === 'restarting') return null;
   if (isCut(writer, host)) return 'broken';
-  return isCounted && lsnsPerColumn === 1 ? 'acked' : 'idle';
+  return isCounted && lsnsPerColumn === 1 && !isReadInView(context) ? 'acked' : 'idle';
 }
 
 function hostNote(host: HostView): Note | null {
@@ -136,7 +97,11 @@ export function deriveNode(
   const isCounted = isCountedIn(inputs.count, host);
   const rebuild = deriveRebuild(context, host);
   const ownNote = followed ? segmentNote(context, followed, isCounted) : null;
-  const machine = deriveMachine(context, host, hostNote(host) ?? ownNote ?? rebuildNote(rebuild));
+  const machine = deriveMachine(
+    context,
+    host,
+    hostNote(host) ?? ownNote ?? (rebuild && rebuildNote(rebuild)),
+  );
   // Under load, every protection group is being written.
   const isInUse = followed !== undefined || (segments.length > 0 && lsnsPerColumn > 1);
   const isIdle = !isInUse && !rebuild && !options.highlight && machine.health === 'up';

@@ -82,7 +82,7 @@ function placeCard(
   }
   if (isWriter)
     return placeWriter(id, box, frame, isAlone && box.h >= 72 && !frame.isNarrow ? 13 : -2);
-  const text = placeText(box, box.w, 17, MIN_NAME_PX.id);
+  const text = placeText(box, box.w, box.w < 260 ? 15 : 17, MIN_NAME_PX.id);
   return { ...base, ...text, pages: placePages(box, text.note, false), count: null };
 }
 

@@ -20,6 +20,7 @@ import type { ClusterDisplay } from '../display.ts';
 import { CLIENT, routeBetween } from '../layout/routes.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 import { drawPageIcon } from '../marks.ts';
+import { wiresOf } from '../wires.ts';
 
 export interface RoutedFlight {
   readonly flight: FlightView;
@@ -56,13 +57,9 @@ function endsOf(
 
 /** Returns the messages whose sender and receiver are both in the picture. */
 export function routeFlights(model: ClusterModel, layout: ClusterLayout): readonly RoutedFlight[] {
-  const { flights, client, zones, services } = model;
+  const { flights, client, services } = model;
   const wired = new Set(
-    zones.flatMap(({ nodes, instances }) =>
-      [...nodes.filter(({ wire }) => wire), ...instances.filter(({ stream }) => stream)].map(
-        ({ id }) => id,
-      ),
-    ),
+    wiresOf(model).flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]),
   );
   const isAbsent = (id: string): boolean =>
     id === CLIENT ? !client : layout.services.has(id) && !services.some((each) => each.id === id);
@@ -71,8 +68,9 @@ export function routeFlights(model: ClusterModel, layout: ClusterLayout): readon
     if (ends.some(isAbsent)) return [];
     const clientOf = (ends.includes(CLIENT) && client?.instanceId) || '';
     const route = routeBetween(layout, ...ends, clientOf);
-    const isWriters = ends.includes(layout.writerId ?? '') && ends.some((id) => wired.has(id));
-    return route ? { flight, route, hasWire: isWriters || ends.includes(clientOf) } : [];
+    return route
+      ? { flight, route, hasWire: wired.has(ends.join(' ')) || ends.includes(clientOf) }
+      : [];
   });
 }
 

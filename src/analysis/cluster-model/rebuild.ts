@@ -1,0 +1,61 @@
+/** Finds the page that a storage node is reconstructing, for its closed row (SIGMOD'17 §4.2.3). */
+import type { HostView } from '../../sim/aurora/view/view.ts';
+import type { Lsn, PageNo } from '../../sim/database/ids.ts';
+import { isDownOrDestroyed } from '../../status/components/nodes.ts';
+import type { Context } from './context.ts';
+import type { NodeModel, Note } from './model.ts';
+
+/** A page that has left its node is at most this many events old. */
+const MAX_READ_EVENTS = 200;
+/** A reconstruction takes microseconds, so it stays in view this long, unless a write starts. */
+const LINGER_US = 2_000;
+
+/** True while a page read is the latest request, and the last write needs no more attention. */
+export function isReadInView({ view, page, write, options, lsnsPerColumn }: Context): boolean {
+  const [asked, , , returned] = page?.stages ?? [];
+  if (!asked || lsnsPerColumn > 1 || options.follows === 'write') return false;
+  const isAfterWrite = !write || (write.reply !== null && write.sinceUs < asked.timeUs);
+  return isAfterWrite && view.timeUs - (returned ?? asked).timeUs < LINGER_US;
+}
+
+/** Returns the records that a segment applied to a page that it has sent. */
+function appliedRecords(
+  { eventsNewestFirst }: Context,
+  segment: string,
+  page: PageNo,
+): readonly Lsn[] {
+  let age = 0;
+  for (const { notes } of eventsNewestFirst()) {
+    for (const note of notes)
+      if (note.type === 'page-base' && note.segment === segment && note.page === page)
+        return note.records;
+    if (++age > MAX_READ_EVENTS) break;
+  }
+  return [];
+}
+
+function sentPage(context: Context, { id, segments }: HostView) {
+  const { view, page } = context;
+  const flight = view.flights.findLast(({ kind, fromHost }) => kind === 'page' && fromHost === id);
+  if (flight && flight.page !== null) return { segment: flight.from, page: flight.page };
+  return page?.stages[3] && segments.includes(page.segment) && isReadInView(context) ? page : null;
+}
+
+export function deriveRebuild(context: Context, host: HostView): NodeModel['rebuild'] {
+  const { view, lsnsPerColumn } = context;
+  if (lsnsPerColumn > 1 || isDownOrDestroyed(host)) return null;
+  const lsnsOf = (records: readonly { readonly lsn: Lsn }[]) => records.map(({ lsn }) => lsn);
+  const rebuild = view.rebuilds.findLast((each) => each.host === host.id);
+  if (rebuild)
+    return { page: rebuild.page, applied: lsnsOf(rebuild.done), left: lsnsOf(rebuild.left) };
+  const sent = sentPage(context, host);
+  return (
+    sent && { page: sent.page, applied: appliedRecords(context, sent.segment, sent.page), left: [] }
+  );
+}
+
+export function rebuildNote({ page, applied, left }: NonNullable<NodeModel['rebuild']>): Note {
+  const verb = left.length > 0 ? 'reconstructing' : 'reconstructed';
+  const wordings = applied.length + left.length > 0 ? [`${verb} page ${page}`, verb] : [];
+  return { wordings: [...wordings, `page ${page}`], tone: 'page' };
+}

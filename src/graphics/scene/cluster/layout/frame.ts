@@ -2,7 +2,7 @@ import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { ClusterShape, Frame } from './types.ts';
 
-const NARROW_PX = 680;
+const NARROW_PX = 740;
 /** In a taller picture, brackets above the logs always have space, so that adding them moves nothing. */
 const ROOMY_HEIGHT_PX = 500;
 
@@ -10,7 +10,7 @@ const ROOMY_HEIGHT_PX = 500;
 function columnWidths({ zones, openedId }: ClusterShape, w: number, isNarrow: boolean) {
   if (zones.every(({ instances }) => instances.length === 0)) return [isNarrow ? 36 : 60, 4];
   if (isNarrow) return [clamp(w * 0.325, 92, 210), clamp(w * 0.16, 44, 110)];
-  if (openedId === null) return [clamp(w * 0.28, 220, 360), clamp(w * 0.175, 80, 240)];
+  if (openedId === null) return [clamp(w * 0.28, 196, 360), clamp(w * 0.28 - 126, 72, 240)];
   const isInstance = zones.some(({ instances }) => instances.includes(openedId));
   return [isInstance ? clamp(w * 0.42, 280, 520) : clamp(w * 0.21, 170, 290), w * 0.1];
 }

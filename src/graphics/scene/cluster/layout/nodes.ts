@@ -55,7 +55,9 @@ function margins(shape: ClusterShape, { isNarrow, nodeW }: Frame, isStacked: boo
   );
   if (isStacked) return [6, disk === 'nothing' ? 6 : Math.max(32, segmentsPx + 5)];
   if (isNarrow) return [nodeW < 260 ? 52 : 112, 26];
-  const diskPx = { nothing: 0, pages: 56, segments: nodeW < 620 ? 98 : 144 }[disk];
+  const diskPx = { nothing: 0, pages: nodeW < 480 ? 44 : 56, segments: nodeW < 620 ? 98 : 144 }[
+    disk
+  ];
   return [
     clamp(Math.round(nodeW * 0.22), nodeW < 420 ? 104 : 124, 136),
     Math.max(diskPx, segmentsPx) + 44,

@@ -6,7 +6,7 @@ import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
 import type { FlightView } from '../../../../sim/aurora/view/view.ts';
 import type { Point } from '../../drawing/display-list.ts';
 import { flightPathFraction } from '../../drawing/flight-progress.ts';
-import { rect } from '../../drawing/geometry.ts';
+import { clamp, rect } from '../../drawing/geometry.ts';
 import {
   drawGlyph,
   drawLostMessageMark,
@@ -44,7 +44,8 @@ const BUNDLES_PER_ROUTE = 8;
 const MAX_RECORD_BARS = 3;
 /** These messages are larger, and have a trail. */
 const MAIN_KINDS: readonly FlightView['kind'][] = ['redo', 'ack', 'page', 'recovery-answer'];
-const GLYPH_SCALES = { narrow: { main: 1.1, other: 1 }, wide: { main: 1.75, other: 1.25 } };
+/** A message starts small, because the wires leave the writer close together. */
+const GROWTH = { from: 0.55, px: 70 };
 
 /** One dot stands for all clients. A statement that a replica forwards joins two instances. */
 function endsOf(
@@ -144,17 +145,25 @@ function drawRoute(pen: Pen, { flight, route }: PlacedFlight): void {
   );
 }
 
+/** Messages are larger where the wires have more space. */
+function mainGlyphScale({ flight, route, fraction }: PlacedFlight, layout: ClusterLayout): number {
+  const { nodeX, instanceX, instanceW } = layout;
+  const scale = clamp((nodeX - instanceX - instanceW) / 115, 1.1, 1.75);
+  const grown = flight.kind === 'redo' ? Math.min(1, (fraction * route.length) / GROWTH.px) : 1;
+  return scale * (GROWTH.from + (1 - GROWTH.from) * grown);
+}
+
 function drawMessage(
   pen: Pen,
   placed: PlacedFlight,
-  { isNarrow }: ClusterLayout,
+  layout: ClusterLayout,
   hasTrail: boolean,
 ): void {
   const { flight, x, y, isLost } = placed;
   const kind = glyphKindOf(flight);
   const { fill, stroke } = glyphColors(pen.colors, MESSAGE_GLYPHS[kind].color);
   const isMain = MAIN_KINDS.includes(kind);
-  const scale = GLYPH_SCALES[isNarrow ? 'narrow' : 'wide'][isMain ? 'main' : 'other'];
+  const scale = isMain ? mainGlyphScale(placed, layout) : 1.15;
   if (isLost) {
     pen.circle('glyph', 'flight', x, y, 10, {
       fill: pen.colors.card,

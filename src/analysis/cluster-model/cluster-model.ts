@@ -3,12 +3,13 @@
  * calls `deriveClusterModel`, and differs only in its `ClusterOptions`.
  */
 import { clickActionFor } from '../../scenario/acts/click-action.ts';
-import type { FlightView, HostView, SegmentView, ZoneView } from '../../sim/aurora/view/view.ts';
+import type { HostView, SegmentView, ZoneView } from '../../sim/aurora/view/view.ts';
 import { isNodeReachable } from '../../status/components/nodes.ts';
 import { hasRunningInstance, hostsInZone, zoneStatus } from '../../status/components/zones.ts';
 import { deriveClient } from './client.ts';
 import { type Context, createContext } from './context.ts';
 import { deriveCount } from './count.ts';
+import { visibleFlights } from './flights.ts';
 import { deriveInterior } from './inside/interior.ts';
 import { deriveInstance } from './instances.ts';
 import { deriveColumns, deriveLog, durableLsn } from './log.ts';
@@ -21,8 +22,6 @@ import { deriveServices } from './services.ts';
 const MAX_ROWS_PER_ZONE = 4;
 
 const SEGMENT_DETAILS = ['all segments', 'segments'] as const;
-
-const BACKGROUND_KINDS: readonly FlightView['kind'][] = ['heartbeat', 'feedback', 'gossip'];
 
 function zoneFailure({ view }: Context, zone: ZoneView): ZoneModel['failure'] {
   const status = zoneStatus(view, zone);
@@ -62,32 +61,6 @@ function deriveZone(
       .map((host) => deriveNode(context, host, segmentsByHost.get(host.id) ?? [], inputs)),
     folded: folded.length > 0 ? { ids: folded.map(({ id }) => id), downCount } : null,
   };
-}
-
-function visibleFlights({ view, write, page, options, shows, hides, isFollowingWrite }: Context) {
-  if (hides('messages')) return [];
-  const firstLsn = (isFollowingWrite ? write?.records[0] : 0) ?? Infinity;
-  const flights = hides('acks') ? view.flights.filter(({ kind }) => kind !== 'ack') : view.flights;
-  return flights.filter((flight) => {
-    const { kind, last, from, to } = flight;
-    // A check mark that leaves an unreachable instance would claim that it still commits.
-    if (
-      kind === 'reply' &&
-      view.instances.some((each) => each.id === from && !isNodeReachable(each))
-    )
-      return false;
-    if (options.follows === 'read') {
-      const isOnPath = [from, to].includes(page?.instance ?? '');
-      return isOnPath && ['query', 'reply', 'page-request', 'page', 'refusal'].includes(kind);
-    }
-    if (kind === 'redo' || kind === 'ack' || kind === 'stream') return (last ?? 0) >= firstLsn;
-    const isOpened = [flight.fromHost, flight.toHost].includes(options.opened?.id ?? '');
-    return (
-      !BACKGROUND_KINDS.includes(kind) ||
-      shows('background messages') ||
-      (isOpened && kind === 'gossip')
-    );
-  });
 }
 
 const activeCopies = ({ view }: Context): ClusterModel['copies'] =>

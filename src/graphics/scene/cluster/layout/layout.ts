@@ -85,7 +85,7 @@ export function layoutCluster(shape: ClusterShape, area: Rect): ClusterLayout {
   const rows = zones.flatMap(({ nodes }) => nodes);
   const hasStackedRows =
     frame.isNarrow && !shape.isLogOnly && rows.every(({ box }) => box.h >= STACKED_ROW_PX);
-  const columns = layoutColumns(shape, frame, hasStackedRows);
+  const columns = layoutColumns(shape, frame, hasStackedRows, rowPx);
   return {
     ...frame,
     zones: zones.map(({ place }) => place),

@@ -69,7 +69,12 @@ const logOnlyMargins = ({ isNarrow, nodeW }: Frame) => [
   8,
 ];
 
-export function layoutColumns(shape: ClusterShape, frame: Frame, isStacked: boolean): LogColumns {
+export function layoutColumns(
+  shape: ClusterShape,
+  frame: Frame,
+  isStacked: boolean,
+  rowPx: number,
+): LogColumns {
   const [before = 0, after = 0] = shape.isLogOnly
     ? logOnlyMargins(frame)
     : margins(shape, frame, isStacked);
@@ -77,7 +82,7 @@ export function layoutColumns(shape: ClusterShape, frame: Frame, isStacked: bool
   const hasOpenedNode = shape.zones.some(({ nodes }) => nodes.includes(shape.openedId ?? ''));
   const openedPx = hasOpenedNode && !frame.isNarrow ? Math.min(172, frame.nodeW * 0.27) : 0;
   const [left, end] = [frame.nodeX + before, frame.nodeX + frame.nodeW - Math.max(after, openedPx)];
-  const fitting = Math.floor((end - left) / (frame.isNarrow ? 19 : 24) - 0.5);
+  const fitting = Math.floor((end - left) / clamp(rowPx * 0.6, 15, frame.isNarrow ? 19 : 24) - 0.5);
   const count = shape.columnCount ?? clamp(fitting, 3, MAX_COLUMNS);
   // Half a column stays free on the right, for a line after the last record.
   const pitch = (end - left) / (count + 0.5);

@@ -1,0 +1,36 @@
+import type { FlightView } from '../../sim/aurora/view/view.ts';
+import { isNodeReachable } from '../../status/components/nodes.ts';
+import type { Context } from './context.ts';
+
+type Kinds = readonly FlightView['kind'][];
+
+const BACKGROUND_KINDS: Kinds = ['heartbeat', 'feedback', 'gossip'];
+const READ_KINDS: Kinds = ['query', 'reply', 'page-request', 'page', 'refusal'];
+const WRITE_KINDS: Kinds = ['redo', 'ack', 'stream'];
+
+function isRelevant(
+  { write, page, options, shows, isFollowingWrite }: Context,
+  flight: FlightView,
+): boolean {
+  const { kind, last, from, to, fromHost, toHost } = flight;
+  if (options.follows === 'read')
+    return READ_KINDS.includes(kind) && [from, to].includes(page?.instance ?? '');
+  if (isFollowingWrite && WRITE_KINDS.includes(kind))
+    return (last ?? 0) >= (write?.records[0] ?? Infinity);
+  if (!BACKGROUND_KINDS.includes(kind) || shows('background messages')) return true;
+  return kind === 'gossip' && [fromHost, toHost].includes(options.opened?.id ?? '');
+}
+
+export function visibleFlights(context: Context): readonly FlightView[] {
+  const { view, hides } = context;
+  if (hides('messages')) return [];
+  // A check mark that leaves an unreachable instance would claim that it still commits.
+  const isMisleading = ({ kind, from }: FlightView): boolean =>
+    kind === 'reply' && view.instances.some((each) => each.id === from && !isNodeReachable(each));
+  return view.flights.filter(
+    (flight) =>
+      !(flight.kind === 'ack' && hides('acks')) &&
+      !isMisleading(flight) &&
+      isRelevant(context, flight),
+  );
+}

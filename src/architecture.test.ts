@@ -175,7 +175,9 @@ const layers: Readonly<Record<string, Layer>> = {
     lazy: ['mediabunny'],
   },
   'web/shell': { imports: ['web/tours', 'web/workbench', ...screens, ...belowScreens] },
-  'web/reference': { imports: ['graphics/render', 'lessons/questions', 'lessons'] },
+  'web/reference': {
+    imports: ['graphics/render', 'graphics/scene', 'lessons/questions', 'lessons'],
+  },
   'web/transcript': { imports: ['web/reference', 'app', 'graphics/render', ...belowRender] },
   'node/package': {
     imports: ['app', 'scenario', 'verify', 'sim/aurora', 'sim/engine', 'node:', 'vite'],

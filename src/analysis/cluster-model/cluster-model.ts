@@ -81,7 +81,11 @@ export function deriveClusterModel(
   for (const { segments } of view.groups)
     for (const segment of segments) segmentsByHost.get(segment.host)?.push(segment);
   const columns = deriveColumns(context);
-  const inputs = { columns, count: deriveCount(context), vdl: durableLsn(context) };
+  const inputs = {
+    columns,
+    count: deriveCount(context),
+    vdl: hides('durability') ? 0 : durableLsn(context),
+  };
   const { opened, pinned = null } = options;
   const log = deriveLog(context, columns);
   const interior = deriveInterior(source, options, log);

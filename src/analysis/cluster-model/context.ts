@@ -1,10 +1,7 @@
 import type { InstanceView } from '../../sim/aurora/view/view.ts';
+import { currentWriter, findRecoveringInstance } from '../../status/components/nodes.ts';
 import {
-  currentWriter,
-  findInstanceView,
-  findRecoveringInstance,
-} from '../../status/components/nodes.ts';
-import {
+  liveAttempt,
   type RecoveryAttempt,
   type RecoveryHistory,
   readRecoveryHistory,
@@ -70,11 +67,6 @@ export function createContext(source: ClusterSource, options: ClusterOptions): C
     shows: (detail) => details.includes(detail) && !options.hide?.includes(detail),
     hides: (part) => options.hide?.includes(part) ?? false,
     history,
-    attempt() {
-      const { attempt } = history();
-      const instance = attempt && findInstanceView(view, attempt.instance);
-      const isWriting = instance?.state === 'open' && instance.role === 'writer';
-      return isWriting || instance?.state === 'recovering' ? attempt : null;
-    },
+    attempt: () => liveAttempt(view, history()),
   };
 }

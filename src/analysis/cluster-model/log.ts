@@ -169,7 +169,9 @@ function durableMarkers(context: Context): readonly LogMarker[] {
 export const deriveLog = (context: Context, columns: readonly Column[]): LogModel => ({
   columns,
   lsnsPerColumn: context.lsnsPerColumn,
-  isWhole: context.hasRawRecords && columns.some(({ followsJump }) => followsJump),
+  isWhole:
+    context.shows('all columns') ||
+    (context.hasRawRecords && columns.some(({ followsJump }) => followsJump)),
   hasAxis: context.shows('axis'),
   spans: context.shows('mtrs') ? mtrSpans(columns) : null,
   markers: [...(context.options.markers ?? []), ...durableMarkers(context)],

@@ -40,6 +40,12 @@ function truncatedMark({ history }: Context, { id, ranges }: SegmentView, lsn: L
   return wasStored ? 'truncated' : 'none';
 }
 
+/** True for a record of the write, or one that the followed recovery has made durable. */
+function isFollowed({ options: { follows }, write, attempt }: Context, lsn: Lsn): boolean {
+  if (follows === 'recovery' && lsn > (attempt()?.oldWriter.vdl ?? lsn)) return true;
+  return follows !== 'read' && (write?.records.includes(lsn) ?? false);
+}
+
 function recordMark(context: Context, segment: SegmentView, column: Column, vdl: Lsn): RecordMark {
   const { scl, ahead, ranges, floor } = segment;
   const { lsn, isAnnulled } = column;
@@ -49,7 +55,7 @@ function recordMark(context: Context, segment: SegmentView, column: Column, vdl:
   if (!isStored) return absentMark(context, segment, lsn, vdl);
   if (lsn > scl) return 'beyond gap';
   if (lsn > vdl) return 'pending';
-  if (context.options.follows !== 'read' && context.write?.records.includes(lsn)) return 'durable';
+  if (isFollowed(context, lsn)) return 'durable';
   return lsn <= floor ? 'collected' : 'earlier';
 }
 

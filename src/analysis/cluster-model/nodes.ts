@@ -51,9 +51,11 @@ function wireState(context: Context, host: HostView, isCounted: boolean): WireSt
   return isCounted && lsnsPerColumn === 1 && !isReadInView(context) ? 'acked' : 'idle';
 }
 
-function hostNote(host: HostView): Note | null {
+function hostNote({ shows }: Context, host: HostView): Note | null {
   const status = nodeStatus(host);
-  if (status.icon) return statusNote(status);
+  // A node that is cut off from only some machines still reports its SCL.
+  const hasScl = shows('scls') && healthOf(host) === 'up' && host.cutFrom.length > 0;
+  if (status.icon && !hasScl) return statusNote(status);
   return host.segments.length === 0 ? { wordings: ['spare'], tone: 'plain' } : null;
 }
 
@@ -79,7 +81,7 @@ function diskOf(
   const followed = describedSegment(context, segments);
   const percent = followed?.percent ?? null;
   return {
-    marks: deriveMarks(context, segments, columns, vdl),
+    marks: context.hides('logs') ? null : deriveMarks(context, segments, columns, vdl),
     scl: followed && percent === null && context.shows('scls') ? followed.scl : null,
     segments: segments.map((segment) => segmentModel(context, segment)),
     copied: percent && percent / 100,
@@ -100,7 +102,7 @@ export function deriveNode(
   const machine = deriveMachine(
     context,
     host,
-    hostNote(host) ?? ownNote ?? (rebuild && rebuildNote(rebuild)),
+    hostNote(context, host) ?? ownNote ?? (rebuild && rebuildNote(rebuild)),
   );
   // Under load, every protection group is being written.
   const isInUse = followed !== undefined || (segments.length > 0 && lsnsPerColumn > 1);

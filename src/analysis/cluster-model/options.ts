@@ -33,6 +33,8 @@ export interface Opened {
 /** Details that appear only on request. A recovery adds `axis`, `scls`, `mtrs` and `epochs`. */
 export type ClusterDetail =
   | 'axis'
+  /** Every recent record, however narrow the picture is. */
+  | 'all columns'
   | 'scls'
   | 'mtrs'
   | 'vcl'
@@ -52,6 +54,8 @@ export type ClusterPart =
   | 'instances'
   | 'count'
   | 'durable line'
+  /** Whether a record is durable. Every stored record then looks the same. */
+  | 'durability'
   | 'logs'
   /** The records of protection groups other than the followed one. */
   | 'other groups'

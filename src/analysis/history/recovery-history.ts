@@ -1,10 +1,12 @@
 /** Reconstructs the end of the log and the latest crash recovery from a run's events. */
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote, NoteOf, NoteType } from '../../sim/aurora/notes/notes.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros } from '../../sim/engine/time.ts';
+import { findInstanceView } from '../../status/components/nodes.ts';
 
 /** The last instance to have the volume open, and its VDL. A field is null until an event reveals it. */
 interface WriterState {
@@ -135,4 +137,14 @@ export function readRecoveryHistory(eventsNewestFirst: Iterable<AuroraEvent>): R
   for (const event of recentLogEvents(eventsNewestFirst).toReversed())
     for (const note of event.notes) applyNote(history, note, event);
   return history;
+}
+
+/** Returns the latest attempt, unless its instance has since failed or been replaced. */
+export function liveAttempt(
+  view: ClusterView,
+  { attempt }: RecoveryHistory,
+): RecoveryAttempt | null {
+  const instance = attempt && findInstanceView(view, attempt.instance);
+  const isWriting = instance?.state === 'open' && instance.role === 'writer';
+  return isWriting || instance?.state === 'recovering' ? attempt : null;
 }

@@ -13,7 +13,6 @@ import type { TruncationRangeView } from '../../sim/aurora/volume/control-views.
 import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import {
-  findInstanceView,
   isDownOrDestroyed,
   isNodeReachable,
   type NodeOrInstanceView,
@@ -21,6 +20,7 @@ import {
 } from '../../status/components/nodes.ts';
 import { hasRunningInstance, hostsInZone } from '../../status/components/zones.ts';
 import {
+  liveAttempt,
   type RecoveryAttempt,
   type RecoveryHistory,
   readRecoveryHistory,
@@ -49,13 +49,6 @@ const MIN_NODES_PER_ZONE = 2;
 
 const isInRanges = (ranges: readonly TruncationRangeView[], lsn: Lsn): boolean =>
   ranges.some(({ above, upTo }) => lsn > above && lsn <= upTo);
-
-/** Returns the latest attempt, unless its instance has since failed or been replaced. */
-function liveAttempt(view: ClusterView, { attempt }: RecoveryHistory): RecoveryAttempt | null {
-  const instance = attempt && findInstanceView(view, attempt.instance);
-  const isWriting = instance?.state === 'open' && instance.role === 'writer';
-  return isWriting || instance?.state === 'recovering' ? attempt : null;
-}
 
 /** Chooses the LSNs to show: the end of the old writer's log, and always the highlighted write. */
 function chooseLsns(

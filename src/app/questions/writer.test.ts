@@ -94,9 +94,9 @@ it('marks what each rule of recovery is about', async () => {
       .filter((text) => /4th|new V|commit/.test(text)),
   );
   expect(labels).toEqual([
-    ['4th highest: 1006', 'new VCL: 1009'],
-    ['new VDL: 1009'],
-    ['commit record', 'new VDL: 1009'],
+    ['new VCL: 1009', '4th highest: 1006'],
+    ['last mini-transaction end, new VDL: 1009'],
+    ['commit record, kept by the new VDL: 1009'],
   ]);
 });
 

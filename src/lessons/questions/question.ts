@@ -12,10 +12,12 @@
 import type { Opened } from '../../analysis/cluster-model/options.ts';
 import type { PageReadLifecycle } from '../../analysis/history/page-read-lifecycle.ts';
 import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
-import type { ClusterTarget, FrameDisplay } from '../../graphics/scene/cluster/display.ts';
-import type { MeasureText, Rect } from '../../graphics/scene/drawing/display-list.ts';
-import type { Picture } from '../../graphics/scene/drawing/picture.ts';
-import type { QuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
+import type {
+  DiagramPicture,
+  DiagramRenderer,
+} from '../../graphics/scene/lesson-diagrams/diagram.ts';
+import type { Outline } from '../../graphics/scene/lesson-diagrams/outlines.ts';
 import type { LessonAction } from '../../scenario/acts/lesson-action.ts';
 import type { PositionedRun as RunOpening } from '../../scenario/preset-run.ts';
 import type { Run } from '../../scenario/run.ts';
@@ -135,33 +137,10 @@ export interface QuestionMoment {
   inspect<T>(read: (world: World) => T): T;
 }
 
-/**
- * A picture with the bounding boxes of its entities, by key. Transitions use the boxes to animate
- * entities that two pictures share.
- */
-export interface QuestionPicture extends Picture<ClusterTarget> {
-  readonly boxes: Readonly<Record<string, Rect>>;
-  /** True if nothing extends under the caption, so the bottom of the picture need not fade out. */
-  readonly endsAboveCaption?: true;
-}
-
-/** Renders one moment. A layer that is returned as the same object as before is not repainted. */
-export type QuestionRenderer = (
-  moment: QuestionMoment,
-  viewport: QuestionViewport,
-  display: FrameDisplay,
-) => QuestionPicture;
+export type QuestionPicture = DiagramPicture;
+export type QuestionRenderer = DiagramRenderer<QuestionMoment>;
 
 export type TimedNote = AuroraNote & { readonly timeUs: Micros };
-
-/** A labeled, dotted frame around parts of a picture, such as the nodes that are about to fail. */
-export interface Outline {
-  /** Keys of the picture's `boxes`. Parts that the picture does not show are ignored. */
-  readonly ids: readonly string[];
-  readonly label: string;
-  /** Narrows the frame to one part of the boxes' bounds. */
-  crop?(bounds: Rect): Rect;
-}
 
 /** What a question asks before it plays. It stores no right answer: the run supplies that. */
 export interface Prediction {

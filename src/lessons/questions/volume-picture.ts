@@ -1,24 +1,15 @@
 import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
-import type { HitTarget } from '../../graphics/scene/drawing/picture.ts';
-import {
-  drawVolumeCapacity,
-  drawVolumeGroups,
-  type GroupAppearance,
-  layoutVolumeDiagram,
-  type VolumeDiagramLayout,
-  volumeBoxes,
-} from '../../graphics/scene/lesson-diagrams/volume.ts';
+import type { GroupAppearance } from '../../graphics/scene/lesson-diagrams/volume.ts';
+import { createHoneycombRenderer } from '../../graphics/scene/lesson-diagrams/volume-picture.ts';
+import { clickActionFor } from '../../scenario/acts/click-action.ts';
 import {
   VOLUME_SIZE_LIMITS,
   type VolumeSizeLimit,
 } from '../../sim/aurora/settings/volume-limits.ts';
 import type { GroupView } from '../../sim/aurora/view/view.ts';
 import { countFreePages } from '../../sim/database/pages/layout.ts';
-import { formatCount, formatNumber } from '../../text/format.ts';
-import { groupHitTargets } from './group-hit-targets.ts';
+import { rendererFor } from './diagram-renderer.ts';
 import { reconstructLatestPage } from './latest-page.ts';
-import { createLayeredRenderer } from './layered-renderer.ts';
-import { powerHitTargets } from './power-hit-targets.ts';
 import type { QuestionMoment, QuestionRenderer } from './question.ts';
 
 const latestLimit = VOLUME_SIZE_LIMITS.at(-1);
@@ -43,22 +34,6 @@ const groupAppearances = (moment: QuestionMoment): readonly GroupAppearance[] =>
     });
   });
 
-/** The sectors of a smaller hexagon are too small to click. */
-const MIN_CLICKABLE_RADIUS_PX = 36;
-
-/**
- * Returns the hit targets of the protection groups and storage nodes. The nodes come last, so that
- * they lie on top of their group's target.
- */
-function volumeHitTargets(
-  volume: VolumeDiagramLayout,
-  { view }: QuestionMoment,
-): readonly HitTarget[] {
-  const boxes = volumeBoxes(volume, view);
-  const hasNodes = volume.focus.hexagon.r >= MIN_CLICKABLE_RADIUS_PX;
-  return [...groupHitTargets(boxes), ...(hasNodes ? powerHitTargets(view, boxes) : [])];
-}
-
 /**
  * Creates a renderer for the whole volume. The protection group that `focusGroupOf` picks is drawn
  * in the middle, surrounded by the other groups.
@@ -67,23 +42,11 @@ export const createVolumeRenderer = (
   measure: MeasureText,
   focusGroupOf: (moment: QuestionMoment) => GroupView = ({ group }) => group,
 ): QuestionRenderer =>
-  createLayeredRenderer<VolumeDiagramLayout & { readonly isPredicting: boolean }>(measure, {
-    layout: (moment, viewport) => ({
-      ...layoutVolumeDiagram(moment.view, focusGroupOf(moment), viewport),
-      isPredicting: moment.isPredicting === true,
-    }),
+  rendererFor(createHoneycombRenderer(measure), (moment) => ({
+    view: moment.view,
+    actionFor: (id) => clickActionFor(moment.view, id),
+    focus: focusGroupOf(moment),
+    appearances: groupAppearances(moment),
     // The empty places would show how the volume grows.
-    drawGround: (pen, volume) => {
-      if (!volume.isPredicting) drawVolumeCapacity(pen, volume);
-    },
-    drawActors: (pen, volume, moment) =>
-      drawVolumeGroups(pen, volume, moment.view, groupAppearances(moment)),
-    drawFront: () => {},
-    boxes: (volume, { view }) => volumeBoxes(volume, view),
-    hitTargets: volumeHitTargets,
-    describe: ({ view, isPredicting }) => {
-      const { length } = view.groups;
-      if (isPredicting) return `A volume of ${formatCount(length, 'protection group')}.`;
-      return `A volume of ${formatCount(length, 'protection group')}, with room for ${formatNumber(CURRENT_VOLUME_LIMIT.groups - length)} more.`;
-    },
-  });
+    maxGroups: moment.isPredicting ? null : CURRENT_VOLUME_LIMIT.groups,
+  }));

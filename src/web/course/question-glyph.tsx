@@ -1,4 +1,4 @@
-import { QUESTION_GLYPHS } from '../../lessons/questions/glyph-shapes.ts';
+import { QUESTION_GLYPHS } from '../../graphics/scene/lesson-diagrams/question-glyphs.ts';
 import type { QuestionName } from '../../lessons/questions/names.ts';
 import styles from './glyphs.module.css';
 

@@ -61,10 +61,10 @@ function expectCaptionHolds(
   const draw = questions.question?.createRenderer(estimateTextWidth);
   if (!draw) throw new Error('no question is open');
   for (const viewport of VIEWPORTS) {
-    const picture = draw(moment, viewport, display);
-    const mismatches = texts.flatMap((text) =>
-      findPictureMismatches(text, questionCaption !== null, picture, moment),
-    );
+    const mismatches = texts.flatMap((text, leadInIndex) => {
+      const picture = draw({ ...moment, leadInIndex }, viewport, display);
+      return findPictureMismatches(text, questionCaption !== null, picture, moment);
+    });
     expect
       .soft(mismatches, `${failureContext} at ${viewport.widthPx} px: ${mismatches.join('; ')}`)
       .toEqual([]);

@@ -5,7 +5,7 @@
  */
 
 import { useEffect, useRef } from 'react';
-import { singleClientY } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { SQL_INPUT_PX } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { questionOf } from '../../lessons/questions/names.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { ScreenFrame, ScreenMain } from '../screen/screen-frame.tsx';
@@ -19,7 +19,7 @@ import { useStepKeys } from './steps/use-step-keys.ts';
 import { useQuestionContent } from './use-question-content.ts';
 import { useQuestionPicture } from './use-question-picture.ts';
 
-/** The gap between the sandbox's SQL input and the client in the picture. */
+/** The gap between the sandbox's SQL input and the picture. */
 const SQL_GAP_PX = 12;
 
 export function QuestionScreen() {
@@ -51,7 +51,7 @@ export function QuestionScreen() {
     >
       <ScreenMain>
         <div ref={container} />
-        {name === 'own' ? <SandboxSql bottomY={singleClientY(viewport) - SQL_GAP_PX} /> : null}
+        {name === 'own' ? <SandboxSql bottomY={viewport.top + SQL_INPUT_PX - SQL_GAP_PX} /> : null}
         <Caption content={content} topY={isSideways ? undefined : viewport.captionY} />
       </ScreenMain>
       <QuestionBar

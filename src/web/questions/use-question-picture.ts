@@ -2,11 +2,11 @@ import { type RefObject, useLayoutEffect, useMemo, useRef } from 'react';
 import type { AppServices } from '../../app/app.ts';
 import type { PictureHost } from '../../graphics/host/picture-host.ts';
 import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
+import { withOutlines } from '../../graphics/scene/lesson-diagrams/outlines.ts';
 import {
   createQuestionViewport,
   type QuestionViewport,
 } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
-import { withOutlines } from '../../lessons/questions/annotations/outlines.ts';
 import type {
   Question,
   QuestionPicture,

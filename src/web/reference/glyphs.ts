@@ -1,10 +1,10 @@
-import type { GuideGlyphName } from '../../lessons/papers/paper-claim.ts';
 import {
   QUESTION_GLYPHS,
   type QuestionGlyphStyle,
   rectPath,
   segmentSectorsPath,
-} from '../../lessons/questions/glyph-shapes.ts';
+} from '../../graphics/scene/lesson-diagrams/question-glyphs.ts';
+import type { GuideGlyphName } from '../../lessons/papers/paper-claim.ts';
 import type { QuestionName } from '../../lessons/questions/names.ts';
 
 type GlyphPath = readonly [

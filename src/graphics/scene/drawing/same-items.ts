@@ -23,3 +23,9 @@ export const isSameItem: (a: DisplayItem, b: DisplayItem) => boolean = isDeepEqu
 /** True if two display lists are equal, and so would be painted identically. */
 export const areItemListsEqual: (a: readonly DisplayItem[], b: readonly DisplayItem[]) => boolean =
   isDeepEqual;
+
+/** True if both lists exist and hold identical values. */
+export const areSameInputs = (
+  a: readonly unknown[] | undefined,
+  b: readonly unknown[] | undefined,
+): boolean => a !== undefined && a.length === b?.length && a.every((value, i) => value === b[i]);

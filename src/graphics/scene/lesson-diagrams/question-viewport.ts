@@ -79,12 +79,8 @@ export function createQuestionViewport(
   };
 }
 
-/**
- * Returns the y coordinate of the single client that represents the user in the sandbox. The SQL
- * input is shown above it.
- */
-export const singleClientY = ({ narrow, toScreen }: QuestionViewport): number =>
-  toScreen(0, narrow ? 124 : 128).y;
+/** The height that the sandbox's SQL input takes above the picture, with the gap below it. */
+export const SQL_INPUT_PX = 48;
 
 /** Returns a `w` × `h` rectangle centered on a point. */
 export const centeredRect = ({ x, y }: Point, w: number, h: number): Rect => ({

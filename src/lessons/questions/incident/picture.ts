@@ -1,32 +1,20 @@
 import type { OperationsRecord } from '../../../analysis/operations/record.ts';
-import {
-  applicationInputs,
-  drawApplicationNote,
-} from '../../../graphics/scene/deployment/application.ts';
 import type { DeploymentOptions } from '../../../graphics/scene/deployment/deployment-layout.ts';
 import {
-  describeDeployment,
-  drawDeployment,
-} from '../../../graphics/scene/deployment/deployment-picture.ts';
-import { layoutIncident } from '../../../graphics/scene/deployment/incident-layout.ts';
+  createIncidentPictureRenderer,
+  type IncidentData,
+} from '../../../graphics/scene/deployment/incident-picture.ts';
 import { maxPlotValue, type PlotData } from '../../../graphics/scene/deployment/plots.ts';
-import {
-  describeStrips,
-  drawCurrentStrip,
-  drawCurrentStripBackground,
-  drawEarlierStrips,
-  earlierStripsInputs,
-  type StripChart,
-} from '../../../graphics/scene/deployment/strips.ts';
+import type { StripChart } from '../../../graphics/scene/deployment/strips.ts';
 import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
-import { rect } from '../../../graphics/scene/drawing/geometry.ts';
+import { areSameInputs } from '../../../graphics/scene/drawing/same-items.ts';
+import { clickActionFor } from '../../../scenario/acts/click-action.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { capacityOfSize } from '../../../sim/aurora/settings/instance-size.ts';
 import type { Az } from '../../../sim/aurora/volume/topology.ts';
 import { formatNumber } from '../../../text/format.ts';
 import type { Incident } from '../../incidents/incident.ts';
-import { createLayeredRenderer } from '../layered-renderer.ts';
-import { powerHitTargets } from '../power-hit-targets.ts';
+import { rendererFor } from '../diagram-renderer.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
 import { clusterStatusInputs } from '../status-inputs.ts';
 import type { Attempt } from './attempts.ts';
@@ -88,76 +76,39 @@ function buildChart(plot: Incident['plot'], attempts: readonly Attempt[]): Strip
   };
 }
 
-/**
- * Creates the renderer for an incident. The viewport is the whole window, and the picture takes as
- * much of its height as it needs. Its `boxes` tell the page where to put its own elements.
- */
+/** Creates the renderer for an incident's attempts. It rebuilds the chart only if one has changed. */
 export function createIncidentRenderer(
   measure: MeasureText,
   plot: Incident['plot'],
   attemptsAt: (moment: QuestionMoment) => readonly Attempt[],
 ): QuestionRenderer {
-  const render = createLayeredRenderer(measure, {
-    layout: (moment, viewport) => {
-      const chart = buildChart(plot, attemptsAt(moment));
-      const options: DeploymentOptions = {
-        memoryOf: (size) => capacityOfSize(size).memoryGiB,
-        plannedCounts: plannedCounts(moment.run),
-        isBrief: chart.strips.length > 1,
-      };
-      return {
-        chart,
-        options,
-        statusInputs: clusterStatusInputs(moment.view),
-        ...layoutIncident(moment.view, viewport, chart.strips.length, options),
-      };
-    },
-    drawGround: (pen, layout) => drawEarlierStrips(pen, layout.chart, layout),
-    groundInputs: (layout) => earlierStripsInputs(layout.chart, layout),
-    layoutInputs: (moment) => [
-      moment.run,
-      ...attemptsAt(moment).flatMap(({ recording, isPlayed }) => [
+  let built: (Pick<IncidentData, 'chart' | 'options'> & { inputs: readonly unknown[] }) | null =
+    null;
+  return rendererFor(createIncidentPictureRenderer(measure), (moment) => {
+    const { run, view } = moment;
+    const attempts = attemptsAt(moment);
+    const inputs = [
+      run,
+      ...attempts.flatMap(({ recording, isPlayed }) => [
         recording.record(),
         recording.outcome,
         isPlayed,
       ]),
-      ...clusterStatusInputs(moment.view),
-    ],
-    describesOnlyActors: true,
-    actorInputs: ({ chart, statusInputs }, { run, view }) => [
-      run,
-      ...chart.notes,
-      ...chart.strips.map(({ outcome }) => outcome),
-      ...statusInputs,
-      ...(view.application ? applicationInputs(view.application) : []),
-    ],
-    drawActors: (pen, { deployment, options }, { view }) =>
-      drawDeployment(pen, view, deployment, options),
-    drawSettled: (pen, layout, { shownUs }) =>
-      drawCurrentStripBackground(pen, layout.chart, layout, shownUs / 1e6),
-    drawFront: (pen, layout, { view: { application } }, { shownUs }) => {
-      const { chart, deployment, options } = layout;
-      if (application) drawApplicationNote(pen, application, deployment, options.isBrief ?? false);
-      drawCurrentStrip(pen, chart, layout, shownUs / 1e6);
-    },
-    // One button always exists, so that the keyboard can reach the others.
-    hitTargets: ({ deployment }, { view }) =>
-      powerHitTargets(view, { ...deployment.nodes, ...deployment.instances }).map((target, i) => ({
-        ...target,
-        isDeferred: i > 0,
-      })),
-    boxes: ({ strips, playButton, panel, heightPx }) => ({
-      picture: rect(0, 0, 0, heightPx),
-      timeline: strips.at(-1)?.plot ?? playButton,
-      playButton,
-      ...(panel ? { panel } : {}),
-    }),
-    describe: ({ view }, { deployment, options, chart }) =>
-      `${describeDeployment(view, deployment, options)} ${describeStrips(chart)}`,
+    ];
+    if (!built || !areSameInputs(built.inputs, inputs)) {
+      const options: DeploymentOptions = {
+        memoryOf: (size) => capacityOfSize(size).memoryGiB,
+        plannedCounts: plannedCounts(run),
+        isBrief: attempts.length > 1,
+      };
+      built = { inputs, chart: buildChart(plot, attempts), options };
+    }
+    return {
+      view,
+      actionFor: (id) => clickActionFor(view, id),
+      chart: built.chart,
+      options: built.options,
+      statusInputs: [run, ...clusterStatusInputs(view)],
+    };
   });
-  return (moment, viewport, display) => {
-    const picture = render(moment, viewport, display);
-    const height = picture.boxes['picture']?.h ?? viewport.heightPx;
-    return { ...picture, scene: { ...picture.scene, height } };
-  };
 }

@@ -7,10 +7,13 @@
  * captions.
  */
 
+import type { CommitRace } from '../../../graphics/scene/lesson-diagrams/commit-race/race.ts';
+import { createRaceRenderer } from '../../../graphics/scene/lesson-diagrams/commit-race/race-picture.ts';
 import { PUBLISHED_IO_RESULTS } from '../../../scenario/comparison/compare.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
+import { rendererFor } from '../diagram-renderer.ts';
 import type {
   Question,
   QuestionAction,
@@ -19,9 +22,8 @@ import type {
   QuestionOpening,
 } from '../question.ts';
 import { updateRowAction } from '../write-acts.ts';
-import { createMysqlRenderer } from './picture.ts';
 import { prediction } from './prediction.ts';
-import { type CommitRace, currentCommitRace, latestSqlIntervention } from './race.ts';
+import { currentCommitRace, latestSqlIntervention } from './race.ts';
 
 const RATE_US = 2_000;
 /**
@@ -141,5 +143,9 @@ export const mysqlQuestion: Question = {
   prediction,
   opening,
   caption,
-  createRenderer: createMysqlRenderer,
+  createRenderer: (measure) =>
+    rendererFor(createRaceRenderer(measure), (moment) => {
+      const { race = null, startUs = 0 } = currentCommitRace(moment) ?? {};
+      return { race, startUs, segments: moment.group.segments };
+    }),
 };

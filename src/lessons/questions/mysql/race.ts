@@ -1,8 +1,6 @@
 import { AckedCommitHistory } from '../../../analysis/history/commits/acked-commits.ts';
-import {
-  MysqlCommitHistory,
-  type WriteHop,
-} from '../../../analysis/history/commits/mysql-commits.ts';
+import { MysqlCommitHistory } from '../../../analysis/history/commits/mysql-commits.ts';
+import type { CommitRace } from '../../../graphics/scene/lesson-diagrams/commit-race/race.ts';
 import { createMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
 import { createTimeline } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
@@ -11,7 +9,6 @@ import type { SystemTypes } from '../../../sim/engine/model.ts';
 import type { SimEvent } from '../../../sim/engine/sim-event.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
-import type { BlockKind } from '../../../sim/mysql/blocks.ts';
 import type { QuestionMoment } from '../question.ts';
 
 /**
@@ -19,29 +16,6 @@ import type { QuestionMoment } from '../question.ts';
  */
 const MAX_RACE_US = millis(200);
 const LATE_ACK_TIMEOUT_US = millis(25);
-
-/** The round trip from the writer to one segment and back. */
-interface RoundTrip {
-  readonly host: string;
-  readonly ackUs: Micros;
-}
-
-/** One hop in MySQL's sequential commit path. */
-export interface MysqlCommitHop extends WriteHop {
-  /** The log that the hop writes: the redo log or the binlog. */
-  readonly block: BlockKind;
-}
-
-/**
- * The timings of the same write on Aurora and on mirrored MySQL. Each system's times are relative
- * to when its commit began waiting for storage.
- */
-export interface CommitRace {
-  /** The delay from the act until Aurora's commit is queued, which is time zero of the race. */
-  readonly startDelayUs: Micros;
-  readonly aurora: { readonly trips: readonly RoundTrip[]; readonly waitedUs: Micros };
-  readonly mysql: { readonly steps: readonly MysqlCommitHop[]; readonly waitedUs: Micros };
-}
 
 /** A race, the SQL intervention that triggered it, and its start time in the run. */
 export interface StartedCommitRace {

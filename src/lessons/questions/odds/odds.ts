@@ -11,19 +11,30 @@ import {
   formatApproximate,
   formatFrequency,
 } from '../../../graphics/scene/experiments/quorum-text.ts';
+import {
+  createOddsRenderer,
+  type OddsData,
+} from '../../../graphics/scene/lesson-diagrams/loss-odds/odds-picture.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { START_POSITION } from '../../../sim/engine/time.ts';
 import { formatNumber } from '../../../text/format.ts';
+import { rendererFor } from '../diagram-renderer.ts';
 import type { Question, QuestionCaption, QuestionMoment, QuestionOpening } from '../question.ts';
-import { createOddsRenderer, hasSixCopies } from './picture.ts';
 import { prediction } from './prediction.ts';
 import {
   annualLossRatesFor,
   failureRateSliders,
   formatRiskSetting,
+  hasSixCopies,
   quorumParamsFromSliders,
   safetyFactorFor,
 } from './risks.ts';
+
+function oddsData(moment: QuestionMoment): OddsData {
+  const { three, six } = annualLossRatesFor(moment.sliderSteps);
+  // The range of the axis would hint at the prediction's answer.
+  return { three, six: hasSixCopies(moment) ? six : null, hasTicks: !moment.isPredicting };
+}
 
 const GROUP_TB = 0.01;
 
@@ -92,5 +103,5 @@ export const oddsQuestion: Question = {
   prediction,
   opening: () => openingWithQuorum('2/3'),
   caption,
-  createRenderer: createOddsRenderer,
+  createRenderer: (measure) => rendererFor(createOddsRenderer(measure), oddsData),
 };

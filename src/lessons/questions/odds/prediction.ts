@@ -1,6 +1,5 @@
 import type { Prediction } from '../question.ts';
-import { hasSixCopies } from './picture.ts';
-import { safetyFactorFor } from './risks.ts';
+import { hasSixCopies, safetyFactorFor } from './risks.ts';
 
 const CHOICES = {
   small: 'Under 10 times',

@@ -11,7 +11,7 @@ import {
   formatSettingValue,
   MAX_REPORTED_YEARS,
 } from '../../../graphics/scene/experiments/quorum-text.ts';
-import type { QuestionInput } from '../question.ts';
+import type { QuestionInput, QuestionMoment } from '../question.ts';
 
 /** The expected number of data losses per year, with three copies and with six. */
 export interface AnnualLossRates {
@@ -56,6 +56,10 @@ export function failureRateSliders(sliderSteps: readonly number[]): readonly Que
     };
   });
 }
+
+/** True if the run uses six copies. The 2-of-3 quorum model uses three, one per AZ. */
+export const hasSixCopies = ({ run }: QuestionMoment): boolean =>
+  run.scenario.config.quorumModel !== '2/3';
 
 const lossRateCache = new Map<string, AnnualLossRates>();
 

@@ -1,9 +1,10 @@
+import { SQL_INPUT_PX } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { currentWriter } from '../../../status/components/nodes.ts';
 import { spellCount } from '../../../text/format.ts';
+import { createQuestionRenderer } from '../cluster-renderer.ts';
 import type { Question, QuestionCaption, QuestionMoment, QuestionOpening } from '../question.ts';
 import { clusterStatusCaption } from '../status-caption.ts';
-import { createSandboxRenderer } from './picture.ts';
 
 /**
  * Opens a cluster with two replicas and no background workload, so all activity comes from the
@@ -45,5 +46,5 @@ export const sandboxQuestion: Question = {
       moment,
       'Run SQL above, or use the power icons to kill a node, an instance, or an AZ.',
     ),
-  createRenderer: createSandboxRenderer,
+  createRenderer: (measure) => createQuestionRenderer(measure, () => ({}), SQL_INPUT_PX),
 };

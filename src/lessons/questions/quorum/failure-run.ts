@@ -1,11 +1,13 @@
 /** The run and the actions with which questions 1 and 6 test what survives failed nodes. */
 
+import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
+import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
 import { untilCommits } from '../pause-conditions.ts';
 import { pastInterventions } from '../prediction/observations.ts';
 import type {
@@ -17,7 +19,6 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
-import { createSixNodeRenderer, toLandingMoment } from '../six-node-picture.ts';
 
 /** Long enough for a read to be retried on other nodes. */
 export const READ_TIMEOUT_US = millis(6);
@@ -109,13 +110,17 @@ export const belowReadQuorumText = (reachable: number): CaptionText => ({
     'Without a read quorum, a new writer could miss a commit. This writer is still running, though. Can it read?',
 });
 
-/** Hides the count of acks until the reader has predicted, because it names the write quorum. */
+function choosePicture(moment: QuestionMoment): ClusterChoice {
+  // The count of acks names the write quorum, which is the answer.
+  if (moment.isPredicting) return { countsNodes: true, write: null };
+  const { reachable, readQuorum } = groupQuorumStatus(moment.view, moment.group, null);
+  const host = servingHost(moment);
+  return {
+    // A stalled write keeps the acks of nodes that have failed since, which would hide how few are left.
+    countsNodes: reachable < readQuorum,
+    notes: host ? { [host]: { wordings: ['sent a page', 'page'], tone: 'page' } } : {},
+  };
+}
+
 export const createRenderer: Question['createRenderer'] = (measure) =>
-  createSixNodeRenderer(measure, {
-    mapMoment: (moment) =>
-      toLandingMoment(
-        moment.isPredicting
-          ? { ...moment, write: null, group: { ...moment.group, meter: null } }
-          : moment,
-      ),
-  });
+  createQuestionRenderer(measure, choosePicture);

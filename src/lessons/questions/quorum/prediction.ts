@@ -1,5 +1,3 @@
-import { center } from '../../../graphics/scene/drawing/geometry.ts';
-import { segmentSectorRect } from '../../../graphics/scene/lesson-diagrams/segments.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { commitsWithin } from '../prediction/observations.ts';
 import type { Prediction } from '../question.ts';
@@ -18,15 +16,8 @@ export const prediction: Prediction = {
     {
       headline: 'Each storage node holds a segment: one copy of the data.',
       detail:
-        'Six segments with the same data form a protection group. The hexagon has one sector for each.',
-      outlines: [
-        { ids: ['C2'], label: 'holds a segment' },
-        {
-          ids: ['group'],
-          label: 'C2’s sector',
-          crop: (box) => segmentSectorRect({ ...center(box), r: box.h / 2 }, 'f'),
-        },
-      ],
+        'Six segments with the same data form a protection group. The writer has a connection to each.',
+      outlines: [{ ids: KILL_ORDER.toSorted(), label: 'protection group' }],
     },
   ],
   prompt: {

@@ -49,7 +49,7 @@ function writingText({ reachable, copies }: GroupQuorumStatus): CaptionText {
         : `${capitalize(spellCount(reachable, 'node'))} left: writes continue.`,
     detail:
       reachable >= copies - 1
-        ? 'Each write goes to every segment. A segment that has stored it replies with an acknowledgment (ack).'
+        ? 'Each segment that has stored a write sends an acknowledgment (ack). The writer’s hexagon counts them.'
         : 'The writer does not wait for the missing acks. It does not matter which nodes reply, only how many.',
   };
 }

@@ -2,14 +2,15 @@
  * The run on which question 2 works out a VDL. It needs two protection groups: one group's part of
  * a mini-transaction travels in a single batch, so with one group the VCL always equals the VDL.
  */
-import {
-  type DurabilityLogs,
-  deriveDurabilityLogs,
-} from '../../../analysis/history/durability-logs.ts';
+import { readRecoveryHistory } from '../../../analysis/history/recovery-history.ts';
 import { IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
+import type { SegmentView } from '../../../sim/aurora/view/view.ts';
+import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
+import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
+import type { Lsn } from '../../../sim/database/ids.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import type { QuestionMoment, QuestionOpening } from '../question.ts';
 
@@ -65,5 +66,30 @@ export const isLossyRun = ({ scenario }: Run): boolean =>
 export const isWorkedExample = (run: Run): boolean =>
   isLossyRun(run) && deepEqual(run.interventions, interventions);
 
-export const lossyLogsAt = ({ view, group, eventsNewestFirst }: QuestionMoment): DurabilityLogs =>
-  deriveDurabilityLogs({ view, group: view.groups[0] ?? group, eventsNewestFirst });
+/** The facts of the first protection group's logs that the worked example explains. */
+export interface LossyLogs {
+  /** The volume's records, oldest first. */
+  readonly records: readonly LogRecord[];
+  readonly otherGroupRecord: LogRecord | undefined;
+  /** The segments, from the highest SCL to the lowest. */
+  readonly ranking: readonly SegmentView[];
+  /** The first segment that has records beyond a gap. */
+  readonly gapped: SegmentView | undefined;
+  readonly writeQuorum: number;
+  readonly vcl: Lsn;
+  readonly vdl: Lsn;
+}
+
+export function lossyLogsAt({ view, group, eventsNewestFirst }: QuestionMoment): LossyLogs {
+  const { id, segments, write } = view.groups[0] ?? group;
+  const { records } = readRecoveryHistory(eventsNewestFirst());
+  return {
+    records,
+    otherGroupRecord: records.find((record) => record.group !== id),
+    ranking: segments.toSorted((a, b) => b.scl - a.scl),
+    gapped: segments.find(({ ahead }) => ahead.length > 0),
+    writeQuorum: minQuorumSize(write),
+    vcl: view.volume.vcl,
+    vdl: view.volume.vdl,
+  };
+}

@@ -1,26 +1,22 @@
 /** The second half of question 2: from six logs to the VDL, one rule at a time (SIGMOD'18 §2.3). */
-import type { DurabilityLogs } from '../../../analysis/history/durability-logs.ts';
-import type { DurabilityStage } from '../../../graphics/scene/six-logs/durability.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import { formatList } from '../../../text/format.ts';
 import type { QuestionCaption } from '../question.ts';
-import { LOSSY_OPENING } from './lossy-run.ts';
+import { LOSSY_OPENING, type LossyLogs } from './lossy-run.ts';
+
+export type VdlStage = 'logs' | 'scl' | 'vcl' | 'groups' | 'mtr' | 'vdl';
 
 /** One explanation, and how much of the picture it shows. */
 interface VdlStep extends Pick<QuestionCaption, 'headline' | 'detail'> {
-  readonly stage: DurabilityStage;
+  readonly stage: VdlStage;
 }
 
 /** Returns the worked example, or no steps if the logs do not show every rule at this moment. */
-export function vdlSteps(figure: DurabilityLogs): readonly VdlStep[] {
-  const { logs, ranking, otherGroupRecords, vcl, vdl } = figure;
-  const [other] = otherGroupRecords;
-  const gapped = logs.zones
-    .flatMap(({ nodes }) => nodes)
-    .find(({ segment }) => segment?.records.includes('beyond gap'));
-  const mtrEnd = logs.columns.find(({ lsn, endsMtr }) => endsMtr && lsn > vcl);
-  if (!gapped?.segment || !other || !mtrEnd || vcl === vdl || ranking[3]?.scl !== vcl) return [];
-  const { scl } = gapped.segment;
+export function vdlSteps(logs: LossyLogs): readonly VdlStep[] {
+  const { records, ranking, gapped, otherGroupRecord: other, vcl, vdl } = logs;
+  const mtrEnd = records.find(({ lsn, cpl }) => cpl && lsn > vcl);
+  if (!gapped || !other || !mtrEnd || vcl === vdl || ranking[3]?.scl !== vcl) return [];
+  const { scl } = gapped;
   const highest = formatList(ranking.slice(0, 4).map((each) => String(each.scl)));
   return [
     {
@@ -31,7 +27,7 @@ export function vdlSteps(figure: DurabilityLogs): readonly VdlStep[] {
     {
       stage: 'scl',
       headline: 'A segment complete LSN (SCL) stops at the first gap.',
-      detail: `${gapped.id} is missing ${scl + 1}, so its SCL, the triangle, is ${scl}. The hollow records after the gap do not count yet.`,
+      detail: `${gapped.host} is missing ${scl + 1}, so its SCL, the triangle, is ${scl}. The hollow records after the gap do not count yet.`,
     },
     {
       stage: 'vcl',
@@ -39,9 +35,9 @@ export function vdlSteps(figure: DurabilityLogs): readonly VdlStep[] {
       detail: `The top four are ${highest}. So four segments, a write quorum, are complete up to ${vcl}.`,
     },
     {
-      stage: 'vcl',
+      stage: 'groups',
       headline: 'With several protection groups, check each one.',
-      detail: `A group’s fourth highest SCL is its protection group complete LSN (PGCL). The VCL stops before ${other.lsn}, the first record above its own group’s PGCL.`,
+      detail: `Group ${other.group}, shown here, has its own fourth highest SCL: its protection group complete LSN (PGCL). The VCL stops before ${other.lsn}, which is above that PGCL.`,
     },
     {
       stage: 'mtr',
@@ -56,10 +52,9 @@ export function vdlSteps(figure: DurabilityLogs): readonly VdlStep[] {
   ];
 }
 
-export function vdlCaption(figure: DurabilityLogs): QuestionCaption {
-  const { logs, otherGroupRecords, vcl, vdl } = figure;
-  const [other] = otherGroupRecords;
-  const lastLsn = logs.columns.at(-1)?.lsn ?? vdl;
+export function vdlCaption(logs: LossyLogs): QuestionCaption {
+  const { records, otherGroupRecord: other, vcl, vdl } = logs;
+  const lastLsn = records.at(-1)?.lsn ?? vdl;
   if (other && vdl === lastLsn)
     return {
       headline: `As the gaps fill, the VDL advances to ${vdl}.`,
@@ -67,7 +62,7 @@ export function vdlCaption(figure: DurabilityLogs): QuestionCaption {
         'Segments fetch missing records from each other, by gossip. The VCL now ends a mini-transaction, so the VDL equals it.',
       isAnswered: true,
     };
-  const steps = vdlSteps(figure);
+  const steps = vdlSteps(logs);
   const { headline, detail } = steps.at(-1) ?? {
     headline: `The VCL is ${vcl}, and the VDL is ${vdl}.`,
     detail: 'The writer recomputes both whenever an ack reports a higher SCL.',

@@ -2,8 +2,8 @@
  * Shows that a write sends redo records and never pages (SIGMOD'17 §3.2). The user updates one row,
  * then steps through that write to its outcome, with the same steps as on the first screen.
  *
- * This file defines the run and the captions of an undisturbed write. `picture.ts` adds the cached
- * page to the landing page's picture. The question then works out a VDL on a second run
+ * This file defines the run and the captions of an undisturbed write. `picture.ts` chooses what the
+ * picture opens and labels. The question then works out a VDL on a second run
  * (`lossy-run.ts`, `vdl-captions.ts`, `vdl-picture.ts`).
  */
 
@@ -21,6 +21,7 @@ import { capitalize, formatCount, spellCount, spellNumber } from '../../../text/
 import { findStepRemedy } from '../../stepping/remedy.ts';
 import type { WriteMoment } from '../../stepping/step-moment.ts';
 import { writeStepCaption } from '../../stepping/write-captions.ts';
+import { createQuestionRenderer } from '../cluster-renderer.ts';
 import { untilWriteStage } from '../pause-conditions.ts';
 import type {
   Question,
@@ -31,7 +32,7 @@ import type {
 } from '../question.ts';
 import { updateRowAction } from '../write-acts.ts';
 import { isLossyRun, isWorkedExample, LOSSY_OPENING, lossyLogsAt } from './lossy-run.ts';
-import { createWritePathRenderer } from './picture.ts';
+import { chooseWritePicture } from './picture.ts';
 import { prediction } from './prediction.ts';
 import { latestUserWrite } from './user-write.ts';
 import { vdlCaption } from './vdl-captions.ts';
@@ -179,5 +180,5 @@ export const writePathQuestion: Question = {
   stepsThroughWrite: true,
   opening,
   caption,
-  createRenderer: createWritePathRenderer,
+  createRenderer: (measure) => createQuestionRenderer(measure, chooseWritePicture),
 };

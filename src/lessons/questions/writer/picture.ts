@@ -1,24 +1,78 @@
-import type { SixLogs } from '../../../analysis/history/recovery-logs-types.ts';
-import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
+/** Points out the part of the logs that each rule of recovery is about. */
+import type { LogMarker, Note } from '../../../analysis/cluster-model/model.ts';
+import type { Lsn } from '../../../sim/database/ids.ts';
 import { findRecoveringInstance } from '../../../status/components/nodes.ts';
-import { withLogsDuringRecovery } from '../logs-picture.ts';
-import type { QuestionMoment, QuestionRenderer } from '../question.ts';
-import { createSixNodeRenderer } from '../six-node-picture.ts';
-import { lastCommitLsn, recoveryLogsAt } from './recovery-progress.ts';
+import type { ClusterChoice } from '../cluster-renderer.ts';
+import type { QuestionMoment } from '../question.ts';
+import { lastCommitLsn, type RecoveryProgress, recoveryProgressAt } from './recovery-progress.ts';
+import { isGossipBlocked } from './uneven-logs.ts';
 
-/** In the order of `recoveryCaption`'s lead-ins. */
-const LEAD_IN_FOCUS = ['highest SCL', 'MTR end'] as const;
+const OWN_MARKERS = ['services', 'durable line'] as const;
 
-function focusedLogsAt(moment: QuestionMoment): SixLogs | null {
-  const logs = recoveryLogsAt(moment);
-  if (!logs || logs.recovery.vdl === null || !findRecoveringInstance(moment.view)) return logs;
-  const focus = LEAD_IN_FOCUS[moment.leadInIndex ?? Infinity];
-  if (focus) return { ...logs, focus };
-  const commitLsn = lastCommitLsn(moment);
-  const columns = logs.columns.map((each) => ({ ...each, isInWrite: each.lsn === commitLsn }));
-  return { ...logs, columns, focus: 'commit record' };
+/** Names the highest reply, and contrasts the VCL with the fourth highest SCL if that is lower. */
+function highestScl({ replies }: RecoveryProgress, vcl: Lsn): ClusterChoice {
+  const [highest, , , fourth] = replies;
+  const markers: LogMarker[] = [
+    { id: 'vcl', lsn: vcl, wordings: [`new VCL: ${vcl}`], tone: 'ack' },
+  ];
+  if (fourth && fourth.scl < vcl) {
+    const wordings = [`4th highest: ${fourth.scl}`, `4th: ${fourth.scl}`];
+    markers.push({ id: 'fourth', lsn: fourth.scl, wordings, tone: 'plain', isDashed: true });
+  }
+  const notes: Record<string, Note> = {};
+  if (highest)
+    notes[highest.host] = {
+      wordings: [`highest: ${highest.scl}`, `SCL ${highest.scl}`, `${highest.scl}`],
+      tone: 'ack',
+    };
+  return { hide: OWN_MARKERS, markers, notes };
 }
 
-/** Creates this question's renderer, which shows the segments' logs during a failover. */
-export const createFailoverRenderer = (measure: MeasureText): QuestionRenderer =>
-  withLogsDuringRecovery(measure, focusedLogsAt, createSixNodeRenderer(measure));
+const mtrEnd = (vdl: Lsn): ClusterChoice => ({
+  hide: OWN_MARKERS,
+  markers: [
+    {
+      id: 'vdl',
+      lsn: vdl,
+      wordings: [`last mini-transaction end, new VDL: ${vdl}`, `new VDL: ${vdl}`],
+      tone: 'ack',
+      isFrame: true,
+    },
+  ],
+});
+
+function commitRecord(lsn: Lsn | null, vdl: Lsn): ClusterChoice {
+  const line: LogMarker = { id: 'vdl', lsn: vdl, wordings: [`new VDL: ${vdl}`], tone: 'ack' };
+  if (lsn === null) return { hide: OWN_MARKERS, markers: [line] };
+  const frame = { id: 'commit', lsn, isFrame: true };
+  // Two labels would not fit at one column.
+  const markers: readonly LogMarker[] =
+    lsn === vdl
+      ? [{ ...frame, wordings: [`commit record, kept by the new VDL: ${vdl}`], tone: 'ack' }]
+      : [
+          line,
+          { ...frame, wordings: ['commit record', 'commit'], tone: lsn < vdl ? 'ack' : 'fail' },
+        ];
+  return { hide: OWN_MARKERS, markers };
+}
+
+/** Follows the order of `recoveryCaption`'s lead-ins. */
+function chooseRule(moment: QuestionMoment, progress: RecoveryProgress): ClusterChoice {
+  const { points } = progress;
+  if (!points || !findRecoveringInstance(moment.view) || !moment.group.writesOk) return {};
+  if (moment.leadInIndex === 0) return highestScl(progress, points.vcl);
+  if (moment.leadInIndex === 1) return mtrEnd(points.vdl);
+  return commitRecord(lastCommitLsn(moment), points.vdl);
+}
+
+export function chooseFailoverPicture(moment: QuestionMoment): ClusterChoice {
+  const progress = recoveryProgressAt(moment);
+  const { view, run } = moment;
+  const hide = ['services'] as const;
+  if (progress) return { follows: 'recovery', hide, ...chooseRule(moment, progress) };
+  if (view.volume.ranges.length > 0) return { hide, show: ['axis', 'epochs'] };
+  // Six warnings would distract from the write. A later caption explains why gossip is blocked.
+  const silenced = isGossipBlocked(run) ? view.hosts : [];
+  const noNote: Note = { wordings: [], tone: 'plain' };
+  return { hide, notes: Object.fromEntries(silenced.map(({ id }) => [id, noNote])) };
+}

@@ -1,14 +1,14 @@
 /** The rules of recovery, one caption each. */
 
-import type { SixLogs } from '../../../analysis/history/recovery-logs-types.ts';
-import { rankReplies } from '../../../graphics/scene/six-logs/replies.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
+import type { Lsn } from '../../../sim/database/ids.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { capitalize, formatList, plural, spellCount } from '../../../text/format.ts';
 import { nodeDisplayName } from '../describe-nodes.ts';
 import { untilNote } from '../pause-conditions.ts';
 import type { CaptionText, PauseCondition, QuestionCaption } from '../question.ts';
+import type { RecoveryProgress } from './recovery-progress.ts';
 import { unblockGossip } from './uneven-logs.ts';
 
 /** Recovery waits 50 ms for silent segments. */
@@ -23,8 +23,9 @@ export const UNTIL_READ_QUORUM: PauseCondition = {
   rateUs: seconds(3),
 };
 
-function pollingCaption(name: string, { recovery }: SixLogs): QuestionCaption {
-  const { replies, readQuorum, hasReadQuorum } = recovery;
+function pollingCaption(name: string, progress: RecoveryProgress): QuestionCaption {
+  const { readQuorum, hasReadQuorum } = progress;
+  const replies = progress.replies.length;
   const count = `${capitalize(spellCount(replies, 'segment has', 'segments have'))} replied with ${plural(replies, 'its SCL', 'their SCLs')}.`;
   return {
     headline: `${name} asks the storage nodes where the log ends.`,
@@ -41,39 +42,38 @@ function pollingCaption(name: string, { recovery }: SixLogs): QuestionCaption {
 }
 
 /** Explains why recovery cannot use a running writer's rule, with this run's SCLs if they show it. */
-function whyHighest(logs: SixLogs): string {
-  const replies = rankReplies(logs);
+function whyHighest({ replies, silent }: RecoveryProgress, vcl: Lsn): string {
   const fourth = replies[WRITE_QUORUM - 1];
-  const { vcl } = logs.recovery;
-  const silent = logs.zones
-    .flatMap(({ nodes }) => nodes)
-    .flatMap(({ id, segment }) => (segment && !segment.hasReplied ? id : []));
   const mayBeDurable =
     replies.filter(({ scl }) => scl === vcl).length + silent.length >= WRITE_QUORUM;
-  return fourth && vcl !== null && fourth.scl < vcl && mayBeDurable
-    ? `The fourth highest, ${fourth.scl}, could lose a commit: the silent ${formatList(silent)} may have ${vcl} too.`
+  return fourth && fourth.scl < vcl && mayBeDurable
+    ? `The fourth highest, ${fourth.scl}, could lose a commit: the silent ${formatList(silent.map(({ host }) => host))} may have ${vcl} too.`
     : 'Recovery must work with only three replies, and a commit may be on just one of them.';
 }
 
-function highestSclText(logs: SixLogs): CaptionText {
-  const { recovery, columns, vdlBeforeCrash } = logs;
-  const hasJumped = columns.some(({ lsn, followsJump }) => followsJump && lsn === vdlBeforeCrash);
-  const reason = hasJumped
-    ? `An earlier recovery skipped ahead to ${vdlBeforeCrash}.`
-    : whyHighest(logs);
+function highestSclText(progress: RecoveryProgress, vcl: Lsn): CaptionText {
+  const { replies, skippedTo } = progress;
+  const reason =
+    skippedTo === null
+      ? whyHighest(progress, vcl)
+      : `An earlier recovery skipped ahead to ${skippedTo}.`;
   return {
     headline: 'Recovery starts from the highest SCL among the replies.',
-    detail: `Together, ${recovery.replies} replies reach LSN ${recovery.vcl}, the new VCL. ${reason}`,
+    detail: `Together, ${replies.length} replies reach LSN ${vcl}, the new VCL. ${reason}`,
   };
 }
 
-export function recoveryCaption({ id }: InstanceView, logs: SixLogs, run: Run): QuestionCaption {
-  const { vdl } = logs.recovery;
-  if (vdl === null) return pollingCaption(capitalize(nodeDisplayName(id)), logs);
-  const hasAnnulled = logs.columns.some(({ lsn, isAnnulled }) => isAnnulled && lsn > vdl);
+export function recoveryCaption(
+  { id }: InstanceView,
+  progress: RecoveryProgress,
+  run: Run,
+): QuestionCaption {
+  if (!progress.points) return pollingCaption(capitalize(nodeDisplayName(id)), progress);
+  const { vcl, vdl } = progress.points;
+  const hasAnnulled = (progress.lastLsn ?? vdl) > vdl;
   return {
     leadIn: [
-      highestSclText(logs),
+      highestSclText(progress, vcl),
       {
         headline: 'It cuts the log back to the end of a mini-transaction.',
         detail: `A diamond marks each end. The last one at or below the VCL is LSN ${vdl}, the new VDL. ${hasAnnulled ? 'Later records are annulled.' : 'Any later record would be annulled.'}`,

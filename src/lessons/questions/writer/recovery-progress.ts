@@ -1,5 +1,6 @@
-import { deriveSixLogs } from '../../../analysis/history/recovery-logs.ts';
-import type { SixLogs } from '../../../analysis/history/recovery-logs-types.ts';
+import { liveAttempt, readRecoveryHistory } from '../../../analysis/history/recovery-history.ts';
+import type { SegmentView } from '../../../sim/aurora/view/view.ts';
+import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import {
@@ -9,15 +10,48 @@ import {
 } from '../../../status/components/nodes.ts';
 import type { QuestionMoment } from '../question.ts';
 
+/** What recovery has found out about the followed protection group. */
+export interface RecoveryProgress {
+  /** The instance that had the volume open before the crash. */
+  readonly oldWriter: string;
+  /** The segments that have replied, from the highest SCL to the lowest. */
+  readonly replies: readonly SegmentView[];
+  readonly silent: readonly SegmentView[];
+  readonly readQuorum: number;
+  readonly hasReadQuorum: boolean;
+  /** Null until recovery has recomputed the VCL and the VDL. */
+  readonly points: { readonly vcl: Lsn; readonly vdl: Lsn } | null;
+  /** The last record that a writer has issued. */
+  readonly lastLsn: Lsn | null;
+  /** The end of an earlier recovery's annulled range, if the old writer's VDL was still there. */
+  readonly skippedTo: Lsn | null;
+}
+
 /**
- * Returns the segments' logs from the writer's crash until the next writer issues its first redo
- * record, and null at other times.
+ * Returns the progress from the writer's crash until the next writer issues its first redo record,
+ * and null at other times.
  */
-export function recoveryLogsAt({ view, group, eventsNewestFirst }: QuestionMoment): SixLogs | null {
+export function recoveryProgressAt(moment: QuestionMoment): RecoveryProgress | null {
+  const { view, group } = moment;
   const { allocated, ranges } = view.volume;
   const hasWritten = allocated > (ranges.at(-1)?.upTo ?? -1);
   const isOpen = currentWriter(view)?.state === 'open' && !findRecoveringInstance(view);
-  return isOpen && hasWritten ? null : deriveSixLogs({ view, group, eventsNewestFirst });
+  if (isOpen && hasWritten) return null;
+  const history = readRecoveryHistory(moment.eventsNewestFirst());
+  const attempt = liveAttempt(view, history);
+  const before = attempt?.oldWriter ?? history.writer;
+  const replies = attempt?.replies.filter((reply) => reply.group === group.id) ?? [];
+  const hasReplied = ({ id }: SegmentView) => replies.some(({ segment }) => segment === id);
+  return {
+    oldWriter: before.id ?? view.instances[0]?.id ?? view.endpoint.writer,
+    replies: group.segments.filter(hasReplied).sort((a, b) => b.scl - a.scl),
+    silent: group.segments.filter((segment) => !hasReplied(segment)),
+    readQuorum: minQuorumSize(group.read),
+    hasReadQuorum: replies.at(-1)?.hasReadQuorum ?? false,
+    points: attempt?.points ?? null,
+    lastLsn: history.records.at(-1)?.lsn ?? null,
+    skippedTo: ranges.find(({ upTo }) => upTo === before.vdl)?.upTo ?? null,
+  };
 }
 
 /**

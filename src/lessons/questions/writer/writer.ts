@@ -3,11 +3,10 @@
  * raises the epoch to fence the old writer, and continues on the same storage nodes (SIGMOD'17
  * §4.3).
  *
- * This file defines the run and its captions. `picture.ts` draws it, and `recovery-progress.ts`
+ * This file defines the run and its captions. `picture.ts` chooses the labels, and `recovery-progress.ts`
  * derives the progress of recovery from the run's events.
  */
 
-import type { SixLogs } from '../../../analysis/history/recovery-logs-types.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
@@ -27,6 +26,7 @@ import {
   PUBLISHED_FAILOVER_TEXT,
 } from '../../../text/failover-time.ts';
 import { capitalize, formatCount, formatList, plural } from '../../../text/format.ts';
+import { createQuestionRenderer } from '../cluster-renderer.ts';
 import { nodeDisplayName } from '../describe-nodes.ts';
 import { UNTIL_APPLIED } from '../pause-conditions.ts';
 import type {
@@ -37,10 +37,14 @@ import type {
   QuestionOpening,
 } from '../question.ts';
 import { updateRowAction } from '../write-acts.ts';
-import { createFailoverRenderer } from './picture.ts';
+import { chooseFailoverPicture } from './picture.ts';
 import { prediction } from './prediction.ts';
 import { recoveryCaption, UNTIL_READ_QUORUM } from './recovery-captions.ts';
-import { failoverDurationUs, recoveryLogsAt } from './recovery-progress.ts';
+import {
+  failoverDurationUs,
+  type RecoveryProgress,
+  recoveryProgressAt,
+} from './recovery-progress.ts';
 import { nodesToSilence, SETUP_ACTS, unblockGossip } from './uneven-logs.ts';
 
 const RATE_US = 500;
@@ -124,21 +128,21 @@ function promotedCaption({ id, epoch }: InstanceView, moment: QuestionMoment): Q
 /** The caption shown when a restarted or newly created writer has opened the volume. */
 const recoveredCaption = (
   { id }: InstanceView,
-  logs: SixLogs,
+  progress: RecoveryProgress,
   { run }: QuestionMoment,
 ): QuestionCaption => ({
   headline: `${capitalize(nodeDisplayName(id))} has recovered, and no commit is lost.`,
-  detail: `It kept every record up to LSN ${logs.recovery.vdl}, the new VDL. It replays no log.`,
+  detail: `It kept every record up to LSN ${progress.points?.vdl}, the new VDL. It replays no log.`,
   action: firstWrite('Update a row', id, run),
   isAnswered: true,
 });
 
-function writerDownCaption(logs: SixLogs, { run }: QuestionMoment): QuestionCaption {
+function writerDownCaption(progress: RecoveryProgress, moment: QuestionMoment): QuestionCaption {
   const text = {
     headline: 'The writer is down. The storage nodes still have the data.',
     detail: FAILOVER_DELAY_TEXT,
   };
-  const targets = nodesToSilence(run, logs);
+  const targets = nodesToSilence(moment, progress.lastLsn);
   if (targets.length === 0)
     return { ...text, action: { label: 'Next step', until: UNTIL_READ_QUORUM } };
   return {
@@ -154,24 +158,27 @@ function writerDownCaption(logs: SixLogs, { run }: QuestionMoment): QuestionCapt
   };
 }
 
-/** The caption shown over the logs, from the crash until the next write. */
-function logsCaption(logs: SixLogs, moment: QuestionMoment): QuestionCaption | null {
+/** The caption shown from the crash until the next write. */
+function failoverCaption(
+  progress: RecoveryProgress,
+  moment: QuestionMoment,
+): QuestionCaption | null {
   const { view, group } = moment;
   const recovering = findRecoveringInstance(view);
-  if (recovering) return group.writesOk ? recoveryCaption(recovering, logs, moment.run) : null;
+  if (recovering) return group.writesOk ? recoveryCaption(recovering, progress, moment.run) : null;
   const writer = currentWriter(view);
   if (!writer) return null;
   if (isDownOrDestroyed(writer) && isFailoverPending(view) && group.writesOk)
-    return writerDownCaption(logs, moment);
-  if (!isNodeReachable(writer) || !group.writesOk || logs.recovery.vdl === null) return null;
+    return writerDownCaption(progress, moment);
+  if (!isNodeReachable(writer) || !group.writesOk || !progress.points) return null;
   if (moment.lostCommitCount > 0) return lostCommitsCaption(moment.lostCommitCount);
-  const isPromoted = writer.id.startsWith('R') && writer.id !== logs.oldWriter;
-  return isPromoted ? promotedCaption(writer, moment) : recoveredCaption(writer, logs, moment);
+  const isPromoted = writer.id.startsWith('R') && writer.id !== progress.oldWriter;
+  return isPromoted ? promotedCaption(writer, moment) : recoveredCaption(writer, progress, moment);
 }
 
 function caption(moment: QuestionMoment): QuestionCaption | null {
-  const logs = recoveryLogsAt(moment);
-  if (logs) return logsCaption(logs, moment);
+  const progress = recoveryProgressAt(moment);
+  if (progress) return failoverCaption(progress, moment);
   const { view, group, run } = moment;
   const writer = currentWriter(view);
   if (!writer || !isNodeReachable(writer)) return null;
@@ -193,5 +200,5 @@ export const writerCrashQuestion: Question = {
   prediction: { ...prediction, test: () => KILL_WRITER },
   opening,
   caption,
-  createRenderer: createFailoverRenderer,
+  createRenderer: (measure) => createQuestionRenderer(measure, chooseFailoverPicture),
 };

@@ -7,6 +7,7 @@ import {
   sceneItems,
   sceneTexts,
 } from '../../../graphics/scene/texts.testkit.ts';
+import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import type {
   QuestionCaption,
   QuestionMoment,
@@ -35,8 +36,10 @@ const findText = (items: readonly DisplayItem[], id: RegExp): string | undefined
   items.flatMap((item) => (item.kind === 'text' && id.test(item.id) ? item.text : []))[0];
 const showsLabels = ({ texts }: RenderedPicture, ...labels: readonly string[]): boolean =>
   labels.every((label) => texts.includes(label));
+const showsDurableCount = ({ items }: RenderedPicture): boolean =>
+  findText(items, /^seat:\.needed$/)?.endsWith('durable') ?? false;
 const recomputedVdlOf = ({ items }: RenderedPicture): string | undefined =>
-  findText(items, /^new-vdl$/)?.match(/\d+/)?.[0];
+  findText(items, /^marker:(?:vdl|commit)\./)?.match(/(?:new|recomputed) VDL: (\d+)/)?.[1];
 const showsRecomputedVdl = (picture: RenderedPicture): boolean =>
   recomputedVdlOf(picture) === String(lastNoteOfType(picture.moment, 'recovery-points')?.vdl);
 const RECORD_ID_PATTERN = /^inside\.lsn-\d+$/;
@@ -56,20 +59,21 @@ const PICTURE_CLAIMS: readonly (readonly [
   RegExp,
   (picture: RenderedPicture, match: RegExpMatchArray) => boolean,
 ])[] = [
-  [
-    /^You update one row|^Your UPDATE|^The writer changes the page/,
-    (d) => d.centerLabel === undefined && showsLabels(d, 'group'),
-  ],
-  [/^Four acks make a write quorum|^Committed\./, (d) => showsLabels(d, 'durable')],
+  [/^You update one row|^Your UPDATE/, (d) => !d.texts.some((text) => /ack/.test(text))],
+  [/^The writer changes the page|page stays in the writer/, (d) => countItems(d, /^inside\./) > 0],
+  [/^Four acks make a write quorum|^Committed\./, showsDurableCount],
   [
     /^(\w+) (?:storage )?nodes? left|(\d) of 6 segments/,
     ({ centerLabel = '' }, [, a, b]) =>
       !(parseCount(centerLabel) > parseCount(a ?? b) && parseCount(centerLabel) <= 6),
   ],
 
-  [/has a log sequence number/, ({ texts }) => texts.some((word) => word.startsWith('LSN '))],
+  [/has a log sequence number/, (d) => countItems(d, /^axis\.lsn-\d+$/) > 0],
   [/carries its segment complete LSN/, (d) => showsLabels(d, `SCL ${d.moment.write?.commitLsn}`)],
-  [/\(VDL\) advances to (\d+)/, (d, [, lsn]) => showsLabels(d, `VDL ${lsn}`)],
+  [
+    /\(VDL\) advances to (\d+)/,
+    (d, [, lsn]) => d.texts.some((text) => text.endsWith(`VDL ${lsn}`)),
+  ],
 
   [
     /old page and (\w+) newer redo record/,
@@ -98,14 +102,24 @@ const PICTURE_CLAIMS: readonly (readonly [
     (d) => showsReadPoint(d) && d.texts.some((text) => text.includes('lag: ')),
   ],
 
-  [/highest SCL among|no commit is lost/, showsRecomputedVdl],
+  [/(\d+), the new VCL/, (d, [, lsn]) => showsLabels(d, `new VCL: ${lsn}`)],
+  [/no commit is lost/, showsRecomputedVdl],
   [/(\d+), the new VDL/, (d, [, lsn]) => recomputedVdlOf(d) === lsn],
   [
     /(\w+) (?:replies reach|segments? ha\w+ replied)/,
-    (d, [, n]) => countItems(d, /\.reply$/) === parseCount(n),
+    (d, [, n]) => d.centerLabel === String(parseCount(n)),
   ],
   [/names a read point, (\d+)/, (d, [, lsn]) => showsLabels(d, `read point ${lsn}`)],
-  [/records are annulled/, (d) => showsLabels(d, 'annulled')],
+  [
+    /records are annulled/,
+    (d) =>
+      d.items.some(
+        (item) =>
+          /\.lsn-\d+$/.test(item.id) &&
+          'fill' in item &&
+          item.fill === sceneColors('light').failText,
+      ),
+  ],
   [
     /raised the epoch to (\d+)/,
     ({ texts }, [, epoch]) => texts.some((text) => text.endsWith(`epoch ${epoch}`)),
@@ -113,7 +127,7 @@ const PICTURE_CLAIMS: readonly (readonly [
 
   [
     /writes stop|Writes wait for one more|Writes are blocked: the write quorum/,
-    (d) => !showsLabels(d, 'durable'),
+    (d) => !showsDurableCount(d),
   ],
 
   [/^Six segments with the same 10 GB/, (d) => countItems(d, /^wire:\w+-[ABC]\d\.wire$/) === 6],

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { openTestQuestion } from '../../../app/questions/question-controller.testkit.ts';
 import { encloses } from '../../../graphics/scene/drawing/geometry.ts';
+import { withOutlines } from '../../../graphics/scene/lesson-diagrams/outlines.ts';
 import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import {
@@ -9,9 +10,9 @@ import {
   findUnlabeledCounts,
   sceneItems,
   sceneTexts,
+  textBounds,
 } from '../../../graphics/scene/texts.testkit.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
-import { withOutlines } from '../../../lessons/questions/annotations/outlines.ts';
 import type { QuestionMoment } from '../../../lessons/questions/question.ts';
 import { QUESTION_SUMMARIES } from '../../../lessons/questions/question-text.ts';
 
@@ -58,8 +59,12 @@ describe('question 2', () => {
   it('keeps the page inside the writer while the redo records travel', async () => {
     const question = await openTestQuestion('write', true);
     await actUntil(question, ({ writeStep }) => writeStep?.request.stages.length === 2);
-    for (const { boxes } of pictures(question))
-      expect(encloses(boxes['W']!, boxes['page']!)).toBe(true);
+    for (const { scene, boxes } of pictures(question)) {
+      const row = sceneItems(scene).find(
+        (item) => item.kind === 'text' && /\btea$/.test(item.text),
+      );
+      expect(row?.kind === 'text' && encloses(boxes['W']!, textBounds(row))).toBe(true);
+    }
   });
 
   it.each([true, false])(
@@ -90,10 +95,16 @@ describe('question 2', () => {
       for (const leadInIndex of steps.keys())
         for (const { scene, description } of pictures(question, { leadInIndex })) {
           expect(findIllegibleTexts(scene)).toEqual([]);
-          expect(sceneTexts(scene).includes('VCL: 1007')).toBe(leadInIndex >= 2);
-          expect(sceneItems(scene).some(({ id }) => id === 'mtr-1005')).toBe(leadInIndex >= 4);
-          expect(sceneTexts(scene).includes('VDL: 1005')).toBe(leadInIndex === 5);
-          expect(description?.includes('VDL: 1005')).toBe(leadInIndex === 5);
+          // The gap that the captions name is in view.
+          expect(sceneItems(scene).some(({ id }) => id.startsWith('B1.record-1003'))).toBe(
+            leadInIndex !== 3,
+          );
+          expect(sceneTexts(scene).join().includes('VCL 1007')).toBe(leadInIndex >= 2);
+          expect(sceneItems(scene).some(({ id }) => id === 'axis.span-1005-end')).toBe(
+            leadInIndex >= 4,
+          );
+          expect(sceneTexts(scene).join().includes('VDL 1005')).toBe(leadInIndex === 5);
+          expect(description?.includes('VDL 1005')).toBe(leadInIndex === 5);
         }
       expect((await question.reload()).caption().headline).toBe(caption.headline);
 
@@ -118,13 +129,13 @@ describe('question 2', () => {
   );
 });
 
-it('question 5 fills only the read quorum’s three sectors', async () => {
+it('question 5 fills a sector for each reply, and none for the silent nodes', async () => {
   const question = await openTestQuestion('writer', true);
   await actUntil(question, ({ view }) => view.instances.some(({ recovery }) => recovery?.vdl));
   const { ack } = sceneColors('light');
   for (const { scene } of pictures(question)) {
     const sectors = sceneItems(scene).filter(({ role }) => role === 'sector');
-    expect(sectors.filter((item) => 'fill' in item && item.fill === ack)).toHaveLength(3);
+    expect(sectors.filter((item) => 'fill' in item && item.fill === ack)).toHaveLength(4);
   }
 });
 

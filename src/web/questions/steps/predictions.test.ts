@@ -89,6 +89,7 @@ it.each([
 it.each([
   ['quorum', /of 4|quorum/],
   ['zone', /of 4|quorum/],
+  ['write', /redo|durable/],
   ['growth', /room for/],
   ['row', /your row|page \d|acks/],
   ['odds', /pyramids|dinosaurs|Earth/],
@@ -112,17 +113,10 @@ it.each([
   expect((await reader.verdict())?.text).toContain(result);
 });
 
-it.each([
-  [1_280, 720],
-  [390, 844],
-])('names the hexagon’s sectors at %i × %i', async (width, height) => {
-  const { scene } = draw(await Reader.open('quorum'), width, height);
-  expect(sceneTexts(scene).filter((text) => text === 'C1')).toHaveLength(2);
-});
-
-it('outlines a segment and its sector when it introduces them', async () => {
+it('outlines the six segments when it introduces the protection group', async () => {
   const reader = await Reader.open('quorum');
   await reader.next();
-  const { outlines } = reader.app.questions.guide.step();
-  expect(outlines?.map(({ label }) => label).join()).toMatch(/segment.*sector/);
+  const [outline] = reader.app.questions.guide.step().outlines ?? [];
+  const hosts = reader.app.questions.moment().group.segments.map(({ host }) => host);
+  expect(outline).toEqual({ ids: hosts, label: 'protection group' });
 });

@@ -1,31 +1,23 @@
-import type { MeasureText, StrokeStyle } from '../../../graphics/scene/drawing/display-list.ts';
-import { drawGlyph } from '../../../graphics/scene/drawing/glyphs.ts';
-import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import type { QuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
-import {
-  drawGroupHexagon,
-  type Hexagon,
-  hexagonRect,
-  type SegmentSector,
-} from '../../../graphics/scene/lesson-diagrams/segments.ts';
-import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
+import type { MeasureText } from '../../drawing/display-list.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import { createCanvasFont } from '../../theme/fonts.ts';
+import type { DiagramRenderer } from '../diagram.ts';
 import { createLayeredRenderer } from '../layered-renderer.ts';
-import type { QuestionMoment, QuestionRenderer } from '../question.ts';
-import { type CommitRace, currentCommitRace, type MysqlCommitHop } from './race.ts';
+import type { QuestionViewport } from '../question-viewport.ts';
+import { drawGroupHexagon, type Hexagon, hexagonRect, type SegmentSector } from '../segments.ts';
 import {
-  arcPointsUpTo,
-  layoutRaceTimeAxis,
-  pointOnArc,
-  type RaceArc,
-  type RaceTimeAxis,
-} from './time-axis.ts';
+  type ArcStyle,
+  drawArc,
+  drawBinlogBracket,
+  drawHopLabel,
+  drawMysqlHops,
+  HOP_LABELS,
+} from './arcs.ts';
+import type { RaceData } from './race.ts';
+import { arcPointsUpTo, layoutRaceTimeAxis, type RaceArc, type RaceTimeAxis } from './time-axis.ts';
 
-interface RaceLayout {
+interface RaceLayout extends RaceData {
   readonly axis: RaceTimeAxis;
-  /** Null until the user writes a row. */
-  readonly race: CommitRace | null;
-  /** The simulated time that corresponds to zero on the axis. */
-  readonly startUs: number;
 }
 
 /**
@@ -38,37 +30,12 @@ const MYSQL_HOP_COUNT = 12;
 const COARSE_TICKS_ABOVE_US = 15_000;
 const WRITE_QUORUM = 4;
 
-const HOP_LABELS: Readonly<Record<MysqlCommitHop['step'], string>> = {
-  volume: 'disk',
-  mirror: 'mirror',
-  'to standby': 'standby',
-  'standby volume': 'disk',
-  'standby mirror': 'mirror',
-  ack: 'ack',
-};
-
-interface ArcStyle {
-  readonly stroke: StrokeStyle;
-  /** The fill of the area between the arc and the axis, drawn once the arc is complete. */
-  readonly area?: { readonly fill: string; readonly alpha: number };
-  /**
-   * True if the whole arc represents an ack, so its moving marker is drawn as an ack instead of a
-   * redo record.
-   */
-  readonly isAck?: boolean;
-}
-
-function layoutRace(moment: QuestionMoment, viewport: QuestionViewport): RaceLayout {
-  const started = currentCommitRace(moment);
-  if (!started)
-    return { axis: layoutRaceTimeAxis(viewport, PLACEHOLDER_AXIS_US), race: null, startUs: 0 };
-  const { race, startUs } = started;
-  const trips = race.aurora.trips.map(({ ackUs }) => ackUs);
-  return {
-    axis: layoutRaceTimeAxis(viewport, Math.max(race.mysql.waitedUs, ...trips)),
-    race,
-    startUs,
-  };
+function layoutRace(data: RaceData, viewport: QuestionViewport): RaceLayout {
+  const { race } = data;
+  const lengthUs = race
+    ? Math.max(race.mysql.waitedUs, ...race.aurora.trips.map(({ ackUs }) => ackUs))
+    : PLACEHOLDER_AXIS_US;
+  return { ...data, axis: layoutRaceTimeAxis(viewport, lengthUs) };
 }
 
 /** Draws the time axis. Millisecond ticks are added only once there is a race to show. */
@@ -101,24 +68,6 @@ function drawTimeAxis(
 }
 
 /**
- * Draws the part of `arc` completed by `nowUs`, with a message marker at its tip while it is
- * unfinished.
- */
-function drawArc(pen: Pen, axis: RaceTimeAxis, arc: RaceArc, nowUs: number, style: ArcStyle): void {
-  const points = arcPointsUpTo(axis, arc, nowUs);
-  const isFinished = nowUs >= arc.toUs;
-  if (isFinished && style.area) {
-    const { fill, alpha } = style.area;
-    pen.withOwner(`${pen.owner}.area`, alpha, () => pen.poly('area', 'light', points, { fill }));
-  }
-  pen.poly('way', 'edge', points, style.stroke);
-  if (isFinished) return;
-  const { x, y } = pointOnArc(axis, arc, nowUs);
-  const isAck = arc.side === 'up' ? nowUs > arc.toUs / 2 : style.isAck === true;
-  drawGlyph(pen, isAck ? 'ack' : 'redo', x, y, { scale: 1.5 });
-}
-
-/**
  * Draws Aurora's six parallel round trips. Those after the fourth ack are dashed, because the
  * commit does not wait for them.
  */
@@ -136,70 +85,6 @@ function drawAuroraRoundTrips(pen: Pen, { axis, race }: RaceLayout, nowUs: numbe
     const arc: RaceArc = { fromUs: 0, toUs: ackUs, side: 'up' };
     pen.withOwner(host, 1, () => drawArc(pen, axis, arc, nowUs, style));
   }
-}
-
-/** Draws some of MySQL's sequential hops, each starting where the previous one ends. */
-function drawMysqlHops(
-  pen: Pen,
-  axis: RaceTimeAxis,
-  hops: readonly MysqlCommitHop[],
-  nowUs: number,
-): void {
-  const { colors } = pen;
-  for (const { block, step, fromUs, toUs } of hops) {
-    const isAck = step === 'ack';
-    const style: ArcStyle = {
-      stroke: { stroke: colors.redoStroke, width: axis.narrow ? 2 : 2.75 },
-      ...(isAck ? { isAck } : { area: { fill: colors.redo, alpha: 0.16 } }),
-    };
-    const arc: RaceArc = { fromUs, toUs, side: 'down' };
-    pen.withOwner(`${block} ${step}`, 1, () => {
-      drawArc(pen, axis, arc, nowUs, style);
-      if (block === 'redo') drawHopLabel(pen, axis, arc, HOP_LABELS[step]);
-    });
-  }
-}
-
-/**
- * Labels the binlog's hops with one bracket, since they repeat the redo log's hops. On narrow
- * screens the arcs are too short to label, so one line of text describes both logs.
- */
-function drawBinlogBracket(pen: Pen, axis: RaceTimeAxis, fromUs: number, toUs: number): void {
-  const { colors } = pen;
-  const { axisY, maxDepthPx, labelFontPx, narrow, startX } = axis;
-  const y = axisY + maxDepthPx + labelFontPx * 1.3;
-  const face = createCanvasFont('ui', labelFontPx, 600);
-  if (narrow) {
-    const names = '6 hops for the redo log, 6 for the binlog';
-    pen.text('names', names, startX, y, {
-      face: createCanvasFont('ui', 13, 500),
-      fill: colors.redoText,
-    });
-    return;
-  }
-  const [left, right] = [axis.xAt(fromUs) + 6, axis.xAt(toUs) - 6];
-  const middle = (left + right) / 2;
-  const textStyle = { face, fill: colors.redoText, align: 'center' } as const;
-  const half = pen.text('again', 'binlog', middle, y + labelFontPx * 0.35, textStyle) / 2 + 10;
-  const leftBracket = [left, y - 6, left, y, left, y, middle - half, y];
-  const rightBracket = [middle + half, y, right, y, right, y, right, y - 6];
-  pen.lines('both', 'edge', [...leftBracket, ...rightBracket], {
-    stroke: colors.redoStroke,
-    width: 1.25,
-  });
-}
-
-/** Labels a hop if its arc is wide enough for the text. Narrow screens get no hop labels. */
-function drawHopLabel(pen: Pen, axis: RaceTimeAxis, { fromUs, toUs }: RaceArc, name: string): void {
-  const [left, right] = [axis.xAt(fromUs), axis.xAt(toUs)];
-  const face = createCanvasFont('ui', Math.max(13, axis.labelFontPx - 2), 600);
-  if (axis.narrow || pen.measure(name, face.font) + 6 > right - left) return;
-  const y = axis.axisY + axis.labelFontPx * 1.4;
-  pen.text('name', name, (left + right) / 2, y, {
-    face,
-    fill: pen.colors.redoText,
-    align: 'center',
-  });
 }
 
 /** Draws dashed arcs that preview both systems' steps before any latency is known. */
@@ -259,16 +144,11 @@ function drawLatencyLabel(
  * Once Aurora has committed, draws a small hexagon that highlights the four segments in the write
  * quorum.
  */
-function drawQuorumMarker(
-  pen: Pen,
-  layout: RaceLayout,
-  { group }: QuestionMoment,
-  nowUs: number,
-): void {
-  const { race } = layout;
+function drawQuorumMarker(pen: Pen, layout: RaceLayout, nowUs: number): void {
+  const { race, segments } = layout;
   if (!race || nowUs < race.aurora.waitedUs) return;
   const quorumHosts = race.aurora.trips.slice(0, WRITE_QUORUM).map(({ host }) => host);
-  const sectors = group.segments.slice(0, 6).map(
+  const sectors = segments.slice(0, 6).map(
     ({ slot, host }): SegmentSector => ({
       slot,
       host,
@@ -304,8 +184,7 @@ function raceProgress({ race, startUs }: RaceLayout, shownUs: number) {
   };
 }
 
-function describeRace(moment: QuestionMoment): string {
-  const race = currentCommitRace(moment)?.race;
+function describeRace({ race }: RaceData): string {
   if (!race)
     return 'One timeline for both. Aurora writes to six storage nodes in parallel. Mirrored MySQL writes to one disk after another.';
   const { aurora, mysql } = race;
@@ -317,8 +196,8 @@ function describeRace(moment: QuestionMoment): string {
  * Creates the renderer for the commit race. Aurora's parallel round trips are drawn above a shared
  * time axis, and MySQL's sequential hops below it.
  */
-export const createMysqlRenderer = (measure: MeasureText): QuestionRenderer =>
-  createLayeredRenderer<RaceLayout>(measure, {
+export const createRaceRenderer = (measure: MeasureText): DiagramRenderer<RaceData> =>
+  createLayeredRenderer<RaceData, RaceLayout>(measure, {
     layout: layoutRace,
     drawGround: drawTimeAxis,
     drawActors: () => {},
@@ -327,7 +206,7 @@ export const createMysqlRenderer = (measure: MeasureText): QuestionRenderer =>
       drawMysqlHops(pen, layout.axis, finishedHops, nowUs);
       if (isAuroraSettled) drawAuroraRoundTrips(pen, layout, nowUs);
     },
-    drawFront: (pen, layout, moment, { shownUs }) => {
+    drawFront: (pen, layout, _, { shownUs }) => {
       const { axis, race } = layout;
       if (!race) {
         drawPlaceholderArcs(pen, layout);
@@ -342,7 +221,7 @@ export const createMysqlRenderer = (measure: MeasureText): QuestionRenderer =>
         drawBinlogBracket(pen, axis, firstBinlogHop.fromUs, Math.min(nowUs, race.mysql.waitedUs));
       }
       if (!isAuroraSettled) drawAuroraRoundTrips(pen, layout, nowUs);
-      drawQuorumMarker(pen, layout, moment, nowUs);
+      drawQuorumMarker(pen, layout, nowUs);
       for (const [name, { waitedUs }] of [
         ['Aurora', race.aurora],
         ['MySQL', race.mysql],

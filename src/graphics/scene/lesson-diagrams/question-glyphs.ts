@@ -1,5 +1,4 @@
-import { hexagonPath, sectorPath } from '../../graphics/scene/drawing/hexagon.ts';
-import type { QuestionName } from './names.ts';
+import { hexagonPath, sectorPath } from '../drawing/hexagon.ts';
 
 /**
  * The style of one part of an icon. The styles use the same colors and strokes as the full-size
@@ -43,7 +42,8 @@ const HEX_GRID_CELLS: readonly (readonly [QuestionGlyphStyle, offset: string])[]
 ];
 
 /** An icon for each question, built from the same shapes as the question's full-size picture. */
-export const QUESTION_GLYPHS: Readonly<Record<QuestionName, GlyphShape>> = {
+/** The questions' icons, by the name that a link gives the question. */
+export const QUESTION_GLYPHS = {
   copies: {
     left: -27,
     parts: [
@@ -132,4 +132,4 @@ export const QUESTION_GLYPHS: Readonly<Record<QuestionName, GlyphShape>> = {
       ['empty', segmentSectorsPath('def'), 'translate(7) rotate(6)'],
     ],
   },
-};
+} satisfies Record<string, GlyphShape>;

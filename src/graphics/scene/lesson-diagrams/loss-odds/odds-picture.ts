@@ -1,25 +1,24 @@
 import { scaleLog } from 'd3-scale';
-import type { MeasureText, Point, Rect } from '../../../graphics/scene/drawing/display-list.ts';
-import { clamp } from '../../../graphics/scene/drawing/geometry.ts';
-import { hexagonPath } from '../../../graphics/scene/drawing/hexagon.ts';
-import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import type { MeasureText, Point, Rect } from '../../drawing/display-list.ts';
+import { clamp } from '../../drawing/geometry.ts';
+import { hexagonPath } from '../../drawing/hexagon.ts';
+import type { Pen } from '../../drawing/pen.ts';
 import {
   formatFrequency,
   formatShortFrequency,
   MAX_REPORTED_YEARS,
-} from '../../../graphics/scene/experiments/quorum-text.ts';
-import type { QuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+} from '../../experiments/quorum-text.ts';
+import { createCanvasFont } from '../../theme/fonts.ts';
+import type { DiagramRenderer } from '../diagram.ts';
+import { createLayeredRenderer } from '../layered-renderer.ts';
+import type { QuestionViewport } from '../question-viewport.ts';
 import {
   drawGroupHexagon,
   type Hexagon,
   hexagonRect,
   type SegmentSector,
   segmentSectorRect,
-} from '../../../graphics/scene/lesson-diagrams/segments.ts';
-import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
-import { createLayeredRenderer } from '../layered-renderer.ts';
-import type { QuestionMoment, QuestionRenderer } from '../question.ts';
-import { annualLossRatesFor } from './risks.ts';
+} from '../segments.ts';
 
 /**
  * Just below the radius at which a hexagon labels its segments. These segments are generic and have
@@ -52,20 +51,23 @@ interface OddsLayout {
   readonly markers: readonly RiskMarker[];
   readonly ruler: Rect;
   readonly scale: number;
-  /** False during the prediction, because the range of the axis hints at the answer. */
   readonly hasTicks: boolean;
   /** Maps years to an x coordinate on the logarithmic axis. */
   x(years: number): number;
 }
 
-/** True if the run uses six copies. The 2-of-3 quorum model uses three, one per AZ. */
-export const hasSixCopies = ({ run }: Pick<QuestionMoment, 'run'>): boolean =>
-  run.scenario.config.quorumModel !== '2/3';
+export interface OddsData {
+  /** The expected data losses per year with three copies. */
+  readonly three: number;
+  /** The same with six copies, or null to show only three. */
+  readonly six: number | null;
+  readonly hasTicks: boolean;
+}
 
 const sectorsForSlots = (name: string, slots: string): readonly SegmentSector[] =>
   [...slots].map((slot) => ({ slot, host: `${name}:${slot}`, appearance: 'full' }));
 
-function layoutOdds(moment: QuestionMoment, viewport: QuestionViewport): OddsLayout {
+function layoutOdds({ three, six, hasTicks }: OddsData, viewport: QuestionViewport): OddsLayout {
   const { narrow, scale, toScreen, widthPx } = viewport;
   const [from, decade, y, top] = narrow ? [34, 31.5, 372, 216] : [150, 112, 508, 286];
   const x = scaleLog([1, 10], [toScreen(from, 0).x, toScreen(from + decade, 0).x]);
@@ -82,16 +84,16 @@ function layoutOdds(moment: QuestionMoment, viewport: QuestionViewport): OddsLay
       axisPoint: { x: axisX, y: toScreen(0, y).y },
     };
   };
-  const { three, six } = annualLossRatesFor(moment.sliderSteps);
-  const markers = hasSixCopies(moment)
-    ? [createMarker('three', 'ace', three), createMarker('group', 'abcdef', six)]
-    : [createMarker('group', 'ace', three)];
+  const markers =
+    six !== null
+      ? [createMarker('three', 'ace', three), createMarker('group', 'abcdef', six)]
+      : [createMarker('group', 'ace', three)];
   return {
     markers,
     ruler: { x: 0, y: toScreen(0, y).y, w: widthPx, h: 40 * scale },
     scale,
     x,
-    hasTicks: !moment.isPredicting,
+    hasTicks,
   };
 }
 
@@ -213,20 +215,17 @@ function oddsBoxes({ markers, ruler }: OddsLayout): Readonly<Record<string, Rect
   return { ruler, ...Object.fromEntries(boxes) };
 }
 
-function describeOdds(moment: QuestionMoment): string {
-  const { three, six } = annualLossRatesFor(moment.sliderSteps);
+function describeOdds({ three, six }: OddsData): string {
   const describeRisk = (copies: string, perYear: number): string =>
     `With ${copies} copies, data is lost ${formatFrequency(perYear)}.`;
-  return (
-    describeRisk('three', three) + (hasSixCopies(moment) ? ` ${describeRisk('six', six)}` : '')
-  );
+  return describeRisk('three', three) + (six !== null ? ` ${describeRisk('six', six)}` : '');
 }
 
 /**
  * Creates the renderer for a logarithmic axis of years, with markers at the expected time to data
  * loss for three copies and for six.
  */
-export const createOddsRenderer = (measure: MeasureText): QuestionRenderer =>
+export const createOddsRenderer = (measure: MeasureText): DiagramRenderer<OddsData> =>
   createLayeredRenderer(measure, {
     layout: layoutOdds,
     drawGround: drawYearAxis,

@@ -1,8 +1,8 @@
 import { easeSinInOut } from 'd3-ease';
 import { interpolateNumber } from 'd3-interpolate';
 import { scaleLinear } from 'd3-scale';
-import type { Point } from '../../../graphics/scene/drawing/display-list.ts';
-import type { QuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import type { Point } from '../../drawing/display-list.ts';
+import type { QuestionViewport } from '../question-viewport.ts';
 
 /** The geometry of the race's shared time axis. Aurora's arcs go above it and MySQL's below it. */
 export interface RaceTimeAxis {

@@ -64,6 +64,7 @@ describe('the count of acks', () => {
     });
     expect(model.copies).toHaveLength(1);
     expect(nodesOf(model).filter(({ wire }) => wire !== null)).toHaveLength(7);
+    expect(modelOf(run.kill(model.copies[0]!.from)).copies).toEqual([]);
   });
 
   it.each(['six-copies', 'lossy', 'full-and-tail', 'figure-3', 'zone-lost'])(

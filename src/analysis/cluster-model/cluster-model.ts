@@ -67,7 +67,12 @@ const activeCopies = ({ view }: Context): ClusterModel['copies'] =>
   view.groups.flatMap(({ places, segments }) =>
     places.flatMap(({ replacement }) => {
       const source = replacement && segments.find(({ id }) => id === replacement.source);
-      return source && !replacement.hydrated ? { from: source.host, to: replacement.host } : [];
+      if (!source || replacement.hydrated) return [];
+      const [from, to] = [source.host, replacement.host];
+      const isRunning = view.hosts.every(
+        (host) => ![from, to].includes(host.id) || isNodeReachable(host),
+      );
+      return isRunning ? { from, to } : [];
     }),
   );
 

@@ -16,6 +16,18 @@ import type { QuestionMoment, QuestionRenderer } from './question.ts';
 export type ClusterChoice = ClusterOptions &
   Partial<Pick<ClusterSource, 'group' | 'write' | 'page'>>;
 
+/** Returns the question's own labels as sentences. The picture itself describes the lines on an axis. */
+function describeLabels(
+  { zones, log }: ClusterModel,
+  { notes, markers = [] }: ClusterOptions,
+): string {
+  const noted = zones
+    .flatMap(({ instances, nodes }) => [...instances, ...nodes])
+    .flatMap(({ id, note }) => (note && note === notes?.[id] ? `${id}: ${note.wordings[0]}` : []));
+  const marked = log.hasAxis ? [] : markers.flatMap(({ wordings }) => wordings.slice(0, 1));
+  return [...noted, ...marked].map((label) => ` ${label}.`).join('');
+}
+
 /**
  * Creates a renderer that draws the cluster as `choose` asks. A machine that the reader has opened
  * takes the place of the question's own. `insetPx` keeps space free above the picture.
@@ -27,7 +39,12 @@ export function createQuestionRenderer(
 ): QuestionRenderer {
   const render = createClusterRenderer(measure);
   const logScale = createLogScale();
-  let shown: { moment: QuestionMoment; lsnsPerColumn: number; model: ClusterModel } | null = null;
+  let shown: {
+    moment: QuestionMoment;
+    lsnsPerColumn: number;
+    model: ClusterModel;
+    labels: string;
+  } | null = null;
   let placed: { outer: QuestionViewport; viewport: ClusterViewport } | null = null;
   return (moment, outer, display) => {
     const lsnsPerColumn = logScale(moment.view, display.rateUs, display.isPlaying);
@@ -43,7 +60,7 @@ export function createQuestionRenderer(
         { ...moment, group, write, page },
         { lsnsPerColumn, ...chosen, opened },
       );
-      shown = { moment, lsnsPerColumn, model };
+      shown = { moment, lsnsPerColumn, model, labels: describeLabels(model, chosen) };
     }
     if (placed?.outer !== outer)
       placed = { outer, viewport: clusterViewportIn(outer, outer.top + insetPx, outer.captionY) };
@@ -52,6 +69,6 @@ export function createQuestionRenderer(
       placed.viewport,
       display,
     );
-    return { scene, dirty, hitTargets, boxes, description };
+    return { scene, dirty, hitTargets, boxes, description: `${description}${shown.labels}` };
   };
 }

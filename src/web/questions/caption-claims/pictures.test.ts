@@ -182,7 +182,8 @@ describe('question 9', () => {
     await question.runAction();
     expect(question.caption().detail).toMatch(/^PG 1 .* The other nodes do not\.$/);
     const members = question.player.view().groups[1]!.segments.map(({ host }) => host);
-    for (const { scene } of pictures(question)) {
+    for (const { scene, description } of pictures(question)) {
+      expect(description).toMatch(/A3: has your row.*page \d+, PG 1\.$/);
       const wired = sceneItems(scene).flatMap(
         ({ id }) => /^wire:W-([ABC]\d)\./.exec(id)?.[1] ?? [],
       );

@@ -85,6 +85,7 @@ export function layoutCluster(shape: ClusterShape, area: Rect): ClusterLayout {
   const rows = zones.flatMap(({ nodes }) => nodes);
   const hasStackedRows =
     frame.isNarrow && !shape.isLogOnly && rows.every(({ box }) => box.h >= STACKED_ROW_PX);
+  const rowPx = Math.max(0, ...rows.map(({ id, box }) => (id === shape.openedId ? 0 : box.h)));
   const columns = layoutColumns(shape, frame, hasStackedRows, rowPx);
   return {
     ...frame,

@@ -1,5 +1,6 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { captionRegion } from '../workbench-page.ts';
+import { openRun } from '../page-api.ts';
+import { captionRegion, clusterButton } from '../workbench-page.ts';
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -10,7 +11,7 @@ test('the diagram is a single tab stop, navigated with arrow keys', async ({ pag
   const grid = page.getByRole('grid', { name: 'Cluster' });
   await expect(grid.locator('[tabindex="0"]')).toHaveCount(1);
   await grid.getByRole('button', { name: /^Storage node A1/ }).focus();
-  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('ArrowDown');
   await expect(grid.getByRole('button', { name: /^Storage node A2/ })).toBeFocused();
   await page.keyboard.press('End');
   await expect(grid.getByRole('button', { name: /^Storage node C2/ })).toBeFocused();
@@ -77,4 +78,35 @@ test('selecting a writer, replica or AZ shows it in the inspector with its actio
     const action = inspector.getByRole('group', { name: 'Actions' }).getByRole('button').first();
     await expect(action).toBeInViewport();
   }
+});
+
+test('a machine opens by its own button, stays live, and can be killed while open', async ({
+  page,
+}) => {
+  const node = clusterButton(page, /^Storage node B1/);
+  const closed = (await node.boundingBox())!;
+  await clusterButton(page, /^Look inside B1$/).click();
+  await expect(clusterButton(page, /^Close B1$/)).toBeVisible();
+  expect((await node.boundingBox())!.height).toBeGreaterThan(2 * closed.height);
+  await expect(node).toHaveAccessibleName(/healthy/);
+  await expectAccessible(page);
+  await clusterButton(page, /^Kill B1$/).click();
+  await expect(node).toHaveAccessibleName(/down/);
+  await clusterButton(page, /^Close B1$/).click();
+  await expect(clusterButton(page, /^Look inside B1$/)).toBeVisible();
+});
+
+test('a group’s button follows that group, and the folded row leads to Fleet', async ({ page }) => {
+  await openRun(page, { id: 'quiet', config: { hostsPerZone: 6 } });
+  const group = clusterButton(page, /^PG 2,/);
+  await group.click();
+  await expect(group).toHaveAttribute('aria-pressed', 'true');
+  const readPicture = () => page.evaluate(() => window.redoscope!.displayList());
+  await expect
+    .poll(readPicture)
+    .toContainEqual(
+      expect.objectContaining({ id: expect.stringContaining('group-name'), text: 'PG 2' }),
+    );
+  await clusterButton(page, /^Show all storage nodes of AZ B/).click();
+  await expect(page.getByRole('tab', { name: 'Fleet' })).toHaveAttribute('aria-selected', 'true');
 });

@@ -98,70 +98,45 @@ test.describe('on a touch screen', () => {
   });
 });
 
-/** Returns the zoom factor of the button grid that overlays the cluster diagram. */
-const readZoom = (page: Page) =>
-  page
-    .getByRole('grid', { name: 'Cluster' })
-    .evaluate((grid) => new DOMMatrix(getComputedStyle(grid).transform).a);
+const closeButton = (page: Page, id = '') => clusterButton(page, new RegExp(`^Close ${id}`));
 
-test('the wheel alone scrolls the page, and Ctrl+wheel zooms the diagram', async ({ page }) => {
+test('the wheel opens the machine under the pointer, and closes it', async ({ page }) => {
   await openWarmedUpRun(page);
-  const stage = (await page.getByRole('grid', { name: 'Cluster' }).boundingBox())!;
-  await page.mouse.move(stage.x + stage.width / 2, stage.y + stage.height / 2);
-  const isWheelPrevented = (ctrlKey: boolean) =>
-    page.getByRole('grid', { name: 'Cluster' }).evaluate(
-      (grid, ctrl) =>
-        !grid.dispatchEvent(
-          new WheelEvent('wheel', {
-            deltaY: 40,
-            ctrlKey: ctrl,
-            bubbles: true,
-            cancelable: true,
-          }),
-        ),
-      ctrlKey,
-    );
-  expect(await isWheelPrevented(false)).toBe(false);
-  await waitUntilSettled(page);
-  expect(await readZoom(page)).toBe(1);
-  await page.keyboard.down('Control');
+  await clusterButton(page, /^Storage node B2/).hover();
   await page.mouse.wheel(0, -120);
-  await page.keyboard.up('Control');
-  await expect.poll(() => readZoom(page)).toBeCloseTo(1.25);
-  await page.keyboard.press('0');
-  await expect.poll(() => readZoom(page)).toBe(1);
-  // When the diagram is not zoomed, a one-finger drag scrolls the page.
+  await expect(closeButton(page, 'B2')).toBeVisible();
+  // The wheel is ignored until the gesture that opened the node has ended.
+  await expect(async () => {
+    await page.mouse.wheel(0, 120);
+    expect(await closeButton(page).count()).toBe(0);
+  }).toPass();
+  // A one-finger drag scrolls the page.
   const touch = await page
     .getByRole('grid', { name: 'Cluster' })
     .evaluate((grid) => getComputedStyle(grid.parentElement!).touchAction);
   expect(touch).toBe('pan-x pan-y');
 });
 
-test('keyboard shortcuts zoom to the selection and back out', async ({ page }) => {
+test('the zoom keys open and close the selected machine', async ({ page }) => {
   await openWarmedUpRun(page);
-  const before = (await clusterButton(page, /^Storage node B2/).boundingBox())!;
-  await clusterButton(page, /^Storage node B2/).focus();
+  const node = clusterButton(page, /^Storage node B2/);
+  await node.focus();
   await page.keyboard.press('Enter');
-  await page.keyboard.press('f');
-  await expect.poll(() => readZoom(page)).toBeGreaterThan(2);
-  await waitUntilSettled(page);
-  const zoomed = (await clusterButton(page, /^Storage node B2/).boundingBox())!;
-  expect(zoomed.width).toBeGreaterThan(2 * before.width);
-  const stage = (await page.getByRole('main', { name: 'Main view' }).boundingBox())!;
-  expect(zoomed.x).toBeGreaterThanOrEqual(stage.x);
-  expect(zoomed.x + zoomed.width).toBeLessThanOrEqual(stage.x + stage.width);
-  await page.keyboard.press('f');
-  await expect.poll(() => readZoom(page)).toBe(1);
-  await page.keyboard.press('+');
-  await expect.poll(() => readZoom(page)).toBe(1.5);
-  await page.keyboard.press('-');
-  await expect.poll(() => readZoom(page)).toBe(1);
-  // Zooming centers on the selection, or on the writer if there is none, because the middle of the
-  // diagram contains only connection lines.
-  await pressKeys(page, '+', '+');
-  await expect(clusterButton(page, /^Storage node B2/)).toBeInViewport({ ratio: 1 });
-  await pressKeys(page, '0', 'Escape', '+', '+');
-  await expect(clusterButton(page, /^Writer/)).toBeInViewport();
+  for (const [open, close] of [
+    ['f', 'f'],
+    ['+', '-'],
+    ['=', '0'],
+  ] as const) {
+    await page.keyboard.press(open);
+    await expect(closeButton(page, 'B2')).toBeVisible();
+    await expect(node).toBeFocused();
+    await page.keyboard.press(close);
+    await expect(closeButton(page)).toHaveCount(0);
+  }
+  // With nothing selected or focused, zooming in opens the writer.
+  await node.blur();
+  await pressKeys(page, 'Escape', '+');
+  await expect(closeButton(page, 'W')).toBeVisible();
 });
 
 test('kill mode shows a prompt, kills on click, and exits on Escape', async ({ page }) => {

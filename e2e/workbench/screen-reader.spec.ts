@@ -34,14 +34,19 @@ test('the accessible grid gives the name, status and contents of each component'
           - button "Availability Zone A, up"
           - button "Kill Availability Zone A"
         - gridcell:
-          - button "Availability Zone B, up"
-        - gridcell:
-          - button /^Availability Zone C, partly down/
-      - row:
-        - gridcell:
           - button /^Writer, healthy, VDL \\d+/
         - gridcell:
+          - button /^Storage node A1/
+          - button "Kill A1"
+          - button "Look inside A1"
+      - row:
+        - gridcell:
+          - button "Availability Zone B, up"
+        - gridcell:
           - button /^Replica R1, healthy, read point \\d+/
+      - row:
+        - gridcell:
+          - button /^Availability Zone C, partly down/
   `);
   for (const name of [
     /^Storage node A1, healthy, holds PG 0 slot a$/,

@@ -84,14 +84,14 @@ function hasUnsentWrite({ write, group: { meter }, lsnsPerColumn }: Context): bo
 
 /** Counts the acks of the group's latest record. Returns null if they would mislead. */
 function latestTally(context: Context): Tally | null {
-  const { view, group, lsnsPerColumn } = context;
+  const { view, group, lsnsPerColumn, options } = context;
   const { meter, writesOk, segments, pgcl } = group;
   const acks = { unit: 'acks', quorum: group.write } as const;
   if (hasUnsentWrite(context)) return { ...acks, result: null, counts: () => false };
   if (!meter || (meter.durable && !writesOk)) return null;
   // Under load, the latest record changes in every frame, so count one that has settled.
   const settledLsn = Math.min(pgcl, view.volume.vdl - lsnsPerColumn);
-  const lsn = lsnsPerColumn > 1 && writesOk ? settledLsn : meter.lsn;
+  const lsn = lsnsPerColumn > 1 && writesOk && !options.countsLatest ? settledLsn : meter.lsn;
   const counts = ({ ackedScl }: SegmentView): boolean => ackedScl >= lsn;
   if (lsn > pgcl) return { ...acks, result: null, counts };
   const hasQuorum = satisfiesQuorum(group.write, (member) =>

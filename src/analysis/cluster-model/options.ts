@@ -79,6 +79,8 @@ export interface ClusterOptions {
   readonly show?: readonly ClusterDetail[];
   /** A detail that is listed here stays hidden even where it would appear by itself. */
   readonly hide?: readonly (ClusterPart | ClusterDetail)[];
+  /** Counts the latest record's acks even under load, because the caption does. */
+  readonly countsLatest?: boolean;
   /** Counts the running nodes instead of acks. */
   readonly countsNodes?: boolean;
   /** Lines under the machines' names, by ID. A failed machine shows its status instead. */

@@ -1,4 +1,5 @@
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
+import { deriveWorkbenchModel } from '../../analysis/cluster-model/workbench-model.ts';
 import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
 import { groupQuorumStatus } from '../../analysis/history/group-status.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
@@ -17,7 +18,6 @@ import { pictureOf } from '../landing/picture.testkit.ts';
 import { findSegment } from '../workbench/actions/segments.ts';
 import { downNodeNames } from '../workbench/dialogs/share/link-description.ts';
 import { entityDetails } from '../workbench/inspector/facts/entity-details.ts';
-import { deriveWorkbenchModel } from '../workbench/painting/workbench-model.ts';
 import { entityAccessibleName } from '../workbench/stage/accessible-names.ts';
 import { clusterTableRows } from '../workbench/views/cluster-rows.ts';
 import {
@@ -64,7 +64,9 @@ const joinTextItems = ({ ground, actors, front }: Scene, matches: (item: Display
 function badgeText(scene: Scene, id: string): string {
   const text = joinTextItems(scene, (item) => [`${id}.badge`, `${id}.state`].includes(item.id));
   const icons = scene.actors.flatMap((item) => item.id.split(`${id}.icon-`)[1] ?? []);
-  const iconNames = icons.filter((icon) => !['power', 'open'].includes(icon)).map((icon) => `(${icon})`);
+  const iconNames = icons
+    .filter((icon) => !['power', 'open'].includes(icon))
+    .map((icon) => `(${icon})`);
   // An entity that is down is drawn with hatching and may have no text.
   const isHatched = [...scene.ground, ...scene.actors].some((item) => item.id === `${id}.down`);
   return text || iconNames.join(' ') || (isHatched ? 'down' : '');

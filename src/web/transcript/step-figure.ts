@@ -1,3 +1,4 @@
+import { deriveWorkbenchModel } from '../../analysis/cluster-model/workbench-model.ts';
 import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
 import { plotContextOf } from '../../app/selectors/plot-context.ts';
 import type { ViewTab } from '../../app/store/views.ts';
@@ -15,7 +16,6 @@ import { renderSpacetimeDiagram } from '../../graphics/scene/spacetime/diagram.t
 import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
 import type { StoryStep } from '../../lessons/steps/step.ts';
 import { troubledGroupId } from '../../status/cluster/status-group.ts';
-import { deriveWorkbenchModel } from '../workbench/painting/workbench-model.ts';
 import { estimateTextWidth } from './font-metrics.ts';
 import type { RecordedStep } from './recorder.ts';
 import type { ThemeVariables } from './theme-variables.ts';
@@ -31,6 +31,7 @@ const HEIGHT_PX: Readonly<Record<FigureViewTab, number>> = {
   fleet: 300,
   metrics: 230,
 };
+const OPENED_HEIGHT_PX = 600;
 
 /** A view that a transcript figure can show. Only views of a single system are supported. */
 export type FigureViewTab = Exclude<ViewTab, 'compare' | 'lab'>;
@@ -60,7 +61,7 @@ function buildStepScene(recorded: RecordedStep, theme: ColorScheme): Scene {
   const tab = figureViewTabOf(recorded);
   const viewport = {
     widthPx: WIDTH_PX,
-    heightPx: HEIGHT_PX[tab],
+    heightPx: tab === 'cluster' && recorded.step.opens ? OPENED_HEIGHT_PX : HEIGHT_PX[tab],
     theme,
     measure: estimateTextWidth,
   };
@@ -107,11 +108,13 @@ function buildStepScene(recorded: RecordedStep, theme: ColorScheme): Scene {
 }
 
 function buildClusterFigure(
-  { view, recorder }: RecordedStep,
+  { step, view, recorder }: RecordedStep,
   groupId: number,
   { theme, measure, ...size }: Viewport,
 ): Scene {
-  const model = deriveWorkbenchModel(recorder.clusterSource(view, groupId));
+  const model = deriveWorkbenchModel(recorder.clusterSource(view, groupId), {
+    opened: step.opens ?? null,
+  });
   const viewport = clusterViewportIn({ ...size, isReadOnly: true });
   // The rate matters only while a picture plays.
   const display = { theme, shownUs: view.timeUs, rateUs: 1, reducedMotion: false };

@@ -47,8 +47,9 @@ export function drawZoneLabel(
   if (hasIcon)
     drawIcon(pen, 'power', power.x, power.y, 14, failure ? colors.failText : colors.faint);
   if (!failure) return;
-  const spacePx = label.w >= LONG_LABEL_PX ? 76 : right(label) - power.x - 12;
-  pen.text('state', fitText(pen, [failure.label], face, spacePx), power.x + 12, y, { face, fill });
+  const spacePx = label.w >= LONG_LABEL_PX ? 80 : right(label) - power.x - 12;
+  const style = { face: font(12, 600), fill };
+  pen.text('state', fitText(pen, [failure.label], style.face, spacePx), power.x + 12, y, style);
 }
 
 export function drawFoldedNodes(

@@ -74,7 +74,12 @@ export class ClusterPainter {
       this.onResize();
       this.#paint();
     };
-    this.host = new PictureHost(this.#element, { onInvalidate, activate: noop, openMenu: noop });
+    this.host = new PictureHost(this.#element, {
+      onInvalidate,
+      activate: noop,
+      openMenu: noop,
+      reducedMotion: () => this.#options.reducedMotion,
+    });
     this.host.drawing.ariaHidden = 'true';
     this.#player = player;
     this.#reader = new FrameReader(player);
@@ -82,12 +87,12 @@ export class ClusterPainter {
     this.#unsubscribe = player.subscribe(() => this.#onChange());
   }
 
-  /** The first call paints at once, so that the picture is complete when the page adopts it. */
+  /** The first call paints at once, so that the page appears complete. Playback paints by itself. */
   setOptions(options: PainterOptions): void {
     if (options.isTouch !== this.#options.isTouch) this.#viewport = null;
     this.#options = options;
-    if (this.#frame) this.#schedulePaint();
-    else this.#paint();
+    if (!this.#frame) this.#paint();
+    else if (this.#player.state() !== 'playing') this.#schedulePaint();
   }
 
   /**
@@ -127,6 +132,8 @@ export class ClusterPainter {
     const frame = this.#build(this.#render, this.#options, this.#viewport, theme);
     const { picture, model } = frame;
     this.#frame = frame;
+    if (previous && previous.model.opened?.id !== model.opened?.id)
+      this.host.animateFrom(this.host.shownScene());
     if (model !== previous?.model || picture.layout !== previous.picture.layout)
       this.onFrame(frame);
     return { scene: picture.scene, dirty: picture.dirty, hitTargets: NO_TARGETS };

@@ -46,22 +46,24 @@ it('still counts the ack of a node that is killed after it has acked', async () 
 
 describe('following', () => {
   it('a transaction dims the machines and messages that have no part in it', async () => {
-    const { player, read } = await open(ROUTING);
-    const { flights } = player.view();
-    const txn = flights.flatMap(({ txns }) => txns)[0]!;
-    const { model, display } = read({ followedTxn: txn, focusGroup: 1 });
-    expect(litIds(model)).toBe('W A3 A4 B3 B4 C3 C4');
-    expect(flights.map(({ id }) => display.isFollowed?.(id))).toEqual(
-      flights.map(({ txns }) => txns.includes(txn)),
-    );
+    const { player, read, seek } = await open(findPresetRun('quiet')!);
+    player.executeAct({ op: 'write', count: 1 });
+    const redo = () => player.view().flights.filter(({ kind }) => kind === 'redo');
+    for (let us = player.view().timeUs; redo().length === 0 && us < 1e4; us += 50) await seek(us);
+    const { model, display } = read({ followedTxn: redo()[0]!.txns[0]! });
+    const nodes = litIds(model)
+      .split(' ')
+      .filter((id) => /^[ABC]/.test(id));
+    expect(nodes).toEqual([...new Set(redo().map(({ toHost }) => toHost))].sort());
+    expect(redo().every(({ id }) => display.isFollowed?.(id))).toBe(true);
+    expect(display.isFollowed?.(-1)).toBe(false);
   });
 
   it('a page read lights only its instance and its storage node', async () => {
-    const { player, read, seek } = await open(findPresetRun('quiet')!);
-    player.executeAct({ op: 'read', target: 'R1' });
-    const request = () => player.view().flights.find(({ kind }) => kind === 'page-request');
-    for (let us = player.view().timeUs; !request() && us < 1e4; us += 50) await seek(us);
-    expect(litIds(read().model).split(' ').sort()).toEqual([request()?.toHost, 'R1']);
+    const { player, read, seek } = await open(findPresetRun('unread-own-write')!);
+    await seek(RunSource.fromStart('unread-own-write').until('page-base').source().view.timeUs - 1);
+    const request = player.view().flights.find(({ kind }) => kind === 'page-request');
+    expect(litIds(read().model).split(' ').sort()).toEqual([request?.toHost, 'R1']);
   });
 });
 

@@ -1,6 +1,8 @@
 import { createLogScale } from '../../../analysis/cluster-model/log-scale.ts';
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
 import type { ClusterSource, Opened } from '../../../analysis/cluster-model/options.ts';
+import { deriveWorkbenchModel } from '../../../analysis/cluster-model/workbench-model.ts';
+import { MAX_FOLLOW_RATE_US } from '../../../app/browser/group-focus.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import type { ClusterDisplay } from '../../../graphics/scene/cluster/display.ts';
@@ -12,7 +14,6 @@ import { focusedGroup, statusGroupId } from '../../../status/cluster/status-grou
 import { findSegment } from '../actions/segments.ts';
 import { chooseEmphases, type Emphasized } from './emphases.ts';
 import { soleReadPath, transactionPath } from './followed-path.ts';
-import { deriveWorkbenchModel } from './workbench-model.ts';
 
 /** What the user has chosen to see. A null `focusGroup` follows the status. */
 export interface ClusterChoices extends Emphasized {
@@ -110,6 +111,7 @@ export class FrameReader {
     const model = deriveWorkbenchModel(source, {
       opened,
       lsnsPerColumn,
+      countsLatest: rateUs <= MAX_FOLLOW_RATE_US,
       follows: isLatestFollowed ? 'write' : null,
       highlight: path?.machines ?? null,
       pinned: selection && (findSegment(view, selection.id)?.host ?? selection.id),

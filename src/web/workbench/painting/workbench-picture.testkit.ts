@@ -1,11 +1,11 @@
 import type { ClusterOptions, ClusterSource } from '../../../analysis/cluster-model/options.ts';
+import { deriveWorkbenchModel } from '../../../analysis/cluster-model/workbench-model.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import type { ClusterDisplay } from '../../../graphics/scene/cluster/display.ts';
 import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
 import type { PictureSize } from '../../../graphics/scene/drawing/picture.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { sceneItems, sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
-import { deriveWorkbenchModel } from './workbench-model.ts';
 
 interface DrawOptions {
   readonly options?: ClusterOptions;

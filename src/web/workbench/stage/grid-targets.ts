@@ -38,7 +38,7 @@ export interface Grid {
 const TARGET_PX = { mouse: 24, touch: 44 };
 const GROUP_BUTTON_PX = 44;
 /** The width of the heading above the instances. */
-const HEADING_PX = 146;
+const HEADING_PX = 156;
 
 /** Expands a box around its center to at least `minPx` in each dimension. */
 function expand(box: Rect, minPx: number): Rect {
@@ -159,9 +159,10 @@ export function placeGrid(frame: PaintedFrame, isTouch: boolean): Grid {
       ...hitTargets.filter(({ id }) => id === `more:${zone.az}`),
     ];
   });
-  const services = [...layout.services].map(([id, box]) =>
-    entityTarget('service', id, { ...box, h: Math.max(box.h, minPx) }),
-  );
+  const services = model.services.flatMap(({ id }) => {
+    const box = layout.services.get(id);
+    return box ? entityTarget('service', id, { ...box, h: Math.max(box.h, minPx) }) : [];
+  });
   const { client, group } = boxes;
   return {
     rows: [

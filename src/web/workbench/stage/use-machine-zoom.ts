@@ -1,17 +1,14 @@
 import { type RefObject, useEffect, useEffectEvent } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
-import { listenForZoomSteps } from '../../../graphics/render/zoom-gestures.ts';
 import type { Point } from '../../../graphics/scene/drawing/display-list.ts';
 import { encloses, rect } from '../../../graphics/scene/drawing/geometry.ts';
 import { currentWriter } from '../../../status/components/nodes.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 import { focusedEntity } from '../../kit/regions.ts';
+import { listenForZoom } from '../../questions/zoom-input.ts';
 import { findSegment } from '../actions/segments.ts';
 import { useRegisterZoomTarget } from '../hooks/use-zoom-target.ts';
 import type { Grid } from './grid-targets.ts';
-
-/** A pinch by this factor, or one notch of the wheel, opens or closes a machine. */
-const GESTURE_FACTOR = 1.2;
 
 /** Makes the zoom commands and gestures open and close storage nodes and instances. */
 export function useMachineZoom(element: RefObject<HTMLElement | null>, grid: Grid | null): void {
@@ -55,23 +52,16 @@ export function useMachineZoom(element: RefObject<HTMLElement | null>, grid: Gri
   const openAt = ({ x, y }: Point): void => {
     const targets = grid?.rows.flat() ?? [];
     const under = targets.filter((target) => encloses(target, rect(x, y, 0, 0)));
-    open(under.map(({ entity }) => machineOf(entity)).find((id) => id !== undefined));
+    const page = under.findLast((target) => 'name' in target && target.opens?.page !== undefined);
+    if (page && 'name' in page && page.opens) store.getState().setOpened(page.opens);
+    else open(under.map(({ entity }) => machineOf(entity)).find((id) => id !== undefined));
   };
-  const onGesture = useEffectEvent((isZoomIn: boolean, at: Point) =>
-    isZoomIn ? openAt(at) : zoomOut(),
-  );
+  const onGesture = useEffectEvent((direction: 1 | -1, at: Point | null): void => {
+    if (direction < 0) zoomOut();
+    else if (at) openAt(at);
+  });
   useEffect(() => {
     if (!element.current) return;
-    let total = 1;
-    return listenForZoomSteps(
-      element.current,
-      ({ factor, to }) => {
-        total *= factor;
-        if (Math.max(total, 1 / total) < GESTURE_FACTOR) return;
-        onGesture(total > 1, to);
-        total = 1;
-      },
-      () => false,
-    );
+    return listenForZoom(element.current, (direction, at) => onGesture(direction, at));
   }, [element]);
 }

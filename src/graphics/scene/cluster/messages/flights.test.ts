@@ -27,7 +27,9 @@ function placeAt(routed: RoutedFlight, share: number) {
 const sendWrite = (run: RunSource) => run.act({ op: 'write', count: 1 }).until('batch-sent');
 
 describe('a message in flight', () => {
-  const flights = flightsOf(sendWrite(RunSource.preset('six-copies').kill('C1')));
+  const flights = flightsOf(
+    sendWrite(RunSource.preset('six-copies').act({ op: 'drop-next', target: '0/e' })),
+  );
   const anyFlight = fc.constantFrom(...flights);
 
   it('moves at a constant speed along any curve', () => {

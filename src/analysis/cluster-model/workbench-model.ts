@@ -1,12 +1,9 @@
 /** Chooses what the workbench shows of the cluster, on screen, in a video and in the transcript. */
-import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
-import type { ClusterModel, Note } from '../../../analysis/cluster-model/model.ts';
-import type {
-  ClusterDetail,
-  ClusterOptions,
-  ClusterSource,
-} from '../../../analysis/cluster-model/options.ts';
-import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { deriveClusterModel } from './cluster-model.ts';
+import type { ClusterModel, Note } from './model.ts';
+import type { ClusterDetail, ClusterOptions, ClusterSource } from './options.ts';
 
 const DETAILS: readonly ClusterDetail[] = ['axis', 'services', 'background messages', 'vcl'];
 

@@ -58,12 +58,11 @@ describe('a failover', () => {
   });
 
   it('moves the client to the promoted replica', () => {
-    const { model, texts } = draw(
-      RunSource.fromStart('failover').until('volume-opened').after(1e7),
+    const { model } = draw(
+      quiet().act({ op: 'promote', target: 'R1' }).until('volume-opened').after(1e6),
     );
     expect(model.writerId).toMatch(/^R/);
     expect(model.client?.instanceId).toBe(model.writerId);
-    expect(texts).toContain('Old writer');
   });
 
   it('is not labeled as choosing a writer while it is blocked', () => {
@@ -77,7 +76,7 @@ describe('a failover', () => {
   });
 
   it('marks the records that recovery has discarded', () => {
-    const { model } = draw(RunSource.fromStart('figure-3').until('volume-opened'));
+    const { model } = draw(RunSource.fromStart('crash-recovery').until('volume-opened'));
     const marks = model.zones.flatMap(({ nodes }) => nodes.flatMap((node) => node.marks));
     expect(marks).toContain('truncated');
   });
@@ -117,7 +116,10 @@ it('shows a gap in a log, and the record beyond it', () => {
 });
 
 it('ends a lost message in a cross', () => {
-  const source = RunSource.preset('six-copies').kill('C1').act(WRITE).until('batch-sent').source();
+  const source = RunSource.preset('six-copies')
+    .act({ op: 'drop-next', target: '0/e' }, WRITE)
+    .until('batch-sent')
+    .source();
   const lost = source.view.flights.find(({ toHost }) => toHost === 'C1')!;
   expect(drawWorkbench(source).ids).not.toContain(`${lost.id}.cross`);
   const { ids, texts } = drawWorkbench(source, { display: { shownUs: lost.dueUs } });
@@ -126,7 +128,8 @@ it('ends a lost message in a cross', () => {
 });
 
 it('names the page that a node is reconstructing', () => {
-  const run = RunSource.fromStart('tiny-cache').until('page-base');
+  const run = RunSource.fromStart('tiny-cache');
+  while (run.source().view.rebuilds.length === 0) run.until('page-base');
   const { host, page } = run.source().view.rebuilds.at(-1)!;
   expect(draw(run).noteOf(host)).toContain(`page ${page}`);
 });

@@ -1,0 +1,58 @@
+import { expect, it } from 'vitest';
+import { createTestApp } from '../../app/app.testkit.ts';
+import { focusedGroupOfStep } from '../../app/story/step-setup.ts';
+import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
+import { simulateChapter } from '../../lessons/steps/simulate-chapter.ts';
+import { findPresetRun } from '../../scenario/preset-run.ts';
+import { endOfInstant } from '../../sim/engine/time.ts';
+import { FrameReader, NO_CHOICES } from '../workbench/painting/frame-reader.ts';
+
+const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six'];
+
+/** Returns the number of acks that a headline reports, or null if it is about something else. */
+function acksIn(headline: string): number | null {
+  if (headline.startsWith('The fourth ack')) return 4;
+  const word = /(\w+) acks?\b/.exec(headline)?.[1]?.toLowerCase() ?? '';
+  return NUMBERS.includes(word) ? NUMBERS.indexOf(word) : null;
+}
+
+async function createWorkbench() {
+  const { player, store } = (await createTestApp({ isLanding: false })).app;
+  const reader = new FrameReader(player);
+  /** Returns the acks in the headline and in the picture, if the headline counts any. */
+  const readCounts = (isPlaying: boolean, nowMs: number) => {
+    const { focusGroup, summary } = store.getState();
+    const playback = { isPlaying, rateUs: 1_000, nowMs };
+    const { count, log } = reader.read({ ...NO_CHOICES, focusGroup }, playback).model;
+    const said = acksIn(summary.status.headline);
+    return said === null ? [] : [{ said, drawn: count?.sets[0]?.value, ...log }];
+  };
+  return { player, store, readCounts };
+}
+
+it.each(['s03', 's04', 's05'])('in %s, the picture counts the headline’s acks', async (id) => {
+  const { player, store, readCounts } = await createWorkbench();
+  const counts = [];
+  for (const { step, end } of simulateChapter(CHAPTERS.find((each) => each.id === id)!)) {
+    if (step.view !== 'cluster') continue;
+    store.getState().setFocusGroup(focusedGroupOfStep(step));
+    player.open(end.run, end.at);
+    await player.settled();
+    counts.push(...readCounts(false, 0));
+  }
+  expect(counts.length).toBeGreaterThan(1);
+  expect(counts.map(({ drawn }) => drawn)).toEqual(counts.map(({ said }) => said));
+});
+
+it('the picture still counts the headline’s acks when its columns stand for ranges', async () => {
+  const { player, readCounts } = await createWorkbench();
+  player.open(findPresetRun('busy')!.run);
+  const counts = [];
+  for (let us = 0; us < 20_000; us += 250) {
+    player.seek(endOfInstant(us));
+    await player.settled();
+    counts.push(...readCounts(true, us).filter(({ lsnsPerColumn }) => lsnsPerColumn > 1));
+  }
+  expect(counts.length).toBeGreaterThan(1);
+  expect(counts.map(({ drawn }) => drawn)).toEqual(counts.map(({ said }) => said));
+});

@@ -37,13 +37,8 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'web/workbench/notices/link-problem.tsx',
   ],
   // What the questions, the incidents and the workbench share.
-  diagrams: [
-    'lessons/questions',
-    'graphics/scene/lesson-diagrams',
-    'graphics/scene/messages/rebuild-animation.ts',
-    'scenario/cost/usage.ts',
-  ],
-  questions: ['web/questions/question-screen.tsx', 'lessons/questions/segment'],
+  diagrams: ['lessons/questions', 'graphics/scene/lesson-diagrams', 'scenario/cost/usage.ts'],
+  questions: ['web/questions/question-screen.tsx'],
   incidents: [
     'web/incidents/incident-screen.tsx',
     'lessons/questions/incident/load-incident.ts',

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { QuestionMoment } from '../../lessons/questions/question.ts';
-import { segmentContentsView } from '../../sim/aurora/view/view-segment-contents.ts';
+import { segmentPageView } from '../../sim/aurora/view/view-segment-contents.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
 const hostOf = ({ group }: QuestionMoment, segment: string): string | undefined =>
@@ -71,8 +71,8 @@ it.each([1, 2, 3, 4, 5, 6])('shows accurate captions with seed %i', async (seed)
     const [served, others] = questions.moment().inspect((world) => {
       const six = questions
         .moment()
-        .group.segments.map(({ id }) => segmentContentsView(world, id).page(page));
-      return [segmentContentsView(world, base.segment).page(page), six];
+        .group.segments.map(({ id }) => segmentPageView(world, id, page));
+      return [segmentPageView(world, base.segment, page), six];
     });
     expect(served.laterRecords.length).toBeGreaterThan(0);
     // The page was reconstructed for this read: the other segments hold the same old page and redo

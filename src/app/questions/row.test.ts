@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { locateLastInsertedRow } from '../../lessons/questions/row/row-location.ts';
-import { segmentContentsView } from '../../sim/aurora/view/view-segment-contents.ts';
+import { segmentPageView } from '../../sim/aurora/view/view-segment-contents.ts';
 import { findRowInLeaf } from '../../sim/database/reads/tree.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
@@ -90,7 +90,7 @@ it.each([1, 2, 3])(
     for (const { id } of row?.holders ?? []) {
       const { laterRecords } = questions
         .moment()
-        .inspect((world) => segmentContentsView(world, id).page(row?.leaf.no ?? 0));
+        .inspect((world) => segmentPageView(world, id, row?.leaf.no ?? 0));
       const keys = laterRecords.map(({ delta }) =>
         delta.kind === 'put-row' ? delta.row.key : null,
       );

@@ -1,6 +1,6 @@
 import type { GroupView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
-import { segmentContentsView } from '../../sim/aurora/view/view-segment-contents.ts';
+import { segmentPageView } from '../../sim/aurora/view/view-segment-contents.ts';
 import { applyDelta } from '../../sim/database/pages/delta.ts';
 import type { Page } from '../../sim/database/pages/page.ts';
 import type { QuestionMoment } from './question.ts';
@@ -26,7 +26,7 @@ export function reconstructLatestPage(
   const [first, ...others] = fullSegments;
   if (!first) return undefined;
   const best = others.reduce((highest, each) => (each.scl > highest.scl ? each : highest), first);
-  const { stored, laterRecords } = segmentContentsView(world, best.id).page(no);
+  const { stored, laterRecords } = segmentPageView(world, best.id, no);
   return laterRecords.reduce<Page>(
     (page, { lsn, delta }) => applyDelta(page, no, lsn, delta),
     stored,

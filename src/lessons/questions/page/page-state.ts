@@ -7,7 +7,7 @@ import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts
 import {
   nearestSegment,
   type SegmentPageView,
-  segmentContentsView,
+  segmentPageView,
 } from '../../../sim/aurora/view/view-segment-contents.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
@@ -56,7 +56,7 @@ const focusedPage = (
   { inspect }: QuestionMoment,
   { segment, page }: SegmentFocus,
 ): SegmentPageView | null =>
-  page === null ? null : inspect((world) => segmentContentsView(world, segment).page(page));
+  page === null ? null : inspect((world) => segmentPageView(world, segment, page));
 
 /**
  * Returns the page read caused by the user's last query. Reads by other instances are ignored,
@@ -104,7 +104,7 @@ function findNextRead(moment: QuestionMoment): UncachedRow | null {
   let maxPending = -1;
   for (const row of rows.values()) {
     if (row.page < group.firstPage || row.page > group.lastPage) continue;
-    const page = inspect((world) => segmentContentsView(world, segment).page(row.page));
+    const page = inspect((world) => segmentPageView(world, segment, row.page));
     const count = countPendingRows(page);
     if (count > maxPending) [best, maxPending] = [row, count];
   }

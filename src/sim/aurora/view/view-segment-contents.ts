@@ -1,9 +1,8 @@
-import type { Lsn, PageNo } from '../../database/ids.ts';
+import type { PageNo } from '../../database/ids.ts';
 import type { Page } from '../../database/pages/page.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import { fullSegmentsOf } from '../replica/replica-sessions.ts';
 import { pageRecordsBetween, pageVersionAt } from '../storage/rebuild-page.ts';
-import type { Segment } from '../storage/segment.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import { getReplica, getSegment, type World } from './view-actors.ts';
@@ -21,34 +20,9 @@ export interface SegmentPageView {
   readonly materialized: Page;
 }
 
-/**
- * The redo log and page contents of one segment. `ClusterView` carries only their LSNs and counts.
- */
-export interface SegmentContentsView {
-  /** The number of contiguous records in the log, up to the first gap. */
-  readonly records: number;
-  /** The number of records above the first gap. */
-  readonly recordsAboveGap: number;
-  /** Empty for a tail segment, which stores only the log. */
-  readonly pages: readonly PageNo[];
-  /** Returns the zero-based index of a record in the log. */
-  indexOfLsn(lsn: Lsn): number;
-  page(no: PageNo): SegmentPageView;
-}
-
-export function segmentContentsView(world: World, id: SegmentId): SegmentContentsView {
+/** Returns the contents of a page on one segment. `ClusterView` carries only LSNs and counts. */
+export function segmentPageView(world: World, id: SegmentId, no: PageNo): SegmentPageView {
   const { context: segment } = getSegment(world, id);
-  const { log, aboveGap, pages, firstPage } = segment;
-  return {
-    records: log.length,
-    recordsAboveGap: aboveGap.length,
-    pages: pages.map((_, i) => firstPage + i),
-    indexOfLsn: (lsn) => log.firstIndex((record) => record.lsn >= lsn),
-    page: (no) => segmentPageView(segment, no),
-  };
-}
-
-function segmentPageView(segment: Segment, no: PageNo): SegmentPageView {
   const index = no - segment.firstPage;
   const stored = pageVersionAt(segment, index, segment.scl);
   const images = [...segment.reads.map(({ image }) => image), ...segment.pageCache];

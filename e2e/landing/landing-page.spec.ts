@@ -10,6 +10,7 @@ import {
 } from '../fixtures.ts';
 import { readStateWhilePlaying, waitUntilSettled } from '../page-api.ts';
 import { openShareTab } from '../share-panel.ts';
+import { countControls } from './question-page.ts';
 
 test.use(FIRST_VISIT);
 
@@ -33,7 +34,7 @@ async function expectCaptionOfLatestStatement(page: Page): Promise<void> {
   await expect(caption(page)).toHaveText(`A client sends ${article} ${verb} to the writer.`);
 }
 
-test('the first screen labels its picture and stays within 16 controls and 86 words', async ({
+test('the first screen labels its picture and stays within 17 controls and 100 words', async ({
   page,
 }) => {
   await page.goto('/');
@@ -41,14 +42,13 @@ test('the first screen labels its picture and stays within 16 controls and 86 wo
   await expect(page.getByText('How Amazon Aurora stores your data', { exact: true })).toBeVisible();
   await expect(page.locator('[data-term]')).toHaveCount(5);
   await page.evaluate(() => window.redoscope!.ready);
-  const controls = page.locator('button:visible, input:visible, select:visible, a:visible');
-  expect(await controls.count()).toBeLessThanOrEqual(16);
-  // Sample a frame every 100 µs during one write, so that the frame with the most text is included.
+  expect(await countControls(page)).toBeLessThanOrEqual(17);
+  // Sample a frame every 100 µs during one write and one read, so that the frame with the most text is included.
   const frames = await page.evaluate(async () => {
     const { pause, seek, displayList } = window.redoscope!;
     await pause();
     const texts: (readonly string[])[] = [];
-    for (let us = 2_500; us < 5_000; us += 100) {
+    for (let us = 10_700; us < 14_500; us += 100) {
       await seek(us);
       const items = displayList() as readonly { readonly text?: string }[];
       // Skip the buttons over the picture, whose labels are transparent until hovered.
@@ -59,10 +59,10 @@ test('the first screen labels its picture and stays within 16 controls and 86 wo
     }
     return texts;
   });
-  const labels = ['Writer', 'storage node', 'Availability Zone', 'redo record', 'ack'];
+  const labels = ['Writer', 'Storage nodes', 'Availability Zone', 'redo records', 'ack', 'page 24'];
   expect(frames.flat()).toEqual(expect.arrayContaining([...labels, 'of 4 acks', 'durable']));
   const wordsIn = (texts: readonly string[]) => texts.join(' ').match(/\S*[a-z]\S*/gi) ?? [];
-  expect(Math.max(...frames.map((texts) => wordsIn(texts).length))).toBeLessThanOrEqual(86);
+  expect(Math.max(...frames.map((texts) => wordsIn(texts).length))).toBeLessThanOrEqual(100);
 });
 
 test('the playback bar has its labels before the first frame', async ({ page }) => {
@@ -78,7 +78,7 @@ test('the playback bar has its labels before the first frame', async ({ page }) 
   await page.goto('/');
   await expect(page.locator('body')).toHaveAttribute(
     'data-first-labels',
-    /^(Play|Pause),Step through a write,12 questions$/,
+    /^(Play|Pause),Step through a write,Step through a read,12 questions$/,
   );
 });
 
@@ -99,8 +99,10 @@ test('a click on the first picture works before the rest of the app has loaded',
   await page.goto('/', { waitUntil: 'commit' });
   await nodeButton(page, 'A1').click();
   await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
+  await page.getByRole('button', { name: 'Look inside B1' }).click();
   release();
   await page.evaluate(() => window.redoscope!.ready);
+  await expect(page.getByRole('button', { name: 'Close B1' })).toBeVisible();
   await expect(nodeButton(page, 'A1')).toHaveAccessibleName('Restart A1');
   const { hosts } = await readStateWhilePlaying(page);
   expect(hosts.find(({ id }) => id === 'A1')?.state).toBe('down');
@@ -123,6 +125,18 @@ test('with the mouse, writes continue with five nodes, stop with three, and resu
   await expect(caption(page)).toHaveText('All six nodes are up again.');
   await page.getByRole('button', { name: 'Step through a write' }).click();
   await expectCaptionOfLatestStatement(page);
+});
+
+test('a published link without a run keeps the run that it had', async ({ page }) => {
+  const runOf = () => {
+    const { scenario, seed } = window.redoscope!.run();
+    return [scenario.id, seed];
+  };
+  await page.goto('/#q=1');
+  await page.evaluate(() => window.redoscope!.ready);
+  expect(await page.evaluate(runOf)).toEqual(['six-copies', 114]);
+  await page.getByRole('link', { name: /^Redoscope/ }).click();
+  await expect.poll(() => page.evaluate(runOf)).toContain('writes-and-reads');
 });
 
 test('killing a node while paused takes effect immediately', async ({ page }) => {
@@ -174,7 +188,11 @@ const PAGE_READ_STAGES = [
 test('steps forward and back through the five stages of a write, then reconstructs a page from the log', async ({
   page,
 }) => {
+  // The page then opens paused, just before a write to a page that the replica has not cached.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/');
+  await page.evaluate(() => window.redoscope!.ready);
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   const step = page.getByRole('button', {
     name: /^(Step through a write|Next step|Read it back)$/,
   });
@@ -209,7 +227,7 @@ test('K resumes playback after a step, and Undo moves the focus to the caption',
 }) => {
   await page.goto('/');
   await page.evaluate(() => window.redoscope!.ready);
-  await page.getByRole('button', { name: 'Step' }).click();
+  await page.getByRole('button', { name: 'Step through a write' }).click();
   await expect(caption(page)).toHaveText('A client sends an UPDATE to the writer.');
   await page.keyboard.press('k');
   await expect(caption(page)).toHaveText('Aurora sends each redo record to six storage nodes.');
@@ -418,7 +436,7 @@ test('has no accessibility violations, initially or while stepping', async ({ pa
   await page.goto('/');
   await page.evaluate(() => window.redoscope!.ready);
   await expectAccessibleInBothThemes(page);
-  await page.getByRole('button', { name: 'Step' }).click();
+  await page.getByRole('button', { name: 'Step through a write' }).click();
   await expectCaptionOfLatestStatement(page);
   await expectAccessibleInBothThemes(page);
 });
@@ -427,7 +445,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   for (const [name, part, expectedCaption] of [
-    ['the writer', 'writer-name', 'The writer is down. Storage still has the data.'],
+    ['the writer', 'W.name', 'The writer is down. Storage still has the data.'],
     ['the replica', 'R1.name', 'Read replica R1 is down: writes continue.'],
     ['Availability Zone C', 'zone:C.name', 'Availability Zone C is down: writes continue.'],
   ] as const) {
@@ -451,7 +469,7 @@ test.describe('on a phone', () => {
     page,
   }) => {
     await page.goto('/');
-    await page.getByRole('button', { name: 'Step' }).tap();
+    await page.getByRole('button', { name: 'Step through a write' }).tap();
     await expect(caption(page)).toHaveText('A client sends an UPDATE to the writer.');
     await page.getByRole('button', { name: 'Play', exact: true }).tap();
     for (const name of ['A1', 'B1', 'C1']) await nodeButton(page, name).tap();

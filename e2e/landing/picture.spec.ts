@@ -14,16 +14,16 @@ test('arrow keys move the focus between nodes, and browser shortcuts are ignored
   await page.goto('/');
   await button(page, 'Kill A1').focus();
   for (const [key, name] of [
-    ['ArrowDown', 'Kill Availability Zone A'],
+    ['ArrowRight', 'Look inside A1'],
+    ['ArrowLeft', 'Kill A1'],
     ['ArrowDown', 'Kill A2'],
-    ['ArrowUp', 'Kill Availability Zone A'],
-    ['Alt+Shift+ArrowUp', 'Kill Availability Zone A'],
-    ['ArrowUp', 'Kill A1'],
-    ['ArrowRight', 'Kill the writer'],
-    ['ArrowRight', 'Kill C2'],
-    ['ArrowUp', 'Kill the writer'],
-    ['ArrowUp', 'Kill the writer'],
-    ['ArrowRight', 'Kill C2'],
+    ['Alt+Shift+ArrowUp', 'Kill A2'],
+    ['ArrowDown', 'Kill B1'],
+    ['ArrowDown', 'Kill B2'],
+    ['ArrowUp', 'Kill B1'],
+    ['ArrowDown', 'Kill B2'],
+    ['ArrowDown', 'Kill C1'],
+    ['ArrowDown', 'Kill C2'],
   ] as const) {
     await page.keyboard.press(key);
     await expect(button(page, name)).toBeFocused();

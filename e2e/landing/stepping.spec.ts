@@ -57,7 +57,8 @@ test('shows a read after four kills', async ({ page }) => {
   await page.goto('/');
   for (const node of ['A1', 'A2', 'C1']) await button(page, `Kill ${node}`).click();
   await press(page, 'Kill C2', 'Two nodes left: only reads still work.');
-  await press(page, 'Show a read', /^Read replica R1 needs page/);
-  await expect(headline(page)).toBeFocused();
+  await press(page, 'Step through a read', /^Read replica R1 needs page/);
+  await expect(button(page, 'Next step')).toBeFocused();
   await press(page, 'Next step', /finds an older version/);
+  await expect(page.getByRole('button', { name: /^Close B\d$/ })).toBeVisible();
 });

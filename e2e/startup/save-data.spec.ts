@@ -69,7 +69,7 @@ test('under Save-Data, reading `ready` loads the console API but no question or 
   const files = recordRequests(context);
   await page.goto('./');
   await page.evaluate(() => window.redoscope!.ready);
-  expect(await page.evaluate(() => window.redoscope!.run().scenario.id)).toBe('six-copies');
+  expect(await page.evaluate(() => window.redoscope!.run().scenario.id)).toBe('writes-and-reads');
   await expect.poll(() => cachedUrls(page)).toMatch(/idle-[\w-]+\.js/);
   expect(files.filter((file) => /^(write|workbench|.*-view)\.js$/.test(file))).toEqual([]);
 });

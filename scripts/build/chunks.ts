@@ -13,10 +13,14 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['web/landing/landing.module.css', 'graphics/host/picture.module.css'],
     // `route` shares these with the simulator, and must not wait for it.
     ...['sim/engine/assert.ts', 'sim/engine/result.ts'],
+    // `route` shares this with the small player, which must not need `route`.
+    'lessons/questions/names.ts',
   ],
   route: ['web/shell/prefetch.ts'],
   simulator: ['scenario/open.ts'],
   player: ['web/shell/start-first-screen.ts'],
+  // What the small player loads when the user first steps or opens a machine.
+  details: ['web/landing/details/details.ts', 'app/stepping/stepper.ts'],
   // What embeds share with the app.
   links: [
     ...['app/url/tour-route.ts', 'app/tours/tour-player.ts', 'web/tours'],

@@ -1,15 +1,14 @@
 /** Captures the link preview image: `npx vite build && npx tsx scripts/screenshots/preview.ts` */
 import { open } from '../../src/node/package/redoscope.ts';
+import { createHomeRun } from '../../src/scenario/home-run.ts';
 import { captureBuiltPage } from './built-page.ts';
 
-/**
- * Returns a link to a moment at which storage node B1 has crashed and the next write is in flight.
- */
+/** Returns a link to a moment at which storage node C1 has crashed and a write has its first acks. */
 function previewLink(): string {
-  const redoscope = open('first-write');
-  redoscope.seek(3_000);
-  redoscope.intervene({ op: 'crash', target: 'B1' });
-  redoscope.seek(4_200);
+  const redoscope = open(createHomeRun());
+  redoscope.seek(10_700);
+  redoscope.intervene({ op: 'crash', target: 'C1' });
+  redoscope.seek(12_100);
   return redoscope.url();
 }
 
@@ -17,12 +16,12 @@ await captureBuiltPage(async (browser, url) => {
   // Produces a 1200 × 630 image. Scaling up a small viewport keeps the text legible when the
   // preview is shown at a third of that size.
   const page = await browser.newPage({
-    viewport: { width: 800, height: 420 },
-    deviceScaleFactor: 1.5,
+    viewport: { width: 1_000, height: 525 },
+    deviceScaleFactor: 1.2,
     reducedMotion: 'reduce',
   });
-  await page.goto(`${url}${previewLink()}&embed=1&show=sentence&theme=light`);
-  await page.getByText('Five nodes left').waitFor();
+  await page.goto(`${url}${previewLink()}&embed=1&show=picture&theme=light`);
+  await page.getByRole('img', { name: /C1 down/ }).waitFor();
   await page.evaluate(() => document.fonts.ready);
   // Hide links and buttons, which cannot be clicked in a static image.
   for (const control of [

@@ -5,7 +5,10 @@ import type { ConsoleApi } from './console/console-api.ts';
 import { createPlayer, DEFAULT_PLAYER_HOOKS } from './player/create-player.ts';
 import { FakeFrames } from './player/player.testkit.ts';
 import type { ParseSql } from './replies/sql-runner.ts';
+import { loadStepper } from './stepping/lazy-stepper.ts';
 import { MemoryTab } from './url/memory-tab.testkit.ts';
+
+await loadStepper();
 
 export interface TestApp {
   readonly app: AppServices;

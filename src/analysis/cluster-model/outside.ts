@@ -1,7 +1,3 @@
-/**
- * Turns one moment of a run into the `ClusterModel` that the cluster picture draws. Every screen
- * calls `deriveClusterModel`, and differs only in its `ClusterOptions`.
- */
 import { clickActionFor } from '../../scenario/acts/click-action.ts';
 import type { HostView, SegmentView, ZoneView } from '../../sim/aurora/view/view.ts';
 import { isNodeReachable } from '../../status/components/nodes.ts';
@@ -10,7 +6,6 @@ import { deriveClient } from './client.ts';
 import { type Context, createContext } from './context.ts';
 import { deriveCount } from './count.ts';
 import { visibleFlights } from './flights.ts';
-import { deriveInterior } from './inside/interior.ts';
 import { deriveInstance } from './instances.ts';
 import { deriveColumns, deriveLog, durableLsn } from './log.ts';
 import type { ClusterModel, ZoneModel } from './model.ts';
@@ -76,10 +71,8 @@ const activeCopies = ({ view }: Context): ClusterModel['copies'] =>
     }),
   );
 
-export function deriveClusterModel(
-  source: ClusterSource,
-  options: ClusterOptions = {},
-): ClusterModel {
+/** Derives all but the inside of an opened machine, whose code the first screen loads later. */
+export function deriveOutside(source: ClusterSource, options: ClusterOptions = {}): ClusterModel {
   const context = createContext(source, options);
   const { view, writer, shows, hides } = context;
   const segmentsByHost = new Map<string, SegmentView[]>(view.hosts.map(({ id }) => [id, []]));
@@ -91,9 +84,8 @@ export function deriveClusterModel(
     count: deriveCount(context),
     vdl: hides('durability') ? 0 : durableLsn(context),
   };
-  const { opened, pinned = null } = options;
+  const { pinned = null } = options;
   const log = deriveLog(context, columns);
-  const interior = deriveInterior(source, options, log);
   return {
     zones: view.zones.map((zone) => deriveZone(context, zone, segmentsByHost, inputs)),
     log,
@@ -105,6 +97,6 @@ export function deriveClusterModel(
     flights: visibleFlights(context),
     copies: [...activeCopies(context), ...(options.copies ?? [])],
     disk: SEGMENT_DETAILS.find(shows) ?? (hides('pages') ? 'nothing' : 'pages'),
-    opened: opened && interior ? { id: opened.id, interior } : null,
+    opened: null,
   };
 }

@@ -1,6 +1,6 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import type { Stepper } from '../stepping/stepper.ts';
+import type { LazyStepper } from '../stepping/lazy-stepper.ts';
 import type { AppStore, EntityRef } from '../store/app-store.ts';
 import type { StoryLoader } from '../story/story-loader.ts';
 
@@ -62,7 +62,7 @@ export interface CommandShell {
 
 /** The dependencies shared by all commands. */
 export interface CommandContext {
-  readonly stepper: Pick<Stepper, 'isActive' | 'undo'>;
+  readonly stepper: Pick<LazyStepper, 'isActive' | 'undo'>;
   readonly player: RunPlayer;
   readonly store: AppStore;
   readonly shell: CommandShell;

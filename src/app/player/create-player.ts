@@ -12,8 +12,8 @@ import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { FrameStats, withFrameStats } from '../clock/frame-stats.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { type TimelineFactory, toRunTimeline } from '../run/run-timeline.ts';
+import { LazyStepper } from '../stepping/lazy-stepper.ts';
 import { createStepSelection, type StepSelection } from '../stepping/step-selection.ts';
-import { Stepper } from '../stepping/stepper.ts';
 import { type PlayerDeps, TimelinePlayer } from './player.ts';
 
 /** The callbacks that the app supplies to the player. */
@@ -32,7 +32,7 @@ export interface PlayerHandle {
   readonly frames: FrameScheduler;
   readonly stats: FrameStats;
   readonly stepSelection: StepSelection;
-  readonly stepper: Stepper;
+  readonly stepper: LazyStepper;
   /** True if views should show still frames instead of animating. */
   reducedMotion(): boolean;
   /** Replaces the hooks. The app calls this once its other services exist. */
@@ -92,7 +92,7 @@ export function createPlayer(
     frames,
     stats,
     stepSelection,
-    stepper: new Stepper(player, stepSelection),
+    stepper: new LazyStepper(player, stepSelection),
     reducedMotion: () => hooks.reducedMotion(),
     setHooks: (newHooks) => {
       hooks = newHooks;

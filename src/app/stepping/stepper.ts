@@ -55,12 +55,14 @@ export class Stepper {
   constructor(player: RunPlayer, selection: StepSelection) {
     this.#player = player;
     this.#selection = selection;
-    selection.subscribe(() => {
+    const followSelection = (): void => {
       const last = this.#requests().at(-1);
       if (last?.kind === 'read') this.#follower = new RequestFollower(player, READ, last.count);
       else this.#follower = last ? new RequestFollower(player, WRITE, last.count) : null;
       this.#notify();
-    });
+    };
+    followSelection();
+    selection.subscribe(followSelection);
     player.subscribe(() => this.#stopIfLeft());
   }
 

@@ -23,6 +23,7 @@ import { createElement } from '../../graphics/host/dom.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { findLinkInText } from '../../scenario/links/link.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
+import { loadDetails } from '../landing/details/load-details.ts';
 import { LandingPage } from '../landing/landing-page.ts';
 import type { OpenedChoice } from '../landing/opened-choice.ts';
 import { mountSeekProgressBanner } from '../landing/seek-progress-banner.ts';
@@ -163,7 +164,7 @@ function watchHashChanges(params: EmbedParams): void {
  * Mounts an embedded run as specified by the URL fragment. An embed does not write to browser
  * storage.
  */
-export function mountEmbed(root: HTMLElement, reducedMotion: () => boolean): void {
+export async function mountEmbed(root: HTMLElement, reducedMotion: () => boolean): Promise<void> {
   // An embed is controlled through `postMessage`, so remove the console API.
   delete window.redoscope;
   const params = parseEmbedParams(location.hash);
@@ -182,5 +183,7 @@ export function mountEmbed(root: HTMLElement, reducedMotion: () => boolean): voi
   }
   const { link } = parsed.value;
   applyTheme(params.theme ?? link.ui['theme']);
+  // The `ready` event must describe the link's own screen.
+  if (parsed.value.tour || link.step !== null || link.ui['open']) await loadDetails();
   mountStage(parsed.value, params, startPlayback(link, params, reducedMotion));
 }

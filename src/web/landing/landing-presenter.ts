@@ -3,8 +3,8 @@
  * can drive the page without a browser.
  */
 
-import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
 import { createLogScale } from '../../analysis/cluster-model/log-scale.ts';
+import { deriveOutside } from '../../analysis/cluster-model/outside.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { describeEngineFault } from '../../app/player/engine-fault-text.ts';
 import { undoAndReturn } from '../../app/run/undo-and-return.ts';
@@ -15,16 +15,11 @@ import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 import { isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
+import { loadDetails, loadedDetails } from './details/load-details.ts';
 import { type Caption, landingCaption } from './landing-caption.ts';
-import {
-  hasFailure,
-  type LandingScreen,
-  type ScreenContent,
-  steppingScreen,
-} from './landing-screen.ts';
+import { hasFailure, type LandingScreen, type ScreenContent } from './landing-screen.ts';
 import { deriveLandingState } from './landing-state.ts';
 import { OpenedChoice } from './opened-choice.ts';
-import { describeRecordOrigin } from './record-origins.ts';
 
 const NO_WRITE_CAPTION: Caption = {
   headline: 'There is no write to step through.',
@@ -34,6 +29,11 @@ const NO_WRITE_CAPTION: Caption = {
 const NO_REPLICA_CAPTION: Caption = {
   headline: 'There is no read replica to query.',
   detail: 'These steps follow a page from a storage node to a running replica.',
+};
+
+const NOT_LOADED_CAPTION: Caption = {
+  headline: 'This part of Redoscope could not be loaded.',
+  detail: 'Check your connection, then reload the page.',
 };
 
 const NO_READ_CAPTION: Caption = {
@@ -55,6 +55,7 @@ export class LandingPresenter {
   readonly #onChange: () => void;
   #options: PresenterOptions = { group: null, isNarrow: false, isTouch: false };
   readonly #logScale = createLogScale();
+  #loading: Promise<boolean> | null = null;
   #screen: LandingScreen | null = null;
   /** The inputs from which `#screen` was computed. */
   #inputs: readonly unknown[] = [];
@@ -76,6 +77,33 @@ export class LandingPresenter {
     this.#options = { ...this.#options, ...options };
   }
 
+  /** Resolves to false, after saying so in the caption, if the code could not be loaded. */
+  #loadDetails(): Promise<boolean> {
+    this.#loading ??= loadDetails()
+      .then(
+        () => true,
+        () => {
+          this.#handle.player.pause();
+          this.#handle.stepper.stop();
+          this.opened.choose(undefined);
+          this.#showNotice(NOT_LOADED_CAPTION, null);
+          return false;
+        },
+      )
+      .finally(() => {
+        this.#loading = null;
+        this.#onChange();
+      });
+    return this.#loading;
+  }
+
+  /** False while the screen needs code that has not loaded. The first such call requests it. */
+  ensureLoaded(): boolean {
+    if (loadedDetails() || !(this.opened.value || this.#handle.stepper.isActive())) return true;
+    void this.#loadDetails();
+    return false;
+  }
+
   /** Returns the same object until something on the screen changes. */
   screen(): LandingScreen {
     const { player, stepper, stepSelection } = this.#handle;
@@ -84,10 +112,12 @@ export class LandingPresenter {
     const view = player.view();
     if (this.#notice?.view !== view) this.#notice = null;
     const step = stepper.moment();
+    const details = loadedDetails();
     const isAnimating = player.state() === 'stepping';
     const lsnsPerColumn = this.#logScale(view, player.rateUs(), player.isPlaying());
     const inputs = [
       view,
+      details,
       lsnsPerColumn,
       this.opened.value,
       step,
@@ -99,16 +129,23 @@ export class LandingPresenter {
     ];
     if (previous && inputs.every((input, k) => input === this.#inputs[k])) return previous;
     this.#inputs = inputs;
-    const screen = step
-      ? steppingScreen(stepper, step, (read) => player.inspect(read), this.#options.isNarrow)
-      : this.#clusterScreen();
+    const screen =
+      step && details && stepper.loaded
+        ? details.steppingScreen(
+            stepper.loaded,
+            step,
+            (read) => player.inspect(read),
+            this.#options.isNarrow,
+          )
+        : this.#clusterScreen();
     // The text changes when the step's animation arrives, and not on the way.
     const content =
       step && isAnimating && previous?.steps
         ? { ...screen, caption: previous.caption, link: previous.link, steps: previous.steps }
         : this.#withNotice(screen);
     const { value: opened = content.options.opened ?? null } = this.opened;
-    const model = deriveClusterModel(content.moment, { ...content.options, lsnsPerColumn, opened });
+    const derive = details?.deriveClusterModel ?? deriveOutside;
+    const model = derive(content.moment, { ...content.options, lsnsPerColumn, opened });
     this.#screen = { ...content, model };
     return this.#screen;
   }
@@ -150,12 +187,14 @@ export class LandingPresenter {
 
   /** Starts stepping, or runs the current step's main action. */
   async forward(): Promise<void> {
+    if (!loadedDetails() && !(await this.#loadDetails())) return;
     // Closing a node applies to one step, so that a later read can open one again.
     if (this.opened.value === null) this.opened.choose(undefined);
     if (!(await this.#handle.stepper.forward())) this.#showNotice(NO_WRITE_CAPTION, null);
   }
 
   async showRead(): Promise<void> {
+    if (!loadedDetails() && !(await this.#loadDetails())) return;
     this.opened.choose(undefined);
     if (!runningReplicas(this.#handle.player.view()).some(isNodeReachable))
       this.#showNotice(NO_REPLICA_CAPTION, null);
@@ -195,6 +234,7 @@ export class LandingPresenter {
   }
 
   showRecordOrigin(targetId: string, lsn: Lsn): void {
-    this.#showNotice(describeRecordOrigin(targetId, lsn, this.screen().moment), lsn);
+    const caption = loadedDetails()?.describeRecordOrigin(targetId, lsn, this.screen().moment);
+    if (caption) this.#showNotice(caption, lsn);
   }
 }

@@ -1,9 +1,12 @@
 import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
 import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
+import { loadDetails } from './details/load-details.ts';
 import type { LandingScreen } from './landing-screen.ts';
 import { layoutPage } from './page-layout.ts';
 import { createScreenPicture } from './picture.ts';
+
+await loadDetails();
 
 const DESKTOP = layoutPage({ widthPx: 1_440, heightPx: 900 });
 

@@ -1,13 +1,13 @@
-import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
 import type {
   ClusterDisplay,
   ClusterTarget,
   ClusterViewport,
 } from '../../graphics/scene/cluster/display.ts';
+import { type ClusterRenderer, createRenderer } from '../../graphics/scene/cluster/painter.ts';
 import type { MeasureText, Rect } from '../../graphics/scene/drawing/display-list.ts';
 import type { Picture } from '../../graphics/scene/drawing/picture.ts';
+import { loadedDetails } from './details/load-details.ts';
 import type { LandingScreen } from './landing-screen.ts';
-import { latestRecordTargets } from './record-origins.ts';
 
 export interface LandingPicture extends Picture<ClusterTarget> {
   /** The bounds of the writer's count of acks, over which the user chooses the write quorum. */
@@ -16,17 +16,20 @@ export interface LandingPicture extends Picture<ClusterTarget> {
 
 /** Returns a function that renders a screen's picture. */
 export function createScreenPicture(measure: MeasureText) {
-  const render = createClusterRenderer(measure);
+  const renderOutside = createRenderer(measure, null);
+  let renderAll: ClusterRenderer | undefined;
   let cached: { from: unknown; targets: readonly ClusterTarget[] } | null = null;
   return (
     { model, steps }: Pick<LandingScreen, 'model' | 'steps'>,
     viewport: ClusterViewport,
     display: ClusterDisplay,
   ): LandingPicture => {
-    const picture = render(model, viewport, display);
+    const details = loadedDetails();
+    renderAll ??= details?.createClusterRenderer(measure);
+    const picture = (renderAll ?? renderOutside)(model, viewport, display);
     const { scene, dirty, description, hitTargets, boxes } = picture;
     if (cached?.from !== hitTargets) {
-      const records = steps ? latestRecordTargets(model, picture) : [];
+      const records = steps && details ? details.latestRecordTargets(model, picture) : [];
       cached = { from: hitTargets, targets: [...hitTargets, ...records] };
     }
     const countBox = (model.count?.unit !== 'replies' && boxes['group']) || null;

@@ -9,7 +9,10 @@ import { interventionsUpTo, type Run } from '../../scenario/run.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 import { currentWriter } from '../../status/components/nodes.ts';
+import { loadDetails } from './details/load-details.ts';
 import { LandingPresenter } from './landing-presenter.ts';
+
+await loadDetails();
 
 /** Opens the first screen without a browser. */
 export function openFirstScreen(

@@ -1,6 +1,7 @@
 import type { AppServices } from '../../app/app.ts';
 import type { PageServices } from '../kit/hooks/page.ts';
 import { ViewExportRegistry } from '../kit/hooks/view-export.ts';
+import { loadDetails } from '../landing/details/load-details.ts';
 import { displayOptionsOf } from '../landing/display-options.ts';
 import { createPageShell, type HeaderActions } from '../landing/header.ts';
 import { LandingPage } from '../landing/landing-page.ts';
@@ -41,6 +42,8 @@ export async function showPage(
 ): Promise<void> {
   const { store, questions } = page;
   const currentModule = () => moduleOf(store.getState().screen, questions.question !== null);
+  // A link that steps through a request or opens a machine is not ready without this code.
+  if (page.playing.stepper.isActive() || store.getState().opened) await loadDetails();
   let landing = shown;
   const showsCourse = store.getState().course !== null;
   if (!landing && !showsCourse && currentModule() === 'first') {

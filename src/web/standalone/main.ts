@@ -21,6 +21,7 @@ import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { createOpenInAppLink, openFleetInApp } from '../embed/embed-chrome.ts';
 import { mountOlderEngineNotice } from '../embed/older-engine.ts';
+import { loadDetails } from '../landing/details/load-details.ts';
 import { createBrandBlock } from '../landing/header.ts';
 import styles from '../landing/landing.module.css';
 import { LandingPage } from '../landing/landing-page.ts';
@@ -53,7 +54,12 @@ function buildCurrentLink(
  * Shows the saved run. If the page contains no run, plays the run of the first question.
  */
 function mountStandalone(saved: ParsedScenarioFile | null): void {
-  const playing = createLandingPlayer(prefersReducedMotion, describeActWithTime, createLandingRun(), LANDING_START_POSITION);
+  const playing = createLandingPlayer(
+    prefersReducedMotion,
+    describeActWithTime,
+    createLandingRun(),
+    LANDING_START_POSITION,
+  );
   const { player, stats } = playing;
   const appUrl = saved?.page ?? null;
   if (saved) {
@@ -85,7 +91,7 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
     links: { currentLink },
     stats,
     version: APP_VERSION,
-    loaded: player.settled(),
+    loaded: loadDetails().then(() => player.settled()),
     verdict: () => EMPTY_VERDICT,
   });
   console.setDisplayList(() => stage.displayList());

@@ -1,7 +1,4 @@
 /**
- * The one picture of the cluster: zones are bands, machines are rows, LSNs are columns, and the
- * writer counts the acks. It is a function of a `ClusterModel`, a viewport and the displayed time.
- *
  * The bands are the `ground` layer, and everything that changes only with an event (`parts.ts`) is
  * in `actors`, where an unchanged part keeps its items and so is not repainted. Messages and short
  * animations are in `front`.
@@ -16,18 +13,29 @@ import { sceneColors } from '../theme/scene-colors.ts';
 import { drawQuorumRipple } from './count.ts';
 import type { ClusterDisplay, ClusterTarget, ClusterViewport } from './display.ts';
 import { drawEmphases } from './emphases.ts';
-import { cropToOpened } from './inside/crop.ts';
 import { layoutCluster, shapeOf } from './layout/layout.ts';
+import { magnifyRect } from './layout/magnify.ts';
 import type { ClusterLayout, ClusterShape } from './layout/types.ts';
 import { isSliding, pendingScroll, placeAxis } from './log.ts';
-import { magnifyRect } from './magnify.ts';
 import { drawFlights, placeFlights, type RoutedFlight } from './messages/flights.ts';
 import { Streams } from './messages/streams.ts';
 import { drawMessageTags } from './messages/tags.ts';
 import { PartCache } from './part-cache.ts';
 import { logParts, machineParts, markerPart, type Part } from './parts.ts';
-import { prepare } from './prepare.ts';
+import { type InsideDrawer, prepare } from './prepare.ts';
 import { drawBand } from './zones.ts';
+
+/** A larger area magnifies the picture. A lecture hall does so from a smaller size. */
+const DESIGN_SIZES = { usual: { w: 1_400, h: 620 }, hall: { w: 1_000, h: 400 } };
+const MAX_SCALE = 2.5;
+
+const styleKey = ({ theme, moreContrast }: ClusterDisplay): string => `${theme} ${moreContrast}`;
+
+function scaleFor({ area, isHall }: ClusterViewport): number {
+  const { w, h } = DESIGN_SIZES[isHall ? 'hall' : 'usual'];
+  // Steps of an eighth keep the number of distinct fonts small.
+  return clamp(Math.floor(Math.min(area.w / w, area.h / h) * 8) / 8, 1, MAX_SCALE);
+}
 
 export interface ClusterPicture extends Picture<ClusterTarget> {
   readonly dirty: DirtyLayers;
@@ -46,18 +54,6 @@ export type ClusterRenderer = (
   viewport: ClusterViewport,
   display: ClusterDisplay,
 ) => ClusterPicture;
-
-/** A larger area magnifies the picture. A lecture hall does so from a smaller size. */
-const DESIGN_SIZES = { usual: { w: 1_400, h: 620 }, hall: { w: 1_000, h: 400 } };
-const MAX_SCALE = 2.5;
-
-const styleKey = ({ theme, moreContrast }: ClusterDisplay): string => `${theme} ${moreContrast}`;
-
-function scaleFor({ area, isHall }: ClusterViewport): number {
-  const { w, h } = DESIGN_SIZES[isHall ? 'hall' : 'usual'];
-  // Steps of an eighth keep the number of distinct fonts small.
-  return clamp(Math.floor(Math.min(area.w / w, area.h / h) * 8) / 8, 1, MAX_SCALE);
-}
 
 type Prepared = ReturnType<typeof prepare>;
 
@@ -129,6 +125,7 @@ class LayoutPainter {
   readonly #shape: ClusterShape;
   readonly #scale: number;
   readonly #cache: PartCache;
+  readonly #inside: InsideDrawer | null;
   readonly #streams = new Streams();
   #prepared: Prepared;
   #stillKey: readonly unknown[] = [];
@@ -136,17 +133,19 @@ class LayoutPainter {
 
   constructor(
     measure: MeasureText,
+    inside: InsideDrawer | null,
     model: ClusterModel,
     viewport: ClusterViewport,
     display: ClusterDisplay,
   ) {
+    this.#inside = inside;
     this.#viewport = viewport;
     this.#style = styleKey(display);
     this.#shape = shapeOf(model);
     this.#scale = scaleFor(viewport);
     this.#cache = new PartCache(measure, this.#scale, display);
     const layout = layoutCluster(this.#shape, magnifyRect(viewport.area, 1 / this.#scale));
-    this.#prepared = prepare(model, layout, this.#scale, !viewport.isReadOnly);
+    this.#prepared = prepare(model, layout, this.#scale, !viewport.isReadOnly, inside);
   }
 
   fits(model: ClusterModel, viewport: ClusterViewport, display: ClusterDisplay): boolean {
@@ -168,7 +167,8 @@ class LayoutPainter {
 
   frame(model: ClusterModel, display: ClusterDisplay): ClusterPicture {
     const [scale, { layout, hasControls }] = [this.#scale, this.#prepared];
-    if (model !== this.#prepared.model) this.#prepared = prepare(model, layout, scale, hasControls);
+    if (model !== this.#prepared.model)
+      this.#prepared = prepare(model, layout, scale, hasControls, this.#inside);
     const { flights, isUncovered, hitTargets, scaledBoxes, description } = this.#prepared;
     const motion = motionOf(this.#prepared, display);
     const dirty = this.#updateStill(motion, display);
@@ -201,16 +201,13 @@ class LayoutPainter {
   }
 }
 
-/**
- * Creates a renderer, which reuses what has not changed since its previous frame. Pass a new
- * viewport object after fonts have loaded.
- */
-export function createClusterRenderer(measure: MeasureText): ClusterRenderer {
+/** Without `inside`, the renderer draws only models in which no machine is opened. */
+export function createRenderer(measure: MeasureText, inside: InsideDrawer | null): ClusterRenderer {
   let painter: LayoutPainter | null = null;
   return (whole, viewport, display) => {
-    const model = cropToOpened(whole, magnifyRect(viewport.area, 1 / scaleFor(viewport)));
+    const model = inside?.crop(whole, magnifyRect(viewport.area, 1 / scaleFor(viewport))) ?? whole;
     if (!painter?.fits(model, viewport, display))
-      painter = new LayoutPainter(measure, model, viewport, display);
+      painter = new LayoutPainter(measure, inside, model, viewport, display);
     return painter.frame(model, display);
   };
 }

@@ -3,7 +3,7 @@ import { Pen } from '../drawing/pen.ts';
 import { isDeepEqual } from '../drawing/same-items.ts';
 import { type SceneColors, sceneColors } from '../theme/scene-colors.ts';
 import type { ClusterDisplay } from './display.ts';
-import { magnifyItems } from './magnify.ts';
+import { magnifyItems } from './layout/magnify.ts';
 import type { Part } from './parts.ts';
 
 const DIM_OPACITY = { usual: 0.5, moreContrast: 0.75 };

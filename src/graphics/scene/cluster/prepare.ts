@@ -1,16 +1,22 @@
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
-import type { Point } from '../drawing/display-list.ts';
+import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, contains, insetRect, rect, right } from '../drawing/geometry.ts';
 import { describeCluster } from './description.ts';
-import type { InteriorDrawing } from './inside/frame.ts';
-import { layoutInterior } from './inside/interior.ts';
+import type { InteriorDrawing, InteriorFrame } from './inside/frame.ts';
+import { magnifyRect } from './layout/magnify.ts';
 import type { ClusterLayout } from './layout/types.ts';
 import { type Axis, placeAxis } from './log.ts';
-import { magnifyRect } from './magnify.ts';
 import { routeFlights } from './messages/flights.ts';
 import { clusterBoxes, clusterTargets } from './targets.ts';
 
+/** The code that draws an opened machine. It is passed in, so that the first screen can load it later. */
+export interface InsideDrawer {
+  crop(model: ClusterModel, area: Rect): ClusterModel;
+  layout(model: ClusterModel, frame: InteriorFrame): InteriorDrawing;
+}
+
 function openedInterior(
+  inside: InsideDrawer,
   model: ClusterModel,
   layout: ClusterLayout,
   axis: Axis,
@@ -23,7 +29,7 @@ function openedInterior(
     .flatMap(({ nodes, instances }) => [...nodes, ...instances])
     .find((each) => each.id === id);
   const headerX = note ? (machine?.note ? right(note) : note.x) : right(name);
-  return layoutInterior(model, {
+  return inside.layout(model, {
     box,
     body: rect(box.x + 8, bottom(name), box.w - 16, bottom(box) - bottom(name) - 8),
     header: rect(headerX, name.y, Math.max(0, right(box) - 44 - headerX), name.h),
@@ -48,9 +54,10 @@ export function prepare(
   layout: ClusterLayout,
   scale: number,
   hasControls: boolean,
+  inside: InsideDrawer | null,
 ) {
   const axis = placeAxis(model.log, layout, 0);
-  const interior = openedInterior(model, layout, axis);
+  const interior = inside && openedInterior(inside, model, layout, axis);
   const cover = layout.nodes.get(model.opened?.id ?? '')?.box;
   const boxes = once(() => ({ ...clusterBoxes(model, layout), ...interior?.boxes }));
   // An opened machine's own buttons follow its close button in the tab order.

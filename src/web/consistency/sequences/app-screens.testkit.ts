@@ -30,6 +30,7 @@ import { questionScreenTitle } from '../../../lessons/questions/question-text.ts
 import { formatStepRef, type StoryStepRef } from '../../../lessons/steps/step-ref.ts';
 import { DEMONSTRATIONS } from '../../../scenario/demonstrations/demonstrations.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
+import { loadDetails } from '../../landing/details/load-details.ts';
 import { LandingPresenter } from '../../landing/landing-presenter.ts';
 import { layoutPage } from '../../landing/page-layout.ts';
 import { createScreenPicture } from '../../landing/picture.ts';
@@ -38,6 +39,8 @@ import { powerMenuAction } from '../../workbench/actions/power-action.ts';
 import { FrameReader, NO_CHOICES } from '../../workbench/painting/frame-reader.ts';
 import { type Screen, SEARCH_PREFIX, SUGGESTED_ACTION } from './driver.testkit.ts';
 import { renderPractice } from './practice-screen.testkit.ts';
+
+await loadDetails();
 
 const SIZE = { widthPx: 1_440, heightPx: 760 };
 const LANDING_VIEWPORT = layoutPage(SIZE).viewport;

@@ -1,11 +1,14 @@
-import type { ClusterModel, RecordMark } from '../../analysis/cluster-model/model.ts';
-import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
-import { findRecordSource, findStatementForRecord } from '../../analysis/history/record-origin.ts';
-import type { ClusterPicture } from '../../graphics/scene/cluster/cluster-picture.ts';
-import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
-import { placeAxis } from '../../graphics/scene/cluster/log.ts';
-import type { Lsn } from '../../sim/database/ids.ts';
-import type { Caption } from './landing-caption.ts';
+import type { ClusterModel, RecordMark } from '../../../analysis/cluster-model/model.ts';
+import type { ClusterSource } from '../../../analysis/cluster-model/options.ts';
+import {
+  findRecordSource,
+  findStatementForRecord,
+} from '../../../analysis/history/record-origin.ts';
+import type { ClusterPicture } from '../../../graphics/scene/cluster/cluster-picture.ts';
+import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
+import { placeAxis } from '../../../graphics/scene/cluster/log.ts';
+import type { Lsn } from '../../../sim/database/ids.ts';
+import type { Caption } from '../landing-caption.ts';
 
 const LOG_TARGET_PREFIX = 'log:';
 const MIN_TARGET_PX = 24;

@@ -2,8 +2,8 @@
 import { range } from 'd3-array';
 import type { NodeModel, ZoneModel } from '../../../analysis/cluster-model/model.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
+import { magnifyRect } from '../../../graphics/scene/cluster/layout/magnify.ts';
 import type { MachinePlace, ZonePlace } from '../../../graphics/scene/cluster/layout/types.ts';
-import { magnifyRect } from '../../../graphics/scene/cluster/magnify.ts';
 import { segmentChips } from '../../../graphics/scene/cluster/node-row.ts';
 import { zoneBox } from '../../../graphics/scene/cluster/targets.ts';
 import { zonePowerPoint } from '../../../graphics/scene/cluster/zones.ts';

@@ -1,5 +1,5 @@
 /** Enlarges a finished picture, so that one design serves a laptop and a lecture hall. */
-import type { DisplayItem, Rect } from '../drawing/display-list.ts';
+import type { DisplayItem, Rect } from '../../drawing/display-list.ts';
 
 const LENGTHS = ['x', 'y', 'w', 'h', 'r', 'width', 'scale', 'pitch', 'size'] as const;
 const LENGTH_LISTS = ['points', 'dash'] as const;

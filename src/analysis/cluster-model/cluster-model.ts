@@ -1,0 +1,18 @@
+/**
+ * Turns one moment of a run into the `ClusterModel` that the cluster picture draws. Every screen
+ * calls `deriveClusterModel`, and differs only in its `ClusterOptions`.
+ */
+import { deriveInterior } from './inside/interior.ts';
+import type { ClusterModel } from './model.ts';
+import type { ClusterOptions, ClusterSource } from './options.ts';
+import { deriveOutside } from './outside.ts';
+
+export function deriveClusterModel(
+  source: ClusterSource,
+  options: ClusterOptions = {},
+): ClusterModel {
+  const model = deriveOutside(source, options);
+  const { opened } = options;
+  const interior = deriveInterior(source, options, model.log);
+  return opened && interior ? { ...model, opened: { id: opened.id, interior } } : model;
+}

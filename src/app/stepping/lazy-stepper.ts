@@ -1,0 +1,58 @@
+import type { Run } from '../../scenario/run.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import type { StepSelection } from './step-selection.ts';
+import type { Stepper } from './stepper.ts';
+
+let LoadedStepper: typeof Stepper | null = null;
+
+export async function loadStepper(): Promise<void> {
+  LoadedStepper = (await import('./stepper.ts')).Stepper;
+}
+
+/**
+ * Stands in for the `Stepper`, whose code the first picture does not need. A command loads that
+ * code. Code that selects a request by other means must call `loadStepper`.
+ */
+export class LazyStepper {
+  readonly #player: RunPlayer;
+  readonly #selection: StepSelection;
+  readonly #listeners: (() => void)[] = [];
+  #stepper: Stepper | null = null;
+
+  constructor(player: RunPlayer, selection: StepSelection) {
+    this.#player = player;
+    this.#selection = selection;
+    if (!this.loaded) selection.subscribe(() => this.#stepper || this.#notify());
+  }
+
+  /** The stepper, or null until its code has loaded. */
+  get loaded(): Stepper | null {
+    if (this.#stepper || !LoadedStepper) return this.#stepper;
+    this.#stepper = new LoadedStepper(this.#player, this.#selection);
+    this.#stepper.subscribe(() => this.#notify());
+    return this.#stepper;
+  }
+
+  #notify(): void {
+    for (const listener of this.#listeners) listener();
+  }
+
+  async #run<T>(command: (stepper: Stepper) => Promise<T>): Promise<T> {
+    if (this.loaded) return command(this.loaded);
+    await loadStepper();
+    return this.#run(command);
+  }
+
+  subscribe = (listener: () => void): void => void this.#listeners.push(listener);
+  stop = (): void => this.#selection.setState(null);
+  isActive = (): boolean => this.loaded?.isActive() ?? this.#selection.getState() !== null;
+  isSeeking = (): boolean => this.loaded?.isSeeking() ?? false;
+  moment = () => this.loaded?.moment() ?? null;
+  forward = () => this.#run((stepper) => stepper.forward());
+  followRead = () => this.#run((stepper) => stepper.followRead());
+  back = () => this.#run((stepper) => stepper.back());
+  undo = () => this.#run((stepper) => stepper.undo());
+  act = (act: Act) => this.#run((stepper) => stepper.act(act));
+  replaceRun = (run: Run) => this.#run((stepper) => stepper.replaceRun(run));
+}

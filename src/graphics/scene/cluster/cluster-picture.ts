@@ -1,0 +1,22 @@
+/**
+ * The one picture of the cluster: zones are bands, machines are rows, LSNs are columns, and the
+ * writer counts the acks. It is a function of a `ClusterModel`, a viewport and the displayed time.
+ */
+import type { MeasureText } from '../drawing/display-list.ts';
+import { cropToOpened } from './inside/crop.ts';
+import { layoutInterior } from './inside/interior.ts';
+import {
+  createRenderer,
+  type ClusterPicture as Picture,
+  type ClusterRenderer as Renderer,
+} from './painter.ts';
+
+export type ClusterPicture = Picture;
+export type ClusterRenderer = Renderer;
+
+/**
+ * Creates a renderer, which reuses what has not changed since its previous frame. Pass a new
+ * viewport object after fonts have loaded.
+ */
+export const createClusterRenderer = (measure: MeasureText): ClusterRenderer =>
+  createRenderer(measure, { crop: cropToOpened, layout: layoutInterior });

@@ -1,0 +1,13 @@
+/** What the small player needs only once the user steps through a request or opens a machine. */
+import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
+import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
+import { describeRecordOrigin, latestRecordTargets } from './record-origins.ts';
+import { steppingScreen } from './stepping-screen.ts';
+
+export const DETAILS = {
+  deriveClusterModel,
+  createClusterRenderer,
+  describeRecordOrigin,
+  latestRecordTargets,
+  steppingScreen,
+};

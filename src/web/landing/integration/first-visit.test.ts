@@ -1,0 +1,80 @@
+import { expect, it } from 'vitest';
+import { center, contains } from '../../../graphics/scene/drawing/geometry.ts';
+import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
+import { endOfInstant } from '../../../sim/engine/time.ts';
+import { OpenedChoice } from '../opened-choice.ts';
+import { layoutPage } from '../page-layout.ts';
+import { pictureOf } from '../picture.testkit.ts';
+import { type FirstScreen, openFirstScreen, reopen } from '../stepping.testkit.ts';
+
+const visit = (): FirstScreen => openFirstScreen(createHomeRun(), HOME_START_POSITION);
+const openedId = ({ presenter }: FirstScreen) => presenter.screen().model.opened?.id;
+
+it('reconstructs a page during playback without moving any machine', () => {
+  const { player, presenter } = visit();
+  const placed = () => pictureOf(presenter.screen()).hitTargets.map(({ x, y, w, h }) => [x, y, w, h]);
+  const before = placed();
+  let description = '';
+  while (!description.includes('reconstructs page') && player.position().timeUs < 15_000) {
+    player.seek(endOfInstant(player.position().timeUs + 50));
+    ({ description } = pictureOf(presenter.screen()));
+    expect(placed()).toEqual(before);
+  }
+  expect(description).toContain('B1 reconstructs page 24');
+});
+
+it('steps through the workload’s own read, and opens its node while it reconstructs', async () => {
+  const screen = visit();
+  await screen.presenter.showRead();
+  expect(screen.player.run().interventions).toEqual([]);
+  const opened = [openedId(screen)];
+  while (screen.seen().steps?.action === 'step') {
+    await screen.press();
+    opened.push(openedId(screen));
+  }
+  expect(opened).toEqual([undefined, 'B1', 'B1', undefined]);
+  await screen.presenter.back();
+  expect(screen.seen().detail).toContain('applied two redo records');
+  expect(reopen(screen).seen()).toEqual(screen.seen());
+  screen.presenter.opened.choose(null);
+  expect(openedId(screen)).toBeUndefined();
+});
+
+it('reads the first write back', async () => {
+  const screen = visit();
+  await screen.press(5);
+  expect(screen.seen().steps?.label).toBe('Read it back');
+  await screen.press(3);
+  expect(screen.seen().headline).toMatch(/reconstructs the page/);
+});
+
+it('steps through a read at any time of the first two minutes', async () => {
+  for (let timeUs = 11_000; timeUs < 70_000; timeUs += 2_300) {
+    const screen = openFirstScreen(createHomeRun(), endOfInstant(timeUs));
+    await screen.presenter.showRead();
+    expect(screen.seen().headline).toMatch(/^Read replica R1 needs page/);
+  }
+});
+
+it.each([
+  [1_440, 900],
+  [390, 844],
+])('offers a record’s origin beside the middle of its node at %i × %i', async (widthPx, heightPx) => {
+  const screen = visit();
+  await screen.press(5);
+  const { hitTargets } = pictureOf(screen.presenter.screen(), layoutPage({ widthPx, heightPx }));
+  const [node, record] = ['A1', 'log:A1'].map((id) => hitTargets.find((each) => each.id === id)!);
+  expect(contains(record!, center(node!))).toBe(false);
+  screen.presenter.showRecordOrigin(record!.id, record!.lsn!);
+  expect(screen.seen().headline).toBe('A1 received redo record 1015 from the writer.');
+});
+
+it('hands a machine that was opened early to the store, once', () => {
+  const saved: unknown[] = [];
+  const choice = new OpenedChoice(() => {});
+  choice.choose({ id: 'A1' });
+  for (let visits = 0; visits < 2; visits++) choice.saveWith((value) => saved.push(value));
+  choice.show({ id: 'B1' });
+  choice.choose(null);
+  expect(saved).toEqual([{ id: 'A1' }, null]);
+});

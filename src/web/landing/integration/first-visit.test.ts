@@ -17,7 +17,7 @@ it('reconstructs a page during playback without moving any machine', () => {
   let description = '';
   while (!description.includes('reconstructs page') && player.position().timeUs < 15_000) {
     player.seek(endOfInstant(player.position().timeUs + 50));
-    ({ description } = pictureOf(presenter.screen()));
+    description = pictureOf(presenter.screen()).description ?? '';
     expect(placed()).toEqual(before);
   }
   expect(description).toContain('B1 reconstructs page 24');

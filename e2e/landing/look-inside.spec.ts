@@ -29,7 +29,7 @@ const turnWheel = (page: Page, deltaY: number, check: () => Promise<void>) =>
 
 for (const [screen, fragment] of [
   ['the first screen', ''],
-  ['a question', '#q=6'],
+  ['a question', '#q=4'],
 ] as const)
   test.describe(screen, () => {
     test.beforeEach(async ({ page }) => {
@@ -49,7 +49,7 @@ for (const [screen, fragment] of [
       await expectOpened(page, 'B1');
       await expect(button(page, 'Restart B1')).toBeVisible();
       await page.evaluate(() => {
-        location.hash = '#q=2';
+        location.hash = '#q=7';
       });
       await expect(button(page, 'Look inside B1')).toBeVisible();
       await page.goBack();

@@ -1,4 +1,5 @@
 import type { ClusterTarget } from '../scene/cluster/display.ts';
+import { insetRect } from '../scene/drawing/geometry.ts';
 import type { EntityRef, HitTarget } from '../scene/drawing/picture.ts';
 import { findNearestInDirection, isArrowKey } from '../scene/drawing/spatial-navigation.ts';
 import { createButton, createElement, getText, setText } from './dom.ts';
@@ -69,7 +70,9 @@ export class HitTargetButtons<S extends HitTarget> {
     const from = this.targetOf(target);
     if (!from || !isArrowKey(key) || altKey || ctrlKey || metaKey || shiftKey) return;
     event.preventDefault();
-    const next = findNearestInDirection(this.#targets, from, key, (hitTarget) => hitTarget);
+    // A kill target touches its magnifier, but must not count as part of the magnifiers' column.
+    const boxOf = (hitTarget: S) => insetRect(hitTarget, 2, 0);
+    const next = findNearestInDirection(this.#targets, boxOf(from), key, boxOf);
     if (next) this.#buttons.get(next.id)?.focus();
   }
 

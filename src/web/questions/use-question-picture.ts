@@ -18,9 +18,6 @@ import { connectZoom, groupIdOf } from './picture-zoom.ts';
 import { hasLayoutMoved, outgoingScene, setOutgoingScene } from './scene-handover.ts';
 import { watchQuestion } from './use-question-content.ts';
 
-/** A picture may extend this far into the margin above its caption. */
-const OVERHANG_PX = 16;
-
 /** Detects a phone in landscape orientation, where the caption goes beside the picture. */
 const LANDSCAPE = { minWidthPx: 600, maxHeightPx: 480 };
 
@@ -74,7 +71,7 @@ function createPainter(app: AppServices, host: PictureHost<ClusterTarget>, stage
     start(viewport: QuestionViewport): () => void {
       // A resize is not animated.
       lastBoxes = null;
-      host.setVisibleHeight(Math.ceil(viewport.captionY) + OVERHANG_PX);
+      host.setVisibleHeight(Math.ceil(viewport.captionY));
       host.animateFrom(outgoingScene());
       return watchQuestion(app, (question) => paint(question, viewport));
     },

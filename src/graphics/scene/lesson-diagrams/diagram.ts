@@ -9,8 +9,6 @@ import type { QuestionViewport } from './question-viewport.ts';
  */
 export interface DiagramPicture extends Picture<ClusterTarget> {
   readonly boxes: Readonly<Record<string, Rect>>;
-  /** True if nothing extends under the caption, so the bottom of the picture need not fade out. */
-  readonly endsAboveCaption?: true;
 }
 
 /** Renders one frame. A layer that is returned as the same object as before is not repainted. */

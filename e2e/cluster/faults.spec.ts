@@ -29,8 +29,7 @@ async function pressUntil(page: Page, key: string, name: RegExp): Promise<void> 
 async function focusB2ByKeyboard(page: Page): Promise<void> {
   await pressUntil(page, 'Tab', /^(Clients|Availability Zone A)/);
   await page.keyboard.press('Control+End');
-  await pressUntil(page, 'ArrowUp', /^Storage node C2/);
-  await pressUntil(page, 'ArrowLeft', /^Storage node B2/);
+  await pressUntil(page, 'ArrowUp', /^Storage node B2/);
   await expect(node(page, 'B2')).toBeFocused();
 }
 

@@ -7,11 +7,13 @@
  * (`announcer.ts`), action previews (`act-previewer.ts`), breakpoints (`pause-on.ts`), and SQL
  * console results (`sql-outcome-tracker.ts`).
  */
+
 import { narrateEvent } from '../../sim/aurora/narration/narrate.ts';
 import type { NarrationLine } from '../../sim/aurora/narration/narration-line.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { describeEngineFault } from '../player/engine-fault-text.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import { currentWorkload } from '../run/workload.ts';
 import type { CheckerVerdict } from '../selectors/verdict.ts';
 import type { AppState, AppStore, EngineFault, PlayerSummary } from '../store/app-store.ts';
 import { createStatusSelector } from './current-status.ts';
@@ -25,6 +27,10 @@ const PERIOD_MS = 100;
  * refresh runs the selectors of every component.
  */
 const QUIET_PERIOD_MS = 500;
+/** The refresh interval while transactions overlap on screen, and no caption lasts long. */
+const LOADED_PERIOD_MS = 280;
+/** The number of transactions per second of wall-clock time from which playback is under load. */
+const LOAD_PER_SECOND = 1;
 /**
  * The refresh interval on the landing page. That page reads the player directly, so only screen
  * reader announcements depend on the summary.
@@ -138,9 +144,17 @@ export class SummaryFeed {
       player.rateUs() !== rateUs;
     const nowMs = frames.now();
     if (!isUrgent && nowMs - this.#lastTickMs < periodMs) return;
-    const isQuiet = !isUrgent && state === 'playing' && story === null && player.count() === count;
-    if (isQuiet && nowMs - this.#lastRefreshMs < QUIET_PERIOD_MS) this.#tick(nowMs);
+    const canWait = !isUrgent && state === 'playing' && story === null;
+    if (canWait && nowMs - this.#lastRefreshMs < this.#refreshPeriodMs(count)) this.#tick(nowMs);
     else this.refresh();
+  }
+
+  /** Returns how long playback may go without a refresh. `count` is that of the last refresh. */
+  #refreshPeriodMs(count: number): number {
+    const { player } = this.#deps;
+    if (player.count() === count) return QUIET_PERIOD_MS;
+    const { on, perSecond } = currentWorkload(player);
+    return on && (perSecond * player.rateUs()) / 1e6 >= LOAD_PER_SECOND ? LOADED_PERIOD_MS : 0;
   }
 
   #buildSummary(): PlayerSummary {

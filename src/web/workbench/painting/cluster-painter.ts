@@ -53,6 +53,8 @@ export class ClusterPainter {
   onResize = noop;
   /** Called after drawing, if the model or the layout has changed. */
   onFrame: (frame: PaintedFrame) => void = noop;
+  /** Set this when the caption is refreshed, so that under load the picture changes with it. */
+  hasNewCaption = false;
   readonly #element = document.createElement('div');
   readonly #fade = createCrossFade();
   readonly #player: RunPlayer;
@@ -148,7 +150,13 @@ export class ClusterPainter {
     const player = this.#player;
     const { reducedMotion, moreContrast = false } = options;
     const [isPlaying, rateUs] = [player.state() === 'playing', player.rateUs()];
-    const playback = { isPlaying, rateUs, nowMs: performance.now() };
+    const playback = {
+      isPlaying,
+      rateUs,
+      nowMs: performance.now(),
+      hasNewCaption: this.hasNewCaption,
+    };
+    this.hasNewCaption = false;
     const { view, groupId, model, display } = this.#reader.read(options, playback);
     const frame = { theme, shownUs: player.shownUs(), isPlaying, rateUs };
     const picture = render(model, viewport, { ...display, ...frame, reducedMotion, moreContrast });

@@ -38,6 +38,8 @@ interface Playback {
   readonly rateUs: Micros;
   /** The frame's wall-clock time, relative to any fixed origin. */
   readonly nowMs: number;
+  /** False if the caption has not been refreshed for this frame. */
+  readonly hasNewCaption?: boolean;
 }
 
 /** The parts of a frame that change only with an event or a choice. */
@@ -48,8 +50,11 @@ export interface FrameContent {
   readonly display: Pick<ClusterDisplay, 'emphases' | 'isFollowed' | 'messageLabels'>;
 }
 
-/** Under load, only the streams move in every frame. The rest is updated at this interval. */
-const LOADED_UPDATE_MS = 200;
+/**
+ * Under load, only the streams move in every frame. The rest is updated together with the caption,
+ * but not sooner than `min` or later than `max`.
+ */
+const LOADED_UPDATE_MS = { min: 200, max: 400 };
 /** The fastest playback rate at which a page read is on screen long enough to be followed. */
 const FOLLOW_READ_MAX_RATE_US = 2_000;
 const MESSAGE_LABELS = { few: 'few', usual: 'contents' } as const;
@@ -75,8 +80,9 @@ export class FrameReader {
     const { isPlaying, rateUs, nowMs } = playback;
     const inputs = [choices, isPlaying, rateUs, this.#player.run()];
     const last = this.#last?.inputs.every((each, k) => each === inputs[k]) ? this.#last : null;
+    const waitMs = LOADED_UPDATE_MS[playback.hasNewCaption === false ? 'max' : 'min'];
     const lastScale = last?.content.model.log.lsnsPerColumn ?? 1;
-    if (last && lastScale > 1 && nowMs - last.atMs < LOADED_UPDATE_MS) return last.content;
+    if (last && lastScale > 1 && nowMs - last.atMs < waitMs) return last.content;
     const view = this.#player.view();
     const lsnsPerColumn = this.#logScale(view, rateUs, isPlaying);
     if (last?.content.view === view && lastScale === lsnsPerColumn) return last.content;

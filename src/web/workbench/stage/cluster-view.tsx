@@ -101,7 +101,10 @@ function useClusterPainter(element: RefObject<HTMLElement | null>) {
       painter.setOptions({ ...next, reducedMotion, moreContrast, isTouch });
     };
     update();
-    return store.subscribe(update);
+    return store.subscribe((now, before) => {
+      if (now.summary !== before.summary) painter.hasNewCaption = true;
+      update();
+    });
   }, [painter, store, reducedMotion, moreContrast, isTouch]);
   return { painter, viewport, grid };
 }

@@ -2,6 +2,7 @@ import { memo, useMemo } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import type { Rect } from '../../../graphics/scene/drawing/display-list.ts';
+import { isDeepEqual } from '../../../graphics/scene/drawing/same-items.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { APPLICATION_ID } from '../../../sim/database/statements/connections.ts';
 import { useAppState, useClusterValue, usePage } from '../../kit/hooks/page.ts';
@@ -50,8 +51,8 @@ interface EntityCellProps {
 }
 
 /**
- * The buttons for one entity. Memoized because its props rarely change during playback, so it does
- * not re-render on every run summary.
+ * The buttons for one entity. Memoized by value, so that it does not re-render with every run
+ * summary, or when another button moves.
  */
 export const EntityCell = memo(function Cell(props: EntityCellProps) {
   const { target, name, isTabStop, isApplication, isBlocked, previewPlacement } = props;
@@ -132,7 +133,7 @@ export const EntityCell = memo(function Cell(props: EntityCellProps) {
       {target.openButton ? <OpenButton id={target.id} box={target.openButton} /> : null}
     </div>
   );
-});
+}, isDeepEqual);
 
 interface IconButtonProps {
   readonly id: string;

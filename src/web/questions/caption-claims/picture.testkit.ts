@@ -79,7 +79,10 @@ const PICTURE_CLAIMS: readonly (readonly [
     /old page and (\w+) newer redo record/,
     (d, [, n]) => countItems(d, RECORD_ID_PATTERN) === parseCount(n),
   ],
-  [/^\w+ has an old page.*Both are on its disk/, (d) => showsLabels(d, 'on disk', 'not in memory')],
+  [
+    /^\w+ has an old page.*Both are on its disk/,
+    (d) => showsLabels(d, 'on disk') && countItems(d, /^inside\.stored$/) === 1,
+  ],
   [
     /It applied (\w+) records? to (?:(\w+) rows? of )?the old page/,
     (d, [, records, rows = records]) =>

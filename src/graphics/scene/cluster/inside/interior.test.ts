@@ -180,7 +180,7 @@ describe('an opened page', () => {
     const run = startRun();
     run.cluster.runTo(14);
     const before = draw(run.until('page-requested'), READ);
-    expect(before.texts).toContain('not in memory');
+    expect(before.texts).toContain('not loaded');
     for (const count of [1, 2, 3]) {
       const source = run.until('record-applied');
       const { rowsOf, targets } = draw(source, READ);

@@ -7,17 +7,15 @@ import { pathRound } from 'd3-path';
 import type {
   NodeInterior,
   OpenedPage,
-  PageRecord,
 } from '../../../../analysis/cluster-model/interior-model.ts';
 import type { LogModel, NodeModel } from '../../../../analysis/cluster-model/model.ts';
-import type { Rect } from '../../drawing/display-list.ts';
-import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
+import { bottom, center, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { ClusterTarget, FrameDisplay } from '../display.ts';
 import { DASH, drawRecordMark, font } from '../marks.ts';
 import { describeOpenedPage } from './describe.ts';
 import type { InteriorDrawing, InteriorFrame } from './frame.ts';
-import { placeColumns } from './log-columns.ts';
+import { type Link, layoutPage, type PageLayout } from './page-layout.ts';
 import {
   backTarget,
   drawArrow,
@@ -26,85 +24,12 @@ import {
   drawTier,
   Labels,
   labelTier,
-  layoutSheet,
   mono,
   pageName,
   putHeadline,
-  rowBox,
   SMALL_FONT,
   STRONG_FONT,
 } from './parts.ts';
-
-/** A record in the log, with the row that it changes if that row has room. */
-interface Link extends PageRecord {
-  readonly x: number;
-  readonly row: Rect | null;
-}
-
-const EARLIER_PITCH_PX = 18;
-
-/** Places the page's records that are older than the columns in view, to the left of those. */
-function placeRecords({ records }: OpenedPage, log: LogModel, frame: InteriorFrame, span: Rect) {
-  const lsns = log.lsnsPerColumn === 1 ? log.columns.map(({ lsn }) => lsn) : [];
-  const maxCount = Math.floor(span.w / EARLIER_PITCH_PX);
-  const shown = records.slice(-maxCount);
-  // Each record that needs a place of its own may push another column out of view.
-  for (let count = 0; ; count++) {
-    const pitch = clamp((span.w - 20) / (count + 3), EARLIER_PITCH_PX, 40);
-    const used = count === 0 ? 0 : count * pitch + 10;
-    const xs = placeColumns(frame, lsns.length, { x: span.x + used, w: span.w - used });
-    const columnX = (lsn: number) => xs[lsns.indexOf(lsn)] ?? null;
-    const earlier = shown.filter(({ lsn }) => columnX(lsn) === null);
-    if (earlier.length > count) continue;
-    const placed = shown.map((record) => ({
-      ...record,
-      x: columnX(record.lsn) ?? span.x + earlier.indexOf(record) * pitch,
-    }));
-    return { xs, placed, breakX: earlier.length > 0 ? span.x + used - pitch / 2 - 4 : null };
-  }
-}
-
-function layoutPage(page: OpenedPage, log: LogModel, frame: InteriorFrame) {
-  const { body } = frame;
-  const isShort = body.h < 150;
-  const sheetW = clamp(Math.round(body.w * 0.25), 104, 156);
-  const memory = { ...body, w: sheetW + 16 };
-  const disk = rect(right(memory) + 8, body.y, body.w - memory.w - 8, body.h);
-  const headH = isShort ? 20 : 28;
-  const markH = body.h < 210 ? 16 : 26;
-  const logY = bottom(body) - markH / 2 - (isShort ? 4 : 22);
-  const sheetH = logY - markH / 2 - (body.h < 210 ? 2 : 26) - body.y - headH;
-  const area = rect(memory.x + 8, body.y + headH, sheetW, sheetH);
-  const { lines } = page.built ?? page.stored;
-  const removed = page.stored.lines.filter(({ id }) => !lines.some((line) => line.id === id));
-  const changedIds = page.records.map(({ lineId }) => lineId);
-  const built = layoutSheet(area, [...lines, ...removed], changedIds);
-  // A narrow disk has room for the title of the stored version, but not for its rows.
-  const hasStoredRows = disk.w >= sheetW + 190;
-  const storedW = hasStoredRows ? sheetW : 104;
-  const storedBox = { ...built.box, x: right(disk) - storedW - 8, w: storedW };
-  const stored = hasStoredRows
-    ? { ...built, box: storedBox }
-    : { ...built, box: { ...storedBox, h: built.titleH }, ids: [] };
-  const endX = hasStoredRows ? storedBox.x - 12 : right(disk) - 22;
-  const span = rect(disk.x + 24, logY, endX - disk.x - 24, 0);
-  const { xs, placed, breakX } = placeRecords(page, log, frame, span);
-  const links: Link[] = placed.map((record) => ({ ...record, row: rowBox(built, record.lineId) }));
-  return {
-    memory,
-    disk,
-    headY: body.y + headH / 2 + 1,
-    markH,
-    logY,
-    built,
-    stored,
-    xs,
-    links,
-    breakX,
-  };
-}
-
-type PageLayout = ReturnType<typeof layoutPage>;
 
 /** Draws a ribbon from the top of a record to its row. `progress` is the fraction that it covers. */
 function drawRibbon(pen: Pen, { logY, markH }: PageLayout, { lsn, x, row }: Link, progress = 1) {
@@ -176,14 +101,7 @@ function labelChanges(
   }
 }
 
-function drawLog(
-  pen: Pen,
-  labels: Labels,
-  layout: PageLayout,
-  row: NodeModel,
-  log: LogModel,
-  { readPoint }: OpenedPage,
-) {
+function drawLog(pen: Pen, labels: Labels, layout: PageLayout, row: NodeModel, _log: LogModel) {
   const { colors } = pen;
   const { disk, logY, markH, xs, links, breakX } = layout;
   const endX = Math.max(...xs.map((x) => x ?? 0), ...links.map(({ x }) => x), disk.x + 60) + 14;
@@ -203,20 +121,36 @@ function drawLog(
   const below = { face: SMALL_FONT, align: 'center', within: disk } as const;
   const labelY = logY + markH / 2 + 10;
   for (const { lsn, x, state } of links) {
-    drawRecordMark(pen, `lsn-${lsn}`, state === 'later' ? 'beyond gap' : 'pending', size(x));
+    drawRecordMark(
+      pen,
+      `${state === 'later' ? 'skipped' : 'lsn'}-${lsn}`,
+      state === 'later' ? 'beyond gap' : 'pending',
+      size(x),
+    );
     labels.put([`${lsn}`], x, labelY, { ...below, fill: colors.redoText });
   }
-  const last = log.columns.findLastIndex(({ lsn }) => lsn <= (readPoint ?? 0));
-  const pointX = xs[last];
-  if (pointX != null) {
-    const x = pointX + 10;
-    const line = [x, logY - markH / 2 - 3, x, logY + markH / 2 + 3];
-    pen.lines('read-point', 'mark', line, { stroke: colors.pageStroke, width: 2 });
-    const wordings = [`read point ${readPoint}`, 'read point'];
-    const style = { face: font(12, 600), fill: colors.pageText, within: disk };
-    labels.put(wordings, x + 9, labelY, style);
-  }
   labels.put(['redo log', 'log'], endX + 8, logY, { within: disk });
+}
+
+/** Marks the read point on the log. Its label moves to the top of the disk if it has no room there. */
+function drawReadPoint(
+  pen: Pen,
+  labels: Labels,
+  layout: PageLayout,
+  log: LogModel,
+  readPoint: number,
+): void {
+  const { disk, headY, logY, markH, xs } = layout;
+  const wordings = [`read point ${readPoint}`];
+  const style = { face: font(12, 600), fill: pen.colors.pageText, within: disk };
+  const columnX = xs[log.columns.findLastIndex(({ lsn }) => lsn <= readPoint)];
+  if (columnX != null) {
+    const x = columnX + 10;
+    const line = [x, logY - markH / 2 - 3, x, logY + markH / 2 + 3];
+    pen.lines('read-point', 'mark', line, { stroke: pen.colors.pageStroke, width: 2 });
+    if (labels.put(wordings, x + 9, logY + markH / 2 + 10, style)) return;
+  }
+  labels.put(wordings, right(disk) - 10, headY, { ...style, align: 'right' });
 }
 
 function drawPages(
@@ -238,8 +172,7 @@ function drawPages(
     title: storedTitle,
     stroke: colors.muted,
   });
-  const absent =
-    node.state === 'running' ? [page.isLoading ? 'loading' : 'not in memory', 'absent'] : ['lost'];
+  const absent = node.state === 'running' ? [page.isLoading ? 'loading' : 'not loaded'] : ['lost'];
   drawSheet(pen, labels, 'built', built, page.built, {
     title: page.built ? versionAt(page.built.lsn) : absent,
     stroke: page.built || page.isLoading ? colors.pageText : colors.faint,
@@ -286,20 +219,19 @@ export function layoutPageInterior(
     labelTier(pen, labels, 'memory', { x: memory.x + 15, y: headY });
     labelTier(pen, labels, 'disk', { x: disk.x + 15, y: headY });
     if (node.isPageChosen) drawBackButton(pen, labels, frame);
-    const names = pageName(page.stored);
-    const asOf = page.readPoint === null ? [] : [`${names[0]}, read point ${page.readPoint}`];
-    putHeadline(labels, frame, [...asOf, ...names], {
+    putHeadline(labels, frame, pageName(page.stored), {
       face: STRONG_FONT,
       fill: pen.colors.pageText,
     });
+    drawChanges(pen, labels, layout);
+    drawLog(pen, labels, layout, row, log);
+    if (page.readPoint !== null) drawReadPoint(pen, labels, layout, log, page.readPoint);
     if (page.versionCount > 1)
       labels.put([`${page.versionCount} versions`], right(disk) - 10, headY, {
         face: SMALL_FONT,
         align: 'right',
       });
     drawPages(pen, labels, layout, node, page);
-    drawChanges(pen, labels, layout);
-    drawLog(pen, labels, layout, row, log, page);
   };
   const drawMotion = (pen: Pen, { shownUs, reducedMotion }: FrameDisplay): void => {
     const { applying } = page;

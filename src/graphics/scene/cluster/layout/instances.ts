@@ -5,6 +5,8 @@ import type { ClusterShape, Frame, InstancePlace, ZonePlace } from './types.ts';
 
 const MAX_WRITER_PX = 148;
 const MAX_REPLICA_PX = 100;
+/** The count is at least as wide as the word “replies”. */
+const MIN_COUNT_PX = 50;
 const MIN_CHIP = { w: 44, h: 20 };
 const GAP_PX = 5;
 /** The width of the writer's name and both of its icons. */
@@ -60,11 +62,14 @@ function placeWriter(
     const count = rect(box.x + 4, box.y + 27, box.w - 8, box.h - 30);
     return { ...base, ...text, note: null, pages: null, count };
   }
-  const maxW = Math.max(44, Math.min(box.w * 0.5, box.w - WRITER_TEXT_PX));
+  const maxW = Math.max(MIN_COUNT_PX, Math.min(box.w * 0.5, box.w - WRITER_TEXT_PX));
   const largest = Math.min(box.h + 2 * overhangPx, maxW / HEXAGON_ASPECT);
   // Only a hexagon that holds its own unit may overhang. A smaller one has its unit under or beside it.
   const h = largest >= MIN_OVERHANGING_PX ? largest : box.h - 6;
-  const w = Math.min(maxW, Math.max(h * HEXAGON_ASPECT, box.w < 180 ? 44 : MIN_OVERHANGING_PX));
+  const w = Math.min(
+    maxW,
+    Math.max(h * HEXAGON_ASPECT, box.w < 180 ? MIN_COUNT_PX : MIN_OVERHANGING_PX),
+  );
   const count = rect(right(box) - w - (isNarrow ? 2 : 8), box.y + (box.h - h) / 2, w, h);
   const text = placeText(box, count.x - box.x, 21);
   return { ...base, ...text, pages: placePages(box, text.note, true), count };

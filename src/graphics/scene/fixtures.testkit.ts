@@ -32,7 +32,7 @@ export const DEFAULT_CLUSTER_SHAPE: ClusterShape = { hostsPerZone: 4, replicas: 
  * Returns the storage node for a protection group's slot. Each group uses two adjacent nodes per
  * AZ, and the next group uses the next two.
  */
-export function hostOfSlot(group: number, slot: Slot, { hostsPerZone }: ClusterShape): string {
+function hostOfSlot(group: number, slot: Slot, { hostsPerZone }: ClusterShape): string {
   const second = SLOTS.indexOf(slot) % 2;
   return `${azOfSlot(slot)}${((group * 2 + second) % hostsPerZone) + 1}`;
 }

@@ -56,22 +56,6 @@ export const serializeScene = (scene: Scene): string =>
   LAYERS.flatMap((layer) => [`— ${layer}`, ...formatLayer(scene, layer)]).join('\n');
 
 /**
- * Returns the serialized items that are new or changed in `to`, and the IDs of those removed from
- * `from`.
- */
-export const diffScenes = (from: Scene, to: Scene): string =>
-  LAYERS.flatMap((layer) => {
-    const before = new Set(formatLayer(from, layer));
-    const ids = new Set(to[layer].map(({ id }) => id));
-    const removed = from[layer].flatMap(({ id }) => (ids.has(id) ? [] : [id]));
-    return [
-      `— ${layer}`,
-      ...(removed.length > 0 ? [`without ${removed.join(', ')}`] : []),
-      ...formatLayer(to, layer).filter((line) => !before.has(line)),
-    ];
-  }).join('\n');
-
-/**
  * Returns the IDs of items that differ between the dark and light scenes in more than theme colors
  * and opacity.
  */

@@ -1,6 +1,3 @@
-/**
- * Two stress fixtures: one with every node state and message kind, and one with a large cluster.
- */
 import type { ClusterView, HostView } from '../../sim/aurora/view/view.ts';
 import {
   DEFAULT_CLUSTER_SHAPE,
@@ -60,7 +57,3 @@ export function allStatesView(): ClusterView {
     ),
   };
 }
-
-/** Returns a cluster with eight storage nodes per AZ and fifteen replicas. */
-export const largeClusterView = (): ClusterView =>
-  idleClusterView({ hostsPerZone: 8, replicas: 15, groups: 12 });

@@ -2,6 +2,7 @@ import { deriveWorkbenchModel } from '../../analysis/cluster-model/workbench-mod
 import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
 import { plotContextOf } from '../../app/selectors/plot-context.ts';
 import type { ViewTab } from '../../app/store/views.ts';
+import { focusedGroupOfStep } from '../../app/story/step-setup.ts';
 import { renderSceneSvg, type SharedSvgContent } from '../../graphics/render/svg-painter.ts';
 import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
@@ -15,7 +16,7 @@ import { computeTimeRange } from '../../graphics/scene/metrics/time-range.ts';
 import { renderSpacetimeDiagram } from '../../graphics/scene/spacetime/diagram.ts';
 import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
 import type { StoryStep } from '../../lessons/steps/step.ts';
-import { troubledGroupId } from '../../status/cluster/status-group.ts';
+import { statusGroupId, troubledGroupId } from '../../status/cluster/status-group.ts';
 import { estimateTextWidth } from './font-metrics.ts';
 import type { RecordedStep } from './recorder.ts';
 import type { ThemeVariables } from './theme-variables.ts';
@@ -103,15 +104,17 @@ function buildStepScene(recorded: RecordedStep, theme: ColorScheme): Scene {
     case 'metrics':
       return buildMetricsFigure(recorded, viewport);
     case 'cluster':
-      return buildClusterFigure(recorded, group, viewport);
+      return buildClusterFigure(recorded, viewport);
   }
 }
 
 function buildClusterFigure(
   { step, view, recorder }: RecordedStep,
-  groupId: number,
   { theme, measure, ...size }: Viewport,
 ): Scene {
+  // The figure follows the same protection group as the app does at the end of the step.
+  const focus = focusedGroupOfStep(step);
+  const groupId = typeof focus === 'number' ? focus : statusGroupId(view);
   const model = deriveWorkbenchModel(recorder.clusterSource(view, groupId), {
     opened: step.opens ?? null,
   });

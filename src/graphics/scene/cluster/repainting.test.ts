@@ -3,6 +3,7 @@ import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-mode
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
 import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
 import { estimateTextWidth } from '../measure.testkit.ts';
+import { findThemeMismatches } from '../scene-snapshot.testkit.ts';
 import { sceneItems, VIEWPORT_SIZES } from '../texts.testkit.ts';
 import { createClusterRenderer } from './cluster-picture.ts';
 import { clusterViewportIn } from './viewport.ts';
@@ -56,5 +57,13 @@ it('draws only finite numbers', () => {
     expect(values.filter((value) => typeof value === 'number' && !Number.isFinite(value))).toEqual(
       [],
     );
+  }
+});
+
+it('differs between the themes only by color', () => {
+  for (const model of MODELS) {
+    const sceneIn = (theme: 'dark' | 'light') =>
+      createClusterRenderer(estimateTextWidth)(model, VIEWPORT, { ...DISPLAY, theme }).scene;
+    expect(findThemeMismatches(sceneIn('dark'), sceneIn('light'))).toEqual([]);
   }
 });

@@ -2,7 +2,7 @@ import type { FlightView } from '../../../sim/aurora/view/view.ts';
 import type { Micros } from './view-types.ts';
 
 /** Returns the fraction of the message's flight time that has elapsed, from 0 to 1. */
-export const flightTimeFraction = ({ sentUs, dueUs }: FlightView, atUs: Micros): number =>
+const flightTimeFraction = ({ sentUs, dueUs }: FlightView, atUs: Micros): number =>
   dueUs <= sentUs ? 1 : Math.max(0, Math.min(1, (atUs - sentUs) / (dueUs - sentUs)));
 
 /**

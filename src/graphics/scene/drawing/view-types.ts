@@ -1,9 +1,4 @@
-import type {
-  ClusterView,
-  GroupView,
-  PageRebuildView,
-  TransactionView,
-} from '../../../sim/aurora/view/view.ts';
+import type { ClusterView, GroupView, TransactionView } from '../../../sim/aurora/view/view.ts';
 
 /**
  * Aliases for types that are defined in layers that scene code may not import. They are derived
@@ -12,4 +7,3 @@ import type {
 export type Lsn = GroupView['pgcl'];
 export type TxnId = TransactionView['txn'];
 export type Micros = ClusterView['timeUs'];
-export type RebuildRow = PageRebuildView['rows'][number];

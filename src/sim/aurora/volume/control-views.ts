@@ -86,7 +86,7 @@ export interface ReplacementView {
 /** The phases of a failover (SIGMOD'17 §5). Their durations are a protocol choice. */
 export type FailoverPhase = 'detecting' | 'electing' | 'recovering' | 'reconnecting';
 
-export interface FailoverView {
+interface FailoverView {
   readonly phase: FailoverPhase;
   /** The writer that is being replaced. */
   readonly from: ActorId;

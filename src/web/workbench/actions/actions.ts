@@ -22,6 +22,14 @@ const selectAction = (kind: EntityRef['kind'], id: string | number, name: string
   effect: { select: { kind, id: String(id) } },
 });
 
+/** A small card has no space for its own magnifier. */
+const openAction = (id: string): MenuAction => ({
+  id: 'open',
+  group: 'Inspect',
+  label: 'Look inside',
+  effect: { open: id },
+});
+
 const goToAction = (label: string, goTo: WriteMilestone): MenuAction => ({
   id: `go to ${goTo.kind}`,
   group: 'Inspect',
@@ -78,13 +86,18 @@ function unsortedActionsFor(view: ClusterView, { kind, id }: EntityRef): readonl
         ...(segment && others.length === 0
           ? [selectAction('segment', segment.id, 'its segment')]
           : []),
+        openAction(id),
       ];
     }
     case 'instance': {
       const instance = view.instances.find((each) => each.id === id);
       if (!instance) return [];
       const { az, role } = instance;
-      return [...actionsForKinds(view, id, 'instance', role), selectAction('zone', az, `AZ ${az}`)];
+      return [
+        ...actionsForKinds(view, id, 'instance', role),
+        selectAction('zone', az, `AZ ${az}`),
+        openAction(id),
+      ];
     }
     case 'segment':
       return segmentActions(view, id);

@@ -32,6 +32,7 @@ export interface MenuAction {
     | { readonly act: Act | null }
     | { readonly select: EntityRef }
     | { readonly focusGroup: number }
+    | { readonly open: string }
     | { readonly follow: number }
     | { readonly goTo: WriteMilestone };
 }

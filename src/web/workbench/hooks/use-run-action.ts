@@ -26,12 +26,18 @@ export function useRunMenuAction(): (action: MenuAction) => void {
       if (disabledReason) toast(disabledReason, { tone: 'problem' });
       else if ('select' in effect) select(effect.select);
       else if ('focusGroup' in effect) setFocusGroup(effect.focusGroup);
+      else if ('open' in effect) openInCluster(page, effect.open);
       else if ('follow' in effect) followTxn(effect.follow);
       else if ('goTo' in effect) seekToMilestone(page, effect.goTo);
       else if (effect.act) performActWithToast(page.player, page.store, effect.act);
     },
     [page],
   );
+}
+
+function openInCluster({ store }: PageServices, id: string): void {
+  store.getState().setTab('cluster');
+  store.getState().setOpened({ id });
 }
 
 function seekToMilestone({ player, store }: PageServices, milestone: WriteMilestone): void {

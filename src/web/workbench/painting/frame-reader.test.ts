@@ -60,10 +60,9 @@ describe('following', () => {
   });
 
   it('a page read lights only its instance and its storage node', async () => {
-    const { player, read, seek } = await open(findPresetRun('unread-own-write')!);
+    const { read, seek } = await open(findPresetRun('unread-own-write')!);
     await seek(RunSource.fromStart('unread-own-write').until('page-base').source().view.timeUs - 1);
-    const request = player.view().flights.find(({ kind }) => kind === 'page-request');
-    expect(litIds(read().model).split(' ').sort()).toEqual([request?.toHost, 'R1']);
+    expect(litIds(read().model)).toBe('R1 B3');
   });
 });
 

@@ -31,7 +31,7 @@ export type GridTarget = EntityTarget | ClusterTarget;
 export interface Grid {
   /** The client and the protection groups, then one row for each zone, and then the services. */
   readonly rows: readonly (readonly GridTarget[])[];
-  /** The writer's count, and the protection group that it is for. */
+  /** The writer's count and its protection group, unless that group has a button of its own. */
   readonly count: { readonly box: Rect; readonly groupId: number } | null;
 }
 
@@ -163,16 +163,14 @@ export function placeGrid(frame: PaintedFrame, isTouch: boolean): Grid {
     const box = layout.services.get(id);
     return box ? entityTarget('service', id, { ...box, h: Math.max(box.h, minPx) }) : [];
   });
+  const groups: readonly EntityTarget[] = magnify(groupTargets(frame, minPx));
   const { client, group } = boxes;
   return {
     rows: [
-      [
-        ...(client ? [entityTarget('client', 'clients', expand(client, minPx))] : []),
-        ...magnify(groupTargets(frame, minPx)),
-      ],
+      [...(client ? [entityTarget('client', 'clients', expand(client, minPx))] : []), ...groups],
       ...zones,
       magnify(services),
     ].filter((row) => row.length > 0),
-    count: group ? { box: group, groupId } : null,
+    count: group && groups.every(({ isCount }) => isCount) ? { box: group, groupId } : null,
   };
 }

@@ -34,9 +34,9 @@ export function Legend() {
           onClick={() => store.getState().setLegend(false)}
         />
       </span>
-      {view === 'cluster' ? <ClusterLegendList /> : null}
       {entries ? <ViewLegendList entries={entries} theme={theme} /> : null}
       {note ? <p>{note}</p> : null}
+      {view === 'cluster' ? <ClusterLegendList /> : null}
     </section>
   );
 }

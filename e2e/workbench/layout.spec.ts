@@ -30,7 +30,8 @@ test('on a phone, selecting a node shows its actions', async ({ page }) => {
   await page.goto('/');
   await page.getByRole('button', { name: /^Storage node B2/ }).click({ position: { x: 8, y: 8 } });
   await expect(page.getByRole('tab', { name: 'Inspect' })).toHaveAttribute('aria-selected', 'true');
-  await expect(page.getByRole('button', { name: /^Kill B2/ })).toBeInViewport({ ratio: 1 });
+  const actions = page.getByRole('group', { name: 'Actions' });
+  await expect(actions.getByRole('button', { name: /^Kill B2/ })).toBeInViewport({ ratio: 1 });
 });
 
 test('on a phone, the diagram gets most of the screen', async ({ page }) => {

@@ -11,7 +11,7 @@ test.describe('on a first visit', () => {
     [1440, 900],
     [390, 844],
   ] as const) {
-    test(`the workbench stays within 47 controls and 110 words at ${width} × ${height}`, async ({
+    test(`the workbench stays within 57 controls and 110 words at ${width} × ${height}`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height });
@@ -21,7 +21,8 @@ test.describe('on a first visit', () => {
       await expect(page.getByRole('grid', { name: 'Cluster' })).toBeVisible();
       await expect(page.getByRole('slider', { name: 'Time' })).toBeVisible();
       await waitUntilSettled(page);
-      expect(await countVisibleControls(page)).toBeLessThanOrEqual(47);
+      // These include a magnifier for each of the nine machines, the control plane and S3.
+      expect(await countVisibleControls(page)).toBeLessThanOrEqual(57);
       expect(await countVisibleWords(page)).toBeLessThanOrEqual(110);
     });
   }

@@ -67,3 +67,13 @@ it('differs between the themes only by color', () => {
     expect(findThemeMismatches(sceneIn('dark'), sceneIn('light'))).toEqual([]);
   }
 });
+
+it.each([1, 30, 60, 90])('draws no negative radius in a picture that is %i px high', (heightPx) => {
+  const viewport = clusterViewportIn({ widthPx: 320, heightPx });
+  for (const model of MODELS) {
+    const items = sceneItems(
+      createClusterRenderer(estimateTextWidth)(model, viewport, DISPLAY).scene,
+    );
+    expect(items.filter((item) => 'r' in item && (item.r ?? 0) < 0)).toEqual([]);
+  }
+});

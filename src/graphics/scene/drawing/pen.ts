@@ -48,6 +48,9 @@ export function truncateToWidth(
   return '';
 }
 
+/** A layout with no space left has negative sizes, and a canvas throws on a negative radius. */
+const validRadius = (r: number): number => Math.max(0, r);
+
 /**
  * Collects the display items of one layer. Each item is tagged with the current `owner`, the ID of
  * the entity being drawn.
@@ -100,11 +103,11 @@ export class Pen {
     alpha?: number,
   ): void {
     const { x, y, w, h } = box;
-    this.#add({ kind: 'rect', id: name, role, x, y, w, h, r, ...style }, alpha);
+    this.#add({ kind: 'rect', id: name, role, x, y, w, h, r: validRadius(r), ...style }, alpha);
   }
 
   circle(name: string, role: ItemRole, x: number, y: number, r: number, style: PaintStyle): void {
-    this.#add({ kind: 'circle', id: name, role, x, y, r, ...style });
+    this.#add({ kind: 'circle', id: name, role, x, y, r: validRadius(r), ...style });
   }
 
   path(
@@ -148,7 +151,19 @@ export class Pen {
   hatch(name: string, box: Rect, r: number, stroke: string, alpha: number, pitch = 6): void {
     const { x, y, w, h } = box;
     this.#add(
-      { kind: 'hatch', id: name, role: 'state', x, y, w, h, r, stroke, pitch, width: 1.5 },
+      {
+        kind: 'hatch',
+        id: name,
+        role: 'state',
+        x,
+        y,
+        w,
+        h,
+        r: validRadius(r),
+        stroke,
+        pitch,
+        width: 1.5,
+      },
       alpha,
     );
   }

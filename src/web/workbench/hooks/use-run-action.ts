@@ -22,22 +22,23 @@ export function useRunMenuAction(): (action: MenuAction) => void {
   const page = usePage();
   return useCallback(
     ({ effect, disabledReason }) => {
-      const { select, setFocusGroup, followTxn, toast } = page.store.getState();
-      if (disabledReason) toast(disabledReason, { tone: 'problem' });
-      else if ('select' in effect) select(effect.select);
-      else if ('focusGroup' in effect) setFocusGroup(effect.focusGroup);
-      else if ('open' in effect) openInCluster(page, effect.open);
-      else if ('follow' in effect) followTxn(effect.follow);
-      else if ('goTo' in effect) seekToMilestone(page, effect.goTo);
-      else if (effect.act) performActWithToast(page.player, page.store, effect.act);
+      if (disabledReason) page.store.getState().toast(disabledReason, { tone: 'problem' });
+      else runEffect(page, effect);
     },
     [page],
   );
 }
 
-function openInCluster({ store }: PageServices, id: string): void {
-  store.getState().setTab('cluster');
-  store.getState().setOpened({ id });
+function runEffect(page: PageServices, effect: MenuAction['effect']): void {
+  const { select, setFocusGroup, followTxn, setTab, setOpened } = page.store.getState();
+  if ('select' in effect) select(effect.select);
+  else if ('focusGroup' in effect) setFocusGroup(effect.focusGroup);
+  else if ('follow' in effect) followTxn(effect.follow);
+  else if ('goTo' in effect) seekToMilestone(page, effect.goTo);
+  else if ('open' in effect) {
+    setTab('cluster');
+    setOpened({ id: effect.open });
+  } else if (effect.act) performActWithToast(page.player, page.store, effect.act);
 }
 
 function seekToMilestone({ player, store }: PageServices, milestone: WriteMilestone): void {

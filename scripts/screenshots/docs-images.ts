@@ -25,6 +25,14 @@ const pauseDuringWrite = (page: Page): Promise<void> =>
     await window.redoscope?.seek(3_458);
   });
 
+async function openNode(page: Page): Promise<void> {
+  await pauseDuringWrite(page);
+  await page.getByRole('button', { name: 'Look inside B1' }).press('Enter');
+  await page.getByRole('button', { name: 'Close B1' }).waitFor();
+  // The node grows for a moment.
+  await page.waitForTimeout(1_000);
+}
+
 /** Waits until playback has paused and the next frame has been painted. */
 async function waitUntilPaused(page: Page): Promise<void> {
   await page.evaluate(() => new Promise(requestAnimationFrame));
@@ -77,6 +85,7 @@ async function showSecondMoment(page: Page): Promise<void> {
 
 const IMAGES: readonly DocsImage[] = [
   { name: 'first-screen', fragment: '', prepare: pauseDuringWrite },
+  { name: 'inside-node', fragment: '', prepare: openNode },
   { name: 'page-reconstruction', fragment: '#q=page', prepare: answerQuestion },
   { name: 'failover', fragment: '#q=writer', prepare: showHighestScl },
   { name: 'repair', fragment: '#q=repair', prepare: answerQuestion },

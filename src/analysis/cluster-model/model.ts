@@ -35,6 +35,8 @@ export interface ClusterModel {
   readonly count: QuorumCount | null;
   readonly client: ClientModel | null;
   readonly services: readonly ServiceModel[];
+  /** Says which machines are left out, in the place of the control plane. */
+  readonly omitted?: Wordings;
   readonly flights: readonly FlightView[];
   /** The repairs that are copying a segment from one storage node to another. */
   readonly copies: readonly { readonly from: string; readonly to: string }[];

@@ -88,6 +88,14 @@ function diskOf(
   };
 }
 
+/** Says what a closed node is doing. An opened one shows it. */
+function activityNote({ marks }: DiskContents, rebuild: NodeModel['rebuild']): Note | null {
+  if (rebuild) return rebuildNote(rebuild);
+  return marks?.includes('queued')
+    ? { wordings: ['writing to disk', 'writing'], tone: 'redo' }
+    : null;
+}
+
 export function deriveNode(
   context: Context,
   host: HostView,
@@ -98,21 +106,19 @@ export function deriveNode(
   const followed = describedSegment(context, segments);
   const isCounted = isCountedIn(inputs.count, host);
   const rebuild = deriveRebuild(context, host);
+  const isEmpty = host.state === 'lost' || host.segments.length === 0;
+  const disk = isEmpty ? EMPTY_DISK : diskOf(context, segments, inputs);
   const ownNote = followed ? segmentNote(context, followed, isCounted) : null;
-  const machine = deriveMachine(
-    context,
-    host,
-    hostNote(context, host) ?? ownNote ?? (rebuild && rebuildNote(rebuild)),
-  );
+  const isOpen = host.id === options.opened?.id;
+  const activity = isOpen ? null : activityNote(disk, rebuild);
+  const machine = deriveMachine(context, host, hostNote(context, host) ?? ownNote ?? activity);
   // Under load, every protection group is being written.
   const isInUse = followed !== undefined || (segments.length > 0 && lsnsPerColumn > 1);
   const isIdle = !isInUse && !rebuild && !options.highlight && machine.health === 'up';
   return {
     ...machine,
-    isDim: (machine.isDim || isIdle) && host.id !== options.opened?.id,
-    ...(host.state === 'lost' || host.segments.length === 0
-      ? EMPTY_DISK
-      : diskOf(context, segments, inputs)),
+    ...disk,
+    isDim: (machine.isDim || isIdle) && !isOpen,
     wire: isInUse ? wireState(context, host, isCounted) : null,
     rebuild,
   };

@@ -9,7 +9,7 @@ import { drawLanes } from './lanes.ts';
 import type { ClusterLayout } from './layout/types.ts';
 import { type Axis, drawAxis, drawMarkers, drawRecords } from './log.ts';
 import { drawNodeRow } from './node-row.ts';
-import { drawService } from './services.ts';
+import { drawOmitted, drawService } from './services.ts';
 import { drawWire, wiresOf } from './wires.ts';
 import { drawFoldedNodes, drawHeadings, drawOverflowChip, drawZoneLabel } from './zones.ts';
 
@@ -95,7 +95,7 @@ export function machineParts(
   layout: ClusterLayout,
   hasControls: boolean,
 ): readonly Part[] {
-  const { client, count, services, disk, log } = model;
+  const { client, count, services, omitted, disk, log } = model;
   const writer = layout.instances.get(model.writerId ?? '');
   const countBox = writer?.count;
   const { hasAxis, lsnsPerColumn } = log;
@@ -111,6 +111,7 @@ export function machineParts(
       ? part('group', count, (pen) => drawCount(pen, count, countBox, writer.box))
       : [],
     groupNamePart(model, layout),
+    omitted ? part('omitted', omitted, (pen) => drawOmitted(pen, omitted, layout)) : [],
     services.flatMap((service) => {
       const box = layout.services.get(service.id);
       return box ? part(service.id, service, (pen) => drawService(pen, service, box)) : [];

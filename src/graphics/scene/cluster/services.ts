@@ -1,8 +1,9 @@
-import type { ServiceModel } from '../../../analysis/cluster-model/model.ts';
+import type { ServiceModel, Wordings } from '../../../analysis/cluster-model/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { center, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
+import type { ClusterLayout } from './layout/types.ts';
 import { baselineAt, fitText, font } from './marks.ts';
 
 const ICON_PATHS: Readonly<Record<string, string>> = {
@@ -28,4 +29,17 @@ export function drawService(pen: Pen, { id, wordings, state }: ServiceModel, box
     fill,
     align,
   });
+}
+
+export function drawOmitted(pen: Pen, wordings: Wordings, { services }: ClusterLayout): void {
+  const [box, face] = [services.get('control'), font(12)];
+  if (!box) return;
+  const style = { face, fill: pen.colors.muted };
+  pen.text(
+    'note',
+    fitText(pen, wordings, face, box.w),
+    box.x + 2,
+    baselineAt(center(box).y, face),
+    style,
+  );
 }

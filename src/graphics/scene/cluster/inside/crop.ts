@@ -1,5 +1,7 @@
 /** In a short picture, leaves other machines out until the opened one has room for its inside. */
+import { sum } from 'd3-array';
 import type { ClusterModel, NodeModel } from '../../../../analysis/cluster-model/model.ts';
+import { formatCount } from '../../../../text/format.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { layoutCluster, shapeOf } from '../layout/layout.ts';
 
@@ -22,6 +24,9 @@ function keepZoneOf(model: ClusterModel, id: string): ClusterModel {
   return { ...model, zones, log, copies: [], client: hasClient ? client : null };
 }
 
+const nodeCount = ({ zones }: ClusterModel): number =>
+  sum(zones, ({ nodes, folded }) => nodes.length + (folded?.ids.length ?? 0));
+
 function crop(model: ClusterModel, id: string, area: Rect): ClusterModel {
   const cardPx = (candidate: ClusterModel): number => {
     const { nodes, instances } = layoutCluster(shapeOf(candidate), area);
@@ -34,7 +39,12 @@ function crop(model: ClusterModel, id: string, area: Rect): ClusterModel {
   );
   const zone = keepZoneOf(group, id);
   const fitting = [group, zone].find((candidate) => cardPx(candidate) >= MIN_CARD_PX);
-  return fitting ?? keepNodes(zone, (node) => node.id === id);
+  const cropped = fitting ?? keepNodes(zone, (node) => node.id === id);
+  const count = nodeCount(model) - nodeCount(cropped);
+  if (count === 0) return model;
+  const hidden = `${formatCount(count, 'node')} hidden`;
+  const services = cropped.services.filter((service) => service.id === 'S3');
+  return { ...cropped, services, omitted: [`${hidden} while ${id} is open`, hidden] };
 }
 
 const cache = new WeakMap<ClusterModel, { readonly key: string; readonly result: ClusterModel }>();

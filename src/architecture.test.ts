@@ -6,6 +6,7 @@
  *   clock or randomness, which would make a run irreproducible.
  * - The deterministic layers also may not use `Math.log` or `**`, because ECMAScript lets the last
  *   bit of their results vary between JavaScript engines.
+ * - Lessons do not draw. They choose the data of a picture that the scene draws.
  * - Sibling files and folders may not import each other in a cycle.
  *
  * This test parses the sources itself because import-lint plugins do not support the TypeScript
@@ -71,6 +72,19 @@ const react = ['react', 'react-dom', 'radix-ui', 'lucide-react', 'react-error-bo
 const belowScreens = ['web/screen', 'web/kit', 'web/landing', ...belowWeb, ...react];
 const screens = ['web/course', 'web/questions', 'web/incidents', 'web/practice', 'web/drill'];
 
+/** All that the questions may call in the scene: whole pictures, and helpers for their data. */
+const questionRenderers = [
+  ...['cluster/cluster-picture.ts', 'cluster/viewport.ts'],
+  ...['deployment/incident-picture.ts', 'deployment/plots.ts'],
+  ...['drawing/same-items.ts', 'experiments/quorum-text.ts'],
+  ...[
+    'commit-race/race-picture.ts',
+    'loss-odds/odds-picture.ts',
+    'question-viewport.ts',
+    'volume-picture.ts',
+  ].map((file) => `lesson-diagrams/${file}`),
+].map((file) => `graphics/scene/${file}`);
+
 const layers: Readonly<Record<string, Layer>> = {
   // Formatting of plurals, lists, numbers and terms. Every other layer may import this one.
   text: { imports: [] },
@@ -118,14 +132,12 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   'lessons/stepping': {
     imports: ['analysis/history', 'scenario', 'status/cluster', 'status/components', ...model],
-    types: ['graphics/scene'],
   },
   'lessons/questions': {
     imports: [
       'lessons/stepping',
       'lessons/incidents',
       'analysis/operations',
-      'graphics/scene',
       'analysis/cluster-model',
       'analysis/experiments',
       'analysis/history',
@@ -133,19 +145,13 @@ const layers: Readonly<Record<string, Layer>> = {
       'status/cluster',
       'status/components',
       ...model,
-      ...pureD3,
     ],
+    types: ['graphics/scene'],
+    files: questionRenderers,
   },
   'lessons/incidents': { imports: ['analysis/operations', 'scenario', ...model, 'd3-array'] },
   'lessons/practice': {
-    imports: [
-      'lessons/questions',
-      'graphics/scene',
-      'analysis/cluster-model',
-      'scenario',
-      ...model,
-      'd3-array',
-    ],
+    imports: ['lessons/questions', 'analysis/cluster-model', 'scenario', ...model, 'd3-array'],
   },
   'lessons/course': { imports: ['lessons/practice', 'lessons/questions'] },
   'graphics/render': {
@@ -338,7 +344,11 @@ function importViolations(
   const { from } = found;
   if (isTest(from)) return [`imports test code, '${from}'`];
   const target = targetOf(path, from);
-  const isListedFile = layer.files?.includes(posix.join(posix.dirname(path), from));
+  const file = posix.join(posix.dirname(path), from);
+  // The type alone would let a lesson draw with a pen that it is given.
+  if (path.startsWith('lessons/') && file.endsWith('drawing/pen.ts'))
+    return ['lessons may not draw'];
+  const isListedFile = layer.files?.includes(file);
   const allowed =
     target === name || target === 'text' || isListedFile || mayImport(layer, target, found);
   const importKind = found.typeOnly ? 'types of ' : '';
@@ -492,7 +502,11 @@ describe('the architecture checker', () => {
     ['graphics/scene/a.ts', "import * as scales from 'd3-scale';"],
     ['graphics/scene/a.ts', "import { scaleLinear, scaleTime } from 'd3-scale';"],
     ['graphics/scene/a.ts', "import { shuffle } from 'd3-array';"],
-    ['lessons/questions/a.ts', "import { scaleUtc } from 'd3-scale';"],
+    ['graphics/scene/a.ts', "import { scaleUtc } from 'd3-scale';"],
+    ['lessons/questions/a.ts', "import { scaleLinear } from 'd3-scale';"],
+    ['lessons/questions/a.ts', "import type { Pen } from '../../graphics/scene/drawing/pen.ts';"],
+    ['lessons/questions/a.ts', "import { rect } from '../../graphics/scene/drawing/geometry.ts';"],
+    ['lessons/practice/a.ts', "import { rect } from '../../graphics/scene/drawing/geometry.ts';"],
     ['lessons/questions/a.ts', "import { timer } from 'd3-timer';"],
     ['graphics/render/a.ts', "import { transition } from 'd3-transition';"],
     ['web/workbench/a.ts', "import { max } from 'd3';"],
@@ -517,7 +531,7 @@ describe('the architecture checker', () => {
       'graphics/scene/a.ts',
       "import { line } from 'd3-shape'; import { scaleLinear } from 'd3-scale';",
     ],
-    ['lessons/questions/a.ts', "import { easeSinInOut } from 'd3-ease';"],
+    ['graphics/scene/a.ts', "import { easeSinInOut } from 'd3-ease';"],
     ['verify/a.ts', "import { b } from '../sim/aurora/b.ts';"],
     ['verify/oracle.ts', "import type { B } from '../sim/aurora/b.ts';"],
     [

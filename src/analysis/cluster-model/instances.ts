@@ -38,7 +38,8 @@ function roleOf(
     const isSuccessor = isRecovery && attempt() !== null && attempt()?.oldWriter.id !== id;
     return isSuccessor ? 'New writer' : 'Writer';
   }
-  if (id.startsWith('R') && role === 'replica') return 'Read replica';
+  const wasWriter = !id.startsWith('R') || (isRecovery && attempt()?.oldWriter.id === id);
+  if (!wasWriter && role === 'replica') return 'Read replica';
   if (isBeingCreatedAsWriter(view, instance)) return 'New writer';
   // A failover makes the old writer a replica at once, but it acts as one only after a restart.
   return role === 'replica' && !isDownOrDestroyed(instance) ? 'Read replica' : 'Old writer';

@@ -132,12 +132,14 @@ export function durableLsn({ view, writer, history, attempt }: Context): Lsn {
   return attempt()?.points?.vdl ?? before ?? records[0]?.prevVolumeLsn ?? view.volume.vdl;
 }
 
-function recoveryMarkers({ attempt }: Context): readonly LogMarker[] {
+function recoveryMarkers({ view, attempt }: Context): readonly LogMarker[] {
   const [vdl, before] = [attempt()?.points?.vdl, attempt()?.oldWriter.vdl ?? null];
   if (vdl === undefined) return [];
   const wordings = [`recomputed VDL: ${vdl}`, `new VDL: ${vdl}`];
   const result: LogMarker = { id: 'vdl', lsn: vdl, wordings, tone: 'ack' };
-  if (before === null || before >= vdl) return [result];
+  // A writer that crashed before its first write left its VDL where there is no record.
+  const isSkipped = view.volume.ranges.some(({ upTo }) => upTo === before);
+  if (before === null || before === vdl || isSkipped) return [result];
   const old = [`VDL before the crash: ${before}`, `old VDL: ${before}`];
   return [result, { id: 'old-vdl', lsn: before, wordings: old, tone: 'plain', isDashed: true }];
 }

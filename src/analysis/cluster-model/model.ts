@@ -180,7 +180,7 @@ export interface LogMarker {
   readonly wordings: Wordings;
   readonly tone: Tone;
   readonly isDashed?: boolean;
-  /** Frames the column of `lsn` instead, with its number and its mini-transaction's end. */
+  /** Tints the column of `lsn` instead, with its number and its mini-transaction's end. */
   readonly isFrame?: boolean;
   /** Where the line stood before, and when it moved. */
   readonly moved?: { readonly fromLsn: Lsn; readonly atUs: Micros };

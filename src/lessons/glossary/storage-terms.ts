@@ -36,7 +36,7 @@ export const STORAGE_TERMS = {
     term: 'Protection group',
     acronym: 'PG',
     definition:
-      'A protection group (PG), drawn as a hexagon, is the set of six segments that hold the same 10 GB of the volume, two in each of three Availability Zones. Each group has its own write quorum (4 of 6) and read quorum (3 of 6).',
+      'A protection group (PG) is the set of six segments that hold the same 10 GB of the volume, two in each of three Availability Zones. Each group has its own write quorum (4 of 6) and read quorum (3 of 6).',
     source: citeSigmod2017('2.2'),
     demoLink: '#q=growth',
   },

@@ -3,12 +3,12 @@ import { createHash } from 'node:crypto';
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
+import { createProblemRenderer } from '../../graphics/scene/log/problem-renderer.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { findIllegibleTexts, sceneItems, sceneTexts } from '../../graphics/scene/texts.testkit.ts';
 import { PRACTICE_NAMES } from '../questions/names.ts';
 import { formatAnswer, type Problem, type ProblemScene, parseAnswer } from './problem.ts';
 import { createProblem } from './problems.ts';
-import { createProblemRenderer } from './renderer.ts';
 import { readLogs, SOLVERS } from './solver.testkit.ts';
 
 const REQUESTED_SEEDS = process.env['PRACTICE_SEEDS'];

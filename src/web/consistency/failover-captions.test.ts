@@ -1,6 +1,6 @@
 import { assert, expect, it } from 'vitest';
+import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
 import { groupQuorumStatus } from '../../analysis/history/group-status.ts';
-import { instanceRole } from '../../graphics/scene/landing/instances.ts';
 import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import {
   actAt,
@@ -94,7 +94,16 @@ it('draws an instance as the new writer only until a live one is preferred', () 
   const cluster = new TestCluster(idleConfig({ ...SIX_COPIES_PRESET.config, replicas: 0 }), acts);
   const roles = [9_000, 10_500].map((ms) => {
     const view = buildClusterView(cluster.runTo(ms).kernel);
-    return view.instances.map((each) => instanceRole(view, each)).at(-1);
+    const { zones } = deriveClusterModel({
+      view,
+      group: view.groups[0]!,
+      write: null,
+      page: null,
+      eventsNewestFirst: () => [],
+      inspect: (read) => read(cluster.kernel),
+    });
+    const newest = view.instances.at(-1)?.id;
+    return zones.flatMap(({ instances }) => instances).find(({ id }) => id === newest)?.role;
   });
   expect(roles).toEqual(['New writer', 'Read replica']);
 });

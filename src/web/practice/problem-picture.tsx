@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'react';
-import { createProblemRenderer } from '../../lessons/practice/renderer.ts';
+import { createProblemRenderer } from '../../graphics/scene/log/problem-renderer.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';

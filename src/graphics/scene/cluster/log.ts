@@ -210,7 +210,7 @@ const markerTagChoices = (
 ): readonly MarkerTag[] =>
   wordings.flatMap((text) => {
     const w = tagWidth(pen, text);
-    return [x - w / 2, x - w + 8, x - 8].map((left) => ({
+    return [x - w / 2, x - w + 8, x - 8, x - w].map((left) => ({
       text,
       box: rect(Math.round(Math.min(left, right(bands) - w)), bottom(bands) + 4, w, TAG_HEIGHT_PX),
     }));
@@ -236,7 +236,7 @@ function placeMarkerTags(
 /** Returns the frame around the column that ends at `endX`, from above the axis to below the logs. */
 function columnFrame(endX: number, { spans }: LogModel, { bands, columns }: ClusterLayout): Rect {
   const top = bands.y - (spans ? 36 : 22);
-  const w = clamp(columns.pitch, 34, 44);
+  const w = Math.min(columns.pitch, 44);
   return rect(endX - (columns.pitch + w) / 2, top, w, bottom(bands) + 2 - top);
 }
 
@@ -266,7 +266,8 @@ export function drawMarkers(
     const stroke = tone === 'ack' ? pen.colors.ackStroke : textColor(pen.colors, tone);
     pen.withOwner(`marker:${id}`, 1, () => {
       const style = isDashed ? { width: 1.5, dash: DASH } : { width: 2.5 };
-      if (frame) pen.rect('frame', 'mark', frame, 8, { stroke, width: 1.5 });
+      // A tint crosses no label, as an outline would on a phone.
+      if (frame) pen.rect('frame', 'mark', frame, 6, { fill: stroke }, 0.16);
       else pen.lines('line', 'mark', linePieces(x, layout), { stroke, cap: 'butt', ...style });
       if (tags[k]) drawTag(pen, tags[k].text, tags[k].box, tone);
     });

@@ -99,7 +99,8 @@ export function machineParts(
   const writer = layout.instances.get(model.writerId ?? '');
   const countBox = writer?.count;
   const { hasAxis, lsnsPerColumn } = log;
-  const headings = { disk, hasAxis, lsnsPerColumn, hasClient: client !== null };
+  const hasLogs = model.zones.some(({ nodes }) => nodes.some(({ marks }) => marks));
+  const headings = { disk, hasAxis, lsnsPerColumn, hasLogs, hasClient: client !== null };
   return [
     part('headings', headings, (pen) => drawHeadings(pen, headings, layout)),
     wiresOf(model).map((wire) =>

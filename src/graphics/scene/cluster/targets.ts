@@ -49,7 +49,9 @@ function killBox(place: MachinePlace): Rect {
       (power?.x ?? right(name)) + 18 - box.x,
       Math.max(name.h, Math.min(TOUCH_PX, box.h / 5)),
     );
-  return kind === 'node' ? { ...box, w: (magnifierBox(place)?.x ?? right(box)) - box.x } : box;
+  const lensX = magnifierBox(place)?.x ?? right(box);
+  // On a narrow card, the magnifier would otherwise cover the middle of the button.
+  return kind === 'node' || lensX <= box.x + box.w / 2 ? { ...box, w: lensX - box.x } : box;
 }
 
 export const zoneBox = (place: ZonePlace): Rect => ({

@@ -92,6 +92,7 @@ interface Headings
   extends Pick<ClusterModel, 'disk'>,
     Pick<ClusterModel['log'], 'hasAxis' | 'lsnsPerColumn'> {
   readonly hasClient: boolean;
+  readonly hasLogs: boolean;
 }
 
 function drawLogHeading(
@@ -134,7 +135,7 @@ export function drawHeadings(pen: Pen, headings: Headings, layout: ClusterLayout
   const titlePx = hasAxis ? columns.left - nodeX - 40 : Math.max(60, columns.left - nodeX);
   const text = fitText(pen, ['Storage nodes', 'Storage'], title, titlePx);
   const titleEnd = nodeX + pen.text('storage', text, nodeX + 2, y, strong);
-  drawLogHeading(pen, headings, layout, titleEnd, plain);
+  if (headings.hasLogs) drawLogHeading(pen, headings, layout, titleEnd, plain);
   if (isNarrow || disk === 'nothing') return;
   const name = disk === 'pages' ? disk : 'segments';
   const onDisk = fitText(pen, [`${name}, on disk`, name], plain, right(bands) - columns.right - 14);

@@ -4,10 +4,10 @@ import type { PaintStyle } from '../drawing/display-list.ts';
 import { type HexagonShape, sectorCenter, sectorPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { sectorHatchPath } from '../drawing/sector-hatch.ts';
-import { drawCountWithUnit } from '../landing/count-with-unit.ts';
 import { mixColors } from '../theme/color.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
+import { drawCountWithUnit } from './count-with-unit.ts';
 import { type HexCell, visibleCells } from './hex-grid.ts';
 import type { FleetLayout, HealthColors } from './layout.ts';
 import {

@@ -48,9 +48,8 @@ function placeLabel(
     [y - h / 2, frame.y, bottom(frame) - h],
   ];
   const candidates = [
-    ...xs.map((left) => at(left, frame.y - h - 2)),
     ...ys.flatMap((upper) => [at(frame.x - w - 2, upper), at(right(frame) + 2, upper)]),
-    ...xs.map((left) => at(left, bottom(frame) + 2)),
+    ...xs.flatMap((left) => [at(left, frame.y - h - 2), at(left, bottom(frame) + 2)]),
   ];
   return least(candidates, (box) => sum(obstacles, (each) => overlapArea(box, each))) ?? frame;
 }

@@ -1,4 +1,4 @@
-import type { Point, Rect } from '../drawing/display-list.ts';
+import type { Point } from '../drawing/display-list.ts';
 
 /** The area in which a lesson question's picture is drawn, in CSS pixels. */
 export interface QuestionViewport {
@@ -81,11 +81,3 @@ export function createQuestionViewport(
 
 /** The height that the sandbox's SQL input takes above the picture, with the gap below it. */
 export const SQL_INPUT_PX = 48;
-
-/** Returns a `w` × `h` rectangle centered on a point. */
-export const centeredRect = ({ x, y }: Point, w: number, h: number): Rect => ({
-  x: x - w / 2,
-  y: y - h / 2,
-  w,
-  h,
-});

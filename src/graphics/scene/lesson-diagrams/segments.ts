@@ -11,7 +11,7 @@ import {
 } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { sectorHatchPath } from '../drawing/sector-hatch.ts';
-import { drawCountWithUnit } from '../landing/count-with-unit.ts';
+import { drawCountWithUnit } from '../fleet/count-with-unit.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 

@@ -22,7 +22,7 @@ export function vdlSteps(logs: LossyLogs): readonly VdlStep[] {
     {
       stage: 'logs',
       headline: 'In this run, the network lost some redo records.',
-      detail: `Each row is one segment’s log. All six skip ${other.lsn}, because its page is in another protection group. How much is durable?`,
+      detail: `Each row is one segment’s log. All six skip ${other.lsn}, because its page is in another protection group (PG). How much is durable?`,
     },
     {
       stage: 'scl',
@@ -37,7 +37,7 @@ export function vdlSteps(logs: LossyLogs): readonly VdlStep[] {
     {
       stage: 'groups',
       headline: 'With several protection groups, check each one.',
-      detail: `Group ${other.group}, shown here, has its own fourth highest SCL: its protection group complete LSN (PGCL). The VCL stops before ${other.lsn}, which is above that PGCL.`,
+      detail: `PG ${other.group}, shown here, has its own fourth highest SCL: its protection group complete LSN (PGCL). The VCL stops before ${other.lsn}, which is above that PGCL.`,
     },
     {
       stage: 'mtr',

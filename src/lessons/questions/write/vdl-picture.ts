@@ -34,7 +34,7 @@ const otherGroupMarkers = ({ otherGroupRecord: other }: LossyLogs): readonly Log
         {
           id: 'other-group',
           lsn: other.lsn,
-          wordings: [`${other.lsn} is in group ${other.group}`, `PG ${other.group}`],
+          wordings: [`${other.lsn} is in PG ${other.group}`, `PG ${other.group}`],
           tone: 'plain',
           isFrame: true,
         },
@@ -55,7 +55,7 @@ function chooseOtherGroup(
   const notes = group.segments.map(({ host, scl }): [string, Note] => [
     host,
     {
-      wordings: [`group ${group.id}: SCL ${scl}`, `group ${group.id}`],
+      wordings: [`PG ${group.id}: SCL ${scl}`, `PG ${group.id}`],
       tone: scl >= lsn ? 'ack' : 'plain',
     },
   ]);

@@ -1,7 +1,7 @@
 import type { AppServices } from '../../../app/app.ts';
+import { createProblemRenderer } from '../../../graphics/scene/log/problem-renderer.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { formatAnswer } from '../../../lessons/practice/problem.ts';
-import { createProblemRenderer } from '../../../lessons/practice/renderer.ts';
 import { practiceContent } from '../../practice/practice-content.ts';
 
 const VIEWPORT = {

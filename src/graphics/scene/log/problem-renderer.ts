@@ -1,11 +1,11 @@
-import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
-import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
-import type { ClusterViewport, FrameDisplay } from '../../graphics/scene/cluster/display.ts';
-import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
-import type { Scene } from '../../graphics/scene/drawing/display-list.ts';
-import { rect } from '../../graphics/scene/drawing/geometry.ts';
-import type { Viewport } from '../../graphics/scene/drawing/picture.ts';
-import { drawMarkLegend, markLegendHeight } from '../../graphics/scene/log/mark-legend.ts';
+import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
+import { createClusterRenderer } from '../cluster/cluster-picture.ts';
+import type { ClusterViewport, FrameDisplay } from '../cluster/display.ts';
+import { clusterViewportIn } from '../cluster/viewport.ts';
+import type { Scene } from '../drawing/display-list.ts';
+import { rect } from '../drawing/geometry.ts';
+import type { Viewport } from '../drawing/picture.ts';
+import { drawMarkLegend, markLegendHeight } from './mark-legend.ts';
 
 /** Creates a renderer for one size. A picture of whole logs gets a legend, which is also printed. */
 export function createProblemRenderer(outer: Omit<Viewport, 'theme'>) {

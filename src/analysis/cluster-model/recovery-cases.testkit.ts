@@ -1,4 +1,4 @@
-/** Runs in which the writer crashes during a write, for testing the "six logs" picture. */
+/** Runs in which the writer crashes during a write, for testing the picture of a recovery. */
 import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { TestCluster } from '../../sim/aurora/integration/test-cluster.testkit.ts';
@@ -6,7 +6,13 @@ import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import type { NoteType } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
-import { deriveSixLogs } from './recovery-logs.ts';
+import {
+  advanceWriteLifecycle,
+  followWrite,
+  type WriteLifecycle,
+} from '../history/write-lifecycle.ts';
+import { deriveClusterModel } from './cluster-model.ts';
+import type { ClusterSource } from './options.ts';
 
 /** An act to apply, or the type of the next note to wait for. */
 type Step = Act | NoteType;
@@ -33,6 +39,8 @@ const ONLY_ON_A1: Step[] = [
 
 interface RecoveryCase {
   readonly steps: readonly Step[];
+  /** Following the write keeps it in view after many later ones. */
+  readonly follows?: 'write';
   readonly config?: Partial<ClusterConfig>;
 }
 
@@ -40,7 +48,10 @@ const CASES = {
   survived: { steps: [...WARM_UP, ...kill('C1'), 'acked', ...kill('W'), 'volume-opened'] },
   'never sent': { steps: ['commit-queued', ...kill('W'), 'volume-opened'] },
   annulled: { steps: ONLY_ON_A1 },
-  truncated: { steps: [...ONLY_ON_A1, 'commit-returned', ...restart('A1'), 'truncated'] },
+  truncated: {
+    steps: [...ONLY_ON_A1, 'commit-returned', ...restart('A1'), 'truncated'],
+    follows: 'write',
+  },
   gap: { steps: [...WARM_UP, { op: 'drop-next', target: 'B1' }, 'gap-found', ...kill('W')] },
   'second failover': {
     steps: [
@@ -87,9 +98,19 @@ const CASES = {
 
 export const RECOVERY_CASES = Object.keys(CASES) as (keyof typeof CASES)[];
 
-/** Runs a case to its last step. `logs` highlights the last write before the last writer crash. */
+/** Returns the write that was the latest at `timeUs`, followed through the later events. */
+function writeAt(events: readonly AuroraEvent[], timeUs: number): WriteLifecycle | null {
+  let write: WriteLifecycle | null = null;
+  for (const event of events) {
+    if (event.timeUs < timeUs) write = advanceWriteLifecycle(write, event);
+    else if (write) write = followWrite(write, event);
+  }
+  return write;
+}
+
+/** Runs a case to its last step. `records` are those of the last write before the last crash. */
 export function runRecoveryCase(name: keyof typeof CASES) {
-  const { steps, config }: RecoveryCase = CASES[name];
+  const { steps, config, follows = 'recovery' }: RecoveryCase = CASES[name];
   const interventions: Intervention[] = [];
   const start = () =>
     new TestCluster({ ...SIX_COPIES_PRESET.config, detection, ...config }, interventions, {
@@ -122,7 +143,14 @@ export function runRecoveryCase(name: keyof typeof CASES) {
   const view = buildClusterView(cluster.kernel);
   const [group] = view.groups;
   if (!group) throw new Error('the volume has no protection group');
-  const source = { view, group, eventsNewestFirst: () => events.toReversed() };
-  const logs = deriveSixLogs({ ...source, write: { records, client: 'error' } });
-  return { cluster, source, records, logs };
+  const crashUs = interventions.findLast(({ act }) => act.op === 'crash')?.at.timeUs ?? 0;
+  const source: ClusterSource = {
+    view,
+    group,
+    write: follows === 'write' ? writeAt(events, crashUs) : null,
+    page: null,
+    eventsNewestFirst: () => events.toReversed(),
+    inspect: (read) => read(cluster.kernel),
+  };
+  return { cluster, source, records, follows, model: deriveClusterModel(source, { follows }) };
 }

@@ -25,7 +25,8 @@ function pictureOf(shown: LandingState | LandingScreen) {
   const { view } = 'moment' in shown ? shown.moment : shown;
   const { items, texts, text, model } = draw(shown);
   const sectors = items.filter((item) => item.id.endsWith('.sector'));
-  const stateOf = (id: string): string => FAILURES.exec(text(`${id}.state`))?.[0] ?? '';
+  const stateOf = (id: string): string =>
+    FAILURES.exec(text(`${id}.state`).replace(/^epoch \d+: .*/, 'recovering'))?.[0] ?? '';
   const inState = (state: string) => HOSTS.filter((host) => stateOf(host) === state);
   const writerId = model.writerId ?? 'W';
   return {
@@ -124,7 +125,8 @@ const CHECKS: Record<CaptionState, Check> = {
   'writer-away': ({ writer }, caption) =>
     expect(writer).toBe(caption.includes('partitioned') ? 'Writer partitioned' : 'Writer down'),
   'replica-away': ({ text }, caption) => expect(caption).toContain(`R1 is ${text('R1.state')}`),
-  'writer-restarting': ({ writer }) => expect(writer).toMatch(/^Writer (restarting|recovering)$/),
+  'writer-restarting': ({ writer }) =>
+    expect(writer).toMatch(/^(Writer|New writer) (restarting|recovering)$/),
   'recovery-blocked': stopped,
   promoting: ({ writer }) => expect(writer).toMatch(/R1 recovering$/),
   promoted: ({ writer }) => expect(writer).toBe('Writer R1'),

@@ -68,11 +68,19 @@ const WRITERS: readonly (readonly [label: string, id: string, player: () => RunP
   ['Writer R1', 'R1', () => runAt(seconds(9), [{ op: 'crash', target: 'W' }])],
 ];
 
+const PHONE_ICONS: Readonly<Record<string, string>> = {
+  'Writer down': 'cross',
+  'Writer partitioned': 'unlink',
+};
+
 describe.each(WRITERS)('the label “%s”', (label, id, player) => {
   it.each(SIZES.map((size) => [size]))('fits inside its hit target at %j', (size) => {
     const { items, hitTargets, text } = pictureOf(player(), size);
-    expect(`${text(`${id}.name`)} ${text(`${id}.state`)}`.trim()).toBe(label);
-    const name = boundingBox(items, [`${id}.name`, `${id}.icon-power`]);
+    // A phone has space only for the role, and shows a failure as an icon.
+    const isPhone = size[0] < 600;
+    const icon = (isPhone && PHONE_ICONS[label]) || 'power';
+    expect(`${text(`${id}.name`)} ${text(`${id}.state`)}`.trim()).toBe(isPhone ? 'Writer' : label);
+    const name = boundingBox(items, [`${id}.name`, `${id}.icon-${icon}`]);
     expect(
       isInside(
         name,

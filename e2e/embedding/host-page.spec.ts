@@ -304,7 +304,7 @@ test('a deck that adds its listener late can control a run on a hidden slide', a
 
   // A click that changes only the caption, and not the run, must also send a step message.
   await page.locator('section').evaluate((slide: HTMLElement) => slide.removeAttribute('hidden'));
-  await frame.getByRole('button', { name: 'Step' }).click();
+  await frame.getByRole('button', { name: 'Step through a write' }).click();
   await frame
     .getByRole('button', { name: 'Show where A1 got its latest redo record' })
     .press('Enter');

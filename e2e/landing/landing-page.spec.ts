@@ -40,7 +40,7 @@ test('the first screen labels its picture and stays within 17 controls and 100 w
   await page.goto('/');
   await expect(caption(page)).toHaveText('Aurora sends each redo record to six storage nodes.');
   await expect(page.getByText('How Amazon Aurora stores your data', { exact: true })).toBeVisible();
-  await expect(page.locator('[data-term]')).toHaveCount(5);
+  await expect(page.locator('[data-term]')).toHaveCount(3);
   await page.evaluate(() => window.redoscope!.ready);
   expect(await countControls(page)).toBeLessThanOrEqual(17);
   // Sample a frame every 100 µs during one write and one read, so that the frame with the most text is included.

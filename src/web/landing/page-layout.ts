@@ -20,6 +20,8 @@ export interface PageLayout extends PageSize {
 
 const NARROW_PX = 600;
 const SHORT_PX = 520;
+/** Six rows need this height. In a smaller frame, the caption gives way. */
+const MIN_PICTURE_PX = 110;
 /** The story's text needs this much more of the page's height than a caption. */
 const STORY_HEIGHT_RATIO = 0.2;
 
@@ -47,7 +49,7 @@ export function layoutPage(
 ): PageLayout {
   const size = { widthPx, heightPx, isNarrow: widthPx < NARROW_PX, isShort: heightPx < SHORT_PX };
   const { top, bottom } = margins(size);
-  const captionY = Math.round(heightPx - bottom);
+  const captionY = Math.round(Math.max(top + MIN_PICTURE_PX, heightPx - bottom));
   const gapPx = size.isShort ? 0 : size.isNarrow ? 4 : 8;
   const canvas = { widthPx, heightPx, isHall, isReadOnly };
   return { ...size, captionY, viewport: clusterViewportIn(canvas, top, captionY - gapPx) };

@@ -188,6 +188,13 @@ it.each([
   expect(ends).toEqual([fromHost, toHost]);
 });
 
+it('draws no shape of negative size in an iframe of the default size', () => {
+  const { items } = pictureOf(MOMENTS.healthy, layoutOf(300, 150, embedMargins('controls')));
+  const isNegative = (item: DisplayItem): boolean =>
+    Object.entries(item).some(([key, value]) => /^(w|h|r|radius)$/.test(key) && value < 0);
+  expect(items.filter(isNegative)).toEqual([]);
+});
+
 it('says that an AZ is down, in its label and in the description', () => {
   const { text, description } = pictureOf(MOMENTS['AZ A down']);
   expect(text('zone:A.state')).toBe('down');

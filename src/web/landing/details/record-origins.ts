@@ -7,6 +7,7 @@ import {
 import type { ClusterPicture } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import { placeAxis } from '../../../graphics/scene/cluster/log.ts';
+import { center, contains } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import type { Caption } from '../landing-caption.ts';
 
@@ -20,7 +21,7 @@ const ON_DISK: readonly RecordMark[] = ['earlier', 'pending', 'durable', 'beyond
  */
 export function latestRecordTargets(
   { zones, log }: ClusterModel,
-  { boxes, layout, scale }: ClusterPicture,
+  { boxes, hitTargets, layout, scale }: ClusterPicture,
 ): readonly ClusterTarget[] {
   const axis = placeAxis(log, layout, 0);
   return zones
@@ -35,6 +36,9 @@ export function latestRecordTargets(
       const [w, h] = [MIN_TARGET_PX * scale, Math.max(MIN_TARGET_PX, box.h)];
       const name = `Show where ${id} got its latest redo record`;
       const bounds = { x: centerX - w / 2, y: box.y + (box.h - h) / 2, w, h };
+      // In a small row, a tap in the middle is meant to kill the node.
+      const kill = hitTargets.find((target) => target.id === id);
+      if (kill && contains(bounds, center(kill))) return [];
       return { id: LOG_TARGET_PREFIX + id, name, entity: null, lsn, ...bounds };
     });
 }

@@ -12,7 +12,8 @@ const openedId = ({ presenter }: FirstScreen) => presenter.screen().model.opened
 
 it('reconstructs a page during playback without moving any machine', () => {
   const { player, presenter } = visit();
-  const placed = () => pictureOf(presenter.screen()).hitTargets.map(({ x, y, w, h }) => [x, y, w, h]);
+  const placed = () =>
+    pictureOf(presenter.screen()).hitTargets.map(({ x, y, w, h }) => [x, y, w, h]);
   const before = placed();
   let description = '';
   while (!description.includes('reconstructs page') && player.position().timeUs < 15_000) {
@@ -59,14 +60,28 @@ it('steps through a read at any time of the first two minutes', async () => {
 it.each([
   [1_440, 900],
   [390, 844],
-])('offers a record’s origin beside the middle of its node at %i × %i', async (widthPx, heightPx) => {
+])(
+  'offers a record’s origin beside the middle of its node at %i × %i',
+  async (widthPx, heightPx) => {
+    const screen = visit();
+    await screen.press(5);
+    const { hitTargets } = pictureOf(screen.presenter.screen(), layoutPage({ widthPx, heightPx }));
+    const [node, record] = ['A1', 'log:A1'].map((id) => hitTargets.find((each) => each.id === id)!);
+    expect(contains(record!, center(node!))).toBe(false);
+    screen.presenter.showRecordOrigin(record!.id, record!.lsn!);
+    expect(screen.seen().headline).toBe('A1 received redo record 1015 from the writer.');
+  },
+);
+
+it('leaves the middle of a node to its kill target at every step on a phone', async () => {
   const screen = visit();
-  await screen.press(5);
-  const { hitTargets } = pictureOf(screen.presenter.screen(), layoutPage({ widthPx, heightPx }));
-  const [node, record] = ['A1', 'log:A1'].map((id) => hitTargets.find((each) => each.id === id)!);
-  expect(contains(record!, center(node!))).toBe(false);
-  screen.presenter.showRecordOrigin(record!.id, record!.lsn!);
-  expect(screen.seen().headline).toBe('A1 received redo record 1015 from the writer.');
+  const phone = layoutPage({ widthPx: 390, heightPx: 844 });
+  for (let step = 0; step < 5; step++) {
+    await screen.press();
+    const { hitTargets } = pictureOf(screen.presenter.screen(), phone);
+    const middle = center(hitTargets.find(({ id }) => id === 'A1')!);
+    expect(hitTargets.filter((each) => contains(each, middle)).map(({ id }) => id)).toEqual(['A1']);
+  }
 });
 
 it('hands a machine that was opened early to the store, once', () => {

@@ -72,7 +72,7 @@ function nodeTargets({ id, segments }: NodeModel, frame: PaintedFrame, minPx: nu
   if (!place) return [];
   const { disk, box } = place;
   const hasChips = disk && frame.model.disk === 'segments' && Math.min(box.h, disk.w) >= minPx;
-  const chips = (hasChips ? segmentChips(segments, disk) : []).map((chip) =>
+  const chips = (hasChips ? segmentChips(segments, disk, frame.model.disk) : []).map((chip) =>
     entityTarget('segment', chip.segment.id, { ...chip.box, y: box.y, h: box.h }),
   );
   const others = segments.flatMap((each) =>

@@ -43,7 +43,7 @@ async function lsnAt(log: Locator, x: number): Promise<number> {
 }
 
 const recordsInView = async (log: Locator): Promise<number> =>
-  (await lsnAt(log, 850)) - (await lsnAt(log, 130));
+  (await lsnAt(log, 850)) - (await lsnAt(log, 250));
 
 test('a trackpad pinch zooms the log in proportion, around the pointer', async ({ page }) => {
   const log = await openLog(page);

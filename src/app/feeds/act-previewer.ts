@@ -1,6 +1,7 @@
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { StallError } from '../../sim/engine/stall.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { type SlicedTask, TIME_SLICE_MS, TimeSlice } from '../clock/sliced-task.ts';
@@ -165,7 +166,14 @@ export class ActPreviewer {
   #runSlice(task: SlicedTask): void {
     const { player } = this.#deps;
     this.#slice.start(player.state() === 'playing' ? PLAYING_BUDGET_MS : TIME_SLICE_MS);
-    if (task.next().done) return;
+    try {
+      if (task.next().done) return;
+    } catch (error) {
+      if (!(error instanceof StallError)) throw error;
+      const sentences = [`No preview is available. ${error.message}`];
+      this.#publishFinal({ sentences, simulatedUs: 0, done: true });
+      return;
+    }
     this.#cancelTimer = this.#deps.frames.after(0, () => this.#runSlice(task));
   }
 

@@ -34,7 +34,7 @@ async function expectCaptionOfLatestStatement(page: Page): Promise<void> {
   await expect(caption(page)).toHaveText(`A client sends ${article} ${verb} to the writer.`);
 }
 
-test('the first screen labels its picture and stays within 17 controls and 100 words', async ({
+test('the first screen labels its picture and stays within 9 controls and 100 words', async ({
   page,
 }) => {
   await page.goto('/');
@@ -42,7 +42,7 @@ test('the first screen labels its picture and stays within 17 controls and 100 w
   await expect(page.getByText('How Amazon Aurora stores your data', { exact: true })).toBeVisible();
   await expect(page.locator('[data-term]')).toHaveCount(3);
   await page.evaluate(() => window.redoscope!.ready);
-  expect(await countControls(page)).toBeLessThanOrEqual(17);
+  expect(await countControls(page)).toBeLessThanOrEqual(9);
   // Sample a frame every 100 µs during one write and one read, so that the frame with the most text is included.
   const frames = await page.evaluate(async () => {
     const { pause, seek, displayList } = window.redoscope!;

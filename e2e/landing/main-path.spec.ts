@@ -73,8 +73,6 @@ test('the main path teaches all 16 terms and the nine exam answers within its bu
     for (const term of newTerms) seenTerms.add(term);
     return newTerms;
   };
-  // Activate controls by keyboard, because hovering over the picture adds an invisible button per
-  // node, which would inflate the control count.
   const click = async (control: Locator): Promise<void> => {
     if (++clicks > MAX_CLICKS) throw new Error(`too many clicks: ${captions.join('\n')}`);
     await control.press('Enter');

@@ -12,20 +12,25 @@ export const questionCaption = (page: Page) => page.locator('#headline');
 export const actionButton = (page: Page) => page.locator('[data-is=action]');
 export const nextButton = (page: Page) => page.locator('#playback button').last();
 
-/** A machine counts once, although it has a magnifier beside its kill target. */
+/** Counts the controls around the picture. The machines in it are the subject, and do not count. */
 export const countControls = (page: Page): Promise<number> =>
-  page.locator(':is(button, input, select, a, summary):not([data-tone=open]):visible').count();
+  page.locator(':is(button, input, select, a, summary):not([data-tone]):visible').count();
 
 /** Counts the words on the page and in the picture, excluding node names and numbers. */
 export const countWords = (page: Page): Promise<number> =>
   page.evaluate(() => {
     const items = window.redoscope!.displayList() as readonly { readonly text?: string }[];
     // biome-ignore lint/performance/useDomNodeTextContent: only visible text should be counted
-    const pageText = document.body.innerText;
+    const textOf = (element: HTMLElement): string => element.innerText;
+    const wordCount = (text: string): number => text.match(/\p{L}{2,}/gu)?.length ?? 0;
+    // The label of a button over the picture is transparent until the button is hovered.
+    const hoverLabels = [...document.querySelectorAll<HTMLElement>('button[data-tone]')].map(
+      textOf,
+    );
     // `innerText` includes the simulation's announcement, which only screen readers present.
-    const visibleText = pageText.replace(/^Simulation: .*$/m, '');
+    const visibleText = textOf(document.body).replace(/^Simulation: .*$/m, '');
     const texts = [visibleText, ...items.flatMap(({ text }) => text ?? [])];
-    return texts.join(' ').match(/\p{L}{2,}/gu)?.length ?? 0;
+    return wordCount(texts.join(' ')) - wordCount(hoverLabels.join(' '));
   });
 
 /** The maximum number of steps needed to answer a question. */

@@ -51,13 +51,14 @@ for (const [name, title] of QUESTION_ENTRIES) {
   });
 }
 
-test('the “Try your own” screen has at most 21 controls, even while writes are blocked', async ({
+test('the “Try your own” screen has at most 13 controls, even while writes are blocked', async ({
   page,
 }) => {
   await openPage(page, '#q=own');
   await waitUntilSettled(page);
-  const controls = page.locator('button:visible, input:visible, select:visible, a:visible');
-  expect(await controls.count()).toBeLessThanOrEqual(21);
+  expect(await countControls(page)).toBeLessThanOrEqual(13);
+  // A zone's button is created when the pointer first enters the picture.
+  await page.getByRole('button', { name: 'Kill B1' }).hover();
   for (const name of ['Availability Zone C', 'B1']) {
     await page.getByRole('button', { name: `Kill ${name}` }).click();
     await waitUntilSettled(page);
@@ -65,7 +66,7 @@ test('the “Try your own” screen has at most 21 controls, even while writes a
   await expect(questionCaption(page)).toHaveText(
     'Writes are blocked: the write quorum needs one more segment.',
   );
-  expect(await controls.count()).toBeLessThanOrEqual(21);
+  expect(await countControls(page)).toBeLessThanOrEqual(13);
 });
 
 test('in presentation mode, Page Down advances from the first question to the second, and Escape exits', async ({

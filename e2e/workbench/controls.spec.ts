@@ -83,7 +83,8 @@ test.describe('on a touch screen', () => {
     expect((await recordsInView(log)) / before).toBeCloseTo(0.8, 1);
     const dragged = await lsnAt(log, 300);
     await swipe((progress) => [{ x: 300 + 150 * progress, y: 300 }]);
-    expect(await lsnAt(log, 450)).toBe(dragged);
+    // The log scrolls by whole columns, and the finger has moved by three and a half.
+    expect(Math.abs((await lsnAt(log, 450)) - dragged)).toBeLessThanOrEqual(1);
 
     await page.setViewportSize({ width: 320, height: 256 });
     await waitForViewReady(page);

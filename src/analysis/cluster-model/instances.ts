@@ -54,7 +54,9 @@ function namesOf({ view }: Context, id: string, role: InstanceModel['role']): Wo
       id,
     ];
   const short = role === 'Old writer' ? [id] : ['Writer', id];
-  return id === 'W' ? [role, ...short] : [`${role} ${id}`, role, ...short];
+  return id === 'W'
+    ? [role, ...short]
+    : [`${role} ${id}`, ...(role === 'New writer' ? [`Writer ${id}`] : [role]), ...short];
 }
 
 function replicaNote({ lagUs, readPoint, oldestReadView }: InstanceView): Note | null {

@@ -40,7 +40,7 @@ const ONLY_ON_A1: Step[] = [
 interface RecoveryCase {
   readonly steps: readonly Step[];
   /** Following the write keeps it in view after many later ones. */
-  readonly follows?: 'write';
+  readonly follows?: 'write' | 'recovery';
   readonly config?: Partial<ClusterConfig>;
 }
 

@@ -4,7 +4,7 @@
  */
 import type { DisplayItem, PathItem, Rect } from '../scene/drawing/display-list.ts';
 import { overlaps } from '../scene/drawing/geometry.ts';
-import { isSameItem } from '../scene/drawing/same-items.ts';
+import { isDeepEqual } from '../scene/drawing/same-items.ts';
 
 /** Covers antialiasing and the default stroke width. */
 const MARGIN_PX = 2;
@@ -119,7 +119,7 @@ export function changedItems(
     let k = next;
     while (k < before.length && before[k]?.id !== item.id) k++;
     const previous = before[k];
-    if (previous && isSameItem(previous, item)) {
+    if (previous && isDeepEqual(previous, item)) {
       if (k > next) changed.push(...before.slice(next, k));
       next = k + 1;
     } else changed.push(item);

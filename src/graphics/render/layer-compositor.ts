@@ -1,6 +1,6 @@
 import type { DirtyLayers, DisplayItem, Rect, Scene } from '../scene/drawing/display-list.ts';
 import { overlaps } from '../scene/drawing/geometry.ts';
-import { areItemListsEqual } from '../scene/drawing/same-items.ts';
+import { isDeepEqual } from '../scene/drawing/same-items.ts';
 import type { CameraTransform } from './camera.ts';
 import { type CanvasContext, paintItems } from './canvas-painter.ts';
 import { changedItems, coveringRegions, itemBounds } from './damage.ts';
@@ -78,7 +78,7 @@ export class LayerCompositor {
     if (this.#cachedActors) {
       const patched = this.#patchStaticCache(scene, this.#cachedActors);
       // Any drawing makes the browser send the whole canvas to the display.
-      if (patched.length === 0 && areItemListsEqual(this.#paintedFront, scene.front)) return;
+      if (patched.length === 0 && isDeepEqual(this.#paintedFront, scene.front)) return;
       for (const region of [...patched, ...coveringRegions(this.#paintedFront)])
         blit(this.#staticCache, this.#screen, this.#toPixels(region));
     } else {

@@ -2,7 +2,7 @@ import type { ClusterViewport } from '../../graphics/scene/cluster/display.ts';
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import type { PictureSize } from '../../graphics/scene/drawing/picture.ts';
 
-export interface PageSize extends PictureSize {
+interface PageSize extends PictureSize {
   /** True on phones, where labels are shorter and the playback bar has two rows. */
   readonly isNarrow: boolean;
   /** True if the page is so short that its text is smaller. */

@@ -128,7 +128,7 @@ function drawReading(
       align: 'center',
     });
   }
-  const wordings = hasNumber ? units : units.map((unit) => `${value} ${unit}`);
+  const wordings = hasNumber ? units : [...units.map((unit) => `${value} ${unit}`), `${value}`];
   const text = fitText(pen, wordings, unitFace, label?.w ?? r * shapeFor(r).hole * 1.5);
   const at = label ? center(label) : { x, y: y + r * 0.23 };
   pen.text('needed', text, at.x, baselineAt(at.y, unitFace), {

@@ -31,6 +31,13 @@ const part = (
   key = owner,
 ): Part => ({ key, owner, data, isDim, draw });
 
+/** On a phone, the count takes the place of the writer's note, unless there is no count. */
+function cardOf({ count }: ClusterModel, { instances }: ClusterLayout, id: string) {
+  const card = instances.get(id);
+  if (count || !card?.count || card.note || card.box.h < 60) return card;
+  return { ...card, note: { ...card.count, x: card.name.x, w: card.box.w - 14, h: 16 } };
+}
+
 function zoneParts(
   model: ClusterModel,
   layout: ClusterLayout,
@@ -48,9 +55,9 @@ function zoneParts(
         : [],
       overflow ? part(`more-instances:${az}`, null, (pen) => drawOverflowChip(pen, overflow)) : [],
       zone.instances.flatMap(({ stream, reads, pages, ...rest }) => {
-        const card = layout.instances.get(rest.id);
+        const card = cardOf(model, layout, rest.id);
         // Which pages are cached does not show, and would redraw the card on every cache hit.
-        const data = [rest, pages.map(({ state }) => state)];
+        const data = [rest, card?.note, pages.map(({ state }) => state)];
         return card
           ? part(
               rest.id,

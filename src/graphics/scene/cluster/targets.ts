@@ -29,7 +29,7 @@ function spokenName(machine: MachineModel | InstanceModel): string {
 }
 
 /** Returns the bounds of the button that opens or closes a machine. It never covers the power icon. */
-export function magnifierBox({ box, kind, isOpen, power, magnifier }: MachinePlace): Rect | null {
+function magnifierBox({ box, kind, isOpen, power, magnifier }: MachinePlace): Rect | null {
   if (!magnifier) return null;
   const isRow = kind === 'node' && !isOpen;
   const x = Math.max(

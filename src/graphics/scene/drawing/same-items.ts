@@ -1,5 +1,3 @@
-import type { DisplayItem } from './display-list.ts';
-
 type Fields = Readonly<Record<string, unknown>>;
 
 /**
@@ -16,13 +14,6 @@ export function isDeepEqual(a: unknown, b: unknown): boolean {
   for (const key in a) if (!isDeepEqual((a as Fields)[key], (b as Fields)[key])) return false;
   return Object.keys(a).length === Object.keys(b).length;
 }
-
-/** True if two items are equal, and so would be painted identically. */
-export const isSameItem: (a: DisplayItem, b: DisplayItem) => boolean = isDeepEqual;
-
-/** True if two display lists are equal, and so would be painted identically. */
-export const areItemListsEqual: (a: readonly DisplayItem[], b: readonly DisplayItem[]) => boolean =
-  isDeepEqual;
 
 /** True if both lists exist and hold identical values. */
 export const areSameInputs = (

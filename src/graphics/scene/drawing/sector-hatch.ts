@@ -25,7 +25,7 @@ export function sectorHatchPath(slot: string, shape: HexagonShape, pitch: number
  * Returns the two points where the diagonal x + y = `at` crosses a convex polygon, or null if it
  * misses the polygon.
  */
-export function diagonalIntersections(
+function diagonalIntersections(
   corners: readonly Point[],
   at: number,
 ): readonly [Point, Point] | null {

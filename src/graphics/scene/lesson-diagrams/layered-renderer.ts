@@ -2,7 +2,7 @@ import type { FrameDisplay } from '../cluster/display.ts';
 import type { DisplayItem, MeasureText, Rect } from '../drawing/display-list.ts';
 import { Pen } from '../drawing/pen.ts';
 import type { HitTarget } from '../drawing/picture.ts';
-import { areItemListsEqual, areSameInputs } from '../drawing/same-items.ts';
+import { areSameInputs, isDeepEqual } from '../drawing/same-items.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
 import type { DiagramPicture, DiagramRenderer } from './diagram.ts';
 import type { QuestionViewport } from './question-viewport.ts';
@@ -84,7 +84,7 @@ function buildLayers<Data, Layout>(
     const pen = new Pen(colors, measure);
     draw(pen);
     // Most events leave a layer unchanged. Reusing the cached array prevents a repaint.
-    return reusable && areItemListsEqual(reusable[layer], pen.items) ? reusable[layer] : pen.items;
+    return reusable && isDeepEqual(reusable[layer], pen.items) ? reusable[layer] : pen.items;
   };
   const groundInputs = callbacks.groundInputs?.(layout);
   const ground =
@@ -146,7 +146,7 @@ export function createLayeredRenderer<Data, Layout>(
     const { ground, description } = current;
     const { hitTargets, boxes } = current.allEntities;
     const previousMiddle = middle;
-    if (current.actors !== previous?.actors || !areItemListsEqual(settledItems, settled.items))
+    if (current.actors !== previous?.actors || !isDeepEqual(settledItems, settled.items))
       middle = current.actors.concat(settled.items);
     settledItems = settled.items;
     const size = { width: viewport.widthPx, height: viewport.heightPx, background: colors.stage };

@@ -125,7 +125,7 @@ function labelColor(appearance: SegmentAppearance, colors: SceneColors): string 
 }
 
 /** Returns the sector geometry for a hexagon of radius `r`. */
-export const hexagonShapeFor = (r: number): HexagonShape => ({
+const hexagonShapeFor = (r: number): HexagonShape => ({
   r: r * 0.94,
   hole: r >= MIN_COUNT_RADIUS_PX && r < MIN_THICK_RADIUS_PX ? 0.68 : 0.5,
   gap: Math.max(2, r * 0.037),
@@ -139,7 +139,7 @@ function partialShape(shape: HexagonShape, fraction: number): HexagonShape {
 }
 
 /** Draws one segment's sector, labeled with its node's name if the hexagon is large enough. */
-export function drawSegmentSector(
+function drawSegmentSector(
   pen: Pen,
   { x, y, r }: Hexagon,
   { slot, host, appearance }: SegmentSector,
@@ -195,7 +195,7 @@ export function drawGroupHexagon(
   if (label) drawHexagonLabel(pen, hexagon, label);
 }
 
-export function drawHexagonLabel(
+function drawHexagonLabel(
   pen: Pen,
   { x, y, r }: Hexagon,
   { value, caption, status, hasQuorum = false }: HexagonCenterLabel,

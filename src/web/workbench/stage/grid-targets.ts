@@ -8,7 +8,7 @@ import { segmentChips } from '../../../graphics/scene/cluster/node-row.ts';
 import { zoneBox } from '../../../graphics/scene/cluster/targets.ts';
 import { zonePowerPoint } from '../../../graphics/scene/cluster/zones.ts';
 import type { Rect } from '../../../graphics/scene/drawing/display-list.ts';
-import { bottom, center, clamp, rect } from '../../../graphics/scene/drawing/geometry.ts';
+import { bottom, center, clamp, rect, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { EntityKind, EntityRef } from '../../../graphics/scene/drawing/picture.ts';
 import type { PaintedFrame } from '../painting/cluster-painter.ts';
 
@@ -54,11 +54,22 @@ const entityTarget = (kind: EntityKind, id: string, box: Rect): EntityTarget => 
 });
 
 /** The two buttons meet halfway between their icons, and never reach into a neighboring row. */
-function machineTarget({ id, kind, box, power, magnifier }: MachinePlace, minPx: number) {
+function machineTarget(place: MachinePlace, minPx: number) {
+  const { id, kind, box, power, magnifier } = place;
+  const count = 'count' in place && place.count;
   const middle = power && magnifier ? (power.x + magnifier.x) / 2 : null;
   const h = Math.min(minPx, box.h);
-  const at = (x: number, y: number): Rect =>
-    rect(x, clamp(y - h / 2, box.y, bottom(box) - h), minPx, h);
+  // Replicas can stand side by side, so their buttons end with their cards.
+  const [minX, maxX] = kind === 'instance' && !count ? [box.x, right(box)] : [-Infinity, Infinity];
+  const at = (x: number, y: number): Rect => {
+    const left = Math.max(x, minX);
+    return rect(
+      left,
+      clamp(y - h / 2, box.y, bottom(box) - h),
+      Math.min(x + minPx, maxX) - left,
+      h,
+    );
+  };
   const powerX = power && Math.min(power.x - minPx / 2, (middle ?? Infinity) - minPx);
   return {
     ...entityTarget(kind, id, box),

@@ -24,7 +24,7 @@ import type { ClusterConfig } from '../../../../sim/aurora/settings/config.ts';
 import { buildClusterView } from '../../../../sim/aurora/view/cluster-view.ts';
 
 /** B1 holds this segment, and is the nearest node to the replica. */
-export const SEGMENT = '0/c';
+const SEGMENT = '0/c';
 
 const SCRIPT = [
   actAt(1, updateOrder(1960, 'lamp')),

@@ -91,7 +91,14 @@ function placeCard(
     return { ...base, ...header, pages: null, count };
   }
   if (isWriter)
-    return placeWriter(id, box, frame, isAlone && box.h >= 72 && !frame.isNarrow ? 13 : -2);
+    return placeWriter(
+      id,
+      box,
+      frame,
+      isAlone && box.h >= 70 && !frame.isNarrow
+        ? clamp((MIN_OVERHANGING_PX - box.h) / 2, 13, 18)
+        : -2,
+    );
   const text = placeText(box, box.w, box.w < 260 ? 15 : 17, MIN_NAME_PX.id);
   return { ...base, ...text, pages: placePages(box, text.note, false), count: null };
 }

@@ -1,16 +1,15 @@
 import type { DirtyLayers, Scene } from '../../../../graphics/scene/drawing/display-list.ts';
-import { areItemListsEqual } from '../../../../graphics/scene/drawing/same-items.ts';
+import { isDeepEqual } from '../../../../graphics/scene/drawing/same-items.ts';
 
 /** Returns the layers that must be repainted to turn the previous scene into the current one. */
 export function findDirtyLayers(previous: Scene, current: Scene): DirtyLayers {
-  const front = !areItemListsEqual(previous.front, current.front);
+  const front = !isDeepEqual(previous.front, current.front);
   // The cached layers are not clipped, so a scene with a scroll area must not be painted from them.
   if (current.scrollArea && front) return { ground: true, actors: true, front };
   // Always repaint the `ground` and `actors` layers together. Repainting `actors` alone requires
   // drawing it offscreen and copying it, which pays off only if the layer is then reused.
   const lowerLayersChanged = !(
-    areItemListsEqual(previous.actors, current.actors) &&
-    areItemListsEqual(previous.ground, current.ground)
+    isDeepEqual(previous.actors, current.actors) && isDeepEqual(previous.ground, current.ground)
   );
   return { ground: lowerLayersChanged, actors: lowerLayersChanged, front };
 }

@@ -47,9 +47,12 @@ function writeStatus({ view, isFollowingWrite }: Context, write: WriteLifecycle)
 /** Under load, single writes pass too quickly to read, so the status sums them up. */
 function workStatus(context: Context): ClientStatus {
   const { view, group, write, lsnsPerColumn } = context;
-  const isBlocked = !group.writesOk || groupQuorumStatus(view, group, write).isWriteStalled;
+  const { isWriteStalled } = groupQuorumStatus(view, group, write);
+  const isBlocked = !group.writesOk || isWriteStalled;
   if (lsnsPerColumn > 1 && !isBlocked) return { ...IDLE, wordings: ['committing'] };
-  return write ? writeStatus(context, write) : IDLE;
+  const status = write ? writeStatus(context, write) : IDLE;
+  const lacksQuorum = status.state === 'waiting' && isWriteStalled && !group.writesOk;
+  return lacksQuorum ? { ...status, wordings: ['waiting, no quorum', 'waiting'] } : status;
 }
 
 function clientStatus(context: Context, isConnected: boolean): ClientStatus {
@@ -58,7 +61,8 @@ function clientStatus(context: Context, isConnected: boolean): ClientStatus {
   if (view.application?.problem && !isFollowingWrite) return waiting();
   const own = workStatus(context);
   if (isConnected) return own;
-  if (!isFollowingWrite || own === IDLE) return waiting('', 'no writer');
+  const reason = context.writer?.state === 'recovering' ? 'waiting' : 'no writer';
+  if (!isFollowingWrite || own === IDLE) return waiting('', reason);
   // A check mark next to an unreachable writer would claim that it still commits.
   return own.state === 'committed' ? { ...own, state: 'idle' } : own;
 }

@@ -87,7 +87,7 @@ function boundaryX({ lsns, xs }: Axis, { columns }: ClusterLayout, lsn: Lsn): nu
   return clamp((x ?? before) + columns.pitch / 2, columns.left, columns.right);
 }
 
-/** Leads each record that a reconstruction has applied to the page. */
+/** Leads the stored page, with each record applied to it, out of the node. The disk does not change. */
 function drawRebuild(
   pen: Pen,
   { rebuild }: Pick<NodeModel, 'rebuild'>,
@@ -95,22 +95,43 @@ function drawRebuild(
   axis: Axis,
   left: number,
 ): void {
-  if (!rebuild || !place.disk || rebuild.applied.length === 0) return;
+  if (!rebuild || !place.disk) return;
   const { logY, record, box } = place;
   const page = pageStack(place.disk);
-  const y = Math.max(box.y + 4, logY - record.h / 2 - 9);
-  const tip = { x: page.x - page.h * 0.39 - 3, y: logY };
-  const xs = rebuild.applied.map((lsn) => Math.max(left, axis.xs[axis.lsns.indexOf(lsn)] ?? left));
+  // On a phone, the node's name is above its log, so the line runs below it.
+  const isUnderName = logY > center(box).y + 2;
+  const y = isUnderName ? bottom(box) - 4 : Math.max(box.y + 5, logY - record.h / 2 - 9);
+  const xs = rebuild.applied
+    .flatMap((lsn) => axis.xs[axis.lsns.indexOf(lsn)] ?? [])
+    .filter((x) => x > left);
   const style = { stroke: pen.colors.pageStroke, width: 2 };
-  const turnX = tip.x - 16;
+  const pageX = page.x - page.h * 0.39;
   pen.lines(
     'applied',
     'mark',
     xs.flatMap((x) => [x, logY, x, y]),
     style,
   );
-  pen.poly('rebuild', 'mark', [Math.min(...xs), y, turnX, y, turnX, logY, tip.x, logY], style);
-  drawArrowhead(pen, { x: turnX, y: logY }, tip, style.stroke);
+  pen.poly('rebuild', 'mark', [pageX, logY, pageX - 8, logY, pageX - 8, y, left - 4, y], style);
+  drawArrowhead(pen, { x: pageX, y }, { x: left - 4, y }, style.stroke);
+  for (const x of xs) {
+    const ring = rect(x - record.w / 2 - 2, logY - record.h / 2 - 2, record.w + 4, record.h + 4);
+    pen.rect(`applied-${x}`, 'mark', ring, 4, { fill: pen.colors.card, ...style });
+  }
+}
+
+/** Names the crosses at the end of a log, if there is space after them. */
+function drawMissingLabel(
+  pen: Pen,
+  { marks }: Pick<NodeModel, 'marks'>,
+  { logY, box }: NodePlace,
+  axis: Axis,
+  { columns }: ClusterLayout,
+): void {
+  if (marks?.at(-1) !== 'missing' || box.h < 20) return;
+  const [face, x] = [font(12), (axis.xs.at(-1) ?? 0) + columns.pitch / 2 + 5];
+  const text = fitText(pen, ['missing'], face, columns.right - x);
+  pen.text('missing', text, x, logY - 4, { face, fill: pen.colors.failText });
 }
 
 export function drawRecords(
@@ -120,18 +141,18 @@ export function drawRecords(
   axis: Axis,
   layout: ClusterLayout,
 ): void {
-  const { marks, scl, rebuild } = node;
+  const { marks, scl } = node;
   const { logY, record, box } = place;
   drawRebuild(pen, node, place, axis, layout.columns.left);
   marks?.forEach((mark, k) => {
     const [x = 0, lsn = 0] = [axis.xs[k], axis.lsns[k]];
     const opacity = opacityAt(x, layout);
     if (mark === 'none' || opacity === 0) return;
-    const isNeeded = rebuild !== null && [...rebuild.applied, ...rebuild.left].includes(lsn);
     pen.withOwner(pen.owner, opacity, () =>
-      drawRecordMark(pen, `record-${lsn}`, isNeeded ? 'pending' : mark, { x, y: logY, ...record }),
+      drawRecordMark(pen, `record-${lsn}`, mark, { x, y: logY, ...record }),
     );
   });
+  drawMissingLabel(pen, node, place, axis, layout);
   if (scl === null) return;
   const size = clamp(bottom(box) - logY - record.h / 2 - 3, 3, 8);
   const x = Math.max(layout.columns.left, boundaryX(axis, layout, scl) - layout.columns.pitch / 2);

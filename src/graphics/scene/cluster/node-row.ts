@@ -97,10 +97,8 @@ function drawPages(
   const stroke = copied === null ? colors.lineStrong : colors.gossipStroke;
   if (h > 24 && copied === null)
     drawPageIcon(pen, 'page-behind', { x: x + 6, y: y - 3 }, h, { stroke });
-  const isChanged = rebuild !== null && rebuild.applied.length > 0;
   drawPageIcon(pen, 'page', { x, y }, h, {
     stroke: rebuild ? colors.pageStroke : stroke,
-    isChanged,
   });
 }
 

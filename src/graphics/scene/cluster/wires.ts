@@ -1,5 +1,9 @@
 /** Draws the standing wires. Any other route appears only while a message is on it. */
-import type { ClusterModel, WireState } from '../../../analysis/cluster-model/model.ts';
+import type {
+  ClusterModel,
+  InstanceModel,
+  WireState,
+} from '../../../analysis/cluster-model/model.ts';
 import type { StrokeStyle } from '../drawing/display-list.ts';
 import { bottom, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -16,28 +20,50 @@ export interface Wire {
   readonly isLabeled?: boolean;
 }
 
+/** With more instances, one may stand where the redo stream's label goes. */
+const MAX_LABELED_INSTANCES = 3;
+
+function instanceWires(
+  instance: InstanceModel,
+  writerId: string,
+  namesStream: boolean,
+): readonly Wire[] {
+  const { id, stream, reads, isDim, hasWireLabels: isLabeled = false } = instance;
+  const wires: Wire[] = [];
+  if (stream)
+    wires.push({
+      from: writerId,
+      to: id,
+      state: stream,
+      isDim,
+      isLabeled: isLabeled || namesStream,
+    });
+  if (reads && id !== writerId)
+    wires.push({
+      from: id,
+      to: reads.from,
+      state: reads.isActive ? 'read' : 'last read',
+      isDim,
+      isLabeled,
+    });
+  return wires;
+}
+
 export function wiresOf({ zones, writerId, copies }: ClusterModel): readonly Wire[] {
   const from = writerId ?? '';
+  const instances = zones.flatMap((zone) => zone.instances);
+  const firstFed = instances.find(({ stream }) => stream === 'idle');
   return [
-    ...zones.flatMap(({ nodes, instances }) => [
-      ...nodes.flatMap(({ id: to, wire, isDim }) => (wire ? { from, to, state: wire, isDim } : [])),
-      ...instances.flatMap(
-        ({ id, stream, reads, isDim, hasWireLabels: isLabeled = false }): Wire[] => [
-          ...(stream ? [{ from, to: id, state: stream, isDim, isLabeled }] : []),
-          ...(reads && id !== from
-            ? [
-                {
-                  from: id,
-                  to: reads.from,
-                  state: reads.isActive ? 'read' : 'last read',
-                  isDim,
-                  isLabeled,
-                } as const,
-              ]
-            : []),
-        ],
+    ...zones.flatMap(({ nodes }) =>
+      nodes.flatMap(({ id: to, wire, isDim }) => (wire ? { from, to, state: wire, isDim } : [])),
+    ),
+    ...instances.flatMap((instance) =>
+      instanceWires(
+        instance,
+        from,
+        instance === firstFed && instances.length <= MAX_LABELED_INSTANCES,
       ),
-    ]),
+    ),
     ...copies.map((copy) => ({ ...copy, state: 'copy', isDim: false }) as const),
   ];
 }
@@ -50,7 +76,11 @@ function drawWireLabel(pen: Pen, { from, to }: Wire, layout: ClusterLayout): voi
   const face = font(12, 600);
   if (isStream) {
     const style = { face, fill: pen.colors.redoText, align: 'right' } as const;
-    pen.text('label', 'redo stream', right(card) + 10, card.y - 6, style);
+    // The label stands on the line of the zone's name, which a low band does not have.
+    const isBelowName = layout.zones.some(
+      ({ label }) => Math.abs(bottom(label) - card.y) < 3 && card.x <= label.x,
+    );
+    if (isBelowName) pen.text('label', 'redo stream', right(card) + 10, card.y - 6, style);
   } else
     pen.text('label', 'page reads', right(card) + 6, bottom(card) + 8, {
       face,

@@ -155,8 +155,8 @@ function drawCache(pen: Pen, labels: Labels, layout: InstanceLayout, instance: I
   }
   drawPageIcon(pen, 'evicted', footer, 14, { stroke: colors.lineStrong, isAwaited: true });
   const wordings = [
-    `evicted page ${evicted.page}, and wrote nothing`,
-    `evicted ${evicted.page}, wrote nothing`,
+    `evicted page ${evicted.page}: no write needed`,
+    `evicted ${evicted.page}: no write`,
     'evicted, no write',
   ];
   labels.put(wordings, footer.x + 12, footer.y, style);

@@ -240,7 +240,7 @@ describe('an opened instance', () => {
     const run = startRun([actAt(400, { op: 'crash', target: 'W' })]);
     const source = run.until('evicted', 'W');
     const page = run.cluster.notesOf('evicted').at(-1)?.page;
-    expect(draw(source, W).texts).toContain(`evicted page ${page}, and wrote nothing`);
+    expect(draw(source, W).texts).toContain(`evicted page ${page}: no write needed`);
     expectLegible(source, W);
     run.cluster.runTo(400);
     expect(draw(run.now(), W).texts).toContain('everything here was lost');

@@ -9,6 +9,7 @@ import type { ClusterLayout, MachinePlace } from './types.ts';
 export const CLIENT = 'client';
 
 const CORNER_PX = 10;
+const CLIENT_RADIUS_PX = 12;
 
 /** Returns a route of straight lines with rounded corners. */
 function elbowRoute([first, ...rest]: readonly Point[]): Route {
@@ -116,7 +117,9 @@ function sideRoute(layout: ClusterLayout, from: Point, box: Rect): Route {
           { x, y: from.y },
           { x, y },
         ];
-  return elbowRoute([from, ...corners, { x: box.x, y }]);
+  // On a wide screen, the wire starts at the edge of the client's dot.
+  const start = from.x < x - CLIENT_RADIUS_PX ? { ...from, x: from.x + CLIENT_RADIUS_PX } : from;
+  return elbowRoute([start, ...corners, { x: box.x, y }]);
 }
 
 function controlRoute(layout: ClusterLayout, control: Rect, { box, kind }: MachinePlace): Route {

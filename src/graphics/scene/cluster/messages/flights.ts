@@ -27,6 +27,8 @@ export interface RoutedFlight {
   readonly route: Route;
   /** False if the route has no standing wire, and must be drawn with the message. */
   readonly hasWire: boolean;
+  /** True for a page to which its node applied redo records. */
+  readonly isRebuilt?: boolean;
 }
 
 export interface PlacedFlight extends RoutedFlight, Point {
@@ -62,6 +64,9 @@ export function routeFlights(model: ClusterModel, layout: ClusterLayout): readon
   const wired = new Set(
     wiresOf(model).flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]),
   );
+  const rebuilding = model.zones.flatMap(({ nodes }) =>
+    nodes.flatMap(({ id, rebuild }) => (rebuild?.applied.length ? id : [])),
+  );
   const isAbsent = (id: string): boolean =>
     id === CLIENT ? !client : layout.services.has(id) && !services.some((each) => each.id === id);
   return flights.flatMap((flight) => {
@@ -70,7 +75,12 @@ export function routeFlights(model: ClusterModel, layout: ClusterLayout): readon
     const clientOf = (ends.includes(CLIENT) && client?.instanceId) || '';
     const route = routeBetween(layout, ...ends, clientOf);
     return route
-      ? { flight, route, hasWire: wired.has(ends.join(' ')) || ends.includes(clientOf) }
+      ? {
+          flight,
+          route,
+          hasWire: wired.has(ends.join(' ')) || ends.includes(clientOf),
+          isRebuilt: rebuilding.includes(flight.fromHost),
+        }
       : [];
   });
 }
@@ -176,7 +186,11 @@ function drawMessage(
   if (hasTrail && isMain) drawTrail(pen, placed, fill, 7 * scale);
   const isUndo = flight.undoes > 0 && flight.undoes === flight.count;
   if (kind === 'redo' && !isUndo) drawBatch(pen, placed, scale);
-  else if (kind === 'page') drawPageIcon(pen, 'glyph', placed, 19 * scale, { stroke });
+  else if (kind === 'page')
+    drawPageIcon(pen, 'glyph', placed, 19 * scale, {
+      stroke,
+      isChanged: placed.isRebuilt ?? false,
+    });
   else drawGlyph(pen, kind, x, y, { scale, isUndo });
 }
 

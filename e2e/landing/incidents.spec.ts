@@ -19,7 +19,8 @@ async function expectWithinBudget(page: Page): Promise<void> {
   expect(await countControls(page)).toBeLessThanOrEqual(BUDGET.controls);
   // A sample is as long as it must be to be safe, so its words do not count.
   const sampleWords = (await codePanel(page).allInnerTexts()).join().match(/\p{L}{2,}/gu) ?? [];
-  expect((await countWords(page)) - sampleWords.length).toBeLessThanOrEqual(BUDGET.words);
+  const { around, inPicture } = await countWords(page);
+  expect(around + inPicture - sampleWords.length).toBeLessThanOrEqual(BUDGET.words);
 }
 
 /** Activates a control by keyboard, because hovering over the picture adds a button per node. */

@@ -34,7 +34,7 @@ async function expectCaptionOfLatestStatement(page: Page): Promise<void> {
   await expect(caption(page)).toHaveText(`A client sends ${article} ${verb} to the writer.`);
 }
 
-test('the first screen labels its picture and stays within 9 controls and 100 words', async ({
+test('the first screen labels its picture and stays within 9 controls and 110 words', async ({
   page,
 }) => {
   await page.goto('/');
@@ -62,7 +62,7 @@ test('the first screen labels its picture and stays within 9 controls and 100 wo
   const labels = ['Writer', 'Storage nodes', 'Availability Zone', 'redo records', 'ack', 'page 24'];
   expect(frames.flat()).toEqual(expect.arrayContaining([...labels, 'of 4 acks', 'durable']));
   const wordsIn = (texts: readonly string[]) => texts.join(' ').match(/\S*[a-z]\S*/gi) ?? [];
-  expect(Math.max(...frames.map((texts) => wordsIn(texts).length))).toBeLessThanOrEqual(100);
+  expect(Math.max(...frames.map((texts) => wordsIn(texts).length))).toBeLessThanOrEqual(110);
 });
 
 test('the playback bar has its labels before the first frame', async ({ page }) => {

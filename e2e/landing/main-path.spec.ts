@@ -4,10 +4,8 @@ import { expect, FIRST_VISIT, test } from '../fixtures.ts';
 import { waitUntilSettled } from '../page-api.ts';
 import {
   actionButton,
-  countControls,
-  countWords,
+  expectWithinQuestionBudget,
   nextButton,
-  QUESTION_BUDGET,
   questionCaption,
 } from './question-page.ts';
 
@@ -82,10 +80,7 @@ test('the main path teaches all 16 terms and the nine exam answers within its bu
   };
   const readQuestion = async (): Promise<void> => {
     await readStep();
-    expect
-      .soft(await countControls(page), captions.at(-1))
-      .toBeLessThanOrEqual(QUESTION_BUDGET.controls);
-    expect.soft(await countWords(page), captions.at(-1)).toBeLessThanOrEqual(QUESTION_BUDGET.words);
+    await expectWithinQuestionBudget(page, captions.at(-1));
   };
   const buttonNamed = (name: string): Locator => page.getByRole('button', { name, exact: true });
 

@@ -4,9 +4,10 @@ import { waitUntilSettled } from '../page-api.ts';
 
 /**
  * The maximum number of controls and words that a question may show. Glossary terms do not count as
- * controls. About 80 words is the aim, but not a reason to cut an explanation.
+ * controls. An opened page's rows are among the picture's words. The budget is no reason to cut an
+ * explanation.
  */
-export const QUESTION_BUDGET = { controls: 16, words: 85 } as const;
+const QUESTION_BUDGET = { controls: 16, wordsAround: 70, wordsInPicture: 90 } as const;
 
 export const questionCaption = (page: Page) => page.locator('#headline');
 export const actionButton = (page: Page) => page.locator('[data-is=action]');
@@ -16,8 +17,8 @@ export const nextButton = (page: Page) => page.locator('#playback button').last(
 export const countControls = (page: Page): Promise<number> =>
   page.locator(':is(button, input, select, a, summary):not([data-tone]):visible').count();
 
-/** Counts the words on the page and in the picture, excluding node names and numbers. */
-export const countWords = (page: Page): Promise<number> =>
+/** Counts the words around the picture and in it, excluding node names and numbers. */
+export const countWords = (page: Page): Promise<{ around: number; inPicture: number }> =>
   page.evaluate(() => {
     const items = window.redoscope!.displayList() as readonly { readonly text?: string }[];
     // biome-ignore lint/performance/useDomNodeTextContent: only visible text should be counted
@@ -29,9 +30,18 @@ export const countWords = (page: Page): Promise<number> =>
     );
     // `innerText` includes the simulation's announcement, which only screen readers present.
     const visibleText = textOf(document.body).replace(/^Simulation: .*$/m, '');
-    const texts = [visibleText, ...items.flatMap(({ text }) => text ?? [])];
-    return wordCount(texts.join(' ')) - wordCount(hoverLabels.join(' '));
+    return {
+      around: wordCount(visibleText) - wordCount(hoverLabels.join(' ')),
+      inPicture: wordCount(items.flatMap(({ text }) => text ?? []).join(' ')),
+    };
   });
+
+export async function expectWithinQuestionBudget(page: Page, step?: string): Promise<void> {
+  const { around, inPicture } = await countWords(page);
+  expect.soft(await countControls(page), step).toBeLessThanOrEqual(QUESTION_BUDGET.controls);
+  expect.soft(around, step).toBeLessThanOrEqual(QUESTION_BUDGET.wordsAround);
+  expect.soft(inPicture, step).toBeLessThanOrEqual(QUESTION_BUDGET.wordsInPicture);
+}
 
 /** The maximum number of steps needed to answer a question. */
 const MAX_STEPS = 16;

@@ -11,9 +11,8 @@ import {
   actionButton,
   answerQuestion,
   countControls,
-  countWords,
+  expectWithinQuestionBudget,
   nextButton,
-  QUESTION_BUDGET,
   questionCaption,
 } from './question-page.ts';
 
@@ -44,8 +43,7 @@ for (const [name, title] of QUESTION_ENTRIES) {
     await openPage(page, `#q=${name}`);
     await expect(questionTitle(page)).toContainText(title);
     await waitUntilSettled(page);
-    expect(await countControls(page)).toBeLessThanOrEqual(QUESTION_BUDGET.controls);
-    expect(await countWords(page)).toBeLessThanOrEqual(QUESTION_BUDGET.words);
+    await expectWithinQuestionBudget(page);
     await expect(page.getByRole('img')).not.toHaveAccessibleName('');
     await expectAccessibleInBothThemes(page);
   });

@@ -1,3 +1,4 @@
+import type { Page } from '@playwright/test';
 import { GLOSSARY } from '../../src/lessons/glossary/glossary.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 
@@ -10,10 +11,18 @@ test.beforeEach(async ({ page }) => {
 
 const QUORUM = '[data-term="write quorum"]';
 
+/** With two nodes down, the headline names the write quorum. */
+async function killTwoNodes(page: Page): Promise<void> {
+  for (const id of ['C1', 'C2'])
+    await page.getByRole('button', { name: `Kill ${id}` }).press('Enter');
+  await expect(page.locator(QUORUM)).toBeVisible();
+}
+
 test('hovering a term shows its definition and pauses playback until the pointer leaves', async ({
   page,
 }) => {
   const card = page.getByRole('dialog', { name: 'Definition: Write quorum' });
+  await killTwoNodes(page);
   await page.locator(QUORUM).hover();
   await expect(card).toContainText('4 of the 6');
   await expect(card.getByRole('link', { name: 'SIGMOD 2017 §2.1' })).toBeVisible();
@@ -27,7 +36,9 @@ test('hovering a term shows its definition and pauses playback until the pointer
 
 test('a definition, its links and the glossary are reachable by keyboard', async ({ page }) => {
   const term = page.locator(QUORUM);
-  await page.locator('[data-term=acknowledgement]').focus();
+  await killTwoNodes(page);
+  await term.focus();
+  await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('Tab');
   await expect(term).toHaveAccessibleDescription(/4 of the 6/);
   await page.keyboard.press('Enter');
@@ -47,6 +58,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
   test('a tap opens a definition, and “Show me” opens its lesson', async ({ page }) => {
+    await killTwoNodes(page);
     await page.locator(QUORUM).tap();
     const card = page.getByRole('dialog', { name: 'Definition: Write quorum' });
     await expect(card).toBeInViewport({ ratio: 1 });

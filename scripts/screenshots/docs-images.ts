@@ -22,7 +22,7 @@ const pauseDuringWrite = (page: Page): Promise<void> =>
   page.evaluate(async () => {
     await window.redoscope?.ready;
     await window.redoscope?.pause();
-    await window.redoscope?.seek(3_458);
+    await window.redoscope?.seek(11_640);
   });
 
 async function openNode(page: Page): Promise<void> {

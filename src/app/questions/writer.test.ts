@@ -40,6 +40,21 @@ it('loses no commit when the writer crashes, and continues on the promoted repli
   expect(caption().headline).toBe('R1 now writes to the same storage nodes.');
 });
 
+it('kills only the clicked node, although the suggested action kills two', async () => {
+  const { caption, runToResult, player, questions, playUntilPaused } =
+    await openTestQuestion('writer');
+  await runToResult();
+  expect(caption().action?.label).toBe('Kill A1 and A2');
+  await questions.act({ op: 'crash', target: 'A2' });
+  playUntilPaused();
+  expect(
+    player
+      .view()
+      .hosts.filter(({ state }) => state === 'down')
+      .map(({ id }) => id),
+  ).toEqual(['A2']);
+});
+
 it('lets the user act while the previous action is still playing', async () => {
   const { caption, runToResult, player, questions, frames, playUntilPaused } =
     await openTestQuestion('writer');

@@ -63,12 +63,15 @@ export class QuestionActions {
 
   /**
    * Applies an act that the user triggered in the diagram. If it matches the suggested action, runs
-   * that action instead.
+   * that action instead, unless that would also kill something that the user did not choose.
    */
   async act(act: Act): Promise<void> {
     if (this.#deps.moments.writeStep()) return this.#deps.writeSteps.apply([act]);
     const action = this.#deps.moments.caption()?.action;
-    if (action && deepEqual(action.acts?.at(-1), act)) return this.run(action);
+    const killsMore = action?.acts
+      ?.slice(0, -1)
+      .some(({ op }) => op === 'crash' || op === 'crash-zone');
+    if (action && !killsMore && deepEqual(action.acts?.at(-1), act)) return this.run(action);
     await this.#applyAndPlay([act]);
   }
 

@@ -58,7 +58,8 @@ export function prepare(
 ) {
   const axis = placeAxis(model.log, layout, 0);
   const interior = inside && openedInterior(inside, model, layout, axis);
-  const cover = layout.nodes.get(model.opened?.id ?? '')?.box;
+  const openedId = model.opened?.id ?? '';
+  const cover = (layout.nodes.get(openedId) ?? layout.instances.get(openedId))?.box;
   const boxes = once(() => ({ ...clusterBoxes(model, layout), ...interior?.boxes }));
   // An opened machine's own buttons follow its close button in the tab order.
   const targets = () =>
@@ -73,7 +74,7 @@ export function prepare(
     interior,
     boxes,
     flights: routeFlights(model, layout),
-    // On a phone, the wires to other machines pass behind an opened node.
+    // On a phone, the wires to other machines pass behind an opened machine.
     isUncovered: (at: Point): boolean => !cover || !contains(insetRect(cover, 2), at),
     hitTargets: once(() => targets().map((target) => magnifyRect(target, scale))),
     scaledBoxes: once(() =>

@@ -11,6 +11,8 @@ const MIN_CHIP = { w: 44, h: 20 };
 const GAP_PX = 5;
 /** The width of the writer's name and both of its icons. */
 const WRITER_TEXT_PX = 110;
+/** A narrower writer has no space for its icons beside a count with a number. */
+const MIN_CROWDED_WRITER_PX = 170;
 const MIN_OVERHANGING_PX = 106;
 /** The width of a hexagon, relative to its height. */
 const HEXAGON_ASPECT = 0.866;
@@ -24,7 +26,7 @@ const TEXT_METRICS = {
 };
 
 /** The width that a word such as "Writer", or an ID such as "R12", keeps before any icon gets space. */
-const MIN_NAME_PX = { word: 46, id: 26 };
+const MIN_NAME_PX = { word: 46, perIdCharacter: 9 };
 
 /** Puts the name, the power icon and the magnifier on one line, and the note under them. */
 function placeText(box: Rect, textW: number, maxNamePx: number, nameW = MIN_NAME_PX.word) {
@@ -50,12 +52,9 @@ function placePages(box: Rect, note: Rect | null, hasLabel: boolean): Rect | nul
   return h < 20 ? null : rect(note.x, end - h, note.w, h);
 }
 
-function placeWriter(
-  id: string,
-  box: Rect,
-  { isNarrow }: Frame,
-  overhangPx: number,
-): InstancePlace {
+function placeWriter(id: string, box: Rect, { isNarrow }: Frame, isAlone: boolean): InstancePlace {
+  const mayOverhang = isAlone && box.h >= 70 && !isNarrow;
+  const overhangPx = mayOverhang ? clamp((MIN_OVERHANGING_PX - box.h) / 2, 13, 18) : -2;
   const base = { id, kind: 'instance', box } as const;
   if (isNarrow && box.h >= 84) {
     const text = placeText(box, box.w, 15);
@@ -75,6 +74,10 @@ function placeWriter(
   return { ...base, ...text, pages: placePages(box, text.note, true), count };
 }
 
+/** On a phone, while another machine is open, the writer's icons matter more than its number. */
+const isCrowded = ({ w, h }: Rect, { openedId }: ClusterShape, { isNarrow }: Frame): boolean =>
+  isNarrow && openedId !== null && w < MIN_CROWDED_WRITER_PX && h < 84;
+
 function placeCard(
   id: string,
   box: Rect,
@@ -90,16 +93,17 @@ function placeCard(
     const count = isWriter ? rect(right(box) - 132, bottom(header.name), 124, size) : null;
     return { ...base, ...header, pages: null, count };
   }
-  if (isWriter)
-    return placeWriter(
-      id,
-      box,
-      frame,
-      isAlone && box.h >= 70 && !frame.isNarrow
-        ? clamp((MIN_OVERHANGING_PX - box.h) / 2, 13, 18)
-        : -2,
-    );
-  const text = placeText(box, box.w, box.w < 260 ? 15 : 17, MIN_NAME_PX.id);
+  if (isWriter && isCrowded(box, shape, frame)) {
+    const count = rect(right(box) - 22, box.y + 2, 20, box.h - 4);
+    return { ...base, ...placeText(box, box.w - 20, 15), pages: null, count };
+  }
+  if (isWriter) return placeWriter(id, box, frame, isAlone);
+  const text = placeText(
+    box,
+    box.w,
+    box.w < 260 ? 15 : 17,
+    MIN_NAME_PX.perIdCharacter * Math.max(2, id.length),
+  );
   return { ...base, ...text, pages: placePages(box, text.note, false), count: null };
 }
 

@@ -200,12 +200,15 @@ export function drawFlights(
   layout: ClusterLayout,
   display: ClusterDisplay,
 ): void {
+  // On a phone, a route would be drawn across an opened machine, which takes the whole width.
+  const machines = [...layout.nodes.values(), ...layout.instances.values()];
+  const showsRoutes = !layout.isNarrow || !machines.some(({ isOpen }) => isOpen);
   for (const placed of flights) {
     const { id, kind } = placed.flight;
     const isFaint = kind === 'heartbeat' || kind === 'feedback';
     const opacity = display.isFollowed?.(id) === false ? 0.3 : isFaint ? 0.6 : 1;
     pen.withOwner(String(id), opacity, () => {
-      if (!placed.hasWire && !isFaint) drawRoute(pen, placed);
+      if (showsRoutes && !placed.hasWire && !isFaint) drawRoute(pen, placed);
       drawMessage(pen, placed, layout, !display.reducedMotion);
     });
   }

@@ -32,6 +32,8 @@ import { pageStack } from './node-row.ts';
 /** The durations of the short animations, in seconds of wall-clock time. */
 const SECONDS = { scroll: 0.4, slide: 0.3 };
 
+const MAX_FULLY_LABELED_COLUMNS = 16;
+
 /** The columns' positions at one moment. */
 export interface Axis {
   readonly lsns: readonly Lsn[];
@@ -184,7 +186,9 @@ export function drawAxis(pen: Pen, log: LogModel, axis: Axis, layout: ClusterLay
   const { bands, columns } = layout;
   const face = createCanvasFont('mono', 12, 500);
   const labelPx = pen.measure(String(axis.lsns.at(-1)), face.font) + 6;
-  const every = Math.ceil(labelPx / columns.pitch);
+  // In a long, dense log, labels that touch would read as one line of digits.
+  const isDense = log.columns.length > MAX_FULLY_LABELED_COLUMNS && columns.pitch < labelPx * 1.25;
+  const every = Math.ceil(((isDense ? 2.5 : 1) * labelPx) / columns.pitch);
   // Counting from a fixed LSN keeps the same labels while the log scrolls.
   const phase = Math.round((axis.lsns.at(-1) ?? 0) / log.lsnsPerColumn) - axis.lsns.length + 1;
   log.columns.forEach(({ lsn, isAnnulled, followsJump }, k) => {

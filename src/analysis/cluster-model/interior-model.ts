@@ -34,6 +34,10 @@ export interface NodeInterior {
     readonly isTail: boolean;
     readonly recordCount: number;
   } | null;
+  /** The number of records in the logs of all the node's segments. */
+  readonly recordCount: number;
+  /** For each column of the log, how many of those records come before it. */
+  readonly earlierCounts: readonly number[];
   /** The number of records that wait in memory for the disk. */
   readonly queuedCount: number;
   /** The columns of the log that those records belong to. */

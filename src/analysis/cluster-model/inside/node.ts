@@ -1,13 +1,14 @@
 /** The inside of a storage node: its memory, and one of the segments on its disk. */
 
+import { sum } from 'd3-array';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { pageRecordsBetween } from '../../../sim/aurora/storage/rebuild-page.ts';
 import type { Segment } from '../../../sim/aurora/storage/segment.ts';
-import type { HostView, SegmentView } from '../../../sim/aurora/view/view.ts';
+import type { GroupView, HostView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { getSegment, getStorageNode, type World } from '../../../sim/aurora/view/view-actors.ts';
 import type { Lsn, PageNo } from '../../../sim/database/ids.ts';
 import type { PageReadLifecycle } from '../../history/page-read-lifecycle.ts';
-import type { NodeInterior, PageLane } from '../interior-model.ts';
+import type { NodeInterior, PageLane, StepRun } from '../interior-model.ts';
 import type { LogModel } from '../model.ts';
 import type { ClusterSource, Opened } from '../options.ts';
 import { deriveOpenedPage } from './opened-page.ts';
@@ -74,16 +75,60 @@ function queuedLsns(world: World, { id, segments, state }: HostView): readonly L
   );
 }
 
-/** Returns the node's segment that has the page or, failing that, belongs to the followed group. */
-function chooseSegment({ view, group }: ClusterSource, host: HostView, page: PageNo | undefined) {
+function countRecords(world: World, host: HostView, { columns, lsnsPerColumn }: Columns) {
+  const segments = host.segments.map((id) => getSegment(world, id).context);
+  const countUpTo = (last: Lsn): number =>
+    sum(
+      segments,
+      ({ log, aboveGap }) =>
+        log.firstIndex(({ lsn }) => lsn > last) + aboveGap.filter(({ lsn }) => lsn <= last).length,
+    );
+  return {
+    recordCount: countUpTo(Infinity),
+    earlierCounts: columns.map(({ lsn }) => countUpTo(lsn - lsnsPerColumn)),
+  };
+}
+
+/** True if the writer has issued a record for the segment that is newer than any it has received. */
+function awaitsWrite(
+  { view }: ClusterSource,
+  { tail }: GroupView,
+  { id, highest }: SegmentView,
+  queued: readonly Lsn[],
+): boolean {
+  // The records of a writer that has crashed may still be in flight.
+  const sent = view.flights.flatMap(({ kind, to, last }) =>
+    kind === 'redo' && to === id ? (last ?? []) : [],
+  );
+  const newest = Math.max(tail, ...sent);
+  return newest > highest && !queued.includes(newest);
+}
+
+/** Returns the node's segment that has the page, belongs to the followed group, or was written last. */
+function chooseSegment(
+  { view, group }: ClusterSource,
+  host: HostView,
+  page: PageNo | undefined,
+  isBusy: boolean,
+) {
   const owner = view.groups.filter(({ firstPage, lastPage }) =>
     page === undefined ? false : firstPage <= page && page <= lastPage,
   );
-  for (const each of host.state === 'lost' ? [] : [...owner, group, ...view.groups]) {
+  // Under load, the segment that was written last would change in every frame.
+  const highest = ({ segments }: GroupView): Lsn =>
+    segments.find((segment) => segment.host === host.id)?.highest ?? 0;
+  const others = isBusy ? view.groups : view.groups.toSorted((a, b) => highest(b) - highest(a));
+  for (const each of host.state === 'lost' ? [] : [...owner, group, ...others]) {
     const shown = each.segments.find((segment) => segment.host === host.id);
     if (shown) return { group: each, shown };
   }
   return null;
+}
+
+/** Steps 1 to 3 of an earlier write would seem to belong to the one that is on its way. */
+function currentRun([latest]: Iterable<StepRun>, isAwaitingWrite: boolean): StepRun | null {
+  if (!latest) return null;
+  return isAwaitingWrite && latest.steps.some((step) => step <= 3) ? null : latest;
 }
 
 const labeledSteps = ({ step, lastStep }: Opened): NodeInterior['labeledSteps'] =>
@@ -106,17 +151,24 @@ export function deriveNodeInterior(
     labeledSteps: labeledSteps(opened),
     isPageChosen: opened.page !== undefined,
   } as const;
-  const chosen = chooseSegment(source, host, pageNo);
+  const isBusy = log.lsnsPerColumn > 1;
+  const chosen = chooseSegment(source, host, pageNo, isBusy);
   if (!chosen) {
-    const nothing = { segment: null, lastRun: null, page: null, queuedCount: 0 };
+    const nothing = {
+      segment: null,
+      lastRun: null,
+      page: null,
+      queuedCount: 0,
+      recordCount: 0,
+      earlierCounts: [],
+    };
     return { ...common, ...nothing, queuedColumns: [], cache: [], lanes: [], litSteps: [] };
   }
   const { group, shown } = chosen;
   const segment = source.inspect((world) => getSegment(world, shown.id).context);
   const queued = source.inspect((world) => queuedLsns(world, host));
-  const isBusy = log.lsnsPerColumn > 1;
   const runs = recentSteps(state === 'running' ? events : [], group, shown.id);
-  const lastRun = isBusy ? null : (runs.next().value ?? null);
+  const lastRun = isBusy ? null : currentRun(runs, awaitsWrite(source, group, shown, queued));
   const urgent = [lastRun?.page ?? [], shown.damage.map(({ page }) => page)].flat();
   const read = served?.page === pageNo ? served : null;
   return {
@@ -126,6 +178,7 @@ export function deriveNodeInterior(
       isTail: shown.kind === 'tail',
       recordCount: segment.log.length + segment.aboveGap.length,
     },
+    ...source.inspect((world) => countRecords(world, host, log)),
     queuedCount: queued.length,
     queuedColumns: log.columns.flatMap(({ lsn }, k) => (!isBusy && queued.includes(lsn) ? k : [])),
     cache: segment.pageCache.map(({ no }) => no),
@@ -133,7 +186,9 @@ export function deriveNodeInterior(
       deriveLane(segment, shown, page, log),
     ),
     lastRun,
-    litSteps: lastRun?.steps ?? [...new Set([...runs].flatMap(({ steps }) => steps))],
+    litSteps: isBusy
+      ? [...new Set([...runs].flatMap(({ steps }) => steps))]
+      : (lastRun?.steps ?? []),
     page:
       pageNo === undefined ? null : deriveOpenedPage(source.view, segment, pageNo, read, events),
   };

@@ -175,8 +175,8 @@ class LayoutPainter {
     const hasStreams = this.#streams.update(flights, model.log.lsnsPerColumn > 1, display);
     const placed = hasStreams ? [] : placeFlights(flights, display).filter(isUncovered);
     const front = movingParts(this.#prepared, motion, display, (pen) => {
-      this.#streams.draw(pen, display);
-      drawFlights(pen, placed, layout, display);
+      this.#streams.draw(pen, display, isUncovered);
+      drawFlights(pen, placed, layout, display, isUncovered);
       drawMessageTags(pen, placed, layout, display);
     }).flatMap((part) => this.#cache.draw(part));
     const { widthPx: width, heightPx: height } = this.#viewport;

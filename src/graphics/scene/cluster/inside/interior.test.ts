@@ -4,13 +4,15 @@ import type { ClusterOptions, ClusterSource } from '../../../../analysis/cluster
 import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
 import { STORAGE_NODE_CHAPTER } from '../../../../lessons/chapters/s04-inside-a-storage-node.ts';
 import { stepRangeOf } from '../../../../lessons/steps/step-range.ts';
+import { createHomeRun } from '../../../../scenario/home-run.ts';
 import { actAt } from '../../../../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Rect, TextItem } from '../../drawing/display-list.ts';
-import { encloses, rect } from '../../drawing/geometry.ts';
+import { contains, encloses, insetRect, rect } from '../../drawing/geometry.ts';
 import { Pen } from '../../drawing/pen.ts';
 import { estimateTextWidth } from '../../measure.testkit.ts';
 import { findIllegibleTexts } from '../../texts.testkit.ts';
 import { sceneColors } from '../../theme/scene-colors.ts';
+import { createClusterRenderer } from '../cluster-picture.ts';
 import type { InteriorFrame } from './frame.ts';
 import { layoutInterior } from './interior.ts';
 import { startRun } from './moments.testkit.ts';
@@ -23,6 +25,8 @@ const BODY_SIZES = [
 ] as const;
 const colors = sceneColors('light');
 const B1 = { opened: { id: 'B1' } };
+const PHONE = BODY_SIZES[2];
+const home = () => new RunSource(createHomeRun());
 const READ = { ...B1, follows: 'read' } as const;
 
 function frameOf(
@@ -165,6 +169,62 @@ describe('an opened storage node', () => {
     expect(draw(run.now(), { opened: { id: 'B1', page: 25 } }).targets).toEqual([]);
   });
 
+  it('stops showing a write as its latest step once a newer one is on its way', () => {
+    expect(draw(home().to(8_000).source(), B1).litSteps).toEqual([2, 3]);
+    const { litSteps, texts, description } = draw(home().to(9_114).source(), B1);
+    expect(litSteps).toEqual([]);
+    expect(`${texts} ${description}`).not.toContain('wrote');
+  });
+
+  it('counts the records of all its segments, and those in view', () => {
+    const { texts } = draw(RunSource.fromStart('busy').to(1_841).source(), B1);
+    expect(texts).toContain('segments of PG 0, 2: 6 records');
+    const later = draw(home().to(14_000).source(), B1);
+    const count = later.items.filter(({ id }) => id.startsWith('record-')).length;
+    expect(later.texts).toContain(`segment of PG 0: the latest ${count} of 15 records`);
+  });
+
+  it('shows that it still has the records that have left the view while it is down', () => {
+    const run = home().to(14_000).kill('B1');
+    for (const [timeUs, label] of [
+      [17_000, /^\d+ earlier/],
+      [60_000, /^15 earlier/],
+    ] as const)
+      for (const opened of [{ id: 'B1' }, { id: 'B1', page: 24 }]) {
+        const source = run.to(timeUs).source();
+        for (const size of BODY_SIZES)
+          expect(draw(source, { opened }, size).texts).toContainEqual(expect.stringMatching(label));
+        expectLegible(source, { opened });
+      }
+  });
+
+  it('names every step on a phone', () => {
+    const names = ['queue', 'write', 'sort', 'gossip', 'coalesce', 'backup', 'collect', 'scrub'];
+    const { texts } = draw(home().to(14_000).source(), B1, PHONE);
+    expect(texts).toEqual(expect.arrayContaining(names));
+  });
+
+  it('covers the routes and trails of the messages that pass it on a phone', () => {
+    const run = home().to(9_050).kill('W');
+    const viewport = { widthPx: 390, heightPx: 540, area: rect(6, 2, 378, 536) };
+    const display = {
+      theme: 'light',
+      rateUs: 500,
+      isPlaying: false,
+      reducedMotion: false,
+    } as const;
+    const points = [9_100, 9_200, 9_300, 9_400, 9_500].flatMap((shownUs) => {
+      const model = deriveClusterModel(run.to(shownUs).source(), B1);
+      const render = createClusterRenderer(estimateTextWidth);
+      const { scene, boxes } = render(model, viewport, { ...display, shownUs });
+      const card = insetRect(boxes['B1'] ?? viewport.area, 2);
+      return scene.front
+        .flatMap((item) => ('points' in item ? item.points : []))
+        .flatMap((x, k, all) => (k % 2 ? [] : contains(card, { x, y: all[k + 1] ?? 0 })));
+    });
+    expect(new Set(points)).toEqual(new Set([false]));
+  });
+
   it('shows no pages for a tail segment', () => {
     const run = startRun([], { quorumModel: 'full-tail' });
     run.cluster.runTo(12);
@@ -194,6 +254,15 @@ describe('an opened page', () => {
     const after = draw(run.now(), READ);
     expect(after.texts.filter((text) => text.includes('→'))).toHaveLength(3);
     expect(after.targets[0]?.name).toBe('Show which redo record wrote row 1960');
+  });
+
+  it('labels each change to one row with its LSN', () => {
+    const source = home().to(13_690).until('record-applied', 'record-applied').source();
+    for (const size of [BODY_SIZES[0], PHONE])
+      expect(draw(source, READ, size).texts).toEqual(
+        expect.arrayContaining(['1008: book → chair', '1014: chair → clock']),
+      );
+    expectLegible(source, READ);
   });
 
   it('opens from its lane, and closes again', () => {

@@ -27,7 +27,7 @@ export interface NodeLayout {
   readonly pageH: number;
   /** The row that lists the node's segments, if there is room for it. */
   readonly footerY: number | null;
-  /** True if only the steps that are lit have room for a label. */
+  /** True if the steps have room only for their short names. */
   readonly isCrowded: boolean;
   /** The center of each step's number, and the side on which its label goes. */
   readonly steps: readonly (Point & { readonly side: -1 | 1 })[];

@@ -9,13 +9,14 @@ import { baselineAt, drawRecordMark, font, textColor } from '../marks.ts';
 import type { NodeLayout } from './node-layout.ts';
 import { drawPulse, type Labels, progressSince, STRONG_FONT } from './parts.ts';
 
+/** The last wording of each step is its short name. */
 const STEPS = [
   { wordings: ['queue'], tone: 'redo' },
   { wordings: ['write, ack', 'write'], tone: 'ack' },
   { wordings: ['sort by page', 'sort'], tone: 'redo' },
   { wordings: ['gossip with peers', 'gossip'], tone: 'gossip' },
   { wordings: ['coalesce'], tone: 'page' },
-  { wordings: ['back up to S3', 'back up', 'S3'], tone: 'plain' },
+  { wordings: ['back up to S3', 'backup'], tone: 'plain' },
   { wordings: ['collect garbage', 'collect'], tone: 'plain' },
   { wordings: ['scrub'], tone: 'plain' },
 ] as const;
@@ -52,19 +53,34 @@ export function drawSteps(pen: Pen, labels: Labels, node: NodeInterior, layout: 
     drawBadge(pen, at, at.step, at.isLit);
     labels.reserve(rect(at.x - r, at.y - r + 1, 2 * r, 2 * r - 2));
   }
+  labelSteps(pen, labels, node, layout, shown);
+}
+
+function labelSteps(
+  pen: Pen,
+  labels: Labels,
+  node: NodeInterior,
+  layout: NodeLayout,
+  shown: readonly (NodeLayout['steps'][number] & { step: number; isLit: boolean })[],
+): void {
   const isChosen = node.labeledSteps !== null;
   const [first, last] = node.labeledSteps ?? [1, STEPS.length];
-  const labeled = shown.filter(
-    ({ step, isLit }) => first <= step && step <= last && (isChosen || isLit || !layout.isCrowded),
-  );
+  const labeled = shown.filter(({ step }) => first <= step && step <= last);
+  const isShort = layout.isCrowded && !isChosen;
   // A lit label keeps its weight, so that nothing moves when another step lights up.
-  const face = isChosen ? STRONG_FONT : font(13);
+  const [size, firstWording] = isShort ? [12, -1] : [13, 0];
+  const face = isChosen ? STRONG_FONT : font(size);
   for (const { x, y, side, step, isLit } of labeled)
-    labels.put(STEPS[step - 1]?.wordings ?? [], x + side * (r + 5), y, {
-      face,
-      fill: isLit || isChosen ? stepColor(pen, step) : pen.colors.muted,
-      align: side < 0 ? 'right' : 'left',
-    });
+    labels.put(
+      STEPS[step - 1]?.wordings.slice(firstWording) ?? [],
+      x + side * (BADGE_RADIUS_PX + 5),
+      y,
+      {
+        face,
+        fill: isLit || isChosen ? stepColor(pen, step) : pen.colors.muted,
+        align: side < 0 ? 'right' : 'left',
+      },
+    );
 }
 
 /** Rings the step that has just run. Records that have just been written drop from memory to disk. */

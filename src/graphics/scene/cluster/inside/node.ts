@@ -1,12 +1,13 @@
 /** Draws an opened storage node: its memory, its log, and the records and versions of a few pages. */
 import type { NodeInterior } from '../../../../analysis/cluster-model/interior-model.ts';
 import type { LogModel, NodeModel } from '../../../../analysis/cluster-model/model.ts';
-import { formatCount, plural } from '../../../../text/format.ts';
+import { formatCount } from '../../../../text/format.ts';
 import { bottom, center, rect, right } from '../../drawing/geometry.ts';
 import { drawIcon } from '../../drawing/icons.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { drawPageIcon, drawRecordMark, PAGE_ASPECT } from '../marks.ts';
 import { describeNode } from './describe.ts';
+import { countInView, drawEarlierRecords } from './earlier-records.ts';
 import type { InteriorDrawing, InteriorFrame } from './frame.ts';
 import { type LaneLayout, layoutNode, type NodeLayout } from './node-layout.ts';
 import { BADGE_RADIUS_PX, drawStepMotion, drawSteps, stepColor } from './node-steps.ts';
@@ -150,22 +151,24 @@ function drawLane(drawing: Drawing, lane: LaneLayout): void {
   labels.put([`${waitingCount} to apply`], tip.x - 10, y - 10, style);
 }
 
-function drawSegments({ pen, labels, node, row, disk, footerY }: Drawing): void {
-  const { segment } = node;
+/** The log shows the records of all the node's segments, but the pages are those of one. */
+function drawSegments({ pen, labels, node, row, log, xs, disk, footerY }: Drawing): void {
+  const { segment, recordCount } = node;
   if (footerY === null || !segment) return;
-  const others = row.segments.filter(({ group }) => group !== segment.group);
-  const name = `segment of PG ${segment.group}`;
-  const own = labels.put(
-    [`${name}: ${formatCount(segment.recordCount, 'record')} in its log`, name],
-    disk.x + 10,
-    footerY,
-    { face: SMALL_FONT, within: { ...disk, w: disk.w * (others.length > 0 ? 0.6 : 1) } },
-  );
-  if (!own || others.length === 0) return;
-  const more = `${others.length} more ${plural(others.length, 'segment')}`;
-  const listed = `${more}: PG ${others.map(({ group }) => group).join(', ')}`;
+  const groups = row.segments.map(({ group }) => group);
+  const hasOthers = groups.length > 1;
+  const names = hasOthers
+    ? [`segments of PG ${groups.join(', ')}`, formatCount(groups.length, 'segment')]
+    : [`segment of PG ${segment.group}`, `PG ${segment.group}`];
+  const { shown, earlier } = countInView(node, row, xs);
+  const all = formatCount(recordCount, 'record');
+  const isPart = log.lsnsPerColumn === 1 && shown > 0 && shown < recordCount;
+  const part = `${earlier + shown === recordCount ? 'the latest' : 'showing'} ${shown} of ${all}`;
+  const wordings = names.map((name) => `${name}: ${isPart ? part : all}`);
+  labels.put(wordings, disk.x + 10, footerY, { face: SMALL_FONT, within: disk });
+  if (!hasOthers || segment.isTail) return;
   const style = { face: SMALL_FONT, fill: pen.colors.faint, align: 'right' } as const;
-  labels.put([listed, more], right(disk) - 10, footerY, style);
+  labels.put([`pages of PG ${segment.group}`], right(disk) - 10, footerY, style);
 }
 
 function drawNode(drawing: Drawing, frame: InteriorFrame): void {
@@ -194,6 +197,10 @@ function drawNode(drawing: Drawing, frame: InteriorFrame): void {
     const wordings = ['A tail segment stores the log, but no pages.', 'log only: no pages'];
     labels.put(wordings, x, (logY + bottom(disk)) / 2 + 8, { align: 'center' });
   }
+  drawEarlierRecords(pen, labels, node, drawing.row, drawing.xs, {
+    onLog: { x: drawing.startX, y: logY },
+    besideLog: { x: Math.max(drawing.startX, disk.x + 86), y: headY },
+  });
   drawSegments(drawing);
   if (lastRun)
     putHeadline(labels, frame, lastRun.wordings, { fill: stepColor(pen, lastRun.steps[0] ?? 0) });

@@ -9,11 +9,13 @@ import type {
   OpenedPage,
 } from '../../../../analysis/cluster-model/interior-model.ts';
 import type { LogModel, NodeModel } from '../../../../analysis/cluster-model/model.ts';
-import { bottom, center, rect, right } from '../../drawing/geometry.ts';
+import type { Rect } from '../../drawing/display-list.ts';
+import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { ClusterTarget, FrameDisplay } from '../display.ts';
 import { DASH, drawRecordMark, font } from '../marks.ts';
 import { describeOpenedPage } from './describe.ts';
+import { drawEarlierRecords } from './earlier-records.ts';
 import type { InteriorDrawing, InteriorFrame } from './frame.ts';
 import { type Link, layoutPage, type PageLayout } from './page-layout.ts';
 import {
@@ -71,37 +73,53 @@ function drawChanges(pen: Pen, labels: Labels, layout: PageLayout): void {
   labelChanges(pen, labels, layout, [...applied.toReversed(), ...waiting]);
 }
 
-/** Writes each change beside its stem. If several change one row, the first in `links` gets the label. */
-function labelChanges(
+const LINE_PX = 17;
+
+/** Writes a change beside its stem, on its row or else on one of `spareLines` lines below it. */
+function labelChange(
   pen: Pen,
   labels: Labels,
-  { disk, stored }: PageLayout,
-  links: readonly Link[],
+  { disk, stored, links, logY, markH }: PageLayout,
+  { lsn, x, row, text, state }: Link,
+  { prefix, spareLines }: { prefix: string; spareLines: number },
 ): void {
+  if (!row) return;
   const { colors } = pen;
   const [minX, maxX] = [disk.x + 6, (stored.ids.length > 0 ? stored.box.x : right(disk)) - 4];
-  const within = rect(disk.x, disk.y, maxX - disk.x + 2, disk.h);
-  const labeled = links.filter(
-    (link) => links.find(({ lineId }) => lineId === link.lineId) === link,
-  );
-  for (const { x, row, text, state } of labeled) {
-    if (!row) continue;
-    const { y } = center(row);
-    const isApplied = state === 'applied';
-    const face = mono(row.h >= 20 ? 13 : 12, isApplied ? 700 : 500);
-    const w = pen.measure(text, face.font);
-    const sides = [x - 12 - w, x + 12].filter((left) => left >= minX && left + w <= maxX);
-    const isClear = (left: number): boolean =>
-      !links.some(
-        (link) => link.row && link.row.y < row.y && link.x > left - 8 && link.x < left + w + 8,
-      );
-    const style = { face, within, fill: isApplied ? colors.redoText : colors.muted };
-    const wordings = [text, text.replace(/^.* →/, '→')];
-    labels.put(wordings, sides.find(isClear) ?? sides[0] ?? minX, y, style);
+  const within = rect(disk.x, disk.y, maxX - disk.x + 2, logY - markH / 2 - disk.y);
+  const isApplied = state === 'applied';
+  const face = mono(row.h >= 20 ? 13 : 12, isApplied ? 700 : 500);
+  const wordings = [prefix + text, prefix + text.replace(/^.* →/, '→')];
+  const w = pen.measure(prefix + text, face.font);
+  const sides = [x - 12 - w, x + 12].filter((left) => left >= minX && left + w <= maxX);
+  const isClear = (left: number): boolean =>
+    !links.some(
+      (link) => link.row && link.row.y < row.y && link.x > left - 8 && link.x < left + w + 8,
+    );
+  const left = sides.find(isClear) ?? sides[0] ?? clamp(x - w / 2, minX, Math.max(minX, maxX - w));
+  // Other records' stems must not strike through the text, unless a ribbon may lie behind it.
+  const hasRibbons = links.some((link) => link.state === 'applied');
+  const drawBacking = (box: Rect): void => {
+    if (!hasRibbons) pen.rect(`change-${lsn}`, 'chip', box, 0, { fill: colors.card });
+  };
+  const style = { face, within, drawBacking, fill: isApplied ? colors.redoText : colors.muted };
+  const below = Array.from({ length: spareLines }, (_, k) => bottom(row) + (k + 0.5) * LINE_PX);
+  const isOffRows = (y: number) => !links.some(({ row }) => row && row.y <= y && y < bottom(row));
+  for (const y of [center(row).y, ...below.filter(isOffRows)])
+    if (labels.put(wordings, left, y, style)) return;
+}
+
+/** Changes to the same row start with their LSNs. The first of them in `links` goes on the row. */
+function labelChanges(pen: Pen, labels: Labels, layout: PageLayout, links: readonly Link[]): void {
+  const onRowOf = (link: Link) => links.filter(({ lineId }) => lineId === link.lineId);
+  const rank = (link: Link): number => onRowOf(link).indexOf(link);
+  for (const link of links.toSorted((a, b) => rank(a) - rank(b))) {
+    const prefix = onRowOf(link).length > 1 ? `${link.lsn}: ` : '';
+    labelChange(pen, labels, layout, link, { prefix, spareLines: rank(link) });
   }
 }
 
-function drawLog(pen: Pen, labels: Labels, layout: PageLayout, row: NodeModel, _log: LogModel) {
+function drawLog(pen: Pen, labels: Labels, layout: PageLayout, row: NodeModel) {
   const { colors } = pen;
   const { disk, logY, markH, xs, links, breakX } = layout;
   const endX = Math.max(...xs.map((x) => x ?? 0), ...links.map(({ x }) => x), disk.x + 60) + 14;
@@ -224,7 +242,7 @@ export function layoutPageInterior(
       fill: pen.colors.pageText,
     });
     drawChanges(pen, labels, layout);
-    drawLog(pen, labels, layout, row, log);
+    drawLog(pen, labels, layout, row);
     if (page.readPoint !== null) drawReadPoint(pen, labels, layout, log, page.readPoint);
     if (page.versionCount > 1)
       labels.put([`${page.versionCount} versions`], right(disk) - 10, headY, {
@@ -232,6 +250,10 @@ export function layoutPageInterior(
         align: 'right',
       });
     drawPages(pen, labels, layout, node, page);
+    drawEarlierRecords(pen, labels, node, row, layout.xs, {
+      onLog: { x: (layout.breakX ?? disk.x) + 10, y: layout.logY },
+      besideLog: { x: disk.x + 84, y: headY },
+    });
   };
   const drawMotion = (pen: Pen, { shownUs, reducedMotion }: FrameDisplay): void => {
     const { applying } = page;

@@ -21,6 +21,8 @@ interface LabelStyle {
   readonly align?: 'left' | 'center' | 'right';
   /** The area that the text must stay in, if it is smaller than the card. */
   readonly within?: Rect;
+  /** Draws behind the text, given its bounds. */
+  readonly drawBacking?: (box: Rect) => void;
 }
 
 /** Draws labels in order of importance, and leaves out those that have no room. */
@@ -49,6 +51,7 @@ export class Labels {
       const box = rect(left - 2, y - face.size / 2, w + 4, face.size);
       if (!encloses(style.within ?? this.#bounds, box)) continue;
       if (this.#taken.some((each) => overlaps(each, box))) continue;
+      style.drawBacking?.(box);
       pen.text(`label-${this.#taken.push(box)}`, text, x, baselineAt(y, face), {
         face,
         fill,

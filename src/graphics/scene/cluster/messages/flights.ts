@@ -37,6 +37,9 @@ export interface PlacedFlight extends RoutedFlight, Point {
   readonly isLost: boolean;
 }
 
+/** False for a point behind an opened node. */
+export type IsUncovered = (at: Point) => boolean;
+
 const TRAIL = { px: 70, points: 6 };
 /** A lost message turns into a cross after this share of its flight. */
 const LOSS_SHARE = 0.8;
@@ -108,13 +111,16 @@ function drawTrail(
   { flight, route, fraction }: PlacedFlight,
   stroke: string,
   width: number,
+  isUncovered: IsUncovered,
 ): void {
   const length = Math.min(fraction, TRAIL.px / route.length);
   const points: number[] = [];
   for (let k = 0; k < TRAIL.points; k++) {
     const { x, y } = pointOnRoute(route, fraction - (length * k) / (TRAIL.points - 1));
+    if (!isUncovered({ x, y })) break;
     points.push(x, y);
   }
+  if (points.length < 4) return;
   const id = String(flight.id);
   pen.items.push({
     kind: 'tail',
@@ -168,6 +174,7 @@ function drawMessage(
   placed: PlacedFlight,
   layout: ClusterLayout,
   hasTrail: boolean,
+  isUncovered: IsUncovered,
 ): void {
   const { flight, x, y, isLost } = placed;
   const kind = glyphKindOf(flight);
@@ -183,7 +190,7 @@ function drawMessage(
     drawLostMessageMark(pen, x, y, 1);
     return;
   }
-  if (hasTrail && isMain) drawTrail(pen, placed, fill, 7 * scale);
+  if (hasTrail && isMain) drawTrail(pen, placed, fill, 7 * scale, isUncovered);
   const isUndo = flight.undoes > 0 && flight.undoes === flight.count;
   if (kind === 'redo' && !isUndo) drawBatch(pen, placed, scale);
   else if (kind === 'page')
@@ -199,6 +206,7 @@ export function drawFlights(
   flights: readonly PlacedFlight[],
   layout: ClusterLayout,
   display: ClusterDisplay,
+  isUncovered: IsUncovered,
 ): void {
   // On a phone, a route would be drawn across an opened machine, which takes the whole width.
   const machines = [...layout.nodes.values(), ...layout.instances.values()];
@@ -209,7 +217,7 @@ export function drawFlights(
     const opacity = display.isFollowed?.(id) === false ? 0.3 : isFaint ? 0.6 : 1;
     pen.withOwner(String(id), opacity, () => {
       if (showsRoutes && !placed.hasWire && !isFaint) drawRoute(pen, placed);
-      drawMessage(pen, placed, layout, !display.reducedMotion);
+      drawMessage(pen, placed, layout, !display.reducedMotion, isUncovered);
     });
   }
 }

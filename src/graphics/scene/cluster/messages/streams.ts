@@ -7,7 +7,7 @@ import { pointOnRoute } from '../../drawing/route.ts';
 import type { Micros } from '../../drawing/view-types.ts';
 import type { FrameDisplay } from '../display.ts';
 import { drawArrowhead } from '../marks.ts';
-import type { RoutedFlight } from './flights.ts';
+import type { IsUncovered, RoutedFlight } from './flights.ts';
 
 /** The shortest time on screen for which a reader can follow one message, in seconds. */
 const MIN_HOP_SECONDS = 0.12;
@@ -82,26 +82,24 @@ export class Streams {
   }
 
   /** Draws evenly spaced marks that drift along each route or, with reduced motion, an arrow. */
-  draw(pen: Pen, { shownUs, rateUs, reducedMotion }: FrameDisplay): void {
+  draw(pen: Pen, { shownUs, rateUs, reducedMotion }: FrameDisplay, isUncovered: IsUncovered): void {
     const driftPx = (shownUs / rateUs) * SPEED_PX_PER_SECOND;
     for (const [key, { flight, route }] of this.#lastSeen) {
       const { shape, color } = MESSAGE_GLYPHS[flight.kind];
       const { fill, stroke } = glyphColors(pen.colors, color);
-      pen.withOwner(`stream:${key}`, 1, () => {
-        if (reducedMotion)
-          return drawArrowhead(
-            pen,
-            pointOnRoute(route, 0.62),
-            pointOnRoute(route, 0.66),
-            stroke,
-            2.5,
-          );
+      const drawArrow = (): void => {
+        const tip = pointOnRoute(route, 0.66);
+        if (isUncovered(tip)) drawArrowhead(pen, pointOnRoute(route, 0.62), tip, stroke, 2.5);
+      };
+      const drawMarks = (): void => {
         for (let px = driftPx % SPACING_PX, k = 0; px < route.length; px += SPACING_PX, k++) {
           const { x, y } = pointOnRoute(route, px / route.length);
+          if (!isUncovered({ x, y })) continue;
           if (shape === 'ring') pen.circle(`mark-${k}`, 'flight', x, y, 4, { fill });
           else pen.rect(`mark-${k}`, 'flight', rect(x - 3.5, y - 5, 7, 10), 0, { fill });
         }
-      });
+      };
+      pen.withOwner(`stream:${key}`, 1, reducedMotion ? drawArrow : drawMarks);
     }
   }
 }

@@ -23,7 +23,8 @@ function describeLabels(
 ): string {
   const noted = zones
     .flatMap(({ instances, nodes }) => [...instances, ...nodes])
-    .flatMap(({ id, note }) => (note && note === notes?.[id] ? `${id}: ${note.wordings[0]}` : []));
+    .filter(({ id, note }) => note === notes?.[id])
+    .flatMap(({ id, note }) => note?.wordings.slice(0, 1).map((text) => `${id}: ${text}`) ?? []);
   const marked = log.hasAxis ? [] : markers.flatMap(({ wordings }) => wordings.slice(0, 1));
   return [...noted, ...marked].map((label) => ` ${label}.`).join('');
 }

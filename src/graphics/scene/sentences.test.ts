@@ -54,6 +54,15 @@ describe('the caption of each view matches the run, for 60 seeds', () => {
           durable.every(({ stored }) => stored.has(segment.id)),
         );
         expect(completeSegments.length).toBeGreaterThanOrEqual(4);
+        const { blockingRecord, vcl } = view.volume;
+        if (blockingRecord) {
+          expect(description).toMatch(
+            new RegExp(
+              `LSN ${blockingRecord.lsn} in PG ${blockingRecord.group} .* VCL stays at ${vcl}`,
+            ),
+          );
+          continue;
+        }
         expect(description.toLowerCase()).toContain(
           `(vdl) is ${view.volume.vdl}. ${NUMBERS[completeSegments.length]} segments of pg ${id} are complete`,
         );

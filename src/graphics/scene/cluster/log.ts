@@ -130,7 +130,7 @@ function drawMissingLabel(
   axis: Axis,
   { columns }: ClusterLayout,
 ): void {
-  if (marks?.at(-1) !== 'missing' || box.h < 20) return;
+  if (marks?.at(-1) !== 'missing' || box.h < 32) return;
   const [face, x] = [font(12), (axis.xs.at(-1) ?? 0) + columns.pitch / 2 + 5];
   const text = fitText(pen, ['missing'], face, columns.right - x);
   pen.text('missing', text, x, logY - 4, { face, fill: pen.colors.failText });

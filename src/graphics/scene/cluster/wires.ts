@@ -52,7 +52,9 @@ function instanceWires(
 export function wiresOf({ zones, writerId, copies }: ClusterModel): readonly Wire[] {
   const from = writerId ?? '';
   const instances = zones.flatMap((zone) => zone.instances);
-  const firstFed = instances.find(({ stream }) => stream === 'idle');
+  // A lesson that hides the logs has not introduced redo yet.
+  const hasLogs = zones.some(({ nodes }) => nodes.some(({ marks }) => marks));
+  const firstFed = hasLogs && instances.find(({ stream }) => stream === 'idle');
   return [
     ...zones.flatMap(({ nodes }) =>
       nodes.flatMap(({ id: to, wire, isDim }) => (wire ? { from, to, state: wire, isDim } : [])),

@@ -69,15 +69,14 @@ const WRITERS: readonly (readonly [label: string, id: string, player: () => RunP
 ];
 
 const PHONE_ICONS: Readonly<Record<string, string>> = {
-  'Writer down': 'cross',
   'Writer partitioned': 'unlink',
 };
 
 describe.each(WRITERS)('the label “%s”', (label, id, player) => {
   it.each(SIZES.map((size) => [size]))('fits inside its hit target at %j', (size) => {
     const { items, hitTargets, text } = pictureOf(player(), size);
-    // A phone has space only for the role, and shows a failure as an icon.
-    const isPhone = size[0] < 600;
+    // On a phone, a running writer's count leaves space only for the role, and a failure's icon.
+    const isPhone = size[0] < 600 && label !== 'Writer down';
     const icon = (isPhone && PHONE_ICONS[label]) || 'power';
     expect(`${text(`${id}.name`)} ${text(`${id}.state`)}`.trim()).toBe(isPhone ? 'Writer' : label);
     const name = boundingBox(items, [`${id}.name`, `${id}.icon-${icon}`]);

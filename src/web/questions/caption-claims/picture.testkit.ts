@@ -64,8 +64,14 @@ const PICTURE_CLAIMS: readonly (readonly [
   [/^Four acks make a write quorum|^Committed\./, showsDurableCount],
   [
     /^(\w+) (?:storage )?nodes? left|(\d) of 6 segments/,
-    ({ centerLabel = '' }, [, a, b]) =>
-      !(parseCount(centerLabel) > parseCount(a ?? b) && parseCount(centerLabel) <= 6),
+    ({ centerLabel = '', moment: { group } }, [, a, b]) => {
+      // The ack of a node that has just been killed still counts.
+      const kept = group.segments.filter(
+        ({ state, ackedScl }) => state === 'down' && ackedScl >= (group.meter?.lsn ?? 0),
+      );
+      const count = parseCount(centerLabel);
+      return !(count - kept.length > parseCount(a ?? b) && count <= 6);
+    },
   ],
 
   [/has a log sequence number/, (d) => countItems(d, /^axis\.lsn-\d+$/) > 0],

@@ -64,7 +64,9 @@ function layoutZone(zone: ZoneShape, band: Rect, shape: ClusterShape, frame: Fra
   let { label, area } = splitColumn(column, frame, zone.instances.length > 0);
   let [rowsBand, openedBox]: [Rect, Rect | null] = [band, null];
   if (takesWidth(zone.instances)) {
-    const rowsPx = Math.min(band.h * 0.36, rowCount(zone) * (thinRowPx(frame) + 3) + 7);
+    // The zone's other instances stand beside its rows, and need one line even if it has none.
+    const lineCount = Math.max(rowCount(zone), zone.instances.length > 1 ? 1.5 : 0);
+    const rowsPx = Math.min(band.h * 0.36, lineCount * (thinRowPx(frame) + 3) + 7);
     rowsBand = { ...band, y: Math.round(bottom(band) - rowsPx), h: Math.round(rowsPx) };
     openedBox = rect(area.x, area.y, nodeX + nodeW - area.x, rowsBand.y - area.y);
     area = rect(x, rowsBand.y + 5, w, rowsBand.h - 10);

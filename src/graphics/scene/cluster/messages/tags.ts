@@ -46,7 +46,11 @@ const obstaclesByLayout = new WeakMap<ClusterLayout, readonly Rect[]>();
 function obstaclesOf(layout: ClusterLayout): readonly Rect[] {
   const obstacles = obstaclesByLayout.get(layout) ?? [
     ...[...layout.nodes.values()].map(({ box }) => box),
-    ...[...layout.instances.values()].flatMap(({ box, count }) => [box, count ?? box]),
+    ...[...layout.instances.values()].flatMap(({ box, count }) => [
+      box,
+      // A replica has the label of its redo stream where the writer has its count.
+      count ?? rect(box.x + box.w - 70, box.y - 20, 82, 20),
+    ]),
     ...layout.zones.flatMap(({ label, folded, overflow }) =>
       [{ ...label, w: Math.min(label.w, 236) }, folded ?? [], overflow?.box ?? []].flat(),
     ),

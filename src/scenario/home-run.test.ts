@@ -12,7 +12,9 @@ const earlier = events.filter((event) => secondsAt(event) < 0);
 const shown = events.slice(earlier.length);
 
 it('starts after four commits, which take few events to compute', () => {
-  const commits = earlier.flatMap(({ notes }) => notes.filter(({ type }) => type === 'commit-returned'));
+  const commits = earlier.flatMap(({ notes }) =>
+    notes.filter(({ type }) => type === 'commit-returned'),
+  );
   expect(commits).toHaveLength(4);
   expect(earlier.length).toBeLessThan(200);
 });

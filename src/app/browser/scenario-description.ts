@@ -1,5 +1,5 @@
-import { findPresetRun } from '../../scenario/preset-run.ts';
 import { WRITES_AND_READS_PRESET } from '../../scenario/home-run.ts';
+import { findPresetRun } from '../../scenario/preset-run.ts';
 import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
 import type { Scenario } from '../../scenario/run.ts';
 import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
@@ -12,7 +12,11 @@ import { type RunScreen, WORKBENCH_SCREEN } from '../store/navigation/screen.ts'
  * The scenarios that the page opens by default. Reloading one of them must not add a description to
  * the default screen.
  */
-const DEFAULT_SCENARIO_IDS: readonly string[] = [DEFAULT_RUN.scenario.id, SIX_COPIES_PRESET.id, WRITES_AND_READS_PRESET.id];
+const DEFAULT_SCENARIO_IDS: readonly string[] = [
+  DEFAULT_RUN.scenario.id,
+  SIX_COPIES_PRESET.id,
+  WRITES_AND_READS_PRESET.id,
+];
 
 /**
  * Shows the description of a scenario that was opened from a link or a file. A custom description

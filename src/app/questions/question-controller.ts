@@ -39,8 +39,8 @@ import { QuestionActions } from './runner/question-actions.ts';
 import { QuestionMoments } from './runner/question-moments.ts';
 import {
   countPresetInterventions,
-  idleOpening,
   HOME_OPENING,
+  idleOpening,
   LANDING_OPENING,
 } from './runner/question-openings.ts';
 import { QuestionPlayback } from './runner/question-playback.ts';
@@ -138,8 +138,7 @@ export class QuestionController {
     // If the user is returning to the same question, its state was saved when they left.
     if (screen.kind === 'question' && screen.question !== name) this.saveState();
     const saved = restart ? undefined : this.#savedStates.get(name);
-    const opening =
-      name === 'copies' ? firstOpening : (question?.opening() ?? idleOpening(name));
+    const opening = name === 'copies' ? firstOpening : (question?.opening() ?? idleOpening(name));
     this.#setQuestion(null);
     // The address bar must not record the new run under the previous question's name.
     this.#deps.player.batch(() => {

@@ -151,8 +151,11 @@ export async function seekToStorageRead(player: RunPlayer): Promise<SearchResult
   const upcoming = findUpcomingRead(player);
   if (upcoming) {
     // A later act of the run can prevent the read.
-    const result = await seekTo(player, MAX_WAIT_FOR_WORKLOAD_READ_US, (event) =>
-      comparePositions(event, upcoming) === 0 && deepEqual(event.notes, upcoming.notes));
+    const result = await seekTo(
+      player,
+      MAX_WAIT_FOR_WORKLOAD_READ_US,
+      (event) => comparePositions(event, upcoming) === 0 && deepEqual(event.notes, upcoming.notes),
+    );
     if (result !== 'none') return result;
   }
   const row = findRowUncachedOnReplica(player);

@@ -83,7 +83,12 @@ async function loadQuestionStart(
   const question = await questions.load(route.question);
   if (question === undefined) return null;
   return () => {
-    void questions.start(route.question, question, true, route.isHome ? HOME_OPENING : LANDING_OPENING);
+    void questions.start(
+      route.question,
+      question,
+      true,
+      route.isHome ? HOME_OPENING : LANDING_OPENING,
+    );
     const state = store.getState();
     if (route.isPresenting) state.setPresenting(true);
     // The covered screen keeps its view settings.

@@ -57,7 +57,7 @@ export class PictureHost<S extends HitTarget> {
   #isStale = true;
   readonly #transition = new SceneTransition(() => this.#guard(() => this.#paintCanvas()));
   readonly #allowsMotion: () => boolean;
-  #visibleHeightPx = Infinity;
+  #visible = { top: 0, bottom: Infinity };
   #containerHeightPx = 0;
   #errorAlert: HTMLElement | null = null;
   /** The current viewport. It is replaced only when `onInvalidate` or `setHeight` is called. */
@@ -143,7 +143,7 @@ export class PictureHost<S extends HitTarget> {
   #ensureSurface(): CanvasSurface {
     if (!this.#surface) {
       this.#surface = createCanvasSurface(this.drawing);
-      this.#surface.setCamera(this.#camera);
+      this.#applyCamera();
     }
     return this.#surface;
   }
@@ -186,7 +186,9 @@ export class PictureHost<S extends HitTarget> {
     const { widthPx, heightPx } = this.viewport;
     const surface = this.#ensureSurface();
     if (this.#isStale) {
-      const canvasHeightPx = Math.min(heightPx, this.#visibleHeightPx);
+      const { top, bottom } = this.#visible;
+      const canvasHeightPx = Math.min(heightPx, bottom) - top;
+      surface.canvas.style.insetBlockStart = `${top}px`;
       surface.canvas.style.blockSize = canvasHeightPx < heightPx ? `${canvasHeightPx}px` : '100%';
       surface.resize(widthPx, canvasHeightPx, this.#cssScale);
     }
@@ -211,11 +213,13 @@ export class PictureHost<S extends HitTarget> {
   focusedTarget = (): S | undefined => this.#buttons.targetOf(document.activeElement);
 
   /**
-   * Ends the canvas where other content starts to hide it. Without a GPU, the browser copies the
+   * Limits the canvas to the part that the picture uses. Without a GPU, the browser copies the
    * whole canvas on every frame.
    */
-  setVisibleHeight(heightPx: number): void {
-    this.#visibleHeightPx = heightPx;
+  setVisibleRange(top: number, bottom: number): void {
+    const hasMoved = top !== this.#visible.top;
+    this.#visible = { top, bottom };
+    if (hasMoved) this.#applyCamera();
     this.#isStale = true;
   }
 
@@ -239,10 +243,14 @@ export class PictureHost<S extends HitTarget> {
     this.drawing.after(this.#errorAlert);
   }
 
+  #applyCamera(): void {
+    this.#surface?.setCamera({ ...this.#camera, y: this.#camera.y - this.#visible.top });
+  }
+
   /** Applies a camera transform to both the canvas and the buttons. */
   setCamera(transform: CameraTransform): void {
     this.#camera = transform;
-    this.#surface?.setCamera(transform);
+    this.#applyCamera();
     this.#buttons.root.style.transform = `translate(${transform.x}px,${transform.y}px) scale(${transform.k})`;
   }
 

@@ -192,7 +192,7 @@ export class LandingPage {
     this.root.toggleAttribute('data-short', isShort);
     this.#captionBox.root.style.insetBlockStart = `${captionY}px`;
     this.#story.style.insetBlockStart = `${captionY}px`;
-    this.host.setVisibleHeight(captionY);
+    this.host.setVisibleRange(Math.floor(this.#layout.viewport.area.y), captionY);
     const isTouch = TOUCH_MEDIA_QUERY.matches;
     this.#presenter.setOptions({ group: this.#group, isNarrow, isTouch });
     this.paint();

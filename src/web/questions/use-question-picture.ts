@@ -71,7 +71,7 @@ function createPainter(app: AppServices, host: PictureHost<ClusterTarget>, stage
     start(viewport: QuestionViewport): () => void {
       // A resize is not animated.
       lastBoxes = null;
-      host.setVisibleHeight(Math.ceil(viewport.captionY));
+      host.setVisibleRange(0, Math.ceil(viewport.captionY));
       host.animateFrom(outgoingScene());
       return watchQuestion(app, (question) => paint(question, viewport));
     },

@@ -53,8 +53,10 @@ function placePages(box: Rect, note: Rect | null, hasLabel: boolean): Rect | nul
 }
 
 function placeWriter(id: string, box: Rect, { isNarrow }: Frame, isAlone: boolean): InstancePlace {
-  const mayOverhang = isAlone && box.h >= 70 && !isNarrow;
-  const overhangPx = mayOverhang ? clamp((MIN_OVERHANGING_PX - box.h) / 2, 13, 18) : -2;
+  // Under a wider card, the redo stream's label would be in the way of a longer overhang.
+  const maxOverhangPx = box.w < 280 ? 23 : 18;
+  const mayOverhang = isAlone && !isNarrow && box.h + 2 * maxOverhangPx >= MIN_OVERHANGING_PX;
+  const overhangPx = mayOverhang ? clamp((MIN_OVERHANGING_PX - box.h) / 2, 13, maxOverhangPx) : -2;
   const base = { id, kind: 'instance', box } as const;
   if (isNarrow && box.h >= 84) {
     const text = placeText(box, box.w, 15);

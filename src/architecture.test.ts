@@ -113,7 +113,7 @@ const layers: Readonly<Record<string, Layer>> = {
     types: ['sim/mysql', 'sim/engine'],
   },
   'analysis/cluster-model': {
-    imports: ['analysis/history', 'scenario', 'status/components', ...model],
+    imports: ['analysis/history', 'scenario', 'status/components', ...model, 'd3-array'],
   },
   'analysis/experiments': { imports: ['scenario', 'analysis/history', 'verify', ...model] },
   'analysis/operations': {

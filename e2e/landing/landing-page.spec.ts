@@ -331,7 +331,7 @@ test('stepping and the questions are still offered once writes stop', async ({ p
   await page.evaluate(() => window.redoscope!.ready);
   await expect
     .poll(() => page.evaluate(() => JSON.stringify(window.redoscope!.displayList())))
-    .toContain('"waiting"');
+    .toContain('"no quorum"');
   await page.getByRole('button', { name: 'Step through a write' }).click();
   await expect(page.getByRole('list', { name: 'Steps' })).toBeVisible();
   await page.locator('#stage').getByRole('button', { name: 'Restart B1' }).click();

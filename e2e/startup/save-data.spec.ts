@@ -20,6 +20,15 @@ const cachedUrls = (page: Page): Promise<string> =>
     return requests.map(({ url }) => url).join(' ');
   });
 
+/** Returns the scripts that the page has loaded and the service worker has not cached yet. */
+async function uncachedScripts(page: Page): Promise<readonly string[]> {
+  const loaded = await page.evaluate(() =>
+    performance.getEntriesByType('resource').map(({ name }) => name),
+  );
+  const cached = await cachedUrls(page);
+  return loaded.filter((url) => /\/assets\/.*\.js$/.test(url) && !cached.includes(url));
+}
+
 async function killNode(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Kill A1' }).click();
   await expect(page.locator('#headline')).toHaveText('Five nodes left: writes continue.');
@@ -54,6 +63,9 @@ test('under Save-Data, a visit requests only the first screen, which then works 
     'simulator.js',
   ]);
   await page.getByRole('button', { name: 'Look inside C1' }).click();
+  // The inside of a machine loads on first use, and works offline once that download has ended.
+  await expect(page.getByRole('button', { name: 'Close C1' })).toBeVisible();
+  await expect.poll(() => uncachedScripts(page)).toEqual([]);
   await context.setOffline(true);
   await page.reload();
   await expect(page.getByRole('button', { name: 'Close C1' })).toBeVisible();

@@ -70,6 +70,7 @@ const belowRender = [
 const belowWeb = ['app', 'graphics/host', 'graphics/render', ...belowRender];
 const react = ['react', 'react-dom', 'radix-ui', 'lucide-react', 'react-error-boundary', 'zustand'];
 const belowScreens = ['web/screen', 'web/kit', 'web/landing', ...belowWeb, ...react];
+const tools = ['web/share', 'web/notices', 'web/offline'];
 const screens = ['web/course', 'web/questions', 'web/incidents', 'web/practice', 'web/drill'];
 
 /** All that the questions may call in the scene: whole pictures, and helpers for their data. */
@@ -106,7 +107,7 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   lessons: {
     imports: ['scenario', 'status/components', 'sim/aurora', 'sim/engine'],
-    types: ['sim/database'],
+    types: ['sim/database', 'analysis/cluster-model'],
   },
   'analysis/history': {
     imports: ['status/components', 'sim/aurora', 'sim/database'],
@@ -135,6 +136,7 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   'lessons/questions': {
     imports: [
+      'lessons',
       'lessons/stepping',
       'lessons/incidents',
       'analysis/operations',
@@ -176,11 +178,14 @@ const layers: Readonly<Record<string, Layer>> = {
   'web/practice': { imports: belowScreens },
   'web/incidents': { imports: belowScreens },
   'web/drill': { imports: ['web/incidents', ...belowScreens] },
-  'web/workbench': {
-    imports: [...screens, 'web/embed', ...belowScreens, 'cmdk', 'd3-array', 'd3-dsv', 'fflate'],
+  'web/offline': { imports: belowWeb },
+  'web/notices': { imports: ['web/offline', ...belowScreens] },
+  'web/share': {
+    imports: ['web/embed', 'web/offline', ...belowScreens, 'd3-array', 'd3-dsv', 'fflate'],
     lazy: ['mediabunny'],
   },
-  'web/shell': { imports: ['web/tours', 'web/workbench', ...screens, ...belowScreens] },
+  'web/workbench': { imports: [...screens, ...tools, ...belowScreens, 'cmdk', 'd3-array'] },
+  'web/shell': { imports: ['web/tours', 'web/workbench', ...screens, ...tools, ...belowScreens] },
   'web/reference': {
     imports: ['graphics/render', 'graphics/scene', 'lessons/questions', 'lessons'],
   },
@@ -213,6 +218,7 @@ const layers: Readonly<Record<string, Layer>> = {
       'web/landing',
       'app',
       'graphics/host',
+      'web/offline',
       'web/workbench',
       'web/shell',
       '@fontsource-variable',

@@ -38,7 +38,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'web/kit/hooks',
     '../node_modules/lucide-react/dist/esm/icons',
     'web/questions/first-screen.tsx',
-    'web/workbench/notices/link-problem.tsx',
+    'web/notices/link-problem.tsx',
   ],
   // What the questions, the incidents and the workbench share.
   diagrams: ['lessons/questions', 'graphics/scene/lesson-diagrams', 'scenario/cost/usage.ts'],

@@ -4,14 +4,13 @@
  * `createApp` connects the player (`player/`), which advances the run, to the store (`store/`),
  * which holds the UI state. The feeds (`feeds/`) copy data from the player into the store, and the
  * commands (`commands/`) implement user actions. It also sets up URL syncing, the SQL runner, the
- * story, the questions, and the `window.redoscope` API. The browser is accessed through `Platform`,
+ * lessons, and the `window.redoscope` API. The browser is accessed through `Platform`,
  * so tests can run the whole app in Node.
  */
 
 import { isOperationsScreen, isPracticeName } from '../lessons/questions/names.ts';
 import { describeActWithTime } from '../scenario/acts/acts.ts';
 import { DEFAULT_RUN, PRESETS } from '../scenario/presets.ts';
-import type { AuroraEvent } from '../sim/aurora/aurora-event.ts';
 import { dismissStaleUndo } from './browser/dismiss-stale-undo.ts';
 import { focusStatusGroup } from './browser/group-focus.ts';
 import { openInspectorOnSelect } from './browser/inspect-selected.ts';
@@ -33,6 +32,7 @@ import { type AnnouncerInput, initialAnnouncerState, nextAnnouncement } from './
 import { createFilterPredicate, isEmptyFilter } from './feeds/filter-match.ts';
 import { createPausePredicate } from './feeds/pause-on.ts';
 import { SummaryFeed } from './feeds/summary-feed.ts';
+import { LessonPlayer } from './lessons/lesson-player.ts';
 import { createPlayer, DEFAULT_PLAYER_HOOKS, type PlayerHandle } from './player/create-player.ts';
 import { PracticeController } from './practice/practice-controller.ts';
 import { type LoadScreen, QuestionController } from './questions/question-controller.ts';
@@ -46,7 +46,6 @@ import { TimelineDataFeed } from './selectors/timeline-data-feed.ts';
 import type { CheckerVerdict } from './selectors/verdict.ts';
 import { type AppStore, createAppStore } from './store/app-store.ts';
 import { createSettingsStorage, type KeyValueStorage } from './store/storage.ts';
-import { StoryLoader } from './story/story-loader.ts';
 import { TourDraft } from './tours/tour-draft.ts';
 import { frontEndOf } from './url/fragment.ts';
 import { LinkSync } from './url/link-sync.ts';
@@ -82,8 +81,7 @@ export interface AppServices {
   readonly sqlRunner: SqlRunner;
   /** Previews the effect of an action before the user applies it. */
   readonly actionPreview: ActPreviewer;
-  /** Loads the story (the guided tutorial) on first use. */
-  readonly story: StoryLoader;
+  readonly lessons: LessonPlayer;
   readonly questions: QuestionController;
   readonly practice: PracticeController;
   readonly replayThread: ReplayThread;
@@ -131,10 +129,10 @@ class AnnouncementBus {
 
 /** True if playback should skip idle time between key events. */
 function isGuided(store: AppStore, player: RunPlayer): boolean {
-  const { settings, isLanding, story } = store.getState();
-  if (showsPractice(store)) return false;
+  const { settings, isLanding, screen } = store.getState();
+  if (screen.kind === 'practice') return false;
   const isShortened = isLanding && !needsManualRecovery(player.view());
-  return settings.pace === 'guided' || story !== null || isShortened;
+  return settings.pace === 'guided' || isShortened;
 }
 
 function isMotionReduced(store: AppStore, platform: Platform): boolean {
@@ -159,11 +157,12 @@ const MIN_WORKER_CHECK_EVENTS = 1_000;
 
 /**
  * A question or an incident plays briefly and fast, and shows no invariants, so it is checked once
- * it pauses. The first screen and the sandbox can play indefinitely, so they cannot wait.
+ * it pauses. The first screen and the sandbox can play indefinitely, and a chapter can wait for a
+ * violation, so they are checked as they play.
  */
 function showsLesson(store: AppStore): boolean {
-  const { isLanding, question, story } = store.getState();
-  return isLanding && story === null && question !== 'copies' && question !== 'own';
+  const { isLanding, lesson, screen } = store.getState();
+  return isLanding && !['first', 'chapter'].includes(screen.kind) && lesson !== 'own';
 }
 
 const createChecker = (
@@ -182,12 +181,7 @@ function createLessons(deps: ConstructorParameters<typeof QuestionController>[0]
   };
   const questions = new QuestionController({ ...deps, loadScreen });
   const practice = new PracticeController({ ...deps, questions });
-  return { questions, practice };
-}
-
-function showsPractice(store: AppStore): boolean {
-  const { screen } = store.getState();
-  return screen.kind === 'question' && isPracticeName(screen.question);
+  return { questions, practice, lessons: new LessonPlayer({ ...deps, questions, practice }) };
 }
 
 /**
@@ -205,19 +199,20 @@ export function createApp(
   const { announce } = announcements;
   const reducedMotion = (): boolean => isMotionReduced(store, platform);
   const timelineFeed: TimelineDataFeed = new TimelineDataFeed(player);
-  const checker: BackgroundChecker = createChecker(core, () => feed.refresh());
+  const checker: BackgroundChecker = createChecker(core, () => {
+    feed.refresh();
+    if (store.getState().screen.kind === 'chapter') lessons.questions.refresh();
+  });
   const verdict = (): CheckerVerdict => checker.verdict;
   const feed: SummaryFeed = new SummaryFeed({ ...core, verdict });
-  const story: StoryLoader = new StoryLoader({ ...core, verdict, reducedMotion, announce });
-  const lessons = createLessons({ ...core, loadScreen, reducedMotion });
-  const links = new LinkSync({ ...core, ...lessons, story, reducedMotion, address });
+  const lessons = createLessons({ ...core, loadScreen, reducedMotion, checkerVerdict: verdict });
+  const links = new LinkSync({ ...core, ...lessons, reducedMotion, address });
   const sqlRunner = new SqlRunner({ player, store, parse: platform.parse ?? parseSqlLazily });
   const actionPreview = new ActPreviewer({ ...core, announce });
   playing.setHooks({
     scenarios: () => PRESETS,
     reducedMotion,
-    pausePredicate: () =>
-      anyOf(buildPausePredicate(player, store, feed), story.createPausePredicate()),
+    pausePredicate: () => buildPausePredicate(player, store, feed),
     skipsIdleTime: () => !lessons.questions.isMultiPhasePlayback() && isGuided(store, player),
     onSliceComputed: () => timelineFeed.data(),
     describeAct: describeActWithTime,
@@ -228,9 +223,6 @@ export function createApp(
   feed.onRefresh(() => focusStatusGroup(player, store));
   feed.onRefresh(() => hideStaleDescription(player, store));
   feed.onRefresh(createAnnouncer({ ...core, feed, say: announce }));
-  // Refresh the story last. A screen reader speaks the latest announcement, and a story step's
-  // outcome matters more than the event that completed the step.
-  feed.onRefresh(() => story.refresh());
   let resolveLoaded = (): void => {};
   const loaded = new Promise<void>((resolve) => {
     resolveLoaded = resolve;
@@ -252,7 +244,6 @@ export function createApp(
     tourDraft: new TourDraft(platform.storage),
     sqlRunner,
     actionPreview,
-    story,
     ...lessons,
     replayThread,
     timelineFeed,
@@ -261,7 +252,10 @@ export function createApp(
     reducedMotion,
     onAnnouncement: announcements.subscribe,
     announce,
-    commands: createCommands({ ...core, stepper: playing.stepper, shell, story }, lessons.practice),
+    commands: createCommands(
+      { ...core, stepper: playing.stepper, shell, ...lessons },
+      lessons.practice,
+    ),
     api,
     start: async () => {
       autoplayUnlessLinked(platform.addressBar, { player, store, reducedMotion });
@@ -282,8 +276,8 @@ function refreshSqlConsole(store: AppStore, sqlRunner: SqlRunner): void {
 }
 
 function showsOperationsScreen(store: AppStore): boolean {
-  const { isLanding, question } = store.getState();
-  return isLanding && isOperationsScreen(question);
+  const { isLanding, lesson } = store.getState();
+  return isLanding && isOperationsScreen(lesson);
 }
 
 /** Starts playback if the workbench was opened without a link, unless reduced motion is on. */
@@ -331,17 +325,6 @@ function buildPausePredicate(
   });
 }
 
-type EventPredicate = ((event: AuroraEvent) => boolean) | null;
-
-/**
- * Combines predicates with a logical OR. It does not short-circuit, because the predicates are
- * stateful and must see every event.
- */
-function anyOf(first: EventPredicate, second: EventPredicate): EventPredicate {
-  if (!first || !second) return first ?? second;
-  return (event) => [first(event), second(event)].includes(true);
-}
-
 interface AnnouncerDeps {
   readonly player: RunPlayer;
   readonly store: AppStore;
@@ -373,7 +356,11 @@ function createAnnouncer({ player, store, frames, feed, say }: AnnouncerDeps): (
     announcerState = result.nextState;
     // An incident announces its own outcome, which a description of its last event would interrupt.
     // In practice, that description could give the answer away.
-    if (result.message !== null && !showsOperationsScreen(store) && !showsPractice(store))
+    if (
+      result.message !== null &&
+      !showsOperationsScreen(store) &&
+      store.getState().screen.kind !== 'practice'
+    )
       say(result.message);
   };
 }

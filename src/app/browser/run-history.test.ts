@@ -37,15 +37,15 @@ describe('leaving a run', () => {
     expect(decodeLink(address.hash)).toMatchObject({ value: { link: { ui: { q: 'repair' } } } });
   });
 
-  it('by opening the story lets the user go back to the run, which closes the story', async () => {
+  it('by opening a chapter lets the user go back to the run', async () => {
     const { app, address, frames } = await createPausedTestApp();
     app.player.intervene({ op: 'crash', target: 'B2' });
     const before = address.hash;
-    await app.story.open({ chapter: 's05', step: 'count' });
+    await app.questions.open('s05.count');
     frames.advance(2_000);
     expect(address.fragments.slice(0, -1)).toEqual([before]);
     address.back();
-    expect(app.store.getState().story).toBeNull();
+    expect(app.store.getState().screen.kind).toBe('workbench');
   });
 
   it('is not triggered by an act, an undo, or a URL that names a question', async () => {
@@ -55,7 +55,7 @@ describe('leaving a run', () => {
     frames.advance(2_000);
     address.type('#q=5');
     await app.links.settled();
-    expect(app.store.getState().question).toBe('writer');
+    expect(app.store.getState().lesson).toBe('writer');
     frames.advance(2_000);
     // The browser itself adds an entry for the typed URL.
     expect(address.fragments).toHaveLength(2);

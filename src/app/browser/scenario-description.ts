@@ -29,10 +29,7 @@ export function showScenarioDescription(
   at: Position | null,
   screen: RunScreen = WORKBENCH_SCREEN,
 ): void {
-  const hasOwnText =
-    screen.kind === 'question'
-      ? screen.question !== 'copies'
-      : screen.kind !== 'workbench' || screen.view === 'lab';
+  const hasOwnText = screen.kind === 'workbench' ? screen.view === 'lab' : screen.kind !== 'first';
   const isCustom = scenario.says !== '' && PRESETS.every(({ says }) => says !== scenario.says);
   const startTimes = [0, findPresetRun(scenario.id)?.at.timeUs];
   const isStart =

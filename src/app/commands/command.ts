@@ -1,10 +1,11 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
+import type { LessonPlayer } from '../lessons/lesson-player.ts';
+import type { QuestionController } from '../questions/question-controller.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { LazyStepper } from '../stepping/lazy-stepper.ts';
 import type { AppStore, EntityRef } from '../store/app-store.ts';
-import type { StoryLoader } from '../story/story-loader.ts';
 
-export type CommandGroup = 'Time' | 'Workload' | 'Fault' | 'Inspect' | 'Story' | 'Copy' | 'Page';
+export type CommandGroup = 'Time' | 'Workload' | 'Fault' | 'Inspect' | 'Lessons' | 'Copy' | 'Page';
 
 /**
  * An action that the user can invoke. Keyboard shortcuts, menus, and the help dialog all use the
@@ -66,5 +67,6 @@ export interface CommandContext {
   readonly player: RunPlayer;
   readonly store: AppStore;
   readonly shell: CommandShell;
-  readonly story: Pick<StoryLoader, 'open' | 'navigate'>;
+  readonly lessons: Pick<LessonPlayer, 'move'>;
+  readonly questions: Pick<QuestionController, 'open'>;
 }

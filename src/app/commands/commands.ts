@@ -14,11 +14,11 @@ import type { Command, CommandContext } from './command.ts';
 import { faultCommands } from './fault.ts';
 import { generalCommands } from './general.ts';
 import { inspectCommands } from './inspect.ts';
+import { lessonCommands } from './lessons.ts';
 import { pageReconstructionCommand } from './page-reconstruction.ts';
 import { playbackOptionCommands } from './playback-options.ts';
 import { adaptToPractice } from './practice.ts';
 import { toggleSimpleViewCommand } from './simple-view.ts';
-import { storyCommands } from './story.ts';
 import { timeCommands } from './time.ts';
 import { workloadCommands } from './workload.ts';
 
@@ -34,7 +34,7 @@ export function createCommands(
     pageReconstructionCommand(context),
     ...faultCommands(context),
     ...inspectCommands(context),
-    ...storyCommands(context),
+    ...lessonCommands(context),
     ...generalCommands(context),
     toggleSimpleViewCommand(context),
     ...appearanceCommands(context),

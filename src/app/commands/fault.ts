@@ -49,8 +49,7 @@ const killModeCommand = ({ store }: CommandContext): Command => ({
   run: () => store.getState().setKillMode(!isClickToKillActive(store.getState())),
 });
 
-const isOnFirstScreen = ({ screen }: AppState): boolean =>
-  screen.kind === 'question' && screen.question === 'copies';
+const isOnFirstScreen = ({ screen }: AppState): boolean => screen.kind === 'first';
 
 const historyCommands = ({ player, store, stepper }: CommandContext): readonly Command[] => [
   {

@@ -7,7 +7,6 @@ const PANEL_TITLES: Readonly<Record<PanelName, readonly [title: string, ...other
   inspect: ['Inspect', 'inspector', 'details', 'properties'],
   sql: ['SQL', 'console', 'sessions', 'traffic', 'workload'],
   events: ['Events', 'event log', 'what happened', 'narration'],
-  story: ['Story'],
 };
 
 /**

@@ -25,6 +25,6 @@ export function adaptToPractice(command: Command, practice: PracticeController):
       if (!direction) return FIXED_RUN;
       return attempt.answer !== null || attempt.step > 0 || UNANSWERED;
     },
-    run: () => (direction && practice.current() ? practice.step(direction) : command.run()),
+    run: () => (direction && practice.current() ? void practice.step(direction) : command.run()),
   };
 }

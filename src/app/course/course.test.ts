@@ -11,20 +11,17 @@ import { performActWithToast } from '../commands/acts.ts';
 import { openRule } from '../practice/open-rule.ts';
 import { FIRST_SCREEN } from '../store/navigation/screen.ts';
 import { courseRow } from './course-rows.ts';
-import { returnToQuestion } from './return-to-question.ts';
 
 const visit = (hash: string) => createTestApp({ hash, reducedMotion: true });
 const KILL = { op: 'crash', target: 'B1' } as const;
 
 async function observe({ app }: TestApp) {
   await app.links.settled();
-  const { screen, course, story, puzzle, selection } = app.store.getState();
+  const { screen, course, selection } = app.store.getState();
   const { player } = app;
   return {
     screen,
     course,
-    step: story?.step,
-    puzzle,
     selection,
     at: player.position(),
     hash: player.hash(),
@@ -116,7 +113,7 @@ it.each(['chapters', 'puzzles'] as const)(
       course: null,
       screen: { kind: kind.slice(0, -1) },
     });
-    await returnToQuestion(page.app.questions, unit[kind][0]!);
+    await page.app.questions.openAdjacent(-1);
     expect(await observe(page)).toEqual(before);
   },
 );
@@ -139,9 +136,9 @@ it.each<[string, object]>([
   ['#ch=15', { course: 'puzzles' }],
   ['#ch=s15', { course: 'puzzles', toasts: [] }],
   ['#ch=s15.nope', { course: 'puzzles', toasts: [{ text: 'There is no puzzle “nope”.' }] }],
-  ['#ch=s15.late-replica', { course: null, puzzle: { id: 'late-replica' } }],
-  ['#ch=5', { story: { chapter: 's05' } }],
-  ['#q=answers', { course: null, question: 'answers' }],
+  ['#ch=s15.late-replica', { course: null, lesson: 's15.late-replica' }],
+  ['#ch=5', { lesson: 's05.count' }],
+  ['#q=answers', { course: null, lesson: 'answers' }],
   ...['questions', 'chapters', 'puzzles', 'read'].map((list): [string, object] => [
     encodeLink({ ...DEFAULT_LINK, ui: { list, view: 'log' } }),
     { course: list, tab: 'log' },
@@ -155,7 +152,7 @@ it('returns from shared practice to the question that opened it', async () => {
   for (const name of ['zone', 'quorum'] as const) {
     await courseRow(app, unitOf(name)!).practice!.open();
     await app.practice.returnToQuestion('practice-quorum');
-    expect(app.store.getState().question).toBe(name);
+    expect(app.store.getState().lesson).toBe(name);
   }
 });
 
@@ -173,11 +170,6 @@ it('leaves a puzzle’s Undo toast behind', async () => {
   const { app } = await visit('#ch=s15.stop-commits');
   performActWithToast(app.player, app.store, KILL);
   expect(app.store.getState().toasts).toMatchObject([{ action: 'undo' }]);
-  await returnToQuestion(app.questions, 'stop-commits');
+  await app.questions.openAdjacent(1);
   expect(app.store.getState().toasts).toEqual([]);
-});
-
-it('lists a chapter under the number that its steps show', async () => {
-  const { app } = await visit('#q=course');
-  expect(courseRow(app, unitOf('reader')!).chapters[0]?.title).toMatch(/^8\. /);
 });

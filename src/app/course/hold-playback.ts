@@ -9,7 +9,7 @@ import type { AppStore } from '../store/app-store.ts';
 export function holdPlaybackUnderCourse(player: RunPlayer, store: AppStore): void {
   let release: (() => void) | null = null;
   let coveredRun = player.run();
-  store.subscribe(({ course, setAutoplay }, before) => {
+  store.subscribe(({ course }, before) => {
     if ((course === null) === (before.course === null)) return;
     const previous = release;
     release = null;
@@ -17,7 +17,6 @@ export function holdPlaybackUnderCourse(player: RunPlayer, store: AppStore): voi
     if (course === null) return;
     coveredRun = player.run();
     release = pauseTemporarily(player);
-    setAutoplay(false);
   });
   player.subscribe(() => {
     if (release && player.run() !== coveredRun) store.getState().closeCourse();

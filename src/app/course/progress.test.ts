@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { COURSE_UNITS, unitOf } from '../../lessons/course/outline.ts';
+import { loadQuestion } from '../../lessons/questions/load.ts';
 import { RELEASED_STEPS } from '../../lessons/steps/released-steps.testkit.ts';
+import type { StepName } from '../../lessons/steps/step-ref.ts';
 import { formatStepRef } from '../../lessons/steps/step-ref.ts';
 import { createTestApp } from '../app.testkit.ts';
 import { createAppStore } from '../store/app-store.ts';
@@ -40,15 +42,12 @@ it.each([
     .filter(({ isFinished }) => !isFinished);
   expect(unfinished.map(({ fragment }) => fragment)).toEqual(['#ch=s11']);
   await unfinished[0]!.open();
-  expect(app.store.getState().story).toMatchObject({ chapter: 's11', step: 'undo' });
+  expect(app.store.getState().lesson).toBe('s11.undo');
 });
 
 it('still has a place for every step that a release could store', async () => {
-  const controller = await (await createTestApp({ reducedMotion: true })).app.story.load();
-  const lost = ALL_STEPS.filter((name) => {
-    const [chapter = '', step = ''] = name.split('.');
-    return chapter !== 's15' && !controller!.resolve({ chapter, step });
-  });
+  const lessons = await Promise.all(ALL_STEPS.map((name) => loadQuestion(name as StepName)));
+  const lost = ALL_STEPS.filter((_, i) => !lessons[i]);
   expect(lost).toEqual([]);
 });
 

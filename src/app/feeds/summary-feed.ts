@@ -132,11 +132,9 @@ export class SummaryFeed {
   /** Refreshes immediately after a user action, and throttles refreshes caused by playback. */
   #onPlayerChange(): void {
     const { player, frames, store } = this.#deps;
-    const { isLanding, story, summary } = store.getState();
+    const { isLanding, summary } = store.getState();
     const { state, interventions, rateUs, count } = summary;
-    // While a story step is open, use the short interval even on the landing page, so that the
-    // step's completion is detected promptly.
-    const periodMs = isLanding && story === null ? LANDING_PERIOD_MS : PERIOD_MS;
+    const periodMs = isLanding ? LANDING_PERIOD_MS : PERIOD_MS;
     const isUrgent =
       player.state() === 'paused' ||
       player.state() !== state ||
@@ -144,7 +142,7 @@ export class SummaryFeed {
       player.rateUs() !== rateUs;
     const nowMs = frames.now();
     if (!isUrgent && nowMs - this.#lastTickMs < periodMs) return;
-    const canWait = !isUrgent && state === 'playing' && story === null;
+    const canWait = !isUrgent && state === 'playing';
     if (canWait && nowMs - this.#lastRefreshMs < this.#refreshPeriodMs(count)) this.#tick(nowMs);
     else this.refresh();
   }

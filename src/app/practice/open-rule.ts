@@ -9,9 +9,8 @@ export async function openRule(
   name: QuestionName,
 ): Promise<void> {
   const screen = lessonScreenOf(name);
-  const isCurrent = store.getState().beginLoad();
-  const question = await questions.load(screen);
-  if (question === undefined || !isCurrent()) return;
+  const question = await store.getState().load(questions.load(screen));
+  if (question === undefined) return;
   if (!question?.workedExample) return questions.start(screen, question, false);
   // Both moves happen at once, so that they make one entry in the browser's history.
   const started = questions.start(screen, question, true);

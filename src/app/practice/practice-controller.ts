@@ -20,7 +20,6 @@ import type { QuestionController } from '../questions/question-controller.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { LifecycleTracker } from '../selectors/lifecycle-tracker.ts';
 import type { AppStore } from '../store/app-store.ts';
-import { FIRST_SCREEN } from '../store/navigation/screen.ts';
 import { MAX_SEED, type PracticeAddress } from './practice-address.ts';
 
 /** A problem, and how far the reader has got with it. */
@@ -69,8 +68,6 @@ export class PracticeController {
     this.#lifecycles = new LifecycleTracker(player);
     store.subscribe(({ screen }, before) => screen !== before.screen && this.#followScreen());
     questions.subscribe(() => this.#hasLostRun() && this.#followScreen());
-    // A file or the console API has changed the run, which the problem then no longer describes.
-    player.subscribe(() => this.#hasLostRun() && questions.resume(FIRST_SCREEN, null));
   }
 
   /** Must resolve before a practice screen opens. */
@@ -113,6 +110,10 @@ export class PracticeController {
     });
   }
 
+  close(): void {
+    if (this.#current?.name !== this.#screenName()) this.#current = null;
+  }
+
   setOrigin(name: PracticeName, question: QuestionName): void {
     this.#origins.set(name, question);
   }
@@ -136,12 +137,13 @@ export class PracticeController {
     if (attempt) this.#show(this.#createAttempt(attempt.name, (attempt.seed + 1) % (MAX_SEED + 1)));
   }
 
-  /** Moves through “Show me”. A step forward plays its part of the run. */
-  step(by: number): void {
+  /** Moves through “Show me”. A step forward plays its part of the run. Returns false at either end. */
+  step(by: number): boolean {
     const attempt = this.current();
     const step = (attempt?.step ?? 0) + by;
-    if (!attempt || step < 0 || step > attempt.problem.steps.length) return;
+    if (!attempt || step < 0 || step > attempt.problem.steps.length) return false;
     this.#show({ ...attempt, step }, by > 0 && !this.#deps.reducedMotion());
+    return true;
   }
 
   /** Returns what the picture shows, and its playback state. Only “Show me” follows the player. */
@@ -185,7 +187,7 @@ export class PracticeController {
 
   #screenName(): PracticeName | null {
     const { screen } = this.#deps.store.getState();
-    return screen.kind === 'question' && isPracticeName(screen.question) ? screen.question : null;
+    return screen.kind === 'practice' && isPracticeName(screen.lesson) ? screen.lesson : null;
   }
 
   #hasLostRun(): boolean {
@@ -196,7 +198,6 @@ export class PracticeController {
   #followScreen(): void {
     const name = this.#screenName();
     if (name) this.#show(this.#attempts.get(name) ?? this.#createAttempt(name, randomSeed()));
-    else this.#current = null;
   }
 
   #show(attempt: Attempt, plays = false): void {

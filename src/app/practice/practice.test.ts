@@ -92,7 +92,7 @@ it('lets no command change, play or announce an open problem', async () => {
 });
 
 it('returns to the same problem from the workbench, a question and a chapter', async () => {
-  const { test, practice, player, questions, story, run } = await open();
+  const { test, practice, player, questions, run } = await open();
   const [attempt, hash] = [practice.current(), player.hash()];
   const expectProblem = async (): Promise<void> => {
     await settle(test);
@@ -104,10 +104,7 @@ it('returns to the same problem from the workbench, a question and a chapter', a
   player.executeAct({ op: 'crash', target: 'A1' });
   await run('simple');
   await expectProblem();
-  for (const leave of [
-    () => questions.open('zone'),
-    () => story.open({ chapter: 's05', step: '' }),
-  ]) {
+  for (const leave of [() => questions.open('zone'), () => questions.open('s05.count')]) {
     await leave();
     expect(practice.current()).toBeNull();
     await questions.open('practice-vdl');
@@ -119,7 +116,7 @@ it('leaves for the first screen if a script changes the run', async () => {
   const { test, player, store, address } = await open();
   player.executeAct({ op: 'crash', target: 'A1' });
   await settle(test);
-  expect(store.getState().question).toBe('copies');
+  expect(store.getState().lesson).toBe('copies');
   address.back();
   await settle(test);
   expect(address.hash).toBe(PROBLEM);

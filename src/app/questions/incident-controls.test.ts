@@ -128,7 +128,7 @@ it('shows the first screen for a run that is not the incident’s', async () => 
   const { player, store, frames } = await openIncident('#q=hang', false);
   player.open(createLandingRun());
   frames.advance(1);
-  expect(store.getState().question).toBe('copies');
+  expect(store.getState().lesson).toBe('copies');
 });
 
 it('plays the run of a drill’s link, and offers the form for #q=drill alone', async () => {
@@ -170,9 +170,9 @@ it('never publishes an incident’s run under the name of the previous screen', 
   const { player, store, questions } = await openIncident('#q=hang', false);
   const seen = new Set<string>();
   // The address bar is written from such a subscription, and Back returns to what it wrote.
-  player.subscribe(() => seen.add(`${store.getState().question} ${player.run().scenario.id}`));
+  player.subscribe(() => seen.add(`${store.getState().lesson} ${player.run().scenario.id}`));
   void questions.open('read-only', true);
-  await vi.waitUntil(() => store.getState().question === 'read-only');
+  await vi.waitUntil(() => store.getState().lesson === 'read-only');
   expect([...seen]).toContain('read-only incident-read-only');
   expect([...seen]).not.toContain('hang incident-read-only');
 });

@@ -49,8 +49,8 @@ export class IncidentControls {
 
   #loadedQuestion(): IncidentQuestion | null {
     const { question } = this.#deps.questions;
-    const { isLanding, story } = this.#deps.store.getState();
-    return isLanding && story === null && question instanceof IncidentQuestion ? question : null;
+    const { isLanding } = this.#deps.store.getState();
+    return isLanding && question instanceof IncidentQuestion ? question : null;
   }
 
   attempts(): AttemptStack | null {
@@ -100,10 +100,11 @@ export class IncidentControls {
     return direction > 0 ? times.find((us) => us > nowUs) : times.findLast((us) => us < nowUs);
   }
 
-  /** Pauses at the next or previous caption, because playback is too fast to read them. */
-  step(direction: 1 | -1): void {
+  /** Pauses at the next or previous caption, because playback is too fast to read them. False at either end. */
+  step(direction: 1 | -1): boolean {
     const timeUs = this.#adjacentStepUs(direction);
     if (timeUs !== undefined) this.seek(timeUs);
+    return timeUs !== undefined;
   }
 
   /** Replays the same failure with a fix. */

@@ -49,7 +49,7 @@ it.each([1, 2, 3, 4, 5, 6])('shows accurate captions with seed %i', async (seed)
   const { caption, runToResult, player, questions } = await openTestQuestion('page');
   player.open({ ...player.run(), seed }, { timeUs: 50_000, n: 0 });
   await player.settled();
-  questions.resume({ kind: 'question', question: 'page' }, questions.question);
+  questions.resume({ kind: 'question', lesson: 'page' }, questions.question);
   for (let pages = 0; caption().action && pages < 6; pages++) {
     const before = player.count();
     expect(await runToResult()).toBeLessThan(5_000);

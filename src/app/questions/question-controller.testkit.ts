@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import type { QuestionScreenName } from '../../lessons/questions/names.ts';
+import type { LessonName } from '../../lessons/questions/names.ts';
 import type { QuestionCaption } from '../../lessons/questions/question.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
 
@@ -11,7 +11,7 @@ const MAX_WAITING_STEPS = 4;
  * Opens a question on the landing page of a test app with a fake clock, and plays its opening. If
  * `link` is given, the question is opened from that URL fragment.
  */
-export async function openTestQuestion(name: QuestionScreenName, reducedMotion = false, link = '') {
+export async function openTestQuestion(name: LessonName, reducedMotion = false, link = '') {
   const { app, frames } = await createPausedTestApp({ reducedMotion, hash: link });
   const { player, store, questions, links } = app;
   store.getState().setLanding(true);

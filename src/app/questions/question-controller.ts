@@ -1,17 +1,22 @@
 /**
- * Runs the landing page's twelve questions: short interactive lessons such as "What if the writer
- * crashes?"
+ * Runs the questions, such as "What if the writer crashes?", and the chapters, puzzles and incidents,
+ * which take the same form.
  *
  * The questions are defined in `lessons/questions/` and loaded on demand. `QuestionController`
  * opens a question's run in the player. The classes in `runner/` compute its caption, apply actions
  * and play until their result is visible. `guide/` presents that to the reader one step at a time.
  */
 
+import { questionOfLesson } from '../../lessons/course/outline.ts';
 import { loadQuestion } from '../../lessons/questions/load.ts';
 import {
+  adjacentQuestionScreen,
   isOperationsScreen,
-  type QuestionScreenName,
+  isStepName,
+  type LessonName,
+  lessonScreenOf,
   questionFragment,
+  questionOf,
 } from '../../lessons/questions/names.ts';
 import type {
   Question,
@@ -24,15 +29,16 @@ import { parseZoomLevel, type ZoomLevel } from '../../lessons/questions/zoom/zoo
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
+import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { skipToEvent } from '../run/skip.ts';
 import { isStatusChangeOrConsoleReply } from '../run/skip-target.ts';
 import { undoAndReturn } from '../run/undo-and-return.ts';
+import type { CheckerVerdict } from '../selectors/verdict.ts';
 import type { StepSelection } from '../stepping/step-selection.ts';
-import { suspendStepping } from '../stepping/suspend-stepping.ts';
 import type { AppStore } from '../store/app-store.ts';
-import type { NavigationEvent } from '../store/navigation/navigation-machine.ts';
-import { FIRST_SCREEN, type Screen } from '../store/navigation/screen.ts';
+import { isLessonScreen, lessonScreen, type Screen } from '../store/navigation/screen.ts';
+import { parseSelection } from '../store/selection-text.ts';
 import { type GuideState, START_STATE, UNGUIDED_STATE } from './guide/guide-state.ts';
 import { QuestionGuide } from './guide/question-guide.ts';
 import { QuestionActions } from './runner/question-actions.ts';
@@ -48,18 +54,19 @@ import { QuestionZoom } from './runner/question-zoom.ts';
 import { UserWriteSteps } from './runner/user-write-steps.ts';
 
 /** Loads the code that renders a question, so that the run and the screen can switch together. */
-export type LoadScreen = (name: QuestionScreenName, hasLesson: boolean) => Promise<void>;
+export type LoadScreen = (name: LessonName, hasLesson: boolean) => Promise<void>;
 
 interface QuestionControllerDeps {
   readonly loadScreen?: LoadScreen | undefined;
   readonly player: RunPlayer;
   readonly store: AppStore;
+  readonly frames: FrameScheduler;
+  checkerVerdict(): CheckerVerdict;
   reducedMotion(): boolean;
   readonly stepSelection: StepSelection;
 }
 
-const QUESTION_LOAD_ERROR =
-  'This question could not be loaded. Check your connection and try again.';
+const QUESTION_LOAD_ERROR = 'This lesson could not be loaded. Check your connection and try again.';
 
 /** Opens questions and drives the player for them. It does not depend on the DOM. */
 export class QuestionController {
@@ -69,7 +76,7 @@ export class QuestionController {
   readonly #playback: QuestionPlayback;
   readonly #actions: QuestionActions;
   /** The run, position, and playback rate that each question had when the user left it. */
-  readonly #savedStates = new Map<QuestionScreenName, QuestionOpening & { guide: GuideState }>();
+  readonly #savedStates = new Map<LessonName, QuestionOpening & { guide: GuideState }>();
   readonly #listeners = new Set<() => void>();
   readonly #zoom = new QuestionZoom({
     onChange: () => this.#notify(),
@@ -82,19 +89,14 @@ export class QuestionController {
     const writeSteps = new UserWriteSteps(deps.player);
     this.#playback = new QuestionPlayback(deps, () => this.#actions.baseRateUs);
     const shared = { ...deps, writeSteps, playback: this.#playback, question: () => this.question };
-    this.#moments = new QuestionMoments({ ...shared, readerPlace: () => this.guide.readerPlace() });
+    this.#moments = new QuestionMoments({
+      ...shared,
+      readerPlace: () => this.guide.readerPlace(),
+      refresh: () => this.refresh(),
+    });
     this.#actions = new QuestionActions({ ...shared, moments: this.#moments });
     this.guide = new QuestionGuide({ ...shared, runner: this, actions: this.#actions });
-    deps.player.subscribe(() => this.#matchRunToQuestion());
-    let resumeStepping = (): void => {};
-    deps.store.subscribe(({ screen, opened }, before) => {
-      if (opened !== before.opened) this.refresh();
-      if (screen === before.screen) return;
-      if (before.screen.kind === 'question')
-        resumeStepping = suspendStepping(deps.player, deps.stepSelection);
-      else if (deepEqual(screen, FIRST_SCREEN)) resumeStepping();
-      this.#matchRunToQuestion();
-    });
+    deps.store.subscribe(({ opened }, before) => opened !== before.opened && this.refresh());
   }
 
   /**
@@ -120,23 +122,46 @@ export class QuestionController {
    * Opens a question at its saved state. Starts from the beginning if there is no saved state or
    * `restart` is true.
    */
-  async open(name: QuestionScreenName, restart = false): Promise<void> {
-    const isCurrent = this.#deps.store.getState().beginLoad();
-    const question = await this.load(name);
-    if (question !== undefined && isCurrent()) await this.start(name, question, restart);
+  async open(name: LessonName, restart = false): Promise<void> {
+    const question = await this.#deps.store.getState().load(this.load(name));
+    if (question === null && isStepName(name)) this.#deps.store.getState().openCourse('chapters');
+    else if (question !== undefined) await this.start(name, question, restart);
+  }
+
+  /** Returns the lesson after (1) or before (-1) the open one. A chapter leads back to its question. */
+  adjacent(direction: 1 | -1): LessonName | null {
+    const { lesson } = this.#deps.store.getState();
+    const chapter = this.#unzoomedQuestion?.chapter;
+    if (!chapter) return adjacentQuestionScreen(lesson, direction);
+    const index = chapter.steps.findIndex(({ name }) => name === lesson);
+    return chapter.steps[index + direction]?.name ?? lessonScreenOf(questionOfLesson(chapter.id));
+  }
+
+  /** A chapter's next step continues the run, so it opens at its start. Any other lesson resumes. */
+  async openAdjacent(direction: 1 | -1): Promise<void> {
+    const name = this.#deps.store.getState().isLanding && this.adjacent(direction);
+    if (name) await this.open(name, direction === 1 && isStepName(name));
+  }
+
+  /** Records in the reader's progress that the open lesson has reached its answer. */
+  markFinished(): void {
+    const { lesson, markStepDone, markQuestionSeen } = this.#deps.store.getState();
+    if (isStepName(lesson)) markStepDone(lesson);
+    else markQuestionSeen(questionOf(lesson));
   }
 
   /** Like `open`, for a question that has loaded. The screen changes synchronously. */
   async start(
-    name: QuestionScreenName,
+    requested: LessonName,
     question: Question | null,
     restart: boolean,
     firstOpening = HOME_OPENING,
   ): Promise<void> {
     const { screen, openCourse } = this.#deps.store.getState();
+    const name = question?.chapter?.step ?? requested;
     if (name === 'course') return openCourse();
     // If the user is returning to the same question, its state was saved when they left.
-    if (screen.kind === 'question' && screen.question !== name) this.saveState();
+    if (isLessonScreen(screen) && screen.lesson !== name) this.#saveState();
     const saved = restart ? undefined : this.#savedStates.get(name);
     const opening = name === 'copies' ? firstOpening : (question?.opening() ?? idleOpening(name));
     this.#setQuestion(null);
@@ -144,8 +169,11 @@ export class QuestionController {
     this.#deps.player.batch(() => {
       if (saved) this.#actions.openRun(saved, question);
       else if (opening) this.#actions.openRun(opening, question);
-      this.guide.restore(saved?.guide ?? (question?.prediction ? START_STATE : UNGUIDED_STATE));
-      this.#activate({ type: 'OPEN_QUESTION', question: name }, question, saved?.sliderSteps);
+      this.guide.restore(
+        saved?.guide ?? (question?.prediction || question?.isGuided ? START_STATE : UNGUIDED_STATE),
+      );
+      this.#activate(lessonScreen(name), question, saved?.sliderSteps);
+      this.#applyView(question);
     });
     if (!saved) await this.#playOpening(opening);
   }
@@ -154,13 +182,12 @@ export class QuestionController {
    * Switches to the landing page and shows a question. If the question's run is already open, it
    * continues from the current position.
    */
-  async show(name: QuestionScreenName): Promise<void> {
+  async show(name: LessonName): Promise<void> {
     const { player, store } = this.#deps;
-    const isCurrent = store.getState().beginLoad();
-    const question = await this.load(name);
-    if (question === undefined || !isCurrent()) return;
+    const question = await store.getState().load(this.load(name));
+    if (question === undefined) return;
     const openings = name === 'copies' ? [HOME_OPENING, LANDING_OPENING] : [question?.opening()];
-    const isSame = store.getState().question === name;
+    const isSame = store.getState().lesson === name;
     if (isSame && openings.some((each) => each?.run.scenario.id === player.run().scenario.id))
       store.getState().setLanding(true);
     else await this.start(name, question, isSame);
@@ -178,12 +205,12 @@ export class QuestionController {
   }
 
   /** Saves the current question's run and position, so that `open` can resume there. */
-  saveState(): void {
+  #saveState(): void {
     const { player, store } = this.#deps;
     const [run, at] = [player.run(), player.position()];
     const rateUs = this.#actions.baseRateUs ?? player.rateUs();
-    const { question, sliderSteps } = store.getState();
-    this.#savedStates.set(question, { run, at, rateUs, sliderSteps, guide: this.guide.state });
+    const { lesson, sliderSteps } = store.getState();
+    this.#savedStates.set(lesson, { run, at, rateUs, sliderSteps, guide: this.guide.state });
   }
 
   /** Opens a screen on the run that a link or a file has opened. `question` is the screen's, if any. */
@@ -197,32 +224,28 @@ export class QuestionController {
     this.#actions.baseRateUs = question?.opening()?.rateUs ?? null;
     player.lockActs(countPresetInterventions(player.run(), question));
     this.guide.restore(guide);
-    this.#activate({ type: 'OPEN', screen }, question, sliderSteps);
+    this.#activate(screen, question, sliderSteps);
   }
 
-  /** Keeps the question on screen from describing a run that another screen has left behind. */
-  #matchRunToQuestion(): void {
-    const { player, store } = this.#deps;
-    const { screen, isQuestionSuspended } = store.getState();
-    if (screen.kind !== 'question') return;
-    if (isQuestionSuspended) void this.start(screen.question, this.#unzoomedQuestion, false);
-    else if (this.question?.owns?.(player.run()) === false) this.resume(FIRST_SCREEN, null);
+  /** Points the workbench view that a chapter's step shows at the step's subject. */
+  #applyView(question: Question | null): void {
+    if (!question?.chapter) return;
+    const { select, setFocusGroup } = this.#deps.store.getState();
+    select(parseSelection(question.view?.selection));
+    setFocusGroup(question.view?.group ?? null);
   }
 
   /** Preloads a question that the user is likely to open next. Errors are ignored. */
-  async preload(name: QuestionScreenName): Promise<void> {
+  async preload(name: LessonName): Promise<void> {
     await this.#loadWithScreen(name).catch(() => {});
   }
 
-  #activate(
-    event: NavigationEvent,
-    question: Question | null,
-    sliderSteps: readonly number[] = [],
-  ): void {
+  #activate(screen: Screen, question: Question | null, sliderSteps: readonly number[] = []): void {
     const { store, stepSelection } = this.#deps;
     this.#setQuestion(question);
     this.#moments.invalidate();
-    store.getState().navigate(event);
+    store.getState().navigate({ type: 'OPEN', screen });
+    if (screen.kind === 'chapter') store.getState().saveStoryPosition(screen.lesson);
     store.getState().setSliderSteps(sliderSteps);
     store.getState().setOpened(undefined);
     stepSelection.setState(null);
@@ -234,11 +257,11 @@ export class QuestionController {
   }
 
   /** Loads a question. On failure, shows an error toast and returns undefined. */
-  load(name: QuestionScreenName, linkedRun?: Run): Promise<Question | null | undefined> {
+  load(name: LessonName, linkedRun?: Run): Promise<Question | null | undefined> {
     return this.#reportFailure(this.#loadWithScreen(name, linkedRun));
   }
 
-  async #loadWithScreen(name: QuestionScreenName, linkedRun?: Run): Promise<Question | null> {
+  async #loadWithScreen(name: LessonName, linkedRun?: Run): Promise<Question | null> {
     const screen = this.#deps.loadScreen?.(name, name === 'drill' && linkedRun !== undefined);
     const [question] = await Promise.all([loadQuestion(name, linkedRun), screen]);
     return question;
@@ -267,16 +290,18 @@ export class QuestionController {
    */
   shortUrlHash(): string | undefined {
     const { player, store } = this.#deps;
-    const { question, screen, sliderSteps, course } = store.getState();
+    const { lesson, screen, sliderSteps, course } = store.getState();
     if (course !== null) return course === 'course' ? questionFragment(course) : undefined;
     const initialRun = this.question?.opening()?.run;
     const isUnmodified =
-      (question === 'answers' && sliderSteps.length === 0) ||
-      (isOperationsScreen(question) && this.question === null) ||
+      (lesson === 'answers' && sliderSteps.length === 0) ||
+      (isOperationsScreen(lesson) && this.question === null) ||
       (sliderSteps.length === 0 && initialRun !== undefined && deepEqual(player.run(), initialRun));
     // A drill's run comes from its link, so the name alone would not reproduce it.
-    if (question === 'drill' && player.run().scenario.config.deployment) return undefined;
-    return screen.kind === 'question' && isUnmodified ? questionFragment(question) : undefined;
+    if (lesson === 'drill' && player.run().scenario.config.deployment) return undefined;
+    return isLessonScreen(screen) && !screen.view && isUnmodified
+      ? questionFragment(lesson)
+      : undefined;
   }
 
   /** True unless the user has moved away from the moment at which the question opened. */
@@ -295,7 +320,12 @@ export class QuestionController {
   }
 
   /** Runs an action suggested by the question, then plays until its result is visible. */
-  runAction(action: QuestionAction): Promise<void> {
+  async runAction(action: QuestionAction): Promise<void> {
+    if (action.opensLesson) return this.open(action.opensLesson, true);
+    if (action.sliderSteps) {
+      this.#deps.store.getState().setSliderSteps(action.sliderSteps);
+      return this.refresh();
+    }
     if (action.resetsZoom) {
       this.#zoom.clear();
       this.#deps.store.getState().setOpened(undefined);
@@ -308,7 +338,7 @@ export class QuestionController {
 
   /** Zooms out to the volume, unless the question's own picture is the volume already. */
   async showVolume(): Promise<void> {
-    const isOwn = this.#deps.store.getState().question === 'growth' && this.#zoom.name === null;
+    const isOwn = this.#deps.store.getState().lesson === 'growth' && this.#zoom.name === null;
     if (!isOwn) await this.#showLevel({ kind: 'volume' });
   }
 
@@ -317,9 +347,8 @@ export class QuestionController {
     this.#showLevel({ kind: 'group', group });
 
   async #showLevel(level: ZoomLevel): Promise<void> {
-    const isCurrent = this.#deps.store.getState().beginLoad();
-    const show = await this.#reportFailure(this.#zoom.load());
-    if (isCurrent()) show?.(level);
+    const show = await this.#deps.store.getState().load(this.#reportFailure(this.#zoom.load()));
+    show?.(level);
   }
 
   zoomName = (): string | null => this.#zoom.name;

@@ -3,7 +3,7 @@
  * holds only a `PlayerSummary` of it for React to render.
  *
  * The store is composed of slices, each in its own file with its data and actions: `ui-state.ts`
- * for the selection and views, `sql-sessions.ts` for the console, `story.ts` for the lessons, and
+ * for the selection and views, `sql-sessions.ts` for the console, and
  * so on. Only the user's settings are persisted, through `storage.ts`.
  */
 
@@ -15,7 +15,6 @@ import { type NavigationSlice, navigationSlice } from './navigation/navigation-s
 import { type SettingsSlice, settingsSlice } from './settings.ts';
 import { type SqlSlice, sqlSlice } from './sql-sessions.ts';
 import type { SettingsStorage } from './storage.ts';
-import { type StorySlice, storySlice } from './story.ts';
 import { type SummarySlice, summarySlice } from './summary.ts';
 import { type ToastSlice, toastSlice } from './toasts.ts';
 import { type UiSlice, uiSlice } from './ui-state.ts';
@@ -29,7 +28,6 @@ export type AppState = NavigationSlice &
   ConnectionSlice &
   EventFilterSlice &
   ActionPreviewSlice &
-  StorySlice &
   SummarySlice;
 
 export type AppStore = StoreApi<AppState>;
@@ -44,7 +42,6 @@ export function createAppStore(storage: SettingsStorage): AppStore {
     ...connectionSlice(set, get),
     ...eventFilterSlice(set, get),
     ...actionPreviewSlice(set, get),
-    ...storySlice(set, get),
     ...summarySlice(set, get),
   }));
 }

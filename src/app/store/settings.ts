@@ -1,4 +1,4 @@
-import type { QuestionScreenName } from '../../lessons/questions/names.ts';
+import type { LessonName } from '../../lessons/questions/names.ts';
 import type { SliceCreator } from './slice.ts';
 import {
   isThemeSetting,
@@ -46,7 +46,7 @@ export interface SettingsSlice {
   /** Saves the user's current story step. */
   saveStoryPosition(step: string): void;
   /** Records that the user has seen the answer to a landing page question. */
-  markQuestionSeen(question: QuestionScreenName): void;
+  markQuestionSeen(question: LessonName): void;
   /** What the last reset in this tab removed, until it is restored. */
   readonly clearedProgress: Progress | null;
   resetProgress(): void;

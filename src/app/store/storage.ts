@@ -1,6 +1,6 @@
 import { LABEL_DENSITIES, type LabelDensity } from '../../graphics/scene/drawing/labels.ts';
 import { PALETTE_NAMES, type PaletteName } from '../../graphics/scene/theme/palettes.ts';
-import { parseQuestionScreenName, type QuestionScreenName } from '../../lessons/questions/names.ts';
+import { type LessonName, parseLessonName } from '../../lessons/questions/names.ts';
 import { parseStepRef } from '../../lessons/steps/step-ref.ts';
 import type { PaceMode } from '../player/guided-pace.ts';
 import { SETTINGS_STORAGE_KEY } from './raw-settings.ts';
@@ -12,7 +12,7 @@ export interface KeyValueStorage {
 }
 
 /** The side panels. At most one is open at a time. */
-export const PANEL_NAMES = ['inspect', 'sql', 'events', 'story'] as const;
+export const PANEL_NAMES = ['inspect', 'sql', 'events'] as const;
 export type PanelName = (typeof PANEL_NAMES)[number];
 
 /** The side panel that the user left open, and its size as a percentage of the page. */
@@ -52,7 +52,7 @@ export interface UserSettings {
   readonly timeScale: TimeScaleName;
   readonly story: StoryProgress;
   /** The landing page questions whose answers the user has seen. */
-  readonly seen: readonly QuestionScreenName[];
+  readonly seen: readonly LessonName[];
   /** The user's overrides of the published prices, by price name. */
   readonly prices: Readonly<Record<string, number>>;
   readonly panel: PanelSettings;
@@ -111,10 +111,8 @@ function parseStoryProgress(value: unknown): StoryProgress {
   };
 }
 
-const parseQuestionNames = (value: unknown): readonly QuestionScreenName[] => [
-  ...new Set(
-    Array.isArray(value) ? value.flatMap((name) => parseQuestionScreenName(name) ?? []) : [],
-  ),
+const parseQuestionNames = (value: unknown): readonly LessonName[] => [
+  ...new Set(Array.isArray(value) ? value.flatMap((name) => parseLessonName(name) ?? []) : []),
 ];
 
 const parseNumberRecord = (value: unknown): Readonly<Record<string, number>> =>

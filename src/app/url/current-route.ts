@@ -1,6 +1,4 @@
-import { formatPracticeAddress, type PracticeAddress } from '../practice/practice-address.ts';
-import { guideStateToLink } from '../questions/guide/guide-state.ts';
-import { plainScreenFor } from '../store/navigation/screen.ts';
+import { lessonScreen, plainScreenFor } from '../store/navigation/screen.ts';
 import { linkUiFromState } from './link-ui.ts';
 import type { RouteDeps } from './open-route.ts';
 import type { Route, RunRoute } from './route.ts';
@@ -29,26 +27,22 @@ const DEFAULT_INCLUDES: LinkIncludeFlags = { view: true, rate: true, theme: fals
 export function currentRoute(
   deps: RouteDeps,
   options: LinkOptions,
-): Extract<Route, { kind: 'run' | 'question' }> {
+): Extract<Route, { kind: 'run' | 'lesson' }> {
   const route = currentRunRoute(deps, options);
   const attempt = deps.practice.current();
   const isShort = 'problem' in route.ui && !(options.needsRun || route.title || route.course);
   if (!attempt || !isShort) return route;
   const { name, problem: _, ...practice } = attempt;
-  return { kind: 'question', question: name, isPresenting: false, practice };
+  return { kind: 'lesson', screen: lessonScreen(name), isPresenting: false, practice };
 }
-
-const problemToLink = (address: PracticeAddress | null) =>
-  address && { problem: formatPracticeAddress(address) };
 
 /** Returns the long form, which contains the run. */
 export function currentRunRoute(
-  { player, store, stepSelection, questions, practice }: RouteDeps,
+  { player, store, stepSelection, lessons }: RouteDeps,
   { title, start = 'paused', include = DEFAULT_INCLUDES }: LinkOptions,
 ): RunRoute {
   const state = store.getState();
   const { screen } = state;
-  const zoom = screen.kind === 'question' ? questions.zoomName() : null;
   return {
     kind: 'run',
     screen: include.view && screen.kind !== 'linkProblem' ? screen : plainScreenFor(screen),
@@ -59,9 +53,7 @@ export function currentRunRoute(
     title: title ?? state.linkTitle,
     step: stepSelection.getState(),
     ui: {
-      ...(include.view && { ...linkUiFromState(state), ...(zoom !== null && { zoom }) }),
-      ...(include.view && screen.kind === 'question' && guideStateToLink(questions.guide.state)),
-      ...(include.view && problemToLink(practice.current())),
+      ...(include.view && { ...linkUiFromState(state), ...lessons.linkKeys() }),
       ...(include.rate && { rate: player.rateUs() }),
       ...(include.theme && { theme: state.settings.theme }),
     },
@@ -76,6 +68,6 @@ export function addressBarRoute(deps: RouteDeps): Route {
   // Playback that only waits for a reply is about to pause, so the link should open paused.
   const isPlaying = player.isPlaying() && !player.isWaiting();
   const route = currentRoute(deps, { start: isPlaying ? 'playing' : 'paused' });
-  if (route.kind === 'question') return { ...route, isPresenting: presenting };
+  if (route.kind === 'lesson') return { ...route, isPresenting: presenting };
   return presenting ? { ...route, ui: { ...route.ui, hall: true } } : route;
 }

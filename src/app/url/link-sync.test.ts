@@ -320,23 +320,21 @@ describe('copying a link', () => {
   });
 });
 
-describe('a URL that names a story step', () => {
+describe('a URL that names a chapter’s step', () => {
   it('clears the error from an earlier invalid link', async () => {
     const { app, address } = await createTestApp({ hash: '#v1.z.broken' });
     expect(app.store.getState().linkProblem).not.toBeNull();
     address.type('#ch=s05.count');
     await app.links.settled();
     expect(app.store.getState().linkProblem).toBeNull();
-    await app.story.load();
-    await vi.waitFor(() => expect(app.store.getState().story?.step).toBe('count'));
+    await vi.waitFor(() => expect(app.store.getState().lesson).toBe('s05.count'));
   });
 
   it('opens the first step if it names only a chapter', async () => {
     const { app, address } = await createTestApp();
     address.type('#ch=s07');
-    await app.story.load();
-    await vi.waitFor(() => expect(app.store.getState().story?.chapter).toBe('s07'));
-    expect(app.store.getState()).toMatchObject({ linkProblem: null, story: { step: 'change' } });
+    await vi.waitFor(() => expect(app.store.getState().lesson).toMatch(/^s07\./));
+    expect(app.store.getState().linkProblem).toBeNull();
   });
 
   it.each(['#ch=s05.missing', '#ch=s99.count', '#ch=s99'])(
@@ -344,14 +342,12 @@ describe('a URL that names a story step', () => {
     async (hash) => {
       const { app, address, frames } = await createTestApp();
       address.type(hash);
-      await app.story.load();
       await vi.waitFor(() => expect(app.store.getState().linkProblem).not.toBeNull());
-      const { linkProblem, story } = app.store.getState();
+      const { linkProblem } = app.store.getState();
       expect(linkProblem).toMatchObject({ raw: hash, needsUpdate: false });
       expect(linkProblem?.message).toMatch(
         new RegExp(`no (step|chapter) “${hash.slice('#ch='.length)}”`),
       );
-      expect(story).toBeNull();
       frames.advance(5_000);
       expect(address.hash).toBe(hash);
     },
@@ -362,7 +358,6 @@ describe('a URL that names a story step', () => {
     const { player } = app;
     const link = encodeLink({ ...DEFAULT_LINK, run: player.run(), ui: { ch: 's05.missing' } });
     app.links.open(link);
-    await app.story.load();
     await vi.waitFor(() => expect(app.store.getState().toasts).toHaveLength(1));
     expect(app.store.getState().toasts[0]?.text).toContain('no step “s05.missing”');
     expect(app.store.getState().linkProblem).toBeNull();
@@ -379,7 +374,7 @@ describe('a URL that names a question', () => {
   ])('%s opens the question', async (hash, question) => {
     const { app } = await createTestApp({ hash });
     // Questions load asynchronously.
-    const expectQuestion = () => expect(app.store.getState().question).toBe(question);
+    const expectQuestion = () => expect(app.store.getState().lesson).toBe(question);
     await vi.waitFor(expectQuestion, { timeout: 30_000 });
     expect(app.store.getState()).toMatchObject({ isLanding: true, linkProblem: null });
   });

@@ -3,7 +3,7 @@ import { isFault } from '../../scenario/acts/acts.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppState, AppStore } from '../store/app-store.ts';
-import { isSimpleScreen, type Screen } from '../store/navigation/screen.ts';
+import { isLessonScreen, type Screen } from '../store/navigation/screen.ts';
 import { formatOpened, parseOpened } from '../store/opened-text.ts';
 import { formatSelection, parseSelection } from '../store/selection-text.ts';
 import { activePanel } from '../store/settings.ts';
@@ -12,49 +12,45 @@ import type { RunRoute } from './route.ts';
 
 /** Converts the view state to link parameters, omitting default values. */
 export function linkUiFromState(state: AppState): LinkUiSettings {
-  const { screen, sliderSteps, selection, focusGroup, focusPinned, fleet, isLanding } = state;
+  const { screen, selection, focusGroup, focusPinned, fleet, isLanding } = state;
   return {
-    ...(screen.kind === 'question' && sliderSteps.length > 0 && { set: sliderSteps.join() }),
     ...(selection && { sel: formatSelection(selection) }),
     ...(state.opened !== undefined && { open: formatOpened(state.opened) }),
     ...(focusPinned && canFocus(screen, focusGroup) && { pg: focusGroup }),
     ...(fleet.scale !== 'live' && { fleet: fleet.scale }),
     ...(fleet.form !== 'comb' && { form: fleet.form }),
-    ...(state.story && state.story.choice !== null && { choice: state.story.choice }),
-    ...(state.story?.hasInspected && { inspected: true }),
     ...(!isLanding && workbenchUi(state)),
   };
 }
 
 function workbenchUi(state: AppState): LinkUiSettings {
-  const { screen, tab, labQuery, asTable, followedTxn, puzzle, selection } = state;
-  const implied = impliedPanel(screen, selection !== null);
+  const { tab, labQuery, asTable, followedTxn, selection } = state;
+  const implied = impliedPanel(selection !== null);
   const panel = implied ? activePanel(state) : state.panel;
   return {
     ...(tab === 'lab' && labQuery !== '' && { lab: labQuery }),
     ...(panel !== implied && { panel: panel ?? 'none' }),
     ...(asTable && { table: true }),
     ...(followedTxn !== null && { txn: followedTxn }),
-    ...(puzzle && puzzle.hintsShown > 0 && { hints: puzzle.hintsShown }),
   };
 }
 
 /** Returns the panel that a link opens if it names none. Undefined means the user's saved choice. */
-function impliedPanel(screen: Screen, hasSelection: boolean): 'story' | 'inspect' | undefined {
-  if (screen.kind === 'chapter' || screen.kind === 'puzzle') return 'story';
-  return hasSelection ? 'inspect' : undefined;
-}
+const impliedPanel = (hasSelection: boolean) => (hasSelection ? 'inspect' : undefined);
 
-/** A question shows one protection group at a time. */
+/** The cluster picture follows one protection group at a time. A chapter's view may show all. */
 const canFocus = (screen: Screen, group: unknown): boolean =>
-  group !== 'all' || screen.kind !== 'question';
+  group !== 'all' || !isLessonScreen(screen) || screen.kind === 'chapter';
 
-export const isIndexBelow = (value: unknown, limit: number): value is number =>
+const isIndexBelow = (value: unknown, limit: number): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < limit;
 
-/** Parses a question's slider positions from a link. An empty entry becomes -1, the default. */
-export const sliderStepsFromLink = ({ set }: LinkUiSettings): readonly number[] =>
-  typeof set === 'string' ? set.split(',').map((step) => Number(step || -1)) : [];
+/** Parses a question's slider positions. An empty entry becomes -1, the default. */
+export function sliderStepsFromLink({ set, hints }: LinkUiSettings): readonly number[] {
+  if (typeof set === 'string') return set.split(',').map((step) => Number(step || -1));
+  // Earlier releases stored a puzzle's hints under their own key.
+  return typeof hints === 'number' ? [hints] : [];
+}
 
 /** Applies a link's view settings, playback rate and theme to its screen, which must be open. */
 export function applyLinkUi(
@@ -77,14 +73,14 @@ export function applyLinkUi(
 function applyWorkbenchUi({ screen, run, ui }: RunRoute, state: AppState): void {
   const { sel, lab, panel, table, txn } = ui;
   const named = panel ? (PANEL_NAMES.find((name) => name === panel) ?? 'inspect') : undefined;
-  state.showPanel(panel === 'none' ? null : (named ?? impliedPanel(screen, Boolean(sel))));
+  state.showPanel(panel === 'none' ? null : (named ?? impliedPanel(Boolean(sel))));
   // A Lab link with no settings and no faults means the `rules` experiment with its defaults. Name
   // the experiment explicitly, because with an empty query the Lab would choose its own initial
   // settings.
   const usesDefaultExperiment =
     state.tab === 'lab' && !run.interventions.some(({ act }) => isFault(act));
   state.setLabQuery(String(lab ?? (usesDefaultExperiment ? 'rules' : '')));
-  const isWorkbench = !isSimpleScreen(screen);
+  const isWorkbench = !isLessonScreen(screen);
   state.setAsTable(isWorkbench && table === true);
   state.followTxn(isWorkbench && isIndexBelow(txn, Number.MAX_SAFE_INTEGER) ? txn : null);
 }

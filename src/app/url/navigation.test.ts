@@ -1,15 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
 import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
 import { createTestApp, type TestApp } from '../app.testkit.ts';
 import type { AppServices } from '../app.ts';
-import { returnToQuestion } from '../course/return-to-question.ts';
-import { FIRST_SCREEN, WORKBENCH_SCREEN } from '../store/navigation/screen.ts';
+import { FIRST_SCREEN } from '../store/navigation/screen.ts';
 import { activePanel } from '../store/settings.ts';
-import { openPuzzle } from '../story/puzzle-session.ts';
 import { fragmentOf, HOME_FRAGMENT } from './fragment.ts';
-
-const COUNT_STEP = { chapter: 's05', step: 'count' };
 
 const firstVisit = () => createTestApp({ isLanding: true, reducedMotion: true });
 const openAfresh = (link: string) => createTestApp({ hash: fragmentOf(link), reducedMotion: true });
@@ -18,16 +13,15 @@ const openAfresh = (link: string) => createTestApp({ hash: fragmentOf(link), red
 async function observe({ app }: TestApp) {
   await app.links.settled();
   const state = app.store.getState();
-  const { screen, story, puzzle, asTable, linkTitle, isLanding } = state;
+  const { screen, sliderSteps, asTable, linkTitle, isLanding } = state;
   return {
     screen,
-    puzzle,
+    sliderSteps,
     asTable,
     linkTitle,
     opened: state.opened,
-    storyStep: story?.step,
     panel: isLanding ? null : activePanel(state),
-    headline: screen.kind === 'question' ? app.questions.caption()?.headline : undefined,
+    headline: isLanding ? app.questions.caption()?.headline : undefined,
     step: app.playing.stepSelection.getState(),
     at: app.player.position(),
     hash: app.player.hash(),
@@ -48,13 +42,13 @@ const SCREENS: Record<string, (app: AppServices) => unknown> = {
   'the incident list': ({ links }) => links.open('#q=incidents'),
   'an incident': ({ links }) => links.open('#q=stale-read'),
   'the drill': ({ links }) => links.open('#q=drill'),
-  'a chapter in the simple view': ({ story }) => story.open(COUNT_STEP),
-  'a chapter in the workbench': ({ links }) => links.open('#ch=s07'),
+  'a chapter': ({ questions }) => questions.open('s05.count'),
+  'a chapter by its address': ({ links }) => links.open('#ch=s07'),
   'a puzzle by its address': ({ links }) => links.open('#ch=s15.late-replica'),
-  'a puzzle': (app) => {
-    openPuzzle(app, PUZZLES[0]!);
+  'a puzzle': async (app) => {
+    await app.questions.open('s15.stop-commits');
     app.player.executeAct({ op: 'crash', target: 'B1' });
-    app.store.getState().setHintsShown(1);
+    app.questions.setSlider(0, 1);
   },
 };
 
@@ -135,8 +129,7 @@ describe('in a chapter that was opened from a question', () => {
   async function openChapterFromQuestion() {
     const page = await openAfresh('#q=zone');
     const question = await observe(page);
-    page.app.questions.saveState();
-    await page.app.story.open({ chapter: 's09', step: 'one-more' });
+    await page.app.questions.open('s09');
     return { page, question };
   }
 
@@ -146,9 +139,9 @@ describe('in a chapter that was opened from a question', () => {
     expect(await observe(page)).toEqual(await observe(await openAfresh('#q=repair')));
   });
 
-  it('leaving the story returns to the question and its run', async () => {
+  it('going back from its first step returns to the question and its run', async () => {
     const { page, question } = await openChapterFromQuestion();
-    await returnToQuestion(page.app.questions, page.app.store.getState().story!.chapter);
+    await page.app.lessons.move(-1);
     expect(await observe(page)).toEqual(question);
   });
 });
@@ -177,7 +170,7 @@ it('keeps a link’s title across a reload, until another scenario opens', async
 it('opens the run of a link whose puzzle is unknown', async () => {
   const { app } = await openAfresh(encodeLink({ ...DEFAULT_LINK, ui: { puzzle: 'nope' } }));
   expect(app.store.getState()).toMatchObject({
-    screen: WORKBENCH_SCREEN,
+    screen: FIRST_SCREEN,
     toasts: [{ text: 'There is no puzzle “nope”.' }],
   });
 });

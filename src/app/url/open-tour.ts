@@ -21,11 +21,12 @@ export async function loadTourRoute(
 ): Promise<ShowRoute> {
   const shown = route.own ?? withReadersPrediction(momentRouteOf(route), deps);
   let isRunOpen = false;
-  const showScreen = await loadRoute(shown, { ...deps, isRunOpen: () => isRunOpen });
+  const showScreen = await loadRoute(
+    shown.kind === 'run' ? { ...shown, isRunOpen: () => isRunOpen } : shown,
+    deps,
+  );
   if (!showScreen) return null;
-  // Chapters and puzzles control playback themselves.
-  const isPlayable = shown.kind === 'run' && ['question', 'workbench'].includes(shown.screen.kind);
-  const moment = isPlayable ? shown : 'lesson';
+  const moment = shown.kind === 'run' ? shown : 'lesson';
   return () =>
     tours.show(route, route.own ? 'own' : moment, (plays) => {
       isRunOpen = plays;
@@ -49,7 +50,7 @@ export class TourAnswers {
     const [left, next] = [from, to].map((place) => place?.tour.moments[place.index]?.link);
     const shown = currentRoute(deps, {});
     if (left === next) this.#answers.delete(left);
-    else if (shown.kind === 'question' && formatRoute(shown).startsWith(`${left}&answer=`))
+    else if (shown.kind === 'lesson' && formatRoute(shown).startsWith(`${left}&answer=`))
       this.#answers.set(left, shown);
     return { kind: 'tour', ...to, own: this.#answers.get(next) };
   }

@@ -15,11 +15,11 @@ it.each(['#v1.z.abc&ch=s05.count', '#ch=<b>', '#q=13'])('rejects %s', (fragment)
 
 it.each([
   [{}, '', { kind: 'workbench', view: 'cluster' }],
-  [{ view: 'log' }, '&simple=1', { kind: 'question', question: 'copies' }],
-  [{ q: 'zone' }, '&simple=1', { kind: 'question', question: 'zone' }],
-  [{ q: 'drill' }, '', { kind: 'question', question: 'drill' }],
-  [{ ch: 's05.count', q: 'zone' }, '&simple=1', { kind: 'chapter', isSimple: true }],
-  [{ ch: 's05.count', view: 'log' }, '', { kind: 'chapter', isSimple: false, view: 'log' }],
+  [{ view: 'log' }, '&simple=1', { kind: 'first' }],
+  [{ q: 'zone' }, '&simple=1', { kind: 'question', lesson: 'zone' }],
+  [{ q: 'drill' }, '', { kind: 'drill' }],
+  [{ ch: 's05.count', q: 'zone' }, '&simple=1', { kind: 'chapter', lesson: 's05.count' }],
+  [{ ch: 's05.count', view: 'log' }, '', { kind: 'chapter', view: 'log' }],
 ])('opens the screen of a released link with %j%s', (ui, suffix, screen) => {
   expect(parseRoute(encodeLink({ ...DEFAULT_LINK, ui }) + suffix)).toMatchObject({ screen });
 });

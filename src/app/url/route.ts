@@ -2,11 +2,10 @@
 
 import {
   PRACTICE_NAMES,
-  parseQuestionScreenName,
-  type QuestionScreenName,
+  parseLessonName,
   questionFragment,
 } from '../../lessons/questions/names.ts';
-import { formatStepRef, parseStepRef, type StoryStepRef } from '../../lessons/steps/step-ref.ts';
+import { formatStepRef, parseStepRef } from '../../lessons/steps/step-ref.ts';
 import { unescapeAndJoinLines } from '../../scenario/links/extract-links.ts';
 import {
   decodeLink,
@@ -25,7 +24,13 @@ import {
   type PracticeAddress,
   parsePracticeAddress,
 } from '../practice/practice-address.ts';
-import { isSimpleScreen, type LinkProblem, type RunScreen } from '../store/navigation/screen.ts';
+import {
+  isLessonScreen,
+  type LessonScreen,
+  type LinkProblem,
+  lessonScreen,
+  type RunScreen,
+} from '../store/navigation/screen.ts';
 import { fragmentOf, frontEndOf, HOME_FRAGMENT } from './fragment.ts';
 import { formatScreen, parseCourse, parseScreen } from './screen-keys.ts';
 
@@ -40,21 +45,22 @@ export interface RunRoute extends LinkContent {
   /** One message for each value that parsing had to adjust. */
   readonly adjusted?: readonly string[];
   readonly engineWarning?: string | null;
+  /** True if a tour is about to play to the route's position, so its run must not be opened again. */
+  isRunOpen?(): boolean;
 }
 
-/** A `question` or `chapter` route opens that lesson from its start. */
+/** A `lesson` route opens that lesson from its start. */
 export type Route =
   | RunRoute
   | {
-      readonly kind: 'question';
-      readonly question: QuestionScreenName;
+      readonly kind: 'lesson';
+      readonly screen: LessonScreen;
       readonly isPresenting: boolean;
       /** Set for `HOME_FRAGMENT`. */
       readonly isHome?: true;
       /** The problem on a practice screen. Without it, the screen picks one. */
       readonly practice?: PracticeAddress;
     }
-  | { readonly kind: 'chapter'; readonly step: StoryStepRef }
   | { readonly kind: 'invalid'; readonly problem: LinkProblem };
 
 /** Parses a fragment or a full URL. Returns null for a fragment that is not the app's, such as "#top". */
@@ -64,23 +70,26 @@ export function parseRoute(text: string): Route | null {
   const [, key, name = ''] = /^#(q|ch)=([^&]*)/.exec(fragment) ?? [];
   if (key === 'q') return parseQuestionRoute(name, fragment, text);
   const step = parseStepRef(name);
-  return step ? { kind: 'chapter', step } : parseRunRoute(text, frontEndOf(fragment) === 'simple');
+  if (!step) return parseRunRoute(text, frontEndOf(fragment) === 'simple');
+  const screen = lessonScreen(formatStepRef(step));
+  return { kind: 'lesson', screen, isPresenting: asksForHall(text) };
 }
+
+const asksForHall = (text: string): boolean => /[&?]hall\b/i.test(unescapeAndJoinLines(text));
 
 function parseQuestionRoute(name: string, fragment: string, text: string): Route {
   const isHome = `#q=${name}` === HOME_FRAGMENT;
-  const question = isHome ? 'copies' : parseQuestionScreenName(name);
+  const question = isHome ? 'copies' : parseLessonName(name);
   const valid = name.startsWith('practice')
     ? `one of ${PRACTICE_NAMES.join(', ')}`
     : '#q=1 through #q=12';
   if (!question) return invalidRoute(`There is no question “${name}”. Use ${valid}.`, text);
   const practice = parsePracticeAddress(fragment);
   if (!practice.ok) return invalidRoute(practice.problem, text);
-  const isPresenting = /[&?]hall\b/i.test(unescapeAndJoinLines(text));
   return {
-    kind: 'question',
-    question,
-    isPresenting,
+    kind: 'lesson',
+    screen: lessonScreen(question),
+    isPresenting: asksForHall(text),
     ...(isHome && { isHome }),
     ...(practice.value && { practice: practice.value }),
   };
@@ -119,14 +128,12 @@ function withinKeyLimit(ui: LinkUiSettings): LinkUiSettings {
 /** Returns a route's URL fragment, including the "#". */
 export function formatRoute(route: Route): string {
   switch (route.kind) {
-    case 'question':
+    case 'lesson':
       return (
-        (route.isHome ? HOME_FRAGMENT : questionFragment(route.question)) +
+        (route.isHome ? HOME_FRAGMENT : questionFragment(route.screen.lesson)) +
         (route.practice ? formatPracticeAddress(route.practice) : '') +
         (route.isPresenting ? '&hall' : '')
       );
-    case 'chapter':
-      return `#ch=${formatStepRef(route.step)}`;
     case 'invalid':
       return fragmentOf(route.problem.raw);
     case 'run': {
@@ -140,7 +147,7 @@ export function formatRoute(route: Route): string {
       };
       return (
         encodeLink({ ...route, ui: withinKeyLimit(ui) }) +
-        (isSimpleScreen(screen) ? '&simple=1' : '')
+        (isLessonScreen(screen) ? '&simple=1' : '')
       );
     }
   }

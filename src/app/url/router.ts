@@ -124,7 +124,7 @@ export class Router {
   }
 
   #prepareFor(route: PageRoute, fragment: string, isFirstEntry: boolean): void {
-    const isCourse = route.kind === 'question' && route.question === 'course';
+    const isCourse = route.kind === 'lesson' && route.screen.lesson === 'course';
     // In a new tab, the course covers the first screen.
     if (isFirstEntry && isCourse) void this.#deps.questions.start('copies', null, true);
     if (isFirstEntry) return;
@@ -140,7 +140,7 @@ export class Router {
   #showViewOf(route: PageRoute): boolean {
     if (route.kind !== 'run') return false;
     const { setTab, openCourse, closeCourse } = this.#deps.store.getState();
-    if ('view' in route.screen) setTab(route.screen.view);
+    if (route.screen.kind === 'workbench') setTab(route.screen.view);
     if (route.course) openCourse(route.course);
     else closeCourse();
     return true;
@@ -148,18 +148,18 @@ export class Router {
 
   #show(loaded: ShowRoute | Promise<ShowRoute>, endsTour: boolean): Promise<void> | undefined {
     const { player, store } = this.#deps;
-    const { beginLoad, setLinkTitle } = store.getState();
+    const { load, cancelLoad, setLinkTitle } = store.getState();
     const { scenario } = player.run();
-    const isCurrent = beginLoad();
-    const show = (showRoute: ShowRoute): undefined => {
-      // The user may have opened another screen or another scenario during the load.
-      if (!showRoute || !isCurrent() || player.run().scenario !== scenario) return;
+    cancelLoad();
+    const show = (showRoute: ShowRoute | undefined): undefined => {
+      // The user may have opened another scenario during the load.
+      if (!showRoute || player.run().scenario !== scenario) return;
       this.addressBar.requestEntry();
       setLinkTitle('');
       if (endsTour) this.tours.close();
       showRoute();
     };
-    this.loading = loaded instanceof Promise ? loaded.then(show) : show(loaded);
+    this.loading = loaded instanceof Promise ? load(loaded).then(show) : show(loaded);
     return this.loading;
   }
 }

@@ -5,11 +5,11 @@ import { formatRoute } from './route.ts';
 import { previewLink } from './screen-keys.ts';
 
 it.each<RunScreen>([
-  { kind: 'question', question: 'copies' },
-  { kind: 'question', question: 'repair' },
-  { kind: 'question', question: 'drill' },
+  { kind: 'first', lesson: 'copies' },
+  { kind: 'question', lesson: 'repair' },
+  { kind: 'drill', lesson: 'drill' },
   { kind: 'workbench', view: 'fleet' },
-  { kind: 'puzzle', view: 'log', id: 'any' },
+  { kind: 'puzzle', view: 'log', lesson: 's15.any' },
 ])('predicts the screen of a link to %j, also after a mail program escaped it', (screen) => {
   const fragment = formatRoute({ ...DEFAULT_LINK, kind: 'run', screen, step: null });
   for (const text of [fragment, encodeURIComponent(fragment)])
@@ -17,8 +17,8 @@ it.each<RunScreen>([
 });
 
 it.each([
-  ['#q=3', { kind: 'question', question: 'page' }],
-  ['#q=read-only&hall', { kind: 'question', question: 'read-only' }],
+  ['#q=3', { kind: 'question', lesson: 'page' }],
+  ['#q=read-only&hall', { kind: 'incident', lesson: 'read-only' }],
   ['#ch=s05', { kind: 'chapter' }],
 ])('predicts the screen of %s', (url, screen) => {
   expect(previewLink(url)).toMatchObject({ screen, hasRun: false });

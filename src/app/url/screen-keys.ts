@@ -1,12 +1,16 @@
 /** The keys of a link that name its screen. The entry script reads them, so they need no simulator code. */
 
-import { isOperationsScreen, parseQuestionScreenName } from '../../lessons/questions/names.ts';
+import {
+  isOperationsScreen,
+  PUZZLE_PREFIX,
+  parseLessonName,
+} from '../../lessons/questions/names.ts';
 import { formatStepRef, parseStepRef } from '../../lessons/steps/step-ref.ts';
 import { findLinkCandidates } from '../../scenario/links/extract-links.ts';
 import { decodePayload } from '../../scenario/links/link-body.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import { parseTourFragment, unpackTour } from '../../scenario/tours/tour-link.ts';
-import { FIRST_SCREEN, type RunScreen } from '../store/navigation/screen.ts';
+import { FIRST_SCREEN, lessonScreen, type RunScreen } from '../store/navigation/screen.ts';
 import { isViewTab } from '../store/views.ts';
 import { frontEndOf } from './fragment.ts';
 
@@ -16,12 +20,14 @@ export function parseScreen(
 ): RunScreen {
   const view = isViewTab(keys.view) ? keys.view : 'cluster';
   const step = parseStepRef(keys.ch);
-  if (step) return { kind: 'chapter', view, step, isSimple };
+  const linkedView = view !== 'cluster' && { view };
+  if (step) return { ...lessonScreen(formatStepRef(step)), ...linkedView };
+  if (typeof keys.puzzle === 'string' && keys.q === undefined)
+    return { ...lessonScreen(`${PUZZLE_PREFIX}${keys.puzzle}`), ...linkedView };
   if (keys.q === 'course') return FIRST_SCREEN;
   // A link to an incident or a drill needs no `simple=1`, because the workbench has no such screen.
   if (isSimple || isOperationsScreen(keys.q))
-    return { kind: 'question', question: parseQuestionScreenName(keys.q) ?? 'copies' };
-  if (typeof keys.puzzle === 'string') return { kind: 'puzzle', view, id: keys.puzzle };
+    return lessonScreen(parseLessonName(keys.q) ?? 'copies');
   return { kind: 'workbench', view };
 }
 
@@ -32,15 +38,17 @@ export function parseCourse({ q, list }: Partial<Record<'q' | 'list', unknown>>)
 }
 
 export function formatScreen(screen: RunScreen): LinkUiSettings {
-  if (screen.kind === 'question') return screen.question === 'copies' ? {} : { q: screen.question };
-  const view = screen.view === 'cluster' ? {} : { view: screen.view };
+  const view = screen.view && screen.view !== 'cluster' ? { view: screen.view } : {};
   switch (screen.kind) {
-    case 'chapter':
-      return { ch: formatStepRef(screen.step), ...view };
-    case 'puzzle':
-      return { puzzle: screen.id, ...view };
+    case 'first':
     case 'workbench':
       return view;
+    case 'chapter':
+      return { ch: screen.lesson, ...view };
+    case 'puzzle':
+      return { puzzle: screen.lesson.slice(PUZZLE_PREFIX.length), ...view };
+    default:
+      return { q: screen.lesson };
   }
 }
 

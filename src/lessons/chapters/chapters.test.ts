@@ -6,7 +6,7 @@ import { createCheckerObserver } from '../../web/transcript/checker-observer.ts'
 import { evaluateCondition } from '../conditions/watch.ts';
 import { GLOSSARY } from '../glossary/glossary.ts';
 import { parseProse, proseToPlainText, wordCount } from '../glossary/prose.ts';
-import { stepTexts } from '../glossary/step-texts.ts';
+import { paragraphsOf, stepTexts } from '../glossary/step-texts.ts';
 import { resolvePlaceholders } from '../steps/placeholders.ts';
 import { simulateChapter } from '../steps/simulate-chapter.ts';
 import { stepRangeOf } from '../steps/step-range.ts';
@@ -69,16 +69,14 @@ describe.each(SIMULATED_CHAPTERS.map((each) => [each.chapter.id, each] as const)
       '%s has claims that hold and placeholders that resolve',
       (_id, one) => {
         const { step, watch, view, violated } = one;
-        const context = { selected: step.action.selects ?? [], violated };
         expect(
-          step.claims.filter((claim) => !evaluateCondition(claim, watch, view, context)),
+          step.claims.filter((claim) => !evaluateCondition(claim, watch, view, violated)),
         ).toEqual([]);
         const figures = resolvePlaceholders(step, watch);
-        const text = proseToPlainText(step.outcome, figures);
+        const outcome = paragraphsOf(step.outcome).join(' ');
+        const text = proseToPlainText(outcome, figures);
         expect(text).not.toContain('…');
-        const placeholderCount = parseProse(step.outcome).filter(
-          ({ kind }) => kind === 'figure',
-        ).length;
+        const placeholderCount = parseProse(outcome).filter(({ kind }) => kind === 'figure').length;
         expect(Object.keys(step.placeholders ?? {})).toHaveLength(placeholderCount);
       },
     );
@@ -105,8 +103,8 @@ describe.each(SIMULATED_CHAPTERS.map((each) => [each.chapter.id, each] as const)
     it.each(chapter.steps.map((step) => [step.id, step] as const))(
       '%s meets the length and style rules',
       (_id, step) => {
-        expect(wordCount(step.intro)).toBeLessThanOrEqual(75);
-        expect(wordCount(step.outcome)).toBeLessThanOrEqual(75);
+        expect(wordCount(paragraphsOf(step.intro).join(' '))).toBeLessThanOrEqual(75);
+        expect(wordCount(paragraphsOf(step.outcome).join(' '))).toBeLessThanOrEqual(75);
         for (const text of stepTexts(step)) expect(text).not.toMatch(/!|\bsimply\b|\bjust\b/i);
         if (step.prediction)
           expect(step.prediction.choices.filter(({ correct }) => correct)).toHaveLength(1);

@@ -9,6 +9,7 @@ import { bootstrapVolume } from '../../sim/database/volume.ts';
 import { type Micros, START_POSITION } from '../../sim/engine/time.ts';
 import { isNoteOfType } from '../../sim/mysql/baseline.testkit.ts';
 import type { BaselineNote, BaselineNoteOf, BaselineNoteType } from '../../sim/mysql/notes.ts';
+import { paragraphsOf } from '../glossary/step-texts.ts';
 import { findTermIntroduction } from '../glossary/term-introduction.ts';
 import { type SimulatedStep, simulateChapter } from '../steps/simulate-chapter.ts';
 import { CONSISTENCY_POINT_STEPS } from './s05-consistency-points.ts';
@@ -29,9 +30,11 @@ describe('the consistency points in the write quorum chapter', () => {
     const { step, view } = stepOf(simulatedSteps, 'pgcl');
     const scls = view.groups[0]!.segments.map(({ scl }) => scl).toSorted((a, b) => b - a);
     const [pg0, pg1] = view.groups.map(({ pgcl }) => pgcl);
-    expect(step.outcome).toContain(`${scls.join(', ')}. The fourth highest`);
+    expect(paragraphsOf(step.outcome).join(' ')).toContain(
+      `${scls.join(', ')}. The fourth highest`,
+    );
     expect(pg0).toBe(scls[3]);
-    expect(rest[0]?.intro).toContain(`${pg0} in PG 0 and ${pg1} in PG 1`);
+    expect(paragraphsOf(rest[0]!.intro).join(' ')).toContain(`${pg0} in PG 0 and ${pg1} in PG 1`);
   });
 
   it('introduces the VCL and the VDL together, with different values', () => {
@@ -39,8 +42,8 @@ describe('the consistency points in the write quorum chapter', () => {
     const { vcl, vdl } = view.volume;
     for (const term of ['VCL', 'VDL'] as const) expect(findTermIntroduction(term)?.step).toBe(step);
     expect([vdl, ...view.groups.map(({ pgcl }) => pgcl)]).not.toContain(vcl);
-    expect(step.outcome).toContain(`VCL stays at ${vcl}`);
-    expect(step.outcome).toContain(`VDL is ${vdl}`);
+    expect(paragraphsOf(step.outcome).join(' ')).toContain(`VCL stays at ${vcl}`);
+    expect(paragraphsOf(step.outcome).join(' ')).toContain(`VDL is ${vdl}`);
   });
 });
 
@@ -98,7 +101,7 @@ describe('MySQL in the comparison chapter', () => {
       {
         ...load,
         id: 'same',
-        action: { label: '', autoplay: true },
+        action: { label: '' },
         until: { check: 'clock', atLeastUs: opening.at.timeUs },
       },
       load,

@@ -12,11 +12,15 @@ export const KILL_A_NODE_CHAPTER: Chapter = {
     {
       id: 'kill',
       title: 'Choose a node',
-      intro:
-        'This database keeps its data on 12 [[storage nodes|node]], not six. They are spread over three [[Availability Zones (AZs)|AZ]], each with its own power and network. An application is writing rows, and each change is sent as a [[redo record]] to six of the 12 nodes. Kill any storage node. Which writes are affected?',
+      intro: {
+        headline: 'This database keeps its data on 12 [[storage nodes|node]], not six.',
+        detail:
+          'They are spread over three [[Availability Zones (AZs)|AZ]], each with its own power and network.',
+        more: 'An application is writing rows, and each change is sent as a [[redo record]] to six of the 12 nodes. Kill any storage node. Which writes are affected?',
+      },
       view: 'cluster',
       focus: ['node:B2'],
-      action: { label: 'Kill node B2', acts: [{ op: 'crash', target: 'B2' }], autoplay: true },
+      action: { label: 'Kill node B2', acts: [{ op: 'crash', target: 'B2' }] },
       until: {
         all: [
           { noted: { type: 'segment-state', state: 'down' }, times: 2 },
@@ -24,9 +28,11 @@ export const KILL_A_NODE_CHAPTER: Chapter = {
           { noted: { type: 'commit-returned' }, times: 5 },
         ],
       },
-      hint: 'Click a storage node (or select it with the arrow keys and Enter), then press X. Press Space to run the simulation.',
-      outcome:
-        'The node held a copy of half of the data. Records for that half now reach five nodes, and the rest still reach six. Four [[acknowledgments (acks)|acknowledgement]] make a [[write quorum]], so the application noticed nothing: {commits} more commits returned. The more nodes share the data, the less of it each failure touches.',
+      outcome: {
+        headline: 'The node held a copy of half of the data.',
+        detail: 'Records for that half now reach five nodes, and the rest still reach six.',
+        more: 'Four [[acknowledgments (acks)|acknowledgement]] make a [[write quorum]], so the application noticed nothing: {commits} more commits returned. The more nodes share the data, the less of it each failure touches.',
+      },
       placeholders: { commits: { of: { type: 'commit-returned' }, count: true } },
       claims: [
         { check: 'node', id: 'B2', is: 'down' },

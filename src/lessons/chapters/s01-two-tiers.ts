@@ -13,15 +13,20 @@ export const TWO_TIERS_CHAPTER: Chapter = {
     {
       id: 'database',
       title: 'The database tier',
-      intro:
-        'An Aurora cluster has two tiers. The upper tier holds the [[database instances|instance]], which handle SQL, transactions, and locks. Only the [[writer]], W, can change data. The two [[read replicas|replica]], R1 and R2, serve read-only queries. Data is divided into fixed-size [[pages|page]], and each instance keeps recently used pages in memory, in its [[buffer cache]]. No instance stores data on a local disk. Select the writer.',
+      intro: {
+        headline: 'An Aurora cluster has two tiers.',
+        detail:
+          'The upper tier holds the [[database instances|instance]], which handle SQL, transactions, and locks.',
+        more: 'Only the [[writer]], W, can change data. The two [[read replicas|replica]], R1 and R2, serve read-only queries. Data is divided into fixed-size [[pages|page]], and each instance keeps recently used pages in memory, in its [[buffer cache]]. No instance stores data on a local disk. Select the writer.',
+      },
       view: 'cluster',
       focus: ['instance:W'],
-      action: { label: 'Select the writer', selects: ['instance:W'], autoplay: false },
-      until: { selected: ['instance'], distinct: 1 },
-      hint: 'Click the instance labeled “Writer”, or move to it with the arrow keys and press Enter.',
-      outcome:
-        'An instance keeps all of its state in memory. A crash erases that state, yet no committed row is lost, because the lower tier has it.',
+      action: { label: 'Select the writer', selects: ['instance:W'] },
+      outcome: {
+        headline: 'An instance keeps all of its state in memory.',
+        detail:
+          'A crash erases that state, yet no committed row is lost, because the lower tier has it.',
+      },
       claims: [{ check: 'instance', id: 'W', is: 'writer' }],
       presenterNotes:
         'Point to the number of cached pages in the Inspect panel. That cache is the only data an instance holds.',
@@ -29,15 +34,22 @@ export const TWO_TIERS_CHAPTER: Chapter = {
     {
       id: 'storage',
       title: 'The storage tier',
-      intro:
-        'The lower tier consists of [[storage nodes|node]]: purpose-built servers with local disks, shared by many clusters. Aurora does not use EBS, the AWS network block store. Together the nodes hold this cluster’s [[volume]], which the writer and all replicas have open at the same time. Select a storage node.',
+      intro: {
+        headline:
+          'The lower tier consists of [[storage nodes|node]]: purpose-built servers with local disks, shared by many clusters.',
+        detail: 'Aurora does not use EBS, the AWS network block store.',
+        more: 'Together the nodes hold this cluster’s [[volume]], which the writer and all replicas have open at the same time. Select a storage node.',
+      },
       view: 'cluster',
       focus: ['node:A1'],
-      action: { label: 'Select node A1', selects: ['node:A1'], autoplay: false },
-      until: { selected: ['node'], distinct: 1 },
-      hint: 'Click any storage node below the instances, such as A1.',
-      outcome:
-        'A node holds a few pieces of this volume (two, here) alongside pieces of other volumes. Each piece is a [[segment]]: up to 10 GB of pages, plus the log of changes to them (SIGMOD 2017). Citations of SIGMOD 2017 and SIGMOD 2018 refer to the two papers that Aurora’s designers presented at that conference.',
+      action: { label: 'Select node A1', selects: ['node:A1'] },
+      outcome: {
+        headline:
+          'A node holds a few pieces of this volume (two, here) alongside pieces of other volumes.',
+        detail:
+          'Each piece is a [[segment]]: up to 10 GB of pages, plus the log of changes to them (SIGMOD 2017).',
+        more: 'Citations of SIGMOD 2017 and SIGMOD 2018 refer to the two papers that Aurora’s designers presented at that conference.',
+      },
       claims: [{ check: 'node', id: 'A1', is: 'up' }],
       presenterNotes:
         'Ask what else might be stored on the same node. Answer: segments of other customers’ volumes.',
@@ -45,15 +57,20 @@ export const TWO_TIERS_CHAPTER: Chapter = {
     {
       id: 'group',
       title: 'Six copies',
-      intro:
-        'The volume is divided into 10 GB slices. Each slice is stored six times, as six [[segments|segment]] on six different nodes, which together form a [[protection group (PG)|PG]]. In the Fleet view, each hexagon is one protection group. Select one. How many of its segments are in each Availability Zone?',
+      intro: {
+        headline: 'The volume is divided into 10 GB slices.',
+        detail:
+          'Each slice is stored six times, as six [[segments|segment]] on six different nodes, which together form a [[protection group (PG)|PG]].',
+        more: 'In the Fleet view, each hexagon is one protection group. Select one. How many of its segments are in each Availability Zone?',
+      },
       view: 'fleet',
       focus: ['group:0'],
-      action: { label: 'Select PG 0', selects: ['group:0'], autoplay: false },
-      until: { selected: ['group'], distinct: 1 },
-      hint: 'Click a hexagon in the Fleet view, or move to it with the arrow keys and press Enter.',
-      outcome:
-        'Two in each Availability Zone (AZ). Aurora is often described as keeping three copies, one per AZ, but it keeps six. Note also that the smallest unit is the segment, not the protection group: each segment fails, and is repaired, independently (SIGMOD 2017, §2.1 and §2.2).',
+      action: { label: 'Select PG 0', selects: ['group:0'] },
+      outcome: {
+        headline: 'Two in each Availability Zone (AZ).',
+        detail: 'Aurora is often described as keeping three copies, one per AZ, but it keeps six.',
+        more: 'Note also that the smallest unit is the segment, not the protection group: each segment fails, and is repaired, independently (SIGMOD 2017, §2.1 and §2.2).',
+      },
       claims: [
         { check: 'groups', atLeast: 2 },
         { check: 'healthy', group: 0, copies: 6 },

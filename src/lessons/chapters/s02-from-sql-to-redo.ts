@@ -13,8 +13,13 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
     {
       id: 'change',
       title: 'A row becomes redo records',
-      intro:
-        'An INSERT has changed two [[pages|page]] in the [[writer]]’s memory: the page that receives the row, and an undo page that records how to roll it back. Each change, and then the commit, produced a [[redo record]], one column of the Log view. Records that belong together form a [[mini-transaction (MTR)|MTR]]: either all of them take effect or none does. They travel in one [[batch]] to their [[protection group|PG]].',
+      intro: {
+        headline:
+          'An INSERT has changed two [[pages|page]] in the [[writer]]’s memory: the page that receives the row, and an undo page that records how to roll it back.',
+        detail:
+          'Each change, and then the commit, produced a [[redo record]], one column of the Log view.',
+        more: 'Records that belong together form a [[mini-transaction (MTR)|MTR]]: either all of them take effect or none does. They travel in one [[batch]] to their [[protection group|PG]].',
+      },
       view: 'log',
       focus: ['instance:W', 'group:1'],
       prediction: {
@@ -37,11 +42,14 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
           },
         ],
       },
-      action: { label: 'Run the simulation', autoplay: true },
+      action: { label: 'Run the simulation' },
       until: { noted: { type: 'persisted' } },
-      hint: 'Press the period key (.) until another node has stored the records.',
-      outcome:
-        'Another [[segment]] stored the batch. It holds only {records} small records, because the writer sent it without waiting for more. Aurora saves network traffic because the writer never sends a 16 KB page (SIGMOD 2017, §3.2). MySQL writes each changed page twice, because of its [[double-write]] buffer.',
+      outcome: {
+        headline: 'Another [[segment]] stored the batch.',
+        detail:
+          'It holds only {records} small records, because the writer sent it without waiting for more.',
+        more: 'Aurora saves network traffic because the writer never sends a 16 KB page (SIGMOD 2017, §3.2). MySQL writes each changed page twice, because of its [[double-write]] buffer.',
+      },
       placeholders: { records: { of: { type: 'persisted' }, field: 'count', as: 'number' } },
       claims: [{ not: { noted: { type: 'commit-returned' } } }],
       presenterNotes:
@@ -50,19 +58,24 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
     {
       id: 'number',
       title: 'One order for the whole log',
-      intro:
-        'In the Log view, each column is one redo record. Its number is its [[log sequence number (LSN)|LSN]]. The writer gives each record the next LSN, regardless of its page, table, or protection group. Because a single writer assigns every LSN, the whole volume has one total order. Select a record.',
+      intro: {
+        headline: 'In the Log view, each column is one redo record.',
+        detail: 'Its number is its [[log sequence number (LSN)|LSN]].',
+        more: 'The writer gives each record the next LSN, regardless of its page, table, or protection group. Because a single writer assigns every LSN, the whole volume has one total order. Select a record.',
+      },
       view: 'log',
       focus: ['instance:W'],
       action: {
         label: 'Select the record with LSN 1001',
         selects: ['record:1001'],
-        autoplay: false,
       },
-      until: { selected: ['record'], distinct: 1 },
-      hint: 'Click a column in the Log view, or move to it with the arrow keys and press Enter.',
-      outcome:
-        'A diamond marks the last record of each [[mini-transaction|MTR]], called a consistency point LSN (CPL). The pages are structurally consistent at a CPL, but may not be between two of them. This will matter later: after a crash, the log must end at a CPL.',
+      outcome: {
+        headline:
+          'A diamond marks the last record of each [[mini-transaction|MTR]], called a consistency point LSN (CPL).',
+        detail:
+          'The pages are structurally consistent at a CPL, but may not be between two of them.',
+        more: 'This will matter later: after a crash, the log must end at a CPL.',
+      },
       claims: [{ check: 'instance', id: 'W', is: 'writer' }],
       presenterNotes:
         'Point between two diamonds and ask what a query would see halfway through a page split. In Redoscope an LSN counts records; in MySQL’s InnoDB it counts bytes of log.',
@@ -70,15 +83,22 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
     {
       id: 'durable',
       title: 'The commit waits for the log',
-      intro:
-        'A transaction ends with a [[commit record]]. The writer replies “committed” once the log is durable up to that record, meaning that it is stored on enough segments to survive a crash. Run the simulation until the commit returns.',
+      intro: {
+        headline: 'A transaction ends with a [[commit record]].',
+        detail:
+          'The writer replies “committed” once the log is durable up to that record, meaning that it is stored on enough segments to survive a crash.',
+        more: 'Run the simulation until the commit returns.',
+      },
       view: 'cluster',
       focus: ['instance:W'],
-      action: { label: 'Run the simulation', autoplay: true },
+      action: { label: 'Run the simulation' },
       until: { noted: { type: 'commit-returned' } },
-      hint: 'Press Space, or press the period key (.) until the commit returns.',
-      outcome:
-        'The commit returned after {waited}. A common misconception is that Aurora does not use write-ahead logging. In fact it takes write-ahead logging to its conclusion: the log is written first, the commit waits for the log, and the writer writes nothing else (SIGMOD 2017, §3.2 and §4.2.2).',
+      outcome: {
+        headline:
+          'The commit returned after {waited}. A common misconception is that Aurora does not use write-ahead logging.',
+        detail:
+          'In fact it takes write-ahead logging to its conclusion: the log is written first, the commit waits for the log, and the writer writes nothing else (SIGMOD 2017, §3.2 and §4.2.2).',
+      },
       placeholders: {
         waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
       },

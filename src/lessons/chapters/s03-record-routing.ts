@@ -13,8 +13,13 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
     {
       id: 'another-group',
       title: 'Another row of the same table',
-      intro:
-        'These 12 storage nodes hold four [[protection groups (PGs)|PG]] of six [[segments|segment]] each. The writer has sent one row’s [[redo records|redo record]] to the six nodes of PG 1. Now write a row at the other end of the same table.',
+      intro: {
+        headline:
+          'These 12 storage nodes hold four [[protection groups (PGs)|PG]] of six [[segments|segment]] each.',
+        detail:
+          'The writer has sent one row’s [[redo records|redo record]] to the six nodes of PG 1.',
+        more: 'Now write a row at the other end of the same table.',
+      },
       view: 'cluster',
       focus: ['group:0', 'group:1'],
       prediction: {
@@ -41,7 +46,6 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
       action: {
         label: 'Write a row with a distant key',
         acts: [insertOrder(2195, 'pot')],
-        autoplay: true,
       },
       until: {
         all: [
@@ -49,9 +53,13 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
           { noted: { type: 'commit-returned' } },
         ],
       },
-      hint: 'Press W until a row lands in a protection group other than PG 1.',
-      outcome:
-        'This time PG {group} received the records, and nothing was sent to the other six nodes. Aurora is often said to send its log to “six storage nodes”. That is true of one protection group, but each group has its own six. A 64 TB volume has 6,400 groups, or 38,400 segments, spread over many nodes (SIGMOD 2018, §4).',
+      outcome: {
+        headline:
+          'This time PG {group} received the records, and nothing was sent to the other six nodes.',
+        detail:
+          'Aurora is often said to send its log to “six storage nodes”. That is true of one protection group, but each group has its own six.',
+        more: 'A 64 TB volume has 6,400 groups, or 38,400 segments, spread over many nodes (SIGMOD 2018, §4).',
+      },
       placeholders: {
         group: { of: { type: 'batch-sent' }, which: 'first', field: 'group', as: 'name' },
       },
@@ -65,15 +73,19 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
     {
       id: 'the-map',
       title: 'Mapping pages to groups',
-      intro:
-        'The page number determines the [[protection group|PG]]. Each group holds a fixed range of pages, and a page never moves to another group. In the Fleet view, select two groups in turn, and compare their pages and their nodes.',
+      intro: {
+        headline: 'The page number determines the [[protection group|PG]].',
+        detail: 'Each group holds a fixed range of pages, and a page never moves to another group.',
+        more: 'In the Fleet view, select two groups in turn, and compare their pages and their nodes.',
+      },
       view: 'fleet',
       focus: ['group:0', 'group:1'],
-      action: { label: 'Select PG 0, then PG 1', selects: ['group:0', 'group:1'], autoplay: false },
-      until: { selected: ['group'], distinct: 2 },
-      hint: 'Press 4 to open the Fleet view, then click two hexagons in turn.',
-      outcome:
-        'A common misconception is that the query engine chooses the protection group. That engine knows nothing about groups. Below the SQL layer, the writer’s storage driver sorts redo records by page and sends each group its share (SIGMOD 2017, §3.2; SIGMOD 2018, §2.2).',
+      action: { label: 'Select PG 0, then PG 1', selects: ['group:0', 'group:1'] },
+      outcome: {
+        headline: 'A common misconception is that the query engine chooses the protection group.',
+        detail: 'That engine knows nothing about groups.',
+        more: 'Below the SQL layer, the writer’s storage driver sorts redo records by page and sends each group its share (SIGMOD 2017, §3.2; SIGMOD 2018, §2.2).',
+      },
       claims: [{ check: 'groups', atLeast: 2 }],
       presenterNotes:
         'Ask what the SQL layer would need to know to choose a group. It deals in tables and rows. Pages exist only below it, and the page number determines the group.',
@@ -81,8 +93,11 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
     {
       id: 'two-groups',
       title: 'One transaction, two groups',
-      intro:
-        'What if one transaction changes pages in two protection groups? Write two rows in a single transaction. Each group receives only its own redo records, and the two groups never communicate.',
+      intro: {
+        headline: 'What if one transaction changes pages in two protection groups?',
+        detail: 'Write two rows in a single transaction.',
+        more: 'Each group receives only its own redo records, and the two groups never communicate.',
+      },
       view: 'cluster',
       focus: ['group:0', 'group:1'],
       action: {
@@ -93,7 +108,6 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
             [2196, 'rug'],
           ]),
         ],
-        autoplay: true,
       },
       until: {
         all: [
@@ -102,9 +116,12 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
           { noted: { type: 'commit-returned', session: USER_SESSION } },
         ],
       },
-      hint: "In the SQL panel, run: BEGIN; INSERT INTO orders VALUES (8, 'mug'); INSERT INTO orders VALUES (2196, 'rug'); COMMIT;",
-      outcome:
-        'Four segments in each group acknowledged, and the commit returned after {waited}. There was no voting and no two-phase commit. Because all records share one order, the writer has only one condition to check, and can check it locally: is everything up to the [[commit record]] durable?',
+      outcome: {
+        headline:
+          'Four segments in each group acknowledged, and the commit returned after {waited}. There was no voting and no two-phase commit.',
+        detail:
+          'Because all records share one order, the writer has only one condition to check, and can check it locally: is everything up to the [[commit record]] durable?',
+      },
       placeholders: {
         waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
       },

@@ -27,11 +27,15 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
     {
       id: 'receive',
       title: '① Receive',
-      intro:
-        'A [[storage node|node]] does its work in eight steps: ① receive [[redo records|redo record]], ② write them to disk, ③ sort them, ④ fetch missing ones, ⑤ apply them to pages, ⑥ back up, ⑦ collect garbage, and ⑧ check for corruption. One row’s records are on their way to node B3, which holds a [[segment]] (one of six copies) of [[protection group|PG]] 1.',
+      intro: {
+        headline:
+          'A [[storage node|node]] does its work in eight steps: ① receive [[redo records|redo record]], ② write them to disk, ③ sort them, ④ fetch missing ones, ⑤ apply them to pages, ⑥ back up, ⑦ collect garbage, and ⑧ check for corruption.',
+        detail:
+          'One row’s records are on their way to node B3, which holds a [[segment]] (one of six copies) of [[protection group|PG]] 1.',
+      },
       view: 'cluster',
       focus: ['segment:1/c'],
-      opens: { id: 'B3', step: 1 },
+      picture: { opened: { id: 'B3', step: 1 } },
       prediction: {
         question: 'Which of the eight steps does the client wait for?',
         choices: [
@@ -53,11 +57,14 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
           },
         ],
       },
-      action: { label: 'Deliver the records', selects: ['segment:1/c'], autoplay: true },
+      action: { label: 'Deliver the records', selects: ['segment:1/c'] },
       until: { noted: { type: 'received', segment: '1/c' } },
-      hint: 'Press the period key (.) until B3 receives the records.',
-      outcome:
-        'Step ①: the records wait in an in-memory queue, and the node has not acknowledged them. If it crashed now, it would lose them, but the writer is not yet relying on this copy.',
+      outcome: {
+        headline:
+          'Step ①: the records wait in an in-memory queue, and the node has not acknowledged them.',
+        detail:
+          'If it crashed now, it would lose them, but the writer is not yet relying on this copy.',
+      },
       claims: [
         { not: { noted: { type: 'persisted', segment: '1/c' } } },
         { not: { noted: { type: 'acked', segment: '1/c' } } },
@@ -67,16 +74,25 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
     {
       id: 'store',
       title: '② Persist and acknowledge',
-      intro:
-        'Step ②: the node writes the records to disk, then sends the writer an [[acknowledgment (ack)|acknowledgement]]. The ack carries the [[segment complete LSN (SCL)|SCL]]: the log sequence number up to which this segment has every record of its protection group. Run the simulation.',
+      intro: {
+        headline:
+          'Step ②: the node writes the records to disk, then sends the writer an [[acknowledgment (ack)|acknowledgement]].',
+        detail:
+          'The ack carries the [[segment complete LSN (SCL)|SCL]]: the log sequence number up to which this segment has every record of its protection group.',
+        more: 'Run the simulation.',
+      },
       view: 'cluster',
       focus: ['segment:1/c'],
-      opens: { id: 'B3', step: 2 },
-      action: { label: 'Run the simulation', autoplay: true },
+      picture: { opened: { id: 'B3', step: 2 } },
+      action: { label: 'Run the simulation' },
       until: { noted: { type: 'commit-returned' } },
-      hint: 'Press Space, or press the period key (.) until the commit returns.',
-      outcome:
-        'B3’s disk write took {disk}, and the commit has already returned, with six steps still to go. A common misconception is that a node applies a record to pages in memory first and writes to disk later. It persists the record first. Pages are updated in the background, if at all (SIGMOD 2017, §3.3).',
+      outcome: {
+        headline:
+          'B3’s disk write took {disk}, and the commit has already returned, with six steps still to go.',
+        detail:
+          'A common misconception is that a node applies a record to pages in memory first and writes to disk later.',
+        more: 'It persists the record first. Pages are updated in the background, if at all (SIGMOD 2017, §3.3).',
+      },
       placeholders: {
         disk: {
           of: { type: 'persisted', segment: '1/c' },
@@ -96,11 +112,15 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
     {
       id: 'gossip',
       title: '③ Sort ④ Gossip',
-      intro:
-        'Networks lose messages. Step ③ sorts the records that arrived and looks for a [[gap]], where a record is missing. Step ④ fetches the missing records from a peer, one of the group’s other five segments. This exchange is called [[gossip]]. Drop the next message to node B3, then write two rows.',
+      intro: {
+        headline: 'Networks lose messages.',
+        detail:
+          'Step ③ sorts the records that arrived and looks for a [[gap]], where a record is missing.',
+        more: 'Step ④ fetches the missing records from a peer, one of the group’s other five segments. This exchange is called [[gossip]]. Drop the next message to node B3, then write two rows.',
+      },
       view: 'cluster',
       focus: ['segment:1/c'],
-      opens: { id: 'B3', step: 3, lastStep: 4 },
+      picture: { opened: { id: 'B3', step: 3, lastStep: 4 } },
       action: {
         label: 'Drop one message and write two rows',
         acts: [
@@ -110,12 +130,15 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
             [9, 'radio'],
           ]),
         ],
-        autoplay: true,
       },
       until: { noted: { type: 'gossip-filled' } },
-      hint: 'Select node B3 and press D. Then press W until B3 has missed one row and received another.',
-      outcome:
-        'Every record carries a [[backlink|previous record]] to the previous record in its protection group. One of the second row’s records pointed to a record that B3 did not have, which revealed the gap. A peer then sent everything above B3’s [[SCL]]: {records} records. The writer did not resend anything, and both commits had returned long before.',
+      outcome: {
+        headline:
+          'Every record carries a [[backlink|previous record]] to the previous record in its protection group.',
+        detail:
+          'One of the second row’s records pointed to a record that B3 did not have, which revealed the gap.',
+        more: 'A peer then sent everything above B3’s [[SCL]]: {records} records. The writer did not resend anything, and both commits had returned long before.',
+      },
       placeholders: {
         records: { of: { type: 'gossip-filled' }, which: 'first', field: 'count', as: 'number' },
       },
@@ -131,16 +154,22 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
     {
       id: 'coalesce',
       title: '⑤ Coalesce',
-      intro:
-        'So far, the node has new redo records but old pages. To serve a read, it applies the newer records to its stored [[page version]]. When many records accumulate for one page, step ⑤ merges them into a new version. This is called [[coalescing]]. Write ten rows that land on the same page.',
+      intro: {
+        headline: 'So far, the node has new redo records but old pages.',
+        detail: 'To serve a read, it applies the newer records to its stored [[page version]].',
+        more: 'When many records accumulate for one page, step ⑤ merges them into a new version. This is called [[coalescing]]. Write ten rows that land on the same page.',
+      },
       view: 'cluster',
       focus: ['segment:1/c'],
-      opens: { id: 'B3', step: 5 },
-      action: { label: 'Write ten rows', acts: [insertOrders(TEN_ORDERS)], autoplay: true },
+      picture: { opened: { id: 'B3', step: 5 } },
+      action: { label: 'Write ten rows', acts: [insertOrders(TEN_ORDERS)] },
       until: { noted: { type: 'coalesced', segment: '1/c' } },
-      hint: 'Press B for a burst of 20 writes, and repeat if necessary.',
-      outcome:
-        'The node coalesced {records} records into a new version of page {page}. A common misconception is that storage nodes flush modified pages in place. They never overwrite a page: the new version is stored next to the old one, and either can be reconstructed as long as the log is kept (SIGMOD 2018, §3.4; SIGMOD 2017, §3.2).',
+      outcome: {
+        headline:
+          'The node coalesced {records} records into a new version of page {page}. A common misconception is that storage nodes flush modified pages in place.',
+        detail:
+          'They never overwrite a page: the new version is stored next to the old one, and either can be reconstructed as long as the log is kept (SIGMOD 2018, §3.4; SIGMOD 2017, §3.2).',
+      },
       placeholders: {
         records: {
           of: { type: 'coalesced', segment: '1/c' },
@@ -162,18 +191,24 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
     {
       id: 'back-up',
       title: '⑥ Back up ⑦ Collect garbage',
-      intro:
-        'Step ⑥ continuously copies the log and pages to an object store. This [[backup]] allows a [[point-in-time restore|PITR]] of the volume. Step ⑦ is garbage collection. It discards records that have been coalesced, have been backed up, and are older than the [[oldest active read|PGMRPL]]. Run the simulation. Is the writer involved?',
+      intro: {
+        headline: 'Step ⑥ continuously copies the log and pages to an object store.',
+        detail: 'This [[backup]] allows a [[point-in-time restore|PITR]] of the volume.',
+        more: 'Step ⑦ is garbage collection. It discards records that have been coalesced, have been backed up, and are older than the [[oldest active read|PGMRPL]]. Run the simulation. Is the writer involved?',
+      },
       view: 'cluster',
       focus: ['segment:1/c'],
-      opens: { id: 'B3', step: 6, lastStep: 7 },
-      action: { label: 'Run the simulation', autoplay: true },
+      picture: { opened: { id: 'B3', step: 6, lastStep: 7 } },
+      action: { label: 'Run the simulation' },
       until: {
         all: [{ noted: { type: 'backed-up' } }, { noted: { type: 'collected', segment: '1/c' } }],
       },
-      hint: 'Press Space. This takes about one simulated second, so a higher playback speed helps.',
-      outcome:
-        'No, the storage nodes did this on their own. A node that is busy with writes postpones such work, unless its disk is nearly full (SIGMOD 2017, §3.3). The papers do not say how often these steps run, so the intervals are Redoscope’s own.',
+      outcome: {
+        headline: 'No, the storage nodes did this on their own.',
+        detail:
+          'A node that is busy with writes postpones such work, unless its disk is nearly full (SIGMOD 2017, §3.3).',
+        more: 'The papers do not say how often these steps run, so the intervals are Redoscope’s own.',
+      },
       claims: [
         { noted: { type: 'staged', segment: '1/c' } },
         { not: { noted: { type: 'throttled' } } },
@@ -185,20 +220,27 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
     {
       id: 'scrub',
       title: '⑧ Scrub',
-      intro:
-        'Disks can silently corrupt data. In step ⑧, called [[scrubbing|scrub]], the node rereads its stored pages and verifies their checksums. Corrupt a page on B3 and write one more row. What detects the corruption, and where does a good copy come from?',
+      intro: {
+        headline: 'Disks can silently corrupt data.',
+        detail:
+          'In step ⑧, called [[scrubbing|scrub]], the node rereads its stored pages and verifies their checksums.',
+        more: 'Corrupt a page on B3 and write one more row. What detects the corruption, and where does a good copy come from?',
+      },
       view: 'cluster',
       focus: ['segment:1/c'],
-      opens: { id: 'B3', step: 8 },
+      picture: { opened: { id: 'B3', step: 8 } },
       action: {
         label: 'Corrupt a page and write one row',
         acts: [{ op: 'corrupt', target: '1/c', page: 21 }, insertOrder(40, 'lamp')],
-        autoplay: true,
       },
       until: { noted: { type: 'block-repaired' } },
-      hint: 'Close node B3, click its highlighted segment, press M for its actions, and corrupt a page. Then press B and let the simulation run.',
-      outcome:
-        'The node itself found the checksum mismatch, and a peer sent a good copy of the page. In this run the repair took {took}. Of the eight steps, the client waited for only two. The other six are background work that can be postponed.',
+      outcome: {
+        headline:
+          'The node itself found the checksum mismatch, and a peer sent a good copy of the page.',
+        detail:
+          'In this run the repair took {took}. Of the eight steps, the client waited for only two.',
+        more: 'The other six are background work that can be postponed.',
+      },
       placeholders: {
         took: { of: { type: 'block-repaired' }, which: 'first', field: 'tookUs', as: 'duration' },
       },

@@ -34,16 +34,22 @@ export const CONSISTENCY_POINT_STEPS: readonly StoryStep[] = [
   {
     id: 'pgcl',
     title: 'Six different logs',
-    intro:
-      'In this new cluster, the network loses messages, so the six segments of PG 0 have different logs. Each row of the Log view is one segment, and a cross marks a record that it missed. A segment’s acks report its [[segment complete LSN (SCL)|SCL]]: its last record before any gap. Send more records. Up to which LSN does a write quorum have all of them?',
+    intro: {
+      headline:
+        'In this new cluster, the network loses messages, so the six segments of PG 0 have different logs.',
+      detail: 'Each row of the Log view is one segment, and a cross marks a record that it missed.',
+      more: 'A segment’s acks report its [[segment complete LSN (SCL)|SCL]]: its last record before any gap. Send more records. Up to which LSN does a write quorum have all of them?',
+    },
     view: 'log',
     focus: ['group:0'],
     opening: RAGGED_LOGS,
-    action: { label: 'Send the records', autoplay: true },
+    action: { label: 'Send the records' },
     until: { noted: { type: 'acked', lsn: 1007 } },
-    hint: 'Press Space.',
-    outcome:
-      'Sort the six SCLs: 1007, 1005, 1005, 1003, 1002, 1001. The fourth highest is {pgcl}, so four segments have every record up to there. That is the [[protection group complete LSN (PGCL)|PGCL]]. Node C2 has 1003 too, but after a gap, so it does not count. LSNs 1004 and 1006 are not gaps: they belong to PG 1.',
+    outcome: {
+      headline: 'Sort the six SCLs: 1007, 1005, 1005, 1003, 1002, 1001.',
+      detail: 'The fourth highest is {pgcl}, so four segments have every record up to there.',
+      more: 'That is the [[protection group complete LSN (PGCL)|PGCL]]. Node C2 has 1003 too, but after a gap, so it does not count. LSNs 1004 and 1006 are not gaps: they belong to PG 1.',
+    },
     placeholders: { pgcl: { of: { type: 'pgcl', group: 0 }, field: 'to', as: 'name' } },
     claims: [{ check: 'gap', segment: '0/f', open: true }],
     presenterNotes: 'Have the audience call out each SCL, and sort them on the board.',
@@ -51,19 +57,25 @@ export const CONSISTENCY_POINT_STEPS: readonly StoryStep[] = [
   {
     id: 'vcl',
     title: 'Two groups, one log',
-    intro:
-      'The writer takes the fourth highest SCL of each group: 1003 in PG 0 and 1006 in PG 1. Then it reads the whole log in order, and stops before the first record that is above its own group’s PGCL. That point is the [[volume complete LSN (VCL)|VCL]]. Send LSN 1008 to PG 1, where nothing is lost. Does the VCL move?',
+    intro: {
+      headline:
+        'The writer takes the fourth highest SCL of each group: 1003 in PG 0 and 1006 in PG 1.',
+      detail:
+        'Then it reads the whole log in order, and stops before the first record that is above its own group’s PGCL. That point is the [[volume complete LSN (VCL)|VCL]].',
+      more: 'Send LSN 1008 to PG 1, where nothing is lost. Does the VCL move?',
+    },
     view: 'log',
     focus: ['group:0', 'group:1'],
     action: {
       label: 'Send a record to PG 1',
       acts: [{ op: 'records', groups: [1] }],
-      autoplay: true,
     },
     until: { noted: { type: 'pgcl', group: 1, to: 1008 } },
-    hint: 'Click “Show me” to send the record.',
-    outcome:
-      'No. LSN 1004 has a quorum in PG 1, but 1005 has none in PG 0, so the VCL stays at 1004. That is neither group’s PGCL. Those two records form one [[mini-transaction|MTR]], and half of one is useless. Commits therefore wait for the [[volume durable LSN (VDL)|VDL]]: the last end of a mini-transaction, drawn as a diamond, at or below the VCL. The VDL is 1003.',
+    outcome: {
+      headline: 'No.',
+      detail: 'LSN 1004 has a quorum in PG 1, but 1005 has none in PG 0, so the VCL stays at 1004.',
+      more: 'That is neither group’s PGCL. Those two records form one [[mini-transaction|MTR]], and half of one is useless. Commits therefore wait for the [[volume durable LSN (VDL)|VDL]]: the last end of a mini-transaction, drawn as a diamond, at or below the VCL. The VDL is 1003.',
+    },
     claims: [{ not: { noted: { type: 'vcl' } } }],
     presenterNotes:
       'Ask why the VCL is not the lowest PGCL. Answer: a group that receives no writes would hold it back forever.',
@@ -71,19 +83,25 @@ export const CONSISTENCY_POINT_STEPS: readonly StoryStep[] = [
   {
     id: 'recovered',
     title: 'The same logs after a crash',
-    intro:
-      'Kill the writer and node A1. The restarted writer has forgotten every ack, so [[crash recovery|recovery]] asks the segments for their SCLs. It needs replies from only three of each group, a [[read quorum]]. Will it arrive at the same VDL, 1003?',
+    intro: {
+      headline: 'Kill the writer and node A1.',
+      detail:
+        'The restarted writer has forgotten every ack, so [[crash recovery|recovery]] asks the segments for their SCLs.',
+      more: 'It needs replies from only three of each group, a [[read quorum]]. Will it arrive at the same VDL, 1003?',
+    },
     view: 'log',
     focus: ['group:0', 'group:1'],
     action: {
       label: 'Kill both, then restart the writer',
       acts: [...crashActs(['W', 'A1']), { op: 'restore', target: 'W' }],
-      autoplay: true,
     },
     until: { noted: RECOVERY_POINTS },
-    hint: 'In the Cluster view, press X on the writer and on A1. Then restart the writer.',
-    outcome:
-      'No, the new VDL is {vdl}. Recovery uses another rule: it starts from the highest SCL among each group’s replies, not the fourth highest, because a committed record may be on only one of three segments. So 1005 survives, although it never had four acks. No reply has 1007, so the log ends before it, and 1008 is discarded.',
+    outcome: {
+      headline:
+        'No, the new VDL is {vdl}. Recovery uses another rule: it starts from the highest SCL among each group’s replies, not the fourth highest, because a committed record may be on only one of three segments.',
+      detail: 'So 1005 survives, although it never had four acks.',
+      more: 'No reply has 1007, so the log ends before it, and 1008 is discarded.',
+    },
     placeholders: { vdl: { of: RECOVERY_POINTS, field: 'vdl', as: 'name' } },
     claims: [{ noted: { ...RECOVERY_POINTS, vdl: 1006, annulled: 1 } }],
     presenterNotes:

@@ -24,8 +24,13 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
     {
       id: 'count',
       title: 'Count the acks',
-      intro:
-        'A row’s redo records have been sent to six [[segments|segment]], two in each Availability Zone (AZ). Each segment sends an [[acknowledgment (ack)|acknowledgement]] once the records are on its disk. The hexagon counts the acks. Note which segments have replied when the commit returns.',
+      intro: {
+        headline:
+          'A row’s redo records have been sent to six [[segments|segment]], two in each Availability Zone (AZ).',
+        detail:
+          'Each segment sends an [[acknowledgment (ack)|acknowledgement]] once the records are on its disk.',
+        more: 'The hexagon counts the acks. Note which segments have replied when the commit returns.',
+      },
       view: 'cluster',
       focus: ['group:1'],
       prediction: {
@@ -48,11 +53,14 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
           },
         ],
       },
-      action: { label: 'Run the simulation', autoplay: true },
+      action: { label: 'Run the simulation' },
       until: { noted: COMMIT_RETURNED },
-      hint: 'Press Space.',
-      outcome:
-        'The fourth ack made the [[commit record]] durable, and the commit returned after {waited}. The writer did not wait for the other two. Four of six is the [[write quorum]] of a [[protection group (PG)|PG]]: the number of segments that must store a record before it is durable.',
+      outcome: {
+        headline:
+          'The fourth ack made the [[commit record]] durable, and the commit returned after {waited}. The writer did not wait for the other two.',
+        detail:
+          'Four of six is the [[write quorum]] of a [[protection group (PG)|PG]]: the number of segments that must store a record before it is durable.',
+      },
       placeholders: { waited: { of: COMMIT_RETURNED, field: 'waitedUs', as: 'duration' } },
       claims: [{ noted: ACKED_BY_FOUR }, { not: { noted: { type: 'acked', copies: 5 } } }],
       presenterNotes:
@@ -61,15 +69,21 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
     {
       id: 'pace',
       title: 'Commit latency under load',
-      intro:
-        'One commit is a small sample. Have the application write 400 times per second, and look at two measures of commit latency. Half of all commits finish within the [[median|p50]], and 99% finish within the [[99th percentile (p99)|p99]].',
+      intro: {
+        headline: 'One commit is a small sample.',
+        detail:
+          'Have the application write 400 times per second, and look at two measures of commit latency.',
+        more: 'Half of all commits finish within the [[median|p50]], and 99% finish within the [[99th percentile (p99)|p99]].',
+      },
       view: 'metrics',
       focus: ['instance:W'],
-      action: { label: 'Start the workload', acts: [steadyLoadAct(400)], autoplay: true },
+      action: { label: 'Start the workload', acts: [steadyLoadAct(400)] },
       until: { noted: COMMIT_RETURNED, times: 200 },
-      hint: 'Press U to start the workload, then let the simulation run for 200 commits.',
-      outcome:
-        'In this step, median commit latency was {median} and p99 was {most}. To chart both, click “Max latency” in the Inspect tab.',
+      outcome: {
+        headline:
+          'In this step, median commit latency was {median} and p99 was {most}. To chart both, click “Max latency” in the Inspect tab.',
+        detail: '',
+      },
       placeholders: {
         median: { of: COMMIT_RETURNED, rank: 0.5, field: 'waitedUs' },
         most: { of: COMMIT_RETURNED, rank: 0.99, field: 'waitedUs' },
@@ -83,21 +97,26 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
     {
       id: 'slow',
       title: 'One slow node',
-      intro:
-        'Now make node C1’s disk and network ten times slower. Two of the four protection groups have a segment on that node. Does the median change? Does p99?',
+      intro: {
+        headline: 'Now make node C1’s disk and network ten times slower.',
+        detail: 'Two of the four protection groups have a segment on that node.',
+        more: 'Does the median change? Does p99?',
+      },
       view: 'metrics',
       focus: ['node:C1'],
       action: {
         label: 'Slow down node C1',
         acts: [{ op: 'slow', target: 'C1', on: true }],
-        autoplay: true,
       },
       until: {
         all: [{ noted: { type: 'node', state: 'slow' } }, { noted: COMMIT_RETURNED, times: 200 }],
       },
-      hint: 'Select node C1 and press Z, then let the simulation run.',
-      outcome:
-        'The median was {median} and p99 was {most}: almost unchanged. A common misconception is that commits are fast because all nodes have the same data at the same time. C1 receives every record late, and it makes no difference. Commits are fast because any four acks form a [[write quorum]] (SIGMOD 2018, §2.3; SIGMOD 2017, §3.2).',
+      outcome: {
+        headline: 'The median was {median} and p99 was {most}: almost unchanged.',
+        detail:
+          'A common misconception is that commits are fast because all nodes have the same data at the same time.',
+        more: 'C1 receives every record late, and it makes no difference. Commits are fast because any four acks form a [[write quorum]] (SIGMOD 2018, §2.3; SIGMOD 2017, §3.2).',
+      },
       placeholders: {
         median: { of: COMMIT_RETURNED, rank: 0.5, field: 'waitedUs' },
         most: { of: COMMIT_RETURNED, rank: 0.99, field: 'waitedUs' },
@@ -114,15 +133,17 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
     {
       id: 'three',
       title: 'Only three acks',
-      intro:
-        'This is a new, idle cluster. Drop the next message to three of PG 1’s six segments, then write a row. Only three segments can acknowledge it. Watch the client.',
+      intro: {
+        headline: 'This is a new, idle cluster.',
+        detail: 'Drop the next message to three of PG 1’s six segments, then write a row.',
+        more: 'Only three segments can acknowledge it. Watch the client.',
+      },
       view: 'cluster',
       focus: ['group:1'],
       opening: idleClusterOpening(NO_FAILURE_DETECTION),
       action: {
         label: 'Drop three messages and write a row',
         acts: [...dropNextMessageTo('1/b', '1/d', '1/f'), insertOrder(7, 'tea')],
-        autoplay: true,
       },
       until: {
         all: [
@@ -131,9 +152,12 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
           { check: 'waiting', atLeast: 1 },
         ],
       },
-      hint: 'Select nodes A4, B4, and C4 in turn, pressing D on each. Then insert order 7 in the SQL panel.',
-      outcome:
-        'The record at LSN {lsn} has only three acks, so it is not durable. Its transaction stays in the [[commit queue]], the writer’s list of commits that are waiting for the [[VDL]]. The write has not failed: the other three segments will get the record from their peers.',
+      outcome: {
+        headline: 'The record at LSN {lsn} has only three acks, so it is not durable.',
+        detail:
+          'Its transaction stays in the [[commit queue]], the writer’s list of commits that are waiting for the [[VDL]].',
+        more: 'The write has not failed: the other three segments will get the record from their peers.',
+      },
       placeholders: { lsn: { of: { type: 'acked', copies: 3 }, field: 'lsn', as: 'name' } },
       claims: [{ not: { noted: ACKED_BY_FOUR } }, { not: { noted: COMMIT_RETURNED } }],
       presenterNotes:
@@ -142,14 +166,16 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
     {
       id: 'own-four',
       title: 'A second commit',
-      intro:
-        'While that commit is waiting, write a row to PG 0, where no messages are lost. Will this second commit return? Also read a row from the writer, to check whether the writer is blocked.',
+      intro: {
+        headline: 'While that commit is waiting, write a row to PG 0, where no messages are lost.',
+        detail: 'Will this second commit return?',
+        more: 'Also read a row from the writer, to check whether the writer is blocked.',
+      },
       view: 'cluster',
       focus: ['group:0', 'group:1'],
       action: {
         label: 'Write to PG 0 and read a row',
         acts: [updateOrder(1500, 'pot'), readOneOrder(1500, 'W')],
-        autoplay: true,
       },
       until: {
         all: [
@@ -158,9 +184,12 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
           { noted: { type: 'replied' } },
         ],
       },
-      hint: 'Select the writer and press W until a row lands in another protection group. Then press R.',
-      outcome:
-        'The record at LSN {lsn} has four acks, but its commit waits too. A commit returns only when all earlier records, in every protection group, are durable as well. The writer is not blocked, though: commits are asynchronous, so no thread waits for them, and the read has already returned (SIGMOD 2017, §4.2.2).',
+      outcome: {
+        headline: 'The record at LSN {lsn} has four acks, but its commit waits too.',
+        detail:
+          'A commit returns only when all earlier records, in every protection group, are durable as well.',
+        more: 'The writer is not blocked, though: commits are asynchronous, so no thread waits for them, and the read has already returned (SIGMOD 2017, §4.2.2).',
+      },
       placeholders: { lsn: { of: ACKED_BY_FOUR, field: 'lsn', as: 'name' } },
       claims: [
         { not: { noted: COMMIT_RETURNED } },
@@ -173,15 +202,22 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
     {
       id: 'together',
       title: 'One VDL for the whole volume',
-      intro:
-        'Run the simulation. The segments of PG 1 will use [[gossip]] to fetch the missing records. Watch the [[VDL]] and the two waiting clients.',
+      intro: {
+        headline: 'Run the simulation.',
+        detail: 'The segments of PG 1 will use [[gossip]] to fetch the missing records.',
+        more: 'Watch the [[VDL]] and the two waiting clients.',
+      },
       view: 'cluster',
       focus: ['instance:W', 'group:1'],
-      action: { label: 'Run the simulation', autoplay: true },
+      action: { label: 'Run the simulation' },
       until: { noted: COMMIT_RETURNED, times: 2 },
-      hint: 'Press Space.',
-      outcome:
-        'A fourth segment caught up, the VDL jumped from {from} to {to}, and both commits returned. A common misconception is that replicating the log is what keeps the nodes consistent. Consistency comes from having one writer that assigns every LSN and counts the acks, so the storage nodes never need to run a consensus protocol (SIGMOD 2018, §2.3).',
+      outcome: {
+        headline:
+          'A fourth segment caught up, the VDL jumped from {from} to {to}, and both commits returned.',
+        detail:
+          'A common misconception is that replicating the log is what keeps the nodes consistent.',
+        more: 'Consistency comes from having one writer that assigns every LSN and counts the acks, so the storage nodes never need to run a consensus protocol (SIGMOD 2018, §2.3).',
+      },
       placeholders: {
         from: { of: { type: 'vdl' }, field: 'from', as: 'name' },
         to: { of: { type: 'vdl' }, field: 'to', as: 'name' },

@@ -22,17 +22,24 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
     {
       id: 'lost',
       title: 'A message is lost',
-      intro:
-        'In the Log view, each row is a [[segment]] and each column is a [[redo record]]. The writer has sent one row’s records to six segments, but the network dropped the message to node C3. Does the commit wait for C3? Does C3 notice?',
+      intro: {
+        headline:
+          'In the Log view, each row is a [[segment]] and each column is a [[redo record]].',
+        detail:
+          'The writer has sent one row’s records to six segments, but the network dropped the message to node C3.',
+        more: 'Does the commit wait for C3? Does C3 notice?',
+      },
       view: 'log',
       focus: ['node:C3', 'group:1'],
-      action: { label: 'Run the simulation', autoplay: true },
+      action: { label: 'Run the simulation' },
       until: {
         all: [{ noted: COMMIT_RETURNED }, { noted: { type: 'acked', copies: 5 } }],
       },
-      hint: 'Press Space.',
-      outcome:
-        'Five of the six segments acknowledged, and the commit returned after {waited}, as fast as usual. Node C3 does not yet know that it missed anything.',
+      outcome: {
+        headline:
+          'Five of the six segments acknowledged, and the commit returned after {waited}, as fast as usual.',
+        detail: 'Node C3 does not yet know that it missed anything.',
+      },
       placeholders: { waited: { of: COMMIT_RETURNED, field: 'waitedUs', as: 'duration' } },
       claims: [
         { not: { noted: { type: 'acked', copies: 6 } } },
@@ -45,8 +52,12 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
     {
       id: 'gap',
       title: 'The next message arrives',
-      intro:
-        'Write another row, and this time let the message arrive. Every redo record carries a [[backlink|previous record]] to the previous record in its protection group. What can C3 conclude from the new records? And what will it report as its [[segment complete LSN (SCL)|SCL]]?',
+      intro: {
+        headline: 'Write another row, and this time let the message arrive.',
+        detail:
+          'Every redo record carries a [[backlink|previous record]] to the previous record in its protection group.',
+        more: 'What can C3 conclude from the new records? And what will it report as its [[segment complete LSN (SCL)|SCL]]?',
+      },
       view: 'log',
       focus: ['segment:1/e'],
       prediction: {
@@ -70,11 +81,13 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
           },
         ],
       },
-      action: { label: 'Write another row', acts: [insertOrder(6, 'pot')], autoplay: true },
+      action: { label: 'Write another row', acts: [insertOrder(6, 'pot')] },
       until: { noted: GAP_FOUND },
-      hint: 'Press W until another row lands in the same protection group.',
-      outcome:
-        'C3’s segment, {segment} (named by its protection group and a letter), stored the new records and found a [[gap]] between LSNs {after} and {before}. Its SCL stays at {done}, the last record before the gap. Records beyond the gap do not count toward a write quorum yet.',
+      outcome: {
+        headline:
+          'C3’s segment, {segment} (named by its protection group and a letter), stored the new records and found a [[gap]] between LSNs {after} and {before}. Its SCL stays at {done}, the last record before the gap.',
+        detail: 'Records beyond the gap do not count toward a write quorum yet.',
+      },
       placeholders: {
         segment: { of: GAP_FOUND, field: 'segment', as: 'name' },
         after: { of: GAP_FOUND, field: 'after', as: 'name' },
@@ -91,15 +104,22 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
     {
       id: 'gossip',
       title: 'Gossip fills the gap',
-      intro:
-        'Now run the simulation without writing anything. The segments of a protection group [[gossip]]: each tells a peer its [[SCL]], and the one that is ahead sends the missing records. Watch the gap in C3’s log.',
+      intro: {
+        headline: 'Now run the simulation without writing anything.',
+        detail:
+          'The segments of a protection group [[gossip]]: each tells a peer its [[SCL]], and the one that is ahead sends the missing records.',
+        more: 'Watch the gap in C3’s log.',
+      },
       view: 'log',
       focus: ['segment:1/e'],
-      action: { label: 'Run the simulation', autoplay: true },
+      action: { label: 'Run the simulation' },
       until: { noted: GOSSIP_FILLED },
-      hint: 'Press Space.',
-      outcome:
-        'Segment {peer} sent {count} records, and the SCL of {segment} jumped from {from} to {to}. The SCL now covers the records that were stored out of order. A common misconception is that all nodes have the same data at the same time. As you saw, they do not need to (SIGMOD 2018, §2.3).',
+      outcome: {
+        headline:
+          'Segment {peer} sent {count} records, and the SCL of {segment} jumped from {from} to {to}. The SCL now covers the records that were stored out of order.',
+        detail: 'A common misconception is that all nodes have the same data at the same time.',
+        more: 'As you saw, they do not need to (SIGMOD 2018, §2.3).',
+      },
       placeholders: {
         peer: { of: GOSSIP_FILLED, field: 'peer', as: 'name' },
         segment: { of: GOSSIP_FILLED, field: 'segment', as: 'name' },
@@ -118,21 +138,25 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
     {
       id: 'away',
       title: 'A node goes down',
-      intro:
-        'One lost message is a small problem. Now kill node C3 and write two rows. It will miss both.',
+      intro: {
+        headline: 'One lost message is a small problem.',
+        detail: 'Now kill node C3 and write two rows.',
+        more: 'It will miss both.',
+      },
       view: 'log',
       focus: ['node:C3'],
       action: {
         label: 'Kill C3 and write two rows',
         acts: [{ op: 'crash', target: 'C3' }, insertOrder(8, 'cup'), insertOrder(9, 'jar')],
-        autoplay: true,
       },
       until: {
         all: [{ noted: { type: 'node', state: 'down' } }, { noted: COMMIT_RETURNED, times: 2 }],
       },
-      hint: 'Select node C3 and press X, then press W twice.',
-      outcome:
-        'Both commits returned, because five segments are still up and the [[write quorum]] is four. The data that C3 had already stored is still on its disk.',
+      outcome: {
+        headline:
+          'Both commits returned, because five segments are still up and the [[write quorum]] is four.',
+        detail: 'The data that C3 had already stored is still on its disk.',
+      },
       claims: [
         { check: 'node', id: 'C3', is: 'down' },
         { check: 'healthy', group: 1, copies: 5 },
@@ -144,14 +168,16 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
     {
       id: 'back',
       title: 'The node catches up',
-      intro:
-        'Restart node C3. It cannot know what it missed, so it sends its [[SCL]] to a peer and asks for every later record.',
+      intro: {
+        headline: 'Restart node C3.',
+        detail:
+          'It cannot know what it missed, so it sends its [[SCL]] to a peer and asks for every later record.',
+      },
       view: 'log',
       focus: ['node:C3'],
       action: {
         label: 'Restart C3',
         acts: [{ op: 'restore', target: 'C3' }],
-        autoplay: true,
       },
       until: {
         all: [
@@ -160,9 +186,11 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
           { noted: GOSSIP_FILLED },
         ],
       },
-      hint: 'Select node C3, press X again, and let the simulation run.',
-      outcome:
-        'C3 fetched {count} records from segment {peer}, and its SCL is now {to}. One mechanism, [[gossip]], handles lost messages, late messages, and crashed nodes.',
+      outcome: {
+        headline:
+          'C3 fetched {count} records from segment {peer}, and its SCL is now {to}. One mechanism, [[gossip]], handles lost messages, late messages, and crashed nodes.',
+        detail: '',
+      },
       placeholders: {
         count: { of: GOSSIP_FILLED, field: 'count', as: 'number' },
         peer: { of: GOSSIP_FILLED, field: 'peer', as: 'name' },
@@ -178,19 +206,24 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
     {
       id: 'noise',
       title: '2% message loss',
-      intro:
-        'Now have the network drop 2% of the messages to and from storage while the application writes 400 times per second. Do commits still return, and how quickly?',
+      intro: {
+        headline:
+          'Now have the network drop 2% of the messages to and from storage while the application writes 400 times per second.',
+        detail: 'Do commits still return, and how quickly?',
+      },
       view: 'log',
       focus: ['group:0', 'group:1'],
       action: {
         label: 'Drop 2% of messages and start the workload',
         acts: [{ op: 'loss', ppm: 20_000 }, steadyLoadAct(400)],
-        autoplay: true,
       },
       until: { all: [{ noted: { type: 'loss-rate' } }, { noted: COMMIT_RETURNED, times: 100 }] },
-      hint: 'Click “Show me” to set the loss rate and start the workload.',
-      outcome:
-        'Yes: {commits} commits returned, with a median latency of {median}. Segments detected {gaps} gaps, and gossip delivered missing records {filled} times. Gaps are routine. A record is durable once four of the six segments have it with no gap before it.',
+      outcome: {
+        headline:
+          'Yes: {commits} commits returned, with a median latency of {median}. Segments detected {gaps} gaps, and gossip delivered missing records {filled} times.',
+        detail: 'Gaps are routine.',
+        more: 'A record is durable once four of the six segments have it with no gap before it.',
+      },
       placeholders: {
         commits: { of: COMMIT_RETURNED, count: true },
         median: { of: COMMIT_RETURNED, rank: 0.5, field: 'waitedUs' },

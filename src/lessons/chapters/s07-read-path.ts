@@ -39,19 +39,24 @@ export const READ_PATH_CHAPTER: Chapter = {
     {
       id: 'change',
       title: 'After a cache miss',
-      intro:
-        'In the Space-time view, time runs to the right and each slanted line is a message. The writer needed order 2000, whose page was not in its [[buffer cache]]. This [[cache miss|miss]] cost a round trip to one segment; only cache hits return immediately (SIGMOD 2017, §4.2.3). Now update the row twice. Where is the current page afterward?',
+      intro: {
+        headline:
+          'In the Space-time view, time runs to the right and each slanted line is a message.',
+        detail: 'The writer needed order 2000, whose page was not in its [[buffer cache]].',
+        more: 'This [[cache miss|miss]] cost a round trip to one segment; only cache hits return immediately (SIGMOD 2017, §4.2.3). Now update the row twice. Where is the current page afterward?',
+      },
       view: 'spacetime',
       focus: ['instance:W', 'segment:1/a'],
       action: {
         label: 'Update order 2000 twice',
         acts: [updateOrder(2000, 'tea'), updateOrder(2000, 'pot')],
-        autoplay: true,
       },
       until: { noted: COMMIT_RETURNED, times: 2 },
-      hint: 'Press W twice.',
-      outcome:
-        'Both commits returned. The current page exists only in the writer’s memory. The segments hold an older [[page version]] plus the later redo records. If the cached page is lost, any of them can reconstruct it.',
+      outcome: {
+        headline: 'Both commits returned.',
+        detail: 'The current page exists only in the writer’s memory.',
+        more: 'The segments hold an older [[page version]] plus the later redo records. If the cached page is lost, any of them can reconstruct it.',
+      },
       claims: [
         { check: 'cached', instance: 'W', page: UNCACHED_PAGE, is: true },
         { not: { noted: { type: 'coalesced', page: UNCACHED_PAGE } } },
@@ -62,19 +67,23 @@ export const READ_PATH_CHAPTER: Chapter = {
     {
       id: 'evict',
       title: 'Evict the page',
-      intro:
-        'The buffer cache is full. Read many other rows, so that the modified page is pushed out. A traditional database would write it to disk first. What does Aurora’s writer do?',
+      intro: {
+        headline: 'The buffer cache is full.',
+        detail: 'Read many other rows, so that the modified page is pushed out.',
+        more: 'A traditional database would write it to disk first. What does Aurora’s writer do?',
+      },
       view: 'cluster',
       focus: ['instance:W', 'group:1'],
       action: {
         label: 'Read orders 1000 to 1900',
         acts: [readOrderRange(1000, 1900, 'W')],
-        autoplay: true,
       },
       until: { any: [{ noted: PAGE_EVICTED }, { noted: { type: 'evicted' }, times: 12 }] },
-      hint: 'Select the writer and press R repeatedly. Each cache miss pushes a page out of the cache.',
-      outcome:
-        'The writer [[evicted|eviction]] a page without writing it anywhere. The only condition is that every change to the page is durable. Its last change had LSN {lsn} and the [[volume durable LSN (VDL)|VDL]] was {vdl}, so storage can reconstruct the page.',
+      outcome: {
+        headline: 'The writer [[evicted|eviction]] a page without writing it anywhere.',
+        detail: 'The only condition is that every change to the page is durable.',
+        more: 'Its last change had LSN {lsn} and the [[volume durable LSN (VDL)|VDL]] was {vdl}, so storage can reconstruct the page.',
+      },
       placeholders: {
         lsn: { of: { type: 'evicted' }, field: 'lsn', as: 'name' },
         vdl: { of: { type: 'evicted' }, field: 'vdl', as: 'name' },
@@ -90,21 +99,27 @@ export const READ_PATH_CHAPTER: Chapter = {
     {
       id: 'rebuild',
       title: 'Old version plus redo records',
-      intro:
-        'The page that holds order 2000 is no longer cached. Read that order again. The request includes a [[read point]], which is the [[VDL]] at the time of the read. Watch the segment that receives the request.',
+      intro: {
+        headline: 'The page that holds order 2000 is no longer cached.',
+        detail: 'Read that order again.',
+        more: 'The request includes a [[read point]], which is the [[VDL]] at the time of the read. Watch the segment that receives the request.',
+      },
       view: 'spacetime',
       focus: ['segment:1/a'],
       action: {
         label: 'Read order 2000 again',
         acts: [readOneOrder(2000, 'W')],
-        autoplay: true,
       },
       until: {
         all: [{ noted: RECORD_APPLIED }, { noted: { ...PAGE_ADMITTED, page: UNCACHED_PAGE } }],
       },
-      hint: 'Read order 2000 in the SQL panel, then let the simulation run.',
-      outcome:
-        'Segment {segment} took its page version from LSN {base}, applied {applied} later redo records up to read point {point}, and returned the page. A common misconception is that the database instance reads the log and reconstructs the page. The storage node does that, and no log is sent back (SIGMOD 2017, §3.2).',
+      outcome: {
+        headline:
+          'Segment {segment} took its page version from LSN {base}, applied {applied} later redo records up to read point {point}, and returned the page.',
+        detail:
+          'A common misconception is that the database instance reads the log and reconstructs the page.',
+        more: 'The storage node does that, and no log is sent back (SIGMOD 2017, §3.2).',
+      },
       placeholders: {
         segment: { of: PAGE_ANSWERED, field: 'segment', as: 'name' },
         base: { of: PAGE_BASE, field: 'lsn', as: 'name' },
@@ -122,8 +137,12 @@ export const READ_PATH_CHAPTER: Chapter = {
     {
       id: 'behind',
       title: 'Two stale segments',
-      intro:
-        'The cluster has been reset. The nearest segments that hold order 1000 are on A3 and A4, in the writer’s own Availability Zone (AZ). Make both of them miss an update to that row. Then evict its page and read the row again before they catch up.',
+      intro: {
+        headline: 'The cluster has been reset.',
+        detail:
+          'The nearest segments that hold order 1000 are on A3 and A4, in the writer’s own Availability Zone (AZ).',
+        more: 'Make both of them miss an update to that row. Then evict its page and read the row again before they catch up.',
+      },
       view: 'spacetime',
       focus: ['segment:1/a', 'segment:1/b'],
       opening: OPENING,
@@ -151,7 +170,6 @@ export const READ_PATH_CHAPTER: Chapter = {
       action: {
         label: 'Drop two messages, update, evict, and read',
         acts: [...dropNextMessageTo('1/a', '1/b'), updateEvictAndReread(1000, 'jar', 1200, 1990)],
-        autoplay: true,
       },
       until: {
         all: [
@@ -160,9 +178,12 @@ export const READ_PATH_CHAPTER: Chapter = {
           { noted: UPDATED_PAGE_ANSWERED },
         ],
       },
-      hint: 'Press D on nodes A3 and A4. Then, in the SQL panel, update order 1000, read other rows to evict its page, and read it again.',
-      outcome:
-        'The writer asked segment {segment}, in another AZ: farther away, but up to date. It knew from the [[acks|acknowledgement]] which segments were behind. This bookkeeping is why a normal read needs no quorum. Only after a crash, when the bookkeeping is lost, must the writer ask a [[read quorum]] of three.',
+      outcome: {
+        headline:
+          'The writer asked segment {segment}, in another AZ: farther away, but up to date.',
+        detail: 'It knew from the [[acks|acknowledgement]] which segments were behind.',
+        more: 'This bookkeeping is why a normal read needs no quorum. Only after a crash, when the bookkeeping is lost, must the writer ask a [[read quorum]] of three.',
+      },
       placeholders: { segment: { of: UPDATED_PAGE_ANSWERED, field: 'segment', as: 'name' } },
       claims: [
         { not: { noted: { ...UPDATED_PAGE_ANSWERED, segment: '1/a' } } },

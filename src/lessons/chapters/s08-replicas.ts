@@ -32,23 +32,33 @@ export const REPLICAS_CHAPTER: Chapter = {
     {
       id: 'write',
       title: 'The redo stream',
-      intro:
-        'R1 and R2 are [[read replicas|replica]]. They read the same storage [[volume]] as the [[writer]], but never write to it. A row’s [[redo records|redo record]] are in flight. Watch where they go besides storage.',
+      intro: {
+        headline: 'R1 and R2 are [[read replicas|replica]].',
+        detail: 'They read the same storage [[volume]] as the [[writer]], but never write to it.',
+        more: 'A row’s [[redo records|redo record]] are in flight. Watch where they go besides storage.',
+      },
       view: 'cluster',
       focus: ['instance:R1', 'instance:R2'],
-      action: { label: 'Run the simulation', autoplay: true },
+      action: { label: 'Run the simulation' },
       until: { noted: COMMIT_RETURNED },
-      hint: 'Press Space.',
-      outcome:
-        'The writer also sent the records to both replicas, as a [[redo stream|log stream]]. A common misconception is that replicas need no log, because storage applies the changes for them. They need it to keep their cached pages current. Commits never wait for this stream (SIGMOD 2017, §4.2.4).',
+      outcome: {
+        headline:
+          'The writer also sent the records to both replicas, as a [[redo stream|log stream]].',
+        detail:
+          'A common misconception is that replicas need no log, because storage applies the changes for them.',
+        more: 'They need it to keep their cached pages current. Commits never wait for this stream (SIGMOD 2017, §4.2.4).',
+      },
       claims: [{ not: { noted: { type: 'replica-applied' } } }],
       presenterNotes: 'The writer sends two kinds of messages. Ask which kind a commit waits for.',
     },
     {
       id: 'at-once',
       title: 'Read it immediately',
-      intro:
-        'At the moment the commit returns, a second client reads the same row from replica R1.',
+      intro: {
+        headline:
+          'At the moment the commit returns, a second client reads the same row from replica R1.',
+        detail: '',
+      },
       view: 'cluster',
       focus: ['instance:R1'],
       prediction: {
@@ -72,11 +82,15 @@ export const REPLICAS_CHAPTER: Chapter = {
           },
         ],
       },
-      action: { label: 'Read order 7 from R1', acts: [readOneOrder(7, 'R1')], autoplay: true },
+      action: { label: 'Read order 7 from R1', acts: [readOneOrder(7, 'R1')] },
       until: { all: [{ noted: R1_REPLIED }, { check: 'caught-up', instance: 'R1' }] },
-      hint: 'Select R1 and press R, then let the simulation run until R1 has caught up.',
-      outcome:
-        'Rows found: {rows}. R1 answers from its [[read view|read point]], a consistent snapshot from slightly in the past. A common misconception is that a committed write is immediately visible on replicas. Two notices must reach them first: that the records are durable, and that the transaction committed (SIGMOD 2018, §3.4).',
+      outcome: {
+        headline:
+          'Rows found: {rows}. R1 answers from its [[read view|read point]], a consistent snapshot from slightly in the past.',
+        detail:
+          'A common misconception is that a committed write is immediately visible on replicas.',
+        more: 'Two notices must reach them first: that the records are durable, and that the transaction committed (SIGMOD 2018, §3.4).',
+      },
       placeholders: { rows: { of: R1_REPLIED, field: 'rows', as: 'number' } },
       claims: [{ noted: { ...R1_REPLIED, rows: 0 } }],
       presenterNotes: 'An application that must see its own writes should read from the writer.',
@@ -84,11 +98,14 @@ export const REPLICAS_CHAPTER: Chapter = {
     {
       id: 'lag',
       title: 'Measure the lag',
-      intro:
-        'R1 can now see the first row. Write another one. How long after the writer will R1 show it? That delay is the [[replica lag]].',
+      intro: {
+        headline: 'R1 can now see the first row.',
+        detail: 'Write another one.',
+        more: 'How long after the writer will R1 show it? That delay is the [[replica lag]].',
+      },
       view: 'metrics',
       focus: ['instance:R1'],
-      action: { label: 'Write another row', acts: [insertOrder(8, 'pot')], autoplay: true },
+      action: { label: 'Write another row', acts: [insertOrder(8, 'pot')] },
       until: {
         all: [
           { noted: COMMIT_RETURNED },
@@ -96,8 +113,11 @@ export const REPLICAS_CHAPTER: Chapter = {
           { check: 'caught-up', instance: 'R1' },
         ],
       },
-      hint: 'Press W, then let the simulation run.',
-      outcome: `R1 showed the new row {lag} after the writer learned that it was durable. Aurora is sometimes said to have “no replication lag”. The lag is small, but not zero: the paper measured ${PUBLISHED_REPLICA_LAG_TEXT} in a benchmark, and reports that it is typically 20 ms or less (SIGMOD 2017, Table 4 and §4.2.4). A slow replica lags more, but does not delay commits.`,
+      outcome: {
+        headline: `R1 showed the new row {lag} after the writer learned that it was durable.`,
+        detail: `Aurora is sometimes said to have “no replication lag”. The lag is small, but not zero: the paper measured ${PUBLISHED_REPLICA_LAG_TEXT} in a benchmark, and reports that it is typically 20 ms or less (SIGMOD 2017, Table 4 and §4.2.4).`,
+        more: `A slow replica lags more, but does not delay commits.`,
+      },
       placeholders: { lag: { of: R1_READ_VIEW, field: 'lagUs', as: 'duration' } },
       claims: [
         { noted: R1_RECORD_APPLIED, times: 3 },
@@ -109,17 +129,23 @@ export const REPLICAS_CHAPTER: Chapter = {
     {
       id: 'private',
       title: 'A page that is not cached',
-      intro:
-        'Order 2000 is on a page that is not in any instance’s [[buffer cache]]. Update it on the writer. As always, the redo stream goes to both replicas. What does a replica do with a redo record for a page that it has not cached?',
+      intro: {
+        headline: 'Order 2000 is on a page that is not in any instance’s [[buffer cache]].',
+        detail: 'Update it on the writer.',
+        more: 'As always, the redo stream goes to both replicas. What does a replica do with a redo record for a page that it has not cached?',
+      },
       view: 'cluster',
       focus: ['instance:W', 'instance:R1', 'group:1'],
-      action: { label: 'Update order 2000', acts: [updateOrder(2000, 'pot')], autoplay: true },
+      action: { label: 'Update order 2000', acts: [updateOrder(2000, 'pot')] },
       until: {
         all: [{ noted: R1_RECORD_SKIPPED }, { noted: { type: 'commit-noticed', replica: 'R1' } }],
       },
-      hint: 'Press W until R1 skips a record.',
-      outcome:
-        'R1 applied {applied} records to pages in its cache, and skipped {skipped}. A common misconception is that the writer and replicas share one buffer cache. They share the volume, but each cache is private: page {page} is now in the writer’s cache and not in R1’s.',
+      outcome: {
+        headline:
+          'R1 applied {applied} records to pages in its cache, and skipped {skipped}. A common misconception is that the writer and replicas share one buffer cache.',
+        detail:
+          'They share the volume, but each cache is private: page {page} is now in the writer’s cache and not in R1’s.',
+      },
       placeholders: {
         applied: { of: R1_RECORD_APPLIED, count: true },
         skipped: { of: R1_RECORD_SKIPPED, count: true },
@@ -135,20 +161,24 @@ export const REPLICAS_CHAPTER: Chapter = {
     {
       id: 'from-storage',
       title: 'Other pages come from storage',
-      intro: 'Now read order 2000 from R1, which does not have that page in its cache.',
+      intro: {
+        headline: 'Now read order 2000 from R1, which does not have that page in its cache.',
+        detail: '',
+      },
       view: 'cluster',
       focus: ['instance:R1', 'group:1'],
       action: {
         label: 'Read order 2000 from R1',
         acts: [readOneOrder(2000, 'R1')],
-        autoplay: true,
       },
       until: {
         all: [{ noted: R1_PAGE_REQUESTED }, { noted: R1_PAGE_ADMITTED }, { noted: R1_REPLIED }],
       },
-      hint: 'Select R1 and press R until a read misses the cache.',
-      outcome:
-        'Like the writer, R1 asked a single [[segment]], {segment}, for the page as of its own [[read point]], LSN {point}. Replicas receive no acks, so in Redoscope they try the nearest segment, which refuses if it is behind. (Aurora’s method is not published.) The redo stream keeps a replica’s cached pages current, and all other pages come from the shared volume.',
+      outcome: {
+        headline:
+          'Like the writer, R1 asked a single [[segment]], {segment}, for the page as of its own [[read point]], LSN {point}. Replicas receive no acks, so in Redoscope they try the nearest segment, which refuses if it is behind. (Aurora’s method is not published.) The redo stream keeps a replica’s cached pages current, and all other pages come from the shared volume.',
+        detail: '',
+      },
       placeholders: {
         segment: { of: R1_PAGE_REQUESTED, field: 'segment', as: 'name' },
         point: { of: R1_PAGE_REQUESTED, field: 'readPoint', as: 'name' },

@@ -21,19 +21,24 @@ export const ZONE_FAILURE_CHAPTER: Chapter = {
     {
       id: 'two-each',
       title: 'An AZ is down',
-      intro:
-        '[[Availability Zone (AZ)|AZ]] C has lost power. In the Fleet view, each hexagon is a 10 GB [[protection group (PG)|PG]], stored as six [[segments|segment]]. Select two groups and compare them. Did some groups lose more segments than others?',
+      intro: {
+        headline: '[[Availability Zone (AZ)|AZ]] C has lost power.',
+        detail:
+          'In the Fleet view, each hexagon is a 10 GB [[protection group (PG)|PG]], stored as six [[segments|segment]].',
+        more: 'Select two groups and compare them. Did some groups lose more segments than others?',
+      },
       view: 'fleet',
       focus: ['group:0', 'group:1', 'group:2', 'group:3'],
       action: {
         label: 'Select two protection groups',
         selects: ['group:0', 'group:1'],
-        autoplay: false,
       },
-      until: { selected: ['group', 'segment', 'node', 'zone'], distinct: 2 },
-      hint: 'Press 4 to open the Fleet view, then select two protection groups or two segments.',
-      outcome:
-        'No: every protection group has two segments in each AZ. Each keeps four, exactly a [[write quorum]], so writes continue. A common misconception is that no AZ has a full copy of the data. Each AZ has two copies. It is the individual [[storage node|node]] that holds only part of a large volume (SIGMOD 2017, §2.1; Aurora User Guide, June 2023).',
+      outcome: {
+        headline:
+          'No: every protection group has two segments in each AZ. Each keeps four, exactly a [[write quorum]], so writes continue.',
+        detail: 'A common misconception is that no AZ has a full copy of the data.',
+        more: 'Each AZ has two copies. It is the individual [[storage node|node]] that holds only part of a large volume (SIGMOD 2017, §2.1; Aurora User Guide, June 2023).',
+      },
       claims: [
         { check: 'spread', copies: 2 },
         ...[0, 1, 2, 3].map((group) => ({ check: 'healthy', group, copies: 4 }) as const),
@@ -45,8 +50,11 @@ export const ZONE_FAILURE_CHAPTER: Chapter = {
     {
       id: 'one-more',
       title: 'One more node fails',
-      intro:
-        'Now node B2 crashes as well. Losing an AZ plus one more node is called [[AZ+1]]. Kill B2, then write to PG 0.',
+      intro: {
+        headline: 'Now node B2 crashes as well.',
+        detail: 'Losing an AZ plus one more node is called [[AZ+1]].',
+        more: 'Kill B2, then write to PG 0.',
+      },
       view: 'cluster',
       focus: ['node:B2', 'group:0'],
       prediction: {
@@ -72,7 +80,6 @@ export const ZONE_FAILURE_CHAPTER: Chapter = {
       action: {
         label: 'Kill B2 and write a row',
         acts: [{ op: 'crash', target: 'B2' }, updateOrder(1400, 'pot')],
-        autoplay: true,
       },
       until: {
         all: [
@@ -82,9 +89,12 @@ export const ZONE_FAILURE_CHAPTER: Chapter = {
           { any: [0, 1, 2, 3].map((group) => ({ check: 'writes', group, are: 'waiting' })) },
         ],
       },
-      hint: 'Select node B2 and press X. Then press W until a commit has to wait.',
-      outcome:
-        'Three segments have the record at LSN {lsn} on disk, but three of six is not a [[write quorum]], so the commit waits. The client gets no error. Its write has been neither lost nor rejected; there is no reply yet. PG 1 and PG 3 keep their quorum, but every later commit would wait behind this record.',
+      outcome: {
+        headline:
+          'Three segments have the record at LSN {lsn} on disk, but three of six is not a [[write quorum]], so the commit waits.',
+        detail: 'The client gets no error.',
+        more: 'Its write has been neither lost nor rejected; there is no reply yet. PG 1 and PG 3 keep their quorum, but every later commit would wait behind this record.',
+      },
       placeholders: { lsn: { of: { type: 'acked', copies: 3 }, field: 'lsn', as: 'name' } },
       claims: [
         { check: 'healthy', group: 0, copies: 3 },
@@ -99,19 +109,24 @@ export const ZONE_FAILURE_CHAPTER: Chapter = {
     {
       id: 'read',
       title: 'Three segments left',
-      intro:
-        'Restart B2. While it starts, read a row whose page must come from PG 2, which has only three segments left. Does the read wait for B2? What happens to the waiting commit?',
+      intro: {
+        headline: 'Restart B2.',
+        detail:
+          'While it starts, read a row whose page must come from PG 2, which has only three segments left.',
+        more: 'Does the read wait for B2? What happens to the waiting commit?',
+      },
       view: 'cluster',
       focus: ['instance:W', 'group:2'],
       action: {
         label: 'Read order 1600 and restart B2',
         acts: [readOneOrder(1600, 'W'), { op: 'restore', target: 'B2' }],
-        autoplay: true,
       },
       until: { all: [{ noted: PAGE_ADMITTED }, { noted: COMMIT_RETURNED }] },
-      hint: 'Read order 1600 in a separate session of the SQL panel. Then select node B2, press X, and let the simulation run.',
-      outcome:
-        'The page arrived in {read}: one up-to-date segment is enough. The commit returned after {waited}, once B2 had caught up by [[gossip]]. Had B2 never come back, nothing committed would be lost either. Three segments are a [[read quorum]]: they overlap any four that stored a write, so lost segments can be rebuilt from them.',
+      outcome: {
+        headline: 'The page arrived in {read}: one up-to-date segment is enough.',
+        detail: 'The commit returned after {waited}, once B2 had caught up by [[gossip]].',
+        more: 'Had B2 never come back, nothing committed would be lost either. Three segments are a [[read quorum]]: they overlap any four that stored a write, so lost segments can be rebuilt from them.',
+      },
       placeholders: {
         read: { of: PAGE_ADMITTED, field: 'waitedUs', as: 'duration' },
         waited: { of: COMMIT_RETURNED, field: 'waitedUs', as: 'duration' },

@@ -26,20 +26,27 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
     {
       id: 'suspect',
       title: 'Detecting the failure',
-      intro:
-        'Node B2 has been destroyed, along with one of this [[protection group|PG]]’s six [[segments|segment]]. No repair has started, because a silent node may come back. A segment becomes suspect when the writer stops getting its acks, or when a monitoring agent cannot reach its node (SIGMOD 2018, §4.1). The [[control plane]], which tracks every group’s members, then picks a replacement in the same Availability Zone. Write one row.',
+      intro: {
+        headline:
+          'Node B2 has been destroyed, along with one of this [[protection group|PG]]’s six [[segments|segment]].',
+        detail: 'No repair has started, because a silent node may come back.',
+        more: 'A segment becomes suspect when the writer stops getting its acks, or when a monitoring agent cannot reach its node (SIGMOD 2018, §4.1). The [[control plane]], which tracks every group’s members, then picks a replacement in the same Availability Zone. Write one row.',
+      },
       view: 'cluster',
       focus: ['node:B2', 'group:0'],
-      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], autoplay: true },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')] },
       until: {
         all: [
           { noted: { type: 'membership', step: 'added' } },
           { check: 'write sets', group: 0, count: 2 },
         ],
       },
-      hint: 'Press W, then let the simulation run for about one simulated second.',
-      outcome:
-        'The row committed immediately. The segment was marked suspect {silence} after the write, and a new, empty segment was created on node B3. This raised the [[membership epoch]], the version number of the group’s member list. Segments reject requests that are based on an older list.',
+      outcome: {
+        headline: 'The row committed immediately.',
+        detail:
+          'The segment was marked suspect {silence} after the write, and a new, empty segment was created on node B3.',
+        more: 'This raised the [[membership epoch]], the version number of the group’s member list. Segments reject requests that are based on an older list.',
+      },
       placeholders: {
         silence: { from: { type: 'batch-sent' }, to: { type: 'suspected' } },
       },
@@ -56,8 +63,12 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
     {
       id: 'both',
       title: 'A write during the repair',
-      intro:
-        'The new segment is empty, and the suspect one may still come back. This [[membership change|quorum set]] leads from the old six segments to the new six, which differ in one member. Write a row before it finishes.',
+      intro: {
+        headline: 'The new segment is empty, and the suspect one may still come back.',
+        detail:
+          'This [[membership change|quorum set]] leads from the old six segments to the new six, which differ in one member.',
+        more: 'Write a row before it finishes.',
+      },
       view: 'cluster',
       focus: ['group:0'],
       prediction: {
@@ -84,12 +95,14 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
       action: {
         label: 'Write another row',
         acts: [insertOrder(8, 'milk')],
-        autoplay: true,
       },
       until: { noted: { type: 'commit-returned' } },
-      hint: 'Press W while the new segment is still being filled.',
-      outcome:
-        'The commit returned after {waited}, with four acks from the old list and four from the new one. A rule that combines quorums like this is called a [[quorum set]]. The new segment does not count toward a [[read quorum]] yet, because it lacks the older records.',
+      outcome: {
+        headline:
+          'The commit returned after {waited}, with four acks from the old list and four from the new one.',
+        detail: 'A rule that combines quorums like this is called a [[quorum set]].',
+        more: 'The new segment does not count toward a [[read quorum]] yet, because it lacks the older records.',
+      },
       placeholders: {
         waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
       },
@@ -104,20 +117,27 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
     {
       id: 'filled',
       title: 'Filling the new segment',
-      intro:
-        'The new segment copies its data from its peers, a process called [[hydration]]. It first copies up to 10 GB of pages, then the redo records that were written in the meantime. Run the simulation. When is the old member list dropped?',
+      intro: {
+        headline: 'The new segment copies its data from its peers, a process called [[hydration]].',
+        detail:
+          'It first copies up to 10 GB of pages, then the redo records that were written in the meantime.',
+        more: 'Run the simulation. When is the old member list dropped?',
+      },
       view: 'fleet',
       focus: ['node:B3', 'group:0'],
-      action: { label: 'Run the simulation', autoplay: true },
+      action: { label: 'Run the simulation' },
       until: {
         all: [
           { check: 'write sets', group: 0, count: 1 },
           { check: 'healthy', group: 0, copies: 6 },
         ],
       },
-      hint: 'Press Space. “Skip idle time” shortens the wait.',
-      outcome:
-        'Once the new segment had caught up, it counted toward read quorums too, and a second membership change dropped the old list. Hydration took {took} at the copy speed set for this run. The paper estimates about 10 seconds for 10 GB over a 10 Gbps link (SIGMOD 2017, §2.2).',
+      outcome: {
+        headline:
+          'Once the new segment had caught up, it counted toward read quorums too, and a second membership change dropped the old list.',
+        detail: 'Hydration took {took} at the copy speed set for this run.',
+        more: 'The paper estimates about 10 seconds for 10 GB over a 10 Gbps link (SIGMOD 2017, §2.2).',
+      },
       placeholders: { took: { from: { type: 'copied' }, to: { type: 'hydrated' } } },
       claims: [
         { noted: { type: 'hydrated', group: 0 } },
@@ -130,14 +150,16 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
     {
       id: 'again',
       title: 'A node that only crashes',
-      intro:
-        'This time the node crashes but keeps its disk. Kill node C2 and write a row. Will its segment be replaced anyway?',
+      intro: {
+        headline: 'This time the node crashes but keeps its disk.',
+        detail: 'Kill node C2 and write a row.',
+        more: 'Will its segment be replaced anyway?',
+      },
       view: 'cluster',
       focus: ['node:C2', 'group:0'],
       action: {
         label: 'Kill node C2 and write one row',
         acts: [{ op: 'crash', target: 'C2' }, insertOrder(9, 'salt')],
-        autoplay: true,
       },
       until: {
         all: [
@@ -145,9 +167,12 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
           { check: 'write sets', group: 0, count: 2 },
         ],
       },
-      hint: 'Select node C2 and press X. Then press W and let the simulation run.',
-      outcome:
-        'Yes. The writer stopped getting acks from C2, and there is no way to tell whether it will come back. Its segment was marked suspect, and a replacement was added on node C3. Two member lists are in force again while the new segment hydrates. This time, though, everything that C2 acknowledged is still on its disk.',
+      outcome: {
+        headline: 'Yes.',
+        detail:
+          'The writer stopped getting acks from C2, and there is no way to tell whether it will come back.',
+        more: 'Its segment was marked suspect, and a replacement was added on node C3. Two member lists are in force again while the new segment hydrates. This time, though, everything that C2 acknowledged is still on its disk.',
+      },
       claims: [
         { noted: { type: 'commit-returned' } },
         { noted: { type: 'suspected', by: 'W' } },
@@ -163,14 +188,17 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
     {
       id: 'back',
       title: 'The old segment returns',
-      intro:
-        'Restart node C2 before [[hydration]] finishes. C2 lacks only the records written while it was down, and it gets those from its peers by [[gossip]]. Which segment is kept, the old one or the new one?',
+      intro: {
+        headline: 'Restart node C2 before [[hydration]] finishes.',
+        detail:
+          'C2 lacks only the records written while it was down, and it gets those from its peers by [[gossip]].',
+        more: 'Which segment is kept, the old one or the new one?',
+      },
       view: 'cluster',
       focus: ['node:C2', 'group:0'],
       action: {
         label: 'Restart node C2',
         acts: [{ op: 'restore', target: 'C2' }],
-        autoplay: true,
       },
       until: {
         all: [
@@ -178,9 +206,12 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
           { check: 'write sets', group: 0, count: 1 },
         ],
       },
-      hint: 'Select node C2 and press X before the new segment is full. Then let the simulation run.',
-      outcome:
-        'The old segment is kept, and the half-filled one is discarded. A [[membership change|quorum set]] is reversible, because the old member list stays in force throughout. Wrongly suspecting a node wastes some copying, but never delays a commit.',
+      outcome: {
+        headline: 'The old segment is kept, and the half-filled one is discarded.',
+        detail:
+          'A [[membership change|quorum set]] is reversible, because the old member list stays in force throughout.',
+        more: 'Wrongly suspecting a node wastes some copying, but never delays a commit.',
+      },
       claims: [
         { not: { noted: { type: 'hydrated' } } },
         { noted: { type: 'gossip-filled', segment: '0/f' } },

@@ -36,15 +36,22 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
     {
       id: 'open',
       title: 'An uncommitted transaction',
-      intro:
-        'The writer is about to crash, and this log is all that will remain. A transaction has updated a row in [[protection group (PG)|PG]] 0, but has not committed. The writer sent its [[redo records|redo record]] to storage anyway. Can they become durable without a commit?',
+      intro: {
+        headline: 'The writer is about to crash, and this log is all that will remain.',
+        detail:
+          'A transaction has updated a row in [[protection group (PG)|PG]] 0, but has not committed.',
+        more: 'The writer sent its [[redo records|redo record]] to storage anyway. Can they become durable without a commit?',
+      },
       view: 'log',
       focus: ['instance:W', 'group:0'],
-      action: { label: 'Run the simulation', autoplay: true },
+      action: { label: 'Run the simulation' },
       until: { all: [{ noted: { type: 'vdl' } }, { check: 'open transactions', atLeast: 1 }] },
-      hint: 'Press Space.',
-      outcome:
-        'The [[volume durable LSN (VDL)|VDL]] has reached {vdl}, the last record of this update. So the update is durable, but not committed. Durable means that a record will survive a crash. Committed means that its transaction has taken effect.',
+      outcome: {
+        headline:
+          'The [[volume durable LSN (VDL)|VDL]] has reached {vdl}, the last record of this update.',
+        detail: 'So the update is durable, but not committed.',
+        more: 'Durable means that a record will survive a crash. Committed means that its transaction has taken effect.',
+      },
       placeholders: { vdl: { of: { type: 'vdl' }, field: 'to', as: 'name' } },
       claims: [
         { not: { noted: { type: 'commit-queued' } } },
@@ -56,8 +63,12 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
     {
       id: 'ragged',
       title: 'A gap in the log',
-      intro:
-        'Now a network partition separates the writer from the six nodes of PG 0. The open transaction updates another row in PG 0, and no node receives those records. Then another client inserts a row in PG 1, and those records do arrive. The Log view shows both groups.',
+      intro: {
+        headline: 'Now a network partition separates the writer from the six nodes of PG 0.',
+        detail:
+          'The open transaction updates another row in PG 0, and no node receives those records.',
+        more: 'Then another client inserts a row in PG 1, and those records do arrive. The Log view shows both groups.',
+      },
       view: 'log',
       focus: ['group:0', 'group:1'],
       prediction: {
@@ -88,14 +99,16 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
           sqlAct(userSessionId(3), 'cluster', updateOrderStatement(2180, 'lost')),
           insertOrder(6, 'tea'),
         ],
-        autoplay: true,
       },
       until: {
         all: [{ noted: { type: 'commit-queued' } }, { noted: { type: 'acked', copies: 4 } }],
       },
-      hint: 'Partition nodes A1, A2, B1, B2, C1, and C2 by pressing I on each. Update order 2180 in the open transaction, then press W.',
-      outcome:
-        'Four segments of PG 1 have the new records, yet the commit waits. The earlier PG 0 records reached no segment, so the [[VDL]] cannot advance past them. As in chapter 5, a record is durable only when all earlier records, in every protection group, are durable too.',
+      outcome: {
+        headline: 'Four segments of PG 1 have the new records, yet the commit waits.',
+        detail:
+          'The earlier PG 0 records reached no segment, so the [[VDL]] cannot advance past them.',
+        more: 'As in chapter 5, a record is durable only when all earlier records, in every protection group, are durable too.',
+      },
       claims: [
         { not: { noted: { type: 'vdl' } } },
         { not: { noted: { type: 'commit-returned' } } },
@@ -108,15 +121,21 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
     {
       id: 'crash',
       title: 'The writer crashes',
-      intro:
-        'Kill the writer. It loses everything in memory: its cache, its locks, its commit queue, and two LSNs that it had computed from acks. One is the [[volume complete LSN (VCL)|VCL]], up to which every record in every protection group has reached a write quorum. The other is the [[VDL]]: the end of the last whole [[mini-transaction|MTR]] at or below the VCL.',
+      intro: {
+        headline: 'Kill the writer.',
+        detail:
+          'It loses everything in memory: its cache, its locks, its commit queue, and two LSNs that it had computed from acks.',
+        more: 'One is the [[volume complete LSN (VCL)|VCL]], up to which every record in every protection group has reached a write quorum. The other is the [[VDL]]: the end of the last whole [[mini-transaction|MTR]] at or below the VCL.',
+      },
       view: 'log',
       focus: ['instance:W'],
-      action: { label: 'Kill the writer', acts: [{ op: 'crash', target: 'W' }], autoplay: true },
+      action: { label: 'Kill the writer', acts: [{ op: 'crash', target: 'W' }] },
       until: { check: 'instance', id: 'W', is: 'down' },
-      hint: 'Select the writer and press X.',
-      outcome:
-        'All that remains is what the segments have on disk. One client never got a reply to its commit. It cannot know whether its row will survive, and that has not been decided yet.',
+      outcome: {
+        headline: 'All that remains is what the segments have on disk.',
+        detail: 'One client never got a reply to its commit.',
+        more: 'It cannot know whether its row will survive, and that has not been decided yet.',
+      },
       claims: [
         { check: 'instance', id: 'W', is: 'down' },
         { not: { noted: { type: 'commit-returned' } } },
@@ -127,19 +146,24 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
     {
       id: 'ask',
       title: 'Fence, then query the segments',
-      intro:
-        'The network is reconnected, and the writer restarts and begins [[crash recovery|recovery]]. First it raises the volume [[epoch]], a number that every request carries. Then it asks the segments of every protection group which records they have. Each segment that replies rejects older epochs from then on. This is called [[fencing]]: if an old writer is still running, it is locked out.',
+      intro: {
+        headline:
+          'The network is reconnected, and the writer restarts and begins [[crash recovery|recovery]].',
+        detail: 'First it raises the volume [[epoch]], a number that every request carries.',
+        more: 'Then it asks the segments of every protection group which records they have. Each segment that replies rejects older epochs from then on. This is called [[fencing]]: if an old writer is still running, it is locked out.',
+      },
       view: 'log',
       focus: ['instance:W', 'group:0', 'group:1'],
       action: {
         label: 'Reconnect the nodes and restart the writer',
         acts: [partitionWriterFromGroup0(false), { op: 'restore', target: 'W' }],
-        autoplay: true,
       },
       until: { noted: { type: 'recovery-points' } },
-      hint: 'Reconnect the nodes by pressing I on each. Then select the writer and press X.',
-      outcome:
-        'In every protection group, at least three of six segments replied. That is a [[read quorum]], which overlaps every write quorum. So recovery starts from each group’s highest [[segment complete LSN (SCL)|SCL]], not the fourth highest, to recompute the [[VCL]] and the [[VDL]]. The VDL is {vdl}, as it was before the crash. The {annulled} records after the gap are above the VDL, so they will be truncated.',
+      outcome: {
+        headline: 'In every protection group, at least three of six segments replied.',
+        detail: 'That is a [[read quorum]], which overlaps every write quorum.',
+        more: 'So recovery starts from each group’s highest [[segment complete LSN (SCL)|SCL]], not the fourth highest, to recompute the [[VCL]] and the [[VDL]]. The VDL is {vdl}, as it was before the crash. The {annulled} records after the gap are above the VDL, so they will be truncated.',
+      },
       placeholders: {
         vdl: { of: { type: 'recovery-points' }, field: 'vdl', as: 'name' },
         annulled: { of: { type: 'recovery-points' }, field: 'annulled', as: 'number' },
@@ -159,20 +183,27 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
     {
       id: 'cut',
       title: 'Truncate the log',
-      intro:
-        'Next, recovery has the segments store a [[truncation range|truncated]]. The range invalidates every LSN above the VDL, up to the old writer’s [[LSN allocation limit|LAL]], so that records that arrive late are ignored. Redoscope also copies the surviving records to four segments in every group. Then the writer opens the volume. A traditional database would replay its redo log at this point. Does Aurora?',
+      intro: {
+        headline: 'Next, recovery has the segments store a [[truncation range|truncated]].',
+        detail:
+          'The range invalidates every LSN above the VDL, up to the old writer’s [[LSN allocation limit|LAL]], so that records that arrive late are ignored.',
+        more: 'Redoscope also copies the surviving records to four segments in every group. Then the writer opens the volume. A traditional database would replay its redo log at this point. Does Aurora?',
+      },
       view: 'log',
       focus: ['instance:W', 'group:1'],
-      action: { label: 'Run the simulation', autoplay: true },
+      action: { label: 'Run the simulation' },
       until: {
         all: [
           { check: 'instance', id: 'W', is: 'open' },
           { check: 'epoch', atLeast: 2 },
         ],
       },
-      hint: 'Let the simulation run for a few simulated milliseconds.',
-      outcome:
-        'No. The volume opened after {took}, and the next LSN will be {next}, beyond the truncation range. Segments reconstruct pages from the log on demand, so nothing has to be replayed at startup (SIGMOD 2017, §4.3). A common misconception is that Aurora has no write-ahead log. It has the log; what it skips is the replay.',
+      outcome: {
+        headline: 'No.',
+        detail:
+          'The volume opened after {took}, and the next LSN will be {next}, beyond the truncation range.',
+        more: 'Segments reconstruct pages from the log on demand, so nothing has to be replayed at startup (SIGMOD 2017, §4.3). A common misconception is that Aurora has no write-ahead log. It has the log; what it skips is the replay.',
+      },
       placeholders: {
         took: { of: { type: 'volume-opened' }, field: 'tookUs', as: 'duration' },
         next: { of: { type: 'volume-opened' }, field: 'next', as: 'name' },
@@ -190,15 +221,21 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
     {
       id: 'undo',
       title: 'The unfinished transaction',
-      intro:
-        'The open transaction’s first update survived the crash, but it can never commit now. The writer must roll it back, which is called [[undo recovery|undo]]. Does a new client have to wait for that? Write one row.',
+      intro: {
+        headline:
+          'The open transaction’s first update survived the crash, but it can never commit now.',
+        detail: 'The writer must roll it back, which is called [[undo recovery|undo]].',
+        more: 'Does a new client have to wait for that? Write one row.',
+      },
       view: 'log',
       focus: ['instance:W', 'group:0'],
-      action: { label: 'Write one row', acts: [insertOrder(7, 'milk')], autoplay: true },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'milk')] },
       until: { all: [{ noted: { type: 'commit-returned' } }, { check: 'undone', instance: 'W' }] },
-      hint: 'Press W, then let the simulation run.',
-      outcome:
-        'No. The database opened before anything was undone. The writer rolled back the old update with new redo records, like any other change, while it served the new client. Only the row being rolled back stayed locked until then.',
+      outcome: {
+        headline: 'No.',
+        detail: 'The database opened before anything was undone.',
+        more: 'The writer rolled back the old update with new redo records, like any other change, while it served the new client. Only the row being rolled back stayed locked until then.',
+      },
       claims: [
         { noted: { type: 'rolled-back' } },
         { noted: { type: 'commit-returned' } },

@@ -27,14 +27,22 @@ export const FAILOVER_CHAPTER: Chapter = {
     {
       id: 'crash',
       title: 'The writer stops responding',
-      intro:
-        'The [[writer]] has crashed. [[Read replica|replica]] R1 still has its own [[buffer cache]], with the pages that its clients have read. The [[control plane]] notices only that the writer’s heartbeat (here, one message per second) has stopped, and it waits to be sure. Then it promotes a replica, which is called [[failover]]. AWS picks the one with the best [[promotion tier|tier]]; Redoscope picks the lowest-numbered one.',
+      intro: {
+        headline:
+          'The [[writer]] has crashed. [[Read replica|replica]] R1 still has its own [[buffer cache]], with the pages that its clients have read.',
+        detail:
+          'The [[control plane]] notices only that the writer’s heartbeat (here, one message per second) has stopped, and it waits to be sure.',
+        more: 'Then it promotes a replica, which is called [[failover]]. AWS picks the one with the best [[promotion tier|tier]]; Redoscope picks the lowest-numbered one.',
+      },
       view: 'cluster',
       focus: ['instance:W', 'instance:R1'],
-      action: { label: 'Run the simulation', autoplay: true },
+      action: { label: 'Run the simulation' },
       until: { noted: { type: 'failover', step: 'promoting' } },
-      hint: 'Press Space. “Skip idle time” shortens the wait.',
-      outcome: `The control plane began promoting R1 {took} after it first missed a heartbeat. Most of that time is the failure detection timeout. You can change it, but a shorter timeout would trigger a failover on every brief glitch. ${FAILOVER_TIME_CAVEAT}`,
+      outcome: {
+        headline: `The control plane began promoting R1 {took} after it first missed a heartbeat.`,
+        detail: `Most of that time is the failure detection timeout.`,
+        more: `You can change it, but a shorter timeout would trigger a failover on every brief glitch. ${FAILOVER_TIME_CAVEAT}`,
+      },
       placeholders: {
         took: {
           from: { type: 'failover', step: 'detecting' },
@@ -53,8 +61,12 @@ export const FAILOVER_CHAPTER: Chapter = {
     {
       id: 'recover',
       title: 'R1 recovers the volume',
-      intro:
-        'R1 now runs [[crash recovery|recovery]], as a restarted writer would. It raises the [[epoch]], queries a [[read quorum]] (3 of 6 segments) in every protection group, and computes the [[volume durable LSN (VDL)|VDL]]. Then it truncates the log above the VDL and opens the volume.',
+      intro: {
+        headline: 'R1 now runs [[crash recovery|recovery]], as a restarted writer would.',
+        detail:
+          'It raises the [[epoch]], queries a [[read quorum]] (3 of 6 segments) in every protection group, and computes the [[volume durable LSN (VDL)|VDL]].',
+        more: 'Then it truncates the log above the VDL and opens the volume.',
+      },
       view: 'cluster',
       focus: ['instance:R1'],
       prediction: {
@@ -78,16 +90,18 @@ export const FAILOVER_CHAPTER: Chapter = {
           },
         ],
       },
-      action: { label: 'Run the simulation', autoplay: true },
+      action: { label: 'Run the simulation' },
       until: {
         all: [
           { check: 'instance', id: 'R1', is: 'writer' },
           { check: 'instance', id: 'R1', is: 'open' },
         ],
       },
-      hint: 'Let the simulation run for a few simulated milliseconds.',
-      outcome:
-        'Nothing was copied. R1 read only a few pages that list the open transactions. After {took} it was the writer, with its buffer cache intact. The cache is safe to keep: a replica never applies records above the VDL, so no cached page can contain a truncated change.',
+      outcome: {
+        headline: 'Nothing was copied.',
+        detail: 'R1 read only a few pages that list the open transactions.',
+        more: 'After {took} it was the writer, with its buffer cache intact. The cache is safe to keep: a replica never applies records above the VDL, so no cached page can contain a truncated change.',
+      },
       placeholders: {
         took: { of: { type: 'volume-opened' }, field: 'tookUs', as: 'duration' },
       },
@@ -104,16 +118,22 @@ export const FAILOVER_CHAPTER: Chapter = {
     {
       id: 'endpoint',
       title: 'Clients reconnect',
-      intro:
-        'Clients reach the writer through the [[cluster endpoint|endpoint]], a DNS name. It now points to R1, but clients may cache the old address for several seconds. Write one row through the endpoint and let the simulation run.',
+      intro: {
+        headline: 'Clients reach the writer through the [[cluster endpoint|endpoint]], a DNS name.',
+        detail: 'It now points to R1, but clients may cache the old address for several seconds.',
+        more: 'Write one row through the endpoint and let the simulation run.',
+      },
       view: 'cluster',
       focus: ['instance:R1'],
-      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], autoplay: true },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')] },
       until: {
         all: [{ noted: { type: 'commit-returned' } }, { check: 'failover', inProgress: false }],
       },
-      hint: 'Press W, then let the simulation run until the failover is complete.',
-      outcome: `Failover is often said to take only 30 seconds because the replica already has all the data loaded. The time is about right: ${PUBLISHED_FAILOVER.range} (Aurora User Guide, June 2023). But no data has to be loaded, because the volume is shared. This run was faster, because R1 did not restart and its clients did not wait for DNS.`,
+      outcome: {
+        headline: `Failover is often said to take only 30 seconds because the replica already has all the data loaded.`,
+        detail: `The time is about right: ${PUBLISHED_FAILOVER.range} (Aurora User Guide, June 2023).`,
+        more: `But no data has to be loaded, because the volume is shared. This run was faster, because R1 did not restart and its clients did not wait for DNS.`,
+      },
       claims: [
         { noted: { type: 'endpoint', writer: 'R1' } },
         { noted: { type: 'failover', step: 'done' } },
@@ -127,8 +147,11 @@ export const FAILOVER_CHAPTER: Chapter = {
     {
       id: 'zombie',
       title: 'What if the old writer is alive?',
-      intro:
-        'In this new run, writer W did not crash. It was partitioned from the control plane and the replicas, so R1 was promoted. W can still reach the storage nodes and believes that it is the writer: it is a [[zombie]]. Have a client that is still connected to W write a row.',
+      intro: {
+        headline: 'In this new run, writer W did not crash.',
+        detail: 'It was partitioned from the control plane and the replicas, so R1 was promoted.',
+        more: 'W can still reach the storage nodes and believes that it is the writer: it is a [[zombie]]. Have a client that is still connected to W write a row.',
+      },
       view: 'cluster',
       focus: ['instance:W', 'instance:R1'],
       opening: openingAfterActs(
@@ -142,12 +165,14 @@ export const FAILOVER_CHAPTER: Chapter = {
       action: {
         label: 'Write a row on the old writer',
         acts: [sqlAct(userSessionId(1), 'W', insertOrderStatement(8, 'zombie'))],
-        autoplay: true,
       },
       until: { noted: { type: 'fenced', instance: 'W' } },
-      hint: 'In the SQL panel, connect to W instead of the writer endpoint, and insert a row.',
-      outcome:
-        'The segments rejected the write: they are at [[epoch]] {known}, and W sent epoch {presented}. At least three of six in every protection group have adopted R1’s epoch, so W can never reach a write quorum again. This [[fencing]] did not require contacting W or waiting for a lease to expire. W committed nothing, and it restarts as a replica.',
+      outcome: {
+        headline:
+          'The segments rejected the write: they are at [[epoch]] {known}, and W sent epoch {presented}. At least three of six in every protection group have adopted R1’s epoch, so W can never reach a write quorum again.',
+        detail: 'This [[fencing]] did not require contacting W or waiting for a lease to expire.',
+        more: 'W committed nothing, and it restarts as a replica.',
+      },
       placeholders: {
         known: { of: { type: 'refused', sender: 'W' }, field: 'known', as: 'name' },
         presented: { of: { type: 'refused', sender: 'W' }, field: 'presented', as: 'name' },

@@ -37,19 +37,25 @@ export const VOLUME_GROWTH_CHAPTER: Chapter = {
     {
       id: 'mixed',
       title: 'Two databases, one volume',
-      intro:
-        'A [[volume]] is made up of 10 GB [[protection groups (PGs)|PG]], each stored on six nodes. This one has two groups, and it holds the [[pages|page]] of two databases, shop and blog. In the Fleet view, select each group in turn. Which database’s pages are in which group?',
+      intro: {
+        headline:
+          'A [[volume]] is made up of 10 GB [[protection groups (PGs)|PG]], each stored on six nodes.',
+        detail:
+          'This one has two groups, and it holds the [[pages|page]] of two databases, shop and blog.',
+        more: 'In the Fleet view, select each group in turn. Which database’s pages are in which group?',
+      },
       view: 'fleet',
       focus: ['group:0', 'group:1'],
       action: {
         label: 'Select both protection groups',
         selects: ['group:0', 'group:1'],
-        autoplay: false,
       },
-      until: { selected: ['group'], distinct: 2 },
-      hint: 'Click each protection group, or move to it with the arrow keys and press Enter.',
-      outcome:
-        'Both databases have pages in both groups. Storage sees only page numbers, and only the database instances know which database a page belongs to. The page number determines the protection group (see chapter 3), and each group is stored on six nodes, two per Availability Zone (AZ).',
+      outcome: {
+        headline: 'Both databases have pages in both groups.',
+        detail:
+          'Storage sees only page numbers, and only the database instances know which database a page belongs to.',
+        more: 'The page number determines the protection group (see chapter 3), and each group is stored on six nodes, two per Availability Zone (AZ).',
+      },
       claims: [{ check: 'groups', atLeast: 2 }, { not: { check: 'groups', atLeast: 3 } }],
       presenterNotes:
         'Ask what a storage node would need to know to keep databases apart, and where it would get that information.',
@@ -57,8 +63,10 @@ export const VOLUME_GROWTH_CHAPTER: Chapter = {
     {
       id: 'another',
       title: 'Add a database',
-      intro:
-        'Create a third database, bank, with an accounts table, and insert a dozen rows. The writer needs free pages for them.',
+      intro: {
+        headline: 'Create a third database, bank, with an accounts table, and insert a dozen rows.',
+        detail: 'The writer needs free pages for them.',
+      },
       view: 'fleet',
       focus: ['group:0', 'group:1'],
       prediction: {
@@ -85,7 +93,6 @@ export const VOLUME_GROWTH_CHAPTER: Chapter = {
       action: {
         label: 'Create the bank database and insert rows',
         acts: createBankDatabase(),
-        autoplay: true,
       },
       until: {
         all: [
@@ -93,9 +100,12 @@ export const VOLUME_GROWTH_CHAPTER: Chapter = {
           { noted: { type: 'commit-returned' }, times: 12 },
         ],
       },
-      hint: 'In the SQL panel, run CREATE DATABASE bank, then create a table in it and insert rows.',
-      outcome:
-        'The new pages sit among the existing ones, and no protection group was added. A common misconception is that databases are assigned to shards, each stored on three nodes. Pages are placed without regard to their database, and every group has six segments (Aurora User Guide, June 2023; SIGMOD 2017, §2.2).',
+      outcome: {
+        headline: 'The new pages sit among the existing ones, and no protection group was added.',
+        detail:
+          'A common misconception is that databases are assigned to shards, each stored on three nodes.',
+        more: 'Pages are placed without regard to their database, and every group has six segments (Aurora User Guide, June 2023; SIGMOD 2017, §2.2).',
+      },
       claims: [
         { not: { noted: { type: 'group-founded' } } },
         { not: { noted: { type: 'statement-failed' } } },
@@ -107,15 +117,21 @@ export const VOLUME_GROWTH_CHAPTER: Chapter = {
     {
       id: 'grow',
       title: 'Add a protection group',
-      intro:
-        'A volume grows automatically as it fills, one [[protection group|PG]] at a time. Add one manually to see how. The [[control plane]] picks six storage nodes, two per AZ, and creates the group’s segments on them. It then raises the [[geometry epoch]], the version number of the volume’s layout, much as the volume epoch changes with each new writer.',
+      intro: {
+        headline:
+          'A volume grows automatically as it fills, one [[protection group|PG]] at a time.',
+        detail: 'Add one manually to see how.',
+        more: 'The [[control plane]] picks six storage nodes, two per AZ, and creates the group’s segments on them. It then raises the [[geometry epoch]], the version number of the volume’s layout, much as the volume epoch changes with each new writer.',
+      },
       view: 'fleet',
       focus: ['group:1'],
-      action: { label: 'Add a protection group', acts: [{ op: 'grow' }], autoplay: true },
+      action: { label: 'Add a protection group', acts: [{ op: 'grow' }] },
       until: { noted: { type: 'geometry-learnt' } },
-      hint: 'Select a protection group, press M for its actions, and choose “Grow the volume by one PG”.',
-      outcome:
-        'PG {group} now has six segments on six nodes. No data moved, because pages never change groups when the volume grows. An instance that sends a request with an older geometry epoch is rejected, and must fetch the new layout. The maximum size depends on the engine version: 64 TB (SIGMOD 2017), 128 TiB (Aurora User Guide, June 2023), or 256 TiB (AWS re:Invent 2025).',
+      outcome: {
+        headline: 'PG {group} now has six segments on six nodes.',
+        detail: 'No data moved, because pages never change groups when the volume grows.',
+        more: 'An instance that sends a request with an older geometry epoch is rejected, and must fetch the new layout. The maximum size depends on the engine version: 64 TB (SIGMOD 2017), 128 TiB (Aurora User Guide, June 2023), or 256 TiB (AWS re:Invent 2025).',
+      },
       placeholders: { group: { of: { type: 'group-founded' }, field: 'group', as: 'name' } },
       claims: [
         { noted: { type: 'growth-placed' } },

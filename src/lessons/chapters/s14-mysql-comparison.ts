@@ -14,19 +14,24 @@ export const MYSQL_COMPARISON_CHAPTER: Chapter = {
     {
       id: 'load',
       title: 'What each system writes',
-      intro:
-        'Both systems have committed the same row. Aurora wrote in parallel. MySQL wrote its redo log and then its [[binlog]] through a chain of four disks, so one slow disk delays every commit (SIGMOD 2017, §3.1). Later it also writes each changed 16 KB page twice, so that a crash cannot tear both copies: the [[double-write]]. Start a workload, and compare the bytes per commit in the Inspect tab.',
+      intro: {
+        headline: 'Both systems have committed the same row.',
+        detail: 'Aurora wrote in parallel.',
+        more: 'MySQL wrote its redo log and then its [[binlog]] through a chain of four disks, so one slow disk delays every commit (SIGMOD 2017, §3.1). Later it also writes each changed 16 KB page twice, so that a crash cannot tear both copies: the [[double-write]]. Start a workload, and compare the bytes per commit in the Inspect tab.',
+      },
       view: 'compare',
       focus: ['instance:W'],
       action: {
         label: 'Start the workload',
         acts: [{ op: 'workload', workload: steadyWorkload(100) }],
-        autoplay: true,
       },
       until: { noted: { type: 'commit-returned' }, times: 40 },
-      hint: 'Press U to start a steady workload.',
-      outcome:
-        'Aurora sent only [[redo records|redo record]], to six [[segments|segment]]. That saves bytes and, at full load, I/Os: 0.95 per transaction versus 7.4 (SIGMOD 2017, Table 1). Pages need not be stored six times, either. Three of the six segments can be [[tail segments|F/T]], which keep only the log (SIGMOD 2018, §4.2). In this run, all six keep pages too.',
+      outcome: {
+        headline: 'Aurora sent only [[redo records|redo record]], to six [[segments|segment]].',
+        detail:
+          'That saves bytes and, at full load, I/Os: 0.95 per transaction versus 7.4 (SIGMOD 2017, Table 1).',
+        more: 'Pages need not be stored six times, either. Three of the six segments can be [[tail segments|F/T]], which keep only the log (SIGMOD 2018, §4.2). In this run, all six keep pages too.',
+      },
       claims: [{ noted: { type: 'commit-returned' }, times: 40 }, { noted: { type: 'coalesced' } }],
       presenterNotes:
         'Under light load, Aurora needs nearly six I/Os per commit, and the number falls as batches fill. That decline is an input, not a result: it follows from a limit of 2,408 batches per second, calibrated to Table 1.',
@@ -34,8 +39,11 @@ export const MYSQL_COMPARISON_CHAPTER: Chapter = {
     {
       id: 'zone',
       title: 'An AZ goes down',
-      intro:
-        'Now kill Availability Zone B in both systems. Aurora loses a replica and two of its six segments. MySQL loses its standby and both of the standby’s disks.',
+      intro: {
+        headline: 'Now kill Availability Zone B in both systems.',
+        detail: 'Aurora loses a replica and two of its six segments.',
+        more: 'MySQL loses its standby and both of the standby’s disks.',
+      },
       view: 'compare',
       focus: ['zone:B'],
       prediction: {
@@ -61,12 +69,14 @@ export const MYSQL_COMPARISON_CHAPTER: Chapter = {
       action: {
         label: 'Kill AZ B',
         acts: [{ op: 'crash-zone', az: 'B' }],
-        autoplay: true,
       },
       until: { noted: { type: 'commit-returned' }, times: 40 },
-      hint: 'In the Inspect panel, open “Faults” and click “Kill AZ B”.',
-      outcome:
-        'Aurora keeps committing with the remaining four segments, all of which must now acknowledge each write. MySQL commits nothing until it gives up on its standby, and from then on its data is in a single AZ.',
+      outcome: {
+        headline:
+          'Aurora keeps committing with the remaining four segments, all of which must now acknowledge each write.',
+        detail:
+          'MySQL commits nothing until it gives up on its standby, and from then on its data is in a single AZ.',
+      },
       claims: [
         { check: 'writes', group: 0, are: 'possible' },
         { check: 'healthy', group: 0, copies: 4 },

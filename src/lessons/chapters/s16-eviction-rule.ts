@@ -56,19 +56,24 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
     {
       id: 'change',
       title: 'A change that is not durable',
-      intro:
-        'This chapter breaks a rule on purpose, and a checker that examines every event reports the violation. Here, three of six [[segments|segment]] are down, so no write can become durable. Update two orders in one transaction anyway. The writer changes their pages in its [[buffer cache]], sends the [[redo records|redo record]], and waits.',
+      intro: {
+        headline:
+          'This chapter breaks a rule on purpose, and a checker that examines every event reports the violation.',
+        detail: 'Here, three of six [[segments|segment]] are down, so no write can become durable.',
+        more: 'Update two orders in one transaction anyway. The writer changes their pages in its [[buffer cache]], sends the [[redo records|redo record]], and waits.',
+      },
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
       action: {
         label: 'Update two orders',
         acts: [sqlAct(userSessionId(1), 'cluster', ...uncommittedUpdates)],
-        autoplay: true,
       },
       until: { noted: { type: 'mtr-closed' }, times: 2 },
-      hint: 'In the SQL panel, run BEGIN, then UPDATE orders 1000 and 1150.',
-      outcome:
-        'Order 1000 now says “tea”, on page 6 in the writer’s cache. The last change to that page is above the [[volume durable LSN (VDL)|VDL]]: three segments have its record on disk, and the write quorum is four.',
+      outcome: {
+        headline: 'Order 1000 now says “tea”, on page 6 in the writer’s cache.',
+        detail:
+          'The last change to that page is above the [[volume durable LSN (VDL)|VDL]]: three segments have its record on disk, and the write quorum is four.',
+      },
       claims: [
         { check: 'writes', group: 0, are: 'waiting' },
         { check: 'cached', instance: 'W', page: UPDATED_PAGE, is: true },
@@ -80,8 +85,12 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
     {
       id: 'evict',
       title: 'The rule as printed',
-      intro:
-        'The cache is full, so reading another page [[evicts|eviction]] one. The writer never writes pages, so it must evict a page that storage can reconstruct. The 2017 paper says that a page may be evicted if its page LSN (the LSN of its last change) is “greater than or equal to the [[VDL]]” (SIGMOD 2017, §4.2.3). In this run, the writer follows that rule literally.',
+      intro: {
+        headline: 'The cache is full, so reading another page [[evicts|eviction]] one.',
+        detail:
+          'The writer never writes pages, so it must evict a page that storage can reconstruct.',
+        more: 'The 2017 paper says that a page may be evicted if its page LSN (the LSN of its last change) is “greater than or equal to the [[VDL]]” (SIGMOD 2017, §4.2.3). In this run, the writer follows that rule literally.',
+      },
       view: 'cluster',
       focus: ['instance:W'],
       prediction: {
@@ -108,12 +117,13 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
       action: {
         label: 'Read order 2100',
         acts: [sqlAct(userSessionId(1), 'cluster', selectOrder(2100))],
-        autoplay: true,
       },
       until: { violated: 'I18' },
-      hint: 'In the SQL panel, in the same transaction, SELECT an order with an id above 2000.',
-      outcome:
-        'The writer evicted page 6, the only copy of the page in which the order says “tea”. The checker stopped the run, because this violates an [[invariant]], a rule that must hold after every event. Invariant I18 says that an evicted page must have no changes above the VDL.',
+      outcome: {
+        headline:
+          'The writer evicted page 6, the only copy of the page in which the order says “tea”. The checker stopped the run, because this violates an [[invariant]], a rule that must hold after every event.',
+        detail: 'Invariant I18 says that an evicted page must have no changes above the VDL.',
+      },
       claims: [
         { noted: { type: 'evicted', page: UPDATED_PAGE } },
         { check: 'cached', instance: 'W', page: UPDATED_PAGE, is: false },
@@ -124,19 +134,25 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
     {
       id: 'gone',
       title: 'Read the row again',
-      intro:
-        'The same transaction now reads the order that it updated. The page is no longer cached, so a [[segment]] reconstructs it as of the [[VDL]], from an old version plus the records up to that point. What will the transaction see?',
+      intro: {
+        headline: 'The same transaction now reads the order that it updated.',
+        detail:
+          'The page is no longer cached, so a [[segment]] reconstructs it as of the [[VDL]], from an old version plus the records up to that point.',
+        more: 'What will the transaction see?',
+      },
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
       action: {
         label: 'Read order 1000',
         acts: [sqlAct(userSessionId(1), 'cluster', selectOrder(1000))],
-        autoplay: true,
       },
       until: { violated: 'I21' },
-      hint: 'In the SQL panel, in the same transaction, SELECT order 1000.',
-      outcome:
-        'The page came back without the update, so the transaction read the old value instead of its own write. The checker reports two more violations: the writer’s cache is missing a record that the writer issued (invariant I19), and a query returned the wrong result (I21).',
+      outcome: {
+        headline:
+          'The page came back without the update, so the transaction read the old value instead of its own write.',
+        detail:
+          'The checker reports two more violations: the writer’s cache is missing a record that the writer issued (invariant I19), and a query returned the wrong result (I21).',
+      },
       claims: [{ violated: 'I19' }, { noted: { type: 'page-admitted', page: UPDATED_PAGE } }],
       presenterNotes:
         'Nothing crashed in this step. One reversed inequality is enough to return wrong data.',
@@ -144,8 +160,12 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
     {
       id: 'turned',
       title: 'Reverse the inequality',
-      intro:
-        'Here are the same cluster and statements with the inequality reversed: a page may be evicted if its page LSN is at or below the [[VDL]]. Its records are then on at least four segments, so any later read will see its changes.',
+      intro: {
+        headline:
+          'Here are the same cluster and statements with the inequality reversed: a page may be evicted if its page LSN is at or below the [[VDL]].',
+        detail:
+          'Its records are then on at least four segments, so any later read will see its changes.',
+      },
       view: 'cluster',
       focus: ['instance:W'],
       opening: fullCacheOpening([]),
@@ -160,12 +180,13 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
             selectOrder(1000),
           ),
         ],
-        autoplay: true,
       },
       until: { noted: { type: 'replied' }, times: 5 },
-      hint: 'In the SQL panel, run both UPDATE statements and then both SELECT statements, all in one transaction.',
-      outcome:
-        'The writer evicted a page whose changes were all durable. Page 6 stayed cached, the order says “tea”, and no invariant was violated. The paper gives two reasons for its rule: the changes must be durable, and later reads must see them. Both require “at or below”, as does the 2018 paper (§3.1), so the printed inequality must be a typo.',
+      outcome: {
+        headline: 'The writer evicted a page whose changes were all durable.',
+        detail: 'Page 6 stayed cached, the order says “tea”, and no invariant was violated.',
+        more: 'The paper gives two reasons for its rule: the changes must be durable, and later reads must see them. Both require “at or below”, as does the 2018 paper (§3.1), so the printed inequality must be a typo.',
+      },
       claims: [
         { noted: { type: 'evicted' } },
         { not: { noted: { type: 'evicted', page: UPDATED_PAGE } } },

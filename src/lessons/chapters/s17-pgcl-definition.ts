@@ -50,8 +50,13 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
     {
       id: 'drawn',
       title: 'The figure as drawn',
-      intro:
-        'Figure 3 of SIGMOD 2018 shows which [[segments|segment]] have which records, and this run reproduces its gaps. The figure counts each record separately: four [[acks|acknowledgement]] make it durable. Here, [[protection group (PG)|PG]] 2 has LSNs 1001, 1003, and 1005, which are 100, 102, and 104 in the figure. Nodes A2 and B2 never receive 1003, and B1 and C1 never receive 1005.',
+      intro: {
+        headline:
+          'Figure 3 of SIGMOD 2018 shows which [[segments|segment]] have which records, and this run reproduces its gaps.',
+        detail:
+          'The figure counts each record separately: four [[acks|acknowledgement]] make it durable.',
+        more: 'Here, [[protection group (PG)|PG]] 2 has LSNs 1001, 1003, and 1005, which are 100, 102, and 104 in the figure. Nodes A2 and B2 never receive 1003, and B1 and C1 never receive 1005.',
+      },
       view: 'log',
       focus: ['group:2'],
       prediction: {
@@ -75,11 +80,15 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
           },
         ],
       },
-      action: { label: 'Run the simulation', autoplay: true },
+      action: { label: 'Run the simulation' },
       until: { noted: { type: 'commit-returned', lsn: FIGURE_RECORD_104_LSN } },
-      hint: 'Press Space, or step with the period key (.), until LSN 1005 is durable.',
-      outcome:
-        'LSN 1005 got its fourth ack, so it became PG 2’s [[protection group complete LSN (PGCL)|PGCL]], the point up to which the group counts as durable. The commit returned after {waited}. The paper reads its figure the same way, giving a PGCL of 104 (§2.3). But two of those four segments, on A2 and B2, hold the record after a gap.',
+      outcome: {
+        headline:
+          'LSN 1005 got its fourth ack, so it became PG 2’s [[protection group complete LSN (PGCL)|PGCL]], the point up to which the group counts as durable.',
+        detail:
+          'The commit returned after {waited}. The paper reads its figure the same way, giving a PGCL of 104 (§2.3).',
+        more: 'But two of those four segments, on A2 and B2, hold the record after a gap.',
+      },
       placeholders: {
         waited: {
           of: { type: 'commit-returned', lsn: FIGURE_RECORD_104_LSN },
@@ -98,19 +107,23 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
     {
       id: 'lost',
       title: 'Recover using SCLs',
-      intro:
-        'Now the writer and nodes A1, A2, and C2 crash. Three segments of PG 2 remain, which is enough for [[crash recovery|recovery]]. In this run, recovery asks each for its [[segment complete LSN (SCL)|SCL]] and takes the highest. So commits counted individual records, but recovery counts only gap-free logs. Are the two rules compatible?',
+      intro: {
+        headline: 'Now the writer and nodes A1, A2, and C2 crash.',
+        detail: 'Three segments of PG 2 remain, which is enough for [[crash recovery|recovery]].',
+        more: 'In this run, recovery asks each for its [[segment complete LSN (SCL)|SCL]] and takes the highest. So commits counted individual records, but recovery counts only gap-free logs. Are the two rules compatible?',
+      },
       view: 'log',
       focus: ['group:2', 'node:B2'],
       action: {
         label: 'Kill all four, then restart the writer',
         acts: crashAndRestartWriter,
-        autoplay: true,
       },
       until: { violated: 'I13' },
-      hint: 'Kill W, A1, A2, and C2 by pressing X on each. Then restart W.',
-      outcome:
-        'No. B1 and C1 reported an SCL of 1003, and B2 reported 1001. B2 does hold 1005, after its gap, but recovery did not ask about that and truncated the record. A client had already been told “committed”. The checker reports a violation of [[invariant]] I13: acknowledged commits must survive recovery.',
+      outcome: {
+        headline: 'No.',
+        detail: 'B1 and C1 reported an SCL of 1003, and B2 reported 1001.',
+        more: 'B2 does hold 1005, after its gap, but recovery did not ask about that and truncated the record. A client had already been told “committed”. The checker reports a violation of [[invariant]] I13: acknowledged commits must survive recovery.',
+      },
       claims: [
         { noted: { type: 'recovery-points', annulled: 1 } },
         { noted: { type: 'recovery-answered', segment: '2/c', scl: 1003 } },
@@ -123,12 +136,16 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
     {
       id: 'text',
       title: 'The rule as defined',
-      intro:
-        'The paper’s text defines a different rule: the [[PGCL]] is the highest LSN that the [[SCLs|SCL]] of four segments have reached. This run has the same records and gaps, but uses that rule. Will the commit at LSN 1005 return?',
+      intro: {
+        headline:
+          'The paper’s text defines a different rule: the [[PGCL]] is the highest LSN that the [[SCLs|SCL]] of four segments have reached.',
+        detail: 'This run has the same records and gaps, but uses that rule.',
+        more: 'Will the commit at LSN 1005 return?',
+      },
       view: 'log',
       focus: ['group:2'],
       opening: figure3Opening([], 0.8),
-      action: { label: 'Run the figure’s writes again', autoplay: true },
+      action: { label: 'Run the figure’s writes again' },
       until: {
         all: [
           { noted: { type: 'pgcl', group: 2, to: 1003 } },
@@ -137,9 +154,11 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
           { check: 'clock', atLeastUs: 16_000 },
         ],
       },
-      hint: 'Press Space, or step with the period key (.), until no messages are in flight.',
-      outcome:
-        'No. Four segments have LSN 1005, but its commit waits for gossip to fill a gap. PG 2’s PGCL is 1003, and the [[volume complete LSN (VCL)|VCL]] is 1004. In the figure’s numbering these are 102 and 103, whereas the paper gives 104 for both.',
+      outcome: {
+        headline: 'No.',
+        detail: 'Four segments have LSN 1005, but its commit waits for gossip to fill a gap.',
+        more: 'PG 2’s PGCL is 1003, and the [[volume complete LSN (VCL)|VCL]] is 1004. In the figure’s numbering these are 102 and 103, whereas the paper gives 104 for both.',
+      },
       claims: [
         { noted: { type: 'vcl', to: 1004 } },
         { not: { noted: { type: 'commit-returned', lsn: FIGURE_RECORD_104_LSN } } },
@@ -151,19 +170,25 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
     {
       id: 'kept',
       title: 'The same crash',
-      intro:
-        'Now the same nodes crash. Any three of the six segments include one of the four that were complete, so the highest [[SCL]] reported is never below an acknowledged commit. Redoscope’s recovery also merges the individual records that the three segments hold, which can only preserve more of the log.',
+      intro: {
+        headline: 'Now the same nodes crash.',
+        detail:
+          'Any three of the six segments include one of the four that were complete, so the highest [[SCL]] reported is never below an acknowledged commit.',
+        more: 'Redoscope’s recovery also merges the individual records that the three segments hold, which can only preserve more of the log.',
+      },
       view: 'log',
       focus: ['group:2'],
       action: {
         label: 'Kill all four, then restart the writer',
         acts: crashAndRestartWriter,
-        autoplay: true,
       },
       until: { noted: { type: 'recovery-points' } },
-      hint: 'Kill W, A1, A2, and C2 by pressing X on each. Then restart W.',
-      outcome:
-        'No acknowledged commit is lost. Recovery even keeps LSN 1005, because together the three segments have every record up to it. It waits for a fourth segment before opening the volume. An unacknowledged commit may survive a crash; an acknowledged commit must.',
+      outcome: {
+        headline: 'No acknowledged commit is lost.',
+        detail:
+          'Recovery even keeps LSN 1005, because together the three segments have every record up to it.',
+        more: 'It waits for a fourth segment before opening the volume. An unacknowledged commit may survive a crash; an acknowledged commit must.',
+      },
       claims: [
         { not: { violated: 'I13' } },
         { noted: { type: 'recovery-points', vdl: FIGURE_RECORD_104_LSN, annulled: 0 } },

@@ -58,15 +58,20 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
     {
       id: 'write',
       title: 'Four segments have the row',
-      intro:
-        'The network is partitioned. The writer can reach nodes A1, A2, B1, and C2. Nodes B2 and C1 are on the other side, along with the spare node C3. Four of six [[segments|segment]] are still a [[write quorum]], and a row is on its way to them.',
+      intro: {
+        headline: 'The network is partitioned.',
+        detail: 'The writer can reach nodes A1, A2, B1, and C2.',
+        more: 'Nodes B2 and C1 are on the other side, along with the spare node C3. Four of six [[segments|segment]] are still a [[write quorum]], and a row is on its way to them.',
+      },
       view: 'cluster',
       focus: ['group:0', 'node:B2', 'node:C1'],
-      action: { label: 'Run the simulation', autoplay: true },
+      action: { label: 'Run the simulation' },
       until: { noted: { type: 'commit-returned' } },
-      hint: 'Press Space.',
-      outcome:
-        'The commit returned after {waited}, with four acks. Nodes B2 and C1 did not receive the row, and cannot get it while the network is partitioned.',
+      outcome: {
+        headline: 'The commit returned after {waited}, with four acks.',
+        detail:
+          'Nodes B2 and C1 did not receive the row, and cannot get it while the network is partitioned.',
+      },
       placeholders: {
         waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
       },
@@ -81,8 +86,12 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
     {
       id: 'join',
       title: 'A new segment joins',
-      intro:
-        'The segment on C2 is marked suspect, and a new one on C3 will replace it. During such a change, the paper’s [[quorum set]] for reads is three of the old six or three of the new six (SIGMOD 2018, §4.1). In this run, recovery takes that literally: the new segment counts toward a [[read quorum]] immediately.',
+      intro: {
+        headline: 'The segment on C2 is marked suspect, and a new one on C3 will replace it.',
+        detail:
+          'During such a change, the paper’s [[quorum set]] for reads is three of the old six or three of the new six (SIGMOD 2018, §4.1).',
+        more: 'In this run, recovery takes that literally: the new segment counts toward a [[read quorum]] immediately.',
+      },
       view: 'cluster',
       focus: ['node:C3', 'node:C2', 'group:0'],
       prediction: {
@@ -106,16 +115,20 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
           },
         ],
       },
-      action: { label: 'Replace the segment on C2', acts: [replaceSegment], autoplay: true },
+      action: { label: 'Replace the segment on C2', acts: [replaceSegment] },
       until: {
         all: [
           { violated: 'I29' },
           { noted: { type: 'segment-state', segment: NEW_SEGMENT, state: 'complete' } },
         ],
       },
-      hint: 'Select node C2, press M for its actions, and choose “Replace C2 (repair)”. Then let the simulation run until the copy finishes.',
-      outcome:
-        'The checker immediately reported a violation of [[invariant]] I29: an empty segment counted toward a read quorum. The new segment then copied its data from B2, a peer on its own side of the partition. B2 does not have the row, so neither does the new segment.',
+      outcome: {
+        headline:
+          'The checker immediately reported a violation of [[invariant]] I29: an empty segment counted toward a read quorum.',
+        detail:
+          'The new segment then copied its data from B2, a peer on its own side of the partition.',
+        more: 'B2 does not have the row, so neither does the new segment.',
+      },
       claims: [
         { noted: { type: 'hydrated', segment: NEW_SEGMENT, scl: 0 } },
         { noted: { type: 'copied', segment: NEW_SEGMENT, source: '0/d' } },
@@ -126,15 +139,20 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
     {
       id: 'miss',
       title: 'A read quorum without the row',
-      intro:
-        'Now the writer and all four nodes that have the row lose power. Then the network is reconnected and the writer restarts. Only B2, C1, and C3 can reply. That is two of the old six segments, but three of the new six.',
+      intro: {
+        headline: 'Now the writer and all four nodes that have the row lose power.',
+        detail: 'Then the network is reconnected and the writer restarts.',
+        more: 'Only B2, C1, and C3 can reply. That is two of the old six segments, but three of the new six.',
+      },
       view: 'cluster',
       focus: ['node:B2', 'node:C1', 'node:C3'],
-      action: { label: 'Kill the writer’s side', acts: crashWriterSideAndRecover, autoplay: true },
+      action: { label: 'Kill the writer’s side', acts: crashWriterSideAndRecover },
       until: { violated: 'I13' },
-      hint: 'Click “Show me”. It kills the writer’s side, reconnects the network, and restarts W all at once.',
-      outcome:
-        'B2, C1, and C3 replied, which is a [[read quorum]] by the paper’s definition. None of them has the row, so recovery truncated the log before it. An acknowledged commit is lost (invariant I13), even though the four nodes that have it are only down, not destroyed.',
+      outcome: {
+        headline: 'B2, C1, and C3 replied, which is a [[read quorum]] by the paper’s definition.',
+        detail: 'None of them has the row, so recovery truncated the log before it.',
+        more: 'An acknowledged commit is lost (invariant I13), even though the four nodes that have it are only down, not destroyed.',
+      },
       claims: [
         { noted: { type: 'recovery-answered', segment: NEW_SEGMENT, hasReadQuorum: true } },
         { noted: { type: 'recovery-points', vdl: 1000 } },
@@ -145,8 +163,12 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
     {
       id: 'wait',
       title: 'Wait instead',
-      intro:
-        'Here is the same run with the rule from chapter 10. The new segment counts only after [[hydration]], once it has everything that was durable when it joined. The row has been written, the replacement has started, and the power has failed. Now [[crash recovery|recovery]] queries the segments.',
+      intro: {
+        headline: 'Here is the same run with the rule from chapter 10.',
+        detail:
+          'The new segment counts only after [[hydration]], once it has everything that was durable when it joined.',
+        more: 'The row has been written, the replacement has started, and the power has failed. Now [[crash recovery|recovery]] queries the segments.',
+      },
       view: 'cluster',
       focus: ['node:B2', 'node:C1', 'node:C3'],
       opening: partitionedOpening(
@@ -158,11 +180,14 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
         ],
         321,
       ),
-      action: { label: 'Run recovery', autoplay: true },
+      action: { label: 'Run recovery' },
       until: { noted: { type: 'recovery-answered', answers: 3 } },
-      hint: 'Press Space and wait until three segments have replied.',
-      outcome:
-        'The same three segments replied, but the new one is not fully hydrated, so only two count. Recovery waits. The price is that the database cannot accept writes for now. In return, nothing is lost.',
+      outcome: {
+        headline:
+          'The same three segments replied, but the new one is not fully hydrated, so only two count.',
+        detail: 'Recovery waits.',
+        more: 'The price is that the database cannot accept writes for now. In return, nothing is lost.',
+      },
       claims: [
         { noted: { type: 'recovery-answered', segment: NEW_SEGMENT, hasReadQuorum: false } },
         { check: 'instance', id: 'W', is: 'recovering' },
@@ -175,14 +200,15 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
     {
       id: 'kept',
       title: 'One of the four is enough',
-      intro:
-        'Restart node A1, one of the four that have the row. Its reply completes a [[read quorum]]: three of the old six.',
+      intro: {
+        headline: 'Restart node A1, one of the four that have the row.',
+        detail: 'Its reply completes a [[read quorum]]: three of the old six.',
+      },
       view: 'cluster',
       focus: ['node:A1', 'node:C3'],
       action: {
         label: 'Restart A1',
         acts: [{ op: 'restore', target: 'A1' }],
-        autoplay: true,
       },
       until: {
         all: [
@@ -190,9 +216,11 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
           { noted: { type: 'hydrated', segment: NEW_SEGMENT } },
         ],
       },
-      hint: 'Select node A1 and press X, then let the simulation run.',
-      outcome:
-        'Recovery found the row and kept it. [[Gossip|gossip]] also delivered it to the new segment, which is now hydrated and counts toward quorums. Every acknowledged commit survived, and no invariant was violated.',
+      outcome: {
+        headline:
+          'Recovery found the row and kept it. [[Gossip|gossip]] also delivered it to the new segment, which is now hydrated and counts toward quorums.',
+        detail: 'Every acknowledged commit survived, and no invariant was violated.',
+      },
       claims: [
         { noted: { type: 'recovery-points', vdl: 1003 } },
         { noted: { type: 'hydrated', segment: NEW_SEGMENT, scl: 1003 } },

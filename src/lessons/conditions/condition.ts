@@ -91,8 +91,7 @@ type InstanceRoleOrState =
 
 /**
  * A condition that a step waits for or claims. Conditions on notes consider only the notes emitted
- * since the step began, and state conditions test the current instant. `selected` tests the UI
- * rather than the run.
+ * since the step began, and state conditions test the current instant.
  */
 export type StoryCondition =
   | StateCondition
@@ -116,11 +115,6 @@ export type StoryCondition =
   | { readonly subset: NotePattern; readonly among: NotePattern; readonly maxPermille: number }
   /** True if the checker has reported a violation of the invariant with this ID. */
   | { readonly violated: string }
-  /**
-   * True if the user has selected at least `distinct` different entities of these kinds since the
-   * step began.
-   */
-  | { readonly selected: readonly string[]; readonly distinct: number }
   | { readonly all: readonly StoryCondition[] }
   | { readonly any: readonly StoryCondition[] }
   | { readonly not: StoryCondition };

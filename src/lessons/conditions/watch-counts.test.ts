@@ -34,7 +34,6 @@ it('limits the fraction of notes that match a subset pattern', () => {
     maxPermille: 10,
   };
   const world = createWorld(idleClusterOpening().run);
-  const context = { selected: [], violated: [] };
   const holdsWithSlowCommits = (slow: number): boolean => {
     const notes = Array.from({ length: 200 }, (_, i) => commitReturnedNote(i < slow ? 9_000 : 900));
     const event = { ...world.step(), notes };
@@ -42,7 +41,7 @@ it('limits the fraction of notes that match a subset pattern', () => {
       createPatternWatch(collectNotePatterns([fewSlowCommits])),
       event as Parameters<typeof advancePatternWatch>[1],
     );
-    return evaluateCondition(fewSlowCommits, watch, buildClusterView(world), context);
+    return evaluateCondition(fewSlowCommits, watch, buildClusterView(world));
   };
   expect(holdsWithSlowCommits(2)).toBe(true);
   expect(holdsWithSlowCommits(3)).toBe(false);

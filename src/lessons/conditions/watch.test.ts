@@ -12,7 +12,6 @@ import {
 } from './watch.ts';
 
 const view = buildClusterView(createWorld(idleClusterOpening().run));
-const emptyContext = { selected: [], violated: [] };
 const returned = { type: 'commit-returned' } as const;
 
 /** Returns a stub event that contains only one commit note. */
@@ -53,7 +52,6 @@ it('compares a quantile with its limit, and is false when no note has matched', 
       { quantile: 0.5, of: returned, field: 'waitedUs', atMostUs },
       watchAfterCommits(waits),
       view,
-      emptyContext,
     );
   expect(within(20, [10, 20, 30])).toBe(true);
   expect(within(19, [10, 20, 30])).toBe(false);

@@ -14,17 +14,6 @@ import { evaluateStateCondition } from './state-condition.ts';
 /** The maximum number of notes kept per pattern for computing quantiles. */
 const MAX_RECENT_NOTES = 1_000;
 
-/** The state of the UI and of the invariant checker during the current step. */
-export interface ConditionContext {
-  /**
-   * The distinct entities that the user has selected since the step began, each as a kind and an
-   * ID, such as `node:B2`.
-   */
-  readonly selected: readonly string[];
-  /** The IDs of the invariants violated in the displayed run. */
-  readonly violated: readonly string[];
-}
-
 /** The notes that have matched a pattern so far: their count, and the first and last of them. */
 export interface PatternMatches {
   readonly pattern: NotePattern;
@@ -117,9 +106,10 @@ export function evaluateCondition(
   condition: StoryCondition,
   watch: PatternWatch,
   view: ViewOrGetter,
-  context: ConditionContext,
+  violatedInvariants: readonly string[] = [],
 ): boolean {
-  const test = (part: StoryCondition): boolean => evaluateCondition(part, watch, view, context);
+  const test = (part: StoryCondition): boolean =>
+    evaluateCondition(part, watch, view, violatedInvariants);
   if ('check' in condition) return evaluateStateCondition(condition, resolveView(view));
   if ('elapsedUs' in condition)
     return elapsedSinceFirstMatchUs(watch, condition.since, view) >= condition.elapsedUs;
@@ -130,9 +120,7 @@ export function evaluateCondition(
       matchCount(watch, condition.subset) * 1_000 <=
       matchCount(watch, condition.among) * condition.maxPermille
     );
-  if ('violated' in condition) return context.violated.includes(condition.violated);
-  if ('selected' in condition)
-    return countSelected(condition.selected, context) >= condition.distinct;
+  if ('violated' in condition) return violatedInvariants.includes(condition.violated);
   if ('not' in condition) return !test(condition.not);
   return 'all' in condition ? condition.all.every(test) : condition.any.some(test);
 }
@@ -177,9 +165,6 @@ function elapsedSinceFirstMatchUs(
   const matches = watch.find(({ pattern }) => pattern === since);
   return matches?.first ? resolveView(view).timeUs - matches.firstUs : -1;
 }
-
-const countSelected = (kinds: readonly string[], { selected }: ConditionContext): number =>
-  selected.filter((name) => kinds.includes(name.slice(0, name.indexOf(':')))).length;
 
 /** Returns the patterns that must be watched to evaluate the conditions. */
 export const collectNotePatterns = (

@@ -5,10 +5,10 @@
 import { formatCount } from '../../text/format.ts';
 import { PRACTICE_QUESTIONS } from '../practice/titles.ts';
 import {
+  type LessonName,
   PRACTICE_NAMES,
   type PracticeName,
   type QuestionName,
-  type QuestionScreenName,
   questionOf,
 } from '../questions/names.ts';
 
@@ -63,7 +63,7 @@ export const COURSE_UNITS: readonly CourseUnit[] = COURSE_PARTS.flatMap(({ units
 
 export const COURSE_TITLE = `Aurora’s storage in ${COURSE_UNITS.length} questions`;
 
-export const unitOf = (name: QuestionScreenName): CourseUnit | undefined =>
+export const unitOf = (name: LessonName): CourseUnit | undefined =>
   COURSE_UNITS.find(({ question }) => question === questionOf(name));
 
 export const practiceOf = ({ question }: CourseUnit): PracticeName | undefined =>

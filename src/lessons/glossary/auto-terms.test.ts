@@ -2,10 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { splitAtTerms } from '../../text/terms.ts';
 import { CHAPTERS } from '../chapters/chapters.ts';
 import { glossaryTermsUsedIn, parseProseWithAutoTerms } from './auto-terms.ts';
-import { prerequisiteTerms } from './chapter-terms.ts';
 import { GLOSSARY, type GlossaryEntry } from './glossary.ts';
 import { parseProse, proseToPlainText } from './prose.ts';
-import { markedTermsIn, stepTexts } from './step-texts.ts';
+import { paragraphsOf, stepTexts } from './step-texts.ts';
 
 const marked = (text: string, after?: string): readonly string[] =>
   parseProseWithAutoTerms(text, after).flatMap((piece) =>
@@ -49,28 +48,13 @@ describe('automatic term marking', () => {
   });
 });
 
-it('lists no prerequisite terms for the first chapter, and only earlier terms for a later one', () => {
-  expect(prerequisiteTerms(CHAPTERS[0]!, CHAPTERS)).toEqual([]);
-  const failover = prerequisiteTerms(CHAPTERS.find(({ id }) => id === 's12')!, CHAPTERS);
-  expect(failover).toEqual(expect.arrayContaining(['VDL', 'epoch', 'read quorum', 'segment']));
-  expect(failover).not.toContain('failover');
-  expect(failover).not.toContain('scrub');
-});
-
 // A reader can enter any chapter from its question.
 describe.each(CHAPTERS)('chapter $id', (chapter) => {
-  const texts = chapter.steps.flatMap(stepTexts);
-
-  it('lists or introduces every term that it uses', () => {
-    const defined = new Set([
-      ...prerequisiteTerms(chapter, CHAPTERS),
-      ...texts.flatMap(markedTermsIn),
-    ]);
-    expect(texts.flatMap(glossaryTermsUsedIn).filter((term) => !defined.has(term))).toEqual([]);
-  });
-
   it('links each term that captions recognize to the glossary, in every step that uses the term', () => {
-    for (const { intro, outcome } of chapter.steps) {
+    for (const step of chapter.steps) {
+      const [intro = '', outcome = ''] = [step.intro, step.outcome].map((text) =>
+        paragraphsOf(text).join(' '),
+      );
       const explained = [...glossaryTermsUsedIn(intro), ...glossaryTermsUsedIn(outcome)];
       const used = splitAtTerms(plain(`${intro} ${outcome}`)).flatMap(({ term }) => term ?? []);
       // "Membership epoch" and "geometry epoch" have their own entries, so they also count as

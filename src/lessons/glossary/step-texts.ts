@@ -1,20 +1,16 @@
-import type { StoryStep } from '../steps/step.ts';
+import type { StepText, StoryStep } from '../steps/step.ts';
 import { parseProse } from './prose.ts';
 
+export const paragraphsOf = ({ headline, detail, more }: StepText): readonly string[] =>
+  [headline, detail, more ?? ''].filter(Boolean);
+
 /** Returns the texts of a step in reading order, without its title. */
-export const stepTexts = ({
-  intro,
-  outcome,
-  hint,
-  prediction,
-  action,
-}: StoryStep): readonly string[] => [
-  intro,
+export const stepTexts = ({ intro, outcome, prediction, action }: StoryStep): readonly string[] => [
+  ...paragraphsOf(intro),
   ...(prediction ? [prediction.question] : []),
   ...(prediction?.choices.flatMap(({ text, feedback }) => [text, feedback]) ?? []),
   action.label,
-  hint,
-  outcome,
+  ...paragraphsOf(outcome),
 ];
 
 /** Returns the glossary terms that the author marked explicitly in a text. */

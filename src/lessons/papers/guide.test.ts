@@ -6,7 +6,6 @@ import { decodeLink } from '../../scenario/links/link.ts';
 import { findPresetRun, type PositionedRun } from '../../scenario/preset-run.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
-import { formatStepRef } from '../steps/step-ref.ts';
 import { RELATED_SYSTEM_COMPARISONS } from './comparisons.ts';
 import { PAPER_GUIDE } from './guide.ts';
 import { sectionAnchor } from './papers.ts';
@@ -62,10 +61,10 @@ describe('the paper guide', () => {
     const { store, player, questions } = (await createTestApp({ hash })).app;
     if ('question' in target) {
       await vi.waitUntil(() => target.question === 'copies' || questions.question, 30_000);
-      expect(store.getState()).toMatchObject({ isLanding: true, question: target.question });
+      expect(store.getState()).toMatchObject({ isLanding: true, lesson: target.question });
     } else if ('step' in target) {
-      const storyPosition = await vi.waitUntil(() => store.getState().story, 30_000);
-      expect(formatStepRef(storyPosition)).toBe(target.step);
+      await vi.waitUntil(() => questions.question, 30_000);
+      expect(store.getState().lesson).toBe(target.step);
     } else if ('lab' in target) {
       expect(store.getState()).toMatchObject({
         isLanding: false,

@@ -7,7 +7,6 @@ import { comparePositions, endOfInstant, type Position } from '../../sim/engine/
 import { hasReachedPosition } from '../conditions/has-reached.ts';
 import {
   advancePatternWatch,
-  type ConditionContext,
   collectNotePatterns,
   createPatternWatch,
   evaluateCondition,
@@ -33,12 +32,6 @@ export interface PuzzleVerdict {
 }
 
 type Incremental<T> = Generator<void, T, void>;
-
-/**
- * A verdict depends only on the run, so conditions are evaluated with an empty selection and no
- * invariant violations.
- */
-const EMPTY_CONTEXT: ConditionContext = { selected: [], violated: [] };
 
 /**
  * The simulated time between evaluations of the goal and rules. Every event's notes are matched,
@@ -95,11 +88,9 @@ function* simulateUntilVerdict(
   const world = createWorld(run);
   const checkVerdict = (): PuzzleVerdict | null => {
     const view = buildClusterView(world);
-    const rule = neverRules.find(({ never }) =>
-      evaluateCondition(never, watch, view, EMPTY_CONTEXT),
-    );
+    const rule = neverRules.find(({ never }) => evaluateCondition(never, watch, view));
     if (rule) return { solvedAt: null, violation: createViolation(rule, world.position) };
-    return evaluateCondition(solvedWhen, watch, view, EMPTY_CONTEXT)
+    return evaluateCondition(solvedWhen, watch, view)
       ? { solvedAt: world.position, violation: null }
       : null;
   };

@@ -1,9 +1,9 @@
 import type { Run } from '../../scenario/run.ts';
-import { isIncidentName, type QuestionScreenName } from './names.ts';
+import { isIncidentName, isStepName, type LessonName, lessonKindOf } from './names.ts';
 import type { Question } from './question.ts';
 
 /** Each question is imported on demand, when it is opened or prefetched. */
-const QUESTION_LOADERS: Partial<Record<QuestionScreenName, () => Promise<Question>>> = {
+const QUESTION_LOADERS: Partial<Record<LessonName, () => Promise<Question>>> = {
   quorum: async () => (await import('./quorum/quorum.ts')).quorumQuestion,
   reader: async () => (await import('./reader/reader.ts')).replicaLagQuestion,
   own: async () => (await import('./own/own.ts')).sandboxQuestion,
@@ -21,24 +21,28 @@ const QUESTION_LOADERS: Partial<Record<QuestionScreenName, () => Promise<Questio
 
 const importIncidents = () => import('./incident/load-incident.ts');
 const importDrill = () => import('./incident/drill-question.ts');
+const importStep = async (name: LessonName) =>
+  lessonKindOf(name) === 'puzzle'
+    ? (await import('./puzzle/puzzle-question.ts')).findPuzzleQuestion
+    : (await import('./chapter/load-step.ts')).findStepQuestion;
 
 /** Loads the code that `loadQuestion` needs, without creating the question. */
-export async function prefetchQuestion(name: QuestionScreenName, hasRun: boolean): Promise<void> {
+export async function prefetchQuestion(name: LessonName, hasRun: boolean): Promise<void> {
   if (isIncidentName(name)) await importIncidents();
+  else if (isStepName(name)) await importStep(name);
   else if (name === 'drill' && hasRun) await importDrill();
   else await QUESTION_LOADERS[name]?.();
 }
 
 /**
  * Loads the question called `name`. Returns null for screens that are implemented elsewhere
- * (`copies`, `answers`, `incidents` and the drill's report). `linkedRun` is the run of the link that
+ * (`copies`, `answers`, `incidents` and the drill's report), and for an unknown step or
+ * puzzle. `linkedRun` is the run of the link that
  * named the question, if any. A drill is played only if its link supplies a deployment and a fault.
  */
-export async function loadQuestion(
-  name: QuestionScreenName,
-  linkedRun?: Run,
-): Promise<Question | null> {
+export async function loadQuestion(name: LessonName, linkedRun?: Run): Promise<Question | null> {
   if (isIncidentName(name)) return (await importIncidents()).createIncidentQuestion(name);
+  if (isStepName(name)) return (await importStep(name))(name);
   if (name === 'drill' && linkedRun?.scenario.config.deployment && linkedRun.interventions[0])
     return (await importDrill()).createDrillQuestion(linkedRun);
   return (await QUESTION_LOADERS[name]?.()) ?? null;

@@ -1,4 +1,5 @@
 import { INCIDENT_NAMES, type IncidentName } from '../incidents/names.ts';
+import type { StepName } from '../steps/step-ref.ts';
 
 /** The names of the twelve questions as they appear in URLs, in display order. */
 const QUESTION_NAMES = [
@@ -25,17 +26,18 @@ export const isPracticeName = (name: unknown): name is PracticeName =>
 export type OperationsScreenName = 'incidents' | IncidentName | 'drill';
 
 /**
- * A screen that `#q=` can name. The question sequence consists of the twelve questions, the summary
+ * A screen that `#q=` can name, a chapter's step or a puzzle. The question sequence consists of the twelve questions, the summary
  * of all answers (`answers`), and the sandbox (`own`). The screens for operators are not part of it.
  */
-export type QuestionScreenName =
+export type LessonName =
   | QuestionName
   | 'quorum'
   | 'answers'
   | 'own'
   | 'course'
   | PracticeName
-  | OperationsScreenName;
+  | OperationsScreenName
+  | StepName;
 
 export const isIncidentName = (name: unknown): name is IncidentName =>
   INCIDENT_NAMES.some((each) => each === name);
@@ -43,27 +45,49 @@ export const isIncidentName = (name: unknown): name is IncidentName =>
 export const isOperationsScreen = (name: unknown): name is OperationsScreenName =>
   name === 'incidents' || name === 'drill' || isIncidentName(name);
 
-const SCREEN_ORDER: readonly QuestionScreenName[] = [...QUESTION_NAMES, 'answers', 'own'];
+/** Links and stored progress name a puzzle as a step of this chapter. */
+const PUZZLES_CHAPTER_ID = 's15';
+export const PUZZLE_PREFIX = `${PUZZLES_CHAPTER_ID}.` as const;
+
+export const isStepName = (name: string): name is StepName => /^s\d/.test(name);
+
+export const LESSON_KINDS = [
+  ...(['first', 'question', 'chapter', 'puzzle', 'practice', 'answers'] as const),
+  ...(['incidents', 'incident', 'drill'] as const),
+] as const;
+
+export type LessonKind = (typeof LESSON_KINDS)[number];
+
+export function lessonKindOf(name: LessonName): LessonKind {
+  if (isStepName(name)) return name.startsWith(PUZZLES_CHAPTER_ID) ? 'puzzle' : 'chapter';
+  // The course covers a screen. Without one, that is the first screen.
+  if (name === 'copies' || name === 'course') return 'first';
+  if (name === 'answers' || name === 'incidents' || name === 'drill') return name;
+  if (isPracticeName(name)) return 'practice';
+  return isIncidentName(name) ? 'incident' : 'question';
+}
+
+const SCREEN_ORDER: readonly LessonName[] = [...QUESTION_NAMES, 'answers', 'own'];
 
 /** The first screen (`copies`) asks nothing, so question 1 has a second screen for its lesson. */
-export const lessonScreenOf = (name: QuestionScreenName): QuestionScreenName =>
+export const lessonScreenOf = (name: LessonName): LessonName =>
   name === 'copies' ? 'quorum' : name;
 
 /** The inverse of `lessonScreenOf`. */
-export const questionOf = (name: QuestionScreenName): QuestionScreenName =>
-  name === 'quorum' ? 'copies' : name;
+export const questionOf = (name: LessonName): LessonName => (name === 'quorum' ? 'copies' : name);
 
 /** Returns the question's 1-based number, or null if the screen is not a question. */
-export function questionNumber(name: QuestionScreenName): number | null {
+export function questionNumber(name: LessonName): number | null {
   const number = SCREEN_ORDER.indexOf(questionOf(name)) + 1;
   return number === 0 || number > QUESTION_NAMES.length ? null : number;
 }
 
 /** Returns the URL fragment that opens a screen from its start. */
-export const questionFragment = (name: QuestionScreenName): string => `#q=${name}`;
+export const questionFragment = (name: LessonName): string =>
+  `#${isStepName(name) ? 'ch' : 'q'}=${name}`;
 
 /** Parses a screen name or a question number. Returns null if `text` is neither. */
-export const parseQuestionScreenName = (text: unknown): QuestionScreenName | null =>
+export const parseLessonName = (text: unknown): LessonName | null =>
   SCREEN_ORDER.find((name) => name === text || `${questionNumber(name) ?? ''}` === text) ??
   (text === 'course' || text === 'quorum' || isOperationsScreen(text) || isPracticeName(text)
     ? text
@@ -73,8 +97,7 @@ export const parseQuestionScreenName = (text: unknown): QuestionScreenName | nul
  * Returns the next screen if `direction` is 1, or the previous one if it is -1. Returns null at
  * either end of the sequence.
  */
-export const adjacentQuestionScreen = (
-  name: QuestionScreenName,
-  direction: 1 | -1,
-): QuestionScreenName | null =>
-  SCREEN_ORDER.map(lessonScreenOf)[SCREEN_ORDER.indexOf(questionOf(name)) + direction] ?? null;
+export const adjacentQuestionScreen = (name: LessonName, direction: 1 | -1): LessonName | null => {
+  const index = SCREEN_ORDER.indexOf(questionOf(name));
+  return (index >= 0 && SCREEN_ORDER.map(lessonScreenOf)[index + direction]) || null;
+};

@@ -1,4 +1,4 @@
-import type { QuestionName, QuestionScreenName } from './names.ts';
+import type { LessonName, QuestionName } from './names.ts';
 import { questionOf } from './names.ts';
 
 interface QuestionSummary {
@@ -73,11 +73,11 @@ export const QUESTION_SUMMARIES: readonly QuestionSummary[] = [
 
 const EXTRA_SCREEN_TITLES = { answers: 'All 12 answers', own: 'Try your own' } as const;
 
-const findSummary = (name: QuestionScreenName): QuestionSummary | undefined =>
+const findSummary = (name: LessonName): QuestionSummary | undefined =>
   QUESTION_SUMMARIES.find((each) => each.name === questionOf(name));
 
 /** Returns the title used to label links to a screen. */
-export const questionScreenTitle = (name: QuestionScreenName): string =>
+export const questionScreenTitle = (name: LessonName): string =>
   name === 'answers' || name === 'own'
     ? EXTRA_SCREEN_TITLES[name]
     : (findSummary(name)?.question ?? '');

@@ -6,7 +6,8 @@
  *
  * Each question lives in its own subfolder and is imported on demand by `load.ts`. `names.ts` and
  * `question-text.ts` hold the order, titles, and short answers. The other files in this folder are
- * shared captions, acts, and renderers.
+ * shared captions, acts, and renderers. `chapter/`, `puzzle/` and `incident/` present those lessons as
+ * questions, so that one player runs them all.
  */
 
 import type { Opened } from '../../analysis/cluster-model/options.ts';
@@ -26,8 +27,12 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
-import type { Micros } from '../../sim/engine/time.ts';
+import type { Micros, Position } from '../../sim/engine/time.ts';
+import type { TextPiece } from '../../text/terms.ts';
+import type { TermKey } from '../glossary/glossary.ts';
 import type { WriteMoment } from '../stepping/step-moment.ts';
+import type { StoryStep } from '../steps/step.ts';
+import type { StepName } from '../steps/step-ref.ts';
 
 /** Specifies when automatic playback pauses. */
 export interface PauseCondition {
@@ -67,6 +72,10 @@ export interface QuestionAction extends LessonAction {
   /** Applies the acts at the current step of the user's write or, without acts, takes the next step. */
   readonly isWriteStep?: true;
   readonly opensRun?: QuestionOpening;
+  /** Opens a chapter's step or a puzzle from its start. */
+  readonly opensLesson?: StepName;
+  /** Changes the question's slider steps, and nothing else. */
+  readonly sliderSteps?: readonly number[];
   readonly until?: PauseCondition;
 }
 
@@ -92,6 +101,8 @@ export interface CaptionText {
   readonly headline: string;
   /** One line of explanation, shown below the headline. */
   readonly detail: string;
+  /** Paragraphs of further detail and sources, shown on request. */
+  readonly more?: readonly string[];
 }
 
 /** The text and controls that a question shows for one moment of its run. */
@@ -99,6 +110,8 @@ export interface QuestionCaption extends CaptionText {
   /** Other explanations of the same moment, which the reader steps through first. */
   readonly leadIn?: readonly CaptionText[];
   readonly action?: QuestionAction;
+  /** Less prominent actions, such as asking for a hint. */
+  readonly otherActions?: readonly QuestionAction[];
   readonly inputs?: readonly QuestionInput[];
   /** The assumptions and sources behind the caption's numbers, shown on request. */
   readonly assumptions?: string;
@@ -114,6 +127,7 @@ export interface QuestionCaption extends CaptionText {
 /** The state of a run at one simulated instant, as passed to captions and renderers. */
 export interface QuestionMoment {
   readonly run: Run;
+  readonly position: Position;
   readonly view: ClusterView;
   /** The most recently written protection group. */
   readonly group: GroupView;
@@ -133,6 +147,12 @@ export interface QuestionMoment {
   readonly sliderSteps: readonly number[];
   /** Iterates over past simulation events, newest first. */
   eventsNewestFirst(): Iterable<AuroraEvent>;
+  /** Returns the events from one position to another, both included, oldest first. */
+  eventsBetween(from: Position, to: Position): readonly AuroraEvent[];
+  /** Returns the IDs of the invariants that the checker has found violated. It lags behind the playhead. */
+  violatedInvariants(): readonly string[];
+  /** Runs a long task for this run and position. Returns undefined until it has finished. */
+  computeInBackground<T>(start: () => Generator<void, T, void>): T | undefined;
   /** Calls `read` with the current simulation state, for data that `view` does not include. */
   inspect<T>(read: (world: World) => T): T;
 }
@@ -149,6 +169,8 @@ export interface Prediction {
   readonly prompt: CaptionText;
   /** Links store the index of a choice, so the order must not change. */
   readonly choices: readonly string[];
+  /** Says for each choice why it is right, or why it only seems so. */
+  readonly explanations?: readonly string[];
   /** The components to outline in the picture while the prompt is shown. */
   readonly outlines?: readonly Outline[];
   /** The kills and restarts that the question suggests, in order. Any other is the reader's own. */
@@ -164,9 +186,32 @@ export interface Prediction {
   observe(notes: readonly TimedNote[], moment: QuestionMoment): string | null;
 }
 
+/** A step's place in its chapter. A puzzle is a chapter of one step. */
+export interface ChapterPlace {
+  readonly id: string;
+  readonly title: string;
+  readonly step: StepName;
+  readonly steps: readonly { readonly name: StepName; readonly title: string }[];
+  readonly presenterNotes?: string;
+}
+
+/** A workbench view that takes the place of the cluster picture. */
+interface QuestionView {
+  readonly tab: StoryStep['view'];
+  readonly group: number | 'all' | null;
+  /** The entity to select, in the format of links. */
+  readonly selection: string | undefined;
+}
+
 /** A question's run, captions, and picture. */
 export interface Question {
   readonly prediction?: Prediction;
+  /** If set, the reader steps through the question even though it asks for no prediction. */
+  readonly isGuided?: true;
+  readonly chapter?: ChapterPlace;
+  readonly view?: QuestionView;
+  /** Finds the glossary terms in a caption, for a question that has more than the usual ones. */
+  readonly splitAtTerms?: (text: string, seen: Set<string>) => readonly TextPiece<TermKey>[];
   /** Skips to the part of the question that its practice problems build on. */
   readonly workedExample?: QuestionAction;
   /** If set, the question follows the user's write step by step, and a kill does not advance time. */

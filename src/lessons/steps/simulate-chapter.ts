@@ -7,7 +7,6 @@ import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { hasReachedPosition } from '../conditions/has-reached.ts';
 import {
   advancePatternWatch,
-  type ConditionContext,
   collectNotePatterns,
   createPatternWatch,
   evaluateCondition,
@@ -42,7 +41,7 @@ export type InvariantObserverFactory = (world: World) => InvariantObserver;
 
 const NO_OBSERVER: InvariantObserverFactory = () => ({ see: () => undefined, violated: [] });
 
-/** Simulates every step of a chapter in order, as if the user clicked "Show me" on each. */
+/** Simulates every step of a chapter in order, as if the user pressed each one's button. */
 export function simulateChapter(
   chapter: Chapter,
   createObserver: InvariantObserverFactory = NO_OBSERVER,
@@ -60,7 +59,7 @@ export function simulateChapter(
 /** Creates a watch for every note pattern in a step's stop condition, claims and placeholders. */
 export const createStepWatch = (step: StoryStep): PatternWatch =>
   createPatternWatch([
-    ...collectNotePatterns([step.until, ...step.claims]),
+    ...collectNotePatterns([step.until ?? [], step.claims].flat()),
     ...placeholderPatterns(step),
   ]);
 
@@ -80,15 +79,11 @@ function simulateStep(
   };
   while (!hasReachedPosition(world, start.at)) next();
   let watch = createStepWatch(step);
-  const isDone = (): boolean => {
-    const { violated } = observer;
-    const context: ConditionContext = { selected: action.selects ?? [], violated };
-    return evaluateCondition(until, watch, () => buildClusterView(world), context);
-  };
+  const isDone = (): boolean =>
+    !until || evaluateCondition(until, watch, () => buildClusterView(world), observer.violated);
   const actCount = action.acts?.length ?? 0;
-  const maxEvents = action.autoplay ? MAX_EVENTS_PER_STEP : actCount;
   let done = actCount === 0 && isDone();
-  for (let events = 1; !done && events <= maxEvents; events++) {
+  for (let events = 1; !done && events <= MAX_EVENTS_PER_STEP; events++) {
     const event = next();
     if (event === null) break;
     watch = advancePatternWatch(watch, event);

@@ -22,11 +22,10 @@ function simulateSingleStep(
   const step: StoryStep = {
     id: 'one',
     title: '',
-    intro: '',
+    intro: { headline: '', detail: '' },
     view: 'cluster',
     focus: [],
-    hint: '',
-    outcome: '',
+    outcome: { headline: '', detail: '' },
     claims: [],
     presenterNotes: '',
     ...changes,
@@ -45,7 +44,7 @@ function simulateSingleStep(
 
 const commitReturned: NotePattern = { type: 'commit-returned' };
 const commitQueued: NotePattern = { type: 'commit-queued' };
-const write = { label: '', acts: [insertOrder(7, 'tea')], autoplay: true };
+const write = { label: '', acts: [insertOrder(7, 'tea')] };
 
 it('a step can wait for a given time to elapse after a note', () => {
   const later: StoryCondition = { since: commitReturned, elapsedUs: millis(5) };
@@ -53,10 +52,9 @@ it('a step can wait for a given time to elapse after a note', () => {
   expect(done).toBe(true);
   const [firstMatch] = watch;
   expect(end.at.timeUs - firstMatch!.firstUs).toBeGreaterThanOrEqual(millis(5));
-  const context = { selected: [], violated: [] };
-  expect(
-    evaluateCondition({ since: commitReturned, elapsedUs: millis(500) }, [], view, context),
-  ).toBe(false);
+  expect(evaluateCondition({ since: commitReturned, elapsedUs: millis(500) }, [], view)).toBe(
+    false,
+  );
 });
 
 it('a duration placeholder has no value until its end note is seen', () => {
@@ -76,7 +74,6 @@ it('a duration placeholder has no value until its end note is seen', () => {
 it('a write needs a quorum in both the old and the new membership while a segment is being replaced', () => {
   const action = {
     label: '',
-    autoplay: true,
     acts: [{ op: 'replace', target: '0/d', reason: 'hot' } as const],
   };
   const { watch, view } = simulateSingleStep({
@@ -84,10 +81,7 @@ it('a write needs a quorum in both the old and the new membership while a segmen
     until: { check: 'write sets', group: 0, count: 2 },
   });
   expect(view.groups[0]?.write).toHaveProperty('and.length', 2);
-  const context = { selected: [], violated: [] };
-  expect(evaluateCondition({ check: 'write sets', group: 1, count: 1 }, watch, view, context)).toBe(
-    true,
-  );
+  expect(evaluateCondition({ check: 'write sets', group: 1, count: 1 }, watch, view)).toBe(true);
 });
 
 it('a transaction counts as open if it has written but not committed', () => {
@@ -101,8 +95,7 @@ it('a transaction counts as open if it has written but not committed', () => {
     simulateSingleStep({ action: uncommittedWrite, until: { all: [replied, open] } }).done,
   ).toBe(true);
   const committed = simulateSingleStep({ action: write, until: { noted: commitReturned } });
-  const context = { selected: [], violated: [] };
-  expect(evaluateCondition(open, committed.watch, committed.view, context)).toBe(false);
+  expect(evaluateCondition(open, committed.watch, committed.view)).toBe(false);
 });
 
 it('a failover counts as in progress from the first missed heartbeat', () => {
@@ -117,12 +110,11 @@ it('a failover counts as in progress from the first missed heartbeat', () => {
 
 it('transactions interrupted by a crash are undone only after the volume opens', () => {
   const undone: StoryCondition = { check: 'undone', instance: 'W' };
-  const context = { selected: [], violated: [] };
   const isUndoneAfter = (id: string): boolean => {
     const { watch, view } = simulateChapter(CRASH_RECOVERY_CHAPTER).find(
       ({ step }) => step.id === id,
     )!;
-    return evaluateCondition(undone, watch, view, context);
+    return evaluateCondition(undone, watch, view);
   };
   expect(isUndoneAfter('cut')).toBe(false);
   expect(isUndoneAfter('undo')).toBe(true);

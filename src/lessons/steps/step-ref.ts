@@ -5,6 +5,9 @@ export interface StoryStepRef {
   readonly step: string;
 }
 
+/** A step's name in links and settings, such as `s05.count`. A chapter's own ID names its first step. */
+export type StepName = `s${number}${string}`;
+
 /**
  * Parses a step reference such as `s05.count` or `s05`, as stored in links and settings. Returns
  * null for any other input.
@@ -16,5 +19,5 @@ export function parseStepRef(text: unknown): StoryStepRef | null {
 }
 
 /** Formats a step reference. This is the inverse of `parseStepRef`. */
-export const formatStepRef = ({ chapter, step }: StoryStepRef): string =>
-  step ? `${chapter}.${step}` : chapter;
+export const formatStepRef = ({ chapter, step }: StoryStepRef): StepName =>
+  (step ? `${chapter}.${step}` : chapter) as StepName;

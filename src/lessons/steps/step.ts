@@ -1,11 +1,12 @@
 /**
- * The data model of the guided story. A `Chapter` answers one question in a sequence of steps. Each
+ * The data model of the chapters. A `Chapter` answers one question in a sequence of steps. Each
  * `StoryStep` applies an action to a run, plays until a condition holds, and explains the outcome
  * using values from that run.
  *
  * `simulate-chapter.ts` runs a chapter headlessly, `step-range.ts` looks up where each step starts
  * and ends, `placeholders.ts` fills in the values, and `step-ref.ts` identifies steps in links.
  */
+import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
 import type { LessonAction } from '../../scenario/acts/lesson-action.ts';
 import type { PositionedRun } from '../../scenario/preset-run.ts';
 import type { NotePattern, StoryCondition } from '../conditions/condition.ts';
@@ -32,20 +33,20 @@ export interface PredictionQuiz {
   }[];
 }
 
-export const predictionFeedback = ({
-  correct,
-  feedback,
-}: PredictionQuiz['choices'][number]): string =>
-  `Your prediction was ${correct ? 'right' : 'wrong'}. ${feedback}`;
-
-/**
- * The action that a step asks the user to perform. The "Show me" button performs it automatically.
- */
+/** The action behind a step's button. */
 interface StepAction extends LessonAction {
-  /** The entities to select or show, for a step that asks the user to inspect something. */
+  /** The entities to select, in a step that shows a workbench view. */
   readonly selects?: readonly (EntityKey | `record:${string}`)[];
-  /** If true, the run plays until the step's condition holds. Otherwise it stays paused. */
-  readonly autoplay: boolean;
+}
+
+/** One screen of a step. */
+export interface StepText {
+  /** One short sentence. */
+  readonly headline: string;
+  /** A line or two. */
+  readonly detail: string;
+  /** Further detail and the sources, which the reader opens with a click. */
+  readonly more?: string;
 }
 
 /** A value taken from the run and substituted for `{name}` in a step's text. */
@@ -77,22 +78,21 @@ export interface StoryStep {
   /** A lowercase ID, unique within the chapter. Links name it: see `removed-steps.ts`. */
   readonly id: string;
   readonly title: string;
-  /** The text shown before the action. At most 75 words. */
-  readonly intro: string;
+  /** The text shown before the action. */
+  readonly intro: StepText;
   readonly view: StoryView;
-  /** The entities to highlight in the picture during this step. */
+  /** The entities that the step is about. The picture follows their protection group. */
   readonly focus: readonly EntityKey[];
-  /** The storage node to draw opened, and the first and last of its eight steps to label. */
-  readonly opens?: { readonly id: string; readonly step: number; readonly lastStep?: number };
+  /** What the cluster picture opens, labels, highlights or hides. */
+  readonly picture?: ClusterOptions;
   /** Where the step starts. Defaults to where the previous step ended. */
   readonly opening?: PositionedRun;
   readonly prediction?: PredictionQuiz;
   readonly action: StepAction;
-  readonly until: StoryCondition;
-  /** Shown if the user has not completed the step after a while. */
-  readonly hint: string;
-  /** The explanation shown once the step is complete. At most 75 words. */
-  readonly outcome: string;
+  /** When the step is complete. Without it, time stands still and the outcome follows the introduction. */
+  readonly until?: StoryCondition;
+  /** The explanation shown once the step is complete. */
+  readonly outcome: StepText;
   readonly placeholders?: Readonly<Record<string, TextPlaceholder>>;
   /**
    * The claims that the step's text makes about the run. Tests check that each one holds at the end

@@ -5,7 +5,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { loadQuestion } from '../../lessons/questions/load.ts';
-import { adjacentQuestionScreen, type QuestionScreenName } from '../../lessons/questions/names.ts';
+import { adjacentQuestionScreen, type LessonName } from '../../lessons/questions/names.ts';
 import { BASE_CONFIG } from '../../scenario/demonstrations/base-config.ts';
 import { PRESETS } from '../../scenario/presets.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
@@ -23,7 +23,7 @@ const EXHAUSTIVE_US = millis(Number(process.env['COMMIT_STALLS_MS'] ?? 0));
 
 const configs = new Map(PRESETS.map(({ id, config }) => [id, config]));
 for (
-  let name: QuestionScreenName | null = 'copies';
+  let name: LessonName | null = 'copies';
   name !== null;
   name = adjacentQuestionScreen(name, 1)
 ) {

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { createTestApp } from '../../app/app.testkit.ts';
-import { focusedGroupOfStep } from '../../app/story/step-setup.ts';
+import { FrameReader, NO_CHOICES } from '../../app/frames/frame-reader.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import { simulateChapter } from '../../lessons/steps/simulate-chapter.ts';
+import { focusedGroupOfStep } from '../../lessons/steps/step-setup.ts';
 import { findPresetRun } from '../../scenario/preset-run.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
-import { FrameReader, NO_CHOICES } from '../workbench/painting/frame-reader.ts';
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six'];
 

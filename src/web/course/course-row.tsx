@@ -1,4 +1,4 @@
-import { courseRow, type Lesson, nextQuestion } from '../../app/course/course-rows.ts';
+import { type CourseLink, courseRow, nextQuestion } from '../../app/course/course-rows.ts';
 import { isRowExpanded, toggleRow } from '../../lessons/course/expanded-rows.ts';
 import { type CourseUnit, countLessons } from '../../lessons/course/outline.ts';
 import { questionNumber } from '../../lessons/questions/names.ts';
@@ -78,7 +78,7 @@ export function CourseRow({ unit }: { readonly unit: CourseUnit }) {
 
 interface LessonsProps {
   readonly kind: string;
-  readonly lessons: readonly Lesson[];
+  readonly lessons: readonly CourseLink[];
 }
 
 const Lessons = ({ kind, lessons }: LessonsProps) =>

@@ -1,9 +1,9 @@
 import type { ComponentProps, MouseEvent } from 'react';
-import type { Lesson } from '../../app/course/course-rows.ts';
+import type { CourseLink } from '../../app/course/course-rows.ts';
 import { hasBrowserModifier } from '../kit/modifiers.ts';
 
 interface LessonLinkProps extends ComponentProps<'a'> {
-  readonly lesson: Omit<Lesson, 'isFinished'>;
+  readonly lesson: Omit<CourseLink, 'isFinished'>;
 }
 
 /** A plain click resumes the lesson where the reader left it, which its URL would not. */

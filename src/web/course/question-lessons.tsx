@@ -1,10 +1,10 @@
 import { countLessons, practiceOf, unitOf } from '../../lessons/course/outline.ts';
-import { type QuestionScreenName, questionNumber } from '../../lessons/questions/names.ts';
+import { type LessonName, questionNumber } from '../../lessons/questions/names.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import styles from '../landing/landing.module.css';
 
 /** Offers an answered question's chapters, puzzles and practice. */
-export function QuestionLessons({ name }: { readonly name: QuestionScreenName }) {
+export function QuestionLessons({ name }: { readonly name: LessonName }) {
   const { questions, store, practice: controller } = usePage();
   const unit = unitOf(name);
   if (!unit) return null;

@@ -30,8 +30,8 @@ function rememberWatchLink({ target }: MouseEvent): void {
 }
 
 function findReport({ player, questions, store }: AppServices): Report | null {
-  const { question, sliderSteps } = store.getState();
-  if (question !== 'drill' || questions.question !== null) return null;
+  const { lesson, sliderSteps } = store.getState();
+  if (lesson !== 'drill' || questions.question !== null) return null;
   const topology = player.run().scenario.config.deployment?.instances;
   return topology ? reports.find(topology, sliderSteps) : null;
 }

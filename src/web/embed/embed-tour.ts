@@ -21,7 +21,7 @@ const HOME_ROUTE: RunRoute = { ...LANDING_ROUTE, run: createHomeRun(), at: HOME_
 /** Returns the moment's route if the small player can show it. */
 function playableRoute(place: TourPlace): RunRoute | null {
   const route = momentRouteOf(place);
-  if (route.kind === 'question' && route.question === 'copies')
+  if (route.kind === 'lesson' && route.screen.lesson === 'copies')
     return route.isHome ? HOME_ROUTE : LANDING_ROUTE;
   if (route.kind !== 'run' || route.ui['zoom'] || route.course) return null;
   return deepEqual(route.screen, FIRST_SCREEN) ? route : null;

@@ -14,9 +14,8 @@ export async function openSample(
   fix: Fix,
   tool: string,
 ): Promise<void> {
-  const isCurrent = store.getState().beginLoad();
-  const question = await questions.load(name);
-  if (!(question instanceof IncidentQuestion && isCurrent())) return;
+  const question = await store.getState().load(questions.load(name));
+  if (!(question instanceof IncidentQuestion)) return;
   useChosenTool.setState({ tool });
   void questions.start(name, question, true);
   const opensRun = question.openingWith(fix, questions.moment());

@@ -11,6 +11,7 @@ import { useAppState } from '../kit/hooks/page.ts';
 import { Icon } from '../screen/icon.tsx';
 import { ScreenFooter } from '../screen/screen-frame.tsx';
 import { useFocusFallback } from '../screen/use-focus-fallback.ts';
+import { useSteps } from '../screen/use-steps.ts';
 import { CodeDialog, CodePanel } from './code-panel.tsx';
 import { EvidenceButtons, EvidenceDialog } from './evidence-dialog.tsx';
 import styles from './incident.module.css';
@@ -43,7 +44,8 @@ function Incident(props: NonNullable<ReturnType<typeof readIncident>>) {
   const { question, attempts, isPlayed, isResolved } = props;
   const { fixes, evidence, run } = question.replay;
   const controls = useIncidentControls();
-  const name = useAppState((state) => state.question);
+  useSteps({ next: () => controls.step(1), previous: () => controls.step(-1) });
+  const name = useAppState((state) => state.lesson);
   const sliderSteps = useAppState((state) => state.sliderSteps);
   const footer = useRef<HTMLElement>(null);
   const frame = useFocusFallback<HTMLDivElement>(footer);
@@ -129,7 +131,7 @@ function FixButton({ fix, isTried, onTry }: { fix: Fix; isTried: boolean; onTry(
 }
 
 function NextLink({ isPrimary }: { readonly isPrimary: boolean }) {
-  const name = useAppState((state) => state.question);
+  const name = useAppState((state) => state.lesson);
   const next = isIncidentName(name) && INCIDENT_NAMES[INCIDENT_NAMES.indexOf(name) + 1];
   return (
     <LargeLink isPrimary={isPrimary} href={questionFragment(next || 'drill')}>

@@ -9,7 +9,7 @@ interface TermTextProps {
   /** An earlier line of the same caption. Its terms are not marked again. */
   readonly precedingText?: string;
   /** Finds the terms, for a screen that has more than the usual ones. */
-  readonly split?: (text: string, seen: Set<string>) => readonly TextPiece<TermKey>[];
+  readonly split?: ((text: string, seen: Set<string>) => readonly TextPiece<TermKey>[]) | undefined;
 }
 
 /** Renders text in which the first occurrence of each glossary term opens its definition. */

@@ -2,7 +2,6 @@ import type { AppState } from '../../app/store/app-store.ts';
 import type { PageDisplayOptions } from './landing-page.ts';
 
 export const displayOptionsOf = (state: AppState): PageDisplayOptions => ({
-  isReadingStory: state.story !== null,
   isPresenting: state.presenting,
   group: state.focusPinned && state.focusGroup !== 'all' ? state.focusGroup : null,
   opened: state.opened,

@@ -27,7 +27,6 @@ import {
   layoutPage,
   type PageLayout,
   type PageMargins,
-  storyMargins,
   withStatusOnly,
 } from './page-layout.ts';
 import { createScreenPicture } from './picture.ts';
@@ -57,17 +56,12 @@ export interface PageShell {
 
 /** Display options that the rest of the app sets on the landing page. */
 export interface PageDisplayOptions {
-  /** True while the guided story is shown on the landing page. */
-  readonly isReadingStory: boolean;
   /** True in presentation mode, which magnifies the page for an audience. */
   readonly isPresenting: boolean;
   /** The protection group to show, or null for the most recently written one. */
   readonly group: GroupId | null;
   readonly opened: OpenedValue;
 }
-
-/** The ID of the element into which the guided story's text is rendered. */
-export const STORY_PANEL_ID = 'stage-story';
 
 const TOUCH_MEDIA_QUERY = matchMedia('(hover: none)');
 
@@ -82,8 +76,6 @@ export class LandingPage {
   readonly #captionBox = new CaptionBox();
   readonly #bar: LandingPlaybackBar;
   readonly #quorumSelect: QuorumSelect;
-  /** An empty panel that the app fills with the guided story. */
-  readonly #story = createElement('section', styles['story']);
   readonly #presenter: LandingPresenter;
   readonly #marks: TimelineMarks;
   readonly #fastForward: AutoFastForward;
@@ -116,8 +108,6 @@ export class LandingPage {
     });
     stage.classList.add(styles['stage'] ?? '');
     stage.setAttribute('aria-labelledby', 'headline');
-    this.#story.id = STORY_PANEL_ID;
-    this.#story.hidden = true;
     // These IDs are the targets of the keyboard shortcuts that move between regions. The workbench
     // uses the same ones.
     const regions = { header, stage, playback: this.#bar.root };
@@ -130,27 +120,18 @@ export class LandingPage {
       openMenu,
       reducedMotion: () => playerHandle.reducedMotion(),
     });
-    stage.append(this.#quorumSelect.root, this.#story, this.#captionBox.root);
+    stage.append(this.#quorumSelect.root, this.#captionBox.root);
     this.#picture = createScreenPicture(this.host.viewport.measure);
     this.#layout = this.#computeLayout();
   }
 
-  /**
-   * Applies display options. While the story is shown, its text replaces the caption and gets more
-   * space.
-   */
-  setDisplayOptions({ isReadingStory, isPresenting, group, opened }: PageDisplayOptions): void {
+  setDisplayOptions({ isPresenting, group, opened }: PageDisplayOptions): void {
     this.opened.show(opened);
     const { root } = this;
     const isUnchanged =
-      isPresenting === root.hasAttribute('data-presenting') &&
-      isReadingStory === root.hasAttribute('data-reading') &&
-      group === this.#group;
+      isPresenting === root.hasAttribute('data-presenting') && group === this.#group;
     if (isUnchanged) return;
     root.toggleAttribute('data-presenting', isPresenting);
-    root.toggleAttribute('data-reading', isReadingStory);
-    this.#captionBox.root.hidden = isReadingStory;
-    this.#story.hidden = !isReadingStory;
     this.#group = group;
     this.#applyLayout();
   }
@@ -177,7 +158,7 @@ export class LandingPage {
   }
 
   #computeLayout(): PageLayout {
-    const { margins = this.#story.hidden ? captionMargins : storyMargins } = this.#shell;
+    const { margins = captionMargins } = this.#shell;
     // The picture fits its area, so it is not magnified again by the style sheet's scaling.
     const isHall = this.root.hasAttribute('data-presenting');
     const canvas = { ...this.host.viewport, isHall };
@@ -191,7 +172,6 @@ export class LandingPage {
     this.root.toggleAttribute('data-narrow', isNarrow);
     this.root.toggleAttribute('data-short', isShort);
     this.#captionBox.root.style.insetBlockStart = `${captionY}px`;
-    this.#story.style.insetBlockStart = `${captionY}px`;
     this.host.setVisibleRange(Math.floor(this.#layout.viewport.area.y), captionY);
     const isTouch = TOUCH_MEDIA_QUERY.matches;
     this.#presenter.setOptions({ group: this.#group, isNarrow, isTouch });
@@ -239,14 +219,10 @@ export class LandingPage {
 
   /**
    * True if the page can advance to the second question: the user has seen writes stop, and is
-   * neither reading the story nor stepping through a write.
+   * not stepping through a write.
    */
   isReadyToAdvance(): boolean {
-    return (
-      this.#hasSeenWritesStop &&
-      this.#story.hidden === true &&
-      !this.#playerHandle.stepper.isActive()
-    );
+    return this.#hasSeenWritesStop && !this.#playerHandle.stepper.isActive();
   }
 
   /** Takes one step. Returns false if the user is not stepping. */

@@ -22,19 +22,12 @@ const NARROW_PX = 600;
 const SHORT_PX = 520;
 /** Six rows need this height. In a smaller frame, the caption gives way. */
 const MIN_PICTURE_PX = 110;
-/** The story's text needs this much more of the page's height than a caption. */
-const STORY_HEIGHT_RATIO = 0.2;
 
 /** Leaves space for the longest caption, so that the picture does not move when the text changes. */
 export const captionMargins: PageMargins = ({ widthPx, heightPx, isNarrow, isShort }) => {
   if (!isNarrow)
     return isShort ? { top: 48, bottom: 128 } : { top: 68, bottom: heightPx < 800 ? 168 : 192 };
   return { top: 56, bottom: widthPx > heightPx ? heightPx * 0.4 : heightPx < 700 ? 236 : 268 };
-};
-
-export const storyMargins: PageMargins = (size) => {
-  const { top, bottom } = captionMargins(size);
-  return { top, bottom: bottom + 20 + STORY_HEIGHT_RATIO * size.heightPx };
 };
 
 /** Leaves one line below the picture, or two on a phone. */

@@ -9,11 +9,10 @@ import { buttonClass } from '../screen/button-class.ts';
 import { Icon } from '../screen/icon.tsx';
 import { ScreenFrame, ScreenMain } from '../screen/screen-frame.tsx';
 import { useScreenExport } from '../screen/use-screen-export.ts';
+import { useSteps } from '../screen/use-steps.ts';
 import styles from './answers-screen.module.css';
-import { openAdjacent } from './navigation.ts';
 import { QuestionBar } from './question-bar.tsx';
 import questionStyles from './questions.module.css';
-import { usePresenterKeys } from './use-presenter-keys.ts';
 
 const TITLE = 'How Amazon Aurora stores your data';
 const ANSWERS = QUESTION_SUMMARIES.map(({ answer }) => answer);
@@ -31,9 +30,13 @@ export function AnswersScreen() {
   const showsAll = useAppState((state) => state.sliderSteps[0] === 1);
   const toggleAll = (): void => questions.setSlider(0, showsAll ? 0 : 1);
   const isFinished = QUESTION_SUMMARIES.every(({ name }) => seen.includes(name));
-  usePresenterKeys({
-    next: () => (!(showsAll || isFinished) ? toggleAll() : openAdjacent(questions, 'answers', 1)),
-    back: () => openAdjacent(questions, 'answers', -1),
+  useSteps({
+    next: () => {
+      if (showsAll || isFinished) return false;
+      toggleAll();
+      return true;
+    },
+    previous: () => false,
   });
   useScreenExport(() => ({ says: TITLE }));
   const address = `${location.host}${location.pathname}#q=1`;

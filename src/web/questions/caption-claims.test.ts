@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { openTestQuestion } from '../../app/questions/question-controller.testkit.ts';
 import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
-import type { QuestionScreenName } from '../../lessons/questions/names.ts';
+import type { LessonName } from '../../lessons/questions/names.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { findPictureMismatches } from './caption-claims/picture.testkit.ts';
@@ -17,7 +17,7 @@ import { LESSON_NAMES } from './steps/reader.testkit.ts';
 const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 2) }, (_, i) => i + 1);
 const RANDOM_STEPS = 7;
 const SUGGESTED_STEPS = 6;
-const SCREEN_NAMES: readonly QuestionScreenName[] = [...LESSON_NAMES, 'own'];
+const SCREEN_NAMES: readonly LessonName[] = [...LESSON_NAMES, 'own'];
 
 /** Returns a seeded generator of integers from 0 to `sides` - 1. */
 function createRng(seed: number) {
@@ -86,13 +86,13 @@ function playAndCheck(question: TestQuestion, appliedActions: readonly string[])
   expectCaptionHolds(question, appliedActions);
 }
 
-async function openWithSeed(name: QuestionScreenName, seed: number): Promise<TestQuestion> {
+async function openWithSeed(name: LessonName, seed: number): Promise<TestQuestion> {
   const question = await openTestQuestion(name);
   const { player, playUntilPaused } = question;
   player.open({ ...player.run(), seed }, player.position());
   await player.settled();
   playUntilPaused();
-  question.questions.resume({ kind: 'question', question: name }, question.questions.question);
+  question.questions.resume({ kind: 'question', lesson: name }, question.questions.question);
   expectCaptionHolds(question, []);
   return question;
 }

@@ -5,10 +5,10 @@ import { isNodeReachable } from '../../status/components/nodes.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { displayOptionsOf } from '../landing/display-options.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
+import { useSteps } from '../screen/use-steps.ts';
 import { usePreloadNext } from './navigation.ts';
 import { connectZoom } from './picture-zoom.ts';
 import { outgoingScene, setOutgoingScene } from './scene-handover.ts';
-import { usePresenterKeys } from './use-presenter-keys.ts';
 
 /** Question 1. It shows the small player, which may have been on screen before React loaded. */
 export function FirstScreen() {
@@ -19,15 +19,19 @@ export function FirstScreen() {
     const stage = root.querySelector('main');
     return stage ? connectZoom({ store, questions }, stage, host) : undefined;
   }, [landingPage, questions, store]);
-  usePresenterKeys({
+  useSteps({
     // Takes a step, or kills one more storage node until the question is answered.
     next: () => {
-      if (landingPage().step(1)) return;
+      if (landingPage().step(1)) return true;
       const node = player.view().hosts.find(isNodeReachable);
-      if (landingPage().isReadyToAdvance() || !node) void questions.open('write');
-      else player.executeAct({ op: 'crash', target: node.id });
+      if (landingPage().isReadyToAdvance() || !node) return false;
+      player.executeAct({ op: 'crash', target: node.id });
+      return true;
     },
-    back: () => landingPage().step(-1) || player.keepPlayingAcross(() => undoAndReturn(player)),
+    previous: () => {
+      if (!landingPage().step(-1)) player.keepPlayingAcross(() => undoAndReturn(player));
+      return true;
+    },
   });
   usePreloadNext('copies');
   useScreenExport(landingPage);
@@ -46,8 +50,7 @@ function useSmallPlayer(): void {
     page.host.animateFrom(outgoingScene());
     const unsubscribe = store.subscribe((state, before) => {
       // By the time this screen unmounts, the small player has drawn the next question's run.
-      if (state.question === 'write' && before.question !== 'write')
-        lastScene = page.host.shownScene();
+      if (state.lesson === 'write' && before.lesson !== 'write') lastScene = page.host.shownScene();
       page.setDisplayOptions(displayOptionsOf(state));
     });
     return () => {

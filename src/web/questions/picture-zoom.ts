@@ -27,7 +27,7 @@ export function connectZoom(
   };
   const close = (): boolean => follow(findZoomOutTarget(host.hitTargets()));
   // A chapter's text describes the cluster, so the picture must stay on it.
-  const canChangeLevel = (): boolean => store.getState().story === null;
+  const canChangeLevel = (): boolean => !questions.question?.chapter;
   const zoomIn = (at: Point | null): void => {
     const [targets, focused] = [host.hitTargets(), host.focusedTarget()];
     if (targets.some(isMagnifier)) follow(findZoomInTarget(targets, at, focused));

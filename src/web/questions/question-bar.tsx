@@ -1,10 +1,6 @@
 import { useMemo, useState } from 'react';
-import {
-  adjacentQuestionScreen,
-  type QuestionScreenName,
-  questionNumber,
-  questionOf,
-} from '../../lessons/questions/names.ts';
+import { type LessonName, questionNumber, questionOf } from '../../lessons/questions/names.ts';
+import type { ChapterPlace } from '../../lessons/questions/question.ts';
 import { QUESTION_SUMMARIES, questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import landingStyles from '../landing/landing.module.css';
@@ -18,25 +14,31 @@ import styles from './questions.module.css';
 const MIN_TIMELINE_EVENTS = 200;
 
 interface QuestionBarProps {
-  readonly name: QuestionScreenName;
+  readonly name: LessonName;
+  readonly chapter?: ChapterPlace | undefined;
   readonly isAnswered: boolean | undefined;
   readonly isWaiting?: boolean | undefined;
   /** The event count at which the timeline starts. Without it, the bar has no timeline. */
   readonly timelineStart?: number | undefined;
 }
 
-/** Leads to the previous and the next question. In the last screen, the sandbox, it skips ahead. */
+/** Leads to the previous and the next question, or step of a chapter. In the last screen, the sandbox, it skips ahead. */
 export function QuestionBar({
   name,
+  chapter,
   isAnswered = false,
   isWaiting,
   timelineStart,
 }: QuestionBarProps) {
   const { questions } = usePage();
-  const previous = adjacentQuestionScreen(name, -1);
-  const next = adjacentQuestionScreen(name, 1);
+  const previous = questions.adjacent(-1);
+  const next = questions.adjacent(1);
+  const titleOf = (lesson: LessonName): string =>
+    chapter?.steps.find((step) => step.name === lesson)?.title ?? questionScreenTitle(lesson);
+  const isLastStep = chapter?.steps.at(-1)?.name === name;
+  const nextLabel = isLastStep ? 'Back to the question' : next && titleOf(next);
   const advance = (): void => {
-    if (isWaiting !== false) void (next ? questions.open(next) : questions.skipToNextEvent());
+    if (isWaiting !== false) void (next ? questions.openAdjacent(1) : questions.skipToNextEvent());
   };
   return (
     <ScreenFooter className={styles['bar']} aria-label="Playback">
@@ -44,13 +46,13 @@ export function QuestionBar({
         <button
           type="button"
           className={buttonClass('line', landingStyles['round'], styles['back'])}
-          aria-label={`Back: ${questionScreenTitle(previous)}`}
-          onClick={() => void questions.open(previous)}
+          aria-label={`Back: ${titleOf(previous)}`}
+          onClick={() => void questions.openAdjacent(-1)}
         >
           <Icon name="back" />
         </button>
       ) : null}
-      <Progress name={name} timelineStart={timelineStart} />
+      <Progress name={name} chapter={chapter} timelineStart={timelineStart} />
       <button
         type="button"
         className={buttonClass(isWaiting || isAnswered ? 'filled' : 'line', styles['next'])}
@@ -58,15 +60,19 @@ export function QuestionBar({
         aria-disabled={isWaiting === false}
         onClick={advance}
       >
-        {next ? questionScreenTitle(next) : 'Skip to what happens next'}
+        {nextLabel ?? 'Skip to what happens next'}
         <Icon name="next" />
       </button>
     </ScreenFooter>
   );
 }
 
-/** One section for each question. The current question's section is its timeline. */
-function Progress({ name, timelineStart }: Pick<QuestionBarProps, 'name' | 'timelineStart'>) {
+/** One section for each question, or each step of a chapter. The current section is the timeline. */
+function Progress({
+  name,
+  chapter,
+  timelineStart,
+}: Pick<QuestionBarProps, 'name' | 'chapter' | 'timelineStart'>) {
   const { player } = usePage();
   const [clock, setClock] = useState<HTMLElement | null>(null);
   const timeline = useMemo(
@@ -74,11 +80,14 @@ function Progress({ name, timelineStart }: Pick<QuestionBarProps, 'name' | 'time
     [player, timelineStart],
   );
   const isSandbox = name === 'own';
-  const reached = questionNumber(name) ?? QUESTION_SUMMARIES.length;
+  const sections = chapter?.steps ?? (isSandbox ? [{ name }] : QUESTION_SUMMARIES);
+  const reached = chapter
+    ? sections.findIndex((section) => section.name === name)
+    : (questionNumber(name) ?? sections.length);
   return (
     <>
       <div className={styles['progress']}>
-        {(isSandbox ? [{ name }] : QUESTION_SUMMARIES).map((section, i) =>
+        {sections.map((section, i) =>
           section.name === questionOf(name) && timelineStart !== undefined ? (
             <span key={section.name} className={landingStyles['time']} data-is="current">
               <TimeSlider timeline={timeline} clock={clock} />

@@ -8,6 +8,7 @@ import { TermText } from '../kit/term-text.tsx';
 import landingStyles from '../landing/landing.module.css';
 import { buttonClass } from '../screen/button-class.ts';
 import { Icon } from '../screen/icon.tsx';
+import { CaptionDetails } from './caption-details.tsx';
 import styles from './questions.module.css';
 import { Choices, VerdictLine } from './steps/prediction.tsx';
 import { shownStep } from './steps/shown-step.ts';
@@ -20,7 +21,8 @@ interface ContentProps {
 /** The question's title, a headline, a detail line, and the inputs and buttons. */
 export function Caption({ content, topY }: ContentProps & { readonly topY: number | undefined }) {
   const { questions, headerActions } = usePage();
-  const { name, headline, detail, sliders } = content;
+  const { name, chapter, headline, detail, sliders } = content;
+  const split = questions.question?.splitAtTerms;
   return (
     <section
       className={styles['caption']}
@@ -34,8 +36,8 @@ export function Caption({ content, topY }: ContentProps & { readonly topY: numbe
           onClick={headerActions.openQuestions}
         >
           <Icon name="list" />
-          <b>{questionNumber(name)}</b>
-          <span>{questionScreenTitle(name)}</span>
+          {chapter ? null : <b>{questionNumber(name)}</b>}
+          <span>{chapter?.title ?? questionScreenTitle(name)}</span>
         </button>
         <VerdictLine verdict={content.verdict} />
       </div>
@@ -50,10 +52,10 @@ export function Caption({ content, topY }: ContentProps & { readonly topY: numbe
           data-outdated={content.isOutdated || undefined}
           data-initial-focus={!content.actionLabel || undefined}
         >
-          <TermText text={headline} />
+          <TermText text={headline} split={split} />
         </h2>
         <p className={styles['detail']}>
-          <TermText text={detail} precedingText={headline} />
+          <TermText text={detail} precedingText={headline} split={split} />
         </p>
       </div>
       <div className={styles['fields']}>
@@ -96,7 +98,7 @@ function useFocusOnFirstButton(content: QuestionContent) {
 
 function Actions({ content }: ContentProps) {
   const { questions } = usePage();
-  const { name, textField, actionLabel, canUndo, assumptions, isAnswered } = content;
+  const { name, textField, actionLabel, canUndo, isAnswered } = content;
   const form = useFocusOnFirstButton(content);
   const input = useRef<HTMLInputElement>(null);
   const submit = (event: FormEvent): void => {
@@ -127,7 +129,7 @@ function Actions({ content }: ContentProps) {
         <button
           type="submit"
           className={buttonClass(
-            isAnswered || content.isHeld ? 'line' : 'filled',
+            (isAnswered && !content.chapter) || content.isHeld ? 'line' : 'filled',
             styles['action'],
           )}
           data-is="action"
@@ -152,15 +154,17 @@ function Actions({ content }: ContentProps) {
           Undo
         </button>
       ) : null}
-      {assumptions ? (
-        <details
-          className={styles['assumptions']}
-          onBlur={({ currentTarget }) => currentTarget.removeAttribute('open')}
+      {content.otherLabels.map((label, i) => (
+        <button
+          key={label}
+          type="button"
+          className={landingStyles['link']}
+          onClick={() => void questions.guide.next(shownStep(questions).otherActions?.[i])}
         >
-          <summary className={landingStyles['link']}>Assumptions</summary>
-          <p>{assumptions}</p>
-        </details>
-      ) : null}
+          {label}
+        </button>
+      ))}
+      <CaptionDetails key={content.headline} content={content} />
       {isAnswered ? <QuestionLessons name={questionOf(name)} /> : null}
     </form>
   );

@@ -4,9 +4,10 @@
  * and the time slider follow the player directly.
  */
 
-import { useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
+import type { PictureHost } from '../../graphics/host/picture-host.ts';
+import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
 import { SQL_INPUT_PX } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
-import { questionOf } from '../../lessons/questions/names.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { ScreenFrame, ScreenMain } from '../screen/screen-frame.tsx';
 import { useScreenExport } from '../screen/use-screen-export.ts';
@@ -15,15 +16,15 @@ import { QuestionBar } from './question-bar.tsx';
 import { Caption } from './question-caption.tsx';
 import styles from './questions.module.css';
 import { SandboxSql } from './sandbox-sql.tsx';
-import { useStepKeys } from './steps/use-step-keys.ts';
 import { useQuestionContent } from './use-question-content.ts';
 import { useQuestionPicture } from './use-question-picture.ts';
 
 /** The gap between the sandbox's SQL input and the picture. */
 const SQL_GAP_PX = 12;
 
-export function QuestionScreen() {
-  const { store } = usePage();
+/** `view` takes the place of the question's picture. */
+export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
+  const { questions, store } = usePage();
   const isPresenting = useAppState((state) => state.presenting);
   const container = useRef<HTMLDivElement>(null);
   const { host, viewport, isSideways } = useQuestionPicture(container, isPresenting);
@@ -31,17 +32,8 @@ export function QuestionScreen() {
   const { name, isAnswered, startCount } = content;
   usePreloadNext(name);
   useEffect(() => {
-    if (isAnswered) store.getState().markQuestionSeen(questionOf(name));
-  }, [isAnswered, name, store]);
-  useStepKeys(name);
-  useScreenExport(() => ({
-    says: content.headline,
-    displayList: () => host?.displayList() ?? [],
-    snapshot: (theme) => {
-      const scene = host?.snapshot(theme);
-      return scene ? { ...scene, height: viewport.captionY } : null;
-    },
-  }));
+    if (isAnswered && name === store.getState().lesson) questions.markFinished();
+  }, [isAnswered, name, questions, store]);
   return (
     <ScreenFrame
       className={styles['page']}
@@ -50,17 +42,57 @@ export function QuestionScreen() {
       data-sideways={isSideways || undefined}
     >
       <ScreenMain>
-        <div ref={container} />
+        <div
+          ref={container}
+          className={view ? styles['covered'] : undefined}
+          inert={Boolean(view)}
+        />
+        {view ? (
+          <div
+            className={styles['view']}
+            data-lesson-view
+            style={{
+              top: viewport.top,
+              width: viewport.widthPx,
+              height: viewport.captionY - viewport.top,
+            }}
+          >
+            {view}
+          </div>
+        ) : (
+          <PictureExport host={host} says={content.headline} heightPx={viewport.captionY} />
+        )}
         {name === 'own' ? <SandboxSql bottomY={viewport.top + SQL_INPUT_PX - SQL_GAP_PX} /> : null}
         <Caption content={content} topY={isSideways ? undefined : viewport.captionY} />
       </ScreenMain>
       <QuestionBar
         name={name}
-        isAnswered={isAnswered}
+        chapter={content.chapter}
+        // Within a chapter, the caption's own button leads to the next step.
+        isAnswered={isAnswered && !(content.chapter && content.actionLabel)}
         isWaiting={content.isWaiting}
         // A question with sliders shows results that do not depend on time.
         timelineStart={content.sliders.length === 0 ? startCount : undefined}
       />
     </ScreenFrame>
   );
+}
+
+interface PictureExportProps {
+  readonly host: PictureHost<ClusterTarget> | undefined;
+  readonly says: string;
+  readonly heightPx: number;
+}
+
+/** Offers the picture to Share and to the console API. A view offers its own. */
+function PictureExport({ host, says, heightPx }: PictureExportProps) {
+  useScreenExport(() => ({
+    says,
+    displayList: () => host?.displayList() ?? [],
+    snapshot: (theme) => {
+      const scene = host?.snapshot(theme);
+      return scene ? { ...scene, height: heightPx } : null;
+    },
+  }));
+  return null;
 }

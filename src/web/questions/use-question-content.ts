@@ -1,5 +1,6 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import type { AppServices } from '../../app/app.ts';
+import { isLessonScreen } from '../../app/store/navigation/screen.ts';
 import { isOperationsScreen } from '../../lessons/questions/names.ts';
 import type { Question } from '../../lessons/questions/question.ts';
 import { usePage } from '../kit/hooks/page.ts';
@@ -15,7 +16,7 @@ export function watchQuestion(
   const notify = (): void => {
     const { screen } = store.getState();
     // The next screen's run opens before React unmounts this screen.
-    if (questions.question && screen.kind === 'question' && !isOperationsScreen(screen.question))
+    if (questions.question && isLessonScreen(screen) && !isOperationsScreen(screen.lesson))
       listener(questions.question);
   };
   notify();
@@ -25,12 +26,14 @@ export function watchQuestion(
   };
 }
 
-/** Leaves out the action itself, which can change while its label stays the same. */
+/** Leaves out the actions themselves, which can change while their labels stay the same. */
 function readContent({ player, questions, store }: Services) {
-  const { action, inputs = [], ...caption } = shownStep(questions);
+  const { action, otherActions = [], inputs = [], ...caption } = shownStep(questions);
   return {
     ...caption,
-    name: store.getState().question,
+    name: store.getState().lesson,
+    chapter: questions.question?.chapter,
+    otherLabels: otherActions.map(({ label }) => label),
     actionLabel: action?.label,
     sliders: inputs.filter((input) => input.kind === 'slider'),
     textField: inputs.find((input) => input.kind === 'text'),

@@ -3,20 +3,18 @@ import { ErrorBoundary } from 'react-error-boundary';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { useIdle } from '../kit/hooks/use-idle.ts';
 import { lazyComponent } from '../kit/lazy-component.tsx';
+import { LiveRegions } from '../notices/live-regions.tsx';
+import { Toasts } from '../notices/toasts.tsx';
 import { previewPlacementOf } from '../workbench/action-preview/use-action-preview.ts';
 import { ActiveDialog } from '../workbench/dialogs/dialogs.tsx';
 import { ScenarioDescription } from '../workbench/header/scenario-description.tsx';
-import { LiveRegions } from '../workbench/notices/live-regions.tsx';
-import { Toasts } from '../workbench/notices/toasts.tsx';
+import { useInlineUndoToast } from '../workbench/hooks/use-inline-undo-toast.ts';
 import { resolvePrintSheetReady } from '../workbench/print/sheet-ready.ts';
 import { ActionMenu } from '../workbench/stage/action-menu-loader.tsx';
 import { CourseLayer } from './course-layer.tsx';
 import { showLoadFailure } from './load-failure.ts';
 import { ActiveScreen } from './screens.tsx';
 
-const LandingStory = lazyComponent(
-  async () => (await import('../workbench/story/landing-story.tsx')).LandingStory,
-);
 const IdleTasks = lazyComponent(async () => (await import('./idle-tasks.tsx')).IdleTasks);
 const PreviewPopover = lazyComponent(
   async () => (await import('../workbench/action-preview/preview-popover.tsx')).PreviewPopover,
@@ -27,7 +25,7 @@ export function App() {
   const { api } = usePage();
   const hasLinkProblem = useAppState((state) => state.linkProblem !== null);
   const isLanding = useAppState((state) => state.isLanding);
-  const isStoryOpen = useAppState((state) => state.story !== null);
+  const inlineToast = useInlineUndoToast();
   // An invalid link shows an error page instead of the stage, so there is no first frame to wait
   // for.
   useEffect(() => {
@@ -41,7 +39,6 @@ export function App() {
       {isLanding ? (
         <ErrorBoundary fallback={null} onError={showLoadFailure}>
           <ActionMenu />
-          {isStoryOpen ? <LandingStory /> : null}
         </ErrorBoundary>
       ) : null}
       <CourseLayer />
@@ -49,7 +46,7 @@ export function App() {
       <ErrorBoundary fallback={null}>
         <PreviewPopoverHost />
       </ErrorBoundary>
-      <Toasts />
+      <Toasts inlineToast={inlineToast} />
       <LiveRegions />
       {idle ? (
         <ErrorBoundary fallback={null} onError={() => resolvePrintSheetReady(false)}>

@@ -5,7 +5,7 @@ import {
   registerServiceWorker,
   watchConnection,
   watchForNewBuild,
-} from '../workbench/offline/service-worker.ts';
+} from '../offline/service-worker.ts';
 import { PrintSheet } from '../workbench/print/print-sheet.tsx';
 import { loadScreen } from './screen-modules.ts';
 

@@ -31,7 +31,15 @@ export function createPageServices(
     landing ??= new LandingPage(document.body, app.playing, createPageShell(headerActions));
     return landing;
   };
-  return { ...app, headerActions, landingPage, viewExports: new ViewExportRegistry() };
+  const openFiles = async (files: readonly File[]): Promise<void> => {
+    // Wait for startup too, so that the file is opened after the link in the URL.
+    const [{ openUserFiles }] = await Promise.all([
+      import('../workbench/header/scenario-files.ts'),
+      started,
+    ]);
+    await openUserFiles(app, files);
+  };
+  return { ...app, headerActions, openFiles, landingPage, viewExports: new ViewExportRegistry() };
 }
 
 /** Replaces the poster with the open screen. The first screen does not wait for React. */

@@ -1,14 +1,10 @@
 import type { ComponentType } from 'react';
 import type { Screen } from '../../app/store/navigation/screen.ts';
-import {
-  isIncidentName,
-  isPracticeName,
-  type QuestionScreenName,
-} from '../../lessons/questions/names.ts';
 
 const LOADERS = {
   first: async () => (await import('../questions/first-screen.tsx')).FirstScreen,
   question: async () => (await import('../questions/question-screen.tsx')).QuestionScreen,
+  chapter: async () => (await import('./chapter-screen.tsx')).ChapterScreen,
   course: async () => (await import('../course/course-screen.tsx')).CourseScreen,
   answers: async () => (await import('../questions/answers-screen.tsx')).AnswersScreen,
   incidents: async () => (await import('../incidents/incident-list-screen.tsx')).IncidentListScreen,
@@ -16,7 +12,7 @@ const LOADERS = {
   drill: async () => (await import('../drill/drill-screen.tsx')).DrillScreen,
   practice: async () => (await import('../practice/practice-screen.tsx')).PracticeScreen,
   workbench: async () => (await import('../workbench/workbench-screen.tsx')).WorkbenchScreen,
-  linkProblem: async () => (await import('../workbench/notices/link-problem.tsx')).LinkErrorPage,
+  linkProblem: async () => (await import('../notices/link-problem.tsx')).LinkErrorPage,
 };
 
 /** Names the component that renders a screen. */
@@ -24,17 +20,10 @@ export type ScreenModule = keyof typeof LOADERS;
 
 /** `hasLesson` tells a drill that is played from its report, and a zoomed first screen from a plain one. */
 export function moduleOf(screen: Screen, hasLesson: boolean): ScreenModule {
-  if (screen.kind === 'linkProblem') return 'linkProblem';
-  if (screen.kind === 'chapter' && screen.isSimple) return 'first';
-  return screen.kind === 'question' ? questionModuleOf(screen.question, hasLesson) : 'workbench';
-}
-
-export function questionModuleOf(question: QuestionScreenName, hasLesson: boolean): ScreenModule {
-  if (question === 'copies') return hasLesson ? 'question' : 'first';
-  if (question === 'drill') return hasLesson ? 'incident' : 'drill';
-  if (question === 'course' || question === 'answers' || question === 'incidents') return question;
-  if (isPracticeName(question)) return 'practice';
-  return isIncidentName(question) ? 'incident' : 'question';
+  const { kind } = screen;
+  if (kind === 'first' && hasLesson) return 'question';
+  if (kind === 'drill' && hasLesson) return 'incident';
+  return kind === 'puzzle' ? 'chapter' : kind;
 }
 
 const components = new Map<ScreenModule, ComponentType>();

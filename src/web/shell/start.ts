@@ -13,6 +13,7 @@ import {
 import { APP_VERSION } from '../../app/console/version.ts';
 import { browserReplayWorker } from '../../app/experiments/threads.ts';
 import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/create-player.ts';
+import { lessonScreen } from '../../app/store/navigation/screen.ts';
 import type { UserSettings } from '../../app/store/storage.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { frontEndOf } from '../../app/url/fragment.ts';
@@ -22,14 +23,15 @@ import { focusAdjacentRegion, focusedEntity, focusWhenMounted } from '../kit/reg
 import type { HeaderActions } from '../landing/header.ts';
 import type { LandingApp } from '../landing/start.ts';
 import { installTermPopover } from '../landing/terms/term-popover.ts';
+import { reloadPage } from '../offline/reload-page.ts';
 import { listenForTypeAhead } from '../workbench/dialogs/palette/type-ahead.ts';
-import { reloadPage } from '../workbench/offline/reload-page.ts';
 import { printSheetReady } from '../workbench/print/sheet-ready.ts';
 import { listenForShortcuts } from './keyboard-shortcuts.ts';
+import { listenForLessonKeys } from './lesson-keys.ts';
 import { showLoadFailure } from './load-failure.ts';
 import { listenForLongPresses } from './long-presses.ts';
 import { createPageServices, showPage } from './page.ts';
-import { loadScreen, questionModuleOf } from './screen-modules.ts';
+import { loadScreen, moduleOf } from './screen-modules.ts';
 import { followTours } from './tour.ts';
 
 const PRINT_UNAVAILABLE_TEXT = 'Printing could not be loaded. Reload the page to print.';
@@ -62,7 +64,7 @@ export function startApp(root: HTMLElement, landing?: LandingApp): AppHandle {
       },
     },
     page: { print: () => void printPage(app), reload: () => void reloadPage() },
-    loadScreen: (name, hasLesson) => loadScreen(questionModuleOf(name, hasLesson)),
+    loadScreen: (name, hasLesson) => loadScreen(moduleOf(lessonScreen(name), hasLesson)),
     spawnWorker: browserReplayWorker(),
     target: window,
     version: APP_VERSION,
@@ -85,18 +87,11 @@ export function startApp(root: HTMLElement, landing?: LandingApp): AppHandle {
   addEventListener('storage', app.store.getState().reloadProgress);
   const started = app.start();
   const page = createPageServices(app, started, landing?.stage);
+  // A tour's keys take precedence over those of its lessons.
   followTours(page);
+  listenForLessonKeys(app);
   started.then(() => showPage(root, page, landing?.stage)).catch(showLoadFailure);
-  const openFiles = async (files: readonly File[]): Promise<void> => {
-    // Load the file reader on demand. Wait for startup too, so that the file is opened after the
-    // link in the URL.
-    const [{ openUserFiles }] = await Promise.all([
-      import('../workbench/header/scenario-files.ts'),
-      started,
-    ]);
-    await openUserFiles(app, files);
-  };
-  return { ...page.headerActions, openFiles };
+  return { ...page.headerActions, openFiles: page.openFiles };
 }
 
 /** Sends pasted AWS CLI output to the failover drill, so that no text field stores its identifiers. */

@@ -1,3 +1,4 @@
+import { stepLesson } from '../../app/lessons/tour-steps.ts';
 import { setText } from '../../graphics/host/dom.ts';
 import type { PageServices } from '../kit/hooks/page.ts';
 import { createTourLink, TourBar } from '../tours/tour-bar.ts';
@@ -6,7 +7,11 @@ import { listenForTourKeys } from '../tours/tour-keys.ts';
 /** Shows the tour bar whenever a tour is open. */
 export function followTours(page: PageServices): void {
   const { store, links, tourDraft } = page;
-  listenForTourKeys(links.tours, () => (store.getState().presenting ? 'hall' : 'page'));
+  listenForTourKeys(
+    links.tours,
+    () => (store.getState().presenting ? 'hall' : 'page'),
+    (direction) => stepLesson(links.tours, page.lessons, direction),
+  );
   addEventListener('storage', tourDraft.reload);
   const unsubscribe = links.tours.state.subscribe(() => {
     unsubscribe();
@@ -32,7 +37,7 @@ function mountTourBar(page: PageServices): void {
   const showsSmallPlayer = (): boolean => {
     const { screen, course } = store.getState();
     if (course !== null) return false;
-    return screen.kind === 'question' && screen.question === 'copies' && !questions.question;
+    return screen.kind === 'first' && !questions.question;
   };
   const bar = new TourBar({
     tours,

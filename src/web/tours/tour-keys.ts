@@ -13,10 +13,14 @@ const FIELDS = 'input, textarea, select, [role=slider]';
 /** A keyboard user moves within these by arrow keys. A presenter who has just clicked one does not. */
 const COMPOSITE_WIDGETS = '#stage *, #panel *, #course *, [role=tab], [role=separator]';
 
-/** Moves through an open tour by key. Call this before other key handlers are added, to precede them. */
+/**
+ * Moves through an open tour by key. Call this before other key handlers are added, to precede them.
+ * `stepLesson` returns true if the moment's lesson has taken a step instead.
+ */
 export function listenForTourKeys(
   tours: TourPlayer,
   layout: () => 'page' | 'hall' | 'embed',
+  stepLesson: (direction: 1 | -1) => boolean = () => false,
 ): void {
   let isTabbing = false;
   const directionOf = (key: string, target: Element): 1 | -1 | undefined => {
@@ -27,17 +31,22 @@ export function listenForTourKeys(
   };
   const activatesButton = (key: string, target: Element): boolean =>
     isTabbing && [' ', 'Enter'].includes(key) && target.matches('button, a');
+  const move = (direction: 1 | -1, event: KeyboardEvent): void => {
+    const hasStepped = !event.repeat && stepLesson(direction);
+    // Past either end of an embedded tour, the key belongs to the slide deck around it.
+    if (!hasStepped && layout() === 'embed' && !tours.canStep(direction)) return;
+    event.stopImmediatePropagation();
+    event.preventDefault();
+    if (!hasStepped && !event.repeat) tours.step(direction);
+  };
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, target, altKey, ctrlKey, metaKey, shiftKey } = event;
     isTabbing ||= ['Tab', 'F6'].includes(key);
     if (!tours.state.getState() || altKey || ctrlKey || metaKey || shiftKey) return;
     const direction = target instanceof Element && directionOf(key, target);
-    // Past either end of an embedded tour, the key belongs to the slide deck around it.
-    if (!direction || (layout() === 'embed' && !tours.canStep(direction))) return;
-    event.stopImmediatePropagation();
-    if (activatesButton(key, target)) return;
-    event.preventDefault();
-    if (!event.repeat) tours.step(direction);
+    if (!direction) return;
+    if (activatesButton(key, target)) event.stopImmediatePropagation();
+    else move(direction, event);
   };
   const onPointerDown = (): void => {
     isTabbing = false;

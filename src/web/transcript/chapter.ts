@@ -4,6 +4,7 @@ import type { SharedSvgContent } from '../../graphics/render/svg-painter.ts';
 import { MISCONCEPTIONS, type Misconception } from '../../lessons/articles/misconceptions.ts';
 import { VERDICT_LABELS } from '../../lessons/articles/verdict.ts';
 import { chapterNumberOf } from '../../lessons/chapters/chapter-number.ts';
+import { paragraphsOf } from '../../lessons/glossary/step-texts.ts';
 import { resolvePlaceholders } from '../../lessons/steps/placeholders.ts';
 import { formerStepNames } from '../../lessons/steps/removed-steps.ts';
 import type { Chapter, PredictionQuiz } from '../../lessons/steps/step.ts';
@@ -53,10 +54,10 @@ function stepHtml({ id }: Chapter, recorded: RecordedStep, context: FigureRender
   );
   return `<article class="step" id="${anchor}" aria-labelledby="${anchor}-title">
 <h3 id="${anchor}-title">${formerAnchors.join('')}${escapeXml(step.title)}</h3>
-<p>${proseHtml(step.intro)}</p>
+<p>${proseHtml(paragraphsOf(step.intro).join(' '))}</p>
 ${step.prediction ? predictionHtml(step.prediction) : ''}
 <p class="action"><span>Action</span> ${proseHtml(step.action.label)}.</p>
-<p class="outcome">${proseHtml(step.outcome, resolvePlaceholders(step, watch))}</p>
+<p class="outcome">${proseHtml(paragraphsOf(step.outcome).join(' '), resolvePlaceholders(step, watch))}</p>
 ${figureHtml(id, recorded, context)}
 ${misconceptionLinksHtml(related)}
 </article>`;

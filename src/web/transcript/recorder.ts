@@ -92,4 +92,4 @@ export function recordChapter(chapter: Chapter): readonly RecordedStep[] {
  * only for these few steps.
  */
 const stepNeedsChecker = ({ until, claims }: StoryStep): boolean =>
-  [until, ...claims].some(needsChecker);
+  [until ?? [], claims].flat().some(needsChecker);

@@ -1,8 +1,7 @@
-import { deriveWorkbenchModel } from '../../analysis/cluster-model/workbench-model.ts';
+import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
 import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
 import { plotContextOf } from '../../app/selectors/plot-context.ts';
 import type { ViewTab } from '../../app/store/views.ts';
-import { focusedGroupOfStep } from '../../app/story/step-setup.ts';
 import { renderSceneSvg, type SharedSvgContent } from '../../graphics/render/svg-painter.ts';
 import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
@@ -15,8 +14,9 @@ import { buildMetricsPlots } from '../../graphics/scene/metrics/plots.ts';
 import { computeTimeRange } from '../../graphics/scene/metrics/time-range.ts';
 import { renderSpacetimeDiagram } from '../../graphics/scene/spacetime/diagram.ts';
 import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
+import { stepPicture } from '../../lessons/questions/chapter/step-picture.ts';
 import type { StoryStep } from '../../lessons/steps/step.ts';
-import { statusGroupId, troubledGroupId } from '../../status/cluster/status-group.ts';
+import { troubledGroupId } from '../../status/cluster/status-group.ts';
 import { estimateTextWidth } from './font-metrics.ts';
 import type { RecordedStep } from './recorder.ts';
 import type { ThemeVariables } from './theme-variables.ts';
@@ -62,7 +62,8 @@ function buildStepScene(recorded: RecordedStep, theme: ColorScheme): Scene {
   const tab = figureViewTabOf(recorded);
   const viewport = {
     widthPx: WIDTH_PX,
-    heightPx: tab === 'cluster' && recorded.step.opens ? OPENED_HEIGHT_PX : HEIGHT_PX[tab],
+    heightPx:
+      tab === 'cluster' && recorded.step.picture?.opened ? OPENED_HEIGHT_PX : HEIGHT_PX[tab],
     theme,
     measure: estimateTextWidth,
   };
@@ -112,12 +113,8 @@ function buildClusterFigure(
   { step, view, recorder }: RecordedStep,
   { theme, measure, ...size }: Viewport,
 ): Scene {
-  // The figure follows the same protection group as the app does at the end of the step.
-  const focus = focusedGroupOfStep(step);
-  const groupId = typeof focus === 'number' ? focus : statusGroupId(view);
-  const model = deriveWorkbenchModel(recorder.clusterSource(view, groupId), {
-    opened: step.opens ?? null,
-  });
+  const { group, ...options } = stepPicture(step, view);
+  const model = deriveClusterModel(recorder.clusterSource(view, group?.id ?? 0), options);
   const viewport = clusterViewportIn({ ...size, isReadOnly: true });
   // The rate matters only while a picture plays.
   const display = { theme, shownUs: view.timeUs, rateUs: 1, reducedMotion: false };

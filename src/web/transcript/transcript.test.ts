@@ -98,7 +98,7 @@ describe('the transcript', () => {
       for (const step of steps) {
         const article = articleText(`${id}-${step.id}`);
         // The transcript omits hints, because they describe controls in the app.
-        const texts = stepTexts(step).filter((text) => text !== step.hint);
+        const texts = stepTexts(step);
         for (const text of [step.title, ...texts]) {
           expect(article).toContain(proseToPlainText(text, NO_PLACEHOLDER_VALUES));
         }
@@ -152,8 +152,7 @@ describe('the transcript', () => {
     expect(others).toEqual([]);
     for (const link of stepLinks) {
       const route = parseRoute(link);
-      const stepRef = route?.kind === 'chapter' ? route.step : null;
-      expect(names).toContain(`${stepRef?.chapter}.${stepRef?.step}`);
+      expect(names).toContain(route?.kind === 'lesson' && route.screen.lesson);
     }
     const missingIds = captureAll(/url\(#(\w+)\)/g).filter((id) => !ids.includes(id));
     expect(missingIds).toEqual([]);

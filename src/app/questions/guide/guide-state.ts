@@ -13,7 +13,7 @@ export interface PastStep {
 }
 
 export interface GuideState {
-  /** The index of the predicted choice, or null if the reader made no prediction. */
+  /** The index of the predicted choice, or null if the reader made none. `asking` marks the start. */
   readonly choice: number | 'asking' | null;
   /** The index of the lead-in on screen. Null, or an index past the last, shows the caption itself. */
   readonly leadIn: number | null;

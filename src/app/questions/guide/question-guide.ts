@@ -4,6 +4,7 @@
  * passing. The guide records where each press happened, so that the reader can step back.
  */
 
+import { createActor, waitFor } from 'xstate';
 import type {
   CaptionText,
   Prediction,
@@ -19,8 +20,10 @@ import { undoAndReturn } from '../../run/undo-and-return.ts';
 import type { QuestionActions } from '../runner/question-actions.ts';
 import { countPresetInterventions } from '../runner/question-openings.ts';
 import type { QuestionPlayback } from '../runner/question-playback.ts';
-import { type GuideState, type PastStep, UNGUIDED_STATE } from './guide-state.ts';
-import { judge, type Verdict } from './verdict.ts';
+import { guideMachine } from './guide-machine.ts';
+import type { GuideState, PastStep } from './guide-state.ts';
+import type { GuideStep } from './guide-step.ts';
+import { judge } from './verdict.ts';
 
 interface QuestionGuideDeps {
   readonly player: RunPlayer;
@@ -35,37 +38,27 @@ interface QuestionGuideDeps {
   question(): Question | null;
 }
 
-/** What the reader sees. */
-export interface GuideStep {
-  readonly moment: QuestionMoment;
-  /** Null if the question has no caption of its own for `moment`. */
-  readonly caption: QuestionCaption | null;
-  /** Set while the step offers the prediction's choices. */
-  readonly prediction?: Prediction;
-  readonly verdict?: Verdict | null;
-  /** True while the run plays on from this step to the next. */
-  readonly isHeld?: true;
-  /** True if the held caption describes a moment that the picture has left. */
-  readonly isOutdated?: boolean;
-  readonly outlines?: Prediction['outlines'];
-}
-
 const NEXT_STEP: QuestionAction = { label: 'Next step' };
 /** More actions than any question suggests in one run. */
 const MAX_REPLAYED_ACTIONS = 20;
 
 export class QuestionGuide {
   readonly #deps: QuestionGuideDeps;
-  #state = UNGUIDED_STATE;
-  #held: GuideStep | null = null;
-  /** The number of moves whose code is still running. The player may pause briefly during one. */
-  #pendingMoves = 0;
-  /** A move forward ends at a moment's first explanation, and a move back at its last. */
-  #arrivalLeadIn: 0 | null = null;
+  readonly #actor = createActor(guideMachine).start();
+  /** Resolves when the code of every move so far has finished. A press can start one during another. */
+  #moves: Promise<unknown> = Promise.resolve();
 
   constructor(deps: QuestionGuideDeps) {
     this.#deps = deps;
     deps.player.subscribe(() => this.#releaseOnArrival());
+  }
+
+  get #state(): GuideState {
+    return this.#actor.getSnapshot().context.place;
+  }
+
+  get #held(): GuideStep | null {
+    return this.#actor.getSnapshot().context.move?.held ?? null;
   }
 
   get state(): GuideState {
@@ -76,17 +69,19 @@ export class QuestionGuide {
       : this.#state;
   }
 
-  restore(state: GuideState): void {
-    this.#state = state;
-    this.#held = null;
+  restore(place: GuideState): void {
+    this.#actor.send({ type: 'SHOW', place });
   }
 
-  /** The sandbox, the zoom levels and the incidents have no prediction, and are not guided. */
   #prediction = (): Prediction | undefined => this.#deps.question()?.prediction;
 
-  isGuiding = (): boolean => this.#prediction() !== undefined;
+  /** The sandbox, the zoom levels, the puzzles and the incidents are not guided. */
+  isGuiding = (): boolean => Boolean(this.#prediction() ?? this.#deps.question()?.isGuided);
 
-  isAsking = (): boolean => this.#state.choice === 'asking' && this.isGuiding();
+  /** True until the reader has made a prediction or, if there is none, has started the run. */
+  isAtStart = (): boolean => this.#state.choice === 'asking' && this.isGuiding();
+
+  isAsking = (): boolean => this.isAtStart() && this.#prediction() !== undefined;
 
   /** What a picture needs in order not to run ahead of its caption. */
   readerPlace = () => ({
@@ -96,7 +91,7 @@ export class QuestionGuide {
 
   canGoBack = (): boolean =>
     this.isGuiding() &&
-    (!this.isAsking() || this.#leadInIndex() > 0 || this.#deps.player.canUndo());
+    (!this.isAtStart() || this.#leadInIndex() > 0 || this.#deps.player.canUndo());
 
   #leadIns(): readonly CaptionText[] {
     return (this.isAsking() ? this.#prediction() : this.#deps.runner.caption())?.leadIn ?? [];
@@ -108,7 +103,7 @@ export class QuestionGuide {
     const { runner, player } = this.#deps;
     const question = this.#deps.question();
     const prediction = question?.prediction;
-    if (this.#held && prediction) return this.#held;
+    if (this.#held && this.isGuiding()) return this.#held;
     const moment = runner.moment();
     const leadIn = this.#leadIns()[this.#leadInIndex()];
     const step = { moment, caption: leadIn ? { ...leadIn, action: NEXT_STEP } : runner.caption() };
@@ -137,7 +132,7 @@ export class QuestionGuide {
   /** Takes the next step with the action on screen. During playback, skips to where it will pause. */
   async next(action: QuestionAction | undefined): Promise<void> {
     const { runner, playback } = this.#deps;
-    if (!this.isGuiding()) return action && runner.runAction(action);
+    if (!this.isGuiding() || action?.opensLesson) return action && runner.runAction(action);
     if (this.#held) return this.#move({}, () => playback.finish());
     if (this.#leadInIndex() < this.#leadIns().length)
       return this.#showLeadIn(this.#leadInIndex() + 1);
@@ -159,20 +154,20 @@ export class QuestionGuide {
     const { player } = this.#deps;
     if (!this.canGoBack()) return;
     if (!this.#held && this.#leadInIndex() > 0) return this.#showLeadIn(this.#leadInIndex() - 1);
-    if (this.isAsking() && undoAndReturn(player)) return;
-    this.#arrivalLeadIn = null;
+    if (this.isAtStart() && undoAndReturn(player)) return;
     const trail = this.#earlierSteps();
     const step = trail.at(-1);
     // A link may have no trail. Its acts then lead back to the prediction.
     const isAsking = step ? step.isAsking : !player.canUndo();
     const choice = isAsking ? 'asking' : this.#state.choice;
-    await this.#move({ choice, leadIn: null, trail: trail.slice(0, -1) }, () => {
+    const returnToStep = () => {
       player.pause();
       return step ? this.#returnTo(step) : undoAndReturn(player) || this.#reopen();
-    });
+    };
+    await this.#move({ choice, leadIn: null, trail: trail.slice(0, -1) }, returnToStep, -1);
   }
 
-  #showLeadIn(leadIn: number | null): void {
+  #showLeadIn(leadIn: number): void {
     this.restore({ ...this.#state, leadIn, leadInAt: this.#deps.player.destination() });
     this.#deps.runner.refresh();
   }
@@ -191,36 +186,45 @@ export class QuestionGuide {
 
   #trailToHere(leavesRun = false): readonly PastStep[] {
     const { player } = this.#deps;
-    const here = { at: player.position(), isAsking: this.isAsking() };
+    const here = { at: player.position(), isAsking: this.isAtStart() };
     return [...this.#earlierSteps(), leavesRun ? { ...here, leftRun: player.run() } : here];
   }
 
   #moveOn(move: () => unknown, change: Partial<GuideState> = {}, leavesRun = false): Promise<void> {
-    this.#arrivalLeadIn = 0;
     const trail = this.#held ? this.#state.trail : this.#trailToHere(leavesRun);
     // On the way, the picture keeps what the lead-ins of its run have revealed.
-    return this.#move({ ...change, leadIn: leavesRun ? 0 : this.state.leadIn, trail }, move);
+    const leadIn = leavesRun ? 0 : this.state.leadIn;
+    const choice = this.isAtStart() ? null : this.#state.choice;
+    return this.#move({ choice, ...change, leadIn, trail }, move, 1);
   }
 
   /** Keeps the current step on screen until `move` has ended and the player has paused. */
-  async #move(change: Partial<GuideState>, move: () => unknown): Promise<void> {
+  async #move(
+    change: Partial<GuideState>,
+    move: () => unknown,
+    direction = this.#actor.getSnapshot().context.move?.direction ?? 1,
+  ): Promise<void> {
     const { moment, caption, verdict = null, prediction, isOutdated = !prediction } = this.step();
-    this.#held = { moment, caption, verdict, isHeld: true, isOutdated };
-    this.#state = { ...this.#state, ...change, leadInAt: null };
-    this.#pendingMoves++;
-    try {
-      await move();
-    } finally {
-      this.#pendingMoves--;
-      this.#releaseOnArrival();
-    }
+    const held: GuideStep = { moment, caption, verdict, isHeld: true, isOutdated };
+    const earlier = this.#actor.getSnapshot().matches('moving') && this.#moves;
+    let moved: unknown;
+    const run = (): Promise<unknown> => {
+      moved = (async () => move())();
+      this.#moves = Promise.allSettled([earlier, moved]);
+      return this.#moves;
+    };
+    this.#actor.send({ type: 'MOVE', move: { held, direction, run }, change });
+    await waitFor(this.#actor, (snapshot) => !snapshot.matches('moving'));
+    this.#releaseOnArrival();
+    await moved;
   }
 
   #releaseOnArrival(): void {
-    const { player } = this.#deps;
-    if (!this.#held || this.#pendingMoves > 0 || player.isWaiting()) return;
+    const { player, runner } = this.#deps;
+    if (!this.#actor.getSnapshot().matches('arriving') || player.isWaiting()) return;
     if (player.state() === 'seeking' || player.state() === 'stepping') return;
-    this.#showLeadIn(this.#arrivalLeadIn);
+    this.#actor.send({ type: 'PAUSE', at: player.destination() });
+    runner.refresh();
   }
 
   async #returnTo({ at, leftRun }: PastStep): Promise<void> {
@@ -264,7 +268,6 @@ export class QuestionGuide {
       await runner.runAction(action);
       await playback.finish();
     }
-    // The hold has ended if the reader opened another screen in the meantime.
-    if (this.#held) this.#state = { ...this.#state, trail };
+    this.#actor.send({ type: 'EXTEND_TRAIL', trail });
   }
 }

@@ -16,6 +16,7 @@ import type { RunPlayer } from '../../run/run-player.ts';
 export interface Verdict {
   readonly kind: 'right' | 'wrong' | 'untested';
   readonly text: string;
+  readonly explanation?: string | undefined;
 }
 
 /** Bounds the work for a run that was left playing. Every question needs far fewer events. */
@@ -78,7 +79,8 @@ export function judge(
   const isOver = prediction.isTemporary && precedesRestart(prediction, notes, moment);
   const caveat = ownActs && ` This run includes your own ${ownActs}.`;
   const result = `“${observed}”${isOver ? ', before the restart' : ''}.${caveat}`;
+  const explanation = prediction.explanations?.[choice];
   return observed === predicted
-    ? { kind: 'right', text: `You were right: ${result}` }
-    : { kind: 'wrong', text: `You predicted “${predicted}”. Result: ${result}` };
+    ? { kind: 'right', explanation, text: `You were right: ${result}` }
+    : { kind: 'wrong', explanation, text: `You predicted “${predicted}”. Result: ${result}` };
 }

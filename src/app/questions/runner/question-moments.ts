@@ -5,28 +5,36 @@ import type {
   QuestionCaption,
   QuestionMoment,
 } from '../../../lessons/questions/question.ts';
+import { comparePositions } from '../../../sim/engine/time.ts';
 import { lastWrittenGroupId } from '../../../status/components/groups.ts';
+import type { FrameScheduler } from '../../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
 import { LifecycleTracker } from '../../selectors/lifecycle-tracker.ts';
+import type { CheckerVerdict } from '../../selectors/verdict.ts';
 import type { AppStore } from '../../store/app-store.ts';
+import { BackgroundTask } from './background-task.ts';
 import type { UserWriteSteps } from './user-write-steps.ts';
 
 interface QuestionMomentsDeps {
   readonly player: RunPlayer;
   readonly store: AppStore;
   readonly writeSteps: UserWriteSteps;
+  readonly frames: FrameScheduler;
+  checkerVerdict(): CheckerVerdict;
+  refresh(): void;
   question(): Question | null;
   readerPlace(): Pick<QuestionMoment, 'isPredicting' | 'leadInIndex'>;
 }
 
 /** True if the action only advances time. */
-const isWaitOnlyAction = ({ acts, opensRun, resetsZoom }: QuestionAction): boolean =>
-  !(acts?.length || opensRun || resetsZoom);
+const isWaitOnlyAction = ({ acts, opensRun, opensLesson, resetsZoom }: QuestionAction): boolean =>
+  !(acts?.length || opensRun || opensLesson || resetsZoom);
 
 /** Computes and caches what a question shows at the playhead. */
 export class QuestionMoments {
   readonly #deps: QuestionMomentsDeps;
   readonly #lifecycles: LifecycleTracker;
+  readonly #background: BackgroundTask;
   #moment: QuestionMoment | null = null;
   #captionCache: {
     readonly moment: QuestionMoment;
@@ -37,6 +45,7 @@ export class QuestionMoments {
   constructor(deps: QuestionMomentsDeps) {
     this.#deps = deps;
     this.#lifecycles = new LifecycleTracker(deps.player);
+    this.#background = new BackgroundTask(deps.frames, deps.refresh);
   }
 
   /** Discards the cached moment after a change that did not come from the player. */
@@ -53,10 +62,14 @@ export class QuestionMoments {
     const view = player.view();
     const writeStep = this.writeStep();
     const cached = this.#moment;
-    if (cached?.view === view && cached.run === player.run() && cached.writeStep === writeStep)
-      return cached;
+    const isCurrent =
+      cached?.view === view &&
+      cached.run === player.run() &&
+      cached.writeStep === writeStep &&
+      (player.isPlaying() || comparePositions(cached.position, player.position()) === 0);
+    if (isCurrent) return cached;
     // An incident shows nothing that the tracker finds, and plays hundreds of events in each frame.
-    const tracker = isOperationsScreen(this.#deps.store.getState().question)
+    const tracker = isOperationsScreen(this.#deps.store.getState().lesson)
       ? null
       : this.#lifecycles;
     // Most questions show neither lifecycle, so during playback they are found only if they are read.
@@ -69,6 +82,7 @@ export class QuestionMoments {
     if (!group) throw new Error('the volume has no protection group');
     this.#moment = {
       run: player.run(),
+      position: player.position(),
       view,
       group,
       get write() {
@@ -83,6 +97,11 @@ export class QuestionMoments {
       sliderSteps: this.#deps.store.getState().sliderSteps,
       opened: this.#deps.store.getState().opened,
       eventsNewestFirst: () => this.#lifecycles.eventsNewestFirst(),
+      eventsBetween: (from, to) => player.events(from, to),
+      violatedInvariants: () =>
+        this.#deps.checkerVerdict().violations.map(({ invariant }) => invariant),
+      computeInBackground: (start) =>
+        player.isPlaying() ? undefined : this.#background.resultOf([player.run(), view], start),
       inspect: player.inspect,
     };
     return this.#moment;

@@ -1,146 +1,131 @@
 /**
- * Decides which screen is open. Buttons, commands, lessons and links all send it events. Its context
- * also remembers the screens that the user can return to, such as the question behind the workbench.
+ * Decides which screen is open. Buttons, commands, lessons and links all send it events. Each kind of
+ * screen is a state of the `screen` region. The `loading` region runs the load for the next screen,
+ * while the current one stays open. Any change of screen stops that load.
  */
-import { assign, type SnapshotFrom, setup } from 'xstate';
-import type { QuestionScreenName } from '../../../lessons/questions/names.ts';
-import type { StoryStepRef } from '../../../lessons/steps/step-ref.ts';
+import { assign, fromPromise, raise, type SnapshotFrom, setup } from 'xstate';
+import { LESSON_KINDS } from '../../../lessons/questions/names.ts';
 import type { ViewTab } from '../views.ts';
-import { isSimpleScreen, type LinkProblem, type Screen } from './screen.ts';
+import {
+  FIRST_SCREEN,
+  isLessonScreen,
+  type LessonScreen,
+  type LinkProblem,
+  type Screen,
+} from './screen.ts';
+
+interface Load {
+  readonly promise: Promise<unknown>;
+  /** Receives true when the promise has settled, or false if the user has moved on first. */
+  onEnd(isCurrent: boolean): void;
+}
 
 export type NavigationEvent =
-  /** A link or a history entry names the whole screen. */
   | { readonly type: 'OPEN'; readonly screen: Screen }
-  | { readonly type: 'OPEN_QUESTION'; readonly question: QuestionScreenName }
-  | { readonly type: 'OPEN_CHAPTER'; readonly step: StoryStepRef; readonly fitsSimple: boolean }
-  | { readonly type: 'OPEN_PUZZLE'; readonly id: string }
   | { readonly type: 'SHOW_VIEW'; readonly view: ViewTab }
   | { readonly type: 'SHOW_TOOLS' }
   | { readonly type: 'SHOW_SIMPLE' }
-  /** A screen's code has started to load. The current screen stays open meanwhile. */
-  | { readonly type: 'LOAD' };
+  | { readonly type: 'LOAD'; readonly load: Load }
+  | { readonly type: 'CANCEL_LOAD' };
 
 interface NavigationContext {
-  readonly question: QuestionScreenName;
-  /** True if a chapter or a puzzle has replaced the question's run. */
-  readonly isQuestionSuspended: boolean;
+  /** The open lesson or, in the workbench, the one that “Simple view” returns to. */
+  readonly lesson: LessonScreen;
   readonly view: ViewTab;
-  readonly step: StoryStepRef;
-  /** True if the simple view can show `step`. */
-  readonly fitsSimple: boolean;
-  readonly puzzleId: string;
   readonly problem: LinkProblem;
-  /** Increases with each load and each change of state, either of which supersedes earlier loads. */
-  readonly requestId: number;
+  readonly load: Load | null;
 }
 
-const DEFAULT_CONTEXT: Omit<NavigationContext, 'requestId'> = {
-  question: 'copies',
-  isQuestionSuspended: false,
+const DEFAULT_CONTEXT: Omit<NavigationContext, 'load'> = {
+  lesson: FIRST_SCREEN,
   view: 'cluster',
-  step: { chapter: '', step: '' },
-  fitsSimple: false,
-  puzzleId: '',
   problem: { message: '', raw: '', needsUpdate: false },
 };
 
 function contextOfScreen(screen: Screen): Partial<NavigationContext> {
-  switch (screen.kind) {
-    case 'question':
-      return { question: screen.question };
-    case 'workbench':
-      return { view: screen.view };
-    case 'puzzle':
-      return { view: screen.view, puzzleId: screen.id };
-    case 'chapter':
-      return { view: screen.view, step: screen.step, fitsSimple: screen.isSimple };
-    case 'linkProblem':
-      return { problem: screen.problem };
-  }
+  if (isLessonScreen(screen)) return { lesson: screen };
+  return screen.kind === 'workbench' ? { view: screen.view } : { problem: screen.problem };
 }
 
-function contextOfEvent(event: NavigationEvent): Partial<NavigationContext> {
-  switch (event.type) {
-    case 'OPEN':
-      return { ...DEFAULT_CONTEXT, ...contextOfScreen(event.screen) };
-    case 'OPEN_QUESTION':
-      return { question: event.question, isQuestionSuspended: false };
-    case 'OPEN_CHAPTER':
-      return { step: event.step, fitsSimple: event.fitsSimple };
-    case 'OPEN_PUZZLE':
-      return { puzzleId: event.id };
-    case 'SHOW_VIEW':
-      return { view: event.view };
-    default:
-      return {};
-  }
-}
-
-const stateOfScreen = (screen: Screen): string =>
-  screen.kind === 'chapter' && isSimpleScreen(screen) ? 'simpleChapter' : screen.kind;
-
-const STATE_NAMES = ['question', 'simpleChapter', 'workbench', 'chapter', 'puzzle', 'linkProblem'];
-
-export const navigationMachine = setup({
+const machineSetup = setup({
   types: { context: {} as NavigationContext, events: {} as NavigationEvent },
+  actors: { load: fromPromise<unknown, Load | null>(async ({ input }) => input?.promise) },
   actions: {
-    remember: assign(({ event }) => contextOfEvent(event)),
-    supersedeLoads: assign({ requestId: ({ context }) => context.requestId + 1 }),
-    suspendQuestion: assign({ isQuestionSuspended: true }),
+    remember: assign(({ event }) => {
+      if (event.type === 'OPEN') return { ...DEFAULT_CONTEXT, ...contextOfScreen(event.screen) };
+      return event.type === 'SHOW_VIEW' ? { view: event.view } : {};
+    }),
+    cancelLoad: raise({ type: 'CANCEL_LOAD' }),
+    endLoad: ({ context }, isCurrent: boolean) => context.load?.onEnd(isCurrent),
   },
   guards: {
-    opensState: ({ event }, name: string) =>
-      event.type === 'OPEN' && stateOfScreen(event.screen) === name,
+    opens: ({ event }, kind: string) => event.type === 'OPEN' && event.screen.kind === kind,
+    returnsTo: ({ context }, kind: string) => context.lesson.kind === kind,
     isWorkbenchView: ({ event }) => event.type === 'SHOW_VIEW' && event.view !== 'cluster',
-    stepFitsSimple: ({ context, event }) =>
-      (event.type === 'OPEN_CHAPTER' ? event : context).fitsSimple,
   },
-}).createMachine({
-  context: { ...DEFAULT_CONTEXT, requestId: 0 },
-  initial: 'workbench',
+});
+
+const lessonState = machineSetup.createStateConfig({
+  entry: 'cancelLoad',
   on: {
-    OPEN: STATE_NAMES.map(
-      (name) =>
-        ({
-          guard: { type: 'opensState', params: name },
-          target: `.${name}`,
-          actions: 'remember',
-        }) as const,
-    ),
-    OPEN_QUESTION: { target: '.question', actions: 'remember' },
-    OPEN_CHAPTER: { target: '.chapter', actions: 'remember' },
-    OPEN_PUZZLE: { target: '.puzzle', actions: 'remember' },
-    SHOW_VIEW: { actions: 'remember' },
-    LOAD: { actions: 'supersedeLoads' },
+    SHOW_TOOLS: 'workbench',
+    SHOW_VIEW: { guard: 'isWorkbenchView', target: 'workbench', actions: 'remember' },
   },
+});
+
+const returnToLesson = LESSON_KINDS.map(
+  (kind) => ({ guard: { type: 'returnsTo', params: kind }, target: kind }) as const,
+);
+
+const openScreen = [...LESSON_KINDS, 'workbench', 'linkProblem'].map(
+  (kind) =>
+    ({ guard: { type: 'opens', params: kind }, target: `.${kind}`, actions: 'remember' }) as const,
+);
+
+const cancelLoad = { type: 'endLoad', params: false } as const;
+const finishLoad = { target: 'idle', actions: { type: 'endLoad', params: true } } as const;
+
+export const navigationMachine = machineSetup.createMachine({
+  context: { ...DEFAULT_CONTEXT, load: null },
+  type: 'parallel',
   states: {
-    question: {
-      entry: 'supersedeLoads',
-      on: {
-        SHOW_TOOLS: 'workbench',
-        SHOW_VIEW: { guard: 'isWorkbenchView', target: 'workbench', actions: 'remember' },
-        OPEN_CHAPTER: { guard: 'stepFitsSimple', target: 'simpleChapter', actions: 'remember' },
+    screen: {
+      initial: 'workbench',
+      on: { OPEN: openScreen, SHOW_VIEW: { actions: 'remember' } },
+      states: {
+        first: lessonState,
+        question: lessonState,
+        chapter: lessonState,
+        puzzle: lessonState,
+        practice: lessonState,
+        answers: lessonState,
+        incidents: lessonState,
+        incident: lessonState,
+        drill: lessonState,
+        workbench: { entry: 'cancelLoad', on: { SHOW_SIMPLE: returnToLesson } },
+        linkProblem: { entry: 'cancelLoad', on: { SHOW_TOOLS: 'workbench', SHOW_SIMPLE: 'first' } },
       },
     },
-    simpleChapter: {
-      entry: ['supersedeLoads', 'suspendQuestion'],
+    loading: {
+      initial: 'idle',
       on: {
-        SHOW_TOOLS: 'chapter',
-        SHOW_VIEW: { guard: 'isWorkbenchView', target: 'chapter', actions: 'remember' },
-        OPEN_CHAPTER: { guard: 'stepFitsSimple', actions: ['remember', 'supersedeLoads'] },
+        LOAD: {
+          target: '.busy',
+          actions: [cancelLoad, assign({ load: ({ event }) => event.load })],
+        },
       },
-    },
-    workbench: { entry: 'supersedeLoads', on: { SHOW_SIMPLE: 'question' } },
-    chapter: {
-      entry: ['supersedeLoads', 'suspendQuestion'],
-      on: {
-        SHOW_SIMPLE: [{ guard: 'stepFitsSimple', target: 'simpleChapter' }, { target: 'question' }],
+      states: {
+        idle: { entry: assign({ load: null }) },
+        busy: {
+          invoke: {
+            src: 'load',
+            input: ({ context }) => context.load,
+            onDone: finishLoad,
+            onError: finishLoad,
+          },
+          on: { CANCEL_LOAD: { target: 'idle', actions: cancelLoad } },
+        },
       },
-    },
-    puzzle: { entry: ['supersedeLoads', 'suspendQuestion'], on: { SHOW_SIMPLE: 'question' } },
-    linkProblem: {
-      entry: 'supersedeLoads',
-      on: { SHOW_TOOLS: 'workbench', SHOW_SIMPLE: 'question' },
     },
   },
 });
@@ -148,19 +133,7 @@ export const navigationMachine = setup({
 export type NavigationSnapshot = SnapshotFrom<typeof navigationMachine>;
 
 export function screenOf({ value, context }: NavigationSnapshot): Screen {
-  const { question, view, step, puzzleId, problem } = context;
-  switch (value) {
-    case 'question':
-      return { kind: 'question', question };
-    case 'simpleChapter':
-      return { kind: 'chapter', view: 'cluster', step, isSimple: true };
-    case 'workbench':
-      return { kind: 'workbench', view };
-    case 'chapter':
-      return { kind: 'chapter', view, step, isSimple: false };
-    case 'puzzle':
-      return { kind: 'puzzle', view, id: puzzleId };
-    case 'linkProblem':
-      return { kind: 'linkProblem', problem };
-  }
+  const { lesson, view, problem } = context;
+  if (value.screen === 'workbench') return { kind: 'workbench', view };
+  return value.screen === 'linkProblem' ? { kind: 'linkProblem', problem } : lesson;
 }

@@ -1,7 +1,6 @@
 import { createActor } from 'xstate';
-import type { QuestionScreenName } from '../../../lessons/questions/names.ts';
+import type { LessonName } from '../../../lessons/questions/names.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
-import type { StorySlice } from '../story.ts';
 import type { UiSlice } from '../ui-state.ts';
 import type { ViewTab } from '../views.ts';
 import {
@@ -10,18 +9,16 @@ import {
   navigationMachine,
   screenOf,
 } from './navigation-machine.ts';
-import { isSimpleScreen, type LinkProblem, type Screen } from './screen.ts';
+import { isLessonScreen, type LinkProblem, type Screen } from './screen.ts';
 
 /** A read-only copy of the navigation machine's state, for components to select from. */
 interface NavigationState {
   /** The same object for as long as the screen stays the same. */
   readonly screen: Screen;
-  /** True if the landing page is shown instead of the workbench. */
+  /** True if a lesson is shown instead of the workbench. */
   readonly isLanding: boolean;
-  /** The question that the landing page shows, or would return to. */
-  readonly question: QuestionScreenName;
-  /** True if a chapter or a puzzle has replaced the question's run. */
-  readonly isQuestionSuspended: boolean;
+  /** The open lesson, or the one that the workbench would return to. */
+  readonly lesson: LessonName;
   readonly tab: ViewTab;
   readonly linkProblem: LinkProblem | null;
 }
@@ -30,44 +27,31 @@ interface NavigationState {
 export interface NavigationSlice extends NavigationState {
   /** Null while the course is closed. Otherwise its expanded rows, as `expanded-rows.ts` encodes them. */
   readonly course: string | null;
+  /** True in presentation mode, which magnifies a lesson and gives its keys to a remote. */
+  readonly presenting: boolean;
   openCourse(expanded?: string): void;
   closeCourse(): void;
+  setPresenting(on: boolean): void;
   navigate(event: NavigationEvent): void;
-  /** Call this before loading a screen. The returned function is false once the user has moved on. */
-  beginLoad(): () => boolean;
+  /** Waits for the next screen's code. Resolves to undefined if the user moves on first. */
+  load<T>(promise: Promise<T>): Promise<T | undefined>;
+  cancelLoad(): void;
   setLanding(on: boolean): void;
   setTab(tab: ViewTab): void;
   /** Kill mode needs clickable nodes, so turning it on also shows the cluster diagram. */
   setKillMode(on: boolean): void;
 }
 
-type State = NavigationSlice & UiSlice & StorySlice;
+type State = NavigationSlice & UiSlice;
 
 function mirror(snapshot: NavigationSnapshot, previous?: Screen): NavigationState {
   const screen = screenOf(snapshot);
-  const { question, isQuestionSuspended } = snapshot.context;
   return {
     screen: previous && deepEqual(previous, screen) ? previous : screen,
-    isLanding: isSimpleScreen(screen),
-    question,
-    isQuestionSuspended,
-    tab: 'view' in screen ? screen.view : 'cluster',
+    isLanding: isLessonScreen(screen),
+    lesson: snapshot.context.lesson.lesson,
+    tab: screen.kind === 'workbench' ? screen.view : 'cluster',
     linkProblem: screen.kind === 'linkProblem' ? screen.problem : null,
-  };
-}
-
-/** Returns the state that belongs to one screen, and so must change together with it. */
-function screenState(
-  { screen, tab }: NavigationState,
-  before: State,
-  isLink: boolean,
-): Partial<State> {
-  const id = screen.kind === 'puzzle' ? screen.id : null;
-  const freshPuzzle = id === null ? null : { id, hintsShown: 0 };
-  return {
-    story: screen.kind === 'chapter' && !isLink ? before.story : null,
-    puzzle: before.puzzle?.id === id ? before.puzzle : freshPuzzle,
-    ...(tab !== before.tab && { selectionBeforeLab: tab === 'lab' ? before.selection : null }),
   };
 }
 
@@ -76,32 +60,37 @@ export function navigationSlice(
   get: () => State,
 ): NavigationSlice {
   const actor = createActor(navigationMachine).start();
-  const requestId = (): number => actor.getSnapshot().context.requestId;
   const navigate = (event: NavigationEvent): void => {
     actor.send(event);
-    const next = mirror(actor.getSnapshot(), get().screen);
-    set({ ...next, course: null, ...screenState(next, get(), event.type === 'OPEN') });
+    const { screen, tab, selection } = get();
+    const next = mirror(actor.getSnapshot(), screen);
+    const selectionBeforeLab = next.tab === 'lab' ? selection : null;
+    set({ ...next, course: null, ...(next.tab !== tab && { selectionBeforeLab }) });
   };
+  const cancelLoad = (): void => actor.send({ type: 'CANCEL_LOAD' });
   const setCourse = (course: string | null): void => {
     // Like a change of screen, this supersedes a screen that is still loading.
-    actor.send({ type: 'LOAD' });
+    cancelLoad();
     set({ course });
   };
   return {
     ...mirror(actor.getSnapshot()),
     course: null,
+    presenting: false,
     openCourse: (expanded = 'course') => {
       // An invalid link's address could not record that the course is open.
       if (get().linkProblem) navigate({ type: 'SHOW_SIMPLE' });
       setCourse(expanded);
     },
     closeCourse: () => setCourse(null),
+    setPresenting: (presenting) => set({ presenting }),
     navigate,
-    beginLoad: () => {
-      actor.send({ type: 'LOAD' });
-      const id = requestId();
-      return () => requestId() === id;
-    },
+    load: (promise) =>
+      new Promise((resolve) => {
+        const onEnd = (isCurrent: boolean): void => resolve(isCurrent ? promise : undefined);
+        actor.send({ type: 'LOAD', load: { promise, onEnd } });
+      }),
+    cancelLoad,
     setLanding: (on) => navigate({ type: on ? 'SHOW_SIMPLE' : 'SHOW_TOOLS' }),
     setTab: (view) => navigate({ type: 'SHOW_VIEW', view }),
     setKillMode: (killMode) => {

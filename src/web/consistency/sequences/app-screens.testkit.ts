@@ -6,7 +6,7 @@
 import type { AppServices } from '../../../app/app.ts';
 import { openScenario } from '../../../app/browser/open-scenario.ts';
 import { courseRow } from '../../../app/course/course-rows.ts';
-import { returnToQuestion } from '../../../app/course/return-to-question.ts';
+import { FrameReader, NO_CHOICES } from '../../../app/frames/frame-reader.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { IncidentControls } from '../../../app/questions/incident-controls.ts';
 import { VIEW_TABS } from '../../../app/store/views.ts';
@@ -17,17 +17,11 @@ import type { Scene } from '../../../graphics/scene/drawing/display-list.ts';
 import type { Picture } from '../../../graphics/scene/drawing/picture.ts';
 import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
-import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
 import { isRowExpanded, toggleRow } from '../../../lessons/course/expanded-rows.ts';
 import { COURSE_UNITS, countLessons, unitOf } from '../../../lessons/course/outline.ts';
-import {
-  adjacentQuestionScreen,
-  isOperationsScreen,
-  questionNumber,
-} from '../../../lessons/questions/names.ts';
+import { isOperationsScreen, questionNumber } from '../../../lessons/questions/names.ts';
 import type { Question } from '../../../lessons/questions/question.ts';
 import { questionScreenTitle } from '../../../lessons/questions/question-text.ts';
-import { formatStepRef, type StoryStepRef } from '../../../lessons/steps/step-ref.ts';
 import { DEMONSTRATIONS } from '../../../scenario/demonstrations/demonstrations.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { loadDetails } from '../../landing/details/load-details.ts';
@@ -36,7 +30,6 @@ import { layoutPage } from '../../landing/page-layout.ts';
 import { createScreenPicture } from '../../landing/picture.ts';
 import { shownStep } from '../../questions/steps/shown-step.ts';
 import { powerMenuAction } from '../../workbench/actions/power-action.ts';
-import { FrameReader, NO_CHOICES } from '../../workbench/painting/frame-reader.ts';
 import { type Screen, SEARCH_PREFIX, SUGGESTED_ACTION } from './driver.testkit.ts';
 import { renderPractice } from './practice-screen.testkit.ts';
 
@@ -76,25 +69,20 @@ export class AppScreens {
 
   render(): Content {
     const { store, questions } = this.#app;
-    const { isLanding, story, question, course } = store.getState();
+    const { isLanding, screen, lesson, course } = store.getState();
     this.controls.clear();
     this.controls.set('Redoscope', () => this.#follow(HOME_FRAGMENT));
     if (course !== null) return this.#course(course);
     this.#offerCommand(isLanding ? 'All tools' : 'Simple view', 'simple');
-    if (story) this.#offerNextStep(story);
     if (!isLanding) return this.#workbench();
-    if (story) {
-      this.controls.set('Leave the story', () => returnToQuestion(questions, story.chapter));
-      return { kind: 'chapter', place: formatStepRef(story) };
-    }
     if (this.#app.practice.current()) return renderPractice(this.#app, this.controls);
-    if (question === 'copies') return this.#firstScreen();
+    if (screen.kind === 'first') return this.#firstScreen();
     if (questions.question)
-      return isOperationsScreen(question)
+      return isOperationsScreen(lesson)
         ? this.#incidentScreen(questions.question)
         : this.#question(questions.question);
     this.controls.set('Failover drill', () => this.#follow('#q=drill'));
-    return { kind: 'page', place: question };
+    return { kind: 'page', place: lesson };
   }
 
   #offerCommand(name: string, id: string): void {
@@ -124,13 +112,6 @@ export class AppScreens {
         controls.set(`Lessons of ${question.title}`, () => openCourse(toggleRow(list, unit)));
     }
     return { kind: 'course' };
-  }
-
-  #offerNextStep({ chapter, step }: StoryStepRef): void {
-    const isLast = CHAPTERS.find(({ id }) => id === chapter)?.steps.at(-1)?.id === step;
-    if (isLast) this.controls.set('Finish', () => returnToQuestion(this.#app.questions, chapter));
-    else this.#offerCommand('Next', 'story-next');
-    this.controls.set('Show me', () => this.#app.story.navigate('show'));
   }
 
   #offerDemonstrations(): void {
@@ -188,7 +169,7 @@ export class AppScreens {
     const draw = question.createRenderer(estimateTextWidth);
     const picture = this.#show(draw(moment, QUESTION_VIEWPORT, this.#displayOptions()), apply);
     const { headline, detail } = caption;
-    return { place: store.getState().question, headline, detail, ...picture };
+    return { place: store.getState().lesson, headline, detail, ...picture };
   }
 
   #offerSteps(): void {
@@ -216,9 +197,12 @@ export class AppScreens {
         store.getState().openCourse(`${questionNumber(place)}`),
       );
     for (const direction of place === 'own' ? [] : ([-1, 1] as const)) {
-      const name = adjacentQuestionScreen(place, direction);
+      const name = questions.adjacent(direction);
       const prefix = direction < 0 ? 'Back: ' : '';
-      if (name) controls.set(prefix + questionScreenTitle(name), () => questions.open(name));
+      if (name)
+        controls.set(prefix + (questionScreenTitle(name) || 'Next'), () =>
+          questions.openAdjacent(direction),
+        );
     }
     this.#offerQuestionList();
     return {
@@ -244,13 +228,13 @@ export class AppScreens {
   #workbench(): Content {
     const { store } = this.#app;
     const { controls } = this;
-    const { tab, setTab, story, puzzle, summary, focusGroup } = store.getState();
+    const { tab, setTab, summary, focusGroup } = store.getState();
     for (const { id, title } of VIEW_TABS) controls.set(title, () => setTab(id));
     this.#offerPlayback();
     this.#offerCommand('Undo', 'undo');
     return {
       kind: 'workbench',
-      place: `${tab} ${story ? formatStepRef(story) : (puzzle?.id ?? '')}`,
+      place: tab,
       headline: summary.status.headline,
       ...(focusGroup !== 'all' && { group: focusGroup }),
       picture: tab === 'cluster' ? itemsOf(this.#clusterView()) : [],

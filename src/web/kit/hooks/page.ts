@@ -17,6 +17,8 @@ import type { ViewExportRegistry } from './view-export.ts';
 /** The app's services, created once in `shell/start.ts`. */
 export interface PageServices extends AppServices {
   readonly headerActions: HeaderActions;
+  /** Opens runs, tours, tables or the AWS CLI's output. */
+  openFiles(files: readonly File[]): Promise<void>;
   /** Returns the small player, which is created on first use. */
   landingPage(): LandingPage;
   /** Gives exports and printing access to the current view's content. */

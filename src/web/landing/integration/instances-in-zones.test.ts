@@ -22,7 +22,7 @@ import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { embedMargins } from '../../embed/embed-chrome.ts';
 import { deriveLandingState } from '../landing-state.ts';
-import { layoutPage, type PageLayout, type PageMargins, storyMargins } from '../page-layout.ts';
+import { layoutPage, type PageLayout, type PageMargins } from '../page-layout.ts';
 import { pictureOf } from '../picture.testkit.ts';
 import { openFirstScreen } from '../stepping.testkit.ts';
 
@@ -97,9 +97,6 @@ const LAYOUTS: readonly NamedLayout[] = [
         layoutOf(w, h, embedMargins(show)),
       ],
     ),
-  ),
-  ...WINDOWS.map(
-    ([w, h]): NamedLayout => [`a ${w} × ${h} chapter`, layoutOf(w, Math.max(h, 704), storyMargins)],
   ),
 ];
 

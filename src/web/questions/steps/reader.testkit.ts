@@ -1,5 +1,5 @@
 import { openTestQuestion } from '../../../app/questions/question-controller.testkit.ts';
-import { lessonScreenOf, type QuestionScreenName } from '../../../lessons/questions/names.ts';
+import { type LessonName, lessonScreenOf } from '../../../lessons/questions/names.ts';
 import { QUESTION_SUMMARIES } from '../../../lessons/questions/question-text.ts';
 import { shownStep } from './shown-step.ts';
 
@@ -19,7 +19,7 @@ export class Reader {
     this.app = app;
   }
 
-  static async open(name: QuestionScreenName, reducedMotion = true, link = ''): Promise<Reader> {
+  static async open(name: LessonName, reducedMotion = true, link = ''): Promise<Reader> {
     return new Reader(await openTestQuestion(name, reducedMotion, link));
   }
 

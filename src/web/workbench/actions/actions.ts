@@ -6,13 +6,13 @@
  * The acts come from `ACTION_PROVIDERS`, and `power-action.ts` converts them to menu actions.
  */
 import type { WriteMilestone } from '../../../app/selectors/milestone-position.ts';
+import { findSegment, findSegments } from '../../../app/selectors/segments.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ActionTargetKind } from '../../../scenario/acts/act-definition.ts';
 import { ACTION_PROVIDERS } from '../../../scenario/acts/acts.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { findHostView } from '../../../status/components/nodes.ts';
 import { type MenuAction, powerMenuAction, toMenuAction } from './power-action.ts';
-import { findSegment, findSegments } from './segments.ts';
 
 const selectAction = (kind: EntityRef['kind'], id: string | number, name: string): MenuAction => ({
   id: `select ${kind}`,

@@ -10,11 +10,11 @@ import { VIEW_TABS } from '../../../app/store/views.ts';
 import { Button } from '../../kit/button.tsx';
 import { useAppState, useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { TermText } from '../../kit/term-text.tsx';
+import { useToastAutoDismiss } from '../../notices/toast.tsx';
 import { PREVIEW_ELEMENT_ID, previewPlacementOf } from '../action-preview/use-action-preview.ts';
 import { useInlineUndoToast } from '../hooks/use-inline-undo-toast.ts';
 import { useKillMode } from '../hooks/use-kill-mode.ts';
 import { useSuggestedAction } from '../hooks/use-suggested-action.ts';
-import { useToastAutoDismiss } from '../notices/toast.tsx';
 import styles from './caption-bar.module.css';
 import { ViolationIndicator } from './violation-indicator.tsx';
 
@@ -97,9 +97,7 @@ function StatusCaption() {
     ) : (
       <SecondLine text={detail} headline={headline} />
     );
-  // A suggested action would compete with a step's own, or give a puzzle's answer away.
-  const isInLesson = useAppState(({ story, puzzle }) => story !== null || puzzle !== null);
-  const actionButton = action && !isInLesson && (
+  const actionButton = action && (
     <Button kind="primary" data-playback onClick={action.run}>
       {action.label}
     </Button>

@@ -10,7 +10,7 @@ const GROUPS: readonly (readonly [CommandGroup, heading: string])[] = [
   ['Workload', 'Workload'],
   ['Fault', 'Faults'],
   ['Inspect', 'Views and selection'],
-  ['Story', 'Story'],
+  ['Lessons', 'Lessons'],
   ['Copy', 'Sharing'],
   ['Page', 'General'],
 ];

@@ -1,7 +1,7 @@
 import { Button } from '../../kit/button.tsx';
 import { Dialog } from '../../kit/dialog.tsx';
 import { useAppState } from '../../kit/hooks/page.ts';
-import { CopyField, useClipboard } from './share/clipboard.tsx';
+import { CopyField, useClipboard } from '../../share/clipboard.tsx';
 
 /** Shows the raw text of a link that could not be opened. */
 export function RawLinkDialog() {

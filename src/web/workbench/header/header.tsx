@@ -1,8 +1,7 @@
 /**
  * The workbench header has the scenario picker, the view tabs, and the Search, Share and Simple
  * view buttons. On narrow screens the tabs and the picker collapse into `views-menu.tsx`.
- * `scenario-list.tsx` lists the preset scenarios, and `scenario-files.ts` opens and saves runs as
- * files.
+ * `scenario-list.tsx` lists the preset scenarios, and `scenario-files.ts` opens runs from files.
  */
 import { ChevronDown, Columns3, Search, Share2 } from 'lucide-react';
 import type { MouseEvent } from 'react';

@@ -1,24 +1,21 @@
 import type { AppServices } from '../../../app/app.ts';
 import { showScenarioDescription } from '../../../app/browser/scenario-description.ts';
 import { FIRST_SCREEN } from '../../../app/store/navigation/screen.ts';
-import { notifyAdjustedSettings } from '../../../app/url/open-route.ts';
+import { notifyAdjustedSettings } from '../../../app/url/show-run.ts';
 import {
   type ParsedScenarioFile,
   parseScenarioFile,
   SCENARIO_FILE_FORMAT,
-  serializeScenarioFile,
 } from '../../../scenario/files/file.ts';
 import { decodeFileText, MAX_FILE_BYTES } from '../../../scenario/files/file-text.ts';
 import { namesTourFormat, parseTourFile } from '../../../scenario/files/tour-file.ts';
 import { findLinkInText, newerEngineWarning } from '../../../scenario/links/link.ts';
-import type { Position } from '../../../sim/engine/time.ts';
 import {
   formatFromFileName,
   formatFromText,
   type TableFileFormat,
 } from '../../../sql/import/file-format.ts';
-import { downloadText } from '../export/download.ts';
-import { LINK_COLUMN_HEADER } from '../export/table-formats.ts';
+import { LINK_COLUMN_HEADER } from '../../share/export/table-formats.ts';
 
 type FileOpenContext = Pick<AppServices, 'player' | 'store' | 'frames' | 'questions' | 'links'>;
 
@@ -131,35 +128,4 @@ async function importTableFile(
     text: decoded.text,
     warnings: decoded.adjusted,
   });
-}
-
-/** Downloads the current run as a JSON scenario file, which opens at `at` or else at its start. */
-export function downloadRunFile(
-  { player, store }: Pick<FileOpenContext, 'player' | 'store'>,
-  at: Position | null = null,
-): void {
-  const run = player.run();
-  const name = `${run.scenario.id}-${run.seed}.json`;
-  const { tab, labQuery, toast } = store.getState();
-  const file = serializeScenarioFile(run, tab === 'lab' ? labQuery : '', {
-    at,
-    rateUs: null,
-    page: null,
-  });
-  downloadText(name, file, 'application/json');
-  const parsed = parseScenarioFile(file);
-  if (!parsed.ok)
-    toast(`The file was saved, but Redoscope will not be able to open it. ${parsed.problem}`, {
-      tone: 'problem',
-    });
-}
-
-/** Shows the file picker and opens the chosen file. */
-export function promptOpenFile(page: FileOpenContext): void {
-  const chooser = document.createElement('input');
-  chooser.type = 'file';
-  chooser.accept =
-    '.json,.html,.jsonl,.sql,.csv,.tsv,.tab,.mmd,.log,.url,.svg,.txt,application/json,text/html';
-  chooser.addEventListener('change', () => void openUserFiles(page, [...(chooser.files ?? [])]));
-  chooser.click();
 }

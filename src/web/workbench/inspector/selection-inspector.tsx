@@ -1,5 +1,6 @@
 import { X } from 'lucide-react';
 import { type PropsWithChildren, useEffect, useRef, useState } from 'react';
+import { findSegment, findSegments } from '../../../app/selectors/segments.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
 import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
@@ -8,7 +9,6 @@ import { IconButton } from '../../kit/button.tsx';
 import { StatusBadge } from '../../kit/glyphs/status-badge.tsx';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { TermText } from '../../kit/term-text.tsx';
-import { findSegment, findSegments } from '../actions/segments.ts';
 import { usePageOwners } from '../hooks/use-page-owners.ts';
 import { RedoRecordOrigin } from '../lineage/redo-record-origin.tsx';
 import { TransactionTimeline } from '../lineage/transaction-timeline.tsx';

@@ -14,7 +14,6 @@ const EventsPanel = lazyComponent(async () => (await import('../events/events.ts
 const SqlConsole = lazyComponent(
   async () => (await import('../sql-console/sql-console.tsx')).SqlConsole,
 );
-const Story = lazyComponent(async () => (await import('../story/story-panel.tsx')).StoryPanel);
 
 interface Panel {
   readonly id: PanelName;
@@ -28,10 +27,9 @@ const PANELS: readonly Panel[] = [
   { id: 'inspect', title: 'Inspect', name: 'Inspector', Body: Inspector },
   { id: 'sql', title: 'SQL', name: 'Console', Body: SqlConsole },
   { id: 'events', title: 'Events', name: 'Events', Body: EventsPanel },
-  { id: 'story', title: 'Story', name: 'Story', Body: Story },
 ];
 
-/** Shows the Inspect, SQL, Events and Story tabs, and the panel that is open. */
+/** Shows the Inspect, SQL and Events tabs, and the panel that is open. */
 export function SidePanels() {
   const { store } = usePage();
   const isPhone = useLayoutMode() === 'narrow';

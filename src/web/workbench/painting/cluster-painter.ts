@@ -4,6 +4,7 @@
  * `PictureHost` draws that.
  */
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
+import { type ClusterChoices, FrameReader, NO_CHOICES } from '../../../app/frames/frame-reader.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { PictureHost } from '../../../graphics/host/picture-host.ts';
 import { createCrossFade } from '../../../graphics/render/cross-fade.ts';
@@ -23,7 +24,6 @@ import type {
   Viewport,
 } from '../../../graphics/scene/drawing/picture.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
-import { type ClusterChoices, FrameReader, NO_CHOICES } from './frame-reader.ts';
 import { messageEntityAt } from './message-at.ts';
 
 export interface PainterOptions

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
 import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
 import { createTestApp } from '../../../app/app.testkit.ts';
+import { type ClusterChoices, FrameReader, NO_CHOICES } from '../../../app/frames/frame-reader.ts';
 import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
 import { findPresetRun, type PositionedRun } from '../../../scenario/preset-run.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
-import { type ClusterChoices, FrameReader, NO_CHOICES } from './frame-reader.ts';
 import { messageEntityAt } from './message-at.ts';
 import { drawWorkbench } from './workbench-picture.testkit.ts';
 

@@ -6,8 +6,8 @@ import { composeTheme } from '../../../graphics/scene/theme/palettes.ts';
 import { narrateEvent } from '../../../sim/aurora/narration/narrate.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import type { PageServices } from '../../kit/hooks/page.ts';
-import { currentExportCaption } from '../export/export-caption.ts';
-import { buildLegendRows } from '../export/legend.ts';
+import { currentExportCaption } from '../../share/export/export-caption.ts';
+import { buildLegendRows } from '../../share/export/legend.ts';
 
 /**
  * The picture's size in CSS pixels. The width fills an A4 page inside its margins, so that 12 px

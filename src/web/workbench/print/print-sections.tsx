@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef } from 'react';
+import { segmentStatusText } from '../../../app/selectors/segments.ts';
 import { renderSceneSvg } from '../../../graphics/render/svg-painter.ts';
 import type { LegendRow } from '../../../graphics/scene/drawing/export-figure.ts';
 import { buildLegendSymbolScene } from '../../../graphics/scene/drawing/legend.ts';
@@ -8,7 +9,6 @@ import { SLOTS } from '../../../sim/aurora/volume/topology.ts';
 import { groupStatusText } from '../../../status/components/groups.ts';
 import { formatCount } from '../../../text/format.ts';
 import { formatLsn } from '../../kit/format.ts';
-import { segmentStatusText } from '../actions/segments.ts';
 import type { PrintContent } from './print-content.ts';
 import styles from './print-sheet.module.css';
 

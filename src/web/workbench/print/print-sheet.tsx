@@ -23,9 +23,9 @@ export function PrintSheet() {
     // The browser prints the DOM as soon as this handler returns, so the sheet must render
     // synchronously.
     const before = (): void => {
-      const { isLanding, question } = page.store.getState();
+      const { isLanding, lesson } = page.store.getState();
       // The landing page's answers card has its own print layout.
-      if (isLanding && question === 'answers') return;
+      if (isLanding && lesson === 'answers') return;
       page.player.pause();
       const snapshot = capturePrintContent(page);
       flushSync(() => setContent(snapshot));

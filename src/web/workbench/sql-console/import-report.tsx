@@ -6,7 +6,7 @@ import { formatCount, formatList, plural } from '../../../text/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { DialogClose } from '../../kit/dialog.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
-import { downloadRunFile } from '../header/scenario-files.ts';
+import { downloadRunFile } from '../../share/run-file.ts';
 import styles from './import-dialog.module.css';
 import { Message } from './import-message.tsx';
 

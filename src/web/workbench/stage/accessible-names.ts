@@ -1,3 +1,4 @@
+import { findSegment, findSegments } from '../../../app/selectors/segments.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type {
   ClusterView,
@@ -12,7 +13,6 @@ import { nodeStatusWithSegments, segmentStatus } from '../../../status/component
 import { serviceStatus } from '../../../status/components/services.ts';
 import { findZoneView, zoneStatus } from '../../../status/components/zones.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
-import { findSegment, findSegments } from '../actions/segments.ts';
 import type { EntityTarget } from './grid-targets.ts';
 
 /**

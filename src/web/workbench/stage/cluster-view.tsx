@@ -1,4 +1,5 @@
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import type { ClusterChoices } from '../../../app/frames/frame-reader.ts';
 import type { AppState } from '../../../app/store/app-store.ts';
 import type { PictureSize } from '../../../graphics/scene/drawing/picture.ts';
 import { isDeepEqual } from '../../../graphics/scene/drawing/same-items.ts';
@@ -7,7 +8,6 @@ import { useMediaQuery } from '../../kit/hooks/use-media.ts';
 import { useReducedMotion } from '../../kit/hooks/use-reduced-motion.ts';
 import { useViewExport } from '../../kit/hooks/use-view-export.ts';
 import { ClusterPainter } from '../painting/cluster-painter.ts';
-import type { ClusterChoices } from '../painting/frame-reader.ts';
 import styles from './cluster-view.module.css';
 import { type Grid, placeGrid } from './grid-targets.ts';
 import { OverlayGrid } from './overlay-grid.tsx';

@@ -1,4 +1,5 @@
 import { memo, useMemo } from 'react';
+import { findSegment } from '../../../app/selectors/segments.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import type { Rect } from '../../../graphics/scene/drawing/display-list.ts';
@@ -9,18 +10,10 @@ import { useAppState, useClusterValue, usePage } from '../../kit/hooks/page.ts';
 import { previewableAct } from '../action-preview/previewable-act.ts';
 import { type PreviewPlacement, useActionPreview } from '../action-preview/use-action-preview.ts';
 import { type MenuAction, powerMenuAction } from '../actions/power-action.ts';
-import { findSegment } from '../actions/segments.ts';
 import { useRunMenuAction } from '../hooks/use-run-action.ts';
 import { highlightKeysOf } from './accessible-names.ts';
 import type { EntityTarget } from './grid-targets.ts';
 import styles from './overlay-grid.module.css';
-
-/**
- * True if a highlight selector matches the key, either exactly ("instance:W") or by kind
- * ("instance").
- */
-export const matchesHighlight = (selector: string, name: string): boolean =>
-  selector === name || name.startsWith(`${selector}:`);
 
 export const positionStyle = ({ x, y, w, h }: Rect) => ({
   insetInlineStart: x,
@@ -64,11 +57,6 @@ export const EntityCell = memo(function Cell(props: EntityCellProps) {
     ({ selection }) =>
       selection !== null && highlightKeys.includes(`${selection.kind}:${selection.id}`),
   );
-  const isHighlighted = useAppState((state) =>
-    state.highlighted.some((selector) =>
-      highlightKeys.some((key) => matchesHighlight(selector, key)),
-    ),
-  );
   const killMode = useAppState((state) => state.killMode);
   const { select, openMenu, setHover } = store.getState();
   const isGroup = subject.kind === 'group';
@@ -103,7 +91,6 @@ export const EntityCell = memo(function Cell(props: EntityCellProps) {
         type="button"
         data-target={target.id}
         data-kind={subject.kind}
-        data-emphasized={(isHighlighted && !target.isCount) || undefined}
         tabIndex={isTabStop ? 0 : -1}
         className={styles['target']}
         style={positionStyle(target)}

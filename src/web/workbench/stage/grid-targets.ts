@@ -31,8 +31,6 @@ export type GridTarget = EntityTarget | ClusterTarget;
 export interface Grid {
   /** The client and the protection groups, then one row for each zone, and then the services. */
   readonly rows: readonly (readonly GridTarget[])[];
-  /** The writer's count and its protection group, unless that group has a button of its own. */
-  readonly count: { readonly box: Rect; readonly groupId: number } | null;
 }
 
 const TARGET_PX = { mouse: 24, touch: 44 };
@@ -146,7 +144,7 @@ function magnifyTarget(target: EntityTarget, scale: number): EntityTarget {
 }
 
 export function placeGrid(frame: PaintedFrame, isTouch: boolean): Grid {
-  const { picture, model, groupId } = frame;
+  const { picture, model } = frame;
   const { layout, scale, boxes, hitTargets } = picture;
   const minPx = TARGET_PX[isTouch ? 'touch' : 'mouse'];
   const magnify = (targets: readonly EntityTarget[]) =>
@@ -175,13 +173,12 @@ export function placeGrid(frame: PaintedFrame, isTouch: boolean): Grid {
     return box ? entityTarget('service', id, { ...box, h: Math.max(box.h, minPx) }) : [];
   });
   const groups: readonly EntityTarget[] = magnify(groupTargets(frame, minPx));
-  const { client, group } = boxes;
+  const { client } = boxes;
   return {
     rows: [
       [...(client ? [entityTarget('client', 'clients', expand(client, minPx))] : []), ...groups],
       ...zones,
       magnify(services),
     ].filter((row) => row.length > 0),
-    count: group && groups.every(({ isCount }) => isCount) ? { box: group, groupId } : null,
   };
 }

@@ -9,14 +9,14 @@ import {
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { SceneGlyph } from '../../kit/glyphs/glyph.tsx';
-import { useAppState, usePage } from '../../kit/hooks/page.ts';
-import { useTheme } from '../../kit/hooks/use-theme.ts';
-import styles from './legend.module.css';
 import {
   CLUSTER_LEGEND_ROWS,
   LEGEND_ENTRIES_BY_VIEW,
   LEGEND_NOTES_BY_VIEW,
-} from './legend-rows.ts';
+} from '../../kit/glyphs/legend-rows.ts';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
+import { useTheme } from '../../kit/hooks/use-theme.ts';
+import styles from './legend.module.css';
 
 /** The legend of the current view: each symbol with its name and meaning. */
 export function Legend() {

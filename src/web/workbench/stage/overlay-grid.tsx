@@ -5,7 +5,7 @@ import { useMediaQuery } from '../../kit/hooks/use-media.ts';
 import type { PreviewPlacement } from '../action-preview/use-action-preview.ts';
 import { useThrottledSummary } from '../hooks/use-throttled-summary.ts';
 import { entityAccessibleName } from './accessible-names.ts';
-import { EntityCell, matchesHighlight, PictureCell, positionStyle } from './grid-cells.tsx';
+import { EntityCell, PictureCell } from './grid-cells.tsx';
 import { nextTargetForKey } from './grid-navigation.ts';
 import type { Grid } from './grid-targets.ts';
 import styles from './overlay-grid.module.css';
@@ -15,7 +15,7 @@ import styles from './overlay-grid.module.css';
  * them usable by touch, keyboard, voice control and screen readers. The grid is a single tab stop,
  * and arrow keys move to the nearest neighbor.
  */
-export function OverlayGrid({ rows, count }: Grid) {
+export function OverlayGrid({ rows }: Grid) {
   const { view } = useThrottledSummary(1_000);
   const previewPlacement = usePreviewPlacement();
   const [current, setCurrent] = useState('');
@@ -74,18 +74,8 @@ export function OverlayGrid({ rows, count }: Grid) {
           )}
         </div>
       ))}
-      {count ? <CountHighlight {...count} /> : null}
     </div>
   );
-}
-
-/** Outlines the writer's count when the story highlights the protection group that it is for. */
-function CountHighlight({ box, groupId }: NonNullable<Grid['count']>) {
-  const isHighlighted = useAppState((state) =>
-    state.highlighted.some((selector) => matchesHighlight(selector, `group:${groupId}`)),
-  );
-  if (!isHighlighted) return null;
-  return <span aria-hidden="true" className={styles['count']} style={positionStyle(box)} />;
 }
 
 /**

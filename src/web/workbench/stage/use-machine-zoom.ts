@@ -1,4 +1,5 @@
 import { type RefObject, useEffect, useEffectEvent } from 'react';
+import { findSegment } from '../../../app/selectors/segments.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { Point } from '../../../graphics/scene/drawing/display-list.ts';
 import { encloses, rect } from '../../../graphics/scene/drawing/geometry.ts';
@@ -6,7 +7,6 @@ import { currentWriter } from '../../../status/components/nodes.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 import { focusedEntity } from '../../kit/regions.ts';
 import { listenForZoom } from '../../questions/zoom-input.ts';
-import { findSegment } from '../actions/segments.ts';
 import { useRegisterZoomTarget } from '../hooks/use-zoom-target.ts';
 import type { Grid } from './grid-targets.ts';
 

@@ -1,4 +1,3 @@
-import { openPuzzle } from '../../../../app/story/puzzle-session.ts';
 import { chapterNumberOf } from '../../../../lessons/chapters/chapter-number.ts';
 import { CHAPTERS } from '../../../../lessons/chapters/chapters.ts';
 import {
@@ -14,17 +13,19 @@ import { INCIDENT_SUMMARIES } from '../../../../lessons/incidents/summaries.ts';
 import { PRACTICE_TITLES } from '../../../../lessons/practice/titles.ts';
 import { PUZZLES } from '../../../../lessons/puzzles/puzzles.ts';
 import {
+  type LessonName,
   lessonScreenOf,
   PRACTICE_NAMES,
-  type QuestionScreenName,
+  PUZZLE_PREFIX,
 } from '../../../../lessons/questions/names.ts';
 import { QUESTION_SUMMARIES } from '../../../../lessons/questions/question-text.ts';
 import type { Chapter } from '../../../../lessons/steps/step.ts';
+import { formatStepRef } from '../../../../lessons/steps/step-ref.ts';
 import type { PageServices } from '../../../kit/hooks/page.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 import { CHAPTER_KEYWORDS, GLOSSARY_KEYWORDS, QUESTION_KEYWORDS } from './palette-keywords.ts';
 
-type DestinationContext = Pick<PageServices, 'links' | 'questions' | 'player' | 'story' | 'store'>;
+type DestinationContext = Pick<PageServices, 'links' | 'questions' | 'player' | 'store'>;
 
 /** A palette entry that opens content such as a chapter, puzzle, question or glossary term. */
 export interface PaletteDestination
@@ -44,7 +45,7 @@ const chapterDestination = (chapter: Chapter): PaletteDestination => {
       ...(CHAPTER_KEYWORDS[id] ?? []),
       ...steps.map((step) => step.title),
     ],
-    open: ({ story }) => void story.open({ chapter: id, step: steps[0].id }),
+    open: ({ questions }) => void questions.open(formatStepRef({ chapter: id, step: '' }), true),
   };
 };
 
@@ -69,7 +70,7 @@ const STORY_DESTINATIONS: readonly PaletteDestination[] = [
       category: `puzzle · ${i + 1}`,
       description: puzzle.goal,
       keywords: [`puzzle ${i + 1}`],
-      open: (page) => openPuzzle(page, puzzle),
+      open: ({ questions }) => void questions.open(`${PUZZLE_PREFIX}${puzzle.id}`),
     }),
   ),
   {
@@ -98,7 +99,7 @@ export const GLOSSARY_DESTINATIONS: readonly PaletteDestination[] = Object.keys(
   });
 
 const openScreen =
-  (name: QuestionScreenName): PaletteDestination['open'] =>
+  (name: LessonName): PaletteDestination['open'] =>
   ({ questions }) =>
     void questions.open(name, true);
 

@@ -8,14 +8,14 @@ import { START_POSITION } from '../../../../sim/engine/time.ts';
 import { isUp } from '../../../../status/components/nodes.ts';
 import type { PageServices } from '../../../kit/hooks/page.ts';
 import { focusWhenMounted } from '../../../kit/regions.ts';
-import { saveStandalonePage } from '../../export/save-page.ts';
-import { downloadRunFile, promptOpenFile } from '../../header/scenario-files.ts';
-import { downloadApp } from '../../offline/download-app.ts';
+import { downloadApp } from '../../../offline/download-app.ts';
+import { saveStandalonePage } from '../../../share/export/save-page.ts';
+import { downloadRunFile, promptOpenFile } from '../../../share/run-file.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 
 type PageContext = Pick<
   PageServices,
-  'questions' | 'playing' | 'player' | 'store' | 'links' | 'frames'
+  'questions' | 'playing' | 'player' | 'store' | 'links' | 'frames' | 'openFiles'
 >;
 
 /** Returns the entries for page-level commands that have no keyboard shortcut. */

@@ -23,7 +23,10 @@ function entriesFor(text: string): readonly PaletteEntry[] {
   const view = app.player.view();
   const actions = findPaletteActions(view, text, { selection: null, commands: app.commands });
   const summary = { view, branches: [], checker: { ...EMPTY_VERDICT, invariantCount: 17 } };
-  return allPaletteEntries(app, { actions, summary, perform: () => {} });
+  return allPaletteEntries(
+    { ...app, openFiles: async () => {} },
+    { actions, summary, perform: () => {} },
+  );
 }
 
 /** Returns the ID of the entry that Enter would run for a query. */

@@ -32,7 +32,7 @@ import { SAMPLE_DESTINATIONS } from './palette-samples.ts';
 
 type PaletteContext = Pick<
   PageServices,
-  'questions' | 'links' | 'playing' | 'commands' | 'player' | 'frames' | 'store' | 'story'
+  'questions' | 'links' | 'playing' | 'commands' | 'player' | 'frames' | 'store' | 'openFiles'
 >;
 
 /**

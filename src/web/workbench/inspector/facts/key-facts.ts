@@ -1,3 +1,4 @@
+import { findSegment, findSegments } from '../../../../app/selectors/segments.ts';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
@@ -8,7 +9,6 @@ import { findHostView, findInstanceView, isUp } from '../../../../status/compone
 import { hostsInZone } from '../../../../status/components/zones.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { formatLsn } from '../../../kit/format.ts';
-import { findSegment, findSegments } from '../../actions/segments.ts';
 import { applicationKeyFacts } from './application-details.ts';
 import type { InspectorFact } from './fact.ts';
 import { durableLsnFact, latestLsnFact } from './volume-facts.ts';

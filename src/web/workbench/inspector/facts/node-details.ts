@@ -1,3 +1,4 @@
+import { findSegments, segmentStatusText } from '../../../../app/selectors/segments.ts';
 import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import { capacityOfSize } from '../../../../sim/aurora/settings/instance-size.ts';
 import type { ClusterView, InstanceView, SegmentView } from '../../../../sim/aurora/view/view.ts';
@@ -12,7 +13,6 @@ import {
 import { nodeStatusWithSegments } from '../../../../status/components/segments.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import { formatLsn } from '../../../kit/format.ts';
-import { findSegments, segmentStatusText } from '../../actions/segments.ts';
 import type { EntityDetails, InspectorFact } from './fact.ts';
 
 export function storageNodeDetails(view: ClusterView, id: string): EntityDetails | null {

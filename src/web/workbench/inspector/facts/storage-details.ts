@@ -1,4 +1,9 @@
 import type { GroupPages } from '../../../../analysis/history/fleet/page-owners.ts';
+import {
+  findSegment,
+  findSegments,
+  segmentStatusText,
+} from '../../../../app/selectors/segments.ts';
 import type { ClusterView, GroupView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import type { QuorumSlotView } from '../../../../sim/aurora/volume/control-views.ts';
 import { groupStatusText } from '../../../../status/components/groups.ts';
@@ -11,7 +16,6 @@ import {
 import { findZoneView, hostsInZone, zoneStatus } from '../../../../status/components/zones.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import { formatLsn } from '../../../kit/format.ts';
-import { findSegment, findSegments, segmentStatusText } from '../../actions/segments.ts';
 import type { EntityDetails, FactTable, InspectorFact } from './fact.ts';
 
 export function groupDetails(

@@ -1,6 +1,6 @@
+import { findSegment, findSegments } from '../../../../app/selectors/segments.ts';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView, SegmentView } from '../../../../sim/aurora/view/view.ts';
-import { findSegment, findSegments } from '../../actions/segments.ts';
 import { findGroupOfPage, findGroupOfRecord } from '../facts/data-details.ts';
 
 /**

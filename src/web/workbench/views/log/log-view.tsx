@@ -53,7 +53,7 @@ function LogGrid() {
   const selected = useAppState((state) => recordLsnOf(state.selection));
   const hovered = useAppState((state) => recordLsnOf(state.hover));
   const [columnPx, setColumnPx] = useState<number | null>(null);
-  const numbersRecords = useAppState((state) => state.story !== null);
+  const numbersRecords = useAppState((state) => state.screen.kind === 'chapter');
   const renderedColumnPx = useRef(0);
   const [scrollBack, setScrollBack] = useState(0);
   const [cursor, setCursor] = useState<LogCursor | null>(null);

@@ -1,0 +1,135 @@
+import { createLogScale } from '../../analysis/cluster-model/log-scale.ts';
+import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
+import type { ClusterSource, Opened } from '../../analysis/cluster-model/options.ts';
+import { deriveWorkbenchModel } from '../../analysis/cluster-model/workbench-model.ts';
+import type { ClusterDisplay } from '../../graphics/scene/cluster/display.ts';
+import type { LabelDensity } from '../../graphics/scene/drawing/labels.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { TxnId } from '../../sim/database/ids.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import { focusedGroup, statusGroupId } from '../../status/cluster/status-group.ts';
+import { MAX_FOLLOW_RATE_US } from '../browser/group-focus.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import { LifecycleTracker } from '../selectors/lifecycle-tracker.ts';
+import { findSegment } from '../selectors/segments.ts';
+import { chooseEmphases, type Emphasized } from './emphases.ts';
+import { soleReadPath, transactionPath } from './followed-path.ts';
+
+/** What the user has chosen to see. A null `focusGroup` follows the status. */
+export interface ClusterChoices extends Emphasized {
+  readonly focusGroup: number | 'all' | null;
+  readonly followedTxn: TxnId | null;
+  readonly opened: Opened | null;
+  readonly labels: LabelDensity;
+}
+
+export const NO_CHOICES: ClusterChoices = {
+  selection: null,
+  hover: null,
+  awaited: null,
+  focusGroup: null,
+  followedTxn: null,
+  opened: null,
+  labels: 'usual',
+};
+
+interface Playback {
+  readonly isPlaying: boolean;
+  readonly rateUs: Micros;
+  /** The frame's wall-clock time, relative to any fixed origin. */
+  readonly nowMs: number;
+  /** False if the caption has not been refreshed for this frame. */
+  readonly hasNewCaption?: boolean;
+}
+
+/** The parts of a frame that change only with an event or a choice. */
+export interface FrameContent {
+  readonly view: ClusterView;
+  readonly groupId: number;
+  readonly model: ClusterModel;
+  readonly display: Pick<ClusterDisplay, 'emphases' | 'isFollowed' | 'messageLabels'>;
+}
+
+/**
+ * Under load, only the streams move in every frame. The rest is updated together with the caption,
+ * but not sooner than `min` or later than `max`.
+ */
+const LOADED_UPDATE_MS = { min: 200, max: 400 };
+/** The fastest playback rate at which a page read is on screen long enough to be followed. */
+const FOLLOW_READ_MAX_RATE_US = 2_000;
+const MESSAGE_LABELS = { few: 'few', usual: 'contents' } as const;
+
+/** Reads the Cluster view's content from a player, and reuses it for as long as it is current. */
+export class FrameReader {
+  readonly #player: RunPlayer;
+  readonly #tracker: LifecycleTracker;
+  readonly #logScale = createLogScale();
+  #last: {
+    readonly inputs: readonly unknown[];
+    readonly atMs: number;
+    readonly content: FrameContent;
+  } | null = null;
+
+  constructor(player: RunPlayer) {
+    this.#player = player;
+    this.#tracker = new LifecycleTracker(player);
+  }
+
+  /** Pass the same `choices` object for as long as they are unchanged. */
+  read(choices: ClusterChoices, playback: Playback): FrameContent {
+    const { isPlaying, rateUs, nowMs } = playback;
+    const inputs = [choices, isPlaying, rateUs, this.#player.run()];
+    const last = this.#last?.inputs.every((each, k) => each === inputs[k]) ? this.#last : null;
+    const waitMs = LOADED_UPDATE_MS[playback.hasNewCaption === false ? 'max' : 'min'];
+    const lastScale = last?.content.model.log.lsnsPerColumn ?? 1;
+    if (last && lastScale > 1 && nowMs - last.atMs < waitMs) return last.content;
+    const view = this.#player.view();
+    const lsnsPerColumn = this.#logScale(view, rateUs, isPlaying);
+    if (last?.content.view === view && lastScale === lsnsPerColumn) return last.content;
+    const content = this.#derive(view, choices, playback, lsnsPerColumn);
+    this.#last = { inputs, atMs: nowMs, content };
+    return content;
+  }
+
+  #source(view: ClusterView, { focusGroup }: ClusterChoices): ClusterSource {
+    const group = focusedGroup(view, focusGroup ?? statusGroupId(view)) ?? view.groups[0];
+    if (!group) throw new Error('The volume has no protection group.');
+    return {
+      view,
+      group,
+      ...this.#tracker.current(),
+      eventsNewestFirst: () => this.#tracker.eventsNewestFirst(),
+      inspect: (read) => this.#player.inspect(read),
+    };
+  }
+
+  #derive(
+    view: ClusterView,
+    choices: ClusterChoices,
+    { isPlaying, rateUs }: Playback,
+    lsnsPerColumn: number,
+  ): FrameContent {
+    const { selection, followedTxn, opened, labels } = choices;
+    const source = this.#source(view, choices);
+    const readPath = () => (rateUs <= FOLLOW_READ_MAX_RATE_US ? soleReadPath(view) : null);
+    const path = followedTxn === null ? readPath() : transactionPath(source, followedTxn);
+    const isLatestFollowed = followedTxn !== null && source.write?.txn === followedTxn;
+    const model = deriveWorkbenchModel(source, {
+      opened,
+      lsnsPerColumn,
+      countsLatest: rateUs <= MAX_FOLLOW_RATE_US,
+      follows: isLatestFollowed ? 'write' : null,
+      highlight: path?.machines ?? null,
+      pinned: selection && (findSegment(view, selection.id)?.host ?? selection.id),
+    });
+    // Stepping stops at an event, and then points out what that event changed.
+    const event = isPlaying ? null : this.#player.eventAt(this.#player.count());
+    const notes = event?.timeUs === view.timeUs ? event.notes : [];
+    const display = {
+      emphases: chooseEmphases(view, model, choices, notes),
+      messageLabels: MESSAGE_LABELS[labels],
+      ...(path && { isFollowed: (id: number) => path.flightIds.has(id) }),
+    };
+    return { view, groupId: source.group.id, model, display };
+  }
+}

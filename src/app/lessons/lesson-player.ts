@@ -1,0 +1,68 @@
+/**
+ * The one player of everything that a reader steps through. Links, keys and tours address it, and it
+ * passes them to the open `Lesson`. It alone detects that a file, the workbench or the console API
+ * has replaced a lesson's run.
+ */
+import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import { FIRST_SCREEN, isLessonScreen, type Screen } from '../store/navigation/screen.ts';
+import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
+import type { Lesson, LessonProgress, Steps } from './lesson.ts';
+import { PracticeLesson } from './practice-lesson.ts';
+import { type LessonDeps, QuestionLesson } from './question-lesson.ts';
+
+export class LessonPlayer implements Steps {
+  readonly #deps: LessonDeps;
+  readonly #question: Lesson;
+  readonly #practice: Lesson;
+  #screenSteps: Steps | null = null;
+
+  constructor(deps: LessonDeps) {
+    this.#deps = deps;
+    this.#question = new QuestionLesson(deps);
+    this.#practice = new PracticeLesson(deps);
+    deps.player.subscribe(() => this.#leaveIfRunChanged());
+    deps.store.subscribe(({ screen }, before) => {
+      if (screen === before.screen) return;
+      this.#lessonOf(before.screen)?.leave();
+      this.#leaveIfRunChanged();
+    });
+  }
+
+  #lessonOf(screen: Screen): Lesson | null {
+    if (!isLessonScreen(screen)) return null;
+    return screen.kind === 'practice' ? this.#practice : this.#question;
+  }
+
+  get #current(): Lesson | null {
+    return this.#lessonOf(this.#deps.store.getState().screen);
+  }
+
+  /** The first screen can describe any run. */
+  #leaveIfRunChanged(): void {
+    const { player, questions } = this.#deps;
+    if (this.#current?.owns(player.run()) === false) questions.resume(FIRST_SCREEN, null);
+  }
+
+  open = (route: LessonRoute): ShowRoute | Promise<ShowRoute> =>
+    this.#lessonOf(route.screen)?.open(route) ?? null;
+
+  /** Lets a screen with steps of its own, such as the first screen, take them. Returns a function that ends this. */
+  stepWith(steps: Steps): () => void {
+    this.#screenSteps = steps;
+    return () => {
+      if (this.#screenSteps === steps) this.#screenSteps = null;
+    };
+  }
+
+  next = (): boolean => (this.#screenSteps ?? this.#current)?.next() ?? false;
+  previous = (): boolean => (this.#screenSteps ?? this.#current)?.previous() ?? false;
+  choose = (index: number): boolean => this.#current?.choose(index) ?? false;
+  progress = (): LessonProgress => this.#current?.progress() ?? 'finished';
+  linkKeys = (): LinkUiSettings => this.#current?.linkKeys() ?? {};
+
+  /** Takes a step or, at either end of the lesson, opens the adjacent one. */
+  async move(direction: 1 | -1): Promise<void> {
+    if (!(direction === 1 ? this.next() : this.previous()))
+      await this.#deps.questions.openAdjacent(direction);
+  }
+}

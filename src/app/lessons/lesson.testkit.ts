@@ -1,0 +1,39 @@
+import { createPausedTestApp } from '../app.testkit.ts';
+import { nextTask } from '../clock/next-task.ts';
+
+const FRAME_MS = 16;
+const MAX_FRAMES = 10_000;
+const MAX_STEPS = 40;
+
+/** Opens a link in a test app, and operates its lesson as a remote does. */
+export async function openLesson(link: string, reducedMotion = true) {
+  const { app, frames } = await createPausedTestApp({ reducedMotion });
+  const { player, questions, lessons, links } = app;
+  const press = async (command: () => unknown): Promise<void> => {
+    const done = command();
+    await nextTask();
+    for (let frame = 0; questions.guide.step().isHeld || player.state() !== 'paused'; frame++) {
+      if (frame > MAX_FRAMES) throw new Error('playback does not pause');
+      await Promise.resolve();
+      frames.advance(FRAME_MS);
+    }
+    await done;
+  };
+  const move = (direction: 1 | -1) => press(() => lessons.move(direction));
+  /** Steps to the lesson's end. Answers its question with `choice`, if one is given. */
+  const finish = async (choice = -1): Promise<void> => {
+    for (let step = 0; lessons.progress() !== 'finished'; step++) {
+      if (step > MAX_STEPS) throw new Error('the lesson does not end');
+      await press(() => lessons.choose(choice) || lessons.next());
+    }
+  };
+  const caption = () => {
+    const shown = questions.guide.step().caption;
+    if (!shown) throw new Error('the lesson has no caption');
+    return shown;
+  };
+  links.open(link.slice(link.indexOf('#')));
+  await links.settled();
+  await press(() => {});
+  return { app, frames, press, move, finish, caption };
+}

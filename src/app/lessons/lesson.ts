@@ -1,0 +1,30 @@
+import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
+
+/** Each method takes one step, or returns false if there is none in that direction. */
+export interface Steps {
+  next(): boolean;
+  previous(): boolean;
+}
+
+/**
+ * How far the reader has come. A lesson is `introducing` until it asks its question, or if it asks
+ * none, until the reader starts it.
+ */
+export type LessonProgress = 'introducing' | 'asking' | 'under way' | 'finished';
+
+/** Anything that a reader steps through. */
+export interface Lesson extends Steps {
+  /** Loads the code that a route needs. The result is synchronous if it needs none. */
+  open(route: LessonRoute): ShowRoute | Promise<ShowRoute>;
+  /** Called once another screen has replaced the lesson's. */
+  leave(): void;
+  /** False if the lesson cannot describe `run`. */
+  owns(run: Run): boolean;
+  /** Answers with the choice at `index`. Returns false if no such choice is on offer. */
+  choose(index: number): boolean;
+  progress(): LessonProgress;
+  /** What a link must hold, besides the run and the position, to return to the reader's place. */
+  linkKeys(): LinkUiSettings;
+}

@@ -1,0 +1,73 @@
+import { parseAnswer } from '../../lessons/practice/problem.ts';
+import { isPracticeName } from '../../lessons/questions/names.ts';
+import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import type { Run } from '../../scenario/run.ts';
+import { assert } from '../../sim/engine/assert.ts';
+import { ok } from '../../sim/engine/result.ts';
+import { formatPracticeAddress, parsePracticeAddress } from '../practice/practice-address.ts';
+import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
+import { formatRoute } from '../url/route.ts';
+import { showLinkProblem } from '../url/show-run.ts';
+import type { Lesson, LessonProgress } from './lesson.ts';
+import type { LessonDeps } from './question-lesson.ts';
+
+/** A practice problem. Its steps are those of “Show me”. */
+export class PracticeLesson implements Lesson {
+  readonly #deps: LessonDeps;
+
+  constructor(deps: LessonDeps) {
+    this.#deps = deps;
+  }
+
+  /** A long link's run is ignored, so that editing it cannot change a verdict. */
+  async open(route: LessonRoute): Promise<ShowRoute> {
+    const { questions, practice, store } = this.#deps;
+    const name = route.screen.lesson;
+    assert(isPracticeName(name), 'the route names a kind of practice');
+    if ((await questions.load(name)) === undefined) return null;
+    const isLong = route.kind === 'run';
+    const address = isLong
+      ? parsePracticeAddress(`${route.ui['problem'] ?? ''}`)
+      : ok(route.practice ?? null);
+    const attempt = address.ok ? practice.resolve(name, address.value) : address;
+    if (!attempt.ok) return () => showLinkProblem(attempt.problem, formatRoute(route), this.#deps);
+    return () => {
+      const { select, setPresenting, setLinkTitle, openCourse } = store.getState();
+      practice.open(attempt.value);
+      select(null);
+      if (isLong ? route.ui['hall'] : route.isPresenting) setPresenting(true);
+      if (!isLong) return;
+      setLinkTitle(route.title);
+      if (route.course) openCourse(route.course);
+    };
+  }
+
+  leave = (): void => this.#deps.practice.close();
+
+  owns = (run: Run): boolean => (this.#deps.practice.current()?.problem.run ?? run) === run;
+
+  next = (): boolean => this.#deps.practice.step(1);
+
+  previous = (): boolean => this.#deps.practice.step(-1);
+
+  choose(index: number): boolean {
+    const { practice } = this.#deps;
+    const problem = this.progress() === 'asking' ? practice.current()?.problem : undefined;
+    const choice = problem?.isMultiple ? undefined : problem?.choices[index];
+    const answer = problem && choice !== undefined ? parseAnswer(problem, choice) : null;
+    if (answer !== null) practice.answer(answer);
+    return answer !== null;
+  }
+
+  progress(): LessonProgress {
+    const attempt = this.#deps.practice.current();
+    if (!attempt) return 'finished';
+    if (attempt.step === 0) return attempt.answer === null ? 'asking' : 'finished';
+    return attempt.step < attempt.problem.steps.length ? 'under way' : 'finished';
+  }
+
+  linkKeys(): LinkUiSettings {
+    const attempt = this.#deps.practice.current();
+    return attempt ? { problem: formatPracticeAddress(attempt) } : {};
+  }
+}

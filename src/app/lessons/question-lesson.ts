@@ -1,0 +1,162 @@
+import { type LessonName, PUZZLE_PREFIX } from '../../lessons/questions/names.ts';
+import type { Question } from '../../lessons/questions/question.ts';
+import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import type { Run } from '../../scenario/run.ts';
+import { START_POSITION } from '../../sim/engine/time.ts';
+import type { PracticeController } from '../practice/practice-controller.ts';
+import {
+  type GuideState,
+  guideStateFromLink,
+  guideStateToLink,
+  START_STATE,
+} from '../questions/guide/guide-state.ts';
+import { actionOf } from '../questions/guide/guide-step.ts';
+import { HOME_OPENING, LANDING_OPENING } from '../questions/runner/question-openings.ts';
+import { suspendStepping } from '../stepping/suspend-stepping.ts';
+import { isLessonScreen, type LessonScreen, plainScreenFor } from '../store/navigation/screen.ts';
+import { sliderStepsFromLink } from '../url/link-ui.ts';
+import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
+import { formatRoute, type RunRoute } from '../url/route.ts';
+import { type ShowRunDeps, showLinkProblem, showRun } from '../url/show-run.ts';
+import type { Lesson, LessonProgress } from './lesson.ts';
+
+export interface LessonDeps extends ShowRunDeps {
+  readonly practice: PracticeController;
+}
+
+/** Returns a message if the name is that of a chapter's step or a puzzle that does not exist. */
+function describeUnknown({ kind, lesson }: LessonScreen, question: Question | null): string | null {
+  if (question) return null;
+  if (kind === 'puzzle') return `There is no puzzle “${lesson.slice(PUZZLE_PREFIX.length)}”.`;
+  if (kind !== 'chapter') return null;
+  return `The course has no ${lesson.includes('.') ? 'step' : 'chapter'} “${lesson}”.`;
+}
+
+/** An earlier release's link to the start of a chapter's step has none of the guide's keys. */
+function guideStateOf({ screen, run, at, ui }: RunRoute, question: Question | null): GuideState {
+  const opening = screen.kind === 'chapter' ? question?.opening() : null;
+  const isAtStart =
+    opening &&
+    !['choice', 'leadIn', 'inspected'].some((key) => key in ui) &&
+    run.interventions.length === opening.run.interventions.length &&
+    at?.timeUs === opening.at.timeUs;
+  return isAtStart ? START_STATE : guideStateFromLink(ui, at ?? START_POSITION);
+}
+
+/** A lesson that the `QuestionController` runs: a question, a chapter's step, a puzzle or an incident. */
+export class QuestionLesson implements Lesson {
+  readonly #deps: LessonDeps;
+  #resumeStepping = (): void => {};
+
+  constructor(deps: LessonDeps) {
+    this.#deps = deps;
+    deps.store.subscribe(({ screen }, before) => {
+      if (screen.kind === 'first' && !isLessonScreen(before.screen)) this.#resumeStepping();
+    });
+  }
+
+  open(route: LessonRoute): ShowRoute | Promise<ShowRoute> {
+    if (route.kind === 'lesson') return this.#openStart(route);
+    if (route.screen.kind === 'first' && !route.ui['zoom']) return () => this.#resume(route, null);
+    return this.#openRun(route);
+  }
+
+  async #openStart(route: Extract<LessonRoute, { kind: 'lesson' }>): Promise<ShowRoute> {
+    const { questions, store } = this.#deps;
+    const { screen, isHome, isPresenting } = route;
+    const question = await questions.load(screen.lesson);
+    if (question === undefined) return null;
+    const unknown = describeUnknown(screen, question);
+    if (unknown) return () => this.#showUnknown(route, unknown);
+    return () => {
+      const state = store.getState();
+      if (isPresenting) state.setPresenting(true);
+      // The screen that the course covers keeps its view settings.
+      if (screen.lesson !== 'course') {
+        state.select(null);
+        state.setFocusGroup(null);
+        state.setAsTable(false);
+        state.followTxn(null);
+      }
+      void questions.start(screen.lesson, question, true, isHome ? HOME_OPENING : LANDING_OPENING);
+    };
+  }
+
+  /** Without a known puzzle, the course lists them all. */
+  #showUnknown(route: LessonRoute, message: string): void {
+    const { openCourse, toast } = this.#deps.store.getState();
+    if (route.screen.kind !== 'puzzle') showLinkProblem(message, formatRoute(route), this.#deps);
+    else openCourse('puzzles');
+    if (route.screen.lesson.startsWith(PUZZLE_PREFIX)) toast(message, { tone: 'problem' });
+  }
+
+  async #openRun(route: Extract<LessonRoute, { kind: 'run' }>): Promise<ShowRoute> {
+    const { questions, store } = this.#deps;
+    const { screen, run, ui } = route;
+    const question = await questions.load(screen.lesson, run);
+    const unknown = question === undefined ? null : describeUnknown(screen, question);
+    if (question === undefined || unknown || question?.owns?.(run) === false)
+      return () => {
+        this.#resume({ ...route, screen: plainScreenFor(screen) }, null);
+        if (unknown) store.getState().toast(unknown, { tone: 'problem' });
+      };
+    const { zoom } = ui;
+    const restoreZoom = typeof zoom === 'string' ? await questions.loadZoom(zoom) : undefined;
+    const lesson: LessonName = question?.chapter?.step ?? screen.lesson;
+    return () => this.#resume({ ...route, screen: { ...screen, lesson } }, question, restoreZoom);
+  }
+
+  #resume(route: RunRoute, question: Question | null, afterSeek?: () => void): void {
+    const sliderSteps = sliderStepsFromLink(route.ui);
+    const guide = guideStateOf(route, question);
+    showRun(route, this.#deps, { question, sliderSteps, guide, afterSeek });
+  }
+
+  leave(): void {
+    this.#resumeStepping = suspendStepping(this.#deps.player, this.#deps.stepSelection);
+  }
+
+  owns = (run: Run): boolean => this.#deps.questions.question?.owns?.(run) !== false;
+
+  next(): boolean {
+    const { guide } = this.#deps.questions;
+    if (this.progress() === 'finished') return false;
+    void guide.next(actionOf(guide.step(), guide.isGuiding()));
+    return true;
+  }
+
+  previous(): boolean {
+    const { guide, undo } = this.#deps.questions;
+    if (!guide.canGoBack()) return undo();
+    void guide.back();
+    return true;
+  }
+
+  choose(index: number): boolean {
+    const { guide } = this.#deps.questions;
+    const isOffered = guide.isAsking() && guide.step().prediction?.choices[index] !== undefined;
+    if (isOffered) void guide.choose(index);
+    return isOffered;
+  }
+
+  progress(): LessonProgress {
+    const { guide, question } = this.#deps.questions;
+    if (!question) return 'finished';
+    const step = guide.step();
+    if (step.prediction) return 'asking';
+    if (step.isHeld) return 'under way';
+    if (step.caption?.isAnswered || !actionOf(step, guide.isGuiding())) return 'finished';
+    return guide.isAtStart() ? 'introducing' : 'under way';
+  }
+
+  linkKeys(): LinkUiSettings {
+    const { questions, store } = this.#deps;
+    const { sliderSteps } = store.getState();
+    const zoom = questions.zoomName();
+    return {
+      ...(sliderSteps.length > 0 && { set: sliderSteps.join() }),
+      ...(zoom !== null && { zoom }),
+      ...guideStateToLink(questions.guide.state),
+    };
+  }
+}

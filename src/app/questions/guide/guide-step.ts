@@ -1,0 +1,37 @@
+import { untilStatusChanges } from '../../../lessons/questions/outcome.ts';
+import type {
+  Prediction,
+  QuestionAction,
+  QuestionCaption,
+  QuestionMoment,
+} from '../../../lessons/questions/question.ts';
+import { clusterStatusCaption } from '../../../lessons/questions/status-caption.ts';
+import type { Verdict } from './verdict.ts';
+
+/** What the reader sees. */
+export interface GuideStep {
+  readonly moment: QuestionMoment;
+  /** Null if the question has no caption of its own for `moment`. */
+  readonly caption: QuestionCaption | null;
+  /** Set while the step offers the prediction's choices. */
+  readonly prediction?: Prediction;
+  readonly verdict?: Verdict | null;
+  /** True while the run plays on from this step to the next. */
+  readonly isHeld?: true;
+  /** True if the held caption describes a moment that the picture has left. */
+  readonly isOutdated?: boolean;
+  readonly outlines?: Prediction['outlines'];
+}
+
+const SKIP_AHEAD: QuestionAction = { label: 'Skip ahead' };
+
+/** Returns the action behind a step's main button. A guided reader can also wait for the cluster. */
+export function actionOf(step: GuideStep, isGuided: boolean): QuestionAction | undefined {
+  if (step.isHeld) return SKIP_AHEAD;
+  const { moment } = step;
+  const caption =
+    step.caption ?? (moment.lostCommitCount === 0 ? clusterStatusCaption(moment) : null);
+  return isGuided && caption?.isWaiting
+    ? { label: 'Continue', until: untilStatusChanges(moment.view) }
+    : caption?.action;
+}

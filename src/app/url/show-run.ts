@@ -1,0 +1,84 @@
+import type { Question } from '../../lessons/questions/question.ts';
+import { START_POSITION } from '../../sim/engine/time.ts';
+import { findNodeOrInstance } from '../../status/components/nodes.ts';
+import { parseFleetLinkOptions } from '../browser/fleet-link-options.ts';
+import { showScenarioDescription } from '../browser/scenario-description.ts';
+import type { GuideState } from '../questions/guide/guide-state.ts';
+import type { QuestionController } from '../questions/question-controller.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import type { StepSelection } from '../stepping/step-selection.ts';
+import type { AppStore } from '../store/app-store.ts';
+import { isLessonScreen } from '../store/navigation/screen.ts';
+import { applyLinkUi } from './link-ui.ts';
+import type { RunRoute } from './route.ts';
+
+export interface ShowRunDeps {
+  readonly player: RunPlayer;
+  readonly stepSelection: StepSelection;
+  readonly store: AppStore;
+  readonly questions: QuestionController;
+}
+
+/** The lesson that a link opens on its run, and the reader's place in it. */
+interface LinkedLesson {
+  readonly question?: Question | null;
+  readonly sliderSteps?: readonly number[];
+  readonly guide?: GuideState;
+  /** Called when the seek to the link's position ends, unless another run has opened. */
+  readonly afterSeek?: (() => void) | undefined;
+}
+
+/**
+ * Shows one toast for all the settings in a link or file that were out of range and had to be
+ * adjusted.
+ */
+export function notifyAdjustedSettings(store: AppStore, adjusted: readonly string[]): void {
+  const { toast } = store.getState();
+  const [only, ...others] = adjusted;
+  if (only === undefined) return;
+  const summary = `${adjusted.length} settings were out of range and were adjusted.`;
+  if (others.length === 0) toast(only, { tone: 'problem' });
+  else toast(summary, { tone: 'problem', details: adjusted });
+}
+
+export function showLinkProblem(message: string, raw: string, { questions }: ShowRunDeps): void {
+  questions.resume({ kind: 'linkProblem', problem: { message, raw, needsUpdate: false } }, null);
+}
+
+/** Switches to a route's run, screen and view settings at once. */
+export function showRun(
+  route: RunRoute,
+  deps: ShowRunDeps,
+  { question = null, sliderSteps, guide, afterSeek }: LinkedLesson = {},
+): void {
+  const { player, store, questions, stepSelection } = deps;
+  const { run, at, screen, ui, adjusted = [], engineWarning } = route;
+  const state = store.getState();
+  const fleet = parseFleetLinkOptions(ui);
+  const opensRun = !route.isRunOpen?.();
+  player.batch(() => {
+    stepSelection.setState(null);
+    if (opensRun) player.open(run, at ?? START_POSITION);
+    state.select(null);
+    questions.resume(screen, question, sliderSteps, guide);
+    applyLinkUi(route, deps);
+    state.setFleet(fleet.options);
+    stepSelection.setState(opensRun && isLessonScreen(screen) ? route.step : null);
+  });
+  if (route.course) state.openCourse(route.course);
+  state.setLinkTitle(route.title);
+  showScenarioDescription(store, run.scenario, at, screen);
+  notifyAdjustedSettings(store, [...adjusted, ...fleet.adjustments]);
+  if (engineWarning) state.toast(engineWarning, { tone: 'problem' });
+  const finish = (hasArrived: boolean): void => {
+    if (opensRun && player.run().scenario !== run.scenario) return;
+    const { opened } = store.getState();
+    // A machine can join during the run, so the link's ID is checked only at the link's position.
+    const isUnknown = opened && opensRun && !findNodeOrInstance(player.view(), opened.id);
+    if (isUnknown) state.setOpened(undefined);
+    afterSeek?.();
+    if (route.play && hasArrived) player.play();
+  };
+  if (player.seekProgress() === null) finish(true);
+  else void player.settled().then(finish);
+}

@@ -1,0 +1,133 @@
+/** Compares the reader's run with the script of a chapter's step. */
+import { deepEqual } from '../../../scenario/json-values.ts';
+import { interventionsUpTo, type Run } from '../../../scenario/run.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
+import { comparePositions, type Micros, type Position } from '../../../sim/engine/time.ts';
+import type { StoryCondition } from '../../conditions/condition.ts';
+import {
+  advancePatternWatch,
+  evaluateCondition,
+  type PatternWatch,
+} from '../../conditions/watch.ts';
+import { createStepWatch } from '../../steps/simulate-chapter.ts';
+import type { StoryStep } from '../../steps/step.ts';
+import type { StoryStepRange } from '../../steps/step-range.ts';
+import { hasSameSeedAndConfig, stepDurationUs } from '../../steps/step-setup.ts';
+import type { PauseCondition, QuestionMoment } from '../question.ts';
+
+/** After the reader's own acts, a step may take twice as long as scripted, and this much more. */
+const EXTRA_TIME_US = 5_000;
+
+/** The player numbers the acts within one microsecond, so only their times are compared. */
+const timedActsOf = ({ interventions }: Run) =>
+  interventions.map(({ at, act }) => [at.timeUs, act]);
+
+const hasSameActs = (a: Run, b: Run): boolean =>
+  a.interventions.length === b.interventions.length && deepEqual(timedActsOf(a), timedActsOf(b));
+
+export class StepProgress {
+  readonly #step: StoryStep;
+  readonly #range: StoryStepRange;
+  /** The number of acts that precede the step. */
+  readonly #setupCount: number;
+  #read: { readonly run: Run; readonly to: Position; readonly watch: PatternWatch } | null = null;
+
+  constructor(step: StoryStep, range: StoryStepRange) {
+    this.#step = step;
+    this.#range = range;
+    this.#setupCount = interventionsUpTo(range.start.run, range.start.at).length;
+  }
+
+  /** False for another cluster, such as that of an earlier release's link, or a time before the step. */
+  isInStep({ run, position }: QuestionMoment): boolean {
+    const { start } = this.#range;
+    return (
+      hasSameSeedAndConfig(run, start.run) &&
+      run.interventions.length >= this.#setupCount &&
+      position.timeUs >= start.at.timeUs
+    );
+  }
+
+  /** True if the run has no acts but those that set the step up and, once it has begun, its own. */
+  followsScript = ({ run }: QuestionMoment): boolean =>
+    [this.#range.start, this.#range.end].some((each) => hasSameActs(each.run, run));
+
+  /** Returns the step's acts that are still to apply. An act of the reader's stands in for one of its kind. */
+  pendingActs({ run }: QuestionMoment): readonly Act[] {
+    const isUnstarted = hasSameActs(run, this.#range.start.run);
+    const applied = isUnstarted
+      ? []
+      : run.interventions.slice(this.#setupCount).map(({ act }) => act);
+    const isUnapplied = (act: Act): boolean => {
+      const same = applied.findIndex((each) => deepEqual(each, act));
+      const index = same >= 0 ? same : applied.findIndex(({ op }) => op === act.op);
+      return index < 0 || applied.splice(index, 1).length === 0;
+    };
+    return (this.#step.action.acts ?? []).filter(isUnapplied);
+  }
+
+  /** Returns the notes since the step began that its condition, claims and placeholders refer to. */
+  watch({ run, position, eventsBetween }: QuestionMoment): PatternWatch {
+    const last = this.#read;
+    const continues = last?.run === run && comparePositions(last.to, position) <= 0;
+    const from = continues ? last.to : this.#range.start.at;
+    const watch = eventsBetween(from, position)
+      .filter((event) => comparePositions(event, from) > 0)
+      .reduce(advancePatternWatch, continues ? last.watch : createStepWatch(this.#step));
+    this.#read = { run, to: position, watch };
+    return watch;
+  }
+
+  /** True if the step's outcome and everything that it claims hold at this moment. */
+  isDone(moment: QuestionMoment): boolean {
+    const { until, claims } = this.#step;
+    // Tests check the scripted end, so the caption need not wait for the invariant checker.
+    if (this.followsScript(moment) && this.pendingActs(moment).length === 0) {
+      const order = comparePositions(moment.position, this.#range.end.at);
+      if (order <= 0) return order === 0 || !until;
+    }
+    const holds = (condition: StoryCondition): boolean =>
+      evaluateCondition(condition, this.watch(moment), moment.view, moment.violatedInvariants());
+    return (!until || holds(until)) && claims.every(holds);
+  }
+
+  /** Returns the time by which the step must have reached its outcome. */
+  #deadlineUs(moment: QuestionMoment): Micros {
+    const { start, end } = this.#range;
+    if (this.followsScript(moment)) return end.at.timeUs;
+    const lastActUs =
+      this.pendingActs(moment).length > 0
+        ? moment.position.timeUs
+        : (moment.run.interventions.at(-1)?.at.timeUs ?? 0);
+    return Math.max(start.at.timeUs, lastActUs) + 2 * stepDurationUs(this.#range) + EXTRA_TIME_US;
+  }
+
+  /** Returns when to pause for the step's outcome, or null if the run can no longer reach it. */
+  pauseCondition(moment: QuestionMoment): PauseCondition | null {
+    const { until } = this.#step;
+    const { start, end } = this.#range;
+    const { position } = moment;
+    const isScripted =
+      this.followsScript(moment) &&
+      (this.pendingActs(moment).length === 0 || comparePositions(position, start.at) <= 0);
+    if (!until) return null;
+    if (isScripted)
+      return comparePositions(position, end.at) >= 0
+        ? null
+        : {
+            matches: (event) => comparePositions(event, end.at) >= 0,
+            timeoutUs: end.at.timeUs - position.timeUs + 1,
+          };
+    const timeoutUs = this.#deadlineUs(moment) - position.timeUs;
+    let watch = this.watch(moment);
+    const view = () => moment.inspect(buildClusterView);
+    const isMet = (): boolean => evaluateCondition(until, watch, view, moment.violatedInvariants());
+    const matches = (event: AuroraEvent): boolean => {
+      watch = advancePatternWatch(watch, event);
+      return event.notes.length > 0 && isMet();
+    };
+    return timeoutUs > 0 && !isMet() ? { matches, timeoutUs } : null;
+  }
+}

@@ -1,0 +1,131 @@
+/**
+ * Plays one step of a chapter as a question. Its caption is the step's introduction until the run has
+ * reached the outcome. If the reader's own acts prevent that, it describes the cluster instead.
+ */
+import { MISCONCEPTIONS } from '../../articles/misconceptions.ts';
+import { proseToPlainText } from '../../glossary/prose.ts';
+import { resolvePlaceholders } from '../../steps/placeholders.ts';
+import type { Chapter, PredictionQuiz, StepText, StoryStep } from '../../steps/step.ts';
+import { type StoryStepRange, stepRangeOf } from '../../steps/step-range.ts';
+import { formatStepRef } from '../../steps/step-ref.ts';
+import { focusedGroupOfStep, stepPlaybackRate } from '../../steps/step-setup.ts';
+import { createQuestionRenderer } from '../cluster-renderer.ts';
+import { isCrashAct, isRestartAct } from '../prediction/observations.ts';
+import type {
+  CaptionText,
+  ChapterPlace,
+  Prediction,
+  Question,
+  QuestionAction,
+  QuestionCaption,
+  QuestionMoment,
+} from '../question.ts';
+import { clusterStatusCaption } from '../status-caption.ts';
+import { splitAtMarkedTerms } from './marked-terms.ts';
+import { stepPicture } from './step-picture.ts';
+import { StepProgress } from './step-progress.ts';
+
+const NO_FIGURES: ReadonlyMap<string, string> = new Map();
+
+function captionTextOf({ headline, detail, more }: StepText, figures = NO_FIGURES): CaptionText {
+  const plain = (text: string): string => proseToPlainText(text, figures);
+  return { headline: plain(headline), detail: plain(detail), more: more ? [plain(more)] : [] };
+}
+
+function createPrediction(
+  step: StoryStep,
+  { question, choices }: PredictionQuiz,
+  { end }: StoryStepRange,
+  progress: StepProgress,
+): Prediction {
+  const plain = (text = ''): string => proseToPlainText(text, NO_FIGURES);
+  return {
+    leadIn: [captionTextOf(step.intro)],
+    prompt: { headline: plain(question), detail: '' },
+    choices: choices.map(({ text }) => plain(text)),
+    explanations: choices.map(({ feedback }) => plain(feedback)),
+    plannedActs: end.run.interventions
+      .map(({ act }) => act)
+      .filter((act) => isCrashAct(act) || isRestartAct(act)),
+    test: () => (step.until ? undefined : { label: step.action.label }),
+    // The step's claims, which the run must meet, are what make this choice the right one.
+    observe: (_, moment) =>
+      progress.isDone(moment) ? plain(choices.find(({ correct }) => correct)?.text) : null,
+  };
+}
+
+const misconceptionsOf = ({ corrections }: Chapter): readonly string[] =>
+  MISCONCEPTIONS.filter(({ id }) => corrections.includes(id)).map(
+    ({ claim, correction, source }) =>
+      `A common claim: “${claim}” ${correction} Source: ${source}.`,
+  );
+
+function placeOf(chapter: Chapter, step: StoryStep): ChapterPlace {
+  const nameOf = ({ id }: StoryStep) => formatStepRef({ chapter: chapter.id, step: id });
+  return {
+    id: chapter.id,
+    title: chapter.title,
+    step: nameOf(step),
+    steps: chapter.steps.map((each) => ({ name: nameOf(each), title: each.title })),
+    presenterNotes: step.presenterNotes,
+  };
+}
+
+/** The step's own words may be false for a run that the reader has changed. */
+function changedRunCaption(moment: QuestionMoment, action: QuestionAction): QuestionCaption {
+  const headline = clusterStatusCaption(moment)?.headline ?? 'The cluster is healthy.';
+  const detail = action.opensLesson
+    ? 'This run no longer leads to the step’s result.'
+    : 'You have changed this run, so the step may end differently.';
+  return { headline, detail, action };
+}
+
+export function createStepQuestion(chapter: Chapter, index: number): Question {
+  const [step, range] = [chapter.steps[index], stepRangeOf(chapter, index)];
+  if (!step || !range) throw new Error(`step ${index} of ${chapter.id} has no recorded end`);
+  const progress = new StepProgress(step, range);
+  const place = placeOf(chapter, step);
+  const next = place.steps[index + 1];
+  const restart: QuestionAction = { label: 'Start this step again', opensLesson: place.step };
+  const intro = captionTextOf(step.intro);
+
+  const outcomeCaption = (moment: QuestionMoment): QuestionCaption => {
+    const text = captionTextOf(step.outcome, resolvePlaceholders(step, progress.watch(moment)));
+    return {
+      ...text,
+      isAnswered: true,
+      ...(!step.until && !step.prediction && { leadIn: [intro] }),
+      ...(next
+        ? { action: { label: 'Next step', opensLesson: next.name } }
+        : { more: [...(text.more ?? []), ...misconceptionsOf(chapter)] }),
+    };
+  };
+
+  const caption = (moment: QuestionMoment): QuestionCaption => {
+    if (!progress.isInStep(moment)) return changedRunCaption(moment, restart);
+    if (progress.isDone(moment)) return outcomeCaption(moment);
+    const until = progress.pauseCondition(moment);
+    if (!until) return changedRunCaption(moment, restart);
+    const acts = progress.pendingActs(moment);
+    const isWhole = acts.length === (step.action.acts?.length ?? 0);
+    const action = { label: isWhole ? step.action.label : 'Continue', acts, until };
+    return progress.followsScript(moment)
+      ? { ...intro, action }
+      : changedRunCaption(moment, action);
+  };
+
+  const { view, prediction, action } = step;
+  return {
+    chapter: place,
+    ...(prediction && { prediction: createPrediction(step, prediction, range, progress) }),
+    ...(view !== 'cluster' && {
+      view: { tab: view, group: focusedGroupOfStep(step), selection: action.selects?.at(-1) },
+    }),
+    isGuided: true,
+    opening: () => ({ ...range.start, rateUs: stepPlaybackRate(range) }),
+    caption,
+    splitAtTerms: splitAtMarkedTerms(step),
+    createRenderer: (measure) =>
+      createQuestionRenderer(measure, ({ view }) => stepPicture(step, view)),
+  };
+}

@@ -1,0 +1,44 @@
+import { deepEqual } from '../../scenario/json-values.ts';
+import type { Run } from '../../scenario/run.ts';
+import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import type { StoryStep } from './step.ts';
+import type { StoryStepRange } from './step-range.ts';
+
+/** The approximate real time in which a step should play, regardless of its simulated duration. */
+const TARGET_STEP_SECONDS = 8;
+/** The slowest playback rate for a step. It is slow enough to follow a single write. */
+const MIN_SIM_US_PER_SECOND = 300;
+
+/**
+ * Returns the protection group that a step highlights. If it highlights several, returns `all` in
+ * the Log view. Otherwise, returns null.
+ */
+export function focusedGroupOfStep({ focus, view }: StoryStep): number | 'all' | null {
+  const groups = new Set(
+    focus.flatMap((target) => /^(?:group:|segment:)(\d+)/.exec(target)?.[1] ?? []),
+  );
+  if (groups.size > 1) return view === 'log' ? 'all' : null;
+  const [group] = groups;
+  return group === undefined ? null : Number(group);
+}
+
+/**
+ * True if two runs have the same seed and cluster settings. The settings are compared by value
+ * because a link creates its own scenario object.
+ */
+export const hasSameSeedAndConfig = (a: Run, b: Run): boolean =>
+  a.seed === b.seed &&
+  (a.scenario === b.scenario ||
+    deepEqual(clusterSettingsOf(a.scenario.config), clusterSettingsOf(b.scenario.config)));
+
+/**
+ * Returns a step's playback rate in simulated microseconds per second. A single write plays slowly,
+ * and a long failover still takes only a few seconds.
+ */
+export const stepPlaybackRate = (span: StoryStepRange): number =>
+  Math.max(MIN_SIM_US_PER_SECOND, Math.round(stepDurationUs(span) / TARGET_STEP_SECONDS));
+
+/** Returns the simulated duration of a step when it plays as scripted. */
+export const stepDurationUs = ({ start, end }: StoryStepRange): Micros =>
+  end.at.timeUs - start.at.timeUs;

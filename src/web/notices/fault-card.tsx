@@ -1,0 +1,37 @@
+import { RotateCcw, StepBack } from 'lucide-react';
+import type { EngineFault } from '../../app/store/app-store.ts';
+import { Button } from '../kit/button.tsx';
+import { CopyTextButton } from '../kit/copy-details.tsx';
+import { usePage } from '../kit/hooks/page.ts';
+import styles from './live-regions.module.css';
+
+interface EngineFaultCardProps {
+  readonly fault: EngineFault;
+}
+
+/**
+ * Shown when the engine hits an internal error: the message, a report to copy, and buttons to step
+ * back or reset the run.
+ */
+export function EngineFaultCard({ fault }: EngineFaultCardProps) {
+  const { player, links } = usePage();
+  const report = `${fault.message}\n${links.currentLink()}\nState hash ${player.hash()}\n${fault.details}`;
+  const reset = (): void => {
+    const { scenario, seed } = player.run();
+    player.open({ scenario, seed, interventions: [] });
+  };
+  return (
+    <>
+      <p>{fault.message}</p>
+      <div className={styles['actions']}>
+        <CopyTextButton label="Copy report" text={report} />
+        <Button icon={StepBack} onClick={() => player.step('event', -1)}>
+          Step back
+        </Button>
+        <Button icon={RotateCcw} onClick={reset}>
+          Reset
+        </Button>
+      </div>
+    </>
+  );
+}

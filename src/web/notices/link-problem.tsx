@@ -1,0 +1,50 @@
+import { RotateCw } from 'lucide-react';
+import { PRACTICE_NAMES, questionFragment } from '../../lessons/questions/names.ts';
+import { Button } from '../kit/button.tsx';
+import { CopyTextButton } from '../kit/copy-details.tsx';
+import { HomeLink } from '../kit/home-link.tsx';
+import { useAppState, usePage } from '../kit/hooks/page.ts';
+import { reloadPage } from '../offline/reload-page.ts';
+import styles from './link-problem.module.css';
+
+/**
+ * The error page for a link that could not be opened. Explains the problem and offers ways to
+ * continue.
+ */
+export function LinkErrorPage() {
+  const { store, links } = usePage();
+  const problem = useAppState((state) => state.linkProblem);
+  if (!problem) return null;
+  const practice = PRACTICE_NAMES.find((name) => problem.raw.includes(`q=${name}`));
+  const openDefault = (): void => {
+    // An empty link opens the default scenario.
+    links.open('');
+  };
+  return (
+    <main className={styles['panel']} aria-label="Link problem">
+      <HomeLink />
+      <h1>This link could not be opened</h1>
+      <p role="alert">{problem.message}</p>
+      {problem.needsUpdate ? (
+        <p className={styles['more']}>Reload to get the latest version of Redoscope.</p>
+      ) : null}
+      <div className={styles['actions']}>
+        {problem.needsUpdate ? (
+          <Button kind="primary" icon={RotateCw} onClick={() => void reloadPage()}>
+            Reload
+          </Button>
+        ) : null}
+        {practice ? (
+          <Button kind="primary" onClick={() => links.open(questionFragment(practice))}>
+            Open another practice problem
+          </Button>
+        ) : null}
+        <Button kind={problem.needsUpdate || practice ? 'plain' : 'primary'} onClick={openDefault}>
+          Open the default scenario
+        </Button>
+        <Button onClick={() => store.getState().openDialog('raw-link')}>Show the raw data</Button>
+        <CopyTextButton text={`${problem.message}\n${problem.raw}`} />
+      </div>
+    </main>
+  );
+}

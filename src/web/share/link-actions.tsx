@@ -1,0 +1,83 @@
+import { Check, Copy, QrCode, Share2 } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import { Button } from '../kit/button.tsx';
+import { useAppState } from '../kit/hooks/page.ts';
+import { CopyField, useClipboard } from './clipboard.tsx';
+import { LinkQrCode, useQrCodeShortcut } from './link-qr-code.tsx';
+import styles from './share.module.css';
+
+interface LinkActionsProps {
+  readonly link: string;
+  readonly title: string;
+  readonly description: string;
+  /** True if the link is short enough to type from the screen. */
+  readonly isShort?: boolean;
+  readonly moreButtons: ReactNode;
+  readonly children?: ReactNode;
+}
+
+/** A link, with the ways to pass it on. */
+export function LinkActions(props: LinkActionsProps) {
+  const { link, title, description, isShort, moreButtons, children } = props;
+  const clipboard = useClipboard();
+  const [showsQrCode, setShowsQrCode] = useState(false);
+  const toggleQrCode = (): void => setShowsQrCode(!showsQrCode);
+  useQrCodeShortcut(toggleQrCode);
+  const isCopied = clipboard.lastCopy?.succeeded && clipboard.lastCopy.text === link;
+  return (
+    <div className={styles['link']} data-short={isShort}>
+      {showsQrCode ? <LinkQrCode link={link} /> : null}
+      <CopyField label="Link" value={link} {...clipboard} />
+      <p className={styles['opens']}>{description}</p>
+      <div className={styles['actions']}>
+        <Button
+          kind="primary"
+          icon={isCopied ? Check : Copy}
+          autoFocus={isPanelOpening()}
+          onClick={() => void clipboard.copy(link)}
+        >
+          {isCopied ? 'Copied' : 'Copy link'}
+        </Button>
+        <Button icon={QrCode} title="QR code (S)" aria-pressed={showsQrCode} onClick={toggleQrCode}>
+          QR code
+        </Button>
+        <NativeShareButton title={title} link={link} />
+        {showsQrCode ? null : moreButtons}
+      </div>
+      {showsQrCode ? null : children}
+      <OfflineNotice />
+    </div>
+  );
+}
+
+/** A button that appears later must not take the focus from a tab or a caption. */
+export const isPanelOpening = (): boolean => !document.activeElement?.closest(`.${styles['card']}`);
+
+/**
+ * Opens the operating system's share sheet. Renders nothing if the Web Share API is unavailable.
+ */
+function NativeShareButton({ title, link }: { readonly title: string; readonly link: string }) {
+  if (typeof navigator.share !== 'function') return null;
+  const send = (): void => {
+    // The promise rejects if the user dismisses the share sheet, which is not an error.
+    navigator.share({ title: title || 'Redoscope', url: link }).catch(() => {});
+  };
+  return (
+    <Button icon={Share2} onClick={send}>
+      Send to…
+    </Button>
+  );
+}
+
+/**
+ * Explains that sharing still works offline. Only the recipient needs to be able to load the app.
+ */
+function OfflineNotice() {
+  const online = useAppState((state) => state.online);
+  return online ? null : (
+    <p className={styles['note']}>
+      <strong>Offline.</strong> You can still copy the link. It opens on any device that is online
+      or has visited Redoscope before.
+    </p>
+  );
+}

@@ -1,0 +1,80 @@
+import type { AppServices } from '../../app/app.ts';
+import type { PracticeAddress } from '../../app/practice/practice-address.ts';
+import {
+  isIncidentName,
+  isStepName,
+  lessonKindOf,
+  questionNumber,
+} from '../../lessons/questions/names.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { currentWriter, isDownOrDestroyed } from '../../status/components/nodes.ts';
+import { formatList } from '../../text/format.ts';
+
+/**
+ * Where a link starts. 'screen' opens the current question, incident or page in its initial state,
+ * with a link short enough to read aloud.
+ */
+export type LinkStart = 'screen' | 'paused' | 'playing' | 'beginning';
+
+type LinkSource = Pick<AppServices, 'player' | 'playing' | 'questions' | 'practice' | 'store'>;
+
+/** A longer list would not fit on one or two lines. */
+const MAX_NAMED_NODES = 6;
+
+const isStepping = ({ playing }: LinkSource): boolean => playing.stepSelection.getState() !== null;
+
+/** Prefers the short link, unless it would lose the user's changes, position or current step. */
+export const defaultLinkStart = (app: LinkSource): LinkStart =>
+  app.questions.shortUrlHash() &&
+  (app.store.getState().course !== null || (app.questions.isAtOpening() && !isStepping(app))) &&
+  !app.store.getState().linkTitle
+    ? 'screen'
+    : 'paused';
+
+/** Names the nodes and instances that are down or destroyed. */
+export const downNodeNames = (view: ClusterView): readonly string[] =>
+  [...view.hosts, ...view.instances].filter(isDownOrDestroyed).map(({ id }) => {
+    if (id !== 'W') return id;
+    return currentWriter(view)?.id === id ? 'the writer' : 'the old writer';
+  });
+
+/** Describes what the short link opens. */
+export function describeScreen({ store }: LinkSource): string {
+  const { lesson, course } = store.getState();
+  if (course !== null) return 'the course, without your progress';
+  if (isIncidentName(lesson)) return 'this incident from its start';
+  if (isStepName(lesson))
+    return `this ${lessonKindOf(lesson) === 'puzzle' ? 'puzzle' : 'step'} from its start`;
+  return questionNumber(lesson) === null ? 'this page' : 'this question from its start';
+}
+
+function describeAttempt({ answer, step }: PracticeAddress): string {
+  const subject = step > 0 ? 'this step of the solution' : 'this problem';
+  return `This link opens ${subject}${answer === null ? '' : ', with your answer and its verdict'}.`;
+}
+
+/** Returns one sentence that says what the link opens. */
+export function describeLink(app: LinkSource, start: LinkStart): string {
+  const { player, store } = app;
+  const { isLanding, lesson, course } = store.getState();
+  if (start === 'screen') return `This link opens ${describeScreen(app)}.`;
+  if (course !== null) return 'This link opens the course, and includes your current run.';
+  const attempt = app.practice.current();
+  if (attempt) return describeAttempt(attempt);
+  if (isLanding && lesson === 'drill') {
+    const subject = player.run().interventions.length === 0 ? 'report' : 'drill';
+    return `This link opens this ${subject}, without your identifiers.`;
+  }
+  if (start === 'beginning') return 'This link opens this run from the beginning.';
+  return describeMoment(app, start);
+}
+
+function describeMoment(app: LinkSource, start: LinkStart): string {
+  const names = downNodeNames(app.player.view());
+  const down = names.length > MAX_NAMED_NODES ? `${names.length} nodes` : formatList(names);
+  const action =
+    start === 'playing'
+      ? 'plays from this moment'
+      : `opens this ${isStepping(app) ? 'step' : 'moment'}`;
+  return `This link ${action}${down ? `, with ${down} down` : ''}.`;
+}

@@ -1,0 +1,205 @@
+import { type ReactNode, useState } from 'react';
+import type { RunPlayer } from '../../app/run/run-player.ts';
+import type { UserSettings } from '../../app/store/storage.ts';
+import { encodeLink } from '../../scenario/links/link.ts';
+import type { TraceViewerId } from '../../scenario/tools/tools.ts';
+import { usePage, useRunSummary } from '../kit/hooks/page.ts';
+import type { ExportableTable } from '../kit/hooks/view-export.ts';
+import { buildCommitsTable } from './export/commits-table.ts';
+import { buildCostTable } from './export/cost-table.ts';
+import { downloadBlob, downloadText, exportFileName } from './export/download.ts';
+import { buildEventsTable } from './export/events-table.ts';
+import { exportSequenceDiagram } from './export/sequence-export.ts';
+import { type ExportedTable, toCsv, toJson } from './export/table-formats.ts';
+import { buildTraceFile } from './export/trace-file.ts';
+import { downloadRunFile } from './run-file.ts';
+import styles from './share.module.css';
+
+type TableBuilder = (
+  player: RunPlayer,
+  link: string,
+  typedPrices: UserSettings['prices'],
+) => ExportedTable;
+
+const TABLES: readonly (readonly [title: string, says: string, build: TableBuilder])[] = [
+  [
+    'Events',
+    'One row per event so far, with its cause, its source, and the redo records and segments involved.',
+    buildEventsTable,
+  ],
+  [
+    'Metrics',
+    'One row per commit, with its latency and the time of each acknowledgment.',
+    buildCommitsTable,
+  ],
+  ['Cost', 'The usage so far, and the AWS cost per month at the same rate.', buildCostTable],
+];
+
+const FORMATS = [
+  ['CSV', toCsv, 'text/csv'],
+  ['JSON', toJson, 'application/json'],
+] as const satisfies readonly (readonly [string, (table: ExportedTable) => string, string])[];
+
+/** Returns the table export for the results of the Lab view's current experiment. */
+const labResultsTable = (
+  { run, ...labRows }: ExportableTable,
+  lab: string,
+): (typeof TABLES)[number] => [
+  'Lab results',
+  'The numbers behind the current experiment.',
+  (player, currentLink) => {
+    const sourceRun = run ?? player.run();
+    const { scenario, seed } = sourceRun;
+    const linkData = { run: sourceRun, at: null, play: false, title: '', ui: { view: 'lab', lab } };
+    const link =
+      sourceRun === player.run() ? currentLink : currentLink.replace(/#.*/s, encodeLink(linkData));
+    return { ...labRows, name: 'answer', link, scenario: scenario.title, seed };
+  },
+];
+
+/**
+ * The Data tab. Saves the run as a file that Redoscope can reopen, or exports data for spreadsheets
+ * and other tools.
+ */
+export function ShareDataTab() {
+  const page = usePage();
+  const { player, links, store } = page;
+  const isLong = useRunSummary(
+    ({ count }) => count > player.cachedRange().to - player.cachedRange().from + 1,
+  );
+  const labRows = page.viewExports.answer?.() ?? null;
+  const tables = labRows
+    ? [labResultsTable(labRows, store.getState().labQuery), ...TABLES]
+    : TABLES;
+  const save = (
+    title: string,
+    build: TableBuilder,
+    [format, serialize, type]: (typeof FORMATS)[number],
+  ): void => {
+    const table = build(
+      player,
+      links.currentLink({ needsRun: true }),
+      store.getState().settings.prices,
+    );
+    const name = exportFileName(player.run().scenario.id, table.seed, table.name);
+    downloadText(`${name}.${format.toLowerCase()}`, serialize(table), type);
+    store.getState().toast(`${title} saved. ${table.range}`);
+  };
+  return (
+    <>
+      <dl className={styles['files']}>
+        <ExportRow
+          title="This run"
+          description="The scenario, seed and actions. Drop the file on this page to open it."
+        >
+          <ExportButton
+            name="Save this run as a file"
+            label="Save"
+            onClick={() => downloadRunFile(page)}
+          />
+        </ExportRow>
+        {tables.map(([title, description, build]) => (
+          <ExportRow key={title} title={title} description={description}>
+            {FORMATS.map((format) => (
+              <ExportButton
+                key={format[0]}
+                name={`${title} as ${format[0]}`}
+                label={format[0]}
+                onClick={() => save(title, build, format)}
+              />
+            ))}
+          </ExportRow>
+        ))}
+        <SequenceDiagramExport />
+        <TraceExport />
+      </dl>
+      {isLong ? (
+        <p className={styles['note']}>
+          This run is long, so only its most recent events can be exported.
+        </p>
+      ) : null}
+    </>
+  );
+}
+
+interface ExportRowProps {
+  readonly title: string;
+  /** Describes the exported files. Shown as a tooltip. */
+  readonly description: string;
+  readonly children: ReactNode;
+}
+
+const ExportRow = ({ title, description, children }: ExportRowProps) => (
+  <div title={description}>
+    <dt>{title}</dt>
+    <dd>{children}</dd>
+  </div>
+);
+
+interface ExportButtonProps {
+  readonly name: string;
+  readonly label: string;
+  onClick(): void;
+}
+
+const ExportButton = ({ name, label, onClick }: ExportButtonProps) => (
+  <button type="button" aria-label={name} onClick={onClick}>
+    {label}
+  </button>
+);
+
+/** Exports the followed transaction, or the current time range, as a Mermaid sequence diagram. */
+function SequenceDiagramExport() {
+  const { player, links, store } = usePage();
+  // Build the diagram once, on mount, so that the exported text always matches the description
+  // shown.
+  const [{ description, name, text }] = useState(() =>
+    exportSequenceDiagram({ player, store, link: links.currentLink({ needsRun: true }) }),
+  );
+  const { toast } = store.getState();
+  const save = (): void => {
+    downloadText(`${exportFileName(player.run().scenario.id, name)}.mmd`, text, 'text/vnd.mermaid');
+    toast(`Sequence diagram saved. ${description}`);
+  };
+  const copy = async (): Promise<void> => {
+    try {
+      await navigator.clipboard.writeText(text);
+      toast(`Sequence diagram copied. ${description}`);
+    } catch {
+      toast('The diagram could not be copied.', { tone: 'problem', details: [text] });
+    }
+  };
+  return (
+    <ExportRow
+      title="Sequence diagram"
+      description={`The messages between nodes, in Mermaid syntax. ${description}`}
+    >
+      <ExportButton name="Copy sequence diagram" label="Copy" onClick={() => void copy()} />
+      <ExportButton name="Sequence diagram for Mermaid" label="Mermaid" onClick={save} />
+    </ExportRow>
+  );
+}
+
+/** Exports each node's events and messages for third-party trace viewers. */
+function TraceExport() {
+  const { player, links, store } = usePage();
+  const save = (tool: TraceViewerId): void => {
+    const file = buildTraceFile(player, links.currentLink({ needsRun: true }), tool);
+    const { scenario, seed } = player.run();
+    if (file !== null)
+      downloadBlob(
+        `${exportFileName(scenario.id, seed, tool)}.${file.extension}`,
+        new Blob([file.content]),
+      );
+    store.getState().toast(file?.description ?? 'There are no events in that time range.');
+  };
+  return (
+    <ExportRow
+      title="Trace"
+      description="Each node’s events and messages, to open in Perfetto (ui.perfetto.dev) or ShiViz (bestchai.bitbucket.io/shiviz)."
+    >
+      <ExportButton name="Trace for Perfetto" label="Perfetto" onClick={() => save('perfetto')} />
+      <ExportButton name="Log for ShiViz" label="ShiViz" onClick={() => save('shiviz')} />
+    </ExportRow>
+  );
+}

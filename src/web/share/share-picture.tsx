@@ -1,0 +1,221 @@
+import { useEffect, useState } from 'react';
+import { VIEW_TABS } from '../../app/store/views.ts';
+import { composeTheme, isDarkTheme, type Theme } from '../../graphics/scene/theme/palettes.ts';
+import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
+import { formatCount, formatList } from '../../text/format.ts';
+import { Button } from '../kit/button.tsx';
+import { type PageServices, useAppState, usePage } from '../kit/hooks/page.ts';
+import { useTheme } from '../kit/hooks/use-theme.ts';
+import { exportAllViews } from './export/all-views.ts';
+import { downloadBlob, downloadText, exportFileName } from './export/download.ts';
+import { currentExportCaption } from './export/export-caption.ts';
+import { captureCurrentPicture, type ExportedPicture } from './export/picture.ts';
+import { CheckboxGroupRow, DisclosureRow, SelectRow } from './form-rows.tsx';
+import styles from './share.module.css';
+
+const SCOPE_OPTIONS = [
+  [false, 'this view'],
+  [true, `all ${VIEW_TABS.length} views`],
+] as const;
+
+const SCALES = [1, 2, 3] as const;
+type Scale = (typeof SCALES)[number];
+
+const TRANSPARENT_OPTION = ['transparent', 'transparent background'] as const;
+const BACKGROUND_OPTIONS = [['light', 'light theme'], TRANSPARENT_OPTION] as const;
+
+/** The Picture tab. Exports the current view, or all views, as annotated PNG or SVG images. */
+export function SharePictureTab() {
+  const page = usePage();
+  const screenTheme = useTheme();
+  const palette = useAppState((state) => state.settings.palette);
+  const [all, setAll] = useState(false);
+  const [scale, setScale] = useState<Scale>(2);
+  const [background, setBackground] = useState({ light: false, transparent: false });
+  const theme = background.light ? composeTheme('light', palette) : screenTheme;
+  const options = { theme, transparent: background.transparent };
+  const picture = all
+    ? null
+    : captureCurrentPicture(page, { ...options, link: page.links.currentLink() });
+  const sizes = SCALES.map((each) => [each, sizeText(picture, each)] as const);
+  return (
+    <>
+      <SelectRow label="Export" options={SCOPE_OPTIONS} selected={all} onChange={setAll} />
+      {all || picture ? (
+        <>
+          <SelectRow label="Size" options={sizes} selected={scale} onChange={setScale} />
+          <CheckboxGroupRow
+            label="Background"
+            options={isDarkTheme(screenTheme) ? BACKGROUND_OPTIONS : [TRANSPARENT_OPTION]}
+            selected={background}
+            emptyText="as on screen"
+            onChange={setBackground}
+          />
+        </>
+      ) : (
+        <p className={styles['note']}>
+          There is no picture to export, because this view is empty or is shown as a table. To
+          export tables, use the Data tab.
+        </p>
+      )}
+      {picture ? <CurrentViewExport page={page} picture={picture} scale={scale} /> : null}
+      {all ? <AllViewsExport page={page} options={options} scale={scale} /> : null}
+    </>
+  );
+}
+
+const sizeText = (picture: ExportedPicture | null, scale: Scale): string =>
+  picture
+    ? `${Math.round(picture.width * scale)} × ${Math.round(picture.height * scale)}`
+    : `${scale}×`;
+
+interface PictureExportProps {
+  readonly page: PageServices;
+  readonly scale: Scale;
+}
+
+/** Returns the file name for an image, which includes the scenario ID and the simulated time. */
+const pictureFileName = ({ player }: PageServices, suffix: string, extension: string): string => {
+  const moment = formatClockTime(player.position().timeUs);
+  return `${exportFileName(player.run().scenario.id, suffix, moment)}.${extension}`;
+};
+
+const errorMessage = (error: unknown): string =>
+  error instanceof Error ? error.message : String(error);
+
+function CurrentViewExport({
+  page,
+  picture,
+  scale,
+}: PictureExportProps & {
+  readonly picture: ExportedPicture;
+}) {
+  const { tab } = currentExportCaption(page);
+  const { toast } = page.store.getState();
+  const savePng = async (): Promise<void> => {
+    try {
+      downloadBlob(pictureFileName(page, tab, `${scale}x.png`), await picture.png(scale));
+    } catch (error) {
+      toast(`${errorMessage(error)} Try SVG, which has no size limit.`, { tone: 'problem' });
+    }
+  };
+  const copy = async (): Promise<void> => {
+    try {
+      await navigator.clipboard.write([new ClipboardItem({ 'image/png': picture.png(scale) })]);
+      toast('Picture copied');
+    } catch {
+      toast('The picture could not be copied. Save it as a PNG instead.', { tone: 'problem' });
+    }
+  };
+  return (
+    <>
+      <DisclosureRow label="Preview">
+        <PicturePreview picture={picture} />
+      </DisclosureRow>
+      <div className={styles['actions']}>
+        <Button kind="primary" onClick={() => void copy()}>
+          Copy picture
+        </Button>
+        <Button onClick={() => void savePng()}>PNG</Button>
+        <Button
+          onClick={() =>
+            downloadText(pictureFileName(page, tab, 'svg'), picture.svg(), 'image/svg+xml')
+          }
+        >
+          SVG
+        </Button>
+      </div>
+    </>
+  );
+}
+
+/** Exports an image of every view at the current time as one ZIP file. */
+function AllViewsExport({
+  page,
+  options,
+  scale,
+}: PictureExportProps & {
+  readonly options: { readonly theme: Theme; readonly transparent: boolean };
+}) {
+  const [progressText, setProgressText] = useState<string | null>(null);
+  const isBusy = progressText !== null;
+  const save = async (
+    suffix: string,
+    extension: string,
+    encode: (picture: ExportedPicture) => Promise<Blob>,
+  ) => {
+    if (isBusy) return;
+    const { toast } = page.store.getState();
+    try {
+      const archive = await exportAllViews(page, options, {
+        extension,
+        encode: async (picture) => new Uint8Array(await (await encode(picture)).arrayBuffer()),
+        onProgress: (title, n) =>
+          setProgressText(`Rendering the ${title} view (${n} of ${VIEW_TABS.length})…`),
+      });
+      if (!archive) return;
+      const { zip, missing } = archive;
+      downloadBlob(pictureFileName(page, `all-views-${suffix}`, 'zip'), zip);
+      const skippedText =
+        missing.length > 0 ? ` Empty views were skipped: ${formatList(missing)}.` : '';
+      toast(
+        `${formatCount(VIEW_TABS.length - missing.length, 'picture')} saved in one ZIP file.${skippedText}`,
+      );
+    } catch (error) {
+      toast(`The pictures could not be saved. ${errorMessage(error)}`, { tone: 'problem' });
+    } finally {
+      setProgressText(null);
+    }
+  };
+  return (
+    <>
+      <div className={styles['actions']}>
+        <Button
+          kind="primary"
+          aria-disabled={isBusy}
+          onClick={() => void save(`${scale}x`, 'png', (picture) => picture.png(scale))}
+        >
+          PNG
+        </Button>
+        <Button
+          aria-disabled={isBusy}
+          onClick={() => void save('svg', 'svg', async (picture) => new Blob([picture.svg()]))}
+        >
+          SVG
+        </Button>
+      </div>
+      <p role="status" className={styles['note']}>
+        {progressText ?? 'Saves a ZIP file with one picture per view.'}
+      </p>
+    </>
+  );
+}
+
+/** Previews the exported image, including its caption, simulated time, legend and link. */
+function PicturePreview({ picture }: { readonly picture: ExportedPicture }) {
+  const [source, setSource] = useState<string | null>(null);
+  // `picture` is a new object on every render, so use its SVG text to detect changes.
+  const svgText = picture.svg();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `svgText` compares `picture` by content.
+  useEffect(() => {
+    // Use a data URL, because an object URL could be revoked while the browser is still loading it.
+    const reader = new FileReader();
+    reader.onload = () => setSource(String(reader.result));
+    let isCanceled = false;
+    picture.png(1).then(
+      (blob) => {
+        if (!isCanceled) reader.readAsDataURL(blob);
+      },
+      () => setSource(null),
+    );
+    return () => {
+      isCanceled = true;
+      reader.abort();
+    };
+  }, [svgText]);
+  return (
+    <div className={styles['preview']}>
+      {source ? <img src={source} alt={picture.title} /> : null}
+    </div>
+  );
+}

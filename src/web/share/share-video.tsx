@@ -1,0 +1,157 @@
+import { useEffect, useState } from 'react';
+import { PLAYBACK_RATES } from '../../app/player/playback.ts';
+import { composeTheme, isDarkTheme } from '../../graphics/scene/theme/palettes.ts';
+import { formatRateDuration } from '../kit/format.ts';
+import { type PageServices, useAppState, usePage } from '../kit/hooks/page.ts';
+import { useTheme } from '../kit/hooks/use-theme.ts';
+import { CheckboxGroupRow, DisclosureRow, SelectRow, TextInputRow } from './form-rows.tsx';
+import styles from './share.module.css';
+import { suggestVideoTimeRange } from './video/time-range.ts';
+import { VideoExporter } from './video/video-exporter.ts';
+import {
+  formatTimeInput,
+  outputPixelSize,
+  parseTimeRangeInput,
+  type TimeRangeInput,
+  VIDEO_SIZES,
+} from './video/video-options.ts';
+import type { VideoSpec } from './video/video-renderer.ts';
+import { FirstFramePreview, VideoExportControls } from './video-export.tsx';
+
+const SIZES = VIDEO_SIZES.map((frameSize) => {
+  const { width, height } = outputPixelSize(frameSize);
+  return [frameSize, `${width} × ${height}`] as const;
+});
+
+const CAPTIONS_OPTION = ['words', 'captions'] as const;
+
+/**
+ * One exporter per player. It lives outside the component so that an export continues after the
+ * dialog closes.
+ */
+const exporters = new WeakMap<PageServices['player'], VideoExporter>();
+
+function exporterFor({ player }: PageServices): VideoExporter {
+  const exporter = exporters.get(player) ?? new VideoExporter();
+  exporters.set(player, exporter);
+  return exporter;
+}
+
+/** The Video tab. Renders a time range of the run as a video, frame by frame. */
+export function ShareVideoTab() {
+  const page = usePage();
+  const exporter = exporterFor(page);
+  // If the dialog is reopened during an export, show the time range being exported.
+  const [rangeInput, setRangeInput] = useState(
+    exporter.progress() ? exporter.lastRangeInput : null,
+  );
+  const [problem, setProblem] = useState<string | null>(null);
+  useEffect(() => {
+    const { player } = page;
+    if (exporter.progress()) return;
+    exporter
+      .withPlayer(player.run(), (offscreenPlayer) => suggestVideoTimeRange(player, offscreenPlayer))
+      .then(
+        ({ fromUs, toUs }) =>
+          setRangeInput({
+            from: formatTimeInput(fromUs),
+            to: formatTimeInput(toUs),
+            rateUs: player.rateUs(),
+          }),
+        (error: unknown) => setProblem(error instanceof Error ? error.message : String(error)),
+      );
+  }, [page, exporter]);
+  if (rangeInput)
+    return <VideoOptionsForm page={page} exporter={exporter} initialRange={rangeInput} />;
+  return <p role="status">{problem ?? 'Replaying the run up to this moment…'}</p>;
+}
+
+interface VideoOptionsFormProps {
+  readonly page: PageServices;
+  readonly exporter: VideoExporter;
+  readonly initialRange: TimeRangeInput;
+}
+
+function VideoOptionsForm({ page, exporter, initialRange }: VideoOptionsFormProps) {
+  const [rangeInput, setRangeInput] = useState(initialRange);
+  const [size, setFrameSize] = useState(VIDEO_SIZES[0]);
+  const [include, setInclude] = useState({ words: true, light: false });
+  const screenTheme = useTheme();
+  const palette = useAppState((state) => state.settings.palette);
+  const range = parseTimeRangeInput(rangeInput);
+  const set = (change: Partial<TimeRangeInput>): void =>
+    setRangeInput({ ...rangeInput, ...change });
+  useEffect(() => {
+    exporter.lastRangeInput = rangeInput;
+  }, [exporter, rangeInput]);
+  const theme = include.light ? composeTheme('light', palette) : screenTheme;
+  const spec: VideoSpec | null =
+    range.ok && size
+      ? {
+          ...range.value,
+          rateUs: rangeInput.rateUs,
+          size,
+          theme,
+          burnInCaptions: include.words,
+          ...currentViewOptions(page),
+        }
+      : null;
+  return (
+    <>
+      <TextInputRow label="From" value={rangeInput.from} onChange={(from) => set({ from })} />
+      <TextInputRow label="To" value={rangeInput.to} onChange={(to) => set({ to })} />
+      <SelectRow
+        label="Simulated time per second"
+        options={[...new Set([...PLAYBACK_RATES, initialRange.rateUs])].map((rate) => [
+          rate,
+          formatRateDuration(rate),
+        ])}
+        selected={rangeInput.rateUs}
+        onChange={(rateUs) => set({ rateUs })}
+      />
+      <SelectRow label="Size" options={SIZES} selected={size} onChange={setFrameSize} />
+      <CheckboxGroupRow
+        label="Include"
+        options={
+          isDarkTheme(screenTheme) ? [CAPTIONS_OPTION, ['light', 'light theme']] : [CAPTIONS_OPTION]
+        }
+        selected={include}
+        emptyText="only the picture"
+        onChange={setInclude}
+      />
+      {/* Keep the row mounted, and therefore open, while a partly typed time is invalid. */}
+      <DisclosureRow label="Preview">
+        {spec ? <FirstFramePreview page={page} exporter={exporter} spec={spec} /> : null}
+      </DisclosureRow>
+      {spec ? (
+        <VideoExportControls page={page} exporter={exporter} spec={spec} />
+      ) : range.ok ? null : (
+        <p role="alert" className={styles['note']}>
+          {range.problem}
+        </p>
+      )}
+    </>
+  );
+}
+
+/**
+ * Returns the video options that match the screen: the landing page, or the Cluster view with its
+ * current selection.
+ */
+function currentViewOptions({
+  store,
+}: PageServices): Pick<VideoSpec, 'isSimpleView' | 'displayOptions'> {
+  const { isLanding, selection, followedTxn, focusPinned, focusGroup, settings } = store.getState();
+  const { opened = null } = store.getState();
+  const { labels } = settings;
+  return {
+    isSimpleView: isLanding,
+    displayOptions: {
+      selection,
+      followedTxn,
+      opened,
+      labels,
+      focusGroup: focusPinned ? focusGroup : null,
+    },
+  };
+}

@@ -1,0 +1,97 @@
+/**
+ * The Share panel of every screen. It opens with the link and the tour editor. "More options" adds
+ * one tab per output format, each in its own file in this folder. The tabs build their forms from
+ * `form-rows.tsx`. Images, tables and traces are generated in the `export` folder, and videos in
+ * the `video` folder.
+ */
+
+import { X } from 'lucide-react';
+import { Activity, type ComponentType, useEffect, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { pauseTemporarily } from '../../app/run/pause-temporarily.ts';
+import type { ShareTab } from '../../app/store/ui-state.ts';
+import { IconButton } from '../kit/button.tsx';
+import { DialogClose, DialogFrame, DialogTitle } from '../kit/dialog.tsx';
+import { usePage } from '../kit/hooks/page.ts';
+import { lazyComponent } from '../kit/lazy-component.tsx';
+import { TabList, tabPanelProps } from '../kit/tabs.tsx';
+import styles from './share.module.css';
+import { ShareDataTab } from './share-data.tsx';
+import { ShareEmbedTab } from './share-embed.tsx';
+import { ShareLinkTab, type ShareLinkTabProps } from './share-link.tsx';
+import { ShareWebPageTab } from './share-page.tsx';
+import { SharePictureTab } from './share-picture.tsx';
+import { CopyQuestion } from './tour/copy-question.tsx';
+import { SubjectChoice, useShareSubject } from './tour/share-subject.tsx';
+import { TourEditor } from './tour/tour-editor.tsx';
+
+interface FormatTab {
+  readonly id: ShareTab;
+  readonly title: string;
+  readonly Panel: ComponentType<ShareLinkTabProps>;
+}
+
+const TABS: readonly FormatTab[] = [
+  { id: 'link', title: 'Link', Panel: ShareLinkTab },
+  { id: 'image', title: 'Picture', Panel: SharePictureTab },
+  { id: 'data', title: 'Data', Panel: ShareDataTab },
+  {
+    id: 'video',
+    title: 'Video',
+    Panel: lazyComponent(async () => (await import('./share-video.tsx')).ShareVideoTab),
+  },
+  { id: 'embed', title: 'Embed', Panel: ShareEmbedTab },
+  { id: 'page', title: 'Web page', Panel: ShareWebPageTab },
+];
+
+/** Shares the run as a link, an image, data, a video, an embed or a standalone web page. */
+export function ShareDialog() {
+  const { player, store } = usePage();
+  const { shareTab } = store.getState();
+  const subject = useShareSubject();
+  const tourToCopy = shareTab === 'tour' && subject.othersTour;
+  const [tab, setTab] = useState<ShareTab>(shareTab === 'tour' ? 'link' : shareTab);
+  const [visited, setVisited] = useState<ReadonlySet<ShareTab>>(new Set([tab]));
+  const [isExpanded, setExpanded] = useState(tab !== 'link');
+  // Pause while the dialog is open so that "this moment" stays fixed. Playback resumes on close.
+  useEffect(() => pauseTemporarily(player), [player]);
+  useEffect(() => {
+    // The screen behind the panel makes room for it (see `landing.module.css`). It returns to its
+    // full width for the other tabs, which export the picture at its size on screen.
+    document.body.toggleAttribute('data-sharing', !isExpanded);
+    return () => document.body.removeAttribute('data-sharing');
+  }, [isExpanded]);
+  const select = (name: ShareTab): void => {
+    setTab(name);
+    setVisited(new Set([...visited, name]));
+  };
+  const expand = (): void => {
+    flushSync(() => setExpanded(true));
+    // The tabs replace the button that had the focus.
+    document.getElementById('share-link-tab')?.focus();
+  };
+  return (
+    <DialogFrame className={styles['card']} overlayClassName={undefined}>
+      <div className={styles['head']}>
+        <DialogTitle>Share</DialogTitle>
+        <DialogClose asChild>
+          <IconButton label="Close" icon={X} />
+        </DialogClose>
+      </div>
+      {isExpanded ? (
+        <TabList label="What to share" group="share" tabs={TABS} selected={tab} onSelect={select} />
+      ) : null}
+      {tourToCopy ? <CopyQuestion tour={tourToCopy} actionsClassName={styles['actions']} /> : null}
+      {TABS.filter(({ id }) => visited.has(id) && !tourToCopy).map(({ id, Panel }) => (
+        // Keep visited tabs mounted so that they retain their settings.
+        <Activity key={id} mode={tab === id ? 'visible' : 'hidden'}>
+          <div {...(isExpanded && tabPanelProps('share', id))}>
+            {id === 'link' || id === 'embed' ? <SubjectChoice {...subject} /> : null}
+            <Panel isExpanded={isExpanded} onExpand={expand} shared={subject.shared} />
+            {id === 'link' ? <TourEditor /> : null}
+          </div>
+        </Activity>
+      ))}
+    </DialogFrame>
+  );
+}

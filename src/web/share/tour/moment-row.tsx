@@ -1,0 +1,83 @@
+import { ArrowDown, ArrowUp, Play, Replace, X } from 'lucide-react';
+import { useId, useMemo } from 'react';
+import type { DraftMoment } from '../../../app/tours/tour-draft.ts';
+import { hexagonLogoPaths } from '../../../graphics/scene/drawing/hexagon.ts';
+import { countCharacters, MAX_CAPTION_CHARACTERS } from '../../../scenario/tours/tour.ts';
+import { IconButton } from '../../kit/button.tsx';
+import { usePage } from '../../kit/hooks/page.ts';
+import { describeMoment } from './moments.ts';
+import styles from './tour.module.css';
+
+interface MomentRowProps {
+  readonly moment: DraftMoment;
+  readonly number: number;
+  readonly isLast: boolean;
+  onPreview(): void;
+  onReplace(): void;
+  onRemove(): void;
+}
+
+/** One moment of the draft, with its caption and its tools. */
+export function MomentRow({ moment, number, isLast, ...actions }: MomentRowProps) {
+  const { tourDraft } = usePage();
+  const { id, link, caption, slots } = moment;
+  const description = useMemo(() => describeMoment(link), [link]);
+  const length = countCharacters(caption);
+  const isTooLong = length > MAX_CAPTION_CHARACTERS;
+  const problemId = useId();
+  const name = `moment ${number}`;
+  return (
+    <li className={styles['moment']}>
+      <p>
+        {slots ? <Thumbnail slots={slots} /> : null}
+        <b>{number}</b>
+        <span>{description}</span>
+      </p>
+      <textarea
+        aria-label={`Caption of ${name}`}
+        aria-invalid={isTooLong}
+        aria-describedby={isTooLong ? problemId : undefined}
+        placeholder="What should the reader notice?"
+        dir="auto"
+        value={caption}
+        onChange={({ target }) => tourDraft.setCaption(id, target.value)}
+      />
+      <div className={styles['tools']}>
+        <IconButton label={`Preview ${name}`} icon={Play} onClick={actions.onPreview} />
+        <IconButton
+          label={`Replace ${name} with what is on screen`}
+          icon={Replace}
+          onClick={actions.onReplace}
+        />
+        <IconButton
+          label={`Move ${name} up`}
+          icon={ArrowUp}
+          aria-disabled={number === 1}
+          onClick={() => tourDraft.move(id, -1)}
+        />
+        <IconButton
+          label={`Move ${name} down`}
+          icon={ArrowDown}
+          aria-disabled={isLast}
+          onClick={() => tourDraft.move(id, 1)}
+        />
+        <IconButton label={`Remove ${name}`} icon={X} onClick={actions.onRemove} />
+      </div>
+      {isTooLong ? (
+        <div id={problemId} className={styles['problem']}>
+          {length} of {MAX_CAPTION_CHARACTERS} characters. Shorten it to share the tour.
+        </div>
+      ) : null}
+    </li>
+  );
+}
+
+function Thumbnail({ slots }: { readonly slots: readonly string[] }) {
+  const { viewBox, lit, unlit } = hexagonLogoPaths(slots);
+  return (
+    <svg viewBox={viewBox} role="img" aria-label={`Segments up: ${lit.length}`}>
+      <path d={lit.join('')} />
+      <path d={unlit.join('')} />
+    </svg>
+  );
+}

@@ -1,0 +1,36 @@
+import type { AppServices } from '../../../app/app.ts';
+import type { RunScreen } from '../../../app/store/navigation/screen.ts';
+import { VIEW_TABS } from '../../../app/store/views.ts';
+import type { CapturedMoment } from '../../../app/tours/tour-draft.ts';
+import { fragmentOf } from '../../../app/url/fragment.ts';
+import { previewLink } from '../../../app/url/screen-keys.ts';
+import { parseMomentLink } from '../../../app/url/tour-route.ts';
+import { questionNumber } from '../../../lessons/questions/names.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
+import { statusGroupId } from '../../../status/cluster/status-group.ts';
+import { isDownOrPartitioned, segmentStatus } from '../../../status/components/segments.ts';
+import { capitalize } from '../../../text/format.ts';
+
+/** Returns what is on screen as a moment of a tour. */
+export function captureMoment({ links, player }: AppServices): CapturedMoment {
+  const view = player.view();
+  const slots = view.groups[statusGroupId(view)]?.segments
+    .filter((segment) => !isDownOrPartitioned(segmentStatus(view, segment)))
+    .map(({ slot }) => slot);
+  return { link: fragmentOf(links.currentLink({ title: '' })), slots };
+}
+
+function screenName(screen: RunScreen): string | undefined {
+  if (screen.kind === 'workbench') return VIEW_TABS.find(({ id }) => id === screen.view)?.title;
+  const { kind, lesson } = screen;
+  if (kind === 'first') return undefined;
+  if (lesson === 'own') return 'Sandbox';
+  return kind === 'question' ? `Question ${questionNumber(lesson)}` : capitalize(kind);
+}
+
+/** Names a moment's screen and its simulated time, as in "Log · 6.512 ms". */
+export function describeMoment(link: string): string {
+  const route = parseMomentLink(link);
+  const time = route.kind === 'run' && formatClockTime(route.at?.timeUs ?? 0);
+  return [screenName(previewLink(link).screen), time].filter(Boolean).join(' · ');
+}

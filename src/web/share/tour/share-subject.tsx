@@ -1,0 +1,81 @@
+/** Chooses what the Share panel links to: this moment, the tour that is open, or the user's draft. */
+import { useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { toTour } from '../../../app/tours/tour-draft.ts';
+import { withoutFragment } from '../../../app/url/fragment.ts';
+import { serializeTourFile } from '../../../scenario/files/tour-file.ts';
+import { MAX_SHAREABLE_LINK_LENGTH } from '../../../scenario/links/link.ts';
+import { findLimitProblem, type Tour } from '../../../scenario/tours/tour.ts';
+import { formatTourFragment, packTour } from '../../../scenario/tours/tour-link.ts';
+import { err, ok, type Result } from '../../../sim/engine/result.ts';
+import { usePage } from '../../kit/hooks/page.ts';
+import { downloadText, exportFileName } from '../export/download.ts';
+import { captureMoment } from './moments.ts';
+import styles from './tour.module.css';
+
+const LABELS = { moment: 'This moment', open: 'This tour', draft: 'Your tour' } as const;
+type Subject = keyof typeof LABELS;
+
+const TOO_LONG_MESSAGE =
+  'This tour is too long for a link. Save it as a file, which opens when it is dropped on Redoscope.';
+
+export interface SharedTour {
+  readonly tour: Tour;
+  readonly link: Result<string>;
+}
+
+function createTourLink(tour: Tour): Result<string> {
+  const problem = findLimitProblem(tour);
+  if (problem) return err(problem);
+  const body = packTour(tour);
+  const link = body && withoutFragment(location.href) + formatTourFragment({ body, index: 0 });
+  return link && link.length <= MAX_SHAREABLE_LINK_LENGTH ? ok(link) : err(TOO_LONG_MESSAGE);
+}
+
+export function downloadTour(tour: Tour): void {
+  const name = `${exportFileName('tour', tour.title)}.json`;
+  downloadText(name, serializeTourFile(toTour(tour)), 'application/json');
+}
+
+export function useShareSubject() {
+  const page = usePage();
+  const { tourDraft, links, store } = page;
+  const open = useStore(links.tours.state);
+  const draft = useStore(tourDraft.state, (state) => state.draft);
+  const tours = {
+    moment: undefined,
+    open: open && !tourDraft.equals(open.tour) ? open.tour : undefined,
+    draft: draft.moments.length > 0 ? draft : undefined,
+  };
+  const [chosen, choose] = useState((): Subject => {
+    if (open && open.phase !== 'exploring') return tours.open ? 'open' : 'draft';
+    // An old draft must not take the place of the link that the user came for.
+    const isEditing = draft.moments.at(-1)?.link === captureMoment(page).link;
+    return isEditing || store.getState().shareTab === 'tour' ? 'draft' : 'moment';
+  });
+  useEffect(() => tourDraft.state.subscribe(() => choose('draft')), [tourDraft]);
+  const tour = tours[chosen];
+  const shared = useMemo(() => tour && { tour, link: createTourLink(tour) }, [tour]);
+  const offered = (['open', 'draft'] as const).filter((each) => tours[each]);
+  const selected: Subject = tours[chosen] ? chosen : 'moment';
+  return { shared, othersTour: tours.open, offered, selected, choose };
+}
+
+export function SubjectChoice({ offered, selected, choose }: ReturnType<typeof useShareSubject>) {
+  if (offered.length === 0) return null;
+  return (
+    <div role="radiogroup" aria-label="Share" className={styles['subjects']}>
+      {(['moment', ...offered] as const).map((subject) => (
+        <label key={subject}>
+          <input
+            type="radio"
+            name="share-subject"
+            checked={subject === selected}
+            onChange={() => choose(subject)}
+          />
+          {LABELS[subject]}
+        </label>
+      ))}
+    </div>
+  );
+}

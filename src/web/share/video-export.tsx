@@ -1,0 +1,190 @@
+import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { formatShortDuration } from '../../graphics/scene/drawing/quantity-text.ts';
+import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
+import { Button } from '../kit/button.tsx';
+import type { PageServices } from '../kit/hooks/page.ts';
+import { ExperimentProgress } from '../kit/progress.tsx';
+import { downloadBlob, downloadText, exportFileName } from './export/download.ts';
+import styles from './share.module.css';
+import { formatWebVtt } from './video/captions.ts';
+import { bitrateFor, findSupportedVideoFormat, type VideoFormat } from './video/encoding.ts';
+import type { VideoExporter } from './video/video-exporter.ts';
+import { outputPixelSize } from './video/video-options.ts';
+import { type VideoSpec, videoDurationS } from './video/video-renderer.ts';
+
+interface VideoExportProps {
+  readonly page: PageServices;
+  readonly exporter: VideoExporter;
+  readonly spec: VideoSpec;
+}
+
+/** Shows the buttons that create the video and subtitles, or the progress of the current export. */
+export function VideoExportControls({ page, exporter, spec }: VideoExportProps) {
+  const progress = useSyncExternalStore(exporter.subscribe, exporter.progress);
+  const format = useVideoFormat(spec);
+  return (
+    <>
+      {format === null ? <EncodingUnsupportedNotice /> : null}
+      {progress ? (
+        <div className={styles['progress']}>
+          <ExperimentProgress unit="frame" verb="Rendering" state={progress} />
+          <Button onClick={() => exporter.stop()}>Cancel</Button>
+        </div>
+      ) : (
+        <div className={styles['actions']}>
+          {format ? (
+            <Button kind="primary" onClick={() => void saveVideo(page, exporter, spec, format)}>
+              Create video ({formatShortDuration(videoDurationS(spec) * 1e6)})
+            </Button>
+          ) : null}
+          <Button onClick={() => void saveSubtitles(page, exporter, spec)}>Save subtitles</Button>
+        </div>
+      )}
+      <p role="status" className={progress ? styles['note'] : 'visually-hidden'}>
+        {progress ? `Creating the video. ${progressAnnouncement(progress)}` : null}
+      </p>
+    </>
+  );
+}
+
+/** Shows the video's first frame and its estimated file size. */
+export function FirstFramePreview({ page, exporter, spec }: VideoExportProps) {
+  const { player, store } = page;
+  const format = useVideoFormat(spec);
+  const preview = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    preview.current?.append(exporter.previewElement);
+  }, [exporter]);
+  const specKey = JSON.stringify(spec);
+  const [renderedKey, setRenderedKey] = useState('');
+  useEffect(() => {
+    let isCurrent = true;
+    const { toast } = store.getState();
+    exporter
+      .preview(player.run(), JSON.parse(specKey), () => isCurrent)
+      .then(
+        () => setRenderedKey(specKey),
+        (error: unknown) =>
+          toast(`The preview could not be rendered. ${error}`, { tone: 'problem' }),
+      );
+    return () => {
+      isCurrent = false;
+    };
+  }, [exporter, player, store, specKey]);
+  return (
+    <>
+      <div
+        ref={preview}
+        className={styles['video']}
+        role="img"
+        aria-busy={renderedKey !== specKey}
+        aria-label={`The first frame, at ${formatClockTime(spec.fromUs)}`}
+      />
+      {format ? <p>{sizeText(spec, format)}</p> : null}
+    </>
+  );
+}
+
+/**
+ * Returns the progress text for screen readers. The text changes only at 25%, 50% and 75%, not on
+ * every frame.
+ */
+const progressAnnouncement = ({
+  completedCount,
+  totalCount,
+}: {
+  readonly completedCount: number;
+  readonly totalCount: number;
+}): string =>
+  ['You can close this dialog while you wait.', '25% done.', '50% done.', '75% done.'][
+    Math.min(3, Math.floor((4 * completedCount) / totalCount))
+  ] ?? '';
+
+function sizeText(spec: VideoSpec, { extension }: VideoFormat): string {
+  const seconds = videoDurationS(spec);
+  const megabytes = (seconds * bitrateFor(outputPixelSize(spec.size))) / 8e6;
+  return `${seconds.toFixed(1)} s long, up to ${megabytes.toFixed(1)} MB, ${extension === 'mp4' ? 'MP4' : 'WebM'}.`;
+}
+
+/**
+ * Returns a format that the browser can encode at this size, null if there is none, or undefined
+ * while the check is pending.
+ */
+function useVideoFormat({ size }: VideoSpec): VideoFormat | null | undefined {
+  const [format, setFormat] = useState<VideoFormat | null>();
+  useEffect(() => {
+    let isCanceled = false;
+    findSupportedVideoFormat(outputPixelSize(size)).then(
+      (supported) => {
+        if (!isCanceled) setFormat(supported);
+      },
+      // The encoder library failed to load. Throw during render so that the dialog's error boundary
+      // reports it.
+      (error: unknown) =>
+        setFormat(() => {
+          throw error;
+        }),
+    );
+    return () => {
+      isCanceled = true;
+    };
+  }, [size]);
+  return format;
+}
+
+function EncodingUnsupportedNotice() {
+  return (
+    <p className={styles['note']}>
+      This browser cannot create videos here. Video export needs a recent Chrome, Edge, Firefox or
+      Safari, and a page served over HTTPS or from localhost. You can still share a link or a
+      picture.
+    </p>
+  );
+}
+
+const videoFileName = (
+  { player }: PageServices,
+  { fromUs }: VideoSpec,
+  extension: string,
+): string => `${exportFileName(player.run().scenario.id, formatClockTime(fromUs))}.${extension}`;
+
+const errorMessage = (error: unknown): string =>
+  error instanceof Error ? error.message : String(error);
+
+async function saveVideo(
+  page: PageServices,
+  exporter: VideoExporter,
+  spec: VideoSpec,
+  format: VideoFormat,
+): Promise<void> {
+  const { player, links, store } = page;
+  const run = player.run();
+  const { toast } = store.getState();
+  const name = videoFileName(page, spec, format.extension);
+  const rangeLabel = `${formatClockTime(spec.fromUs)} to ${formatClockTime(spec.toUs)}, simulated`;
+  const metadata = { title: `${run.scenario.title}, ${rangeLabel}`, comment: links.currentLink() };
+  try {
+    const video = await exporter.exportVideo(run, spec, format, metadata);
+    if (!video) return;
+    downloadBlob(name, video);
+    toast(`Video saved: ${(video.size / 1e6).toFixed(1)} MB.`);
+  } catch (error) {
+    toast(`The video could not be created. ${errorMessage(error)}`, { tone: 'problem' });
+  }
+}
+
+async function saveSubtitles(
+  page: PageServices,
+  exporter: VideoExporter,
+  spec: VideoSpec,
+): Promise<void> {
+  const { toast } = page.store.getState();
+  const [name, link] = [videoFileName(page, spec, 'vtt'), page.links.currentLink()];
+  try {
+    const cues = await exporter.cues(page.player.run(), spec);
+    downloadText(name, formatWebVtt(cues, link), 'text/vtt');
+    toast('Subtitles saved.');
+  } catch (error) {
+    toast(`The subtitles could not be created. ${errorMessage(error)}`, { tone: 'problem' });
+  }
+}

@@ -58,6 +58,7 @@ export class LessonPlayer implements Steps {
   previous = (): boolean => (this.#screenSteps ?? this.#current)?.previous() ?? false;
   choose = (index: number): boolean => this.#current?.choose(index) ?? false;
   progress = (): LessonProgress => this.#current?.progress() ?? 'finished';
+  isAtFollowUp = (): boolean => this.#current?.isAtFollowUp?.() ?? false;
   linkKeys = (): LinkUiSettings => this.#current?.linkKeys() ?? {};
 
   /** Takes a step or, at either end of the lesson, opens the adjacent one. */

@@ -25,6 +25,8 @@ export interface Lesson extends Steps {
   /** Answers with the choice at `index`. Returns false if no such choice is on offer. */
   choose(index: number): boolean;
   progress(): LessonProgress;
+  /** True if the lesson is `asking` a second time, so the reader has already started it. */
+  isAtFollowUp?(): boolean;
   /** What a link must hold, besides the run and the position, to return to the reader's place. */
   linkKeys(): LinkUiSettings;
 }

@@ -134,7 +134,7 @@ export class QuestionLesson implements Lesson {
 
   choose(index: number): boolean {
     const { guide } = this.#deps.questions;
-    const isOffered = guide.isAsking() && guide.step().prediction?.choices[index] !== undefined;
+    const isOffered = guide.step().prediction?.choices[index] !== undefined;
     if (isOffered) void guide.choose(index);
     return isOffered;
   }
@@ -148,6 +148,9 @@ export class QuestionLesson implements Lesson {
     if (step.caption?.isAnswered || !actionOf(step, guide.isGuiding())) return 'finished';
     return guide.isAtStart() ? 'introducing' : 'under way';
   }
+
+  isAtFollowUp = (): boolean =>
+    this.progress() === 'asking' && !this.#deps.questions.guide.isAtStart();
 
   linkKeys(): LinkUiSettings {
     const { questions, store } = this.#deps;

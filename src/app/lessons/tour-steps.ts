@@ -9,7 +9,7 @@ import type { LessonPlayer } from './lesson-player.ts';
 export function stepLesson(tours: TourPlayer, lessons: LessonPlayer, direction: 1 | -1): boolean {
   const state = tours.state.getState();
   if (!state) return false;
-  const progress = lessons.progress();
+  const progress = lessons.isAtFollowUp() ? 'under way' : lessons.progress();
   const isExploring = state.phase === 'exploring';
   if (direction === -1) return isExploring && progress === 'under way' && lessons.previous();
   // Any other moment is one that the author chose from within a lesson, and the next may continue it.

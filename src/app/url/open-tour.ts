@@ -7,10 +7,14 @@ import { momentRouteOf, type TourRoute } from './tour-route.ts';
 
 /** A verdict addresses the reader, so it must not judge the prediction that the author made. */
 function withReadersPrediction(route: Route, { store, questions }: RouteDeps): Route {
-  if (route.kind !== 'run' || typeof route.ui['choice'] !== 'number') return route;
-  const { choice } = questions.guide.state;
-  const hasPredicted = choice !== 'asking' && deepEqual(route.screen, store.getState().screen);
-  return { ...route, ui: { ...route.ui, choice: hasPredicted ? choice : null } };
+  if (route.kind !== 'run') return route;
+  const isSameLesson = deepEqual(route.screen, store.getState().screen);
+  const ui = { ...route.ui };
+  for (const key of ['choice', 'followUp'] as const) {
+    const own = questions.guide.state[key];
+    if (typeof ui[key] === 'number') ui[key] = isSameLesson && own !== 'asking' ? own : null;
+  }
+  return { ...route, ui };
 }
 
 /** Like `loadRoute`, for a moment of a tour. The caption and the screen change together. */

@@ -119,10 +119,12 @@ const invalidRoute = (message: string, raw: string): Extract<Route, { kind: 'inv
   problem: { message, raw, needsUpdate: isNewerLinkFormat(raw) },
 });
 
-/** Every release rejects a link with too many keys, so the opened machine is left out if it does not fit. */
+/** Every release rejects a link with too many keys, so the optional ones are left out if they do not fit. */
 function withinKeyLimit(ui: LinkUiSettings): LinkUiSettings {
-  const { open: _, ...others } = ui;
-  return Object.keys(ui).length > MAX_UI_SETTINGS ? others : ui;
+  const kept = { ...ui };
+  for (const key of ['open', 'followUp'])
+    if (Object.keys(kept).length > MAX_UI_SETTINGS) delete kept[key];
+  return kept;
 }
 
 /** Returns a route's URL fragment, including the "#". */

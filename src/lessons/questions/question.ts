@@ -134,7 +134,7 @@ export interface QuestionMoment {
   readonly write: WriteLifecycle | null;
   /** The current step of the user's own write, in a question that steps through it. */
   readonly writeStep?: WriteMoment | null;
-  /** True until the reader has made a prediction. The picture must not give the answer away. */
+  /** True until the reader has made the first prediction. The picture must not give the answer away. */
   readonly isPredicting?: boolean;
   /** The number of lead-ins that the reader has passed. Infinity stands for all of them. */
   readonly leadInIndex?: number;
@@ -186,6 +186,18 @@ export interface Prediction {
   observe(notes: readonly TimedNote[], moment: QuestionMoment): string | null;
 }
 
+/**
+ * A second prediction, asked later in the question. At the first step where it is due and the run has
+ * no result for it, the reader sees that step's caption, then `leadIn`, then the prompt. A choice runs
+ * `test`, or else the caption's action. Its verdict then replaces that of the first prediction.
+ */
+export interface FollowUp extends Prediction {
+  /** True at the step after which to ask. It must be false once the test has started. */
+  isDue(moment: QuestionMoment): boolean;
+  /** True if `run` can test it. The default is the run that the question opens with. */
+  isTestedIn?(run: Run): boolean;
+}
+
 /** A step's place in its chapter. A puzzle is a chapter of one step. */
 export interface ChapterPlace {
   readonly id: string;
@@ -206,6 +218,7 @@ interface QuestionView {
 /** A question's run, captions, and picture. */
 export interface Question {
   readonly prediction?: Prediction;
+  readonly followUp?: FollowUp;
   /** If set, the reader steps through the question even though it asks for no prediction. */
   readonly isGuided?: true;
   readonly chapter?: ChapterPlace;

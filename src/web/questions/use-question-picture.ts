@@ -51,7 +51,7 @@ function createPainter(app: AppServices, host: PictureHost<ClusterTarget>, stage
     const reducedMotion = app.reducedMotion();
     const isPlaying = player.isPlaying();
     const time = { shownUs: player.shownUs(), rateUs: player.rateUs(), isPlaying, reducedMotion };
-    const outlines = moment.isPredicting && questions.guide.step().outlines;
+    const outlines = !isPlaying && questions.guide.step().outlines;
     host.show(({ theme }) => {
       const drawn = draw(moment, viewport, { ...time, theme });
       const picture = outlines

@@ -15,6 +15,11 @@ export interface PastStep {
 export interface GuideState {
   /** The index of the predicted choice, or null if the reader made none. `asking` marks the start. */
   readonly choice: number | 'asking' | null;
+  /**
+   * The index of the choice in the follow-up. It is `asking` from the first choice until the second.
+   * Null if there is no follow-up to ask.
+   */
+  readonly followUp: number | 'asking' | 'skipped' | null;
   /** The index of the lead-in on screen. Null, or an index past the last, shows the caption itself. */
   readonly leadIn: number | null;
   /** The position to which `leadIn` applies. Null while the player is on its way to a step. */
@@ -22,8 +27,14 @@ export interface GuideState {
   readonly trail: readonly PastStep[];
 }
 
-export const START_STATE: GuideState = { choice: 'asking', leadIn: 0, leadInAt: null, trail: [] };
-export const UNGUIDED_STATE: GuideState = { choice: null, leadIn: null, leadInAt: null, trail: [] };
+export const UNGUIDED_STATE: GuideState = {
+  choice: null,
+  followUp: null,
+  leadIn: null,
+  leadInAt: null,
+  trail: [],
+};
+export const START_STATE: GuideState = { ...UNGUIDED_STATE, choice: 'asking', leadIn: 0 };
 
 const OTHER_RUN = 'r';
 
@@ -48,8 +59,14 @@ function parseStep(text: string): readonly PastStep[] {
   return timeUs ? [{ at: { timeUs: Number(timeUs), n: Number(n) }, isAsking: mark === '?' }] : [];
 }
 
-export const guideStateToLink = ({ choice, leadIn, trail }: GuideState): LinkUiSettings => ({
+export const guideStateToLink = ({
+  choice,
+  followUp,
+  leadIn,
+  trail,
+}: GuideState): LinkUiSettings => ({
   ...(choice !== null && { choice }),
+  ...(followUp !== null && { followUp }),
   ...(leadIn !== null && { leadIn }),
   ...(trail.length > 0 && { trail: formatTrail(trail) }),
 });
@@ -59,10 +76,11 @@ const parseIndex = (value: unknown): number | null =>
 
 /** A link without these keys shows its moment's caption, and asks nothing. */
 export const guideStateFromLink = (
-  { choice, leadIn, trail }: LinkUiSettings,
+  { choice, followUp, leadIn, trail }: LinkUiSettings,
   leadInAt: Position,
 ): GuideState => ({
   choice: choice === 'asking' ? choice : parseIndex(choice),
+  followUp: followUp === 'asking' || followUp === 'skipped' ? followUp : parseIndex(followUp),
   leadIn: parseIndex(leadIn),
   leadInAt,
   trail: typeof trail === 'string' ? trail.split(',').flatMap(parseStep) : [],

@@ -1,12 +1,14 @@
 /**
  * Presents a question at the reader's pace. It asks for a prediction first, and then shows one
  * caption for each press. A caption stays on screen while its action plays, so none appears only in
- * passing. The guide records where each press happened, so that the reader can step back.
+ * passing. A question can ask a `FollowUp` on the way.
+ *
+ * The guide records where each press happened, so that the reader can step back.
  */
 
 import { createActor, waitFor } from 'xstate';
 import type {
-  CaptionText,
+  FollowUp,
   Prediction,
   Question,
   QuestionAction,
@@ -21,9 +23,9 @@ import type { QuestionActions } from '../runner/question-actions.ts';
 import { countPresetInterventions } from '../runner/question-openings.ts';
 import type { QuestionPlayback } from '../runner/question-playback.ts';
 import { guideMachine } from './guide-machine.ts';
-import type { GuideState, PastStep } from './guide-state.ts';
-import type { GuideStep } from './guide-step.ts';
-import { judge } from './verdict.ts';
+import { type GuideState, type PastStep, START_STATE } from './guide-state.ts';
+import { actionOf, type GuideStep } from './guide-step.ts';
+import { isFollowUpDue, judge } from './verdict.ts';
 
 interface QuestionGuideDeps {
   readonly player: RunPlayer;
@@ -81,7 +83,24 @@ export class QuestionGuide {
   /** True until the reader has made a prediction or, if there is none, has started the run. */
   isAtStart = (): boolean => this.#state.choice === 'asking' && this.isGuiding();
 
+  /** True while the first prediction, or one of its lead-ins, is on screen. */
   isAsking = (): boolean => this.isAtStart() && this.#prediction() !== undefined;
+
+  #dueFollowUp(): FollowUp | undefined {
+    const { player, runner, question } = this.#deps;
+    const followUp = question()?.followUp;
+    return followUp &&
+      player.state() === 'paused' &&
+      isFollowUpDue(followUp, runner.moment(), player)
+      ? followUp
+      : undefined;
+  }
+
+  /** Returns the prediction that this step asks for, once its lead-ins have been read. */
+  #asked(): Prediction | undefined {
+    if (this.isAtStart()) return this.#prediction();
+    return this.#state.followUp === 'asking' ? this.#dueFollowUp() : undefined;
+  }
 
   /** What a picture needs in order not to run ahead of its caption. */
   readerPlace = () => ({
@@ -93,40 +112,59 @@ export class QuestionGuide {
     this.isGuiding() &&
     (!this.isAtStart() || this.#leadInIndex() > 0 || this.#deps.player.canUndo());
 
-  #leadIns(): readonly CaptionText[] {
-    return (this.isAsking() ? this.#prediction() : this.#deps.runner.caption())?.leadIn ?? [];
+  #leadIns(asked = this.#asked()): NonNullable<Prediction['leadIn']> {
+    if (asked && this.isAtStart()) return asked.leadIn ?? [];
+    const caption = this.#deps.runner.caption();
+    if (!asked || !caption) return (asked ?? caption)?.leadIn ?? [];
+    const { leadIn = [], headline, detail, more } = caption;
+    return [...leadIn, { headline, detail, ...(more && { more }) }, ...(asked.leadIn ?? [])];
   }
 
   #leadInIndex = (): number => Math.min(this.state.leadIn ?? Infinity, this.#leadIns().length);
 
   step(): GuideStep {
-    const { runner, player } = this.#deps;
-    const question = this.#deps.question();
-    const prediction = question?.prediction;
+    const { runner } = this.#deps;
     if (this.#held && this.isGuiding()) return this.#held;
     const moment = runner.moment();
-    const leadIn = this.#leadIns()[this.#leadInIndex()];
-    const step = { moment, caption: leadIn ? { ...leadIn, action: NEXT_STEP } : runner.caption() };
-    const { choice } = this.#state;
-    if (!prediction || choice === null) return step;
-    if (choice === 'asking')
-      return leadIn
-        ? { ...step, outlines: prediction.leadIn?.[this.#leadInIndex()]?.outlines }
-        : { moment, caption: prediction.prompt, prediction, outlines: prediction.outlines };
-    return player.state() === 'paused'
-      ? { ...step, verdict: judge(question, choice, step, player) }
-      : step;
+    const prediction = this.#asked();
+    const leadIn = this.#leadIns(prediction)[this.state.leadIn ?? Infinity];
+    if (prediction && !leadIn)
+      return { moment, caption: prediction.prompt, prediction, outlines: prediction.outlines };
+    const caption = leadIn ? { ...leadIn, action: NEXT_STEP } : runner.caption();
+    return this.#withVerdict({ moment, caption, outlines: leadIn?.outlines });
+  }
+
+  /** Judges the latest prediction that the reader has made. */
+  #withVerdict(step: GuideStep): GuideStep {
+    const { player } = this.#deps;
+    const question = this.#deps.question();
+    const { choice: first, followUp } = this.#state;
+    const [prediction, choice] =
+      typeof followUp === 'number' ? [question?.followUp, followUp] : [question?.prediction, first];
+    if (!question || !prediction || typeof choice !== 'number' || player.state() !== 'paused')
+      return step;
+    return { ...step, verdict: judge(question, prediction, choice, step, player) };
   }
 
   /** Records a prediction, or null for none, and starts the run that tests it. */
   choose(choice: number | null): Promise<void> {
     const { runner, player } = this.#deps;
     const caption = runner.caption();
+    const followUp = !this.isAtStart() && this.#asked();
+    if (followUp) {
+      const test =
+        followUp.test?.(runner.moment()) ?? actionOf({ moment: runner.moment(), caption }, true);
+      const change = { followUp: choice ?? 'skipped' } as const;
+      return this.#moveOn(() => test && runner.runAction(test), change, Boolean(test?.opensRun));
+    }
     // The prompt stands in for the opening caption, but not for inputs or for the reader's own acts.
     const showsCaption = caption?.inputs || player.canUndo();
     const action =
       this.#prediction()?.test?.(runner.moment()) ?? (!showsCaption && caption?.action);
-    return this.#moveOn(() => action && runner.runAction(action), { choice });
+    return this.#moveOn(() => action && runner.runAction(action), {
+      choice,
+      followUp: this.#deps.question()?.followUp ? 'asking' : null,
+    });
   }
 
   /** Takes the next step with the action on screen. During playback, skips to where it will pause. */
@@ -136,7 +174,7 @@ export class QuestionGuide {
     if (this.#held) return this.#move({}, () => playback.finish());
     if (this.#leadInIndex() < this.#leadIns().length)
       return this.#showLeadIn(this.#leadInIndex() + 1);
-    if (this.isAsking()) return this.choose(null);
+    if (this.#asked()) return this.choose(null);
     if (action)
       await this.#moveOn(() => runner.runAction(action), {}, action.opensRun !== undefined);
   }
@@ -159,12 +197,16 @@ export class QuestionGuide {
     const step = trail.at(-1);
     // A link may have no trail. Its acts then lead back to the prediction.
     const isAsking = step ? step.isAsking : !player.canUndo();
-    const choice = isAsking ? 'asking' : this.#state.choice;
+    const { choice, followUp } = isAsking ? START_STATE : this.#state;
     const returnToStep = () => {
       player.pause();
       return step ? this.#returnTo(step) : undoAndReturn(player) || this.#reopen();
     };
-    await this.#move({ choice, leadIn: null, trail: trail.slice(0, -1) }, returnToStep, -1);
+    await this.#move(
+      { choice, followUp, leadIn: null, trail: trail.slice(0, -1) },
+      returnToStep,
+      -1,
+    );
   }
 
   #showLeadIn(leadIn: number): void {
@@ -223,7 +265,10 @@ export class QuestionGuide {
     const { player, runner } = this.#deps;
     if (!this.#actor.getSnapshot().matches('arriving') || player.isWaiting()) return;
     if (player.state() === 'seeking' || player.state() === 'stepping') return;
+    const isBack = this.#actor.getSnapshot().context.move?.direction === -1;
     this.#actor.send({ type: 'PAUSE', at: player.destination() });
+    if (isBack && this.#state.followUp !== null && this.#dueFollowUp())
+      this.restore({ ...this.#state, followUp: 'asking' });
     runner.refresh();
   }
 

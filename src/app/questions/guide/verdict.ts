@@ -4,6 +4,7 @@ import {
   pastInterventions,
 } from '../../../lessons/questions/prediction/observations.ts';
 import type {
+  FollowUp,
   Prediction,
   Question,
   QuestionCaption,
@@ -54,9 +55,23 @@ function precedesRestart(
   return prediction.observe(earlier, { ...moment, view: { ...moment.view, timeUs } }) !== null;
 }
 
+/** True if the question has reached its follow-up, and the run has not given the answer away. */
+export const isFollowUpDue = (
+  followUp: FollowUp,
+  moment: QuestionMoment,
+  player: RunPlayer,
+): boolean => followUp.isDue(moment) && followUp.observe(notesSoFar(player), moment) === null;
+
+function isTestedIn(question: Question, prediction: Prediction, { run }: QuestionMoment): boolean {
+  const { followUp } = question;
+  if (prediction === followUp && followUp.isTestedIn) return followUp.isTestedIn(run);
+  return deepEqual(question.opening(run)?.run, question.opening()?.run);
+}
+
 /** Compares a prediction with what the run did. Returns null while the test is still under way. */
 export function judge(
   question: Question,
+  prediction: Prediction,
   choice: number,
   {
     moment,
@@ -64,13 +79,11 @@ export function judge(
   }: { readonly moment: QuestionMoment; readonly caption: QuestionCaption | null },
   player: RunPlayer,
 ): Verdict | null {
-  const { prediction } = question;
-  const predicted = prediction?.choices[choice];
-  const isFirstRun = deepEqual(question.opening(moment.run)?.run, question.opening()?.run);
-  if (!predicted || !isFirstRun) return null;
+  const predicted = prediction.choices[choice];
+  if (!predicted || !isTestedIn(question, prediction, moment)) return null;
   const notes = notesSoFar(player);
   const observed = prediction.observe(notes, moment);
-  const ownActs = describeOwnActs(prediction, moment);
+  const ownActs = describeOwnActs({ ...question.prediction, ...prediction }, moment);
   if (!observed) {
     if (caption?.action && !caption.isAnswered) return null;
     const subject = ownActs ? `With your own ${ownActs}, this run` : 'This run';

@@ -1,6 +1,12 @@
+import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
-import { commitsWithin } from '../prediction/observations.ts';
-import type { Prediction } from '../question.ts';
+import {
+  currentWriter,
+  isNodeReachable,
+  isNodeRestarting,
+} from '../../../status/components/nodes.ts';
+import { commitsWithin, notesOfType, pastInterventions } from '../prediction/observations.ts';
+import type { FollowUp, Prediction } from '../question.ts';
 import { failurePeriods, KILL_ORDER } from './failure-periods.ts';
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth'];
@@ -38,5 +44,40 @@ export const prediction: Prediction = {
     return periods.some(({ down }) => down.length === tolerated + 1)
       ? `The ${ORDINALS[tolerated]}`
       : null;
+  },
+};
+
+const READ_CHOICES = {
+  none: 'No, it needs a read quorum',
+  all: 'Yes, from all that are left',
+  one: 'Yes, from a single segment',
+};
+
+/** A reader who has just learned the read quorum has good reason to expect that reads need it. */
+export const followUp: FollowUp = {
+  prompt: {
+    headline: 'The writer needs rows from storage. Can it get them?',
+    detail: 'The rows are not in its memory, and fewer than three segments are left.',
+  },
+  choices: Object.values(READ_CHOICES),
+  isDue(moment) {
+    const { view, group } = moment;
+    const { reachable, readQuorum, readsOk } = groupQuorumStatus(view, group, null);
+    const writer = currentWriter(view);
+    if (!writer || !isNodeReachable(writer) || view.hosts.some(isNodeRestarting)) return false;
+    const hasRead = pastInterventions(moment).some(({ act }) => act.op === 'sql');
+    // With one segment left, two of the choices would be the same.
+    return !hasRead && readsOk && reachable > 1 && reachable < readQuorum;
+  },
+  observe(notes, moment) {
+    const acts = pastInterventions(moment);
+    const read = acts.findIndex(({ act }) => act.op === 'sql');
+    const [fromUs = Infinity, toUs] = [read, read + 1].map((i) => acts[i]?.at.timeUs);
+    const [first, ...later] = notesOfType(notes, 'page-answered', fromUs, toUs);
+    if (!first) return null;
+    const isRepeated = later.some(
+      ({ page, instance }) => page === first.page && instance === first.instance,
+    );
+    return isRepeated ? READ_CHOICES.all : READ_CHOICES.one;
   },
 };

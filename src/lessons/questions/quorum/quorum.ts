@@ -33,7 +33,7 @@ import {
   servingHost,
   untilOneAckShort,
 } from './failure-run.ts';
-import { prediction } from './prediction.ts';
+import { followUp, prediction } from './prediction.ts';
 
 function killAction({ view }: QuestionMoment, until: PauseCondition): QuestionAction {
   const isUp = (id: string) => view.hosts.some((host) => host.id === id && isNodeReachable(host));
@@ -128,6 +128,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 
 export const quorumQuestion: Question = {
   prediction: { ...prediction, test },
+  followUp,
   opening,
   caption,
   createRenderer,

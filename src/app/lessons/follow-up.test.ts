@@ -1,0 +1,54 @@
+import { expect, it } from 'vitest';
+import { encodeLink } from '../../scenario/links/link.ts';
+import { openLesson } from './lesson.testkit.ts';
+
+/** Opens question 1, makes its first prediction, and steps to the follow-up. */
+async function openFollowUp() {
+  const lesson = await openLesson('#q=quorum');
+  const { lessons } = lesson.app;
+  for (let step = 0; step < 20 && !lessons.isAtFollowUp(); step++)
+    await lesson.press(() => lessons.choose(1) || lessons.next());
+  return lesson;
+}
+
+type OpenLesson = Awaited<ReturnType<typeof openLesson>>;
+const verdictOf = ({ app }: OpenLesson) => app.questions.guide.step().verdict;
+const reload = ({ app }: OpenLesson) => openLesson(app.links.currentLink());
+
+it('asks after the caption of its moment, and judges the choice from the run', async () => {
+  const lesson = await openFollowUp();
+  const { lessons } = lesson.app;
+  await lesson.move(-1);
+  expect(lesson.caption().headline).toContain('too few for recovery');
+  expect(verdictOf(lesson)?.text).toContain('The third');
+  await lesson.move(1);
+  expect(lessons.progress()).toBe('asking');
+  expect((await reload(lesson)).app.lessons.isAtFollowUp()).toBe(true);
+  await lesson.finish(0);
+  expect(verdictOf(lesson)?.text).toMatch(/^You predicted “No.*a single segment/);
+  expect(verdictOf(await reload(lesson))).toEqual(verdictOf(lesson));
+  await lesson.move(-1);
+  await lesson.finish(2);
+  expect(verdictOf(lesson)?.text).toBe('You were right: “Yes, from a single segment”.');
+});
+
+it('can be skipped, and is asked again on the way back', async () => {
+  const lesson = await openFollowUp();
+  await lesson.move(1);
+  expect(lesson.app.lessons.progress()).toBe('finished');
+  expect(verdictOf(lesson)?.text).toContain('The third');
+  await lesson.move(-1);
+  expect(lesson.app.lessons.isAtFollowUp()).toBe(true);
+});
+
+it('is not asked by a link without its key', async () => {
+  const { player } = (await openFollowUp()).app;
+  const content = { run: player.run(), at: player.position(), play: false, title: '' };
+  const lesson = await openLesson(
+    `${encodeLink({ ...content, ui: { q: 'quorum', choice: 1 } })}&simple=1`,
+  );
+  expect(lesson.caption().action?.label).toBe('Read all rows');
+  await lesson.move(1);
+  await lesson.move(-1);
+  expect(lesson.caption().action?.label).toBe('Read all rows');
+});

@@ -42,10 +42,7 @@ export async function advanceUntilWriterReady(page: Page): Promise<void> {
 }
 
 /** Opens a side panel unless it is already open. */
-export async function openPanel(
-  page: Page,
-  name: 'Inspect' | 'SQL' | 'Events' | 'Story',
-): Promise<void> {
+export async function openPanel(page: Page, name: 'Inspect' | 'SQL' | 'Events'): Promise<void> {
   const tab = page.getByRole('tablist', { name: 'Panels' }).getByRole('tab', { name });
   // On a phone, clicking the selected tab would close the panel.
   if ((await tab.getAttribute('aria-selected')) !== 'true') await tab.click();

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { QUESTIONS } from '../../src/lessons/questions/table.ts';
 import { courseLink } from '../course-page.ts';
 import {
   expect,
@@ -19,7 +20,7 @@ test('the answer sheet has a Print button and prints on one page', async ({ page
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.goto('/#q=answers');
   const print = page.getByRole('button', { name: 'Print' });
-  await expect(page.getByRole('listitem')).toHaveCount(12);
+  await expect(page.getByRole('listitem')).toHaveCount(QUESTIONS.length);
   await expectAccessibleInBothThemes(page);
   await print.click();
   await expect.poll(() => page.evaluate(() => 'printed' in window)).toBe(true);
@@ -33,7 +34,7 @@ test('the answer sheet has a Print button and prints on one page', async ({ page
     page.getByText(new URL('/#q=1', page.url()).href.slice('http://'.length)),
   ).toBeVisible();
   await expect(print).toBeHidden();
-  await expect(page.getByRole('listitem').getByRole('heading')).toHaveCount(12);
+  await expect(page.getByRole('listitem').getByRole('heading')).toHaveCount(QUESTIONS.length);
 });
 
 test('the “Try your own” screen does not show the result of a statement from another question', async ({

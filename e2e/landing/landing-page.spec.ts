@@ -78,7 +78,7 @@ test('the playback bar has its labels before the first frame', async ({ page }) 
   await page.goto('/');
   await expect(page.locator('body')).toHaveAttribute(
     'data-first-labels',
-    /^(Play|Pause),Step through a write,Step through a read,12 questions$/,
+    /^(Play|Pause),Step through a write,Step through a read,\d+ questions$/,
   );
 });
 
@@ -308,21 +308,6 @@ test('switching to All tools and back keeps the position in the run, and the cho
   await expect(caption(page)).toBeVisible();
 });
 
-test('the story replaces the caption until it is closed', async ({ page }) => {
-  await page.goto('/');
-  await page.evaluate(() => window.redoscope!.ready);
-  await page.keyboard.press('Control+k');
-  await page.getByRole('combobox').fill('quorum');
-  await expect(page.getByRole('option').first()).toHaveText(/^When a write commits/);
-  await page.keyboard.press('Enter');
-  const story = page.locator('#stage-story');
-  await expect(story).toBeVisible();
-  await expect(caption(page)).toBeHidden();
-  await expectAccessible(page);
-  await story.getByRole('button', { name: 'Leave the story' }).click();
-  await expect(caption(page)).toBeVisible();
-});
-
 test('stepping and the questions are still offered once writes stop', async ({ page }) => {
   await page.goto('/');
   for (const name of ['A1', 'B1', 'C1']) await nodeButton(page, name).click();
@@ -336,7 +321,7 @@ test('stepping and the questions are still offered once writes stop', async ({ p
   await expect(page.getByRole('list', { name: 'Steps' })).toBeVisible();
   await page.locator('#stage').getByRole('button', { name: 'Restart B1' }).click();
   await expect(page.getByRole('button', { name: 'Next step' })).toBeEnabled();
-  await page.getByRole('button', { name: '12 questions' }).click();
+  await page.getByRole('button', { name: /^\d+ questions$/ }).click();
   await page.getByRole('link', { name: 'What does a write send?' }).click();
   await expect(page.locator('#stage')).toContainText('What does a write send?');
   await expect(caption(page)).not.toHaveText(/nodes left/);

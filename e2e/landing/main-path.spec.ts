@@ -1,4 +1,5 @@
 import type { Locator } from '@playwright/test';
+import { QUESTIONS } from '../../src/lessons/questions/table.ts';
 import type { CaptionTerm } from '../../src/text/terms.ts';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
 import { waitUntilSettled } from '../page-api.ts';
@@ -96,7 +97,7 @@ test('the main path teaches all 16 terms and the nine exam answers within its bu
     await click(buttonNamed(`Kill ${node}`));
     await readStep();
   }
-  await click(buttonNamed('12 questions'));
+  await click(buttonNamed(`${QUESTIONS.length} questions`));
   const title = page.locator('#stage button[aria-haspopup=dialog] b');
   for (let number = 1; number <= 12; number++) {
     await click(

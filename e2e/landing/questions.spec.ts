@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { QUESTIONS } from '../../src/lessons/questions/table.ts';
 import {
   expect,
   expectAccessibleInBothThemes,
@@ -18,21 +19,8 @@ import {
 
 test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK });
 
-/** Question titles, keyed by their ID in the URL. */
-const QUESTIONS = {
-  write: 'What does a write send?',
-  page: 'Where do pages come from?',
-  reader: 'How far behind are read replicas?',
-  writer: 'What if the writer crashes?',
-  zone: 'What if an Availability Zone fails?',
-  repair: 'How is a lost segment repaired?',
-  growth: 'How does the volume grow?',
-  row: 'Where is my row?',
-  mysql: 'Why is Aurora faster than mirrored MySQL?',
-  odds: 'How likely is data loss?',
-  three: 'Why not a write quorum of three?',
-} as const;
-const QUESTION_ENTRIES = Object.entries(QUESTIONS);
+/** The ID and the title of each question after the first screen's. */
+const QUESTION_ENTRIES = QUESTIONS.slice(1).map(({ name, question }) => [name, question] as const);
 
 const questionTitle = (page: Page) => page.locator('#stage button[aria-haspopup=dialog]');
 
@@ -79,7 +67,7 @@ test('in presentation mode, Page Down advances from the first question to the se
   await page.keyboard.press('PageDown');
   await expect(page.locator('[data-projector]')).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(questionTitle(page)).toContainText(QUESTIONS.write);
+  await expect(questionTitle(page)).toContainText('What does a write send?');
 });
 
 test('a prediction survives a reload, and every step can be taken back, also in a lecture hall', async ({
@@ -107,15 +95,13 @@ test('a prediction survives a reload, and every step can be taken back, also in 
   await expect(page.getByText('You were right')).toBeVisible();
 });
 
-test('all twelve questions can be completed with the mouse and revisited in reverse', async ({
-  page,
-}) => {
+test('all questions can be completed with the mouse and revisited in reverse', async ({ page }) => {
   test.slow();
   await page.goto('/');
   for (const name of ['A1', 'B1', 'C1']) {
     await page.getByRole('button', { name: `Kill ${name}` }).click();
   }
-  await page.getByRole('button', { name: '12 questions' }).click();
+  await page.getByRole('button', { name: `${QUESTIONS.length} questions` }).click();
   for (const [name, title] of QUESTION_ENTRIES) {
     const next = name === 'write' ? page.getByRole('link', { name: title }) : nextButton(page);
     await expect(next).toHaveText(title);
@@ -123,7 +109,7 @@ test('all twelve questions can be completed with the mouse and revisited in reve
     await expect(questionTitle(page)).toContainText(title);
     await answerQuestion(page, () => actionButton(page).click());
   }
-  await expect(nextButton(page)).toHaveText('All 12 answers');
+  await expect(nextButton(page)).toHaveText(`All ${QUESTIONS.length} answers`);
   for (const [, title] of QUESTION_ENTRIES.toReversed()) {
     await expect(questionTitle(page)).toContainText(title);
     // The question is still marked as answered.
@@ -133,7 +119,7 @@ test('all twelve questions can be completed with the mouse and revisited in reve
   await expect(questionTitle(page)).toContainText('How many nodes can fail?');
 });
 
-test('all twelve questions can be completed by keyboard with reduced motion', async ({ page }) => {
+test('all questions can be completed by keyboard with reduced motion', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, '#q=write');
   for (const [, title] of QUESTION_ENTRIES) {
@@ -149,7 +135,7 @@ test('all twelve questions can be completed by keyboard with reduced motion', as
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-  test('all twelve questions can be completed by touch with reduced motion', async ({ page }) => {
+  test('all questions can be completed by touch with reduced motion', async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openPage(page, '#q=write');
     for (const [, title] of QUESTION_ENTRIES) {

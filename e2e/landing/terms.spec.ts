@@ -64,7 +64,7 @@ test.describe('on a phone', () => {
     await expect(card).toBeInViewport({ ratio: 1 });
     await card.getByRole('link', { name: 'Show me' }).tap();
     await expect(card).toHaveCount(0);
-    await expect(page.getByRole('article')).toContainText(/write quorum/i);
+    await expect(page.getByRole('button', { name: 'When a write commits' })).toBeVisible();
   });
 });
 
@@ -113,6 +113,6 @@ test('a definition never covers the controls that step or play', async ({ page }
   await page.getByRole('button', { name: 'Next step' }).click();
   await expectControlsUncovered();
   await page.goto(`/${GLOSSARY['write quorum'].demoLink}`);
-  await expect(page.getByRole('article')).toBeVisible();
+  await expect(page.locator('[data-is=action]')).toBeVisible();
   await expectControlsUncovered();
 });

@@ -51,7 +51,7 @@ export function readScreen(suggestedAction: string): Screen {
   // Some of the picture's buttons are created only once the pointer has moved over it.
   all('main [role=img]')[0]?.dispatchEvent(new PointerEvent('pointermove', { bubbles: true }));
 
-  const questionList = 'main button[aria-haspopup=dialog]:has(b)';
+  const questionList = 'main section:has(#headline) > div > button[aria-haspopup=dialog]';
   const controlName = (control: HTMLElement): string => {
     if (control.matches('[aria-label=Course] [aria-expanded]'))
       return `Lessons of ${control.closest('li')?.querySelector('a')?.textContent}`;
@@ -69,9 +69,7 @@ export function readScreen(suggestedAction: string): Screen {
 
   const identify = (): Pick<Screen, 'kind' | 'place'> => {
     const view = textOf('[aria-label=Views] [aria-selected=true]');
-    const lesson = textOf('article[aria-label], aside section:has(#puzzle-rules)');
-    if (view) return { kind: 'workbench', place: `${view} ${lesson}` };
-    if (lesson) return { kind: 'chapter', place: lesson };
+    if (view) return { kind: 'workbench', place: view };
     if (textOf('[data-questions], [data-status-only]') || textOf('[aria-label=Steps]'))
       return { kind: 'first screen', place: '' };
     if (textOf(questionList)) return { kind: 'question', place: textOf(questionList) };

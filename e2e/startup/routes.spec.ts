@@ -24,6 +24,7 @@ const ROUTES = [
   ['a first-screen link', FIRST_SCREEN_LINK, 'app'],
   ['a question', '#q=page', 'page'],
   ['a link to a run in a question', `${runLink({ q: 'own' })}&simple=1`, 'own'],
+  ['a chapter', '#ch=s04', 'chapters'],
   ['a practice problem', '#q=practice-vdl&seed=7', 'problems'],
   ['a tour that starts at a question', exampleTourFragment('#q=page'), 'page'],
   ['an incident', '#q=read-only', 'incidents'],
@@ -48,7 +49,7 @@ for (const [name, fragment, ownChunk] of ROUTES)
       '**/*.js',
       (route) => early.includes(route.request().url()) && route.fallback(),
     );
-    expect(early.map(chunkName).includes('workbench')).toBe(!/simple|q=|tour=/.test(fragment));
+    expect(early.map(chunkName).includes('workbench')).toBe(!/simple|q=|ch=|tour=/.test(fragment));
     release();
     await expect(page.locator('canvas[data-surface]').first()).toBeVisible();
     await expect(page.getByText('Loading…')).toBeHidden();

@@ -1,105 +1,122 @@
-import type { Locator, Page } from '@playwright/test';
-import { readingTimeMs } from '../../src/app/story/story-autoplay.ts';
-import { escapeRegExp } from '../../src/escape-regexp.testkit.ts';
+import type { Page } from '@playwright/test';
 import { CHAPTERS } from '../../src/lessons/chapters/chapters.ts';
-import { parseProse } from '../../src/lessons/glossary/prose.ts';
-import { type Chapter, predictionFeedback, type StoryStep } from '../../src/lessons/steps/step.ts';
-import { expect, expectAccessible, test } from '../fixtures.ts';
-import { openPage } from '../page-api.ts';
+import { proseToPlainText } from '../../src/lessons/glossary/prose.ts';
+import { courseLink, openLesson } from '../course-page.ts';
+import { expect, expectAccessible, FAST_PLAYBACK, FIRST_VISIT, test } from '../fixtures.ts';
+import { evaluateWhenSettled, openPage } from '../page-api.ts';
+import { selectBySearch } from '../workbench-page.ts';
 
-const panel = (page: Page) => page.getByRole('complementary', { name: 'Story' });
-const article = (page: Page, chapter: Chapter, step: StoryStep) =>
-  panel(page).getByRole('article', { name: `${chapter.title}: ${step.title}`, exact: true });
+test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK });
 
-/**
- * Returns a pattern for story text as rendered, with a wildcard for each placeholder that the run
- * fills with a number.
- */
-const prosePattern = (text: string): RegExp =>
-  new RegExp(
-    `^${parseProse(text)
-      .map((piece) => (piece.kind === 'figure' ? '[^…{}]+' : escapeRegExp(piece.text)))
-      .join('')}$`,
-  );
+const headline = (page: Page) => page.locator('#headline');
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
+const plain = (text: string): string => proseToPlainText(text, new Map());
 
-/** Presses Tab, or Shift+Tab if the focus is past `target`, until `target` has the focus. */
-async function tabTo(page: Page, target: Locator): Promise<void> {
-  await expect(target).toBeVisible();
-  for (let stop = 0; stop < 150; stop++) {
-    const key = await target.evaluate((element) => {
-      const position = element.compareDocumentPosition(document.activeElement!);
-      if (position === 0) return null;
-      return position === Node.DOCUMENT_POSITION_FOLLOWING ? 'Shift+Tab' : 'Tab';
-    });
-    if (key === null) return;
-    await page.keyboard.press(key);
-  }
-  throw new Error('the target cannot be reached with Tab');
+const CHAPTER = CHAPTERS.find(({ id }) => id === 's05')!;
+const [FIRST_STEP] = CHAPTER.steps;
+
+/** Presses Page Down, and waits until the next screen has arrived. */
+async function stepForward(page: Page): Promise<void> {
+  const shown = page.locator('section:has(#headline)');
+  const before = await shown.textContent();
+  await page.keyboard.press('PageDown');
+  await expect(shown).not.toHaveText(before ?? '');
+  await expect(headline(page)).not.toHaveAttribute('aria-busy');
 }
 
-test.beforeEach(async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
+test('a step works by keyboard: predict, read the verdict and the details, share, and go on', async ({
+  page,
+  openInNewContext,
+}) => {
+  await openPage(page, '#ch=s05');
+  await expect(headline(page)).toHaveText(plain(FIRST_STEP.intro.headline));
+  await button(page, 'Next step').press('Enter');
+  const right = FIRST_STEP.prediction!.choices.find(({ correct }) => correct)!;
+  await button(page, plain(right.text)).press('Enter');
+  await expect(page.getByText(/^You were right/)).toBeVisible();
+  const outcome = (await headline(page).textContent()) ?? '';
+  await page.getByText('Details', { exact: true }).press('Enter');
+  await expect(page.getByRole('group', { name: 'Details' })).toContainText(plain(right.feedback));
+  await expectAccessible(page);
+  await page.keyboard.press('Escape');
+  const other = await openInNewContext(
+    await evaluateWhenSettled(page, () => window.redoscope!.url()),
+  );
+  await expect(headline(other)).toHaveText(outcome);
+  const hash = (each: Page) => evaluateWhenSettled(each, () => window.redoscope!.hash());
+  expect(await hash(other)).toBe(await hash(page));
+  await stepForward(page);
+  await expect(headline(page)).toHaveText(plain(CHAPTER.steps[1]!.intro.headline));
+  await page.keyboard.press('PageUp');
+  await expect(headline(page)).toHaveText(outcome);
 });
 
-/**
- * A sample of two chapters: one with prediction questions, and one that uses a view other than
- * Cluster. The autoplay test below covers all chapters.
- */
-const SAMPLE_CHAPTERS = CHAPTERS.filter(({ id }) => id === 's05' || id === 's14');
-
-for (const chapter of SAMPLE_CHAPTERS) {
-  test(`${chapter.id} can be read using only the keyboard: ${chapter.title}`, async ({ page }) => {
-    await openPage(page, `#ch=${chapter.id}.${chapter.steps[0].id}`);
-    for (const step of chapter.steps) {
-      const stepArticle = article(page, chapter, step);
-      await expect(stepArticle).toBeVisible();
-      const correctChoice = step.prediction?.choices.find((choice) => choice.correct);
-      if (correctChoice) {
-        await tabTo(page, stepArticle.getByRole('button', { name: correctChoice.text }));
-        await page.keyboard.press('Enter');
-      }
-      await tabTo(page, stepArticle.getByRole('button', { name: 'Show me' }));
-      await page.keyboard.press('Enter');
-      await expect(stepArticle.getByText(prosePattern(step.outcome))).toBeVisible();
-      if (correctChoice)
-        await expect(
-          stepArticle.getByText(prosePattern(predictionFeedback(correctChoice))),
-        ).toBeVisible();
-      if (step === chapter.steps.at(-1)) break;
-      await tabTo(page, stepArticle.getByRole('button', { name: 'Next' }));
-      await page.keyboard.press('Enter');
-    }
-    await expectAccessible(page);
-    await panel(page).getByRole('button', { name: 'Finish' }).press('Enter');
-    await expect(page.getByRole('button', { name: 'All tools' })).toBeVisible();
-    if (chapter.id === 's14')
-      await expect(page.getByRole('button', { name: /^10 Why is Aurora faster/ })).toBeVisible();
-  });
-}
-
-test('autoplay runs the story at reading speed, and a phone has Next in view at every step', async ({
+test('a step keeps its place behind All tools, and offers a restart in another run', async ({
   page,
 }) => {
-  test.setTimeout(600_000);
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.clock.install();
-  const [first] = CHAPTERS;
-  await openPage(page, `#ch=${first!.id}.${first!.steps[0].id}`);
-  await page.getByRole('button', { name: /^Autoplay/ }).click();
-  for (const chapter of CHAPTERS) {
-    for (const step of chapter.steps) {
-      const stepArticle = article(page, chapter, step);
-      await expect(stepArticle).toBeVisible();
-      await expect(
-        stepArticle.getByRole('button', { name: /^(Show me|Predict)$/ }),
-      ).toBeInViewport();
-      const next = stepArticle.getByRole('button', { name: /^(Next|Finish)$/ });
-      await expect(next).toBeInViewport({ ratio: 1 });
-      await page.clock.fastForward(readingTimeMs(step.intro));
-      await expect(stepArticle.getByText(prosePattern(step.outcome))).toBeVisible();
-      await expect(next).toBeInViewport({ ratio: 1 });
-      await page.clock.fastForward(readingTimeMs(step.outcome));
+  await openPage(page, '#ch=s00');
+  const intro = (await headline(page).textContent()) ?? '';
+  await button(page, 'All tools').click();
+  await button(page, 'Simple view').click();
+  await expect(headline(page)).toHaveText(intro);
+  await page.evaluate(() => window.redoscope!.open('busy'));
+  await button(page, 'Start this step again').click();
+  await expect(headline(page)).toHaveText(intro);
+});
+
+test('the last chapter can be continued after a reload', async ({ page }) => {
+  await openPage(page);
+  await openLesson(page, CHAPTER.title);
+  await expect(button(page, CHAPTER.title)).toBeVisible();
+  await openPage(page);
+  await selectBySearch(page, 'Continue the last chapter');
+  await expect(button(page, CHAPTER.title)).toBeVisible();
+});
+
+test('if the chapters fail to load, an error is shown and a second try works', async ({
+  page,
+  pageErrors,
+}) => {
+  await page.route('**/assets/chapters-*.js', (route) => route.abort());
+  await openPage(page, '#q=writer');
+  const open = button(page, /What if the writer crashes/);
+  await open.click();
+  await expect(page.getByText(/could not be loaded/).first()).toBeVisible();
+  await page.unroute('**/assets/chapters-*.js');
+  await open.click();
+  await expect(courseLink(page, 'Continue')).toBeVisible();
+  // The only expected errors are the browser's own messages about the aborted request.
+  expect(pageErrors.filter((each) => !/ERR_FAILED/.test(each))).toEqual([]);
+  pageErrors.length = 0;
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, reducedMotion: 'reduce' });
+
+  test('each view that a chapter needs takes the picture’s place, above the caption', async ({
+    page,
+  }) => {
+    const steps = CHAPTERS.flatMap(({ id, steps }) =>
+      steps.map(({ id: step, view }) => [view, `#ch=${id}.${step}`] as const),
+    );
+    await openPage(page);
+    for (const [view, fragment] of new Map(steps)) {
+      if (view === 'cluster') continue;
+      await page.goto(`/${fragment}`);
+      await expect(page.locator('[data-lesson-view] canvas').first()).toBeVisible();
+      await expect(page.locator('[data-is=action]')).toBeInViewport({ ratio: 1 });
+      await expectAccessible(page);
     }
-  }
-  await expect(page.getByRole('button', { name: /^Autoplay/ })).toBeVisible();
+  });
+
+  test('Page Down reads a chapter to its end, and returns to its question', async ({ page }) => {
+    await openPage(page, '#ch=s04');
+    const title = button(page, 'Inside a storage node');
+    await expect(title).toBeVisible();
+    for (let presses = 0; presses < 30 && (await title.count()) > 0; presses++) {
+      await expect(page.locator('#playback button').last()).toBeInViewport({ ratio: 1 });
+      await stepForward(page);
+    }
+    await expect(button(page, /Where do pages come from/)).toBeVisible();
+  });
 });

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { QUESTIONS } from '../../src/lessons/questions/table.ts';
 import { course, courseLink, openCourse } from '../course-page.ts';
 import {
   expect,
@@ -74,12 +75,12 @@ test('progress follows another tab, can be reset, and decides which answers show
   await expect(course(page).getByRole('img', { name: /^finished/ })).toHaveCount(0);
   await button(page, 'Undo reset').click();
   await expect(courseLink(page, 'Continue')).toHaveAttribute('href', '#q=write');
-  await courseLink(page, 'All 12 answers').click();
+  await courseLink(page, /^All \d+ answers$/).click();
   const answers = page.getByRole('listitem').getByRole('heading');
   await expect(answers).toHaveCount(2);
   await button(page, 'Show all answers').click();
   await page.reload();
-  await expect(answers).toHaveCount(12);
+  await expect(answers).toHaveCount(QUESTIONS.length);
 });
 
 test('the course leads to the reference pages, which lead back to a chapter', async ({ page }) => {
@@ -92,5 +93,5 @@ test('the course leads to the reference pages, which lead back to a chapter', as
   await page.goBack();
   await courseLink(page, 'Glossary').click();
   await page.getByRole('link', { name: 'Show me: Backlink' }).press('Enter');
-  await expect(page.getByRole('article', { name: /^Inside a storage node: / })).toBeVisible();
+  await expect(button(page, 'Inside a storage node')).toBeVisible();
 });

@@ -2,9 +2,11 @@
  * Each test takes the same steps on an untranslated page and on translated ones, and requires the
  * same text on all of them after every step.
  */
+
 import type { Page } from '@playwright/test';
 import { describeCluster } from '../../src/analysis/operations/drill/import/import.testkit.ts';
 import { VIEW_TABS } from '../../src/app/store/views.ts';
+import { QUESTIONS } from '../../src/lessons/questions/table.ts';
 import { test as base, expect } from '../fixtures.ts';
 import { advanceUs, openPage, openRun, seek, waitUntilSettled } from '../page-api.ts';
 import {
@@ -76,7 +78,11 @@ const press = (name: string | RegExp, role: 'button' | 'link' | 'tab' = 'button'
 test('the first screen and the questions', async ({ compare }) => {
   const { run, translated } = await compare('chrome');
   await run(open(''), advance(3_000), press('Kill B2'), advance(3_000));
-  await run(press('Step through a write'), pressKey('Enter'), press('12 questions'));
+  await run(
+    press('Step through a write'),
+    pressKey('Enter'),
+    press(`${QUESTIONS.length} questions`),
+  );
   await run(press('3 chapters'));
   const act: Step = settled((page) => page.locator('[data-is=action]').press('Enter'));
   await run(
@@ -151,7 +157,7 @@ test('an embed reports its caption to the host page in English', async ({ page }
   await expect(page).toHaveTitle('Four nodes left: just enough for a write quorum.');
 });
 
-test('the workbench: panels, views, dialogs and the story', async ({ compare }) => {
+test('the workbench: panels, views, dialogs and a chapter', async ({ compare }) => {
   const { run, translated } = await compare('chrome', 'firefox');
   await run(open(''), press('All tools'));
   await run(
@@ -188,7 +194,7 @@ test('the workbench: panels, views, dialogs and the story', async ({ compare }) 
     (page) => selectBySearch(page, 'Keyboard shortcuts'),
     pressKey('Escape'),
   );
-  await run(open('#ch=s08.write'), press('Show me'), press('Next'));
+  await run(open('#ch=s05'), pressKey('PageDown'), pressKey('PageDown'), press('Next step'));
   for (const page of translated) {
     const requests = await readRequestedText(page);
     expect(requests).toContain('Keyboard shortcuts');

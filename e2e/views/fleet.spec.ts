@@ -158,10 +158,8 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('heading', { name: /5 PGs.* 50 GB$/ })).toBeVisible();
   });
 
-  test('the hexagons stay visible and respond to taps while the story is open', async ({
-    page,
-  }) => {
-    await page.getByRole('tab', { name: 'Story' }).tap();
+  test('the hexagons stay visible and respond to taps while a panel is open', async ({ page }) => {
+    await page.getByRole('tab', { name: 'Events' }).tap();
     await expect
       .poll(async () => (await hexGrid(page).boundingBox())?.height ?? 0)
       .toBeGreaterThan(80);

@@ -99,9 +99,7 @@ test('everyday search terms find commands, views, chapters and the simple view',
   const allTools = page.getByRole('button', { name: 'All tools' });
   await expect(allTools).toBeVisible();
   await choose('quorum', /^When a write commits/);
-  await expect(
-    page.getByRole('article', { name: 'When a write commits: Count the acks' }),
-  ).toBeVisible();
+  await expect(page.getByRole('button', { name: 'When a write commits' })).toBeVisible();
   await expect(allTools).toBeVisible();
   // Choosing an item that the landing page cannot show switches back to the workbench.
   await choose('a lagging replica', /^A lagging replica/);

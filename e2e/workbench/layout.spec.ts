@@ -220,7 +220,7 @@ test('at 200% zoom, F6 reaches every region and no content is cut off', async ({
   for (const name of ['Main view', 'Caption', 'Panels', 'Playback'])
     expect([...regions]).toContain(name);
   await waitUntilSettled(page);
-  for (const name of ['Inspect', 'SQL', 'Events', 'Story'])
+  for (const name of ['Inspect', 'SQL', 'Events'])
     await expect(page.getByRole('tab', { name, exact: true })).toBeVisible();
   const overflowPx = await evaluateWhenSettled(
     page,

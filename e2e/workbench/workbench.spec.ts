@@ -118,13 +118,6 @@ const CONTROL_PATHS: readonly (readonly [
   ],
   [
     [
-      ['tab', 'Story'],
-      ['button', 'Open the course'],
-    ],
-    [['link', '11. Crash recovery']],
-  ],
-  [
-    [
       ['tab', 'Inspect'],
       ['group', 'More'],
     ],

@@ -1,6 +1,6 @@
 /** What the table of contents shows for the reader's progress, and where each of its links leads. */
+
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
-import { COURSE_UNITS, type CourseUnit, practiceOf } from '../../lessons/course/outline.ts';
 import { PRACTICE_TITLES } from '../../lessons/practice/titles.ts';
 import type { Puzzle } from '../../lessons/puzzles/puzzle.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
@@ -14,6 +14,7 @@ import {
   questionOf,
 } from '../../lessons/questions/names.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
+import { QUESTIONS, type QuestionRow } from '../../lessons/questions/table.ts';
 import type { Chapter } from '../../lessons/steps/step.ts';
 import { formatStepRef, parseStepRef } from '../../lessons/steps/step-ref.ts';
 import type { AppState } from '../store/app-store.ts';
@@ -30,15 +31,15 @@ export interface CourseLink {
   open(): unknown;
 }
 
-export function courseRow(app: CourseDeps, unit: CourseUnit) {
-  const practice = practiceOf(unit);
+export function courseRow(app: CourseDeps, row: QuestionRow) {
+  const practice = row.practice;
   const pick = <T extends Chapter | Puzzle>(all: readonly T[], ids: readonly string[]) =>
     ids.flatMap((id) => all.filter((each) => each.id === id));
   return {
-    question: screenLesson(app, lessonScreenOf(unit.question), questionScreenTitle(unit.question)),
-    chapters: pick(CHAPTERS, unit.chapters).map((each) => chapterLesson(app, each)),
-    puzzles: pick(PUZZLES, unit.puzzles).map((each) => puzzleLesson(app, each)),
-    practice: practice && practiceLesson(app, practice, unit.question),
+    question: screenLesson(app, lessonScreenOf(row.name), questionScreenTitle(row.name)),
+    chapters: pick(CHAPTERS, row.chapters).map((each) => chapterLesson(app, each)),
+    puzzles: pick(PUZZLES, row.puzzles).map((each) => puzzleLesson(app, each)),
+    practice: practice && practiceLesson(app, practice, row.name),
   };
 }
 
@@ -48,7 +49,7 @@ export function nextQuestion({
   settings,
   clearedProgress,
 }: AppState): QuestionName | undefined {
-  const names = COURSE_UNITS.map((unit) => unit.question);
+  const names = QUESTIONS.map((row) => row.name);
   if (clearedProgress && settings.seen.length === 0) return names[0];
   const current = names.findIndex((name) => lessonScreenOf(name) === lesson);
   return [...names.slice(Math.max(0, current)), ...names].find(

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import { isRowExpanded, toggleRow } from '../../lessons/course/expanded-rows.ts';
-import { COURSE_UNITS, practiceOf, unitOf } from '../../lessons/course/outline.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
 import { PRACTICE_NAMES } from '../../lessons/questions/names.ts';
-import { QUESTION_SUMMARIES } from '../../lessons/questions/question-text.ts';
+import { questionRowOf } from '../../lessons/questions/question-text.ts';
+import { QUESTIONS } from '../../lessons/questions/table.ts';
 import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
 import { createTestApp, type TestApp } from '../app.testkit.ts';
 import { performActWithToast } from '../commands/acts.ts';
@@ -28,25 +28,24 @@ async function observe({ app }: TestApp) {
   };
 }
 
-it('lists every question in order, and every other lesson under a question', () => {
+it('lists every chapter, puzzle and kind of practice under a question', () => {
   const ids = (all: readonly { readonly id: string }[]) => all.map(({ id }) => id).toSorted();
-  expect(COURSE_UNITS.map(({ question }) => question)).toEqual(
-    QUESTION_SUMMARIES.map(({ name }) => name),
+  expect(QUESTIONS.flatMap(({ chapters }) => chapters).toSorted()).toEqual(ids(CHAPTERS));
+  expect(QUESTIONS.flatMap(({ puzzles }) => puzzles).toSorted()).toEqual(ids(PUZZLES));
+  expect(QUESTIONS.map(({ practice }) => practice)).toEqual(
+    expect.arrayContaining([...PRACTICE_NAMES]),
   );
-  expect(COURSE_UNITS.flatMap(({ chapters }) => chapters).toSorted()).toEqual(ids(CHAPTERS));
-  expect(COURSE_UNITS.flatMap(({ puzzles }) => puzzles).toSorted()).toEqual(ids(PUZZLES));
-  expect(COURSE_UNITS.map(practiceOf)).toEqual(expect.arrayContaining([...PRACTICE_NAMES]));
 });
 
 it('expands and collapses one row at a time', () => {
-  const writer = unitOf('writer')!;
+  const writer = questionRowOf('writer')!;
   expect(['course', '5', '12', 'puzzles'].map((list) => toggleRow(list, writer))).toEqual([
     '5',
     'course',
     '5,12',
     '1,2,4,7,10',
   ]);
-  expect(isRowExpanded('12', unitOf('copies')!)).toBe(false);
+  expect(isRowExpanded('12', questionRowOf('copies')!)).toBe(false);
 });
 
 describe('closing the course', () => {
@@ -106,9 +105,9 @@ it.each(['chapters', 'puzzles'] as const)(
   async (kind) => {
     const page = await visit('#q=reader');
     page.app.player.executeAct(KILL);
-    const [before, unit] = [await observe(page), unitOf('reader')!];
+    const [before, row] = [await observe(page), questionRowOf('reader')!];
     page.app.store.getState().openCourse();
-    await courseRow(page.app, unit)[kind][0]!.open();
+    await courseRow(page.app, row)[kind][0]!.open();
     expect(await observe(page)).toMatchObject({
       course: null,
       screen: { kind: kind.slice(0, -1) },
@@ -123,7 +122,7 @@ it.each(['', '#q=write'])(
   async (hash) => {
     const { app } = await visit(hash);
     await app.questions.open('course');
-    await courseRow(app, unitOf('write')!).practice!.open();
+    await courseRow(app, questionRowOf('write')!).practice!.open();
     const attempt = app.practice.current();
     expect(attempt?.name).toBe('practice-vdl');
     await app.questions.open('course');
@@ -150,7 +149,7 @@ it.each<[string, object]>([
 it('returns from shared practice to the question that opened it', async () => {
   const { app } = await visit('#q=course');
   for (const name of ['zone', 'quorum'] as const) {
-    await courseRow(app, unitOf(name)!).practice!.open();
+    await courseRow(app, questionRowOf(name)!).practice!.open();
     await app.practice.returnToQuestion('practice-quorum');
     expect(app.store.getState().lesson).toBe(name);
   }

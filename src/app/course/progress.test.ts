@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
-import { COURSE_UNITS, unitOf } from '../../lessons/course/outline.ts';
 import { loadQuestion } from '../../lessons/questions/load.ts';
+import { questionRowOf } from '../../lessons/questions/question-text.ts';
+import { QUESTIONS } from '../../lessons/questions/table.ts';
 import { RELEASED_STEPS } from '../../lessons/steps/released-steps.testkit.ts';
 import type { StepName } from '../../lessons/steps/step-ref.ts';
 import { formatStepRef } from '../../lessons/steps/step-ref.ts';
@@ -17,7 +18,7 @@ const ALL_STEPS = [
   ...RELEASED_PUZZLES.split(' ').map((id) => `s15.${id}`),
 ];
 
-/** Everything is done except the end of chapter 11. */
+/** Everything is done except the end of the chapter on crash recovery. */
 const story = { done: ALL_STEPS.filter((step) => step !== 's11.undo'), last: 's11.undo' };
 const panels = {
   console: { size: 22, collapsed: false },
@@ -34,10 +35,10 @@ it.each([
   const address = new MemoryTab('#q=course');
   address.localStorage.set('redoscope:settings', JSON.stringify(stored));
   const { app } = await createTestApp({ address, reducedMotion: true });
-  const finished = COURSE_UNITS.filter((unit) => courseRow(app, unit).question.isFinished);
-  expect(finished.map(({ question }) => question)).toEqual(questions);
+  const finished = QUESTIONS.filter((row) => courseRow(app, row).question.isFinished);
+  expect(finished.map(({ name }) => name)).toEqual(questions);
   expect(nextQuestion(app.store.getState())).toBe(questions.length > 0 ? 'page' : 'copies');
-  const unfinished = COURSE_UNITS.map((unit) => courseRow(app, unit))
+  const unfinished = QUESTIONS.map((row) => courseRow(app, row))
     .flatMap(({ chapters, puzzles }) => [...chapters, ...puzzles])
     .filter(({ isFinished }) => !isFinished);
   expect(unfinished.map(({ fragment }) => fragment)).toEqual(['#ch=s11']);
@@ -99,6 +100,6 @@ it('starts a question afresh after a reset', async () => {
   app.store.getState().openCourse();
   app.store.getState().resetProgress();
   expect(nextQuestion(app.store.getState())).toBe('copies');
-  await courseRow(app, unitOf('zone')!).question.open();
+  await courseRow(app, questionRowOf('zone')!).question.open();
   expect(app.player.run()).toEqual(opening);
 });

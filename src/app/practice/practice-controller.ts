@@ -2,7 +2,7 @@ import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
 import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
 import type { FrameDisplay } from '../../graphics/scene/cluster/display.ts';
 import { type Problem, parseAnswer } from '../../lessons/practice/problem.ts';
-import { PRACTICE_QUESTIONS } from '../../lessons/practice/titles.ts';
+import { questionsOfPractice } from '../../lessons/practice/titles.ts';
 import {
   isPracticeName,
   lessonScreenOf,
@@ -119,7 +119,7 @@ export class PracticeController {
   }
 
   returnToQuestion(name: PracticeName): Promise<void> {
-    const question = this.#origins.get(name) ?? PRACTICE_QUESTIONS[name][0];
+    const question = this.#origins.get(name) ?? questionsOfPractice(name)[0] ?? 'copies';
     return this.#deps.questions.open(lessonScreenOf(question));
   }
 

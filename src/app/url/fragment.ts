@@ -23,7 +23,7 @@ export function frontEndOf(url: string): FrontEnd {
   if (/([#&;]|%26)embed/i.test(/#.*/s.exec(url)?.[0] ?? '')) return 'embed';
   const fragment = fragmentOf(url);
   if (fragment === '') return 'default';
-  return /simple(=|%)(3D)*1|^\W*(23)?q(=|%)/i.test(fragment) ? 'simple' : 'workbench';
+  return /simple(=|%)(3D)*1|^\W*(23)?(q|ch)(=|%)/i.test(fragment) ? 'simple' : 'workbench';
 }
 
 /** Opens the first screen as a visitor without a link sees it. `#q=1` keeps its published run. */

@@ -5,6 +5,7 @@ import {
   parseLessonName,
   questionFragment,
 } from '../../lessons/questions/names.ts';
+import { QUESTIONS } from '../../lessons/questions/table.ts';
 import { formatStepRef, parseStepRef } from '../../lessons/steps/step-ref.ts';
 import { unescapeAndJoinLines } from '../../scenario/links/extract-links.ts';
 import {
@@ -82,7 +83,7 @@ function parseQuestionRoute(name: string, fragment: string, text: string): Route
   const question = isHome ? 'copies' : parseLessonName(name);
   const valid = name.startsWith('practice')
     ? `one of ${PRACTICE_NAMES.join(', ')}`
-    : '#q=1 through #q=12';
+    : `#q=1 through #q=${QUESTIONS.length}`;
   if (!question) return invalidRoute(`There is no question “${name}”. Use ${valid}.`, text);
   const practice = parsePracticeAddress(fragment);
   if (!practice.ok) return invalidRoute(practice.problem, text);

@@ -20,10 +20,7 @@ export type GuideLinkTarget =
       readonly paused?: true;
     };
 
-/**
- * The name of the icon beside a guide row. The first twelve icons are shared with the twelve
- * questions.
- */
+/** The name of the icon beside a guide row. The first two lines are shared with the questions. */
 export type GuideGlyphName =
   | ('copies' | 'write' | 'page' | 'reader' | 'writer' | 'zone')
   | ('repair' | 'growth' | 'row' | 'mysql' | 'odds' | 'three')

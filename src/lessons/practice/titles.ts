@@ -1,4 +1,4 @@
-import type { PracticeName, QuestionName } from '../questions/names.ts';
+import { type PracticeName, QUESTIONS, type QuestionName } from '../questions/table.ts';
 
 export const PRACTICE_TITLES: Readonly<Record<PracticeName, string>> = {
   'practice-quorum': 'Can it write, read and recover?',
@@ -7,12 +7,6 @@ export const PRACTICE_TITLES: Readonly<Record<PracticeName, string>> = {
   'practice-recovery': 'Which transactions survive?',
 };
 
-/** The questions that teach the rule behind each kind of problem. */
-export const PRACTICE_QUESTIONS: Readonly<
-  Record<PracticeName, readonly [QuestionName, ...QuestionName[]]>
-> = {
-  'practice-quorum': ['copies', 'zone'],
-  'practice-vdl': ['write'],
-  'practice-page': ['page'],
-  'practice-recovery': ['writer'],
-};
+/** Returns the questions that teach the rule behind a kind of problem. */
+export const questionsOfPractice = (name: PracticeName): readonly QuestionName[] =>
+  QUESTIONS.filter(({ practice }) => practice === name).map((row) => row.name);

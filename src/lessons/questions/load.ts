@@ -1,23 +1,13 @@
 import type { Run } from '../../scenario/run.ts';
 import { isIncidentName, isStepName, type LessonName, lessonKindOf } from './names.ts';
 import type { Question } from './question.ts';
+import { questionRowOf } from './question-text.ts';
 
-/** Each question is imported on demand, when it is opened or prefetched. */
-const QUESTION_LOADERS: Partial<Record<LessonName, () => Promise<Question>>> = {
-  quorum: async () => (await import('./quorum/quorum.ts')).quorumQuestion,
-  reader: async () => (await import('./reader/reader.ts')).replicaLagQuestion,
-  own: async () => (await import('./own/own.ts')).sandboxQuestion,
-  write: async () => (await import('./write/write.ts')).writePathQuestion,
-  page: async () => (await import('./page/page.ts')).pageQuestion,
-  writer: async () => (await import('./writer/writer.ts')).writerCrashQuestion,
-  zone: async () => (await import('./zone/zone.ts')).zoneFailureQuestion,
-  odds: async () => (await import('./odds/odds.ts')).oddsQuestion,
-  growth: async () => (await import('./growth/growth.ts')).growthQuestion,
-  row: async () => (await import('./row/row.ts')).rowLocationQuestion,
-  mysql: async () => (await import('./mysql/mysql.ts')).mysqlQuestion,
-  three: async () => (await import('./three/three.ts')).quorumOfThreeQuestion,
-  repair: async () => (await import('./repair/repair.ts')).segmentRepairQuestion,
-};
+/** Each question is imported on demand. The first screen (`copies`) has none of its own. */
+async function importQuestion(name: LessonName): Promise<Question | null> {
+  if (name === 'own') return (await import('./own/own.ts')).sandboxQuestion;
+  return (name !== 'copies' && questionRowOf(name)?.load()) || null;
+}
 
 const importIncidents = () => import('./incident/load-incident.ts');
 const importDrill = () => import('./incident/drill-question.ts');
@@ -31,7 +21,7 @@ export async function prefetchQuestion(name: LessonName, hasRun: boolean): Promi
   if (isIncidentName(name)) await importIncidents();
   else if (isStepName(name)) await importStep(name);
   else if (name === 'drill' && hasRun) await importDrill();
-  else await QUESTION_LOADERS[name]?.();
+  else await importQuestion(name);
 }
 
 /**
@@ -45,5 +35,5 @@ export async function loadQuestion(name: LessonName, linkedRun?: Run): Promise<Q
   if (isStepName(name)) return (await importStep(name))(name);
   if (name === 'drill' && linkedRun?.scenario.config.deployment && linkedRun.interventions[0])
     return (await importDrill()).createDrillQuestion(linkedRun);
-  return (await QUESTION_LOADERS[name]?.()) ?? null;
+  return importQuestion(name);
 }

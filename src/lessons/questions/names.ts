@@ -1,23 +1,8 @@
 import { INCIDENT_NAMES, type IncidentName } from '../incidents/names.ts';
 import type { StepName } from '../steps/step-ref.ts';
+import { PRACTICE_NAMES, type PracticeName, QUESTIONS, type QuestionName } from './table.ts';
 
-/** The names of the twelve questions as they appear in URLs, in display order. */
-const QUESTION_NAMES = [
-  ...(['copies', 'write', 'page', 'reader', 'writer', 'zone'] as const),
-  ...(['repair', 'growth', 'row', 'mysql', 'odds', 'three'] as const),
-] as const;
-
-export type QuestionName = (typeof QUESTION_NAMES)[number];
-
-/** The kinds of practice problem as they appear in URLs, in display order. */
-export const PRACTICE_NAMES = [
-  'practice-quorum',
-  'practice-vdl',
-  'practice-page',
-  'practice-recovery',
-] as const;
-
-export type PracticeName = (typeof PRACTICE_NAMES)[number];
+export { PRACTICE_NAMES, type PracticeName, type QuestionName };
 
 export const isPracticeName = (name: unknown): name is PracticeName =>
   PRACTICE_NAMES.some((each) => each === name);
@@ -26,8 +11,8 @@ export const isPracticeName = (name: unknown): name is PracticeName =>
 export type OperationsScreenName = 'incidents' | IncidentName | 'drill';
 
 /**
- * A screen that `#q=` can name, a chapter's step or a puzzle. The question sequence consists of the twelve questions, the summary
- * of all answers (`answers`), and the sandbox (`own`). The screens for operators are not part of it.
+ * A screen that `#q=` can name, a chapter's step or a puzzle. The course's sequence consists of the
+ * questions, the summary of all answers (`answers`), and the sandbox (`own`).
  */
 export type LessonName =
   | QuestionName
@@ -67,7 +52,11 @@ export function lessonKindOf(name: LessonName): LessonKind {
   return isIncidentName(name) ? 'incident' : 'question';
 }
 
-const SCREEN_ORDER: readonly LessonName[] = [...QUESTION_NAMES, 'answers', 'own'];
+const SCREEN_ORDER: readonly LessonName[] = [
+  ...QUESTIONS.map(({ name }) => name),
+  'answers',
+  'own',
+];
 
 /** The first screen (`copies`) asks nothing, so question 1 has a second screen for its lesson. */
 export const lessonScreenOf = (name: LessonName): LessonName =>
@@ -79,7 +68,7 @@ export const questionOf = (name: LessonName): LessonName => (name === 'quorum' ?
 /** Returns the question's 1-based number, or null if the screen is not a question. */
 export function questionNumber(name: LessonName): number | null {
   const number = SCREEN_ORDER.indexOf(questionOf(name)) + 1;
-  return number === 0 || number > QUESTION_NAMES.length ? null : number;
+  return number === 0 || number > QUESTIONS.length ? null : number;
 }
 
 /** Returns the URL fragment that opens a screen from its start. */

@@ -1,11 +1,11 @@
 /**
- * The model behind the twelve introductory questions, such as "What does a write send?". A
+ * The model behind the course's questions, such as "What does a write send?". A
  * `Question` supplies a run to open, a caption for each moment of that run, and a renderer. A
  * caption can offer a `QuestionAction`, which applies acts and then plays the run until a
  * `PauseCondition` is met.
  *
- * Each question lives in its own subfolder and is imported on demand by `load.ts`. `names.ts` and
- * `question-text.ts` hold the order, titles, and short answers. The other files in this folder are
+ * Each question lives in its own subfolder and has a row in `table.ts`, through which
+ * `load.ts` imports it on demand. The other files in this folder are
  * shared captions, acts, and renderers. `chapter/`, `puzzle/` and `incident/` present those lessons as
  * questions, so that one player runs them all.
  */

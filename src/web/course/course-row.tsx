@@ -1,7 +1,8 @@
 import { type CourseLink, courseRow, nextQuestion } from '../../app/course/course-rows.ts';
 import { isRowExpanded, toggleRow } from '../../lessons/course/expanded-rows.ts';
-import { type CourseUnit, countLessons } from '../../lessons/course/outline.ts';
+import { countLessons } from '../../lessons/course/outline.ts';
 import { questionNumber } from '../../lessons/questions/names.ts';
+import type { QuestionRow } from '../../lessons/questions/table.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { buttonClass } from '../screen/button-class.ts';
 import { Icon } from '../screen/icon.tsx';
@@ -10,18 +11,18 @@ import { LessonLink } from './lesson-link.tsx';
 import { QuestionGlyph } from './question-glyph.tsx';
 
 /** One question, with its chapters, puzzles and practice. */
-export function CourseRow({ unit }: { readonly unit: CourseUnit }) {
+export function CourseRow({ row }: { readonly row: QuestionRow }) {
   const page = usePage();
   const list = useAppState((state) => state.course ?? '');
   const { seen } = useAppState((state) => state.settings);
-  const isNext = useAppState(nextQuestion) === unit.question;
-  const { question, chapters, puzzles, practice } = courseRow(page, unit);
-  const isExpanded = isRowExpanded(list, unit);
-  const number = questionNumber(unit.question);
-  const titleId = `course-${unit.question}`;
+  const isNext = useAppState(nextQuestion) === row.name;
+  const { question, chapters, puzzles, practice } = courseRow(page, row);
+  const isExpanded = isRowExpanded(list, row);
+  const number = questionNumber(row.name);
+  const titleId = `course-${row.name}`;
   return (
     <li className={styles['row']}>
-      <QuestionGlyph name={unit.question} />
+      <QuestionGlyph name={row.icon} />
       <span className={styles['number']}>{number}</span>
       <LessonLink
         id={titleId}
@@ -35,9 +36,9 @@ export function CourseRow({ unit }: { readonly unit: CourseUnit }) {
             type="button"
             aria-expanded={isExpanded}
             aria-describedby={titleId}
-            onClick={() => page.store.getState().openCourse(toggleRow(list, unit))}
+            onClick={() => page.store.getState().openCourse(toggleRow(list, row))}
           >
-            {countLessons(unit)}
+            {countLessons(row)}
             <Tick isShown={[...chapters, ...puzzles].every((each) => each.isFinished)} />
           </button>
         ) : null}

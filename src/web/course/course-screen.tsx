@@ -6,7 +6,8 @@
 import { useEffect, useRef } from 'react';
 import { screenLesson } from '../../app/course/course-rows.ts';
 import { NARROW_WIDTH_PX } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
-import { COURSE_PARTS, COURSE_TITLE, COURSE_UNITS } from '../../lessons/course/outline.ts';
+import { COURSE_PARTS, COURSE_TITLE } from '../../lessons/course/outline.ts';
+import { QUESTIONS } from '../../lessons/questions/table.ts';
 import { spellNumber } from '../../text/format.ts';
 import { classNames } from '../kit/class-names.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
@@ -56,12 +57,12 @@ export function CourseScreen() {
       <div className={styles['contents']}>
         <h2>{COURSE_TITLE}</h2>
         <Progress />
-        {COURSE_PARTS.map(({ title, units }) => (
+        {COURSE_PARTS.map(({ title, rows }) => (
           <section key={title} className={styles['part']}>
             <h3>{title}</h3>
             <ol>
-              {units.map((unit) => (
-                <CourseRow key={unit.question} unit={unit} />
+              {rows.map((row) => (
+                <CourseRow key={row.name} row={row} />
               ))}
             </ol>
           </section>
@@ -74,7 +75,7 @@ export function CourseScreen() {
 
 function describeProgress(finished: number): string {
   if (finished === 0) return 'Predict each answer, then run it.';
-  return `You have finished ${finished === COURSE_UNITS.length ? 'them all' : spellNumber(finished)}.`;
+  return `You have finished ${finished === QUESTIONS.length ? 'them all' : spellNumber(finished)}.`;
 }
 
 function Progress() {
@@ -83,7 +84,7 @@ function Progress() {
   const isBlocked = useAppState((state) => state.storageBlocked);
   const hasProgress = seen.length > 0 || story.done.length > 0 || story.last !== null;
   const canUndo = useAppState((state) => state.clearedProgress !== null) && !hasProgress;
-  const finished = COURSE_UNITS.filter(({ question }) => seen.includes(question)).length;
+  const finished = QUESTIONS.filter(({ name }) => seen.includes(name)).length;
   const note = isBlocked
     ? 'This browser cannot save your progress.'
     : 'Chapters and practice are optional.';

@@ -1,9 +1,11 @@
-import { QUESTION_GLYPHS } from '../../graphics/scene/lesson-diagrams/question-glyphs.ts';
-import type { QuestionName } from '../../lessons/questions/names.ts';
+import {
+  QUESTION_GLYPHS,
+  type QuestionIcon,
+} from '../../graphics/scene/lesson-diagrams/question-glyphs.ts';
 import styles from './glyphs.module.css';
 
 /** A question's icon. `--aside` is its empty left margin, for aligning it with the text below. */
-export function QuestionGlyph({ name }: { readonly name: QuestionName }) {
+export function QuestionGlyph({ name }: { readonly name: QuestionIcon }) {
   const { left, parts } = QUESTION_GLYPHS[name];
   return (
     <svg

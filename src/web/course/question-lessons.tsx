@@ -1,23 +1,24 @@
-import { countLessons, practiceOf, unitOf } from '../../lessons/course/outline.ts';
+import { countLessons } from '../../lessons/course/outline.ts';
 import { type LessonName, questionNumber } from '../../lessons/questions/names.ts';
+import { questionRowOf } from '../../lessons/questions/question-text.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import styles from '../landing/landing.module.css';
 
 /** Offers an answered question's chapters, puzzles and practice. */
 export function QuestionLessons({ name }: { readonly name: LessonName }) {
   const { questions, store, practice: controller } = usePage();
-  const unit = unitOf(name);
-  if (!unit) return null;
-  const practice = practiceOf(unit);
+  const row = questionRowOf(name);
+  if (!row) return null;
+  const practice = row.practice;
   return (
     <>
-      {unit.chapters.length > 0 ? (
+      {row.chapters.length > 0 ? (
         <button
           type="button"
           className={styles['link']}
           onClick={() => store.getState().openCourse(`${questionNumber(name)}`)}
         >
-          {countLessons({ ...unit, puzzles: [] })}
+          {countLessons({ ...row, puzzles: [] })}
         </button>
       ) : null}
       {practice ? (
@@ -25,7 +26,7 @@ export function QuestionLessons({ name }: { readonly name: LessonName }) {
           type="button"
           className={styles['link']}
           onClick={() => {
-            controller.setOrigin(practice, unit.question);
+            controller.setOrigin(practice, row.name);
             void questions.open(practice);
           }}
         >

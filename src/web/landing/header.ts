@@ -13,7 +13,7 @@ export interface HeaderActions {
   /** Opens the workbench, at the given view if there is one. */
   openTools(view?: 'fleet'): void;
   openLink(fragment: string): void;
-  /** Opens the course, which lists the twelve questions. */
+  /** Opens the course, which lists the questions. */
   openQuestions(): void;
   openMenu(subject: EntityRef): void;
 }

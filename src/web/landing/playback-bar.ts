@@ -1,5 +1,6 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { createButton, createElement, createIcon, createSvg } from '../../graphics/host/dom.ts';
+import { QUESTIONS } from '../../lessons/questions/table.ts';
 import type { StepListItem } from '../../lessons/stepping/step-list.ts';
 import styles from './landing.module.css';
 import type { StepControls } from './landing-screen.ts';
@@ -79,7 +80,7 @@ export class LandingPlaybackBar {
     this.#questionsButton = createButton(
       undefined,
       () => acts.openQuestions?.(),
-      '12 questions',
+      `${QUESTIONS.length} questions`,
       createIcon('next'),
     );
     this.#questionsButton.hidden = acts.openQuestions === null;

@@ -1,8 +1,9 @@
 import type { FocusEvent, KeyboardEvent } from 'react';
 import { openRule } from '../../app/practice/open-rule.ts';
-import { PRACTICE_QUESTIONS } from '../../lessons/practice/titles.ts';
+import { questionsOfPractice } from '../../lessons/practice/titles.ts';
 import { questionNumber } from '../../lessons/questions/names.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
+import { QUESTIONS } from '../../lessons/questions/table.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import landingStyles from '../landing/landing.module.css';
 import { buttonClass } from '../screen/button-class.ts';
@@ -51,7 +52,7 @@ export function PracticeBar({ attempt }: AttemptProps) {
         className={buttonClass('line', styles['course'])}
         onClick={headerActions.openQuestions}
       >
-        12 questions
+        {`${QUESTIONS.length} questions`}
         <Icon name="next" />
       </button>
     </ScreenFooter>
@@ -74,7 +75,7 @@ function Rule({ attempt: { name, problem } }: AttemptProps) {
       <summary className={landingStyles['link']}>The rule</summary>
       <div className={styles['rule']} tabIndex={-1}>
         <p>{problem.rule}</p>
-        {PRACTICE_QUESTIONS[name].map((question) => (
+        {questionsOfPractice(name).map((question) => (
           <button
             key={question}
             type="button"

@@ -1,5 +1,5 @@
 import { NARROW_WIDTH_PX } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
-import { QUESTION_SUMMARIES } from '../../lessons/questions/question-text.ts';
+import { QUESTIONS } from '../../lessons/questions/table.ts';
 import { QuestionGlyph } from '../course/question-glyph.tsx';
 import { useAppState, useCommand, usePage } from '../kit/hooks/page.ts';
 import { useMediaQuery } from '../kit/hooks/use-media.ts';
@@ -15,7 +15,7 @@ import { QuestionBar } from './question-bar.tsx';
 import questionStyles from './questions.module.css';
 
 const TITLE = 'How Amazon Aurora stores your data';
-const ANSWERS = QUESTION_SUMMARIES.map(({ answer }) => answer);
+const ANSWERS = QUESTIONS.map(({ answer }) => answer);
 
 /**
  * Sums up the finished questions, and the others on request. The printout has every answer, with the
@@ -29,7 +29,7 @@ export function AnswersScreen() {
   // Stored like a question's slider, so that links keep it.
   const showsAll = useAppState((state) => state.sliderSteps[0] === 1);
   const toggleAll = (): void => questions.setSlider(0, showsAll ? 0 : 1);
-  const isFinished = QUESTION_SUMMARIES.every(({ name }) => seen.includes(name));
+  const isFinished = QUESTIONS.every(({ name }) => seen.includes(name));
   useSteps({
     next: () => {
       if (showsAll || isFinished) return false;
@@ -56,9 +56,9 @@ export function AnswersScreen() {
           <QrCode text={`${location.protocol}//${address}`} />
         </div>
         <ol>
-          {QUESTION_SUMMARIES.map(({ name, question, answer }, i) => (
+          {QUESTIONS.map(({ name, question, answer, icon }, i) => (
             <li key={name} data-withheld={!(showsAll || seen.includes(name)) || undefined}>
-              <QuestionGlyph name={name} />
+              <QuestionGlyph name={icon} />
               <p>{question}</p>
               <small>Not finished yet</small>
               <h2>

@@ -1,7 +1,8 @@
 import { useMemo, useState } from 'react';
 import { type LessonName, questionNumber, questionOf } from '../../lessons/questions/names.ts';
 import type { ChapterPlace } from '../../lessons/questions/question.ts';
-import { QUESTION_SUMMARIES, questionScreenTitle } from '../../lessons/questions/question-text.ts';
+import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
+import { QUESTIONS } from '../../lessons/questions/table.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import landingStyles from '../landing/landing.module.css';
 import { eventTimeline } from '../landing/playback-controls.ts';
@@ -80,7 +81,7 @@ function Progress({
     [player, timelineStart],
   );
   const isSandbox = name === 'own';
-  const sections = chapter?.steps ?? (isSandbox ? [{ name }] : QUESTION_SUMMARIES);
+  const sections = chapter?.steps ?? (isSandbox ? [{ name }] : QUESTIONS);
   const reached = chapter
     ? sections.findIndex((section) => section.name === name)
     : (questionNumber(name) ?? sections.length);

@@ -1,11 +1,11 @@
 import {
   QUESTION_GLYPHS,
   type QuestionGlyphStyle,
+  type QuestionIcon,
   rectPath,
   segmentSectorsPath,
 } from '../../graphics/scene/lesson-diagrams/question-glyphs.ts';
 import type { GuideGlyphName } from '../../lessons/papers/paper-claim.ts';
-import type { QuestionName } from '../../lessons/questions/names.ts';
 
 type GlyphPath = readonly [
   style: QuestionGlyphStyle | 'ack' | 'gray',
@@ -25,7 +25,7 @@ const squaresPath = (y: number, side: number, xs: readonly number[]): string =>
  * Icons that only the paper guide uses. They share the question icons' coordinate system, from -40
  * to 40.
  */
-const EXTRA_GLYPHS: Readonly<Record<Exclude<GuideGlyphName, QuestionName>, readonly GlyphPath[]>> =
+const EXTRA_GLYPHS: Readonly<Record<Exclude<GuideGlyphName, QuestionIcon>, readonly GlyphPath[]>> =
   {
     tiers: [
       ['line', `${pillPath(-34, -31, 30)}${pillPath(4, -31, 30)}M-19 -15L-11 -5M19 -15L11 -5`],

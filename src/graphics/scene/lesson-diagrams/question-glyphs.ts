@@ -41,8 +41,7 @@ const HEX_GRID_CELLS: readonly (readonly [QuestionGlyphStyle, offset: string])[]
   ['line', '-10.2 -17.8'],
 ];
 
-/** An icon for each question, built from the same shapes as the question's full-size picture. */
-/** The questions' icons, by the name that a link gives the question. */
+/** The icons that a question can have in the course, built from the shapes of the full-size pictures. */
 export const QUESTION_GLYPHS = {
   copies: {
     left: -27,
@@ -133,3 +132,5 @@ export const QUESTION_GLYPHS = {
     ],
   },
 } satisfies Record<string, GlyphShape>;
+
+export type QuestionIcon = keyof typeof QUESTION_GLYPHS;

@@ -18,10 +18,11 @@ import type { Picture } from '../../../graphics/scene/drawing/picture.ts';
 import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { isRowExpanded, toggleRow } from '../../../lessons/course/expanded-rows.ts';
-import { COURSE_UNITS, countLessons, unitOf } from '../../../lessons/course/outline.ts';
+import { countLessons } from '../../../lessons/course/outline.ts';
 import { isOperationsScreen, questionNumber } from '../../../lessons/questions/names.ts';
 import type { Question } from '../../../lessons/questions/question.ts';
-import { questionScreenTitle } from '../../../lessons/questions/question-text.ts';
+import { questionRowOf, questionScreenTitle } from '../../../lessons/questions/question-text.ts';
+import { QUESTIONS } from '../../../lessons/questions/table.ts';
 import { DEMONSTRATIONS } from '../../../scenario/demonstrations/demonstrations.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { loadDetails } from '../../landing/details/load-details.ts';
@@ -104,12 +105,12 @@ export class AppScreens {
     const { openCourse, closeCourse, resetProgress } = this.#app.store.getState();
     controls.set('Close', closeCourse);
     controls.set('Reset progress', resetProgress);
-    for (const unit of COURSE_UNITS) {
-      const { question, chapters, puzzles } = courseRow(this.#app, unit);
-      const shown = isRowExpanded(list, unit) ? [...chapters, ...puzzles] : [];
+    for (const row of QUESTIONS) {
+      const { question, chapters, puzzles } = courseRow(this.#app, row);
+      const shown = isRowExpanded(list, row) ? [...chapters, ...puzzles] : [];
       for (const { title, open } of [question, ...shown]) controls.set(title, open);
       if (chapters.length > 0)
-        controls.set(`Lessons of ${question.title}`, () => openCourse(toggleRow(list, unit)));
+        controls.set(`Lessons of ${question.title}`, () => openCourse(toggleRow(list, row)));
     }
     return { kind: 'course' };
   }
@@ -191,9 +192,9 @@ export class AppScreens {
     const { place } = content;
     const { isAnswered, verdict } = shownStep(questions);
     this.#offerSteps();
-    const unit = unitOf(place);
-    if (isAnswered && unit?.chapters.length)
-      controls.set(countLessons({ ...unit, puzzles: [] }), () =>
+    const row = questionRowOf(place);
+    if (isAnswered && row?.chapters.length)
+      controls.set(countLessons({ ...row, puzzles: [] }), () =>
         store.getState().openCourse(`${questionNumber(place)}`),
       );
     for (const direction of place === 'own' ? [] : ([-1, 1] as const)) {

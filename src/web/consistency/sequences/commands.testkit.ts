@@ -6,7 +6,7 @@ import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
 import { INCIDENT_NAMES } from '../../../lessons/incidents/names.ts';
 import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
 import { PRACTICE_NAMES } from '../../../lessons/questions/names.ts';
-import { QUESTION_SUMMARIES } from '../../../lessons/questions/question-text.ts';
+import { QUESTIONS } from '../../../lessons/questions/table.ts';
 import { decodeLink, encodeLink } from '../../../scenario/links/link.ts';
 import { compareScreens, isSame, STEP } from './checks.testkit.ts';
 import { killBetweenSteps, killWaitAndUndo, showChapterSteps } from './compound-actions.testkit.ts';
@@ -248,7 +248,7 @@ const DEPARTURES = [
     await session.press(/^Lessons of /, choice);
     await session.press(LESSON_TITLE, choice);
   }),
-  followOneOf(7, ['#q=quorum', ...QUESTION_SUMMARIES.map(({ name }) => `#q=${name}`)]),
+  followOneOf(7, ['#q=quorum', ...QUESTIONS.map(({ name }) => `#q=${name}`)]),
   followOneOf(2, ['#q=incidents', '#q=drill', '#q=answers', '#q=own', '#q=course']),
   followOneOf(
     1,

@@ -1,4 +1,5 @@
 /** Checks that the questions' pictures show what their captions teach. */
+
 import { describe, expect, it } from 'vitest';
 import { openTestQuestion } from '../../../app/questions/question-controller.testkit.ts';
 import { encloses } from '../../../graphics/scene/drawing/geometry.ts';
@@ -14,7 +15,7 @@ import {
 } from '../../../graphics/scene/texts.testkit.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import type { QuestionMoment } from '../../../lessons/questions/question.ts';
-import { QUESTION_SUMMARIES } from '../../../lessons/questions/question-text.ts';
+import { QUESTIONS } from '../../../lessons/questions/table.ts';
 
 type TestQuestion = Awaited<ReturnType<typeof openTestQuestion>>;
 
@@ -50,7 +51,7 @@ async function actUntil(question: TestQuestion, isDone: (moment: QuestionMoment)
   }
 }
 
-it.each(QUESTION_SUMMARIES.slice(1))('labels the hexagon’s number in $name', async ({ name }) => {
+it.each(QUESTIONS.slice(1))('labels the hexagon’s number in $name', async ({ name }) => {
   for (const { scene } of pictures(await openTestQuestion(name, true)))
     expect(findUnlabeledCounts(scene)).toEqual([]);
 });

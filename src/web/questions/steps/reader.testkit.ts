@@ -1,9 +1,9 @@
 import { openTestQuestion } from '../../../app/questions/question-controller.testkit.ts';
 import { type LessonName, lessonScreenOf } from '../../../lessons/questions/names.ts';
-import { QUESTION_SUMMARIES } from '../../../lessons/questions/question-text.ts';
+import { QUESTIONS } from '../../../lessons/questions/table.ts';
 import { shownStep } from './shown-step.ts';
 
-export const LESSON_NAMES = QUESTION_SUMMARIES.map(({ name }) => lessonScreenOf(name));
+export const LESSON_NAMES = QUESTIONS.map(({ name }) => lessonScreenOf(name));
 
 const FRAME_MS = 16;
 const MAX_FRAMES = 2_000;

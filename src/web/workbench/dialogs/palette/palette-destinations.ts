@@ -1,10 +1,5 @@
-import { chapterNumberOf } from '../../../../lessons/chapters/chapter-number.ts';
 import { CHAPTERS } from '../../../../lessons/chapters/chapters.ts';
-import {
-  APPENDIX_TITLES,
-  chaptersWithPuzzles,
-  PUZZLES_CHAPTER,
-} from '../../../../lessons/contents.ts';
+import { APPENDIX_TITLES, PUZZLES_CHAPTER } from '../../../../lessons/contents.ts';
 import { COURSE_TITLE } from '../../../../lessons/course/outline.ts';
 import { GLOSSARY, type GlossaryEntry, isTermKey } from '../../../../lessons/glossary/glossary.ts';
 import { CODE_SAMPLES } from '../../../../lessons/incidents/code-samples.ts';
@@ -18,7 +13,7 @@ import {
   PRACTICE_NAMES,
   PUZZLE_PREFIX,
 } from '../../../../lessons/questions/names.ts';
-import { QUESTION_SUMMARIES } from '../../../../lessons/questions/question-text.ts';
+import { QUESTIONS } from '../../../../lessons/questions/table.ts';
 import type { Chapter } from '../../../../lessons/steps/step.ts';
 import { formatStepRef } from '../../../../lessons/steps/step-ref.ts';
 import type { PageServices } from '../../../kit/hooks/page.ts';
@@ -38,10 +33,11 @@ const chapterDestination = (chapter: Chapter): PaletteDestination => {
   return {
     id: `chapter ${id}`,
     name: title,
-    category: `chapter · ${chapterNumberOf(chapter)}`,
+    category: 'chapter',
     description: question,
     keywords: [
-      `chapter ${chapterNumberOf(chapter)}`,
+      // Earlier releases showed this number, so a reader's notes may still use it.
+      `chapter ${Number(id.slice(1))}`,
       ...(CHAPTER_KEYWORDS[id] ?? []),
       ...steps.map((step) => step.title),
     ],
@@ -52,17 +48,16 @@ const chapterDestination = (chapter: Chapter): PaletteDestination => {
 const PUZZLES_DESTINATION: PaletteDestination = {
   id: `chapter ${PUZZLES_CHAPTER.id}`,
   name: PUZZLES_CHAPTER.title,
-  category: `chapter · ${chapterNumberOf(PUZZLES_CHAPTER)}`,
+  category: 'chapter',
   description: PUZZLES_CHAPTER.question,
-  keywords: [`chapter ${chapterNumberOf(PUZZLES_CHAPTER)}`, 'exercises', 'challenges', 'quiz'],
+  keywords: ['exercises', 'challenges', 'quiz'],
   open: ({ store }) => store.getState().openCourse('puzzles'),
 };
 
-/** The story's chapters in order, the puzzles and the glossary page. */
-const STORY_DESTINATIONS: readonly PaletteDestination[] = [
-  ...chaptersWithPuzzles(CHAPTERS).map((each) =>
-    'steps' in each ? chapterDestination(each) : PUZZLES_DESTINATION,
-  ),
+/** The chapters, the puzzles and the glossary page. */
+const CHAPTER_DESTINATIONS: readonly PaletteDestination[] = [
+  ...CHAPTERS.map(chapterDestination),
+  PUZZLES_DESTINATION,
   ...PUZZLES.map(
     (puzzle, i): PaletteDestination => ({
       id: `puzzle ${puzzle.id}`,
@@ -76,7 +71,7 @@ const STORY_DESTINATIONS: readonly PaletteDestination[] = [
   {
     id: 'list glossary',
     name: APPENDIX_TITLES.glossary,
-    category: 'story',
+    category: 'course',
     description: 'Definitions of the terms that Redoscope uses, with their sources.',
     keywords: ['words', 'terms', 'acronyms', 'definitions'],
     open: () => location.assign('./glossary.html'),
@@ -103,8 +98,8 @@ const openScreen =
   ({ questions }) =>
     void questions.open(name, true);
 
-/** The landing page's twelve questions. Choosing one opens it from the beginning. */
-export const QUESTION_DESTINATIONS: readonly PaletteDestination[] = QUESTION_SUMMARIES.map(
+/** The course's questions. Choosing one opens it from the beginning. */
+export const QUESTION_DESTINATIONS: readonly PaletteDestination[] = QUESTIONS.map(
   ({ name, question }, i) => ({
     id: `question ${name}`,
     name: question,
@@ -196,7 +191,7 @@ export const OPERATIONS_DESTINATIONS: readonly PaletteDestination[] = [
 ];
 
 export const STORY_AND_GLOSSARY_DESTINATIONS: readonly PaletteDestination[] = [
-  ...STORY_DESTINATIONS,
+  ...CHAPTER_DESTINATIONS,
   ...GLOSSARY_DESTINATIONS,
   ...COURSE_DESTINATIONS,
 ];

@@ -1,0 +1,165 @@
+/**
+ * The one table of the course: its questions, each with the chapters, puzzles and practice that deepen
+ * it. Every count, number and index of lessons derives from it. A link can name a question by its
+ * position, so only append.
+ */
+import type { QuestionIcon } from '../../graphics/scene/lesson-diagrams/question-glyphs.ts';
+import type { Question } from './question.ts';
+
+/** The kinds of practice problem as they appear in URLs, in display order. */
+export const PRACTICE_NAMES = [
+  'practice-quorum',
+  'practice-vdl',
+  'practice-page',
+  'practice-recovery',
+] as const;
+
+export type PracticeName = (typeof PRACTICE_NAMES)[number];
+
+interface Row<Name extends string> {
+  /** Appears in links and in stored progress, so it must never change. */
+  readonly name: Name;
+  /** The heading under which the course lists the question. */
+  readonly part: string;
+  readonly question: string;
+  readonly answer: string;
+  readonly icon: QuestionIcon;
+  /** The IDs of its chapters and puzzles, in reading order. */
+  readonly chapters: readonly string[];
+  readonly puzzles: readonly string[];
+  readonly practice?: PracticeName;
+  load(): Promise<Question>;
+}
+
+const ROWS = [
+  {
+    name: 'copies',
+    part: 'Writes and reads',
+    question: 'How many nodes can fail?',
+    answer: 'Writes (4 of 6) survive two failures. Data and quorum reads (3 of 6) survive three.',
+    icon: 'copies',
+    chapters: ['s00', 's05'],
+    puzzles: ['stop-commits'],
+    practice: 'practice-quorum',
+    load: async () => (await import('./quorum/quorum.ts')).quorumQuestion,
+  },
+  {
+    name: 'write',
+    part: 'Writes and reads',
+    question: 'What does a write send?',
+    answer: 'Redo records, never pages.',
+    icon: 'write',
+    chapters: ['s02', 's06', 's17'],
+    puzzles: ['without-the-writer'],
+    practice: 'practice-vdl',
+    load: async () => (await import('./write/write.ts')).writePathQuestion,
+  },
+  {
+    name: 'page',
+    part: 'Writes and reads',
+    question: 'Where do pages come from?',
+    answer: 'A storage node reconstructs them from its redo log.',
+    icon: 'page',
+    chapters: ['s04', 's07', 's16'],
+    puzzles: [],
+    practice: 'practice-page',
+    load: async () => (await import('./page/page.ts')).pageQuestion,
+  },
+  {
+    name: 'reader',
+    part: 'Writes and reads',
+    question: 'How far behind are read replicas?',
+    answer: 'Milliseconds, and the writer does not wait for them.',
+    icon: 'reader',
+    chapters: ['s08'],
+    puzzles: ['late-replica'],
+    load: async () => (await import('./reader/reader.ts')).replicaLagQuestion,
+  },
+  {
+    name: 'writer',
+    part: 'Failures',
+    question: 'What if the writer crashes?',
+    answer: 'Failover: a replica is promoted, and no commit is lost.',
+    icon: 'writer',
+    chapters: ['s11', 's12'],
+    puzzles: ['three-records'],
+    practice: 'practice-recovery',
+    load: async () => (await import('./writer/writer.ts')).writerCrashQuestion,
+  },
+  {
+    name: 'zone',
+    part: 'Failures',
+    question: 'What if an Availability Zone fails?',
+    answer: 'Writes continue. Lose one more node (AZ+1) and data survives.',
+    icon: 'zone',
+    chapters: ['s09'],
+    puzzles: [],
+    practice: 'practice-quorum',
+    load: async () => (await import('./zone/zone.ts')).zoneFailureQuestion,
+  },
+  {
+    name: 'repair',
+    part: 'Failures',
+    question: 'How is a lost segment repaired?',
+    answer: 'A new node copies it from a peer, in seconds.',
+    icon: 'repair',
+    chapters: ['s10', 's19'],
+    puzzles: ['without-the-zone'],
+    load: async () => (await import('./repair/repair.ts')).segmentRepairQuestion,
+  },
+  {
+    name: 'growth',
+    part: 'The volume',
+    question: 'How does the volume grow?',
+    answer: 'Aurora adds a protection group for every 10 GB.',
+    icon: 'growth',
+    chapters: ['s13'],
+    puzzles: [],
+    load: async () => (await import('./growth/growth.ts')).growthQuestion,
+  },
+  {
+    name: 'row',
+    part: 'The volume',
+    question: 'Where is my row?',
+    answer: 'On one page, in one protection group, on six storage nodes.',
+    icon: 'row',
+    chapters: ['s01', 's03'],
+    puzzles: [],
+    load: async () => (await import('./row/row.ts')).rowLocationQuestion,
+  },
+  {
+    name: 'mysql',
+    part: 'Why this design',
+    question: 'Why is Aurora faster than mirrored MySQL?',
+    answer: 'One parallel round trip instead of 12 sequential hops.',
+    icon: 'mysql',
+    chapters: ['s14'],
+    puzzles: ['two-slow-nodes'],
+    load: async () => (await import('./mysql/mysql.ts')).mysqlQuestion,
+  },
+  {
+    name: 'odds',
+    part: 'Why this design',
+    question: 'How likely is data loss?',
+    answer: 'Less than once in 10 billion years, if failures are independent.',
+    icon: 'odds',
+    chapters: [],
+    puzzles: [],
+    load: async () => (await import('./odds/odds.ts')).oddsQuestion,
+  },
+  {
+    name: 'three',
+    part: 'Why this design',
+    question: 'Why not a write quorum of three?',
+    answer: 'Two sets of three need not overlap, so a commit can be lost.',
+    icon: 'three',
+    chapters: ['s18'],
+    puzzles: [],
+    load: async () => (await import('./three/three.ts')).quorumOfThreeQuestion,
+  },
+] as const satisfies readonly Row<string>[];
+
+export type QuestionName = (typeof ROWS)[number]['name'];
+export type QuestionRow = Row<QuestionName>;
+
+export const QUESTIONS: readonly QuestionRow[] = ROWS;

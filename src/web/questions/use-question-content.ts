@@ -52,13 +52,17 @@ function createContentStore(app: Services) {
   const first = readContent(app);
   let key = JSON.stringify(first);
   let content: QuestionContent = { ...first, startCount: app.player.count() };
+  // A lesson that starts late in its run takes several frames to get there.
+  let isSeekingToStart = app.player.state() === 'seeking';
   const subscribe = (onChange: () => void) =>
     watchQuestion(app, () => {
       const next = readContent(app);
+      const isOpening = isSeekingToStart || next.name !== content.name;
+      isSeekingToStart = isOpening && app.player.state() === 'seeking';
       const nextKey = JSON.stringify(next);
-      if (nextKey === key) return;
+      if (nextKey === key && (!isOpening || isSeekingToStart)) return;
       key = nextKey;
-      const startCount = next.name === content.name ? content.startCount : app.player.count();
+      const startCount = isOpening ? app.player.count() : content.startCount;
       content = { ...next, startCount };
       onChange();
     });

@@ -85,6 +85,26 @@ it('resets only the progress, and Undo loses nothing that either tab finished', 
   });
 });
 
+it('keeps the latest miss of each prediction across tabs, a reset and its Undo', () => {
+  const items = new Map<string, string>();
+  const [one, two] = [openTab(items), openTab(items)];
+  const first = { question: 'zone', isFollowUp: false, prompt: 'What?', verdict: 'Old' } as const;
+  const [second, again] = [
+    { ...first, isFollowUp: true },
+    { ...first, verdict: 'New' },
+  ];
+  one().recordPrediction(first, true);
+  two().recordPrediction(second, true);
+  one().resetProgress();
+  two().reloadProgress();
+  expect(two().settings.misses).toEqual([]);
+  two().recordPrediction(again, true);
+  one().restoreProgress();
+  expect(openTab(items)().settings.misses).toEqual([again, second]);
+  two().recordPrediction(second, false);
+  expect(openTab(items)().settings.misses).toEqual([again]);
+});
+
 it('keeps progress for the visit when the storage is full', () => {
   const tab = openTab(new Map(), true);
   tab().markQuestionSeen('write');

@@ -52,3 +52,38 @@ it('is not asked by a link without its key', async () => {
   await lesson.move(-1);
   expect(lesson.caption().action?.label).toBe('Read all rows');
 });
+
+it('question 6 asks what a restart does to the waiting write', async () => {
+  const lesson = await openLesson('#q=zone');
+  await lesson.finish(1);
+  expect(verdictOf(lesson)?.text).toBe(
+    'You predicted “It waits for a whole new copy”. Result: “It commits within a second”.',
+  );
+});
+
+const missesOf = ({ app }: OpenLesson) => app.store.getState().settings.misses;
+
+it('stores the reader’s misses until a retry gets them right', async () => {
+  const lesson = await openLesson('#q=quorum');
+  await lesson.finish(0);
+  expect(missesOf(lesson)).toMatchObject([
+    { question: 'copies', isFollowUp: false, verdict: expect.stringContaining('“The third”') },
+    { question: 'copies', isFollowUp: true, verdict: verdictOf(lesson)?.text },
+  ]);
+  await lesson.press(() => lesson.app.questions.open('quorum', true));
+  await lesson.finish(1);
+  expect(missesOf(lesson).map(({ isFollowUp }) => isFollowUp)).toEqual([true]);
+});
+
+it('stores neither a link’s choice nor an untested one', async () => {
+  const sender = await openLesson('#q=zone');
+  await sender.press(() => sender.app.lessons.choose(0));
+  const reader = await reload(sender);
+  await reader.finish();
+  expect(verdictOf(reader)?.kind).toBe('wrong');
+  for (const target of ['A1', 'B1'])
+    await sender.press(() => sender.app.questions.guide.act({ op: 'crash', target }));
+  await sender.finish();
+  expect(verdictOf(sender)?.kind).toBe('untested');
+  expect([reader, sender].flatMap(missesOf)).toEqual([]);
+});

@@ -16,8 +16,9 @@ describe('the question of why Aurora is faster than mirrored MySQL', () => {
       headline: 'One parallel round trip instead of 12 sequential hops.',
       action: { label: 'Slow down one disk' },
     });
+    expect(caption().more?.join()).toMatch(/no injected fault, AWS measured 35 times .*Table 1/);
     expect(await runToResult()).toBeLessThan(5_000);
-    expect(caption().detail).toContain('35 times as many transactions (SIGMOD 2017, Table 1)');
+    expect(JSON.stringify(caption())).not.toContain('AWS measured');
     expect(caption().isAnswered).toBe(true);
   });
 

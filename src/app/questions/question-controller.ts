@@ -19,6 +19,7 @@ import {
   questionOf,
 } from '../../lessons/questions/names.ts';
 import type {
+  Prediction,
   Question,
   QuestionAction,
   QuestionCaption,
@@ -41,6 +42,7 @@ import { isLessonScreen, lessonScreen, type Screen } from '../store/navigation/s
 import { parseSelection } from '../store/selection-text.ts';
 import { type GuideState, START_STATE, UNGUIDED_STATE } from './guide/guide-state.ts';
 import { QuestionGuide } from './guide/question-guide.ts';
+import type { Verdict } from './guide/verdict.ts';
 import { QuestionActions } from './runner/question-actions.ts';
 import { QuestionMoments } from './runner/question-moments.ts';
 import {
@@ -95,7 +97,12 @@ export class QuestionController {
       refresh: () => this.refresh(),
     });
     this.#actions = new QuestionActions({ ...shared, moments: this.#moments });
-    this.guide = new QuestionGuide({ ...shared, runner: this, actions: this.#actions });
+    this.guide = new QuestionGuide({
+      ...shared,
+      runner: this,
+      actions: this.#actions,
+      onVerdict: (prediction, verdict) => this.#recordVerdict(prediction, verdict),
+    });
     deps.store.subscribe(({ opened }, before) => opened !== before.opened && this.refresh());
   }
 
@@ -148,6 +155,18 @@ export class QuestionController {
     const { lesson, markStepDone, markQuestionSeen } = this.#deps.store.getState();
     if (isStepName(lesson)) markStepDone(lesson);
     else markQuestionSeen(questionOf(lesson));
+  }
+
+  /** The ending revisits the questions' predictions, but not the chapters'. */
+  #recordVerdict(prediction: Prediction, { kind, text }: Verdict): void {
+    const { lesson, recordPrediction } = this.#deps.store.getState();
+    if (isStepName(lesson)) return;
+    const isFollowUp = prediction === this.question?.followUp;
+    const { headline: prompt } = prediction.prompt;
+    recordPrediction(
+      { question: questionOf(lesson), isFollowUp, prompt, verdict: text },
+      kind === 'wrong',
+    );
   }
 
   /** Like `open`, for a question that has loaded. The screen changes synchronously. */

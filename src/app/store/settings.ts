@@ -2,17 +2,25 @@ import type { LessonName } from '../../lessons/questions/names.ts';
 import type { SliceCreator } from './slice.ts';
 import {
   isThemeSetting,
+  type MissedPrediction,
   type PanelName,
   type SettingsStorage,
   type SettingsUpdater,
   type UserSettings,
 } from './storage.ts';
 
-/** The finished questions, practice, chapter steps and puzzles. */
-type Progress = Pick<UserSettings, 'seen' | 'story'>;
+/** The finished questions, practice, chapter steps and puzzles, and the missed predictions. */
+type Progress = Pick<UserSettings, 'seen' | 'story' | 'misses'>;
+
+const isSamePrediction = (a: MissedPrediction, b: MissedPrediction): boolean =>
+  a.question === b.question && a.isFollowUp === b.isFollowUp;
 
 const mergeProgress = (a: Progress, b: Progress): Progress => ({
   seen: [...new Set([...a.seen, ...b.seen])],
+  misses: [
+    ...a.misses,
+    ...b.misses.filter((old) => !a.misses.some((each) => isSamePrediction(each, old))),
+  ],
   story: {
     done: [...new Set([...a.story.done, ...b.story.done])],
     last: a.story.last ?? b.story.last,
@@ -47,6 +55,8 @@ export interface SettingsSlice {
   saveStoryPosition(step: string): void;
   /** Records that the user has seen the answer to a landing page question. */
   markQuestionSeen(question: LessonName): void;
+  /** Keeps only the latest attempt at a prediction, and only if it was wrong. */
+  recordPrediction(attempt: MissedPrediction, isMissed: boolean): void;
   /** What the last reset in this tab removed, until it is restored. */
   readonly clearedProgress: Progress | null;
   resetProgress(): void;
@@ -104,11 +114,16 @@ export const settingsSlice =
         if (get().settings.seen.includes(question)) return;
         persist((settings) => ({ ...settings, seen: [...new Set([...settings.seen, question])] }));
       },
+      recordPrediction: (attempt, isMissed) =>
+        persist((settings) => {
+          const others = settings.misses.filter((each) => !isSamePrediction(each, attempt));
+          return { ...settings, misses: isMissed ? [...others, attempt] : others };
+        }),
       clearedProgress: null,
       resetProgress: () => {
-        const { seen, story } = storage.defaults;
+        const { seen, story, misses } = storage.defaults;
         set({ clearedProgress: mergeProgress(get().settings, storage.read()) });
-        persist((settings) => ({ ...settings, seen, story }));
+        persist((settings) => ({ ...settings, seen, story, misses }));
       },
       restoreProgress: () => {
         const cleared = get().clearedProgress;
@@ -116,10 +131,10 @@ export const settingsSlice =
         set({ clearedProgress: null });
       },
       reloadProgress: () => {
-        const { seen, story } = storage.read();
+        const { seen, story, misses } = storage.read();
         // Progress that could not be saved exists only in this tab.
         if (get().storageBlocked || storage.isBlocked()) return;
-        set({ settings: { ...get().settings, seen, story } });
+        set({ settings: { ...get().settings, seen, story, misses } });
       },
     };
   };

@@ -43,6 +43,11 @@ describe('settings', () => {
       motion: 'reduced',
       singleKeys: 'yes',
       seen: ['writer', 'who?', 7, 'copies', 'writer'],
+      misses: [
+        null,
+        { question: 'who?', prompt: '', verdict: '' },
+        { question: 'zone', prompt: 7 },
+      ],
       panel: { open: 'cellar', size: 1e9 },
     });
     const { settings } = createAppStore(
@@ -54,6 +59,7 @@ describe('settings', () => {
       motion: 'reduced',
       singleKeys: true,
       seen: ['writer', 'copies'],
+      misses: [],
     });
     expect(settings.panel).toEqual({ open: 'inspect', size: 24.5 });
   });

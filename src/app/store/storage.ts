@@ -53,9 +53,18 @@ export interface UserSettings {
   readonly story: StoryProgress;
   /** The landing page questions whose answers the user has seen. */
   readonly seen: readonly LessonName[];
+  readonly misses: readonly MissedPrediction[];
   /** The user's overrides of the published prices, by price name. */
   readonly prices: Readonly<Record<string, number>>;
   readonly panel: PanelSettings;
+}
+
+/** A prediction that the user got wrong, in the words that they saw. */
+export interface MissedPrediction {
+  readonly question: LessonName;
+  readonly isFollowUp: boolean;
+  readonly prompt: string;
+  readonly verdict: string;
 }
 
 /** The user's progress in the story. Steps are identified by name, for example `s05.count`. */
@@ -115,6 +124,14 @@ const parseQuestionNames = (value: unknown): readonly LessonName[] => [
   ...new Set(Array.isArray(value) ? value.flatMap((name) => parseLessonName(name) ?? []) : []),
 ];
 
+function parseMiss(value: unknown): readonly MissedPrediction[] {
+  const { question: name, isFollowUp, prompt, verdict } = toRecord(value);
+  const question = parseLessonName(name);
+  return question && typeof prompt === 'string' && typeof verdict === 'string'
+    ? [{ question, isFollowUp: isFollowUp === true, prompt, verdict }]
+    : [];
+}
+
 const parseNumberRecord = (value: unknown): Readonly<Record<string, number>> =>
   Object.fromEntries(
     Object.entries(toRecord(value)).filter(
@@ -144,6 +161,7 @@ function sanitizeSettings(value: unknown): UserSettings {
     timeScale: parseChoice(TIME_SCALES, timeScale),
     story: parseStoryProgress(fields['story']),
     seen: parseQuestionNames(fields['seen']),
+    misses: Array.isArray(fields['misses']) ? fields['misses'].flatMap(parseMiss) : [],
     prices: parseNumberRecord(fields['prices']),
     panel: parsePanelSettings(fields),
   };

@@ -1,6 +1,8 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { createTestApp, type TestApp } from '../app.testkit.ts';
+import { openLesson } from '../lessons/lesson.testkit.ts';
+import { stepLesson } from '../lessons/tour-steps.ts';
 import { momentLink, SAMPLE_TOUR, tourFragment } from '../tours/tour.testkit.ts';
 
 const openAt = (index: number, reducedMotion = false) =>
@@ -82,6 +84,26 @@ describe('following a tour', () => {
     test.app.links.tours.step(1);
     await wait(test);
     expect(test.app.questions.guide.state.choice).toBe(choice);
+  });
+
+  it('does not judge the author’s follow-up as the reader’s', async () => {
+    const author = await openLesson('#q=zone');
+    await author.finish(0);
+    const test = await openTourOf(author.app.links.currentLink());
+    await wait(test);
+    expect(test.app.questions.guide.state).toMatchObject({ choice: null, followUp: null });
+  });
+
+  it('carries on with a started question at its follow-up', async () => {
+    const test = await openTourOf('#q=zone', '#q=write');
+    const { lessons, links } = test.app;
+    lessons.choose(1);
+    for (let step = 0; step < 10 && !lessons.isAtFollowUp(); step++) {
+      await wait(test, 7_000);
+      if (!lessons.isAtFollowUp()) stepLesson(links.tours, lessons, 1);
+    }
+    expect(lessons.progress()).toBe('asking');
+    expect(stepLesson(links.tours, lessons, 1)).toBe(true);
   });
 
   it('keeps the answer to a practice problem until the reader resets its moment', async () => {

@@ -130,7 +130,7 @@ const ROWS = [
   {
     name: 'mysql',
     part: 'Why this design',
-    question: 'Why is Aurora faster than mirrored MySQL?',
+    question: 'How does Aurora differ from mirrored MySQL?',
     answer: 'One parallel round trip instead of 12 sequential hops.',
     icon: 'mysql',
     chapters: ['s14'],

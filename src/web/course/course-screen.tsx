@@ -80,9 +80,10 @@ function describeProgress(finished: number): string {
 
 function Progress() {
   const { resetProgress, restoreProgress } = usePage().store.getState();
-  const { seen, story } = useAppState((state) => state.settings);
+  const { seen, story, misses } = useAppState((state) => state.settings);
   const isBlocked = useAppState((state) => state.storageBlocked);
-  const hasProgress = seen.length > 0 || story.done.length > 0 || story.last !== null;
+  const hasProgress =
+    [seen, story.done, misses].some(({ length }) => length > 0) || story.last !== null;
   const canUndo = useAppState((state) => state.clearedProgress !== null) && !hasProgress;
   const finished = QUESTIONS.filter(({ name }) => seen.includes(name)).length;
   const note = isBlocked

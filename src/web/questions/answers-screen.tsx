@@ -13,6 +13,7 @@ import { useSteps } from '../screen/use-steps.ts';
 import styles from './answers-screen.module.css';
 import { QuestionBar } from './question-bar.tsx';
 import questionStyles from './questions.module.css';
+import { MissedPredictions } from './steps/missed-predictions.tsx';
 
 const TITLE = 'How Amazon Aurora stores your data';
 const ANSWERS = QUESTIONS.map(({ answer }) => answer);
@@ -55,6 +56,7 @@ export function AnswersScreen() {
           </p>
           <QrCode text={`${location.protocol}//${address}`} />
         </div>
+        <MissedPredictions />
         <ol>
           {QUESTIONS.map(({ name, question, answer, icon }, i) => (
             <li key={name} data-withheld={!(showsAll || seen.includes(name)) || undefined}>

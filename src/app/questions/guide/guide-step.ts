@@ -25,13 +25,13 @@ export interface GuideStep {
 
 const SKIP_AHEAD: QuestionAction = { label: 'Skip ahead' };
 
-/** Returns the action behind a step's main button. A guided reader can also wait for the cluster. */
+/** Returns the action behind a step's main button. Without a remedy, a guided reader waits for the cluster. */
 export function actionOf(step: GuideStep, isGuided: boolean): QuestionAction | undefined {
   if (step.isHeld) return SKIP_AHEAD;
   const { moment } = step;
   const caption =
     step.caption ?? (moment.lostCommitCount === 0 ? clusterStatusCaption(moment) : null);
-  return isGuided && caption?.isWaiting
+  return isGuided && caption?.isWaiting && !caption.action
     ? { label: 'Continue', until: untilStatusChanges(moment.view) }
     : caption?.action;
 }

@@ -25,7 +25,7 @@ import type { QuestionPlayback } from '../runner/question-playback.ts';
 import { guideMachine } from './guide-machine.ts';
 import { type GuideState, type PastStep, START_STATE } from './guide-state.ts';
 import { actionOf, type GuideStep } from './guide-step.ts';
-import { isFollowUpDue, judge } from './verdict.ts';
+import { isFollowUpDue, judge, type Verdict } from './verdict.ts';
 
 interface QuestionGuideDeps {
   readonly player: RunPlayer;
@@ -38,6 +38,8 @@ interface QuestionGuideDeps {
     refresh(): void;
   };
   question(): Question | null;
+  /** Called once for each prediction that the reader made here, when the run has decided it. */
+  onVerdict(prediction: Prediction, verdict: Verdict): void;
 }
 
 const NEXT_STEP: QuestionAction = { label: 'Next step' };
@@ -49,6 +51,8 @@ export class QuestionGuide {
   readonly #actor = createActor(guideMachine).start();
   /** Resolves when the code of every move so far has finished. A press can start one during another. */
   #moves: Promise<unknown> = Promise.resolve();
+  /** The reader's choices that await a verdict. A link's or a tour's choice is not among them. */
+  readonly #ownChoices = new Map<Prediction, number | null>();
 
   constructor(deps: QuestionGuideDeps) {
     this.#deps = deps;
@@ -134,13 +138,26 @@ export class QuestionGuide {
     return this.#withVerdict({ moment, caption, outlines: leadIn?.outlines });
   }
 
-  /** Judges the latest prediction that the reader has made. */
+  #latestChoice() {
+    const question = this.#deps.question();
+    const { choice, followUp } = this.#state;
+    return typeof followUp === 'number'
+      ? { question, prediction: question?.followUp, choice: followUp }
+      : { question, prediction: question?.prediction, choice };
+  }
+
+  #reportVerdict(): void {
+    const { prediction, choice } = this.#latestChoice();
+    if (!prediction || this.#ownChoices.get(prediction) !== choice) return;
+    const { verdict } = this.step();
+    if (!verdict || verdict.kind === 'untested') return;
+    this.#ownChoices.delete(prediction);
+    this.#deps.onVerdict(prediction, verdict);
+  }
+
   #withVerdict(step: GuideStep): GuideStep {
     const { player } = this.#deps;
-    const question = this.#deps.question();
-    const { choice: first, followUp } = this.#state;
-    const [prediction, choice] =
-      typeof followUp === 'number' ? [question?.followUp, followUp] : [question?.prediction, first];
+    const { question, prediction, choice } = this.#latestChoice();
     if (!question || !prediction || typeof choice !== 'number' || player.state() !== 'paused')
       return step;
     return { ...step, verdict: judge(question, prediction, choice, step, player) };
@@ -150,10 +167,11 @@ export class QuestionGuide {
   choose(choice: number | null): Promise<void> {
     const { runner, player } = this.#deps;
     const caption = runner.caption();
-    const followUp = !this.isAtStart() && this.#asked();
-    if (followUp) {
+    const asked = this.#asked();
+    if (asked) this.#ownChoices.set(asked, choice);
+    if (asked && !this.isAtStart()) {
       const test =
-        followUp.test?.(runner.moment()) ?? actionOf({ moment: runner.moment(), caption }, true);
+        asked.test?.(runner.moment()) ?? actionOf({ moment: runner.moment(), caption }, true);
       const change = { followUp: choice ?? 'skipped' } as const;
       return this.#moveOn(() => test && runner.runAction(test), change, Boolean(test?.opensRun));
     }
@@ -270,6 +288,7 @@ export class QuestionGuide {
     if (isBack && this.#state.followUp !== null && this.#dueFollowUp())
       this.restore({ ...this.#state, followUp: 'asking' });
     runner.refresh();
+    this.#reportVerdict();
   }
 
   async #returnTo({ at, leftRun }: PastStep): Promise<void> {

@@ -12,6 +12,7 @@ import { createRaceRenderer } from '../../../graphics/scene/lesson-diagrams/comm
 import { PUBLISHED_IO_RESULTS } from '../../../scenario/comparison/compare.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
+import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import { rendererFor } from '../diagram-renderer.ts';
 import type {
@@ -80,7 +81,8 @@ function resultCaption(
   if (isSlow) {
     return {
       headline: `With one slow disk, Aurora takes ${formatMs(aurora.waitedUs)} ms and MySQL ${formatMs(mysql.waitedUs)} ms.`,
-      detail: `Aurora waits only for the four fastest acks. AWS measured ${PUBLISHED_SPEEDUP} times as many transactions (SIGMOD 2017, Table 1).`,
+      detail:
+        'Aurora waits only for the four fastest acks. MySQL waits for every disk in its chain.',
       isAnswered: true,
     };
   }
@@ -88,6 +90,10 @@ function resultCaption(
     headline: `One parallel round trip instead of ${mysql.steps.length} sequential hops.`,
     detail:
       'MySQL writes its redo log through a chain of mirrors, then its binlog through the same chain.',
+    more: [
+      'The hops and the times come from this simulation. The chain follows Figure 2 of the SIGMOD 2017 paper.',
+      `In a 30-minute write benchmark with no injected fault, AWS measured ${PUBLISHED_SPEEDUP} times as many transactions on Aurora (SIGMOD 2017, Table 1).`,
+    ],
     action: raceWriteAction(moment, 'Slow down one disk', {
       op: 'slow',
       target: SLOW_NODE_ID,
@@ -95,6 +101,10 @@ function resultCaption(
     }),
   };
 }
+
+/** True if the other nodes' acks were too few for Aurora's write quorum. */
+const hasWaitedFor = ({ aurora }: CommitRace, id: string, { group }: QuestionMoment): boolean =>
+  aurora.trips.filter(({ host }) => host !== id).length < minQuorumSize(group.write);
 
 function caption(moment: QuestionMoment): QuestionCaption | null {
   const { run, view } = moment;
@@ -128,9 +138,10 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
     };
   }
   if (elapsedUs < race.mysql.waitedUs) {
+    const isSpared = isSlow && !hasWaitedFor(race, SLOW_NODE_ID, moment);
     return {
-      headline: `Aurora has committed${isSlow ? ' despite the slow disk' : ''}. MySQL is still waiting.`,
-      detail: isSlow
+      headline: `Aurora has committed${isSpared ? ' despite the slow disk' : ''}. MySQL is still waiting.`,
+      detail: isSpared
         ? 'Aurora can reach its write quorum without that disk. MySQL’s chain passes through every disk, including the slow one.'
         : 'Neither commits until the write is durable, and each of MySQL’s hops starts only when the previous one ends.',
       action: playTo(race.mysql.waitedUs),

@@ -1,6 +1,6 @@
 import { pastInterventions } from '../prediction/observations.ts';
 import type { Prediction } from '../question.ts';
-import { commitRaceFor } from './race.ts';
+import { commitRaceFor, healthyRaceFor } from './race.ts';
 
 const CHOICES = {
   both: 'Both take over twice as long',
@@ -18,12 +18,13 @@ export const prediction: Prediction = {
   },
   choices: Object.values(CHOICES),
   observe(_notes, moment) {
-    const [first, second] = pastInterventions(moment).filter(({ act }) => act.op === 'sql');
-    if (!first || !second) return null;
-    const [healthy, slow] = [first, second].map((write) => commitRaceFor(moment.run, write));
+    const acts = pastInterventions(moment);
+    const slowIndex = acts.findIndex(({ act }) => act.op === 'slow');
+    const write = acts.find(({ act }, i) => act.op === 'sql' && i > slowIndex);
+    if (slowIndex < 0 || !write) return null;
+    const [healthy, slow] = [healthyRaceFor(moment.run, write), commitRaceFor(moment.run, write)];
     if (!healthy || !slow) return null;
-    if (moment.view.timeUs < second.at.timeUs + slow.startDelayUs + slow.mysql.waitedUs)
-      return null;
+    if (moment.view.timeUs < write.at.timeUs + slow.startDelayUs + slow.mysql.waitedUs) return null;
     const isDelayed = (system: 'aurora' | 'mysql'): boolean =>
       slow[system].waitedUs > DELAYED_RATIO * healthy[system].waitedUs;
     if (isDelayed('aurora')) return isDelayed('mysql') ? CHOICES.both : CHOICES.aurora;

@@ -1,4 +1,5 @@
 /** Queries over a run's notes, from which the predictions read their results. */
+import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { QuestionMoment, TimedNote } from '../question.ts';
@@ -10,6 +11,12 @@ export const pastInterventions = ({ run, view }: QuestionMoment): readonly Inter
 /** Returns the time of the first such act, or infinity if there has been none. */
 export const firstActUs = (moment: QuestionMoment, op: Act['op']): Micros =>
   pastInterventions(moment).find(({ act }) => act.op === op)?.at.timeUs ?? Infinity;
+
+/** Returns the control for a test of a slow component. It keeps the reader's own acts, so they cancel out. */
+export const withoutSlowdowns = (run: Run): Run => ({
+  ...run,
+  interventions: run.interventions.filter(({ act }) => act.op !== 'slow'),
+});
 
 export const isCrashAct = ({ op }: Act): boolean => op === 'crash' || op === 'crash-zone';
 

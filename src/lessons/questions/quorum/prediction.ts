@@ -75,9 +75,11 @@ export const followUp: FollowUp = {
     const [fromUs = Infinity, toUs] = [read, read + 1].map((i) => acts[i]?.at.timeUs);
     const [first, ...later] = notesOfType(notes, 'page-answered', fromUs, toUs);
     if (!first) return null;
-    const isRepeated = later.some(
-      ({ page, instance }) => page === first.page && instance === first.instance,
-    );
-    return isRepeated ? READ_CHOICES.all : READ_CHOICES.one;
+    const isSameRead = ({ page, instance }: Pick<typeof first, 'page' | 'instance'>): boolean =>
+      page === first.page && instance === first.instance;
+    const endUs =
+      notesOfType(notes, 'page-admitted', first.timeUs).find(isSameRead)?.timeUs ?? Infinity;
+    const hasWaitedForMore = later.some((note) => isSameRead(note) && note.timeUs < endUs);
+    return hasWaitedForMore ? READ_CHOICES.all : READ_CHOICES.one;
   },
 };

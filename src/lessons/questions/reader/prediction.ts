@@ -1,10 +1,14 @@
+import { createTimeline } from '../../../scenario/open.ts';
+import type { Run } from '../../../scenario/run.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
 import {
   commitsWithin,
   firstActUs,
   notesOfType,
   pastInterventions,
+  withoutSlowdowns,
 } from '../prediction/observations.ts';
-import type { Prediction } from '../question.ts';
+import type { Prediction, TimedNote } from '../question.ts';
 import { medianUs, UNCHANGED_LATENCY_RATIO } from './lag-history.ts';
 
 const CHOICES = {
@@ -14,6 +18,24 @@ const CHOICES = {
 };
 /** A shorter time has too few commits to compare. */
 const MIN_TEST_US = 4_000;
+const MAX_TEST_US = 12_000;
+
+const controls = new WeakMap<Run, readonly TimedNote[]>();
+
+/** Simulates the time of the test again, with the same acts but a replica at full speed. */
+function controlNotes(run: Run, slowUs: Micros): readonly TimedNote[] {
+  const cached = controls.get(run);
+  if (cached) return cached;
+  const timeline = createTimeline(withoutSlowdowns(run), () => false);
+  timeline.seek({ timeUs: slowUs, n: 0 });
+  const notes: TimedNote[] = [];
+  for (let event = timeline.stepForward(); event; event = timeline.stepForward()) {
+    if (event.timeUs > slowUs + MAX_TEST_US) break;
+    for (const note of event.notes) notes.push({ ...note, timeUs: event.timeUs });
+  }
+  controls.set(run, notes);
+  return notes;
+}
 
 export const prediction: Prediction = {
   prompt: {
@@ -26,15 +48,20 @@ export const prediction: Prediction = {
   observe(notes, moment) {
     const slowUs = firstActUs(moment, 'slow');
     // The reader's next act ends the test.
-    const endUs =
-      pastInterventions(moment).find(({ at }) => at.timeUs > slowUs)?.at.timeUs ??
-      moment.view.timeUs;
+    const nextActUs = pastInterventions(moment).find(({ at }) => at.timeUs > slowUs)?.at.timeUs;
+    const endUs = Math.min(nextActUs ?? moment.view.timeUs, slowUs + MAX_TEST_US);
     if (endUs < slowUs + MIN_TEST_US) return null;
-    if (commitsWithin(notes, slowUs, endUs).length === 0) return CHOICES.stopped;
-    const latencyUs = (fromUs: number, toUs: number) =>
-      medianUs(notesOfType(notes, 'commit-returned', fromUs, toUs).map(({ waitedUs }) => waitedUs));
-    const sinceUs = latencyUs(slowUs, endUs);
-    return sinceUs < UNCHANGED_LATENCY_RATIO * latencyUs(0, slowUs)
+    const hasRun = notesOfType(notes, 'read-view', slowUs, endUs).some(
+      ({ replica }) => replica === 'R1',
+    );
+    const control = hasRun ? commitsWithin(controlNotes(moment.run, slowUs), slowUs, endUs) : [];
+    // If the replica is down, or nothing would commit anyway, its speed has not been tested.
+    if (control.length === 0) return null;
+    const commits = commitsWithin(notes, slowUs, endUs);
+    if (commits.length === 0) return CHOICES.stopped;
+    const latencyUs = (samples: typeof commits) =>
+      medianUs(samples.map(({ waitedUs }) => waitedUs));
+    return latencyUs(commits) < UNCHANGED_LATENCY_RATIO * latencyUs(control)
       ? CHOICES.unchanged
       : CHOICES.slower;
   },

@@ -31,7 +31,7 @@ import {
   servingHost,
   untilOneAckShort,
 } from '../quorum/failure-run.ts';
-import { prediction } from './prediction.ts';
+import { followUp, prediction } from './prediction.ts';
 
 const BEYOND_DESIGN = {
   headline: 'More nodes are down than Aurora is designed for.',
@@ -161,6 +161,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 /** The question "What if an Availability Zone fails?" */
 export const zoneFailureQuestion: Question = {
   prediction: { ...prediction, test: killZoneAction },
+  followUp,
   opening,
   caption,
   createRenderer,

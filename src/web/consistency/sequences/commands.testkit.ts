@@ -5,7 +5,7 @@ import { VIEW_TABS } from '../../../app/store/views.ts';
 import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
 import { INCIDENT_NAMES } from '../../../lessons/incidents/names.ts';
 import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
-import { PRACTICE_NAMES } from '../../../lessons/questions/names.ts';
+import { isStepName, PRACTICE_NAMES } from '../../../lessons/questions/names.ts';
 import { QUESTIONS } from '../../../lessons/questions/table.ts';
 import { decodeLink, encodeLink } from '../../../scenario/links/link.ts';
 import { compareScreens, isSame, STEP } from './checks.testkit.ts';
@@ -208,7 +208,7 @@ const RUN_COMMANDS = [
   press(3, new RegExp(`^${SEARCH_PREFIX}(${STILL_DEMONSTRATIONS.join('|')}|lost-packet)$`)),
   command(
     40,
-    (session) => session.offers('Show me') && session.screen.kind !== 'practice',
+    ({ screen }) => screen.kind === 'question' && isStepName(screen.place),
     fc.nat(3),
     showChapterSteps,
   ),
@@ -268,7 +268,7 @@ const NAVIGATION_COMMANDS = [
   command(5, ({ screen }) => screen.kind !== 'course', fc.boolean(), visitCourse),
   press(10, /^(Close|Reset progress)$/),
   press(6, /^Back: |\?$/),
-  press(10, /^(Next|Leave the story|All puzzles)$/),
+  press(10, 'Next'),
   command(8, ({ screen }) => screen.kind !== 'first screen', none, goHome),
   command(16, ({ screen }) => screen.kind === 'question', none, answerAndReadMore),
   command(3, always, none, followTitledLink),

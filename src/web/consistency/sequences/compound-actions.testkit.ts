@@ -1,5 +1,6 @@
 /** Actions of several presses, which single random presses would rarely line up. */
 import { STEP } from './checks.testkit.ts';
+import { SUGGESTED_ACTION } from './driver.testkit.ts';
 import type { Session } from './session.testkit.ts';
 
 /** Longer than a failover or a chapter's step plays. */
@@ -33,6 +34,6 @@ export async function killWaitAndUndo(session: Session, choice: number): Promise
 /** Skips some of a chapter's steps, and plays the next one to its end. */
 export async function showChapterSteps(session: Session, skipped: number): Promise<void> {
   for (let k = 0; k < skipped; k++) await session.press('Next');
-  await session.press('Show me');
+  await session.press(SUGGESTED_ACTION);
   await play(session);
 }

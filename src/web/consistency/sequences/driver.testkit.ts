@@ -31,9 +31,8 @@ export interface Screen {
     | 'practice'
     | 'page'
     | 'workbench'
-    | 'chapter'
     | 'course';
-  /** Identifies the screen within its kind: the question, or the view and its chapter or puzzle. */
+  /** Identifies the screen within its kind: the lesson, or the workbench's view. */
   readonly place: string;
   /** The author's caption, while a tour is open. */
   readonly tourCaption: string;

@@ -36,7 +36,12 @@ const SEQUENCES: Readonly<Record<string, readonly Action[]>> = {
     'Show me',
     back,
   ],
-  'a chapter of one step leads on': [open('#ch=s00'), 'Simple view', 'Finish'],
+  'a chapter of one step leads on': [
+    open('#ch=s00'),
+    SUGGESTED_ACTION,
+    play(30_000),
+    'How many nodes can fail?',
+  ],
   'Back returns to the step before a change of quorum': [START, quorum('3 of 6'), back],
   'a dead writer’s error is not drawn as a commit': [play(300), 'Kill the writer', START],
   'the workbench does not draw an error as a commit': [
@@ -65,7 +70,7 @@ const SEQUENCES: Readonly<Record<string, readonly Action[]>> = {
   ],
   'the headline counts the acks of the group that a chapter shows': [
     open('#ch=s04.coalesce'),
-    'Show me',
+    SUGGESTED_ACTION,
     play(30_000),
   ],
   'a replica’s death does not make a stalled write continue': [

@@ -41,14 +41,45 @@ it.each(LESSON_NAMES.filter((name) => name !== 'odds'))(
 );
 
 it.each([
-  ['zone', 'Neither reads nor writes'],
-  ['reader', 'They stop'],
+  ['zone', 'Reads, but not writes'],
+  ['reader', 'They are about as fast as before'],
 ] as const)('%s: dates the result “%s” once a restart has ended it', async (name, result) => {
   const reader = await Reader.open(name);
-  await reader.act('crash', 'A1', 'A2', 'B1', 'B2');
+  await reader.act('crash', 'A1');
   await reader.choose(0);
   expect((await reader.verdict())?.text).toContain(`“${result}”. This run includes your own kills`);
   await reader.act('restore', 'A1');
   expect(reader.step.verdict?.text).toContain(`“${result}”, before the restart.`);
   expect((await reader.reload()).step.verdict).toEqual(reader.step.verdict);
+});
+
+it.each([[['A2']], [['A1', 'A2']], [['B1']]])(
+  'does not blame the slow replica for the kill of %j',
+  async (nodes) => {
+    const reader = await Reader.open('reader');
+    await reader.act('crash', ...nodes);
+    await reader.choose(2);
+    expect((await reader.verdict())?.kind).toBe('right');
+  },
+);
+
+it.each([
+  ['reader', ['A1', 'B1', 'C1']],
+  ['reader', ['W']],
+  ['reader', ['R1']],
+  ['zone', ['A1', 'A2', 'B1', 'B2']],
+  ['zone', ['A1', 'B1']],
+] as const)('%s: killing %j leaves the prediction untested', async (name, nodes) => {
+  const reader = await Reader.open(name);
+  await reader.act('crash', ...nodes);
+  await reader.choose(0);
+  expect((await reader.verdict())?.kind).toBe('untested');
+});
+
+it('does not say that Aurora does without the slow disk when the reader’s kills make it needed', async () => {
+  const reader = await Reader.open('mysql');
+  await reader.act('crash', 'C1', 'C2');
+  await reader.choose(0);
+  expect((await reader.readToEnd()).join()).not.toContain('without that disk');
+  expect(reader.step.verdict?.kind).toBe('right');
 });

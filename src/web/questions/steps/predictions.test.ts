@@ -41,8 +41,6 @@ it('names the result after a wrong prediction, and gives no verdict after “Jus
 });
 
 it.each([
-  ['zone', ['A1', 'A2', 'B1', 'B2'], 'Neither reads nor writes'],
-  ['reader', ['A1', 'B1', 'C1'], 'They stop'],
   ['row', ['B1'], 'Five'],
   ['three', ['C2'], 'Opens with the row'],
 ] as const)('%s: killing %j before choosing changes the result', async (name, nodes, result) => {
@@ -57,9 +55,9 @@ it.each([
 
 it('counts the kills that follow the choice', async () => {
   const reader = await Reader.open('zone');
-  await reader.choose(2);
+  await reader.choose(1);
   await reader.act('crash', 'A1', 'A2', 'B1', 'B2');
-  expect((await reader.verdict())?.kind).toBe('right');
+  expect((await reader.verdict())?.kind).toBe('untested');
 });
 
 it('loses the write in flight if the nodes that reply never received it', async () => {

@@ -168,7 +168,7 @@ export const CHAPTER_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
 export const QUESTION_KEYWORDS: { readonly [K in QuestionName]?: readonly string[] } = {
   copies: ['how many copies'],
   zone: ['Multi-AZ'],
-  mysql: ['RDS Multi-AZ'],
+  mysql: ['RDS Multi-AZ', 'Why is Aurora faster than mirrored MySQL?'],
 };
 
 /** Additional search terms for glossary entries, keyed by glossary key. */

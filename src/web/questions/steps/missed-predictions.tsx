@@ -1,0 +1,39 @@
+import { lessonScreenOf } from '../../../lessons/questions/names.ts';
+import { QUESTIONS } from '../../../lessons/questions/table.ts';
+import { useAppState, usePage } from '../../kit/hooks/page.ts';
+import { buttonClass } from '../../screen/button-class.ts';
+import styles from './missed-predictions.module.css';
+
+/** The predictions that the reader got wrong, in the order of the course. A right retry removes one. */
+export function MissedPredictions() {
+  const { questions } = usePage();
+  const misses = useAppState((state) => state.settings.misses);
+  const rows = QUESTIONS.flatMap(({ name, question: title }, i) =>
+    misses
+      .filter(({ question }) => question === name)
+      .toSorted((a, b) => Number(a.isFollowUp) - Number(b.isFollowUp))
+      .map((miss) => ({ ...miss, name, title, number: i + 1 })),
+  );
+  if (rows.length === 0) return null;
+  return (
+    <section className={styles['misses']} aria-labelledby="misses">
+      <h2 id="misses">Where the simulation surprised you</h2>
+      {rows.map(({ name, title, number, isFollowUp, prompt, verdict }) => (
+        <div key={`${name} ${isFollowUp}`}>
+          <h3>
+            <span>{number}</span> {prompt}
+          </h3>
+          <p>{verdict}</p>
+          <button
+            type="button"
+            className={buttonClass('line')}
+            aria-label={`Try again: ${title}`}
+            onClick={() => void questions.open(lessonScreenOf(name), true)}
+          >
+            Try again
+          </button>
+        </div>
+      ))}
+    </section>
+  );
+}

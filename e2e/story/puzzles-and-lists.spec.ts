@@ -1,40 +1,39 @@
 import type { Page } from '@playwright/test';
 import { courseLink, openLesson } from '../course-page.ts';
 import { expect, expectAccessibleInBothThemes, REDUCED_MOTION, test } from '../fixtures.ts';
-import { evaluateWhenSettled, seek } from '../page-api.ts';
+import { evaluateWhenSettled } from '../page-api.ts';
 import { openWarmedUpRun } from '../workbench-page.ts';
 
 test.use(REDUCED_MOTION);
 
-const panel = (page: Page) => page.getByRole('complementary', { name: 'Story' });
-const panelRegion = (page: Page, name: string) =>
-  panel(page).getByRole('region', { name, exact: true });
+const headline = (page: Page) => page.locator('#headline');
+const detail = (page: Page) => page.locator('#headline + p');
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-test('a puzzle can be solved, stays solved, and its solution can be shared', async ({
+test('a puzzle can be solved by keyboard, stays solved, and its solution can be shared', async ({
   page,
   openInNewContext,
 }) => {
   await openWarmedUpRun(page);
   await openLesson(page, /Catch up without a writer/);
-  const puzzle = panelRegion(page, 'Catch up without a writer');
-  await expect(puzzle.getByRole('heading', { level: 2 })).toBeFocused();
-  await expect(puzzle.getByText('The writer must stay down.')).toBeVisible();
-  await puzzle.getByRole('button', { name: 'Check' }).press('Enter');
-  await expect(puzzle.getByRole('status')).toContainText('Not solved');
-  await expect(puzzle.getByRole('button', { name: /solution/ })).toHaveCount(0);
+  await expect(button(page, 'Check')).toBeFocused();
+  await page.getByText('Details', { exact: true }).press('Enter');
+  await expect(page.getByText(/The writer must stay down\./)).toBeVisible();
+  await button(page, 'Check').press('Enter');
+  await expect(headline(page)).toHaveText('Not solved yet.');
+  await expect(headline(page)).toBeFocused();
   await expectAccessibleInBothThemes(page);
-  await page.evaluate(async () => {
-    for (const target of ['C2', 'C1']) await window.redoscope!.intervene({ op: 'restore', target });
-  });
-  await puzzle.getByRole('button', { name: 'Check' }).press('Enter');
-  await expect(puzzle.getByRole('status')).toContainText('Solved at');
-  await expect(puzzle.getByRole('button', { name: 'Copy link to my solution' })).toBeVisible();
+  await page.getByRole('radio', { name: 'Kill/restart' }).press('ArrowRight');
+  await expect(button(page, 'Slow down A1')).toBeVisible();
+  await page.keyboard.press('ArrowLeft');
+  for (const name of ['Restart C2', 'Restart C1', 'Check']) await button(page, name).press('Enter');
+  await expect(headline(page)).toHaveText('Solved.');
+  await expect(detail(page)).toContainText('to C2, and from there to C1');
 
   const otherPage = await openInNewContext(
     await evaluateWhenSettled(page, () => window.redoscope!.url()),
   );
-  const shared = panelRegion(otherPage, 'Catch up without a writer');
-  await expect(shared.getByRole('status')).toContainText('Solved at');
+  await expect(headline(otherPage)).toHaveText('Solved.');
 
   await page.goto('/#ch=s15');
   await expect(courseLink(page, /Catch up .*finished$/)).toBeVisible();
@@ -43,28 +42,28 @@ test('a puzzle can be solved, stays solved, and its solution can be shared', asy
 test('a puzzle gives hints one at a time and reports a broken rule automatically', async ({
   page,
 }) => {
-  await openWarmedUpRun(page);
-  await openLesson(page, /Stop all commits/);
-  const puzzle = panelRegion(page, 'Stop all commits');
-  for (const left of [3, 2, 1]) {
-    await puzzle.getByRole('button', { name: `Show a hint (${left} left)` }).press('Enter');
+  await page.goto('/#ch=s15.stop-commits');
+  await button(page, 'Hint').focus();
+  for (const count of [1, 2, 3]) {
+    await page.keyboard.press('Enter');
+    await expect(detail(page)).toContainText(`Hint ${count} of 3`);
   }
-  await expect(puzzle.getByText(/^Kill A1, B1, and C1/)).toBeVisible();
-  await expect(puzzle.getByRole('button', { name: 'No more hints' })).toBeVisible();
-  await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'W' }));
-  await seek(page, 60_000);
-  const status = puzzle.getByRole('status');
-  await expect(status).toContainText(': You may only kill individual storage nodes');
-  await puzzle.getByRole('button', { name: 'Start over' }).press('Enter');
-  await expect(status).toContainText('Make your changes');
-  await puzzle.getByRole('button', { name: 'Question 1: How many nodes can fail?' }).click();
-  await expect(page.getByRole('button', { name: 'All tools' })).toBeVisible();
+  await expect(detail(page)).toContainText('Kill A1, B1, and C1');
+  await expect(button(page, 'Hint')).toHaveCount(0);
+  await button(page, 'Kill the writer').press('Enter');
+  await expect(detail(page)).toContainText('Writer killed. You may only kill storage nodes');
+  await button(page, 'Start over').click();
+  await expect(button(page, 'Check')).toBeVisible();
+  await button(page, 'Back to the question').click();
+  await expect(button(page, 'Stop all commits')).toHaveCount(0);
+  await expect(button(page, 'All tools')).toBeVisible();
 });
 
-test('Check is in view on a phone, below a long goal', async ({ page }) => {
+test('the puzzle with the most controls fits a phone', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('/#ch=s15.late-replica');
-  await expect(page.getByRole('button', { name: 'Check', exact: true })).toBeInViewport({
-    ratio: 1,
-  });
+  await page.goto('/#ch=s15.three-records');
+  await page.getByRole('radio', { name: 'Drop message' }).check();
+  await button(page, 'Drop the next message to C2').click();
+  for (const name of ['Write a row', 'Check', 'Undo', 'Hint', 'Start over'])
+    await expect(button(page, name)).toBeInViewport({ ratio: 1 });
 });

@@ -340,11 +340,13 @@ export class QuestionController {
 
   /** Runs an action suggested by the question, then plays until its result is visible. */
   async runAction(action: QuestionAction): Promise<void> {
-    if (action.opensLesson) return this.open(action.opensLesson, true);
+    if (action.looksAhead) return this.#moments.lookAhead(action.looksAhead());
+    if (action.opensLesson) await this.open(action.opensLesson, true);
     if (action.sliderSteps) {
       this.#deps.store.getState().setSliderSteps(action.sliderSteps);
       return this.refresh();
     }
+    if (action.opensLesson) return;
     if (action.resetsZoom) {
       this.#zoom.clear();
       this.#deps.store.getState().setOpened(undefined);

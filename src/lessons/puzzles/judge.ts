@@ -1,8 +1,11 @@
 import { deepEqual } from '../../scenario/json-values.ts';
 import { createWorld } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { comparePositions, endOfInstant, type Position } from '../../sim/engine/time.ts';
 import { hasReachedPosition } from '../conditions/has-reached.ts';
 import {
@@ -11,25 +14,15 @@ import {
   createPatternWatch,
   evaluateCondition,
 } from '../conditions/watch.ts';
-import { isClientAct, matchesActFilter, type Puzzle, type PuzzleRule } from './puzzle.ts';
+import { matchesFilter, type Operation, type OperationFilter, operationsOf } from './operations.ts';
+import type { Puzzle, PuzzleRule } from './puzzle.ts';
 
-/** A broken puzzle rule, and the position in the run at which it was broken. */
-interface RuleViolation {
-  readonly message: string;
-  /** The rule's id, or null if the run does not start from the puzzle's setup. */
-  readonly rule: string | null;
-  readonly at: Position;
-}
-
-/**
- * The result of judging a run. At most one field is non-null; both are null while the puzzle is
- * undecided.
- */
-export interface PuzzleVerdict {
-  /** The position at which the goal was reached, or null if it was not reached. */
-  readonly solvedAt: Position | null;
-  readonly violation: RuleViolation | null;
-}
+/** The result of judging a run. An `invalid` run cannot be judged. */
+export type PuzzleVerdict = { readonly explanation: string } & (
+  | { readonly is: 'solved'; readonly at: Position }
+  | { readonly is: 'broken'; readonly rule: string }
+  | { readonly is: 'unsolved' | 'invalid' }
+);
 
 type Incremental<T> = Generator<void, T, void>;
 
@@ -57,74 +50,89 @@ export function* judgePuzzleRun(
   run: Run,
   upTo: Position,
 ): Incremental<PuzzleVerdict> {
-  if (!startsFromPuzzleSetup(puzzle, run)) {
-    const message = 'This run does not start from the puzzle’s setup.';
-    return { solvedAt: null, violation: { message, rule: null, at: puzzle.opening.at } };
-  }
+  if (!startsFromPuzzleSetup(puzzle, run))
+    return cannotJudge('It does not start from the puzzle’s setup.');
   const forbidden = findFirstForbiddenAct(puzzle, run);
-  const violation = forbidden && comparePositions(forbidden.at, upTo) < 0 ? forbidden : null;
-  return (
-    (yield* simulateUntilVerdict(puzzle, run, violation?.at ?? upTo)) ?? {
-      solvedAt: null,
-      violation,
-    }
-  );
+  const isReached = forbidden !== null && comparePositions(forbidden.at, upTo) < 0;
+  try {
+    const verdict = yield* simulateUntilVerdict(puzzle, run, isReached ? forbidden.at : upTo);
+    return isReached && verdict.is === 'unsolved' ? forbidden.verdict : verdict;
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error);
+    return cannotJudge(`It stops with a simulator error: ${reason}`);
+  }
 }
 
-/**
- * Simulates `run` until `upTo`, checking the goal and the `never` rules. Returns null if the goal
- * is not reached and none of those rules is broken.
- */
+const cannotJudge = (explanation: string): PuzzleVerdict => ({ is: 'invalid', explanation });
+
+const brokenRule = ({ id, message }: PuzzleRule, cause: string): PuzzleVerdict => ({
+  is: 'broken',
+  rule: id,
+  explanation: `${cause}. ${message}`,
+});
+
+/** Simulates `run` until `upTo`, checking the goal and the `never` rules. */
 function* simulateUntilVerdict(
   puzzle: Puzzle,
   run: Run,
   upTo: Position,
-): Incremental<PuzzleVerdict | null> {
+): Incremental<PuzzleVerdict> {
   const { opening, rules, solvedWhen } = puzzle;
-  const neverRules = rules.flatMap((rule) => ('never' in rule ? [rule] : []));
+  const neverRules = rules.filter((rule) => 'never' in rule);
   let watch = createPatternWatch(
     collectNotePatterns([solvedWhen, ...neverRules.map(({ never }) => never)]),
   );
   const world = createWorld(run);
+  const notes: AuroraNote[] = [];
+  const explain = (view: ClusterView, isSolved: boolean): string =>
+    puzzle.explain({ acts: userActsBefore(puzzle, run, world.position), notes, view }, isSolved);
   const checkVerdict = (): PuzzleVerdict | null => {
     const view = buildClusterView(world);
     const rule = neverRules.find(({ never }) => evaluateCondition(never, watch, view));
-    if (rule) return { solvedAt: null, violation: createViolation(rule, world.position) };
+    if (rule) return brokenRule(rule, rule.describe(view));
     return evaluateCondition(solvedWhen, watch, view)
-      ? { solvedAt: world.position, violation: null }
+      ? { is: 'solved', at: world.position, explanation: explain(view, true) }
       : null;
   };
+  let eventCount = 0;
   let nextCheckUs = opening.at.timeUs;
-  for (
-    let events = 1;
-    !hasReachedPosition(world, opening.at) || !hasReachedPosition(world, upTo);
-    events++
-  ) {
-    if (events % EVENTS_PER_YIELD === 0) yield;
-    const isSetup = !hasReachedPosition(world, opening.at);
-    const event = world.step();
-    if (event === null) break;
-    if (isSetup) continue;
+  for (const event of simulate(world, opening.at, upTo)) {
+    if (++eventCount % EVENTS_PER_YIELD === 0) yield;
+    if (event === 'setup') continue;
+    notes.push(...event.notes);
     watch = advancePatternWatch(watch, event);
     if (event.timeUs < nextCheckUs) continue;
     nextCheckUs = event.timeUs + CHECK_INTERVAL_US;
     const verdict = checkVerdict();
     if (verdict) return verdict;
   }
-  return checkVerdict();
+  return checkVerdict() ?? { is: 'unsolved', explanation: explain(buildClusterView(world), false) };
 }
 
-const createViolation = ({ id, message }: PuzzleRule, at: Position): RuleViolation => ({
-  rule: id,
-  message,
-  at,
-});
+/** Steps `world` until it has reached both positions. Events before `start` belong to the setup. */
+function* simulate(world: ReturnType<typeof createWorld>, start: Position, end: Position) {
+  while (!hasReachedPosition(world, start) || !hasReachedPosition(world, end)) {
+    const isSetup = !hasReachedPosition(world, start);
+    const event = world.step();
+    if (event === null) return;
+    yield isSetup ? 'setup' : event;
+  }
+}
+
+const userInterventions = ({ opening }: Puzzle, run: Run): Run['interventions'] =>
+  run.interventions.slice(opening.run.interventions.length);
+
+/** Returns the acts that the user has applied up to the instant of `position`. */
+export const userActsBefore = (puzzle: Puzzle, run: Run, position: Position): readonly Act[] =>
+  userInterventions(puzzle, run).flatMap(({ at, act }) =>
+    at.timeUs <= position.timeUs ? act : [],
+  );
 
 /**
  * True if `run` has the puzzle's seed, cluster settings, and setup acts, and no other act precedes
  * the puzzle's start.
  */
-export function startsFromPuzzleSetup({ opening }: Puzzle, run: Run): boolean {
+function startsFromPuzzleSetup({ opening }: Puzzle, run: Run): boolean {
   const { length } = opening.run.interventions;
   const setupOf = ({ seed, scenario, interventions }: Run) => ({
     seed,
@@ -138,25 +146,24 @@ export function startsFromPuzzleSetup({ opening }: Puzzle, run: Run): boolean {
   return isAfterSetup && deepEqual(setupOf(opening.run), setupOf(run));
 }
 
-/**
- * Returns the violation for the user's earliest act that breaks a rule, or null if there is none.
- */
+/** Finds the user's earliest act that breaks a rule. */
 function findFirstForbiddenAct(
-  { opening, rules }: Puzzle,
-  { interventions }: Run,
-): RuleViolation | null {
-  const userActs = interventions.slice(opening.run.interventions.length);
-  const violations = rules.flatMap((rule) => {
-    const act = userActs
-      .filter(({ act }) => countsAgainstRule(rule, act))
-      .at('atMost' in rule ? rule.atMost : 0);
-    return act ? [createViolation(rule, act.at)] : [];
-  });
-  return violations.toSorted((a, b) => comparePositions(a.at, b.at))[0] ?? null;
+  puzzle: Puzzle,
+  run: Run,
+): { readonly at: Position; readonly verdict: PuzzleVerdict } | null {
+  const soFar: Operation[] = [];
+  for (const { at, act } of userInterventions(puzzle, run))
+    for (const operation of operationsOf(act)) {
+      soFar.push(operation);
+      const rule = puzzle.rules.find((each) => isBrokenBy(each, soFar));
+      if (rule) return { at, verdict: brokenRule(rule, operation.description) };
+    }
+  return null;
 }
 
-function countsAgainstRule(rule: PuzzleRule, act: Run['interventions'][number]['act']): boolean {
-  if ('only' in rule)
-    return !isClientAct(act) && !rule.only.some((acts) => matchesActFilter(act, acts));
-  return 'of' in rule && rule.of.some((acts) => matchesActFilter(act, acts));
+function isBrokenBy(rule: PuzzleRule, operations: readonly Operation[]): boolean {
+  const count = (filters: readonly OperationFilter[]): number =>
+    operations.filter((each) => filters.some((filter) => matchesFilter(each, filter))).length;
+  if ('only' in rule) return count(rule.only) < operations.length;
+  return 'of' in rule && count(rule.of) > rule.atMost;
 }

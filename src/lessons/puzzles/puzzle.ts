@@ -1,40 +1,42 @@
 /**
  * Puzzles challenge the user to reach a goal, such as stalling all commits, without breaking a set
- * of rules. A `Puzzle` is plain data: an opening run, a goal condition, `PuzzleRule` constraints,
- * hints, and a reference solution.
+ * of rules. A `Puzzle` has an opening run, a goal condition, `PuzzleRule` constraints, the moves that
+ * its screen offers, hints, and a reference solution.
  *
- * `puzzles.ts` defines the puzzles. `judge.ts` replays a run and returns a `PuzzleVerdict`. The
- * verdict depends only on the run, so a solution shared as a link is judged the same way
- * everywhere.
+ * `puzzles.ts` defines the puzzles. `judge.ts` replays a run and returns a `PuzzleVerdict`, which
+ * `explanations.ts` puts into words. The verdict depends only on the run, so a solution shared as a
+ * link is judged the same way everywhere.
  */
 import type { PositionedRun } from '../../scenario/preset-run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { isInstanceId, isReplicaId } from '../../sim/aurora/volume/topology.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { StoryCondition } from '../conditions/condition.ts';
 import type { TimedActs } from '../setup/openings.ts';
+import type { OperationFilter } from './operations.ts';
 
-/**
- * The kind of component that an act targets. A network partition targets every component on either
- * side.
- */
-type TargetKind = 'node' | 'instance' | 'replica';
-
-/** Selects acts by operation and, optionally, by the kind of target. */
-export interface ActFilter {
-  readonly ops: readonly Act['op'][];
-  readonly targetKind?: TargetKind;
-}
-
-/** A constraint on how a puzzle may be solved. `message` is shown to the user who breaks it. */
+/** A constraint on how a puzzle may be solved. `message` states it to the user. */
 export type PuzzleRule = { readonly id: string; readonly message: string } & (
-  | { readonly never: StoryCondition }
-  /**
-   * Forbids every act that matches none of these filters. Client reads and writes are always
-   * allowed.
-   */
-  | { readonly only: readonly ActFilter[] }
-  | { readonly atMost: number; readonly of: readonly ActFilter[] }
+  | {
+      readonly never: StoryCondition;
+      /** Says what is wrong with a cluster that meets `never`, without a final period. */
+      describe(view: ClusterView): string;
+    }
+  /** Forbids every operation that matches none of these filters. */
+  | { readonly only: readonly OperationFilter[] }
+  | { readonly atMost: number; readonly of: readonly OperationFilter[] }
 );
+
+/** What a click on a storage node or an instance does. */
+export type PuzzleTool = 'power' | 'slow' | 'drop' | 'replace';
+
+/** What happened from a puzzle's start to its verdict. */
+export interface Attempt {
+  readonly acts: readonly Act[];
+  readonly notes: readonly AuroraNote[];
+  /** The cluster at the verdict. */
+  readonly view: ClusterView;
+}
 
 /**
  * A challenge in which the user must bring the cluster to a goal state. The run alone determines
@@ -44,13 +46,24 @@ export interface Puzzle {
   /** Appears in links, so it must never change. */
   readonly id: string;
   readonly title: string;
-  /** The goal as shown to the user. `solvedWhen` is the condition that is actually checked. */
+  /** The goal in full. `solvedWhen` is the condition that is actually checked. */
   readonly goal: string;
+  /** The goal in a few words, and the line under it, with what else the user needs in order to start. */
+  readonly headline: string;
+  readonly detail: string;
   readonly opening: PositionedRun;
   readonly solvedWhen: StoryCondition;
   readonly rules: readonly PuzzleRule[];
+  /** Unless the goal names the move, some are decoys. Links store the chosen one by its position. */
+  readonly tools: readonly [PuzzleTool, ...PuzzleTool[]];
+  /** Set if the user writes the rows, because there is no workload. */
+  readonly offersWrite?: true;
+  /** Set if the solution depends on which storage nodes share a protection group. */
+  readonly isAboutPlacement?: true;
   /** Three hints, each more revealing than the last. */
   readonly hints: readonly [string, string, string];
+  /** Says why an attempt that broke no rule reached the goal, or missed it. */
+  explain(attempt: Attempt, isSolved: boolean): string;
   /** One valid solution, as a list of `Act`s, each with its time in milliseconds. */
   readonly solution: TimedActs;
   /**
@@ -60,31 +73,8 @@ export interface Puzzle {
   readonly nearMisses: readonly { readonly acts: TimedActs; readonly violates: string | null }[];
 }
 
-export function matchesActFilter(act: Act, { ops, targetKind }: ActFilter): boolean {
-  if (!ops.includes(act.op)) return false;
-  // An act on a whole AZ matches every target kind, because an AZ contains both storage nodes and
-  // instances.
-  return (
-    targetKind === undefined ||
-    'az' in act ||
-    targetsOf(act).some((target) => isTargetOfKind(target, targetKind))
-  );
+/** True if the latest of the acts that set the target's speed slowed it down. */
+export function isSlowedBy(acts: readonly Act[], target: string): boolean {
+  const latest = acts.findLast((act) => act.op === 'slow' && act.target === target);
+  return latest?.op === 'slow' && latest.on;
 }
-
-/**
- * True for a client read or write. These acts inject no fault, so `only` rules always allow them.
- */
-export const isClientAct = ({ op }: Act): boolean =>
-  op === 'sql' || op === 'write' || op === 'read';
-
-function targetsOf(act: Act): readonly string[] {
-  if ('from' in act) return [...act.from, ...act.to];
-  return 'target' in act && act.target !== null ? [act.target] : [];
-}
-
-function isTargetOfKind(target: string, kind: TargetKind): boolean {
-  if (kind === 'node') return NODE_ID_PATTERN.test(target);
-  return kind === 'replica' ? isReplicaId(target) : isInstanceId(target);
-}
-
-const NODE_ID_PATTERN = /^[ABC]\d+$/;

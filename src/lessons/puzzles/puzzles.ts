@@ -7,8 +7,19 @@ import {
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
+import { formatList, plural } from '../../text/format.ts';
+import type { StoryCondition } from '../conditions/condition.ts';
 import { crashActs, insertOrder, partitionActs } from '../setup/lesson-acts.ts';
 import { openingWithTimedActs, type TimedActs } from '../setup/openings.ts';
+import {
+  explainCommitLatency,
+  explainGossip,
+  explainReplicaLag,
+  explainRestoredQuorum,
+  explainStalledCommits,
+  explainTruncation,
+  slowNodesOf,
+} from './explanations.ts';
 import type { Puzzle } from './puzzle.ts';
 
 /** The operations of all acts that affect the network. */
@@ -36,6 +47,8 @@ const STOP_COMMITS: Puzzle = {
   id: 'stop-commits',
   title: 'Stop all commits',
   goal: 'Stall all commits for at least half a second by killing as few storage nodes as you can.',
+  headline: 'Stop all commits with as few kills as you can.',
+  detail: 'Click a storage node to kill it, then Check. Commits must stall for half a second.',
   opening: openingWithTimedActs(
     { ...NO_FAILURE_DETECTION, workload: steadyWorkload(200, { readPermille: 0 }) },
     [],
@@ -45,7 +58,7 @@ const STOP_COMMITS: Puzzle = {
   rules: [
     {
       id: 'nodes-only',
-      message: 'You may only kill individual storage nodes, not Availability Zones or instances.',
+      message: 'You may only kill storage nodes, one at a time.',
       only: [{ ops: ['crash'], targetKind: 'node' }],
     },
     {
@@ -55,11 +68,14 @@ const STOP_COMMITS: Puzzle = {
       of: [{ ops: ['crash'] }],
     },
   ],
+  tools: ['power'],
+  isAboutPlacement: true,
   hints: [
-    'A commit waits when its protection group cannot reach a write quorum (4 of 6). Which nodes hold segments of the same group?',
-    'Select a node: the Inspect panel lists its protection groups under Details. Find three nodes that share a group.',
-    'Kill A1, B1, and C1. That leaves PG 0 and PG 2 with three segments each, and every later commit waits for them.',
+    'A commit waits if its protection group (PG) has no write quorum (4 of 6).',
+    'Each node’s row lists its protection groups. Kill three nodes that share one.',
+    'Kill A1, B1, and C1. That leaves PG 0 and PG 2 with three segments each.',
   ],
+  explain: explainStalledCommits,
   solution: scheduleAt(60, crashActs(['A1', 'B1', 'C1'])),
   nearMisses: [
     { acts: scheduleAt(60, crashActs(['A1', 'B2', 'C3'])), violates: null },
@@ -73,6 +89,8 @@ const RECOVER_FROM_AZ_PLUS_ONE: Puzzle = {
   id: 'without-the-zone',
   title: 'An AZ and a node are down',
   goal: 'Availability Zone C is down, and node B1 has been destroyed. Commit a row without restarting AZ C.',
+  headline: 'Commit a row without restarting AZ C.',
+  detail: 'Availability Zone (AZ) C is down, and storage node B1 has been destroyed.',
   opening: openingWithTimedActs(
     { ...SINGLE_GROUP_CONFIG, hostsPerZone: 3, copyMbps: 1_000_000 },
     [
@@ -89,13 +107,22 @@ const RECOVER_FROM_AZ_PLUS_ONE: Puzzle = {
       id: 'zone-stays-down',
       message: 'Every node in Availability Zone C must stay down.',
       never: { any: ['C1', 'C2', 'C3'].map((id) => ({ check: 'node', id, is: 'up' }) as const) },
+      describe: ({ hosts }) => {
+        const ids = hosts
+          .filter(({ az, state }) => az === 'C' && state === 'up')
+          .map(({ id }) => id);
+        return `${formatList(ids)} ${plural(ids.length, 'is', 'are')} running`;
+      },
     },
   ],
+  tools: ['power', 'replace', 'slow'],
+  offersWrite: true,
   hints: [
-    'Three segments remain: a read quorum, but not a write quorum. What can be rebuilt from a read quorum?',
-    'A lost segment can be rebuilt on another node in the same Availability Zone. AZ B has a spare node.',
-    'Select node B1, press M for its actions, and choose “Replace B1 (repair)”. When the new segment on B3 has caught up, write a row.',
+    'Three segments remain. That is no write quorum, but it is a read quorum.',
+    'A lost segment can be rebuilt on another node in its AZ, and AZ B has a spare.',
+    'Choose Replace and click B1. When B3 has copied the segment, write a row.',
   ],
+  explain: explainRestoredQuorum,
   solution: [
     [200, { op: 'replace', target: '0/c', reason: 'suspected' }],
     [300, insertOrder(7, 'tea')],
@@ -116,6 +143,8 @@ const LAGGING_REPLICA: Puzzle = {
   id: 'late-replica',
   title: 'A lagging replica',
   goal: 'Push R1’s replica lag above 100 ms without touching any replica. All latencies in this puzzle are 20 times higher than usual.',
+  headline: 'Push R1’s replica lag above 100 ms.',
+  detail: 'Do not touch the replica or its links. All latencies are 20 times higher than usual.',
   opening: openingWithTimedActs(
     {
       ...NO_FAILURE_DETECTION,
@@ -130,22 +159,33 @@ const LAGGING_REPLICA: Puzzle = {
   rules: [
     {
       id: 'no-replica',
-      message: 'Do not kill, restart, or slow down a replica, or interfere with its network links.',
+      message: 'Leave the replica and its network links alone.',
       atMost: 0,
-      of: [{ ops: ['crash', 'restore', 'slow', ...NETWORK_OPS], targetKind: 'replica' }],
+      of: [
+        { ops: ['crash', 'restore', 'slow', ...NETWORK_OPS], targetKind: 'replica' },
+        { ops: ['replica-failure'] },
+      ],
+    },
+    {
+      id: 'zones-connected',
+      message: 'Do not partition an Availability Zone.',
+      atMost: 0,
+      of: [{ ops: ['isolate-zone'] }],
     },
     {
       id: 'one-writer',
-      message: 'Do not promote a replica.',
+      message: 'Do not start a failover.',
       atMost: 0,
       of: [{ ops: ['promote'] }],
     },
   ],
+  tools: ['power', 'slow', 'drop'],
   hints: [
-    'A replica shows a change only after it learns that the change is durable. Where does it learn that?',
-    'Replicas do not learn the VDL from storage. Killing or slowing storage nodes delays commits, but adds no replica lag.',
-    'Slow down the writer. Its redo stream then reaches R1 late, so R1 falls behind.',
+    'A replica shows a change once it learns that the change is durable. From where?',
+    'A replica learns what is durable from the writer’s redo stream, not from storage.',
+    'Choose Slow down and click the writer. Its redo stream then reaches R1 late.',
   ],
+  explain: explainReplicaLag,
   solution: scheduleAt(250, slowDownActs('W')),
   nearMisses: [
     { acts: scheduleAt(250, crashActs(['A1', 'B1', 'C1'])), violates: null },
@@ -159,18 +199,21 @@ const TRUNCATE_THREE_RECORDS: Puzzle = {
   id: 'three-records',
   title: 'Exactly three records',
   goal: 'Kill and restart the writer so that crash recovery truncates exactly three redo records.',
+  headline: 'Make recovery truncate exactly three records.',
+  detail: 'Kill the writer once, and restart it. Every storage node must stay up.',
   opening: openingWithTimedActs(SINGLE_GROUP_CONFIG, [], 5),
   solvedWhen: { noted: { type: 'recovery-points', annulled: 3 } },
   rules: [
     {
       id: 'nodes-stay',
-      message: 'All storage nodes and Availability Zones must stay up.',
+      message: 'Every storage node must stay up and in the quorum.',
       atMost: 0,
       of: [
         { ops: ['crash', 'lose'], targetKind: 'node' },
-        { ops: ['crash-zone', 'extended-loss', 'patch'] },
+        { ops: ['crash-zone', 'extended-loss', 'disk-failure'] },
       ],
     },
+    { id: 'no-patch', message: 'Do not patch anything.', atMost: 0, of: [{ ops: ['patch'] }] },
     {
       id: 'one-crash',
       message: 'Kill the writer only once.',
@@ -178,11 +221,14 @@ const TRUNCATE_THREE_RECORDS: Puzzle = {
       of: [{ ops: ['crash'], targetKind: 'instance' }],
     },
   ],
+  tools: ['power', 'slow', 'drop'],
+  offersWrite: true,
   hints: [
-    'Inserting one row produces three redo records. Recovery keeps a record only if no earlier record is missing.',
-    'Leave a gap that no segment can fill: drop the first row’s records on their way to all six segments.',
-    'Select each of the six nodes and press D. Write two rows, play until the second is stored, then kill and restart the writer.',
+    'A row takes three redo records. Recovery truncates every record after a gap.',
+    'Leave a gap that no segment can fill: no node may receive the first row.',
+    'Choose Drop message and click all six nodes. Write two rows. Then kill and restart the writer.',
   ],
+  explain: explainTruncation,
   solution: [
     ...scheduleAt(
       10,
@@ -206,10 +252,22 @@ const TRUNCATE_THREE_RECORDS: Puzzle = {
   ],
 };
 
+/** C1 is down, so slowing it does not count. */
+const FEWER_THAN_TWO_SLOW: StoryCondition = {
+  any: [
+    { not: { check: 'slow-nodes', atLeast: 2 } },
+    {
+      all: [{ check: 'node', id: 'C1', is: 'slow' }, { not: { check: 'slow-nodes', atLeast: 3 } }],
+    },
+  ],
+};
+
 const TWO_SLOW_NODES: Puzzle = {
   id: 'two-slow-nodes',
   title: 'Two slow nodes',
   goal: 'Node C1 is down. Slow down two other nodes at the same time, and keep p99 commit latency under 5 ms for 300 commits.',
+  headline: 'Slow down two nodes, but keep commits fast.',
+  detail: 'C1 is down. Click two other nodes. The p99 of 300 commits must stay under 5 ms.',
   opening: openingWithTimedActs(
     { ...NO_FAILURE_DETECTION, replicas: 0, workload: steadyWorkload(400, { readPermille: 0 }) },
     scheduleAt(10, crashActs(['C1'])),
@@ -233,17 +291,24 @@ const TWO_SLOW_NODES: Puzzle = {
     },
     {
       id: 'two-slow',
-      message: 'Slow down both nodes within the first 50 ms, and keep them slow.',
+      message: 'Slow down two nodes within the first 50 ms, and keep them slow.',
       never: {
-        all: [{ check: 'clock', atLeastUs: 100_000 }, { not: { check: 'slow-nodes', atLeast: 2 } }],
+        all: [{ check: 'clock', atLeastUs: 100_000 }, FEWER_THAN_TWO_SLOW],
+      },
+      describe: (view) => {
+        const [slow] = slowNodesOf(view);
+        return slow ? `Only ${slow} is slow` : 'No running node is slow';
       },
     },
   ],
+  tools: ['slow'],
+  isAboutPlacement: true,
   hints: [
-    'A commit waits for its fourth ack. With C1 down, how many fast segments does each protection group have?',
-    'A protection group that has lost C1 can tolerate one slow segment, but not two. Pick nodes that share no group.',
-    'Slow down A1 and A3. No protection group has a segment on both, so every group keeps at least four fast segments.',
+    'A commit waits for its fourth ack. Count each protection group’s fast segments.',
+    'A group that has lost C1 can tolerate one slow segment, but not two.',
+    'Click A1 and A3. They share no group, so every group keeps four fast segments.',
   ],
+  explain: explainCommitLatency,
   solution: scheduleAt(60, slowDownActs('A1', 'A3')),
   nearMisses: [
     { acts: scheduleAt(60, slowDownActs('A1', 'B1')), violates: null },
@@ -258,6 +323,9 @@ const CATCH_UP_WITHOUT_WRITER: Puzzle = {
   id: 'without-the-writer',
   title: 'Catch up without a writer',
   goal: 'The writer is down. Node C1 missed two rows and cannot reach any node outside its Availability Zone. Bring its segment up to date anyway.',
+  headline: 'Bring C1 up to date without a writer.',
+  detail:
+    'C1 missed two rows, and cannot reach other Availability Zones. Do not change the network.',
   opening: openingWithTimedActs(
     SINGLE_GROUP_CONFIG,
     [
@@ -275,10 +343,11 @@ const CATCH_UP_WITHOUT_WRITER: Puzzle = {
       id: 'writer-off',
       message: 'The writer must stay down.',
       never: { not: { check: 'instance', id: 'W', is: 'down' } },
+      describe: () => 'The writer is no longer down',
     },
     {
       id: 'no-other-writer',
-      message: 'Do not promote another instance.',
+      message: 'Do not start a failover.',
       atMost: 0,
       of: [{ ops: ['promote'] }],
     },
@@ -289,11 +358,13 @@ const CATCH_UP_WITHOUT_WRITER: Puzzle = {
       of: [{ ops: NETWORK_OPS }],
     },
   ],
+  tools: ['power', 'slow', 'replace'],
   hints: [
     'Where does a segment get missing records: from the writer, or from its peers?',
-    'Segments fill their gaps by gossip. C1 can reach only one peer, so that peer must get the rows first.',
-    'Restart C2 and C1. C2 gets the rows from AZs A and B by gossip, and C1 then gets them from C2.',
+    'Segments fill gaps by gossip. C1 can reach only one peer, which needs the rows first.',
+    'Choose Kill/restart, and click C2 and C1. The rows then reach C1 through C2.',
   ],
+  explain: explainGossip,
   solution: scheduleAt(60, [
     { op: 'restore', target: 'C2' },
     { op: 'restore', target: 'C1' },

@@ -74,9 +74,20 @@ export interface QuestionAction extends LessonAction {
   readonly opensRun?: QuestionOpening;
   /** Opens a chapter's step or a puzzle from its start. */
   readonly opensLesson?: StepName;
-  /** Changes the question's slider steps, and nothing else. */
+  /** Changes the question's slider steps, after opening the lesson if there is one. */
   readonly sliderSteps?: readonly number[];
+  /** A long task that simulates a copy of the run. The playhead moves only if it returns a position. */
+  readonly looksAhead?: () => Generator<void, Position | null, void>;
   readonly until?: PauseCondition;
+}
+
+/** The moves that a puzzle offers. */
+export interface QuestionMoves {
+  /** What a click on a machine can do. The slider with the index `slider` stores the choice. */
+  readonly tools: readonly string[];
+  readonly selectedIndex: number;
+  readonly slider: number;
+  readonly actions: readonly QuestionAction[];
 }
 
 /** A slider or text field shown with a caption. */
@@ -113,6 +124,7 @@ export interface QuestionCaption extends CaptionText {
   /** Less prominent actions, such as asking for a hint. */
   readonly otherActions?: readonly QuestionAction[];
   readonly inputs?: readonly QuestionInput[];
+  readonly moves?: QuestionMoves;
   /** The assumptions and sources behind the caption's numbers, shown on request. */
   readonly assumptions?: string;
   /**
@@ -234,6 +246,8 @@ export interface Question {
    * openings. If `run` is given, they return the opening that `run` started from.
    */
   opening(run?: Run): QuestionOpening | null;
+  /** Replaces the usual playback after a click in the picture. With null, time stands still. */
+  pauseAfter?(act: Act): PauseCondition | null;
   /** False if the question cannot show `run`. Without this method, it can show any run. */
   owns?(run: Run): boolean;
   /** Returns the caption for `moment`, or null to fall back to the generic cluster caption. */

@@ -22,7 +22,7 @@ import { currentDisplayName } from './current-name.ts';
  * Returns the action that drops the next message to a node or instance. The action is disabled if
  * the target is down, or is a storage node that already has a drop pending.
  */
-function dropNextAction(view: ClusterView, target: ActorId | null): Action {
+export function dropNextAction(view: ClusterView, target: ActorId | null): Action {
   const title = 'Drop the next message';
   if (target === null) return disabledAction(title, NO_SELECTION_MESSAGE);
   const name = currentDisplayName(view, target);

@@ -10,6 +10,7 @@ import { buttonClass } from '../screen/button-class.ts';
 import { Icon } from '../screen/icon.tsx';
 import { CaptionDetails } from './caption-details.tsx';
 import styles from './questions.module.css';
+import { Moves } from './steps/moves.tsx';
 import { Choices, VerdictLine } from './steps/prediction.tsx';
 import { shownStep } from './steps/shown-step.ts';
 import type { QuestionContent } from './use-question-content.ts';
@@ -54,7 +55,8 @@ export function Caption({ content, topY }: ContentProps & { readonly topY: numbe
         >
           <TermText text={headline} split={split} />
         </h2>
-        <p className={styles['detail']}>
+        {/* A puzzle's hints and explanations change only this line. */}
+        <p className={styles['detail']} aria-live={content.moves && 'polite'}>
           <TermText text={detail} precedingText={headline} split={split} />
         </p>
       </div>
@@ -79,6 +81,8 @@ export function Caption({ content, topY }: ContentProps & { readonly topY: numbe
   );
 }
 
+const KEEPS_FOCUS = 'input, [data-is=previous], [data-is=other]';
+
 /** When the caption changes, a focus in the form moves to its first button, so Enter continues. */
 function useFocusOnFirstButton(content: QuestionContent) {
   const form = useRef<HTMLFormElement>(null);
@@ -88,8 +92,10 @@ function useFocusOnFirstButton(content: QuestionContent) {
   useLayoutEffect(() => {
     if (content === previous.current) return;
     previous.current = content;
-    if (!focused || (focused.isConnected && focused.matches('input, [data-is=previous]'))) return;
-    const first = form.current?.querySelector<HTMLElement>('button:not([data-is=previous])');
+    if (!focused || (focused.isConnected && focused.matches(KEEPS_FOCUS))) return;
+    const first = form.current?.querySelector<HTMLElement>(
+      content.moves ? '[data-is=action]' : 'button:not([data-is=previous])',
+    );
     // Enter, pressed once too often, must not make a prediction.
     ((!content.choices && first) || document.getElementById('headline'))?.focus();
   });
@@ -111,6 +117,7 @@ function Actions({ content }: ContentProps) {
   return (
     <form ref={form} className={styles['actions']} onSubmit={submit}>
       {content.choices ? <Choices choices={content.choices} /> : null}
+      {content.moves ? <Moves moves={content.moves} /> : null}
       {textField ? (
         <input
           key={textField.example}
@@ -159,6 +166,7 @@ function Actions({ content }: ContentProps) {
           key={label}
           type="button"
           className={landingStyles['link']}
+          data-is="other"
           onClick={() => void questions.guide.next(shownStep(questions).otherActions?.[i])}
         >
           {label}

@@ -67,6 +67,9 @@ export class QuestionActions {
    */
   async act(act: Act): Promise<void> {
     if (this.#deps.moments.writeStep()) return this.#deps.writeSteps.apply([act]);
+    const until = this.#deps.question()?.pauseAfter?.(act);
+    if (until === null) return void this.#deps.player.executeAct(act);
+    if (until) return this.run({ label: '', acts: [act], until });
     const action = this.#deps.moments.caption()?.action;
     const killsMore = action?.acts
       ?.slice(0, -1)

@@ -5,9 +5,10 @@ import type {
   QuestionCaption,
   QuestionMoment,
 } from '../../../lessons/questions/question.ts';
-import { comparePositions } from '../../../sim/engine/time.ts';
+import { comparePositions, type Position } from '../../../sim/engine/time.ts';
 import { lastWrittenGroupId } from '../../../status/components/groups.ts';
 import type { FrameScheduler } from '../../clock/frame-scheduler.ts';
+import type { SlicedTask } from '../../clock/sliced-task.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
 import { LifecycleTracker } from '../../selectors/lifecycle-tracker.ts';
 import type { CheckerVerdict } from '../../selectors/verdict.ts';
@@ -27,14 +28,17 @@ interface QuestionMomentsDeps {
 }
 
 /** True if the action only advances time. */
-const isWaitOnlyAction = ({ acts, opensRun, opensLesson, resetsZoom }: QuestionAction): boolean =>
-  !(acts?.length || opensRun || opensLesson || resetsZoom);
+const isWaitOnlyAction = (action: QuestionAction): boolean => {
+  const { acts, opensRun, opensLesson, resetsZoom, looksAhead } = action;
+  return !(acts?.length || opensRun || opensLesson || resetsZoom || looksAhead);
+};
 
 /** Computes and caches what a question shows at the playhead. */
 export class QuestionMoments {
   readonly #deps: QuestionMomentsDeps;
   readonly #lifecycles: LifecycleTracker;
   readonly #background: BackgroundTask;
+  readonly #lookahead: BackgroundTask;
   #moment: QuestionMoment | null = null;
   #captionCache: {
     readonly moment: QuestionMoment;
@@ -45,7 +49,20 @@ export class QuestionMoments {
   constructor(deps: QuestionMomentsDeps) {
     this.#deps = deps;
     this.#lifecycles = new LifecycleTracker(deps.player);
-    this.#background = new BackgroundTask(deps.frames, deps.refresh);
+    this.#background = new BackgroundTask(deps.frames);
+    this.#lookahead = new BackgroundTask(deps.frames);
+  }
+
+  /** Runs `task`, and moves to the position that it returns unless the run has changed by then. */
+  lookAhead(task: SlicedTask<Position | null>): void {
+    const { player, question, refresh } = this.#deps;
+    const [run, asker] = [player.run(), question()];
+    player.pause();
+    this.#lookahead.start(task, (position) => {
+      if (position && player.run() === run && question() === asker) player.seek(position);
+      refresh();
+    });
+    refresh();
   }
 
   /** Discards the cached moment after a change that did not come from the player. */
@@ -101,7 +118,9 @@ export class QuestionMoments {
       violatedInvariants: () =>
         this.#deps.checkerVerdict().violations.map(({ invariant }) => invariant),
       computeInBackground: (start) =>
-        player.isPlaying() ? undefined : this.#background.resultOf([player.run(), view], start),
+        player.isPlaying()
+          ? undefined
+          : this.#background.resultOf([player.run(), view], start, this.#deps.refresh),
       inspect: player.inspect,
     };
     return this.#moment;

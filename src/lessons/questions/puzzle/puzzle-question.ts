@@ -1,37 +1,121 @@
-/** Plays a puzzle as a question. Its only slider step is the number of hints that the reader has seen. */
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
-import { judgePuzzleRun, lookaheadPosition } from '../../puzzles/judge.ts';
+/**
+ * Plays a puzzle as a question. Its sliders hold the number of hints that the reader has seen and the
+ * chosen tool. The run is judged up to the playhead whenever it pauses. Check also judges what the
+ * moves will lead to, and moves the playhead only to a solution, so a miss costs the reader no time.
+ */
+import type { Run } from '../../../scenario/run.ts';
+import { comparePositions, type Position } from '../../../sim/engine/time.ts';
+import { judgePuzzleRun, lookaheadPosition, type PuzzleVerdict } from '../../puzzles/judge.ts';
 import type { Puzzle } from '../../puzzles/puzzle.ts';
 import { PUZZLES } from '../../puzzles/puzzles.ts';
 import type { StepName } from '../../steps/step-ref.ts';
-import { createQuestionRenderer } from '../cluster-renderer.ts';
 import { PUZZLE_PREFIX } from '../names.ts';
 import type { Question, QuestionAction, QuestionCaption, QuestionMoment } from '../question.ts';
+import { pauseAfterClick, puzzleMoves } from './moves.ts';
+import { createPuzzleRenderer } from './puzzle-picture.ts';
 
 /** Plays half a second of simulated time in ten seconds of real time. */
 const RATE_US = 50_000;
-const CHECK_RATE_US = 500_000;
 
-function puzzleCaption(puzzle: Puzzle, name: StepName, moment: QuestionMoment): QuestionCaption {
-  const { run, position, sliderSteps } = moment;
-  const verdict = moment.computeInBackground(() => judgePuzzleRun(puzzle, run, position));
-  const restart: QuestionAction = { label: 'Start over', opensLesson: name };
-  const more = puzzle.rules.map(({ message }) => message);
-  if (verdict?.solvedAt) {
-    const headline = `Solved at ${formatClockTime(verdict.solvedAt.timeUs)}, with no rules broken.`;
-    return { headline, detail: puzzle.goal, isAnswered: true, otherActions: [restart] };
+const HEADLINES: Readonly<Record<PuzzleVerdict['is'], string>> = {
+  solved: 'Solved.',
+  unsolved: 'Not solved yet.',
+  broken: 'That breaks a rule.',
+  invalid: 'This run cannot be checked.',
+};
+
+const hintCountOf = ({ hints }: Puzzle, { sliderSteps }: QuestionMoment): number =>
+  Math.min(Math.max(sliderSteps[0] ?? 0, 0), hints.length);
+
+/** The reader's latest Check. */
+class Check {
+  readonly #puzzle: Puzzle;
+  #latest: {
+    readonly run: Run;
+    readonly hintCount: number;
+    verdict: PuzzleVerdict | 'running';
+  } | null = null;
+
+  constructor(puzzle: Puzzle) {
+    this.#puzzle = puzzle;
   }
-  if (verdict?.violation)
-    return { headline: 'That breaks a rule.', detail: verdict.violation.message, action: restart };
-  const hintCount = Math.min(sliderSteps[0] ?? 0, puzzle.hints.length);
-  const hint: QuestionAction = { label: 'Hint', sliderSteps: [hintCount + 1] };
-  const timeoutUs = lookaheadPosition(run, position).timeUs - position.timeUs;
+
+  *start(moment: QuestionMoment): Generator<void, Position | null, void> {
+    const { run, position } = moment;
+    const started = { run, hintCount: hintCountOf(this.#puzzle, moment) };
+    this.#latest = { ...started, verdict: 'running' };
+    const verdict = yield* judgePuzzleRun(this.#puzzle, run, lookaheadPosition(run, position));
+    this.#latest = { ...started, verdict };
+    return verdict.is === 'solved' ? verdict.at : null;
+  }
+
+  /** Returns null once the reader has made another move, asked for a hint, or gone back from the goal. */
+  resultAt(moment: QuestionMoment): PuzzleVerdict | 'running' | null {
+    if (this.#latest?.run !== moment.run) return null;
+    const { verdict, hintCount } = this.#latest;
+    if (verdict === 'running') return verdict;
+    if (verdict.is === 'solved')
+      return comparePositions(verdict.at, moment.position) <= 0 ? verdict : null;
+    return hintCount === hintCountOf(this.#puzzle, moment) ? verdict : null;
+  }
+}
+
+/** Without a Check, a goal that has not been reached yet is no result. */
+function judgeSoFar(puzzle: Puzzle, moment: QuestionMoment): PuzzleVerdict | null {
+  const { run, position } = moment;
+  const verdict = moment.computeInBackground(() => judgePuzzleRun(puzzle, run, position));
+  return verdict && verdict.is !== 'unsolved' ? verdict : null;
+}
+
+function puzzleCaption(
+  puzzle: Puzzle,
+  name: StepName,
+  check: Check,
+  moment: QuestionMoment,
+): QuestionCaption {
+  const hintCount = hintCountOf(puzzle, moment);
+  const hints = puzzle.hints
+    .slice(0, hintCount)
+    .map((hint, i) => `Hint ${i + 1} of ${puzzle.hints.length}: ${hint}`);
+  const more = [
+    puzzle.goal,
+    `Rules: ${puzzle.rules.map(({ message }) => message).join(' ')}`,
+    ...hints,
+  ];
+  const restart: QuestionAction = {
+    label: 'Start over',
+    opensLesson: name,
+    ...(hintCount > 0 && { sliderSteps: [hintCount] }),
+  };
+  const hint: QuestionAction = {
+    label: 'Hint',
+    sliderSteps: [hintCount + 1, ...moment.sliderSteps.slice(1)],
+  };
+  const otherActions = hintCount < puzzle.hints.length ? [hint, restart] : [restart];
+  const moves = puzzleMoves(puzzle, moment);
+  const verdict = check.resultAt(moment) ?? judgeSoFar(puzzle, moment);
+  if (verdict === null || verdict === 'running') {
+    const action = verdict
+      ? { label: 'Checking…' }
+      : { label: 'Check', looksAhead: () => check.start(moment) };
+    return {
+      headline: puzzle.headline,
+      detail: hints.at(-1) ?? puzzle.detail,
+      more,
+      moves,
+      action,
+      otherActions,
+    };
+  }
+  const result = { headline: HEADLINES[verdict.is], detail: verdict.explanation, more };
+  // A result has no main action. A remote then moves on, where it would otherwise check forever.
+  if (verdict.is === 'unsolved') return { ...result, moves, otherActions };
+  const noMoves = { ...moves, tools: [], actions: [] };
   return {
-    headline: puzzle.goal,
-    detail: puzzle.hints[hintCount - 1] ?? more.join(' '),
-    more,
-    action: { label: 'Check', until: { matches: () => false, timeoutUs, rateUs: CHECK_RATE_US } },
-    otherActions: hintCount < puzzle.hints.length ? [hint, restart] : [restart],
+    ...result,
+    moves: noMoves,
+    otherActions: [restart],
+    isAnswered: verdict.is === 'solved',
   };
 }
 
@@ -39,13 +123,12 @@ export function findPuzzleQuestion(name: StepName): Question | null {
   const puzzle = PUZZLES.find(({ id }) => PUZZLE_PREFIX + id === name);
   if (!puzzle) return null;
   const { id, title } = puzzle;
+  const check = new Check(puzzle);
   return {
     chapter: { id, title, step: name, steps: [{ name, title }] },
     opening: () => ({ ...puzzle.opening, rateUs: RATE_US }),
-    caption: (moment) => puzzleCaption(puzzle, name, moment),
-    createRenderer: (measure) =>
-      createQuestionRenderer(measure, ({ view }) => ({
-        show: view.groups.length > 1 ? ['segments'] : [],
-      })),
+    pauseAfter: pauseAfterClick,
+    caption: (moment) => puzzleCaption(puzzle, name, check, moment),
+    createRenderer: (measure) => createPuzzleRenderer(puzzle, measure),
   };
 }

@@ -1,0 +1,41 @@
+import type { QuestionMoves } from '../../../lessons/questions/question.ts';
+import { usePage } from '../../kit/hooks/page.ts';
+import { buttonClass } from '../../screen/button-class.ts';
+import styles from './moves.module.css';
+
+/** A puzzle's choice of what a click on a machine does, and its moves that need no machine. */
+export function Moves({ moves }: { readonly moves: QuestionMoves }) {
+  const { questions } = usePage();
+  const { tools, selectedIndex, slider, actions } = moves;
+  return (
+    <>
+      {tools.length > 1 ? (
+        <fieldset className={styles['tools']} aria-label="What a click on a machine does">
+          <span aria-hidden>Click to</span>
+          {tools.map((tool, i) => (
+            <label key={tool}>
+              <input
+                type="radio"
+                name="tool"
+                checked={i === selectedIndex}
+                onChange={() => questions.setSlider(slider, i)}
+              />
+              {tool}
+            </label>
+          ))}
+        </fieldset>
+      ) : null}
+      {actions.map((action) => (
+        <button
+          key={action.label}
+          type="button"
+          className={buttonClass('line', styles['move'])}
+          data-is="other"
+          onClick={() => void questions.guide.next(action)}
+        >
+          {action.label}
+        </button>
+      ))}
+    </>
+  );
+}

@@ -38,7 +38,7 @@ const ATTEMPTS: Readonly<Record<string, Record<'solution' | 'miss', [string[], R
   },
   'two-slow-nodes': {
     solution: [['Slow down A1', 'Slow down A3'], /write quorum without A1 and A3/],
-    miss: [['Slow down A1', 'Slow down B1'], /^PG 0 and PG 2 have fewer than four fast/],
+    miss: [['Slow down A1', 'Slow down B1'], /PG 0 and PG 2 have fewer than four fast/],
   },
   'without-the-writer': {
     solution: [['Restart C2', 'Restart C1'], /from [AB][12] to C2, and from there to C1/],

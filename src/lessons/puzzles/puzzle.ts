@@ -3,7 +3,7 @@
  * of rules. A `Puzzle` has an opening run, a goal condition, `PuzzleRule` constraints, the moves that
  * its screen offers, hints, and a reference solution.
  *
- * `puzzles.ts` defines the puzzles. `judge.ts` replays a run and returns a `PuzzleVerdict`, which
+ * `puzzles.ts` lists the puzzles. `judge.ts` replays a run and returns a `PuzzleVerdict`, which
  * `explanations.ts` puts into words. The verdict depends only on the run, so a solution shared as a
  * link is judged the same way everywhere.
  */

@@ -18,7 +18,6 @@ import { millis } from '../../../sim/engine/time.ts';
 import { isUp, type NodeOrInstanceView } from '../../../status/components/nodes.ts';
 import { userActsBefore } from '../../puzzles/judge.ts';
 import { isSlowedBy, type Puzzle, type PuzzleTool } from '../../puzzles/puzzle.ts';
-import { untilNote } from '../pause-conditions.ts';
 import type { PauseCondition, QuestionAction, QuestionMoment, QuestionMoves } from '../question.ts';
 
 /** The first slider holds the number of hints that the reader has seen. */
@@ -41,17 +40,12 @@ const UNTIL_STORED: PauseCondition = {
   rateUs: millis(1.5),
 };
 
-/** Shows the copy slowly, and then skips the wait for the new membership. */
 const UNTIL_REPLACED: PauseCondition = {
-  ...untilNote('hydrated', millis(400)),
-  rateUs: millis(150),
-  next: {
-    matches: ({ notes }) =>
-      notes.some((note) => note.type === 'membership' && note.step === 'forward'),
-    timeoutUs: millis(1_000),
-    lingerUs: millis(10),
-    rateUs: millis(1_000),
-  },
+  matches: ({ notes }) =>
+    notes.some((note) => note.type === 'membership' && note.step === 'forward'),
+  timeoutUs: millis(1_500),
+  lingerUs: millis(10),
+  rateUs: millis(400),
 };
 
 export const pauseAfterClick = ({ op }: Act): PauseCondition | null =>

@@ -1,11 +1,15 @@
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
+import type { QuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { findNodeOrInstance } from '../../../status/components/nodes.ts';
 import { userActsBefore } from '../../puzzles/judge.ts';
 import { isSlowedBy, type Puzzle } from '../../puzzles/puzzle.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
 import { selectedTool, toolAction } from './moves.ts';
+
+/** On a phone, the button that writes a row adds a line to the caption. */
+const EXTRA_CAPTION_PX = 24;
 
 const SLOW_NOTE = { wordings: ['slow'], tone: 'warn', icon: 'hourglass' } as const;
 
@@ -16,9 +20,16 @@ function choosePicture(puzzle: Puzzle, { view, run, position }: QuestionMoment):
   const notes = Object.fromEntries(slowed.map(({ id }) => [id, SLOW_NOTE]));
   // Every machine is a possible move, so none is dimmed.
   const highlight = [...view.hosts, ...view.instances].map(({ id }) => id);
-  return puzzle.isAboutPlacement
-    ? { notes, highlight, show: ['all segments'], hide: ['followed group', 'logs', 'durable line'] }
-    : { notes, highlight };
+  if (!puzzle.isAboutPlacement) return { notes, highlight };
+  // The writer's count must not show a healthy protection group while another stalls the commits.
+  const stalled = view.groups.find(({ writesOk }) => !writesOk);
+  return {
+    notes,
+    highlight,
+    show: ['all segments'],
+    hide: ['followed group', 'logs', 'axis', 'durable line'],
+    ...(stalled && { group: stalled, countsNodes: true }),
+  };
 }
 
 /** Makes the buttons that kill and restart apply the chosen tool instead. */
@@ -42,8 +53,13 @@ function applyTool(
 
 export function createPuzzleRenderer(puzzle: Puzzle, measure: MeasureText): QuestionRenderer {
   const render = createQuestionRenderer(measure, (moment) => choosePicture(puzzle, moment));
-  return (moment, viewport, display) => {
-    const picture = render(moment, viewport, display);
+  let placed: { outer: QuestionViewport; inner: QuestionViewport } | null = null;
+  return (moment, outer, display) => {
+    if (placed?.outer !== outer) {
+      const extraPx = outer.narrow && puzzle.offersWrite ? EXTRA_CAPTION_PX : 0;
+      placed = { outer, inner: { ...outer, captionY: outer.captionY - extraPx } };
+    }
+    const picture = render(moment, placed.inner, display);
     return { ...picture, hitTargets: applyTool(puzzle, moment, picture.hitTargets) };
   };
 }

@@ -109,7 +109,8 @@ function puzzleCaption(
   }
   const result = { headline: HEADLINES[verdict.is], detail: verdict.explanation, more };
   // A result has no main action. A remote then moves on, where it would otherwise check forever.
-  if (verdict.is === 'unsolved') return { ...result, moves, otherActions };
+  if (verdict.is === 'unsolved')
+    return { ...result, detail: `Looking ahead: ${result.detail}`, moves, otherActions };
   const noMoves = { ...moves, tools: [], actions: [] };
   return {
     ...result,

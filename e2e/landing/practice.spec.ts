@@ -72,7 +72,7 @@ test('an embed links to the problem', async ({ page }) => {
 });
 
 test('a bad seed leads to another problem of its kind', async ({ page }) => {
-  await page.goto('/#q=practice-page&seed=x');
+  await page.goto(`/#q=practice-page&seed=${'x'.repeat(65)}`);
   await button(page, 'Open another practice problem').click();
   await expect(page.locator('#headline')).toHaveText(/^What is row/);
 });

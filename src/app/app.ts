@@ -191,7 +191,7 @@ export function createApp(
   platform: Platform,
   playing = createPlayer(platform.frames, DEFAULT_RUN, DEFAULT_PLAYER_HOOKS),
 ): AppServices {
-  const { target, version, loadScreen, addressBar: address } = platform;
+  const { target, version, loadScreen, storage, addressBar: address } = platform;
   const store = createWiredStore(platform, playing.player);
   const { player, frames, stats, stepSelection } = playing;
   const core = { player, store, frames, stepSelection };
@@ -206,7 +206,7 @@ export function createApp(
   const verdict = (): CheckerVerdict => checker.verdict;
   const feed: SummaryFeed = new SummaryFeed({ ...core, verdict });
   const lessons = createLessons({ ...core, loadScreen, reducedMotion, checkerVerdict: verdict });
-  const links = new LinkSync({ ...core, ...lessons, reducedMotion, address });
+  const links = new LinkSync({ ...core, ...lessons, reducedMotion, address, storage });
   const sqlRunner = new SqlRunner({ player, store, parse: platform.parse ?? parseSqlLazily });
   const actionPreview = new ActPreviewer({ ...core, announce });
   playing.setHooks({
@@ -241,7 +241,7 @@ export function createApp(
     player,
     store,
     links,
-    tourDraft: new TourDraft(platform.storage),
+    tourDraft: new TourDraft(storage),
     sqlRunner,
     actionPreview,
     ...lessons,

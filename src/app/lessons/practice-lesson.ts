@@ -4,7 +4,11 @@ import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
 import { assert } from '../../sim/engine/assert.ts';
 import { ok } from '../../sim/engine/result.ts';
-import { formatPracticeAddress, parsePracticeAddress } from '../practice/practice-address.ts';
+import {
+  BLANK_ADDRESS,
+  formatPracticeAddress,
+  parsePracticeAddress,
+} from '../practice/practice-address.ts';
 import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
 import { formatRoute } from '../url/route.ts';
 import { showLinkProblem } from '../url/show-run.ts';
@@ -27,8 +31,8 @@ export class PracticeLesson implements Lesson {
     if ((await questions.load(name)) === undefined) return null;
     const isLong = route.kind === 'run';
     const address = isLong
-      ? parsePracticeAddress(`${route.ui['problem'] ?? ''}`)
-      : ok(route.practice ?? null);
+      ? parsePracticeAddress(name, `${route.ui['problem'] ?? ''}`)
+      : ok(route.practice ?? BLANK_ADDRESS);
     const attempt = address.ok ? practice.resolve(name, address.value) : address;
     if (!attempt.ok) return () => showLinkProblem(attempt.problem, formatRoute(route), this.#deps);
     return () => {

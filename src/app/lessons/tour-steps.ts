@@ -1,22 +1,63 @@
-import type { TourPlayer } from '../tours/tour-player.ts';
-import type { LessonPlayer } from './lesson-player.ts';
-
 /**
- * Gives a tour's Forward or Back key to the lesson on screen, if the lesson needs it. Returns false if
- * the tour should move instead. Forward leads up to a lesson's question, and finishes a lesson that
- * the reader has started. An unanswered question does not hold the tour up.
+ * Decides whether a tour's Forward or Back key belongs to the lesson on screen. Forward leads up to a
+ * lesson's question, and finishes a lesson that the reader has started. An unanswered question does
+ * not hold the tour up.
  */
-export function stepLesson(tours: TourPlayer, lessons: LessonPlayer, direction: 1 | -1): boolean {
-  const state = tours.state.getState();
-  if (!state) return false;
+import { lessonScreenOf } from '../../lessons/questions/names.ts';
+import { deepEqual } from '../../scenario/json-values.ts';
+import type { TourPlayer, TourState } from '../tours/tour-player.ts';
+import { previewLink } from '../url/screen-keys.ts';
+import type { LessonPlayer } from './lesson-player.ts';
+import type { LessonDeps } from './question-lesson.ts';
+
+interface TourStepDeps extends Pick<LessonDeps, 'store' | 'questions' | 'practice'> {
+  readonly links: { readonly tours: TourPlayer };
+  readonly lessons: LessonPlayer;
+}
+
+const linkAt = ({ tour, index }: TourState, offset = 0): string =>
+  tour.moments[index + offset]?.link ?? '';
+
+/** Question 1's address opens the first screen, which asks nothing. Its lesson has a screen of its own. */
+const isBeforeFirstQuestion = (state: TourState, { store }: TourStepDeps): boolean =>
+  /^#q=(?:1|copies)$/.test(linkAt(state)) && store.getState().screen.kind === 'first';
+
+/** In front of an audience, the solution follows the problem, unless the author's next moment stays on it. */
+function startsSolution(state: TourState, { store }: TourStepDeps): boolean {
+  const staysOnProblem = `${linkAt(state, 1)}&`.startsWith(`${linkAt(state)}&`);
+  return store.getState().presenting && !staysOnProblem;
+}
+
+/** True if Forward takes a step in the lesson, and false if it moves the tour. */
+export function lessonTakesForward(deps: TourStepDeps): boolean {
+  const { links, lessons, store, questions, practice } = deps;
+  const state = links.tours.state.getState();
+  if (!state || store.getState().course !== null) return false;
+  if (isBeforeFirstQuestion(state, deps)) return true;
+  if (practice.current()?.step === 0) return startsSolution(state, deps);
   const progress = lessons.isAtFollowUp() ? 'under way' : lessons.progress();
-  const isExploring = state.phase === 'exploring';
-  if (direction === -1) return isExploring && progress === 'under way' && lessons.previous();
-  // Any other moment is one that the author chose from within a lesson, and the next may continue it.
-  const startsLesson = /^#(?:q|ch)=/.test(state.tour.moments[state.index]?.link ?? '');
-  const needsKey =
-    progress === 'introducing'
-      ? startsLesson || isExploring
-      : progress === 'under way' && isExploring;
-  return needsKey && lessons.next();
+  if (progress === 'asking' || progress === 'finished') return false;
+  const startsLesson = /^#(?:q|ch)=/.test(linkAt(state)) && questions.guide.isGuiding();
+  if (startsLesson || state.phase === 'exploring') return true;
+  // The author chose this moment from within the lesson, and the next one may continue it.
+  const next = previewLink(linkAt(state, 1)).screen;
+  return progress === 'introducing' && !deepEqual(next, store.getState().screen);
+}
+
+/** Back retraces the reader's own steps in a lesson. */
+function stepBack(state: TourState, { lessons, questions, practice }: TourStepDeps): boolean {
+  const hasSteps =
+    questions.guide.isGuiding() || practice.current() || lessons.progress() === 'under way';
+  return state.phase === 'exploring' && Boolean(hasSteps) && lessons.previous();
+}
+
+/** Gives the key to the lesson on screen if it needs it. Returns false if the tour should move instead. */
+export function stepLesson(deps: TourStepDeps, direction: 1 | -1): boolean {
+  const state = deps.links.tours.state.getState();
+  if (!state) return false;
+  if (direction === -1) return stepBack(state, deps);
+  if (!lessonTakesForward(deps)) return false;
+  if (!isBeforeFirstQuestion(state, deps)) return deps.lessons.next();
+  void deps.questions.open(lessonScreenOf('copies'), true);
+  return true;
 }

@@ -2,6 +2,8 @@ import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
 import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
 import type { FrameDisplay } from '../../graphics/scene/cluster/display.ts';
 import { type Problem, parseAnswer } from '../../lessons/practice/problem.ts';
+import type { createProblem } from '../../lessons/practice/problems.ts';
+import type { Task } from '../../lessons/practice/tasks.ts';
 import { questionsOfPractice } from '../../lessons/practice/titles.ts';
 import {
   isPracticeName,
@@ -20,11 +22,13 @@ import type { QuestionController } from '../questions/question-controller.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { LifecycleTracker } from '../selectors/lifecycle-tracker.ts';
 import type { AppStore } from '../store/app-store.ts';
-import { MAX_SEED, type PracticeAddress } from './practice-address.ts';
+import type { PracticeAddress } from './practice-address.ts';
+import { nextSeed, randomSeed, type Seed, seedNumber } from './seed.ts';
 
 /** A problem, and how far the reader has got with it. */
 export interface Attempt extends PracticeAddress {
   readonly name: PracticeName;
+  readonly seed: Seed;
   readonly problem: Problem;
 }
 
@@ -43,9 +47,6 @@ interface PracticeDeps {
 /** How long a step of “Show me” plays. Its caption stays until the reader moves on. */
 const STEP_SECONDS = 4;
 
-/** Seeds that end in 1 start the easiest problems. */
-const randomSeed = (): number => 10 * Math.floor(Math.random() * 1_000) + 1;
-
 /**
  * Runs the practice screens. A problem is graded on a simulation of its own. The player holds the
  * same run for “Show me” and “All tools”, so nothing that happens to the player changes a verdict.
@@ -53,11 +54,12 @@ const randomSeed = (): number => 10 * Math.floor(Math.random() * 1_000) + 1;
 export class PracticeController {
   readonly #deps: PracticeDeps;
   readonly #listeners = new Set<() => void>();
+  readonly #answerListeners = new Set<(attempt: Attempt) => void>();
   /** The last attempt of each kind, so that the reader can look up a rule and return. */
   readonly #attempts = new Map<PracticeName, Attempt>();
   /** The question that each kind was opened from. Several questions can share a kind. */
   readonly #origins = new Map<PracticeName, QuestionName>();
-  #createProblem: ((name: PracticeName, seed: number) => Problem) | null = null;
+  #createProblem: typeof createProblem | null = null;
   #current: Attempt | null = null;
   readonly #lifecycles: LifecycleTracker;
   #drawn: { attempt: Attempt; view: ClusterView; model: ClusterModel } | null = null;
@@ -84,10 +86,14 @@ export class PracticeController {
     return () => this.#listeners.delete(listener);
   };
 
+  /** Reports each answer that the reader gives. An answer that a link shows is not one. */
+  onAnswer(listener: (attempt: Attempt) => void): void {
+    this.#answerListeners.add(listener);
+  }
+
   /** Sets the problem that an address names, or a random one, and checks the address against it. */
-  resolve(name: PracticeName, address: PracticeAddress | null): Result<Attempt> {
-    const attempt = this.#createAttempt(name, address?.seed ?? randomSeed());
-    if (!address) return ok(attempt);
+  resolve(name: PracticeName, address: PracticeAddress): Result<Attempt> {
+    const attempt = this.#createAttempt(name, address.seed ?? randomSeed(), address.task);
     const { problem } = attempt;
     const { step } = address;
     if (step > problem.steps.length) return err(`The solution has no step ${quoteValue(step)}.`);
@@ -128,13 +134,20 @@ export class PracticeController {
     const attempt = this.current();
     if (!attempt || attempt.answer !== null || attempt.step > 0) return;
     this.#show({ ...attempt, answer });
+    for (const listener of this.#answerListeners) listener({ ...attempt, answer });
     if (answer === attempt.problem.solution)
       this.#deps.store.getState().markQuestionSeen(attempt.name);
   }
 
   tryAnother(): void {
     const attempt = this.current();
-    if (attempt) this.#show(this.#createAttempt(attempt.name, (attempt.seed + 1) % (MAX_SEED + 1)));
+    if (attempt) this.pose(nextSeed(attempt.seed), attempt.task);
+  }
+
+  /** Shows another problem of the open kind. */
+  pose(seed: Seed, task: Task | null): void {
+    const name = this.current()?.name;
+    if (name) this.#show(this.#createAttempt(name, seed, task));
   }
 
   /** Moves through “Show me”. A step forward plays its part of the run. Returns false at either end. */
@@ -178,11 +191,12 @@ export class PracticeController {
     };
   }
 
-  #createAttempt(name: PracticeName, seed: number): Attempt {
+  #createAttempt(name: PracticeName, seed: Seed, task: Task | null = null): Attempt {
     assert(this.#createProblem, 'the practice problems have not loaded');
     const last = this.#attempts.get(name);
-    const problem = last?.seed === seed ? last.problem : this.#createProblem(name, seed);
-    return { name, seed, problem, answer: null, step: 0 };
+    const isSame = last?.seed === seed && last.task === task;
+    const problem = isSame ? last.problem : this.#createProblem(name, seedNumber(seed), task);
+    return { name, seed, task, problem, answer: null, step: 0 };
   }
 
   #screenName(): PracticeName | null {

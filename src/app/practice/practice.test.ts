@@ -42,10 +42,10 @@ describe('a practice address', () => {
   });
 
   it.each([
-    ...['abc', '-1', '1.5', '1,000', '1e3', '', '4294967296', '七'].map((seed) => [
-      `&seed=${seed}`,
-      `The seed "${seed}" is not valid`,
-    ]),
+    ['&seed=', 'The seed "" is not valid'],
+    ['&seed=...', 'It needs a letter or a digit'],
+    [`&seed=${'七'.repeat(65)}`, 'The seed has 65 characters (the limit is 64).'],
+    ['&seed=7&task=pgcl', 'no task "pgcl". Use one of scl, vcl, vdl, vcl2, vdl2.'],
     ['&answer=1006', 'no seed'],
     ['&seed=7&answer=12', '"12" is not an answer to this problem. Its choices are'],
     ['&seed=7&answer=none', 'not an answer'],

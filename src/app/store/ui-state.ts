@@ -49,7 +49,7 @@ export type DialogName =
   | 'chart';
 
 /** The tabs of the Share dialog, one per export format. */
-export type ShareTab = 'link' | 'image' | 'data' | 'video' | 'embed' | 'page' | 'tour';
+export type ShareTab = 'link' | 'image' | 'data' | 'video' | 'embed' | 'page' | 'tour' | 'answers';
 
 /**
  * The volume that the Fleet view shows: the run's own (`live`), or a modeled one with this many
@@ -70,6 +70,14 @@ export interface FleetViewSettings {
 }
 
 export const DEFAULT_FLEET_VIEW_SETTINGS: FleetViewSettings = { scale: 'live', form: 'comb' };
+
+/**
+ * How far the user has zoomed and scrolled a view, in that view's own units. Null leaves a value to
+ * the view.
+ */
+export type ViewZoom = Readonly<Record<'scale' | 'x' | 'y', number | null>>;
+
+export const DEFAULT_VIEW_ZOOM: ViewZoom = { scale: null, x: null, y: null };
 
 /**
  * View state such as the selection and open dialogs. None of it affects the run.
@@ -94,6 +102,8 @@ export interface UiSlice {
   readonly focusPinned: boolean;
   readonly followedTxn: TxnId | null;
   readonly fleet: FleetViewSettings;
+  /** Another screen or view resets it. */
+  readonly viewZoom: ViewZoom;
   /**
    * The Lab's experiment and settings, in the format of `parseExperimentQuery`. Empty until one is
    * chosen.
@@ -146,6 +156,7 @@ export interface UiSlice {
   autoFocusGroup(group: GroupId): void;
   followTxn(txn: TxnId | null): void;
   setFleet(change: Partial<FleetViewSettings>): void;
+  setViewZoom(change: Partial<ViewZoom>): void;
   setLabQuery(query: string): void;
   setAsTable(on: boolean): void;
   setLegend(open: boolean): void;
@@ -183,6 +194,7 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   focusPinned: false,
   followedTxn: null,
   fleet: DEFAULT_FLEET_VIEW_SETTINGS,
+  viewZoom: DEFAULT_VIEW_ZOOM,
   labQuery: '',
   asTable: false,
   legend: false,
@@ -221,6 +233,10 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   },
   followTxn: (followedTxn) => set({ followedTxn }),
   setFleet: (change) => set({ fleet: { ...get().fleet, ...change } }),
+  setViewZoom: (change) => {
+    const viewZoom = { ...get().viewZoom, ...change };
+    if (!deepEqual(viewZoom, get().viewZoom)) set({ viewZoom });
+  },
   setLabQuery: (labQuery) => set({ labQuery }),
   setAsTable: (asTable) => set({ asTable }),
   setLegend: (legend) => set({ legend }),

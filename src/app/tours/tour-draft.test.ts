@@ -3,9 +3,13 @@ import { TourDraft } from './tour-draft.ts';
 
 function openTwoTabs() {
   const items = new Map<string, string>();
+  const quota = { isExceeded: false };
   const storage = () => ({
     getItem: (key: string) => items.get(key) ?? null,
-    setItem: items.set.bind(items),
+    setItem(key: string, value: string) {
+      if (quota.isExceeded) throw new Error('quota exceeded');
+      items.set(key, value);
+    },
   });
   const [one, two] = [new TourDraft(storage), new TourDraft(storage)];
   for (const link of 'abc') one.add({ link });
@@ -15,7 +19,7 @@ function openTwoTabs() {
       .reload()
       .moments.map(({ link, caption }) => link + caption)
       .join(' ');
-  return { one, two, a, b, c, stored };
+  return { one, two, a, b, c, stored, quota };
 }
 
 describe('TourDraft', () => {
@@ -41,6 +45,22 @@ describe('TourDraft', () => {
       expect(stored()).toBe(expected);
       one.undo();
     }
+  });
+
+  it.each<[string, (draft: TourDraft, id: number) => void, string]>([
+    ['an addition', (draft) => draft.add({ link: 'x' }), 'a b c d x e'],
+    ['a caption', (draft, id) => draft.setCaption(id, '!'), 'a! b c d e'],
+    ['a move', (draft, id) => draft.move(id, 1), 'b a c d e'],
+    ['a removal', (draft, id) => draft.remove(id), 'b c d e'],
+    ['a deletion', (draft) => draft.replace(), 'd e'],
+  ])('keeps another tab’s moments after it failed to save %s', (_, edit, expected) => {
+    const { one, two, a, stored, quota } = openTwoTabs();
+    quota.isExceeded = true;
+    edit(one, a);
+    quota.isExceeded = false;
+    two.add({ link: 'd' });
+    one.add({ link: 'e' });
+    expect([stored(), one.state.getState().isSaved]).toEqual([expected, true]);
   });
 
   it('keeps edits that the browser refuses to store, and says so', () => {

@@ -7,6 +7,7 @@ import { createStore } from 'zustand/vanilla';
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';
 import type { KeyValueStorage } from '../store/storage.ts';
+import { StoredValue } from './stored-value.ts';
 
 const STORAGE_KEY = 'redoscope:tour-draft';
 
@@ -18,7 +19,6 @@ const momentSchema = v.object({
   slots: v.optional(v.array(v.string())),
 });
 const draftSchema = v.object({ title: v.string(), moments: v.array(momentSchema) });
-const storedSchema = v.pipe(v.string(), v.parseJson(), draftSchema);
 
 export type DraftMoment = v.InferOutput<typeof momentSchema>;
 export type CapturedMoment = Pick<DraftMoment, 'link' | 'slots'>;
@@ -56,35 +56,24 @@ export const toTour = ({ title, moments }: Tour): Tour => ({
 
 export class TourDraft {
   readonly state = createStore<DraftState>(() => ({ draft: EMPTY, isSaved: true, undoSteps: [] }));
-  readonly #storage: () => KeyValueStorage | null;
+  readonly #stored: StoredValue<Draft>;
 
   constructor(storage: () => KeyValueStorage | null) {
-    this.#storage = storage;
+    this.#stored = new StoredValue(storage, STORAGE_KEY, draftSchema, EMPTY);
     this.reload();
   }
 
-  /** Reads the stored draft, which another tab may have changed. Unsaved edits take precedence. */
+  /** Reads the stored draft, which another tab may have changed. */
   readonly reload = (): Draft => {
+    const latest = { draft: this.#stored.read(), isSaved: this.#stored.isSaved };
     const { draft, isSaved } = this.state.getState();
-    try {
-      const stored = v.safeParse(storedSchema, isSaved && this.#storage()?.getItem(STORAGE_KEY));
-      if (stored.success && !deepEqual(stored.output, draft))
-        this.state.setState({ draft: stored.output });
-    } catch {
-      this.state.setState({ isSaved: false });
-    }
+    if (!deepEqual(latest, { draft, isSaved })) this.state.setState(latest);
     return this.state.getState().draft;
   };
 
   #apply(edit: Edit): void {
-    const draft = edit(this.reload());
-    try {
-      const storage = this.#storage();
-      storage?.setItem(STORAGE_KEY, JSON.stringify(draft));
-      this.state.setState({ draft, isSaved: storage !== null });
-    } catch {
-      this.state.setState({ draft, isSaved: false });
-    }
+    this.#stored.apply(edit);
+    this.reload();
   }
 
   #applyWithUndo(edit: Edit, message: string, revert: Edit): void {
@@ -106,11 +95,16 @@ export class TourDraft {
   setCaption = (id: number, caption: string): void => this.#apply(editMoment(id, { caption }));
 
   add(moment: CapturedMoment): void {
-    this.#apply(editMoments((all) => [...all, { ...moment, id: Math.random(), caption: '' }]));
+    const added = { ...moment, id: Math.random(), caption: '' };
+    this.#apply(editMoments((all) => [...all, added]));
   }
 
   move(id: number, direction: 1 | -1): void {
-    this.#withMoment(id, (moment, index) => this.#apply(placeMoment(moment, index + direction)));
+    this.#apply((draft) => {
+      const index = draft.moments.findIndex((each) => each.id === id);
+      const moment = draft.moments[index];
+      return moment ? placeMoment(moment, index + direction)(draft) : draft;
+    });
   }
 
   remove(id: number): void {
@@ -128,12 +122,16 @@ export class TourDraft {
     });
   }
 
-  /** Replaces the whole draft, or deletes it. Undo keeps any moments that were added since. */
+  /** Replaces the whole draft, or deletes it. This and Undo keep any moments that were added since. */
   replace(tour: Tour = EMPTY): void {
     const before = this.reload();
     const moments = tour.moments.map((moment) => ({ ...moment, id: Math.random() }));
-    const edit = (): Draft => ({ title: tour.title, moments });
-    const isAdded = ({ id }: DraftMoment): boolean => moments.every((each) => each.id !== id);
+    const isAdded = ({ id }: DraftMoment): boolean =>
+      [...before.moments, ...moments].every((each) => each.id !== id);
+    const edit: Edit = (now) => ({
+      title: tour.title,
+      moments: [...moments, ...now.moments.filter(isAdded)],
+    });
     const message = tour === EMPTY ? 'Deleted your tour.' : 'Copied the tour to your draft.';
     this.#applyWithUndo(edit, message, (now) => ({
       title: before.title,

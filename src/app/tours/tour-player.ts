@@ -8,6 +8,7 @@ import type { LinkContent } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';
 import type { PlayerHandle } from '../player/create-player.ts';
+import type { AnswerSheet } from './answer-sheet.ts';
 import { continueRun, playTo } from './play-to.ts';
 
 export interface TourPlace {
@@ -15,6 +16,8 @@ export interface TourPlace {
   /** The tour as its address holds it. */
   readonly body: string;
   readonly index: number;
+  /** The answers of a student's link, which the tour shows in place of the reader's own. */
+  readonly submission?: AnswerSheet | undefined;
 }
 
 export interface TourState extends TourPlace {
@@ -57,7 +60,13 @@ export class TourPlayer {
     const state = this.state.getState();
     if (!state?.tour.moments[index]) return;
     this.#requestedIndex = index;
-    this.#host.open({ tour: state.tour, body: state.body, index });
+    this.#host.open({ tour: state.tour, body: state.body, index, submission: state.submission });
+  }
+
+  /** Returns from a student's answers to the reader's own. */
+  closeSubmission(): void {
+    const state = this.state.getState();
+    if (state) this.#host.open({ tour: state.tour, body: state.body, index: state.index });
   }
 
   canStep = (direction: 1 | -1): boolean =>
@@ -70,7 +79,7 @@ export class TourPlayer {
    * the stepper alone if its argument is true, because playback will then lead to the moment.
    */
   show(
-    { tour, body, index }: TourPlace,
+    { tour, body, index, submission }: TourPlace,
     moment: RunMoment | 'lesson' | 'own',
     showScreen: (isRunOpen: boolean) => void,
   ): void {
@@ -85,6 +94,7 @@ export class TourPlayer {
         tour,
         body,
         index,
+        submission,
         phase: moment === 'own' ? 'exploring' : 'arriving',
       });
       const at = paused?.at;

@@ -6,12 +6,15 @@
  * page, and `open-route.ts` shows one. `Router` connects them to `AddressBarSync`, which keeps the
  * browser's history current through a `UrlAdapter`.
  */
+import { MAX_SHAREABLE_LINK_LENGTH } from '../../scenario/links/link.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';
+import { packTour } from '../../scenario/tours/tour-link.ts';
 import type { Result } from '../../sim/engine/result.ts';
+import type { Homework } from '../tours/homework.ts';
 import type { TourPlayer } from '../tours/tour-player.ts';
 import type { LinkOptions } from './current-route.ts';
 import { Router, type RouterDeps } from './router.ts';
-import { createTourRoute, validateTour } from './tour-route.ts';
+import { createTourRoute, formatPageRoute, validateTour } from './tour-route.ts';
 
 export type { LinkIncludeFlags } from './current-route.ts';
 
@@ -40,6 +43,31 @@ export class LinkSync {
 
   get tours(): TourPlayer {
     return this.#router.tours;
+  }
+
+  get homework(): Homework {
+    return this.#router.homework;
+  }
+
+  /** Returns a link to the open tour with all of the reader's answers, or null if it poses no problem. */
+  answersLink(): string | null {
+    const status = this.homework.state.getState();
+    const tour = this.tours.state.getState()?.tour;
+    if (!status || !tour) return null;
+    const { sheet: submission, problems } = status;
+    const linkTo = (each: Tour, index: number): string | null => {
+      const body = packTour(each);
+      const fragment =
+        body && formatPageRoute({ kind: 'tour', tour: each, body, index, submission });
+      return fragment && this.#deps.address.base() + fragment;
+    };
+    const whole = linkTo(tour, problems[0]?.index ?? 0);
+    if (whole && whole.length <= MAX_SHAREABLE_LINK_LENGTH) return whole;
+    // The problems alone fit in a link, even if their tour does not.
+    const moments = tour.moments
+      .filter((_, index) => problems.some((each) => each.index === index))
+      .map(({ link }) => ({ link, caption: '' }));
+    return linkTo({ title: tour.title, moments }, 0);
   }
 
   /** Opens a tour from a file or from the editor. An invalid one changes nothing. */

@@ -8,17 +8,35 @@ import { formatOpened, parseOpened } from '../store/opened-text.ts';
 import { formatSelection, parseSelection } from '../store/selection-text.ts';
 import { activePanel } from '../store/settings.ts';
 import { PANEL_NAMES } from '../store/storage.ts';
+import type { ViewZoom } from '../store/ui-state.ts';
 import type { RunRoute } from './route.ts';
+
+/** Returns a form such as "24,3.5", which is empty if the user has not zoomed. */
+const formatViewZoom = ({ scale, x, y }: ViewZoom): string =>
+  [scale, x, y]
+    .map((value) => value && Number(value.toFixed(4)))
+    .join()
+    .replace(/,+$/, '');
+
+/** Each view limits the values to its own range. */
+function parseViewZoom(text: unknown): ViewZoom {
+  const [scale = null, x = null, y = null] = `${text}`
+    .split(',')
+    .map((part) => (/^\d{1,15}(\.\d+)?$/.test(part) ? Number(part) : null));
+  return { scale, x, y };
+}
 
 /** Converts the view state to link parameters, omitting default values. */
 export function linkUiFromState(state: AppState): LinkUiSettings {
   const { screen, selection, focusGroup, focusPinned, fleet, isLanding } = state;
+  const cam = formatViewZoom(state.viewZoom);
   return {
     ...(selection && { sel: formatSelection(selection) }),
     ...(state.opened !== undefined && { open: formatOpened(state.opened) }),
     ...(focusPinned && canFocus(screen, focusGroup) && { pg: focusGroup }),
     ...(fleet.scale !== 'live' && { fleet: fleet.scale }),
     ...(fleet.form !== 'comb' && { form: fleet.form }),
+    ...(cam !== '' && { cam }),
     ...(!isLanding && workbenchUi(state)),
   };
 }
@@ -58,10 +76,11 @@ export function applyLinkUi(
   { player, store }: { readonly player: RunPlayer; readonly store: AppStore },
 ): void {
   const { screen, run, ui } = route;
-  const { sel, open, pg, rate, theme, hall } = ui;
+  const { sel, open, cam, pg, rate, theme, hall } = ui;
   const state = store.getState();
   state.select(parseSelection(sel));
   state.setOpened(parseOpened(open));
+  state.setViewZoom(parseViewZoom(cam));
   const isGroup = pg === 'all' || isIndexBelow(pg, run.scenario.config.groups);
   state.setFocusGroup(isGroup && canFocus(screen, pg) ? pg : null);
   applyWorkbenchUi(route, state);

@@ -96,32 +96,14 @@ describe('following a tour', () => {
 
   it('carries on with a started question at its follow-up', async () => {
     const test = await openTourOf('#q=zone', '#q=write');
-    const { lessons, links } = test.app;
+    const { lessons } = test.app;
     lessons.choose(1);
     for (let step = 0; step < 10 && !lessons.isAtFollowUp(); step++) {
       await wait(test, 7_000);
-      if (!lessons.isAtFollowUp()) stepLesson(links.tours, lessons, 1);
+      if (!lessons.isAtFollowUp()) stepLesson(test.app, 1);
     }
     expect(lessons.progress()).toBe('asking');
-    expect(stepLesson(links.tours, lessons, 1)).toBe(true);
-  });
-
-  it('keeps the answer to a practice problem until the reader resets its moment', async () => {
-    const problem = '#q=practice-quorum&seed=7';
-    const test = await openTourOf(momentLink(2_900), problem);
-    const answerAt = async (index: number) => {
-      test.app.links.tours.go(index);
-      await wait(test, 200);
-      return test.app.practice.current()?.answer;
-    };
-    await answerAt(1);
-    test.app.links.open(`${problem}&answer=none`);
-    await wait(test, 200);
-    expect([await answerAt(0), await answerAt(1), await answerAt(1)]).toEqual([
-      undefined,
-      'none',
-      null,
-    ]);
+    expect(stepLesson(test.app, 1)).toBe(true);
   });
 
   it('returns by Back after the reader leaves', async () => {

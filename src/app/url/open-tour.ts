@@ -1,8 +1,8 @@
 import { deepEqual } from '../../scenario/json-values.ts';
-import type { TourPlace, TourPlayer } from '../tours/tour-player.ts';
-import { currentRoute } from './current-route.ts';
+import type { AnsweredProblem, Homework } from '../tours/homework.ts';
+import type { TourPlayer } from '../tours/tour-player.ts';
 import { loadRoute, type RouteDeps, type ShowRoute } from './open-route.ts';
-import { formatRoute, type Route } from './route.ts';
+import type { Route } from './route.ts';
 import { momentRouteOf, type TourRoute } from './tour-route.ts';
 
 /** A verdict addresses the reader, so it must not judge the prediction that the author made. */
@@ -17,13 +17,21 @@ function withReadersPrediction(route: Route, { store, questions }: RouteDeps): R
   return { ...route, ui };
 }
 
+const withProblem = (route: Route, problem: AnsweredProblem | undefined): Route =>
+  route.kind === 'lesson' && problem
+    ? { ...route, practice: { ...problem.address, answer: problem.answer } }
+    : route;
+
 /** Like `loadRoute`, for a moment of a tour. The caption and the screen change together. */
 export async function loadTourRoute(
   route: TourRoute,
-  tours: TourPlayer,
+  { tours, homework }: { readonly tours: TourPlayer; readonly homework: Homework },
   deps: RouteDeps,
 ): Promise<ShowRoute> {
-  const shown = route.own ?? withReadersPrediction(momentRouteOf(route), deps);
+  if (route.submission && !(await homework.grade(route))) return null;
+  const problem = homework.problemAt(route);
+  const authors = withReadersPrediction(momentRouteOf(route), deps);
+  const shown = route.own ?? withProblem(authors, problem);
   let isRunOpen = false;
   const showScreen = await loadRoute(
     shown.kind === 'run' ? { ...shown, isRunOpen: () => isRunOpen } : shown,
@@ -32,7 +40,7 @@ export async function loadTourRoute(
   if (!showScreen) return null;
   const moment = shown.kind === 'run' ? shown : 'lesson';
   return () =>
-    tours.show(route, route.own ? 'own' : moment, (plays) => {
+    tours.show(route, route.own || problem?.answer ? 'own' : moment, (plays) => {
       isRunOpen = plays;
       showScreen();
       const state = deps.store.getState();
@@ -42,20 +50,4 @@ export async function loadTourRoute(
       if (route.isPresenting) state.setPresenting(true);
       if (route.warning) state.toast(route.warning, { tone: 'problem' });
     });
-}
-
-/** Keeps the reader's answers to practice problems while they move through a tour. */
-export class TourAnswers {
-  /** The route of each answer, by the link of its problem. */
-  readonly #answers = new Map<string | undefined, Route>();
-
-  /** Returns the route to a moment. Returning to the current one clears its answer. */
-  move(from: TourPlace | null, to: TourPlace, deps: RouteDeps): TourRoute {
-    const [left, next] = [from, to].map((place) => place?.tour.moments[place.index]?.link);
-    const shown = currentRoute(deps, {});
-    if (left === next) this.#answers.delete(left);
-    else if (shown.kind === 'lesson' && formatRoute(shown).startsWith(`${left}&answer=`))
-      this.#answers.set(left, shown);
-    return { kind: 'tour', ...to, own: this.#answers.get(next) };
-  }
 }

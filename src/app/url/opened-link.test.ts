@@ -3,6 +3,7 @@ import { DEFAULT_LINK, decodeLink, encodeLink } from '../../scenario/links/link.
 import { MAX_UI_SETTINGS } from '../../scenario/links/payload.ts';
 import { PRESETS } from '../../scenario/presets.ts';
 import { createPausedTestApp, type TestApp } from '../app.testkit.ts';
+import { DEFAULT_VIEW_ZOOM } from '../store/ui-state.ts';
 import { formatRoute, parseRunRoute } from './route.ts';
 
 const openedIn = ({ app }: TestApp) => app.store.getState().opened;
@@ -51,10 +52,38 @@ it.each(['Z9', 'B1:x', 'B1:1:9', '', 7, true])('ignores the key open=%o', async 
   expect(openedIn(await createPausedTestApp({ hash }))).toBeUndefined();
 });
 
+it.each(['log', 'spacetime', 'fleet'] as const)(
+  'keeps the zoom and the selected record of the %s view',
+  async (view) => {
+    const test = await createPausedTestApp();
+    const { setTab, setViewZoom, select } = test.app.store.getState();
+    const selection = { kind: 'record', id: '1001' } as const;
+    const viewZoom = { scale: 12.5, x: null, y: 0.25 };
+    setTab(view);
+    select(selection);
+    setViewZoom(viewZoom);
+    const { app } = await createPausedTestApp();
+    app.links.openTour({
+      title: '',
+      moments: [{ link: test.app.links.currentLink(), caption: '' }],
+    });
+    await app.links.settled();
+    expect(app.store.getState()).toMatchObject({ tab: view, selection, viewZoom });
+    expect((await test.reload()).app.store.getState()).toMatchObject({ selection, viewZoom });
+    app.store.getState().setTab('metrics');
+    expect(app.store.getState().viewZoom).toEqual(DEFAULT_VIEW_ZOOM);
+  },
+);
+
+it.each(['x', '-1,NaN,1e999', true])('ignores the key cam=%o', async (cam) => {
+  const { app } = await createPausedTestApp({ hash: encodeLink({ ...DEFAULT_LINK, ui: { cam } }) });
+  expect(app.store.getState().viewZoom).toEqual(DEFAULT_VIEW_ZOOM);
+});
+
 it('leaves the key out of a link that has too many keys for it', () => {
   const route = parseRunRoute(encodeLink(DEFAULT_LINK), false);
   if (route.kind !== 'run') throw new Error(route.problem.message);
   const full = Object.fromEntries(Array.from({ length: MAX_UI_SETTINGS }, (_, k) => [`k${k}`, k]));
-  const decoded = decodeLink(formatRoute({ ...route, ui: { ...full, open: 'B1' } }));
+  const decoded = decodeLink(formatRoute({ ...route, ui: { ...full, open: 'B1', cam: '2' } }));
   expect(decoded.ok && decoded.value.link.ui).toEqual(full);
 });

@@ -1,6 +1,7 @@
 /** A route is the typed form of a URL fragment. docs/scenario.md describes the text form. */
 
 import {
+  isPracticeName,
   PRACTICE_NAMES,
   parseLessonName,
   questionFragment,
@@ -59,7 +60,7 @@ export type Route =
       readonly isPresenting: boolean;
       /** Set for `HOME_FRAGMENT`. */
       readonly isHome?: true;
-      /** The problem on a practice screen. Without it, the screen picks one. */
+      /** The problem on a practice screen. */
       readonly practice?: PracticeAddress;
     }
   | { readonly kind: 'invalid'; readonly problem: LinkProblem };
@@ -85,14 +86,14 @@ function parseQuestionRoute(name: string, fragment: string, text: string): Route
     ? `one of ${PRACTICE_NAMES.join(', ')}`
     : `#q=1 through #q=${QUESTIONS.length}`;
   if (!question) return invalidRoute(`There is no question “${name}”. Use ${valid}.`, text);
-  const practice = parsePracticeAddress(fragment);
-  if (!practice.ok) return invalidRoute(practice.problem, text);
+  const practice = isPracticeName(question) ? parsePracticeAddress(question, fragment) : null;
+  if (practice?.ok === false) return invalidRoute(practice.problem, text);
   return {
     kind: 'lesson',
     screen: lessonScreen(question),
     isPresenting: asksForHall(text),
     ...(isHome && { isHome }),
-    ...(practice.value && { practice: practice.value }),
+    ...(practice && { practice: practice.value }),
   };
 }
 
@@ -123,7 +124,7 @@ const invalidRoute = (message: string, raw: string): Extract<Route, { kind: 'inv
 /** Every release rejects a link with too many keys, so the optional ones are left out if they do not fit. */
 function withinKeyLimit(ui: LinkUiSettings): LinkUiSettings {
   const kept = { ...ui };
-  for (const key of ['open', 'followUp'])
+  for (const key of ['cam', 'open', 'followUp'])
     if (Object.keys(kept).length > MAX_UI_SETTINGS) delete kept[key];
   return kept;
 }
@@ -134,7 +135,7 @@ export function formatRoute(route: Route): string {
     case 'lesson':
       return (
         (route.isHome ? HOME_FRAGMENT : questionFragment(route.screen.lesson)) +
-        (route.practice ? formatPracticeAddress(route.practice) : '') +
+        (route.practice ? encodeURI(formatPracticeAddress(route.practice)) : '') +
         (route.isPresenting ? '&hall' : '')
       );
     case 'invalid':

@@ -1,5 +1,7 @@
 import { isPartialLink } from '../../scenario/links/link.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
+import type { KeyValueStorage } from '../store/storage.ts';
+import { Homework } from '../tours/homework.ts';
 import { TourPlayer } from '../tours/tour-player.ts';
 import { AddressBarSync } from './address-bar.ts';
 import {
@@ -10,7 +12,7 @@ import {
 } from './current-route.ts';
 import { fragmentOf, frontEndOf, HOME_FRAGMENT } from './fragment.ts';
 import { loadRoute, type RouteDeps, type ShowRoute } from './open-route.ts';
-import { loadTourRoute, TourAnswers } from './open-tour.ts';
+import { loadTourRoute } from './open-tour.ts';
 import { formatRoute, parseRoute, type Route } from './route.ts';
 import type { HistoryEntry, UrlAdapter } from './session-history.ts';
 import { formatPageRoute, type PageRoute, parseTourRoute } from './tour-route.ts';
@@ -18,6 +20,7 @@ import { formatPageRoute, type PageRoute, parseTourRoute } from './tour-route.ts
 export interface RouterDeps extends RouteDeps {
   readonly frames: FrameScheduler;
   readonly address: UrlAdapter;
+  readonly storage: () => KeyValueStorage | null;
   reducedMotion(): boolean;
 }
 
@@ -33,6 +36,7 @@ async function withStoredRun(route: Route, storedRun: unknown): Promise<Route> {
 export class Router {
   readonly addressBar: AddressBarSync;
   readonly tours: TourPlayer;
+  readonly homework: Homework;
   /** Resolves when the most recently requested route is shown or superseded. */
   loading: Promise<void> | undefined;
   readonly #deps: RouterDeps;
@@ -40,13 +44,13 @@ export class Router {
 
   constructor(deps: RouterDeps) {
     this.#deps = deps;
-    const answers = new TourAnswers();
     this.tours = new TourPlayer({
       ...deps,
-      open: (place) => this.openRoute(answers.move(this.tours.state.getState(), place, deps)),
+      open: (place) => this.openRoute({ kind: 'tour', ...place }),
       screen: () => deps.store.getState().screen,
       snapshot: () => currentRunRoute(deps, {}),
     });
+    this.homework = new Homework(this.tours, deps);
     this.addressBar = new AddressBarSync({
       ...deps,
       currentRoute: () => this.#addressBarRoute(),
@@ -93,9 +97,7 @@ export class Router {
     parseTourRoute(text, this.#deps.address) ?? parseRoute(text);
 
   #load = (route: PageRoute): ShowRoute | Promise<ShowRoute> =>
-    route.kind === 'tour'
-      ? loadTourRoute(route, this.tours, this.#deps)
-      : loadRoute(route, this.#deps);
+    route.kind === 'tour' ? loadTourRoute(route, this, this.#deps) : loadRoute(route, this.#deps);
 
   async #loadWithStoredRun(route: PageRoute, run: unknown): Promise<ShowRoute> {
     if (route.kind !== 'tour') return this.#load(await withStoredRun(route, run));

@@ -11,6 +11,7 @@ import {
   unpackTour,
 } from '../../scenario/tours/tour-link.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
+import { packAnswerSheet, unpackAnswerSheet } from '../tours/answer-sheet.ts';
 import type { TourPlace } from '../tours/tour-player.ts';
 import { formatRoute, parseRoute, type Route } from './route.ts';
 import type { UrlAdapter } from './session-history.ts';
@@ -34,6 +35,8 @@ const storageKey = (body: string): string => `redoscope:tour:${body}`;
 
 const NOT_STORED_MESSAGE =
   'This tour is too long for a link, so its address works only in the tab that opened it. Open the tour’s file instead.';
+const DAMAGED_ANSWERS_MESSAGE =
+  'The answers in this link are damaged or cut off. Ask the student to send the link again.';
 const NOT_A_MOMENT_MESSAGE =
   'This is not a link to a moment in Redoscope. Copy one from Share; it contains "#v1.", "#q=" or "#ch=".';
 
@@ -84,12 +87,16 @@ function readTour(body: string, tab: UrlAdapter): Result<Tour> {
   return file === null ? err(NOT_STORED_MESSAGE) : parseTourFile(file);
 }
 
-function toRoute({ body, index, own }: TourFragment, text: string, tab: UrlAdapter): ParsedTour {
+function toRoute(fragment: TourFragment, text: string, tab: UrlAdapter): ParsedTour {
+  const { body, index, own, answers } = fragment;
   const read = readTour(body, tab);
   const tour = read.ok ? validateTour(read.value) : read;
   if (!tour.ok) return invalid(tour.problem, text, Number.parseInt(body, 10) > TOUR_FORMAT.version);
   const isPresenting = /[&?;]hall\b/i.test(text);
-  const route: TourRoute = { kind: 'tour', tour: tour.value, body, index, isPresenting };
+  const submission = answers === undefined ? undefined : unpackAnswerSheet(answers);
+  if (submission === null) return invalid(DAMAGED_ANSWERS_MESSAGE, text);
+  const place = { tour: tour.value, body, index, ...(submission && { submission }) };
+  const route: TourRoute = { kind: 'tour', ...place, isPresenting };
   if (!tour.value.moments[index]) {
     const warning = `This tour has no moment ${index + 1}, so it opens at the first one.`;
     return { ...route, index: 0, warning };
@@ -112,7 +119,8 @@ export function parseTourRoute(text: string, tab: UrlAdapter): ParsedTour | null
 export function formatPageRoute(route: PageRoute): string {
   if (route.kind !== 'tour') return formatRoute(route);
   const own = route.own && formatRoute(route.own);
-  return formatTourFragment({ ...route, own }) + (route.isPresenting ? '&hall' : '');
+  const answers = route.submission && packAnswerSheet(route.submission);
+  return formatTourFragment({ ...route, own, answers }) + (route.isPresenting ? '&hall' : '');
 }
 
 /** Returns the route of a moment as its author left it. */

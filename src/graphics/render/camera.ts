@@ -24,6 +24,8 @@ export interface Camera {
   fit(): void;
   /** Centers an area of the scene and zooms in on it, up to the maximum zoom. */
   zoomTo(area: Area): void;
+  /** Sets the zoom factor and the scene point in the center, within the camera's limits. */
+  moveTo(k: number, x: number, y: number): void;
   destroy(): void;
 }
 
@@ -80,6 +82,10 @@ export function createCamera(
       );
       behavior.scaleTo(selection, k);
       behavior.translateTo(selection, x + w / 2, y + h / 2);
+    },
+    moveTo(k, x, y) {
+      behavior.scaleTo(selection, k);
+      behavior.translateTo(selection, x, y);
     },
     destroy: () => detachZoom(element),
   };

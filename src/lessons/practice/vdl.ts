@@ -7,15 +7,9 @@ import { describeLogs, hasGap, recordsOf, segmentsOf, spanOf } from './logs.ts';
 import type { Caption, Problem, ProblemScene, SolutionStep } from './problem.ts';
 import { recordRun } from './recording.ts';
 import { type Period, SETTLE_US } from './script.ts';
+import { defaultTask, TASKS, type Task } from './tasks.ts';
 import { explainVcl, judgeLsn, type Point, type VdlCase } from './vdl-feedback.ts';
 import { scriptOneGroup, scriptTwoGroups } from './vdl-script.ts';
-
-/** The seed's last digit chooses the task, so consecutive seeds from 1 to 10 get harder. */
-function taskOf(seed: number): { readonly point: Point; readonly hasTwoGroups: boolean } {
-  const level = seed % 10 || 10;
-  const point = level === 1 ? 'SCL' : [2, 3, 8].includes(level) ? 'VCL' : 'VDL';
-  return { point, hasTwoGroups: level >= 8 };
-}
 
 const RULES = {
   scl: 'A segment’s SCL is the last record before its first gap.',
@@ -95,8 +89,8 @@ function markersOf(problem: VdlCase, point: Point, answer: string | null): reado
   ];
 }
 
-export function createVdlProblem(seed: number): Problem {
-  const { point, hasTwoGroups } = taskOf(seed);
+export function createVdlProblem(seed: number, task: Task | null): Problem {
+  const { point, hasTwoGroups } = TASKS[task ?? defaultTask(seed)];
   const { run, writes, resend } = (hasTwoGroups ? scriptTwoGroups : scriptOneGroup)(seed);
   const { posed, notes } = recordRun(run, (resend ?? writes).toUs + SETTLE_US);
   const { view } = posed;

@@ -14,16 +14,43 @@ export const MAX_LINK_TEXT_LENGTH = 1024 * 1024;
 /** Escapes can be nested, because each program that forwards a link may escape it again. */
 const MAX_UNESCAPE_PASSES = 6;
 
+const URL_ESCAPES = /(?:%[0-9a-f]{2})+/gi;
+
+/** A practice problem's seed is free text. In a fragment that stands alone, it can contain spaces. */
+const SEED_IN_FRAGMENT = /(?<=[&?;]seed(?:=|%3D))[^&]+/gi;
+/** In other text, a space ends the link, unless another group of digits follows, as in a student ID. */
+const SEED_IN_TEXT = /(?<=[&?;]seed(?:=|%3D))[^&\s]+(?: \d+\b)*/gi;
+const FULLWIDTH_OFFSET = 0xfee0;
+
+/**
+ * Replaces the characters that would end a seed with their fullwidth forms. No amount of unescaping
+ * changes those, and the seed's Unicode normalization restores them.
+ */
+export const widenDelimiters = (seed: string): string =>
+  seed.replace(/[&?#<>"|\]\\=~]/g, (char) =>
+    String.fromCharCode(char.charCodeAt(0) + FULLWIDTH_OFFSET),
+  );
+
+/** Escapes inside a seed stand for its own characters, and must not end it. */
+const unescapeSeed = (seed: string): string =>
+  seed.replace(/^.*?(?=%26(?:answer|step|task|hall|embed)\b|$)/is, (own) =>
+    own
+      .replace(URL_ESCAPES, (escapes) => widenDelimiters(tryDecodeUri(escapes)))
+      .replace(/\p{Zs}/gu, '+'),
+  );
+
 /**
  * Removes URL, HTML, JSON and Markdown escapes from text. Each pass first applies `transformLines`
  * to handle line breaks.
  */
 function unescapeText(text: string, transformLines: (text: string) => string): string {
   let decoded = unwrapProofpointUrls(text);
+  const seedPattern = /^#.*$/.test(text) ? SEED_IN_FRAGMENT : SEED_IN_TEXT;
   for (let i = 0; i < MAX_UNESCAPE_PASSES; i++) {
     const before = decoded;
     decoded = transformLines(decoded.replace(INVISIBLE_CHARS, ''))
-      .replace(/(?:%[0-9a-f]{2})+/gi, tryDecodeUri)
+      .replace(seedPattern, unescapeSeed)
+      .replace(URL_ESCAPES, tryDecodeUri)
       .replace(/&amp;/gi, '&')
       .replace(/&#(\d{1,6});/g, (_, code) => String.fromCharCode(Number(code)))
       .replace(/(?:&#x([0-9a-f]{1,4});|\\u([0-9a-f]{4}))/gi, (_, markup, json) =>
@@ -64,7 +91,7 @@ function tryDecodeUri(escapes: string): string {
  * the "=" after a parameter name.
  */
 const SOFT_LINE_BREAK =
-  /(?<!(?:\W|26)(?:t|play|part|simple|tour|m|own|seed|answer|step|ch|q)\\?)=$|\\$/;
+  /(?<!(?:\W|26)(?:t|play|part|simple|tour|m|own|seed|task|answers?|step|ch|q)\\?)=$|\\$/;
 
 /**
  * Joins wrapped lines and strips email quote markers (">"). An empty line becomes a space, which
@@ -85,7 +112,7 @@ function joinWrappedLines(text: string): string {
  * break.
  */
 const decodeQuotedPrintable = (text: string): string =>
-  /(?:^|[&?])(?:t|play|part|simple|tour|m|own|seed|answer|step|ch|q)=+3D/.test(text)
+  /(?:^|[&?])(?:t|play|part|simple|tour|m|own|ch|q)=+3D/.test(text)
     ? text.replace(/=(?!3D)/g, '').replaceAll('=3D', '=')
     : text;
 
@@ -102,9 +129,13 @@ const LINK_START =
 /** Returns a practice link's parameters. Invalid values are kept, so that parsing can report them. */
 function practiceParams(link: string): string {
   if (!/^q=practice-/i.test(link)) return '';
-  const params = link.matchAll(/[&?](seed|answer|step)=+((?:[^&?#:<>()[\]"'|]*[\p{L}\p{N}])?)/giu);
+  const params = [
+    // Parsing the seed drops its trailing punctuation.
+    ...link.matchAll(/[&?](seed)=+(#?(?:(?!:~:)[^&?#<>\]"|])*)/gi),
+    ...link.matchAll(/[&?](task|answer|step)=+((?:[^&?#:<>()[\]"'|]*[\p{L}\p{N}])?)/giu),
+  ];
   // A Markdown link can repeat its address, so keep one value for each name.
-  const values = new Map([...params].map(([, name, value]) => [name, value]));
+  const values = new Map(params.map(([, name, value]) => [name, value]));
   return [...values].map(([name, value]) => `&${name}=${value}`).join('');
 }
 
@@ -139,9 +170,9 @@ function canonicalFragment(text: string): string {
 }
 
 function canonicalTourFragment(body: string, rest: string): string {
-  const parameters = [...rest.matchAll(/[&?](m=+\d+|own=+[\w-]+)/g)].map(([, each = '']) =>
-    each.replace(/=+/, '='),
-  );
+  const parameters = [
+    ...rest.matchAll(/[&?](m=+\d+|own=+[\w-]+|answers=+(?:[a-z]\.)?[\w-]*)/g),
+  ].map(([, each = '']) => each.replace(/=+/, '='));
   return [`#tour=${body.slice('tour'.length).replaceAll('=', '')}`, ...parameters].join('&');
 }
 

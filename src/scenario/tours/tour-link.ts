@@ -84,10 +84,12 @@ export interface TourFragment {
   readonly index: number;
   /** The fragment of what the reader has made of that moment, if they have changed it. */
   readonly own?: string | undefined;
+  /** A student's packed answers. */
+  readonly answers?: string | undefined;
 }
 
-export const formatTourFragment = ({ body, index, own }: TourFragment): string =>
-  `#tour=${body}&m=${index + 1}${own ? `&own=${toBase64Url(strToU8(own))}` : ''}`;
+export const formatTourFragment = ({ body, index, own, answers }: TourFragment): string =>
+  `#tour=${body}${answers ? `&answers=${answers}` : ''}&m=${index + 1}${own ? `&own=${toBase64Url(strToU8(own))}` : ''}`;
 
 /** Splits a canonical fragment. Returns null if it is not a tour's. */
 export function parseTourFragment(fragment: string): TourFragment | null {
@@ -95,6 +97,8 @@ export function parseTourFragment(fragment: string): TourFragment | null {
   const [body, own] = [parameters.get('tour'), parameters.get('own')];
   if (body === null) return null;
   const index = Number(parameters.get('m') ?? 1) - 1;
-  if (own === null) return { body, index };
-  return { body, index, own: strFromU8(fromBase64Url(own) ?? new Uint8Array()) };
+  const answers = parameters.get('answers');
+  const place = { body, index, ...(answers !== null && { answers }) };
+  if (own === null) return place;
+  return { ...place, own: strFromU8(fromBase64Url(own) ?? new Uint8Array()) };
 }

@@ -1,21 +1,32 @@
 /** Shows one practice problem. The problems are in `src/lessons/practice`, and `PracticeController` runs them. */
-import { useEffect, useRef, useSyncExternalStore } from 'react';
+import { type PropsWithChildren, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { useMediaQuery } from '../kit/hooks/use-media.ts';
 import { TermText } from '../kit/term-text.tsx';
+import landingStyles from '../landing/landing.module.css';
 import { ScreenFrame, ScreenMain } from '../screen/screen-frame.tsx';
 import { AnswerForm } from './answer-form.tsx';
 import styles from './practice.module.css';
 import { PracticeBar } from './practice-bar.tsx';
 import { type AttemptProps, practiceContent } from './practice-content.ts';
 import { ProblemPicture } from './problem-picture.tsx';
+import { SeedForm, useStudentSeed } from './seed-form.tsx';
 
 export function PracticeScreen() {
   const { practice } = usePage();
   const isPresenting = useAppState((state) => state.presenting);
   const attempt = useSyncExternalStore(practice.subscribe, practice.current);
   const isNarrow = useMediaQuery('(max-width: 599px)');
+  // The form belongs to one attempt, so any change of the problem closes it.
+  const [editedAttempt, setEditedAttempt] = useState<typeof attempt>(null);
+  const { isMissing } = useStudentSeed();
+  const toggle = useRef<HTMLButtonElement>(null);
   if (!attempt) return null;
+  const isEditing = editedAttempt === attempt;
+  const close = (): void => {
+    setEditedAttempt(null);
+    toggle.current?.focus();
+  };
   return (
     <ScreenFrame
       className={styles['page']}
@@ -23,9 +34,23 @@ export function PracticeScreen() {
       data-projector={isPresenting || undefined}
     >
       <ScreenMain data-practice={attempt.name}>
-        <Caption attempt={attempt} />
+        <Caption attempt={attempt}>
+          <button
+            ref={toggle}
+            type="button"
+            className={landingStyles['link']}
+            aria-expanded={isEditing || isMissing}
+            onClick={() => setEditedAttempt(isEditing ? null : attempt)}
+          >
+            Change seed
+          </button>
+        </Caption>
         <ProblemPicture attempt={attempt} />
-        <Answer attempt={attempt} />
+        {isEditing || isMissing ? (
+          <SeedForm attempt={attempt} takesFocus={isEditing} onClose={close} />
+        ) : (
+          <Answer attempt={attempt} />
+        )}
       </ScreenMain>
       <PracticeBar attempt={attempt} />
     </ScreenFrame>
@@ -33,7 +58,7 @@ export function PracticeScreen() {
 }
 
 /** The caption comes first in the document, so that a screen reader reads the question before the data. */
-function Caption({ attempt }: AttemptProps) {
+function Caption({ attempt, children }: PropsWithChildren<AttemptProps>) {
   const { announce } = usePage();
   const { seed, problem } = attempt;
   const { headline, detail, isAsking } = practiceContent(attempt);
@@ -55,7 +80,10 @@ function Caption({ attempt }: AttemptProps) {
   return (
     <section className={styles['caption']}>
       <p className={styles['title']}>
-        <b id="problem">{`Practice problem ${seed}`}</b>
+        <b id="problem">
+          Practice problem <bdi translate="no">{typeof seed === 'number' ? seed : `“${seed}”`}</bdi>
+        </b>
+        {children}
         {isAsking ? null : <span>{problem.prompt.headline}</span>}
       </p>
       <h2
@@ -75,11 +103,11 @@ function Caption({ attempt }: AttemptProps) {
 }
 
 function Answer({ attempt }: AttemptProps) {
-  const { name, seed, problem, answer, step } = attempt;
+  const { name, seed, task, problem, answer, step } = attempt;
   const { verdict, isAsking } = practiceContent(attempt);
   return (
     <div className={styles['answer']}>
-      {isAsking ? <AnswerForm key={`${name} ${seed}`} problem={problem} /> : null}
+      {isAsking ? <AnswerForm key={`${name} ${seed} ${task}`} problem={problem} /> : null}
       <p
         id="verdict"
         className={styles['verdict']}

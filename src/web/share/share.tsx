@@ -15,12 +15,14 @@ import { DialogClose, DialogFrame, DialogTitle } from '../kit/dialog.tsx';
 import { usePage } from '../kit/hooks/page.ts';
 import { lazyComponent } from '../kit/lazy-component.tsx';
 import { TabList, tabPanelProps } from '../kit/tabs.tsx';
+import { PresentButton } from './present-button.tsx';
 import styles from './share.module.css';
 import { ShareDataTab } from './share-data.tsx';
 import { ShareEmbedTab } from './share-embed.tsx';
 import { ShareLinkTab, type ShareLinkTabProps } from './share-link.tsx';
 import { ShareWebPageTab } from './share-page.tsx';
 import { SharePictureTab } from './share-picture.tsx';
+import { AnswersLink } from './tour/answers-link.tsx';
 import { CopyQuestion } from './tour/copy-question.tsx';
 import { SubjectChoice, useShareSubject } from './tour/share-subject.tsx';
 import { TourEditor } from './tour/tour-editor.tsx';
@@ -48,9 +50,9 @@ const TABS: readonly FormatTab[] = [
 export function ShareDialog() {
   const { player, store } = usePage();
   const { shareTab } = store.getState();
-  const subject = useShareSubject();
+  const [tab, setTab] = useState(TABS.find(({ id }) => id === shareTab)?.id ?? 'link');
+  const subject = useShareSubject(tab === 'link');
   const tourToCopy = shareTab === 'tour' && subject.othersTour;
-  const [tab, setTab] = useState<ShareTab>(shareTab === 'tour' ? 'link' : shareTab);
   const [visited, setVisited] = useState<ReadonlySet<ShareTab>>(new Set([tab]));
   const [isExpanded, setExpanded] = useState(tab !== 'link');
   // Pause while the dialog is open so that "this moment" stays fixed. Playback resumes on close.
@@ -74,6 +76,7 @@ export function ShareDialog() {
     <DialogFrame className={styles['card']} overlayClassName={undefined}>
       <div className={styles['head']}>
         <DialogTitle>Share</DialogTitle>
+        <PresentButton shared={subject.shared} />
         <DialogClose asChild>
           <IconButton label="Close" icon={X} />
         </DialogClose>
@@ -87,8 +90,12 @@ export function ShareDialog() {
         <Activity key={id} mode={tab === id ? 'visible' : 'hidden'}>
           <div {...(isExpanded && tabPanelProps('share', id))}>
             {id === 'link' || id === 'embed' ? <SubjectChoice {...subject} /> : null}
-            <Panel isExpanded={isExpanded} onExpand={expand} shared={subject.shared} />
-            {id === 'link' ? <TourEditor /> : null}
+            {id === 'link' && subject.selected === 'answers' ? (
+              <AnswersLink />
+            ) : (
+              <Panel isExpanded={isExpanded} onExpand={expand} shared={subject.shared} />
+            )}
+            {id === 'link' && subject.selected !== 'answers' ? <TourEditor /> : null}
           </div>
         </Activity>
       ))}

@@ -2,7 +2,7 @@ import type { AppServices } from '../../app/app.ts';
 import { actionOf } from '../../app/questions/guide/guide-step.ts';
 import { hasBrowserModifier } from '../kit/modifiers.ts';
 
-type Services = Pick<AppServices, 'store' | 'lessons' | 'questions'>;
+type Services = Pick<AppServices, 'store' | 'lessons' | 'questions' | 'practice' | 'links'>;
 type Handler = (() => unknown) | undefined;
 
 /** The keys that presentation remotes send, and those that are convenient on a keyboard. */
@@ -10,22 +10,33 @@ const HALL_DIRECTIONS: Readonly<Record<string, 1 | -1>> = {
   ...{ ' ': 1, Enter: 1, ArrowRight: 1, ArrowDown: 1, PageDown: 1 },
   ...{ ArrowLeft: -1, ArrowUp: -1, PageUp: -1, Backspace: -1 },
 };
-const DIALOGS = 'dialog, [role=dialog], [role=menu]';
+const DIALOGS = 'dialog, [role=dialog], [role=menu], [data-own-keys]';
+/** Enter and Space also press the presenter's buttons, such as “Exit presentation”. */
+const ownersOf = (key: string): string =>
+  key === ' ' || key === 'Enter' ? `${DIALOGS}, #presenter` : DIALOGS;
 /** The controls that have their own use for the arrow keys and the digits. */
 const KEY_OWNERS = 'input, textarea, select, [role=group], [data-lesson-view]';
 
-function hallHandler(
-  key: string,
-  isOwned: boolean,
-  { store, lessons, questions }: Services,
-): Handler {
-  const direction = HALL_DIRECTIONS[key];
-  if (direction) return () => lessons.move(direction);
-  if (key === 'Escape') return () => store.getState().setPresenting(false);
+/** The digits choose an answer, and 0 is the tenth. */
+function digitHandler(key: string, { lessons, questions, practice }: Services): Handler {
   // A digit that chooses nothing must not leave the lesson for one of the workbench's views.
   const takesDigits = questions.guide.isGuiding() || lessons.progress() === 'asking';
-  if (takesDigits && !isOwned && /^[1-9]$/.test(key)) return () => lessons.choose(Number(key) - 1);
-  return undefined;
+  if (practice.current() ? !/^\d$/.test(key) : !(takesDigits && /^[1-9]$/.test(key)))
+    return undefined;
+  return () => lessons.choose((Number(key) || 10) - 1);
+}
+
+function hallHandler(key: string, { store, lessons }: Services): Handler {
+  const direction = HALL_DIRECTIONS[key];
+  if (direction) return () => lessons.move(direction);
+  return key === 'Escape' ? () => store.getState().setPresenting(false) : undefined;
+}
+
+function findHandler(key: string, isOwned: boolean, app: Services): Handler {
+  const { presenting } = app.store.getState();
+  const hasRemote = presenting || app.links.tours.state.getState() !== null;
+  if (/^\d$/.test(key)) return hasRemote && !isOwned ? digitHandler(key, app) : undefined;
+  return presenting ? hallHandler(key, app) : pageHandler(key, isOwned, app);
 }
 
 function pageHandler(
@@ -43,15 +54,16 @@ function pageHandler(
   return action ? () => guide.next(action) : undefined;
 }
 
-/** Steps through the open lesson by key. In presentation mode, digits also answer. */
+/** Steps through the open lesson by key. In presentation mode and in a tour, digits also answer. */
 export function listenForLessonKeys(app: Services): void {
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, target, repeat, shiftKey } = event;
     const { isLanding, course, presenting } = app.store.getState();
     const isWithin = (selector: string) => target instanceof Element && !!target.closest(selector);
-    if (!isLanding || course !== null || hasBrowserModifier(event) || isWithin(DIALOGS)) return;
+    if (!isLanding || course !== null || hasBrowserModifier(event) || isWithin(ownersOf(key)))
+      return;
     if (shiftKey && key.length > 1 && !presenting) return;
-    const handler = (presenting ? hallHandler : pageHandler)(key, isWithin(KEY_OWNERS), app);
+    const handler = findHandler(key, isWithin(KEY_OWNERS), app);
     if (!handler) return;
     // Prevent the browser and the app's other shortcuts from also handling the key.
     event.preventDefault();

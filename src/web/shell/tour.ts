@@ -1,27 +1,55 @@
-import { stepLesson } from '../../app/lessons/tour-steps.ts';
+import { lessonTakesForward, stepLesson } from '../../app/lessons/tour-steps.ts';
 import { setText } from '../../graphics/host/dom.ts';
 import type { PageServices } from '../kit/hooks/page.ts';
+import { createHomeworkRow } from '../tours/homework-row.ts';
+import { createExitButton, createPresenterBar } from '../tours/presenter-bar.ts';
 import { createTourLink, TourBar } from '../tours/tour-bar.ts';
 import { listenForTourKeys } from '../tours/tour-keys.ts';
 
-/** Shows the tour bar whenever a tour is open. */
+/** Shows the tour bar whenever a tour is open, and the presenter's bar for a lesson outside one. */
 export function followTours(page: PageServices): void {
   const { store, links, tourDraft } = page;
   listenForTourKeys(
     links.tours,
     () => (store.getState().presenting ? 'hall' : 'page'),
-    (direction) => stepLesson(links.tours, page.lessons, direction),
+    (direction) => stepLesson(page, direction),
   );
   addEventListener('storage', tourDraft.reload);
+  addEventListener('storage', links.homework.refresh);
+  followPresentation(page);
   const unsubscribe = links.tours.state.subscribe(() => {
     unsubscribe();
     mountTourBar(page);
   });
 }
 
+function exitPresentation({ store }: PageServices): void {
+  store.getState().setPresenting(false);
+  // The button that had the focus is gone.
+  document.querySelector<HTMLElement>('#tour, #stage')?.focus();
+}
+
+function followPresentation(page: PageServices): void {
+  const { store, links, lessons } = page;
+  const bar = createPresenterBar(
+    (direction) => void lessons.move(direction),
+    () => exitPresentation(page),
+  );
+  const render = (): void => {
+    const { presenting, isLanding } = store.getState();
+    const isShown = presenting && isLanding && !links.tours.state.getState();
+    if (isShown === bar.isConnected) return;
+    if (isShown) document.body.append(bar);
+    else bar.remove();
+    document.documentElement.toggleAttribute('data-hall', isShown);
+  };
+  for (const source of [store, links.tours.state]) source.subscribe(render);
+  render();
+}
+
 function mountTourBar(page: PageServices): void {
-  const { store, links, tourDraft, player, questions, landingPage } = page;
-  const { tours } = links;
+  const { store, links, tourDraft, player, questions, practice, landingPage } = page;
+  const { tours, homework } = links;
   const isOwnTour = (): boolean => {
     const state = tours.state.getState();
     return state !== null && tourDraft.equals(state.tour);
@@ -39,27 +67,39 @@ function mountTourBar(page: PageServices): void {
     if (course !== null) return false;
     return screen.kind === 'first' && !questions.question;
   };
+  const close = createTourLink('Leave tour', leave);
+  const exit = createExitButton(() => exitPresentation(page));
+  // Presentation mode hides a lesson's own buttons, so the bar's then act like a remote's.
+  const isPresenting = (): boolean => store.getState().presenting;
+  const hasLessonStep = (): boolean => isPresenting() && lessonTakesForward(page);
+  const showsAnswer = (): boolean => homework.problemOnScreen() !== undefined;
   const bar = new TourBar({
     tours,
     player,
-    links: [edit, createTourLink('Leave tour', leave)],
+    links: [edit, close, exit],
+    footer: createHomeworkRow(homework, tours, () => store.getState().openShareDialog('answers')),
     showsSmallPlayer,
+    showsAnswer,
+    hasLessonStep,
+    stepLesson: (direction) => isPresenting() && stepLesson(page, direction),
     setControlsHidden: (isHidden) => landingPage().setControlsHidden(isHidden),
   });
   const render = (): void => {
     setText(edit, isOwnTour() ? 'Edit tour' : 'Edit a copy');
-    bar.root.toggleAttribute('data-presenting', store.getState().presenting);
+    edit.hidden = isPresenting();
+    exit.hidden = !isPresenting();
+    bar.root.toggleAttribute('data-presenting', isPresenting());
     document.documentElement.toggleAttribute('data-touring', tours.state.getState() !== null);
     bar.render();
   };
   let rendered = '';
   // Rendering measures the bar, which is too slow for every change of the store.
   const renderIfChanged = (): void => {
-    const inputs = `${showsSmallPlayer()} ${store.getState().presenting}`;
+    const inputs = [showsSmallPlayer(), isPresenting(), hasLessonStep(), showsAnswer()].join();
     if (inputs !== rendered) render();
     rendered = inputs;
   };
-  for (const source of [store, questions]) source.subscribe(renderIfChanged);
-  for (const source of [tours.state, tourDraft.state]) source.subscribe(render);
+  for (const source of [store, questions, practice]) source.subscribe(renderIfChanged);
+  for (const source of [tours.state, tourDraft.state, homework.state]) source.subscribe(render);
   renderIfChanged();
 }

@@ -15,8 +15,9 @@ import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import shared from '../landing/landing.module.css';
 import styles from './tour-bar.module.css';
 
-/** A longer caption is set in smaller type. */
+/** A longer caption is set in smaller type, so that it covers about the same area. */
 const SHORT_CAPTION_LENGTH = 110;
+const MIN_CAPTION_SCALE = 0.55;
 /** With more moments than this, their marks would be too close to tell apart. */
 const MAX_MARKS = 12;
 
@@ -39,6 +40,14 @@ interface TourBarHost {
   /** True if the small player is on screen. The bar then stands in for its controls. */
   showsSmallPlayer(): boolean;
   setControlsHidden(isHidden: boolean): void;
+  /** A further row, below the controls. */
+  readonly footer?: HTMLElement;
+  /** True if the reader has only answered the moment's problem, and so has not left the moment. */
+  showsAnswer?(): boolean;
+  /** True if the Next button takes a step in the moment's lesson. */
+  hasLessonStep?(): boolean;
+  /** Returns true if the moment's lesson has taken a step in place of the tour. */
+  stepLesson?(direction: 1 | -1): boolean;
 }
 
 export class TourBar {
@@ -76,6 +85,7 @@ export class TourBar {
       createElement('div', styles['progress'], this.#marks, this.#count, this.#clock),
       createElement('div', styles['explore'], this.#explore),
       createElement('div', styles['links'], ...host.links),
+      host.footer ?? '',
       this.#announcement,
     );
     // Resizing the screen from within the observer's callback would be reported as a loop.
@@ -84,7 +94,9 @@ export class TourBar {
     host.player.subscribe(() => this.#replacesControls && this.#renderPlayback());
   }
 
-  #step = (direction: 1 | -1): void => this.#host.tours.step(direction);
+  #step(direction: 1 | -1): void {
+    if (!this.#host.stepLesson?.(direction)) this.#host.tours.step(direction);
+  }
 
   #togglePlayback(): void {
     const { player } = this.#host;
@@ -92,7 +104,8 @@ export class TourBar {
     else player.play();
   }
 
-  #hasLeft = (): boolean => this.#wantsControls || this.#rendered?.phase === 'exploring';
+  #hasLeft = (): boolean =>
+    this.#wantsControls || (this.#rendered?.phase === 'exploring' && !this.#host.showsAnswer?.());
 
   #toggleExploring(): void {
     const returns = this.#hasLeft();
@@ -102,10 +115,11 @@ export class TourBar {
   }
 
   #reserveSpace(): void {
-    document.documentElement.style.setProperty('--tour-height', `${this.root.offsetHeight}px`);
+    const height = this.root.isConnected ? `${this.root.offsetHeight}px` : null;
+    document.documentElement.style.setProperty('--tour-height', height);
   }
 
-  /** Call this when `showsSmallPlayer` changes. The bar follows the tour by itself. */
+  /** Call this when one of the host's answers changes. The bar follows the tour by itself. */
   readonly render = (): void => {
     const state = this.#host.tours.state.getState();
     const before = this.#rendered;
@@ -130,26 +144,34 @@ export class TourBar {
     this.#explore.hidden = !replacesControls && !this.#hasLeft();
     setText(this.#explore, this.#hasLeft() ? 'Return to the tour' : 'Explore from here');
     if (focused?.matches('[hidden]')) this.#next.focus();
+    this.#renderNext();
     this.#renderPlayback();
+  }
+
+  #renderNext(): void {
+    const { tour, index = 0 } = this.#rendered ?? {};
+    const hasStep = this.#host.hasLessonStep?.() ?? false;
+    const isEnd = !hasStep && !tour?.moments[index + 1];
+    const label = hasStep ? 'Forward' : 'Next moment';
+    this.#next.ariaDisabled = `${isEnd}`;
+    if (isEnd) setText(this.#next, 'End of tour');
+    else setText(this.#next, label, [label, createIcon('next')]);
   }
 
   #renderMoment({ tour: { title, moments }, index }: TourState): void {
     this.#wantsControls = false;
     const caption = moments[index]?.caption.trim() ?? '';
     const count = `Moment ${index + 1} of ${moments.length}`;
-    const isLast = index === moments.length - 1;
     setText(this.#title, title);
     setText(this.#author, `The tour’s author ${caption ? 'writes:' : 'chose this moment.'}`);
     setText(this.#caption, caption);
     this.#caption.hidden = caption === '';
-    this.#caption.toggleAttribute('data-long', caption.length > SHORT_CAPTION_LENGTH);
+    const scale = Math.max(MIN_CAPTION_SCALE, Math.sqrt(SHORT_CAPTION_LENGTH / caption.length));
+    this.#caption.style.setProperty('--caption-scale', `${Math.min(1, scale)}`);
     this.#caption.scrollTop = 0;
     setText(this.#count, count);
     setText(this.#announcement, caption ? `${count}. The author writes: ${caption}` : count);
     this.#previous.ariaDisabled = `${index === 0}`;
-    this.#next.ariaDisabled = `${isLast}`;
-    if (isLast) setText(this.#next, 'End of tour');
-    else setText(this.#next, 'Next moment', ['Next moment', createIcon('next')]);
     this.#renderMarks(index, moments.length);
   }
 

@@ -1,7 +1,7 @@
 import { createActor } from 'xstate';
 import type { LessonName } from '../../../lessons/questions/names.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
-import type { UiSlice } from '../ui-state.ts';
+import { DEFAULT_VIEW_ZOOM, type UiSlice } from '../ui-state.ts';
 import type { ViewTab } from '../views.ts';
 import {
   type NavigationEvent,
@@ -65,7 +65,8 @@ export function navigationSlice(
     const { screen, tab, selection } = get();
     const next = mirror(actor.getSnapshot(), screen);
     const selectionBeforeLab = next.tab === 'lab' ? selection : null;
-    set({ ...next, course: null, ...(next.tab !== tab && { selectionBeforeLab }) });
+    const viewZoom = next.screen === screen ? get().viewZoom : DEFAULT_VIEW_ZOOM;
+    set({ ...next, course: null, viewZoom, ...(next.tab !== tab && { selectionBeforeLab }) });
   };
   const cancelLoad = (): void => actor.send({ type: 'CANCEL_LOAD' });
   const setCourse = (course: string | null): void => {

@@ -1,7 +1,10 @@
 import { ArrowDown, ArrowUp, Play, Replace, X } from 'lucide-react';
 import { useId, useMemo } from 'react';
+import { randomSeed, seedNumber } from '../../../app/practice/seed.ts';
+import { parseProblemLink, problemLink } from '../../../app/tours/homework-problems.ts';
 import type { DraftMoment } from '../../../app/tours/tour-draft.ts';
 import { hexagonLogoPaths } from '../../../graphics/scene/drawing/hexagon.ts';
+import { defaultTask, tasksOf } from '../../../lessons/practice/tasks.ts';
 import { countCharacters, MAX_CAPTION_CHARACTERS } from '../../../scenario/tours/tour.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
@@ -63,12 +66,36 @@ export function MomentRow({ moment, number, isLast, ...actions }: MomentRowProps
         />
         <IconButton label={`Remove ${name}`} icon={X} onClick={actions.onRemove} />
       </div>
+      <PersonalProblemChoice moment={moment} />
       {isTooLong ? (
         <div id={problemId} className={styles['problem']}>
           {length} of {MAX_CAPTION_CHARACTERS} characters. Shorten it to share the tour.
         </div>
       ) : null}
     </li>
+  );
+}
+
+/** Removes a problem's seed, so that each student enters their own. The task stays the same for all. */
+function PersonalProblemChoice({ moment: { id, link } }: { readonly moment: DraftMoment }) {
+  const { tourDraft } = usePage();
+  const problem = parseProblemLink(link);
+  if (!problem) return null;
+  const { name, address } = problem;
+  const { seed, task } = address;
+  const toggle = (): void => {
+    const isImplied = seed !== null && tasksOf(name).length > 0;
+    const changed = {
+      seed: seed === null ? randomSeed() : null,
+      task: task ?? (isImplied ? defaultTask(seedNumber(seed)) : null),
+    };
+    tourDraft.replaceMoment(id, { link: problemLink(name, { ...address, ...changed }) });
+  };
+  return (
+    <label className={styles['personal']}>
+      <input type="checkbox" checked={seed === null} onChange={toggle} />
+      Each student gets their own problem
+    </label>
   );
 }
 

@@ -1,4 +1,4 @@
-/** Chooses what the Share panel links to: this moment, the tour that is open, or the user's draft. */
+/** Chooses what the Share panel links to: this moment, the open tour, the answers to it, or the user's draft. */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { toTour } from '../../../app/tours/tour-draft.ts';
@@ -13,7 +13,12 @@ import { downloadText, exportFileName } from '../export/download.ts';
 import { captureMoment } from './moments.ts';
 import styles from './tour.module.css';
 
-const LABELS = { moment: 'This moment', open: 'This tour', draft: 'Your tour' } as const;
+const LABELS = {
+  moment: 'This moment',
+  answers: 'My answers',
+  open: 'This tour',
+  draft: 'Your tour',
+} as const;
 type Subject = keyof typeof LABELS;
 
 const TOO_LONG_MESSAGE =
@@ -37,26 +42,35 @@ export function downloadTour(tour: Tour): void {
   downloadText(name, serializeTourFile(toTour(tour)), 'application/json');
 }
 
-export function useShareSubject() {
+/** Only a link can hold answers, so the other tabs do not offer them. */
+export function useShareSubject(offersAnswers: boolean) {
   const page = usePage();
   const { tourDraft, links, store } = page;
   const open = useStore(links.tours.state);
   const draft = useStore(tourDraft.state, (state) => state.draft);
+  const homework = useStore(links.homework.state);
+  const hasAnswers = !homework?.isSubmission && homework?.problems.some(({ answer }) => answer);
   const tours = {
     moment: undefined,
+    answers: offersAnswers && hasAnswers ? open?.tour : undefined,
     open: open && !tourDraft.equals(open.tour) ? open.tour : undefined,
     draft: draft.moments.length > 0 ? draft : undefined,
   };
+  const openSubject = tours.open ? 'open' : 'draft';
   const [chosen, choose] = useState((): Subject => {
-    if (open && open.phase !== 'exploring') return tours.open ? 'open' : 'draft';
+    const { shareTab } = store.getState();
+    const showsTour = open && (open.phase !== 'exploring' || links.homework.problemOnScreen());
+    if (shareTab === 'answers' || (showsTour && tours.answers && shareTab === 'link'))
+      return 'answers';
+    if (showsTour) return openSubject;
     // An old draft must not take the place of the link that the user came for.
     const isEditing = draft.moments.at(-1)?.link === captureMoment(page).link;
-    return isEditing || store.getState().shareTab === 'tour' ? 'draft' : 'moment';
+    return isEditing || shareTab === 'tour' ? 'draft' : 'moment';
   });
   useEffect(() => tourDraft.state.subscribe(() => choose('draft')), [tourDraft]);
   const tour = tours[chosen];
   const shared = useMemo(() => tour && { tour, link: createTourLink(tour) }, [tour]);
-  const offered = (['open', 'draft'] as const).filter((each) => tours[each]);
+  const offered = (['answers', 'open', 'draft'] as const).filter((each) => tours[each]);
   const selected: Subject = tours[chosen] ? chosen : 'moment';
   return { shared, othersTour: tours.open, offered, selected, choose };
 }

@@ -26,6 +26,8 @@ import { scrollColumnsAfter } from './log-zoom.ts';
 import { LOG_HISTORY, useLogHistory } from './use-log-history.ts';
 
 const ZOOM_FACTOR = 1.25;
+/** Wider than the columns of any chapter. */
+const MAX_LINKED_COLUMN_PX = 4 * MAX_COLUMN_PX;
 const PAGE_COLUMNS = 10;
 const KEYBOARD_HINT = 'Arrow keys move between records, Enter selects one, and + and − zoom.';
 
@@ -42,6 +44,18 @@ const LogView = () => (
 
 export const components = { Picture: LogView, Table: LogTable };
 
+/** The store holds the column width and the scroll position, so that a link keeps them. */
+function useLogZoom() {
+  const { setViewZoom } = usePage().store.getState();
+  const { scale, x } = useAppState((state) => state.viewZoom);
+  return {
+    columnPx: scale === null ? null : clamp(scale, MIN_COLUMN_PX, MAX_LINKED_COLUMN_PX),
+    scrollBack: x ?? 0,
+    setColumnPx: (px: number | null) => setViewZoom({ scale: px }),
+    setScrollBack: (columns: number) => setViewZoom({ x: columns || null }),
+  };
+}
+
 /**
  * Draws the redo records that each segment holds. Follows the newest record until the user scrolls
  * back.
@@ -52,10 +66,9 @@ function LogGrid() {
   const group = useAppState((state) => state.focusGroup);
   const selected = useAppState((state) => recordLsnOf(state.selection));
   const hovered = useAppState((state) => recordLsnOf(state.hover));
-  const [columnPx, setColumnPx] = useState<number | null>(null);
+  const { columnPx, setColumnPx, scrollBack, setScrollBack } = useLogZoom();
   const numbersRecords = useAppState((state) => state.screen.kind === 'chapter');
   const renderedColumnPx = useRef(0);
-  const [scrollBack, setScrollBack] = useState(0);
   const [cursor, setCursor] = useState<LogCursor | null>(null);
   const [readout, setReadout] = useState<string | null>(null);
 

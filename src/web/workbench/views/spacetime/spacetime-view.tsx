@@ -138,7 +138,8 @@ function MessageDiagram() {
  */
 function useDiagramNavigation() {
   const { player, store } = usePage();
-  const [endUs, setEndUs] = useState<number | null>(null);
+  const endUs = useAppState((state) => state.viewZoom.x);
+  const setEndUs = (x: number | null): void => store.getState().setViewZoom({ x });
   const [lastReadout, setLastReadout] = useState<SpacetimeReadout | null>(null);
   // The readout is valid only at the event where it was set. It is also cleared when the focused
   // group changes.
@@ -187,7 +188,11 @@ function useDiagramNavigation() {
  * `renderedScale` is the scale actually in use.
  */
 function useTimeScale(onFit: () => void) {
-  const [pxPerMs, setPxPerMs] = useState<number | null>(null);
+  const { setViewZoom } = usePage().store.getState();
+  const pxPerMs = useAppState(({ viewZoom: { scale } }) =>
+    scale === null ? null : clamp(scale, MIN_PX_PER_MS, MAX_PX_PER_MS),
+  );
+  const setPxPerMs = (scale: number | null): void => setViewZoom({ scale });
   const renderedScale = useRef(0);
   const zoomBy = (factor: number): number => {
     const scale = clamp(renderedScale.current * factor, MIN_PX_PER_MS, MAX_PX_PER_MS);

@@ -1,0 +1,43 @@
+import { isPracticeName, type PracticeName, questionFragment } from '../../lessons/questions/names.ts';
+import type { Tour } from '../../scenario/tours/tour.ts';
+import { BLANK_ADDRESS, formatPracticeAddress, type PracticeAddress, parsePracticeAddress } from '../practice/practice-address.ts';
+import { repeatSeed, type Seed } from '../practice/seed.ts';
+
+/** A moment of a tour that poses a practice problem. */
+export interface HomeworkProblem {
+  readonly index: number;
+  readonly name: PracticeName;
+  readonly address: PracticeAddress;
+  /** The problem's link, with its seed. */
+  readonly link: string;
+  /** True if the moment's link has no seed, so that the student's applies. */
+  readonly isPersonal: boolean;
+}
+
+/** Returns the link of a problem as it is posed. */
+export const problemLink = (name: PracticeName, { seed, task }: PracticeAddress): string =>
+  questionFragment(name) + encodeURI(formatPracticeAddress({ ...BLANK_ADDRESS, seed, task }));
+
+/** Returns the problem that a moment's link poses. A link to an answer or to a solution poses none. */
+export function parseProblemLink(link: string): Pick<HomeworkProblem, 'name' | 'address'> | null {
+  const [, name] = /^#q=([^&]*)/.exec(link) ?? [];
+  if (!isPracticeName(name)) return null;
+  const parsed = parsePracticeAddress(name, link);
+  const isPosed = parsed.ok && parsed.value.answer === null && parsed.value.step === 0;
+  return isPosed ? { name, address: parsed.value } : null;
+}
+
+/** Lists a tour's problems for one student. Personal problems of the same kind all differ. */
+export function listProblems({ moments }: Tour, studentSeed: Seed): readonly HomeworkProblem[] {
+  const problems: HomeworkProblem[] = [];
+  for (const [index, moment] of moments.entries()) {
+    const posed = parseProblemLink(moment.link);
+    if (!posed) continue;
+    const { name, address: linked } = posed;
+    const earlier = problems.filter((each) => each.isPersonal && each.name === name);
+    const address = { ...linked, seed: linked.seed ?? repeatSeed(studentSeed, earlier.length + 1) };
+    const link = problemLink(name, address);
+    problems.push({ index, name, address, link, isPersonal: linked.seed === null });
+  }
+  return problems;
+}

@@ -1,0 +1,33 @@
+import { Presentation } from 'lucide-react';
+import { toTour } from '../../app/tours/tour-draft.ts';
+import { Button } from '../kit/button.tsx';
+import { useAppState, usePage } from '../kit/hooks/page.ts';
+import styles from './share.module.css';
+import type { SharedTour } from './tour/share-subject.tsx';
+
+/** Starts presentation mode for the shared tour, or else for the lesson on screen. */
+export function PresentButton({ shared }: { readonly shared: SharedTour | undefined }) {
+  const { links, store, tourDraft } = usePage();
+  const showsLesson = useAppState((state) => state.isLanding);
+  const open = links.tours.state.getState()?.tour;
+  if (!shared && !showsLesson && !open) return null;
+  const present = (): void => {
+    const { openDialog, setPresenting, toast } = store.getState();
+    // A tour that is already open continues from its current moment.
+    const isOpen = !shared || (open && (shared.tour === open || tourDraft.equals(open)));
+    const opened = isOpen ? null : links.openTour(toTour(shared.tour));
+    if (opened?.ok === false) return void toast(opened.problem, { tone: 'problem' });
+    openDialog(null);
+    setPresenting(true);
+  };
+  return (
+    <Button
+      className={styles['present']}
+      icon={Presentation}
+      title="Large text, and keys for a remote"
+      onClick={present}
+    >
+      Present
+    </Button>
+  );
+}

@@ -1,6 +1,15 @@
-import { isPracticeName, type PracticeName, questionFragment } from '../../lessons/questions/names.ts';
+import {
+  isPracticeName,
+  type PracticeName,
+  questionFragment,
+} from '../../lessons/questions/names.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';
-import { BLANK_ADDRESS, formatPracticeAddress, type PracticeAddress, parsePracticeAddress } from '../practice/practice-address.ts';
+import {
+  BLANK_ADDRESS,
+  formatPracticeAddress,
+  type PracticeAddress,
+  parsePracticeAddress,
+} from '../practice/practice-address.ts';
 import { repeatSeed, type Seed } from '../practice/seed.ts';
 
 /** A moment of a tour that poses a practice problem. */

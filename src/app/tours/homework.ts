@@ -11,12 +11,7 @@ import { randomSeed, type Seed } from '../practice/seed.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
 import type { KeyValueStorage } from '../store/storage.ts';
 import { type AnswerSheet, answerSheetSchema } from './answer-sheet.ts';
-import {
-  type HomeworkProblem,
-  listProblems,
- 
-  problemLink,
-} from './homework-problems.ts';
+import { type HomeworkProblem, listProblems, problemLink } from './homework-problems.ts';
 import { type Edit, StoredValue } from './stored-value.ts';
 import type { TourPlace, TourPlayer } from './tour-player.ts';
 

@@ -46,6 +46,7 @@ export function Caption({ content, topY }: ContentProps & { readonly topY: numbe
         <h2
           id="headline"
           className={styles['headline']}
+          style={{ '--headline-length': headline.length }}
           tabIndex={-1}
           aria-live="polite"
           aria-atomic

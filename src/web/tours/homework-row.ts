@@ -46,7 +46,8 @@ export function createHomeworkRow(homework: Homework, tours: TourPlayer, onShare
   );
   const render = (): void => {
     const status = homework.state.getState();
-    root.hidden = !status?.current && !status?.isSubmission && !status?.problems.some(({ answer }) => answer);
+    root.hidden =
+      !status?.current && !status?.isSubmission && !status?.problems.some(({ answer }) => answer);
     if (!status) return;
     const { isSubmission, sheet, problems, current } = status;
     setText(summary, summaryOf(status));

@@ -44,7 +44,7 @@ test('the transcript lists all chapters, and a chapter link opens its first step
   const contents = page.getByRole('navigation', { name: 'Contents' });
   for (const { title } of CHAPTERS)
     await expect(contents.getByRole('link', { name: title, exact: true }).first()).toBeVisible();
-  await page.getByRole('link', { name: 'Run chapter 5 yourself' }).click();
+  await page.getByRole('link', { name: 'Run “When a write commits” yourself' }).click();
   const story = page.getByRole('complementary', { name: 'Story' });
   await expect(
     story.getByRole('article', { name: 'When a write commits: Count the acks' }),

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { chapterNumberOf } from './chapters/chapter-number.ts';
 import { CHAPTERS } from './chapters/chapters.ts';
 import { chaptersWithPuzzles, describeStoryLength, PUZZLES_CHAPTER } from './contents.ts';
 import { PUZZLES } from './puzzles/puzzles.ts';
 
 describe('the table of contents', () => {
-  it('numbers the chapters consecutively, with the puzzles as chapter 15', () => {
+  it('lists every chapter in the order of the course, and then the puzzles', () => {
     const order = chaptersWithPuzzles(CHAPTERS);
-    expect(order.map(chapterNumberOf)).toEqual(Array.from({ length: 20 }, (_, i) => i));
-    expect(order[15]).toBe(PUZZLES_CHAPTER);
+    expect(new Set(order)).toEqual(new Set([...CHAPTERS, PUZZLES_CHAPTER]));
+    expect(order.slice(0, 3).map(({ id }) => id)).toEqual(['s00', 's05', 's02']);
+    expect(order.at(-1)).toBe(PUZZLES_CHAPTER);
   });
 
   it('states the number of chapters, minutes and puzzles', () => {

@@ -1,15 +1,12 @@
 /**
- * The table of contents of the lessons.
- *
- * The story is a guided tour of Aurora, made of `chapters/`. Each chapter is a list of `steps/`
- * that act on a simulated run and finish when one of the `conditions/` holds. The `puzzles/` are
- * listed as chapter 15. The appendixes come from `articles/` (misconceptions), `papers/` and
- * `glossary/`.
+ * The table of contents of the transcript: the `chapters/` in the order of the course, the
+ * `puzzles/`, and the appendixes from `articles/` (misconceptions), `papers/` and `glossary/`.
  */
 import { formatCount } from '../text/format.ts';
 import { MISCONCEPTIONS } from './articles/misconceptions.ts';
-import { chapterNumberOf, PUZZLES_CHAPTER_ID } from './chapters/chapter-number.ts';
 import { PUZZLES } from './puzzles/puzzles.ts';
+import { PUZZLES_CHAPTER_ID } from './questions/names.ts';
+import { QUESTIONS } from './questions/table.ts';
 import type { Chapter } from './steps/step.ts';
 
 /** The entry for the puzzles, which are listed in the table of contents like a chapter. */
@@ -19,11 +16,15 @@ export const PUZZLES_CHAPTER = {
   question: 'Can you break the cluster, or fix it, on your own?',
 } as const;
 
-/** Returns the chapters and the puzzles entry, sorted by chapter number. */
+/** Returns the chapters in the order of the course, and then the puzzles entry. */
 export const chaptersWithPuzzles = (
   chapters: readonly Chapter[],
-): readonly (Chapter | typeof PUZZLES_CHAPTER)[] =>
-  [...chapters, PUZZLES_CHAPTER].toSorted((a, b) => chapterNumberOf(a) - chapterNumberOf(b));
+): readonly (Chapter | typeof PUZZLES_CHAPTER)[] => [
+  ...QUESTIONS.flatMap((row) => row.chapters).flatMap((id) =>
+    chapters.filter((chapter) => chapter.id === id),
+  ),
+  PUZZLES_CHAPTER,
+];
 
 /**
  * Returns a phrase that gives the number of chapters, their total duration and the number of

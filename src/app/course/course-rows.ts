@@ -15,6 +15,7 @@ import {
 } from '../../lessons/questions/names.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { QUESTIONS, type QuestionRow } from '../../lessons/questions/table.ts';
+import { formerStepNames } from '../../lessons/steps/removed-steps.ts';
 import type { Chapter } from '../../lessons/steps/step.ts';
 import { formatStepRef, parseStepRef } from '../../lessons/steps/step-ref.ts';
 import type { AppState } from '../store/app-store.ts';
@@ -86,7 +87,8 @@ function practiceLesson(app: CourseDeps, name: PracticeName, question: QuestionN
 function chapterLesson(app: CourseDeps, { id, title, steps }: Chapter): CourseLink {
   const { done, last } = app.store.getState().settings.story;
   // Only the last step counts, so a chapter stays finished if a release adds a step to it.
-  const isFinished = done.includes(formatStepRef({ chapter: id, step: steps.at(-1)?.id ?? '' }));
+  const end = formatStepRef({ chapter: id, step: steps.at(-1)?.id ?? '' });
+  const isFinished = [end, ...formerStepNames(end)].some((name) => done.includes(name));
   const open = () => {
     const { screen, closeCourse } = app.store.getState();
     if (screen.kind === 'chapter' && parseStepRef(screen.lesson)?.chapter === id)

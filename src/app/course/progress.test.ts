@@ -46,6 +46,13 @@ it.each([
   expect(app.store.getState().lesson).toBe('s11.undo');
 });
 
+it('counts a chapter as finished by a last step that has since been removed', async () => {
+  const { app } = await createTestApp({ address: new MemoryTab('#q=course') });
+  const zone = QUESTIONS.find(({ name }) => name === 'zone')!;
+  app.store.getState().markStepDone('s09.read');
+  expect(courseRow(app, zone).chapters).toMatchObject([{ isFinished: true }]);
+});
+
 it('still has a place for every step that a release could store', async () => {
   const lessons = await Promise.all(ALL_STEPS.map((name) => loadQuestion(name as StepName)));
   const lost = ALL_STEPS.filter((_, i) => !lessons[i]);

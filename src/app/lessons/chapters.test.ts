@@ -53,7 +53,7 @@ it('pauses at the same position with and without animation', async () => {
   expect(played.app.player.hash()).toBe(skipped.app.player.hash());
 });
 
-it.each(['s04.receive', 's05.count', 's13.mixed'])(
+it.each(['s04.receive', 's05.count', 's09.two-each'])(
   'keeps the outcome and the verdict of %s in a link, and after the next step and back',
   async (name) => {
     const reader = await openLesson(`#ch=${name}`);
@@ -70,6 +70,14 @@ it.each(['s04.receive', 's05.count', 's13.mixed'])(
     expect(shown()).toEqual(outcome);
   },
 );
+
+it.each([
+  ['s16.evict', true],
+  ['s16.turned', false],
+])('warns that %s is not how Aurora behaves: %s', async (name, isWarned) => {
+  const { app } = await openLesson(`#ch=${name}`);
+  expect(app.questions.question?.chapter?.warning !== undefined).toBe(isWarned);
+});
 
 it('judges a prediction, and explains the choice', async () => {
   const reader = await openLesson('#ch=s04');

@@ -50,11 +50,9 @@ describe('the consistency points in the write quorum chapter', () => {
 describe('page placement in the volume growth chapter', () => {
   const simulatedSteps = simulateChapter(VOLUME_GROWTH_CHAPTER);
 
-  /**
-   * Returns, for each protection group, the databases that have pages in it at the end of a step.
-   */
-  function databasesAfter(id: string): readonly (readonly string[])[] {
-    const { end, view } = stepOf(simulatedSteps, id);
+  /** Returns the databases that have pages in each protection group, before or after adding one. */
+  function databasesAt(moment: 'start' | 'end'): readonly (readonly string[])[] {
+    const { view, [moment]: end } = stepOf(simulatedSteps, 'another');
     const { config } = end.run.scenario;
     const timeline = createTimeline(end.run);
     const ownershipEvents: AuroraEvent[] = [];
@@ -74,14 +72,14 @@ describe('page placement in the volume growth chapter', () => {
   }
 
   it('puts pages of both databases in both groups', () => {
-    expect(databasesAfter('mixed')).toEqual([
+    expect(databasesAt('start')).toEqual([
       ['shop', 'blog'],
       ['shop', 'blog'],
     ]);
   });
 
   it("puts the third database's pages in groups shared with other databases", () => {
-    const after = databasesAfter('another');
+    const after = databasesAt('end');
     const withBank = after.filter((databases) => databases.includes('bank'));
     expect(withBank.length).toBeGreaterThan(0);
     for (const databases of withBank) expect(databases.length).toBeGreaterThan(1);

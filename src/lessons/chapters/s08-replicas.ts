@@ -25,86 +25,67 @@ export const REPLICAS_CHAPTER: Chapter = {
   opening: openingAfterActs(
     idleClusterOpening({ ...NO_FAILURE_DETECTION, cachePages: 16 }),
     [insertOrder(7, 'tea')],
-    0.5,
+    1.032,
   ),
   corrections: ['7', '9', '10', '16'],
   steps: [
     {
-      id: 'write',
-      title: 'The redo stream',
-      intro: {
-        headline: 'R1 and R2 are [[read replicas|replica]].',
-        detail: 'They read the same storage [[volume]] as the [[writer]], but never write to it.',
-        more: 'A row’s [[redo records|redo record]] are in flight. Watch where they go besides storage.',
-      },
-      view: 'cluster',
-      focus: ['instance:R1', 'instance:R2'],
-      action: { label: 'Run the simulation' },
-      until: { noted: COMMIT_RETURNED },
-      outcome: {
-        headline:
-          'The writer also sent the records to both replicas, as a [[redo stream|log stream]].',
-        detail:
-          'A common misconception is that replicas need no log, because storage applies the changes for them.',
-        more: 'They need it to keep their cached pages current. Commits never wait for this stream (SIGMOD 2017, §4.2.4).',
-      },
-      claims: [{ not: { noted: { type: 'replica-applied' } } }],
-      presenterNotes: 'The writer sends two kinds of messages. Ask which kind a commit waits for.',
-    },
-    {
       id: 'at-once',
       title: 'Read it immediately',
       intro: {
-        headline:
-          'At the moment the commit returns, a second client reads the same row from replica R1.',
-        detail: '',
+        headline: 'The writer has committed order 7.',
+        detail:
+          'It also sent the redo records to both [[read replicas|replica]], in its [[redo stream|log stream]]. At this instant, another client queries R1.',
+        more: 'Replicas read the same [[volume]] as the [[writer]], but never write to it. Commits never wait for the redo stream (SIGMOD 2017, §4.2.4).',
       },
       view: 'cluster',
-      focus: ['instance:R1'],
+      focus: ['instance:R1', 'group:1'],
+      picture: { show: ['replica wires'] },
       prediction: {
-        question: 'What does R1 return?',
+        question: 'What does R1 return for order 7?',
         choices: [
           {
-            text: 'The new row, because the volume is shared',
+            text: 'The new row: the volume is shared',
             feedback:
-              'The volume is shared, but a replica may show only changes that it knows are durable, and that notice is still in flight.',
+              'The volume is shared, but a replica shows only changes that it knows are durable. That notice was still in flight.',
           },
           {
             text: 'No row yet',
             correct: true,
             feedback:
-              'R1 has the redo records. It will show the row a moment later, when it learns that they are durable and committed.',
+              'R1 had the redo records, but had not yet learned that they were durable and committed.',
           },
           {
             text: 'Nothing until it has caught up',
             feedback:
-              'A read on a replica never waits for the writer. The replica answers from its own, slightly older, view of the volume.',
+              'A read on a replica never waits for the writer. The replica answers from its own, slightly older, snapshot.',
           },
         ],
       },
       action: { label: 'Read order 7 from R1', acts: [readOneOrder(7, 'R1')] },
       until: { all: [{ noted: R1_REPLIED }, { check: 'caught-up', instance: 'R1' }] },
       outcome: {
-        headline:
-          'Rows found: {rows}. R1 answers from its [[read view|read point]], a consistent snapshot from slightly in the past.',
+        headline: 'R1 found {rows} rows: its snapshot predated the commit.',
         detail:
-          'A common misconception is that a committed write is immediately visible on replicas.',
-        more: 'Two notices must reach them first: that the records are durable, and that the transaction committed (SIGMOD 2018, §3.4).',
+          'A replica shows a row only after two notices arrive from the writer: the records are durable, and the transaction has committed.',
+        more: 'A replica answers from its [[read view|read point]], a consistent snapshot from slightly in the past. So a committed write is not immediately visible there (SIGMOD 2018, §3.4). An application that must see its own writes should read from the writer.',
       },
       placeholders: { rows: { of: R1_REPLIED, field: 'rows', as: 'number' } },
       claims: [{ noted: { ...R1_REPLIED, rows: 0 } }],
-      presenterNotes: 'An application that must see its own writes should read from the writer.',
+      presenterNotes:
+        'The writer sends redo to storage and to the replicas. Ask which of the two a commit waits for.',
     },
     {
       id: 'lag',
       title: 'Measure the lag',
       intro: {
-        headline: 'R1 can now see the first row.',
-        detail: 'Write another one.',
-        more: 'How long after the writer will R1 show it? That delay is the [[replica lag]].',
+        headline: 'The notices have arrived, so R1 now shows order 7.',
+        detail:
+          'How long after the writer will R1 show the next row? That delay is the [[replica lag]].',
       },
-      view: 'metrics',
-      focus: ['instance:R1'],
+      view: 'cluster',
+      focus: ['instance:R1', 'group:1'],
+      picture: { opened: { id: 'R1' } },
       action: { label: 'Write another row', acts: [insertOrder(8, 'pot')] },
       until: {
         all: [
@@ -114,9 +95,10 @@ export const REPLICAS_CHAPTER: Chapter = {
         ],
       },
       outcome: {
-        headline: `R1 showed the new row {lag} after the writer learned that it was durable.`,
-        detail: `Aurora is sometimes said to have “no replication lag”. The lag is small, but not zero: the paper measured ${PUBLISHED_REPLICA_LAG_TEXT} in a benchmark, and reports that it is typically 20 ms or less (SIGMOD 2017, Table 4 and §4.2.4).`,
-        more: `A slow replica lags more, but does not delay commits.`,
+        headline: 'R1 showed order 8 after a lag of {lag}.',
+        detail:
+          'It applied the redo records to its own cached pages. The lag is small, but never zero.',
+        more: `The lag is counted from when the writer learned that the row was durable. The paper measured ${PUBLISHED_REPLICA_LAG_TEXT} in a benchmark, and reports that it is typically 20 ms or less (SIGMOD 2017, Table 4 and §4.2.4). A slow replica lags more, but does not delay commits.`,
       },
       placeholders: { lag: { of: R1_READ_VIEW, field: 'lagUs', as: 'duration' } },
       claims: [
@@ -130,27 +112,24 @@ export const REPLICAS_CHAPTER: Chapter = {
       id: 'private',
       title: 'A page that is not cached',
       intro: {
-        headline: 'Order 2000 is on a page that is not in any instance’s [[buffer cache]].',
-        detail: 'Update it on the writer.',
-        more: 'As always, the redo stream goes to both replicas. What does a replica do with a redo record for a page that it has not cached?',
+        headline: 'R1 has not cached the page that holds order 2000.',
+        detail:
+          'Its [[buffer cache]] has room for only a few pages. What does it do with a redo record for any other page?',
       },
       view: 'cluster',
       focus: ['instance:W', 'instance:R1', 'group:1'],
+      picture: { opened: { id: 'R1' } },
       action: { label: 'Update order 2000', acts: [updateOrder(2000, 'pot')] },
       until: {
         all: [{ noted: R1_RECORD_SKIPPED }, { noted: { type: 'commit-noticed', replica: 'R1' } }],
       },
       outcome: {
-        headline:
-          'R1 applied {applied} records to pages in its cache, and skipped {skipped}. A common misconception is that the writer and replicas share one buffer cache.',
+        headline: 'R1 skips the record for page {page}, which it lacks.',
         detail:
-          'They share the volume, but each cache is private: page {page} is now in the writer’s cache and not in R1’s.',
+          'It applies records only to pages in its own cache. The instances share the volume, but each cache is private.',
+        more: 'The writer has the page in its cache now, and R1 still does not. Skipping is safe, because R1 can read the page from storage when a query needs it. Replicas need the redo stream only to keep their cached pages current (SIGMOD 2017, §4.2.4).',
       },
-      placeholders: {
-        applied: { of: R1_RECORD_APPLIED, count: true },
-        skipped: { of: R1_RECORD_SKIPPED, count: true },
-        page: { of: R1_RECORD_SKIPPED, field: 'page', as: 'name' },
-      },
+      placeholders: { page: { of: R1_RECORD_SKIPPED, field: 'page', as: 'name' } },
       claims: [
         { check: 'cached', instance: 'W', page: UNCACHED_PAGE, is: true },
         { check: 'cached', instance: 'R1', page: UNCACHED_PAGE, is: false },
@@ -162,11 +141,12 @@ export const REPLICAS_CHAPTER: Chapter = {
       id: 'from-storage',
       title: 'Other pages come from storage',
       intro: {
-        headline: 'Now read order 2000 from R1, which does not have that page in its cache.',
-        detail: '',
+        headline: 'Now a query on R1 needs the skipped page.',
+        detail: 'R1 did not keep the redo record. Where does it get the updated row?',
       },
       view: 'cluster',
       focus: ['instance:R1', 'group:1'],
+      picture: { follows: 'read', show: ['replica wires'] },
       action: {
         label: 'Read order 2000 from R1',
         acts: [readOneOrder(2000, 'R1')],
@@ -175,9 +155,10 @@ export const REPLICAS_CHAPTER: Chapter = {
         all: [{ noted: R1_PAGE_REQUESTED }, { noted: R1_PAGE_ADMITTED }, { noted: R1_REPLIED }],
       },
       outcome: {
-        headline:
-          'Like the writer, R1 asked a single [[segment]], {segment}, for the page as of its own [[read point]], LSN {point}. Replicas receive no acks, so in Redoscope they try the nearest segment, which refuses if it is behind. (Aurora’s method is not published.) The redo stream keeps a replica’s cached pages current, and all other pages come from the shared volume.',
-        detail: '',
+        headline: 'R1 read the page from one segment, as the writer does.',
+        detail:
+          'It asked for the page as of its own [[read point]], LSN {point}. Every uncached page comes from the shared volume.',
+        more: 'The [[segment]] was {segment}. Replicas receive no acks, so in Redoscope they try the nearest segment, which refuses if it is behind. Aurora’s method is not published.',
       },
       placeholders: {
         segment: { of: R1_PAGE_REQUESTED, field: 'segment', as: 'name' },

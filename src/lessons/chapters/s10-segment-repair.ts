@@ -11,6 +11,8 @@ const ONE_GROUP_CONFIG = {
   replicas: 1,
 };
 
+const REPAIR_PICTURE = { hide: ['idle spares'] } as const;
+
 export const SEGMENT_REPAIR_CHAPTER: Chapter = {
   id: 's10',
   title: 'Repairing a segment',
@@ -27,13 +29,14 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
       id: 'suspect',
       title: 'Detecting the failure',
       intro: {
-        headline:
-          'Node B2 has been destroyed, along with one of this [[protection group|PG]]’s six [[segments|segment]].',
-        detail: 'No repair has started, because a silent node may come back.',
-        more: 'A segment becomes suspect when the writer stops getting its acks, or when a monitoring agent cannot reach its node (SIGMOD 2018, §4.1). The [[control plane]], which tracks every group’s members, then picks a replacement in the same Availability Zone. Write one row.',
+        headline: 'Node B2 is destroyed, but no repair has started.',
+        detail:
+          'A silent node may come back. How does the cluster notice that this [[segment]] is gone?',
+        more: 'A segment becomes suspect when the writer stops getting its acks, or when a monitoring agent cannot reach its node (SIGMOD 2018, §4.1).',
       },
       view: 'cluster',
       focus: ['node:B2', 'group:0'],
+      picture: REPAIR_PICTURE,
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')] },
       until: {
         all: [
@@ -42,10 +45,10 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         ],
       },
       outcome: {
-        headline: 'The row committed immediately.',
+        headline: 'After {silence} without an ack, B2’s segment is suspect.',
         detail:
-          'The segment was marked suspect {silence} after the write, and a new, empty segment was created on node B3.',
-        more: 'This raised the [[membership epoch]], the version number of the group’s member list. Segments reject requests that are based on an older list.',
+          'The row committed without it. The [[control plane]], which tracks each group’s members, has added an empty segment on B3.',
+        more: 'The replacement is in the same Availability Zone. Adding it raised the [[membership epoch]], the version number of the [[protection group|PG]]’s member list. Segments reject requests that are based on an older list.',
       },
       placeholders: {
         silence: { from: { type: 'batch-sent' }, to: { type: 'suspected' } },
@@ -64,29 +67,29 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
       id: 'both',
       title: 'A write during the repair',
       intro: {
-        headline: 'The new segment is empty, and the suspect one may still come back.',
+        headline: 'The group now has two member lists, one hexagon each.',
         detail:
-          'This [[membership change|quorum set]] leads from the old six segments to the new six, which differ in one member.',
-        more: 'Write a row before it finishes.',
+          'The old six include B2, which may still come back. The new six include B3, which is still empty.',
       },
       view: 'cluster',
       focus: ['group:0'],
+      picture: REPAIR_PICTURE,
       prediction: {
-        question: 'What does a write need while the new segment is being filled?',
+        question: 'What does a write need while B3 is being filled?',
         choices: [
           {
             text: 'Four of the old six, as before',
             feedback:
-              'Then only three of the new six might have the write, which would be too few once the old list is dropped.',
+              'Then only three of the new six might have the write: too few once the old list is dropped.',
           },
           {
-            text: 'Four of the old six and four of the new six',
+            text: 'Four of each list of six',
             correct: true,
             feedback:
-              'Whichever list is kept in the end, it has every write. Any four of the five segments on both lists satisfy both quorums.',
+              'Whichever list is kept, it has every write. Any four of the five segments on both lists satisfy both quorums.',
           },
           {
-            text: 'It has to wait until the repair is done',
+            text: 'It must wait for the repair',
             feedback:
               'Then every repair would stop the database. In Aurora, writes never wait for a membership change.',
           },
@@ -98,10 +101,10 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
       },
       until: { noted: { type: 'commit-returned' } },
       outcome: {
-        headline:
-          'The commit returned after {waited}, with four acks from the old list and four from the new one.',
-        detail: 'A rule that combines quorums like this is called a [[quorum set]].',
-        more: 'The new segment does not count toward a [[read quorum]] yet, because it lacks the older records.',
+        headline: 'The write reached four of each list, and committed.',
+        detail:
+          'It took {waited}. A rule that combines quorums like this is called a [[quorum set]].',
+        more: 'In Redoscope, the new segment does not count toward a [[read quorum]] yet, because it lacks the older records.',
       },
       placeholders: {
         waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
@@ -112,20 +115,20 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         { check: 'write sets', group: 0, count: 2 },
       ],
       presenterNotes:
-        'Point to the two hexagons joined by “and”: there is one for each member list, and each must reach four. Excluding the empty segment from read quorums is Redoscope’s rule. The paper’s quorum set includes it, and chapter 19 shows why that is unsafe.',
+        'Point to the two hexagons joined by “and”: each must reach four. Excluding the empty segment from read quorums is Redoscope’s rule. The paper’s quorum set includes it, and “When a new segment counts” shows why that is unsafe.',
     },
     {
       id: 'filled',
       title: 'Filling the new segment',
       intro: {
-        headline: 'The new segment copies its data from its peers, a process called [[hydration]].',
+        headline: 'B3 fills its segment from a peer: this is [[hydration]].',
         detail:
-          'It first copies up to 10 GB of pages, then the redo records that were written in the meantime.',
-        more: 'Run the simulation. When is the old member list dropped?',
+          'It copies up to 10 GB of pages, then the redo records written in the meantime. When is the old member list dropped?',
       },
-      view: 'fleet',
+      view: 'cluster',
       focus: ['node:B3', 'group:0'],
-      action: { label: 'Run the simulation' },
+      picture: REPAIR_PICTURE,
+      action: { label: 'Finish the copy' },
       until: {
         all: [
           { check: 'write sets', group: 0, count: 1 },
@@ -133,10 +136,10 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         ],
       },
       outcome: {
-        headline:
-          'Once the new segment had caught up, it counted toward read quorums too, and a second membership change dropped the old list.',
-        detail: 'Hydration took {took} at the copy speed set for this run.',
-        more: 'The paper estimates about 10 seconds for 10 GB over a 10 Gbps link (SIGMOD 2017, §2.2).',
+        headline: 'B3 has caught up, so the old list is dropped.',
+        detail:
+          'Hydration took {took}. The group has one list of six again, and B3 now counts toward read quorums too.',
+        more: 'Dropping the list was a second membership change. The time follows from the copy speed set for this run. The paper estimates about 10 seconds for 10 GB over a 10 Gbps link (SIGMOD 2017, §2.2).',
       },
       placeholders: { took: { from: { type: 'copied' }, to: { type: 'hydrated' } } },
       claims: [
@@ -151,14 +154,15 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
       id: 'again',
       title: 'A node that only crashes',
       intro: {
-        headline: 'This time the node crashes but keeps its disk.',
-        detail: 'Kill node C2 and write a row.',
-        more: 'Will its segment be replaced anyway?',
+        headline: 'This time, a node will crash but keep its disk.',
+        detail:
+          'Everything that C2 has acknowledged will still be there. Is its segment replaced anyway?',
       },
       view: 'cluster',
       focus: ['node:C2', 'group:0'],
+      picture: REPAIR_PICTURE,
       action: {
-        label: 'Kill node C2 and write one row',
+        label: 'Kill C2 and write',
         acts: [{ op: 'crash', target: 'C2' }, insertOrder(9, 'salt')],
       },
       until: {
@@ -168,18 +172,15 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         ],
       },
       outcome: {
-        headline: 'Yes.',
+        headline: 'C2’s segment is being replaced too, on C3.',
         detail:
-          'The writer stopped getting acks from C2, and there is no way to tell whether it will come back.',
-        more: 'Its segment was marked suspect, and a replacement was added on node C3. Two member lists are in force again while the new segment hydrates. This time, though, everything that C2 acknowledged is still on its disk.',
+          'The writer stopped getting acks, and cannot tell whether C2 will return. Two member lists apply again while C3 hydrates.',
       },
       claims: [
-        { noted: { type: 'commit-returned' } },
         { noted: { type: 'suspected', by: 'W' } },
         { noted: { type: 'host-chosen', segment: '0/h@C3' } },
         { check: 'write sets', group: 0, count: 2 },
         { check: 'node', id: 'C2', is: 'down' },
-        { check: 'writes', group: 0, are: 'possible' },
         { not: { noted: { type: 'hydrated' } } },
       ],
       presenterNotes:
@@ -189,15 +190,15 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
       id: 'back',
       title: 'The old segment returns',
       intro: {
-        headline: 'Restart node C2 before [[hydration]] finishes.',
+        headline: 'Suppose that C2 returns before C3 has finished copying.',
         detail:
-          'C2 lacks only the records written while it was down, and it gets those from its peers by [[gossip]].',
-        more: 'Which segment is kept, the old one or the new one?',
+          'C2 lacks only the latest records, which it can get by [[gossip]]. Which segment is kept, the old or the new?',
       },
       view: 'cluster',
       focus: ['node:C2', 'group:0'],
+      picture: REPAIR_PICTURE,
       action: {
-        label: 'Restart node C2',
+        label: 'Restart C2',
         acts: [{ op: 'restore', target: 'C2' }],
       },
       until: {
@@ -207,10 +208,9 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         ],
       },
       outcome: {
-        headline: 'The old segment is kept, and the half-filled one is discarded.',
+        headline: 'C2 keeps its segment, and C3’s partial copy is discarded.',
         detail:
-          'A [[membership change|quorum set]] is reversible, because the old member list stays in force throughout.',
-        more: 'Wrongly suspecting a node wastes some copying, but never delays a commit.',
+          'A [[membership change|quorum set]] is reversible, because the old list applies throughout. A false suspicion wastes some copying, but never delays a commit.',
       },
       claims: [
         { not: { noted: { type: 'hydrated' } } },

@@ -1,3 +1,4 @@
+import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
 import {
   BEGIN,
   NO_FAILURE_DETECTION,
@@ -6,6 +7,7 @@ import {
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
+import { hostIds } from '../../sim/aurora/volume/topology.ts';
 import { insertOrder } from '../setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
@@ -20,6 +22,14 @@ const partitionWriterFromGroup0 = (on: boolean): Act => ({
   to: ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'],
   on,
 });
+
+/** Two protection groups matter here, so no node is dimmed. */
+const LOGS_PICTURE: ClusterOptions = {
+  show: ['axis'],
+  hide: ['services', 'followed group'],
+  highlight: ['W', ...hostIds(4)],
+};
+const RECOVERY_PICTURE: ClusterOptions = { ...LOGS_PICTURE, follows: 'recovery' };
 
 export const CRASH_RECOVERY_CHAPTER: Chapter = {
   id: 's11',
@@ -37,19 +47,19 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
       id: 'open',
       title: 'An uncommitted transaction',
       intro: {
-        headline: 'The writer is about to crash, and this log is all that will remain.',
+        headline: 'A transaction has updated a row, but has not committed.',
         detail:
-          'A transaction has updated a row in [[protection group (PG)|PG]] 0, but has not committed.',
-        more: 'The writer sent its [[redo records|redo record]] to storage anyway. Can they become durable without a commit?',
+          'The writer sent its [[redo records|redo record]] to [[protection group (PG)|PG]] 0 anyway. Can they become durable without a commit?',
       },
-      view: 'log',
+      view: 'cluster',
       focus: ['instance:W', 'group:0'],
-      action: { label: 'Run the simulation' },
+      picture: LOGS_PICTURE,
+      action: { label: 'Wait for the acks' },
       until: { all: [{ noted: { type: 'vdl' } }, { check: 'open transactions', atLeast: 1 }] },
       outcome: {
-        headline:
-          'The [[volume durable LSN (VDL)|VDL]] has reached {vdl}, the last record of this update.',
-        detail: 'So the update is durable, but not committed.',
+        headline: 'The update is durable, but not committed.',
+        detail:
+          'The [[volume durable LSN (VDL)|VDL]] has reached {vdl}, the update’s last record. Its records will survive a crash, but the transaction is still open.',
         more: 'Durable means that a record will survive a crash. Committed means that its transaction has taken effect.',
       },
       placeholders: { vdl: { of: { type: 'vdl' }, field: 'to', as: 'name' } },
@@ -64,36 +74,36 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
       id: 'ragged',
       title: 'A gap in the log',
       intro: {
-        headline: 'Now a network partition separates the writer from the six nodes of PG 0.',
+        headline: 'Next, a partition cuts the writer off from PG 0.',
         detail:
-          'The open transaction updates another row in PG 0, and no node receives those records.',
-        more: 'Then another client inserts a row in PG 1, and those records do arrive. The Log view shows both groups.',
+          'The open transaction will update another row there. Then a second client will insert a row in PG 1, whose nodes are still reachable.',
       },
-      view: 'log',
-      focus: ['group:0', 'group:1'],
+      view: 'cluster',
+      focus: ['group:1'],
+      picture: LOGS_PICTURE,
       prediction: {
-        question: 'If the writer crashes right after this, which records survive?',
+        question: 'If the writer crashes after both writes, which records survive?',
         choices: [
           {
-            text: 'Every record that is on some node’s disk',
+            text: 'Every record on some node’s disk',
             feedback:
-              'PG 1’s records come after a gap that no segment can fill. Keeping them would apply later changes without the earlier ones.',
+              'PG 1’s records follow a gap that no segment can fill. Keeping them would apply later changes without the earlier ones.',
           },
           {
             text: 'The records up to the VDL',
             correct: true,
             feedback:
-              'Up to the VDL, nothing is missing in any group, and no commit above it was acknowledged. Recovery can keep later records until it finds a gap, but here the gap starts right after the VDL.',
+              'Up to the VDL, nothing is missing. Recovery can keep later records until it finds a gap, but here the gap comes first.',
           },
           {
-            text: 'Only the records of committed transactions',
+            text: 'Only those of committed transactions',
             feedback:
               'The open transaction’s first update is durable, so its records survive. Rolling it back is a separate, later step.',
           },
         ],
       },
       action: {
-        label: 'Partition PG 0 and write twice',
+        label: 'Partition and write twice',
         acts: [
           partitionWriterFromGroup0(true),
           sqlAct(userSessionId(3), 'cluster', updateOrderStatement(2180, 'lost')),
@@ -104,10 +114,10 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
         all: [{ noted: { type: 'commit-queued' } }, { noted: { type: 'acked', copies: 4 } }],
       },
       outcome: {
-        headline: 'Four segments of PG 1 have the new records, yet the commit waits.',
+        headline: 'The insert has four acks, yet its commit waits.',
         detail:
-          'The earlier PG 0 records reached no segment, so the [[VDL]] cannot advance past them.',
-        more: 'As in chapter 5, a record is durable only when all earlier records, in every protection group, are durable too.',
+          'The earlier PG 0 records reached no segment, so the [[VDL]] cannot pass that gap. A crash now would discard everything after it.',
+        more: 'A record is durable only when all earlier records, in every protection group, are durable too. No commit above the VDL has been acknowledged.',
       },
       claims: [
         { not: { noted: { type: 'vdl' } } },
@@ -122,19 +132,19 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
       id: 'crash',
       title: 'The writer crashes',
       intro: {
-        headline: 'Kill the writer.',
-        detail:
-          'It loses everything in memory: its cache, its locks, its commit queue, and two LSNs that it had computed from acks.',
-        more: 'One is the [[volume complete LSN (VCL)|VCL]], up to which every record in every protection group has reached a write quorum. The other is the [[VDL]]: the end of the last whole [[mini-transaction|MTR]] at or below the VCL.',
+        headline: 'Only the writer’s memory holds the missing records.',
+        detail: 'A crash also erases its cache, its locks, and the VDL that it computed from acks.',
+        more: 'The writer loses its commit queue and two LSNs. One is the [[volume complete LSN (VCL)|VCL]], up to which every record in every protection group has reached a write quorum. The other is the [[VDL]]: the end of the last whole [[mini-transaction|MTR]] at or below the VCL.',
       },
-      view: 'log',
-      focus: ['instance:W'],
+      view: 'cluster',
+      focus: ['instance:W', 'group:1'],
+      picture: LOGS_PICTURE,
       action: { label: 'Kill the writer', acts: [{ op: 'crash', target: 'W' }] },
       until: { check: 'instance', id: 'W', is: 'down' },
       outcome: {
-        headline: 'All that remains is what the segments have on disk.',
-        detail: 'One client never got a reply to its commit.',
-        more: 'It cannot know whether its row will survive, and that has not been decided yet.',
+        headline: 'Only the segments’ disks remain, and the gap is permanent.',
+        detail:
+          'The client that inserted a row got no reply to its commit. It cannot know whether the row will survive.',
       },
       claims: [
         { check: 'instance', id: 'W', is: 'down' },
@@ -147,22 +157,24 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
       id: 'ask',
       title: 'Fence, then query the segments',
       intro: {
-        headline:
-          'The network is reconnected, and the writer restarts and begins [[crash recovery|recovery]].',
-        detail: 'First it raises the volume [[epoch]], a number that every request carries.',
-        more: 'Then it asks the segments of every protection group which records they have. Each segment that replies rejects older epochs from then on. This is called [[fencing]]: if an old writer is still running, it is locked out.',
+        headline: '[[Crash recovery|recovery]] first raises the epoch, then queries the segments.',
+        detail:
+          'Every request carries the [[epoch]], a number. A segment that replies rejects older epochs from then on, which locks out any old writer.',
+        more: 'Locking out an old writer that may still be running is called [[fencing]]. The restarted writer asks the segments of every protection group which records they have.',
       },
-      view: 'log',
-      focus: ['instance:W', 'group:0', 'group:1'],
+      view: 'cluster',
+      focus: ['instance:W', 'group:1'],
+      picture: RECOVERY_PICTURE,
       action: {
-        label: 'Reconnect the nodes and restart the writer',
+        label: 'Reconnect and restart',
         acts: [partitionWriterFromGroup0(false), { op: 'restore', target: 'W' }],
       },
       until: { noted: { type: 'recovery-points' } },
       outcome: {
-        headline: 'In every protection group, at least three of six segments replied.',
-        detail: 'That is a [[read quorum]], which overlaps every write quorum.',
-        more: 'So recovery starts from each group’s highest [[segment complete LSN (SCL)|SCL]], not the fourth highest, to recompute the [[VCL]] and the [[VDL]]. The VDL is {vdl}, as it was before the crash. The {annulled} records after the gap are above the VDL, so they will be truncated.',
+        headline: 'The recomputed VDL is {vdl}: the gap stops it again.',
+        detail:
+          'A [[read quorum]] replied in every group, and none had the missing records. The {annulled} records after the gap will be discarded.',
+        more: 'A read quorum, three of six segments, overlaps every write quorum. So recovery starts from each group’s highest [[segment complete LSN (SCL)|SCL]], not the fourth highest, to recompute the [[VCL]] and the [[VDL]].',
       },
       placeholders: {
         vdl: { of: { type: 'recovery-points' }, field: 'vdl', as: 'name' },
@@ -170,28 +182,28 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
       },
       claims: [
         { noted: { type: 'epoch-raised', epoch: 2 } },
-        { noted: { type: 'epoch-adopted', to: 2 }, times: 12 },
-        { noted: { type: 'recovery-answered', group: 0, hasReadQuorum: true } },
-        { noted: { type: 'recovery-answered', group: 1, hasReadQuorum: true } },
-        { noted: { type: 'recovery-answered', group: 2, hasReadQuorum: true } },
-        { noted: { type: 'recovery-answered', group: 3, hasReadQuorum: true } },
-        { not: { noted: { type: 'recovery-points', annulled: 0 } } },
+        ...[0, 1, 2, 3].map(
+          (group) =>
+            ({ noted: { type: 'recovery-answered', group, hasReadQuorum: true } }) as const,
+        ),
+        { noted: { type: 'recovery-points', annulled: { atLeast: 2 } } },
       ],
       presenterNotes:
-        'Raising the epoch before querying the segments is Redoscope’s choice. The 2018 paper describes the opposite order (§2.4), and chapter 18 shows how that can lose a commit.',
+        'Raising the epoch before querying the segments is Redoscope’s choice. The 2018 paper describes the opposite order (§2.4), and “When to fence the old writer” shows how that can lose a commit.',
     },
     {
       id: 'cut',
       title: 'Truncate the log',
       intro: {
-        headline: 'Next, recovery has the segments store a [[truncation range|truncated]].',
+        headline: 'Recovery annuls the log’s end with a [[truncation range|truncated]].',
         detail:
-          'The range invalidates every LSN above the VDL, up to the old writer’s [[LSN allocation limit|LAL]], so that records that arrive late are ignored.',
-        more: 'Redoscope also copies the surviving records to four segments in every group. Then the writer opens the volume. A traditional database would replay its redo log at this point. Does Aurora?',
+          'The range covers every LSN above the VDL that the old writer could have used. Segments store it, and ignore records that arrive late.',
+        more: 'The range ends at the old writer’s [[LSN allocation limit|LAL]]. Redoscope also copies the surviving records to four segments in every group. Then the writer opens the volume. A traditional database would replay its redo log at this point.',
       },
-      view: 'log',
+      view: 'cluster',
       focus: ['instance:W', 'group:1'],
-      action: { label: 'Run the simulation' },
+      picture: RECOVERY_PICTURE,
+      action: { label: 'Finish the recovery' },
       until: {
         all: [
           { check: 'instance', id: 'W', is: 'open' },
@@ -199,10 +211,10 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
         ],
       },
       outcome: {
-        headline: 'No.',
+        headline: 'The volume opened after {took}, with no log replay.',
         detail:
-          'The volume opened after {took}, and the next LSN will be {next}, beyond the truncation range.',
-        more: 'Segments reconstruct pages from the log on demand, so nothing has to be replayed at startup (SIGMOD 2017, §4.3). A common misconception is that Aurora has no write-ahead log. It has the log; what it skips is the replay.',
+          'Segments reconstruct pages from the log on demand. The next LSN will be {next}, beyond the truncation range.',
+        more: 'Nothing has to be replayed at startup (SIGMOD 2017, §4.3). A common misconception is that Aurora has no write-ahead log. It has the log; what it skips is the replay.',
       },
       placeholders: {
         took: { of: { type: 'volume-opened' }, field: 'tookUs', as: 'duration' },
@@ -211,7 +223,6 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
       claims: [
         { noted: { type: 'range-recorded', epoch: 2 } },
         { noted: { type: 'truncated' }, times: 4 },
-        { noted: { type: 'recovery', phase: 'completing' } },
         { noted: { type: 'volume-opened', undo: 1 } },
         { not: { noted: { type: 'rolled-back' } } },
       ],
@@ -222,19 +233,20 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
       id: 'undo',
       title: 'The unfinished transaction',
       intro: {
-        headline:
-          'The open transaction’s first update survived the crash, but it can never commit now.',
-        detail: 'The writer must roll it back, which is called [[undo recovery|undo]].',
-        more: 'Does a new client have to wait for that? Write one row.',
+        headline: 'The open transaction’s first update survived, but can never commit.',
+        detail:
+          'The writer must roll it back, which is called [[undo recovery|undo]]. Does a new client have to wait for that?',
       },
-      view: 'log',
+      view: 'cluster',
       focus: ['instance:W', 'group:0'],
+      picture: LOGS_PICTURE,
       action: { label: 'Write one row', acts: [insertOrder(7, 'milk')] },
       until: { all: [{ noted: { type: 'commit-returned' } }, { check: 'undone', instance: 'W' }] },
       outcome: {
-        headline: 'No.',
-        detail: 'The database opened before anything was undone.',
-        more: 'The writer rolled back the old update with new redo records, like any other change, while it served the new client. Only the row being rolled back stayed locked until then.',
+        headline: 'The writer rolled back while it served the new client.',
+        detail:
+          'The rollback is logged as new redo records, like any other change. Only the row being rolled back stayed locked meanwhile.',
+        more: 'The database opened before anything was undone. Longer transactions leave more to undo, but do not make it slower to open.',
       },
       claims: [
         { noted: { type: 'rolled-back' } },

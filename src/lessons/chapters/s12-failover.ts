@@ -28,20 +28,21 @@ export const FAILOVER_CHAPTER: Chapter = {
       id: 'crash',
       title: 'The writer stops responding',
       intro: {
-        headline:
-          'The [[writer]] has crashed. [[Read replica|replica]] R1 still has its own [[buffer cache]], with the pages that its clients have read.',
+        headline: 'The writer has crashed, and its heartbeats have stopped.',
         detail:
-          'The [[control plane]] notices only that the writer’s heartbeat (here, one message per second) has stopped, and it waits to be sure.',
-        more: 'Then it promotes a replica, which is called [[failover]]. AWS picks the one with the best [[promotion tier|tier]]; Redoscope picks the lowest-numbered one.',
+          'The [[control plane]], the service that monitors the instances, waits to be sure. Then it promotes a [[read replica|replica]].',
+        more: 'Here the [[writer]] sends one heartbeat per second. Promoting a replica is called [[failover]]. AWS picks the one with the best [[promotion tier|tier]]; Redoscope picks the lowest-numbered one.',
       },
       view: 'cluster',
       focus: ['instance:W', 'instance:R1'],
-      action: { label: 'Run the simulation' },
+      picture: { show: ['services'] },
+      action: { label: 'Wait for the timeout' },
       until: { noted: { type: 'failover', step: 'promoting' } },
       outcome: {
-        headline: `The control plane began promoting R1 {took} after it first missed a heartbeat.`,
-        detail: `Most of that time is the failure detection timeout.`,
-        more: `You can change it, but a shorter timeout would trigger a failover on every brief glitch. ${FAILOVER_TIME_CAVEAT}`,
+        headline: 'R1’s promotion began {took} after the first missed heartbeat.',
+        detail:
+          'Most of that is the failure detection timeout. A shorter one would trigger a failover on every brief glitch.',
+        more: FAILOVER_TIME_CAVEAT,
       },
       placeholders: {
         took: {
@@ -63,24 +64,24 @@ export const FAILOVER_CHAPTER: Chapter = {
       title: 'R1 recovers the volume',
       intro: {
         headline: 'R1 now runs [[crash recovery|recovery]], as a restarted writer would.',
-        detail:
-          'It raises the [[epoch]], queries a [[read quorum]] (3 of 6 segments) in every protection group, and computes the [[volume durable LSN (VDL)|VDL]].',
-        more: 'Then it truncates the log above the VDL and opens the volume.',
+        detail: 'Its [[buffer cache]] holds only the pages that its clients have read so far.',
+        more: 'R1 raises the [[epoch]], queries a [[read quorum]] (3 of 6 segments) in every protection group, and computes the [[volume durable LSN (VDL)|VDL]]. Then it truncates the log above the VDL and opens the volume.',
       },
       view: 'cluster',
       focus: ['instance:R1'],
+      picture: { opened: { id: 'R1' } },
       prediction: {
         question: 'What must be copied before R1 can accept writes?',
         choices: [
           {
             text: 'The whole database',
             feedback:
-              'That applies when each server has its own disk. In Aurora there is one shared volume, and R1 already has it open.',
+              'That applies when each server has its own disk. Aurora has one shared volume, and R1 already has it open.',
           },
           {
             text: 'The pages that R1 has not cached',
             feedback:
-              'An uncached page is read when a query needs it. A writer can start with a cold cache; it is only slower for a while.',
+              'An uncached page is read when a query needs it. A writer can start with a cold cache; it is only slower at first.',
           },
           {
             text: 'Nothing',
@@ -90,7 +91,7 @@ export const FAILOVER_CHAPTER: Chapter = {
           },
         ],
       },
-      action: { label: 'Run the simulation' },
+      action: { label: 'Run recovery' },
       until: {
         all: [
           { check: 'instance', id: 'R1', is: 'writer' },
@@ -98,9 +99,10 @@ export const FAILOVER_CHAPTER: Chapter = {
         ],
       },
       outcome: {
-        headline: 'Nothing was copied.',
-        detail: 'R1 read only a few pages that list the open transactions.',
-        more: 'After {took} it was the writer, with its buffer cache intact. The cache is safe to keep: a replica never applies records above the VDL, so no cached page can contain a truncated change.',
+        headline: 'Nothing was copied, and R1 kept its cached pages.',
+        detail:
+          'It became the writer after {took}. It read only a few pages that list the open transactions.',
+        more: 'The cache is safe to keep: a replica never applies records above the VDL, so no cached page can contain a truncated change (SIGMOD 2017, §4.2.4).',
       },
       placeholders: {
         took: { of: { type: 'volume-opened' }, field: 'tookUs', as: 'duration' },
@@ -113,33 +115,34 @@ export const FAILOVER_CHAPTER: Chapter = {
         { not: { noted: { type: 'copied' } } },
       ],
       presenterNotes:
-        'Show R1’s cached pages in the Inspect panel, under Details. Replicas keep their caches in Aurora MySQL 2.10 and later (Aurora User Guide). The rule that a replica applies nothing above the VDL is from the 2017 paper (§4.2.4); the 2018 paper prints the condition reversed (§3.3).',
+        'Replicas keep their caches in Aurora MySQL 2.10 and later (Aurora User Guide). The rule that a replica applies nothing above the VDL is from the 2017 paper (§4.2.4); the 2018 paper prints the condition reversed (§3.3).',
     },
     {
       id: 'endpoint',
       title: 'Clients reconnect',
       intro: {
-        headline: 'Clients reach the writer through the [[cluster endpoint|endpoint]], a DNS name.',
-        detail: 'It now points to R1, but clients may cache the old address for several seconds.',
-        more: 'Write one row through the endpoint and let the simulation run.',
+        headline: 'Clients find the writer through the [[cluster endpoint|endpoint]], a DNS name.',
+        detail:
+          'The name must now point to R1. Clients may cache the old address for several seconds.',
       },
       view: 'cluster',
       focus: ['instance:R1'],
+      picture: { show: ['services'] },
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')] },
       until: {
         all: [{ noted: { type: 'commit-returned' } }, { check: 'failover', inProgress: false }],
       },
       outcome: {
-        headline: `Failover is often said to take only 30 seconds because the replica already has all the data loaded.`,
-        detail: `The time is about right: ${PUBLISHED_FAILOVER.range} (Aurora User Guide, June 2023).`,
-        more: `But no data has to be loaded, because the volume is shared. This run was faster, because R1 did not restart and its clients did not wait for DNS.`,
+        headline: 'The row committed on R1, and the failover is complete.',
+        detail: `Real failovers are ${PUBLISHED_FAILOVER.range}. None of that time is spent loading data, because the volume is shared.`,
+        more: 'Those times are from the Aurora User Guide (June 2023). This run was faster, because R1 did not restart and its clients did not wait for DNS.',
       },
       claims: [
+        { check: 'instance', id: 'R1', is: 'writer' },
         { noted: { type: 'endpoint', writer: 'R1' } },
         { noted: { type: 'failover', step: 'done' } },
         { noted: { type: 'commit-returned' } },
         { not: { noted: { type: 'copied' } } },
-        { since: { type: 'endpoint' }, elapsedUs: 4_000_000 },
       ],
       presenterNotes:
         'List the phases on the board: detection, choosing a replica, recovery, and reconnection.',
@@ -148,12 +151,14 @@ export const FAILOVER_CHAPTER: Chapter = {
       id: 'zombie',
       title: 'What if the old writer is alive?',
       intro: {
-        headline: 'In this new run, writer W did not crash.',
-        detail: 'It was partitioned from the control plane and the replicas, so R1 was promoted.',
-        more: 'W can still reach the storage nodes and believes that it is the writer: it is a [[zombie]]. Have a client that is still connected to W write a row.',
+        headline: 'In this new run, the old writer is still running.',
+        detail:
+          'A partition hid it from the control plane, so R1 was promoted. It can still reach storage, and acts as the writer: a [[zombie]].',
+        more: 'The partition also separates it from the replicas, but one client is still connected to it.',
       },
       view: 'cluster',
       focus: ['instance:W', 'instance:R1'],
+      picture: { show: ['epochs'] },
       opening: openingAfterActs(
         idleClusterOpening(),
         [
@@ -163,15 +168,15 @@ export const FAILOVER_CHAPTER: Chapter = {
         7_100,
       ),
       action: {
-        label: 'Write a row on the old writer',
+        label: 'Write on the old writer',
         acts: [sqlAct(userSessionId(1), 'W', insertOrderStatement(8, 'zombie'))],
       },
       until: { noted: { type: 'fenced', instance: 'W' } },
       outcome: {
-        headline:
-          'The segments rejected the write: they are at [[epoch]] {known}, and W sent epoch {presented}. At least three of six in every protection group have adopted R1’s epoch, so W can never reach a write quorum again.',
-        detail: 'This [[fencing]] did not require contacting W or waiting for a lease to expire.',
-        more: 'W committed nothing, and it restarts as a replica.',
+        headline: 'The segments rejected the old writer’s stale epoch.',
+        detail:
+          'It sent [[epoch]] {presented}, and they are at epoch {known}. This [[fencing]] needs no contact with the zombie, which commits nothing.',
+        more: 'At least three of six segments in every protection group have adopted R1’s epoch, so the old writer can never reach a write quorum again. There is no lease that must expire first. The old writer restarts as a replica.',
       },
       placeholders: {
         known: { of: { type: 'refused', sender: 'W' }, field: 'known', as: 'name' },

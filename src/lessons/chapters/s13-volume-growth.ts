@@ -35,37 +35,13 @@ export const VOLUME_GROWTH_CHAPTER: Chapter = {
   corrections: ['2', '17', '19'],
   steps: [
     {
-      id: 'mixed',
-      title: 'Two databases, one volume',
-      intro: {
-        headline:
-          'A [[volume]] is made up of 10 GB [[protection groups (PGs)|PG]], each stored on six nodes.',
-        detail:
-          'This one has two groups, and it holds the [[pages|page]] of two databases, shop and blog.',
-        more: 'In the Fleet view, select each group in turn. Which database’s pages are in which group?',
-      },
-      view: 'fleet',
-      focus: ['group:0', 'group:1'],
-      action: {
-        label: 'Select both protection groups',
-        selects: ['group:0', 'group:1'],
-      },
-      outcome: {
-        headline: 'Both databases have pages in both groups.',
-        detail:
-          'Storage sees only page numbers, and only the database instances know which database a page belongs to.',
-        more: 'The page number determines the protection group (see chapter 3), and each group is stored on six nodes, two per Availability Zone (AZ).',
-      },
-      claims: [{ check: 'groups', atLeast: 2 }, { not: { check: 'groups', atLeast: 3 } }],
-      presenterNotes:
-        'Ask what a storage node would need to know to keep databases apart, and where it would get that information.',
-    },
-    {
       id: 'another',
       title: 'Add a database',
       intro: {
-        headline: 'Create a third database, bank, with an accounts table, and insert a dozen rows.',
-        detail: 'The writer needs free pages for them.',
+        headline: 'This volume holds two databases, shop and blog.',
+        detail:
+          'Each hexagon is one of its [[protection groups (PGs)|PG]]. A third database, bank, will need [[pages|page]] for a table and a dozen rows.',
+        more: 'A [[volume]] is made up of 10 GB protection groups, each stored on six nodes, two per Availability Zone.',
       },
       view: 'fleet',
       focus: ['group:0', 'group:1'],
@@ -75,7 +51,7 @@ export const VOLUME_GROWTH_CHAPTER: Chapter = {
           {
             text: 'Into a protection group of its own',
             feedback:
-              'A protection group is 10 GB on each of six nodes, far too much for a dozen rows. Groups divide up the volume, not the databases.',
+              'A protection group is 10 GB on each of six nodes. Groups divide up the volume, not the databases.',
           },
           {
             text: 'Wherever the volume has free pages',
@@ -91,7 +67,7 @@ export const VOLUME_GROWTH_CHAPTER: Chapter = {
         ],
       },
       action: {
-        label: 'Create the bank database and insert rows',
+        label: 'Create the bank database',
         acts: createBankDatabase(),
       },
       until: {
@@ -101,10 +77,10 @@ export const VOLUME_GROWTH_CHAPTER: Chapter = {
         ],
       },
       outcome: {
-        headline: 'The new pages sit among the existing ones, and no protection group was added.',
+        headline: 'Bank’s pages sit among those of shop and blog.',
         detail:
-          'A common misconception is that databases are assigned to shards, each stored on three nodes.',
-        more: 'Pages are placed without regard to their database, and every group has six segments (Aurora User Guide, June 2023; SIGMOD 2017, §2.2).',
+          'No protection group was added. Storage sees only page numbers; only the instances know which database owns a page.',
+        more: 'The page number determines the protection group. Databases are not assigned to shards of three nodes: pages are placed without regard to their database, and every group has six segments (Aurora User Guide, June 2023; SIGMOD 2017, §2.2).',
       },
       claims: [
         { not: { noted: { type: 'group-founded' } } },
@@ -118,18 +94,19 @@ export const VOLUME_GROWTH_CHAPTER: Chapter = {
       id: 'grow',
       title: 'Add a protection group',
       intro: {
-        headline:
-          'A volume grows automatically as it fills, one [[protection group|PG]] at a time.',
-        detail: 'Add one manually to see how.',
-        more: 'The [[control plane]] picks six storage nodes, two per AZ, and creates the group’s segments on them. It then raises the [[geometry epoch]], the version number of the volume’s layout, much as the volume epoch changes with each new writer.',
+        headline: 'The [[control plane]] creates each new [[protection group|PG]].',
+        detail:
+          'It picks six storage nodes, two per Availability Zone. Normally a full volume triggers this; here you do. Does any data move?',
       },
-      view: 'fleet',
-      focus: ['group:1'],
+      view: 'cluster',
+      focus: ['group:2'],
+      picture: { show: ['all segments', 'services'], hide: ['logs', 'count', 'durable line'] },
       action: { label: 'Add a protection group', acts: [{ op: 'grow' }] },
       until: { noted: { type: 'geometry-learnt' } },
       outcome: {
-        headline: 'PG {group} now has six segments on six nodes.',
-        detail: 'No data moved, because pages never change groups when the volume grows.',
+        headline: 'PG {group} has six new segments, and no data moved.',
+        detail:
+          'Pages never change groups. Only the [[geometry epoch]] rises: the version number of the volume’s layout.',
         more: 'An instance that sends a request with an older geometry epoch is rejected, and must fetch the new layout. The maximum size depends on the engine version: 64 TB (SIGMOD 2017), 128 TiB (Aurora User Guide, June 2023), or 256 TiB (AWS re:Invent 2025).',
       },
       placeholders: { group: { of: { type: 'group-founded' }, field: 'group', as: 'name' } },

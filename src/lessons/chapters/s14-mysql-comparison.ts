@@ -15,9 +15,10 @@ export const MYSQL_COMPARISON_CHAPTER: Chapter = {
       id: 'load',
       title: 'What each system writes',
       intro: {
-        headline: 'Both systems have committed the same row.',
-        detail: 'Aurora wrote in parallel.',
-        more: 'MySQL wrote its redo log and then its [[binlog]] through a chain of four disks, so one slow disk delays every commit (SIGMOD 2017, §3.1). Later it also writes each changed 16 KB page twice, so that a crash cannot tear both copies: the [[double-write]]. Start a workload, and compare the bytes per commit in the Inspect tab.',
+        headline: 'Both systems committed this row. How much does each write?',
+        detail:
+          'MySQL writes its redo log and its [[binlog]], the log for replication. Later it writes each changed 16 KB page twice: the [[double-write]].',
+        more: 'Both logs pass through a chain of four disks, so one slow disk delays every commit (SIGMOD 2017, §3.1). MySQL writes each page twice so that a crash cannot tear both copies. Aurora writes to its six segments in parallel.',
       },
       view: 'compare',
       focus: ['instance:W'],
@@ -27,10 +28,10 @@ export const MYSQL_COMPARISON_CHAPTER: Chapter = {
       },
       until: { noted: { type: 'commit-returned' }, times: 40 },
       outcome: {
-        headline: 'Aurora sent only [[redo records|redo record]], to six [[segments|segment]].',
+        headline: 'Aurora writes far fewer bytes, despite its six copies.',
         detail:
-          'That saves bytes and, at full load, I/Os: 0.95 per transaction versus 7.4 (SIGMOD 2017, Table 1).',
-        more: 'Pages need not be stored six times, either. Three of the six segments can be [[tail segments|F/T]], which keep only the log (SIGMOD 2018, §4.2). In this run, all six keep pages too.',
+          'It sends only [[redo records|redo record]], never pages. At full load, AWS measured 0.95 I/Os per transaction, versus 7.4 for MySQL.',
+        more: 'The measurement is from SIGMOD 2017, Table 1. Pages need not be stored six times, either. Three of the six [[segments|segment]] can be [[tail segments|F/T]], which keep only the log (SIGMOD 2018, §4.2). In this run, all six keep pages too.',
       },
       claims: [{ noted: { type: 'commit-returned' }, times: 40 }, { noted: { type: 'coalesced' } }],
       presenterNotes:
@@ -40,9 +41,9 @@ export const MYSQL_COMPARISON_CHAPTER: Chapter = {
       id: 'zone',
       title: 'An AZ goes down',
       intro: {
-        headline: 'Now kill Availability Zone B in both systems.',
-        detail: 'Aurora loses a replica and two of its six segments.',
-        more: 'MySQL loses its standby and both of the standby’s disks.',
+        headline: 'Next, Availability Zone B will fail in both systems.',
+        detail:
+          'Aurora will lose a replica and two of its six segments. MySQL will lose its standby and the standby’s two disks.',
       },
       view: 'compare',
       focus: ['zone:B'],
@@ -72,10 +73,10 @@ export const MYSQL_COMPARISON_CHAPTER: Chapter = {
       },
       until: { noted: { type: 'commit-returned' }, times: 40 },
       outcome: {
-        headline:
-          'Aurora keeps committing with the remaining four segments, all of which must now acknowledge each write.',
+        headline: 'Aurora keeps committing, and MySQL has stopped.',
         detail:
-          'MySQL commits nothing until it gives up on its standby, and from then on its data is in a single AZ.',
+          'Aurora’s four remaining segments acknowledge every write. MySQL commits nothing until it gives up on its standby.',
+        more: 'From then on, MySQL’s data is in a single Availability Zone.',
       },
       claims: [
         { check: 'writes', group: 0, are: 'possible' },

@@ -39,6 +39,8 @@ const fullCacheOpening = (mutations: readonly MutationName[]) =>
     25,
   );
 
+const WRITER_OPENED = { opened: { id: 'W', page: UPDATED_PAGE } } as const;
+
 const uncommittedUpdates = [
   BEGIN,
   updateOrderStatement(1000, 'tea'),
@@ -57,30 +59,30 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
       id: 'change',
       title: 'A change that is not durable',
       intro: {
-        headline:
-          'This chapter breaks a rule on purpose, and a checker that examines every event reports the violation.',
-        detail: 'Here, three of six [[segments|segment]] are down, so no write can become durable.',
-        more: 'Update two orders in one transaction anyway. The writer changes their pages in its [[buffer cache]], sends the [[redo records|redo record]], and waits.',
+        headline: 'This run uses an eviction rule that the paper misprints.',
+        detail:
+          'Three of six [[segments|segment]] are down, so no write can become durable. A transaction will update two orders anyway.',
+        more: 'The writer changes their pages in its [[buffer cache]], sends the [[redo records|redo record]], and waits. A checker examines every event of the run, and reports any rule that is violated.',
       },
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
+      picture: WRITER_OPENED,
       action: {
         label: 'Update two orders',
         acts: [sqlAct(userSessionId(1), 'cluster', ...uncommittedUpdates)],
       },
       until: { noted: { type: 'mtr-closed' }, times: 2 },
       outcome: {
-        headline: 'Order 1000 now says “tea”, on page 6 in the writer’s cache.',
+        headline: 'Order 1000 says “tea”, but only on the writer’s page 6.',
         detail:
-          'The last change to that page is above the [[volume durable LSN (VDL)|VDL]]: three segments have its record on disk, and the write quorum is four.',
+          'That change is above the [[volume durable LSN (VDL)|VDL]]: three segments have its record, and the write quorum is four.',
       },
       claims: [
         { check: 'writes', group: 0, are: 'waiting' },
         { check: 'cached', instance: 'W', page: UPDATED_PAGE, is: true },
         { not: { noted: { type: 'vdl' } } },
       ],
-      presenterNotes:
-        'Point to the hexagon, which stays below four acks. Ask where the new value exists right now.',
+      presenterNotes: 'Ask where the new value exists right now.',
     },
     {
       id: 'evict',
@@ -88,29 +90,30 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
       intro: {
         headline: 'The cache is full, so reading another page [[evicts|eviction]] one.',
         detail:
-          'The writer never writes pages, so it must evict a page that storage can reconstruct.',
-        more: 'The 2017 paper says that a page may be evicted if its page LSN (the LSN of its last change) is “greater than or equal to the [[VDL]]” (SIGMOD 2017, §4.2.3). In this run, the writer follows that rule literally.',
+          'As printed, the paper allows that if the LSN of the page’s last change is “greater than or equal to the [[VDL]]”.',
+        more: 'The rule is in SIGMOD 2017, §4.2.3, which calls that LSN the page LSN. In this run, the writer follows it literally. The writer never writes pages, so it ought to evict only a page that storage can reconstruct.',
       },
       view: 'cluster',
       focus: ['instance:W'],
+      picture: WRITER_OPENED,
       prediction: {
-        question: 'Under this rule, which page is evicted first?',
+        question: 'Under the printed rule, which page is evicted first?',
         choices: [
           {
             text: 'The least recently used page',
             feedback:
-              'Most caches would choose that page, but this rule forbids it. Its changes are durable, so its page LSN is below the VDL.',
+              'Most caches would choose it, but this rule forbids that. Its changes are durable, so its LSN is below the VDL.',
           },
           {
             text: 'The page whose change is not durable',
             correct: true,
             feedback:
-              'Its page LSN is above the VDL. The rule selects exactly the pages that storage cannot reconstruct yet.',
+              'Its LSN is above the VDL. The rule selects exactly the pages that storage cannot reconstruct yet.',
           },
           {
             text: 'None: the read waits',
             feedback:
-              'The read would wait only if no page could be evicted. This rule allows evicting any page with a change above the VDL.',
+              'The read would wait only if no page could be evicted. This rule allows any page with a change above the VDL.',
           },
         ],
       },
@@ -120,16 +123,16 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
       },
       until: { violated: 'I18' },
       outcome: {
-        headline:
-          'The writer evicted page 6, the only copy of the page in which the order says “tea”. The checker stopped the run, because this violates an [[invariant]], a rule that must hold after every event.',
-        detail: 'Invariant I18 says that an evicted page must have no changes above the VDL.',
+        headline: 'The misprinted rule evicted page 6, with its “tea”.',
+        detail:
+          'Storage cannot serve that change yet. This violates an [[invariant]], a rule that must hold after every event.',
+        more: 'The checker reports invariant I18: an evicted page must have no changes above the VDL.',
       },
       claims: [
         { noted: { type: 'evicted', page: UPDATED_PAGE } },
         { check: 'cached', instance: 'W', page: UPDATED_PAGE, is: false },
       ],
-      presenterNotes:
-        'The event list shows which page was evicted, its page LSN, and the VDL at the time.',
+      presenterNotes: 'Compare the LSN of the evicted page’s last change with the VDL.',
     },
     {
       id: 'gone',
@@ -137,21 +140,21 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
       intro: {
         headline: 'The same transaction now reads the order that it updated.',
         detail:
-          'The page is no longer cached, so a [[segment]] reconstructs it as of the [[VDL]], from an old version plus the records up to that point.',
-        more: 'What will the transaction see?',
+          'Page 6 is no longer cached, so a [[segment]] must reconstruct it as of the [[VDL]]. What will the transaction see?',
       },
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
+      picture: WRITER_OPENED,
       action: {
         label: 'Read order 1000',
         acts: [sqlAct(userSessionId(1), 'cluster', selectOrder(1000))],
       },
       until: { violated: 'I21' },
       outcome: {
-        headline:
-          'The page came back without the update, so the transaction read the old value instead of its own write.',
+        headline: 'Page 6 came back without “tea”: the update has vanished.',
         detail:
-          'The checker reports two more violations: the writer’s cache is missing a record that the writer issued (invariant I19), and a query returned the wrong result (I21).',
+          'Under the misprinted rule, a transaction reads the old value instead of its own write.',
+        more: 'The checker reports two more violations: the writer’s cache is missing a record that the writer issued (invariant I19), and a query returned the wrong result (I21).',
       },
       claims: [{ violated: 'I19' }, { noted: { type: 'page-admitted', page: UPDATED_PAGE } }],
       presenterNotes:
@@ -161,13 +164,13 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
       id: 'turned',
       title: 'Reverse the inequality',
       intro: {
-        headline:
-          'Here are the same cluster and statements with the inequality reversed: a page may be evicted if its page LSN is at or below the [[VDL]].',
+        headline: 'Now the same cluster runs with the correct rule.',
         detail:
-          'Its records are then on at least four segments, so any later read will see its changes.',
+          'A page may be evicted only if its last change is at or below the [[VDL]]. Any later read then sees that change.',
       },
       view: 'cluster',
       focus: ['instance:W'],
+      picture: WRITER_OPENED,
       opening: fullCacheOpening([]),
       action: {
         label: 'Repeat the updates and reads',
@@ -183,8 +186,9 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
       },
       until: { noted: { type: 'replied' }, times: 5 },
       outcome: {
-        headline: 'The writer evicted a page whose changes were all durable.',
-        detail: 'Page 6 stayed cached, the order says “tea”, and no invariant was violated.',
+        headline: 'Page 6 stayed cached, and the order still says “tea”.',
+        detail:
+          'The writer evicted a page whose changes were all durable. No invariant was violated.',
         more: 'The paper gives two reasons for its rule: the changes must be durable, and later reads must see them. Both require “at or below”, as does the 2018 paper (§3.1), so the printed inequality must be a typo.',
       },
       claims: [

@@ -39,6 +39,8 @@ const crashAndRestartWriter = [
   { op: 'restore', target: 'W' } as const,
 ] as const;
 
+const FIGURE_PICTURE = { hide: ['services', 'mtrs'] } as const;
+
 export const PGCL_DEFINITION_CHAPTER: Chapter = {
   id: 's17',
   title: 'Figure 3 versus the text',
@@ -51,16 +53,16 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
       id: 'drawn',
       title: 'The figure as drawn',
       intro: {
-        headline:
-          'Figure 3 of SIGMOD 2018 shows which [[segments|segment]] have which records, and this run reproduces its gaps.',
+        headline: 'This run counts acks per record, as a paper’s figure does.',
         detail:
-          'The figure counts each record separately: four [[acks|acknowledgement]] make it durable.',
-        more: 'Here, [[protection group (PG)|PG]] 2 has LSNs 1001, 1003, and 1005, which are 100, 102, and 104 in the figure. Nodes A2 and B2 never receive 1003, and B1 and C1 never receive 1005.',
+          'In [[protection group (PG)|PG]] 2, nodes A2 and B2 never receive LSN 1003. B1 and C1 never receive 1005.',
+        more: 'Figure 3 of SIGMOD 2018 shows which [[segments|segment]] have which records, and this run reproduces its gaps. The figure counts each record separately: four [[acks|acknowledgement]] make it durable. PG 2 has LSNs 1001, 1003, and 1005, which are 100, 102, and 104 in the figure.',
       },
-      view: 'log',
+      view: 'cluster',
       focus: ['group:2'],
+      picture: FIGURE_PICTURE,
       prediction: {
-        question: 'Counted that way, when does the commit at LSN 1005 return?',
+        question: 'Counting per record, when does the commit at 1005 return?',
         choices: [
           {
             text: 'When A2 and B2 have received 1003',
@@ -80,14 +82,12 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
           },
         ],
       },
-      action: { label: 'Run the simulation' },
+      action: { label: 'Deliver the acks' },
       until: { noted: { type: 'commit-returned', lsn: FIGURE_RECORD_104_LSN } },
       outcome: {
-        headline:
-          'LSN 1005 got its fourth ack, so it became PG 2’s [[protection group complete LSN (PGCL)|PGCL]], the point up to which the group counts as durable.',
-        detail:
-          'The commit returned after {waited}. The paper reads its figure the same way, giving a PGCL of 104 (§2.3).',
-        more: 'But two of those four segments, on A2 and B2, hold the record after a gap.',
+        headline: 'LSN 1005 got four acks, so its commit returned.',
+        detail: 'But A2 and B2 hold it after a gap. Only two segments are complete up to 1005.',
+        more: 'The commit took {waited}. LSN 1005 became PG 2’s [[protection group complete LSN (PGCL)|PGCL]], the point up to which the group counts as durable. The paper reads its figure the same way, giving a PGCL of 104 (§2.3).',
       },
       placeholders: {
         waited: {
@@ -102,27 +102,30 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         { check: 'gap', segment: '2/d', open: true },
       ],
       presenterNotes:
-        'In the Log view, go through PG 2’s segments one by one, and have the audience call out each SCL.',
+        'Go through PG 2’s segments one by one, and have the audience call out each SCL.',
     },
     {
       id: 'lost',
       title: 'Recover using SCLs',
       intro: {
-        headline: 'Now the writer and nodes A1, A2, and C2 crash.',
-        detail: 'Three segments of PG 2 remain, which is enough for [[crash recovery|recovery]].',
-        more: 'In this run, recovery asks each for its [[segment complete LSN (SCL)|SCL]] and takes the highest. So commits counted individual records, but recovery counts only gap-free logs. Are the two rules compatible?',
+        headline: 'Next, the writer and nodes A1, A2, and C2 will crash.',
+        detail:
+          'The restarted writer must find the log’s end: [[crash recovery|recovery]]. Here it takes the highest [[segment complete LSN (SCL)|SCL]] of the remaining three.',
+        more: 'Three segments of PG 2 are enough for recovery. But in this run, commits count individual records, while recovery counts only gap-free logs. Are the two rules compatible?',
       },
-      view: 'log',
+      view: 'cluster',
       focus: ['group:2', 'node:B2'],
+      picture: FIGURE_PICTURE,
       action: {
-        label: 'Kill all four, then restart the writer',
+        label: 'Kill all four, then recover',
         acts: crashAndRestartWriter,
       },
       until: { violated: 'I13' },
       outcome: {
-        headline: 'No.',
-        detail: 'B1 and C1 reported an SCL of 1003, and B2 reported 1001.',
-        more: 'B2 does hold 1005, after its gap, but recovery did not ask about that and truncated the record. A client had already been told “committed”. The checker reports a violation of [[invariant]] I13: acknowledged commits must survive recovery.',
+        headline: 'Mixing the two rules lost the commit at 1005.',
+        detail:
+          'The highest SCL was 1003. B2 holds 1005 after its gap, but recovery discarded it, although a client had been told “committed”.',
+        more: 'B1 and C1 reported an SCL of 1003, and B2 reported 1001. A checker tests every [[invariant]], a rule that must hold after every event. It reports a violation of I13: acknowledged commits must survive recovery.',
       },
       claims: [
         { noted: { type: 'recovery-points', annulled: 1 } },
@@ -137,15 +140,16 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
       id: 'text',
       title: 'The rule as defined',
       intro: {
-        headline:
-          'The paper’s text defines a different rule: the [[PGCL]] is the highest LSN that the [[SCLs|SCL]] of four segments have reached.',
-        detail: 'This run has the same records and gaps, but uses that rule.',
-        more: 'Will the commit at LSN 1005 return?',
+        headline: 'Now the same writes run under the correct rule.',
+        detail:
+          'The paper’s text counts only gap-free logs: four [[SCLs|SCL]] must reach a record. Will the commit at 1005 return?',
+        more: 'The text defines the [[PGCL]] as the highest LSN that the SCLs of four segments have reached (SIGMOD 2018, §2.3). This run has the same records and gaps as before.',
       },
-      view: 'log',
+      view: 'cluster',
       focus: ['group:2'],
+      picture: FIGURE_PICTURE,
       opening: figure3Opening([], 0.8),
-      action: { label: 'Run the figure’s writes again' },
+      action: { label: 'Repeat the writes' },
       until: {
         all: [
           { noted: { type: 'pgcl', group: 2, to: 1003 } },
@@ -155,8 +159,8 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         ],
       },
       outcome: {
-        headline: 'No.',
-        detail: 'Four segments have LSN 1005, but its commit waits for gossip to fill a gap.',
+        headline: 'Four segments have 1005, but its commit waits.',
+        detail: 'Only two of them have no gap before it. It must wait until gossip fills the gaps.',
         more: 'PG 2’s PGCL is 1003, and the [[volume complete LSN (VCL)|VCL]] is 1004. In the figure’s numbering these are 102 and 103, whereas the paper gives 104 for both.',
       },
       claims: [
@@ -171,22 +175,23 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
       id: 'kept',
       title: 'The same crash',
       intro: {
-        headline: 'Now the same nodes crash.',
+        headline: 'The writer and the same three nodes will crash again.',
         detail:
-          'Any three of the six segments include one of the four that were complete, so the highest [[SCL]] reported is never below an acknowledged commit.',
+          'Any three segments include one of the four complete ones. So their highest [[SCL]] is never below an acknowledged commit.',
         more: 'Redoscope’s recovery also merges the individual records that the three segments hold, which can only preserve more of the log.',
       },
-      view: 'log',
+      view: 'cluster',
       focus: ['group:2'],
+      picture: FIGURE_PICTURE,
       action: {
-        label: 'Kill all four, then restart the writer',
+        label: 'Kill all four, then recover',
         acts: crashAndRestartWriter,
       },
       until: { noted: { type: 'recovery-points' } },
       outcome: {
         headline: 'No acknowledged commit is lost.',
         detail:
-          'Recovery even keeps LSN 1005, because together the three segments have every record up to it.',
+          'Recovery even keeps 1005, because together the three segments have every record up to it.',
         more: 'It waits for a fourth segment before opening the volume. An unacknowledged commit may survive a crash; an acknowledged commit must.',
       },
       claims: [

@@ -25,6 +25,8 @@ const slowReplicaOpening = (mutations: readonly MutationName[]) =>
     5,
   );
 
+const EPOCHS_PICTURE = { show: ['axis', 'epochs'], hide: ['services', 'scls', 'mtrs'] } as const;
+
 export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
   id: 's18',
   title: 'When to fence the old writer',
@@ -41,18 +43,20 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
       id: 'ask',
       title: 'Query first, fence later',
       intro: {
-        headline:
-          'A new writer locks out the old one by raising the [[epoch]], a number that every request carries.',
-        detail: 'Chapter 11 did that first.',
-        more: 'The 2018 paper (§2.4) describes another order: ask the [[segments|segment]] how far the log is complete, truncate the rest, and only then raise the epoch. [[Replica|replica]] R1 is being promoted in that order, slowly, while writer W is still running.',
+        headline: 'R1 is being promoted while the old writer still runs.',
+        detail:
+          'In this run, R1 asks the [[segments|segment]] where the log ends first. It raises the [[epoch]], which locks out the old writer, last.',
+        more: 'Redoscope normally raises the epoch first. The 2018 paper (§2.4) describes another order: ask the segments how far the log is complete, truncate the rest, and only then raise the epoch. [[Replica|replica]] R1 is slowed down, so that you can act between those steps.',
       },
       view: 'cluster',
       focus: ['instance:R1', 'instance:W'],
-      action: { label: 'Run the simulation' },
+      picture: EPOCHS_PICTURE,
+      action: { label: 'Query the segments' },
       until: { noted: { type: 'recovery', phase: 'truncating' } },
       outcome: {
-        headline: 'All six segments replied, and R1 has decided where to truncate the log.',
-        detail: 'But none of them has seen a new epoch, so they all still accept writes from W.',
+        headline: 'R1 has decided where the log ends, but fenced nothing.',
+        detail:
+          'All six segments replied. None has seen a new epoch, so they all still accept the old writer’s records.',
       },
       claims: [
         { noted: { type: 'recovery-answered', instance: 'R1' }, times: 6 },
@@ -65,15 +69,15 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
       id: 'commit',
       title: 'The old writer takes a write',
       intro: {
-        headline: 'W knows nothing about the promotion, and its clients are still connected.',
+        headline: 'The old writer’s clients are still connected.',
         detail:
-          'R1 is working from replies that are already slightly out of date, and no segment has the new [[epoch]] yet.',
-        more: 'Write a row on W now.',
+          'The old writer has not been notified of the promotion, and one of its clients is about to insert a row.',
       },
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
+      picture: EPOCHS_PICTURE,
       prediction: {
-        question: 'What happens to the row?',
+        question: 'What happens to a row written on the old writer now?',
         choices: [
           {
             text: 'Storage rejects it',
@@ -84,7 +88,7 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
             text: 'It is committed and then lost',
             correct: true,
             feedback:
-              'Four segments acknowledge it, and W replies “committed”. But R1 has already decided to truncate the log below it.',
+              'Four segments acknowledge it, and the old writer replies “committed”. But R1 has already decided to truncate the log below it.',
           },
           {
             text: 'It is committed, and R1 finds it',
@@ -93,12 +97,12 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
           },
         ],
       },
-      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')] },
+      action: { label: 'Write on the old writer', acts: [insertOrder(7, 'tea')] },
       until: { noted: { type: 'commit-returned' } },
       outcome: {
-        headline:
-          'Four segments acknowledged the records, a [[write quorum]], so W replied “committed” after {waited}. W followed the protocol correctly.',
-        detail: '',
+        headline: 'The old writer got four acks and replied “committed”.',
+        detail:
+          'It followed the protocol, and reached a [[write quorum]] in {waited}. But the row lies beyond the end that R1 has chosen.',
       },
       placeholders: {
         waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
@@ -115,20 +119,20 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
       id: 'lost',
       title: 'The truncation',
       intro: {
-        headline: 'R1 continues from the replies that it has.',
+        headline: 'R1 continues from replies that are now out of date.',
         detail:
-          'It records the [[truncation range|truncated]], the LSNs to be discarded, and only then sends the segments the new epoch.',
-        more: 'Run the simulation.',
+          'It records the [[truncation range|truncated]], the LSNs to discard. Only then does it send the segments the new epoch.',
       },
-      view: 'log',
+      view: 'cluster',
       focus: ['instance:R1', 'group:0'],
-      action: { label: 'Run the simulation' },
+      picture: EPOCHS_PICTURE,
+      action: { label: 'Continue the recovery' },
       until: { violated: 'I13' },
       outcome: {
-        headline: 'The row’s records are inside the truncation range, so they are discarded.',
+        headline: 'Fencing last lost an acknowledged commit.',
         detail:
-          'The checker reports a violation of [[invariant]] I13: an acknowledged commit was lost.',
-        more: 'This order is harmless if the old writer is dead, but it can lose data if the old writer is still running.',
+          'The row’s records are inside the truncation range, so they are discarded. This order is safe only if the old writer is dead.',
+        more: 'The checker reports a violation of [[invariant]] I13: acknowledged commits must survive recovery.',
       },
       claims: [{ noted: { type: 'range-recorded' } }],
       presenterNotes:
@@ -138,13 +142,14 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
       id: 'promise',
       title: 'Fence with the query',
       intro: {
-        headline:
-          'Here is the same cluster with the order that Redoscope normally uses, as in chapter 11.',
-        detail: 'R1 raises the [[epoch]] first and includes it in its query.',
-        more: 'Each segment adopts the new epoch as it replies, and rejects all older epochs from then on.',
+        headline: 'Now the same cluster runs in the safe order.',
+        detail:
+          'R1 raises the [[epoch]] first, and includes it in its query. Each segment adopts it as it replies.',
+        more: 'This is the order that Redoscope normally uses. A segment rejects all older epochs from then on.',
       },
       view: 'cluster',
       focus: ['instance:R1', 'group:0'],
+      picture: EPOCHS_PICTURE,
       opening: slowReplicaOpening([]),
       action: {
         label: 'Promote R1',
@@ -152,9 +157,9 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
       },
       until: { noted: { type: 'recovery', phase: 'truncating' } },
       outcome: {
-        headline: 'The same six segments replied, and recovery has reached the same stage.',
-        detail: 'But this time every segment adopted the new epoch when it replied.',
-        more: 'W does not know that yet.',
+        headline: 'This time, the query itself fenced the old writer.',
+        detail:
+          'Recovery is at the same stage, but all six segments have the new epoch. The old writer has not noticed yet.',
       },
       claims: [
         { noted: { type: 'epoch-adopted' }, times: 6 },
@@ -167,20 +172,20 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
       id: 'refused',
       title: 'The same write again',
       intro: {
-        headline: 'Write the same row on W, at the same moment.',
+        headline: 'The old writer gets the same row at the same moment.',
         detail:
-          'It needs a [[write quorum]] of four, and any four segments overlap the [[read quorum]] of three that replied to R1.',
-        more: 'Will it get four acks?',
+          'It needs a [[write quorum]] of four. Any four segments overlap the [[read quorum]] that replied to R1. Will it get four acks?',
       },
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
-      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')] },
+      picture: EPOCHS_PICTURE,
+      action: { label: 'Write on the old writer', acts: [insertOrder(7, 'tea')] },
       until: { noted: { type: 'fenced', instance: 'W' } },
       outcome: {
-        headline: 'No.',
+        headline: 'The segments rejected the row: its epoch is stale.',
         detail:
-          'The segments rejected the records because of their old epoch, which is how W learned that it is [[fenced|fencing]].',
-        more: 'Its client was never told “committed”, so no acknowledged commit is lost. The client can check with the new writer.',
+          'The old writer is [[fenced|fencing]]. Its client was never told “committed”, so no acknowledged commit is lost.',
+        more: 'The rejection is how the old writer learned of the promotion. Its client can check with the new writer whether the row exists.',
       },
       claims: [
         { noted: { type: 'refused', sender: 'W' } },

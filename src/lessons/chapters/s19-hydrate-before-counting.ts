@@ -47,6 +47,8 @@ const crashWriterSideAndRecover = [
   { op: 'restore', target: 'W' } as const,
 ];
 
+const REPAIR_PICTURE = { show: ['axis'], hide: ['services', 'mtrs'] } as const;
+
 export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
   id: 's19',
   title: 'When a new segment counts',
@@ -59,18 +61,20 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
       id: 'write',
       title: 'Four segments have the row',
       intro: {
-        headline: 'The network is partitioned.',
-        detail: 'The writer can reach nodes A1, A2, B1, and C2.',
-        more: 'Nodes B2 and C1 are on the other side, along with the spare node C3. Four of six [[segments|segment]] are still a [[write quorum]], and a row is on its way to them.',
+        headline: 'A partition cuts B2, C1, and spare node C3 off.',
+        detail:
+          'A row is on its way to the other four [[segments|segment]], which are still a [[write quorum]].',
+        more: 'The writer can reach nodes A1, A2, B1, and C2. This run also counts a replacement segment too early, which will matter once a repair starts.',
       },
       view: 'cluster',
       focus: ['group:0', 'node:B2', 'node:C1'],
-      action: { label: 'Run the simulation' },
+      picture: REPAIR_PICTURE,
+      action: { label: 'Wait for the acks' },
       until: { noted: { type: 'commit-returned' } },
       outcome: {
-        headline: 'The commit returned after {waited}, with four acks.',
+        headline: 'The row committed on A1, A2, B1, and C2.',
         detail:
-          'Nodes B2 and C1 did not receive the row, and cannot get it while the network is partitioned.',
+          'It took {waited}. B2 and C1 do not have the row, and cannot get it across the partition.',
       },
       placeholders: {
         waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
@@ -87,15 +91,16 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
       id: 'join',
       title: 'A new segment joins',
       intro: {
-        headline: 'The segment on C2 is marked suspect, and a new one on C3 will replace it.',
+        headline: 'Next, a new segment on C3 will replace C2’s.',
         detail:
-          'During such a change, the paper’s [[quorum set]] for reads is three of the old six or three of the new six (SIGMOD 2018, §4.1).',
-        more: 'In this run, recovery takes that literally: the new segment counts toward a [[read quorum]] immediately.',
+          'During the change, the paper’s [[read quorum]] is three of the old six or three of the new six. This run takes that literally.',
+        more: 'The segment on C2 is marked suspect. The paper gives this [[quorum set]] for reads in SIGMOD 2018, §4.1. Taken literally, it lets the new segment count immediately.',
       },
       view: 'cluster',
       focus: ['node:C3', 'node:C2', 'group:0'],
+      picture: REPAIR_PICTURE,
       prediction: {
-        question: 'When is it safe for recovery to count the new segment’s reply?',
+        question: 'When can recovery safely count the new segment’s reply?',
         choices: [
           {
             text: 'As soon as it is a member',
@@ -103,19 +108,19 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
               'That is what the quorum set says, taken literally. But then one of the three segments may be empty.',
           },
           {
-            text: 'Once it has everything that was durable when it joined',
+            text: 'Once it has every earlier durable record',
             correct: true,
             feedback:
-              'Then it can stand in for the segment that it replaces, and any three of six again include every durable record.',
+              'With everything that was durable when it joined, it can stand in for the old segment. Any three again include every durable record.',
           },
           {
             text: 'Once its pages have been copied',
             feedback:
-              'If the source segment lacks the row, the copied pages lack it too. What matters is how far the new segment’s log is complete.',
+              'If the source segment lacks the row, the copied pages lack it too. What matters is how far the log is complete.',
           },
         ],
       },
-      action: { label: 'Replace the segment on C2', acts: [replaceSegment] },
+      action: { label: 'Replace C2’s segment', acts: [replaceSegment] },
       until: {
         all: [
           { violated: 'I29' },
@@ -123,11 +128,10 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
         ],
       },
       outcome: {
-        headline:
-          'The checker immediately reported a violation of [[invariant]] I29: an empty segment counted toward a read quorum.',
+        headline: 'C3 counts toward a read quorum without having the row.',
         detail:
-          'The new segment then copied its data from B2, a peer on its own side of the partition.',
-        more: 'B2 does not have the row, so neither does the new segment.',
+          'It copied its data from B2, on its own side of the partition. B2 lacks the row, so C3 does too.',
+        more: 'The checker reported a violation of [[invariant]] I29 as soon as C3 joined: an empty segment counted toward a read quorum.',
       },
       claims: [
         { noted: { type: 'hydrated', segment: NEW_SEGMENT, scl: 0 } },
@@ -140,18 +144,20 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
       id: 'miss',
       title: 'A read quorum without the row',
       intro: {
-        headline: 'Now the writer and all four nodes that have the row lose power.',
-        detail: 'Then the network is reconnected and the writer restarts.',
-        more: 'Only B2, C1, and C3 can reply. That is two of the old six segments, but three of the new six.',
+        headline: 'Next, the writer and the row’s four nodes will lose power.',
+        detail:
+          'The partition will end, and the writer will restart. Only B2, C1, and C3 can reply: three of the new six.',
       },
       view: 'cluster',
       focus: ['node:B2', 'node:C1', 'node:C3'],
+      picture: REPAIR_PICTURE,
       action: { label: 'Kill the writer’s side', acts: crashWriterSideAndRecover },
       until: { violated: 'I13' },
       outcome: {
-        headline: 'B2, C1, and C3 replied, which is a [[read quorum]] by the paper’s definition.',
-        detail: 'None of them has the row, so recovery truncated the log before it.',
-        more: 'An acknowledged commit is lost (invariant I13), even though the four nodes that have it are only down, not destroyed.',
+        headline: 'Counting C3 too early lost an acknowledged commit.',
+        detail:
+          'B2, C1, and C3 passed for a [[read quorum]]. None has the row, so recovery truncated the log before it.',
+        more: 'They are only two of the old six segments. The checker reports a violation of invariant I13, even though the four nodes that have the row are only down, not destroyed.',
       },
       claims: [
         { noted: { type: 'recovery-answered', segment: NEW_SEGMENT, hasReadQuorum: true } },
@@ -164,13 +170,14 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
       id: 'wait',
       title: 'Wait instead',
       intro: {
-        headline: 'Here is the same run with the rule from chapter 10.',
+        headline: 'Now the same failures happen under the safe rule.',
         detail:
-          'The new segment counts only after [[hydration]], once it has everything that was durable when it joined.',
-        more: 'The row has been written, the replacement has started, and the power has failed. Now [[crash recovery|recovery]] queries the segments.',
+          'C3 counts only after [[hydration]], once it has everything that was durable when it joined. The writer is restarting.',
+        more: 'The row has been written, the replacement has started, and the power has failed. Next, [[crash recovery|recovery]] queries the segments. This is the rule that Redoscope normally uses.',
       },
       view: 'cluster',
       focus: ['node:B2', 'node:C1', 'node:C3'],
+      picture: REPAIR_PICTURE,
       opening: partitionedOpening(
         [],
         [
@@ -183,10 +190,9 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
       action: { label: 'Run recovery' },
       until: { noted: { type: 'recovery-answered', answers: 3 } },
       outcome: {
-        headline:
-          'The same three segments replied, but the new one is not fully hydrated, so only two count.',
-        detail: 'Recovery waits.',
-        more: 'The price is that the database cannot accept writes for now. In return, nothing is lost.',
+        headline: 'Only two of the three replies count, so recovery waits.',
+        detail:
+          'C3 is not fully hydrated. The database cannot accept writes for now, but nothing is lost.',
       },
       claims: [
         { noted: { type: 'recovery-answered', segment: NEW_SEGMENT, hasReadQuorum: false } },
@@ -201,11 +207,12 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
       id: 'kept',
       title: 'One of the four is enough',
       intro: {
-        headline: 'Restart node A1, one of the four that have the row.',
-        detail: 'Its reply completes a [[read quorum]]: three of the old six.',
+        headline: 'A1 is one of the four nodes that have the row.',
+        detail: 'Its reply would complete a [[read quorum]]: three of the old six.',
       },
       view: 'cluster',
       focus: ['node:A1', 'node:C3'],
+      picture: REPAIR_PICTURE,
       action: {
         label: 'Restart A1',
         acts: [{ op: 'restore', target: 'A1' }],
@@ -217,9 +224,9 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
         ],
       },
       outcome: {
-        headline:
-          'Recovery found the row and kept it. [[Gossip|gossip]] also delivered it to the new segment, which is now hydrated and counts toward quorums.',
-        detail: 'Every acknowledged commit survived, and no invariant was violated.',
+        headline: 'Recovery found the row on A1 and kept it.',
+        detail:
+          '[[Gossip|gossip]] also delivered it to C3, which is now hydrated and counts toward quorums. No acknowledged commit was lost.',
       },
       claims: [
         { noted: { type: 'recovery-points', vdl: 1003 } },

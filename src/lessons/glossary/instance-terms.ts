@@ -36,7 +36,7 @@ export const INSTANCE_TERMS = {
     definition:
       'The redo records, durable points and commit notices that the writer sends to each read replica. The stream is asynchronous, so a slow replica does not delay commits.',
     source: citeSigmod2018('3.4'),
-    demoLink: '#ch=s08.write',
+    demoLink: '#ch=s08.lag',
   },
   'buffer cache': {
     term: 'Buffer cache',

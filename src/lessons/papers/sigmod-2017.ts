@@ -219,7 +219,7 @@ export const SIGMOD_2017_CLAIMS: readonly PaperClaim[] = [
     section: '7.1',
     claim: 'Many databases share one instance, and storage is added as they use it.',
     glyph: 'growth',
-    target: { step: 's13.mixed' },
+    target: { step: 's13.another' },
   },
   {
     section: '7.3',

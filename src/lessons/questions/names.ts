@@ -31,7 +31,7 @@ export const isOperationsScreen = (name: unknown): name is OperationsScreenName 
   name === 'incidents' || name === 'drill' || isIncidentName(name);
 
 /** Links and stored progress name a puzzle as a step of this chapter. */
-const PUZZLES_CHAPTER_ID = 's15';
+export const PUZZLES_CHAPTER_ID = 's15';
 export const PUZZLE_PREFIX = `${PUZZLES_CHAPTER_ID}.` as const;
 
 export const isStepName = (name: string): name is StepName => /^s\d/.test(name);

@@ -217,6 +217,8 @@ export interface ChapterPlace {
   readonly step: StepName;
   readonly steps: readonly { readonly name: StepName; readonly title: string }[];
   readonly presenterNotes?: string;
+  /** Shown on every screen of a step whose run breaks a rule on purpose. */
+  readonly warning?: string | undefined;
 }
 
 /** A workbench view that takes the place of the cluster picture. */

@@ -40,6 +40,7 @@ export function Caption({ content, topY }: ContentProps & { readonly topY: numbe
           {chapter ? null : <b>{questionNumber(name)}</b>}
           <span>{chapter?.title ?? questionScreenTitle(name)}</span>
         </button>
+        {chapter?.warning ? <p className={styles['warning']}>{chapter.warning}</p> : null}
         <VerdictLine verdict={content.verdict} />
       </div>
       <div>

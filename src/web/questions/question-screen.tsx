@@ -51,6 +51,7 @@ export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
           <div
             className={styles['view']}
             data-lesson-view
+            data-answered={isAnswered || undefined}
             style={{
               top: viewport.top,
               width: viewport.widthPx,

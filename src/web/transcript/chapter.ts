@@ -3,12 +3,12 @@ import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import type { SharedSvgContent } from '../../graphics/render/svg-painter.ts';
 import { MISCONCEPTIONS, type Misconception } from '../../lessons/articles/misconceptions.ts';
 import { VERDICT_LABELS } from '../../lessons/articles/verdict.ts';
-import { chapterNumberOf } from '../../lessons/chapters/chapter-number.ts';
 import { paragraphsOf } from '../../lessons/glossary/step-texts.ts';
 import { resolvePlaceholders } from '../../lessons/steps/placeholders.ts';
 import { formerStepNames } from '../../lessons/steps/removed-steps.ts';
 import type { Chapter, PredictionQuiz } from '../../lessons/steps/step.ts';
 import { formatStepRef } from '../../lessons/steps/step-ref.ts';
+import { brokenRuleWarning } from '../../lessons/steps/step-setup.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../text/format.ts';
 import { type RecordedStep, recordChapter } from './recorder.ts';
@@ -35,17 +35,17 @@ export function chapterHtml(chapter: Chapter, context: FigureRenderContext): str
   const recordedSteps = recordChapter(chapter);
   return `<section class="chapter" id="${id}" aria-labelledby="${id}-title">
 <header>
-<p class="number">Chapter ${chapterNumberOf(chapter)}</p>
 <h2 id="${id}-title">${escapeXml(title)}</h2>
 <p class="subtitle">${escapeXml(question)}</p>
-<p class="open"><a href="${stepUrl(id, steps[0].id)}">Run chapter ${chapterNumberOf(chapter)} yourself</a> (about ${formatCount(minutes, 'minute')})</p>
+<p class="open"><a href="${stepUrl(id, steps[0].id)}">Run “${escapeXml(title)}” yourself</a> (about ${formatCount(minutes, 'minute')})</p>
 </header>
 ${recordedSteps.map((recorded) => stepHtml(chapter, recorded, context)).join('\n')}
 </section>`;
 }
 
 function stepHtml({ id }: Chapter, recorded: RecordedStep, context: FigureRenderContext): string {
-  const { step, watch } = recorded;
+  const { step, watch, end } = recorded;
+  const warning = brokenRuleWarning(end.run);
   const anchor = `${id}-${step.id}`;
   const place = formatStepRef({ chapter: id, step: step.id });
   const related = MISCONCEPTIONS.filter(({ shownIn }) => shownIn === place);
@@ -54,6 +54,7 @@ function stepHtml({ id }: Chapter, recorded: RecordedStep, context: FigureRender
   );
   return `<article class="step" id="${anchor}" aria-labelledby="${anchor}-title">
 <h3 id="${anchor}-title">${formerAnchors.join('')}${escapeXml(step.title)}</h3>
+${warning ? `<p class="warning">${warning}.</p>` : ''}
 <p>${proseHtml(paragraphsOf(step.intro).join(' '))}</p>
 ${step.prediction ? predictionHtml(step.prediction) : ''}
 <p class="action"><span>Action</span> ${proseHtml(step.action.label)}.</p>

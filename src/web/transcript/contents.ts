@@ -1,5 +1,4 @@
 import { escapeXml } from '../../graphics/render/escape-xml.ts';
-import { chapterNumberOf } from '../../lessons/chapters/chapter-number.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import {
   APPENDIX_TITLES,
@@ -25,10 +24,9 @@ const appendixItemHtml = ([id, title]: readonly [id: string, title: string]): st
 
 function chapterItemHtml(chapter: Chapter | typeof PUZZLES_CHAPTER): string {
   const { id, title, question: questionText } = chapter;
-  const number = `<span class="number">${chapterNumberOf(chapter)}</span>`;
   const link = `<a href="#${id}">${escapeXml(title)}</a>`;
   const question = `<span class="subtitle">${escapeXml(questionText)}</span>`;
-  return `<li>${number} ${link} ${question}${'steps' in chapter ? stepLinksHtml(chapter) : ''}</li>`;
+  return `<li>${link} ${question}${'steps' in chapter ? stepLinksHtml(chapter) : ''}</li>`;
 }
 
 function stepLinksHtml({ id, steps }: Chapter): string {

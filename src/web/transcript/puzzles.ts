@@ -1,5 +1,4 @@
 import { escapeXml } from '../../graphics/render/escape-xml.ts';
-import { chapterNumberOf } from '../../lessons/chapters/chapter-number.ts';
 import { PUZZLES_CHAPTER } from '../../lessons/contents.ts';
 import type { Puzzle } from '../../lessons/puzzles/puzzle.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
@@ -10,7 +9,6 @@ const { id: CHAPTER_ID, title: TITLE, question: QUESTION } = PUZZLES_CHAPTER;
 export const puzzlesChapterHtml =
   (): string => `<section class="chapter" id="${CHAPTER_ID}" aria-labelledby="${CHAPTER_ID}-title">
 <header>
-<p class="number">Chapter ${chapterNumberOf(PUZZLES_CHAPTER)}</p>
 <h2 id="${CHAPTER_ID}-title">${TITLE}</h2>
 <p class="subtitle">${QUESTION}</p>
 <p class="open"><a href="./">Open Redoscope</a> to solve them. The simulator checks your solution.</p>

@@ -127,6 +127,17 @@ describe('the transcript', () => {
     expect(links).toContain('./papers.html');
   });
 
+  it('names chapters without numbers', () => {
+    expect(visibleText).not.toMatch(/\bchapters? \d/i);
+  });
+
+  it('warns in exactly the steps that break a rule on purpose', () => {
+    const warned = captureAll(/<h3 id="([^"]*)-title">.*\n<p class="warning">/g);
+    expect(warned.toSorted().join(' ')).toBe(
+      's16-change s16-evict s16-gone s17-drawn s17-lost s18-ask s18-commit s18-lost s19-join s19-miss s19-write',
+    );
+  });
+
   it('keeps the anchor of every released step', () => {
     const anchors = RELEASED_STEPS.map(({ chapter, step }) => `${chapter}-${step}`);
     expect(ids).toEqual(expect.arrayContaining(anchors));

@@ -8,7 +8,7 @@ import { resolvePlaceholders } from '../../steps/placeholders.ts';
 import type { Chapter, PredictionQuiz, StepText, StoryStep } from '../../steps/step.ts';
 import { type StoryStepRange, stepRangeOf } from '../../steps/step-range.ts';
 import { formatStepRef } from '../../steps/step-ref.ts';
-import { focusedGroupOfStep, stepPlaybackRate } from '../../steps/step-setup.ts';
+import { brokenRuleWarning, focusedGroupOfStep, stepPlaybackRate } from '../../steps/step-setup.ts';
 import { createQuestionRenderer } from '../cluster-renderer.ts';
 import { isCrashAct, isRestartAct } from '../prediction/observations.ts';
 import type {
@@ -60,7 +60,7 @@ const misconceptionsOf = ({ corrections }: Chapter): readonly string[] =>
       `A common claim: “${claim}” ${correction} Source: ${source}.`,
   );
 
-function placeOf(chapter: Chapter, step: StoryStep): ChapterPlace {
+function placeOf(chapter: Chapter, step: StoryStep, { start }: StoryStepRange): ChapterPlace {
   const nameOf = ({ id }: StoryStep) => formatStepRef({ chapter: chapter.id, step: id });
   return {
     id: chapter.id,
@@ -68,6 +68,7 @@ function placeOf(chapter: Chapter, step: StoryStep): ChapterPlace {
     step: nameOf(step),
     steps: chapter.steps.map((each) => ({ name: nameOf(each), title: each.title })),
     presenterNotes: step.presenterNotes,
+    warning: brokenRuleWarning(start.run),
   };
 }
 
@@ -84,7 +85,7 @@ export function createStepQuestion(chapter: Chapter, index: number): Question {
   const [step, range] = [chapter.steps[index], stepRangeOf(chapter, index)];
   if (!step || !range) throw new Error(`step ${index} of ${chapter.id} has no recorded end`);
   const progress = new StepProgress(step, range);
-  const place = placeOf(chapter, step);
+  const place = placeOf(chapter, step, range);
   const next = place.steps[index + 1];
   const restart: QuestionAction = { label: 'Start this step again', opensLesson: place.step };
   const intro = captionTextOf(step.intro);

@@ -10,6 +10,7 @@ import { formatByteSize, formatLatency } from '../../../../graphics/scene/metric
 import { describeActWithTime, isFault } from '../../../../scenario/acts/acts.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
+import { LessonFigures } from '../frame/lesson-figures.tsx';
 import { PanelNote } from '../frame/panel.tsx';
 import styles from './compare.module.css';
 
@@ -84,6 +85,22 @@ export function CompareStatsTable({ getCommits, hops, children }: CompareStatsTa
       </SideBySideTable>
       <PanelNote>Offered load limits the commit counts.</PanelNote>
     </>
+  );
+}
+
+/** Shows a chapter's reader how much each system has written. */
+export function BytesPerCommit({ getCommits }: Pick<CompareStatsTableProps, 'getCommits'>) {
+  const nowUs = useRunSummary(({ shownUs }) => shownUs);
+  const stats = commitStatsAt(getCommits(), nowUs);
+  const bytesOf = (side: ComparedSystem) =>
+    `${formatOrDash(stats[side].bytes, formatByteSize)} per commit`;
+  return (
+    <LessonFigures
+      rows={[
+        ['Aurora writes', bytesOf('aurora')],
+        ['MySQL writes', bytesOf('mysql')],
+      ]}
+    />
   );
 }
 

@@ -18,6 +18,7 @@ import { ViewCanvas } from '../frame/view-canvas.tsx';
 import { HistoryLoader } from '../frame/view-history.tsx';
 import { ViewPlaceholder } from '../frame/view-placeholder.tsx';
 import { ComparePanel } from './compare-panel.tsx';
+import { BytesPerCommit } from './compare-stats.tsx';
 import { CompareTable } from './compare-table.tsx';
 import { selectedTxnId, useComparedMoment } from './compared-moment.ts';
 import { barAtCursor, moveBarCursor } from './keyboard-navigation.ts';
@@ -42,6 +43,7 @@ function CommitWaterfalls() {
   const runs = useComparedRuns();
   const { mirrored, getCommits } = runs;
   const selected = useAppState((state) => selectedTxnId(state.selection));
+  const isInChapter = useAppState((state) => state.screen.kind === 'chapter');
   const [pinnedTxn, setPinnedTxn] = useState<number | null>(null);
   const [cursor, setCursor] = useState<WaterfallCursor | null>(null);
   const getMoment = useComparedMoment(runs, selected ?? pinnedTxn);
@@ -72,17 +74,22 @@ function CommitWaterfalls() {
   };
   const bar = barAtCursor(transaction, cursor);
   return (
-    <ViewCanvas<ComparisonPicture>
-      label="Compare: Aurora and mirrored MySQL"
-      hint={
-        transaction ? `Transaction ${transaction.txn} (simulated). ${KEYBOARD_HINT}` : KEYBOARD_HINT
-      }
-      readout={bar && `${bar.description} (simulated).`}
-      isReady={() => mirrored.isCaughtUp}
-      onKey={onKey}
-      draw={(viewport) => buildComparisonPicture(getMoment(), cursor, viewport)}
-    >
-      {(comparison) => <ComparePanel {...{ comparison, getCommits, pinnedTxn, setPinnedTxn }} />}
-    </ViewCanvas>
+    <>
+      <ViewCanvas<ComparisonPicture>
+        label="Compare: Aurora and mirrored MySQL"
+        hint={
+          transaction
+            ? `Transaction ${transaction.txn} (simulated). ${KEYBOARD_HINT}`
+            : KEYBOARD_HINT
+        }
+        readout={bar && `${bar.description} (simulated).`}
+        isReady={() => mirrored.isCaughtUp}
+        onKey={onKey}
+        draw={(viewport) => buildComparisonPicture(getMoment(), cursor, viewport)}
+      >
+        {(comparison) => <ComparePanel {...{ comparison, getCommits, pinnedTxn, setPinnedTxn }} />}
+      </ViewCanvas>
+      {isInChapter ? <BytesPerCommit getCommits={getCommits} /> : null}
+    </>
   );
 }

@@ -25,9 +25,11 @@ import {
   maxFleetZoom,
 } from '../../../../graphics/scene/fleet/layout.ts';
 import { MAX_MATRIX_GROUPS } from '../../../../graphics/scene/fleet/matrix.ts';
+import { formatPageCounts } from '../../../../graphics/scene/fleet/page-owner-text.ts';
 import { parseSegmentId, type SegmentId } from '../../../../sim/aurora/volume/topology.ts';
 import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { useRegisterZoomTarget } from '../../hooks/use-zoom-target.ts';
+import { LessonFigures } from '../frame/lesson-figures.tsx';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
 import { FleetPanel } from './fleet-panel.tsx';
 import { FleetTable } from './fleet-table.tsx';
@@ -129,7 +131,31 @@ function FleetView() {
   );
 }
 
-export const components = { Picture: FleetView, Table: FleetTable };
+/** Lists each protection group's pages by owner, if the volume has several databases. */
+function PageOwners() {
+  const getFleet = useFleet('live');
+  // The pages change owners as the run advances.
+  useRunSummary(({ count }) => count);
+  const fleet = getFleet();
+  const groups = Array.from({ length: fleet.groupCount }, (_, id) => fleet.pages(id));
+  const isShared = groups.some((pages) => pages?.databases.some(({ index }) => index > 0));
+  const rows = groups.flatMap((pages, id) =>
+    pages && isShared ? [[`Pages in PG ${id}`, formatPageCounts(pages)] as const] : [],
+  );
+  return <LessonFigures rows={rows} />;
+}
+
+function FleetPictureView() {
+  const isInChapter = useAppState((state) => state.screen.kind === 'chapter');
+  return (
+    <>
+      <FleetView />
+      {isInChapter ? <PageOwners /> : null}
+    </>
+  );
+}
+
+export const components = { Picture: FleetPictureView, Table: FleetTable };
 
 const NO_HOSTS: ReadonlySet<string> = new Set();
 

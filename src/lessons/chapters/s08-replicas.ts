@@ -65,7 +65,7 @@ export const REPLICAS_CHAPTER: Chapter = {
       action: { label: 'Read order 7 from R1', acts: [readOneOrder(7, 'R1')] },
       until: { all: [{ noted: R1_REPLIED }, { check: 'caught-up', instance: 'R1' }] },
       outcome: {
-        headline: 'R1 found {rows} rows: its snapshot predated the commit.',
+        headline: 'R1 found {rows} rows, because it runs slightly behind.',
         detail:
           'A replica shows a row only after two notices arrive from the writer: the records are durable, and the transaction has committed.',
         more: 'A replica answers from its [[read view|read point]], a consistent snapshot from slightly in the past. So a committed write is not immediately visible there (SIGMOD 2018, §3.4). An application that must see its own writes should read from the writer.',

@@ -90,7 +90,7 @@ export const ZONE_FAILURE_CHAPTER: Chapter = {
       outcome: {
         headline: 'PG 0 and PG 2 have lost their write quorum.',
         detail:
-          'The update has three acks, so its commit waits. Later commits would wait behind it, even in PG 1 and PG 3.',
+          'With three segments, PG 0 cannot commit the update. Later commits would wait behind it, even in PG 1 and PG 3.',
         more: 'The client gets no error: the record at LSN {lsn} is neither lost nor rejected. Nothing committed is lost either. Three segments are a [[read quorum]]: they overlap any four that stored a write, so lost segments can be rebuilt from them. The design has two goals: losing an AZ must not stop writes, and AZ+1 must not lose data (SIGMOD 2017, §2.1).',
       },
       placeholders: { lsn: { of: { type: 'acked', copies: 3 }, field: 'lsn', as: 'name' } },

@@ -12,6 +12,10 @@ const ONE_GROUP_CONFIG = {
 };
 
 const REPAIR_PICTURE = { hide: ['idle spares'] } as const;
+/** The writer's two hexagons would give the prediction away. */
+const PICTURE_BEFORE_PREDICTION = { hide: ['idle spares', 'count'] } as const;
+/** The LSN of the first row's commit record. */
+const FIRST_COMMIT_LSN = 1003;
 
 export const SEGMENT_REPAIR_CHAPTER: Chapter = {
   id: 's10',
@@ -36,7 +40,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['node:B2', 'group:0'],
-      picture: REPAIR_PICTURE,
+      picture: PICTURE_BEFORE_PREDICTION,
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')] },
       until: {
         all: [
@@ -67,13 +71,14 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
       id: 'both',
       title: 'A write during the repair',
       intro: {
-        headline: 'The group now has two member lists, one hexagon each.',
+        headline: 'The group now has two member lists: old and new.',
         detail:
           'The old six include B2, which may still come back. The new six include B3, which is still empty.',
       },
       view: 'cluster',
       focus: ['group:0'],
-      picture: REPAIR_PICTURE,
+      picture: ({ volume }) =>
+        volume.allocated > FIRST_COMMIT_LSN ? REPAIR_PICTURE : PICTURE_BEFORE_PREDICTION,
       prediction: {
         question: 'What does a write need while B3 is being filled?',
         choices: [
@@ -103,7 +108,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
       outcome: {
         headline: 'The write reached four of each list, and committed.',
         detail:
-          'It took {waited}. A rule that combines quorums like this is called a [[quorum set]].',
+          'It took {waited}. Each hexagon counts one list’s acks. A rule that combines quorums like this is called a [[quorum set]].',
         more: 'In Redoscope, the new segment does not count toward a [[read quorum]] yet, because it lacks the older records.',
       },
       placeholders: {
@@ -196,7 +201,6 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['node:C2', 'group:0'],
-      picture: REPAIR_PICTURE,
       action: {
         label: 'Restart C2',
         acts: [{ op: 'restore', target: 'C2' }],

@@ -7,6 +7,7 @@ import {
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { hostIds } from '../../sim/aurora/volume/topology.ts';
 import { insertOrder } from '../setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
@@ -23,13 +24,26 @@ const partitionWriterFromGroup0 = (on: boolean): Act => ({
   on,
 });
 
+/** The records of the update that the partition keeps from storage. */
+const PARTITIONED_LSNS = [1003, 1004];
+
 /** Two protection groups matter here, so no node is dimmed. */
 const LOGS_PICTURE: ClusterOptions = {
-  show: ['axis'],
-  hide: ['services', 'followed group'],
+  show: ['axis', 'segments'],
+  hide: ['services', 'mtrs'],
   highlight: ['W', ...hostIds(4)],
 };
 const RECOVERY_PICTURE: ClusterOptions = { ...LOGS_PICTURE, follows: 'recovery' };
+
+/** Frames the lost records once later ones have been stored. */
+function gapPicture({ groups }: ClusterView): ClusterOptions {
+  const stored = groups.flatMap(({ segments }) => segments.flatMap(({ recent }) => recent));
+  const isGap = (lsn: number) => !stored.includes(lsn) && stored.some((later) => later > lsn);
+  const markers = PARTITIONED_LSNS.filter(isGap).map(
+    (lsn) => ({ id: `gap-${lsn}`, lsn, wordings: [], tone: 'fail', isFrame: true }) as const,
+  );
+  return { ...LOGS_PICTURE, markers };
+}
 
 export const CRASH_RECOVERY_CHAPTER: Chapter = {
   id: 's11',
@@ -80,7 +94,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['group:1'],
-      picture: LOGS_PICTURE,
+      picture: gapPicture,
       prediction: {
         question: 'If the writer crashes after both writes, which records survive?',
         choices: [
@@ -138,7 +152,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['instance:W', 'group:1'],
-      picture: LOGS_PICTURE,
+      picture: gapPicture,
       action: { label: 'Kill the writer', acts: [{ op: 'crash', target: 'W' }] },
       until: { check: 'instance', id: 'W', is: 'down' },
       outcome: {

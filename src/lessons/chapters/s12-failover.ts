@@ -5,6 +5,7 @@ import {
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
 import { FAILOVER_TIME_CAVEAT, PUBLISHED_FAILOVER } from '../../text/failover-time.ts';
+import { epochNotes } from '../setup/epoch-notes.ts';
 import { insertOrder } from '../setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
@@ -35,7 +36,7 @@ export const FAILOVER_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['instance:W', 'instance:R1'],
-      picture: { show: ['services'] },
+      picture: { show: ['services'], hide: ['logs', 'durable line'] },
       action: { label: 'Wait for the timeout' },
       until: { noted: { type: 'failover', step: 'promoting' } },
       outcome: {
@@ -157,8 +158,12 @@ export const FAILOVER_CHAPTER: Chapter = {
         more: 'The partition also separates it from the replicas, but one client is still connected to it.',
       },
       view: 'cluster',
-      focus: ['instance:W', 'instance:R1'],
-      picture: { show: ['epochs'] },
+      focus: ['instance:W', 'instance:R1', 'group:1'],
+      picture: (view) => ({
+        show: ['epochs'],
+        hide: ['logs', 'durable line', 'services'],
+        notes: epochNotes(view),
+      }),
       opening: openingAfterActs(
         idleClusterOpening(),
         [
@@ -175,8 +180,8 @@ export const FAILOVER_CHAPTER: Chapter = {
       outcome: {
         headline: 'The segments rejected the old writer’s stale epoch.',
         detail:
-          'It sent [[epoch]] {presented}, and they are at epoch {known}. This [[fencing]] needs no contact with the zombie, which commits nothing.',
-        more: 'At least three of six segments in every protection group have adopted R1’s epoch, so the old writer can never reach a write quorum again. There is no lease that must expire first. The old writer restarts as a replica.',
+          'It sent [[epoch]] {presented}, and they are at epoch {known}. After this [[fencing]], it commits nothing and restarts as replica W.',
+        more: 'At least three of six segments in every protection group have adopted R1’s epoch, so the old writer can never reach a write quorum again. R1 did not have to contact it, or wait for a lease to expire.',
       },
       placeholders: {
         known: { of: { type: 'refused', sender: 'W' }, field: 'known', as: 'name' },

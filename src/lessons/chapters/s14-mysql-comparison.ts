@@ -15,7 +15,7 @@ export const MYSQL_COMPARISON_CHAPTER: Chapter = {
       id: 'load',
       title: 'What each system writes',
       intro: {
-        headline: 'Both systems committed this row. How much does each write?',
+        headline: 'How much does each system write for one commit?',
         detail:
           'MySQL writes its redo log and its [[binlog]], the log for replication. Later it writes each changed 16 KB page twice: the [[double-write]].',
         more: 'Both logs pass through a chain of four disks, so one slow disk delays every commit (SIGMOD 2017, §3.1). MySQL writes each page twice so that a crash cannot tear both copies. Aurora writes to its six segments in parallel.',

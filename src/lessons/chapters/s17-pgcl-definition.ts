@@ -39,7 +39,11 @@ const crashAndRestartWriter = [
   { op: 'restore', target: 'W' } as const,
 ] as const;
 
-const FIGURE_PICTURE = { hide: ['services', 'mtrs'] } as const;
+/** Highlights the writer and the nodes of protection group 2. */
+const FIGURE_PICTURE = {
+  hide: ['services', 'mtrs'],
+  highlight: ['W', 'A1', 'A2', 'B1', 'B2', 'C1', 'C2'],
+} as const;
 
 export const PGCL_DEFINITION_CHAPTER: Chapter = {
   id: 's17',
@@ -60,7 +64,8 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['group:2'],
-      picture: FIGURE_PICTURE,
+      // The writer's hexagon counts SCLs, which this run's commits ignore.
+      picture: { ...FIGURE_PICTURE, hide: [...FIGURE_PICTURE.hide, 'count'] },
       prediction: {
         question: 'Counting per record, when does the commit at 1005 return?',
         choices: [

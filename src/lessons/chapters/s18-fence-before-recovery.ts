@@ -1,5 +1,8 @@
+import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { epochNotes } from '../setup/epoch-notes.ts';
 import { insertOrder } from '../setup/lesson-acts.ts';
 import { openingAfterActs, openingWithTimedActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
@@ -25,7 +28,11 @@ const slowReplicaOpening = (mutations: readonly MutationName[]) =>
     5,
   );
 
-const EPOCHS_PICTURE = { show: ['axis', 'epochs'], hide: ['services', 'scls', 'mtrs'] } as const;
+const epochsPicture = (view: ClusterView): ClusterOptions => ({
+  show: ['axis', 'epochs'],
+  hide: ['services', 'scls', 'mtrs'],
+  notes: epochNotes(view),
+});
 
 export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
   id: 's18',
@@ -50,7 +57,7 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['instance:R1', 'instance:W'],
-      picture: EPOCHS_PICTURE,
+      picture: epochsPicture,
       action: { label: 'Query the segments' },
       until: { noted: { type: 'recovery', phase: 'truncating' } },
       outcome: {
@@ -75,7 +82,7 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
-      picture: EPOCHS_PICTURE,
+      picture: epochsPicture,
       prediction: {
         question: 'What happens to a row written on the old writer now?',
         choices: [
@@ -125,7 +132,7 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['instance:R1', 'group:0'],
-      picture: EPOCHS_PICTURE,
+      picture: epochsPicture,
       action: { label: 'Continue the recovery' },
       until: { violated: 'I13' },
       outcome: {
@@ -149,7 +156,7 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['instance:R1', 'group:0'],
-      picture: EPOCHS_PICTURE,
+      picture: epochsPicture,
       opening: slowReplicaOpening([]),
       action: {
         label: 'Promote R1',
@@ -178,7 +185,7 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
-      picture: EPOCHS_PICTURE,
+      picture: epochsPicture,
       action: { label: 'Write on the old writer', acts: [insertOrder(7, 'tea')] },
       until: { noted: { type: 'fenced', instance: 'W' } },
       outcome: {

@@ -98,7 +98,12 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['node:C3', 'node:C2', 'group:0'],
-      picture: REPAIR_PICTURE,
+      picture: ({ hosts }) => ({
+        ...REPAIR_PICTURE,
+        copies: hosts.some(({ segments }) => segments.includes(NEW_SEGMENT))
+          ? [{ from: 'B2', to: 'C3' }]
+          : [],
+      }),
       prediction: {
         question: 'When can recovery safely count the new segment’s reply?',
         choices: [
@@ -177,7 +182,7 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['node:B2', 'node:C1', 'node:C3'],
-      picture: REPAIR_PICTURE,
+      picture: { ...REPAIR_PICTURE, notes: { C3: { wordings: ['not counted'], tone: 'warn' } } },
       opening: partitionedOpening(
         [],
         [

@@ -9,6 +9,7 @@
 import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
 import type { LessonAction } from '../../scenario/acts/lesson-action.ts';
 import type { PositionedRun } from '../../scenario/preset-run.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { NotePattern, StoryCondition } from '../conditions/condition.ts';
 
 /** The workbench views that a step can display. */
@@ -83,8 +84,8 @@ export interface StoryStep {
   readonly view: StoryView;
   /** The entities that the step is about. The picture follows their protection group. */
   readonly focus: readonly EntityKey[];
-  /** What the cluster picture opens, labels, highlights or hides. */
-  readonly picture?: ClusterOptions;
+  /** What the cluster picture opens, labels, highlights or hides. It may depend on the moment shown. */
+  readonly picture?: ClusterOptions | ((view: ClusterView) => ClusterOptions);
   /** Where the step starts. Defaults to where the previous step ended. */
   readonly opening?: PositionedRun;
   readonly prediction?: PredictionQuiz;

@@ -63,7 +63,9 @@ function buildStepScene(recorded: RecordedStep, theme: ColorScheme): Scene {
   const viewport = {
     widthPx: WIDTH_PX,
     heightPx:
-      tab === 'cluster' && recorded.step.picture?.opened ? OPENED_HEIGHT_PX : HEIGHT_PX[tab],
+      tab === 'cluster' && stepPicture(recorded.step, view).opened
+        ? OPENED_HEIGHT_PX
+        : HEIGHT_PX[tab],
     theme,
     measure: estimateTextWidth,
   };

@@ -10,7 +10,7 @@ export function stepPicture(step: StoryStep, view: ClusterView): ClusterChoice {
   const group = view.groups[typeof focus === 'number' ? focus : statusGroupId(view)];
   return {
     show: view.groups.length > 1 ? ['segments'] : [],
-    ...step.picture,
+    ...(typeof step.picture === 'function' ? step.picture(view) : step.picture),
     ...(group && { group }),
   };
 }

@@ -123,7 +123,8 @@ describe('an opened storage node', () => {
   it.each(STORAGE_NODE_CHAPTER.steps.map(({ id }, k) => [id, k] as const))(
     'lights a step that the chapter labels, at the end of its step "%s"',
     (_, k) => {
-      const opened = STORAGE_NODE_CHAPTER.steps[k]?.picture?.opened;
+      const picture = STORAGE_NODE_CHAPTER.steps[k]?.picture;
+      const opened = typeof picture === 'object' && picture.opened;
       const end = stepRangeOf(STORAGE_NODE_CHAPTER, k)?.end;
       if (!opened || !end) throw new Error('the step opens no node');
       const source = new RunSource(end.run).to(end.at.timeUs).source(1);

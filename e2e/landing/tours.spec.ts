@@ -116,6 +116,49 @@ for (const [layout, suffix, viewport] of [
     await expect(bar(page)).toBeHidden();
   });
 
+const tourOf = (caption: string, ...links: readonly string[]): string =>
+  tourFragment({ title: '', moments: links.map((link) => ({ link, caption })) });
+
+test('a lecturer presents with a remote, and the longest caption hides no control', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1_280, height: 720 });
+  await openPage(page, tourOf('Why? '.repeat(100), '#q=practice-vdl&seed=7', '#q=read-only'));
+  await click(page, 'Share', 'Present');
+  for (const name of ['Show me', '1534'])
+    await expect(button(page, name)).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('0');
+  await expect(page.locator('#verdict')).toHaveText('Your answer: 1534 (wrong)');
+  await page.keyboard.press('PageDown');
+  await expect(page.getByText('Step 1 of 5')).toBeVisible();
+  await click(page, 'Moment 2');
+  await expect(button(page, 'Shorten the DNS cache')).toBeInViewport({ ratio: 1 });
+  await click(page, 'Leave tour', 'Exit presentation');
+  await expect(page).not.toHaveURL(/hall/);
+  await expect(button(page, 'Forward')).toBeHidden();
+});
+
+test('a student enters an ID, and hands in the answers as one link', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openPage(page, tourOf('Problem', '#q=practice-vdl&task=vcl', '#q=practice-vdl&seed=7'));
+  const id = page.getByLabel('Your student ID or name');
+  await id.fill('x'.repeat(65));
+  await id.press('Enter');
+  await expect(page.getByText('The seed has 65 characters (the limit is 64).')).toBeVisible();
+  await id.fill('<b>1234 5678');
+  await id.press('Enter');
+  await expect(page.locator('#problem')).toHaveText('Practice problem “<b>1234 5678”');
+  await click(page, 'Next moment', '1534');
+  await page.reload();
+  await click(page, 'Share my answers');
+  await page.goto(await page.getByLabel('Link', { exact: true }).inputValue());
+  await expect(bar(page)).toContainText('0 of 2 right');
+  await click(page, 'Moment 2: 1534, wrong');
+  await expect(page.locator('#verdict')).toHaveText('Your answer: 1534 (wrong)');
+  await expect(button(page, 'Return to the tour')).toBeHidden();
+  await expectAccessible(page);
+});
+
 test('an embedded tour links to the app for a moment that it cannot show', async ({ page }) => {
   await page.goto(`./${tourFragment(SAMPLE_TOUR, 2)}&embed=1`);
   await click(page, 'Restart B1', 'Next moment');

@@ -84,7 +84,10 @@ function mountTourBar(page: PageServices): void {
     stepLesson: (direction) => isPresenting() && stepLesson(page, direction),
     setControlsHidden: (isHidden) => landingPage().setControlsHidden(isHidden),
   });
+  const inputs = () => [showsSmallPlayer(), isPresenting(), hasLessonStep(), showsAnswer()].join();
+  let rendered = '';
   const render = (): void => {
+    rendered = inputs();
     setText(edit, isOwnTour() ? 'Edit tour' : 'Edit a copy');
     edit.hidden = isPresenting();
     exit.hidden = !isPresenting();
@@ -92,12 +95,9 @@ function mountTourBar(page: PageServices): void {
     document.documentElement.toggleAttribute('data-touring', tours.state.getState() !== null);
     bar.render();
   };
-  let rendered = '';
   // Rendering measures the bar, which is too slow for every change of the store.
   const renderIfChanged = (): void => {
-    const inputs = [showsSmallPlayer(), isPresenting(), hasLessonStep(), showsAnswer()].join();
-    if (inputs !== rendered) render();
-    rendered = inputs;
+    if (inputs() !== rendered) render();
   };
   for (const source of [store, questions, practice]) source.subscribe(renderIfChanged);
   for (const source of [tours.state, tourDraft.state, homework.state]) source.subscribe(render);

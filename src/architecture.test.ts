@@ -185,7 +185,9 @@ const layers: Readonly<Record<string, Layer>> = {
     lazy: ['mediabunny'],
   },
   'web/workbench': { imports: [...screens, ...tools, ...belowScreens, 'cmdk', 'd3-array'] },
-  'web/shell': { imports: ['web/tours', 'web/workbench', ...screens, ...tools, ...belowScreens] },
+  'web/shell': {
+    imports: ['web/embed', 'web/tours', 'web/workbench', ...screens, ...tools, ...belowScreens],
+  },
   'web/reference': {
     imports: ['graphics/render', 'graphics/scene', 'lessons/questions', 'lessons'],
   },

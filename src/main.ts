@@ -49,7 +49,10 @@ async function start(): Promise<void> {
   const frontEnd = frontEndOf(location.href);
   if (frontEnd === 'embed') {
     const { mountEmbed } = await import('./web/embed/embed.ts');
-    return mountEmbed(root, reducedMotion);
+    return mountEmbed(root, reducedMotion, async (lesson) => {
+      const { startEmbeddedLesson } = await import('./web/shell/start-embed.ts');
+      await startEmbeddedLesson(root, lesson, reducedMotion);
+    });
   }
   if (frontEnd === 'default' && simple === true) {
     const { startFirstScreen } = await import('./web/shell/start-first-screen.ts');

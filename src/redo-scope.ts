@@ -1,8 +1,8 @@
 import type { EmbedEvents, EmbedRequests, EmbedResponse } from './web/embed/messages.ts';
 
 /**
- * The `<redo-scope src="link">` custom element, which embeds a run in a third-party page. It
- * creates an iframe that shows the run, and exchanges commands and events with it through
+ * The `<redo-scope src="link">` custom element, which embeds a run, a lesson or a tour in a
+ * third-party page. It creates an iframe, and exchanges commands and events with it through
  * `postMessage`. See docs/embedding.md. The build emits this file as one script with no
  * dependencies.
  */
@@ -17,6 +17,10 @@ const URL_ATTRIBUTES = ['show', 'theme', 't', 'until', 'autoplay'] as const;
 const READY_TIMEOUT_MS = 60_000;
 /** The iframe is created when the element comes within this distance of the viewport. */
 const LAZY_LOAD_MARGIN = '400px';
+
+/** The attributes with which slide decks hide a slide, even one that is only transparent. */
+const HIDING_ATTRIBUTES = ['hidden', 'inert', 'aria-hidden'];
+const HIDDEN_SELECTOR = '[hidden], [inert], [aria-hidden=true]';
 
 const script =
   document.currentScript ?? document.querySelector('script[src*="redo-scope.js"]') ?? undefined;
@@ -48,6 +52,7 @@ const styleSheet = new CSSStyleSheet();
 styleSheet.replaceSync(`
   :host { display: block; height: 480px }
   @media (max-width: 600px) { :host { height: 560px } }
+  :host([src*="#q="]), :host([src*="#ch="]) { height: 720px }
   :host([hidden]) { display: none }
   iframe { display: block; width: 100%; height: 100%; border: 0 }
 `);
@@ -67,6 +72,12 @@ class RedoScope extends HTMLElement {
     },
     { rootMargin: LAZY_LOAD_MARGIN },
   );
+  /** An iframe on a slide that is no longer shown would keep the focus, and so the deck's keys. */
+  readonly #hidingObserver = new MutationObserver(() => {
+    if (!this.#root.activeElement || !this.closest(HIDDEN_SELECTOR)) return;
+    this.#frame?.blur();
+    window.focus();
+  });
   readonly #pending = new Map<number, PendingRequest>();
   #frame: HTMLIFrameElement | null = null;
   /** Commands issued before the iframe is ready. Null once it is ready. */
@@ -84,11 +95,13 @@ class RedoScope extends HTMLElement {
     this.#root.adoptedStyleSheets = [styleSheet];
     addEventListener('message', this.#onMessage);
     this.#observer.observe(this);
+    this.#hidingObserver.observe(document, { subtree: true, attributeFilter: HIDING_ATTRIBUTES });
   }
 
   disconnectedCallback(): void {
     removeEventListener('message', this.#onMessage);
     this.#observer.disconnect();
+    this.#hidingObserver.disconnect();
     this.#close('The element was removed from the page.');
   }
 
@@ -102,6 +115,16 @@ class RedoScope extends HTMLElement {
       this.#close('Canceled: the element is loading another run.');
       this.#open();
     }
+  }
+
+  /** Gives the keys to the player once it is ready, unless the element is hidden by then. */
+  override focus(options?: FocusOptions): void {
+    if (this.isConnected) this.#open();
+    const focusFrame = (): void => {
+      if (!this.closest(HIDDEN_SELECTOR)) this.#frame?.focus(options);
+    };
+    if (this.#queued) this.#queued.push(focusFrame);
+    else focusFrame();
   }
 
   /** Seeks to a time in microseconds, or to a position `{timeUs, n}`. */

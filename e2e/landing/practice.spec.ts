@@ -65,9 +65,9 @@ test('a printed problem has no details of its run', async ({ page }) => {
   await expect(sheet).not.toContainText(/SCL|PGCL|key events/);
 });
 
-test('an embed links to the problem', async ({ page }) => {
+test('an embed sets the problem, and links to it', async ({ page }) => {
   await page.goto('/#q=practice-page&seed=7&embed=1');
-  await expect(page.getByRole('alert')).toHaveText(/needs the full app/);
+  await expect(page.locator('#headline')).toHaveText(/^What is row/);
   await expect(page.getByRole('link')).toHaveAttribute('href', /#q=practice-page&seed=7$/);
 });
 

@@ -160,7 +160,8 @@ test('a student enters an ID, and hands in the answers as one link', async ({ pa
 });
 
 test('an embedded tour links to the app for a moment that it cannot show', async ({ page }) => {
-  await page.goto(`./${tourFragment(SAMPLE_TOUR, 2)}&embed=1`);
+  const withoutLesson = { ...SAMPLE_TOUR, moments: SAMPLE_TOUR.moments.slice(0, 4) };
+  await page.goto(`./${tourFragment(withoutLesson, 2)}&embed=1`);
   await click(page, 'Restart B1', 'Next moment');
   await expect(page.getByRole('alert')).toHaveText('This moment needs the full app.');
   await expect(page.getByRole('link')).toHaveAttribute('href', /#tour=.*&m=4$/);

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { exampleTourFragment } from '../../scripts/example-tour.ts';
+import { tourFragment } from '../../src/app/tours/tour.testkit.ts';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
 import { holdRequests } from '../page-api.ts';
 
@@ -75,6 +76,14 @@ test('an embed loads neither the app nor React', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'Restart B2' })).toBeVisible();
   await expect.poll(() => chunks).toContain('older-engine');
   expect(chunks.filter((name) => ['app', 'shell'].includes(name))).toEqual([]);
+});
+
+test('an embedded tour of plain runs loads neither the app nor React', async ({ page }) => {
+  const chunks = recordChunks(page);
+  const moments = [FIRST_SCREEN_LINK, runLink({})].map((link) => ({ link, caption: '' }));
+  await page.goto(`./${tourFragment({ title: '', moments })}&embed=1`);
+  await expect(page.getByRole('button', { name: 'Restart B2' })).toBeVisible();
+  expect(chunks.filter((name) => ['app', 'shell', 'diagrams'].includes(name))).toEqual([]);
 });
 
 test('a kill and All tools are kept while React and the workbench are still loading', async ({

@@ -1,14 +1,15 @@
 import { countLessons } from '../../lessons/course/outline.ts';
 import { type LessonName, questionNumber } from '../../lessons/questions/names.ts';
 import { questionRowOf } from '../../lessons/questions/question-text.ts';
-import { usePage } from '../kit/hooks/page.ts';
+import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import styles from '../landing/landing.module.css';
 
 /** Offers an answered question's chapters, puzzles and practice. */
 export function QuestionLessons({ name }: { readonly name: LessonName }) {
   const { questions, store, practice: controller } = usePage();
   const row = questionRowOf(name);
-  if (!row) return null;
+  const isEmbedded = useIsEmbedded();
+  if (!row || isEmbedded) return null;
   const practice = row.practice;
   return (
     <>

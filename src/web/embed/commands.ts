@@ -22,9 +22,14 @@ interface Notifier {
 
 /**
  * Creates the handlers for the parent page's requests. Each starts synchronously, so requests take
- * effect in the order in which they arrive.
+ * effect in the order in which they arrive. `prepare` is called before a request moves or changes the
+ * run, and can throw to refuse it.
  */
-export function createEmbedCommands(player: RunPlayer, notifier: Notifier): EmbedCommands {
+export function createEmbedCommands(
+  player: RunPlayer,
+  notifier: Notifier,
+  prepare = (): void => {},
+): EmbedCommands {
   const { seek, play, pause } = createConsoleCommands({ player });
   /**
    * Sends pending events first, so that the parent page receives a request's effects before its
@@ -35,10 +40,17 @@ export function createEmbedCommands(player: RunPlayer, notifier: Notifier): Embe
     return notifier.caption();
   };
   return {
-    seek: ({ at }) => seek(at as number).then(flushAndGetCaption),
-    play: ({ rateUs }) => play(rateUs as number | undefined).then(flushAndGetCaption),
+    seek: async ({ at }) => {
+      prepare();
+      return seek(at as number).then(flushAndGetCaption);
+    },
+    play: async ({ rateUs }) => {
+      prepare();
+      return play(rateUs as number | undefined).then(flushAndGetCaption);
+    },
     pause: () => pause().then(flushAndGetCaption),
     intervene: async ({ act, at }) => {
+      prepare();
       const parsed = parseInterventionArg(
         at === undefined ? act : { act, at },
         player.run(),

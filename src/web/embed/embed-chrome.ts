@@ -1,6 +1,6 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { formatRoute } from '../../app/url/route.ts';
-import { createElement, createSvg } from '../../graphics/host/dom.ts';
+import { createButton, createElement, createSvg } from '../../graphics/host/dom.ts';
 import type { PageMargins } from '../landing/page-layout.ts';
 import styles from './embed.module.css';
 import type { EmbedDisplayMode } from './embed-params.ts';
@@ -55,6 +55,20 @@ export function createOpenInAppLink(getLink: () => string): HTMLElement {
   return Object.assign(anchor, { target: '_blank', rel: 'noopener', title: 'Opens in a new tab' });
 }
 
+export const NEEDS_APP_TEXT = 'This moment needs the full app.';
+
+/** Creates the notice that takes the place of a screen that an embed cannot show. */
+export function createNeedsAppNotice(
+  getLink: () => string,
+  message = NEEDS_APP_TEXT,
+  goBack?: () => void,
+): HTMLElement {
+  const text = Object.assign(createElement('p', undefined, message), { role: 'alert' });
+  const notice = createElement('section', styles['needsApp'], text, createOpenInAppLink(getLink));
+  if (goBack) notice.append(createButton(styles['action'], goBack, 'Back to the lesson'));
+  return Object.assign(notice, { ariaLabel: 'Moment' });
+}
+
 /**
  * Creates the header of an embed, with the link to the full app and a notice for any problems with
  * the embed URL.
@@ -64,7 +78,7 @@ export function createEmbedHeader(problems: readonly string[], getLink: () => st
   if (problems.length > 0) {
     const notice = createElement('div', styles['problems']);
     notice.role = 'alert';
-    notice.append(...problems.map((problem) => createElement('p', undefined, problem)));
+    notice.append(...problems.map((problem) => createElement('div', undefined, problem)));
     header.append(notice);
   }
   return header;

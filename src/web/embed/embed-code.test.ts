@@ -25,6 +25,13 @@ describe('the embed code', () => {
     );
   });
 
+  it('gives a lesson a taller frame', () => {
+    const options = { ...DEFAULT_OPTIONS, heightPx: 720 };
+    expect(iframeEmbedCode(LINK, DEFAULT_OPTIONS)).toContain('height="480"');
+    expect(iframeEmbedCode(LINK, options)).toContain('height="720"');
+    expect(customElementEmbedCode(LINK, options)).toContain(' style="height:720px"></redo-scope>');
+  });
+
   it('escapes the URL in its attribute and loads the script from the page’s directory', () => {
     const code = customElementEmbedCode(LINK, DEFAULT_OPTIONS);
     expect(code).toContain('src="https://host/a%22b/redo-scope.js"');

@@ -5,7 +5,15 @@ export interface EmbedCodeOptions {
   readonly show: EmbedDisplayMode;
   readonly theme: EmbedTheme;
   readonly autoplay: boolean;
+  /** The frame's height, if a run's is not enough. */
+  readonly heightPx?: number | undefined;
 }
+
+const RUN_HEIGHT_PX = 480;
+/** A lesson has a longer caption than a run, with choices below it. This also fits a 400 px width. */
+export const LESSON_HEIGHT_PX = 720;
+/** Adds space for the tour bar. */
+export const LESSON_TOUR_HEIGHT_PX = 860;
 
 /**
  * Returns the options that differ from the defaults, as name-value pairs for URL parameters or HTML
@@ -36,7 +44,7 @@ export const iframeUrl = (link: string, options: EmbedCodeOptions): string =>
   ].join('&');
 
 export const iframeEmbedCode = (link: string, options: EmbedCodeOptions): string =>
-  `<iframe ${formatAttribute('src', iframeUrl(link, options))} title="Redoscope" width="100%" height="480" frameborder="0" loading="lazy"></iframe>`;
+  `<iframe ${formatAttribute('src', iframeUrl(link, options))} title="Redoscope" width="100%" height="${options.heightPx ?? RUN_HEIGHT_PX}" frameborder="0" loading="lazy"></iframe>`;
 
 /**
  * Returns the HTML that embeds a run with the `<redo-scope>` element. The element's script is
@@ -45,6 +53,7 @@ export const iframeEmbedCode = (link: string, options: EmbedCodeOptions): string
 export function customElementEmbedCode(link: string, options: EmbedCodeOptions): string {
   const script = new URL('redo-scope.js', link.replace(/#.*/s, '')).href;
   const attributes = [['src', stripLandingParam(link)] as const, ...nonDefaultParams(options)];
+  if (options.heightPx) attributes.push(['style', `height:${options.heightPx}px`]);
   const all = attributes.map(([name, value]) => formatAttribute(name, value)).join(' ');
   return `<script async ${formatAttribute('src', script)}></script> <redo-scope ${all}></redo-scope>`;
 }

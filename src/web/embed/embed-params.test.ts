@@ -10,6 +10,7 @@ const DEFAULT_PARAMS = {
   plays: false,
   from: null,
   until: null,
+  runOptions: [],
   problems: [],
 };
 
@@ -28,6 +29,7 @@ describe('parseEmbedParams', () => {
       plays: true,
       from: allOf(2_500),
       until: allOf(4_000),
+      runOptions: ['show', 'until', 'autoplay'],
     };
     expect(parseEmbedParams(fragment)).toEqual(expected);
     expect(parseEmbedParams(fragment.replaceAll('&', '&amp;amp;'))).toEqual(expected);
@@ -43,6 +45,7 @@ describe('parseEmbedParams', () => {
     expect(parseEmbedParams(`#${RUN}&embed=1&autoplay=true`)).toEqual({
       ...DEFAULT_PARAMS,
       plays: true,
+      runOptions: ['autoplay'],
     });
   });
 

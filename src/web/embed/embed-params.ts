@@ -1,5 +1,5 @@
 import { LANDING_START_POSITION } from '../../scenario/landing-run.ts';
-import { unescapeAndJoinLines } from '../../scenario/links/extract-links.ts';
+import { findLinkCandidates, unescapeAndJoinLines } from '../../scenario/links/extract-links.ts';
 import { parsePosition } from '../../scenario/position.ts';
 import { quoteValue } from '../../scenario/quote.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
@@ -42,8 +42,8 @@ const DOCUMENTED_PARAMS = ['show', 'theme', 't', 'until', 'autoplay'];
 /** The embed options, as parsed from the URL fragment. */
 export interface EmbedParams {
   /**
-   * The fragment that encodes the run, without the embed parameters, or '' if the URL specifies no
-   * run.
+   * The fragment that names the run, the lesson or the tour, without the embed parameters, or '' if
+   * the URL names none.
    */
   readonly run: string;
   readonly show: EmbedDisplayMode;
@@ -55,6 +55,8 @@ export interface EmbedParams {
    */
   readonly from: Position | null;
   readonly until: Position | null;
+  /** The parameters in use that only the small player has. */
+  readonly runOptions: readonly string[];
   /** One error message for each parameter that was ignored. */
   readonly problems: readonly string[];
 }
@@ -104,31 +106,47 @@ const parseTimeParam = (text = ''): Position | null => {
   return position.ok ? position.value : null;
 };
 
-const TOUR_LINK = /(#tour=[^&]*(?:&(?:m=|own=|hall)[^&]*)*)(.*)/s;
+/** True if a fragment opens a lesson from its start, as opposed to holding a run or a tour. */
+export const isLessonLink = (fragment: string): boolean => /^#(?:q|ch)=/.test(fragment);
+
+/** Removes the parameters that belong to `link`, such as a practice problem's seed. */
+function withoutLinkParams(parameters: string, link: string): string {
+  const own = new URLSearchParams(`${link.slice(1)}&hall`);
+  const isOwn = (each: string): boolean => own.has(each.replace(/=.*/s, '').toLowerCase());
+  return parameters
+    .split('&')
+    .filter((each) => !isOwn(each))
+    .join('&');
+}
 
 /** Parses the fragment of an embed URL. */
 export function parseEmbedParams(fragment: string): EmbedParams {
-  const [, tour, rest = ''] = TOUR_LINK.exec(unescapeAndJoinLines(fragment)) ?? [];
-  // A tour has its own controls, and the reader starts each of its moments.
-  return tour
-    ? { ...parseRunParams(`#${rest}`), run: tour, plays: false, show: 'controls' }
-    : parseRunParams(fragment);
-}
-
-function parseRunParams(fragment: string): EmbedParams {
   const [, run = '', parameters = ''] =
     /#((?!\w+=)[^&]*)?(.*)/s.exec(unescapeAndJoinLines(fragment)) ?? [];
+  const [link = ''] = findLinkCandidates(fragment);
+  const isTour = link.startsWith('#tour=');
+  if (!isTour && !isLessonLink(link)) return parseRunParams(run, parameters);
+  const params = { ...parseRunParams('', withoutLinkParams(parameters, link)), run: link };
+  // A tour has its own controls, and the reader starts each of its moments.
+  return isTour ? { ...params, plays: false, show: 'controls' } : params;
+}
+
+function parseRunParams(run: string, parameters: string): EmbedParams {
   const { values, problems } = validateParams(parameters);
   const [from, until] = [parseTimeParam(values.get('t')), parseTimeParam(values.get('until'))];
   const { timeUs: startUs } = from ?? (run ? START_POSITION : LANDING_START_POSITION);
   const isReversed = until !== null && until.timeUs <= startUs;
+  const plays = (values.get('autoplay') ?? values.get('play')) === '1';
   return {
     run: run && `#${run}${values.has('part') ? '&part=1' : ''}`,
     show: PARAM_VALUES.show.find((each) => each === values.get('show')) ?? 'controls',
     theme: values.get('theme') ?? null,
-    plays: (values.get('autoplay') ?? values.get('play')) === '1',
+    plays,
     from,
     until: isReversed ? null : until,
+    runOptions: ['show', 'until']
+      .filter((name) => values.has(name))
+      .concat(plays ? 'autoplay' : []),
     problems: isReversed
       ? [...problems, 'until: the end time must be after the start time.']
       : problems,

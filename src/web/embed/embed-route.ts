@@ -1,23 +1,44 @@
 import { FIRST_SCREEN } from '../../app/store/navigation/screen.ts';
 import type { TourPlace } from '../../app/tours/tour-player.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
-import { parseRunRoute, type RunRoute } from '../../app/url/route.ts';
+import {
+  formatRoute,
+  parseRoute,
+  parseRunRoute,
+  type Route,
+  type RunRoute,
+} from '../../app/url/route.ts';
 import { parseTourRoute } from '../../app/url/tour-route.ts';
+import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
 import {
   createLandingRun,
   LANDING_SIM_US_PER_SECOND,
   LANDING_START_POSITION,
 } from '../../scenario/landing-run.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
-import type { EmbedParams } from './embed-params.ts';
+import { type EmbedParams, isLessonLink } from './embed-params.ts';
+import { hasEmbeddableLesson, isEmbeddableLesson, unsupportedRoute } from './embed-support.ts';
 
-export interface ParsedEmbedLink {
+/** A run, or a tour of runs, for the small player. */
+export interface EmbeddedRun {
+  readonly kind: 'run';
   readonly link: RunRoute;
   readonly tour?: TourPlace;
   readonly problems: readonly string[];
 }
 
-export const LANDING_ROUTE: RunRoute = {
+/** A link for the app's lesson player: the start of a lesson, a moment in one, or a tour that has either. */
+export interface EmbeddedLesson {
+  readonly kind: 'lesson' | 'moment' | 'tour';
+  readonly fragment: string;
+  /** The theme that the link itself asks for. */
+  readonly theme?: unknown;
+  readonly problems: readonly string[];
+}
+
+type ParsedEmbedLink = Result<EmbeddedRun | EmbeddedLesson>;
+
+const LANDING_ROUTE: RunRoute = {
   kind: 'run',
   screen: FIRST_SCREEN,
   step: null,
@@ -27,20 +48,60 @@ export const LANDING_ROUTE: RunRoute = {
   title: '',
   ui: {},
 };
+const HOME_ROUTE: RunRoute = { ...LANDING_ROUTE, run: createHomeRun(), at: HOME_START_POSITION };
 
 export const rateOf = ({ ui: { rate } }: RunRoute): number =>
   typeof rate === 'number' && rate >= 1 && rate <= 1e9 ? rate : LANDING_SIM_US_PER_SECOND;
 
-/** Decodes the run or the tour in the embed URL. The default is the first screen's run. */
-export function parseEmbedLink({ run, from, problems }: EmbedParams): Result<ParsedEmbedLink> {
-  if (run === '') return ok({ link: { ...LANDING_ROUTE, at: from ?? LANDING_ROUTE.at }, problems });
-  const link = parseTourRoute(run, browserUrl) ?? parseRunRoute(run, true);
-  if (link.kind === 'invalid') return err(link.problem.message);
-  if (link.kind === 'tour')
-    return ok({ link: LANDING_ROUTE, tour: link, problems: problems.concat(link.warning ?? []) });
-  const { adjusted = [], engineWarning } = link;
+/** Returns the run for a route that the small player can show in full, and otherwise null. */
+export function smallPlayerRoute(route: Route): RunRoute | null {
+  if (route.kind === 'invalid' || unsupportedRoute(route) || isEmbeddableLesson(route)) return null;
+  if (route.kind === 'run') return route;
+  return route.isHome ? HOME_ROUTE : LANDING_ROUTE;
+}
+
+const startingAt = (link: RunRoute, { from, problems }: EmbedParams): ParsedEmbedLink =>
+  ok({ kind: 'run', link: { ...link, at: from ?? link.at }, problems });
+
+function parseLessonLink(route: Route, params: EmbedParams): ParsedEmbedLink {
+  if (route.kind === 'invalid') return err(route.problem.message);
+  const unsupported = unsupportedRoute(route);
+  if (unsupported) return err(`An embed cannot show ${unsupported}. Choose “Open in Redoscope”.`);
+  const link = smallPlayerRoute(route);
+  if (link) return startingAt(link, params);
+  const ignored = [...(params.from ? ['t'] : []), ...params.runOptions].map(
+    (name) => `${name}: this parameter applies to a run, and not to a lesson.`,
+  );
+  return ok({ kind: 'lesson', fragment: params.run, problems: [...params.problems, ...ignored] });
+}
+
+function parseRunLink({ run, from, runOptions, problems }: EmbedParams): ParsedEmbedLink {
+  const route = parseRunRoute(run, true);
+  if (route.kind === 'invalid') return err(route.problem.message);
+  const link = { ...route, at: from };
+  const all = [...problems, ...(link.adjusted ?? [])].concat(link.engineWarning ?? []);
+  // A host that sets one of the small player's options expects that player, whatever the link names.
+  if (runOptions.length > 0 || !isEmbeddableLesson(link))
+    return ok({ kind: 'run', link, problems: all });
   return ok({
-    link: { ...link, at: from },
-    problems: [...problems, ...adjusted].concat(engineWarning ?? []),
+    kind: 'moment',
+    fragment: formatRoute(link),
+    theme: link.ui['theme'],
+    problems: all,
   });
+}
+
+/** Decodes the link in the embed URL, and chooses its player. The default is the first screen's run. */
+export function parseEmbedLink(params: EmbedParams): ParsedEmbedLink {
+  const { run } = params;
+  if (run === '') return startingAt(LANDING_ROUTE, params);
+  const lesson = isLessonLink(run) && parseRoute(run);
+  if (lesson) return parseLessonLink(lesson, params);
+  const tour = parseTourRoute(run, browserUrl);
+  if (!tour) return parseRunLink(params);
+  if (tour.kind === 'invalid') return err(tour.problem.message);
+  const problems = params.problems.concat(tour.warning ?? []);
+  return hasEmbeddableLesson(tour.tour)
+    ? ok({ kind: 'tour', fragment: run, problems })
+    : ok({ kind: 'run', link: LANDING_ROUTE, tour, problems });
 }

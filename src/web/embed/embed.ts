@@ -1,7 +1,8 @@
 /**
- * Embed mode shows a run in an iframe on another site, using a reduced version of the landing page.
- * `mountEmbed` is the entry point. `embed-params.ts` parses the options in the URL, and
- * `embed-code.ts` generates the HTML that users copy.
+ * Embed mode shows a run, a lesson or a tour in an iframe on another site. `mountEmbed` is the entry
+ * point. `embed-params.ts` parses the options in the URL, and `embed-code.ts` generates the HTML that
+ * users copy. A plain run needs only the small player. For a lesson, `shell/start-embed.ts` starts
+ * the app's own services and screens, which load only then.
  *
  * The parent page communicates through `postMessage`. `messages.ts` defines the protocol,
  * `parent-messaging.ts` sends and receives the messages, `commands.ts` executes requests, and
@@ -15,30 +16,28 @@ import {
   type PlayerHandle,
 } from '../../app/player/create-player.ts';
 import { needsManualRecovery } from '../../app/selectors/manual-recovery.ts';
-import type { EntityRef } from '../../app/store/app-store.ts';
 import { parseOpened } from '../../app/store/opened-text.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { formatRoute, type RunRoute } from '../../app/url/route.ts';
-import { createElement } from '../../graphics/host/dom.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
-import { findLinkInText } from '../../scenario/links/link.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { loadDetails } from '../landing/details/load-details.ts';
-import { LandingPage } from '../landing/landing-page.ts';
 import type { OpenedChoice } from '../landing/opened-choice.ts';
 import { mountSeekProgressBanner } from '../landing/seek-progress-banner.ts';
 import { installTermPopover } from '../landing/terms/term-popover.ts';
 import { createEmbedCommands } from './commands.ts';
 import styles from './embed.module.css';
-import { createEmbedHeader, embedMargins, openFleetInApp } from './embed-chrome.ts';
+import { createEmbedHeader } from './embed-chrome.ts';
+import { forwardKeysToParent, releaseKeysWhenHidden } from './embed-keys.ts';
 import { EmbedNotifier } from './embed-notifier.ts';
 import { type EmbedParams, parseEmbedParams } from './embed-params.ts';
-import { type ParsedEmbedLink, parseEmbedLink, rateOf } from './embed-route.ts';
+import { type EmbeddedLesson, type EmbeddedRun, parseEmbedLink, rateOf } from './embed-route.ts';
+import { createEmbedStage, reportSelections } from './embed-stage.ts';
 import { followEmbeddedTour } from './embed-tour.ts';
-import { emitEmbedEvent, forwardKeysToParent, listenForEmbedRequests } from './parent-messaging.ts';
+import { emitEmbedEvent, listenForEmbedRequests } from './parent-messaging.ts';
 import { onceVisible, pauseWhenOffscreen } from './visibility.ts';
 
-const PRACTICE_NEEDS_APP = 'This practice problem needs the full app. Choose “Open in Redoscope”.';
+const LESSON_LOAD_ERROR = 'This lesson could not be loaded. Check your connection and reload.';
 
 /**
  * Opens the run at the start of its time range. If autoplay is requested, playback starts when the
@@ -70,7 +69,7 @@ function startPlayback(
 
 /** Mounts the landing page with the embed header, and connects it to the parent page. */
 function mountStage(
-  { link, tour, problems }: ParsedEmbedLink,
+  { link, tour, problems }: EmbeddedRun,
   params: EmbedParams,
   playerHandle: PlayerHandle,
 ): void {
@@ -84,33 +83,8 @@ function mountStage(
       formatRoute({ ...link, step, ui, run: player.run(), at: player.position() })
     );
   };
-  let selected = '';
-  const select = ({ kind, id }: EntityRef): void => {
-    if (selected === `${kind} ${id}`) return;
-    selected = `${kind} ${id}`;
-    emitEmbedEvent('select', { kind, id });
-  };
   const header = createEmbedHeader(problems, () => currentLink());
-  const stage = new LandingPage(document.body, playerHandle, {
-    header,
-    // Use `<main>` only outside an iframe, because the parent page has its own main landmark.
-    stage:
-      parent === window
-        ? createElement('main', undefined)
-        : Object.assign(createElement('div', undefined), { role: 'group' }),
-    openQuestions: null,
-    openMenu: select,
-    openFleet: () => openFleetInApp(browserUrl.base(), player),
-    margins: embedMargins(params.show),
-  });
-  // Listen for clicks as well, because some browsers do not focus a button when it is clicked.
-  for (const eventType of ['focusin', 'click'])
-    stage.root.addEventListener(eventType, ({ target }) => {
-      const { kind, target: id } = (target as HTMLElement).dataset;
-      if (kind && id) select({ kind: kind as EntityRef['kind'], id });
-    });
-  stage.root.classList.add(styles['embedded'] ?? '');
-  stage.root.dataset['show'] = params.show;
+  const stage = createEmbedStage(playerHandle, header, params.show, reportSelections());
   opened = stage.opened;
   opened.show(parseOpened(link.ui['open']));
   stage.show(true);
@@ -160,30 +134,35 @@ function watchHashChanges(params: EmbedParams): void {
   });
 }
 
-/**
- * Mounts an embedded run as specified by the URL fragment. An embed does not write to browser
- * storage.
- */
-export async function mountEmbed(root: HTMLElement, reducedMotion: () => boolean): Promise<void> {
+/** Mounts the embed that the URL fragment describes. An embed does not write to browser storage. */
+export async function mountEmbed(
+  root: HTMLElement,
+  reducedMotion: () => boolean,
+  startLesson: (lesson: EmbeddedLesson) => Promise<void>,
+): Promise<void> {
   // An embed is controlled through `postMessage`, so remove the console API.
   delete window.redoscope;
   const params = parseEmbedParams(location.hash);
   watchHashChanges(params);
   forwardKeysToParent();
   const parsed = parseEmbedLink(params);
+  const fail = (problem: string): void => {
+    root.replaceChildren();
+    showProblem(problem, params);
+  };
+  if (!parsed.ok) return fail(parsed.problem);
+  const embedded = parsed.value;
+  const isRun = embedded.kind === 'run';
+  applyTheme(params.theme ?? (isRun ? embedded.link.ui['theme'] : embedded.theme));
+  if (!isRun || embedded.tour) releaseKeysWhenHidden();
+  if (!isRun)
+    return startLesson(embedded).catch((error: unknown) => {
+      reportError(error);
+      fail(LESSON_LOAD_ERROR);
+    });
+  const { link, tour } = embedded;
   root.replaceChildren();
-  const lesson = findLinkInText(location.hash);
-  if (lesson.startsWith('#q=practice-')) {
-    showProblem(PRACTICE_NEEDS_APP, { ...params, run: lesson, problems: [] });
-    return;
-  }
-  if (!parsed.ok) {
-    showProblem(parsed.problem, params);
-    return;
-  }
-  const { link } = parsed.value;
-  applyTheme(params.theme ?? link.ui['theme']);
   // The `ready` event must describe the link's own screen.
-  if (parsed.value.tour || link.step !== null || link.ui['open']) await loadDetails();
-  mountStage(parsed.value, params, startPlayback(link, params, reducedMotion));
+  if (tour || link.step !== null || link.ui['open']) await loadDetails();
+  mountStage(embedded, params, startPlayback(link, params, reducedMotion));
 }

@@ -36,21 +36,3 @@ export function listenForEmbedRequests(commands: EmbedCommands | string): void {
     }
   });
 }
-
-const NAVIGATION_KEYS = /^(?:Arrow\w+|Page(?:Up|Down)|Home|End|Escape| )$/;
-
-/**
- * Forwards unhandled navigation keys to the parent page. A focused iframe receives all key events,
- * so a surrounding slide deck would otherwise stop responding to keys.
- */
-export function forwardKeysToParent(): void {
-  addEventListener('keydown', (event) => {
-    const { key, code, keyCode, shiftKey, altKey, ctrlKey, metaKey, target } = event;
-    const isSliderKey = target instanceof HTMLInputElement && /^(?:Arrow|Home|End)/.test(key);
-    const isButtonKey = key === ' ' && target instanceof HTMLButtonElement;
-    const isHandled =
-      event.defaultPrevented || isSliderKey || isButtonKey || altKey || ctrlKey || metaKey;
-    if (parent !== window && !isHandled && NAVIGATION_KEYS.test(key))
-      emitEmbedEvent('key', { key, code, keyCode, shiftKey });
-  });
-}

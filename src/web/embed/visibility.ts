@@ -1,5 +1,12 @@
 import type { FrameScheduler } from '../../app/clock/frame-scheduler.ts';
 
+/** Calls `listener` with the initial state, and whenever the embed enters or leaves the viewport. */
+export function onVisibilityChange(listener: (isVisible: boolean) => void): void {
+  new IntersectionObserver((entries) => listener(entries.at(-1)?.isIntersecting ?? false)).observe(
+    document.documentElement,
+  );
+}
+
 /**
  * Wraps a frame scheduler so that an embed that is scrolled out of view is treated like a hidden
  * tab and stops rendering.
@@ -7,13 +14,11 @@ import type { FrameScheduler } from '../../app/clock/frame-scheduler.ts';
 export function pauseWhenOffscreen(frames: FrameScheduler): FrameScheduler {
   const listeners = new Set<() => void>();
   let isVisible = false;
-  const observer = new IntersectionObserver((entries) => {
-    const isIntersecting = entries.at(-1)?.isIntersecting ?? false;
+  onVisibilityChange((isIntersecting) => {
     if (isIntersecting === isVisible) return;
     isVisible = isIntersecting;
     for (const listener of listeners) listener();
   });
-  observer.observe(document.documentElement);
   return {
     now: () => frames.now(),
     request: (callback) => frames.request(callback),

@@ -4,7 +4,7 @@ import { questionsOfPractice } from '../../lessons/practice/titles.ts';
 import { questionNumber } from '../../lessons/questions/names.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { QUESTIONS } from '../../lessons/questions/table.ts';
-import { usePage } from '../kit/hooks/page.ts';
+import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import landingStyles from '../landing/landing.module.css';
 import { buttonClass } from '../screen/button-class.ts';
 import { Icon } from '../screen/icon.tsx';
@@ -16,6 +16,7 @@ export function PracticeBar({ attempt }: AttemptProps) {
   const { practice, headerActions } = usePage();
   const { name, seed, step } = attempt;
   const { isAsking, forward } = practiceContent(attempt);
+  const isEmbedded = useIsEmbedded();
   const isStepping = step > 0 && forward.by > 0;
   // The choices are the main action while the problem is open.
   const classFor = (isMain: boolean) =>
@@ -25,6 +26,7 @@ export function PracticeBar({ attempt }: AttemptProps) {
       <button
         type="button"
         className={buttonClass('line', landingStyles['round'], landingStyles['back'])}
+        hidden={isEmbedded && step === 0}
         aria-label={step > 0 ? 'Previous step' : 'Back to the question'}
         onClick={() => (step > 0 ? practice.step(-1) : void practice.returnToQuestion(name))}
       >
@@ -50,6 +52,7 @@ export function PracticeBar({ attempt }: AttemptProps) {
       <button
         type="button"
         className={buttonClass('line', styles['course'])}
+        hidden={isEmbedded}
         onClick={headerActions.openQuestions}
       >
         {`${QUESTIONS.length} questions`}
@@ -61,6 +64,7 @@ export function PracticeBar({ attempt }: AttemptProps) {
 
 function Rule({ attempt: { name, problem } }: AttemptProps) {
   const page = usePage();
+  const isEmbedded = useIsEmbedded();
   const closeOnEscape = ({ key, currentTarget }: KeyboardEvent<HTMLDetailsElement>): void => {
     if (key !== 'Escape') return;
     currentTarget.open = false;
@@ -80,6 +84,7 @@ function Rule({ attempt: { name, problem } }: AttemptProps) {
             key={question}
             type="button"
             className={landingStyles['link']}
+            hidden={isEmbedded}
             onClick={() => void openRule(page, question)}
           >
             {`Question ${questionNumber(question)}: ${questionScreenTitle(question)}`}

@@ -3,7 +3,7 @@ import { type LessonName, questionNumber, questionOf } from '../../lessons/quest
 import type { ChapterPlace } from '../../lessons/questions/question.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { QUESTIONS } from '../../lessons/questions/table.ts';
-import { usePage } from '../kit/hooks/page.ts';
+import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import landingStyles from '../landing/landing.module.css';
 import { eventTimeline } from '../landing/playback-controls.ts';
 import { buttonClass } from '../screen/button-class.ts';
@@ -36,6 +36,9 @@ export function QuestionBar({
   const next = questions.adjacent(1);
   const titleOf = (lesson: LessonName): string =>
     chapter?.steps.find((step) => step.name === lesson)?.title ?? questionScreenTitle(lesson);
+  const isEmbedded = useIsEmbedded();
+  const isOutOfReach = (lesson: LessonName | null): boolean =>
+    isEmbedded && lesson !== null && !chapter?.steps.some((step) => step.name === lesson);
   const isLastStep = chapter?.steps.at(-1)?.name === name;
   const nextLabel = isLastStep ? 'Back to the question' : next && titleOf(next);
   const advance = (): void => {
@@ -47,6 +50,7 @@ export function QuestionBar({
         <button
           type="button"
           className={buttonClass('line', landingStyles['round'], styles['back'])}
+          hidden={isOutOfReach(previous)}
           aria-label={`Back: ${titleOf(previous)}`}
           onClick={() => void questions.openAdjacent(-1)}
         >
@@ -57,6 +61,7 @@ export function QuestionBar({
       <button
         type="button"
         className={buttonClass(isWaiting || isAnswered ? 'filled' : 'line', styles['next'])}
+        hidden={isOutOfReach(next)}
         data-answered={isAnswered}
         aria-disabled={isWaiting === false}
         onClick={advance}
@@ -81,7 +86,8 @@ function Progress({
     [player, timelineStart],
   );
   const isSandbox = name === 'own';
-  const sections = chapter?.steps ?? (isSandbox ? [{ name }] : QUESTIONS);
+  const isAlone = useIsEmbedded() || isSandbox;
+  const sections = chapter?.steps ?? (isAlone ? [{ name: questionOf(name) }] : QUESTIONS);
   const reached = chapter
     ? sections.findIndex((section) => section.name === name)
     : (questionNumber(name) ?? sections.length);

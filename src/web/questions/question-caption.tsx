@@ -3,7 +3,7 @@ import { type FormEvent, useLayoutEffect, useRef } from 'react';
 import { questionNumber, questionOf } from '../../lessons/questions/names.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { QuestionLessons } from '../course/question-lessons.tsx';
-import { usePage } from '../kit/hooks/page.ts';
+import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import { TermText } from '../kit/term-text.tsx';
 import landingStyles from '../landing/landing.module.css';
 import { buttonClass } from '../screen/button-class.ts';
@@ -23,6 +23,7 @@ interface ContentProps {
 export function Caption({ content, topY }: ContentProps & { readonly topY: number | undefined }) {
   const { questions, headerActions } = usePage();
   const { name, chapter, headline, detail, sliders } = content;
+  const isEmbedded = useIsEmbedded();
   const split = questions.question?.splitAtTerms;
   return (
     <section
@@ -34,10 +35,11 @@ export function Caption({ content, topY }: ContentProps & { readonly topY: numbe
           type="button"
           className={styles['title']}
           aria-haspopup="dialog"
+          disabled={isEmbedded}
           onClick={headerActions.openQuestions}
         >
-          <Icon name="list" />
-          {chapter ? null : <b>{questionNumber(name)}</b>}
+          {isEmbedded ? null : <Icon name="list" />}
+          {chapter || isEmbedded ? null : <b>{questionNumber(name)}</b>}
           <span>{chapter?.title ?? questionScreenTitle(name)}</span>
         </button>
         {chapter?.warning ? <p className={styles['warning']}>{chapter.warning}</p> : null}

@@ -1,4 +1,4 @@
-import type { MouseEvent, PropsWithChildren } from 'react';
+import { type MouseEvent, type PropsWithChildren, useCallback } from 'react';
 import { HOME_FRAGMENT } from '../../app/url/fragment.ts';
 import { questionFragment } from '../../lessons/questions/names.ts';
 import { usePage } from '../kit/hooks/page.ts';
@@ -16,7 +16,8 @@ export function ScreenHeader({
   back,
   children,
 }: PropsWithChildren<{ readonly back: BackLink | undefined }>) {
-  const { headerActions } = usePage();
+  const { headerActions, createEmbedHeader } = usePage();
+  if (createEmbedHeader) return <EmbedHeader create={createEmbedHeader} />;
   const follow = (event: MouseEvent): void =>
     followInApp(event.nativeEvent, event.currentTarget, headerActions);
   const link = back ?? 'Incidents';
@@ -41,6 +42,15 @@ export function ScreenHeader({
       </button>
     </header>
   );
+}
+
+/** The small player has the same header, so it is plain DOM code. */
+function EmbedHeader({ create }: { create(): HTMLElement }) {
+  const mount = useCallback(
+    (element: HTMLElement | null) => element?.replaceChildren(create()),
+    [create],
+  );
+  return <div ref={mount} />;
 }
 
 export function BrandLink() {

@@ -1,4 +1,6 @@
-import { useState } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
+import { withoutFragment } from '../../app/url/fragment.ts';
+import { formatRoute, parseRoute, type Route } from '../../app/url/route.ts';
 import { findPublicBaseUrl } from '../../scenario/files/run-page.ts';
 import { isPartialLink } from '../../scenario/links/link.ts';
 import {
@@ -6,13 +8,21 @@ import {
   type EmbedCodeOptions,
   iframeEmbedCode,
   iframeUrl,
+  LESSON_HEIGHT_PX,
+  LESSON_TOUR_HEIGHT_PX,
 } from '../embed/embed-code.ts';
+import {
+  hasEmbeddableLesson,
+  isEmbeddableLesson,
+  unsupportedMoments,
+} from '../embed/embed-support.ts';
 import { Button } from '../kit/button.tsx';
-import { usePage } from '../kit/hooks/page.ts';
+import { usePage, useRunSummary } from '../kit/hooks/page.ts';
 import { CopyField, useClipboard } from './clipboard.tsx';
 import { DisclosureRow, SelectRow } from './form-rows.tsx';
 import styles from './share.module.css';
 import { LinkTooLargeNotice, type ShareLinkTabProps } from './share-link.tsx';
+import type { SharedTour } from './tour/share-subject.tsx';
 
 const SHOW_OPTIONS: readonly (readonly [EmbedCodeOptions['show'], string])[] = [
   ['controls', 'all controls'],
@@ -35,25 +45,94 @@ const AUTOPLAY_OPTIONS = [
 /** The custom element needs a script on the host page. The iframe does not. */
 const SNIPPET_BUILDERS = { element: customElementEmbedCode, frame: iframeEmbedCode } as const;
 
-/** The Embed tab. Generates the HTML that embeds the run in an article or a slide. */
-export function ShareEmbedTab({ shared }: ShareLinkTabProps) {
-  const { links } = usePage();
-  if (shared)
-    return shared.link.ok ? (
-      <EmbedForm key="tour" link={shared.link.value} isTour />
-    ) : (
-      <p>{shared.link.problem}</p>
-    );
-  const link = links.currentLink({ include: { view: false, rate: true, theme: false } });
-  return isPartialLink(link) ? <LinkTooLargeNotice /> : <EmbedForm link={link} />;
+const LESSON_PARTS = [
+  ['start', 'this lesson, from its start'],
+  ['moment', 'this lesson, from this moment'],
+  ['run', 'only the run'],
+] as const;
+
+/** The Embed tab. Generates the HTML that embeds a run, a lesson or a tour in an article or a slide. */
+export const ShareEmbedTab = ({ shared }: ShareLinkTabProps) =>
+  shared ? <TourEmbed {...shared} /> : <ScreenEmbed />;
+
+function TourEmbed({ tour, link }: SharedTour) {
+  const unsupported = useMemo(() => unsupportedMoments(tour), [tour]);
+  const hasLesson = useMemo(() => hasEmbeddableLesson(tour), [tour]);
+  if (!link.ok) return <p>{link.problem}</p>;
+  return (
+    <EmbedForm link={link.value} heightPx={hasLesson ? LESSON_TOUR_HEIGHT_PX : undefined}>
+      {unsupported.length > 0 ? (
+        <div className={styles['note']}>
+          <p id="unsupported-moments">
+            An embed cannot show these moments, and links to the full app instead:
+          </p>
+          <ul aria-labelledby="unsupported-moments">
+            {unsupported.map(({ number, screen }) => (
+              <li key={number}>{`Moment ${number}: ${screen}`}</li>
+            ))}
+          </ul>
+        </div>
+      ) : null}
+    </EmbedForm>
+  );
 }
 
-function EmbedForm({ link, isTour }: { readonly link: string; readonly isTour?: true }) {
-  const [options, setOptions] = useState<EmbedCodeOptions>({
-    show: 'controls',
-    theme: 'system',
-    autoplay: false,
-  });
+/** Returns the fragment that opens a route's lesson from its start, or null if it has none. */
+function lessonStartOf(route: Route): string | null {
+  if (route.kind === 'lesson' && route.practice)
+    return formatRoute({ ...route, practice: { ...route.practice, answer: null, step: 0 } });
+  if (route.kind === 'invalid' || route.screen.kind === 'workbench') return null;
+  const start: Route = { kind: 'lesson', screen: route.screen, isPresenting: false };
+  return isEmbeddableLesson(start) ? formatRoute(start) : null;
+}
+
+function ScreenEmbed() {
+  const { links } = usePage();
+  // A step or a seek can end after the panel opens, and the code must follow it.
+  useRunSummary((summary) => summary.position);
+  const [chosen, choose] = useState<(typeof LESSON_PARTS)[number][0]>('start');
+  const moment = links.currentLink({ title: '' });
+  const route = parseRoute(moment);
+  const start = route && lessonStartOf(route);
+  const linkOf = {
+    start: start && withoutFragment(moment) + start,
+    moment: route && isEmbeddableLesson(route) ? moment : null,
+    run: links.currentLink({ include: { view: false, rate: true, theme: false } }),
+  };
+  const parts = LESSON_PARTS.filter(([name]) => linkOf[name]);
+  const part = linkOf[chosen] ? chosen : (parts[0]?.[0] ?? 'run');
+  const link = linkOf[part] || linkOf.run;
+  const choice = parts.length > 1 && (
+    <SelectRow label="Shows" options={parts} selected={part} onChange={choose} />
+  );
+  if (isPartialLink(link))
+    return (
+      <>
+        <LinkTooLargeNotice />
+        {choice}
+      </>
+    );
+  const isRun = part === 'run';
+  return (
+    <EmbedForm link={link} isRun={isRun} heightPx={isRun ? undefined : LESSON_HEIGHT_PX}>
+      {choice}
+    </EmbedForm>
+  );
+}
+
+const DEFAULT_OPTIONS: EmbedCodeOptions = { show: 'controls', theme: 'system', autoplay: false };
+
+interface EmbedFormProps {
+  readonly link: string;
+  /** True for a single run on the small player, which has more options. */
+  readonly isRun?: boolean;
+  readonly heightPx: number | undefined;
+  readonly children: ReactNode;
+}
+
+function EmbedForm({ link, isRun, heightPx, children }: EmbedFormProps) {
+  const [chosen, setOptions] = useState(DEFAULT_OPTIONS);
+  const options = isRun ? chosen : { ...DEFAULT_OPTIONS, theme: chosen.theme, heightPx };
   const [kind, setKind] = useState<keyof typeof SNIPPET_BUILDERS>('element');
   const clipboard = useClipboard();
   const frameUrl = iframeUrl(link, options);
@@ -66,7 +145,8 @@ function EmbedForm({ link, isTour }: { readonly link: string; readonly isTour?: 
   return (
     <>
       <CopyField label="Embed code" value={SNIPPET_BUILDERS[kind](link, options)} {...clipboard} />
-      {isTour ? null : (
+      {children}
+      {isRun ? (
         <>
           <SelectRow
             label="Below the picture"
@@ -81,16 +161,16 @@ function EmbedForm({ link, isTour }: { readonly link: string; readonly isTour?: 
             onChange={(autoplay) => setOptions({ ...options, autoplay })}
           />
         </>
-      )}
+      ) : null}
       <SelectRow
         label="Theme"
         options={THEMES}
         selected={options.theme}
-        onChange={(theme) => setOptions({ ...options, theme })}
+        onChange={(theme) => setOptions({ ...chosen, theme })}
       />
       <DisclosureRow label="Preview">
         {/* Remount the iframe when its URL changes, because navigating it would add a browser history entry. */}
-        <div className={styles['embedded']}>
+        <div className={styles['embedded']} style={{ blockSize: heightPx && heightPx / 2 }}>
           <iframe key={frameUrl} src={frameUrl} title="Preview" />
         </div>
       </DisclosureRow>
@@ -102,7 +182,7 @@ function EmbedForm({ link, isTour }: { readonly link: string; readonly isTour?: 
       </div>
       {findPublicBaseUrl(location.href) === null ? (
         <p className={styles['note']}>
-          Only this computer can reach {location.host}. To embed this run for others, open it on a
+          Only this computer can reach {location.host}. To embed this for others, open it on a
           public Redoscope site first.
         </p>
       ) : null}

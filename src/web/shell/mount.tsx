@@ -5,12 +5,12 @@ import { PageContext, type PageServices } from '../kit/hooks/page.ts';
 import { App } from './app.tsx';
 
 /** Renders synchronously, so that the caller can replace what was on screen without a gap. */
-export function mountApp(root: HTMLElement, page: PageServices): void {
+export function mountApp(root: HTMLElement, page: PageServices, Root = App): void {
   flushSync(() =>
     createRoot(root).render(
       <StrictMode>
         <PageContext value={page}>
-          <App />
+          <Root />
         </PageContext>
       </StrictMode>,
     ),

@@ -11,7 +11,7 @@ export function followTours(page: PageServices): void {
   const { store, links, tourDraft } = page;
   listenForTourKeys(
     links.tours,
-    () => (store.getState().presenting ? 'hall' : 'page'),
+    () => (page.createEmbedHeader ? 'embed' : store.getState().presenting ? 'hall' : 'page'),
     (direction) => stepLesson(page, direction),
   );
   addEventListener('storage', tourDraft.reload);
@@ -47,6 +47,13 @@ function followPresentation(page: PageServices): void {
   render();
 }
 
+/** An embed has no Share panel, so it opens the link to the answers in a new tab. */
+function shareAnswers({ store, links, createEmbedHeader }: PageServices): void {
+  const link = createEmbedHeader && links.answersLink();
+  if (link) open(link, '_blank', 'noopener');
+  else store.getState().openShareDialog('answers');
+}
+
 function mountTourBar(page: PageServices): void {
   const { store, links, tourDraft, player, questions, practice, landingPage } = page;
   const { tours, homework } = links;
@@ -76,8 +83,8 @@ function mountTourBar(page: PageServices): void {
   const bar = new TourBar({
     tours,
     player,
-    links: [edit, close, exit],
-    footer: createHomeworkRow(homework, tours, () => store.getState().openShareDialog('answers')),
+    links: page.createEmbedHeader ? [] : [edit, close, exit],
+    footer: createHomeworkRow(homework, tours, () => shareAnswers(page)),
     showsSmallPlayer,
     showsAnswer,
     hasLessonStep,

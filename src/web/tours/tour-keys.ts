@@ -15,7 +15,8 @@ const COMPOSITE_WIDGETS = '#stage *, #panel *, #course *, [role=tab], [role=sepa
 
 /**
  * Moves through an open tour by key. Call this before other key handlers are added, to precede them.
- * `stepLesson` returns true if the moment's lesson has taken a step instead.
+ * `stepLesson` returns true if the moment's lesson has taken a step instead. An embedded lesson
+ * takes the same keys without a tour.
  */
 export function listenForTourKeys(
   tours: TourPlayer,
@@ -42,7 +43,8 @@ export function listenForTourKeys(
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, target, altKey, ctrlKey, metaKey, shiftKey } = event;
     isTabbing ||= ['Tab', 'F6'].includes(key);
-    if (!tours.state.getState() || altKey || ctrlKey || metaKey || shiftKey) return;
+    const isActive = tours.state.getState() !== null || layout() === 'embed';
+    if (!isActive || altKey || ctrlKey || metaKey || shiftKey) return;
     const direction = target instanceof Element && directionOf(key, target);
     if (!direction) return;
     if (activatesButton(key, target)) event.stopImmediatePropagation();

@@ -17,6 +17,8 @@ import type { ViewExportRegistry } from './view-export.ts';
 /** The app's services, created once in `shell/start.ts`. */
 export interface PageServices extends AppServices {
   readonly headerActions: HeaderActions;
+  /** Set only in an embed, whose header replaces the app's. */
+  readonly createEmbedHeader?: () => HTMLElement;
   /** Opens runs, tours, tables or the AWS CLI's output. */
   openFiles(files: readonly File[]): Promise<void>;
   /** Returns the small player, which is created on first use. */
@@ -32,6 +34,9 @@ export function usePage(): PageServices {
   if (!page) throw new Error('usePage must be called inside a PageContext provider');
   return page;
 }
+
+/** An embed shows one lesson, without the controls that lead to the rest of the course. */
+export const useIsEmbedded = (): boolean => usePage().createEmbedHeader !== undefined;
 
 /** Selects a value from the store and re-renders when it changes. */
 export const useAppState = <T>(select: (state: AppState) => T): T =>

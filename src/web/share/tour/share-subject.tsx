@@ -1,5 +1,5 @@
 /** Chooses what the Share panel links to: this moment, the open tour, the answers to it, or the user's draft. */
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useId, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { toTour } from '../../../app/tours/tour-draft.ts';
 import { withoutFragment } from '../../../app/url/fragment.ts';
@@ -76,6 +76,8 @@ export function useShareSubject(offersAnswers: boolean) {
 }
 
 export function SubjectChoice({ offered, selected, choose }: ReturnType<typeof useShareSubject>) {
+  // The Link and Embed tabs stay mounted together, so each needs a radio group of its own.
+  const name = useId();
   if (offered.length === 0) return null;
   return (
     <div role="radiogroup" aria-label="Share" className={styles['subjects']}>
@@ -83,7 +85,7 @@ export function SubjectChoice({ offered, selected, choose }: ReturnType<typeof u
         <label key={subject}>
           <input
             type="radio"
-            name="share-subject"
+            name={name}
             checked={subject === selected}
             onChange={() => choose(subject)}
           />

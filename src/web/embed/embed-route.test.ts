@@ -1,0 +1,67 @@
+import { describe, expect, it } from 'vitest';
+import { momentLink, SAMPLE_TOUR, tourFragment } from '../../app/tours/tour.testkit.ts';
+import { parseEmbedParams } from './embed-params.ts';
+import { parseEmbedLink } from './embed-route.ts';
+import { unsupportedMoments } from './embed-support.ts';
+
+const MOMENT = momentLink(3_000, [], { q: 'zone' });
+const tourOf = (...links: string[]) => ({
+  title: '',
+  moments: links.map((link) => ({ link, caption: '' })),
+});
+
+function open(link: string) {
+  const parsed = parseEmbedLink(parseEmbedParams(`${link}&embed=1`));
+  return parsed.ok ? parsed.value : { kind: 'error', problems: [parsed.problem] };
+}
+
+describe('an embed’s link', () => {
+  it.each(['#q=zone', '#ch=s04', '#ch=s15.stop-commits', '#q=read-only', '#q=practice-vdl&seed=7'])(
+    'opens %s as a lesson',
+    (link) =>
+      expect(open(`${link}&theme=dark`)).toEqual({ kind: 'lesson', fragment: link, problems: [] }),
+  );
+
+  it('opens a moment in a lesson at the time in the link', () =>
+    expect(open(`${MOMENT}&t=5ms`)).toMatchObject({
+      kind: 'moment',
+      fragment: expect.stringContaining('&t=5.000ms'),
+      problems: [],
+    }));
+
+  it.each([
+    ['a plain run', momentLink(3_000)],
+    ['a link to the workbench', momentLink(3_000, [], { view: 'log' })],
+    ['the first screen', '#q=1&show=picture'],
+    ['a moment with `show`', `${MOMENT}&show=controls`],
+    ['a moment with `until`', `${MOMENT}&until=9ms`],
+    ['a moment with `autoplay`', `${MOMENT}&autoplay=1`],
+    ['a tour without lessons', tourFragment(tourOf('#q=home', momentLink(3_000), '#q=drill'))],
+  ])('shows %s on the small player', (_, link) =>
+    expect(open(link)).toMatchObject({ kind: 'run', problems: [] }),
+  );
+
+  it('opens a tour that contains a lesson on the lesson player', () => {
+    const fragment = tourFragment(SAMPLE_TOUR, 2);
+    expect(open(`${fragment}&hall`)).toEqual({ kind: 'tour', fragment, problems: [] });
+  });
+
+  it.each([
+    ['#q=zone&show=picture', 'lesson', /^show: this parameter applies to a run/],
+    ['#q=zone&t=3ms', 'lesson', /^t: this parameter applies to a run/],
+    ['#q=zone&tehme=dark', 'lesson', /^Unknown embed parameter "tehme"/],
+    ['#q=nothing', 'error', /^There is no question “nothing”/],
+    ['#q=drill', 'error', /^An embed cannot show the failover drill/],
+    ['#q=course', 'error', /^An embed cannot show the list of questions/],
+  ])('reports the problem in %s', (link, kind, problem) =>
+    expect(open(link)).toMatchObject({ kind, problems: [expect.stringMatching(problem)] }),
+  );
+});
+
+it('lists the moments of a tour that need the full app', () => {
+  const links = [...SAMPLE_TOUR.moments.map(({ link }) => link), MOMENT, '#q=incidents'];
+  expect(unsupportedMoments(tourOf(...links))).toEqual([
+    { number: 4, screen: 'a view in All tools' },
+    { number: 7, screen: 'the list of incidents' },
+  ]);
+});

@@ -1,0 +1,50 @@
+import type { PlayerHandle } from '../../app/player/create-player.ts';
+import type { EntityRef } from '../../app/store/app-store.ts';
+import { browserUrl } from '../../app/url/browser-url.ts';
+import { createElement } from '../../graphics/host/dom.ts';
+import { LandingPage } from '../landing/landing-page.ts';
+import styles from './embed.module.css';
+import { embedMargins, openFleetInApp } from './embed-chrome.ts';
+import type { EmbedDisplayMode } from './embed-params.ts';
+import { emitEmbedEvent } from './parent-messaging.ts';
+
+/** Reports the reader's selections to the parent page. Returns a function that reports one directly. */
+export function reportSelections(): (entity: EntityRef) => void {
+  let selected = '';
+  const select = ({ kind, id }: EntityRef): void => {
+    if (selected === `${kind} ${id}`) return;
+    selected = `${kind} ${id}`;
+    emitEmbedEvent('select', { kind, id });
+  };
+  // Listen for clicks as well, because some browsers do not focus a button when it is clicked.
+  for (const eventType of ['focusin', 'click'])
+    document.body.addEventListener(eventType, ({ target }) => {
+      const { kind, target: id } = (target as HTMLElement).dataset;
+      if (kind && id) select({ kind: kind as EntityRef['kind'], id });
+    });
+  return select;
+}
+
+/** Creates the small player with an embed's header and margins. */
+export function createEmbedStage(
+  playerHandle: PlayerHandle,
+  header: HTMLElement,
+  show: EmbedDisplayMode,
+  select: (entity: EntityRef) => void,
+): LandingPage {
+  const stage = new LandingPage(document.body, playerHandle, {
+    header,
+    // Use `<main>` only outside an iframe, because the parent page has its own main landmark.
+    stage:
+      parent === window
+        ? createElement('main', undefined)
+        : Object.assign(createElement('div', undefined), { role: 'group' }),
+    openQuestions: null,
+    openMenu: select,
+    openFleet: () => openFleetInApp(browserUrl.base(), playerHandle.player),
+    margins: embedMargins(show),
+  });
+  stage.root.classList.add(styles['embedded'] ?? '');
+  stage.root.dataset['show'] = show;
+  return stage;
+}

@@ -1,0 +1,160 @@
+/**
+ * Starts the app inside an embed, to play a lesson or a tour that contains one. The services and the
+ * screens are the app's own. There is no storage, history, console API, service worker or Share
+ * panel.
+ */
+import { type AppServices, createApp, type Platform } from '../../app/app.ts';
+import { browserFrameScheduler } from '../../app/browser/browser.ts';
+import { APP_VERSION } from '../../app/console/version.ts';
+import { browserReplayWorker } from '../../app/experiments/threads.ts';
+import { lessonScreen } from '../../app/store/navigation/screen.ts';
+import { browserUrl } from '../../app/url/browser-url.ts';
+import { questionFragment } from '../../lessons/questions/names.ts';
+import { createEmbedCommands } from '../embed/commands.ts';
+import { createEmbedHeader, NEEDS_APP_TEXT, openFleetInApp } from '../embed/embed-chrome.ts';
+import { EmbedNotifier } from '../embed/embed-notifier.ts';
+import type { EmbeddedLesson } from '../embed/embed-route.ts';
+import { createEmbedStage, reportSelections } from '../embed/embed-stage.ts';
+import { currentAppLink, needsApp, prepareForHost, stepAlone } from '../embed/lesson-controls.ts';
+import { listenForEmbedRequests } from '../embed/parent-messaging.ts';
+import { pauseWhenOffscreen } from '../embed/visibility.ts';
+import type { PageServices } from '../kit/hooks/page.ts';
+import { hasBrowserModifier } from '../kit/modifiers.ts';
+import { loadDetails } from '../landing/details/load-details.ts';
+import type { LandingPage } from '../landing/landing-page.ts';
+import { installTermPopover } from '../landing/terms/term-popover.ts';
+import { listenForTourKeys } from '../tours/tour-keys.ts';
+import { EmbeddedApp } from './embedded-app.tsx';
+import { mountApp } from './mount.tsx';
+import { createPageServices } from './page.ts';
+import { loadScreen, moduleOf } from './screen-modules.ts';
+import { followTours } from './tour.ts';
+
+const ignore = (): void => {};
+
+function createEmbedPlatform(fragment: string, reducedMotion: () => boolean): Platform {
+  return {
+    frames: pauseWhenOffscreen(browserFrameScheduler),
+    addressBar: {
+      ...browserUrl,
+      href: () => browserUrl.base() + fragment,
+      state: () => ({}),
+      write: ignore,
+      writeSession: ignore,
+      onNavigate: ignore,
+      onUnload: ignore,
+    },
+    storage: () => null,
+    reducedMotion,
+    focus: { focusRegion: ignore, focusFilter: ignore, focusedEntity: () => null },
+    page: { print: () => print(), reload: () => location.reload() },
+    loadScreen: (name, hasLesson) => loadScreen(moduleOf(lessonScreen(name), hasLesson)),
+    spawnWorker: browserReplayWorker(),
+    target: {},
+    version: APP_VERSION,
+  };
+}
+
+/** Whatever the app would open on top of the lesson, or in its place, opens in a new tab. */
+function createEmbedPage(
+  app: AppServices,
+  started: Promise<void>,
+  problems: readonly string[],
+): PageServices {
+  const page = createPageServices(app, started);
+  const appLink = (): string => currentAppLink(app);
+  const createHeader = (): HTMLElement => createEmbedHeader(problems, appLink);
+  const openTab = (url: string): void => void open(url, '_blank', 'noopener');
+  const openLink = (fragment: string): void => openTab(browserUrl.base() + fragment);
+  const select = reportSelections();
+  let stage: LandingPage | undefined;
+  return {
+    ...page,
+    createEmbedHeader: createHeader,
+    headerActions: {
+      share: () => openTab(appLink()),
+      openTools: (view) =>
+        view ? openFleetInApp(browserUrl.base(), app.player) : openTab(appLink()),
+      openQuestions: () => openLink(questionFragment('course')),
+      openLink,
+      openMenu: select,
+    },
+    landingPage: () => {
+      stage ??= createEmbedStage(app.playing, createHeader(), 'controls', select);
+      return stage;
+    },
+  };
+}
+
+function listenForInput(page: PageServices, isTour: boolean): void {
+  const { links, lessons } = page;
+  if (isTour) followTours(page);
+  else
+    listenForTourKeys(
+      links.tours,
+      () => 'embed',
+      (direction) => stepAlone(page, direction),
+    );
+  const isWithin = ({ target }: Event, selector: string) =>
+    target instanceof Element ? target.closest(selector) : null;
+  addEventListener('keydown', (event) => {
+    const isChoice = /^[1-9]$/.test(event.key) && !hasBrowserModifier(event);
+    if (isChoice && !isWithin(event, 'input, textarea, dialog, [role=dialog]'))
+      lessons.choose(Number(event.key) - 1);
+  });
+  // Following a link inside the frame would add an entry to the host page's history.
+  const openInNewTab = (event: Event): void => {
+    const anchor = isWithin(event, 'a[href]:not([target], [download])');
+    if (anchor) Object.assign(anchor, { target: '_blank', rel: 'noopener' });
+  };
+  addEventListener('click', openInNewTab, { capture: true });
+  // The wheel scrolls the host page instead of zooming the picture. A pinch still zooms.
+  const options = { capture: true, passive: true };
+  addEventListener('wheel', (event) => event.ctrlKey || event.stopPropagation(), options);
+}
+
+function captionOf({ store, viewExports, questions }: PageServices): string {
+  const state = store.getState();
+  if (needsApp(state)) return state.linkProblem?.message ?? NEEDS_APP_TEXT;
+  // A workbench view in the picture's place exports no caption of its own.
+  return viewExports.overrides?.caption() ?? questions.guide.step().caption?.headline ?? '';
+}
+
+export async function startEmbeddedLesson(
+  root: HTMLElement,
+  link: EmbeddedLesson,
+  reducedMotion: () => boolean,
+): Promise<void> {
+  const app = createApp(createEmbedPlatform(link.fragment, reducedMotion));
+  const { store, player, links, questions } = app;
+  store.getState().setLanding(true);
+  // The embed applies its theme itself, and has no settings to change.
+  store.setState({ applyLinkTheme: ignore });
+  store.subscribe((state) => {
+    // Presentation mode would hide the link to the app.
+    if (state.presenting) state.setPresenting(false);
+    if (needsApp(state) && player.isPlaying() && !player.isWaiting()) player.pause();
+  });
+  links.suspendUrlUpdates();
+  const started = app.start();
+  const page = createEmbedPage(app, started, link.problems);
+  listenForInput(page, link.kind === 'tour');
+  installTermPopover(player, { appUrl: browserUrl.base(), opensNewTab: true });
+  // The small player must be able to take over at once, for a tour's moment or a host's request.
+  await Promise.all(
+    [started, link.kind !== 'lesson' && [loadDetails(), loadScreen('first')]].flat(),
+  );
+  const state = store.getState();
+  if (!needsApp(state)) await loadScreen(moduleOf(state.screen, questions.question !== null));
+  mountApp(root, page, EmbeddedApp);
+  const errors = state.toasts.filter(({ tone }) => tone === 'problem').map(({ text }) => text);
+  const problems = [...link.problems, ...errors].concat(state.linkProblem?.message ?? []);
+  const notifier = new EmbedNotifier(player, () => captionOf(page), [...new Set(problems)]);
+  // A lesson's caption can change without any change to the player.
+  const changes = { childList: true, characterData: true, subtree: true };
+  new MutationObserver(() => notifier.scheduleFlush()).observe(document.body, changes);
+  listenForEmbedRequests(
+    state.linkProblem?.message ??
+      createEmbedCommands(player, notifier, () => prepareForHost(app, link.kind)),
+  );
+}

@@ -2,7 +2,6 @@ import type { Page } from '@playwright/test';
 import { courseLink, openLesson } from '../course-page.ts';
 import { expect, expectAccessibleInBothThemes, REDUCED_MOTION, test } from '../fixtures.ts';
 import { evaluateWhenSettled } from '../page-api.ts';
-import { openWarmedUpRun } from '../workbench-page.ts';
 
 test.use(REDUCED_MOTION);
 
@@ -14,7 +13,7 @@ test('a puzzle can be solved by keyboard, stays solved, and its solution can be 
   page,
   openInNewContext,
 }) => {
-  await openWarmedUpRun(page);
+  await page.goto('/');
   await openLesson(page, /Catch up without a writer/);
   await expect(button(page, 'Check')).toBeFocused();
   await page.getByText('Details', { exact: true }).press('Enter');
@@ -46,7 +45,7 @@ test('a puzzle gives hints one at a time and reports a broken rule automatically
   await button(page, 'Hint').focus();
   for (const count of [1, 2, 3]) {
     await page.keyboard.press('Enter');
-    await expect(detail(page)).toContainText(`Hint ${count} of 3`);
+    await expect(detail(page)).toContainText(`Hint ${count}/3`);
   }
   await expect(detail(page)).toContainText('Kill A1, B1, and C1');
   await expect(button(page, 'Hint')).toHaveCount(0);

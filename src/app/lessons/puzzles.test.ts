@@ -130,7 +130,7 @@ it('gives three hints one at a time, also after a miss, and keeps them when star
   await click('Restart C1', 'Check');
   for (const [i, hint] of hints.entries()) {
     await click('Hint');
-    expect(caption().detail).toBe(`Hint ${i + 1} of 3: ${hint}`);
+    expect(caption().detail).toBe(`Hint ${i + 1}/3: ${hint}`);
   }
   await click('Start over');
   expect(app.player.run()).toEqual(opening.run);

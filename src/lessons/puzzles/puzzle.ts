@@ -60,7 +60,7 @@ export interface Puzzle {
   readonly offersWrite?: true;
   /** Set if the solution depends on which storage nodes share a protection group. */
   readonly isAboutPlacement?: true;
-  /** Three hints, each more revealing than the last. */
+  /** Three hints, each more revealing than the last. Each must fit in two lines on a phone. */
   readonly hints: readonly [string, string, string];
   /** Says why an attempt that broke no rule reached the goal, or missed it. */
   explain(attempt: Attempt, isSolved: boolean): string;

@@ -104,7 +104,7 @@ export const TRUNCATE_THREE_RECORDS: Puzzle = {
   hints: [
     'A row takes three redo records. Recovery truncates every record after a gap.',
     'Leave a gap that no segment can fill: no node may receive the first row.',
-    'Choose Drop message and click all six nodes. Write two rows. Then kill and restart the writer.',
+    'Drop a message to all six nodes, write two rows, then kill and restart the writer.',
   ],
   explain: explainTruncation,
   solution: [

@@ -1,15 +1,11 @@
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
-import type { QuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { findNodeOrInstance } from '../../../status/components/nodes.ts';
 import { userActsBefore } from '../../puzzles/judge.ts';
 import { isSlowedBy, type Puzzle } from '../../puzzles/puzzle.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
 import { selectedTool, toolAction } from './moves.ts';
-
-/** On a phone, the button that writes a row adds a line to the caption. */
-const EXTRA_CAPTION_PX = 24;
 
 const SLOW_NOTE = { wordings: ['slow'], tone: 'warn', icon: 'hourglass' } as const;
 
@@ -53,13 +49,8 @@ function applyTool(
 
 export function createPuzzleRenderer(puzzle: Puzzle, measure: MeasureText): QuestionRenderer {
   const render = createQuestionRenderer(measure, (moment) => choosePicture(puzzle, moment));
-  let placed: { outer: QuestionViewport; inner: QuestionViewport } | null = null;
-  return (moment, outer, display) => {
-    if (placed?.outer !== outer) {
-      const extraPx = outer.narrow && puzzle.offersWrite ? EXTRA_CAPTION_PX : 0;
-      placed = { outer, inner: { ...outer, captionY: outer.captionY - extraPx } };
-    }
-    const picture = render(moment, placed.inner, display);
+  return (moment, viewport, display) => {
+    const picture = render(moment, viewport, display);
     return { ...picture, hitTargets: applyTool(puzzle, moment, picture.hitTargets) };
   };
 }

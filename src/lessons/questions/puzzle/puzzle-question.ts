@@ -76,7 +76,7 @@ function puzzleCaption(
   const hintCount = hintCountOf(puzzle, moment);
   const hints = puzzle.hints
     .slice(0, hintCount)
-    .map((hint, i) => `Hint ${i + 1} of ${puzzle.hints.length}: ${hint}`);
+    .map((hint, i) => `Hint ${i + 1}/${puzzle.hints.length}: ${hint}`);
   const more = [
     puzzle.goal,
     `Rules: ${puzzle.rules.map(({ message }) => message).join(' ')}`,

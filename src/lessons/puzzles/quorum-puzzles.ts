@@ -45,7 +45,7 @@ export const STOP_COMMITS: Puzzle = {
   isAboutPlacement: true,
   hints: [
     'A commit waits if its protection group (PG) has no write quorum (4 of 6).',
-    'Each node’s row lists its protection groups. Kill three nodes that share one.',
+    'The numbers on a node are its protection groups. Kill three nodes that share one.',
     'Kill A1, B1, and C1. That leaves PG 0 and PG 2 with three segments each.',
   ],
   explain: explainStalledCommits,
@@ -164,7 +164,7 @@ export const TWO_SLOW_NODES: Puzzle = {
   tools: ['slow'],
   isAboutPlacement: true,
   hints: [
-    'A commit waits for its fourth ack. Count each protection group’s fast segments.',
+    'A commit waits for its fourth ack. The numbers on a node are its protection groups.',
     'A group that has lost C1 can tolerate one slow segment, but not two.',
     'Click A1 and A3. They share no group, so every group keeps four fast segments.',
   ],

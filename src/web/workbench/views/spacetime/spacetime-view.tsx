@@ -66,7 +66,7 @@ function MessageDiagram() {
   const group = useAppState((state) => state.focusGroup);
   const selected = useAppState((state) => state.hover ?? state.selection);
   const labels = useAppState((state) => state.settings.labels);
-  const [collapseIdle, setCompressIdle] = useState(true);
+  const [collapseIdle, setCompressIdle] = useIdleCompression();
   const [hoveredMarkId, setHovered] = useState<string | null>(null);
   const [expandedStreak, setExpanded] = useState<string | null>(null);
   const { endUs, setEndUs, readout, onKey, scroll, findPattern } = useDiagramNavigation();
@@ -181,6 +181,13 @@ function useDiagramNavigation() {
     return stop !== undefined || widths !== undefined || key === 'Enter';
   };
   return { endUs, setEndUs, readout, onKey, scroll, findPattern };
+}
+
+/** Idle time changes the axis as much as the scale does, so the zoom's `y` is 1 while it is shown in full. */
+function useIdleCompression() {
+  const { setViewZoom } = usePage().store.getState();
+  const isCompressed = useAppState((state) => state.viewZoom.y !== 1);
+  return [isCompressed, (on: boolean): void => setViewZoom({ y: on ? null : 1 })] as const;
 }
 
 /**

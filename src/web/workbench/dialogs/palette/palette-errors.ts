@@ -52,15 +52,19 @@ const ERROR_SOURCES: typeof ERROR_TOPICS = [
 const isMessage = (query: string): boolean =>
   query.trim().split(/\s+/).length >= 3 && /: |\.["”'’ ]*$/.test(query);
 
-/** Returns the entry for an error message, whole or in part, or undefined for any other query. */
+/**
+ * Returns the entry for an error message, whole or in part, or undefined for any other query. If the
+ * query `hasTopic`, looking like a message is not enough.
+ */
 export function findErrorEntry(
   query: string,
   entries: readonly PaletteEntry[],
+  hasTopic = false,
 ): PaletteEntry | undefined {
   const text = query.replace(/\s+/g, ' ');
   const isTitle = entries.some(({ name }) => name.toLowerCase().startsWith(text.toLowerCase()));
   const candidates =
-    isMessage(text) && !isTitle ? [...ERROR_TOPICS, ...ERROR_SOURCES] : ERROR_TOPICS;
+    isMessage(text) && !isTitle && !hasTopic ? [...ERROR_TOPICS, ...ERROR_SOURCES] : ERROR_TOPICS;
   const [entryId] = candidates.find(([, phrase]) => phrase.test(text)) ?? [];
   const entry = entries.find(({ id }) => id === entryId);
   return entry && { ...entry, matchReason: 'Related to this error' };

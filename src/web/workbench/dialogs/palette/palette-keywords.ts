@@ -127,7 +127,14 @@ export const CHAPTER_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   s01: ['two tiers', 'architecture', 'overview', 'what is aurora', 'compute and storage'],
   s02: ['from sql to redo', 'redo log', 'write-ahead log', 'wal', 'log record'],
   s03: ['protection groups', 'placement', 'sharding'],
-  s04: ['storage node', 'materialise', 'materialize', 'background work'],
+  s04: [
+    'storage node',
+    'inside a storage node',
+    'storage node internals',
+    'materialise',
+    'materialize',
+    'background work',
+  ],
   s05: [
     'four of six',
     'fourth highest',
@@ -156,7 +163,7 @@ export const CHAPTER_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
     'new writer',
     'high availability',
   ],
-  s13: ['disk full', 'out of space', 'scaling', 'grow the volume', 'capacity', 'several databases'],
+  s13: ['disk full', 'out of space', 'scaling', 'grow the volume', 'capacity'],
   s14: ['comparison', 'mysql', 'mirrored disks', 'ebs'],
   s16: ['eviction', 'buffer cache', 'dirty page'],
   s17: ['PGCL definition', 'erratum'],
@@ -167,6 +174,14 @@ export const CHAPTER_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
 /** Additional search terms for the landing page's questions. */
 export const QUESTION_KEYWORDS: { readonly [K in QuestionName]?: readonly string[] } = {
   copies: ['how many copies'],
+  write: [
+    'memory or disk',
+    'how writes are applied',
+    'how writes are handled',
+    'how pages are updated',
+  ],
+  page: ['page cache', 'page reconstruction', 'how reads are handled'],
+  row: ['several databases', 'multiple databases', 'shards', 'how redo logs are distributed'],
   zone: ['Multi-AZ'],
   mysql: ['RDS Multi-AZ', 'Why is Aurora faster than mirrored MySQL?'],
 };

@@ -9,6 +9,7 @@ import { type PaletteEntry, rankEntries } from './palette-entries.ts';
 import { findErrorEntry } from './palette-errors.ts';
 import { CHAPTER_KEYWORDS, COMMAND_KEYWORDS } from './palette-keywords.ts';
 import { allPaletteEntries, orderResults } from './palette-results.ts';
+import { findTopicEntry } from './palette-topics.ts';
 
 const { app } = await createPausedTestApp();
 
@@ -238,6 +239,46 @@ it.each([
   expect(topEntryId(query)).toBe(item);
 });
 
+const PASTED_SENTENCES = {
+  'question write': [
+    'Is a write applied in memory or on disk?',
+    'How does Aurora apply writes? (In-memory or directly on disk?)',
+    '## Does Aurora Apply Writes in Memory or Directly on Disk?',
+    'Storage nodes **periodically flush modified pages to disk asynchronously**.',
+    'The actual modification to data pages happens asynchronously in the background.',
+    'Each storage node applies the redo log to its in-memory cache first before writing to disk.',
+    'memory or disk',
+    'do updates go to RAM first',
+  ],
+  'question page': [
+    'Aurora reads the Redo Logs and reconstructs the page on demand.',
+    'Storage nodes use a page cache to speed up reads and reduce disk I/O.',
+    'page cache',
+  ],
+  'question row': [
+    'Does redo go to all storage nodes?',
+    'Why do redo logs go to all storage nodes, even though each node contains only part of the data?',
+    'Redo logs are NOT broadcast to all storage nodes',
+    'Nodes that do not store the relevant data simply ignore the log entry.',
+    'does every node get every write',
+    'How do several databases share storage?',
+    'How Does Aurora Handle Multiple Databases in a Cluster?',
+    'All databases in an Aurora cluster share the same distributed storage layer.',
+    'multiple databases',
+  ],
+  'chapter s04': [
+    'What happens inside a storage node?',
+    'Amazon Aurora Storage Nodes – Behind the Scenes',
+    'What are Aurora Storage Nodes?',
+    'How Aurora Storage Nodes Are Structured',
+    'how do storage nodes work internally',
+  ],
+};
+
+it.each(Object.entries(PASTED_SENTENCES))('finds %s from a reader’s own words', (id, queries) => {
+  expect(queries.filter((query) => topEntryId(query) !== id)).toEqual([]);
+});
+
 it.each([
   ['Table 1', ['SIGMOD 2017 §3.2']],
   ['Figure 4', ['SIGMOD 2017 §3.3', 'SIGMOD 2018 §2.4']],
@@ -312,4 +353,7 @@ it.each([
   const entries = entriesFor('anything');
   expect(messages).not.toEqual([]);
   expect(messages.filter((message) => !findErrorEntry(message, entries))).toEqual([]);
+  const isTakenForTopic = (message: string) =>
+    findTopicEntry(message, entries, undefined) && !findErrorEntry(message, entries, true);
+  expect(messages.filter(isTakenForTopic)).toEqual([]);
 });

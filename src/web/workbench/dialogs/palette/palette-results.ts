@@ -29,6 +29,7 @@ import { findErrorEntry } from './palette-errors.ts';
 import { pageCommandEntries } from './palette-page.ts';
 import { paperGuideEntries } from './palette-papers.ts';
 import { SAMPLE_DESTINATIONS } from './palette-samples.ts';
+import { findTopicEntry } from './palette-topics.ts';
 
 type PaletteContext = Pick<
   PageServices,
@@ -104,7 +105,8 @@ export function orderResults(
   entries: readonly PaletteEntry[],
 ): readonly PaletteEntry[] {
   const matches = rankEntries(query, entries);
-  const related = findErrorEntry(query, entries);
+  const lesson = findTopicEntry(query, entries, matches[0]);
+  const related = findErrorEntry(query, entries, lesson !== undefined) ?? lesson;
   const ranked = related ? [related, ...matches.filter(({ id }) => id !== related.id)] : matches;
   const errors = ranked.filter(({ keywords }) => keywords?.includes(`ERROR ${query.trim()}`));
   return [...new Set([...errors, ...jumpEntries, ...ranked])];

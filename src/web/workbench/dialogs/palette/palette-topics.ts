@@ -1,0 +1,76 @@
+import type { PaletteEntry } from './palette-entries.ts';
+import { matchQuery } from './palette-score.ts';
+
+const NODES = '(?:nodes?|shards?|segments?|protection groups?)';
+const WRITES = /\b(?:redo|logs?|writes?|written|updates?|inserts?|changes?)\b/i;
+
+/**
+ * The questions that readers most often bring from elsewhere, with the lesson that answers each. A
+ * pasted sentence has too many other words to be matched word by word, so it belongs to the first
+ * topic whose phrases it all contains.
+ */
+const TOPICS: readonly (readonly [entryId: string, ...phrases: RegExp[]])[] = [
+  // How do several databases share storage?
+  [
+    'question row',
+    /\b(?:multiple|several|many|different|two|other|all(?: the)?) (?:databases|schemas|dbs)\b|\b(?:per|each) database\b(?! instance)|databases shar/i,
+  ],
+  // Is a write applied in memory or on disk?
+  ['question page', /\b(?:reconstruct|rebuil[dt])/i, /\bpages?\b/i, /\b(?:redo|logs?|demand)\b/i],
+  [
+    'question page',
+    /page cache|page (?:is|exists) (?:not )?in memory.*(?:read|quer)|(?:read|quer).*page (?:is|exists) (?:not )?in memory/i,
+  ],
+  [
+    'question write',
+    /\b(?:memory|RAM)\b/i,
+    /\b(?:disks?|appl(?:y|ie[sd])|modif|writ|updat|chang|pages)/i,
+  ],
+  ['question write', /\bappl(?:y|ie[sd])\b/i, WRITES],
+  [
+    'question write',
+    /\b(?:pages?|physical data)\b/i,
+    /\b(?:flush|modif|updat|writ|chang)/i,
+    /\b(?:disk|immediately|directly|asynchronous(?:ly)?|background|later|yet)\b/i,
+  ],
+  // Does redo go to all storage nodes?
+  [
+    'question row',
+    WRITES,
+    new RegExp(
+      `\\b(?:all|every|each|which|specific|relevant|unrelated|only(?: \\w+ to| to)?)(?: of)?(?: the)?(?: storage)? ${NODES}\\b|\\bbroadcast|\\b${NODES}\\b.*\\b(?:ignore|only process)`,
+      'i',
+    ),
+  ],
+  ['question row', /\bnodes?\b/i, /\bonly (?:a )?part of the data/i],
+  [
+    'question row',
+    /\bwhich (?:protection groups?|shards?|(?:storage )?nodes?) (?:contain|hold|store|ha[sv])/i,
+  ],
+  // What happens inside a storage node?
+  [
+    'chapter s04',
+    /\bstorage (?:nodes?|servers?|works)\b/i,
+    /\b(?:inside|within|internals?|internally|behind the scenes|under the hood|structured?|consists?)\b|\bwhat (?:are|happens (?:in|on))\b|\b(?:what|how)\b.*\bnodes? (?:do|works?)\b/i,
+  ],
+  // The same texts describe the quorum and the replicas in whole sentences, too.
+  ['question copies', /\b(?:4|four)(?: out of | of |\/)(?:6|six)\b/i, /\b(?:acknowledge|confirm)/i],
+  ['question reader', /\breplication lag\b/i],
+];
+
+/** A query that matches a name or a keyword scores at least this, even without its stop words. */
+const MIN_DIRECT_SCORE = 0.7;
+
+/** Returns the lesson that a sentence is about, unless the query names `bestMatch` directly. */
+export function findTopicEntry(
+  query: string,
+  entries: readonly PaletteEntry[],
+  bestMatch: PaletteEntry | undefined,
+): PaletteEntry | undefined {
+  if (bestMatch && matchQuery(bestMatch, query).score >= MIN_DIRECT_SCORE) return undefined;
+  // Text that was copied from Markdown has emphasis marks between its words.
+  const text = query.replace(/[*_`]/g, '').replace(/\s+/g, ' ');
+  const [entryId] = TOPICS.find(([, ...all]) => all.every((phrase) => phrase.test(text))) ?? [];
+  const entry = entries.find(({ id }) => id === entryId);
+  return entry && { ...entry, matchReason: 'Explains this topic' };
+}

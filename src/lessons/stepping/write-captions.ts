@@ -53,12 +53,13 @@ function stageCaption(moment: WriteMoment): StepCaption {
       return {
         headline: `A client sends ${statementKindText(write)} to the writer.`,
         detail:
-          'The writer is an instance: a database server. It changes the page in its buffer cache and logs redo records.',
+          'The writer is a database server. It changes a page, a 16 KB block of rows, in memory and logs redo records.',
       };
     case 'sent':
       return {
         headline: 'Only the redo records cross the network.',
-        detail: 'Each has a log sequence number (LSN). The 16 KB page is never sent.',
+        detail:
+          'Each has a log sequence number (LSN), and goes to every segment, or copy of the data. The page is never sent.',
       };
     case 'stored': {
       const scl = group.segments.find(({ host }) => host === write.storedBy)?.scl ?? Infinity;
@@ -67,7 +68,7 @@ function stageCaption(moment: WriteMoment): StepCaption {
         detail:
           scl < (progressInGroup(moment)?.lastLsn ?? 0)
             ? 'Its log has an earlier gap, so this ack does not count toward the write quorum yet.'
-            : 'Its copy of the data is a segment. The ack carries its segment complete LSN (SCL), up to which its log has no gaps.',
+            : 'The ack carries its segment complete LSN (SCL), up to which no record is missing from its log.',
       };
     }
     case 'durable':
@@ -75,7 +76,7 @@ function stageCaption(moment: WriteMoment): StepCaption {
     default:
       return {
         headline: 'The writer confirms the commit to the client.',
-        detail: 'Storage nodes apply the redo records to the page later, in the background.',
+        detail: 'It waited only for a write quorum: enough acks to make the write durable.',
       };
   }
 }

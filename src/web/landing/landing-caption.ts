@@ -53,7 +53,12 @@ function introCaption(context: CaptionContext): LandingCaption {
   const acks = spellCount(writeQuorum, 'ack');
   const kill = `${clickVerb(context)} any node to kill it.`;
   if (writeQuorum === 4 && copies === 6)
-    return makeCaption('healthy', `Aurora ${sends}.`, `The writer commits after ${acks}.`, kill);
+    return makeCaption(
+      'healthy',
+      `Aurora ${sends}.`,
+      'A record is one change. Four copies make it durable.',
+      kill,
+    );
   return makeCaption(
     'other-quorum',
     `What if the write quorum were ${writeQuorum} of ${copies}?`,

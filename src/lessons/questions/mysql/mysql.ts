@@ -89,7 +89,7 @@ function resultCaption(
   return {
     headline: `One parallel round trip instead of ${mysql.steps.length} sequential hops.`,
     detail:
-      'MySQL writes its redo log through a chain of mirrors, then its binlog through the same chain.',
+      'MySQL writes its redo log through a chain of mirrors, then does the same with its binlog, a second log for replication.',
     more: [
       'The hops and the times come from this simulation. The chain follows Figure 2 of the SIGMOD 2017 paper.',
       `In a 30-minute write benchmark with no injected fault, AWS measured ${PUBLISHED_SPEEDUP} times as many transactions on Aurora (SIGMOD 2017, Table 1).`,

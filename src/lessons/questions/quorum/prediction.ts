@@ -15,8 +15,7 @@ export const prediction: Prediction = {
   leadIn: [
     {
       headline: 'Instances run your SQL. Storage nodes keep the data.',
-      detail:
-        'An instance is a database server. One instance, the writer, makes every change. Read replicas only read.',
+      detail: 'An instance is a database server. One instance, the writer, makes every change.',
       outlines: [{ ids: ['W'], label: 'instance' }],
     },
     {

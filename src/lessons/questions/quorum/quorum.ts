@@ -121,7 +121,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
     };
   return {
     headline: 'A normal read needs only one up-to-date segment.',
-    detail: `${host} sent a page of rows. A running instance tracks which segments have every commit, so it needs no quorum to read.`,
+    detail: `${host} sent a page: a block of rows. A running instance tracks which segments have every commit, so it needs no quorum to read.`,
     isAnswered: true,
   };
 }

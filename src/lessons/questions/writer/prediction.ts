@@ -7,7 +7,7 @@ export const prediction: Prediction = {
   prompt: {
     headline: 'The writer crashes now. What happens to this write?',
     detail:
-      'Its redo records are sent, but no ack has arrived. A failover will promote a read replica.',
+      'Its redo records are sent, but no ack has arrived. A failover will make a read replica the writer.',
   },
   choices: Object.values(CHOICES),
   plannedActs: ['W', 'A1', 'A2'].map((target) => ({ op: 'crash', target })),

@@ -114,7 +114,7 @@ function promotedCaption({ id, epoch }: InstanceView, moment: QuestionMoment): Q
     leadIn: [
       {
         headline: `${id} opens the volume without replaying the log.`,
-        detail: `Storage nodes apply redo records themselves. ${id} brought a write quorum up to date, and raised the epoch to ${epoch}, fencing the old writer.`,
+        detail: `Storage nodes apply redo records themselves. ${id} brought a write quorum up to date, and raised the epoch to ${epoch}. Nodes reject the old writer’s lower number: that is fencing.`,
       },
     ],
     headline: `Failover: ${id} is promoted, and no commit is lost.`,

@@ -40,7 +40,7 @@ it('says that a read needs a replica', async () => {
   });
 });
 
-it('explains an instance and a segment where it first names them', async () => {
+it('explains the writer and a segment where it first names them', async () => {
   const screen = openFirstScreen();
   const sentences: string[] = [];
   for (let step = 0; step < 6; step++) {
@@ -49,8 +49,8 @@ it('explains an instance and a segment where it first names them', async () => {
     await screen.press();
   }
   const firstWith = (term: string) => sentences.find((sentence) => sentence.includes(term));
-  expect(firstWith('ack')).toBe('The writer commits after four acks.');
-  expect(firstWith('instance')).toContain('a database server');
+  expect(firstWith('ack')).toMatch(/writes the records to disk, then acknowledges/);
+  expect(firstWith('The writer')).toContain('a database server');
   expect(firstWith('segment')).toContain('copy of the data');
   expect(firstWith('VDL')).toContain('fourth highest SCL');
 });

@@ -44,7 +44,7 @@ export async function expectWithinQuestionBudget(page: Page, step?: string): Pro
 }
 
 /** The maximum number of steps needed to answer a question. */
-const MAX_STEPS = 16;
+const MAX_STEPS = 20;
 
 /** Calls `press` to take each step until the question is answered. */
 export async function answerQuestion(

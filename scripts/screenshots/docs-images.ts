@@ -55,12 +55,14 @@ async function answerQuestion(page: Page): Promise<void> {
   }
 }
 
-async function showHighestScl(page: Page): Promise<void> {
-  while (!(await page.locator('#headline').textContent())?.includes('highest SCL')) {
-    await page.locator('[data-is=action]').press('Enter');
-    await waitUntilPaused(page);
-  }
-}
+const stepTo =
+  (headline: string) =>
+  async (page: Page): Promise<void> => {
+    while (!(await page.locator('#headline').textContent())?.includes(headline)) {
+      await page.locator('[data-is=action]').press('Enter');
+      await waitUntilPaused(page);
+    }
+  };
 
 /** Tries a fix that fails and then one that works, so that the image compares three attempts. */
 async function fixReadOnlyIncident(page: Page): Promise<void> {
@@ -86,8 +88,8 @@ async function showSecondMoment(page: Page): Promise<void> {
 const IMAGES: readonly DocsImage[] = [
   { name: 'first-screen', fragment: '', prepare: pauseDuringWrite },
   { name: 'inside-node', fragment: '', prepare: openNode },
-  { name: 'page-reconstruction', fragment: '#q=page', prepare: answerQuestion },
-  { name: 'failover', fragment: '#q=writer', prepare: showHighestScl },
+  { name: 'page-reconstruction', fragment: '#q=page', prepare: stepTo('reconstructed this page') },
+  { name: 'failover', fragment: '#q=writer', prepare: stepTo('highest SCL') },
   { name: 'repair', fragment: '#q=repair', prepare: answerQuestion },
   { name: 'incident', fragment: '#q=read-only', prepare: fixReadOnlyIncident },
   { name: 'drill', fragment: '#q=drill', heightPx: 825, prepare: drillSampleCluster },

@@ -86,6 +86,10 @@ export interface OpenedPage {
   readonly records: readonly PageRecord[];
   readonly recordCount: number;
   readonly readPoint: Lsn | null;
+  /** The LSN of the cached image from which the followed read started, or null if it read the disk. */
+  readonly cacheHitLsn: Lsn | null;
+  /** The line that stays in view even if no record changes it. */
+  readonly pinnedLineId: string | null;
   /** True while a read waits for the disk to return `stored`. */
   readonly isLoading: boolean;
   /** The record that is being applied, and the time that this takes. */

@@ -24,6 +24,8 @@ export interface Opened {
   readonly id: string;
   /** The page that is opened to its rows. */
   readonly page?: PageNo;
+  /** The key of a row that a storage node's opened page keeps in view. */
+  readonly row?: string;
   /** The only one of a storage node's eight steps to label, from 1. */
   readonly step?: number;
   /** Also labels the steps after `step`, up to this one. */

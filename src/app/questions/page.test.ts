@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest';
+import { getPageQuestionState } from '../../lessons/questions/page/page-state.ts';
+import { untilNote } from '../../lessons/questions/pause-conditions.ts';
 import type { QuestionMoment } from '../../lessons/questions/question.ts';
 import { segmentPageView } from '../../sim/aurora/view/view-segment-contents.ts';
+import { millis } from '../../sim/engine/time.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
 const hostOf = ({ group }: QuestionMoment, segment: string): string | undefined =>
@@ -16,13 +19,29 @@ it('reconstructs a page from one segment’s log when a replica reads a row on i
   const ms = await runToResult();
   expect(ms).toBeLessThan(5_000);
   expect(ms).toBeGreaterThan(2_000);
-  expect(caption()).toMatchObject({ headline: RECONSTRUCTED_HEADLINE, isAnswered: true });
+  expect(caption().headline).toBe(RECONSTRUCTED_HEADLINE);
+  expect(caption().isAnswered).toBeFalsy();
   expect(questions.moment().page).toMatchObject({ segment: '0/c', recordCount: 3 });
-  // Three other pages of the segment also have new redo records.
-  for (let pages = 0; pages < 3; pages++) {
+
+  expect(await runToResult()).toBeLessThan(5_000);
+  expect(caption().headline).toBe('R1 no longer has this page, but B1 does.');
+  expect(await runToResult()).toBeLessThan(5_000);
+  expect(caption()).toMatchObject({
+    headline: 'B1 served this page from its page cache.',
+    isAnswered: true,
+  });
+  const answers = [...questions.moment().eventsNewestFirst()].flatMap(({ notes }) =>
+    notes.filter(({ type }) => type === 'page-answered'),
+  );
+  expect(answers[0]).toMatchObject({ segment: '0/c', hit: true, applied: 0 });
+
+  // Other pages of the segment also have new redo records.
+  let pages = 0;
+  for (; caption().action && pages < 20; pages++) {
     expect(await runToResult()).toBeLessThan(5_000);
-    expect(caption()).toMatchObject({ headline: RECONSTRUCTED_HEADLINE, isAnswered: true });
+    expect(caption().isAnswered).toBe(true);
   }
+  expect(pages).toBeGreaterThanOrEqual(3);
   expect(caption().action).toBeUndefined();
 });
 
@@ -41,18 +60,23 @@ it('continues after the preferred storage node and the replica fail', async () =
   playUntilPaused();
   expect(caption().headline).toBe('R1 is down. It held only cached pages.');
   expect(await runToResult()).toBeLessThan(5_000);
-  expect(caption().action?.label).toBe('Read another row');
+  expect(caption().action?.label).toBe('Read the row again');
   expect(headline).not.toBe(caption().headline);
 });
 
 it.each([1, 2, 3, 4, 5, 6])('shows accurate captions with seed %i', async (seed) => {
-  const { caption, runToResult, player, questions } = await openTestQuestion('page');
+  const { caption, playUntilPaused, player, questions } = await openTestQuestion('page');
   player.open({ ...player.run(), seed }, { timeUs: 50_000, n: 0 });
   await player.settled();
   questions.resume({ kind: 'question', lesson: 'page' }, questions.question);
-  for (let pages = 0; caption().action && pages < 6; pages++) {
+  for (let pages = 0; pages < 6; pages++) {
+    const { nextRead } = getPageQuestionState(questions.moment());
+    if (!nextRead) break;
     const before = player.count();
-    expect(await runToResult()).toBeLessThan(5_000);
+    // The suggested action would restart the replica after the first read.
+    const until = untilNote('replied', millis(5));
+    await questions.runAction({ label: 'Read', acts: [nextRead.readAct], until });
+    playUntilPaused();
     const notes = [...questions.moment().eventsNewestFirst()]
       .slice(0, player.count() - before)
       .flatMap((event) => event.notes);
@@ -60,12 +84,12 @@ it.each([1, 2, 3, 4, 5, 6])('shows accurate captions with seed %i', async (seed)
     if (base?.type !== 'page-base') throw new Error('no segment served the page');
     const host = hostOf(questions.moment(), base.segment);
     const isBuilt = base.records.length > 0;
-    expect(caption()).toMatchObject({
-      headline: isBuilt
+    expect(caption().headline).toBe(
+      isBuilt
         ? `${host} reconstructed this page from its redo log.`
         : `${host} already had the latest version of this page.`,
-      isAnswered: true,
-    });
+    );
+    expect(Boolean(caption().isAnswered)).toBe(pages > 0 || !isBuilt);
     if (!isBuilt) continue;
     const { page } = base;
     const [served, others] = questions.moment().inspect((world) => {

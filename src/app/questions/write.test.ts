@@ -20,6 +20,19 @@ const sentSince = ({ player }: TestQuestion, timeUs: number) =>
     event && event.timeUs >= timeUs ? event.notes.filter(({ type }) => type === 'batch-sent') : [],
   );
 
+const COMMITTED = 'Committed. A write sends redo records, never pages.';
+
+/** Takes the suggested actions up to the second run, and returns the headlines on the way. */
+async function headlinesUntilVdl({ caption, runAction }: TestQuestion): Promise<string[]> {
+  const headlines: string[] = [];
+  while (!caption().action?.opensRun) {
+    expect(headlines.length).toBeLessThan(12);
+    await runAction();
+    headlines.push(caption().headline);
+  }
+  return headlines;
+}
+
 it.each(SEEDS)('sends redo records, but no pages, to six segments, with seed %i', async (seed) => {
   const question = await openWithSeed(seed);
   const { caption, runAction, player, questions, openingDurationMs } = question;
@@ -29,7 +42,7 @@ it.each(SEEDS)('sends redo records, but no pages, to six segments, with seed %i'
   expect(caption().isAnswered).toBeUndefined();
 
   expect(await runAction()).toBeLessThan(5_000);
-  expect(caption().headline).toBe('The writer changes the page in its buffer cache.');
+  expect(caption().headline).toBe('The row changes in the writer’s memory.');
   expect(await runAction()).toBeLessThan(5_000);
   expect(caption().headline).toBe('The writer sends redo records to all six storage nodes.');
   const fromWriter = player.view().flights.filter(({ from, to }) => from === 'W' && to !== 'R1');
@@ -54,13 +67,21 @@ it.each(SEEDS)('sends redo records, but no pages, to six segments, with seed %i'
   expect(await runAction()).toBeLessThan(5_000);
   expect(caption()).toMatchObject({
     headline: 'Committed. A write sends redo records, never pages.',
-    action: { label: 'Work out a VDL' },
   });
   expect(caption().detail).toContain(`each storage node ${bytes} bytes instead of a 16 KB page`);
+
+  await runAction();
+  expect(caption().headline).toBe(`The page on ${host}’s disk has not changed yet.`);
+  expect(await runAction()).toBeLessThan(5_000);
+  expect(caption()).toMatchObject({
+    headline: `Later, ${host} changes the page on its disk.`,
+    action: { label: 'Work out a VDL' },
+  });
 });
 
 it('reports how many nodes are up, and blocks a write without a quorum', async () => {
-  const { caption, runAction, playUntilPaused, questions } = await openTestQuestion('write');
+  const question = await openTestQuestion('write');
+  const { caption, runAction, playUntilPaused, questions } = question;
   const kill = async (target: string): Promise<void> => {
     await questions.act({ op: 'crash', target });
     expect(playUntilPaused()).toBeLessThan(5_000);
@@ -74,8 +95,9 @@ it('reports how many nodes are up, and blocks a write without a quorum', async (
   expect(questions.moment().group.meter?.durable).toBe(false);
   while (caption().action?.label === 'Next step') await runAction();
   expect(caption().headline).toBe('This write is stuck at three acks.');
-  while (!caption().action?.opensRun) await runAction();
-  expect(caption().headline).toBe('Committed. A write sends redo records, never pages.');
+  expect(await headlinesUntilVdl(question)).toEqual(
+    expect.arrayContaining([COMMITTED, expect.stringMatching(/has not changed yet/)]),
+  );
 });
 
 it('follows the write through a failover, and Undo returns to the kill', async () => {
@@ -92,11 +114,10 @@ it('follows the write through a failover, and Undo returns to the kill', async (
 });
 
 it('sends the write to the promoted replica after a failover', async () => {
-  const { caption, runAction, playUntilPaused, questions, player } =
-    await openTestQuestion('write');
+  const question = await openTestQuestion('write');
+  const { playUntilPaused, questions, player } = question;
   await questions.act({ op: 'crash', target: 'W' });
   playUntilPaused();
   expect(currentWriter(player.view())?.id).toBe('R1');
-  while (!caption().action?.opensRun) await runAction();
-  expect(caption().headline).toBe('Committed. A write sends redo records, never pages.');
+  expect(await headlinesUntilVdl(question)).toContain(COMMITTED);
 });

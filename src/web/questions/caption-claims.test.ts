@@ -16,7 +16,7 @@ import { LESSON_NAMES } from './steps/reader.testkit.ts';
  */
 const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 2) }, (_, i) => i + 1);
 const RANDOM_STEPS = 7;
-const SUGGESTED_STEPS = 6;
+const SUGGESTED_STEPS = 8;
 const SCREEN_NAMES: readonly LessonName[] = [...LESSON_NAMES, 'own'];
 
 /** Returns a seeded generator of integers from 0 to `sides` - 1. */

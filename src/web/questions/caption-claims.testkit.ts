@@ -18,6 +18,7 @@ import {
   extractNodeIds,
   findNode,
   hasServedPage,
+  hasUserRowOnDisk,
   hostOfSegment,
   isClientWaiting,
   isNodeAlive,
@@ -58,10 +59,7 @@ const HEADLINE_CLAIMS: readonly CaptionClaim[] = [
   [/^(\w+) of 6 storage nodes are up\.$/, (m, [, n]) => countLiveSegments(m) === parseCount(n)],
   [/^You update one row on a 16 KB page\.$/, (m) => countLiveSegments(m) === 6],
   [/^Your UPDATE is on its way to the writer\.$/, (m) => isClientWaiting(m)],
-  [
-    /^The writer changes the page in its buffer cache\.$/,
-    (m) => batchesSentForWrite(m).length === 0,
-  ],
+  [/^The row changes in the writer’s memory\.$/, (m) => batchesSentForWrite(m).length === 0],
   [
     /^The writer sends redo records to all six storage nodes\.$/,
     (m) => batchesSentForWrite(m).length > 0,
@@ -82,6 +80,8 @@ const HEADLINE_CLAIMS: readonly CaptionClaim[] = [
         (note) => note.type === 'commit-returned' && note.lsn === m.write?.commitLsn,
       ),
   ],
+  [/^The page on (\w+)’s disk has not changed yet\.$/, (m, [, id]) => !hasUserRowOnDisk(m, id)],
+  [/^Later, (\w+) changes the page on its disk\.$/, (m, [, id]) => hasUserRowOnDisk(m, id)],
   ...VDL_CAPTION_CLAIMS,
 
   // The record count in this headline is checked against the picture, in `picture.testkit.ts`.
@@ -111,6 +111,17 @@ const HEADLINE_CLAIMS: readonly CaptionClaim[] = [
   [
     /^(\w+) already had the latest version of this page\.$/,
     (m, [, id]) => hasServedPage(m, id, false),
+  ],
+  [
+    /^(\w+) no longer has this page, but (\w+) does\.$/,
+    (m, [, replica, host]) => isNodeAlive(m, replica) && isNodeAlive(m, host),
+  ],
+  [
+    /^(\w+) served this page from its page cache\.$/,
+    (m, [, id]) =>
+      notesNewestFirst(m).some(
+        (note) => note.type === 'page-base' && note.hit && hostOfSegment(m, note.segment) === id,
+      ),
   ],
 
   [

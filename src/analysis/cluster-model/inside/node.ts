@@ -190,6 +190,8 @@ export function deriveNodeInterior(
       ? [...new Set([...runs].flatMap(({ steps }) => steps))]
       : (lastRun?.steps ?? []),
     page:
-      pageNo === undefined ? null : deriveOpenedPage(source.view, segment, pageNo, read, events),
+      pageNo === undefined
+        ? null
+        : deriveOpenedPage(source.view, segment, pageNo, read, events, opened.row ?? null),
   };
 }

@@ -7,7 +7,7 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import { applyDelta, type PageDelta } from '../../../sim/database/pages/delta.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
-import type { PageReadLifecycle } from '../../history/page-read-lifecycle.ts';
+import { belongsToRead, type PageReadLifecycle } from '../../history/page-read-lifecycle.ts';
 import type { OpenedPage, PageRecord } from '../interior-model.ts';
 import { findChange, pageImage, rowLine } from './page-image.ts';
 
@@ -20,6 +20,14 @@ function describeChange(before: Page, after: Page, delta: PageDelta) {
   return findChange(pageImage(before), pageImage(after)) ?? unchanged;
 }
 
+function findCacheHitLsn(read: PageReadLifecycle | null, events: readonly AuroraEvent[]) {
+  if (!read || read.recordCount === null) return null;
+  const base = events
+    .flatMap(({ notes }) => notes.filter((note) => note.type === 'page-base'))
+    .find((note) => note.segment === read.segment && belongsToRead(read, note));
+  return base?.hit ? base.lsn : null;
+}
+
 /** `read` is the followed read, if it is of this page. Returns null if the page is not stored here. */
 export function deriveOpenedPage(
   view: ClusterView,
@@ -27,6 +35,7 @@ export function deriveOpenedPage(
   no: PageNo,
   read: PageReadLifecycle | null,
   events: readonly AuroraEvent[],
+  pinnedLineId: string | null,
 ): OpenedPage | null {
   const index = no - segment.firstPage;
   const onDisk = segment.pages[index];
@@ -75,6 +84,8 @@ export function deriveOpenedPage(
     records,
     recordCount: newer.length,
     readPoint,
+    cacheHitLsn: built ? findCacheHitLsn(read, events) : null,
+    pinnedLineId,
     isLoading,
     applying:
       rebuild && next && began

@@ -1,9 +1,12 @@
 import {
   advancePageReadLifecycle,
+  belongsToRead,
   type PageReadLifecycle,
 } from '../../../analysis/history/page-read-lifecycle.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
+import { getSegment } from '../../../sim/aurora/view/view-actors.ts';
 import {
   nearestSegment,
   type SegmentPageView,
@@ -12,6 +15,7 @@ import {
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import { runningReplicas } from '../../../status/components/nodes.ts';
+import { pastInterventions } from '../prediction/observations.ts';
 import type { QuestionMoment } from '../question.ts';
 import { findUncachedRows, type UncachedRow } from '../uncached-rows.ts';
 
@@ -22,10 +26,20 @@ interface SegmentFocus {
   readonly requesterId?: string;
 }
 
+export interface UserRead extends PageReadLifecycle {
+  /** True if the storage node found the page in its page cache. */
+  readonly isCacheHit: boolean;
+}
+
 /** The state of the page question, derived from one moment of the run. */
 export interface PageQuestionState {
   /** The page read caused by the user's last query, or null if there is none. */
-  readonly lastRead: PageReadLifecycle | null;
+  readonly lastRead: UserRead | null;
+  /**
+   * The user's only query, if its node reconstructed the page and still has it in its page cache.
+   * Repeating the query then shows a cache hit.
+   */
+  readonly repeatableQuery: Act | null;
   /**
    * The row that the user is invited to read next. Its page is not in the replica's cache, and has
    * the most changed rows of all such pages.
@@ -49,7 +63,15 @@ function computeState(moment: QuestionMoment): PageQuestionState {
   const lastRead = findLastRead(moment);
   const nextRead = findNextRead(moment);
   const focus = chooseFocus(moment, lastRead, nextRead);
-  return { lastRead, nextRead, focus, page: focusedPage(moment, focus) };
+  const repeatableQuery = findRepeatableQuery(moment, lastRead);
+  return { lastRead, repeatableQuery, nextRead, focus, page: focusedPage(moment, focus) };
+}
+
+function findRepeatableQuery(moment: QuestionMoment, read: UserRead | null): Act | null {
+  const [query, ...later] = pastInterventions(moment).filter(({ act }) => act.op === 'sql');
+  if (!query || later.length > 0 || !read?.recordCount || read.isCacheHit) return null;
+  const { pageCache } = moment.inspect((world) => getSegment(world, read.segment).context);
+  return pageCache.some(({ no }) => no === read.page) ? query.act : null;
 }
 
 const focusedPage = (
@@ -62,7 +84,7 @@ const focusedPage = (
  * Returns the page read caused by the user's last query. Reads by other instances are ignored,
  * because the writer also fetches pages.
  */
-function findLastRead({ run, view, eventsNewestFirst }: QuestionMoment): PageReadLifecycle | null {
+function findLastRead({ run, view, eventsNewestFirst }: QuestionMoment): UserRead | null {
   const lastQuery = run.interventions.findLast(
     ({ act, at }) => act.op === 'sql' && at.timeUs <= view.timeUs,
   );
@@ -73,10 +95,21 @@ function findLastRead({ run, view, eventsNewestFirst }: QuestionMoment): PageRea
     if (event.timeUs < lastQuery.at.timeUs) break;
     laterEvents.push(event);
   }
-  return laterEvents.reduceRight<PageReadLifecycle | null>((lifecycle, { notes, ...at }) => {
+  const read = laterEvents.reduceRight<PageReadLifecycle | null>((lifecycle, { notes, ...at }) => {
     const endpointNotes = notes.filter((note) => 'instance' in note && note.instance === endpoint);
     return advancePageReadLifecycle(lifecycle, { ...at, notes: endpointNotes });
   }, null);
+  if (!read) return null;
+  const isCacheHit = laterEvents.some(({ notes }) =>
+    notes.some(
+      (note) =>
+        belongsToRead(read, note) &&
+        note.type === 'page-base' &&
+        note.segment === read.segment &&
+        note.hit,
+    ),
+  );
+  return { ...read, isCacheHit };
 }
 
 /** Counts the rows that have redo records not yet applied to the page. */

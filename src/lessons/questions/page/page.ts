@@ -1,7 +1,7 @@
 /**
  * Question 3: where pages come from (SIGMOD'17 §3.2 and §4.2.3). The user reads a row that a
  * replica has not cached, and one storage node reconstructs the page by applying redo records to an
- * older version.
+ * older version. A second read finds the page in that node's page cache (`cache-hit.ts`).
  *
  * `page-state.ts` chooses the row to read and the segment to show. This file defines the run, the
  * playback rates and the captions, and opens the node that serves the read.
@@ -17,8 +17,9 @@ import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { SegmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
-import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
+import { type Micros, millis } from '../../../sim/engine/time.ts';
 import {
+  currentWriter,
   findHostView,
   findInstanceView,
   isDownOrDestroyed,
@@ -35,7 +36,14 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
-import { getPageQuestionState, type PageQuestionState } from './page-state.ts';
+import {
+  cacheHitCaption,
+  emptyCacheAction,
+  hasLostPage,
+  repeatQueryCaption,
+  untilRestarted,
+} from './cache-hit.ts';
+import { getPageQuestionState, type PageQuestionState, type UserRead } from './page-state.ts';
 import { prediction } from './prediction.ts';
 
 /** The number of stages that a page read has completed once its page is reconstructed. */
@@ -141,15 +149,13 @@ function replicaDownCaption(replica: InstanceView): QuestionCaption | null {
   const detail = 'No data is lost: the pages and the redo log are on the storage nodes.';
   if (!isDownOrDestroyed(replica))
     return { headline: `${id} is restarting with an empty cache.`, detail };
-  const isRestarted: PauseCondition['matches'] = ({ notes }) =>
-    notes.some((note) => note.type === 'instance' && note.instance === id && note.state === 'up');
   return {
     headline: `${id} is down. It held only cached pages.`,
     detail,
     action: {
       label: `Restart ${id}`,
       acts: [{ op: 'restore', target: id }],
-      until: { matches: isRestarted, timeoutUs: seconds(1), rateUs: 40_000 },
+      until: untilRestarted(id),
     },
   };
 }
@@ -251,6 +257,26 @@ const afterReadCaption = (
         detail: `There were no newer redo records to apply. ${SINGLE_NODE_READ_TEXT}`,
       };
 
+/** Returns the caption for a page that has been served. The first one leads on to a cache hit. */
+function servedCaption(
+  moment: QuestionMoment,
+  state: PageQuestionState,
+  read: UserRead,
+  host: string,
+): QuestionCaption {
+  const { view, group } = moment;
+  const text = read.isCacheHit ? cacheHitCaption(read, host) : afterReadCaption(read, state, host);
+  const replica = findInstanceView(view, read.instance);
+  const writer = currentWriter(view);
+  // A replica restarts only while there is a writer to attach to.
+  const canRestart = writer && writer !== replica && isNodeReachable(writer) && group.writesOk;
+  if (!state.repeatableQuery || !replica || !canRestart)
+    return { ...text, isAnswered: true, ...nextReadAction(state) };
+  return hasLostPage(replica, read)
+    ? repeatQueryCaption(state.repeatableQuery, read, host)
+    : { ...text, action: emptyCacheAction(moment, replica) };
+}
+
 /**
  * Returns the caption for the displayed segment, according to its node's status and the progress of
  * the read.
@@ -278,10 +304,9 @@ function segmentCaption(
       ...pendingReadCaption(lastRead, node.id),
       action: continueReadAction(lastRead, false),
     };
-  const baseCaption = lastRead
-    ? afterReadCaption(lastRead, state, node.id)
-    : beforeReadCaption(state, node.id);
-  return { ...baseCaption, isAnswered, ...nextReadAction(state) };
+  return lastRead
+    ? servedCaption(moment, state, lastRead, node.id)
+    : { ...beforeReadCaption(state, node.id), isAnswered, ...nextReadAction(state) };
 }
 
 function caption(moment: QuestionMoment): QuestionCaption | null {
@@ -306,13 +331,15 @@ function choosePicture(moment: QuestionMoment): ClusterChoice {
     wordings: [`has not cached page ${page}`, `lacks page ${page}`],
     tone: 'page',
   } as const;
+  const replica = findInstanceView(moment.view, requesterId);
+  const isBeforeRead = !lastRead || (replica && hasLostPage(replica, lastRead));
   return {
     opened: { id, page },
     follows: 'read',
     page: lastRead,
     highlight: [id, requesterId],
     hide: ['count', 'durable line', 'services'],
-    notes: lastRead ? {} : { [requesterId]: lacksPage },
+    notes: isBeforeRead ? { [requesterId]: lacksPage } : {},
   };
 }
 

@@ -1,5 +1,6 @@
 import { notesOfType, pastInterventions } from '../prediction/observations.ts';
 import type { Prediction } from '../question.ts';
+import { restartActs } from './cache-hit.ts';
 
 const CHOICES = {
   rebuilt: 'An up-to-date page',
@@ -11,9 +12,10 @@ export const prediction: Prediction = {
   prompt: {
     headline: 'R1 needs this page. What does storage send back?',
     detail:
-      'The replica has not cached the page. Storage has an old version of it, and newer redo records, numbered by LSN.',
+      'R1 is a read replica: an instance that only reads. Storage has an old version of the page, and newer redo records.',
   },
   choices: Object.values(CHOICES),
+  plannedActs: restartActs('R1'),
   observe(notes, moment) {
     const read = pastInterventions(moment).find(({ act }) => act.op === 'sql');
     if (read?.act.op !== 'sql') return null;

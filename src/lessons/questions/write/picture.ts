@@ -3,17 +3,31 @@ import type { WriteMoment } from '../../stepping/step-moment.ts';
 import type { ClusterChoice } from '../cluster-renderer.ts';
 import type { QuestionMoment } from '../question.ts';
 import { isWorkedExample } from './lossy-run.ts';
+import { findStoredRow } from './stored-row.ts';
 import { latestUserWrite } from './user-write.ts';
 import { chooseVdlPicture } from './vdl-picture.ts';
 
 /**
  * Opens the writer until the first node has stored the write, because the page stays there. Once the
- * records are sent, the captions speak of LSNs, and from the first ack on of SCLs.
+ * records are sent, the captions speak of LSNs. The node that stores them first is opened next.
  */
-function chooseStepPicture({ request: write, group, view }: WriteMoment): ClusterChoice {
+function chooseStepPicture({
+  request: write,
+  group,
+  view,
+  act,
+  isStuck,
+}: WriteMoment): ClusterChoice {
   const followed = { follows: 'write', write, group } as const;
   const stageCount = write.stages.length;
-  if (stageCount > 2) return { ...followed, show: ['axis', 'scls'] };
+  // After the user's own act, the caption is about all six nodes.
+  if (stageCount === 3 && write.storedBy && !act && !isStuck && !hasLostWriter(write))
+    return {
+      ...followed,
+      opened: { id: write.storedBy, step: 1, lastStep: 2 },
+      hide: ['services'],
+    };
+  if (stageCount > 2) return { ...followed, show: ['axis'] };
   const isInWriter = write.isAccepted && !write.reply && !hasLostWriter(write);
   const opened = isInWriter ? { id: view.endpoint.writer } : null;
   return { ...followed, opened, show: stageCount > 1 ? ['axis'] : [] };
@@ -22,6 +36,11 @@ function chooseStepPicture({ request: write, group, view }: WriteMoment): Cluste
 export function chooseWritePicture(moment: QuestionMoment): ClusterChoice {
   if (isWorkedExample(moment.run)) return chooseVdlPicture(moment);
   if (moment.writeStep) return chooseStepPicture(moment.writeStep);
+  const row = findStoredRow(moment);
+  if (row && moment.group.writesOk) {
+    const opened = { id: row.host, page: row.page, row: row.key };
+    return { follows: 'write', write: row.write, opened, hide: ['durable line', 'services'] };
+  }
   if (latestUserWrite(moment) || moment.view.groups.length > 1) return {};
   // The logs would answer the prediction, and another session's write would be taken for the user's.
   const hide = moment.isPredicting ? (['logs', 'durable line', 'messages'] as const) : [];

@@ -1,5 +1,6 @@
 import { firstActUs, notesOfType } from '../prediction/observations.ts';
-import type { Prediction } from '../question.ts';
+import type { FollowUp, Prediction } from '../question.ts';
+import { userRowRecordIn, writesPage } from './stored-row.ts';
 
 const CHOICES = {
   page: 'The whole changed page',
@@ -18,5 +19,38 @@ export const prediction: Prediction = {
     const [batch] = notesOfType(notes, 'batch-sent', firstActUs(moment, 'sql'));
     if (!batch) return null;
     return batch.bytes < PAGE_BYTES ? CHOICES.change : CHOICES.page;
+  },
+};
+
+const PLACES = {
+  nowhere: 'Nowhere yet',
+  memory: 'Only in their memory',
+  disk: 'On their disks',
+};
+
+/** Asked while the records are in flight, because the opened node then shows the answer. */
+export const followUp: FollowUp = {
+  isDue: ({ writeStep }) =>
+    writeStep?.request.steps.at(-1)?.kind === 'sent' && !writeStep.act && !writeStep.isStuck,
+  prompt: {
+    headline: 'At the commit, where do the nodes have the changed page?',
+    detail: 'The records are on their way. The commit will wait until the write is durable.',
+  },
+  choices: Object.values(PLACES),
+  observe(notes, { writeStep }) {
+    // The verdict waits for the step that shows the page.
+    if (writeStep) return null;
+    const records = notes.flatMap((note) => userRowRecordIn(note) ?? []);
+    const commit = notesOfType(notes, 'commit-returned').find(({ txn }) =>
+      records.some((record) => record.txn === txn),
+    );
+    const record = records.find(({ txn }) => txn === commit?.txn);
+    if (!commit || !record) return null;
+    const earlier = notes.slice(0, notes.indexOf(commit));
+    if (earlier.some((note) => writesPage(note, record))) return PLACES.disk;
+    const isBuilt = notesOfType(earlier, 'page-answered').some(
+      ({ page, lsn }) => page === record.page && lsn >= record.lsn,
+    );
+    return isBuilt ? PLACES.memory : PLACES.nowhere;
   },
 };

@@ -1,6 +1,7 @@
 /**
  * Shows that a write sends redo records and never pages (SIGMOD'17 §3.2). The user updates one row,
- * then steps through that write to its outcome, with the same steps as on the first screen.
+ * then steps through that write to its outcome, with the same steps as on the first screen, and
+ * waits for a storage node to change the page on its disk (`stored-row.ts`).
  *
  * This file defines the run and the captions of an undisturbed write. `picture.ts` chooses what the
  * picture opens and labels. The question then works out a VDL on a second run
@@ -15,15 +16,16 @@ import {
 } from '../../../analysis/history/write-lifecycle.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
-import { millis } from '../../../sim/engine/time.ts';
+import { millis, seconds } from '../../../sim/engine/time.ts';
 import { currentWriter, isNodeReachable } from '../../../status/components/nodes.ts';
 import { capitalize, formatCount, spellCount, spellNumber } from '../../../text/format.ts';
 import { findStepRemedy } from '../../stepping/remedy.ts';
 import type { WriteMoment } from '../../stepping/step-moment.ts';
 import { writeStepCaption } from '../../stepping/write-captions.ts';
 import { createQuestionRenderer } from '../cluster-renderer.ts';
-import { untilWriteStage } from '../pause-conditions.ts';
+import { UNTIL_APPLIED, untilWriteStage } from '../pause-conditions.ts';
 import type {
+  PauseCondition,
   Question,
   QuestionAction,
   QuestionCaption,
@@ -33,7 +35,8 @@ import type {
 import { updateRowAction } from '../write-acts.ts';
 import { isLossyRun, isWorkedExample, LOSSY_OPENING, lossyLogsAt } from './lossy-run.ts';
 import { chooseWritePicture } from './picture.ts';
-import { prediction } from './prediction.ts';
+import { followUp, prediction } from './prediction.ts';
+import { findStoredRow, type StoredRow, writesPage } from './stored-row.ts';
 import { latestUserWrite } from './user-write.ts';
 import { vdlCaption } from './vdl-captions.ts';
 
@@ -105,15 +108,14 @@ function beforeWriteCaption({ run, view, group }: QuestionMoment, writer: string
   };
 }
 
-/** The caption for the write's stage, or null where the first screen's caption says the same. */
-function writeStageCaption(write: WriteLifecycle, moment: QuestionMoment): QuestionCaption | null {
+function writeStageCaption(write: WriteLifecycle, moment: QuestionMoment): QuestionCaption {
   const { writeQuorum, copies } = groupQuorumStatus(moment.view, moment.group, write);
   switch (write.stages.length) {
     case 1:
       return {
-        headline: 'The writer changes the page in its buffer cache.',
+        headline: 'The row changes in the writer’s memory.',
         detail:
-          'It logs the change as redo records, each describing one change to one page. Nothing has been sent yet.',
+          'The writer keeps pages in memory, in its buffer cache. It also logs redo records, each describing one change to one page.',
       };
     case 2:
       return {
@@ -122,7 +124,11 @@ function writeStageCaption(write: WriteLifecycle, moment: QuestionMoment): Quest
           'Each record has a log sequence number (LSN). The page stays in the writer’s memory.',
       };
     case 3:
-      return null;
+      return {
+        headline: `${write.storedBy} writes the records to disk, then acknowledges.`,
+        detail:
+          'They only pass through a queue in its memory. Its ack promises that they will survive a power failure.',
+      };
     case 4:
       return {
         headline: `${capitalize(spellCount(writeQuorum, 'ack'))} make a write quorum: the write is durable.`,
@@ -132,10 +138,45 @@ function writeStageCaption(write: WriteLifecycle, moment: QuestionMoment): Quest
       return {
         headline: 'Committed. A write sends redo records, never pages.',
         detail: `The writer sent each storage node ${formatCount(bytesSentPerNode(write, moment), 'byte')} instead of a 16 KB page.`,
-        action: WORK_OUT_VDL,
       };
   }
 }
+
+/** A storage node of a healthy cluster merges its log into its pages well within this time. */
+const MAX_PAGE_WAIT_US = seconds(5);
+
+/** The caption for the row's page on a node's disk, before and after the node changes it. */
+function storedRowCaption(row: StoredRow, { view, group }: QuestionMoment): QuestionCaption {
+  const { host, segment, text, isOnPage, isDiscarded, isTextOnPage, sinceCommitUs } = row;
+  const result = isTextOnPage
+    ? `so the row now says “${text}”`
+    : 'along with later changes to the row';
+  if (isOnPage)
+    return {
+      headline: `Later, ${host} changes the page on its disk.`,
+      detail: `In the background, it applied the redo record${isDiscarded ? ' and discarded it' : ''}, ${result}. No commit waits for this.`,
+      action: WORK_OUT_VDL,
+    };
+  const { reachable, copies } = groupQuorumStatus(view, group, null);
+  // A node keeps its log for a peer that is down, so the page may then stay as it is for a minute.
+  const canWait = reachable === copies && sinceCommitUs < MAX_PAGE_WAIT_US;
+  const until: PauseCondition = {
+    matches: ({ notes }) =>
+      notes.some((note) => 'segment' in note && note.segment === segment && writesPage(note, row)),
+    timeoutUs: MAX_PAGE_WAIT_US,
+    rateUs: millis(600),
+  };
+  return {
+    headline: `The page on ${host}’s disk has not changed yet.`,
+    detail: `“${text}” is only in a redo record beside it. That is enough: the old page plus the record gives the new page.`,
+    action: canWait ? { label: 'Wait for the page to change', until } : WORK_OUT_VDL,
+  };
+}
+
+const afterCommitAction = (moment: QuestionMoment): QuestionAction =>
+  findStoredRow(moment) && moment.group.writesOk
+    ? { label: 'Next step', until: UNTIL_APPLIED }
+    : WORK_OUT_VDL;
 
 function stepCaption(step: WriteMoment, moment: QuestionMoment): QuestionCaption | null {
   const { request: write, act, isStuck, view } = step;
@@ -144,7 +185,7 @@ function stepCaption(step: WriteMoment, moment: QuestionMoment): QuestionCaption
     write.isAccepted && !hasLostWriter(write) && (outcome ?? 'committed') === 'committed';
   const text =
     (isOnCourse && !act && !isStuck && writeStageCaption(write, moment)) || writeStepCaption(step);
-  if (outcome === 'committed') return { ...text, action: WORK_OUT_VDL };
+  if (outcome === 'committed') return { ...text, action: afterCommitAction(moment) };
   if (outcome) {
     const writer = currentWriter(view);
     return writer && isNodeReachable(writer)
@@ -164,7 +205,8 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   const write = latestUserWrite(moment);
   const { isWriteStalled, writesOk } = groupQuorumStatus(view, group, write);
   if (!writer || !isNodeReachable(writer) || isWriteStalled || !writesOk) return null;
-  if (write && writeOutcome(write) === 'committed') return writeStageCaption(write, moment);
+  const row = findStoredRow(moment);
+  if (row) return storedRowCaption(row, moment);
   const isQueryPending = view.clients.some(
     ({ kind, waitingSinceUs }) => kind === 'console' && waitingSinceUs !== null,
   );
@@ -176,6 +218,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 /** The question "What does a write send?" */
 export const writePathQuestion: Question = {
   prediction,
+  followUp,
   workedExample: WORK_OUT_VDL,
   stepsThroughWrite: true,
   opening,

@@ -60,7 +60,10 @@ const PICTURE_CLAIMS: readonly (readonly [
   (picture: RenderedPicture, match: RegExpMatchArray) => boolean,
 ])[] = [
   [/^You update one row|^Your UPDATE/, (d) => !d.texts.some((text) => /ack/.test(text))],
-  [/^The writer changes the page|page stays in the writer/, (d) => countItems(d, /^inside\./) > 0],
+  [
+    /^The row changes in the writer|page stays in the writer|through a queue in its memory/,
+    (d) => countItems(d, /^inside\./) > 0,
+  ],
   [/^Four acks make a write quorum|^Committed\./, showsDurableCount],
   [
     /^(\w+) (?:storage )?nodes? left|(\d) of 6 segments/,
@@ -75,6 +78,15 @@ const PICTURE_CLAIMS: readonly (readonly [
   ],
 
   [/has a log sequence number/, (d) => countItems(d, /^axis\.lsn-\d+$/) > 0],
+  [/“(.+)” is only in a redo record/, (d, [, text]) => hasText(d, new RegExp(`→ ${text}$`))],
+  [
+    /the row now says “(.+)”/,
+    (d, [, text = '']) => findText(d.items, /^inside\.stored-1000$/)?.endsWith(text) ?? false,
+  ],
+  [
+    /from its page cache\..*applied no redo records/,
+    (d) => hasText(d, /cache hit$/) && countItems(d, /^inside\.(?:ribbon|base)/) === 0,
+  ],
   [/carries its segment complete LSN/, (d) => showsLabels(d, `SCL ${d.moment.write?.commitLsn}`)],
   [
     /\(VDL\) advances to (\d+)/,
@@ -135,7 +147,7 @@ const PICTURE_CLAIMS: readonly (readonly [
   ],
 
   [
-    /writes stop|Writes wait for one more|Writes are blocked: the write quorum/,
+    /writes stop(?!, but this one stays)|Writes wait for one more|Writes are blocked: the write quorum/,
     (d) => !showsDurableCount(d),
   ],
 

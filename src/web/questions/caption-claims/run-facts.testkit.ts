@@ -5,6 +5,8 @@
 
 import type { QuestionMoment } from '../../../lessons/questions/question.ts';
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
+import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
+import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 
 type CaptionMatch = RegExpMatchArray;
 type ClaimCheck = (moment: QuestionMoment, found: CaptionMatch) => boolean;
@@ -92,6 +94,19 @@ export const hasServedPage = (
       hostOfSegment(moment, note.segment) === id &&
       note.records.length > 0 === wasReconstructed,
   );
+
+/** True if the page on storage node `id`'s disk includes the user's latest change to a row. */
+export function hasUserRowOnDisk(moment: QuestionMoment, id = ''): boolean {
+  const record = notesNewestFirst(moment)
+    .flatMap((note) =>
+      note.type === 'mtr-closed' && note.session === FIRST_CONSOLE_SESSION ? note.records : [],
+    )
+    .find(({ delta }) => delta.kind === 'put-row');
+  const segment = moment.group.segments.find(({ host }) => host === id);
+  if (!record || !segment) throw new Error(`${id} has no row of the user's`);
+  const { stored } = moment.inspect((world) => segmentPageView(world, segment.id, record.page));
+  return stored.lsn >= record.lsn;
+}
 
 /** Returns the number of segments that can exchange messages with instance `id`. */
 export const countSegmentsReachableFrom = (moment: QuestionMoment, id: string): number =>

@@ -97,6 +97,16 @@ it.each([
   expect([...sceneTexts(scene), description].join()).not.toMatch(giveaway);
 });
 
+it('question 2 goes on to ask where the changed page is, and shows it with the verdict', async () => {
+  const reader = await Reader.open('write');
+  await reader.choose(2);
+  await reader.choose(1);
+  expect((await reader.verdict())?.text).toBe(
+    'You predicted “Only in their memory”. Result: “Nowhere yet”.',
+  );
+  expect(reader.text).toMatch(/^The page on \w+’s disk has not changed yet/);
+});
+
 it('question 1 does not say what a write sends, which question 2 asks', async () => {
   const texts = await (await Reader.open('quorum')).readToEnd();
   expect(texts.join()).not.toMatch(/sends? [^.]*change|redo/);

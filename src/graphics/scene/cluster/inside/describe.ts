@@ -45,6 +45,7 @@ export const describeOpenedPage = (id: string, page: OpenedPage): string =>
         `LSN ${lsn}${text && `, ${text.replace('→', 'to')}`}: ${RECORD_STATES[state]}.`,
     ),
     page.readPoint !== null && `The read point is ${page.readPoint}.`,
+    page.cacheHitLsn !== null && 'The read found the page in the page cache.',
     page.built
       ? `In memory, at LSN ${page.built.lsn}: ${describeLines(page.built)}.`
       : 'The page is not in memory.',

@@ -48,19 +48,25 @@ export function layoutPage(page: OpenedPage, log: LogModel, frame: InteriorFrame
   const area = rect(memory.x + 8, body.y + headH, sheetW, sheetH);
   const { lines } = page.built ?? page.stored;
   const removed = page.stored.lines.filter(({ id }) => !lines.some((line) => line.id === id));
-  const changedIds = page.records.map(({ lineId }) => lineId);
+  const changedIds = [...page.records.map(({ lineId }) => lineId), page.pinnedLineId];
   const built = layoutSheet(area, [...lines, ...removed], changedIds);
-  // A narrow disk has room for the title of the stored version, but not for its rows.
+  // A narrow disk has room for the title of the stored version, and for a pinned row.
   const hasStoredRows = disk.w >= sheetW + 190;
   const storedW = hasStoredRows ? sheetW : 104;
   const storedBox = { ...built.box, x: right(disk) - storedW - 8, w: storedW };
+  const pinned = page.pinnedLineId === null ? [] : [page.pinnedLineId];
+  const narrowH = built.titleH + pinned.length * (built.rowH + 4);
   const stored = hasStoredRows
     ? { ...built, box: storedBox }
-    : { ...built, box: { ...storedBox, h: built.titleH }, ids: [] };
+    : { ...built, box: { ...storedBox, h: narrowH }, ids: pinned };
   const endX = hasStoredRows ? storedBox.x - 12 : right(disk) - 22;
   const span = rect(disk.x + 24, logY, endX - disk.x - 24, 0);
   const { xs, placed, breakX } = placeRecords(page, log, frame, span);
-  const links: Link[] = placed.map((record) => ({ ...record, row: rowBox(built, record.lineId) }));
+  // A cache hit does not apply the records that the cached page already has.
+  const links: Link[] = placed.map((record) => ({
+    ...record,
+    row: record.lsn > (page.cacheHitLsn ?? 0) ? rowBox(built, record.lineId) : null,
+  }));
   return {
     memory,
     disk,

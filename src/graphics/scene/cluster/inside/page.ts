@@ -85,7 +85,10 @@ function labelChange(
 ): void {
   if (!row) return;
   const { colors } = pen;
-  const [minX, maxX] = [disk.x + 6, (stored.ids.length > 0 ? stored.box.x : right(disk)) - 4];
+  const [minX, maxX] = [
+    disk.x + 6,
+    (row.y < bottom(stored.box) && stored.ids.length > 0 ? stored.box.x : right(disk)) - 4,
+  ];
   const within = rect(disk.x, disk.y, maxX - disk.x + 2, logY - markH / 2 - disk.y);
   const isApplied = state === 'applied';
   const face = mono(row.h >= 20 ? 13 : 12, isApplied ? 700 : 500);
@@ -189,6 +192,9 @@ function drawPages(
   drawSheet(pen, labels, 'stored', stored, page.stored, {
     title: storedTitle,
     stroke: colors.muted,
+    changedIds: page.records.some(({ lineId }) => lineId === page.pinnedLineId)
+      ? []
+      : [page.pinnedLineId],
   });
   const absent = node.state === 'running' ? [page.isLoading ? 'loading' : 'not loaded'] : ['lost'];
   drawSheet(pen, labels, 'built', built, page.built, {
@@ -196,6 +202,17 @@ function drawPages(
     stroke: page.built || page.isLoading ? colors.pageText : colors.faint,
     changedIds: page.records.flatMap(({ state, lineId }) => (state === 'applied' ? [lineId] : [])),
   });
+}
+
+/** Shows where the page in memory came from: the page cache, or the version on disk. */
+function drawSource(pen: Pen, labels: Labels, layout: PageLayout, page: OpenedPage): void {
+  const { colors } = pen;
+  const { built, stored, memory, logY } = layout;
+  if (page.cacheHitLsn !== null) {
+    const style = { face: STRONG_FONT, fill: colors.pageText, align: 'center' } as const;
+    labels.put(['page cache hit', 'cache hit'], center(memory).x, logY, style);
+    return;
+  }
   if (!page.isLoading && (page.built?.lsn ?? -1) < page.stored.lsn) return;
   const y = built.box.y + built.titleH / 2 + 2;
   const [from, tip] = [
@@ -250,6 +267,7 @@ export function layoutPageInterior(
         align: 'right',
       });
     drawPages(pen, labels, layout, node, page);
+    drawSource(pen, labels, layout, page);
     drawEarlierRecords(pen, labels, node, row, layout.xs, {
       onLog: { x: (layout.breakX ?? disk.x) + 10, y: layout.logY },
       besideLog: { x: disk.x + 84, y: headY },

@@ -1,0 +1,72 @@
+/**
+ * The second half of question 3. The replica restarts and repeats its query, and the storage node
+ * answers from its page cache.
+ */
+import { PAGE_READ_STAGES } from '../../../analysis/history/page-read-lifecycle.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { InstanceView } from '../../../sim/aurora/view/view.ts';
+import { millis, seconds } from '../../../sim/engine/time.ts';
+import { spellCount } from '../../../text/format.ts';
+import type { CaptionText, PauseCondition, QuestionCaption, QuestionMoment } from '../question.ts';
+import type { UserRead } from './page-state.ts';
+
+export const untilRestarted = (id: string): PauseCondition => ({
+  matches: ({ notes }) =>
+    notes.some((note) => note.type === 'instance' && note.instance === id && note.state === 'up'),
+  timeoutUs: seconds(1),
+  rateUs: 40_000,
+});
+
+export const restartActs = (target: string): readonly Act[] => [
+  { op: 'crash', target },
+  { op: 'restore', target },
+];
+
+/** True if the replica received the page, and has since restarted or evicted it. */
+export const hasLostPage = ({ cache }: InstanceView, { page, stages }: UserRead): boolean =>
+  stages.length === PAGE_READ_STAGES.length && !cache.some((each) => each.page === page);
+
+/**
+ * A replica asks whichever node has been faster so far. After this many more writes, which leave the
+ * page alone, the question's run has it ask the same node again.
+ */
+const LAST_WRITES = 3;
+
+/** Empties the replica's cache. The workload stops, so that the page stays as it is meanwhile. */
+export function emptyCacheAction(
+  { run }: QuestionMoment,
+  { id }: InstanceView,
+): NonNullable<QuestionCaption['action']> {
+  const workload = { ...run.scenario.config.workload, on: false };
+  return {
+    label: `Kill and restart ${id}`,
+    acts: [{ op: 'workload', workload }, { op: 'write', count: LAST_WRITES }, ...restartActs(id)],
+    until: untilRestarted(id),
+  };
+}
+
+export function repeatQueryCaption(query: Act, read: UserRead, host: string): QuestionCaption {
+  const { instance, page } = read;
+  return {
+    headline: `${instance} no longer has this page, but ${host} does.`,
+    detail: `${host} keeps the pages that it has recently served in memory, in its page cache.`,
+    action: {
+      label: 'Read the row again',
+      acts: [query],
+      until: {
+        matches: ({ notes }) =>
+          notes.some(
+            (note) =>
+              note.type === 'page-admitted' && note.page === page && note.instance === instance,
+          ),
+        timeoutUs: millis(20),
+        rateUs: 1_000,
+      },
+    },
+  };
+}
+
+export const cacheHitCaption = ({ recordCount }: UserRead, host: string): CaptionText => ({
+  headline: `${host} served this page from its page cache.`,
+  detail: `It read nothing from disk, and applied ${recordCount ? `only ${spellCount(recordCount, 'newer redo record')}` : 'no redo records'}. A page that is not in this cache is reconstructed from disk.`,
+});

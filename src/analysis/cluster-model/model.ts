@@ -22,6 +22,8 @@ export interface Note {
   readonly tone: Tone;
   /** Drawn in place of the text if no wording fits. */
   readonly icon?: ComponentStatus['icon'];
+  /** Keeps the note legible on a dimmed machine, because it says why the machine has no part. */
+  readonly isNeverDim?: true;
 }
 
 export interface ClusterModel {
@@ -42,6 +44,8 @@ export interface ClusterModel {
   readonly copies: readonly { readonly from: string; readonly to: string }[];
   /** What the column to the right of the logs shows. */
   readonly disk: 'pages' | 'segments' | 'all segments' | 'nothing';
+  /** The databases whose pages the segments show. Empty if they show none. */
+  readonly databases: readonly string[];
   readonly opened: { readonly id: string; readonly interior: Interior } | null;
 }
 
@@ -141,6 +145,16 @@ export interface SegmentModel {
   readonly isTail: boolean;
   /** Set if the segment has a problem that its node does not have. */
   readonly problem: ComponentStatus | null;
+  readonly pages: readonly DatabasePage[];
+}
+
+/** A page of one of a database's tables. */
+export interface DatabasePage {
+  readonly page: PageNo;
+  /** An index into `ClusterModel.databases`. */
+  readonly database: number;
+  /** True if a write that the lesson is about has changed it. */
+  readonly isChanged: boolean;
 }
 
 export interface LogModel {

@@ -16,7 +16,16 @@ export interface RowInputs {
   readonly vdl: Lsn;
 }
 
-function segmentModel({ view, group, hides }: Context, segment: SegmentView): SegmentModel {
+function pagesOf({ view, options }: Context, { group, kind }: SegmentView): SegmentModel['pages'] {
+  const range = view.groups[group];
+  if (!options.databases || !range || kind === 'tail') return [];
+  return options.databases.pages.filter(
+    ({ page }) => page >= range.firstPage && page <= range.lastPage,
+  );
+}
+
+function segmentModel(context: Context, segment: SegmentView): SegmentModel {
+  const { view, group, hides } = context;
   const status = segmentStatus(view, segment);
   // A segment is briefly catching up after most writes, which is no problem.
   const isRoutine =
@@ -27,6 +36,7 @@ function segmentModel({ view, group, hides }: Context, segment: SegmentView): Se
     isFollowed: segment.group === group.id && !hides('followed group'),
     isTail: segment.kind === 'tail',
     problem: isRoutine ? null : status,
+    pages: pagesOf(context, segment),
   };
 }
 

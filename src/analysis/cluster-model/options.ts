@@ -4,7 +4,7 @@ import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { PageNo } from '../../sim/database/ids.ts';
 import type { PageReadLifecycle } from '../history/page-read-lifecycle.ts';
 import type { WriteLifecycle } from '../history/write-lifecycle.ts';
-import type { ClusterModel, LogMarker, Note } from './model.ts';
+import type { ClusterModel, DatabasePage, LogMarker, Note } from './model.ts';
 
 /** One moment of a run. */
 export interface ClusterSource {
@@ -93,6 +93,11 @@ export interface ClusterOptions {
   readonly markers?: readonly LogMarker[];
   /** Further arrows between storage nodes, such as for a transfer that has ended. */
   readonly copies?: ClusterModel['copies'];
+  /** Draws these pages in their segments, marked by database. It needs `all segments`. */
+  readonly databases?: {
+    readonly names: readonly string[];
+    readonly pages: readonly DatabasePage[];
+  };
   /** A machine that keeps its own row or card when there are too many. */
   readonly pinned?: string | null;
   /** The number of LSNs that one column stands for. See `createLogScale`. */

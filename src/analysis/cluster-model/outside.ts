@@ -97,6 +97,7 @@ export function deriveOutside(source: ClusterSource, options: ClusterOptions = {
     flights: visibleFlights(context),
     copies: [...activeCopies(context), ...(options.copies ?? [])],
     disk: SEGMENT_DETAILS.find(shows) ?? (hides('pages') ? 'nothing' : 'pages'),
+    databases: options.databases?.names ?? [],
     opened: null,
   };
 }

@@ -22,6 +22,10 @@ it('adds a protection group whenever the newest one is full', async () => {
   expect(caption()).toMatchObject({
     headline: 'Aurora adds a protection group for every 10 GB.',
     detail: expect.stringContaining('The limit is 256 TiB: 26,215 groups'),
+  });
+  await runToResult();
+  expect(caption()).toMatchObject({
+    headline: 'The update’s redo goes to PG\u00a00, where its page is.',
     isAnswered: true,
   });
   for (let clicks = 0; clicks < 3; clicks++) {
@@ -56,6 +60,7 @@ it('in engine 6, waits for six available nodes before growing', async () => {
   });
   expect(await runToResult()).toBeLessThan(5_000);
   expect(player.view().groups).toHaveLength(2);
+  await runToResult();
   expect(caption().isAnswered).toBe(true);
 });
 

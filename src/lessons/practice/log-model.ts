@@ -90,5 +90,5 @@ export const logModel = (view: ClusterView, figure: LogFigure): ClusterModel => 
     markers: figure.markers,
   },
   ...{ writerId: null, pinnedId: null, count: null, client: null, opened: null },
-  ...{ services: [], flights: [], copies: [], disk: 'nothing' },
+  ...{ services: [], flights: [], copies: [], databases: [], disk: 'nothing' },
 });

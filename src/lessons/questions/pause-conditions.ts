@@ -20,6 +20,18 @@ export function untilCommits(count: number, timeoutUs: Micros): PauseCondition {
   };
 }
 
+/** Pauses after clients have received `count` replies, which is a little after the last commit. */
+export function untilReplies(count: number, timeoutUs: Micros): PauseCondition {
+  let remaining = count;
+  return {
+    matches: ({ envelope }) => {
+      if (envelope.type === 'REPLY' && envelope.message.refused === null) remaining--;
+      return remaining <= 0;
+    },
+    timeoutUs,
+  };
+}
+
 /**
  * Pauses when a failover begins. Detecting a failed writer takes several simulated seconds, so this
  * condition sets a much faster playback rate.

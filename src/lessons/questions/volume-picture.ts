@@ -1,12 +1,14 @@
 import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
 import type { GroupAppearance } from '../../graphics/scene/lesson-diagrams/volume.ts';
-import { createHoneycombRenderer } from '../../graphics/scene/lesson-diagrams/volume-picture.ts';
+import {
+  createHoneycombRenderer,
+  type VolumeData,
+} from '../../graphics/scene/lesson-diagrams/volume-picture.ts';
 import { clickActionFor } from '../../scenario/acts/click-action.ts';
 import {
   VOLUME_SIZE_LIMITS,
   type VolumeSizeLimit,
 } from '../../sim/aurora/settings/volume-limits.ts';
-import type { GroupView } from '../../sim/aurora/view/view.ts';
 import { countFreePages } from '../../sim/database/pages/layout.ts';
 import { rendererFor } from './diagram-renderer.ts';
 import { reconstructLatestPage } from './latest-page.ts';
@@ -35,18 +37,20 @@ const groupAppearances = (moment: QuestionMoment): readonly GroupAppearance[] =>
   });
 
 /**
- * Creates a renderer for the whole volume. The protection group that `focusGroupOf` picks is drawn
- * in the middle, surrounded by the other groups.
+ * Creates a renderer for the whole volume. Unless `choose` says otherwise, the most recently written
+ * protection group is in the middle, and no pages are drawn.
  */
 export const createVolumeRenderer = (
   measure: MeasureText,
-  focusGroupOf: (moment: QuestionMoment) => GroupView = ({ group }) => group,
+  choose: (moment: QuestionMoment) => Partial<VolumeData> = () => ({}),
 ): QuestionRenderer =>
   rendererFor(createHoneycombRenderer(measure), (moment) => ({
     view: moment.view,
     actionFor: (id) => clickActionFor(moment.view, id),
-    focus: focusGroupOf(moment),
+    focus: moment.group,
+    pages: null,
     appearances: groupAppearances(moment),
     // The empty places would show how the volume grows.
     maxGroups: moment.isPredicting ? null : CURRENT_VOLUME_LIMIT.groups,
+    ...choose(moment),
   }));

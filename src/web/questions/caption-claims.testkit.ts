@@ -34,6 +34,7 @@ import {
 } from './caption-claims/run-facts.testkit.ts';
 import { STEP_CAPTION_CLAIMS } from './caption-claims/step-captions.testkit.ts';
 import { VDL_CAPTION_CLAIMS } from './caption-claims/vdl-captions.testkit.ts';
+import { VOLUME_CAPTION_CLAIMS } from './caption-claims/volume-captions.testkit.ts';
 
 /** Headlines that are prompts or introductions and make no checkable claim. */
 const HEADLINES_WITHOUT_CLAIMS = [
@@ -272,6 +273,7 @@ const HEADLINE_CLAIMS: readonly CaptionClaim[] = [
   ],
   [/^The row goes on page (\d+), in key order\.$/, (m) => isClientWaiting(m)],
   [/^The writer looks up the page for the new row\.$/, (m) => isClientWaiting(m)],
+  ...VOLUME_CAPTION_CLAIMS,
 
   [/^With three copies, data is lost /, (m) => m.run.scenario.config.quorumModel === '2/3'],
   [

@@ -119,7 +119,8 @@ export class PageOwnerIndex {
 type OwnerMap = Map<PageNo, TablePageOwner>;
 
 function replayOwnership({ pages }: InitialVolume, events: readonly AuroraEvent[]): OwnerMap {
-  const owners = initialOwners(pages);
+  const images = new Map(pages.map((page) => [page.no, page]));
+  const owners = findPageOwners((no) => images.get(no));
   const notes = events.flatMap((event) => event.notes);
   // Recovery annuls a range of LSNs and resumes above it, so records in that range never took
   // effect.
@@ -134,10 +135,9 @@ function replayOwnership({ pages }: InitialVolume, events: readonly AuroraEvent[
   return owners;
 }
 
-/** Finds the owners of the initial pages by walking the B-tree of each table in the catalog. */
-function initialOwners(pages: readonly Page[]): OwnerMap {
-  const images = new Map(pages.map((page) => [page.no, page]));
-  const catalog = images.get(CATALOG_PAGE);
+/** Finds the pages' owners by walking the B-tree of each table in the catalog. */
+export function findPageOwners(getPage: (no: PageNo) => Page | undefined): OwnerMap {
+  const catalog = getPage(CATALOG_PAGE);
   const owners: OwnerMap = new Map();
   for (const { name: database, tables } of catalog ? catalogBodyOf(catalog).databases : [])
     for (const { name: table, root } of tables) {
@@ -145,7 +145,7 @@ function initialOwners(pages: readonly Page[]): OwnerMap {
       const stack = [root];
       for (let pageNo = stack.pop(); pageNo !== undefined; pageNo = stack.pop()) {
         owners.set(pageNo, owner);
-        const body = images.get(pageNo)?.body;
+        const body = getPage(pageNo)?.body;
         if (body?.kind === 'branch') stack.push(...body.children.map(({ page }) => page));
       }
     }

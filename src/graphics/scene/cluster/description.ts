@@ -39,7 +39,23 @@ function describeLogOf({ id, marks, scl, wire }: NodeModel, { columns }: LogMode
   return facts.length > 0 ? `${id}: ${facts.join(', ')}` : '';
 }
 
-export function describeCluster({ zones, log, count, client, services }: ClusterModel): string {
+/** Describes each protection group's pages once, because all of its segments have the same. */
+function describeDatabases(nodes: readonly NodeModel[], databases: readonly string[]): string[] {
+  const segments = nodes.flatMap((node) => node.segments).filter(({ pages }) => pages.length > 0);
+  const groups = [...new Map(segments.map(({ group, pages }) => [group, pages]))];
+  return groups
+    .sort(([a], [b]) => a - b)
+    .map(([group, pages]) => {
+      const list = pages.map(
+        ({ page, database, isChanged }) =>
+          `page ${page} of ${databases[database]}${isChanged ? ' (changed)' : ''}`,
+      );
+      return `Each segment of PG ${group} holds ${formatList(list)}`;
+    });
+}
+
+export function describeCluster(model: ClusterModel): string {
+  const { zones, log, count, client, services, databases } = model;
   const nodes = zones.flatMap((zone) => zone.nodes);
   const foldedCount = zones.reduce((sum, { folded }) => sum + (folded?.ids.length ?? 0), 0);
   const list = [
@@ -65,6 +81,7 @@ export function describeCluster({ zones, log, count, client, services }: Cluster
           ...nodes.map((node) => describeLogOf(node, log)),
         ]
       : []),
+    ...describeDatabases(nodes, databases),
     count && describeCount(count),
   ];
   return `${sentences.filter(Boolean).join('. ')}.`;

@@ -265,6 +265,10 @@ function columnFrame(endX: number, { spans }: LogModel, { bands, columns }: Clus
   return rect(endX - (columns.pitch + w) / 2, top, w, bottom(bands) + 2 - top);
 }
 
+/** On a phone, the pages of segments can leave the logs too little space to be drawn. */
+export const hasLogSpace = ({ columns }: ClusterLayout): boolean =>
+  columns.right - columns.left > 16;
+
 export function drawMarkers(
   pen: Pen,
   log: LogModel,
@@ -293,7 +297,8 @@ export function drawMarkers(
       const style = isDashed ? { width: 1.5, dash: DASH } : { width: 2.5 };
       // A tint crosses no label, as an outline would on a phone.
       if (frame) pen.rect('frame', 'mark', frame, 6, { fill: stroke }, 0.16);
-      else pen.lines('line', 'mark', linePieces(x, layout), { stroke, cap: 'butt', ...style });
+      else if (hasLogSpace(layout))
+        pen.lines('line', 'mark', linePieces(x, layout), { stroke, cap: 'butt', ...style });
       if (tags[k]) drawTag(pen, tags[k].text, tags[k].box, tone);
     });
   });

@@ -85,6 +85,8 @@ export interface PageStyle {
   readonly isChanged?: boolean;
   /** Draws only a dashed outline, for a page that has not arrived. */
   readonly isAwaited?: boolean;
+  /** Fills the page with its outline's color. */
+  readonly isSolid?: boolean;
 }
 
 /** The width of a page, relative to its height. */
@@ -92,12 +94,12 @@ export const PAGE_ASPECT = 0.78;
 
 /** Draws a small page of height `h`, centered on a point. */
 export function drawPageIcon(pen: Pen, name: string, at: Point, h: number, style: PageStyle): void {
-  const { stroke, isChanged, isAwaited } = style;
+  const { stroke, isChanged, isAwaited, isSolid } = style;
   const [w, fold] = [h * PAGE_ASPECT, Math.min(h * 0.24, 14)];
   const [x, y] = [at.x - w / 2, at.y - h / 2];
   const outline = [x, y, x + w - fold, y, x + w, y + fold, x + w, y + h, x, y + h];
   const edge = { stroke, width: h > 24 ? 1.5 : 1.1, ...(isAwaited && { dash: [3, 3] }) };
-  pen.poly(name, 'chip', outline, { fill: pen.colors.card, ...edge }, true);
+  pen.poly(name, 'chip', outline, { fill: isSolid ? stroke : pen.colors.card, ...edge }, true);
   if (isAwaited) return;
   const row = (k: number) => {
     const rowY = y + h * (0.4 + k * 0.19);

@@ -1,5 +1,5 @@
 /** Lists the parts of the picture that change only with an event, in paint order. */
-import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
+import type { ClusterModel, NodeModel } from '../../../analysis/cluster-model/model.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { drawClient } from './client.ts';
 import { drawCount, drawGroupName } from './count.ts';
@@ -7,7 +7,8 @@ import type { ClusterDisplay } from './display.ts';
 import { drawInstanceCard } from './instance-card.ts';
 import { drawLanes } from './lanes.ts';
 import type { ClusterLayout } from './layout/types.ts';
-import { type Axis, drawAxis, drawMarkers, drawRecords } from './log.ts';
+import { type Axis, drawAxis, drawMarkers, drawRecords, hasLogSpace } from './log.ts';
+import { drawNote } from './machine.ts';
 import { drawNodeRow } from './node-row.ts';
 import { drawOmitted, drawService } from './services.ts';
 import { drawWire, wiresOf } from './wires.ts';
@@ -36,6 +37,27 @@ function cardOf({ count }: ClusterModel, { instances }: ClusterLayout, id: strin
   const card = instances.get(id);
   if (count || !card?.count || card.note || card.box.h < 60) return card;
   return { ...card, note: { ...card.count, x: card.name.x, w: card.box.w - 14, h: 16 } };
+}
+
+function nodeParts(
+  { marks, scl, wire, ...rest }: NodeModel,
+  { disk }: ClusterModel,
+  { nodes, columns }: ClusterLayout,
+  hasControls: boolean,
+): readonly Part[] {
+  const { id, isDim, note } = rest;
+  const row = nodes.get(id);
+  if (!row) return [];
+  const ownNote = isDim && note?.isNeverDim ? note : null;
+  const node = { ...rest, note: ownNote ? null : note, hasLog: marks !== null };
+  const card = part(
+    id,
+    node,
+    (pen) => drawNodeRow(pen, node, row, columns, disk, hasControls),
+    isDim,
+  );
+  if (!ownNote) return [card];
+  return [card, part(id, ownNote, (pen) => drawNote(pen, ownNote, row), false, `note:${id}`)];
 }
 
 function zoneParts(
@@ -67,17 +89,7 @@ function zoneParts(
             )
           : [];
       }),
-      zone.nodes.flatMap(({ marks, scl, wire, ...rest }) => {
-        const [row, node] = [layout.nodes.get(rest.id), { ...rest, hasLog: marks !== null }];
-        return row
-          ? part(
-              node.id,
-              node,
-              (pen) => drawNodeRow(pen, node, row, layout.columns, model.disk, hasControls),
-              node.isDim,
-            )
-          : [];
-      }),
+      zone.nodes.flatMap((node) => nodeParts(node, model, layout, hasControls)),
     ].flat();
   });
 }
@@ -102,12 +114,12 @@ export function machineParts(
   layout: ClusterLayout,
   hasControls: boolean,
 ): readonly Part[] {
-  const { client, count, services, omitted, disk, log } = model;
+  const { client, count, services, omitted, disk, databases, log } = model;
   const writer = layout.instances.get(model.writerId ?? '');
   const countBox = writer?.count;
   const { hasAxis, lsnsPerColumn } = log;
   const hasLogs = model.zones.some(({ nodes }) => nodes.some(({ marks }) => marks));
-  const headings = { disk, hasAxis, lsnsPerColumn, hasLogs, hasClient: client !== null };
+  const headings = { disk, databases, hasAxis, lsnsPerColumn, hasLogs, hasClient: client !== null };
   return [
     part('headings', headings, (pen) => drawHeadings(pen, headings, layout)),
     wiresOf(model).map((wire) =>
@@ -135,7 +147,7 @@ export function logParts(
   const rows = zones.flatMap(({ nodes }) =>
     nodes.flatMap(({ id, marks, scl, rebuild, lanes, isDim }) => {
       const [place, node] = [layout.nodes.get(id), { marks, scl, rebuild }];
-      if (!place || place.isOpen) return [];
+      if (!place || place.isOpen || !hasLogSpace(layout)) return [];
       return part(
         id,
         [node, lanes, axis.lsns],

@@ -11,7 +11,7 @@ import { bottom, rect, right } from '../drawing/geometry.ts';
 import { clientBox } from './client.ts';
 import type { ClusterTarget } from './display.ts';
 import type { ClusterLayout, MachinePlace, ZonePlace } from './layout/types.ts';
-import { segmentChips } from './node-row.ts';
+import { segmentChips } from './segments/chips.ts';
 import { zonePowerPoint } from './zones.ts';
 
 const TOUCH_PX = 44;

@@ -8,6 +8,7 @@ import type { Pen } from '../drawing/pen.ts';
 import type { CanvasFont } from '../theme/fonts.ts';
 import type { ClusterLayout, ZonePlace } from './layout/types.ts';
 import { baselineAt, DASH, fitText, font } from './marks.ts';
+import { drawDatabaseKey } from './segments/database-pages.ts';
 
 export function drawBand(pen: Pen, { band }: ZonePlace, isDown: boolean): void {
   const { colors } = pen;
@@ -89,7 +90,7 @@ export function drawOverflowChip(pen: Pen, { box, ids }: NonNullable<ZonePlace['
 }
 
 interface Headings
-  extends Pick<ClusterModel, 'disk'>,
+  extends Pick<ClusterModel, 'disk' | 'databases'>,
     Pick<ClusterModel['log'], 'hasAxis' | 'lsnsPerColumn'> {
   readonly hasClient: boolean;
   readonly hasLogs: boolean;
@@ -113,7 +114,9 @@ function drawLogHeading(
   const scale = lsnsPerColumn > 1 ? [`redo log, on disk: ${lsnsPerColumn} LSNs a mark`] : [];
   // A phone has space for only one heading, and the segments' bare numbers need it more.
   const segments =
-    isNarrow && layout.hasStackedRows && disk === 'all segments' ? ['segments, by PG'] : [];
+    isNarrow && disk === 'all segments' && [...layout.nodes.values()].some((node) => node.disk)
+      ? ['segments, by PG', 'log and PGs']
+      : [];
   const text = fitText(
     pen,
     [...segments, ...scale, 'redo log, on disk', 'redo log'],
@@ -123,9 +126,22 @@ function drawLogHeading(
   pen.text('log', text, (left + end) / 2, y, { face, fill, align: 'center' });
 }
 
+function drawDiskHeading(
+  pen: Pen,
+  { disk, databases }: Headings,
+  { bands, columns }: ClusterLayout,
+  face: CanvasFont,
+): void {
+  const name = disk === 'pages' ? disk : 'segments';
+  const keyPx = databases.length > 0 ? 190 : 0;
+  const spacePx = right(bands) - columns.right - 14 - keyPx;
+  const text = fitText(pen, [`${name}, on disk`, name], face, spacePx);
+  pen.text('disk', text, columns.right + 12, bands.y - 8, { face, fill: pen.colors.muted });
+}
+
 /** Names the columns. The LSN axis takes the place of the logs' heading. */
 export function drawHeadings(pen: Pen, headings: Headings, layout: ClusterLayout): void {
-  const { disk, hasAxis, hasClient } = headings;
+  const { disk, databases, hasAxis, hasClient } = headings;
   const { bands, instanceX, nodeX, columns, isNarrow, instances } = layout;
   const y = bands.y - 8;
   const [title, plain] = isNarrow ? [font(13, 650), font(12)] : [font(15, 650), font(14)];
@@ -135,9 +151,8 @@ export function drawHeadings(pen: Pen, headings: Headings, layout: ClusterLayout
   const titlePx = hasAxis ? columns.left - nodeX - 40 : Math.max(60, columns.left - nodeX);
   const text = fitText(pen, ['Storage nodes', 'Storage'], title, titlePx);
   const titleEnd = nodeX + pen.text('storage', text, nodeX + 2, y, strong);
-  if (headings.hasLogs) drawLogHeading(pen, headings, layout, titleEnd, plain);
-  if (isNarrow || disk === 'nothing') return;
-  const name = disk === 'pages' ? disk : 'segments';
-  const onDisk = fitText(pen, [`${name}, on disk`, name], plain, right(bands) - columns.right - 14);
-  pen.text('disk', onDisk, columns.right + 12, y, { face: plain, fill: pen.colors.muted });
+  if (headings.hasLogs && !(isNarrow && databases.length > 0))
+    drawLogHeading(pen, headings, layout, titleEnd, plain);
+  if (!isNarrow && disk !== 'nothing') drawDiskHeading(pen, headings, layout, plain);
+  drawDatabaseKey(pen, databases, layout);
 }

@@ -83,8 +83,6 @@ const MIN_LABELED_RADIUS_PX = 84;
 
 /** Below this radius, a number's caption does not fit, so the number is left out too. */
 export const MIN_COUNT_RADIUS_PX = 36;
-/** Below this radius, the sectors are thinner, to leave space for the caption. */
-const MIN_THICK_RADIUS_PX = 64;
 
 /** Returns the fill and outline of a segment's sector. */
 export function segmentStyle(appearance: SegmentAppearance, colors: SceneColors): PaintStyle {
@@ -124,13 +122,19 @@ function labelColor(appearance: SegmentAppearance, colors: SceneColors): string 
   }
 }
 
-/** Returns the sector geometry for a hexagon of radius `r`. */
+/** Returns the sector geometry. Sectors without names are thinner, to leave space in the middle. */
 const hexagonShapeFor = (r: number): HexagonShape => ({
   r: r * 0.94,
-  hole: r >= MIN_COUNT_RADIUS_PX && r < MIN_THICK_RADIUS_PX ? 0.68 : 0.5,
+  hole: r >= MIN_COUNT_RADIUS_PX && r < MIN_LABELED_RADIUS_PX ? 0.68 : 0.5,
   gap: Math.max(2, r * 0.037),
   pairGap: Math.max(3, r * 0.081),
 });
+
+/** Returns the distance from a hexagon's center to the inner edges of its sectors. */
+export function hexagonHolePx({ r }: Hexagon): number {
+  const shape = hexagonShapeFor(r);
+  return shape.r * shape.hole * 0.866;
+}
 
 /** Returns the shape of a sector that is filled to `fraction` from the inside out. */
 function partialShape(shape: HexagonShape, fraction: number): HexagonShape {

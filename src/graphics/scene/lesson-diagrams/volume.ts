@@ -5,6 +5,7 @@ import { hexagonCorners, hexagonPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { SQRT_3 } from '../fleet/hex-grid.ts';
 import { CLOSED_OUTLINE_PATH, COMPACT_HEXAGON, sectorsPath, UNIT_RADIUS } from '../fleet/shapes.ts';
+import { drawGroupPages, PAGE_KEY_HEIGHT_PX, type PageUse } from './group-pages.ts';
 import { layoutHoneycomb } from './honeycomb.ts';
 import type { QuestionViewport } from './question-viewport.ts';
 import {
@@ -45,10 +46,12 @@ export function layoutVolumeDiagram(
   view: ClusterView,
   focus: GroupView,
   { widthPx, top, captionY, narrow, scale }: QuestionViewport,
+  hasPages: boolean,
 ): VolumeDiagramLayout {
-  const area = rect(0, top, Math.max(1, widthPx), captionY - top - FADE_PX);
+  const y = top + (hasPages ? PAGE_KEY_HEIGHT_PX : 0);
+  const area = rect(0, y, Math.max(1, widthPx), captionY - y - FADE_PX);
   const others = view.groups.filter((group) => group !== focus);
-  const maxR = Math.max(1, (narrow ? 73 : 134) * scale);
+  const maxR = Math.max(1, (narrow ? 73 : hasPages ? 200 : 134) * scale);
   const [middle, ...positions] = layoutHoneycomb(area, maxR, others.length + 2).map((cell) => ({
     ...cell,
     r: cell.r * CELL_FILL_RATIO,
@@ -139,14 +142,15 @@ function drawPendingGroup(pen: Pen, at: Hexagon): void {
 }
 
 /**
- * Draws the volume's existing groups, and any group being added. `appearances` is indexed by group
- * ID.
+ * Draws the volume's existing groups, and any group being added. `appearances` and `pages` are
+ * indexed by group ID.
  */
 export function drawVolumeGroups(
   pen: Pen,
   { focus, others, next }: VolumeDiagramLayout,
   view: ClusterView,
   appearances: readonly GroupAppearance[],
+  pages: readonly (readonly PageUse[])[] | null,
 ): void {
   const draw = (placed: PlacedGroup, idPrefix: string): void => {
     const { group, hexagon } = placed;
@@ -159,7 +163,9 @@ export function drawVolumeGroups(
       ...sector,
       id: idPrefix + sector.host,
     }));
-    drawGroupHexagon(pen, hexagon, sectors, { value: '10', caption: 'GB' });
+    const ownPages = pages?.[group.id];
+    drawGroupHexagon(pen, hexagon, sectors, ownPages ? null : { value: '10', caption: 'GB' });
+    if (ownPages) drawGroupPages(pen, hexagon, group.id, ownPages);
   };
   draw(focus, '');
   for (const each of others) {

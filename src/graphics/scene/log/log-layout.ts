@@ -88,7 +88,13 @@ function layoutTracks(
     {
       ...{ zones, writerId: null, openedId: null, pinnedId: null, hasClient: false },
       ...{ hasRestoredVolume: false, segmentCount: 0 },
-      ...{ disk: 'nothing', hasSpans: true, columnCount: null, isLogOnly: true },
+      ...{
+        disk: 'nothing',
+        hasSegmentPages: false,
+        hasSpans: true,
+        columnCount: null,
+        isLogOnly: true,
+      },
     },
     rect(marginPx, y, size.widthPx - 2 * marginPx, size.heightPx - y - INSTANCE_MARKER_PX - 4),
   );

@@ -46,7 +46,11 @@ export function renderLogPicture(
   const { cluster } = layout;
   const { log, axis } = buildLogAxis(layout);
   drawZones(ground, layout);
-  drawHeadings(ground, { ...log, disk: 'nothing', hasLogs: true, hasClient: false }, cluster);
+  drawHeadings(
+    ground,
+    { ...log, disk: 'nothing', databases: [], hasLogs: true, hasClient: false },
+    cluster,
+  );
   for (const [row, marks] of buildRecordMarks(layout).entries())
     drawLogTrack(actors, layout, row, marks, axis);
   for (const { label, box } of annulledRanges(layout))

@@ -3,14 +3,11 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { engineHasRule } from '../../../sim/aurora/settings/engine-version.ts';
 import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
 import { millis, START_POSITION, seconds } from '../../../sim/engine/time.ts';
-import {
-  currentWriter,
-  isDownOrDestroyed,
-  isNodeReachable,
-} from '../../../status/components/nodes.ts';
-import { formatCount, formatNumber } from '../../../text/format.ts';
-import { untilCommits, untilNote } from '../pause-conditions.ts';
+import { currentWriter, isDownOrDestroyed } from '../../../status/components/nodes.ts';
+import { formatCount, formatList, formatNumber } from '../../../text/format.ts';
+import { untilNote, untilReplies } from '../pause-conditions.ts';
 import type {
+  CaptionText,
   PauseCondition,
   Question,
   QuestionAction,
@@ -19,8 +16,11 @@ import type {
   QuestionOpening,
 } from '../question.ts';
 import { CURRENT_VOLUME_LIMIT, createVolumeRenderer } from '../volume-picture.ts';
-import { bulkInsertAct } from '../write-acts.ts';
-import { prediction } from './prediction.ts';
+import { bulkInsertAct, updateRowAction } from '../write-acts.ts';
+import { canWrite, isQueryPending } from '../write-readiness.ts';
+import { chooseGrowthPicture } from './picture.ts';
+import { followUp, prediction } from './prediction.ts';
+import { committedUpdate, isUpdateNext, pastStatements } from './update.ts';
 
 /** Protection groups are tiny here so that the user can watch one fill up. */
 const PAGES_PER_GROUP = 8;
@@ -62,11 +62,7 @@ const opening = (): QuestionOpening => ({
   rateUs: 1_800,
 });
 
-/** A commit occurs on the writer, so this plays on while the reply travels to the client. */
-const untilInserted = (statements: number): PauseCondition => ({
-  ...untilCommits(statements, millis(200)),
-  lingerUs: 700,
-});
+const untilDone = (statements: number): PauseCondition => untilReplies(statements, millis(200));
 
 /**
  * Returns an action that inserts rows and plays until all of them commit. `rateUs` overrides the
@@ -79,7 +75,7 @@ function insertRowsAction(
   rateUs?: number,
 ): Omit<QuestionAction, 'label'> {
   const firstId = 5_000 + 300 * run.interventions.length;
-  const untilCommitted = untilInserted(statements);
+  const untilCommitted = untilDone(statements);
   const until = rateUs === undefined ? untilCommitted : { ...untilCommitted, rateUs };
   return { acts: [bulkInsertAct(writer, firstId, statements, rows)], until };
 }
@@ -87,8 +83,14 @@ function insertRowsAction(
 const isGroupCreatedEvent = ({ notes }: AuroraEvent): boolean =>
   notes.some(({ type }) => type === 'group-founded');
 
-/** Returns the caption shown while an insert is in progress. */
-function growingCaption({ view, run }: QuestionMoment): QuestionCaption {
+/** Returns the caption shown while a write is in progress. */
+function growingCaption(moment: QuestionMoment): QuestionCaption {
+  const { view, run } = moment;
+  if (pastStatements(moment).at(-1)?.kind === 'update')
+    return {
+      headline: 'The writer updates an old row.',
+      detail: 'The commit waits for a write quorum.',
+    };
   const downHost = view.hosts.find(isDownOrDestroyed);
   const growsOnQuorum = engineHasRule(
     run.scenario.config.engine,
@@ -127,13 +129,25 @@ function growingCaption({ view, run }: QuestionMoment): QuestionCaption {
       };
 }
 
+const sizeText = (groupCount: number): CaptionText => ({
+  headline:
+    groupCount === 2
+      ? `Aurora adds a protection group for every ${GROUP_GB} GB.`
+      : `${formatCount(groupCount, 'protection group')} hold up to ${formatNumber(groupCount * GROUP_GB)} GB.`,
+  detail: `Each has its own six segments. Existing data does not move, and there is no downtime. The limit is ${CURRENT_VOLUME_LIMIT.size}: ${formatNumber(CURRENT_VOLUME_LIMIT.groups)} groups.`,
+});
+
+const updateText = (groups: readonly number[]): CaptionText => ({
+  headline: `The update’s redo goes to ${formatList(groups.map((id) => `PG\u00a0${id}`))}, where its page is.`,
+  detail: 'A page stays in its protection group. The volume grows only to hold new pages.',
+});
+
 function caption(moment: QuestionMoment): QuestionCaption | null {
   const { view } = moment;
   const writer = currentWriter(view);
-  if (!writer || !isNodeReachable(writer) || view.groups.some(({ writesOk }) => !writesOk))
-    return null;
-  if (view.clients.some(({ waitingSinceUs }) => waitingSinceUs !== null))
-    return { action: { label: 'Next step', until: untilInserted(1) }, ...growingCaption(moment) };
+  if (!writer || !canWrite(view)) return null;
+  if (isQueryPending(view))
+    return { action: { label: 'Next step', until: untilDone(1) }, ...growingCaption(moment) };
   const { length } = view.groups;
   if (length === 1) {
     return {
@@ -146,12 +160,14 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
       },
     };
   }
+  if (isUpdateNext(moment)) {
+    const { acts } = updateRowAction(writer.id, moment.run);
+    const action = { label: 'Update an old row', acts, until: untilDone(1) };
+    return { ...sizeText(length), action };
+  }
+  const update = committedUpdate(moment);
   return {
-    headline:
-      length === 2
-        ? `Aurora adds a protection group for every ${GROUP_GB} GB.`
-        : `${formatCount(length, 'protection group')} hold up to ${formatNumber(length * GROUP_GB)} GB.`,
-    detail: `Each has its own six segments. Existing data does not move, and there is no downtime. The limit is ${CURRENT_VOLUME_LIMIT.size}: ${formatNumber(CURRENT_VOLUME_LIMIT.groups)} groups.`,
+    ...(update ? updateText(update.groups) : sizeText(length)),
     action: {
       label: 'Keep inserting',
       ...insertRowsAction(moment, writer.id, LARGE_INSERT, 12_000),
@@ -166,8 +182,8 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
  */
 export const growthQuestion: Question = {
   prediction,
+  followUp,
   opening,
   caption,
-  createRenderer: (measure) =>
-    createVolumeRenderer(measure, ({ view, group }) => view.groups[0] ?? group),
+  createRenderer: (measure) => createVolumeRenderer(measure, chooseGrowthPicture),
 };

@@ -1,55 +1,82 @@
+/** Finds rows by searching the B+trees as the writer sees them. */
 import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { getCurrentWriter } from '../../../sim/aurora/view/view-actors.ts';
 import { CATALOG_PAGE } from '../../../sim/database/pages/layout.ts';
-import { catalogBodyOf, type Page } from '../../../sim/database/pages/page.ts';
+import { catalogBodyOf } from '../../../sim/database/pages/page.ts';
 import { peekPage } from '../../../sim/database/pages/page-cache.ts';
+import type { GetPage } from '../../../sim/database/reads/read-view.ts';
 import { descendToLeaf, findRowInLeaf, type LeafPage } from '../../../sim/database/reads/tree.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
 import { findHostView, isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { groupOfPage, reconstructLatestPage } from '../latest-page.ts';
+import { pastInterventions } from '../prediction/observations.ts';
 import type { QuestionMoment } from '../question.ts';
 
-/** The leaf page and protection group that hold a row. */
-export interface InsertedRowLocation {
-  readonly key: number;
+/** The leaf page and protection group that a key belongs to. */
+interface KeyLocation {
   readonly leaf: LeafPage;
   readonly group: GroupView;
+}
+
+interface Insert {
+  readonly database: string;
+  readonly key: number;
+  readonly word: string;
+  readonly timeUs: Micros;
+}
+
+export interface InsertedRow extends Insert, KeyLocation {
   /** The segments on running nodes that have every redo record of the page. */
   readonly holders: readonly SegmentView[];
 }
 
-/** Returns the primary key of the user's most recent INSERT, or null if there has been none. */
-function lastInsertedKey({ run, view }: QuestionMoment): number | null {
-  const keys = run.interventions.flatMap(({ at, act }) => {
-    if (at.timeUs > view.timeUs || act.op !== 'sql') return [];
-    const [statement] = act.statements;
-    const key = statement?.kind === 'insert' ? statement.rows[0]?.[0] : null;
-    return typeof key === 'number' ? [key] : [];
+/** Calls `read` with a function that returns the latest version of a page. */
+export const readPages = <T>(moment: QuestionMoment, read: (getPage: GetPage) => T): T =>
+  moment.inspect((world) => {
+    const { cache } = getCurrentWriter(world).context.db;
+    return read((no) => peekPage(cache, no) ?? reconstructLatestPage(moment, world, no));
   });
-  return keys.at(-1) ?? null;
+
+/** Searches the first table of a database, whether or not it has a row with this key. */
+export const locateKey = (
+  moment: QuestionMoment,
+  database: string,
+  key: number,
+): KeyLocation | null =>
+  readPages(moment, (getPage) => {
+    const catalog = getPage(CATALOG_PAGE);
+    const entry = catalog && catalogBodyOf(catalog).databases.find(({ name }) => name === database);
+    const root = entry?.tables[0]?.root;
+    const path = root === undefined ? null : descendToLeaf(getPage, root, key);
+    if (path?.kind !== 'path') return null;
+    const group = groupOfPage(moment, path.leaf.no);
+    return group ? { leaf: path.leaf, group } : null;
+  });
+
+/** Returns the user's inserts so far, oldest first. */
+export const pastInserts = (moment: QuestionMoment): readonly Insert[] =>
+  pastInterventions(moment).flatMap(({ at: { timeUs }, act }) => {
+    const statement = act.op === 'sql' ? act.statements[0] : undefined;
+    if (statement?.kind !== 'insert') return [];
+    const [key, word] = statement.rows[0] ?? [];
+    const database =
+      statement.table.database ?? moment.run.scenario.config.volume.databases[0]?.name;
+    if (typeof key !== 'number' || database === undefined) return [];
+    return { database, key, word: typeof word === 'string' ? word : '', timeUs };
+  });
+
+/** Returns null unless the row is on a page. */
+export function locateInsert(moment: QuestionMoment, insert: Insert): InsertedRow | null {
+  const found = locateKey(moment, insert.database, insert.key);
+  if (!found || !findRowInLeaf(found.leaf, insert.key)) return null;
+  const holders = found.group.segments.filter(({ scl, host }) => {
+    const node = findHostView(moment.view, host);
+    return scl >= found.leaf.lsn && node !== undefined && !isDownOrDestroyed(node);
+  });
+  return { ...insert, ...found, holders };
 }
 
-/**
- * Finds the most recently inserted row by searching the B+tree as the writer sees it. Returns null
- * until the row is on a page.
- */
-export function locateLastInsertedRow(moment: QuestionMoment): InsertedRowLocation | null {
-  const key = lastInsertedKey(moment);
-  if (key === null) return null;
-  return moment.inspect((world) => {
-    const { cache } = getCurrentWriter(world).context.db;
-    const getPage = (no: number): Page | undefined =>
-      peekPage(cache, no) ?? reconstructLatestPage(moment, world, no);
-    const catalog = getPage(CATALOG_PAGE);
-    const root = catalog && catalogBodyOf(catalog).databases[0]?.tables[0]?.root;
-    const path = root === undefined ? null : descendToLeaf(getPage, root, key);
-    if (path?.kind !== 'path' || !findRowInLeaf(path.leaf, key)) return null;
-    const { leaf } = path;
-    const group = groupOfPage(moment, leaf.no);
-    if (!group) return null;
-    const holders = group.segments.filter(({ scl, host }) => {
-      const node = findHostView(moment.view, host);
-      return scl >= leaf.lsn && node !== undefined && !isDownOrDestroyed(node);
-    });
-    return { key, leaf, group, holders };
-  });
+export function locateLastInsertedRow(moment: QuestionMoment): InsertedRow | null {
+  const insert = pastInserts(moment).at(-1);
+  return insert ? locateInsert(moment, insert) : null;
 }

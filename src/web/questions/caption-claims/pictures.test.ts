@@ -180,11 +180,10 @@ describe('question 9', () => {
   it('wires only the six nodes of the row’s group, out of twelve', async () => {
     const question = await openTestQuestion('row', true);
     await actUntil(question, ({ view }) => view.hosts.length === 12);
-    await question.runAction();
-    expect(question.caption().detail).toMatch(/^PG 1 .* The other nodes do not\.$/);
-    const members = question.player.view().groups[1]!.segments.map(({ host }) => host);
+    expect(question.caption().detail).toMatch(/^They hold PG\s3, .* the other six nothing\.$/);
+    const members = question.player.view().groups[3]!.segments.map(({ host }) => host);
     for (const { scene, description } of pictures(question)) {
-      expect(description).toMatch(/A3: has your row.*page \d+, PG 1\.$/);
+      expect(description).toMatch(/A2: sent nothing\. A3: has your row.*page \d+, PG 3\.$/);
       const wired = sceneItems(scene).flatMap(
         ({ id }) => /^wire:W-([ABC]\d)\./.exec(id)?.[1] ?? [],
       );
@@ -192,14 +191,44 @@ describe('question 9', () => {
     }
     expect((await question.reload()).caption().headline).toBe(question.caption().headline);
   });
+
+  it('is legible at every step, and ends with both databases changed in one segment', async () => {
+    const question = await openTestQuestion('row', true);
+    await actUntil(question, ({ view }) => view.hosts.length === 12);
+    await actUntil(question, () => {
+      for (const { scene } of pictures(question)) expect(findIllegibleTexts(scene)).toEqual([]);
+      return question.caption().isAnswered;
+    });
+    for (const { scene, description } of pictures(question)) {
+      expect(description).toContain(
+        'PG 0 holds page 5 of shop, page 6 of shop (changed), and page 7 of blog (changed)',
+      );
+      expect(sceneTexts(scene)).toEqual(expect.arrayContaining(['shop', 'blog']));
+    }
+    const { card, pageStroke } = sceneColors('light');
+    const [large, laptop, , , phone] = pictures(question);
+    for (const picture of [large, laptop, phone]) {
+      const pages = sceneItems(picture!.scene).filter(({ id }) => /page-\d+-of-0\/a$/.test(id));
+      expect(pages).toMatchObject([{ fill: card }, { fill: card }, { fill: pageStroke }]);
+    }
+  });
 });
 
-it('question 8 draws the second group as large as the first', async () => {
+it('question 8 draws the second group as large as the first, and the pages of each', async () => {
   const question = await openTestQuestion('growth', true);
   await actUntil(question, ({ view }) => view.groups.length > 1);
   for (const { boxes, scene } of pictures(question)) {
     expect(boxes['group:1']!.h).toBe(boxes['group:0']!.h);
-    expect(sceneTexts(scene).filter((text) => text === 'GB')).toHaveLength(2);
+    expect(findIllegibleTexts(scene)).toEqual([]);
+  }
+  const [large, laptop, , , phone] = pictures(question);
+  for (const picture of [large, laptop, phone]) {
+    const count = (id: RegExp) =>
+      sceneItems(picture!.scene).filter((item) => id.test(item.id)).length;
+    expect(sceneTexts(picture!.scene).filter((text) => text === '10 GB')).toHaveLength(2);
+    expect(count(/-page-\d$/)).toBe(16);
+    expect(count(/free-page-\d$/)).toBe(3);
+    expect(count(/^group:1\.free-page-\d$/)).toBe(3);
   }
 });
 

@@ -4,7 +4,7 @@ import type { NodeModel, ZoneModel } from '../../../analysis/cluster-model/model
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import { magnifyRect } from '../../../graphics/scene/cluster/layout/magnify.ts';
 import type { MachinePlace, ZonePlace } from '../../../graphics/scene/cluster/layout/types.ts';
-import { segmentChips } from '../../../graphics/scene/cluster/node-row.ts';
+import { segmentChips } from '../../../graphics/scene/cluster/segments/chips.ts';
 import { zoneBox } from '../../../graphics/scene/cluster/targets.ts';
 import { zonePowerPoint } from '../../../graphics/scene/cluster/zones.ts';
 import type { Rect } from '../../../graphics/scene/drawing/display-list.ts';

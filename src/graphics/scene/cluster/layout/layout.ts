@@ -33,6 +33,7 @@ export const shapeOf = (model: ClusterModel): ClusterShape => ({
   hasRestoredVolume: model.services.some(({ id }) => id === 'restored'),
   disk: model.disk === 'all segments' ? 'segments' : model.disk,
   segmentCount: model.disk === 'all segments' ? maxSegmentsPerNode(model) : 0,
+  hasSegmentPages: model.databases.length > 0,
   hasSpans: model.log.spans !== null,
   columnCount: model.log.isWhole ? model.log.columns.length : null,
   isLogOnly:

@@ -10,6 +10,10 @@ const TWO_LINE_ROW_PX = 42;
 export const STACKED_ROW_PX = 46;
 const MIN_ICON_ROW_PX = 14;
 const MAX_COLUMNS = 11;
+/** The width of a segment that shows its name and four pages. */
+export const PAGED_SEGMENT_PX = 112;
+/** On a phone, a one-line row has its name in this width, and its magnifier in the other. */
+const [NARROW_NAME_PX, NARROW_MAGNIFIER_PX] = [52, 26];
 
 /**
  * Returns the bounds of a zone's rows, the folded one last. On a phone, an opened node takes the
@@ -45,21 +49,33 @@ export function layoutRows(
   });
 }
 
+/** Returns the width that a phone's one-line row gives to its segments. Their pages displace the log. */
+function narrowSegmentsPx({ segmentCount, hasSegmentPages }: ClusterShape, nodeW: number): number {
+  const freePx = nodeW - NARROW_NAME_PX - NARROW_MAGNIFIER_PX;
+  if (hasSegmentPages) return Math.min(freePx, segmentCount * PAGED_SEGMENT_PX);
+  return segmentCount * 18 < freePx / 2 ? segmentCount * 18 : 0;
+}
+
+function narrowMargins(shape: ClusterShape, nodeW: number) {
+  const after = NARROW_MAGNIFIER_PX + narrowSegmentsPx(shape, nodeW);
+  return [nodeW - after < 234 ? NARROW_NAME_PX : 112, after];
+}
+
 /** Returns the width left of the logs, for names, and right of them, for pages and the magnifier. */
 function margins(shape: ClusterShape, { isNarrow, nodeW }: Frame, isStacked: boolean) {
-  const { disk, segmentCount } = shape;
+  const { disk, segmentCount, hasSegmentPages } = shape;
   const segmentsPx = Math.min(
-    segmentCount * 42,
+    segmentCount * (hasSegmentPages ? PAGED_SEGMENT_PX : 42),
     nodeW * (isNarrow ? 0.58 : 0.44),
     isNarrow ? Infinity : nodeW - 240,
   );
   if (isStacked) return [6, disk === 'nothing' ? 6 : Math.max(32, segmentsPx + 5)];
-  if (isNarrow) return [nodeW < 260 ? 52 : 112, 26];
+  if (isNarrow) return narrowMargins(shape, nodeW);
   const diskPx = { nothing: 0, pages: nodeW < 480 ? 44 : 56, segments: nodeW < 620 ? 98 : 144 }[
     disk
   ];
   return [
-    clamp(Math.round(nodeW * 0.22), nodeW < 420 ? 104 : 124, 136),
+    clamp(Math.round(nodeW * (segmentCount > 0 ? 0.26 : 0.22)), nodeW < 420 ? 104 : 124, 136),
     Math.max(diskPx, segmentsPx) + 44,
   ];
 }
@@ -126,6 +142,13 @@ const placeThinLabels = ({ x, y, h }: Rect, logLeft: number) => ({
   note: logLeft - x < 86 ? null : rect(x + 55, y + h / 2 - 8, logLeft - x - 55, 16),
 });
 
+/** Places the pages or segments of a one-line row. On a phone, there may be no space for them. */
+function placeDisk(box: Rect, columns: LogColumns, { isNarrow }: Frame): Rect | null {
+  const [before, after] = isNarrow ? [2, NARROW_MAGNIFIER_PX] : [8, 42];
+  const w = right(box) - after - before - columns.right;
+  return w > 0 ? rect(columns.right + before, box.y + 3, w, box.h - 6) : null;
+}
+
 export function placeNode(
   id: string,
   box: Rect,
@@ -149,12 +172,11 @@ export function placeNode(
     return { ...base, ...placeStackedLabels(box), logY, disk: hasDisk ? disk : null };
   }
   const isTall = h >= TWO_LINE_ROW_PX && columns.left - box.x > 60;
-  const disk = rect(columns.right + 8, y + 3, right(box) - 50 - columns.right, h - 6);
   const magnifier = { x: right(box) - (frame.isNarrow ? 14 : 22), y: y + h / 2 };
   return {
     ...base,
     ...(isTall ? placeTallLabels : placeThinLabels)(box, columns.left),
     magnifier: h < MIN_ICON_ROW_PX ? null : magnifier,
-    disk: hasDisk && !frame.isNarrow ? disk : null,
+    disk: hasDisk ? placeDisk(box, columns, frame) : null,
   };
 }

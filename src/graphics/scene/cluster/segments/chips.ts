@@ -1,0 +1,85 @@
+/** Draws a storage node's segments, each as a chip with the name of its protection group. */
+import type { ClusterModel, SegmentModel } from '../../../../analysis/cluster-model/model.ts';
+import type { Rect } from '../../drawing/display-list.ts';
+import { center, clamp, rect } from '../../drawing/geometry.ts';
+import { drawIcon } from '../../drawing/icons.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import { PAGED_SEGMENT_PX } from '../layout/nodes.ts';
+import { baselineAt, fitText, font, textColor } from '../marks.ts';
+import { drawSegmentPages } from './database-pages.ts';
+
+const CHIP_PX = 46;
+/** A chip of this width still holds one digit. */
+const MIN_CHIP_PX = 13;
+const MIN_PREFIXED_CHIP_PX = 32;
+const MIN_PAGED_CHIP_PX = 88;
+/** The part of a chip with pages that its name takes. */
+const PAGED_NAME_PX = 36;
+
+/** Returns a chip for each segment that fits. The followed one always does. */
+export function segmentChips(
+  segments: readonly SegmentModel[],
+  disk: Rect,
+  mode: ClusterModel['disk'],
+) {
+  const sharePx = Math.floor((disk.w + 2) / segments.length);
+  const [minPx, maxPx] = segments.some(({ pages }) => pages.length > 0)
+    ? [MIN_PAGED_CHIP_PX, PAGED_SEGMENT_PX]
+    : [MIN_CHIP_PX, CHIP_PX];
+  const pitch = mode === 'all segments' ? clamp(sharePx, minPx, maxPx) : CHIP_PX;
+  const fitting = Math.max(1, Math.floor((disk.w + 2) / pitch));
+  const count = segments.length > fitting ? Math.max(1, fitting - 1) : fitting;
+  const skipped = Math.max(0, segments.findIndex(({ isFollowed }) => isFollowed) + 1 - count);
+  const [w, h] = [Math.min(disk.w, pitch - 2), Math.min(26, disk.h)];
+  return segments.slice(skipped, skipped + count).map((segment, k) => ({
+    segment,
+    box: rect(disk.x + k * pitch, center(disk).y - h / 2, w, h),
+  }));
+}
+
+/** A tail segment has no pages, so its chip is only an outline. */
+function drawSegment(
+  pen: Pen,
+  { id, group, isFollowed, isTail, problem, pages }: SegmentModel,
+  box: Rect,
+): void {
+  const { colors } = pen;
+  const [face, tint, ink] = isFollowed
+    ? [font(12, 700), colors.redo, colors.redoText]
+    : [font(12), colors.record, colors.muted];
+  const name = pages.length > 0 ? { ...box, w: Math.min(PAGED_NAME_PX, box.w * 0.42) } : box;
+  const { x, y } = center(name);
+  const fill = problem ? textColor(colors, problem.tone === 'fail' ? 'fail' : 'warn') : ink;
+  if (isTail) pen.rect(`segment-${id}`, 'chip', box, 5, { stroke: colors.ghost, dash: [2, 3] });
+  else pen.rect(`segment-${id}`, 'chip', box, 5, { fill: tint }, 0.24);
+  const iconPx = problem?.icon ? 14 : 0;
+  if (problem?.icon) drawIcon(pen, problem.icon, box.x + 9, y, 12, fill);
+  // Chips of one width all have the prefix or all lack it, although their digits differ in width.
+  const prefixed = name.w < MIN_PREFIXED_CHIP_PX ? [] : [`PG ${group}`];
+  const text = fitText(pen, [...prefixed, `${group}`], face, name.w - iconPx - 2);
+  pen.text(`segment-${id}-name`, text, x + iconPx / 2, baselineAt(y, face), {
+    face,
+    fill,
+    align: 'center',
+  });
+  drawSegmentPages(pen, id, pages, { ...box, x: box.x + name.w, w: box.w - name.w - 2 });
+}
+
+export function drawSegments(
+  pen: Pen,
+  segments: readonly SegmentModel[],
+  disk: Rect,
+  mode: ClusterModel['disk'],
+): void {
+  if (disk.h < 9) return;
+  const chips = segmentChips(segments, disk, mode);
+  for (const { segment, box } of chips) drawSegment(pen, segment, box);
+  const face = font(12);
+  const more = segments.length - chips.length;
+  const x = Math.max(disk.x, ...chips.map(({ box }) => box.x + box.w)) + 4;
+  const text = more > 0 ? fitText(pen, [`+${more}`], face, disk.x + disk.w - x) : '';
+  pen.text('more-segments', text, x, baselineAt(center(disk).y, face), {
+    face,
+    fill: pen.colors.muted,
+  });
+}

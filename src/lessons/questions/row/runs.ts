@@ -1,0 +1,65 @@
+/** The question's two idle clusters. Their tables span several small protection groups. */
+import type { Run } from '../../../scenario/run.ts';
+import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
+import { DEFAULT_VOLUME, type VolumeSpec } from '../../../sim/database/volume.ts';
+import { START_POSITION } from '../../../sim/engine/time.ts';
+import type { QuestionOpening } from '../question.ts';
+import { INITIAL_ROW_WORDS, primaryKeyForWord } from './word-keys.ts';
+
+export const SHOP = { database: 'shop', table: 'orders' } as const;
+export const BLOG = { database: 'blog', table: 'tags' } as const;
+export type WordTable = typeof SHOP | typeof BLOG;
+
+const PAGES_PER_GROUP = 8;
+
+/** Returns a database whose only table has the columns of the sample table, and a row for each word. */
+const databaseOf = (name: WordTable, words: readonly string[]) => ({
+  name: name.database,
+  tables: DEFAULT_VOLUME.databases
+    .flatMap(({ tables }) => tables)
+    .map(({ create }) => ({
+      create: { ...create, name },
+      rows: words.map((word) => [primaryKeyForWord(word, 0), word]),
+    })),
+});
+
+function openingWith(hostsPerZone: number, groups: number, volume: VolumeSpec): QuestionOpening {
+  const { config } = SIX_COPIES_PRESET;
+  return {
+    run: {
+      scenario: {
+        ...SIX_COPIES_PRESET,
+        config: {
+          ...config,
+          hostsPerZone,
+          groups,
+          pagesPerGroup: PAGES_PER_GROUP,
+          cachePages: 2 * groups * PAGES_PER_GROUP,
+          volume,
+          workload: { ...config.workload, on: false },
+        },
+      },
+      seed: 1,
+      interventions: [],
+    },
+    at: START_POSITION,
+    rateUs: 500,
+  };
+}
+
+/** Every node holds a segment of every group. */
+export const SIX_NODES = openingWith(2, 7, { databases: [databaseOf(SHOP, INITIAL_ROW_WORDS)] });
+
+/**
+ * Each node holds segments of two of the four groups. Every leaf has space for two more rows, so the
+ * suggested inserts split no page, and each writes to one group.
+ */
+export const TWELVE_NODES = openingWith(4, 4, {
+  databases: [
+    databaseOf(SHOP, INITIAL_ROW_WORDS.filter((_, k) => k % 6 !== 1).slice(0, 42)),
+    databaseOf(BLOG, INITIAL_ROW_WORDS.filter((_, k) => k % 3 === 1).slice(0, 17)),
+  ],
+});
+
+export const isTwelveNodeRun = ({ scenario }: Run): boolean =>
+  scenario.config.volume.databases.some(({ name }) => name === BLOG.database);

@@ -87,7 +87,7 @@ it('judges a prediction, and explains the choice', async () => {
 });
 
 it('undoes a step’s acts on the way back, but not those that set it up', async () => {
-  const reader = await openLesson('#ch=s04.gossip');
+  const reader = await openLesson('#ch=s04.coalesce');
   const { player } = reader.app;
   const [run, { headline }] = [player.run(), reader.caption()];
   await reader.finish();
@@ -95,6 +95,30 @@ it('undoes a step’s acts on the way back, but not those that set it up', async
   expect([player.run(), reader.caption().headline]).toEqual([run, headline]);
   const linked = await openLesson(reader.app.links.currentLink());
   expect([player.undo(), linked.app.player.undo()]).toEqual([false, false]);
+});
+
+it.each([
+  ['s04.gossip', /found a gap/],
+  ['s04.back-up', /sent records to the backup/],
+  ['s04.scrub', /failed its checksum/],
+])('pauses at the midpoint of %s, going forward and back, and in a link', async (name, text) => {
+  const reader = await openLesson(`#ch=${name}`);
+  await reader.move(1);
+  expect(reader.caption().headline).toMatch(text);
+  const linked = await openLesson(reader.app.links.currentLink());
+  expect(linked.caption().headline).toMatch(text);
+  await reader.move(1);
+  expect(reader.caption().isAnswered).toBe(true);
+  await reader.move(-1);
+  expect(reader.caption().headline).toMatch(text);
+});
+
+it.each(['A3', 'C1'])('reaches the outcome of s00 after the reader kills %s', async (target) => {
+  const reader = await openLesson('#ch=s00');
+  await reader.press(() => reader.app.questions.guide.act({ op: 'crash', target }));
+  await reader.finish();
+  expect(reader.caption().headline).toMatch(/two of the four groups/);
+  expect(actsOf(reader.app.player.run())).toEqual([{ op: 'crash', target }]);
 });
 
 it('does not claim an outcome that the reader’s kill has prevented, and offers a restart', async () => {

@@ -63,7 +63,7 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
     correction:
       'The SQL layer knows nothing about protection groups. The writer’s storage driver sends each redo record to the group that stores the changed page.',
     source: 'SIGMOD 2017, §3.2; SIGMOD 2018, §2.2',
-    shownIn: 's03.the-map',
+    shownIn: 's03.another-group',
   },
   {
     id: '6',

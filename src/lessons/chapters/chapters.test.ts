@@ -9,12 +9,28 @@ import { parseProse, proseToPlainText, wordCount } from '../glossary/prose.ts';
 import { paragraphsOf, stepTexts } from '../glossary/step-texts.ts';
 import { resolvePlaceholders } from '../steps/placeholders.ts';
 import { simulateChapter } from '../steps/simulate-chapter.ts';
+import type { StoryStep } from '../steps/step.ts';
 import { stepRangeOf } from '../steps/step-range.ts';
 import { formatStepRef } from '../steps/step-ref.ts';
 import { CHAPTERS } from './chapters.ts';
 
 /** Which machines get a row depends only on the view, so any run can supply the rest. */
 const IDLE_SOURCE = RunSource.preset('quiet').source();
+
+/** Returns each text of a step with the number of words that fit a phone's screen. */
+function limitedTexts({ intro, midpoint, outcome, action, prediction }: StoryStep) {
+  const limit = (maxWords: number, ...texts: readonly (string | undefined)[]) =>
+    texts.map((text = '') => [text, maxWords] as const);
+  const screens = [intro, midpoint?.text, outcome];
+  return [
+    ...limit(11, ...screens.map((screen) => screen?.headline)),
+    ...limit(26, ...screens.map((screen) => screen?.detail)),
+    ...limit(70, ...screens.map((screen) => screen?.more)),
+    ...limit(5, action.label, midpoint?.label),
+    ...limit(12, prediction?.question),
+    ...limit(7, ...(prediction?.choices.map(({ text }) => text) ?? [])),
+  ];
+}
 
 it('gives every chapter and step a unique ID', () => {
   const names = CHAPTERS.flatMap(({ id, steps }) => [
@@ -103,8 +119,8 @@ describe.each(SIMULATED_CHAPTERS.map((each) => [each.chapter.id, each] as const)
     it.each(chapter.steps.map((step) => [step.id, step] as const))(
       '%s meets the length and style rules',
       (_id, step) => {
-        expect(wordCount(paragraphsOf(step.intro).join(' '))).toBeLessThanOrEqual(75);
-        expect(wordCount(paragraphsOf(step.outcome).join(' '))).toBeLessThanOrEqual(75);
+        expect(limitedTexts(step).filter(([text, limit]) => wordCount(text) > limit)).toEqual([]);
+        for (const text of stepTexts(step)) expect(text).not.toMatch(/\bchapter \d/i);
         for (const text of stepTexts(step)) expect(text).not.toMatch(/!|\bsimply\b|\bjust\b/i);
         if (step.prediction)
           expect(step.prediction.choices.filter(({ correct }) => correct)).toHaveLength(1);

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { stepTexts } from '../glossary/step-texts.ts';
 import { CHAPTERS } from './chapters.ts';
 
 /**
@@ -10,20 +11,17 @@ const UI_REFERENCES: readonly (readonly [pattern: RegExp, view: string | null])[
   [/space-time view|slanted line/i, 'spacetime'],
   [/fleet view|each hexagon/i, 'fleet'],
   [/\bcharts?\b/i, 'metrics'],
-  [/inspector|\bpanel|event list|timeline|legend|under the stage|\bmeter\b/i, null],
+  [/inspect tab|inspector|\bpanel|event list|timeline|legend|under the stage|\bmeter\b/i, null],
 ];
 
 const STEPS = CHAPTERS.flatMap(({ id, steps }) =>
   steps.map((step) => [`${id}.${step.id}`, step] as const),
 );
 
-it.each(STEPS)(
-  '%s mentions only parts of the UI that are visible',
-  (_, { intro, outcome, view, prediction }) => {
-    const text = [intro, outcome, prediction?.question].join(' ');
-    const notVisible = UI_REFERENCES.filter(
-      ([pattern, requiredView]) => pattern.test(text) && requiredView !== view,
-    );
-    expect(notVisible.map(([pattern]) => pattern.exec(text)?.[0])).toEqual([]);
-  },
-);
+it.each(STEPS)('%s mentions only parts of the UI that are visible', (_, step) => {
+  const text = stepTexts(step).join(' ');
+  const notVisible = UI_REFERENCES.filter(
+    ([pattern, requiredView]) => pattern.test(text) && requiredView !== step.view,
+  );
+  expect(notVisible.map(([pattern]) => pattern.exec(text)?.[0])).toEqual([]);
+});

@@ -1,5 +1,12 @@
+import type { StoryCondition } from '../conditions/condition.ts';
+import { ALL_MACHINES } from '../setup/machines.ts';
 import { busyClusterOpening } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
+
+/** Tests the number of healthy segments in each protection group, from PG 0. */
+const healthyCopies = (...counts: readonly number[]): StoryCondition => ({
+  all: counts.map((copies, group) => ({ check: 'healthy', group, copies })),
+});
 
 export const KILL_A_NODE_CHAPTER: Chapter = {
   id: 's00',
@@ -15,11 +22,12 @@ export const KILL_A_NODE_CHAPTER: Chapter = {
       intro: {
         headline: 'This database keeps its data on 12 [[storage nodes|node]], not six.',
         detail:
-          'They are spread over three [[Availability Zones (AZs)|AZ]], each with its own power and network.',
-        more: 'An application is writing rows, and each change is sent as a [[redo record]] to six of the 12 nodes. Kill any storage node. Which writes are affected?',
+          'Its data is split into four [[protection groups (PGs)|PG]], each on six of the nodes. Kill any node: which groups are affected?',
+        more: 'The nodes are spread over three [[Availability Zones (AZs)|AZ]], each with its own power and network. An application is writing rows. Each change is sent as a [[redo record]] to the six nodes of one group.',
       },
       view: 'cluster',
       focus: ['node:B2'],
+      picture: { highlight: ALL_MACHINES },
       action: { label: 'Kill node B2', acts: [{ op: 'crash', target: 'B2' }] },
       until: {
         all: [
@@ -29,14 +37,15 @@ export const KILL_A_NODE_CHAPTER: Chapter = {
         ],
       },
       outcome: {
-        headline: 'The node held a copy of half of the data.',
-        detail: 'Records for that half now reach five nodes, and the rest still reach six.',
-        more: 'Four [[acknowledgments (acks)|acknowledgement]] make a [[write quorum]], so the application noticed nothing: {commits} more commits returned. The more nodes share the data, the less of it each failure touches.',
+        headline: 'Only two of the four groups lost a [[segment]].',
+        detail:
+          'Writes to those two now reach five nodes, which is enough. The application noticed nothing: {commits} more commits returned.',
+        more: 'Four [[acknowledgments (acks)|acknowledgement]] make a [[write quorum]], and the other two groups still have all six segments. This node held a copy of half of the data. The more nodes share the data, the less of it each failure touches.',
       },
       placeholders: { commits: { of: { type: 'commit-returned' }, count: true } },
       claims: [
-        { check: 'node', id: 'B2', is: 'down' },
-        ...[5, 6, 5, 6].map((copies, group) => ({ check: 'healthy', group, copies }) as const),
+        // The reader may kill any node, which holds either the even or the odd groups.
+        { any: [healthyCopies(5, 6, 5, 6), healthyCopies(6, 5, 6, 5)] },
         { not: { noted: { type: 'statement-failed' } } },
         { not: { noted: { type: 'rolled-back' } } },
       ],

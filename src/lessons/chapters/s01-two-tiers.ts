@@ -14,68 +14,53 @@ export const TWO_TIERS_CHAPTER: Chapter = {
       id: 'database',
       title: 'The database tier',
       intro: {
-        headline: 'An Aurora cluster has two tiers.',
+        headline: 'A cluster has two tiers: [[database instances|instance]] and storage.',
         detail:
-          'The upper tier holds the [[database instances|instance]], which handle SQL, transactions, and locks.',
-        more: 'Only the [[writer]], W, can change data. The two [[read replicas|replica]], R1 and R2, serve read-only queries. Data is divided into fixed-size [[pages|page]], and each instance keeps recently used pages in memory, in its [[buffer cache]]. No instance stores data on a local disk. Select the writer.',
+          'The instances, on the left, handle SQL, transactions, and locks. The [[storage nodes|node]], on the right, keep the data.',
+        more: 'Only the [[writer]] can change data. The two [[read replicas|replica]], R1 and R2, serve read-only queries. Data is divided into fixed-size [[pages|page]].',
       },
       view: 'cluster',
-      focus: ['instance:W'],
-      action: { label: 'Select the writer', selects: ['instance:W'] },
+      focus: ['instance:W', 'group:1'],
+      picture: { opened: { id: 'W' }, hide: ['count', 'durable line', 'messages'] },
+      action: { label: 'Look inside the writer' },
       outcome: {
-        headline: 'An instance keeps all of its state in memory.',
+        headline: 'An instance keeps data only in memory.',
         detail:
-          'A crash erases that state, yet no committed row is lost, because the lower tier has it.',
+          'Its [[buffer cache]] holds recently used pages. A crash erases them, yet no committed row is lost, because the storage tier has it.',
+        more: 'No instance stores data on a local disk. Each has its own buffer cache.',
       },
       claims: [{ check: 'instance', id: 'W', is: 'writer' }],
       presenterNotes:
-        'Point to the number of cached pages in the Inspect panel. That cache is the only data an instance holds.',
-    },
-    {
-      id: 'storage',
-      title: 'The storage tier',
-      intro: {
-        headline:
-          'The lower tier consists of [[storage nodes|node]]: purpose-built servers with local disks, shared by many clusters.',
-        detail: 'Aurora does not use EBS, the AWS network block store.',
-        more: 'Together the nodes hold this cluster’s [[volume]], which the writer and all replicas have open at the same time. Select a storage node.',
-      },
-      view: 'cluster',
-      focus: ['node:A1'],
-      action: { label: 'Select node A1', selects: ['node:A1'] },
-      outcome: {
-        headline:
-          'A node holds a few pieces of this volume (two, here) alongside pieces of other volumes.',
-        detail:
-          'Each piece is a [[segment]]: up to 10 GB of pages, plus the log of changes to them (SIGMOD 2017).',
-        more: 'Citations of SIGMOD 2017 and SIGMOD 2018 refer to the two papers that Aurora’s designers presented at that conference.',
-      },
-      claims: [{ check: 'node', id: 'A1', is: 'up' }],
-      presenterNotes:
-        'Ask what else might be stored on the same node. Answer: segments of other customers’ volumes.',
+        'Point to the pages in the writer’s buffer cache. They are the only data that an instance holds.',
     },
     {
       id: 'group',
-      title: 'Six copies',
+      title: 'The storage tier',
       intro: {
-        headline: 'The volume is divided into 10 GB slices.',
+        headline: 'All instances share one [[volume]], spread over the storage nodes.',
         detail:
-          'Each slice is stored six times, as six [[segments|segment]] on six different nodes, which together form a [[protection group (PG)|PG]].',
-        more: 'In the Fleet view, each hexagon is one protection group. Select one. How many of its segments are in each Availability Zone?',
+          'Each node here holds two pieces of it, called [[segments|segment]]. A segment is up to 10 GB of pages, plus their log.',
+        more: 'Storage nodes are purpose-built servers with local disks, and each also holds segments of other clusters’ volumes. Aurora does not use EBS, the AWS network block store (SIGMOD 2017). Citations of SIGMOD 2017 and SIGMOD 2018 refer to the two papers that Aurora’s designers presented at that conference.',
       },
-      view: 'fleet',
+      view: 'cluster',
       focus: ['group:0'],
-      action: { label: 'Select PG 0', selects: ['group:0'] },
+      picture: {
+        show: ['all segments'],
+        hide: ['count', 'durable line', 'messages', 'logs', 'client'],
+      },
+      action: { label: 'Look at one protection group' },
       outcome: {
-        headline: 'Two in each Availability Zone (AZ).',
-        detail: 'Aurora is often described as keeping three copies, one per AZ, but it keeps six.',
-        more: 'Note also that the smallest unit is the segment, not the protection group: each segment fails, and is repaired, independently (SIGMOD 2017, §2.1 and §2.2).',
+        headline: 'Each piece is stored six times, twice in each AZ.',
+        detail:
+          'The six highlighted segments form [[protection group|PG]] 0. The smallest unit is still the segment: each one fails, and is repaired, by itself.',
+        more: 'Aurora is often described as keeping three copies, one per Availability Zone (AZ), but it keeps six, on six different nodes (SIGMOD 2017, §2.1 and §2.2).',
       },
       claims: [
-        { check: 'groups', atLeast: 2 },
+        { check: 'spread', copies: 2 },
         { check: 'healthy', group: 0, copies: 6 },
       ],
-      presenterNotes: 'Read out the AZs around the hexagon: A, A, B, B, C, C.',
+      presenterNotes:
+        'Ask what else might be stored on the same node. Answer: segments of other customers’ volumes.',
     },
   ],
 };

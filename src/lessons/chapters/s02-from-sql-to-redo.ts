@@ -14,14 +14,14 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
       id: 'change',
       title: 'A row becomes redo records',
       intro: {
-        headline:
-          'An INSERT has changed two [[pages|page]] in the [[writer]]’s memory: the page that receives the row, and an undo page that records how to roll it back.',
+        headline: 'One INSERT has produced three [[redo records|redo record]] in the [[writer]].',
         detail:
-          'Each change, and then the commit, produced a [[redo record]], one column of the Log view.',
-        more: 'Records that belong together form a [[mini-transaction (MTR)|MTR]]: either all of them take effect or none does. They travel in one [[batch]] to their [[protection group|PG]].',
+          'One adds the row, one records how to roll it back, and one commits. They travel to storage together, in a [[batch]].',
+        more: 'The INSERT changed two [[pages|page]] in the writer’s memory: the page that receives the row, and an undo page. Each change, and then the commit, produced a record. A batch goes to the six segments of one [[protection group|PG]].',
       },
-      view: 'log',
+      view: 'cluster',
       focus: ['instance:W', 'group:1'],
+      picture: { opened: { id: 'W' }, follows: 'write', hide: ['durable line'] },
       prediction: {
         question: 'When does the writer send a batch?',
         choices: [
@@ -42,16 +42,16 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
           },
         ],
       },
-      action: { label: 'Run the simulation' },
+      action: { label: 'Deliver the batch' },
       until: { noted: { type: 'persisted' } },
       outcome: {
-        headline: 'Another [[segment]] stored the batch.',
+        headline: 'The batch left with only {records} small records.',
         detail:
-          'It holds only {records} small records, because the writer sent it without waiting for more.',
+          'The writer did not wait for more. Under load, records join a batch until the network is ready, so batches grow without a timer.',
         more: 'Aurora saves network traffic because the writer never sends a 16 KB page (SIGMOD 2017, §3.2). MySQL writes each changed page twice, because of its [[double-write]] buffer.',
       },
       placeholders: { records: { of: { type: 'persisted' }, field: 'count', as: 'number' } },
-      claims: [{ not: { noted: { type: 'commit-returned' } } }],
+      claims: [{ noted: { type: 'persisted', count: 3 } }],
       presenterNotes:
         'Ask the audience to guess the size of the batch. Table 1 of SIGMOD 2017 reports 7.7 times fewer I/Os per transaction than mirrored MySQL.',
     },
@@ -59,54 +59,54 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
       id: 'number',
       title: 'One order for the whole log',
       intro: {
-        headline: 'In the Log view, each column is one redo record.',
-        detail: 'Its number is its [[log sequence number (LSN)|LSN]].',
-        more: 'The writer gives each record the next LSN, regardless of its page, table, or protection group. Because a single writer assigns every LSN, the whole volume has one total order. Select a record.',
+        headline: 'Every record gets the next [[log sequence number (LSN)|LSN]].',
+        detail:
+          'Each column of the logs is one LSN. A single writer assigns them all, so the whole volume has one order.',
+        more: 'The order does not depend on a record’s page, table, or protection group. In Redoscope an LSN counts records; in MySQL’s InnoDB it counts bytes of log.',
       },
-      view: 'log',
-      focus: ['instance:W'],
+      view: 'cluster',
+      focus: ['group:1'],
+      picture: {
+        follows: 'write',
+        show: ['axis', 'mtrs', 'all columns'],
+        hide: ['durable line', 'messages'],
+      },
       action: {
-        label: 'Select the record with LSN 1001',
-        selects: ['record:1001'],
+        label: 'Look at the logs',
       },
       outcome: {
-        headline:
-          'A diamond marks the last record of each [[mini-transaction|MTR]], called a consistency point LSN (CPL).',
+        headline: 'Records that belong together form a [[mini-transaction (MTR)|MTR]].',
         detail:
-          'The pages are structurally consistent at a CPL, but may not be between two of them.',
-        more: 'This will matter later: after a crash, the log must end at a CPL.',
+          'All of them take effect, or none does. A diamond marks the last record of each, where the pages are consistent.',
+        more: 'That record’s LSN is called a consistency point LSN (CPL). The pages are structurally consistent at a CPL, but may not be between two of them. After a crash, the log must therefore end at a CPL.',
       },
       claims: [{ check: 'instance', id: 'W', is: 'writer' }],
       presenterNotes:
-        'Point between two diamonds and ask what a query would see halfway through a page split. In Redoscope an LSN counts records; in MySQL’s InnoDB it counts bytes of log.',
+        'Point between two diamonds and ask what a query would see halfway through a page split.',
     },
     {
       id: 'durable',
       title: 'The commit waits for the log',
       intro: {
-        headline: 'A transaction ends with a [[commit record]].',
+        headline: 'The last record, LSN 1003, is the [[commit record]].',
         detail:
-          'The writer replies “committed” once the log is durable up to that record, meaning that it is stored on enough segments to survive a crash.',
-        more: 'Run the simulation until the commit returns.',
+          'The client waits until the log is durable up to that record: stored on four of the six segments.',
       },
       view: 'cluster',
-      focus: ['instance:W'],
-      action: { label: 'Run the simulation' },
+      focus: ['group:1'],
+      picture: { follows: 'write', show: ['axis', 'all columns'] },
+      action: { label: 'Wait for the commit' },
       until: { noted: { type: 'commit-returned' } },
       outcome: {
-        headline:
-          'The commit returned after {waited}. A common misconception is that Aurora does not use write-ahead logging.',
+        headline: 'After {waited}, the writer replies “committed”.',
         detail:
-          'In fact it takes write-ahead logging to its conclusion: the log is written first, the commit waits for the log, and the writer writes nothing else (SIGMOD 2017, §3.2 and §4.2.2).',
+          'This is write-ahead logging, taken to its conclusion: the commit waits for the log, and the writer writes nothing else.',
+        more: 'A common misconception is that Aurora does not use write-ahead logging. In fact the log is written first, and no page has changed in storage yet (SIGMOD 2017, §3.2 and §4.2.2).',
       },
       placeholders: {
         waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
       },
-      claims: [
-        { noted: { type: 'vdl' } },
-        { not: { noted: { type: 'coalesced' } } },
-        { not: { noted: { type: 'evicted' } } },
-      ],
+      claims: [{ noted: { type: 'vdl', to: 1003 } }, { not: { noted: { type: 'coalesced' } } }],
       presenterNotes:
         'Ask what is missing from the picture. Answer: the writer sends storage no pages, no checkpoints, and no double-writes.',
     },

@@ -1,4 +1,5 @@
 import { insertOrder, insertOrdersInTransaction, USER_SESSION } from '../setup/lesson-acts.ts';
+import { ALL_MACHINES } from '../setup/machines.ts';
 import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
@@ -14,37 +15,36 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
       id: 'another-group',
       title: 'Another row of the same table',
       intro: {
-        headline:
-          'These 12 storage nodes hold four [[protection groups (PGs)|PG]] of six [[segments|segment]] each.',
+        headline: 'One row of the orders table went to these six nodes.',
         detail:
-          'The writer has sent one row’s [[redo records|redo record]] to the six nodes of PG 1.',
-        more: 'Now write a row at the other end of the same table.',
+          'They hold [[protection group (PG)|PG]] 1, one of four. Now write a row at the other end of the same table.',
       },
       view: 'cluster',
       focus: ['group:0', 'group:1'],
+      picture: { follows: 'write', hide: ['durable line', 'client'] },
       prediction: {
         question: 'Which nodes receive the second row’s redo records?',
         choices: [
           {
-            text: 'The same six, because it is the same table',
+            text: 'The same six: it’s the same table',
             feedback:
               'Storage deals in page numbers, not tables. One table can span many protection groups.',
           },
           {
-            text: 'The six that store the row’s page',
+            text: 'The six that store its page',
             correct: true,
             feedback:
               'Only the nodes of the page’s protection group receive the records (SIGMOD 2017, §3.2).',
           },
           {
-            text: 'All 12; nodes without the page ignore them',
+            text: 'All 12, and six ignore them',
             feedback:
               'A broadcast would work, but half of the traffic would be wasted. The writer knows which nodes store each page.',
           },
         ],
       },
       action: {
-        label: 'Write a row with a distant key',
+        label: 'Write the second row',
         acts: [insertOrder(2195, 'pot')],
       },
       until: {
@@ -54,11 +54,10 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
         ],
       },
       outcome: {
-        headline:
-          'This time PG {group} received the records, and nothing was sent to the other six nodes.',
+        headline: 'This row went to PG {group}, on the other six nodes.',
         detail:
-          'Aurora is often said to send its log to “six storage nodes”. That is true of one protection group, but each group has its own six.',
-        more: 'A 64 TB volume has 6,400 groups, or 38,400 segments, spread over many nodes (SIGMOD 2018, §4).',
+          'Only the page number decides. Each group holds a fixed range of pages, so one table can span many groups.',
+        more: 'The query engine knows nothing about groups. Below it, the writer’s storage driver sorts [[redo records|redo record]] by page and sends each group its share (SIGMOD 2017, §3.2; SIGMOD 2018, §2.2). A page never moves to another group. So “six storage nodes” is true of one group only: a 64 TB volume has 6,400 groups, or 38,400 segments, spread over many nodes (SIGMOD 2018, §4).',
       },
       placeholders: {
         group: { of: { type: 'batch-sent' }, which: 'first', field: 'group', as: 'name' },
@@ -68,40 +67,21 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
         { not: { noted: { type: 'batch-sent', group: 1 } } },
       ],
       presenterNotes:
-        'One table spans two protection groups. Storage deals in page numbers, not tables.',
-    },
-    {
-      id: 'the-map',
-      title: 'Mapping pages to groups',
-      intro: {
-        headline: 'The page number determines the [[protection group|PG]].',
-        detail: 'Each group holds a fixed range of pages, and a page never moves to another group.',
-        more: 'In the Fleet view, select two groups in turn, and compare their pages and their nodes.',
-      },
-      view: 'fleet',
-      focus: ['group:0', 'group:1'],
-      action: { label: 'Select PG 0, then PG 1', selects: ['group:0', 'group:1'] },
-      outcome: {
-        headline: 'A common misconception is that the query engine chooses the protection group.',
-        detail: 'That engine knows nothing about groups.',
-        more: 'Below the SQL layer, the writer’s storage driver sorts redo records by page and sends each group its share (SIGMOD 2017, §3.2; SIGMOD 2018, §2.2).',
-      },
-      claims: [{ check: 'groups', atLeast: 2 }],
-      presenterNotes:
-        'Ask what the SQL layer would need to know to choose a group. It deals in tables and rows. Pages exist only below it, and the page number determines the group.',
+        'Ask what the SQL layer would need to know to choose a group. It deals in tables and rows. Pages exist only below it.',
     },
     {
       id: 'two-groups',
       title: 'One transaction, two groups',
       intro: {
-        headline: 'What if one transaction changes pages in two protection groups?',
-        detail: 'Write two rows in a single transaction.',
-        more: 'Each group receives only its own redo records, and the two groups never communicate.',
+        headline: 'What if one transaction changes pages in two groups?',
+        detail:
+          'Write two rows, one in PG 0 and one in PG 1. Each group receives only its own records, and the groups never communicate.',
       },
       view: 'cluster',
       focus: ['group:0', 'group:1'],
+      picture: { show: ['segments', 'all columns'], hide: ['client'], highlight: ALL_MACHINES },
       action: {
-        label: 'Write two rows in one transaction',
+        label: 'Write both rows',
         acts: [
           insertOrdersInTransaction([
             [8, 'mug'],
@@ -117,10 +97,10 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
         ],
       },
       outcome: {
-        headline:
-          'Four segments in each group acknowledged, and the commit returned after {waited}. There was no voting and no two-phase commit.',
+        headline: 'It committed after {waited}, with no two-phase commit.',
         detail:
-          'Because all records share one order, the writer has only one condition to check, and can check it locally: is everything up to the [[commit record]] durable?',
+          'All records share one order. So the writer checks one condition, by itself: is everything up to the [[commit record]] durable?',
+        more: 'Four segments in each group acknowledged their own records. There was no voting, and no coordinator.',
       },
       placeholders: {
         waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
@@ -128,8 +108,6 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
       claims: [
         { noted: { type: 'batch-sent', group: 0 } },
         { noted: { type: 'batch-sent', group: 1 } },
-        { not: { noted: { type: 'batch-sent', group: 2 } } },
-        { not: { noted: { type: 'batch-sent', group: 3 } } },
       ],
       presenterNotes:
         'If the audience knows two-phase commit, ask which component would be the coordinator and what it would have to log.',

@@ -26,27 +26,27 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
   steps: [
     {
       id: 'receive',
-      title: '① Receive',
+      title: 'Receive',
       intro: {
-        headline:
-          'A [[storage node|node]] does its work in eight steps: ① receive [[redo records|redo record]], ② write them to disk, ③ sort them, ④ fetch missing ones, ⑤ apply them to pages, ⑥ back up, ⑦ collect garbage, and ⑧ check for corruption.',
+        headline: 'A [[storage node|node]] does its work in eight steps.',
         detail:
-          'One row’s records are on their way to node B3, which holds a [[segment]] (one of six copies) of [[protection group|PG]] 1.',
+          'This is the inside of node B3: memory above, disk below. One row’s three [[redo records|redo record]] are on their way to it.',
+        more: 'B3 holds a [[segment]], one of six copies, of [[protection group|PG]] 1. The numbers are those of Figure 4 in SIGMOD 2017.',
       },
       view: 'cluster',
       focus: ['segment:1/c'],
       picture: { opened: { id: 'B3', step: 1 } },
       prediction: {
-        question: 'Which of the eight steps does the client wait for?',
+        question: 'How many of the eight steps does the client wait for?',
         choices: [
           {
-            text: 'The first two: receive, and write to disk',
+            text: 'Two: receive, and write to disk',
             correct: true,
             feedback:
               'Once a record is on disk, it survives a crash. The remaining steps can run later, and can be repeated if necessary (SIGMOD 2017, §3.3).',
           },
           {
-            text: 'The first five, until the page is updated',
+            text: 'Five: until the page is updated',
             feedback:
               'Queries do read pages. But a page can be reconstructed from the log at any time, so a commit does not need to wait for it.',
           },
@@ -57,41 +57,40 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
           },
         ],
       },
-      action: { label: 'Deliver the records', selects: ['segment:1/c'] },
+      action: { label: 'Deliver the records' },
       until: { noted: { type: 'received', segment: '1/c' } },
       outcome: {
-        headline:
-          'Step ①: the records wait in an in-memory queue, and the node has not acknowledged them.',
+        headline: 'Step 1: the records wait in a queue, in memory.',
         detail:
-          'If it crashed now, it would lose them, but the writer is not yet relying on this copy.',
+          'A crash would lose them, so B3 has sent no ack. A3 and A4 are one step ahead: they wrote to disk, then acked.',
+        more: 'The writer does not rely on a copy until it is acknowledged, so losing the queue would lose no commit.',
       },
       claims: [
         { not: { noted: { type: 'persisted', segment: '1/c' } } },
-        { not: { noted: { type: 'acked', segment: '1/c' } } },
+        { noted: { type: 'persisted', host: 'A3' } },
+        { noted: { type: 'persisted', host: 'A4' } },
       ],
       presenterNotes: 'Have the audience vote on the three choices, and keep the result for later.',
     },
     {
       id: 'store',
-      title: '② Persist and acknowledge',
+      title: 'Write to disk',
       intro: {
-        headline:
-          'Step ②: the node writes the records to disk, then sends the writer an [[acknowledgment (ack)|acknowledgement]].',
+        headline: 'Step 2: B3 appends the records to its redo log.',
         detail:
-          'The ack carries the [[segment complete LSN (SCL)|SCL]]: the log sequence number up to which this segment has every record of its protection group.',
-        more: 'Run the simulation.',
+          'Only when they are on disk does it send the writer an [[acknowledgment (ack)|acknowledgement]].',
+        more: 'The ack carries the [[segment complete LSN (SCL)|SCL]]: the log sequence number up to which this segment has every record of its protection group.',
       },
       view: 'cluster',
       focus: ['segment:1/c'],
       picture: { opened: { id: 'B3', step: 2 } },
-      action: { label: 'Run the simulation' },
+      action: { label: 'Write to disk' },
       until: { noted: { type: 'commit-returned' } },
       outcome: {
-        headline:
-          'B3’s disk write took {disk}, and the commit has already returned, with six steps still to go.',
+        headline: 'The writer replies “committed”, with six steps still to go.',
         detail:
-          'A common misconception is that a node applies a record to pages in memory first and writes to disk later.',
-        more: 'It persists the record first. Pages are updated in the background, if at all (SIGMOD 2017, §3.3).',
+          'B3’s disk write took {disk}. The records are in its log, but no page has changed, in memory or on disk.',
+        more: 'A common misconception is that a node applies a record to pages in memory first and writes to disk later. It persists the record first. Pages are updated in the background, if at all (SIGMOD 2017, §3.3).',
       },
       placeholders: {
         disk: {
@@ -102,27 +101,27 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         },
       },
       claims: [
-        { noted: { type: 'acked', copies: 4 } },
+        { noted: { type: 'persisted', segment: '1/c' } },
         { not: { noted: { type: 'coalesced' } } },
         { not: { noted: { type: 'staged' } } },
       ],
       presenterNotes:
-        'Count the acks aloud. The commit returns on the fourth; chapter 5 explains why.',
+        'Count the acks aloud. The commit returns on the fourth, which completes the write quorum.',
     },
     {
       id: 'gossip',
-      title: '③ Sort ④ Gossip',
+      title: 'Sort and gossip',
       intro: {
-        headline: 'Networks lose messages.',
+        headline: 'Step 3: B3 sorts its records by page.',
         detail:
-          'Step ③ sorts the records that arrived and looks for a [[gap]], where a record is missing.',
-        more: 'Step ④ fetches the missing records from a peer, one of the group’s other five segments. This exchange is called [[gossip]]. Drop the next message to node B3, then write two rows.',
+          'It also checks that none is missing. Write two more rows, and have the network lose the first message to B3.',
+        more: 'Every record carries a [[backlink|previous record]] to the previous record in its protection group. A backlink to a record that the node does not have reveals a loss.',
       },
       view: 'cluster',
       focus: ['segment:1/c'],
       picture: { opened: { id: 'B3', step: 3, lastStep: 4 } },
       action: {
-        label: 'Drop one message and write two rows',
+        label: 'Lose a message',
         acts: [
           { op: 'drop-next', target: '1/c' },
           insertOrders([
@@ -131,13 +130,22 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
           ]),
         ],
       },
+      midpoint: {
+        at: { type: 'gap-found', segment: '1/c' },
+        text: {
+          headline: 'B3 has found a [[gap]] in its log.',
+          detail:
+            'The crosses are the records that it missed. Step 4 fetches them from a peer, by [[gossip]].',
+          more: 'A peer is one of the other five segments of the protection group.',
+        },
+        label: 'Let the nodes gossip',
+      },
       until: { noted: { type: 'gossip-filled' } },
       outcome: {
-        headline:
-          'Every record carries a [[backlink|previous record]] to the previous record in its protection group.',
+        headline: 'Step 4: a peer sent {records} records, and the gap closed.',
         detail:
-          'One of the second row’s records pointed to a record that B3 did not have, which revealed the gap.',
-        more: 'A peer then sent everything above B3’s [[SCL]]: {records} records. The writer did not resend anything, and both commits had returned long before.',
+          'The writer resent nothing. Both commits had returned long before, on the acks of the other nodes.',
+        more: 'B3 reported its [[SCL]], and the peer sent everything above it, including records that B3 already had.',
       },
       placeholders: {
         records: { of: { type: 'gossip-filled' }, which: 'first', field: 'count', as: 'number' },
@@ -153,22 +161,23 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
     },
     {
       id: 'coalesce',
-      title: '⑤ Coalesce',
+      title: 'Coalesce',
       intro: {
-        headline: 'So far, the node has new redo records but old pages.',
-        detail: 'To serve a read, it applies the newer records to its stored [[page version]].',
-        more: 'When many records accumulate for one page, step ⑤ merges them into a new version. This is called [[coalescing]]. Write ten rows that land on the same page.',
+        headline: 'So far, B3 has new records but old pages.',
+        detail:
+          'When many records pile up for one page, step 5 merges them into a new [[page version]]. This is called [[coalescing]].',
+        more: 'Until then, the node serves a read by applying the newer records to its stored version. Ten more rows will land on the same page. Each also changes an undo page.',
       },
       view: 'cluster',
       focus: ['segment:1/c'],
       picture: { opened: { id: 'B3', step: 5 } },
-      action: { label: 'Write ten rows', acts: [insertOrders(TEN_ORDERS)] },
+      action: { label: 'Write more rows', acts: [insertOrders(TEN_ORDERS)] },
       until: { noted: { type: 'coalesced', segment: '1/c' } },
       outcome: {
-        headline:
-          'The node coalesced {records} records into a new version of page {page}. A common misconception is that storage nodes flush modified pages in place.',
+        headline: 'Step 5 merged {records} records into a new page version.',
         detail:
-          'They never overwrite a page: the new version is stored next to the old one, and either can be reconstructed as long as the log is kept (SIGMOD 2018, §3.4; SIGMOD 2017, §3.2).',
+          'B3 stored it next to the old version of page {page}. A storage node never overwrites a page.',
+        more: 'A common misconception is that storage nodes flush modified pages in place. Either version can be reconstructed as long as the log is kept (SIGMOD 2018, §3.4; SIGMOD 2017, §3.2).',
       },
       placeholders: {
         records: {
@@ -184,70 +193,83 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
           as: 'name',
         },
       },
-      claims: [{ noted: { type: 'commit-returned' }, times: 3 }],
+      claims: [{ check: 'node', id: 'B3', is: 'up' }],
       presenterNotes:
         'Ask what triggers coalescing. Answer: the number of records for one page, not the length of the whole log.',
     },
     {
       id: 'back-up',
-      title: '⑥ Back up ⑦ Collect garbage',
+      title: 'Back up and collect',
       intro: {
-        headline: 'Step ⑥ continuously copies the log and pages to an object store.',
-        detail: 'This [[backup]] allows a [[point-in-time restore|PITR]] of the volume.',
-        more: 'Step ⑦ is garbage collection. It discards records that have been coalesced, have been backed up, and are older than the [[oldest active read|PGMRPL]]. Run the simulation. Is the writer involved?',
+        headline: 'Step 6: B3 copies its log and pages to S3.',
+        detail:
+          'S3 is the AWS object store. This [[backup]] runs continuously, and the writer takes no part in it.',
+        more: 'The backup allows a [[point-in-time restore|PITR]] of the volume. The papers do not say how often these steps run, so the intervals are Redoscope’s own.',
       },
       view: 'cluster',
       focus: ['segment:1/c'],
       picture: { opened: { id: 'B3', step: 6, lastStep: 7 } },
-      action: { label: 'Run the simulation' },
+      action: { label: 'Wait for the backup' },
+      midpoint: {
+        at: { type: 'staged', segment: '1/c' },
+        text: {
+          headline: 'B3 has sent records to the backup in S3.',
+          detail:
+            'Records that are backed up and coalesced only take up space. Step 7, garbage collection, discards them once no read needs them.',
+        },
+        label: 'Collect the garbage',
+      },
       until: {
         all: [{ noted: { type: 'backed-up' } }, { noted: { type: 'collected', segment: '1/c' } }],
       },
       outcome: {
-        headline: 'No, the storage nodes did this on their own.',
-        detail:
-          'A node that is busy with writes postpones such work, unless its disk is nearly full (SIGMOD 2017, §3.3).',
-        more: 'The papers do not say how often these steps run, so the intervals are Redoscope’s own.',
+        headline: 'Step 7: B3 discarded {records} records from its log.',
+        detail: 'Their changes live on in the pages and in the backup.',
+        more: 'A record is discarded once it has been coalesced, has been backed up, and is older than the [[oldest active read|PGMRPL]]. A node that is busy with writes postpones such work, unless its disk is nearly full (SIGMOD 2017, §3.3).',
       },
-      claims: [
-        { noted: { type: 'staged', segment: '1/c' } },
-        { not: { noted: { type: 'throttled' } } },
-        { check: 'instance', id: 'W', is: 'open' },
-      ],
+      placeholders: {
+        records: { of: { type: 'collected', segment: '1/c' }, field: 'records', as: 'number' },
+      },
+      claims: [{ noted: { type: 'staged', segment: '1/c' } }],
       presenterNotes:
         'Ask when a record can be discarded, and let the audience work out the three conditions.',
     },
     {
       id: 'scrub',
-      title: '⑧ Scrub',
+      title: 'Scrub',
       intro: {
-        headline: 'Disks can silently corrupt data.',
+        headline: 'Step 8: B3 rereads its pages and verifies their checksums.',
         detail:
-          'In step ⑧, called [[scrubbing|scrub]], the node rereads its stored pages and verifies their checksums.',
-        more: 'Corrupt a page on B3 and write one more row. What detects the corruption, and where does a good copy come from?',
+          'This is called [[scrubbing|scrub]]. It is needed because a disk can corrupt data without reporting an error.',
+        more: 'The action corrupts page 21 on B3’s disk, and writes one more row.',
       },
       view: 'cluster',
       focus: ['segment:1/c'],
       picture: { opened: { id: 'B3', step: 8 } },
       action: {
-        label: 'Corrupt a page and write one row',
+        label: 'Corrupt page 21',
         acts: [{ op: 'corrupt', target: '1/c', page: 21 }, insertOrder(40, 'lamp')],
+      },
+      midpoint: {
+        at: { type: 'block-bad', segment: '1/c', found: 'scrub' },
+        text: {
+          headline: 'Page 21 has failed its checksum.',
+          detail:
+            'B3 found the damage by itself, before any query did. It asks a peer for a good copy.',
+        },
+        label: 'Repair the page',
       },
       until: { noted: { type: 'block-repaired' } },
       outcome: {
-        headline:
-          'The node itself found the checksum mismatch, and a peer sent a good copy of the page.',
+        headline: 'A peer’s copy repaired the page in {took}.',
         detail:
-          'In this run the repair took {took}. Of the eight steps, the client waited for only two.',
-        more: 'The other six are background work that can be postponed.',
+          'Those are all eight steps. The client waited only for the first two; the other six run in the background.',
+        more: 'Background work can be postponed, and repeated if necessary (SIGMOD 2017, §3.3).',
       },
       placeholders: {
         took: { of: { type: 'block-repaired' }, which: 'first', field: 'tookUs', as: 'duration' },
       },
-      claims: [
-        { noted: { type: 'block-bad', segment: '1/c', found: 'scrub' } },
-        { not: { noted: { type: 'block-damaged', segment: '1/a' } } },
-      ],
+      claims: [{ noted: { type: 'block-bad', segment: '1/c', found: 'scrub' } }],
       presenterNotes: 'Return to the audience’s vote from the start of the chapter.',
     },
   ],

@@ -1,4 +1,4 @@
-/** The steps of chapter 5 that derive the PGCL, the VCL and the VDL from the logs of two groups. */
+/** The steps that derive the PGCL, the VCL and the VDL from the logs of two protection groups. */
 import {
   RAW_RECORDS_CONFIG,
   recordActs,
@@ -35,20 +35,26 @@ export const CONSISTENCY_POINT_STEPS: readonly StoryStep[] = [
     id: 'pgcl',
     title: 'Six different logs',
     intro: {
-      headline:
-        'In this new cluster, the network loses messages, so the six segments of PG 0 have different logs.',
-      detail: 'Each row of the Log view is one segment, and a cross marks a record that it missed.',
-      more: 'A segment’s acks report its [[segment complete LSN (SCL)|SCL]]: its last record before any gap. Send more records. Up to which LSN does a write quorum have all of them?',
+      headline: 'Each record has a [[log sequence number (LSN)|LSN]].',
+      detail:
+        'This new cluster loses messages. Each segment’s acks report its [[segment complete LSN (SCL)|SCL]]: its last record before a missing one.',
+      more: 'Each row is one node’s log, and each column is one LSN. A triangle marks the SCL, and a cross marks a record that the segment missed.',
     },
-    view: 'log',
+    view: 'cluster',
     focus: ['group:0'],
+    picture: {
+      show: ['all columns', 'segments'],
+      hide: ['mtrs', 'vcl', 'durable line', 'count', 'messages', 'other groups'],
+      highlight: ['W', 'A1', 'A2', 'B1', 'B2', 'C1', 'C2'],
+    },
     opening: RAGGED_LOGS,
-    action: { label: 'Send the records' },
+    action: { label: 'Send more records' },
     until: { noted: { type: 'acked', lsn: 1007 } },
     outcome: {
-      headline: 'Sort the six SCLs: 1007, 1005, 1005, 1003, 1002, 1001.',
-      detail: 'The fourth highest is {pgcl}, so four segments have every record up to there.',
-      more: 'That is the [[protection group complete LSN (PGCL)|PGCL]]. Node C2 has 1003 too, but after a gap, so it does not count. LSNs 1004 and 1006 are not gaps: they belong to PG 1.',
+      headline: 'Four segments of PG 0 are complete up to {pgcl}.',
+      detail:
+        'Sort the SCLs: 1007, 1005, 1005, 1003, 1002, 1001. The fourth highest is the [[protection group complete LSN (PGCL)|PGCL]].',
+      more: 'Node C2 has 1003 too, but after a missing record, so it does not count. LSNs 1004 and 1006 are not missing: they belong to PG 1.',
     },
     placeholders: { pgcl: { of: { type: 'pgcl', group: 0 }, field: 'to', as: 'name' } },
     claims: [{ check: 'gap', segment: '0/f', open: true }],
@@ -58,23 +64,28 @@ export const CONSISTENCY_POINT_STEPS: readonly StoryStep[] = [
     id: 'vcl',
     title: 'Two groups, one log',
     intro: {
-      headline:
-        'The writer takes the fourth highest SCL of each group: 1003 in PG 0 and 1006 in PG 1.',
+      headline: 'The [[volume complete LSN (VCL)|VCL]] covers both groups.',
       detail:
-        'Then it reads the whole log in order, and stops before the first record that is above its own group’s PGCL. That point is the [[volume complete LSN (VCL)|VCL]].',
-      more: 'Send LSN 1008 to PG 1, where nothing is lost. Does the VCL move?',
+        'The PGCL is 1003 in PG 0 and 1006 in PG 1. The VCL stops before the first record above its own group’s PGCL: 1005.',
+      more: 'The volume is the database’s whole storage. The writer reads its log in LSN order, across all groups. Nothing is lost in PG 1, so will another record there move the VCL?',
     },
-    view: 'log',
+    view: 'cluster',
     focus: ['group:0', 'group:1'],
+    picture: {
+      show: ['all columns', 'segments'],
+      hide: ['count', 'messages'],
+      highlight: [...HOSTS, 'W'],
+    },
     action: {
-      label: 'Send a record to PG 1',
+      label: 'Send 1008 to PG 1',
       acts: [{ op: 'records', groups: [1] }],
     },
     until: { noted: { type: 'pgcl', group: 1, to: 1008 } },
     outcome: {
-      headline: 'No.',
-      detail: 'LSN 1004 has a quorum in PG 1, but 1005 has none in PG 0, so the VCL stays at 1004.',
-      more: 'That is neither group’s PGCL. Those two records form one [[mini-transaction|MTR]], and half of one is useless. Commits therefore wait for the [[volume durable LSN (VDL)|VDL]]: the last end of a mini-transaction, drawn as a diamond, at or below the VCL. The VDL is 1003.',
+      headline: 'The VCL stays at 1004, and the VDL is 1003.',
+      detail:
+        'Records 1004 and 1005 form one [[mini-transaction|MTR]], which counts only whole. The [[volume durable LSN (VDL)|VDL]] stops at the last whole one.',
+      more: 'LSN 1004 has a quorum in PG 1, but 1005 has none in PG 0. So the VCL is neither group’s PGCL. Commits wait for the VDL: the last end of a mini-transaction, drawn as a diamond, at or below the VCL.',
     },
     claims: [{ not: { noted: { type: 'vcl' } } }],
     presenterNotes:
@@ -82,25 +93,30 @@ export const CONSISTENCY_POINT_STEPS: readonly StoryStep[] = [
   },
   {
     id: 'recovered',
-    title: 'The same logs after a crash',
+    title: 'After a crash',
     intro: {
-      headline: 'Kill the writer and node A1.',
+      headline: 'Now kill the writer and node A1.',
       detail:
-        'The restarted writer has forgotten every ack, so [[crash recovery|recovery]] asks the segments for their SCLs.',
-      more: 'It needs replies from only three of each group, a [[read quorum]]. Will it arrive at the same VDL, 1003?',
+        'The restarted writer has forgotten every ack, so [[crash recovery|recovery]] asks the segments for their SCLs. Will it find the same VDL, 1003?',
+      more: 'It needs replies from only three segments of each group, a [[read quorum]].',
     },
-    view: 'log',
+    view: 'cluster',
     focus: ['group:0', 'group:1'],
+    picture: {
+      show: ['all columns', 'segments'],
+      hide: ['epochs', 'messages'],
+      highlight: [...HOSTS, 'W'],
+    },
     action: {
-      label: 'Kill both, then restart the writer',
+      label: 'Kill both, restart the writer',
       acts: [...crashActs(['W', 'A1']), { op: 'restore', target: 'W' }],
     },
     until: { noted: RECOVERY_POINTS },
     outcome: {
-      headline:
-        'No, the new VDL is {vdl}. Recovery uses another rule: it starts from the highest SCL among each group’s replies, not the fourth highest, because a committed record may be on only one of three segments.',
-      detail: 'So 1005 survives, although it never had four acks.',
-      more: 'No reply has 1007, so the log ends before it, and 1008 is discarded.',
+      headline: 'The new VDL is higher: {vdl}.',
+      detail:
+        'Recovery takes each group’s highest SCL, not the fourth highest, because a committed record may be on only one of the segments that reply.',
+      more: 'So 1005 survives, although it never had four acks. No reply has 1007, so the log ends before it, and 1008 is discarded.',
     },
     placeholders: { vdl: { of: RECOVERY_POINTS, field: 'vdl', as: 'name' } },
     claims: [{ noted: { ...RECOVERY_POINTS, vdl: 1006, annulled: 1 } }],

@@ -6,6 +6,7 @@ import {
   steadyLoadAct,
   updateOrder,
 } from '../setup/lesson-acts.ts';
+import { ALL_MACHINES } from '../setup/machines.ts';
 import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 import { CONSISTENCY_POINT_STEPS } from './s05-consistency-points.ts';
@@ -26,18 +27,18 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
       title: 'Count the acks',
       intro: {
         headline:
-          'A row’s redo records have been sent to six [[segments|segment]], two in each Availability Zone (AZ).',
+          'Two [[acks|acknowledgement]] have arrived, both from [[Availability Zone|AZ]] A.',
         detail:
-          'Each segment sends an [[acknowledgment (ack)|acknowledgement]] once the records are on its disk.',
-        more: 'The hexagon counts the acks. Note which segments have replied when the commit returns.',
+          'The writer sent one row’s changes, as [[redo records|redo record]], to six [[segments|segment]]. Each sends an ack once they are on its disk.',
       },
       view: 'cluster',
       focus: ['group:1'],
+      picture: { follows: 'write' },
       prediction: {
-        question: 'Two acks have arrived, both from AZ A. Which others does the commit need?',
+        question: 'AZ A has acked twice. Which other acks are needed?',
         choices: [
           {
-            text: 'One from AZ B and one from AZ C',
+            text: 'One each from AZs B and C',
             feedback:
               'A common misconception is that every AZ must acknowledge. Then losing an AZ would stop all writes (SIGMOD 2017, §2.1).',
           },
@@ -48,21 +49,26 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
               'Any four of the six segments overlap with any three. So whichever three are asked later, at least one has the record.',
           },
           {
-            text: 'Two that the writer chose in advance',
+            text: 'Two chosen in advance',
             feedback: 'Then one slow disk among the chosen segments would delay every commit.',
           },
         ],
       },
-      action: { label: 'Run the simulation' },
+      action: { label: 'Wait for more acks' },
       until: { noted: COMMIT_RETURNED },
       outcome: {
-        headline:
-          'The fourth ack made the [[commit record]] durable, and the commit returned after {waited}. The writer did not wait for the other two.',
+        headline: 'Four acks from two AZs were enough.',
         detail:
-          'Four of six is the [[write quorum]] of a [[protection group (PG)|PG]]: the number of segments that must store a record before it is durable.',
+          'After {waited}, the writer replies “committed”, without waiting for AZ C. Any four of the six segments make a [[write quorum]].',
+        more: 'The fourth ack made the transaction’s last record, its [[commit record]], durable. The write quorum of a [[protection group (PG)|PG]] is the number of segments that must store a record before it is durable.',
       },
       placeholders: { waited: { of: COMMIT_RETURNED, field: 'waitedUs', as: 'duration' } },
-      claims: [{ noted: ACKED_BY_FOUR }, { not: { noted: { type: 'acked', copies: 5 } } }],
+      claims: [
+        { noted: ACKED_BY_FOUR },
+        ...['1/e', '1/f'].map((segment) => ({
+          not: { noted: { type: 'acked' as const, segment } },
+        })),
+      ],
       presenterNotes:
         'Take a vote before you run the step. Then point out the two acks that arrive after the commit has returned.',
     },
@@ -70,19 +76,18 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
       id: 'pace',
       title: 'Commit latency under load',
       intro: {
-        headline: 'One commit is a small sample.',
+        headline: 'One commit is a small sample. Time 200 of them.',
         detail:
-          'Have the application write 400 times per second, and look at two measures of commit latency.',
-        more: 'Half of all commits finish within the [[median|p50]], and 99% finish within the [[99th percentile (p99)|p99]].',
+          'Each green bar in the chart is the latency of one commit. The application will now write 400 times per second.',
       },
       view: 'metrics',
       focus: ['instance:W'],
       action: { label: 'Start the workload', acts: [steadyLoadAct(400)] },
       until: { noted: COMMIT_RETURNED, times: 200 },
       outcome: {
-        headline:
-          'In this step, median commit latency was {median} and p99 was {most}. To chart both, click “Max latency” in the Inspect tab.',
-        detail: '',
+        headline: 'Half of the commits finished within {median}: the [[median|p50]].',
+        detail:
+          'And 99% finished within {most}: the [[99th percentile (p99)|p99]]. The dots above a bar are acks that arrived after the commit.',
       },
       placeholders: {
         median: { of: COMMIT_RETURNED, rank: 0.5, field: 'waitedUs' },
@@ -98,9 +103,10 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
       id: 'slow',
       title: 'One slow node',
       intro: {
-        headline: 'Now make node C1’s disk and network ten times slower.',
-        detail: 'Two of the four protection groups have a segment on that node.',
-        more: 'Does the median change? Does p99?',
+        headline: 'Now make one storage node ten times slower.',
+        detail:
+          'Node C1 holds segments of two of the four protection groups. Does the median change? Does p99?',
+        more: 'Both its disk and its network slow down.',
       },
       view: 'metrics',
       focus: ['node:C1'],
@@ -112,10 +118,10 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
         all: [{ noted: { type: 'node', state: 'slow' } }, { noted: COMMIT_RETURNED, times: 200 }],
       },
       outcome: {
-        headline: 'The median was {median} and p99 was {most}: almost unchanged.',
+        headline: 'Almost no change: median {median}, p99 {most}.',
         detail:
-          'A common misconception is that commits are fast because all nodes have the same data at the same time.',
-        more: 'C1 receives every record late, and it makes no difference. Commits are fast because any four acks form a [[write quorum]] (SIGMOD 2018, §2.3; SIGMOD 2017, §3.2).',
+          'The high dots are C1’s late acks, but no commit waits for them. The four fastest acks form the [[write quorum]].',
+        more: 'A common misconception is that commits are fast because all nodes have the same data at the same time. They are fast because any four acks are enough (SIGMOD 2018, §2.3; SIGMOD 2017, §3.2).',
       },
       placeholders: {
         median: { of: COMMIT_RETURNED, rank: 0.5, field: 'waitedUs' },
@@ -134,15 +140,16 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
       id: 'three',
       title: 'Only three acks',
       intro: {
-        headline: 'This is a new, idle cluster.',
-        detail: 'Drop the next message to three of PG 1’s six segments, then write a row.',
-        more: 'Only three segments can acknowledge it. Watch the client.',
+        headline: 'What if only three segments receive a write?',
+        detail:
+          'This is a new, idle cluster. The network will lose the next message to A4, B4, and C4.',
       },
       view: 'cluster',
       focus: ['group:1'],
+      picture: { show: ['segments', 'axis', 'all columns'] },
       opening: idleClusterOpening(NO_FAILURE_DETECTION),
       action: {
-        label: 'Drop three messages and write a row',
+        label: 'Write a row',
         acts: [...dropNextMessageTo('1/b', '1/d', '1/f'), insertOrder(7, 'tea')],
       },
       until: {
@@ -153,9 +160,9 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
         ],
       },
       outcome: {
-        headline: 'The record at LSN {lsn} has only three acks, so it is not durable.',
+        headline: 'LSN {lsn} has only three acks, so the client waits.',
         detail:
-          'Its transaction stays in the [[commit queue]], the writer’s list of commits that are waiting for the [[VDL]].',
+          'Its transaction stays in the writer’s [[commit queue]] until the [[VDL]] reaches it.',
         more: 'The write has not failed: the other three segments will get the record from their peers.',
       },
       placeholders: { lsn: { of: { type: 'acked', copies: 3 }, field: 'lsn', as: 'name' } },
@@ -167,14 +174,16 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
       id: 'own-four',
       title: 'A second commit',
       intro: {
-        headline: 'While that commit is waiting, write a row to PG 0, where no messages are lost.',
-        detail: 'Will this second commit return?',
-        more: 'Also read a row from the writer, to check whether the writer is blocked.',
+        headline: 'While that commit waits, another client writes to PG 0.',
+        detail:
+          'No messages are lost there, so it will get its acks. Will this second commit return?',
+        more: 'A third client reads a row at the same time, to check whether the writer is blocked.',
       },
       view: 'cluster',
-      focus: ['group:0', 'group:1'],
+      focus: ['group:0'],
+      picture: { show: ['segments', 'axis', 'all columns'], highlight: ALL_MACHINES },
       action: {
-        label: 'Write to PG 0 and read a row',
+        label: 'Write to PG 0',
         acts: [updateOrder(1500, 'pot'), readOneOrder(1500, 'W')],
       },
       until: {
@@ -185,10 +194,10 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
         ],
       },
       outcome: {
-        headline: 'The record at LSN {lsn} has four acks, but its commit waits too.',
+        headline: 'LSN {lsn} has four acks, but its commit waits too.',
         detail:
           'A commit returns only when all earlier records, in every protection group, are durable as well.',
-        more: 'The writer is not blocked, though: commits are asynchronous, so no thread waits for them, and the read has already returned (SIGMOD 2017, §4.2.2).',
+        more: 'The writer is not blocked, though: commits are asynchronous, so no thread waits for them, and a read has returned in the meantime (SIGMOD 2017, §4.2.2).',
       },
       placeholders: { lsn: { of: ACKED_BY_FOUR, field: 'lsn', as: 'name' } },
       claims: [
@@ -201,22 +210,22 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
     },
     {
       id: 'together',
-      title: 'One VDL for the whole volume',
+      title: 'One VDL for all',
       intro: {
-        headline: 'Run the simulation.',
-        detail: 'The segments of PG 1 will use [[gossip]] to fetch the missing records.',
-        more: 'Watch the [[VDL]] and the two waiting clients.',
+        headline: 'Both commits are waiting for a fourth copy in PG 1.',
+        detail:
+          'Its segments fetch missing records from each other, which is called [[gossip]]. Watch the [[VDL]].',
       },
       view: 'cluster',
       focus: ['instance:W', 'group:1'],
-      action: { label: 'Run the simulation' },
+      picture: { show: ['segments', 'axis', 'all columns'], highlight: ALL_MACHINES },
+      action: { label: 'Let the nodes gossip' },
       until: { noted: COMMIT_RETURNED, times: 2 },
       outcome: {
-        headline:
-          'A fourth segment caught up, the VDL jumped from {from} to {to}, and both commits returned.',
+        headline: 'The VDL jumped from {from} to {to}, releasing both commits.',
         detail:
-          'A common misconception is that replicating the log is what keeps the nodes consistent.',
-        more: 'Consistency comes from having one writer that assigns every LSN and counts the acks, so the storage nodes never need to run a consensus protocol (SIGMOD 2018, §2.3).',
+          'A fourth segment caught up. One writer numbers the records and counts the acks, so storage nodes never need to vote.',
+        more: 'A common misconception is that replicating the log is what keeps the nodes consistent. Consistency comes from having one writer that assigns every LSN, so the storage nodes run no consensus protocol (SIGMOD 2018, §2.3).',
       },
       placeholders: {
         from: { of: { type: 'vdl' }, field: 'from', as: 'name' },

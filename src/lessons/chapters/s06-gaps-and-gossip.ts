@@ -6,6 +6,7 @@ import type { Chapter } from '../steps/step.ts';
 const COMMIT_RETURNED = { type: 'commit-returned' } as const;
 const GAP_FOUND = { type: 'gap-found' } as const;
 const GOSSIP_FILLED = { type: 'gossip-filled' } as const;
+const LOGS_PICTURE = { show: ['axis', 'scls', 'all columns'] } as const;
 
 export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
   id: 's06',
@@ -23,24 +24,22 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       id: 'lost',
       title: 'A message is lost',
       intro: {
-        headline:
-          'In the Log view, each row is a [[segment]] and each column is a [[redo record]].',
+        headline: 'The network has lost one message, to node C3.',
         detail:
-          'The writer has sent one row’s records to six segments, but the network dropped the message to node C3.',
-        more: 'Does the commit wait for C3? Does C3 notice?',
+          'The other five [[segments|segment]] get the row’s [[redo records|redo record]]. Does the commit wait for C3? Does C3 notice?',
       },
-      view: 'log',
+      view: 'cluster',
       focus: ['node:C3', 'group:1'],
-      action: { label: 'Run the simulation' },
+      picture: { show: ['axis', 'all columns'] },
+      action: { label: 'Wait for the commit' },
       until: {
         all: [{ noted: COMMIT_RETURNED }, { noted: { type: 'acked', copies: 5 } }],
       },
       outcome: {
-        headline:
-          'Five of the six segments acknowledged, and the commit returned after {waited}, as fast as usual.',
-        detail: 'Node C3 does not yet know that it missed anything.',
+        headline: 'The commit returned without waiting for C3.',
+        detail:
+          'Five segments acknowledged. The crosses mark the records that C3 lacks, but C3 itself cannot tell yet: it received nothing.',
       },
-      placeholders: { waited: { of: COMMIT_RETURNED, field: 'waitedUs', as: 'duration' } },
       claims: [
         { not: { noted: { type: 'acked', copies: 6 } } },
         { not: { noted: GAP_FOUND } },
@@ -51,31 +50,31 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
     },
     {
       id: 'gap',
-      title: 'The next message arrives',
+      title: 'The next message',
       intro: {
         headline: 'Write another row, and this time let the message arrive.',
         detail:
-          'Every redo record carries a [[backlink|previous record]] to the previous record in its protection group.',
-        more: 'What can C3 conclude from the new records? And what will it report as its [[segment complete LSN (SCL)|SCL]]?',
+          'Each record has a [[backlink|previous record]] to its group’s previous one. C3’s ack will report how complete its log is: its [[segment complete LSN (SCL)|SCL]].',
       },
-      view: 'log',
+      view: 'cluster',
       focus: ['segment:1/e'],
+      picture: LOGS_PICTURE,
       prediction: {
-        question: 'C3 has the second row’s records, but not the first row’s. What is its SCL?',
+        question: 'C3 gets only the second row’s records. What is its SCL?',
         choices: [
           {
-            text: 'The LSN of the newest record on its disk',
+            text: 'The newest LSN on its disk',
             feedback:
               'That record is on disk, but earlier ones are missing. A page reconstructed from this log would skip a change.',
           },
           {
-            text: 'The LSN of the last record before the gap',
+            text: 'The last LSN before the loss',
             correct: true,
             feedback:
               'The SCL means that nothing is missing up to this point. That one number also tells C3’s peers which records to send it.',
           },
           {
-            text: 'None: it rejects records until the gap is filled',
+            text: 'None: it rejects the new records',
             feedback:
               'That would be simple, but every rejected record would have to be sent again. Storing out-of-order records avoids that.',
           },
@@ -84,15 +83,13 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       action: { label: 'Write another row', acts: [insertOrder(6, 'pot')] },
       until: { noted: GAP_FOUND },
       outcome: {
-        headline:
-          'C3’s segment, {segment} (named by its protection group and a letter), stored the new records and found a [[gap]] between LSNs {after} and {before}. Its SCL stays at {done}, the last record before the gap.',
-        detail: 'Records beyond the gap do not count toward a write quorum yet.',
+        headline: 'C3 found a [[gap]], so its SCL stays at {after}.',
+        detail:
+          'Record {before} links back to one that C3 lacks. C3 stores the new records, drawn hollow, but they do not count toward a quorum yet.',
       },
       placeholders: {
-        segment: { of: GAP_FOUND, field: 'segment', as: 'name' },
         after: { of: GAP_FOUND, field: 'after', as: 'name' },
         before: { of: GAP_FOUND, field: 'before', as: 'name' },
-        done: { of: GAP_FOUND, field: 'after', as: 'name' },
       },
       claims: [
         { check: 'gap', segment: '1/e', open: true },
@@ -105,24 +102,23 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       id: 'gossip',
       title: 'Gossip fills the gap',
       intro: {
-        headline: 'Now run the simulation without writing anything.',
+        headline: 'The writer will not resend what C3 missed.',
         detail:
-          'The segments of a protection group [[gossip]]: each tells a peer its [[SCL]], and the one that is ahead sends the missing records.',
-        more: 'Watch the gap in C3’s log.',
+          'Instead, segments [[gossip]]: each reports its [[SCL]] to a peer, and the one that is ahead sends the missing records.',
+        more: 'The writer resends only records that have not reached a write quorum.',
       },
-      view: 'log',
+      view: 'cluster',
       focus: ['segment:1/e'],
-      action: { label: 'Run the simulation' },
+      picture: LOGS_PICTURE,
+      action: { label: 'Let the nodes gossip' },
       until: { noted: GOSSIP_FILLED },
       outcome: {
-        headline:
-          'Segment {peer} sent {count} records, and the SCL of {segment} jumped from {from} to {to}. The SCL now covers the records that were stored out of order.',
-        detail: 'A common misconception is that all nodes have the same data at the same time.',
-        more: 'As you saw, they do not need to (SIGMOD 2018, §2.3).',
+        headline: 'A peer sent {count} records, and the gap closed.',
+        detail:
+          'C3’s SCL jumped from {from} to {to}. It now also covers the records that arrived out of order.',
+        more: 'A common misconception is that all nodes have the same data at the same time. They do not need to (SIGMOD 2018, §2.3).',
       },
       placeholders: {
-        peer: { of: GOSSIP_FILLED, field: 'peer', as: 'name' },
-        segment: { of: GOSSIP_FILLED, field: 'segment', as: 'name' },
         count: { of: GOSSIP_FILLED, field: 'count', as: 'number' },
         from: { of: GOSSIP_FILLED, field: 'sclFrom', as: 'name' },
         to: { of: GOSSIP_FILLED, field: 'sclTo', as: 'name' },
@@ -139,23 +135,23 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       id: 'away',
       title: 'A node goes down',
       intro: {
-        headline: 'One lost message is a small problem.',
-        detail: 'Now kill node C3 and write two rows.',
-        more: 'It will miss both.',
+        headline: 'What if C3 misses more than one message?',
+        detail: 'Kill it, then write two more rows while it is down.',
       },
-      view: 'log',
-      focus: ['node:C3'],
+      view: 'cluster',
+      focus: ['segment:1/e'],
+      picture: { ...LOGS_PICTURE, hide: ['client'] },
       action: {
-        label: 'Kill C3 and write two rows',
+        label: 'Kill C3 and write',
         acts: [{ op: 'crash', target: 'C3' }, insertOrder(8, 'cup'), insertOrder(9, 'jar')],
       },
       until: {
         all: [{ noted: { type: 'node', state: 'down' } }, { noted: COMMIT_RETURNED, times: 2 }],
       },
       outcome: {
-        headline:
-          'Both commits returned, because five segments are still up and the [[write quorum]] is four.',
-        detail: 'The data that C3 had already stored is still on its disk.',
+        headline: 'Both commits returned, and C3 fell behind.',
+        detail:
+          'Five segments are up, and the [[write quorum]] is four. C3’s disk still has the older records, but none of the new ones.',
       },
       claims: [
         { check: 'node', id: 'C3', is: 'down' },
@@ -169,12 +165,12 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       id: 'back',
       title: 'The node catches up',
       intro: {
-        headline: 'Restart node C3.',
-        detail:
-          'It cannot know what it missed, so it sends its [[SCL]] to a peer and asks for every later record.',
+        headline: 'A restarted node cannot know what it missed.',
+        detail: 'So it sends its [[SCL]] to a peer, and asks for every later record.',
       },
-      view: 'log',
-      focus: ['node:C3'],
+      view: 'cluster',
+      focus: ['segment:1/e'],
+      picture: LOGS_PICTURE,
       action: {
         label: 'Restart C3',
         acts: [{ op: 'restore', target: 'C3' }],
@@ -187,13 +183,12 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
         ],
       },
       outcome: {
-        headline:
-          'C3 fetched {count} records from segment {peer}, and its SCL is now {to}. One mechanism, [[gossip]], handles lost messages, late messages, and crashed nodes.',
-        detail: '',
+        headline: 'C3 fetched {count} records, and its SCL is now {to}.',
+        detail:
+          'One mechanism, [[gossip]], handles lost messages, late messages, and crashed nodes.',
       },
       placeholders: {
         count: { of: GOSSIP_FILLED, field: 'count', as: 'number' },
-        peer: { of: GOSSIP_FILLED, field: 'peer', as: 'name' },
         to: { of: GOSSIP_FILLED, field: 'sclTo', as: 'name' },
       },
       claims: [
@@ -207,21 +202,21 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       id: 'noise',
       title: '2% message loss',
       intro: {
-        headline:
-          'Now have the network drop 2% of the messages to and from storage while the application writes 400 times per second.',
-        detail: 'Do commits still return, and how quickly?',
+        headline: 'Now lose 2% of all messages to and from storage.',
+        detail:
+          'The application will write 400 times per second. Each green bar in the chart is the latency of one commit. Will they grow?',
       },
-      view: 'log',
-      focus: ['group:0', 'group:1'],
+      view: 'metrics',
+      focus: ['instance:W'],
       action: {
-        label: 'Drop 2% of messages and start the workload',
+        label: 'Start losing messages',
         acts: [{ op: 'loss', ppm: 20_000 }, steadyLoadAct(400)],
       },
       until: { all: [{ noted: { type: 'loss-rate' } }, { noted: COMMIT_RETURNED, times: 100 }] },
       outcome: {
-        headline:
-          'Yes: {commits} commits returned, with a median latency of {median}. Segments detected {gaps} gaps, and gossip delivered missing records {filled} times.',
-        detail: 'Gaps are routine.',
+        headline: '{commits} commits returned, and the median took only {median}.',
+        detail:
+          'Gaps are routine. The segments found {gaps} of them, and gossip delivered missing records {filled} times.',
         more: 'A record is durable once four of the six segments have it with no gap before it.',
       },
       placeholders: {
@@ -235,8 +230,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
         { noted: GOSSIP_FILLED, times: 5 },
         { quantile: 0.5, of: COMMIT_RETURNED, field: 'waitedUs', atMostUs: 2_000 },
       ],
-      presenterNotes:
-        'Look at the whole log: the segments end at different LSNs, yet the VDL keeps advancing. Try 10% loss, where commits do have to wait for gossip.',
+      presenterNotes: 'In the workbench, try 10% loss, where commits do have to wait for gossip.',
     },
   ],
 };

@@ -40,22 +40,24 @@ export const READ_PATH_CHAPTER: Chapter = {
       id: 'change',
       title: 'After a cache miss',
       intro: {
-        headline:
-          'In the Space-time view, time runs to the right and each slanted line is a message.',
-        detail: 'The writer needed order 2000, whose page was not in its [[buffer cache]].',
-        more: 'This [[cache miss|miss]] cost a round trip to one segment; only cache hits return immediately (SIGMOD 2017, §4.2.3). Now update the row twice. Where is the current page afterward?',
+        headline: 'The writer has fetched page 25 from one storage node.',
+        detail:
+          'A query needed order 2000, whose page was not in the [[buffer cache]]: a [[cache miss|miss]]. Now change that row.',
+        more: 'A cache miss costs a round trip to one segment. Only cache hits return immediately (SIGMOD 2017, §4.2.3).',
       },
-      view: 'spacetime',
+      view: 'cluster',
       focus: ['instance:W', 'segment:1/a'],
+      picture: { opened: { id: 'W', page: UNCACHED_PAGE }, hide: ['durable line', 'client'] },
       action: {
         label: 'Update order 2000 twice',
         acts: [updateOrder(2000, 'tea'), updateOrder(2000, 'pot')],
       },
       until: { noted: COMMIT_RETURNED, times: 2 },
       outcome: {
-        headline: 'Both commits returned.',
-        detail: 'The current page exists only in the writer’s memory.',
-        more: 'The segments hold an older [[page version]] plus the later redo records. If the cached page is lost, any of them can reconstruct it.',
+        headline: 'The current page exists only in the writer’s memory.',
+        detail:
+          'Both updates committed, but storage holds only an older [[page version]] and the new redo records.',
+        more: 'If the cached page is lost, any up-to-date segment can reconstruct it.',
       },
       claims: [
         { check: 'cached', instance: 'W', page: UNCACHED_PAGE, is: true },
@@ -68,25 +70,27 @@ export const READ_PATH_CHAPTER: Chapter = {
       id: 'evict',
       title: 'Evict the page',
       intro: {
-        headline: 'The buffer cache is full.',
-        detail: 'Read many other rows, so that the modified page is pushed out.',
-        more: 'A traditional database would write it to disk first. What does Aurora’s writer do?',
+        headline: 'The buffer cache is full, so new pages displace old ones.',
+        detail:
+          'Page 25 has changed, so a traditional database would have to write it to disk before dropping it. Push it out with other reads.',
       },
       view: 'cluster',
       focus: ['instance:W', 'group:1'],
+      picture: { opened: { id: 'W' }, show: ['axis'], hide: ['client'] },
       action: {
-        label: 'Read orders 1000 to 1900',
+        label: 'Read many other rows',
         acts: [readOrderRange(1000, 1900, 'W')],
       },
       until: { any: [{ noted: PAGE_EVICTED }, { noted: { type: 'evicted' }, times: 12 }] },
       outcome: {
-        headline: 'The writer [[evicted|eviction]] a page without writing it anywhere.',
-        detail: 'The only condition is that every change to the page is durable.',
-        more: 'Its last change had LSN {lsn} and the [[volume durable LSN (VDL)|VDL]] was {vdl}, so storage can reconstruct the page.',
+        headline: 'The writer [[evicted|eviction]] page 25 without writing it anywhere.',
+        detail:
+          'Its last change, LSN {lsn}, is durable: the [[volume durable LSN (VDL)|VDL]] is {vdl}. So storage can reconstruct the page.',
+        more: 'That is the only condition for evicting a page: every change to it must be durable.',
       },
       placeholders: {
-        lsn: { of: { type: 'evicted' }, field: 'lsn', as: 'name' },
-        vdl: { of: { type: 'evicted' }, field: 'vdl', as: 'name' },
+        lsn: { of: PAGE_EVICTED, field: 'lsn', as: 'name' },
+        vdl: { of: PAGE_EVICTED, field: 'vdl', as: 'name' },
       },
       claims: [
         { noted: PAGE_EVICTED },
@@ -94,18 +98,23 @@ export const READ_PATH_CHAPTER: Chapter = {
         { check: 'cached', instance: 'W', page: UNCACHED_PAGE, is: false },
       ],
       presenterNotes:
-        'The eviction rule is: page LSN at or below the VDL. Chapter 16 breaks it on purpose.',
+        'The eviction rule is: page LSN at or below the VDL. Ask what a read would return if the writer broke it.',
     },
     {
       id: 'rebuild',
-      title: 'Old version plus redo records',
+      title: 'Read it again',
       intro: {
-        headline: 'The page that holds order 2000 is no longer cached.',
-        detail: 'Read that order again.',
-        more: 'The request includes a [[read point]], which is the [[VDL]] at the time of the read. Watch the segment that receives the request.',
+        headline: 'Node A3 has the old page, and both updates as records.',
+        detail:
+          'The writer will ask for the page as of an LSN, its [[read point]]. That is the [[VDL]] at the time of the read.',
       },
-      view: 'spacetime',
+      view: 'cluster',
       focus: ['segment:1/a'],
+      picture: {
+        opened: { id: 'A3', page: UNCACHED_PAGE },
+        follows: 'read',
+        hide: ['count', 'durable line', 'services'],
+      },
       action: {
         label: 'Read order 2000 again',
         acts: [readOneOrder(2000, 'W')],
@@ -114,21 +123,18 @@ export const READ_PATH_CHAPTER: Chapter = {
         all: [{ noted: RECORD_APPLIED }, { noted: { ...PAGE_ADMITTED, page: UNCACHED_PAGE } }],
       },
       outcome: {
-        headline:
-          'Segment {segment} took its page version from LSN {base}, applied {applied} later redo records up to read point {point}, and returned the page.',
+        headline: 'Both updates are back, although the writer never saved the page.',
         detail:
-          'A common misconception is that the database instance reads the log and reconstructs the page.',
-        more: 'The storage node does that, and no log is sent back (SIGMOD 2017, §3.2).',
+          'A3 applied {applied} records to its version from LSN {base}, up to read point {point}, and returned the page.',
+        more: 'A common misconception is that the database instance reads the log and reconstructs the page. The storage node does that, and no log is sent back (SIGMOD 2017, §3.2).',
       },
       placeholders: {
-        segment: { of: PAGE_ANSWERED, field: 'segment', as: 'name' },
         base: { of: PAGE_BASE, field: 'lsn', as: 'name' },
         applied: { of: PAGE_ANSWERED, field: 'applied', as: 'number' },
         point: { of: PAGE_ANSWERED, field: 'readPoint', as: 'name' },
       },
       claims: [
-        { noted: { ...RECORD_APPLIED, page: UNCACHED_PAGE }, times: 2 },
-        { not: { noted: { type: 'coalesced', page: UNCACHED_PAGE } } },
+        { noted: { ...PAGE_ANSWERED, segment: '1/a', applied: 2 } },
         { check: 'cached', instance: 'W', page: UNCACHED_PAGE, is: true },
       ],
       presenterNotes:
@@ -138,24 +144,24 @@ export const READ_PATH_CHAPTER: Chapter = {
       id: 'behind',
       title: 'Two stale segments',
       intro: {
-        headline: 'The cluster has been reset.',
+        headline: 'In a new run, A3 and A4 will miss an update.',
         detail:
-          'The nearest segments that hold order 1000 are on A3 and A4, in the writer’s own Availability Zone (AZ).',
-        more: 'Make both of them miss an update to that row. Then evict its page and read the row again before they catch up.',
+          'They are nearest to the writer, in its own Availability Zone (AZ). Before they catch up, the writer evicts the page and needs it again.',
       },
-      view: 'spacetime',
+      view: 'cluster',
       focus: ['segment:1/a', 'segment:1/b'],
+      picture: { show: ['axis', 'scls'], follows: 'read' },
       opening: OPENING,
       prediction: {
         question: 'Which segments does the writer ask for the page?',
         choices: [
           {
-            text: 'The nearest, which refuses, and then another',
+            text: 'The nearest first, then another',
             feedback:
               'That would work, but it wastes a round trip. The writer has received no ack from the nearest two.',
           },
           {
-            text: 'Three, to overlap with the write quorum',
+            text: 'Three: a read quorum',
             feedback:
               'An instance with no other information would need three. But the writer has tracked every ack.',
           },
@@ -168,7 +174,7 @@ export const READ_PATH_CHAPTER: Chapter = {
         ],
       },
       action: {
-        label: 'Drop two messages, update, evict, and read',
+        label: 'Update, evict, and read',
         acts: [...dropNextMessageTo('1/a', '1/b'), updateEvictAndReread(1000, 'jar', 1200, 1990)],
       },
       until: {
@@ -179,19 +185,17 @@ export const READ_PATH_CHAPTER: Chapter = {
         ],
       },
       outcome: {
-        headline:
-          'The writer asked segment {segment}, in another AZ: farther away, but up to date.',
-        detail: 'It knew from the [[acks|acknowledgement]] which segments were behind.',
-        more: 'This bookkeeping is why a normal read needs no quorum. Only after a crash, when the bookkeeping is lost, must the writer ask a [[read quorum]] of three.',
+        headline: 'The writer asked one up-to-date segment, in another AZ.',
+        detail:
+          'The [[acks|acknowledgement]] had shown that A3 and A4 were behind. This bookkeeping is why a normal read needs no quorum.',
+        more: 'Only after a crash, when the bookkeeping is lost, must the writer ask a [[read quorum]] of three (SIGMOD 2018, §3.1).',
       },
-      placeholders: { segment: { of: UPDATED_PAGE_ANSWERED, field: 'segment', as: 'name' } },
       claims: [
         { not: { noted: { ...UPDATED_PAGE_ANSWERED, segment: '1/a' } } },
         { not: { noted: { ...UPDATED_PAGE_ANSWERED, segment: '1/b' } } },
         { not: { noted: { type: 'page-refused' } } },
       ],
-      presenterNotes:
-        'Chapter 11 shows what happens when the writer crashes and loses this bookkeeping.',
+      presenterNotes: 'Ask what the writer must do when it crashes and loses this bookkeeping.',
     },
   ],
 };

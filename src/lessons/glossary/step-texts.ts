@@ -5,11 +5,18 @@ export const paragraphsOf = ({ headline, detail, more }: StepText): readonly str
   [headline, detail, more ?? ''].filter(Boolean);
 
 /** Returns the texts of a step in reading order, without its title. */
-export const stepTexts = ({ intro, outcome, prediction, action }: StoryStep): readonly string[] => [
+export const stepTexts = ({
+  intro,
+  midpoint,
+  outcome,
+  prediction,
+  action,
+}: StoryStep): readonly string[] => [
   ...paragraphsOf(intro),
   ...(prediction ? [prediction.question] : []),
   ...(prediction?.choices.flatMap(({ text, feedback }) => [text, feedback]) ?? []),
   action.label,
+  ...(midpoint ? [...paragraphsOf(midpoint.text), midpoint.label] : []),
   ...paragraphsOf(outcome),
 ];
 

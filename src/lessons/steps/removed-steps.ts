@@ -6,10 +6,12 @@ import { formatStepRef, parseStepRef, type StoryStepRef } from './step-ref.ts';
  */
 const SUCCESSORS: Readonly<Record<string, string>> = {
   's00.go-on': 's00.kill',
+  's01.storage': 's01.group',
   's01.lose-a-zone': 's09.two-each',
   's01.still-writing': 's09.two-each',
   's02.send': 's02.change',
   's03.one-group': 's03.another-group',
+  's03.the-map': 's03.another-group',
   's07.miss': 's07.change',
   's08.write': 's08.at-once',
   's08.slow': 's08.lag',

@@ -56,11 +56,12 @@ export function simulateChapter(
   return results;
 }
 
-/** Creates a watch for every note pattern in a step's stop condition, claims and placeholders. */
+/** Creates a watch for every note pattern in a step's conditions and placeholders. */
 export const createStepWatch = (step: StoryStep): PatternWatch =>
   createPatternWatch([
     ...collectNotePatterns([step.until ?? [], step.claims].flat()),
     ...placeholderPatterns(step),
+    ...(step.midpoint ? [step.midpoint.at] : []),
   ]);
 
 function simulateStep(

@@ -90,6 +90,8 @@ export interface StoryStep {
   readonly opening?: PositionedRun;
   readonly prediction?: PredictionQuiz;
   readonly action: StepAction;
+  /** A pause on the way to the outcome, at the first matching note. `label` names the button that goes on. */
+  readonly midpoint?: { readonly at: NotePattern; readonly text: StepText; readonly label: string };
   /** When the step is complete. Without it, time stands still and the outcome follows the introduction. */
   readonly until?: StoryCondition;
   /** The explanation shown once the step is complete. */

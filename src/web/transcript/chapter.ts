@@ -58,6 +58,7 @@ ${warning ? `<p class="warning">${warning}.</p>` : ''}
 <p>${proseHtml(paragraphsOf(step.intro).join(' '))}</p>
 ${step.prediction ? predictionHtml(step.prediction) : ''}
 <p class="action"><span>Action</span> ${proseHtml(step.action.label)}.</p>
+${step.midpoint ? `<p>${proseHtml(paragraphsOf(step.midpoint.text).join(' '))}</p>` : ''}
 <p class="outcome">${proseHtml(paragraphsOf(step.outcome).join(' '), resolvePlaceholders(step, watch))}</p>
 ${figureHtml(id, recorded, context)}
 ${misconceptionLinksHtml(related)}

@@ -9,6 +9,7 @@ import type { StoryCondition } from '../../conditions/condition.ts';
 import {
   advancePatternWatch,
   evaluateCondition,
+  matchesPattern,
   type PatternWatch,
 } from '../../conditions/watch.ts';
 import { createStepWatch } from '../../steps/simulate-chapter.ts';
@@ -93,6 +94,24 @@ export class StepProgress {
     return (!until || holds(until)) && claims.every(holds);
   }
 
+  isPastMidpoint(moment: QuestionMoment): boolean {
+    const { midpoint } = this.#step;
+    return !!midpoint && evaluateCondition({ noted: midpoint.at }, this.watch(moment), moment.view);
+  }
+
+  /** Returns when a scripted run pauses next: at the step's midpoint, or at its end. */
+  #scriptedPause(moment: QuestionMoment): PauseCondition | null {
+    const { at } = this.#range.end;
+    if (comparePositions(moment.position, at) >= 0) return null;
+    const ahead = this.isPastMidpoint(moment) ? undefined : this.#step.midpoint?.at;
+    return {
+      matches: (event) =>
+        comparePositions(event, at) >= 0 ||
+        (!!ahead && event.notes.some((note) => matchesPattern(note, ahead))),
+      timeoutUs: at.timeUs - moment.position.timeUs + 1,
+    };
+  }
+
   /** Returns the time by which the step must have reached its outcome. */
   #deadlineUs(moment: QuestionMoment): Micros {
     const { start, end } = this.#range;
@@ -107,19 +126,13 @@ export class StepProgress {
   /** Returns when to pause for the step's outcome, or null if the run can no longer reach it. */
   pauseCondition(moment: QuestionMoment): PauseCondition | null {
     const { until } = this.#step;
-    const { start, end } = this.#range;
+    const { start } = this.#range;
     const { position } = moment;
     const isScripted =
       this.followsScript(moment) &&
       (this.pendingActs(moment).length === 0 || comparePositions(position, start.at) <= 0);
     if (!until) return null;
-    if (isScripted)
-      return comparePositions(position, end.at) >= 0
-        ? null
-        : {
-            matches: (event) => comparePositions(event, end.at) >= 0,
-            timeoutUs: end.at.timeUs - position.timeUs + 1,
-          };
+    if (isScripted) return this.#scriptedPause(moment);
     const timeoutUs = this.#deadlineUs(moment) - position.timeUs;
     let watch = this.watch(moment);
     const view = () => moment.inspect(buildClusterView);

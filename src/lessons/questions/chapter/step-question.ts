@@ -102,6 +102,13 @@ export function createStepQuestion(chapter: Chapter, index: number): Question {
     };
   };
 
+  const scriptedCaption = (moment: QuestionMoment, action: QuestionAction): QuestionCaption => {
+    const { midpoint } = step;
+    return midpoint && progress.isPastMidpoint(moment)
+      ? { ...captionTextOf(midpoint.text), action: { ...action, label: midpoint.label } }
+      : { ...intro, action };
+  };
+
   const caption = (moment: QuestionMoment): QuestionCaption => {
     if (!progress.isInStep(moment)) return changedRunCaption(moment, restart);
     if (progress.isDone(moment)) return outcomeCaption(moment);
@@ -110,9 +117,7 @@ export function createStepQuestion(chapter: Chapter, index: number): Question {
     const acts = progress.pendingActs(moment);
     const isWhole = acts.length === (step.action.acts?.length ?? 0);
     const action = { label: isWhole ? step.action.label : 'Continue', acts, until };
-    return progress.followsScript(moment)
-      ? { ...intro, action }
-      : changedRunCaption(moment, action);
+    return (progress.followsScript(moment) ? scriptedCaption : changedRunCaption)(moment, action);
   };
 
   const { view, prediction, action } = step;

@@ -43,7 +43,7 @@ describe('the consistency points in the write quorum chapter', () => {
     for (const term of ['VCL', 'VDL'] as const) expect(findTermIntroduction(term)?.step).toBe(step);
     expect([vdl, ...view.groups.map(({ pgcl }) => pgcl)]).not.toContain(vcl);
     expect(paragraphsOf(step.outcome).join(' ')).toContain(`VCL stays at ${vcl}`);
-    expect(paragraphsOf(step.outcome).join(' ')).toContain(`VDL is ${vdl}`);
+    expect(paragraphsOf(step.outcome).join(' ')).toContain(`which commits wait for, is ${vdl}`);
   });
 });
 

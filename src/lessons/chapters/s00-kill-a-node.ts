@@ -27,7 +27,7 @@ export const KILL_A_NODE_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['node:B2'],
-      picture: { highlight: ALL_MACHINES },
+      picture: { show: ['all segments'], highlight: ALL_MACHINES },
       action: { label: 'Kill node B2', acts: [{ op: 'crash', target: 'B2' }] },
       until: {
         all: [

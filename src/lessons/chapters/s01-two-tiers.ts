@@ -16,7 +16,7 @@ export const TWO_TIERS_CHAPTER: Chapter = {
       intro: {
         headline: 'A cluster has two tiers: [[database instances|instance]] and storage.',
         detail:
-          'The instances, on the left, handle SQL, transactions, and locks. The [[storage nodes|node]], on the right, keep the data.',
+          'The instances handle SQL, transactions, and locks. The [[storage nodes|node]] keep the data.',
         more: 'Only the [[writer]] can change data. The two [[read replicas|replica]], R1 and R2, serve read-only queries. Data is divided into fixed-size [[pages|page]].',
       },
       view: 'cluster',

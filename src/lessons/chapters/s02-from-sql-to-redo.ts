@@ -21,7 +21,7 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['instance:W', 'group:1'],
-      picture: { opened: { id: 'W' }, follows: 'write', hide: ['durable line'] },
+      picture: { opened: { id: 'W' }, follows: 'write', hide: ['count', 'durable line'] },
       prediction: {
         question: 'When does the writer send a batch?',
         choices: [

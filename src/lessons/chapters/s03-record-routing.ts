@@ -21,7 +21,7 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['group:0', 'group:1'],
-      picture: { follows: 'write', hide: ['durable line', 'client'] },
+      picture: { follows: 'write', show: ['all segments'], hide: ['durable line', 'client'] },
       prediction: {
         question: 'Which nodes receive the second row’s redo records?',
         choices: [
@@ -79,7 +79,7 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['group:0', 'group:1'],
-      picture: { show: ['segments', 'all columns'], hide: ['client'], highlight: ALL_MACHINES },
+      picture: { show: ['all segments', 'all columns'], hide: ['client'], highlight: ALL_MACHINES },
       action: {
         label: 'Write both rows',
         acts: [

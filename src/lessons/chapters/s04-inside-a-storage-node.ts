@@ -1,3 +1,4 @@
+import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
 import { insertOrder, insertOrders } from '../setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
@@ -10,6 +11,12 @@ const FREQUENT_MAINTENANCE = { backupEveryUs: 200_000, scrubEveryUs: 500_000 };
 
 /** Ten rows that land on the same page. */
 const TEN_ORDERS = Array.from({ length: 10 }, (_, i) => [20 + i, 'mug'] as const);
+
+/** Opens node B3, and labels only the given steps of its eight. */
+const insideB3 = (step: number, lastStep = step): ClusterOptions => ({
+  opened: { id: 'B3', step, lastStep },
+  hide: ['durable line'],
+});
 
 export const STORAGE_NODE_CHAPTER: Chapter = {
   id: 's04',
@@ -35,7 +42,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['segment:1/c'],
-      picture: { opened: { id: 'B3', step: 1 } },
+      picture: insideB3(1),
       prediction: {
         question: 'How many of the eight steps does the client wait for?',
         choices: [
@@ -83,7 +90,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['segment:1/c'],
-      picture: { opened: { id: 'B3', step: 2 } },
+      picture: insideB3(2),
       action: { label: 'Write to disk' },
       until: { noted: { type: 'commit-returned' } },
       outcome: {
@@ -119,7 +126,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['segment:1/c'],
-      picture: { opened: { id: 'B3', step: 3, lastStep: 4 } },
+      picture: insideB3(3, 4),
       action: {
         label: 'Lose a message',
         acts: [
@@ -170,7 +177,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['segment:1/c'],
-      picture: { opened: { id: 'B3', step: 5 } },
+      picture: insideB3(5),
       action: { label: 'Write more rows', acts: [insertOrders(TEN_ORDERS)] },
       until: { noted: { type: 'coalesced', segment: '1/c' } },
       outcome: {
@@ -208,7 +215,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['segment:1/c'],
-      picture: { opened: { id: 'B3', step: 6, lastStep: 7 } },
+      picture: insideB3(6, 7),
       action: { label: 'Wait for the backup' },
       midpoint: {
         at: { type: 'staged', segment: '1/c' },
@@ -245,7 +252,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
       },
       view: 'cluster',
       focus: ['segment:1/c'],
-      picture: { opened: { id: 'B3', step: 8 } },
+      picture: insideB3(8),
       action: {
         label: 'Corrupt page 21',
         acts: [{ op: 'corrupt', target: '1/c', page: 21 }, insertOrder(40, 'lamp')],

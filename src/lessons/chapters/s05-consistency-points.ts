@@ -37,8 +37,8 @@ export const CONSISTENCY_POINT_STEPS: readonly StoryStep[] = [
     intro: {
       headline: 'Each record has a [[log sequence number (LSN)|LSN]].',
       detail:
-        'This new cluster loses messages. Each segment’s acks report its [[segment complete LSN (SCL)|SCL]]: its last record before a missing one.',
-      more: 'Each row is one node’s log, and each column is one LSN. A triangle marks the SCL, and a cross marks a record that the segment missed.',
+        'This new cluster loses messages. A triangle marks each segment’s [[segment complete LSN (SCL)|SCL]]: its last record before a missing one.',
+      more: 'Each row is one node’s log, and each column is one LSN. A cross marks a record that the segment missed. Every ack reports the segment’s SCL to the writer.',
     },
     view: 'cluster',
     focus: ['group:0'],
@@ -82,10 +82,10 @@ export const CONSISTENCY_POINT_STEPS: readonly StoryStep[] = [
     },
     until: { noted: { type: 'pgcl', group: 1, to: 1008 } },
     outcome: {
-      headline: 'The VCL stays at 1004, and the VDL is 1003.',
+      headline: 'The VCL stays at 1004, inside a [[mini-transaction|MTR]].',
       detail:
-        'Records 1004 and 1005 form one [[mini-transaction|MTR]], which counts only whole. The [[volume durable LSN (VDL)|VDL]] stops at the last whole one.',
-      more: 'LSN 1004 has a quorum in PG 1, but 1005 has none in PG 0. So the VCL is neither group’s PGCL. Commits wait for the VDL: the last end of a mini-transaction, drawn as a diamond, at or below the VCL.',
+        'Records 1004 and 1005 form one change, which counts only whole. So the [[volume durable LSN (VDL)|VDL]], which commits wait for, is 1003.',
+      more: 'LSN 1004 has a quorum in PG 1, but 1005 has none in PG 0. So the VCL is neither group’s PGCL. The VDL is the last end of a mini-transaction, drawn as a diamond, at or below the VCL.',
     },
     claims: [{ not: { noted: { type: 'vcl' } } }],
     presenterNotes:

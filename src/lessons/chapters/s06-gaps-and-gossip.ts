@@ -216,7 +216,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       outcome: {
         headline: '{commits} commits returned, and the median took only {median}.',
         detail:
-          'Gaps are routine. The segments found {gaps} of them, and gossip delivered missing records {filled} times.',
+          'Gaps are routine: the segments found {gaps}, and gossip delivered records {filled} times. A shaded area is one segment waiting for its missing records.',
         more: 'A record is durable once four of the six segments have it with no gap before it.',
       },
       placeholders: {

@@ -13,7 +13,8 @@ test('a puzzle can be solved by keyboard, stays solved, and its solution can be 
   page,
   openInNewContext,
 }) => {
-  await page.goto('/');
+  await page.goto('/#ch=s15.late-replica');
+  await expect(headline(page)).toContainText('replica lag');
   await openLesson(page, /Catch up without a writer/);
   await expect(button(page, 'Check')).toBeFocused();
   await page.getByText('Details', { exact: true }).press('Enter');

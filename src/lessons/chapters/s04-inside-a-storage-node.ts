@@ -33,7 +33,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
   steps: [
     {
       id: 'receive',
-      title: 'Receive',
+      title: '① Receive',
       intro: {
         headline: 'A [[storage node|node]] does its work in eight steps.',
         detail:
@@ -81,7 +81,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
     },
     {
       id: 'store',
-      title: 'Write to disk',
+      title: '② Write to disk',
       intro: {
         headline: 'Step 2: B3 appends the records to its redo log.',
         detail:
@@ -117,7 +117,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
     },
     {
       id: 'gossip',
-      title: 'Sort and gossip',
+      title: '③ Sort ④ Gossip',
       intro: {
         headline: 'Step 3: B3 sorts its records by page.',
         detail:
@@ -168,7 +168,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
     },
     {
       id: 'coalesce',
-      title: 'Coalesce',
+      title: '⑤ Coalesce',
       intro: {
         headline: 'So far, B3 has new records but old pages.',
         detail:
@@ -206,7 +206,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
     },
     {
       id: 'back-up',
-      title: 'Back up and collect',
+      title: '⑥ Back up ⑦ Collect garbage',
       intro: {
         headline: 'Step 6: B3 copies its log and pages to S3.',
         detail:
@@ -243,7 +243,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
     },
     {
       id: 'scrub',
-      title: 'Scrub',
+      title: '⑧ Scrub',
       intro: {
         headline: 'Step 8: B3 rereads its pages and verifies their checksums.',
         detail:

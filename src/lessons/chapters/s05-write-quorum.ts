@@ -65,7 +65,7 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
       placeholders: { waited: { of: COMMIT_RETURNED, field: 'waitedUs', as: 'duration' } },
       claims: [
         { noted: ACKED_BY_FOUR },
-        ...['1/e', '1/f'].map((segment) => ({
+        ...(['1/e', '1/f'] as const).map((segment) => ({
           not: { noted: { type: 'acked' as const, segment } },
         })),
       ],

@@ -57,13 +57,21 @@ function stepHtml({ id }: Chapter, recorded: RecordedStep, context: FigureRender
 ${warning ? `<p class="warning">${warning}.</p>` : ''}
 <p>${proseHtml(paragraphsOf(step.intro).join(' '))}</p>
 ${step.prediction ? predictionHtml(step.prediction) : ''}
-<p class="action"><span>Action</span> ${proseHtml(step.action.label)}.</p>
-${step.midpoint ? `<p>${proseHtml(paragraphsOf(step.midpoint.text).join(' '))}</p>` : ''}
+${actionHtml(step.action.label)}
+${midpointHtml(step)}
 <p class="outcome">${proseHtml(paragraphsOf(step.outcome).join(' '), resolvePlaceholders(step, watch))}</p>
 ${figureHtml(id, recorded, context)}
 ${misconceptionLinksHtml(related)}
 </article>`;
 }
+
+const actionHtml = (label: string): string =>
+  `<p class="action"><span>Action</span> ${proseHtml(label)}.</p>`;
+
+const midpointHtml = ({ midpoint }: RecordedStep['step']): string =>
+  midpoint
+    ? `<p>${proseHtml(paragraphsOf(midpoint.text).join(' '))}</p>\n${actionHtml(midpoint.label)}`
+    : '';
 
 function predictionHtml({ question, choices }: PredictionQuiz): string {
   const options = choices.map(({ text }) => `<li>${proseHtml(text)}</li>`).join('');

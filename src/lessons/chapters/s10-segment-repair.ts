@@ -108,7 +108,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
       outcome: {
         headline: 'The write reached four of each list, and committed.',
         detail:
-          'It took {waited}. Each hexagon counts one list’s acks. A rule that combines quorums like this is called a [[quorum set]].',
+          'It took {waited}. The writer counts each list’s acks separately. A rule that combines quorums like this is called a [[quorum set]].',
         more: 'In Redoscope, the new segment does not count toward a [[read quorum]] yet, because it lacks the older records.',
       },
       placeholders: {

@@ -124,7 +124,7 @@ test('the Embed tab embeds the lesson on screen, and lists a tour’s other mome
   await expect(list.getByRole('listitem')).toHaveText(['Moment 2: a view in All tools']);
   await page.getByRole('radio', { name: 'This moment' }).check();
   await expect(page.getByLabel('Embed code', { exact: true })).toHaveValue(
-    /#q=practice-vdl&amp;seed=7" style="height:720px">/,
+    /#q=practice-vdl&amp;seed=7" style="height:860px">/,
   );
   await expectAccessible(page);
 });

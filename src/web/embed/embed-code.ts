@@ -12,8 +12,8 @@ export interface EmbedCodeOptions {
 const RUN_HEIGHT_PX = 480;
 /** A lesson has a longer caption than a run, with choices below it. This also fits a 400 px width. */
 export const LESSON_HEIGHT_PX = 720;
-/** Adds space for the tour bar. */
-export const LESSON_TOUR_HEIGHT_PX = 860;
+/** Adds space for a tour's bar, a practice problem's answers or an incident's fixes. */
+export const TALL_LESSON_HEIGHT_PX = 860;
 
 /**
  * Returns the options that differ from the defaults, as name-value pairs for URL parameters or HTML

@@ -9,7 +9,7 @@ import {
   iframeEmbedCode,
   iframeUrl,
   LESSON_HEIGHT_PX,
-  LESSON_TOUR_HEIGHT_PX,
+  TALL_LESSON_HEIGHT_PX,
 } from '../embed/embed-code.ts';
 import {
   hasEmbeddableLesson,
@@ -17,7 +17,7 @@ import {
   unsupportedMoments,
 } from '../embed/embed-support.ts';
 import { Button } from '../kit/button.tsx';
-import { usePage, useRunSummary } from '../kit/hooks/page.ts';
+import { useAppState, usePage, useRunSummary } from '../kit/hooks/page.ts';
 import { CopyField, useClipboard } from './clipboard.tsx';
 import { DisclosureRow, SelectRow } from './form-rows.tsx';
 import styles from './share.module.css';
@@ -60,7 +60,7 @@ function TourEmbed({ tour, link }: SharedTour) {
   const hasLesson = useMemo(() => hasEmbeddableLesson(tour), [tour]);
   if (!link.ok) return <p>{link.problem}</p>;
   return (
-    <EmbedForm link={link.value} heightPx={hasLesson ? LESSON_TOUR_HEIGHT_PX : undefined}>
+    <EmbedForm link={link.value} heightPx={hasLesson ? TALL_LESSON_HEIGHT_PX : undefined}>
       {unsupported.length > 0 ? (
         <div className={styles['note']}>
           <p id="unsupported-moments">
@@ -88,6 +88,8 @@ function lessonStartOf(route: Route): string | null {
 
 function ScreenEmbed() {
   const { links } = usePage();
+  const isTall = useAppState(({ screen }) => ['practice', 'incident'].includes(screen.kind));
+  const lessonHeightPx = isTall ? TALL_LESSON_HEIGHT_PX : LESSON_HEIGHT_PX;
   // A step or a seek can end after the panel opens, and the code must follow it.
   useRunSummary((summary) => summary.position);
   const [chosen, choose] = useState<(typeof LESSON_PARTS)[number][0]>('start');
@@ -114,7 +116,7 @@ function ScreenEmbed() {
     );
   const isRun = part === 'run';
   return (
-    <EmbedForm link={link} isRun={isRun} heightPx={isRun ? undefined : LESSON_HEIGHT_PX}>
+    <EmbedForm link={link} isRun={isRun} heightPx={isRun ? undefined : lessonHeightPx}>
       {choice}
     </EmbedForm>
   );

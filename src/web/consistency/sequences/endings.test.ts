@@ -8,8 +8,8 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { LESSON_NAMES } from '../../questions/steps/reader.testkit.ts';
 import { shownStep } from '../../questions/steps/shown-step.ts';
 
-/** Set the `SEEDS` environment variable, for example to 300, to try more. */
-const SEED_COUNT = Number(process.env['SEEDS'] ?? 12);
+/** Set the `SEEDS` environment variable, for example to 10, to try more. */
+const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 1) }, (_, i) => i + 1);
 const MAX_STEPS = 40;
 /** A remedy may be needed once for each kill. */
 const MAX_REPEATS = 4;
@@ -57,14 +57,16 @@ async function findLoop(link: string, kills: readonly Kill[], reducedMotion: boo
   return '';
 }
 
-const randomKills = fc.array(fc.tuple(fc.nat(2), fc.nat(999)), { minLength: 1, maxLength: 4 });
+const randomKills = fc.array(fc.tuple(fc.nat(3), fc.nat(999)), { minLength: 1, maxLength: 4 });
 
-/** Each seed runs with and without reduced motion. One in three takes a chapter's step. */
-const RANDOM_CASES = Array.from({ length: SEED_COUNT / 2 }, (_, i) => {
-  const links = i % 3 === 2 ? STEP_LINKS : QUESTION_LINKS;
-  const arbitrary = fc.tuple(fc.constantFrom(...links), randomKills);
-  return fc.sample(arbitrary, { seed: i + 1, numRuns: 1, unbiased: true })[0]!;
-});
+type Case = readonly [link: string, kills: readonly Kill[], reducedMotion: boolean];
+
+/** Runs every question with and without reduced motion, and every chapter's step in one of the two. */
+function casesOf(seed: number): readonly Case[] {
+  const links = [...QUESTION_LINKS.flatMap((link) => [link, link]), ...STEP_LINKS];
+  const kills = fc.sample(randomKills, { seed, numRuns: links.length, unbiased: true });
+  return links.map((link, i) => [link, kills[i]!, (seed + i) % 2 === 0]);
+}
 
 const ONCE_LOOPED: readonly (readonly [string, readonly Kill[]])[] = [
   [
@@ -76,10 +78,9 @@ const ONCE_LOOPED: readonly (readonly [string, readonly Kill[]])[] = [
   ],
 ];
 
-it.each(
-  [...ONCE_LOOPED, ...RANDOM_CASES].flatMap(([link, kills]) =>
-    [true, false].map((reducedMotion) => [link, kills, reducedMotion] as const),
-  ),
-)('%s ends after the kills %j (reduced motion: %s)', async (link, kills, reducedMotion) => {
+it.each([
+  ...ONCE_LOOPED.flatMap((each) => [true, false].map((isReduced): Case => [...each, isReduced])),
+  ...SEEDS.flatMap(casesOf),
+])('%s ends after the kills %j (reduced motion: %s)', async (link, kills, reducedMotion) => {
   expect(await findLoop(link, kills, reducedMotion)).toBe('');
 });

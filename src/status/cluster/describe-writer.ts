@@ -9,7 +9,7 @@ import {
 } from '../components/nodes.ts';
 import { spellOrdinal } from '../components/ordinals.ts';
 import { isControlPlaneUp } from '../components/services.ts';
-import { findOutageZone, findRecreationZone } from '../components/zones.ts';
+import { findRecreationZone } from '../components/zones.ts';
 import { classifyWriter, restartingHostIds } from './classify.ts';
 import { hasWorkloadFound } from './describe-clients.ts';
 import { describePatchStatus } from './describe-patch.ts';
@@ -30,8 +30,7 @@ import {
   type SuggestedAction,
   suggestReconnect,
   suggestReconnectLinks,
-  suggestRestart,
-  suggestZoneRestart,
+  suggestRestartWithZone,
 } from './suggested-actions.ts';
 
 const blockedStatus = (
@@ -159,9 +158,7 @@ function suggestInstanceRestore(
   if (candidate?.isolated) return suggestReconnect(candidate.id);
   const downInstance =
     candidate && isDownOrDestroyed(candidate) ? candidate : view.instances.find(isDownOrDestroyed);
-  if (!downInstance) return null;
-  const az = findOutageZone(view, downInstance.id);
-  return az ? suggestZoneRestart(az) : suggestRestart(downInstance.id);
+  return downInstance ? suggestRestartWithZone(view, downInstance) : null;
 }
 
 /**

@@ -49,6 +49,12 @@ export const suggestZoneRestart = (az: Az): SuggestedAction => ({
   target: az,
 });
 
+/** Suggests restarting a machine or, because none can start in a zone that is down, that zone. */
+export function suggestRestartWithZone({ zones }: ClusterView, { id, az }: Pick<InstanceView, 'id' | 'az'>): SuggestedAction {
+  const isZoneDown = zones.some((zone) => zone.az === az && zone.unavailable === 'outage');
+  return isZoneDown ? suggestZoneRestart(az) : suggestRestart(id);
+}
+
 /**
  * Returns an option for each zone that is down or partitioned. Each option restores all of the
  * zone's storage nodes.

@@ -10,6 +10,9 @@ interface QuestionPlaybackDeps {
   reducedMotion(): boolean;
 }
 
+/** The player gives up on a step that is twice as long, so a longer jump takes several. */
+const MAX_STEP_EVENTS = 10_000;
+
 /** Plays the run until a question's pause condition is met. */
 export class QuestionPlayback {
   readonly #deps: QuestionPlaybackDeps;
@@ -93,12 +96,19 @@ export class QuestionPlayback {
 
   async #jump(tracker: StopConditionTracker): Promise<void> {
     const { player } = this.#deps;
-    player.stepTo((event) => tracker.shouldStopAt(event) || event.timeUs >= tracker.deadlineUs());
-    if (player.state() === 'seeking' && !(await player.settled())) return;
-    if (player.state() === 'stepping') player.finishStep();
+    let [hasStopped, count] = [false, 0];
+    const endsStep = (event: AuroraEvent): boolean => {
+      hasStopped = tracker.shouldStopAt(event) || event.timeUs >= tracker.deadlineUs();
+      return hasStopped || ++count === MAX_STEP_EVENTS;
+    };
+    do {
+      count = 0;
+      player.stepTo(endsStep);
+      if (player.state() === 'seeking' && !(await player.settled())) return;
+      if (player.state() === 'stepping') player.finishStep();
+    } while (count === MAX_STEP_EVENTS);
     const timeUs = tracker.deadlineUs();
-    // A step always ends at an event, which may be well past the deadline. If so, seek back to
-    // the deadline.
-    if (player.position().timeUs > timeUs) player.seek({ timeUs, n: 0 });
+    // A step ends at an event, which may be well past the deadline. An idle run has none to step to.
+    if (!hasStopped || player.position().timeUs > timeUs) player.seek({ timeUs, n: 0 });
   }
 }

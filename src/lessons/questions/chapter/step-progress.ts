@@ -5,6 +5,7 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import { comparePositions, type Micros, type Position } from '../../../sim/engine/time.ts';
+import { whyActIsNoOp } from '../../../scenario/acts/preconditions.ts';
 import type { StoryCondition } from '../../conditions/condition.ts';
 import {
   advancePatternWatch,
@@ -116,8 +117,9 @@ export class StepProgress {
   #deadlineUs(moment: QuestionMoment): Micros {
     const { start, end } = this.#range;
     if (this.followsScript(moment)) return end.at.timeUs;
+    // The player refuses an act that would change nothing, so such an act stays pending for good.
     const lastActUs =
-      this.pendingActs(moment).length > 0
+      this.pendingActs(moment).some((act) => whyActIsNoOp(() => moment.view, act) === null)
         ? moment.position.timeUs
         : (moment.run.interventions.at(-1)?.at.timeUs ?? 0);
     return Math.max(start.at.timeUs, lastActUs) + 2 * stepDurationUs(this.#range) + EXTRA_TIME_US;

@@ -5,6 +5,7 @@ import {
 } from '../../../analysis/history/page-read-lifecycle.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { getSegment } from '../../../sim/aurora/view/view-actors.ts';
 import {
@@ -100,6 +101,14 @@ function findLastRead({ run, view, eventsNewestFirst }: QuestionMoment): UserRea
     return advancePageReadLifecycle(lifecycle, { ...at, notes: endpointNotes });
   }, null);
   if (!read) return null;
+  const endpointDid = (matches: (note: AuroraNote) => boolean): boolean =>
+    laterEvents.some(({ notes }) =>
+      notes.some((note) => 'instance' in note && note.instance === endpoint && matches(note)),
+    );
+  // An unanswered read does not survive a restart, so the reader has to send another.
+  const hasRestarted = endpointDid((note) => note.type === 'instance' && note.state === 'up');
+  if (hasRestarted && !endpointDid((note) => note.type === 'page-admitted' && note.page === read.page))
+    return null;
   const isCacheHit = laterEvents.some(({ notes }) =>
     notes.some(
       (note) =>

@@ -7,6 +7,7 @@
  * playback rates and the captions, and opens the node that serves the read.
  */
 
+import { suggestRestartWithZone } from '../../../status/cluster/suggested-actions.ts';
 import {
   belongsToRead,
   PAGE_READ_STAGES,
@@ -143,18 +144,19 @@ function nextReadAction({
 }
 
 /** Returns the caption for a replica that is down or restarting, or null if it is up. */
-function replicaDownCaption(replica: InstanceView): QuestionCaption | null {
+function replicaDownCaption(replica: InstanceView, { view }: QuestionMoment): QuestionCaption | null {
   if (isUp(replica)) return null;
   const { id } = replica;
   const detail = 'No data is lost: the pages and the redo log are on the storage nodes.';
   if (!isDownOrDestroyed(replica))
     return { headline: `${id} is restarting with an empty cache.`, detail };
+  const { label, act } = suggestRestartWithZone(view, replica);
   return {
     headline: `${id} is down. It held only cached pages.`,
     detail,
     action: {
-      label: `Restart ${id}`,
-      acts: [{ op: 'restore', target: id }],
+      label,
+      acts: [act],
       until: untilRestarted(id),
     },
   };
@@ -317,7 +319,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   const segment = group.segments.find(({ id }) => id === focus.segment);
   const node = findHostView(view, segment?.host ?? null);
   if (!replica || !node || !page) return null;
-  return replicaDownCaption(replica) ?? segmentCaption(moment, state, node);
+  return replicaDownCaption(replica, moment) ?? segmentCaption(moment, state, node);
 }
 
 /** Opens the focused segment's node to the page, and dims the machines that have no part in the read. */

@@ -7,6 +7,7 @@
  * `picture.ts` labels them. This file defines the run and the captions.
  */
 
+import { suggestRestartWithZone } from '../../../status/cluster/suggested-actions.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { NoteOf } from '../../../sim/aurora/notes/notes.ts';
@@ -133,11 +134,14 @@ function activeRepairCaption(
     return host !== undefined && isDownOrDestroyed(host);
   };
   const continueAction = { label: 'Continue', until: untilMembershipSettles('forward') };
-  if (isDead(replacement.host)) {
+  const newHost = findHostView(view, replacement.host);
+  if (newHost && isDownOrDestroyed(newHost)) {
+    // The AZ has no other spare node, so waiting would never end.
+    const { label, act } = suggestRestartWithZone(view, newHost);
     return {
       headline: `${replacement.host} is down too, so the repair is stalled.`,
       detail,
-      action: continueAction,
+      action: { ...continueAction, label, acts: [act] },
     };
   }
   if (isDead(source)) {

@@ -68,18 +68,20 @@ function casesOf(seed: number): readonly Case[] {
   return links.map((link, i) => [link, kills[i]!, (seed + i) % 2 === 0]);
 }
 
-const ONCE_LOOPED: readonly (readonly [string, readonly Kill[]])[] = [
-  [
-    '#q=writer',
-    [
-      [0, 'R1'],
-      [0, 'R2'],
-    ],
-  ],
+/** Each victim is killed after the same number of steps. */
+const ONCE_LOOPED: readonly (readonly [link: string, steps: number, victims: string])[] = [
+  ['#q=writer', 0, 'R1 R2'],
+  ['#q=page', 1, 'B'],
+  ['#q=repair', 2, 'A3'],
+  ['#ch=s11.ask', 0, 'A'],
+  ['#ch=s17.text', 0, 'B2'],
 ];
 
 it.each([
-  ...ONCE_LOOPED.flatMap((each) => [true, false].map((isReduced): Case => [...each, isReduced])),
+  ...ONCE_LOOPED.flatMap(([link, steps, victims]) => {
+    const kills = victims.split(' ').map((victim): Kill => [steps, victim]);
+    return [true, false].map((reducedMotion): Case => [link, kills, reducedMotion]);
+  }),
   ...SEEDS.flatMap(casesOf),
 ])('%s ends after the kills %j (reduced motion: %s)', async (link, kills, reducedMotion) => {
   expect(await findLoop(link, kills, reducedMotion)).toBe('');

@@ -2,7 +2,11 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { findFailoverTarget, isFailoverPending } from '../../status/cluster/failover-target.ts';
-import { currentWriter, findRecoveringInstance, isNodeReachable } from '../../status/components/nodes.ts';
+import {
+  currentWriter,
+  findRecoveringInstance,
+  isNodeReachable,
+} from '../../status/components/nodes.ts';
 import { isVolumeOpenedEvent, UNTIL_NEW_WRITER, untilCommits } from './pause-conditions.ts';
 import type { PauseCondition } from './question.ts';
 
@@ -71,4 +75,6 @@ export function pauseConditionForAct(view: ClusterView, act: Act, rateUs: number
 
 /** Returns a condition that plays through the failover or restart that the cluster is waiting for. */
 export const untilStatusChanges = (view: ClusterView): PauseCondition =>
-  isFailoverPending(view) && !findRecoveringInstance(view) ? UNTIL_FAILOVER_DONE : untilRestarted(1);
+  isFailoverPending(view) && !findRecoveringInstance(view)
+    ? UNTIL_FAILOVER_DONE
+    : untilRestarted(1);

@@ -50,7 +50,10 @@ export const suggestZoneRestart = (az: Az): SuggestedAction => ({
 });
 
 /** Suggests restarting a machine or, because none can start in a zone that is down, that zone. */
-export function suggestRestartWithZone({ zones }: ClusterView, { id, az }: Pick<InstanceView, 'id' | 'az'>): SuggestedAction {
+export function suggestRestartWithZone(
+  { zones }: ClusterView,
+  { id, az }: Pick<InstanceView, 'id' | 'az'>,
+): SuggestedAction {
   const isZoneDown = zones.some((zone) => zone.az === az && zone.unavailable === 'outage');
   return isZoneDown ? suggestZoneRestart(az) : suggestRestart(id);
 }

@@ -1,11 +1,12 @@
 /** Compares the reader's run with the script of a chapter's step. */
+
+import { whyActIsNoOp } from '../../../scenario/acts/preconditions.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
 import { interventionsUpTo, type Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import { comparePositions, type Micros, type Position } from '../../../sim/engine/time.ts';
-import { whyActIsNoOp } from '../../../scenario/acts/preconditions.ts';
 import type { StoryCondition } from '../../conditions/condition.ts';
 import {
   advancePatternWatch,
@@ -118,10 +119,11 @@ export class StepProgress {
     const { start, end } = this.#range;
     if (this.followsScript(moment)) return end.at.timeUs;
     // The player refuses an act that would change nothing, so such an act stays pending for good.
-    const lastActUs =
-      this.pendingActs(moment).some((act) => whyActIsNoOp(() => moment.view, act) === null)
-        ? moment.position.timeUs
-        : (moment.run.interventions.at(-1)?.at.timeUs ?? 0);
+    const lastActUs = this.pendingActs(moment).some(
+      (act) => whyActIsNoOp(() => moment.view, act) === null,
+    )
+      ? moment.position.timeUs
+      : (moment.run.interventions.at(-1)?.at.timeUs ?? 0);
     return Math.max(start.at.timeUs, lastActUs) + 2 * stepDurationUs(this.#range) + EXTRA_TIME_US;
   }
 

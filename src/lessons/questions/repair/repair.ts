@@ -7,12 +7,12 @@
  * `picture.ts` labels them. This file defines the run and the captions.
  */
 
-import { suggestRestartWithZone } from '../../../status/cluster/suggested-actions.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { HostView } from '../../../sim/aurora/view/view.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
+import { suggestRestartWithZone } from '../../../status/cluster/suggested-actions.ts';
 import {
   currentWriter,
   findHostView,

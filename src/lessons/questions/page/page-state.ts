@@ -107,7 +107,10 @@ function findLastRead({ run, view, eventsNewestFirst }: QuestionMoment): UserRea
     );
   // An unanswered read does not survive a restart, so the reader has to send another.
   const hasRestarted = endpointDid((note) => note.type === 'instance' && note.state === 'up');
-  if (hasRestarted && !endpointDid((note) => note.type === 'page-admitted' && note.page === read.page))
+  if (
+    hasRestarted &&
+    !endpointDid((note) => note.type === 'page-admitted' && note.page === read.page)
+  )
     return null;
   const isCacheHit = laterEvents.some(({ notes }) =>
     notes.some(

@@ -7,7 +7,6 @@
  * playback rates and the captions, and opens the node that serves the read.
  */
 
-import { suggestRestartWithZone } from '../../../status/cluster/suggested-actions.ts';
 import {
   belongsToRead,
   PAGE_READ_STAGES,
@@ -19,6 +18,7 @@ import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { SegmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
+import { suggestRestartWithZone } from '../../../status/cluster/suggested-actions.ts';
 import {
   currentWriter,
   findHostView,
@@ -144,7 +144,10 @@ function nextReadAction({
 }
 
 /** Returns the caption for a replica that is down or restarting, or null if it is up. */
-function replicaDownCaption(replica: InstanceView, { view }: QuestionMoment): QuestionCaption | null {
+function replicaDownCaption(
+  replica: InstanceView,
+  { view }: QuestionMoment,
+): QuestionCaption | null {
   if (isUp(replica)) return null;
   const { id } = replica;
   const detail = 'No data is lost: the pages and the redo log are on the storage nodes.';

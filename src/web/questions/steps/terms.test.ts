@@ -1,0 +1,92 @@
+/** Reads the course in order, and checks how each screen introduces the glossary's terms. */
+import { expect, it } from 'vitest';
+import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
+import { glossaryTermsUsedIn } from '../../../lessons/glossary/auto-terms.ts';
+import { GLOSSARY, type GlossaryEntry } from '../../../lessons/glossary/glossary.ts';
+import { parseProse } from '../../../lessons/glossary/prose.ts';
+import { lessonScreenOf } from '../../../lessons/questions/names.ts';
+import { QUESTIONS } from '../../../lessons/questions/table.ts';
+import type { StepText, StoryStep } from '../../../lessons/steps/step.ts';
+import { openFirstScreen } from '../../landing/stepping.testkit.ts';
+import { Reader } from './reader.testkit.ts';
+
+const MAX_NEW_TERMS = 2;
+const WRITE_STEP_COUNT = 5;
+
+const ABBREVIATIONS = Object.values<GlossaryEntry>(GLOSSARY).flatMap(({ term, acronym = '' }) =>
+  /^[A-Z]+$/.test(acronym) ? { acronym, term } : [],
+);
+
+/** What a reader has seen so far. */
+class Vocabulary {
+  readonly #terms: Set<string>;
+  #text: string;
+
+  constructor(...sources: readonly Vocabulary[]) {
+    this.#terms = new Set(sources.flatMap((source) => [...source.#terms]));
+    this.#text = sources.map((source) => source.#text).join(' ');
+  }
+
+  /** Reads the screens in order, and returns the problems with them. */
+  read(lesson: string, screens: readonly string[]): readonly string[] {
+    return screens.flatMap((screen) =>
+      this.#readScreen(screen).map((problem) => `${lesson} ${problem}: ${screen}`),
+    );
+  }
+
+  #readScreen(screen: string): readonly string[] {
+    const text = parseProse(screen)
+      .map((token) => (token.kind === 'figure' ? '1' : token.text))
+      .join('');
+    const added = [...new Set(glossaryTermsUsedIn(screen))].filter((key) => !this.#terms.has(key));
+    for (const key of added) this.#terms.add(key);
+    this.#text += ` ${text.toLowerCase()}`;
+    const unexplained = ABBREVIATIONS.filter(
+      ({ acronym, term }) =>
+        new RegExp(`\\b${acronym}s?\\b`).test(text) && !this.#text.includes(term.toLowerCase()),
+    );
+    return [
+      ...(added.length > MAX_NEW_TERMS ? [`introduces ${added.join(', ')}`] : []),
+      ...unexplained.map(({ acronym }) => `does not spell out ${acronym}`),
+    ];
+  }
+}
+
+const textOf = ({ headline, detail }: Pick<StepText, 'headline' | 'detail'>): string =>
+  `${headline} ${detail}`;
+
+const screensOf = ({ intro, prediction, outcome }: StoryStep): readonly string[] => [
+  textOf(intro),
+  ...(prediction ? [prediction.question] : []),
+  textOf(outcome),
+];
+
+async function readFirstScreen(): Promise<readonly string[]> {
+  const screen = openFirstScreen();
+  const texts = [textOf(screen.seen())];
+  for (let step = 0; step < WRITE_STEP_COUNT; step++) {
+    await screen.press();
+    texts.push(textOf(screen.seen()));
+  }
+  return texts;
+}
+
+it('introduces at most two terms on a screen, and spells out each abbreviation first', async () => {
+  const [opening = '', ...writeSteps] = await readFirstScreen();
+  // The reader may skip the first screen's steps and the chapters, so no question builds on them.
+  const mainPath = new Vocabulary();
+  const problems = [...mainPath.read('first screen', [opening])];
+  problems.push(...new Vocabulary(mainPath).read('first screen', writeSteps));
+  let withChapters = new Vocabulary();
+  for (const { name, chapters } of QUESTIONS) {
+    const reader = await Reader.open(lessonScreenOf(name));
+    problems.push(...mainPath.read(name, await reader.readToEnd()));
+    withChapters = new Vocabulary(withChapters, mainPath);
+    for (const id of chapters) {
+      const steps = CHAPTERS.find((chapter) => chapter.id === id)?.steps ?? [];
+      expect(steps).not.toEqual([]);
+      problems.push(...withChapters.read(id, steps.flatMap(screensOf)));
+    }
+  }
+  expect(problems).toEqual([]);
+});

@@ -155,7 +155,7 @@ const layers: Readonly<Record<string, Layer>> = {
   'lessons/practice': {
     imports: ['lessons/questions', 'analysis/cluster-model', 'scenario', ...model, 'd3-array'],
   },
-  'lessons/course': { imports: ['lessons/practice', 'lessons/questions'] },
+  'lessons/course': { imports: ['lessons', 'lessons/practice', 'lessons/questions'] },
   'graphics/render': {
     imports: ['d3-selection', 'd3-zoom'],
     types: ['graphics/scene'],
@@ -189,7 +189,7 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['web/embed', 'web/tours', 'web/workbench', ...screens, ...tools, ...belowScreens],
   },
   'web/reference': {
-    imports: ['graphics/render', 'graphics/scene', 'lessons/questions', 'lessons'],
+    imports: ['graphics/render', 'graphics/scene', 'lessons/course', 'lessons/questions', 'lessons'],
   },
   'web/transcript': { imports: ['web/reference', 'app', 'graphics/render', ...belowRender] },
   'node/package': {

@@ -1,8 +1,9 @@
-/** Applies the worked example of the contributor's guide to a copy of the sources, and runs its tests. */
+/** Applies the worked examples of the contributor's guide to a copy of the sources, and runs their tests. */
 import { spawnSync } from 'node:child_process';
 import {
   cpSync,
   existsSync,
+  mkdirSync,
   mkdtempSync,
   readFileSync,
   rmSync,
@@ -10,7 +11,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { examplesIn } from './docs.testkit.ts';
 
@@ -29,6 +30,7 @@ function applyDiff(root: string, diff: string): void {
   const [before, after] = [textWithout('+'), textWithout('-')];
   if (before === '') {
     expect(existsSync(path), `${header} must be a new file`).toBe(false);
+    mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, after);
     return;
   }
@@ -37,7 +39,10 @@ function applyDiff(root: string, diff: string): void {
   writeFileSync(path, parts.join(after));
 }
 
-it('the example fault passes the tests that the guide says to run', () => {
+it.each([
+  ['fault', 'slow-zone', 'slow-zone.test.ts'],
+  ['question', 'questions/steps', 'disk'],
+])('the example %s passes the tests that the guide says to run', (_, firstFilter, passed) => {
   const root = mkdtempSync(join(tmpdir(), 'redoscope-contributing-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   for (const path of SOURCES) cpSync(path, join(root, path), { recursive: true });
@@ -45,7 +50,7 @@ it('the example fault passes the tests that the guide says to run', () => {
   for (const diff of examplesIn(PAGE, 'diff')) applyDiff(root, diff);
 
   const [, filters = ''] =
-    /`npx vitest run (slow-zone[^`]*)`/.exec(readFileSync(PAGE, 'utf8')) ?? [];
+    new RegExp(`\`npx vitest run (${firstFilter}[^\`]*)\``).exec(readFileSync(PAGE, 'utf8')) ?? [];
   expect(filters).not.toBe('');
   const options = ['--maxWorkers=1', '--no-cache', '--reporter=verbose'];
   const { status, stdout, stderr } = spawnSync(
@@ -54,5 +59,5 @@ it('the example fault passes the tests that the guide says to run', () => {
     { cwd: root, encoding: 'utf8', timeout: 110_000 },
   );
   expect(status, stdout + stderr).toBe(0);
-  expect(stdout).toContain('slow-zone.test.ts');
+  expect(stdout).toMatch(new RegExp(`✓.*${passed}`));
 });

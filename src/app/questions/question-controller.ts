@@ -39,7 +39,6 @@ import type { CheckerVerdict } from '../selectors/verdict.ts';
 import type { StepSelection } from '../stepping/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
 import { isLessonScreen, lessonScreen, type Screen } from '../store/navigation/screen.ts';
-import { parseSelection } from '../store/selection-text.ts';
 import { type GuideState, START_STATE, UNGUIDED_STATE } from './guide/guide-state.ts';
 import { QuestionGuide } from './guide/question-guide.ts';
 import type { Verdict } from './guide/verdict.ts';
@@ -250,7 +249,7 @@ export class QuestionController {
   #applyView(question: Question | null): void {
     if (!question?.chapter) return;
     const { select, setFocusGroup } = this.#deps.store.getState();
-    select(parseSelection(question.view?.selection));
+    select(null);
     setFocusGroup(question.view?.group ?? null);
   }
 

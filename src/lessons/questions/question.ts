@@ -140,6 +140,8 @@ export interface QuestionCaption extends CaptionText {
 export interface QuestionMoment {
   readonly run: Run;
   readonly position: Position;
+  /** True while the player is on its way to a distant position. */
+  readonly isSeeking?: boolean;
   readonly view: ClusterView;
   /** The most recently written protection group. */
   readonly group: GroupView;
@@ -225,8 +227,6 @@ export interface ChapterPlace {
 interface QuestionView {
   readonly tab: StoryStep['view'];
   readonly group: number | 'all' | null;
-  /** The entity to select, in the format of links. */
-  readonly selection: string | undefined;
 }
 
 /** A question's run, captions, and picture. */

@@ -34,12 +34,6 @@ export interface PredictionQuiz {
   }[];
 }
 
-/** The action behind a step's button. */
-interface StepAction extends LessonAction {
-  /** The entities to select, in a step that shows a workbench view. */
-  readonly selects?: readonly (EntityKey | `record:${string}`)[];
-}
-
 /** One screen of a step. */
 export interface StepText {
   /** One short sentence. */
@@ -89,7 +83,7 @@ export interface StoryStep {
   /** Where the step starts. Defaults to where the previous step ended. */
   readonly opening?: PositionedRun;
   readonly prediction?: PredictionQuiz;
-  readonly action: StepAction;
+  readonly action: LessonAction;
   /** A pause on the way to the outcome, at the first matching note. `label` names the button that goes on. */
   readonly midpoint?: { readonly at: NotePattern; readonly text: StepText; readonly label: string };
   /** When the step is complete. Without it, time stands still and the outcome follows the introduction. */

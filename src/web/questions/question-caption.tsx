@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
 import { type FormEvent, useLayoutEffect, useRef } from 'react';
-import { questionNumber, questionOf } from '../../lessons/questions/names.ts';
+import { lessonKindOf, questionNumber, questionOf } from '../../lessons/questions/names.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { QuestionLessons } from '../course/question-lessons.tsx';
 import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
@@ -28,6 +28,7 @@ export function Caption({ content, topY }: ContentProps & { readonly topY: numbe
   return (
     <section
       className={styles['caption']}
+      data-kind={lessonKindOf(name)}
       style={{ '--caption-top': topY && `${topY}px` } as CSSProperties}
     >
       <div className={styles['overline']}>

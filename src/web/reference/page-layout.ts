@@ -4,7 +4,7 @@
  * glossary. This file provides their shared header and footer. The glossary and misconception lists
  * are also used by the transcript.
  */
-import { APPENDIX_TITLES } from '../../lessons/contents.ts';
+import { APPENDIX_TITLES } from '../../lessons/course/contents.ts';
 
 const PAGES = [
   ['papers.html', APPENDIX_TITLES.papers],

@@ -1,5 +1,5 @@
 import { escapeXml } from '../../graphics/render/escape-xml.ts';
-import { APPENDIX_TITLES, MISCONCEPTIONS_INTRO } from '../../lessons/contents.ts';
+import { APPENDIX_TITLES, MISCONCEPTIONS_INTRO } from '../../lessons/course/contents.ts';
 import {
   RELATED_SYSTEM_COMPARISONS,
   type RelatedSystemComparison,

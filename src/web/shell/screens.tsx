@@ -66,7 +66,7 @@ function useFocusOnChange(module: ScreenModule | null): void {
     )
       return;
     if (module === 'workbench') focusWhenMounted('show-simple');
-    else if (before === 'workbench') focusWhenMounted(ALL_TOOLS_BUTTON_ID);
+    else if (before === 'workbench' && module !== 'chapter') focusWhenMounted(ALL_TOOLS_BUTTON_ID);
     else if (!focused?.isConnected)
       document.querySelector<HTMLElement>('[data-initial-focus], #playback')?.focus();
   });

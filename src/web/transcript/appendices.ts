@@ -1,4 +1,4 @@
-import { MISCONCEPTIONS_INTRO } from '../../lessons/contents.ts';
+import { MISCONCEPTIONS_INTRO } from '../../lessons/course/contents.ts';
 import { glossaryListHtml } from '../reference/glossary-page.ts';
 import { misconceptionListHtml } from '../reference/misconceptions.ts';
 import { appendixSectionHtml } from './section.ts';

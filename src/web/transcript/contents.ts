@@ -5,7 +5,7 @@ import {
   chaptersWithPuzzles,
   describeStoryLength,
   type PUZZLES_CHAPTER,
-} from '../../lessons/contents.ts';
+} from '../../lessons/course/contents.ts';
 import type { Chapter } from '../../lessons/steps/step.ts';
 
 /** Returns the table of contents, with links to every chapter, step, and appendix. */

@@ -1,5 +1,5 @@
 import { escapeXml } from '../../graphics/render/escape-xml.ts';
-import { PUZZLES_CHAPTER } from '../../lessons/contents.ts';
+import { PUZZLES_CHAPTER } from '../../lessons/course/contents.ts';
 import type { Puzzle } from '../../lessons/puzzles/puzzle.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
 

@@ -1,5 +1,5 @@
 import { escapeXml } from '../../graphics/render/escape-xml.ts';
-import { APPENDIX_TITLES } from '../../lessons/contents.ts';
+import { APPENDIX_TITLES } from '../../lessons/course/contents.ts';
 
 /** Wraps `body` in an appendix section with the title for `id`. */
 export const appendixSectionHtml = (id: keyof typeof APPENDIX_TITLES, body: string): string =>

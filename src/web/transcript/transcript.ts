@@ -9,7 +9,7 @@
  * figures.
  */
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
-import { chaptersWithPuzzles } from '../../lessons/contents.ts';
+import { chaptersWithPuzzles } from '../../lessons/course/contents.ts';
 import { appendixSectionsHtml } from './appendices.ts';
 import { chapterHtml } from './chapter.ts';
 import { tableOfContentsHtml } from './contents.ts';

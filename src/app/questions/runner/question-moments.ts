@@ -78,11 +78,13 @@ export class QuestionMoments {
     const { player } = this.#deps;
     const view = player.view();
     const writeStep = this.writeStep();
+    const isSeeking = player.state() === 'seeking';
     const cached = this.#moment;
     const isCurrent =
       cached?.view === view &&
       cached.run === player.run() &&
       cached.writeStep === writeStep &&
+      cached.isSeeking === isSeeking &&
       (player.isPlaying() || comparePositions(cached.position, player.position()) === 0);
     if (isCurrent) return cached;
     // An incident shows nothing that the tracker finds, and plays hundreds of events in each frame.
@@ -100,6 +102,7 @@ export class QuestionMoments {
     this.#moment = {
       run: player.run(),
       position: player.position(),
+      isSeeking,
       view,
       group,
       get write() {

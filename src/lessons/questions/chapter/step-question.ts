@@ -110,6 +110,9 @@ export function createStepQuestion(chapter: Chapter, index: number): Question {
   };
 
   const caption = (moment: QuestionMoment): QuestionCaption => {
+    // The step's start can take several frames to reach.
+    if (moment.isSeeking && !progress.isInStep(moment))
+      return { ...intro, action: { ...restart, label: step.action.label } };
     if (!progress.isInStep(moment)) return changedRunCaption(moment, restart);
     if (progress.isDone(moment)) return outcomeCaption(moment);
     const until = progress.pauseCondition(moment);
@@ -120,12 +123,12 @@ export function createStepQuestion(chapter: Chapter, index: number): Question {
     return (progress.followsScript(moment) ? scriptedCaption : changedRunCaption)(moment, action);
   };
 
-  const { view, prediction, action } = step;
+  const { view, prediction } = step;
   return {
     chapter: place,
     ...(prediction && { prediction: createPrediction(step, prediction, range, progress) }),
     ...(view !== 'cluster' && {
-      view: { tab: view, group: focusedGroupOfStep(step), selection: action.selects?.at(-1) },
+      view: { tab: view, group: focusedGroupOfStep(step) },
     }),
     isGuided: true,
     opening: () => ({ ...range.start, rateUs: stepPlaybackRate(range) }),

@@ -1,5 +1,5 @@
 import { CHAPTERS } from '../../../../lessons/chapters/chapters.ts';
-import { APPENDIX_TITLES, PUZZLES_CHAPTER } from '../../../../lessons/contents.ts';
+import { APPENDIX_TITLES, PUZZLES_CHAPTER } from '../../../../lessons/course/contents.ts';
 import { COURSE_TITLE } from '../../../../lessons/course/outline.ts';
 import { GLOSSARY, type GlossaryEntry, isTermKey } from '../../../../lessons/glossary/glossary.ts';
 import { CODE_SAMPLES } from '../../../../lessons/incidents/code-samples.ts';

@@ -2,12 +2,12 @@
  * The table of contents of the transcript: the `chapters/` in the order of the course, the
  * `puzzles/`, and the appendixes from `articles/` (misconceptions), `papers/` and `glossary/`.
  */
-import { formatCount } from '../text/format.ts';
-import { MISCONCEPTIONS } from './articles/misconceptions.ts';
-import { PUZZLES } from './puzzles/puzzles.ts';
-import { PUZZLES_CHAPTER_ID } from './questions/names.ts';
-import { QUESTIONS } from './questions/table.ts';
-import type { Chapter } from './steps/step.ts';
+import { formatCount } from '../../text/format.ts';
+import { MISCONCEPTIONS } from '../articles/misconceptions.ts';
+import { PUZZLES } from '../puzzles/puzzles.ts';
+import { PUZZLES_CHAPTER_ID } from '../questions/names.ts';
+import { QUESTIONS } from '../questions/table.ts';
+import type { Chapter } from '../steps/step.ts';
 
 /** The entry for the puzzles, which are listed in the table of contents like a chapter. */
 export const PUZZLES_CHAPTER = {

@@ -189,7 +189,13 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['web/embed', 'web/tours', 'web/workbench', ...screens, ...tools, ...belowScreens],
   },
   'web/reference': {
-    imports: ['graphics/render', 'graphics/scene', 'lessons/course', 'lessons/questions', 'lessons'],
+    imports: [
+      'graphics/render',
+      'graphics/scene',
+      'lessons/course',
+      'lessons/questions',
+      'lessons',
+    ],
   },
   'web/transcript': { imports: ['web/reference', 'app', 'graphics/render', ...belowRender] },
   'node/package': {

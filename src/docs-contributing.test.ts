@@ -41,7 +41,7 @@ function applyDiff(root: string, diff: string): void {
 
 it.each([
   ['fault', 'slow-zone', 'slow-zone.test.ts'],
-  ['question', 'questions/steps', 'disk'],
+  ['question', 'questions/steps', 'disk: no caption'],
 ])('the example %s passes the tests that the guide says to run', (_, firstFilter, passed) => {
   const root = mkdtempSync(join(tmpdir(), 'redoscope-contributing-'));
   onTestFinished(() => rmSync(root, { recursive: true }));

@@ -91,7 +91,11 @@ function latestTally(context: Context): Tally | null {
   if (!meter || (meter.durable && !writesOk)) return null;
   // Under load, the latest record changes in every frame, so count one that has settled.
   const settledLsn = Math.min(pgcl, view.volume.vdl - lsnsPerColumn);
-  const lsn = lsnsPerColumn > 1 && writesOk && !options.countsLatest ? settledLsn : meter.lsn;
+  const isSettled = lsnsPerColumn > 1 && writesOk && !options.countsLatest;
+  // The captions are about the record that holds back the VDL, if there is one.
+  const { blockingRecord } = view.volume;
+  const latestLsn = blockingRecord?.group === group.id ? blockingRecord.lsn : meter.lsn;
+  const lsn = isSettled ? settledLsn : latestLsn;
   const counts = ({ ackedScl }: SegmentView): boolean => ackedScl >= lsn;
   if (lsn > pgcl) return { ...acks, result: null, counts };
   const hasQuorum = satisfiesQuorum(group.write, (member) =>

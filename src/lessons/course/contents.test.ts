@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CHAPTERS } from '../chapters/chapters.ts';
-import { chaptersWithPuzzles, describeStoryLength, PUZZLES_CHAPTER } from './contents.ts';
 import { PUZZLES } from '../puzzles/puzzles.ts';
+import { chaptersWithPuzzles, describeStoryLength, PUZZLES_CHAPTER } from './contents.ts';
 
 describe('the table of contents', () => {
   it('lists every chapter in the order of the course, and then the puzzles', () => {

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import { createTestApp } from '../../app/app.testkit.ts';
 import { FrameReader, NO_CHOICES } from '../../app/frames/frame-reader.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
-import { stepPicture } from '../../lessons/questions/chapter/step-picture.ts';
 import { simulateChapter } from '../../lessons/steps/simulate-chapter.ts';
 import { focusedGroupOfStep } from '../../lessons/steps/step-setup.ts';
 import { findPresetRun } from '../../scenario/preset-run.ts';
@@ -34,8 +33,8 @@ async function createWorkbench() {
 it.each(['s03', 's04', 's05'])('in %s, the picture counts the headline’s acks', async (id) => {
   const { player, store, readCounts } = await createWorkbench();
   const counts = [];
-  for (const { step, end, view } of simulateChapter(CHAPTERS.find((each) => each.id === id)!)) {
-    if (step.view !== 'cluster' || stepPicture(step, view).hide?.includes('count')) continue;
+  for (const { step, end } of simulateChapter(CHAPTERS.find((each) => each.id === id)!)) {
+    if (step.view !== 'cluster') continue;
     store.getState().setFocusGroup(focusedGroupOfStep(step));
     player.open(end.run, end.at);
     await player.settled();

@@ -10,10 +10,10 @@ function draw({ app: { questions } }: Reader, width: number, height: number) {
   return render(questions.moment(), createQuestionViewport(width, height), display);
 }
 
-/** The right choice in each question's undisturbed run. */
+/** The right choice in each released question's undisturbed run. */
 const RIGHT_CHOICES = [1, 2, 0, 2, 0, 1, 2, 0, 1, 1, 2, 0];
 
-it.each(LESSON_NAMES.map((name, i) => [name, RIGHT_CHOICES[i]!] as const))(
+it.each(RIGHT_CHOICES.map((choice, i) => [LESSON_NAMES[i]!, choice] as const))(
   '%s waits for a choice, and the run confirms choice %i',
   async (name, choice) => {
     const reader = await Reader.open(name, false);

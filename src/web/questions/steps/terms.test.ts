@@ -55,9 +55,10 @@ class Vocabulary {
 const textOf = ({ headline, detail }: Pick<StepText, 'headline' | 'detail'>): string =>
   `${headline} ${detail}`;
 
-const screensOf = ({ intro, prediction, outcome }: StoryStep): readonly string[] => [
+const screensOf = ({ intro, prediction, midpoint, outcome }: StoryStep): readonly string[] => [
   textOf(intro),
   ...(prediction ? [prediction.question] : []),
+  ...(midpoint ? [textOf(midpoint.text)] : []),
   textOf(outcome),
 ];
 

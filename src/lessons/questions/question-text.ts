@@ -1,8 +1,6 @@
 import { type LessonName, questionOf } from './names.ts';
 import { QUESTIONS, type QuestionRow } from './table.ts';
 
-export const QUESTION_SUMMARIES = QUESTIONS;
-
 export const questionRowOf = (name: LessonName): QuestionRow | undefined =>
   QUESTIONS.find((row) => row.name === questionOf(name));
 

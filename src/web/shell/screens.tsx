@@ -58,13 +58,8 @@ function useFocusOnChange(module: ScreenModule | null): void {
     const before = previous.current;
     if (module === null || module === before) return;
     previous.current = module;
-    if (
-      before === null ||
-      before === 'linkProblem' ||
-      module === 'linkProblem' ||
-      isFollowingTour(focused)
-    )
-      return;
+    const hasProblem = [before, module].includes('linkProblem');
+    if (before === null || hasProblem || isFollowingTour(focused)) return;
     if (module === 'workbench') focusWhenMounted('show-simple');
     else if (before === 'workbench' && module !== 'chapter') focusWhenMounted(ALL_TOOLS_BUTTON_ID);
     else if (!focused?.isConnected)

@@ -109,11 +109,14 @@ export function createStepQuestion(chapter: Chapter, index: number): Question {
       : { ...intro, action };
   };
 
+  /** The step's start can take several frames to reach. */
+  const outsideCaption = (moment: QuestionMoment): QuestionCaption =>
+    moment.isSeeking
+      ? { ...intro, action: { ...restart, label: step.action.label } }
+      : changedRunCaption(moment, restart);
+
   const caption = (moment: QuestionMoment): QuestionCaption => {
-    // The step's start can take several frames to reach.
-    if (moment.isSeeking && !progress.isInStep(moment))
-      return { ...intro, action: { ...restart, label: step.action.label } };
-    if (!progress.isInStep(moment)) return changedRunCaption(moment, restart);
+    if (!progress.isInStep(moment)) return outsideCaption(moment);
     if (progress.isDone(moment)) return outcomeCaption(moment);
     const until = progress.pauseCondition(moment);
     if (!until) return changedRunCaption(moment, restart);

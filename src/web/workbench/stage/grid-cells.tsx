@@ -15,7 +15,7 @@ import { highlightKeysOf } from './accessible-names.ts';
 import type { EntityTarget } from './grid-targets.ts';
 import styles from './overlay-grid.module.css';
 
-export const positionStyle = ({ x, y, w, h }: Rect) => ({
+const positionStyle = ({ x, y, w, h }: Rect) => ({
   insetInlineStart: x,
   insetBlockStart: y,
   inlineSize: w,

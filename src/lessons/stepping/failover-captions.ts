@@ -134,6 +134,10 @@ const countUsableSegments = (moment: WriteMoment): number =>
     ({ host, percent }) => percent === null && !failedHosts(moment).some(({ id }) => id === host),
   ).length;
 
+/** Says what recovery needs each of its two quorums for. */
+const describeQuorums = ({ group }: WriteMoment): string =>
+  `Finding every commit takes ${spellCount(minQuorumSize(group.read), 'node')}, and reopening for writes takes ${spellNumber(minQuorumSize(group.write))}.`;
+
 function stuckCaption(moment: WriteMoment): StepCaption {
   const { request: write, group, status } = moment;
   const failed = failedHosts(moment);
@@ -146,20 +150,15 @@ function stuckCaption(moment: WriteMoment): StepCaption {
     };
   const left = countUsableSegments(moment);
   const [read, written] = [minQuorumSize(group.read), minQuorumSize(group.write)];
-  const but = `but ${describeHosts(failed)}.`;
+  const hosts = describeHosts(failed);
+  const detail = `${describeQuorums(moment)} ${capitalize(hosts)}.`;
   if (left < read && (write.recovery?.vdl ?? null) === null)
-    return {
-      headline: 'Recovery is stuck without a read quorum.',
-      detail: `It needs ${spellCount(read, 'reply', 'replies')} to find where the log ends, ${but}`,
-    };
+    return { headline: 'Recovery is stuck without a read quorum.', detail };
   return left < written
-    ? {
-        headline: 'Recovery is stuck without a write quorum.',
-        detail: `It must record where the log ends on ${spellCount(written, 'storage node')}, ${but}`,
-      }
+    ? { headline: 'Recovery is stuck without a write quorum.', detail }
     : {
         headline: 'Recovery is stuck on a gap in the log.',
-        detail: `The running nodes need redo records from a peer, ${but}`,
+        detail: `The running nodes need redo records from a peer, but ${hosts}.`,
       };
 }
 
@@ -178,7 +177,7 @@ function actCaption(moment: WriteMoment, act: Act): StepCaption {
   }
   return {
     headline,
-    detail: `Recovery needs ${spellCount(needed, 'storage node')} to finish, and will have ${left === 0 ? 'none' : spellNumber(left)}.`,
+    detail: `${describeQuorums(moment)} Recovery will have ${left === 0 ? 'none' : spellNumber(left)}.`,
   };
 }
 

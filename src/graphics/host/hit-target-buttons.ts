@@ -160,8 +160,8 @@ function toneOf(target: ClusterTarget): string {
 }
 
 function updateButton(node: HTMLButtonElement, target: ClusterTarget): void {
-  const { name, action, opens, x, y, w, h } = target;
-  const css = `left:${x}px;top:${y}px;width:${w}px;height:${h}px`;
+  const { name, action, opens, outlinedShare = 1, x, y, w, h } = target;
+  const css = `left:${x}px;top:${y}px;width:${w}px;height:${h}px;--outlined:${h * outlinedShare}px`;
   const reason = action?.reason ?? '';
   const cacheKey = `${name}${reason}${css}`;
   if (node.dataset['rendered'] === cacheKey) return;

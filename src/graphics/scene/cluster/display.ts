@@ -49,6 +49,8 @@ export interface ClusterDisplay extends FrameDisplay {
 export interface ClusterTarget extends HitTarget {
   /** What a click opens, or null if it closes the opened machine. */
   readonly opens?: { readonly id: string; readonly page?: number } | null;
+  /** The share of its height that the hover outline takes, if the rest lies over other labels. */
+  readonly outlinedShare?: number;
   /** Set on the row of folded storage nodes, which the Fleet view shows one by one. */
   readonly leadsTo?: 'fleet';
   /** The redo record that wrote a row of an opened page. */

@@ -67,12 +67,15 @@ function machineTargets(
   const { id, action } = machine;
   if (!place || !action) return [];
   const name = spokenName(machine);
+  const bounds = killBox(place);
   const kill = {
     id,
     name: `${actionVerb(action)} ${name}`,
     entity: { kind: place.kind, id },
     action,
-    ...killBox(place),
+    ...bounds,
+    // A finger needs more height than the header has.
+    ...(place.isOpen && { outlinedShare: place.name.h / bounds.h }),
   };
   const box = magnifierBox(place);
   if (!box) return [kill];

@@ -8,6 +8,7 @@ import type { ClusterPicture } from '../../../graphics/scene/cluster/cluster-pic
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import { placeAxis } from '../../../graphics/scene/cluster/log.ts';
 import { center, contains } from '../../../graphics/scene/drawing/geometry.ts';
+import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import type { Caption } from '../landing-caption.ts';
 
@@ -45,16 +46,21 @@ export function latestRecordTargets(
 
 /**
  * Returns a caption with the statement that produced a record. If the target is in a node's log, it
- * also says whether the record came from the writer or by gossip.
+ * also says whether the record came from the writer or by gossip, if the history still shows that.
  */
 export function describeRecordOrigin(targetId: string, lsn: Lsn, source: ClusterSource): Caption {
   const detail =
     findStatementForRecord(source.eventsNewestFirst(), lsn) ??
     'The statement that wrote it is no longer in the history.';
-  const { segments } = source.group;
-  const segment = segments.find(({ host }) => LOG_TARGET_PREFIX + host === targetId);
+  // A node's latest record may belong to another protection group than the followed one.
+  const isOnNode = ({ host }: SegmentView): boolean => LOG_TARGET_PREFIX + host === targetId;
+  const segments = source.view.groups.flatMap((group) => group.segments);
+  const segment =
+    segments.find((each) => isOnNode(each) && each.recent.includes(lsn)) ??
+    source.group.segments.find(isOnNode);
   if (!segment) return { headline: `Redo record ${lsn} wrote this row.`, detail };
-  const from = findRecordSource(source.eventsNewestFirst(), segment.id, lsn)?.from ?? 'writer';
+  const from = findRecordSource(source.eventsNewestFirst(), segment.id, lsn)?.from;
+  if (!from) return { headline: `${segment.host} has redo record ${lsn} on disk.`, detail };
   const peerHost = segments.find(({ id }) => id === from)?.host ?? from;
   const sender = from === 'writer' ? 'the writer' : `${peerHost}, by gossip`;
   return { headline: `${segment.host} received redo record ${lsn} from ${sender}.`, detail };

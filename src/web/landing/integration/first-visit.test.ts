@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
+import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
 import { center, contains } from '../../../graphics/scene/drawing/geometry.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
+import { describeRecordOrigin } from '../details/record-origins.ts';
 import { OpenedChoice } from '../opened-choice.ts';
 import { layoutPage } from '../page-layout.ts';
 import { pictureOf } from '../picture.testkit.ts';
@@ -92,4 +94,14 @@ it('hands a machine that was opened early to the store, once', () => {
   choice.show({ id: 'B1' });
   choice.choose(null);
   expect(saved).toEqual([{ id: 'A1' }, null]);
+});
+
+it('names no sender for a record whose arrival has left the history', () => {
+  const source = RunSource.fromStart('six-copies').until('commit-returned').source();
+  const { host, scl } = source.group.segments.find((each) => each.recent.length > 0)!;
+  const { headline } = describeRecordOrigin(`log:${host}`, scl, {
+    ...source,
+    eventsNewestFirst: () => [],
+  });
+  expect(headline).toBe(`${host} has redo record ${scl} on disk.`);
 });

@@ -57,7 +57,7 @@ export interface ZoneModel {
   readonly instances: readonly InstanceModel[];
   readonly nodes: readonly NodeModel[];
   /** The storage nodes that share one row, because the zone has too many for a row each. */
-  readonly folded: { readonly ids: readonly string[]; readonly downCount: number } | null;
+  readonly folded: { readonly ids: readonly string[]; readonly unreachableCount: number } | null;
 }
 
 export interface MachineModel {
@@ -123,7 +123,7 @@ export interface NodeModel extends MachineModel {
   readonly segments: readonly SegmentModel[];
   /** The fraction copied so far, while the node is receiving a replacement segment. */
   readonly copied: number | null;
-  /** The page that the node is reconstructing or has just sent, and the records that it takes. */
+  /** The page that the node is reconstructing or has just sent, and the records that it applies. */
   readonly rebuild: {
     readonly page: PageNo;
     readonly applied: readonly Lsn[];
@@ -215,7 +215,7 @@ export interface QuorumCount {
 }
 
 export interface QuorumSetCount {
-  /** Tells the set from the others, such as "old" or "full". Empty for the only set. */
+  /** Distinguishes the set from the others, such as "old" or "full". Empty for the only set. */
   readonly name: string;
   readonly value: number;
   /** Null if the set is itself a compound rule. */

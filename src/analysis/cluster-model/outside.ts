@@ -44,7 +44,7 @@ function deriveZone(
     id === options.opened?.id ||
     group.segments.some(({ host }) => host === id);
   const folded = hosts.filter((host) => !hasRow(host));
-  const downCount = folded.filter((host) => !isNodeReachable(host)).length;
+  const unreachableCount = folded.filter((host) => !isNodeReachable(host)).length;
   const instances = hides('instances') ? [] : view.instances.filter((each) => each.az === az);
   return {
     az,
@@ -54,7 +54,7 @@ function deriveZone(
     nodes: hosts
       .filter(hasRow)
       .map((host) => deriveNode(context, host, segmentsByHost.get(host.id) ?? [], inputs)),
-    folded: folded.length > 0 ? { ids: folded.map(({ id }) => id), downCount } : null,
+    folded: folded.length > 0 ? { ids: folded.map(({ id }) => id), unreachableCount } : null,
   };
 }
 

@@ -4,8 +4,8 @@
  *
  * `PictureHost` paints the scene on a `CanvasSurface` and tracks the container's size, the pixel
  * ratio, the theme and font loading. `HitTargetButtons` overlays an accessible button on each hit
- * target. `SceneTransition` animates a machine that opens or closes. The other files provide theme detection, the error alert, glossary markup and small DOM
- * helpers.
+ * target. `SceneTransition` animates a machine that opens or closes. The other files provide theme
+ * detection, the error alert, glossary markup and small DOM helpers.
  */
 import type { CameraTransform } from '../render/camera.ts';
 import { type CanvasSurface, createCanvasSurface } from '../render/surface.ts';

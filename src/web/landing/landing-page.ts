@@ -58,7 +58,7 @@ export interface PageShell {
 export interface PageDisplayOptions {
   /** True in presentation mode, which magnifies the page for an audience. */
   readonly isPresenting: boolean;
-  /** The protection group to show, or null for the most recently written one. */
+  /** The protection group to show, or null to let `deriveLandingState` choose. */
   readonly group: GroupId | null;
   readonly opened: OpenedValue;
 }

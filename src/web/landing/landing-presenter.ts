@@ -42,7 +42,7 @@ const NO_READ_CAPTION: Caption = {
 };
 
 export interface PresenterOptions {
-  /** The protection group to show, or null for the most recently written one. */
+  /** The protection group to show, or null to let `deriveLandingState` choose. */
   readonly group: GroupId | null;
   readonly isNarrow: boolean;
   readonly isTouch: boolean;

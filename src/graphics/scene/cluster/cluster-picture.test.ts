@@ -6,6 +6,7 @@ import { center, contains, encloses, insetRect, overlaps } from '../drawing/geom
 import { estimateTextWidth } from '../measure.testkit.ts';
 import { sceneItems, sceneTexts } from '../texts.testkit.ts';
 import { createClusterRenderer } from './cluster-picture.ts';
+import { describeCluster } from './description.ts';
 import { clusterViewportIn } from './viewport.ts';
 
 const DESKTOP = clusterViewportIn({ widthPx: 1_440, heightPx: 620 });
@@ -71,6 +72,13 @@ describe.each([
     expect(Math.min(open!.w, open!.h)).toBeGreaterThanOrEqual(44);
   });
 
+  it.each(['W', 'B1'])('the hover outline of an opened %s ends with its header', (id) => {
+    const { hitTargets, layout } = draw(afterWrites(2), viewport, { opened: { id } });
+    const { h, outlinedShare = 1 } = hitTargets.find((each) => each.id === id)!;
+    const { name } = layout.instances.get(id) ?? layout.nodes.get(id)!;
+    expect(h * outlinedShare).toBeCloseTo(name.h);
+  });
+
   it('an opened node grows in place, and the rows keep their order', () => {
     const { boxes } = draw(afterWrites(2), viewport, { opened: { id: 'B1' } });
     const tops = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'].map((id) => boxes[id]!.y);
@@ -124,6 +132,22 @@ it('labels both the VDL and the VCL when they are close together', () => {
     const texts = sceneTexts(draw(RunSource.preset('complete-not-durable'), viewport).scene).join();
     expect(texts).toMatch(/VDL 1000.*VCL 1007/);
   }
+});
+
+it('describes every set of a compound read quorum', () => {
+  const model = deriveClusterModel(RunSource.preset('full-and-tail').source(), {
+    follows: 'recovery',
+  });
+  expect(describeCluster(model)).toMatch(/Recovery has \d of 3 any and \d of 1 full replies/);
+});
+
+it('counts the unreachable nodes of a folded row', () => {
+  const model = deriveClusterModel(afterWrites(1).source());
+  const folded = { ids: ['A3', 'A4', 'A5'], unreachableCount: 1 };
+  const zones = model.zones.map((zone) => ({ ...zone, folded }));
+  const render = createClusterRenderer(estimateTextWidth);
+  const { scene } = render({ ...model, zones }, DESKTOP, { ...PAUSED, shownUs: 0 });
+  expect(sceneTexts(scene)).toContain('3 more nodes outside this protection group, 1 unreachable');
 });
 
 it('enlarges everything in a lecture hall', () => {

@@ -9,13 +9,18 @@ import type {
 import { plural } from '../../../text/format.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { center, clamp, rect } from '../drawing/geometry.ts';
-import { type HexagonShape, hexagonPath, sectorCenter, sectorPath } from '../drawing/hexagon.ts';
+import {
+  HEXAGON_ASPECT,
+  type HexagonShape,
+  hexagonPath,
+  sectorCenter,
+  sectorPath,
+} from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { sectorHatchPath } from '../drawing/sector-hatch.ts';
 import type { FrameDisplay } from './display.ts';
 import { baselineAt, fitText, font } from './marks.ts';
 
-const ASPECT = 0.866;
 /** From these radii, the hexagon holds its number, then also its unit, then the nodes' names. */
 const MIN_RADIUS_PX = { number: 19, unit: 52, names: 68 };
 const UNIT_LINE_PX = 15;
@@ -30,7 +35,8 @@ interface Dial extends Point {
 /** Places a hexagon in `area`, with its unit inside it, below it or beside it. */
 function placeDial(area: Rect): Dial {
   const { x, y } = center(area);
-  const radiusIn = (w: number, h: number): number => Math.floor(Math.min(h, w / ASPECT) / 2);
+  const radiusIn = (w: number, h: number): number =>
+    Math.floor(Math.min(h, w / HEXAGON_ASPECT) / 2);
   const r = radiusIn(area.w, area.h);
   if (r >= MIN_RADIUS_PX.unit) return { x, y, r, label: null };
   const above = radiusIn(area.w, area.h - UNIT_LINE_PX);
@@ -43,7 +49,7 @@ function placeDial(area: Rect): Dial {
       label: rect(area.x, top + 2 * above + 1, area.w, UNIT_LINE_PX),
     };
   }
-  const w = 2 * r * ASPECT;
+  const w = 2 * r * HEXAGON_ASPECT;
   return { x: area.x + area.w - w / 2, y, r, label: rect(area.x, y - 8, area.w - w - 4, 16) };
 }
 

@@ -15,6 +15,8 @@ function describeCount({ unit, sets, operator, result, group }: QuorumCount): st
   const [{ value = 0, needed = 0 } = {}] = sets;
   if (unit === 'nodes up')
     return `${formatCount(value, 'node')}${where} ${plural(value, 'is', 'are')} up`;
+  if (unit === 'replies' && sets.length > 1)
+    return `Recovery has ${counts.join(` ${operator} `)} replies${where}`;
   if (unit === 'replies')
     return `Recovery has ${value} ${plural(value, 'reply', 'replies')}${where}; a read quorum needs ${needed}`;
   if (result === 'durable')

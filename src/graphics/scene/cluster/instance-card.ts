@@ -15,7 +15,7 @@ function drawCachedPages(
   const { colors } = pen;
   const [face, { y }] = [font(12), center(area)];
   const pitch = area.h * PAGE_ASPECT + 5;
-  const shown = pages.slice(-Math.floor(area.w / pitch));
+  const shown = pages.slice(Math.max(0, pages.length - Math.floor(area.w / pitch)));
   shown.forEach(({ state }, k) => {
     const style = {
       stroke: colors.pageStroke,

@@ -89,7 +89,10 @@ function boundaryX({ lsns, xs }: Axis, { columns }: ClusterLayout, lsn: Lsn): nu
   return clamp((x ?? before) + columns.pitch / 2, columns.left, columns.right);
 }
 
-/** Leads the stored page, with each record applied to it, out of the node. The disk does not change. */
+/**
+ * Draws an arrow from the stored page, past each record that a read applies to it, and out of the
+ * node. The page on disk does not change.
+ */
 function drawRebuild(
   pen: Pen,
   { rebuild }: Pick<NodeModel, 'rebuild'>,

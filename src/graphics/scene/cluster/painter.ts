@@ -1,4 +1,6 @@
 /**
+ * Turns a `ClusterModel` into a scene of three layers.
+ *
  * The bands are the `ground` layer, and everything that changes only with an event (`parts.ts`) is
  * in `actors`, where an unchanged part keeps its items and so is not repainted. Messages and short
  * animations are in `front`.

@@ -71,7 +71,9 @@ function zoneParts(
     const { az, failure, folded } = zone;
     const { overflow, folded: foldedBox } = place;
     return [
-      part(`zone:${az}`, failure, (pen) => drawZoneLabel(pen, zone, place, hasControls)),
+      part(`zone:${az}`, [failure, zone.action !== null], (pen) =>
+        drawZoneLabel(pen, zone, place, hasControls),
+      ),
       folded && foldedBox
         ? part(`more:${az}`, folded, (pen) => drawFoldedNodes(pen, folded, foldedBox))
         : [],

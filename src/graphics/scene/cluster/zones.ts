@@ -55,16 +55,16 @@ export function drawZoneLabel(
 
 export function drawFoldedNodes(
   pen: Pen,
-  { ids, downCount }: NonNullable<ZoneModel['folded']>,
+  { ids, unreachableCount }: NonNullable<ZoneModel['folded']>,
   box: Rect,
 ): void {
   const { colors } = pen;
   const face = font(box.h < 24 ? 12 : 14);
-  const down = downCount > 0 ? `, ${downCount} down` : '';
-  const more = `${formatCount(ids.length, 'more node')}${down}`;
+  const problem = unreachableCount > 0 ? `, ${unreachableCount} unreachable` : '';
+  const [more, short] = [formatCount(ids.length, 'more node'), `+${ids.length}`];
   const text = fitText(
     pen,
-    [`${more}, with other protection groups`, more, `+${ids.length}`],
+    [`${more} outside this protection group${problem}`, more + problem, short + problem, short],
     face,
     box.w - 24,
   );
@@ -73,7 +73,7 @@ export function drawFoldedNodes(
     width: 1.25,
     dash: DASH,
   });
-  const fill = downCount > 0 ? colors.failText : colors.muted;
+  const fill = unreachableCount > 0 ? colors.failText : colors.muted;
   if (box.h >= 12)
     pen.text('name', text, box.x + 12, baselineAt(center(box).y, face), { face, fill });
 }
@@ -111,7 +111,7 @@ function drawLogHeading(
     return;
   }
   const [left, end] = [Math.max(columns.left, minX + 8), isNarrow ? nodeX + nodeW : columns.right];
-  const scale = lsnsPerColumn > 1 ? [`redo log, on disk: ${lsnsPerColumn} LSNs a mark`] : [];
+  const scale = lsnsPerColumn > 1 ? [`redo log, on disk: ${lsnsPerColumn} LSNs per mark`] : [];
   // A phone has space for only one heading, and the segments' bare numbers need it more.
   const segments =
     isNarrow && disk === 'all segments' && [...layout.nodes.values()].some((node) => node.disk)

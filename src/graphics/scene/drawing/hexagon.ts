@@ -21,6 +21,9 @@ export interface HexagonShape {
   readonly pairGap: number;
 }
 
+/** The width of a hexagon, relative to its height. */
+export const HEXAGON_ASPECT = 0.866;
+
 const LOGO_SHAPE: HexagonShape = { r: 30, hole: 0, gap: 2.4, pairGap: 4.4 };
 
 /** True if slots `k` and `k + 1` are in different AZs. */

@@ -1,6 +1,7 @@
 /** Places the buttons of the overlay grid on a drawn picture. */
 import { range } from 'd3-array';
 import type { NodeModel, ZoneModel } from '../../../analysis/cluster-model/model.ts';
+import { isMagnifier } from '../../../graphics/host/opening-targets.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import { magnifyRect } from '../../../graphics/scene/cluster/layout/magnify.ts';
 import type { MachinePlace, ZonePlace } from '../../../graphics/scene/cluster/layout/types.ts';
@@ -150,7 +151,7 @@ export function placeGrid(frame: PaintedFrame, isTouch: boolean): Grid {
   const magnify = (targets: readonly EntityTarget[]) =>
     targets.map((target) => magnifyTarget(target, scale));
   const inside = hitTargets.filter(
-    ({ id, action, leadsTo }) => !action && !leadsTo && !id.startsWith('open:'),
+    (target) => !target.action && !target.leadsTo && !isMagnifier(target),
   );
   const zones = model.zones.map((zone, k): readonly GridTarget[] => {
     const place = layout.zones[k];

@@ -2,7 +2,7 @@ import { type RefObject, useEffect, useEffectEvent } from 'react';
 import { findSegment } from '../../../app/selectors/segments.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { Point } from '../../../graphics/scene/drawing/display-list.ts';
-import { encloses, rect } from '../../../graphics/scene/drawing/geometry.ts';
+import { contains } from '../../../graphics/scene/drawing/geometry.ts';
 import { currentWriter } from '../../../status/components/nodes.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 import { focusedEntity } from '../../kit/regions.ts';
@@ -49,9 +49,9 @@ export function useMachineZoom(element: RefObject<HTMLElement | null>, grid: Gri
     },
   });
 
-  const openAt = ({ x, y }: Point): void => {
+  const openAt = (at: Point): void => {
     const targets = grid?.rows.flat() ?? [];
-    const under = targets.filter((target) => encloses(target, rect(x, y, 0, 0)));
+    const under = targets.filter((target) => contains(target, at));
     const page = under.findLast((target) => 'name' in target && target.opens?.page !== undefined);
     if (page && 'name' in page && page.opens) store.getState().setOpened(page.opens);
     else open(under.map(({ entity }) => machineOf(entity)).find((id) => id !== undefined));

@@ -28,7 +28,7 @@ export function stepColor({ colors }: Pen, step: number): string {
   return tone === 'plain' ? colors.text : textColor(colors, tone);
 }
 
-/** A tail segment has no pages to sort records for, to coalesce or to scrub. */
+/** A tail segment has no pages to coalesce or to scrub. */
 const hasStep = ({ segment }: NodeInterior, step: number): boolean =>
   segment !== null && !(segment.isTail && (step === 5 || step === 8));
 

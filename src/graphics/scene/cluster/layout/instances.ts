@@ -1,5 +1,6 @@
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
+import { HEXAGON_ASPECT } from '../../drawing/hexagon.ts';
 import { placeOpenHeader } from './nodes.ts';
 import type { ClusterShape, Frame, InstancePlace, ZonePlace } from './types.ts';
 
@@ -13,9 +14,8 @@ const GAP_PX = 5;
 const WRITER_TEXT_PX = 110;
 /** A narrower writer has no space for its icons beside a count with a number. */
 const MIN_CROWDED_WRITER_PX = 170;
+/** From this height, the count holds its own unit, and may extend above and below the card. */
 const MIN_OVERHANGING_PX = 106;
-/** The width of a hexagon, relative to its height. */
-const HEXAGON_ASPECT = 0.866;
 
 /** The width of the lane beside the replicas, in which the writer's redo stream runs. */
 export const streamLanePx = ({ isNarrow }: Frame): number => (isNarrow ? 12 : 40);

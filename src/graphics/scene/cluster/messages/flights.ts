@@ -37,7 +37,7 @@ export interface PlacedFlight extends RoutedFlight, Point {
   readonly isLost: boolean;
 }
 
-/** False for a point behind an opened node. */
+/** False for a point behind an opened machine. */
 export type IsUncovered = (at: Point) => boolean;
 
 const TRAIL = { px: 70, points: 6 };

@@ -43,7 +43,7 @@ export class Streams {
   update(flights: readonly RoutedFlight[], isLoaded: boolean, display: FrameDisplay): boolean {
     const { shownUs, rateUs, isPlaying = false, reducedMotion } = display;
     this.#isOn = isPlaying && (reducedMotion || isLoaded || this.#isDense(flights, rateUs));
-    if (!this.#isOn) this.clear();
+    if (!this.#isOn) this.#clear();
     else if (flights !== this.#flights) this.#remember(flights, shownUs);
     const lingerUs = rateUs * LINGER_SECONDS;
     for (const [key, { seenUs, flight }] of this.#lastSeen)
@@ -75,8 +75,7 @@ export class Streams {
     }
   }
 
-  /** Forgets the routes, which belong to a layout. */
-  clear(): void {
+  #clear(): void {
     this.#lastSeen.clear();
     this.#flights = [];
   }

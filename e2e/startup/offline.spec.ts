@@ -267,7 +267,7 @@ test('a link from a newer version offers to reload', async ({ page }) => {
   expect(new URL(page.url()).hash).toBe('#v9.d.I0YNAA');
 });
 
-test('opened as a file, the page explains that it needs a server and links to the story', async ({
+test('opened as a file, the page explains that it needs a server and links to the chapters', async ({
   browser,
 }) => {
   // Use a page outside the fixtures, because browsers log errors for the requests that they block
@@ -276,7 +276,7 @@ test('opened as a file, the page explains that it needs a server and links to th
   try {
     await page.goto(pathToFileURL('dist/index.html').href);
     await expect(page.getByRole('heading', { name: 'Redoscope needs a web server' })).toBeVisible();
-    await page.getByRole('link', { name: 'The whole story' }).click();
+    await page.getByRole('link', { name: 'all the chapters' }).click();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(/How Amazon Aurora stores/);
     // The transcript's style sheet also loads from a file.
     await expect(page.locator('body')).toHaveCSS('font-family', /Inter/);

@@ -88,10 +88,10 @@ describe('the keyboard', () => {
   });
 
   it.each([
-    ['PageUp', 'next-commit', 'story-back'],
-    ['PageDown', 'previous-commit', 'story-next'],
+    ['PageUp', 'next-commit', 'chapter-back'],
+    ['PageDown', 'previous-commit', 'chapter-next'],
   ] as const)(
-    '%s steps by commit on the timeline and navigates the story elsewhere',
+    '%s steps by commit on the timeline and steps through a chapter elsewhere',
     (key, timelineCommand, stageCommand) => {
       expect(commandIdFor(press(key), 'timeline')).toBe(timelineCommand);
       expect(commandIdFor(press(key), 'stage')).toBe(stageCommand);

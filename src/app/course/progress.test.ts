@@ -78,7 +78,7 @@ it('resets only the progress, and Undo loses nothing that either tab finished', 
   one().markQuestionSeen('write');
   two().markQuestionSeen('practice-vdl');
   two().markStepDone('s15.stop-commits');
-  two().saveStoryPosition('s05.count');
+  two().saveLastStep('s05.count');
   one().resetProgress();
   two().reloadProgress();
   for (const tab of [one, two, openTab(items)])

@@ -21,7 +21,7 @@ it.each(RELEASED_STEPS)(
     expect(store.getState().screen).toEqual(expected);
     expect(lessons.progress()).not.toBe('under way');
     await questions.open('copies');
-    store.getState().saveStoryPosition(formatStepRef(old));
+    store.getState().saveLastStep(formatStepRef(old));
     await commands.find(({ id }) => id === 'chapter')?.run();
     expect(store.getState().screen).toEqual(expected);
   },

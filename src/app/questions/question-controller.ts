@@ -263,7 +263,7 @@ export class QuestionController {
     this.#setQuestion(question);
     this.#moments.invalidate();
     store.getState().navigate({ type: 'OPEN', screen });
-    if (screen.kind === 'chapter') store.getState().saveStoryPosition(screen.lesson);
+    if (screen.kind === 'chapter') store.getState().saveLastStep(screen.lesson);
     store.getState().setSliderSteps(sliderSteps);
     store.getState().setOpened(undefined);
     stepSelection.setState(null);

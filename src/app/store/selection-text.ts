@@ -5,7 +5,7 @@ const ENTITY_KINDS: readonly EntityKind[] = [
   ...(['transaction', 'zone', 'client', 'page', 'service'] as const),
 ];
 
-/** Formats a selection as it appears in links and story steps, for example `node:B2`. */
+/** Formats a selection as it appears in links and chapters' steps, for example `node:B2`. */
 export const formatSelection = ({ kind, id }: EntityRef): string => `${kind}:${id}`;
 
 /** Parses the output of `formatSelection`. Returns null for invalid input. */

@@ -49,10 +49,10 @@ export interface SettingsSlice {
   openPanel(panel: PanelName | null): void;
   setPanelSize(size: number): void;
   resetLayout(): void;
-  /** Records that the user completed the named story step. */
+  /** Records that the user completed the named step of a chapter. */
   markStepDone(step: string): void;
-  /** Saves the user's current story step. */
-  saveStoryPosition(step: string): void;
+  /** Saves the user's current step of a chapter. */
+  saveLastStep(step: string): void;
   /** Records that the user has seen the answer to a landing page question. */
   markQuestionSeen(question: LessonName): void;
   /** Keeps only the latest attempt at a prediction, and only if it was wrong. */
@@ -109,7 +109,7 @@ export const settingsSlice =
         if (get().settings.story.done.includes(step)) return;
         persistStory(({ done }) => ({ done: [...new Set([...done, step])] }));
       },
-      saveStoryPosition: (last) => persistStory(() => ({ last })),
+      saveLastStep: (last) => persistStory(() => ({ last })),
       markQuestionSeen: (question) => {
         if (get().settings.seen.includes(question)) return;
         persist((settings) => ({ ...settings, seen: [...new Set([...settings.seen, question])] }));

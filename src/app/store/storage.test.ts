@@ -84,7 +84,7 @@ describe('settings', () => {
     two.openPanel('sql');
     two.markStepDone('s02.b');
     two.markQuestionSeen('copies');
-    two.saveStoryPosition('s02.c');
+    two.saveLastStep('s02.c');
     const { settings } = tab();
     expect(settings).toMatchObject({
       theme: 'dark',

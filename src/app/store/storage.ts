@@ -50,7 +50,7 @@ export interface UserSettings {
   readonly verbosity: AnnouncementVerbosity;
   readonly pace: PaceMode;
   readonly timeScale: TimeScaleName;
-  readonly story: StoryProgress;
+  readonly story: ChapterProgress;
   /** The landing page questions whose answers the user has seen. */
   readonly seen: readonly LessonName[];
   readonly misses: readonly MissedPrediction[];
@@ -67,14 +67,14 @@ export interface MissedPrediction {
   readonly verdict: string;
 }
 
-/** The user's progress in the story. Steps are identified by name, for example `s05.count`. */
-interface StoryProgress {
+/** The user's progress in the chapters and puzzles. Steps are identified by name, for example `s05.count`. */
+interface ChapterProgress {
   readonly done: readonly string[];
-  /** The last step that the user visited, or null if the user has not started the story. */
+  /** The last step that the user visited, or null if the user has opened no chapter. */
   readonly last: string | null;
 }
 
-/** Bounds the stored list. The story has fewer steps than this. */
+/** Bounds the stored list. The chapters have fewer steps than this. */
 const MAX_STORED_STEPS = 400;
 
 type UnknownRecord = Readonly<Record<string, unknown>>;
@@ -111,7 +111,7 @@ function parsePanelSettings({ panel, panels }: UnknownRecord): PanelSettings {
 
 const isStepName = (value: unknown): value is string => parseStepRef(value) !== null;
 
-function parseStoryProgress(value: unknown): StoryProgress {
+function parseChapterProgress(value: unknown): ChapterProgress {
   const { done, last } = toRecord(value);
   const names = Array.isArray(done) ? done.filter(isStepName) : [];
   return {
@@ -159,7 +159,7 @@ function sanitizeSettings(value: unknown): UserSettings {
     verbosity: parseChoice(VERBOSITIES, verbosity),
     pace: parseChoice(PACES, pace),
     timeScale: parseChoice(TIME_SCALES, timeScale),
-    story: parseStoryProgress(fields['story']),
+    story: parseChapterProgress(fields['story']),
     seen: parseQuestionNames(fields['seen']),
     misses: Array.isArray(fields['misses']) ? fields['misses'].flatMap(parseMiss) : [],
     prices: parseNumberRecord(fields['prices']),

@@ -11,12 +11,12 @@ export interface Misconception {
   readonly correction: string;
   /** The citation: the paper or web page, with its section and date. */
   readonly source: string;
-  /** The story step that demonstrates the correction. */
+  /** The chapter's step that demonstrates the correction. */
   readonly shownIn: QualifiedStepId;
 }
 
 /**
- * All misconceptions that the story corrects, in the order in which a reader studying Aurora's
+ * All misconceptions that the chapters correct, in the order in which a reader studying Aurora's
  * write path would encounter them.
  */
 export const MISCONCEPTIONS: readonly Misconception[] = [

@@ -9,7 +9,7 @@ import { parseProse, proseToPlainText, wordCount } from '../glossary/prose.ts';
 import { paragraphsOf, stepTexts } from '../glossary/step-texts.ts';
 import { resolvePlaceholders } from '../steps/placeholders.ts';
 import { simulateChapter } from '../steps/simulate-chapter.ts';
-import type { StoryStep } from '../steps/step.ts';
+import type { ChapterStep } from '../steps/step.ts';
 import { stepRangeOf } from '../steps/step-range.ts';
 import { formatStepRef } from '../steps/step-ref.ts';
 import { CHAPTERS } from './chapters.ts';
@@ -18,7 +18,7 @@ import { CHAPTERS } from './chapters.ts';
 const IDLE_SOURCE = RunSource.preset('quiet').source();
 
 /** Returns each text of a step with the number of words that fit a phone's screen. */
-function limitedTexts({ intro, midpoint, outcome, action, prediction }: StoryStep) {
+function limitedTexts({ intro, midpoint, outcome, action, prediction }: ChapterStep) {
   const limit = (maxWords: number, ...texts: readonly (string | undefined)[]) =>
     texts.map((text = '') => [text, maxWords] as const);
   const screens = [intro, midpoint?.text, outcome];

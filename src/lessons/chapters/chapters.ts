@@ -1,5 +1,5 @@
 /**
- * The chapters of the story, a guided tour of Aurora, with one file per chapter.
+ * The chapters of the course, with one file per chapter.
  *
  * A `Chapter` is plain data: an opening run and a list of steps. Each step has text, an action, an
  * `until` condition that ends it, and `claims` that tests check against the simulation. Chapters 0

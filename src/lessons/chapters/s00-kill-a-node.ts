@@ -1,10 +1,10 @@
-import type { StoryCondition } from '../conditions/condition.ts';
+import type { StepCondition } from '../conditions/condition.ts';
 import { ALL_MACHINES } from '../setup/machines.ts';
 import { busyClusterOpening } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 /** Tests the number of healthy segments in each protection group, from PG 0. */
-const healthyCopies = (...counts: readonly number[]): StoryCondition => ({
+const healthyCopies = (...counts: readonly number[]): StepCondition => ({
   all: counts.map((copies, group) => ({ check: 'healthy', group, copies })),
 });
 

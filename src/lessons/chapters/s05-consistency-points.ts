@@ -6,7 +6,7 @@ import {
 import { hostIds } from '../../sim/aurora/volume/topology.ts';
 import { crashActs, dropNextMessageTo } from '../setup/lesson-acts.ts';
 import { openingWithTimedActs } from '../setup/openings.ts';
-import type { StoryStep } from '../steps/step.ts';
+import type { ChapterStep } from '../steps/step.ts';
 
 const HOSTS = hostIds(4);
 const RECOVERY_POINTS = { type: 'recovery-points' } as const;
@@ -30,7 +30,7 @@ const RAGGED_LOGS = openingWithTimedActs(
   4.9,
 );
 
-export const CONSISTENCY_POINT_STEPS: readonly StoryStep[] = [
+export const CONSISTENCY_POINT_STEPS: readonly ChapterStep[] = [
   {
     id: 'pgcl',
     title: 'Six different logs',

@@ -1,6 +1,6 @@
 /**
- * Conditions describe what a story step or puzzle waits for and what it claims about the run. A
- * `StateCondition` tests the cluster at one instant (see `state-condition.ts`). A `StoryCondition`
+ * Conditions describe what a chapter's step or puzzle waits for and what it claims about the run. A
+ * `StateCondition` tests the cluster at one instant (see `state-condition.ts`). A `StepCondition`
  * can also count notes, the structured log entries that the simulation emits (see `watch.ts`).
  *
  * Conditions are plain data, so tests, the UI and links can all use the same steps. Functions could
@@ -93,7 +93,7 @@ type InstanceRoleOrState =
  * A condition that a step waits for or claims. Conditions on notes consider only the notes emitted
  * since the step began, and state conditions test the current instant.
  */
-export type StoryCondition =
+export type StepCondition =
   | StateCondition
   | { readonly noted: NotePattern; readonly times?: number }
   /**
@@ -115,14 +115,14 @@ export type StoryCondition =
   | { readonly subset: NotePattern; readonly among: NotePattern; readonly maxPermille: number }
   /** True if the checker has reported a violation of the invariant with this ID. */
   | { readonly violated: string }
-  | { readonly all: readonly StoryCondition[] }
-  | { readonly any: readonly StoryCondition[] }
-  | { readonly not: StoryCondition };
+  | { readonly all: readonly StepCondition[] }
+  | { readonly any: readonly StepCondition[] }
+  | { readonly not: StepCondition };
 
 /**
  * True if the condition refers to an invariant violation, so evaluating it requires the checker.
  */
-export function needsChecker(condition: StoryCondition): boolean {
+export function needsChecker(condition: StepCondition): boolean {
   if ('violated' in condition) return true;
   if ('all' in condition) return condition.all.some(needsChecker);
   if ('any' in condition) return condition.any.some(needsChecker);
@@ -130,7 +130,7 @@ export function needsChecker(condition: StoryCondition): boolean {
 }
 
 /** Returns all note patterns in a condition, including those of nested conditions. */
-export function notePatternsOf(condition: StoryCondition): readonly NotePattern[] {
+export function notePatternsOf(condition: StepCondition): readonly NotePattern[] {
   if ('noted' in condition) return [condition.noted];
   if ('quantile' in condition) return [condition.of];
   if ('since' in condition) return [condition.since];

@@ -3,7 +3,7 @@ import { createWorld } from '../../scenario/open.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { idleClusterOpening } from '../setup/openings.ts';
-import type { StoryCondition } from './condition.ts';
+import type { StepCondition } from './condition.ts';
 import {
   advancePatternWatch,
   collectNotePatterns,
@@ -28,7 +28,7 @@ it('matches a lower bound with an equal or greater number', () => {
 });
 
 it('limits the fraction of notes that match a subset pattern', () => {
-  const fewSlowCommits: StoryCondition = {
+  const fewSlowCommits: StepCondition = {
     subset: { type: 'commit-returned', waitedUs: { atLeast: 5_000 } },
     among: { type: 'commit-returned' },
     maxPermille: 10,

@@ -7,7 +7,7 @@ import {
   type LowerBound,
   type NotePattern,
   notePatternsOf,
-  type StoryCondition,
+  type StepCondition,
 } from './condition.ts';
 import { evaluateStateCondition } from './state-condition.ts';
 
@@ -103,12 +103,12 @@ const resolveView = (view: ViewOrGetter): ClusterView =>
  * which are looked up by identity.
  */
 export function evaluateCondition(
-  condition: StoryCondition,
+  condition: StepCondition,
   watch: PatternWatch,
   view: ViewOrGetter,
   violatedInvariants: readonly string[] = [],
 ): boolean {
-  const test = (part: StoryCondition): boolean =>
+  const test = (part: StepCondition): boolean =>
     evaluateCondition(part, watch, view, violatedInvariants);
   if ('check' in condition) return evaluateStateCondition(condition, resolveView(view));
   if ('elapsedUs' in condition)
@@ -129,7 +129,7 @@ const matchCount = (watch: PatternWatch, pattern: NotePattern): number =>
   watch.find((matches) => matches.pattern === pattern)?.count ?? 0;
 
 function isQuantileWithinLimit(
-  condition: Extract<StoryCondition, { readonly quantile: number }>,
+  condition: Extract<StepCondition, { readonly quantile: number }>,
   watch: PatternWatch,
 ): boolean {
   const matches = watch.find(({ pattern }) => pattern === condition.of);
@@ -167,6 +167,5 @@ function elapsedSinceFirstMatchUs(
 }
 
 /** Returns the patterns that must be watched to evaluate the conditions. */
-export const collectNotePatterns = (
-  conditions: readonly StoryCondition[],
-): readonly NotePattern[] => conditions.flatMap(notePatternsOf);
+export const collectNotePatterns = (conditions: readonly StepCondition[]): readonly NotePattern[] =>
+  conditions.flatMap(notePatternsOf);

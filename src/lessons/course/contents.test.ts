@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CHAPTERS } from '../chapters/chapters.ts';
 import { PUZZLES } from '../puzzles/puzzles.ts';
-import { chaptersWithPuzzles, describeStoryLength, PUZZLES_CHAPTER } from './contents.ts';
+import { chaptersWithPuzzles, describeChaptersLength, PUZZLES_CHAPTER } from './contents.ts';
 
 describe('the table of contents', () => {
   it('lists every chapter in the order of the course, and then the puzzles', () => {
@@ -14,7 +14,7 @@ describe('the table of contents', () => {
   it('states the number of chapters, minutes and puzzles', () => {
     const [first, second] = CHAPTERS;
     const minutes = first!.minutes + second!.minutes;
-    expect(describeStoryLength([first!, second!])).toBe(
+    expect(describeChaptersLength([first!, second!])).toBe(
       `2 chapters (about ${minutes} minutes) and ${PUZZLES.length} puzzles`,
     );
   });

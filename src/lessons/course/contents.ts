@@ -30,7 +30,7 @@ export const chaptersWithPuzzles = (
  * Returns a phrase that gives the number of chapters, their total duration and the number of
  * puzzles.
  */
-export function describeStoryLength(chapters: readonly Chapter[]): string {
+export function describeChaptersLength(chapters: readonly Chapter[]): string {
   const minutes = chapters.reduce((sum, chapter) => sum + chapter.minutes, 0);
   return `${formatCount(chapters.length, 'chapter')} (about ${formatCount(minutes, 'minute')}) and ${formatCount(PUZZLES.length, 'puzzle')}`;
 }

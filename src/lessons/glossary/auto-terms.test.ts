@@ -39,7 +39,7 @@ describe('automatic term marking', () => {
     expect(marked('An ack from a segment', 'Six segments')).toEqual(['ack → acknowledgement']);
   });
 
-  it('does not change the text of the story', () => {
+  it('does not change the text of the chapters', () => {
     for (const text of CHAPTERS.flatMap(({ steps }) => steps.flatMap(stepTexts))) {
       const words = (pieces: ReturnType<typeof parseProse>): string =>
         pieces.map((piece) => (piece.kind === 'figure' ? piece.name : piece.text)).join('');

@@ -1,4 +1,4 @@
-import type { StepText, StoryStep } from '../steps/step.ts';
+import type { ChapterStep, StepText } from '../steps/step.ts';
 import { parseProse } from './prose.ts';
 
 export const paragraphsOf = ({ headline, detail, more }: StepText): readonly string[] =>
@@ -11,7 +11,7 @@ export const stepTexts = ({
   outcome,
   prediction,
   action,
-}: StoryStep): readonly string[] => [
+}: ChapterStep): readonly string[] => [
   ...paragraphsOf(intro),
   ...(prediction ? [prediction.question] : []),
   ...(prediction?.choices.flatMap(({ text, feedback }) => [text, feedback]) ?? []),

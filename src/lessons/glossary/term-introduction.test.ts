@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { escapeRegExp } from '../../escape-regexp.testkit.ts';
 import { CHAPTERS } from '../chapters/chapters.ts';
-import type { Chapter, StoryStep } from '../steps/step.ts';
+import type { Chapter, ChapterStep } from '../steps/step.ts';
 import { GLOSSARY, type GlossaryEntry, type TermKey } from './glossary.ts';
 import { parseProse } from './prose.ts';
 import { markedTermsIn, stepTexts } from './step-texts.ts';
@@ -12,7 +12,7 @@ const STEPS = CHAPTERS.flatMap(({ steps }) => steps);
 const MARKED = new Set(STEPS.flatMap(stepTexts).flatMap(markedTermsIn));
 
 /** Returns the labels with which a step marks a term. */
-const labelsFor = (term: TermKey, step: StoryStep): readonly string[] =>
+const labelsFor = (term: TermKey, step: ChapterStep): readonly string[] =>
   stepTexts(step)
     .flatMap(parseProse)
     .flatMap((piece) => (piece.kind === 'term' && piece.term === term ? [piece.text] : []));
@@ -39,10 +39,10 @@ interface Passage {
 }
 
 /**
- * Returns all text that precedes a step in the story. The current chapter's headings are excluded,
+ * Returns all text that precedes a step in the chapters. The current chapter's headings are excluded,
  * because they may name terms that the chapter goes on to explain.
  */
-function passagesBefore(chapter: Chapter, step: StoryStep): readonly Passage[] {
+function passagesBefore(chapter: Chapter, step: ChapterStep): readonly Passage[] {
   const all = CHAPTERS.slice(0, CHAPTERS.indexOf(chapter) + 1).flatMap((each) => [
     ...(each === chapter ? [] : toPassages(each.id, [each.title, each.question])),
     ...each.steps.flatMap((one) => [
@@ -73,7 +73,7 @@ function usesBeforeIntroduction(term: TermKey): readonly Passage[] {
   return passagesBefore(chapter, step).filter(({ text }) => found.some((each) => each.test(text)));
 }
 
-it('finds an introducing step for exactly the terms that the story marks', () => {
+it('finds an introducing step for exactly the terms that the chapters mark', () => {
   const introduced = TERMS.filter((term) => findTermIntroduction(term) !== null);
   expect(introduced).toEqual(TERMS.filter((term) => MARKED.has(term)));
   expect(findTermIntroduction('gossip')).toMatchObject({

@@ -1,7 +1,7 @@
 import type { PositionedRun } from '../../scenario/preset-run.ts';
 import type { QualifiedStepId } from '../articles/verdict.ts';
 
-/** The screen that a guide row opens: a question, a story step, a lab experiment, or a scenario. */
+/** The screen that a guide row opens: a question, a chapter's step, a lab experiment, or a scenario. */
 export type GuideLinkTarget =
   | { readonly question: string }
   | { readonly step: QualifiedStepId }

@@ -11,14 +11,14 @@ import type { PositionedRun } from '../../scenario/preset-run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import type { StoryCondition } from '../conditions/condition.ts';
+import type { StepCondition } from '../conditions/condition.ts';
 import type { TimedActs } from '../setup/openings.ts';
 import type { OperationFilter } from './operations.ts';
 
 /** A constraint on how a puzzle may be solved. `message` states it to the user. */
 export type PuzzleRule = { readonly id: string; readonly message: string } & (
   | {
-      readonly never: StoryCondition;
+      readonly never: StepCondition;
       /** Says what is wrong with a cluster that meets `never`, without a final period. */
       describe(view: ClusterView): string;
     }
@@ -52,7 +52,7 @@ export interface Puzzle {
   readonly headline: string;
   readonly detail: string;
   readonly opening: PositionedRun;
-  readonly solvedWhen: StoryCondition;
+  readonly solvedWhen: StepCondition;
   readonly rules: readonly PuzzleRule[];
   /** Unless the goal names the move, some are decoys. Links store the chosen one by its position. */
   readonly tools: readonly [PuzzleTool, ...PuzzleTool[]];

@@ -4,7 +4,7 @@ import {
   steadyWorkload,
 } from '../../scenario/demonstrations/demonstration.ts';
 import { formatList, plural } from '../../text/format.ts';
-import type { StoryCondition } from '../conditions/condition.ts';
+import type { StepCondition } from '../conditions/condition.ts';
 import { crashActs, insertOrder } from '../setup/lesson-acts.ts';
 import { openingWithTimedActs } from '../setup/openings.ts';
 import {
@@ -113,7 +113,7 @@ export const RECOVER_FROM_AZ_PLUS_ONE: Puzzle = {
 };
 
 /** C1 is down, so slowing it does not count. */
-const FEWER_THAN_TWO_SLOW: StoryCondition = {
+const FEWER_THAN_TWO_SLOW: StepCondition = {
   any: [
     { not: { check: 'slow-nodes', atLeast: 2 } },
     {

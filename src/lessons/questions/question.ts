@@ -31,7 +31,7 @@ import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { TextPiece } from '../../text/terms.ts';
 import type { TermKey } from '../glossary/glossary.ts';
 import type { WriteMoment } from '../stepping/step-moment.ts';
-import type { StoryStep } from '../steps/step.ts';
+import type { ChapterStep } from '../steps/step.ts';
 import type { StepName } from '../steps/step-ref.ts';
 
 /** Specifies when automatic playback pauses. */
@@ -225,7 +225,7 @@ export interface ChapterPlace {
 
 /** A workbench view that takes the place of the cluster picture. */
 interface QuestionView {
-  readonly tab: StoryStep['view'];
+  readonly tab: ChapterStep['view'];
   readonly group: number | 'all' | null;
 }
 

@@ -7,10 +7,10 @@ import {
   type PatternMatches,
   type PatternWatch,
 } from '../conditions/watch.ts';
-import type { StoryStep, TextPlaceholder } from './step.ts';
+import type { ChapterStep, TextPlaceholder } from './step.ts';
 
 /** Returns the note patterns that must be watched to fill in a step's placeholders. */
-export const placeholderPatterns = ({ placeholders = {} }: StoryStep): readonly NotePattern[] =>
+export const placeholderPatterns = ({ placeholders = {} }: ChapterStep): readonly NotePattern[] =>
   Object.values(placeholders).flatMap((placeholder) =>
     'from' in placeholder ? [placeholder.from, placeholder.to] : [placeholder.of],
   );
@@ -20,7 +20,7 @@ export const placeholderPatterns = ({ placeholders = {} }: StoryStep): readonly 
  * for yet are omitted.
  */
 export function resolvePlaceholders(
-  { placeholders = {} }: StoryStep,
+  { placeholders = {} }: ChapterStep,
   watch: PatternWatch,
 ): ReadonlyMap<string, string> {
   const values = new Map<string, string>();

@@ -1,4 +1,4 @@
-import type { StoryStepRef } from './step-ref.ts';
+import type { StepRef } from './step-ref.ts';
 
 const STEP_IDS = {
   s00: 'kill go-on',
@@ -23,6 +23,6 @@ const STEP_IDS = {
 };
 
 /** Every step that an earlier release had. Links to them exist, so never remove an entry. */
-export const RELEASED_STEPS: readonly StoryStepRef[] = Object.entries(STEP_IDS).flatMap(
+export const RELEASED_STEPS: readonly StepRef[] = Object.entries(STEP_IDS).flatMap(
   ([chapter, steps]) => steps.split(' ').map((step) => ({ chapter, step })),
 );

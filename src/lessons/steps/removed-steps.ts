@@ -1,4 +1,4 @@
-import { formatStepRef, parseStepRef, type StoryStepRef } from './step-ref.ts';
+import { formatStepRef, parseStepRef, type StepRef } from './step-ref.ts';
 
 /**
  * The steps of earlier releases that no longer exist, each with the step that covers its subject.
@@ -27,7 +27,7 @@ const SUCCESSORS: Readonly<Record<string, string>> = {
 };
 
 /** Returns the successor of a removed step, and any other reference unchanged. */
-export const currentStepRef = (place: StoryStepRef): StoryStepRef =>
+export const currentStepRef = (place: StepRef): StepRef =>
   parseStepRef(SUCCESSORS[formatStepRef(place)]) ?? place;
 
 /** Returns the names of the removed steps that lead to the named step. */

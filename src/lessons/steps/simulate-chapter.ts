@@ -13,15 +13,15 @@ import {
   type PatternWatch,
 } from '../conditions/watch.ts';
 import { placeholderPatterns } from './placeholders.ts';
-import type { Chapter, StoryStep } from './step.ts';
-import { runWithStepActs, type StoryStepRange } from './step-range.ts';
+import type { Chapter, ChapterStep } from './step.ts';
+import { runWithStepActs, type StepRange } from './step-range.ts';
 
 /** A safety limit, well above the number of events that any step needs. */
 const MAX_EVENTS_PER_STEP = 200_000;
 
 /** The result of a step when the user performs only the step's own action. */
-export interface SimulatedStep extends StoryStepRange {
-  readonly step: StoryStep;
+export interface SimulatedStep extends StepRange {
+  readonly step: ChapterStep;
   readonly watch: PatternWatch;
   readonly view: ClusterView;
   /** The IDs of the invariants violated by the end of the step. */
@@ -57,7 +57,7 @@ export function simulateChapter(
 }
 
 /** Creates a watch for every note pattern in a step's conditions and placeholders. */
-export const createStepWatch = (step: StoryStep): PatternWatch =>
+export const createStepWatch = (step: ChapterStep): PatternWatch =>
   createPatternWatch([
     ...collectNotePatterns([step.until ?? [], step.claims].flat()),
     ...placeholderPatterns(step),
@@ -65,7 +65,7 @@ export const createStepWatch = (step: StoryStep): PatternWatch =>
   ]);
 
 function simulateStep(
-  step: StoryStep,
+  step: ChapterStep,
   start: PositionedRun,
   createObserver: InvariantObserverFactory,
 ): SimulatedStep {

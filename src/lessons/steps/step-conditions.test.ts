@@ -7,19 +7,19 @@ import {
 } from '../../scenario/demonstrations/demonstration.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { CRASH_RECOVERY_CHAPTER } from '../chapters/s11-crash-recovery.ts';
-import type { NotePattern, StoryCondition } from '../conditions/condition.ts';
+import type { NotePattern, StepCondition } from '../conditions/condition.ts';
 import { evaluateCondition } from '../conditions/watch.ts';
 import { insertOrder } from '../setup/lesson-acts.ts';
 import { idleClusterOpening } from '../setup/openings.ts';
 import { resolvePlaceholders } from './placeholders.ts';
 import { type SimulatedStep, simulateChapter } from './simulate-chapter.ts';
-import type { Chapter, StoryStep } from './step.ts';
+import type { Chapter, ChapterStep } from './step.ts';
 
 /** Simulates a single step on an idle cluster and returns the result. */
 function simulateSingleStep(
-  changes: Pick<StoryStep, 'action' | 'until'> & Partial<StoryStep>,
+  changes: Pick<ChapterStep, 'action' | 'until'> & Partial<ChapterStep>,
 ): SimulatedStep {
-  const step: StoryStep = {
+  const step: ChapterStep = {
     id: 'one',
     title: '',
     intro: { headline: '', detail: '' },
@@ -47,7 +47,7 @@ const commitQueued: NotePattern = { type: 'commit-queued' };
 const write = { label: '', acts: [insertOrder(7, 'tea')] };
 
 it('a step can wait for a given time to elapse after a note', () => {
-  const later: StoryCondition = { since: commitReturned, elapsedUs: millis(5) };
+  const later: StepCondition = { since: commitReturned, elapsedUs: millis(5) };
   const { done, end, watch, view } = simulateSingleStep({ action: write, until: later });
   expect(done).toBe(true);
   const [firstMatch] = watch;
@@ -85,8 +85,8 @@ it('a write needs a quorum in both the old and the new membership while a segmen
 });
 
 it('a transaction counts as open if it has written but not committed', () => {
-  const open: StoryCondition = { check: 'open transactions', atLeast: 1 };
-  const replied: StoryCondition = { noted: { type: 'replied' } };
+  const open: StepCondition = { check: 'open transactions', atLeast: 1 };
+  const replied: StepCondition = { noted: { type: 'replied' } };
   const uncommittedWrite = {
     ...write,
     acts: [sqlAct(userSessionId(1), 'cluster', BEGIN, insertOrderStatement(5, 'tea'))],
@@ -109,7 +109,7 @@ it('a failover counts as in progress from the first missed heartbeat', () => {
 });
 
 it('transactions interrupted by a crash are undone only after the volume opens', () => {
-  const undone: StoryCondition = { check: 'undone', instance: 'W' };
+  const undone: StepCondition = { check: 'undone', instance: 'W' };
   const isUndoneAfter = (id: string): boolean => {
     const { watch, view } = simulateChapter(CRASH_RECOVERY_CHAPTER).find(
       ({ step }) => step.id === id,

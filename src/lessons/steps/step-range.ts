@@ -3,14 +3,14 @@ import type { PositionedRun } from '../../scenario/preset-run.ts';
 import { interventionsUpTo, type Run } from '../../scenario/run.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import ENDS from './ends.json' with { type: 'json' };
-import type { Chapter, StoryStep } from './step.ts';
+import type { Chapter, ChapterStep } from './step.ts';
 import { formatStepRef } from './step-ref.ts';
 
 /**
  * The positions in the run at which a step starts and ends. They assume that the user performs only
  * the actions that the chapter's steps ask for.
  */
-export interface StoryStepRange {
+export interface StepRange {
   readonly start: PositionedRun;
   readonly end: PositionedRun;
 }
@@ -25,9 +25,9 @@ const STEP_END_POSITIONS: Readonly<Record<string, Position>> = ENDS;
  * Returns the range of the step at `stepIndex`, or null if the step does not exist or has no
  * recorded end.
  */
-export function stepRangeOf(chapter: Chapter, stepIndex: number): StoryStepRange | null {
+export function stepRangeOf(chapter: Chapter, stepIndex: number): StepRange | null {
   if (!chapter.steps[stepIndex]) return null;
-  let range: StoryStepRange | null = null;
+  let range: StepRange | null = null;
   for (const step of chapter.steps.slice(0, stepIndex + 1)) {
     const start: PositionedRun = step.opening ?? range?.end ?? chapter.opening;
     const at = STEP_END_POSITIONS[formatStepRef({ chapter: chapter.id, step: step.id })];
@@ -41,7 +41,7 @@ export function stepRangeOf(chapter: Chapter, stepIndex: number): StoryStepRange
  * Returns the run with the step's acts applied at the step's start. If the step has acts, any later
  * interventions are discarded.
  */
-export function runWithStepActs({ run, at }: PositionedRun, { action }: StoryStep): Run {
+export function runWithStepActs({ run, at }: PositionedRun, { action }: ChapterStep): Run {
   if (!action.acts?.length) return run;
   const past = { ...run, interventions: interventionsUpTo(run, at) };
   return withActs(past, at, action.acts);

@@ -2,8 +2,8 @@ import { deepEqual } from '../../scenario/json-values.ts';
 import type { Run } from '../../scenario/run.ts';
 import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import type { StoryStep } from './step.ts';
-import type { StoryStepRange } from './step-range.ts';
+import type { ChapterStep } from './step.ts';
+import type { StepRange } from './step-range.ts';
 
 /** The approximate real time in which a step should play, regardless of its simulated duration. */
 const TARGET_STEP_SECONDS = 8;
@@ -14,7 +14,7 @@ const MIN_SIM_US_PER_SECOND = 300;
  * Returns the protection group that a step highlights. If it highlights several, returns `all` in
  * the Log view. Otherwise, returns null.
  */
-export function focusedGroupOfStep({ focus, view }: StoryStep): number | 'all' | null {
+export function focusedGroupOfStep({ focus, view }: ChapterStep): number | 'all' | null {
   const groups = new Set(
     focus.flatMap((target) => /^(?:group:|segment:)(\d+)/.exec(target)?.[1] ?? []),
   );
@@ -40,9 +40,9 @@ export const brokenRuleWarning = ({ scenario }: Run): string | undefined =>
  * Returns a step's playback rate in simulated microseconds per second. A single write plays slowly,
  * and a long failover still takes only a few seconds.
  */
-export const stepPlaybackRate = (span: StoryStepRange): number =>
+export const stepPlaybackRate = (span: StepRange): number =>
   Math.max(MIN_SIM_US_PER_SECOND, Math.round(stepDurationUs(span) / TARGET_STEP_SECONDS));
 
 /** Returns the simulated duration of a step when it plays as scripted. */
-export const stepDurationUs = ({ start, end }: StoryStepRange): Micros =>
+export const stepDurationUs = ({ start, end }: StepRange): Micros =>
   end.at.timeUs - start.at.timeUs;

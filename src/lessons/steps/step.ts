@@ -1,6 +1,6 @@
 /**
  * The data model of the chapters. A `Chapter` answers one question in a sequence of steps. Each
- * `StoryStep` applies an action to a run, plays until a condition holds, and explains the outcome
+ * `ChapterStep` applies an action to a run, plays until a condition holds, and explains the outcome
  * using values from that run.
  *
  * `simulate-chapter.ts` runs a chapter headlessly, `step-range.ts` looks up where each step starts
@@ -10,10 +10,10 @@ import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
 import type { LessonAction } from '../../scenario/acts/lesson-action.ts';
 import type { PositionedRun } from '../../scenario/preset-run.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import type { NotePattern, StoryCondition } from '../conditions/condition.ts';
+import type { NotePattern, StepCondition } from '../conditions/condition.ts';
 
 /** The workbench views that a step can display. */
-type StoryView = 'cluster' | 'log' | 'spacetime' | 'fleet' | 'metrics' | 'compare';
+type StepView = 'cluster' | 'log' | 'spacetime' | 'fleet' | 'metrics' | 'compare';
 
 /**
  * Identifies an entity in the cluster picture, in the format used by links: `node:B2`, `group:0`,
@@ -69,13 +69,13 @@ export type TextPlaceholder =
  * One step of a chapter, which teaches one idea. Its text marks glossary terms as [[word]] or
  * [[words|term]], and values from the run as {name}.
  */
-export interface StoryStep {
+export interface ChapterStep {
   /** A lowercase ID, unique within the chapter. Links name it: see `removed-steps.ts`. */
   readonly id: string;
   readonly title: string;
   /** The text shown before the action. */
   readonly intro: StepText;
-  readonly view: StoryView;
+  readonly view: StepView;
   /** The entities that the step is about. The picture follows their protection group. */
   readonly focus: readonly EntityKey[];
   /** What the cluster picture opens, labels, highlights or hides. It may depend on the moment shown. */
@@ -87,7 +87,7 @@ export interface StoryStep {
   /** A pause on the way to the outcome, at the first matching note. `label` names the button that goes on. */
   readonly midpoint?: { readonly at: NotePattern; readonly text: StepText; readonly label: string };
   /** When the step is complete. Without it, time stands still and the outcome follows the introduction. */
-  readonly until?: StoryCondition;
+  readonly until?: StepCondition;
   /** The explanation shown once the step is complete. */
   readonly outcome: StepText;
   readonly placeholders?: Readonly<Record<string, TextPlaceholder>>;
@@ -95,7 +95,7 @@ export interface StoryStep {
    * The claims that the step's text makes about the run. Tests check that each one holds at the end
    * of the step.
    */
-  readonly claims: readonly StoryCondition[];
+  readonly claims: readonly StepCondition[];
   readonly presenterNotes: string;
 }
 
@@ -109,7 +109,7 @@ export interface Chapter {
   readonly question: string;
   /** A moment that shows the chapter's topic, such as a fault or a write in progress. */
   readonly opening: PositionedRun;
-  readonly steps: readonly [StoryStep, ...StoryStep[]];
+  readonly steps: readonly [ChapterStep, ...ChapterStep[]];
   /** The IDs of the entries in `MISCONCEPTIONS` that the chapter corrects. */
   readonly corrections: readonly string[];
 }

@@ -67,7 +67,7 @@ it.each([
   ['#ch=s07', '#ch=s07'],
   ['Read https://a.example/#ch=s07.', '#ch=s07'],
   ['#ch%3Ds07&utm_source=mail', '#ch=s07'],
-])('extracts a Story step or chapter from %j', (text, fragment) =>
+])('extracts a chapter or its step from %j', (text, fragment) =>
   expect(findLinkInText(text)).toBe(fragment),
 );
 

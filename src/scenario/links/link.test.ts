@@ -200,7 +200,7 @@ describe('the error message for an invalid link', () => {
     ['with a changed character', `${validLink.slice(0, 30)}!${validLink.slice(31)}`, /damaged/],
     ['with an unknown codec', '#v1.q.abc', /damaged/],
     ['that is an unrelated fragment', '#introduction', /not a link to a run/],
-    ['that is a Story step', '#ch=s05.count', /Story.*browser/],
+    ['that is a chapter’s step', '#ch=s05.count', /chapters.*browser/],
     ['that is a question', '#q=writer', /questions.*browser/],
     ['truncated in its payload', validLink.slice(0, validLink.length - 20), /cut off/],
     ['truncated in its prefix', '#v1.d', /cut off/],

@@ -44,7 +44,7 @@ export const DEFAULT_LINK: LinkContent = {
 
 const NO_LINK_MESSAGE =
   'This is not a link to a run, which would contain "#v1.". Copy the link again from its source.';
-const BROWSER_ONLY_MESSAGE = 'Links to questions and Story chapters open only in a browser.';
+const BROWSER_ONLY_MESSAGE = 'Links to questions and chapters open only in a browser.';
 export const TOUR_IS_NO_RUN_MESSAGE =
   'This is a tour, not a single run. Open it in the app, or use the link of one of its moments.';
 

@@ -25,7 +25,8 @@ const SQL_GAP_PX = 12;
 /** `view` takes the place of the question's picture. */
 export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
   const { questions, store } = usePage();
-  const isPresenting = useAppState((state) => state.presenting);
+  // A puzzle cannot be solved without the hints and buttons that presentation mode hides.
+  const isPresenting = useAppState((state) => state.presenting && state.screen.kind !== 'puzzle');
   const container = useRef<HTMLDivElement>(null);
   const { host, viewport, isSideways } = useQuestionPicture(container, isPresenting);
   const content = useQuestionContent();

@@ -49,6 +49,13 @@ export function ActiveScreen() {
 const isFollowingTour = (focused: Element | null): boolean =>
   focused?.matches('body:has(> #tour), #tour *') === true;
 
+function focusScreen(module: ScreenModule, before: ScreenModule, focused: Element | null): void {
+  if (module === 'workbench') focusWhenMounted('show-simple');
+  else if (before === 'workbench' && module !== 'chapter') focusWhenMounted(ALL_TOOLS_BUTTON_ID);
+  else if (!focused?.isConnected)
+    document.querySelector<HTMLElement>('[data-initial-focus], #playback')?.focus();
+}
+
 /** Moves the focus to a new screen, because the control that opened it has been unmounted. */
 function useFocusOnChange(module: ScreenModule | null): void {
   const previous = useRef(module);
@@ -60,9 +67,6 @@ function useFocusOnChange(module: ScreenModule | null): void {
     previous.current = module;
     const hasProblem = [before, module].includes('linkProblem');
     if (before === null || hasProblem || isFollowingTour(focused)) return;
-    if (module === 'workbench') focusWhenMounted('show-simple');
-    else if (before === 'workbench' && module !== 'chapter') focusWhenMounted(ALL_TOOLS_BUTTON_ID);
-    else if (!focused?.isConnected)
-      document.querySelector<HTMLElement>('[data-initial-focus], #playback')?.focus();
+    focusScreen(module, before, focused);
   });
 }

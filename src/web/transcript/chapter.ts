@@ -11,9 +11,9 @@ import { formatStepRef } from '../../lessons/steps/step-ref.ts';
 import { brokenRuleWarning } from '../../lessons/steps/step-setup.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../text/format.ts';
+import { clusterAltText, proseHtml } from './prose-markup.ts';
 import { type RecordedStep, recordChapter } from './recorder.ts';
 import { figureViewTabOf, renderStepSvg } from './step-figure.ts';
-import { clusterAltText, proseHtml } from './story-markup.ts';
 import type { ThemeVariables } from './theme-variables.ts';
 
 /**
@@ -25,7 +25,7 @@ export interface FigureRenderContext {
   readonly shared: SharedSvgContent;
 }
 
-/** Returns the URL that opens a story step in the app. */
+/** Returns the URL that opens a chapter's step in the app. */
 const stepUrl = (chapter: string, step: string): string =>
   `./#ch=${formatStepRef({ chapter, step })}`;
 

@@ -2,7 +2,7 @@ import type { InvariantObserverFactory } from '../../lessons/steps/simulate-chap
 import { InvariantChecker } from '../../verify/checker.ts';
 
 /**
- * Wraps the invariant checker as a step observer, for story steps that wait for an invariant
+ * Wraps the invariant checker as a step observer, for chapters' steps that wait for an invariant
  * violation.
  */
 export const createCheckerObserver: InvariantObserverFactory = (world) => {

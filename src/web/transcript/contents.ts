@@ -3,7 +3,7 @@ import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import {
   APPENDIX_TITLES,
   chaptersWithPuzzles,
-  describeStoryLength,
+  describeChaptersLength,
   type PUZZLES_CHAPTER,
 } from '../../lessons/course/contents.ts';
 import type { Chapter } from '../../lessons/steps/step.ts';
@@ -12,7 +12,7 @@ import type { Chapter } from '../../lessons/steps/step.ts';
 export const tableOfContentsHtml =
   (): string => `<nav class="contents" aria-labelledby="contents-title">
 <h2 id="contents-title">Contents</h2>
-<p>${describeStoryLength(CHAPTERS)}.</p>
+<p>${describeChaptersLength(CHAPTERS)}.</p>
 <ol>
 ${chaptersWithPuzzles(CHAPTERS).map(chapterItemHtml).join('\n')}
 ${Object.entries(APPENDIX_TITLES).map(appendixItemHtml).join('\n')}

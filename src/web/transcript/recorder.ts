@@ -11,7 +11,7 @@ import {
   type SimulatedStep,
   simulateChapter,
 } from '../../lessons/steps/simulate-chapter.ts';
-import type { Chapter, StoryStep } from '../../lessons/steps/step.ts';
+import type { Chapter, ChapterStep } from '../../lessons/steps/step.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
@@ -21,7 +21,7 @@ import { createCheckerObserver } from './checker-observer.ts';
 const KEPT_EVENTS = 3_000;
 
 /**
- * Observes a story step from the start of its run and records the history that the step's view
+ * Observes a chapter's step from the start of its run and records the history that the step's view
  * needs: recent events, log entries, messages, or metrics.
  */
 class StepRecorder {
@@ -33,11 +33,15 @@ class StepRecorder {
   readonly #world: World;
   readonly #events: AuroraEvent[] = [];
 
-  constructor(world: World, step: StoryStep) {
+  constructor(world: World, step: ChapterStep) {
     this.#world = world;
     this.metrics = new MetricsHistory(world.network.cluster.config);
     const { log, messages: spacetime, metrics } = this;
-    const readers: Partial<Record<StoryStep['view'], EventConsumer>> = { log, spacetime, metrics };
+    const readers: Partial<Record<ChapterStep['view'], EventConsumer>> = {
+      log,
+      spacetime,
+      metrics,
+    };
     this.#reader = readers[step.view] ?? null;
     this.#checker = stepNeedsChecker(step) ? createCheckerObserver(world) : null;
   }
@@ -67,7 +71,7 @@ class StepRecorder {
   }
 }
 
-/** A simulated story step with the history recorded during it. */
+/** A simulated step with the history recorded during it. */
 export interface RecordedStep extends SimulatedStep {
   readonly recorder: StepRecorder;
 }
@@ -91,5 +95,5 @@ export function recordChapter(chapter: Chapter): readonly RecordedStep[] {
  * True if the step's conditions refer to an invariant violation. The checker is slow, so it runs
  * only for these few steps.
  */
-const stepNeedsChecker = ({ until, claims }: StoryStep): boolean =>
+const stepNeedsChecker = ({ until, claims }: ChapterStep): boolean =>
   [until ?? [], claims].flat().some(needsChecker);

@@ -15,7 +15,7 @@ import { computeTimeRange } from '../../graphics/scene/metrics/time-range.ts';
 import { renderSpacetimeDiagram } from '../../graphics/scene/spacetime/diagram.ts';
 import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
 import { stepPicture } from '../../lessons/questions/chapter/step-picture.ts';
-import type { StoryStep } from '../../lessons/steps/step.ts';
+import type { ChapterStep } from '../../lessons/steps/step.ts';
 import { troubledGroupId } from '../../status/cluster/status-group.ts';
 import { estimateTextWidth } from './font-metrics.ts';
 import type { RecordedStep } from './recorder.ts';
@@ -141,7 +141,7 @@ function buildMetricsFigure(
  * Returns the charts to include in a step's figure: latency, plus replica lag if the step focuses
  * on a replica. There is no room for all charts.
  */
-const chartIdsFor = ({ focus }: StoryStep): readonly string[] =>
+const chartIdsFor = ({ focus }: ChapterStep): readonly string[] =>
   focus.some((target) => target.startsWith('instance:R')) ? ['latency', 'lag'] : ['latency'];
 
 /** Returns the protection group that the step highlights, the one in trouble, or the last written. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { proseHtml } from './story-markup.ts';
+import { proseHtml } from './prose-markup.ts';
 
 describe('proseHtml', () => {
   it('escapes HTML in the text and in placeholder values', () => {

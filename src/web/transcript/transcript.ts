@@ -1,9 +1,9 @@
 /**
- * The transcript is the whole story as one static HTML page that can be read or printed without
+ * The transcript is every chapter as one static HTML page that can be read or printed without
  * JavaScript. It is generated at build time by simulating every chapter, so its numbers and figures
  * come from real runs.
  *
- * `recorder.ts` runs each chapter, `chapter.ts` and `story-markup.ts` produce its HTML, and
+ * `recorder.ts` runs each chapter, `chapter.ts` and `prose-markup.ts` produce its HTML, and
  * `step-figure.ts` renders each step as SVG. To keep the page small, `theme-variables.ts` merges
  * each figure's light and dark versions, and `svg-fragment-pool.ts` deduplicates markup across
  * figures.

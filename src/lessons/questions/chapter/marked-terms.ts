@@ -3,10 +3,10 @@ import { parseProseWithAutoTerms } from '../../glossary/auto-terms.ts';
 import { isTermKey, type TermKey } from '../../glossary/glossary.ts';
 import { parseProse } from '../../glossary/prose.ts';
 import { stepTexts } from '../../glossary/step-texts.ts';
-import type { StoryStep } from '../../steps/step.ts';
+import type { ChapterStep } from '../../steps/step.ts';
 
 /** Returns a function that finds any glossary term in a caption, also in the words that a step marks for it. */
-export function splitAtMarkedTerms(step: StoryStep) {
+export function splitAtMarkedTerms(step: ChapterStep) {
   const marked = stepTexts(step)
     .flatMap(parseProse)
     .flatMap((token) => (token.kind === 'term' ? [token] : []))

@@ -7,7 +7,7 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import { comparePositions, type Micros, type Position } from '../../../sim/engine/time.ts';
-import type { StoryCondition } from '../../conditions/condition.ts';
+import type { StepCondition } from '../../conditions/condition.ts';
 import {
   advancePatternWatch,
   evaluateCondition,
@@ -15,8 +15,8 @@ import {
   type PatternWatch,
 } from '../../conditions/watch.ts';
 import { createStepWatch } from '../../steps/simulate-chapter.ts';
-import type { StoryStep } from '../../steps/step.ts';
-import type { StoryStepRange } from '../../steps/step-range.ts';
+import type { ChapterStep } from '../../steps/step.ts';
+import type { StepRange } from '../../steps/step-range.ts';
 import { hasSameSeedAndConfig, stepDurationUs } from '../../steps/step-setup.ts';
 import type { PauseCondition, QuestionMoment } from '../question.ts';
 
@@ -31,13 +31,13 @@ const hasSameActs = (a: Run, b: Run): boolean =>
   a.interventions.length === b.interventions.length && deepEqual(timedActsOf(a), timedActsOf(b));
 
 export class StepProgress {
-  readonly #step: StoryStep;
-  readonly #range: StoryStepRange;
+  readonly #step: ChapterStep;
+  readonly #range: StepRange;
   /** The number of acts that precede the step. */
   readonly #setupCount: number;
   #read: { readonly run: Run; readonly to: Position; readonly watch: PatternWatch } | null = null;
 
-  constructor(step: StoryStep, range: StoryStepRange) {
+  constructor(step: ChapterStep, range: StepRange) {
     this.#step = step;
     this.#range = range;
     this.#setupCount = interventionsUpTo(range.start.run, range.start.at).length;
@@ -91,7 +91,7 @@ export class StepProgress {
       const order = comparePositions(moment.position, this.#range.end.at);
       if (order <= 0) return order === 0 || !until;
     }
-    const holds = (condition: StoryCondition): boolean =>
+    const holds = (condition: StepCondition): boolean =>
       evaluateCondition(condition, this.watch(moment), moment.view, moment.violatedInvariants());
     return (!until || holds(until)) && claims.every(holds);
   }

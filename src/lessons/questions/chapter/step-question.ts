@@ -5,8 +5,8 @@
 import { MISCONCEPTIONS } from '../../articles/misconceptions.ts';
 import { proseToPlainText } from '../../glossary/prose.ts';
 import { resolvePlaceholders } from '../../steps/placeholders.ts';
-import type { Chapter, PredictionQuiz, StepText, StoryStep } from '../../steps/step.ts';
-import { type StoryStepRange, stepRangeOf } from '../../steps/step-range.ts';
+import type { Chapter, ChapterStep, PredictionQuiz, StepText } from '../../steps/step.ts';
+import { type StepRange, stepRangeOf } from '../../steps/step-range.ts';
 import { formatStepRef } from '../../steps/step-ref.ts';
 import { brokenRuleWarning, focusedGroupOfStep, stepPlaybackRate } from '../../steps/step-setup.ts';
 import { createQuestionRenderer } from '../cluster-renderer.ts';
@@ -33,9 +33,9 @@ function captionTextOf({ headline, detail, more }: StepText, figures = NO_FIGURE
 }
 
 function createPrediction(
-  step: StoryStep,
+  step: ChapterStep,
   { question, choices }: PredictionQuiz,
-  { end }: StoryStepRange,
+  { end }: StepRange,
   progress: StepProgress,
 ): Prediction {
   const plain = (text = ''): string => proseToPlainText(text, NO_FIGURES);
@@ -60,8 +60,8 @@ const misconceptionsOf = ({ corrections }: Chapter): readonly string[] =>
       `A common claim: “${claim}” ${correction} Source: ${source}.`,
   );
 
-function placeOf(chapter: Chapter, step: StoryStep, { start }: StoryStepRange): ChapterPlace {
-  const nameOf = ({ id }: StoryStep) => formatStepRef({ chapter: chapter.id, step: id });
+function placeOf(chapter: Chapter, step: ChapterStep, { start }: StepRange): ChapterPlace {
+  const nameOf = ({ id }: ChapterStep) => formatStepRef({ chapter: chapter.id, step: id });
   return {
     id: chapter.id,
     title: chapter.title,

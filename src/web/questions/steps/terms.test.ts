@@ -6,7 +6,7 @@ import { GLOSSARY, type GlossaryEntry } from '../../../lessons/glossary/glossary
 import { parseProse } from '../../../lessons/glossary/prose.ts';
 import { lessonScreenOf } from '../../../lessons/questions/names.ts';
 import { QUESTIONS } from '../../../lessons/questions/table.ts';
-import type { StepText, StoryStep } from '../../../lessons/steps/step.ts';
+import type { ChapterStep, StepText } from '../../../lessons/steps/step.ts';
 import { openFirstScreen } from '../../landing/stepping.testkit.ts';
 import { Reader } from './reader.testkit.ts';
 
@@ -55,7 +55,7 @@ class Vocabulary {
 const textOf = ({ headline, detail }: Pick<StepText, 'headline' | 'detail'>): string =>
   `${headline} ${detail}`;
 
-const screensOf = ({ intro, prediction, midpoint, outcome }: StoryStep): readonly string[] => [
+const screensOf = ({ intro, prediction, midpoint, outcome }: ChapterStep): readonly string[] => [
   textOf(intro),
   ...(prediction ? [prediction.question] : []),
   ...(midpoint ? [textOf(midpoint.text)] : []),

@@ -38,8 +38,8 @@ export function AboutDialog() {
       </p>
       <ReferenceLinks />
       <p>
-        The story is also available as a <a href="./transcript.html">one-page transcript</a>, with a
-        picture of every step.
+        The chapters are also available as a <a href="./transcript.html">one-page transcript</a>,
+        with a picture of every step.
       </p>
       <section className={styles['simplifications']}>
         <h3>Simplifications</h3>

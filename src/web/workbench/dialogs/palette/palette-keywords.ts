@@ -121,7 +121,7 @@ export const COMMAND_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** Additional search terms for story chapters, keyed by chapter ID. */
+/** Additional search terms for chapters, keyed by chapter ID. */
 export const CHAPTER_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   s00: ['first steps', 'introduction', 'kill a machine'],
   s01: ['two tiers', 'architecture', 'overview', 'what is aurora', 'compute and storage'],

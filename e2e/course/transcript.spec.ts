@@ -17,7 +17,7 @@ test.describe('without JavaScript', () => {
 
   test('the page links to the transcript, which is readable on a phone', async ({ page }) => {
     await page.goto('./');
-    await page.getByRole('link', { name: 'the whole story' }).click();
+    await page.getByRole('link', { name: 'all the chapters' }).click();
     await expect(page.getByRole('main')).toHaveCount(1);
     const chapters = page.getByRole('navigation', { name: 'Contents' });
     await chapters.getByRole('link', { name: 'When a write commits', exact: true }).click();
@@ -45,10 +45,7 @@ test('the transcript lists all chapters, and a chapter link opens its first step
   for (const { title } of CHAPTERS)
     await expect(contents.getByRole('link', { name: title, exact: true }).first()).toBeVisible();
   await page.getByRole('link', { name: 'Run “When a write commits” yourself' }).click();
-  const story = page.getByRole('complementary', { name: 'Story' });
-  await expect(
-    story.getByRole('article', { name: 'When a write commits: Count the acks' }),
-  ).toBeVisible();
+  await expect(page.getByRole('button', { name: 'When a write commits' })).toBeVisible();
   await openCourse(page);
   await courseLink(page, 'Chapters on one page').click();
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();

@@ -2,8 +2,8 @@
  * The chapters of the course, with one file per chapter.
  *
  * A `Chapter` is plain data: an opening run and a list of steps. Each step has text, an action, an
- * `until` condition that ends it, and `claims` that tests check against the simulation. Chapters 0
- * to 14 explain how Aurora works. Chapters 16 to 19 each enable a protocol mutation, to show how a
+ * `until` condition that ends it, and `claims` that tests check against the simulation. Most explain
+ * how Aurora works. `s16` to `s19` each enable a protocol mutation, to show how a
  * literal reading of the SIGMOD 2017 and 2018 papers violates an invariant.
  */
 import type { Chapter } from '../steps/step.ts';

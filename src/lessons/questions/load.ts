@@ -3,10 +3,15 @@ import { isIncidentName, isStepName, type LessonName, lessonKindOf } from './nam
 import type { Question } from './question.ts';
 import { questionRowOf } from './question-text.ts';
 
-/** Each question is imported on demand. The first screen (`copies`) has none of its own. */
+/**
+ * Each question is imported on demand from its folder. The table holds no imports, because the saved
+ * page and the static pages read it and must be single files. The first screen has no question.
+ */
 async function importQuestion(name: LessonName): Promise<Question | null> {
   if (name === 'own') return (await import('./own/own.ts')).sandboxQuestion;
-  return (name !== 'copies' && questionRowOf(name)?.load()) || null;
+  if (name === 'copies' || !questionRowOf(name)) return null;
+  const folder: { readonly question: Question } = await import(`./${name}/index.ts`);
+  return folder.question;
 }
 
 const importIncidents = () => import('./incident/load-incident.ts');

@@ -4,8 +4,8 @@
  * caption can offer a `QuestionAction`, which applies acts and then plays the run until a
  * `PauseCondition` is met.
  *
- * Each question lives in its own subfolder and has a row in `table.ts`, through which
- * `load.ts` imports it on demand. The other files in this folder are
+ * Each question lives in its own subfolder and has a row in `table.ts`. `load.ts`
+ * imports it on demand. The other files in this folder are
  * shared captions, acts, and renderers. `chapter/`, `puzzle/` and `incident/` present those lessons as
  * questions, so that one player runs them all.
  */

@@ -4,7 +4,6 @@
  * position, so only append.
  */
 import type { QuestionIcon } from '../../graphics/scene/lesson-diagrams/question-glyphs.ts';
-import type { Question } from './question.ts';
 
 /** The kinds of practice problem as they appear in URLs, in display order. */
 export const PRACTICE_NAMES = [
@@ -17,7 +16,7 @@ export const PRACTICE_NAMES = [
 export type PracticeName = (typeof PRACTICE_NAMES)[number];
 
 interface Row<Name extends string> {
-  /** Appears in links and in stored progress, so it must never change. */
+  /** Names the question's folder. It appears in links and in stored progress, so it must never change. */
   readonly name: Name;
   /** The heading under which the course lists the question. */
   readonly part: string;
@@ -28,7 +27,6 @@ interface Row<Name extends string> {
   readonly chapters: readonly string[];
   readonly puzzles: readonly string[];
   readonly practice?: PracticeName;
-  load(): Promise<Question>;
 }
 
 const ROWS = [
@@ -41,7 +39,6 @@ const ROWS = [
     chapters: ['s00', 's05'],
     puzzles: ['stop-commits'],
     practice: 'practice-quorum',
-    load: async () => (await import('./quorum/quorum.ts')).quorumQuestion,
   },
   {
     name: 'write',
@@ -52,7 +49,6 @@ const ROWS = [
     chapters: ['s02', 's06', 's17'],
     puzzles: ['without-the-writer'],
     practice: 'practice-vdl',
-    load: async () => (await import('./write/write.ts')).writePathQuestion,
   },
   {
     name: 'page',
@@ -63,7 +59,6 @@ const ROWS = [
     chapters: ['s04', 's07', 's16'],
     puzzles: [],
     practice: 'practice-page',
-    load: async () => (await import('./page/page.ts')).pageQuestion,
   },
   {
     name: 'reader',
@@ -73,7 +68,6 @@ const ROWS = [
     icon: 'reader',
     chapters: ['s08'],
     puzzles: ['late-replica'],
-    load: async () => (await import('./reader/reader.ts')).replicaLagQuestion,
   },
   {
     name: 'writer',
@@ -84,7 +78,6 @@ const ROWS = [
     chapters: ['s11', 's12'],
     puzzles: ['three-records'],
     practice: 'practice-recovery',
-    load: async () => (await import('./writer/writer.ts')).writerCrashQuestion,
   },
   {
     name: 'zone',
@@ -95,7 +88,6 @@ const ROWS = [
     chapters: ['s09'],
     puzzles: [],
     practice: 'practice-quorum',
-    load: async () => (await import('./zone/zone.ts')).zoneFailureQuestion,
   },
   {
     name: 'repair',
@@ -105,7 +97,6 @@ const ROWS = [
     icon: 'repair',
     chapters: ['s10', 's19'],
     puzzles: ['without-the-zone'],
-    load: async () => (await import('./repair/repair.ts')).segmentRepairQuestion,
   },
   {
     name: 'growth',
@@ -115,7 +106,6 @@ const ROWS = [
     icon: 'growth',
     chapters: ['s13'],
     puzzles: [],
-    load: async () => (await import('./growth/growth.ts')).growthQuestion,
   },
   {
     name: 'row',
@@ -125,7 +115,6 @@ const ROWS = [
     icon: 'row',
     chapters: ['s01', 's03'],
     puzzles: [],
-    load: async () => (await import('./row/row.ts')).rowLocationQuestion,
   },
   {
     name: 'mysql',
@@ -135,7 +124,6 @@ const ROWS = [
     icon: 'mysql',
     chapters: ['s14'],
     puzzles: ['two-slow-nodes'],
-    load: async () => (await import('./mysql/mysql.ts')).mysqlQuestion,
   },
   {
     name: 'odds',
@@ -145,7 +133,6 @@ const ROWS = [
     icon: 'odds',
     chapters: [],
     puzzles: [],
-    load: async () => (await import('./odds/odds.ts')).oddsQuestion,
   },
   {
     name: 'three',
@@ -155,7 +142,6 @@ const ROWS = [
     icon: 'three',
     chapters: ['s18'],
     puzzles: [],
-    load: async () => (await import('./three/three.ts')).quorumOfThreeQuestion,
   },
 ] as const satisfies readonly Row<string>[];
 

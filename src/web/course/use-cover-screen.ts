@@ -30,9 +30,7 @@ export function useCoverScreen(root: RefObject<HTMLElement | null>): void {
     return () => {
       removeEventListener('keydown', closeOnEscape);
       document.documentElement.removeAttribute('data-course');
-      const { screen, isLanding } = store.getState();
-      // The Story panel focuses the heading of a new chapter or puzzle once it has loaded.
-      if (screen !== covered && !isLanding && screen.kind !== 'workbench') return;
+      const { screen } = store.getState();
       // A new screen gets the first chance to place the focus.
       queueMicrotask(() => {
         const initial = screen !== covered && document.querySelector('[data-initial-focus]');

@@ -126,7 +126,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   };
 }
 
-export const quorumQuestion: Question = {
+export const question: Question = {
   prediction: { ...prediction, test },
   followUp,
   opening,

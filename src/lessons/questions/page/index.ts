@@ -348,7 +348,7 @@ function choosePicture(moment: QuestionMoment): ClusterChoice {
   };
 }
 
-export const pageQuestion: Question = {
+export const question: Question = {
   prediction,
   opening,
   caption,

@@ -76,7 +76,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   };
 }
 
-export const rowLocationQuestion: Question = {
+export const question: Question = {
   prediction,
   followUp,
   opening: (run) => (run && isTwelveNodeRun(run) ? TWELVE_NODES : SIX_NODES),

@@ -230,7 +230,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 }
 
 /** The question "Why not a write quorum of three?" */
-export const quorumOfThreeQuestion: Question = {
+export const question: Question = {
   prediction,
   opening: (run) => openingWithQuorum(run?.scenario.config.mutations.length === 0 ? 4 : 3),
   caption,

@@ -216,7 +216,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 }
 
 /** The question "What does a write send?" */
-export const writePathQuestion: Question = {
+export const question: Question = {
   prediction,
   followUp,
   workedExample: WORK_OUT_VDL,

@@ -224,7 +224,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   };
 }
 
-export const replicaLagQuestion: Question = {
+export const question: Question = {
   prediction: { ...prediction, test: () => slowDownAction('R1') },
   opening,
   caption,

@@ -243,7 +243,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
         healthyGroupCaption(moment));
 }
 
-export const segmentRepairQuestion: Question = {
+export const question: Question = {
   prediction: { ...prediction, test: () => KILL_A2 },
   opening,
   caption,

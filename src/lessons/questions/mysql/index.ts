@@ -150,7 +150,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   return resultCaption(race, moment, isSlow);
 }
 
-export const mysqlQuestion: Question = {
+export const question: Question = {
   prediction,
   opening,
   caption,

@@ -196,7 +196,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 }
 
 /** The question "What if the writer crashes?" */
-export const writerCrashQuestion: Question = {
+export const question: Question = {
   prediction: { ...prediction, test: () => KILL_WRITER },
   opening,
   caption,

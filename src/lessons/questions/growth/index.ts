@@ -180,7 +180,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
  * Question 8: "How does the volume grow?" The user inserts rows into a full volume and watches
  * Aurora add protection groups (SIGMOD'17 §2.2).
  */
-export const growthQuestion: Question = {
+export const question: Question = {
   prediction,
   followUp,
   opening,

@@ -159,7 +159,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 }
 
 /** The question "What if an Availability Zone fails?" */
-export const zoneFailureQuestion: Question = {
+export const question: Question = {
   prediction: { ...prediction, test: killZoneAction },
   followUp,
   opening,

@@ -99,7 +99,7 @@ function caption(moment: QuestionMoment): QuestionCaption {
   };
 }
 
-export const oddsQuestion: Question = {
+export const question: Question = {
   prediction,
   opening: () => openingWithQuorum('2/3'),
   caption,

@@ -27,7 +27,7 @@ test.describe('without JavaScript', () => {
     await expect(correctAnswer).toBeHidden();
     await step.getByText('Show the answer').click();
     await expect(correctAnswer).toBeVisible();
-    await expect(step.getByText(/commit returned after \d+ µs\./)).toBeVisible();
+    await expect(step.getByText(/After \d+ µs, the writer replies/)).toBeVisible();
     await expect(step.getByRole('img', { name: /^Cluster at .* ms, simulated\./ })).toBeVisible();
     await step.getByRole('link', { name: 'protection group (PG)' }).click();
     await expect(

@@ -40,7 +40,7 @@ test('the first screen labels its picture and stays within 9 controls and 110 wo
   await page.goto('/');
   await expect(caption(page)).toHaveText('Aurora sends each redo record to six storage nodes.');
   await expect(page.getByText('How Amazon Aurora stores your data', { exact: true })).toBeVisible();
-  await expect(page.locator('[data-term]')).toHaveCount(3);
+  await expect(page.locator('[data-term]')).toHaveCount(2);
   await page.evaluate(() => window.redoscope!.ready);
   expect(await countControls(page)).toBeLessThanOrEqual(9);
   // Sample a frame every 100 µs during one write and one read, so that the frame with the most text is included.

@@ -80,7 +80,9 @@ test('a prediction survives a reload, and every step can be taken back, also in 
     await expect(questionCaption(page)).toContainText(text);
   };
   await page.getByRole('button', { name: 'Both reads and writes' }).click();
-  await answerQuestion(page);
+  await expect(questionCaption(page)).toContainText('Zone C is down');
+  await press('ArrowRight', 'AZ+1');
+  await press('ArrowRight', 'Reads continue');
   await page.reload();
   await expect(page.getByText('Result: “Reads, but not writes”')).toBeVisible();
   await expectAccessibleInBothThemes(page);

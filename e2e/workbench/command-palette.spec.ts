@@ -101,10 +101,8 @@ test('everyday search terms find commands, views, chapters and the simple view',
   await choose('quorum', /^When a write commits/);
   await expect(page.getByRole('button', { name: 'When a write commits' })).toBeVisible();
   await expect(allTools).toBeVisible();
-  // Choosing an item that the landing page cannot show switches back to the workbench.
   await choose('a lagging replica', /^A lagging replica/);
-  await expect(allTools).toHaveCount(0);
-  await expect(page.getByRole('region', { name: 'A lagging replica' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'A lagging replica' })).toBeVisible();
 });
 
 test('a highlighted fault previews its effect without changing the run', async ({ page }) => {

@@ -53,10 +53,9 @@ function namesOf({ view }: Context, id: string, role: InstanceModel['role']): Wo
       ...(view.instances.length < 3 ? ['Replica'] : []),
       id,
     ];
-  const short = role === 'Old writer' ? [id] : ['Writer', id];
-  return id === 'W'
-    ? [role, ...short]
-    : [`${role} ${id}`, ...(role === 'New writer' ? [`Writer ${id}`] : [role]), ...short];
+  if (id === 'W') return role === 'Old writer' ? [role, id] : [role, 'Writer', id];
+  // Captions call a promoted replica by its ID, so every wording keeps that.
+  return [`${role} ${id}`, ...(role === 'New writer' ? [`Writer ${id}`] : []), id];
 }
 
 function replicaNote({ lagUs, readPoint, oldestReadView }: InstanceView): Note | null {

@@ -34,7 +34,7 @@ async function openRowQuestion(reducedMotion = false) {
 it('traces a row to its page, its protection group, and six storage nodes', async () => {
   const { openingDurationMs, caption, runToResult, found: locateRow } = await openRowQuestion();
   expect(openingDurationMs).toBe(0);
-  expect(caption().headline).toBe('Type a word to insert it as a row.');
+  expect(caption().headline).toBe('Insert a word as a row.');
   expect(locateRow()).toBeNull();
   expect(await runToResult()).toBeLessThan(5_000);
   const row = locateRow();

@@ -74,7 +74,7 @@ it.each(SEEDS)('sends redo records, but no pages, to six segments, with seed %i'
   expect(caption().headline).toBe(`The page on ${host}’s disk has not changed yet.`);
   expect(await runAction()).toBeLessThan(5_000);
   expect(caption()).toMatchObject({
-    headline: `Later, ${host} changes the page on its disk.`,
+    headline: `Later, ${host} saves a new version of the page.`,
     action: { label: 'Work out a VDL' },
   });
 });

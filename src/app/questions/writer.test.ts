@@ -14,7 +14,7 @@ it('loses no commit when the writer crashes, and continues on the promoted repli
   expect(await runToResult()).toBeLessThan(6_000);
   expect(caption().headline).toBe('A transaction survives if its commit record is kept.');
   expect(caption().leadIn?.[0]?.detail).toBe(
-    'Together, 4 replies reach LSN 1009, the new VCL. The fourth highest, 1006, could lose a commit: the silent A1 and A2 may have 1009 too.',
+    'Between them, 4 replies cover the log to 1009, the new VCL. The fourth highest, 1006, could lose a commit: the silent A1 and A2 may have 1009 too.',
   );
   expect(player.view().groups[0]?.segments.map(({ scl }) => scl)).toEqual([
     1009, 1009, 1009, 1006, 1009, 1006,
@@ -80,7 +80,7 @@ it('describes the logs after the user’s own kills, and again from the link', a
   player.stepTo(({ notes }) => notes.some(({ type }) => type === 'recovery-points'));
   await player.settled();
   expect(caption().leadIn?.[0]?.detail).toContain(
-    'Together, 5 replies reach LSN 1009, the new VCL.',
+    'Between them, 5 replies cover the log to 1009, the new VCL.',
   );
   expect((await reload()).caption().detail).toBe(caption().detail);
   await runToResult();
@@ -122,6 +122,6 @@ it('explains an older link’s run, whose logs are level, without blaming the fo
   const { caption, runToResult } = await reload();
   await runToResult();
   expect(caption().leadIn?.[0]?.detail).toMatch(
-    /^Together, 6 replies reach LSN 1009.* only three replies/,
+    /^Between them, 6 replies cover the log to 1009.* only three replies/,
   );
 });

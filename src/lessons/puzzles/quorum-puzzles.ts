@@ -21,7 +21,7 @@ export const STOP_COMMITS: Puzzle = {
   title: 'Stop all commits',
   goal: 'Stall all commits for at least half a second by killing as few storage nodes as you can.',
   headline: 'Stop all commits with as few kills as you can.',
-  detail: 'Click a storage node to kill it, then Check. Commits must stall for half a second.',
+  detail: 'Kill storage nodes, then Check. Commits must stall for half a second.',
   opening: openingWithTimedActs(
     { ...NO_FAILURE_DETECTION, workload: steadyWorkload(200, { readPermille: 0 }) },
     [],
@@ -127,7 +127,7 @@ export const TWO_SLOW_NODES: Puzzle = {
   title: 'Two slow nodes',
   goal: 'Node C1 is down. Slow down two other nodes at the same time, and keep p99 commit latency under 5 ms for 300 commits.',
   headline: 'Slow down two nodes, but keep commits fast.',
-  detail: 'C1 is down. Click two other nodes. The p99 of 300 commits must stay under 5 ms.',
+  detail: 'C1 is down. Slow down two others. The p99 of 300 commits must stay under 5 ms.',
   opening: openingWithTimedActs(
     { ...NO_FAILURE_DETECTION, replicas: 0, workload: steadyWorkload(400, { readPermille: 0 }) },
     scheduleAt(10, crashActs(['C1'])),
@@ -166,7 +166,7 @@ export const TWO_SLOW_NODES: Puzzle = {
   hints: [
     'A commit waits for its fourth ack. The numbers on a node are its protection groups.',
     'A group that has lost C1 can tolerate one slow segment, but not two.',
-    'Click A1 and A3. They share no group, so every group keeps four fast segments.',
+    'Slow down A1 and A3. They share no group, so every group keeps four fast segments.',
   ],
   explain: explainCommitLatency,
   solution: scheduleAt(60, slowDownActs('A1', 'A3')),

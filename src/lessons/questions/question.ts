@@ -219,8 +219,6 @@ export interface ChapterPlace {
   readonly step: StepName;
   readonly steps: readonly { readonly name: StepName; readonly title: string }[];
   readonly presenterNotes?: string;
-  /** Shown on every screen of a step whose run breaks a rule on purpose. */
-  readonly warning?: string | undefined;
 }
 
 /** A workbench view that takes the place of the cluster picture. */
@@ -236,6 +234,8 @@ export interface Question {
   /** If set, the reader steps through the question even though it asks for no prediction. */
   readonly isGuided?: true;
   readonly chapter?: ChapterPlace;
+  /** Says that the run breaks one of Aurora's rules on purpose. It stays above every headline. */
+  warning?(run: Run): string | undefined;
   readonly view?: QuestionView;
   /** Finds the glossary terms in a caption, for a question that has more than the usual ones. */
   readonly splitAtTerms?: (text: string, seen: Set<string>) => readonly TextPiece<TermKey>[];

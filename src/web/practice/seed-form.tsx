@@ -34,6 +34,10 @@ export function SeedForm({ attempt, takesFocus, onClose }: SeedFormProps) {
     if (takesFocus) input.current?.focus();
   }, [takesFocus]);
   const tasks = student.isPersonal ? [] : tasksOf(attempt.name);
+  const effect =
+    links.homework.state.getState()?.current?.isPersonal === false
+      ? 'Another problem does not count toward this tour’s answers.'
+      : 'The same text always gives the same problem.';
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const fields = new FormData(event.currentTarget);
@@ -77,8 +81,7 @@ export function SeedForm({ attempt, takesFocus, onClose }: SeedFormProps) {
         </button>
       ) : null}
       <p id={hintId} role="status" data-invalid={problem !== ''}>
-        {problem ||
-          `The same text always gives the same problem. Up to ${MAX_SEED_CHARACTERS} characters.`}
+        {problem || `${effect} Up to ${MAX_SEED_CHARACTERS} characters.`}
       </p>
     </form>
   );

@@ -38,7 +38,7 @@ import { VOLUME_CAPTION_CLAIMS } from './caption-claims/volume-captions.testkit.
 
 /** Headlines that are prompts or introductions and make no checkable claim. */
 const HEADLINES_WITHOUT_CLAIMS = [
-  /^Type a word/,
+  /^Insert a word/,
   /^Two databases commit the same update/,
   /^Both are writing the update/,
 ];
@@ -82,7 +82,7 @@ const HEADLINE_CLAIMS: readonly CaptionClaim[] = [
       ),
   ],
   [/^The page on (\w+)’s disk has not changed yet\.$/, (m, [, id]) => !hasUserRowOnDisk(m, id)],
-  [/^Later, (\w+) changes the page on its disk\.$/, (m, [, id]) => hasUserRowOnDisk(m, id)],
+  [/^Later, (\w+) saves a new version of the page\.$/, (m, [, id]) => hasUserRowOnDisk(m, id)],
   ...VDL_CAPTION_CLAIMS,
 
   // The record count in this headline is checked against the picture, in `picture.testkit.ts`.

@@ -43,7 +43,7 @@ export function Caption({ content, topY }: ContentProps & { readonly topY: numbe
           {chapter || isEmbedded ? null : <b>{questionNumber(name)}</b>}
           <span>{chapter?.title ?? questionScreenTitle(name)}</span>
         </button>
-        {chapter?.warning ? <p className={styles['warning']}>{chapter.warning}</p> : null}
+        {content.warning ? <p className={styles['warning']}>{content.warning}</p> : null}
         <VerdictLine verdict={content.verdict} />
       </div>
       <div>

@@ -33,6 +33,7 @@ function readContent({ player, questions, store }: Services) {
     ...caption,
     name: store.getState().lesson,
     chapter: questions.question?.chapter,
+    warning: questions.question?.warning?.(player.run()),
     otherLabels: otherActions.map(({ label }) => label),
     actionLabel: action?.label,
     sliders: inputs.filter((input) => input.kind === 'slider'),

@@ -60,7 +60,7 @@ const misconceptionsOf = ({ corrections }: Chapter): readonly string[] =>
       `A common claim: “${claim}” ${correction} Source: ${source}.`,
   );
 
-function placeOf(chapter: Chapter, step: ChapterStep, { start }: StepRange): ChapterPlace {
+function placeOf(chapter: Chapter, step: ChapterStep): ChapterPlace {
   const nameOf = ({ id }: ChapterStep) => formatStepRef({ chapter: chapter.id, step: id });
   return {
     id: chapter.id,
@@ -68,7 +68,6 @@ function placeOf(chapter: Chapter, step: ChapterStep, { start }: StepRange): Cha
     step: nameOf(step),
     steps: chapter.steps.map((each) => ({ name: nameOf(each), title: each.title })),
     presenterNotes: step.presenterNotes,
-    warning: brokenRuleWarning(start.run),
   };
 }
 
@@ -85,7 +84,7 @@ export function createStepQuestion(chapter: Chapter, index: number): Question {
   const [step, range] = [chapter.steps[index], stepRangeOf(chapter, index)];
   if (!step || !range) throw new Error(`step ${index} of ${chapter.id} has no recorded end`);
   const progress = new StepProgress(step, range);
-  const place = placeOf(chapter, step, range);
+  const place = placeOf(chapter, step);
   const next = place.steps[index + 1];
   const restart: QuestionAction = { label: 'Start this step again', opensLesson: place.step };
   const intro = captionTextOf(step.intro);
@@ -134,6 +133,7 @@ export function createStepQuestion(chapter: Chapter, index: number): Question {
       view: { tab: view, group: focusedGroupOfStep(step) },
     }),
     isGuided: true,
+    warning: brokenRuleWarning,
     opening: () => ({ ...range.start, rateUs: stepPlaybackRate(range) }),
     caption,
     splitAtTerms: splitAtMarkedTerms(step),

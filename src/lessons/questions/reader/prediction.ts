@@ -40,8 +40,7 @@ function controlNotes(run: Run, slowUs: Micros): readonly TimedNote[] {
 export const prediction: Prediction = {
   prompt: {
     headline: 'Replica R1 slows down. What happens to commits?',
-    detail:
-      'A read replica shares the writer’s storage, and applies the writer’s stream of redo records to its own cache.',
+    detail: 'A read replica applies the writer’s redo records to its cache.',
   },
   choices: Object.values(CHOICES),
   isTemporary: true,

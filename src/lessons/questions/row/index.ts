@@ -70,7 +70,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   }
   if (row && row.group.pgcl >= row.leaf.lsn) return rowLocationCaption(row, moment);
   return {
-    headline: 'Type a word to insert it as a row.',
+    headline: 'Insert a word as a row.',
     detail: `This volume has ${spellCount(view.groups.length, 'protection group')} (PGs). Which one will hold your row?`,
     ...insertControls(moment, 'Insert the row'),
   };

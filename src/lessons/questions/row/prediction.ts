@@ -41,8 +41,8 @@ const OTHER_NODES_GET = {
 
 export const followUp: FollowUp = {
   prompt: {
-    headline: 'With 12 nodes, does redo go to all storage nodes?',
-    detail: 'Six of them will hold your row’s page. What does the writer send to the other six?',
+    headline: 'With 12 storage nodes, what are the other six sent?',
+    detail: 'Six of the 12 will hold your row’s page. Does its redo go to all of them?',
   },
   choices: Object.values(OTHER_NODES_GET),
   explanations: [

@@ -121,7 +121,7 @@ export function twelveNodeCaption(moment: QuestionMoment, { name, rows }: Stage)
   const row = rows.at(-1);
   if (!row)
     return {
-      headline: 'Type a word to insert it as a row.',
+      headline: 'Insert a word as a row.',
       detail: `This volume’s ${spellCount(view.groups.length, 'protection group')} are spread over ${view.hosts.length} storage nodes.`,
       ...insertControls(moment, 'Insert the row'),
     };

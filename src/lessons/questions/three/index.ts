@@ -233,6 +233,8 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 export const question: Question = {
   prediction,
   opening: (run) => openingWithQuorum(run?.scenario.config.mutations.length === 0 ? 4 : 3),
+  warning: ({ scenario }) =>
+    scenario.config.mutations.length > 0 ? 'Write quorum of three: not Aurora' : undefined,
   caption,
   createRenderer: (measure) => createQuestionRenderer(measure, chooseQuorumOfThreePicture),
 };

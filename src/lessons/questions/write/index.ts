@@ -153,7 +153,7 @@ function storedRowCaption(row: StoredRow, { view, group }: QuestionMoment): Ques
     : 'along with later changes to the row';
   if (isOnPage)
     return {
-      headline: `Later, ${host} changes the page on its disk.`,
+      headline: `Later, ${host} saves a new version of the page.`,
       detail: `In the background, it applied the redo record${isDiscarded ? ' and discarded it' : ''}, ${result}. No commit waits for this.`,
       action: WORK_OUT_VDL,
     };

@@ -59,7 +59,7 @@ function highestSclText(progress: RecoveryProgress, vcl: Lsn): CaptionText {
       : `An earlier recovery skipped ahead to ${skippedTo}.`;
   return {
     headline: 'Recovery starts from the highest SCL among the replies.',
-    detail: `Together, ${replies.length} replies reach LSN ${vcl}, the new VCL. ${reason}`,
+    detail: `Between them, ${replies.length} replies cover the log to ${vcl}, the new VCL. ${reason}`,
   };
 }
 

@@ -11,7 +11,7 @@ export function Moves({ moves }: { readonly moves: QuestionMoves }) {
     <>
       {tools.length > 1 ? (
         <fieldset className={styles['tools']} aria-label="What a click on a machine does">
-          <span aria-hidden>Move</span>
+          <span aria-hidden>Action</span>
           {tools.map((tool, i) => (
             <label key={tool}>
               <input

@@ -18,6 +18,14 @@ const stringLiteralValue = (literal: unknown): string => {
   return typeof value === 'string' ? value : '(computed)';
 };
 
+/** Vite resolves each variable in a relative template path to one name, which `*` stands for here. */
+function dynamicImportPath(source: unknown): string {
+  if (!isNode(source) || source.type !== 'TemplateLiteral') return stringLiteralValue(source);
+  const parts = source['quasis'] as readonly { readonly value: { readonly raw: string } }[];
+  const path = parts.map(({ value }) => value.raw).join('*');
+  return path.startsWith('./') ? path : '(computed)';
+}
+
 export function importOf(node: SyntaxNode): ModuleImport | undefined {
   switch (node.type) {
     case 'ImportDeclaration':
@@ -29,7 +37,7 @@ export function importOf(node: SyntaxNode): ModuleImport | undefined {
     case 'TSImportType':
       return { from: stringLiteralValue(node['source']), typeOnly: true };
     case 'ImportExpression':
-      return { from: stringLiteralValue(node['source']), typeOnly: false, lazy: true };
+      return { from: dynamicImportPath(node['source']), typeOnly: false, lazy: true };
     default:
       return;
   }

@@ -1,6 +1,7 @@
 /** Computes the writer's count toward a quorum (SIGMOD'17 §2.1, SIGMOD'18 §4.1). */
 import type { GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
 import { type Quorum, satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
+import { findHeldBackLsn } from '../../status/components/blocking-record.ts';
 import { isDownOrDestroyed } from '../../status/components/nodes.ts';
 import { isDownOrPartitioned, segmentStatus } from '../../status/components/segments.ts';
 import type { Context } from './context.ts';
@@ -92,10 +93,7 @@ function latestTally(context: Context): Tally | null {
   // Under load, the latest record changes in every frame, so count one that has settled.
   const settledLsn = Math.min(pgcl, view.volume.vdl - lsnsPerColumn);
   const isSettled = lsnsPerColumn > 1 && writesOk && !options.countsLatest;
-  // The captions are about the record that holds back the VDL, if there is one.
-  const { blockingRecord } = view.volume;
-  const latestLsn = blockingRecord?.group === group.id ? blockingRecord.lsn : meter.lsn;
-  const lsn = isSettled ? settledLsn : latestLsn;
+  const lsn = isSettled ? settledLsn : (findHeldBackLsn(view, group.id) ?? meter.lsn);
   const counts = ({ ackedScl }: SegmentView): boolean => ackedScl >= lsn;
   if (lsn > pgcl) return { ...acks, result: null, counts };
   const hasQuorum = satisfiesQuorum(group.write, (member) =>

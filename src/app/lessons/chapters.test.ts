@@ -76,7 +76,7 @@ it.each([
   ['s16.turned', false],
 ])('warns that %s is not how Aurora behaves: %s', async (name, isWarned) => {
   const { app } = await openLesson(`#ch=${name}`);
-  expect(app.questions.question?.chapter?.warning !== undefined).toBe(isWarned);
+  expect(app.questions.question?.warning?.(app.player.run()) !== undefined).toBe(isWarned);
 });
 
 it('judges a prediction, and explains the choice', async () => {

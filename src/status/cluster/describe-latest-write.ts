@@ -1,7 +1,7 @@
 import type { ClusterView, GroupView, QuorumMeterView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { capitalize, spellCount, spellNumber } from '../../text/format.ts';
-import { describeBlockingRecord } from '../components/blocking-record.ts';
+import { describeBlockingRecord, findHeldBackLsn } from '../components/blocking-record.ts';
 import { lastWrittenGroupId } from '../components/groups.ts';
 import { spellOrdinal } from '../components/ordinals.ts';
 import { statusGroupId } from './status-group.ts';
@@ -68,8 +68,7 @@ export function describeLatestWrite(
   if (!group?.meter)
     return `Nothing has been written ${latestId === null ? '' : `to PG ${groupId} `}yet.`;
   const { meter, copies } = group;
-  const isHeldBack = view.volume.blockingRecord?.group === groupId && groupId !== latestId;
-  if (isHeldBack) return `${describeBlockingRecord(view)}.`;
+  if (findHeldBackLsn(view, groupId) !== null) return `${describeBlockingRecord(view)}.`;
   if (!meter.durable) return describePendingWrite(meter, copies, selected);
   // The VCL can still be behind if an earlier record in another protection group has not reached
   // its quorum.

@@ -1,6 +1,14 @@
 /** Words the record that holds back the VDL, for the captions and for the Log view. */
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { spellCount } from '../../text/format.ts';
+import { lastWrittenGroupId } from './groups.ts';
+
+/** Returns the LSN of a group's record that holds back the VDL, once writes have moved to another group. */
+export const findHeldBackLsn = (view: ClusterView, groupId: number): number | null => {
+  const { blockingRecord } = view.volume;
+  const isHeldBack = blockingRecord?.group === groupId && groupId !== lastWrittenGroupId(view);
+  return isHeldBack ? blockingRecord.lsn : null;
+};
 
 /** Says which record the VDL is waiting for, and why. Returns null if none holds it back. */
 export function describeBlockingRecord({ volume, groups }: ClusterView): string | null {

@@ -75,10 +75,12 @@ const PHONE_ICONS: Readonly<Record<string, string>> = {
 describe.each(WRITERS)('the label “%s”', (label, id, player) => {
   it.each(SIZES.map((size) => [size]))('fits inside its hit target at %j', (size) => {
     const { items, hitTargets, text } = pictureOf(player(), size);
-    // On a phone, a running writer's count leaves space only for the role, and a failure's icon.
+    // On a phone, a running writer's count leaves space only for one name, and a failure's icon.
     const isPhone = size[0] < 600 && label !== 'Writer down';
     const icon = (isPhone && PHONE_ICONS[label]) || 'power';
-    expect(`${text(`${id}.name`)} ${text(`${id}.state`)}`.trim()).toBe(isPhone ? 'Writer' : label);
+    expect(`${text(`${id}.name`)} ${text(`${id}.state`)}`.trim()).toBe(
+      isPhone ? label.replace(/ partitioned|^Writer (?=R)/, '') : label,
+    );
     const name = boundingBox(items, [`${id}.name`, `${id}.icon-${icon}`]);
     expect(
       isInside(

@@ -50,6 +50,8 @@ const isFollowingTour = (focused: Element | null): boolean =>
   focused?.matches('body:has(> #tour), #tour *') === true;
 
 function focusScreen(module: ScreenModule, before: ScreenModule, focused: Element | null): void {
+  // A screen can finish loading behind a dialog, such as the report of a dropped file.
+  if (document.activeElement?.closest('[role=dialog]:not(#course)')) return;
   if (module === 'workbench') focusWhenMounted('show-simple');
   else if (before === 'workbench' && module !== 'chapter') focusWhenMounted(ALL_TOOLS_BUTTON_ID);
   else if (!focused?.isConnected)

@@ -36,7 +36,7 @@ const EXAM_ANSWERS = {
   'failures before reads and recovery stop': /Three copies are a read quorum, so recovery/,
   'what a write sends': /A write sends redo records, never pages/,
   'how a page is reconstructed': /reconstructed this page from its redo log/,
-  'what a replica does': /applies the writer’s stream of redo records to its own cache/,
+  'what a replica does': /applies the writer’s redo records to its cache/,
   'what a writer crash costs': /no commit is lost\. Writes paused for \d+ seconds/,
   'how a group is repaired': /copied the 10 GB segment from/,
   'how a volume grows': /adds a protection group for every 10 GB/,
@@ -99,7 +99,7 @@ test('the main path teaches all 16 terms and the nine exam answers within its bu
   }
   await click(buttonNamed(`${QUESTIONS.length} questions`));
   const title = page.locator('#stage button[aria-haspopup=dialog] b');
-  for (let number = 1; number <= 12; number++) {
+  for (let number = 1; number <= QUESTIONS.length; number++) {
     await click(
       number === 1
         ? page.getByRole('link', { name: 'How many nodes can fail?' })

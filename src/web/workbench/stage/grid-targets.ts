@@ -53,13 +53,19 @@ const entityTarget = (kind: EntityKind, id: string, box: Rect): EntityTarget => 
 });
 
 /** The two buttons meet halfway between their icons, and never reach into a neighboring row. */
-function machineTarget(place: MachinePlace, minPx: number) {
+function machineTarget(
+  place: MachinePlace,
+  minPx: number,
+  neighbors: readonly MachinePlace[] = [],
+) {
   const { id, kind, box, power, magnifier } = place;
   const count = 'count' in place && place.count;
   const middle = power && magnifier ? (power.x + magnifier.x) / 2 : null;
   const h = Math.min(minPx, box.h);
-  // Replicas can stand side by side, so their buttons end with their cards.
-  const [minX, maxX] = kind === 'instance' && !count ? [box.x, right(box)] : [-Infinity, Infinity];
+  // Replicas can stand side by side, and their buttons must not reach into the next card.
+  const hasNext = neighbors.some((each) => each.box.y === box.y && each.box.x > box.x);
+  const minX = kind === 'instance' && !count ? box.x : -Infinity;
+  const maxX = hasNext ? right(box) : Infinity;
   const at = (x: number, y: number): Rect => {
     const left = Math.max(x, minX);
     return rect(
@@ -161,7 +167,7 @@ export function placeGrid(frame: PaintedFrame, isTouch: boolean): Grid {
     return [
       ...magnify([
         zoneTarget(place, minPx),
-        ...cards.map((card) => machineTarget(card, minPx)),
+        ...cards.map((card) => machineTarget(card, minPx, cards)),
         ...overflowTargets(zone, place, model.pinnedId),
         ...zone.nodes.flatMap((node) => nodeTargets(node, frame, minPx)),
       ]),

@@ -23,7 +23,7 @@ interface HomeworkDeps {
 
 export interface AnsweredProblem extends HomeworkProblem {
   readonly answer: string | null;
-  /** Known only for a submission. */
+  /** Answers are graded only when a student's link is opened. Otherwise this is false. */
   readonly isRight: boolean;
 }
 

@@ -10,7 +10,7 @@ interface QuestionPlaybackDeps {
   reducedMotion(): boolean;
 }
 
-/** The player gives up on a step that is twice as long, so a longer jump takes several. */
+/** The player abandons a step after twice this many events, so a longer jump takes several steps. */
 const MAX_STEP_EVENTS = 10_000;
 
 /** Plays the run until a question's pause condition is met. */

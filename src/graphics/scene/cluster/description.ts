@@ -41,7 +41,7 @@ function describeLogOf({ id, marks, scl, wire }: NodeModel, { columns }: LogMode
   return facts.length > 0 ? `${id}: ${facts.join(', ')}` : '';
 }
 
-/** Describes each protection group's pages once, because all of its segments have the same. */
+/** Describes each protection group's pages once, because all of its segments hold the same pages. */
 function describeDatabases(nodes: readonly NodeModel[], databases: readonly string[]): string[] {
   const segments = nodes.flatMap((node) => node.segments).filter(({ pages }) => pages.length > 0);
   const groups = [...new Map(segments.map(({ group, pages }) => [group, pages]))];

@@ -27,7 +27,7 @@ const HEADLINES: Readonly<Record<PuzzleVerdict['is'], string>> = {
 const hintCountOf = ({ hints }: Puzzle, { sliderSteps }: QuestionMoment): number =>
   Math.min(Math.max(sliderSteps[0] ?? 0, 0), hints.length);
 
-/** The reader's latest Check. */
+/** Holds the result of the reader's latest press of the Check button. */
 class Check {
   readonly #puzzle: Puzzle;
   #latest: {

@@ -26,7 +26,7 @@ import { scrollColumnsAfter } from './log-zoom.ts';
 import { LOG_HISTORY, useLogHistory } from './use-log-history.ts';
 
 const ZOOM_FACTOR = 1.25;
-/** Wider than the columns of any chapter. */
+/** This width exceeds that of the columns in any chapter. */
 const MAX_LINKED_COLUMN_PX = 4 * MAX_COLUMN_PX;
 const PAGE_COLUMNS = 10;
 const KEYBOARD_HINT = 'Arrow keys move between records, Enter selects one, and + and − zoom.';

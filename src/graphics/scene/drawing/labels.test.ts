@@ -77,3 +77,9 @@ it('truncates text to fit and ends it with an ellipsis', () => {
     ),
   );
 });
+
+it.each(['👨‍👩‍👧', '🇯🇵', 'e\u0301', '𠮷'])('never cuts through %s', (character) => {
+  const maxWidth = 4 * character.length;
+  const cut = truncateToWidth(character.repeat(9), '', maxWidth, ({ length }) => length);
+  expect(cut).toBe(`${character.repeat(3)}…`);
+});

@@ -1,3 +1,4 @@
+import { graphemes } from '../../../text/graphemes.ts';
 import { type CanvasFont, type CanvasFontName, canvasFonts } from '../theme/fonts.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 import type {
@@ -41,8 +42,9 @@ export function truncateToWidth(
   measure: MeasureText,
 ): string {
   if (measure(text, font) <= maxWidth) return text;
-  for (let n = text.length - 1; n >= MIN_VISIBLE_CHARS; n--) {
-    const truncated = text.slice(0, n).trimEnd() + ELLIPSIS;
+  const characters = graphemes(text);
+  for (let n = characters.length - 1; n >= MIN_VISIBLE_CHARS; n--) {
+    const truncated = characters.slice(0, n).join('').trimEnd() + ELLIPSIS;
     if (measure(truncated, font) <= maxWidth) return truncated;
   }
   return '';

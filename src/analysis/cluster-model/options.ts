@@ -3,6 +3,7 @@ import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { PageNo } from '../../sim/database/ids.ts';
 import type { PageReadLifecycle } from '../history/page-read-lifecycle.ts';
+import type { RowRead } from '../history/row/row-read.ts';
 import type { WriteLifecycle } from '../history/write-lifecycle.ts';
 import type { ClusterModel, DatabasePage, LogMarker, Note, RowSelection } from './model.ts';
 
@@ -14,6 +15,8 @@ export interface ClusterSource {
   /** The write and the page read that the user follows, or else the latest ones. */
   readonly write: WriteLifecycle | null;
   readonly page: PageReadLifecycle | null;
+  /** The SELECT that the user follows. Without one, the recent events supply the latest. */
+  readonly select?: RowRead | null;
   eventsNewestFirst(): Iterable<AuroraEvent>;
   /** Calls `read` with the simulation's state. The view leaves out pages' contents. */
   inspect<T>(read: (world: World) => T): T;
@@ -72,6 +75,8 @@ export type ClusterPart =
   /** Running nodes without a segment, in zones where no node has failed. */
   | 'idle spares'
   | 'pages'
+  /** The followed row's values. */
+  | 'values'
   | 'services';
 
 /** What a screen or a lesson chooses to open, label, highlight or hide. */

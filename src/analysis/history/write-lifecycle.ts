@@ -50,6 +50,7 @@ export type WriteOutcome =
 export interface WriteLifecycle extends WriteProgress {
   readonly session: SessionId;
   readonly text: string;
+  readonly statement: Statement;
   /** When the client sent the statement. */
   readonly sinceUs: Micros;
   /** The first storage node that persisted the commit record. */
@@ -81,6 +82,7 @@ export function startWrite(event: AuroraEvent): WriteLifecycle | null {
     ...newWriteProgress(envelope.to, null),
     session,
     text,
+    statement,
     sinceUs: envelope.sentUs,
     storedBy: null,
     losses: null,

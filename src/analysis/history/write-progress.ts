@@ -4,7 +4,7 @@
  * notes, so no quorum rule is assumed here.
  */
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
-import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn, TxnId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
@@ -21,6 +21,8 @@ export interface GroupProgress {
   readonly gossiped: readonly SegmentId[];
   readonly acked: readonly SegmentId[];
   readonly hasQuorum: boolean;
+  /** The segments in `acked` whose acks had arrived when the quorum was reached. */
+  readonly quorumAcks?: readonly SegmentId[];
 }
 
 /** The latest crash recovery since the transaction began. */
@@ -39,6 +41,8 @@ export interface WriteProgress {
   readonly instance: ActorId;
   /** The LSNs of the redo records, oldest first. */
   readonly records: readonly Lsn[];
+  /** The same records, with their contents. */
+  readonly logged: readonly LogRecord[];
   /** The LSN of the commit record, or null until it is logged. */
   readonly commitLsn: Lsn | null;
   readonly groups: readonly GroupProgress[];
@@ -58,6 +62,7 @@ export const newWriteProgress = (instance: ActorId, txn: TxnId | null): WritePro
   txn,
   instance,
   records: [],
+  logged: [],
   commitLsn: null,
   groups: [],
   isDurable: false,
@@ -83,6 +88,7 @@ function onRecordsLogged(write: WriteProgress, { records }: NoteOf<'mtr-closed'>
     });
   return {
     records: [...write.records, ...records.map(({ lsn }) => lsn)],
+    logged: [...write.logged, ...records],
     groups: [...groups.values()],
     commitLsn: records.findLast(({ kind }) => kind === 'commit')?.lsn ?? write.commitLsn,
   };
@@ -133,7 +139,8 @@ function storageChange(write: WriteProgress, note: AuroraNote): Change {
       return updateGroup(
         write,
         note.group,
-        ({ hasQuorum, lastLsn }) => !hasQuorum && note.to >= lastLsn && { hasQuorum: true },
+        ({ hasQuorum, lastLsn, acked }) =>
+          !hasQuorum && note.to >= lastLsn && { hasQuorum: true, quorumAcks: acked },
       );
     case 'vdl':
       return !write.isDurable && note.to >= (write.commitLsn ?? Infinity)

@@ -1,3 +1,4 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
 import { changesPageOwnership } from '../../analysis/history/fleet/page-allocation.ts';
 import { createTimeline } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
@@ -8,6 +9,7 @@ import {
   keyEventKindOf,
 } from '../../sim/aurora/narration/key-events.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
+import { DEFAULT_WORD } from '../../text/word.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { FrameStats, withFrameStats } from '../clock/frame-stats.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -32,6 +34,8 @@ export interface PlayerHandle {
   readonly frames: FrameScheduler;
   readonly stats: FrameStats;
   readonly stepSelection: StepSelection;
+  /** The word that the reader's next write stores. It has passed through `cleanWord`. */
+  readonly word: StoreApi<string>;
   readonly stepper: LazyStepper;
   /** True if views should show still frames instead of animating. */
   reducedMotion(): boolean;
@@ -87,8 +91,10 @@ export function createPlayer(
     run,
   );
   const stepSelection = createStepSelection();
+  const word = createStore<string>(() => DEFAULT_WORD);
   return {
     player,
+    word,
     frames,
     stats,
     stepSelection,

@@ -50,7 +50,9 @@ function workStatus(context: Context): ClientStatus {
   const { isWriteStalled } = groupQuorumStatus(view, group, write);
   const isBlocked = !group.writesOk || isWriteStalled;
   if (lsnsPerColumn > 1 && !isBlocked) return { ...IDLE, wordings: ['committing'] };
-  const status = write ? writeStatus(context, write) : IDLE;
+  // A write that has waited for minutes is older than the events that are searched.
+  const isWaiting = isBlocked && view.clients.some(({ waitingSinceUs }) => waitingSinceUs !== null);
+  const status = write ? writeStatus(context, write) : isWaiting ? waiting() : IDLE;
   const lacksQuorum = status.state === 'waiting' && isWriteStalled && !group.writesOk;
   return lacksQuorum ? { ...status, wordings: ['waiting, no quorum', 'waiting'] } : status;
 }

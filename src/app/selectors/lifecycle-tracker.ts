@@ -17,8 +17,10 @@ export interface LatestLifecycles {
   readonly page: PageReadLifecycle | null;
 }
 
-/** How many events to search backward for a write. A blocked write may have started long ago. */
-const MAX_LOOKBACK_EVENTS = 3_000;
+/** How many events to search backward for a write. */
+const LOOKBACK_EVENTS = 3_000;
+/** The search goes back this far for a statement whose client is still waiting. */
+const MAX_LOOKBACK_EVENTS = 60_000;
 
 /**
  * Tracks the stages of the latest write and page read. When the playhead moves forward, only the
@@ -51,9 +53,9 @@ export class LifecycleTracker {
     const run = this.#player.run();
     const count = this.#player.count();
     if (run === this.#run && count === this.#count) return this.#lifecycles;
-    const canContinue =
-      run === this.#run && count > this.#count && count - this.#count < MAX_LOOKBACK_EVENTS;
-    const from = canContinue ? this.#count : Math.max(0, count - MAX_LOOKBACK_EVENTS);
+    const readCount = run === this.#run && count > this.#count ? this.#count : 0;
+    const from = this.#searchStart(readCount, count);
+    const canContinue = readCount > 0 && from === readCount;
     this.#lifecycles = this.#applyEvents(
       canContinue ? this.#lifecycles : { write: null, page: null },
       from,
@@ -97,6 +99,18 @@ export class LifecycleTracker {
       if (event === null) return;
       yield event;
     }
+  }
+
+  /** Returns the event count after which to read. The events up to `readCount` have been read. */
+  #searchStart(readCount: number, count: number): number {
+    let from = count - LOOKBACK_EVENTS;
+    if (from <= readCount) return readCount;
+    const waits = this.#player.view().clients.flatMap(({ waitingSinceUs }) => waitingSinceUs ?? []);
+    const sinceUs = waits.length > 0 ? Math.max(...waits) : Infinity;
+    const oldest = Math.max(readCount, count - MAX_LOOKBACK_EVENTS);
+    while (from > oldest && (this.#player.eventAt(from)?.timeUs ?? -1) >= sinceUs)
+      from -= LOOKBACK_EVENTS;
+    return Math.max(from, oldest);
   }
 
   #applyEvents(before: LatestLifecycles, after: number, upTo: number): LatestLifecycles {

@@ -96,6 +96,15 @@ function findAwaitedLsn({ view, group, options }: Context): Lsn | null {
 }
 
 /**
+ * Under load, the latest record changes in every frame, so the count is of one that has settled. It
+ * must be this writer's own, because an SCL passes over annulled LSNs without any ack.
+ */
+function settledLsn({ view: { volume }, group, lsnsPerColumn }: Context): Lsn {
+  const firstOwnLsn = (volume.ranges.at(-1)?.upTo ?? 0) + 1;
+  return Math.max(firstOwnLsn, Math.min(group.pgcl, volume.vdl - lsnsPerColumn));
+}
+
+/**
  * Counts the acks of the group's latest record. Returns null if the count would mislead, as it
  * would for a durable record in a group that can no longer accept writes.
  */
@@ -105,10 +114,8 @@ function latestTally(context: Context): Tally | null {
   const acks = { unit: 'acks', quorum: group.write } as const;
   if (hasUnsentWrite(context)) return { ...acks, result: null, counts: () => false };
   if (!meter || (meter.durable && !writesOk)) return null;
-  // Under load, the latest record changes in every frame, so count one that has settled.
-  const settledLsn = Math.min(pgcl, view.volume.vdl - lsnsPerColumn);
   const isSettled = lsnsPerColumn > 1 && writesOk && !options.countsLatest;
-  const lsn = isSettled ? settledLsn : (findAwaitedLsn(context) ?? meter.lsn);
+  const lsn = isSettled ? settledLsn(context) : (findAwaitedLsn(context) ?? meter.lsn);
   const counts = ({ ackedScl }: SegmentView): boolean => ackedScl >= lsn;
   const { blockingRecord } = view.volume;
   // A writer that counts each record's copies also has acks from beyond a gap, which no SCL shows.

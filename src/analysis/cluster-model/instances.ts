@@ -1,5 +1,6 @@
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { RecoveryPhase } from '../../sim/aurora/volume/control-views.ts';
+import { countIssuedLsns } from '../../sim/aurora/volume/epochs.ts';
 import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import {
   findPreferredInstance,
@@ -58,8 +59,11 @@ function namesOf({ view }: Context, id: string, role: InstanceModel['role']): Wo
   return [`${role} ${id}`, ...(role === 'New writer' ? [`Writer ${id}`] : []), id];
 }
 
-function replicaNote({ lagUs, readPoint, oldestReadView }: InstanceView): Note | null {
-  if (readPoint - oldestReadView > OLD_READ_VIEW_LSNS)
+function replicaNote(
+  { volume }: ClusterView,
+  { lagUs, readPoint, oldestReadView }: InstanceView,
+): Note | null {
+  if (countIssuedLsns(volume.ranges, oldestReadView, readPoint) > OLD_READ_VIEW_LSNS)
     return { wordings: [`snapshot at ${oldestReadView}`, 'snapshot'], tone: 'warn' };
   if (lagUs <= 0) return null;
   const lag = lagUs < 1e6 ? `${(lagUs / 1e3).toFixed(1)} ms` : `${(lagUs / 1e6).toFixed(1)} s`;
@@ -95,7 +99,9 @@ function instanceNote({ view, shows, writer }: Context, instance: InstanceView):
   if (role !== 'replica')
     return shows('epochs') ? { wordings: [`epoch ${epoch}`], tone: 'plain' } : null;
   const [read] = pendingReads;
-  return read ? { wordings: [`needs page ${read.page}`], tone: 'page' } : replicaNote(instance);
+  return read
+    ? { wordings: [`needs page ${read.page}`], tone: 'page' }
+    : replicaNote(view, instance);
 }
 
 /** Chooses a few cached pages: first those that a read awaits or that the latest write changed. */

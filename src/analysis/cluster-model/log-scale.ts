@@ -1,4 +1,5 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { countIssuedLsns } from '../../sim/aurora/volume/epochs.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
 /** The LSN rate is averaged over this much wall-clock time, so that one write is not a load. */
@@ -22,7 +23,7 @@ function chooseLsnsPerColumn(lsnsPerUs: number, rateUs: Micros, previous: number
   return stepFor(1) >= previous ? stepFor(1) : Math.min(previous, stepFor(2));
 }
 
-/** A recovery skips a range of LSNs, which is no sign of load. */
+/** The load is measured anew after a rewind, and for each writer. */
 const isComparable = (start: ClusterView, view: ClusterView): boolean =>
   start.timeUs <= view.timeUs && start.volume.epoch === view.volume.epoch && !start.endpoint.moving;
 
@@ -44,7 +45,7 @@ export function createLogScale() {
       lsnsPerColumn = 1;
     }
     const [lsns, elapsedUs] = [
-      view.volume.allocated - start.volume.allocated,
+      countIssuedLsns(view.volume.ranges, start.volume.allocated, view.volume.allocated),
       view.timeUs - start.timeUs,
     ];
     const isHeavy = lsnsPerColumn === 1 && lsns > HEAVY_LOAD_LSNS;

@@ -1,6 +1,8 @@
 /** Chooses the columns of the logs, and the lines and brackets that go with them. */
+
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { TruncationRangeView } from '../../sim/aurora/volume/control-views.ts';
+import { countIssuedLsns } from '../../sim/aurora/volume/epochs.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import { isUp } from '../../status/components/nodes.ts';
@@ -34,19 +36,25 @@ const annulledRanges = ({ volume, instances }: ClusterView): readonly Truncation
 
 function rangeColumns({ view, firstLsn }: Context, step: number): readonly Column[] {
   const ranges = annulledRanges(view);
-  const last = Math.ceil(view.volume.allocated / step) * step;
-  return Array.from({ length: MAX_COLUMNS }, (_, k) => last - (MAX_COLUMNS - 1 - k) * step)
-    .filter((lsn) => lsn > firstLsn)
-    .map((lsn) => ({
-      lsn,
-      group: null,
-      page: null,
-      issuedUs: null,
-      endsMtr: false,
-      isAnnulled: isInRanges(ranges, lsn) && isInRanges(ranges, lsn - step + 1),
-      followsJump: false,
-      followsRecovery: false,
-    }));
+  const ends: Lsn[] = [];
+  let end = Math.ceil(view.volume.allocated / step) * step;
+  while (end > firstLsn && ends.length < MAX_COLUMNS) {
+    if (countIssuedLsns(ranges, end - step, end) > 0) ends.unshift(end);
+    // An annulled range gets no columns, because it would push the whole log out of view.
+    const previous = end - step;
+    const annulled = ranges.find(({ above, upTo }) => previous > above && previous <= upTo);
+    end = Math.ceil((annulled?.above ?? previous) / step) * step;
+  }
+  return ends.map((lsn) => ({
+    lsn,
+    group: null,
+    page: null,
+    issuedUs: null,
+    endsMtr: false,
+    isAnnulled: false,
+    followsJump: false,
+    followsRecovery: false,
+  }));
 }
 
 type KnownRecord = Omit<Column, 'isAnnulled' | 'followsJump' | 'followsRecovery'>;

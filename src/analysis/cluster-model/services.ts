@@ -1,5 +1,6 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { FailoverPhase } from '../../sim/aurora/volume/control-views.ts';
+import { countIssuedLsns } from '../../sim/aurora/volume/epochs.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
 import type { Context } from './context.ts';
@@ -40,10 +41,17 @@ function controlPlane(view: ClusterView): ServiceModel {
   return { id, state: 'busy', wordings: [...named, 'Control plane', ...activity] };
 }
 
-function objectStore({ store, timeUs, flights, control }: ClusterView): ServiceModel | null {
+function objectStore({
+  store,
+  timeUs,
+  flights,
+  control,
+  volume,
+}: ClusterView): ServiceModel | null {
   if (!store) return null;
   const lagUs = timeUs - store.restorableToUs;
-  if (store.behind > 0 && lagUs > NORMAL_BACKUP_LAG_US)
+  const isBehind = countIssuedLsns(volume.ranges, store.backedUpTo, volume.vdl) > 0;
+  if (isBehind && lagUs > NORMAL_BACKUP_LAG_US)
     return { id: 'S3', state: 'busy', wordings: [`S3: ${formatSeconds(lagUs)} behind`, 'S3'] };
   // A failover is played quickly, and backups would only flicker beside it.
   const isReceiving = !control.failover && flights.some(({ kind }) => kind === 'backup');

@@ -55,7 +55,7 @@ function describeLostWriteQuorum(context: StatusContext): ClusterStatus {
   const remedy = findRemedyOrBackup(context);
   const groupSuffix = formatGroupSuffix(view, group);
   const base = { blocksWrites: isVolumeBlocked, ...remedy };
-  const notBackedUpCount = countRecordsNotBackedUp(group);
+  const notBackedUpCount = countRecordsNotBackedUp(view, group);
   const detail = lostQuorumDetail(group, notBackedUpCount);
   if (remedy.action === null && !remedy.isWaiting)
     return { ...base, headline: `Too many segments are destroyed${groupSuffix}.`, detail };

@@ -1,4 +1,5 @@
 import type { ClusterView, GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
+import { countIssuedLsns } from '../../sim/aurora/volume/epochs.ts';
 import { findHostView, isNodeReachable, isUp } from '../components/nodes.ts';
 import { isSegmentDataIntact } from './reachability.ts';
 import type { SuggestedAction } from './suggested-actions.ts';
@@ -54,8 +55,12 @@ export function repairProgressPercent(view: ClusterView, { places }: GroupView):
  * Returns the number of the group's redo records that are not in the backup yet, and that a
  * restored volume would lack.
  */
-export function countRecordsNotBackedUp({ segments, tail }: GroupView): number {
-  return Math.max(0, tail - Math.max(...segments.map(({ backedUpTo }) => backedUpTo)));
+export function countRecordsNotBackedUp(
+  { volume }: ClusterView,
+  { segments, tail }: GroupView,
+): number {
+  const backedUpTo = Math.max(...segments.map((segment) => segment.backedUpTo));
+  return countIssuedLsns(volume.ranges, backedUpTo, tail);
 }
 
 /**

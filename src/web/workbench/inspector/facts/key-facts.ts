@@ -3,6 +3,7 @@ import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView, InstanceView, SegmentView } from '../../../../sim/aurora/view/view.ts';
+import { countIssuedLsns } from '../../../../sim/aurora/volume/epochs.ts';
 import { DNS_ID } from '../../../../sim/aurora/volume/topology.ts';
 import { APPLICATION_ID } from '../../../../sim/database/statements/connections.ts';
 import { findHostView, findInstanceView, isUp } from '../../../../status/components/nodes.ts';
@@ -171,7 +172,10 @@ function serviceKeyFacts({ control, volume, store, restored }: ClusterView, id: 
   if (id === 'S3' && store)
     return [
       { label: 'Backed up to LSN', term: 'backup', value: formatLsn(store.backedUpTo) },
-      { label: 'Records not backed up', value: formatNumber(store.behind) },
+      {
+        label: 'Records not backed up',
+        value: formatNumber(countIssuedLsns(volume.ranges, store.backedUpTo, volume.vdl)),
+      },
     ];
   if (!restored || id === DNS_ID) return [];
   return [

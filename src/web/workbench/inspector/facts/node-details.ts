@@ -3,6 +3,7 @@ import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity
 import { capacityOfSize } from '../../../../sim/aurora/settings/instance-size.ts';
 import type { ClusterView, InstanceView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import type { RecoveryPhase } from '../../../../sim/aurora/volume/control-views.ts';
+import { countIssuedLsns } from '../../../../sim/aurora/volume/epochs.ts';
 import { INITIAL_WRITER_ID } from '../../../../sim/aurora/volume/topology.ts';
 import {
   findHostView,
@@ -187,7 +188,10 @@ function writerFacts(view: ClusterView, instance: InstanceView): readonly Inspec
     { label: 'Next LSN', term: 'LSN', value: String(volume.allocated + 1) },
     { label: 'Volume durable LSN (VDL)', term: 'VDL', value: formatLsn(volume.vdl) },
     { label: 'Volume complete LSN (VCL)', term: 'VCL', value: formatLsn(volume.vcl) },
-    { label: 'Records not yet durable', value: formatNumber(volume.allocated - volume.vdl) },
+    {
+      label: 'Records not yet durable',
+      value: formatNumber(countIssuedLsns(volume.ranges, volume.vdl, volume.allocated)),
+    },
     {
       label: 'LSN allocation limit',
       term: 'LAL',

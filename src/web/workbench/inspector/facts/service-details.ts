@@ -1,5 +1,6 @@
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
+import { countIssuedLsns } from '../../../../sim/aurora/volume/epochs.ts';
 import { isControlPlaneUp, serviceStatus } from '../../../../status/components/services.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { formatLsn } from '../../../kit/format.ts';
@@ -88,7 +89,10 @@ function objectStoreDetails({ store, volume }: ClusterView): EntityDetails | nul
     facts: [
       { label: 'Backed up to LSN', term: 'backup', value: formatLsn(store.backedUpTo) },
       { label: 'Volume durable LSN (VDL)', term: 'VDL', value: formatLsn(volume.vdl) },
-      { label: 'Records not backed up', value: formatNumber(store.behind) },
+      {
+        label: 'Records not backed up',
+        value: formatNumber(countIssuedLsns(volume.ranges, store.backedUpTo, volume.vdl)),
+      },
       {
         label: 'Latest restorable time',
         term: 'PITR',

@@ -4,10 +4,12 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { millis } from '../../sim/engine/time.ts';
+import { scheduleForSeed } from '../../verify/fuzz/batch.ts';
 import {
   type DescribeStatus,
   findStatusViolations,
 } from '../../verify/status-check/check-status.ts';
+import { statusScheduleOf } from '../../verify/status-check/status-schedule.ts';
 import { groupStatusText } from '../components/groups.ts';
 import { StatusTestCluster } from './advice-fuzzer.testkit.ts';
 import { describeClusterStatus } from './cluster-status.ts';
@@ -129,4 +131,12 @@ describe('the fuzzer’s status check', () => {
     };
     expect(check(DROP_RECORDS, status)).toEqual([expect.stringMatching(/^A new write committed/)]);
   });
+});
+
+it.each([
+  ['names the group that commits wait for, not a worse but idle one', 'membership', 910_987],
+  ['reports blocked clients while the application has a problem too', 'application', 913_506],
+])('%s', (_, faults, seed) => {
+  const schedule = statusScheduleOf(scheduleForSeed({ faults, mutations: [] }, seed));
+  expect(findStatusViolations(schedule, describeClusterStatus)).toEqual([]);
 });

@@ -87,11 +87,13 @@ function describeWritableCluster(
   status: ClusterStatus | null,
 ): ClusterStatus | null {
   const headline = view.application?.problem;
+  const reconnect = describeClientReconnect(view);
   if (headline) {
     const detail = 'Select the client to see where its connections lead.';
-    return { action: null, isWaiting: false, ...status, headline, detail, blocksWrites: false };
+    const blocksWrites = reconnect?.blocksWrites ?? false;
+    return { action: null, isWaiting: false, ...status, headline, detail, blocksWrites };
   }
   // A current problem takes priority over the notice of a completed patch.
   const patch = status && writer?.patch?.phase === 'done' ? null : describePatchStatus(writer);
-  return describeClientReconnect(view) ?? patch ?? status;
+  return reconnect ?? patch ?? status;
 }

@@ -8,12 +8,17 @@ import { groupQuorumShortfall, laggingHostsBlockingWrites } from './reachability
 /** A commit that has waited this long is delayed by more than the normal ack latency. */
 const SLOW_COMMIT_THRESHOLD_US = 5_000;
 
-/** Returns the group that is furthest from a quorum, or null if every group has one. */
+/**
+ * Returns the group that is furthest from a quorum, or null if every group has one. A group with
+ * waiting records comes first, because an idle one holds back no commit.
+ */
 export function findBlockedGroup(
   view: ClusterView,
 ): { readonly group: GroupView; readonly shortfall: number } | null {
   const writer = classifyWriter(view).instance;
-  const shortfalls = view.groups.map((each) => groupQuorumShortfall(view, each, writer));
+  const ofAll = view.groups.map((each) => groupQuorumShortfall(view, each, writer));
+  const ofWaiting = view.groups.map(({ pgcl, tail }, id) => (pgcl < tail ? (ofAll[id] ?? 0) : 0));
+  const shortfalls = ofWaiting.some((each) => each > 0) ? ofWaiting : ofAll;
   const shortfall = Math.max(...shortfalls);
   // Among equally blocked groups, the one that the VDL is waiting for matters first.
   const waitedFor = view.volume.blockingRecord?.group ?? -1;

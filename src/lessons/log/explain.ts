@@ -127,6 +127,6 @@ export function explainRecovery(
     remark:
       vdlByHighestScl === vdl
         ? undefined
-        : `By the highest SCL alone, the VDL would be ${formatPoint(log, vdlByHighestScl)}. The simulator also merges the replies’ records, and so keeps more. Both are safe.`,
+        : `By the highest SCL alone, the VDL would be ${formatPoint(log, vdlByHighestScl)}. The simulator also merges the replies’ records, and so keeps more. The highest SCL is safe only if the old writer counted SCLs, not each record’s copies.`,
   };
 }

@@ -101,6 +101,7 @@ describe('the caption', () => {
     const { headline, remark } = contentOf(SCATTERED, { silent: silence('A1', 'A2') }).caption;
     expect(headline).toBe('Recovery keeps the log up to 2.');
     expect(remark).toMatch(/highest SCL alone, the VDL would be 1\./);
+    expect(remark).toMatch(/safe only if the old writer counted SCLs/);
   });
 });
 

@@ -135,6 +135,7 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   'graphics/scene': {
     imports: ['status/components', ...pureD3],
+    files: ['sim/aurora/view/record-state.ts'],
     types: [
       'analysis/cluster-model',
       'analysis/experiments',

@@ -1,6 +1,7 @@
 import type { AuroraEvent } from '../sim/aurora/aurora-event.ts';
 import { currentMembership, findRepairWork } from '../sim/aurora/control/repair-state.ts';
 import { engineHasRule } from '../sim/aurora/settings/engine-version.ts';
+import { isKeptByRecovery } from '../sim/aurora/view/record-state.ts';
 import { waitsForUndoSpace } from '../sim/aurora/view/undo-wait.ts';
 import {
   getClient,
@@ -10,6 +11,7 @@ import {
   type World,
 } from '../sim/aurora/view/view-actors.ts';
 import { recoveryView } from '../sim/aurora/view/view-recovery.ts';
+import { isInRanges } from '../sim/aurora/volume/epochs.ts';
 import { type Az, azOfSlot, zoneOfHost } from '../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../sim/database/ids.ts';
 import type { ActorId } from '../sim/engine/effect.ts';
@@ -32,6 +34,7 @@ const FAULT_DESCRIPTIONS = {
   'no-next-candidate': 'a failover waits forever for an instance that cannot reach storage',
   'no-reader-fallback': 'the topology-aware driver does not fall back to the writer for reads',
   'false-restart': 'a replica reports a restart that did not happen',
+  'unverified-hint': 'recovery can claim a VDL whose records it has lost',
 } as const;
 
 export type OlderEngineFault = keyof typeof FAULT_DESCRIPTIONS;
@@ -55,6 +58,8 @@ export class OlderEngineFaultDetector {
 
   observe(event: AuroraEvent, world: World): void {
     const { engine } = world.network.cluster.config;
+    if (engineHasRule(engine, 'recovery verifies VDL hints')) return;
+    if (claimsMissingRecords(event, world)) this.#fault ??= 'unverified-hint';
     if (engineHasRule(engine, 'a live instance is preferred')) return;
     this.#fault ??= this.#failoverFaults.observe(event, world);
     if (this.#fault !== null || engineHasRule(engine, 'the undo log can grow')) return;
@@ -82,6 +87,15 @@ export class OlderEngineFaultDetector {
     );
   }
 }
+
+/** True if the recovered VDL is neither a kept record nor part of an earlier truncation range. */
+const claimsMissingRecords = ({ notes }: AuroraEvent, world: World): boolean =>
+  notes.some(
+    (note) =>
+      note.type === 'recovery-points' &&
+      !isKeptByRecovery(note, note.vdl) &&
+      !isInRanges(getControlPlane(world).context.ranges, note.vdl),
+  );
 
 function launchesInFailedZone({ notes }: AuroraEvent, world: World): boolean {
   return notes.some((note) => {

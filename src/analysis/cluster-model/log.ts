@@ -1,5 +1,6 @@
 /** Chooses the columns of the logs, and the lines and brackets that go with them. */
 
+import { isRecordAnnulled } from '../../sim/aurora/view/record-state.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { TruncationRangeView } from '../../sim/aurora/volume/control-views.ts';
 import { countIssuedLsns } from '../../sim/aurora/volume/epochs.ts';
@@ -24,9 +25,6 @@ export interface Column extends LogColumn {
 const MAX_COLUMNS = 14;
 /** The number of later records to show, so that they do not push a followed write out of view. */
 const MAX_COLUMNS_AFTER_WRITE = 3;
-
-export const isInRanges = (ranges: readonly TruncationRangeView[], lsn: Lsn): boolean =>
-  ranges.some(({ above, upTo }) => lsn > above && lsn <= upTo);
 
 /** The recovering instance computes its range just before the control plane records it. */
 const annulledRanges = ({ volume, instances }: ClusterView): readonly TruncationRangeView[] => [
@@ -133,7 +131,7 @@ export function deriveColumns(context: Context): readonly Column[] {
   return shown.map((record, k) => ({
     ...record,
     issuedUs: abridged ? null : record.issuedUs,
-    isAnnulled: isInRanges(ranges, record.lsn),
+    isAnnulled: isRecordAnnulled(view, record.lsn, record.group ?? undefined),
     followsRecovery: ranges.some(({ upTo }) => record.lsn === upTo + 1),
     followsJump: !isOneGroup && record.lsn - (shown[k - 1]?.lsn ?? record.lsn) > 1,
   }));

@@ -1,9 +1,11 @@
 /** Decides what a storage node's log shows in each column. */
+
+import { isRecordAnnulled, recordState } from '../../sim/aurora/view/record-state.ts';
 import type { SegmentView } from '../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { findHostView, isNodeReachable } from '../../status/components/nodes.ts';
 import type { Context } from './context.ts';
-import { type Column, isInRanges } from './log.ts';
+import type { Column } from './log.ts';
 import type { RecordMark } from './model.ts';
 
 const covers = ({ first, last }: { first: Lsn | null; last: Lsn | null }, lsn: Lsn): boolean =>
@@ -36,9 +38,13 @@ function absentMark(
  * Once a segment has truncated a range, its SCL passes over it, so only the events show what it
  * held. A batch that spans a whole range holds none of that range's records.
  */
-function truncatedMark({ history }: Context, { id, ranges }: SegmentView, lsn: Lsn): RecordMark {
+function truncatedMark(
+  { view, history }: Context,
+  { id, group }: SegmentView,
+  lsn: Lsn,
+): RecordMark {
   const wasStored = history().stored.some(
-    (note) => note.segment === id && covers(note, lsn) && isInRanges(ranges, note.last),
+    (note) => note.segment === id && covers(note, lsn) && isRecordAnnulled(view, note.last, group),
   );
   return wasStored ? 'truncated' : 'none';
 }
@@ -49,17 +55,15 @@ function isFollowed({ options: { follows }, write, attempt }: Context, lsn: Lsn)
   return follows !== 'read' && (write?.records.includes(lsn) ?? false);
 }
 
-function recordMark(context: Context, segment: SegmentView, column: Column, vdl: Lsn): RecordMark {
-  const { scl, ahead, ranges, floor } = segment;
-  const { lsn, isAnnulled } = column;
-  if (isInRanges(ranges, lsn)) return truncatedMark(context, segment, lsn);
-  const isStored = lsn <= scl || ahead.some((range) => covers(range, lsn));
-  if (isAnnulled) return isStored ? 'annulled' : 'none';
-  if (!isStored) return absentMark(context, segment, lsn, vdl);
-  if (lsn > scl) return 'beyond gap';
-  if (lsn > vdl) return 'pending';
+function recordMark(context: Context, segment: SegmentView, { lsn }: Column, vdl: Lsn): RecordMark {
+  const state = recordState(context.view, segment, lsn, vdl);
+  if (state.isTruncated) return truncatedMark(context, segment, lsn);
+  if (state.isAnnulled) return state.isStored ? 'annulled' : 'none';
+  if (!state.isStored) return absentMark(context, segment, lsn, vdl);
+  if (state.isBeyondGap) return 'beyond gap';
+  if (!state.isDurable) return 'pending';
   if (isFollowed(context, lsn)) return 'durable';
-  return lsn <= floor ? 'collected' : 'earlier';
+  return lsn <= segment.floor ? 'collected' : 'earlier';
 }
 
 /** Under load, a column stands for a range of LSNs, and its mark sums up all of a node's segments. */

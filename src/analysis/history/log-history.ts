@@ -7,6 +7,7 @@
  */
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
+import { isKeptByRecovery } from '../../sim/aurora/view/record-state.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn, PageNo, TxnId } from '../../sim/database/ids.ts';
@@ -118,7 +119,8 @@ export class LogHistory {
         this.#onCoalesced(note);
         break;
       case 'range-recorded':
-        for (const entry of this.#entriesInRange(note.above + 1, note.upTo)) entry.annulled = true;
+        for (const entry of this.#entriesInRange(0, note.upTo))
+          entry.annulled = !isKeptByRecovery(note, entry.lsn, entry.group);
         break;
       default:
         this.#onRecoveryNote(note);
@@ -129,7 +131,9 @@ export class LogHistory {
     if (note.type === 'recovery' && note.phase === 'claiming') this.#replies.set(note.instance, []);
     if (note.type === 'recovery-answered') this.#replies.get(note.instance)?.push(note);
     if (note.type !== 'recovery-points') return;
-    const kept = this.#entriesInRange(0, note.vdl).filter(({ annulled }) => !annulled);
+    const kept = this.#entriesInRange(0, note.vdl).filter(({ lsn, group }) =>
+      isKeptByRecovery(note, lsn, group),
+    );
     const last = kept.at(-1);
     if (last) last.merge = compareWithReplies(kept, this.#replies.get(note.instance) ?? []);
   }
@@ -170,7 +174,7 @@ export class LogHistory {
     const { group } = parseSegmentId(segment);
     for (let i = this.#lowerBound(scl + 1) - 1; i >= 0; i--) {
       const entry = this.#entries[i];
-      if (entry === undefined || entry.group !== group) continue;
+      if (entry === undefined || entry.group !== group || entry.annulled) continue;
       // An SCL covers all earlier records, so this segment has already acknowledged every entry
       // before this one.
       if (entry.acked.has(segment)) return;
@@ -187,8 +191,11 @@ export class LogHistory {
     return this.#entriesInRange(first, last).filter((entry) => entry.group === group);
   }
 
+  /** Leaves out annulled records, because later batches and consistency points pass over them. */
   #entriesInRange(first: Lsn, last: Lsn): readonly MutableEntry[] {
-    return this.#entries.slice(this.#lowerBound(first), this.#lowerBound(last + 1));
+    return this.#entries
+      .slice(this.#lowerBound(first), this.#lowerBound(last + 1))
+      .filter(({ annulled }) => !annulled);
   }
 
   /** Returns the index of the first entry whose LSN is at least `lsn`. */

@@ -4,9 +4,9 @@
  * gap. This file detects when that kept more of the log, so that a screen can say so.
  */
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
+import { isKeptByRecovery, isRecordAnnulled } from '../../sim/aurora/view/record-state.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
-import { isAnnulled } from '../../sim/aurora/volume/recovery-points.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { MergedReplies } from '../../status/components/recovery-merge.ts';
 import type { RecoveryHistory } from './recovery-history.ts';
@@ -25,11 +25,13 @@ export function compareWithReplies(
 
 /** Returns null unless merging kept more in the latest recovery. */
 export function findMergedReplies(
-  { volume }: ClusterView,
+  view: ClusterView,
   { attempt, records }: RecoveryHistory,
 ): MergedReplies | null {
   if (!attempt?.points) return null;
-  const { vdl } = attempt.points;
-  const kept = records.filter((record) => record.lsn <= vdl && !isAnnulled(volume.ranges, record));
+  const { points } = attempt;
+  const kept = records.filter(
+    ({ lsn, group }) => isKeptByRecovery(points, lsn, group) && !isRecordAnnulled(view, lsn, group),
+  );
   return compareWithReplies(kept, attempt.replies);
 }

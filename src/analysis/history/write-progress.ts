@@ -4,6 +4,7 @@
  * notes, so no quorum rule is assumed here.
  */
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
+import { isKeptByRecovery } from '../../sim/aurora/view/record-state.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn, TxnId } from '../../sim/database/ids.ts';
@@ -31,6 +32,8 @@ interface RecoveryProgress {
   readonly replied: readonly SegmentId[];
   /** The recomputed VDL, or null while recovery is still polling the segments. */
   readonly vdl: Lsn | null;
+  /** True if the recomputed log has all of the transaction's records, up to its commit record. */
+  readonly keepsWrite: boolean;
   readonly isComplete: boolean;
 }
 
@@ -172,23 +175,37 @@ export const failedInstanceIn = (note: AuroraNote): ActorId | null =>
     ? note.instance
     : null;
 
-function recoveryChange(recovery: RecoveryProgress, note: AuroraNote): Change {
-  if (!('instance' in note) || note.instance !== recovery.instance) return null;
+const isKept = (
+  write: WriteProgress,
+  note: NoteOf<'recovery-points' | 'range-recorded'>,
+): boolean =>
+  !write.isLost &&
+  holdsInEveryGroup(write, ({ id, lastLsn }) => isKeptByRecovery(note, lastLsn, id));
+
+function recoveryChange(write: WriteProgress, note: AuroraNote): Change {
+  const { recovery } = write;
+  if (!recovery || !('instance' in note) || note.instance !== recovery.instance) return null;
   if (note.type === 'recovery-answered' && !recovery.replied.includes(note.segment))
     return { recovery: { ...recovery, replied: [...recovery.replied, note.segment] } };
-  if (note.type === 'recovery-points') return { recovery: { ...recovery, vdl: note.vdl } };
+  if (note.type === 'recovery-points')
+    return { recovery: { ...recovery, vdl: note.vdl, keepsWrite: isKept(write, note) } };
   return note.type === 'volume-opened' ? { recovery: { ...recovery, isComplete: true } } : null;
 }
 
-function failureChange({ instance, recovery, commitLsn }: WriteProgress, note: AuroraNote): Change {
-  if (failedInstanceIn(note) === instance) return { isInterrupted: true };
+function failureChange(write: WriteProgress, note: AuroraNote): Change {
+  if (failedInstanceIn(note) === write.instance) return { isInterrupted: true };
   if (note.type === 'recovery' && note.phase === 'claiming')
-    return { recovery: { instance: note.instance, replied: [], vdl: null, isComplete: false } };
-  if (note.type === 'range-recorded')
-    return commitLsn === null || (note.above < commitLsn && commitLsn <= note.upTo)
-      ? { isLost: true }
-      : null;
-  return recovery && recoveryChange(recovery, note);
+    return {
+      recovery: {
+        instance: note.instance,
+        replied: [],
+        vdl: null,
+        keepsWrite: false,
+        isComplete: false,
+      },
+    };
+  if (note.type === 'range-recorded') return isKept(write, note) ? null : { isLost: true };
+  return recoveryChange(write, note);
 }
 
 /** Applies one note. Returns the same object if the note does not concern the transaction. */
@@ -209,5 +226,5 @@ export const holdsInEveryGroup = (
 ): boolean => commitLsn !== null && groups.every(test);
 
 /** True once a recovery has reopened the volume with the transaction's commit record in the log. */
-export const hasSurvivedRecovery = ({ recovery, isLost, commitLsn }: WriteProgress): boolean =>
-  recovery?.isComplete === true && !isLost && (recovery.vdl ?? 0) >= (commitLsn ?? Infinity);
+export const hasSurvivedRecovery = ({ recovery }: WriteProgress): boolean =>
+  recovery?.isComplete === true && recovery.keepsWrite;

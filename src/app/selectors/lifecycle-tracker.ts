@@ -1,4 +1,4 @@
-import { countLostCommits } from '../../analysis/history/commits/lost-commit.ts';
+import { findLostCommits } from '../../analysis/history/commits/lost-commit.ts';
 import {
   advancePageReadLifecycle,
   type PageReadLifecycle,
@@ -8,7 +8,7 @@ import {
   type WriteLifecycle,
 } from '../../analysis/history/write-lifecycle.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import { findNewWriter } from '../../sim/aurora/narration/writer-change.ts';
+import type { TxnId } from '../../sim/database/ids.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
 /** The progress of the most recent write and the most recent page read. */
@@ -22,6 +22,9 @@ const LOOKBACK_EVENTS = 3_000;
 /** The search goes back this far for a statement whose client is still waiting. */
 const MAX_LOOKBACK_EVENTS = 60_000;
 
+/** The commits that each recovery lost, by the event that recorded its truncation range. */
+const lostCommitsCache = new WeakMap<AuroraEvent, readonly TxnId[]>();
+
 /**
  * Tracks the stages of the latest write and page read. When the playhead moves forward, only the
  * new events are read.
@@ -31,15 +34,6 @@ export class LifecycleTracker {
   #run: unknown = null;
   #count = 0;
   #lifecycles: LatestLifecycles = { write: null, page: null };
-
-  /**
-   * The event in which the current writer opened the volume. The next three fields cache the search
-   * for its recovery result.
-   */
-  #writerOpenEvent: AuroraEvent | undefined;
-  #writerOpenRun: unknown = null;
-  #scannedCount = 0;
-  #recoveryResult: { readonly count: number; readonly lostCommitCount: number } | null = null;
 
   constructor(player: RunPlayer) {
     this.#player = player;
@@ -66,30 +60,18 @@ export class LifecycleTracker {
     return this.#lifecycles;
   }
 
-  /** Returns the number of acknowledged commits that the current writer's recovery did not find. */
+  /** Returns the number of acknowledged commits that the recoveries so far have lost. */
   lostCommitCount(): number {
-    const player = this.#player;
-    const run = player.run();
-    const openEvent = player.landmarks().findLast((landmark) => findNewWriter(landmark) !== null);
-    if (openEvent !== this.#writerOpenEvent || run !== this.#writerOpenRun) {
-      this.#writerOpenEvent = openEvent;
-      this.#writerOpenRun = run;
-      this.#recoveryResult = null;
-      this.#scannedCount = openEvent?.count ?? 0;
-    }
-    // The recovery result appears in a later event, after the segments have responded.
-    const count = player.count();
-    while (openEvent && !this.#recoveryResult && this.#scannedCount < count) {
-      const notes = player.eventAt(++this.#scannedCount)?.notes;
-      if (notes?.some(({ type }) => type === 'recovery-points'))
-        this.#recoveryResult = {
-          count: this.#scannedCount,
-          lostCommitCount: countLostCommits(this.eventsNewestFirst(this.#scannedCount)),
-        };
-    }
-    return this.#recoveryResult && this.#recoveryResult.count <= count
-      ? this.#recoveryResult.lostCommitCount
-      : 0;
+    return new Set(this.#player.landmarks().flatMap((event) => this.#commitsLostIn(event))).size;
+  }
+
+  #commitsLostIn(event: AuroraEvent): readonly TxnId[] {
+    const recovery = event.notes.find((note) => note.type === 'range-recorded');
+    if (!recovery) return [];
+    const lost =
+      lostCommitsCache.get(event) ?? findLostCommits(recovery, this.eventsNewestFirst(event.count));
+    lostCommitsCache.set(event, lost);
+    return lost;
   }
 
   /** Yields events in reverse order, starting at the playhead by default. */

@@ -218,6 +218,7 @@ describe('TransactionTracer', () => {
       epoch: 2,
       above,
       upTo: 9_999,
+      tails: [above],
     });
     expect(traceNotes(begun, mtrClosed(17, record(1_040)), rolledBack).failure).toBe('rolled back');
     expect(traceNotes(...WRITE, down).failure).toBe('no reply');

@@ -8,6 +8,7 @@ import {
   type NodeName,
   type Segment,
 } from '../../analysis/edited-log/edited-log.ts';
+import { hasLiveRecord } from '../../sim/aurora/view/record-state.ts';
 import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
@@ -22,9 +23,6 @@ export interface IssuedRecord extends LogRecord {
 
 export const recordsOf = (mtrs: readonly TimedNote<'mtr-closed'>[]): readonly IssuedRecord[] =>
   mtrs.flatMap(({ records, timeUs }) => records.map((each) => ({ ...each, issuedUs: timeUs })));
-
-export const hasRecord = ({ scl, ahead }: SegmentView, lsn: Lsn): boolean =>
-  lsn <= scl || ahead.some(({ first, last }) => lsn >= first && lsn <= last);
 
 export const hasGap = ({ ahead }: SegmentView): boolean => ahead.length > 0;
 
@@ -41,7 +39,7 @@ export const logOf = (view: ClusterView, records: readonly LogRecord[]): EditedL
     ...{ lsn, group, isEnd: cpl },
     holders: NODES.filter((node) => {
       const segment = findSegment(view, { group, node });
-      return segment && hasRecord(segment, lsn);
+      return segment && hasLiveRecord(segment, lsn);
     }),
   })),
 });
@@ -68,7 +66,7 @@ export const figureAt = (
 function describeLog(segment: SegmentView, records: readonly LogRecord[]): string {
   const own = records.filter(({ group }) => group === segment.group).map(({ lsn }) => lsn);
   const list = (isStored: boolean): string =>
-    formatList(own.filter((lsn) => hasRecord(segment, lsn) === isStored).map(String)) || 'none';
+    formatList(own.filter((lsn) => hasLiveRecord(segment, lsn) === isStored).map(String)) || 'none';
   return `has ${list(true)}. It lacks ${list(false)}.`;
 }
 

@@ -1,8 +1,9 @@
 /** Explains which transactions survive a recovery, and judges the reader's selection. */
+
+import { hasLiveRecord } from '../../sim/aurora/view/record-state.ts';
 import type { SegmentView } from '../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { formatList, plural } from '../../text/format.ts';
-import { hasRecord } from './logs.ts';
 import { type Caption, formatAnswer, includesChoice } from './problem.ts';
 
 interface Transaction {
@@ -60,7 +61,7 @@ function describeOptional(problem: RecoveryCase): string {
 /** Only the highest SCL decides, so no sentence may suggest that the number of copies does. */
 function nameMistake({ name, last, survives }: Transaction, replies: readonly SegmentView[]) {
   if (survives) return `You dropped ${name}, but the highest SCL covers its commit record.`;
-  return replies.some((each) => hasRecord(each, last))
+  return replies.some((each) => hasLiveRecord(each, last))
     ? `You kept ${name}, but it lies beyond a gap in every reply.`
     : `You kept ${name}, but no reply’s SCL reaches its commit record.`;
 }

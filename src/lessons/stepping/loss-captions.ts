@@ -164,7 +164,7 @@ export function describeReplies({ request: write, group }: WriteMoment): string 
   if (!losses || !recovery || commitLsn === null || groups.length !== 1) return null;
   const hostsOf = (segments: readonly string[]) => segments.map((id) => hostOf(group, id)).sort();
   const replied = `${formatList(hostsOf(recovery.replied))} replied.`;
-  if (!write.isLost && (recovery.vdl ?? 0) >= commitLsn)
+  if (recovery.keepsWrite)
     return `${replied} At least one of them has this write, so recovery keeps it.`;
   const holders = hostsOf(groups[0]?.stored ?? []);
   if (holders.length === 0) return `${replied} No node has all of this write’s records.`;

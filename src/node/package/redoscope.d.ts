@@ -191,7 +191,7 @@ interface ClusterConfig {
  * The version of the simulator's behavior. Links and saved files record their version, so that an
  * older run always replays exactly as it did when it was created.
  */
-type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7 | 8;
+type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9;
 
 /**
  * How the PGCL is computed: from the segments' SCLs, as the paper defines it, or by counting each
@@ -958,6 +958,8 @@ interface VolumeView {
   readonly model: QuorumModelName;
   /** The LSN ranges annulled by recoveries, oldest first. */
   readonly ranges: readonly TruncationRangeView[];
+  /** For each of `ranges`, the LSN of the last record that each protection group kept. */
+  readonly groupTails?: readonly (readonly Lsn[])[];
   /** The lowest read point that any instance may still use. */
   readonly pgmrpl: Lsn;
   /**

@@ -60,7 +60,7 @@ describe('a scenario file', () => {
       "{
         "format": "redoscope-scenario",
         "version": 1,
-        "engine": 8,
+        "engine": 9,
         "preset": "first-write",
         "about": {
           "title": "Mine"

@@ -33,11 +33,11 @@ export const DURABILITY_INVARIANTS: readonly Invariant[] = [
     title: 'Acknowledged commits survive',
     says: 'Crash recovery finds a VDL at or above every acknowledged commit, so none of them is ever truncated.',
     checks: {
-      truncated({ epoch, above }, { maxAckedLsn }) {
-        if (above >= maxAckedLsn) return null;
+      truncated({ epoch, lastKept }, { maxAckedLsn }) {
+        if (lastKept >= maxAckedLsn) return null;
         return createBreach(
-          `Recovery in epoch ${epoch} truncated the log after LSN ${above}, but the commit at LSN ${maxAckedLsn} had been acknowledged.`,
-          { lsns: [above, maxAckedLsn] },
+          `Recovery in epoch ${epoch} truncated the log after LSN ${lastKept}, but the commit at LSN ${maxAckedLsn} had been acknowledged.`,
+          { lsns: [lastKept, maxAckedLsn] },
         );
       },
       sent: {

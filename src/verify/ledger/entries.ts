@@ -29,6 +29,8 @@ export interface LogTruncation {
   readonly epoch: number;
   readonly above: Lsn;
   readonly upTo: Lsn;
+  /** The last record that recovery kept. Up to engine 8, records below `above` can be missing. */
+  readonly lastKept: Lsn;
   readonly before: VolumeTimeline;
   readonly after: VolumeTimeline;
 }

@@ -162,7 +162,8 @@ export class LedgerUpdater {
    * but may be at a segment.
    */
   #recordTruncations({ notes }: AuroraEvent): void {
-    for (const note of notes) if (note.type === 'range-recorded') this.#recordTruncation(note);
+    for (const note of notes)
+      if (note.type === 'range-recorded') this.#recordTruncation(note, Math.max(...note.tails));
     const disk = this.#ledger.currentDisk;
     if (disk === null) return;
     const segment = this.#ledger.segmentState(disk.id);
@@ -173,7 +174,7 @@ export class LedgerUpdater {
     if (timeline !== undefined) disk.truncate(timeline, segment.ranges);
   }
 
-  #recordTruncation(range: TruncationRange): void {
+  #recordTruncation(range: TruncationRange, lastKept = range.above): void {
     const ledger = this.#ledger;
     if (ledger.timelineForEpoch(range.epoch) !== undefined) return;
     const { epoch, above, upTo } = range;
@@ -182,6 +183,7 @@ export class LedgerUpdater {
       epoch,
       above,
       upTo,
+      lastKept,
       before,
       after: ledger.forkTimeline(range),
     });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { countLostCommits } from '../../analysis/history/commits/lost-commit.ts';
+import { findLostCommits } from '../../analysis/history/commits/lost-commit.ts';
 import { groupQuorumStatus } from '../../analysis/history/group-status.ts';
 import {
   advanceWriteLifecycle,
@@ -64,7 +64,13 @@ function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
       if (!group) throw new Error('the volume has no protection group');
       const quorumStatus = groupQuorumStatus(view, group, write);
       const applied = interventions.filter(({ at }) => at.timeUs <= world.position.timeUs);
-      const lostCommitCount = countLostCommits(events.toReversed());
+      const lostCommitCount = events.flatMap(({ notes }, k) =>
+        notes.flatMap((note) =>
+          note.type === 'range-recorded'
+            ? findLostCommits(note, events.slice(0, k).toReversed())
+            : [],
+        ),
+      ).length;
       const context = { view, group, quorumStatus, interventions: applied, lostCommitCount };
       return landingCaption(context)[part] ?? '';
     },

@@ -1,5 +1,6 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { buildClusterView, type World } from '../../../sim/aurora/view/cluster-view.ts';
+import { isKeptByRecovery } from '../../../sim/aurora/view/record-state.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 
@@ -19,7 +20,9 @@ export class LostCommitCounter {
       } else if (note.type === 'commit-returned') {
         this.#ackedLsns.push(note.lsn);
       } else if (note.type === 'recovery-points') {
-        const recovered = this.#ackedLsns.filter((lsn) => lsn <= note.vdl);
+        const recovered = this.#ackedLsns.filter((lsn) =>
+          isKeptByRecovery(note, lsn, this.#groups.get(lsn)),
+        );
         this.#annulledCount += this.#ackedLsns.length - recovered.length;
         this.#ackedLsns = recovered;
       }

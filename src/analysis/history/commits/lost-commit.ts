@@ -1,21 +1,37 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
-import type { Lsn } from '../../../sim/database/ids.ts';
+import type { NoteOf } from '../../../sim/aurora/notes/notes.ts';
+import { isKeptByRecovery } from '../../../sim/aurora/view/record-state.ts';
+import type { TxnId } from '../../../sim/database/ids.ts';
 
 /**
- * Counts the acknowledged commits in `events`, which must be ordered newest first, that the most
- * recent recovery did not find. Commits are acknowledged in LSN order, so the search ends at the
- * first one that survived.
+ * An idle protection group's last record can be as old as the run, so the search also ends after
+ * this many mini-transactions in a row that recovery kept.
  */
-export function countLostCommits(events: Iterable<AuroraEvent>): number {
-  let recoveredVdl: Lsn | null = null;
-  let count = 0;
+const MAX_KEPT_MTRS = 256;
+
+/**
+ * Returns the transactions whose commit was acknowledged, but of which `recovery` did not keep every
+ * record. `events` are those before the recovery, newest first.
+ */
+export function findLostCommits(
+  recovery: Pick<NoteOf<'range-recorded'>, 'tails'>,
+  events: Iterable<AuroraEvent>,
+): readonly TxnId[] {
+  const keptInEveryGroup = Math.min(...recovery.tails);
+  const acked = new Set<TxnId>();
+  const lost = new Set<TxnId>();
+  let keptCount = 0;
+  const isSearchOver = ({ records }: NoteOf<'mtr-closed'>): boolean =>
+    keptCount === MAX_KEPT_MTRS || records.some(({ lsn }) => lsn <= keptInEveryGroup);
   for (const note of notesNewestFirst(events)) {
-    if (note.type === 'recovery-points') recoveredVdl ??= note.vdl;
-    if (note.type !== 'commit-returned' || recoveredVdl === null) continue;
-    if (note.lsn <= recoveredVdl) break;
-    count++;
+    if (note.type === 'commit-returned') acked.add(note.txn);
+    if (note.type !== 'mtr-closed') continue;
+    const isKept = note.records.every(({ lsn, group }) => isKeptByRecovery(recovery, lsn, group));
+    if (!isKept && acked.has(note.txn)) lost.add(note.txn);
+    keptCount = isKept ? keptCount + 1 : 0;
+    if (isSearchOver(note)) break;
   }
-  return count;
+  return [...lost];
 }
 
 function* notesNewestFirst(events: Iterable<AuroraEvent>) {

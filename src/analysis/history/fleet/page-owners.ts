@@ -1,4 +1,5 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { isInRanges } from '../../../sim/aurora/volume/epochs.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import {
@@ -125,8 +126,7 @@ function replayOwnership({ pages }: InitialVolume, events: readonly AuroraEvent[
   // Recovery annuls a range of LSNs and resumes above it, so records in that range never took
   // effect.
   const ranges = notes.filter((note) => note.type === 'range-recorded');
-  const isAnnulled = ({ lsn }: LogRecord): boolean =>
-    ranges.some(({ above, upTo }) => lsn > above && lsn <= upTo);
+  const isAnnulled = ({ lsn }: LogRecord): boolean => isInRanges(ranges, lsn);
   for (const note of notes)
     if (note.type === 'mtr-closed')
       for (const record of note.records)

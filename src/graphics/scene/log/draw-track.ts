@@ -51,7 +51,7 @@ function machineOf(layout: LogLayout, track: LogTrack): MachineModel {
 
 function drawBadges(
   pen: Pen,
-  { columns, from }: LogLayout,
+  { columns, from, view }: LogLayout,
   track: LogTrack,
   { logY, record, box }: NodePlace,
   marks: readonly RecordMark[],
@@ -62,7 +62,7 @@ function drawBadges(
     const segment = column?.kind === 'record' && track.segmentOf(column.entry.group);
     if (!segment || mark === 'none') return;
     const { entry } = column;
-    if (mark === 'pending' && recordCellState(segment, entry) === 'acknowledged')
+    if (mark === 'pending' && recordCellState(view, segment, entry) === 'acknowledged')
       drawAckBadge(pen, `ack-${entry.lsn}`, x, logY, Math.max(2.5, record.w * 0.3));
     if (entry.stored.get(segment.id)?.via === 'gossip')
       drawGossipBadge(pen, `gossip-${entry.lsn}`, x, Math.max(box.y + 4, logY - record.h / 2 - 5));

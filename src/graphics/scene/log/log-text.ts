@@ -1,5 +1,6 @@
 import { min } from 'd3-array';
 import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
+import { recordState } from '../../../sim/aurora/view/record-state.ts';
 import {
   describeBlockingRecord,
   describeHeldVdl,
@@ -10,7 +11,7 @@ import { capitalize, formatCount, plural, spellCount } from '../../../text/forma
 
 import { formatLsnRangeWithCount } from '../drawing/quantity-text.ts';
 import type { LogLayout } from './log-layout.ts';
-import { describeRecordOnSegment, recordCellState } from './rows.ts';
+import { describeRecordOnSegment } from './rows.ts';
 
 /**
  * Returns the log view's headline: the VDL, and the record that holds it back or else how many
@@ -43,9 +44,7 @@ export function describeRecord(entry: RedoRecordHistory, { view }: LogLayout): s
   const prefix = `Redo record ${lsn}, PG ${group}, page ${page}${cpl ? ', end of its mini-transaction' : ''}`;
   if (annulled) return `${prefix}: truncated by crash recovery.`;
   const segments = view.groups[group]?.segments ?? [];
-  const holders = segments.filter((segment) =>
-    ['stored', 'acknowledged'].includes(recordCellState(segment, entry)),
-  );
+  const holders = segments.filter((segment) => recordState(view, segment, entry.lsn).isStored);
   const durable =
     volumeDurableUs !== null
       ? 'durable'
@@ -66,6 +65,7 @@ export function describeLogCursor(layout: LogLayout, row: number, column: number
   const { entry } = current;
   const segment = layout.tracks[row]?.segmentOf(entry.group);
   const segmentText =
-    segment && `LSN ${entry.lsn} on ${segment.host}: ${describeRecordOnSegment(segment, entry)}. `;
+    segment &&
+    `LSN ${entry.lsn} on ${segment.host}: ${describeRecordOnSegment(layout.view, segment, entry)}. `;
   return `${segmentText ?? ''}${describeRecord(entry, layout)}`;
 }

@@ -1,25 +1,24 @@
 /** Chooses the cluster picture's mark for each cell, and draws the two badges that only this view has. */
 import type { RecordMark } from '../../../analysis/cluster-model/model.ts';
 import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
-import type { SegmentView } from '../../../sim/aurora/view/view.ts';
+import { recordState } from '../../../sim/aurora/view/record-state.ts';
+import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { LogLayout } from './log-layout.ts';
 import { recordCellState } from './rows.ts';
 
 function recordMark(
+  view: ClusterView,
   segment: SegmentView,
   entry: RedoRecordHistory,
   isAckedByAll: boolean,
 ): RecordMark {
   const { lsn, stored, volumeDurableUs } = entry;
-  const state = recordCellState(segment, entry);
-  if (state === 'annulled' && stored.has(segment.id))
-    return segment.ranges.some(({ above, upTo }) => lsn > above && lsn <= upTo)
-      ? 'truncated'
-      : 'annulled';
-  if (state === 'gap') return 'missing';
-  if (state !== 'stored' && state !== 'acknowledged') return 'none';
-  if (lsn > segment.scl) return 'beyond gap';
+  const { isTruncated, isAnnulled, isStored, isBeyondGap } = recordState(view, segment, lsn);
+  if (isTruncated) return stored.has(segment.id) ? 'truncated' : 'none';
+  if (!isStored) return recordCellState(view, segment, entry) === 'gap' ? 'missing' : 'none';
+  if (isAnnulled) return 'annulled';
+  if (isBeyondGap) return 'beyond gap';
   if (lsn <= segment.floor) return 'collected';
   if (volumeDurableUs === null) return 'pending';
   return isAckedByAll ? 'earlier' : 'durable';
@@ -32,14 +31,14 @@ export function buildRecordMarks(layout: LogLayout): readonly (readonly RecordMa
     if (column.kind !== 'record') return null;
     const { entry } = column;
     const isAckedByAll = (view.groups[entry.group]?.segments ?? []).every(
-      (segment) => recordCellState(segment, entry) === 'acknowledged',
+      (segment) => recordCellState(view, segment, entry) === 'acknowledged',
     );
     return { entry, isAckedByAll };
   });
   return tracks.map(({ segmentOf }) =>
     records.map((record) => {
       const segment = record && segmentOf(record.entry.group);
-      return segment ? recordMark(segment, record.entry, record.isAckedByAll) : 'none';
+      return segment ? recordMark(view, segment, record.entry, record.isAckedByAll) : 'none';
     }),
   );
 }

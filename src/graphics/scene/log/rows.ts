@@ -1,4 +1,5 @@
 import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
+import { recordState } from '../../../sim/aurora/view/record-state.ts';
 import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
 
 /** A row of the log table, which shows each record's state at the writer or at one segment. */
@@ -36,13 +37,17 @@ export type RecordCellState =
   | 'sent'
   | 'unsent';
 
-export function recordCellState(segment: SegmentView, entry: RedoRecordHistory): RecordCellState {
+export function recordCellState(
+  view: ClusterView,
+  segment: SegmentView,
+  entry: RedoRecordHistory,
+): RecordCellState {
   if (entry.group !== segment.group) return 'other-group';
-  if (entry.annulled) return 'annulled';
   const { lsn } = entry;
-  const isAfterGap = segment.ahead.some(({ first, last }) => lsn >= first && lsn <= last);
-  if (lsn <= segment.scl || isAfterGap)
-    return segment.ackedScl >= lsn || entry.acked.has(segment.id) ? 'acknowledged' : 'stored';
+  const { isAnnulled, isStored, isAcked } = recordState(view, segment, lsn);
+  if (isAnnulled) return 'annulled';
+  // The history also has the acks that an earlier writer received.
+  if (isStored) return isAcked || entry.acked.has(segment.id) ? 'acknowledged' : 'stored';
   if (entry.sentUs === null) return 'unsent';
   return segment.highest > lsn ? 'gap' : 'sent';
 }
@@ -60,7 +65,11 @@ const CELL_STATE_LABELS: Readonly<Record<RecordCellState, string>> = {
 /**
  * Describes a record's state at a segment, including its source if it did not come from the writer.
  */
-export function describeRecordOnSegment(segment: SegmentView, entry: RedoRecordHistory): string {
+export function describeRecordOnSegment(
+  view: ClusterView,
+  segment: SegmentView,
+  entry: RedoRecordHistory,
+): string {
   const source = entry.stored.get(segment.id)?.via;
   const sourceText =
     source === 'gossip'
@@ -68,11 +77,15 @@ export function describeRecordOnSegment(segment: SegmentView, entry: RedoRecordH
       : source === 'base page'
         ? ', received as part of a page image'
         : '';
-  return `${CELL_STATE_LABELS[recordCellState(segment, entry)]}${sourceText}`;
+  return `${CELL_STATE_LABELS[recordCellState(view, segment, entry)]}${sourceText}`;
 }
 
 /** Describes a record's state in one row of the log table. */
-export function describeLogCell(row: LogTableRow, entry: RedoRecordHistory): string {
-  if (row.kind === 'segment') return describeRecordOnSegment(row.segment, entry);
+export function describeLogCell(
+  view: ClusterView,
+  row: LogTableRow,
+  entry: RedoRecordHistory,
+): string {
+  if (row.kind === 'segment') return describeRecordOnSegment(view, row.segment, entry);
   return entry.sentUs === null ? 'waiting in a batch' : 'sent';
 }

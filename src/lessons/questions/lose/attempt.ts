@@ -8,6 +8,7 @@ import {
 import { deepEqual } from '../../../scenario/json-values.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
+import { isKeptByRecovery } from '../../../sim/aurora/view/record-state.ts';
 import { isDownOrDestroyed, isNodeReachable } from '../../../status/components/nodes.ts';
 import type { QuestionMoment } from '../question.ts';
 import { INSERT_ROW, READ_QUORUM, READ_SESSION } from './attempt-run.ts';
@@ -47,7 +48,8 @@ function applyNote(attempt: Attempt, note: AuroraNote): Attempt {
   if (note.type === 'replied' && note.session === READ_SESSION)
     return { ...attempt, rowCount: note.rows };
   if (isKept !== null) return attempt;
-  if (note.type === 'recovery-points') return { ...attempt, isKept: note.vdl >= commitLsn };
+  if (note.type === 'recovery-points')
+    return { ...attempt, isKept: isKeptByRecovery(note, commitLsn) };
   if (note.type !== 'recovery-answered') return attempt;
   return {
     ...attempt,

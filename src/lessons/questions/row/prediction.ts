@@ -1,3 +1,4 @@
+import { segmentsStoring } from '../../../sim/aurora/view/record-state.ts';
 import { capitalize, spellNumber } from '../../../text/format.ts';
 import { groupOfPage } from '../latest-page.ts';
 import { notesOfType } from '../prediction/observations.ts';
@@ -29,7 +30,7 @@ export const prediction: Prediction = {
     const row = firstCommittedRow(notes, moment);
     if (!row) return null;
     const { record, group } = row;
-    return capitalize(spellNumber(group.segments.filter(({ scl }) => scl >= record.lsn).length));
+    return capitalize(spellNumber(segmentsStoring(moment.view, group, record.lsn).length));
   },
 };
 

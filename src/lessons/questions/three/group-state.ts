@@ -1,14 +1,15 @@
+import { segmentsStoring } from '../../../sim/aurora/view/record-state.ts';
 import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { findHostView, isNodeReachable } from '../../../status/components/nodes.ts';
 import type { QuestionMoment } from '../question.ts';
 
-/** True if the segment is complete up to `lsn` and has not annulled that record. */
-const segmentHoldsLsn = ({ scl, ranges }: SegmentView, lsn: number): boolean =>
-  scl >= lsn && !ranges.some(({ above, upTo }) => above < lsn && lsn <= upTo);
-
 /** Returns the segments that hold the commit record of the new row. */
-export const segmentsHoldingCommit = ({ group, write }: QuestionMoment): readonly SegmentView[] =>
-  group.segments.filter((segment) => write?.commitLsn && segmentHoldsLsn(segment, write.commitLsn));
+export const segmentsHoldingCommit = ({
+  view,
+  group,
+  write,
+}: QuestionMoment): readonly SegmentView[] =>
+  write?.commitLsn ? segmentsStoring(view, group, write.commitLsn) : [];
 
 /**
  * Returns the segments whose storage node is reachable and not partitioned from the given instance.

@@ -1,3 +1,4 @@
+import { isKeptByRecovery } from '../../../sim/aurora/view/record-state.ts';
 import { notesOfType } from '../prediction/observations.ts';
 import type { Prediction } from '../question.ts';
 
@@ -18,7 +19,9 @@ export const prediction: Prediction = {
   observe(notes) {
     const [commit] = notesOfType(notes, 'commit-returned');
     if (!commit || notesOfType(notes, 'volume-opened', commit.timeUs).length === 0) return null;
-    const isKept = notesOfType(notes, 'recovery-points').every(({ vdl }) => vdl >= commit.lsn);
+    const isKept = notesOfType(notes, 'recovery-points').every((each) =>
+      isKeptByRecovery(each, commit.lsn),
+    );
     return isKept ? CHOICES.found : CHOICES.lost;
   },
 };

@@ -1,5 +1,4 @@
-/** What became of the interrupted write, and which of its three endings the reader has yet to see. */
-import { isInRanges } from '../../../analysis/cluster-model/log.ts';
+import { isRecordAnnulled } from '../../../sim/aurora/view/record-state.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { formatList } from '../../../text/format.ts';
 import type { CaptionText, QuestionCaption, QuestionMoment, QuestionOption } from '../question.ts';
@@ -45,7 +44,7 @@ export function endingCaption(
   const commit = lastCommit(moment);
   if (!commit) return null;
   const kept = commit.isConfirmed ? 'committed' : 'survived';
-  const ending = isInRanges(moment.view.volume.ranges, commit.lsn) ? 'lost' : kept;
+  const ending = isRecordAnnulled(moment.view, commit.lsn) ? 'lost' : kept;
   const seen = ENDINGS.flatMap((each, i) =>
     each === ending || moment.sliderSteps.includes(i) ? i : [],
   );

@@ -1,3 +1,4 @@
+import { isKeptByRecovery } from '../../../sim/aurora/view/record-state.ts';
 import { notesOfType } from '../prediction/observations.ts';
 import type { Prediction } from '../question.ts';
 import { canChooseMoment, KILL_WRITER, PLANNED_CRASHES } from './crash-moments.ts';
@@ -28,6 +29,8 @@ export const prediction: Prediction = {
     if (!commit || !opened) return null;
     // If the first recovery was interrupted, a later one may have kept less.
     const attempts = notesOfType(notes, 'recovery-points', 0, opened.timeUs);
-    return attempts.every(({ vdl }) => commit.lsn <= vdl) ? CHOICES.survives : CHOICES.lost;
+    return attempts.every((each) => isKeptByRecovery(each, commit.lsn))
+      ? CHOICES.survives
+      : CHOICES.lost;
   },
 };

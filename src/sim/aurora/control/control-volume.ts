@@ -114,7 +114,7 @@ export function recordTruncationRange(
   const groupTails = isRecorded ? control.groupTails : [...control.groupTails, tails];
   const reply: RecordTruncationResponse = { type: 'RANGE_RECORDED', epoch: range.epoch, ranges };
   const effects: Effect[] = [send(instance, reply)];
-  if (!isRecorded) effects.push(note({ type: 'range-recorded', ...range }));
+  if (!isRecorded) effects.push(note({ type: 'range-recorded', ...range, tails }));
   return [{ ...control, ranges, groupTails }, effects];
 }
 

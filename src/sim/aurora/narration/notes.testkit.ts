@@ -220,7 +220,12 @@ const sampleRecoveryNotes = ({ lsn, group, count, us }: SampleValues) => {
     }),
     'epoch-raised': note('epoch-raised', { instance, epoch }),
     'claim-refused': note('claim-refused', { instance, presented: epoch, known: epoch + 1 }),
-    'range-recorded': note('range-recorded', { epoch, above: lsn, upTo: lsn + count }),
+    'range-recorded': note('range-recorded', {
+      epoch,
+      above: lsn,
+      upTo: lsn + count,
+      tails: [lsn],
+    }),
     recovery: note('recovery', { instance, phase: 'polling', epoch }),
     'recovery-answered': note('recovery-answered', {
       instance,
@@ -238,6 +243,7 @@ const sampleRecoveryNotes = ({ lsn, group, count, us }: SampleValues) => {
       vdl: lsn - 1,
       surviving: count,
       annulled: count,
+      tails: [lsn - 1],
     }),
     'volume-opened': note('volume-opened', {
       instance,

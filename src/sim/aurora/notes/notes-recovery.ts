@@ -63,6 +63,8 @@ export type RecoveryNote =
       readonly epoch: number;
       readonly above: Lsn;
       readonly upTo: Lsn;
+      /** The LSN of the last record that each protection group keeps. */
+      readonly tails: readonly Lsn[];
     }
   | {
       readonly type: 'recovery';
@@ -96,6 +98,8 @@ export type RecoveryNote =
       readonly vdl: Lsn;
       readonly surviving: number;
       readonly annulled: number;
+      /** The LSN of the last record that each protection group keeps. */
+      readonly tails: readonly Lsn[];
     }
   | {
       readonly type: 'volume-opened';

@@ -2,6 +2,8 @@ import type { Lsn } from '../../database/ids.ts';
 import { applyDelta } from '../../database/pages/delta.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { mapCachedPages, type PageCache } from '../../database/pages/page-cache.ts';
+import { type EngineVersion, engineHasRule } from '../settings/engine-version.ts';
+import { isInRanges, type TruncationRange } from '../volume/epochs.ts';
 import type { LogRecord } from '../volume/record.ts';
 
 /** The available part of a protection group's log, and the LSN of the group's last record. */
@@ -28,6 +30,19 @@ export function catchUpCache(
     return records === null ? null : applyNewerRecords(page, records);
   });
 }
+
+/**
+ * Evicts the pages whose last change was annulled. A cache that survives a failover holds only
+ * durable changes, so this finds a page only after a recovery has lost a commit.
+ */
+export const withoutAnnulledPages = (
+  cache: PageCache,
+  ranges: readonly TruncationRange[],
+  engine: EngineVersion,
+): PageCache =>
+  engineHasRule(engine, 'annulled pages are evicted')
+    ? mapCachedPages(cache, (page) => (isInRanges(ranges, page.lsn) ? null : page))
+    : cache;
 
 /**
  * Returns the group's records above LSN `above` in order, or null if any of them is unavailable.

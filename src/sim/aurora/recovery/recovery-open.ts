@@ -30,7 +30,7 @@ import { cloneWriter, type ReplicaLink, type Writer } from '../writer/writer.ts'
 import { fetchPage, pageReadDoneEffects } from '../writer/writer-reads.ts';
 import { streamToAllReplicas } from '../writer/writer-stream.ts';
 import { onVdlAdvanced, POINTS_UPDATE_DELAY_US } from '../writer/writer-wake.ts';
-import { catchUpCache } from './recovery-cache.ts';
+import { catchUpCache, withoutAnnulledPages } from './recovery-cache.ts';
 
 /** How often the writer resends `VOLUME_READY` until the control plane responds. */
 const VOLUME_READY_RETRY_US = 500_000;
@@ -82,7 +82,8 @@ function openRecoveredDatabase(writer: Writer): Writer['db'] {
   const warm = recovery?.warmCache ?? null;
   if (warm === null) return db;
   const recoveredGroups = requireRecoveredPoints(writer).groups;
-  const cache = catchUpCache(writer.db.cache, warm.tails, recoveredGroups, (page) =>
+  const valid = withoutAnnulledPages(writer.db.cache, writer.ranges, settings.engine);
+  const cache = catchUpCache(valid, warm.tails, recoveredGroups, (page) =>
     groupOf(db.layout, page),
   );
   return databaseWith(db, { cache: { ...cache, asPrinted: db.cache.asPrinted } });

@@ -24,7 +24,11 @@ import { engineHasRule } from '../settings/engine-version.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import { findSlotAssignment } from '../volume/membership.ts';
 import type { GroupId } from '../volume/record.ts';
-import { nextTruncationRange, recoverPoints } from '../volume/recovery-points.ts';
+import {
+  nextTruncationRange,
+  recoverPoints,
+  withVerifiedHints,
+} from '../volume/recovery-points.ts';
 import {
   eligibleResponses,
   hasReadQuorum,
@@ -252,7 +256,12 @@ export function computeRecoveryPoints(
       : eligible;
   });
   const rule = hasMutation(mutations, 'per-record-with-max-scl') ? 'max-scl' : 'union';
-  const points = recoverPoints(responses, rule);
+  const points = recoverPoints(
+    engineHasRule(settings.engine, 'recovery verifies VDL hints')
+      ? withVerifiedHints(responses, ranges, rule)
+      : responses,
+    rule,
+  );
   const range = nextTruncationRange(epoch, points.vdl, ranges, allocationLimit);
   const effects: Effect[] = [
     note({
@@ -263,6 +272,7 @@ export function computeRecoveryPoints(
       vdl: points.vdl,
       surviving: points.groups.reduce((sum, { surviving }) => sum + surviving.length, 0),
       annulled: points.annulled.length,
+      tails: points.groups.map(({ tail }) => tail),
     }),
     note({ type: 'recovery', instance: writer.id, phase: 'truncating', epoch }),
   ];

@@ -26,7 +26,7 @@ import type {
 } from '../messages/messages.ts';
 import type { ResolveEndpointRequest } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
-import { catchUpCache } from '../recovery/recovery-cache.ts';
+import { catchUpCache, withoutAnnulledPages } from '../recovery/recovery-cache.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { hasMutation, type MutationName } from '../settings/mutations.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
@@ -343,13 +343,12 @@ export function replayMissedStream(
 }
 
 /**
- * Returns the cache brought up to the writer's VDL (protocol choice). The cache contains no
- * annulled changes, because a replica never applies records above the VDL. A group's pages are
+ * Returns the cache brought up to the writer's VDL (protocol choice). A group's pages are
  * evicted if the writer's records do not reach back far enough to update them.
  */
 function cacheAfterAttach(
   { cache, groups, settings }: Replica,
-  { tails, records }: ReplicaAttachResponse,
+  { tails, records, ranges }: ReplicaAttachResponse,
 ): PageCache {
   if (!engineHasRule(settings.engine, 'replica caches survive a failover'))
     return emptyCache(cache.capacity);
@@ -358,7 +357,8 @@ function cacheAfterAttach(
     tail,
     records: records.filter(({ group }) => group === id),
   }));
-  return catchUpCache(cache, cachedTails, groupLogs, (page) => groupOf(settings, page));
+  const valid = withoutAnnulledPages(cache, ranges, settings.engine);
+  return catchUpCache(valid, cachedTails, groupLogs, (page) => groupOf(settings, page));
 }
 
 /**

@@ -2,10 +2,10 @@
  * The version of the simulator's behavior. Links and saved files record their version, so that an
  * older run always replays exactly as it did when it was created.
  */
-export type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7 | 8;
+export type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9;
 
 /** The current engine version, used for all new runs. */
-export const ENGINE_VERSION: EngineVersion = 8;
+export const ENGINE_VERSION: EngineVersion = 9;
 
 export const FIRST_ENGINE_WITH_DEPLOYMENTS: EngineVersion = 7;
 
@@ -14,7 +14,7 @@ export const FIRST_ENGINE_WITH_DEPLOYMENTS: EngineVersion = 7;
  * oldest supported one map to that one, and future versions map to the current one.
  */
 export const supportedEngineVersion = (savedVersion: number): EngineVersion =>
-  ([2, 3, 4, 5, 6, 7] as const).find((engine) => savedVersion < engine + 1) ?? ENGINE_VERSION;
+  ([2, 3, 4, 5, 6, 7, 8] as const).find((engine) => savedVersion < engine + 1) ?? ENGINE_VERSION;
 
 /**
  * Maps each behavior change that affects a run's events to the engine version that introduced it.
@@ -182,6 +182,10 @@ const RULE_INTRODUCED_IN = {
   'lost snapshots name their cause': 8,
   /** A replica that was created during the run can inject a fault into itself. */
   'added replicas can inject faults': 8,
+  /** Recovery ignores a VDL hint whose record is in no reply's gap-free log. */
+  'recovery verifies VDL hints': 9,
+  /** After a recovery, instances evict the cached pages that contain an annulled change. */
+  'annulled pages are evicted': 9,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** True if the engine version includes the given behavior change. */

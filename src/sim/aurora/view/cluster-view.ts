@@ -53,6 +53,7 @@ export function buildClusterView(world: World): ClusterView {
       geometryEpoch: getControlPlane(world).context.geometryEpoch,
       model: cluster.config.quorumModel,
       ranges: getControlPlane(world).context.ranges,
+      groupTails: getControlPlane(world).context.groupTails,
       pgmrpl: minReadPoint(writer),
       ...(blockingRecord && { blockingRecord }),
     },

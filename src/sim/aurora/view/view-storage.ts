@@ -21,6 +21,7 @@ import {
 } from '../volume/topology.ts';
 import type { WriterGroup } from '../writer/writer.ts';
 import { memoize } from './memoize.ts';
+import { hasLiveRecord } from './record-state.ts';
 import type { GroupView, HostView, QuorumMeterView, SegmentView } from './view.ts';
 import {
   type ActorState,
@@ -251,7 +252,7 @@ function meterSlotState(
 ): QuorumMeterView['slots'][number]['state'] {
   if (segment.ackedScl >= lsn) return 'acked';
   if (segment.state === 'down') return 'down';
-  if (segment.scl >= lsn || segment.ahead.some(({ last }) => last >= lsn)) return 'stored';
+  if (hasLiveRecord(segment, lsn)) return 'stored';
   return sent ? 'sent' : 'missing';
 }
 

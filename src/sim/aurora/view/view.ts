@@ -73,6 +73,8 @@ interface VolumeView {
   readonly model: QuorumModelName;
   /** The LSN ranges annulled by recoveries, oldest first. */
   readonly ranges: readonly TruncationRangeView[];
+  /** For each of `ranges`, the LSN of the last record that each protection group kept. */
+  readonly groupTails?: readonly (readonly Lsn[])[];
   /** The lowest read point that any instance may still use. */
   readonly pgmrpl: Lsn;
   /**

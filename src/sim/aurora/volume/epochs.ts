@@ -49,3 +49,6 @@ export function countIssuedLsns(
   }
   return count + Math.max(0, to - countedTo);
 }
+
+export const isInRanges = (ranges: readonly TruncationRange[], lsn: Lsn): boolean =>
+  ranges.some(({ above, upTo }) => lsn > above && lsn <= upTo);

@@ -6,8 +6,8 @@ import type { LogRecord } from './record.ts';
 export interface RecoveryResponse {
   readonly scl: Lsn;
   /**
-   * The latest VDL that the segment received from the writer. All records up to this LSN are
-   * durable.
+   * The latest VDL that the segment received from the writer. All records up to this LSN reached a
+   * write quorum, but this segment need not have them.
    */
   readonly hint: Lsn;
   /** The LSN of the group's last record before those in `records`. */
@@ -88,6 +88,29 @@ export function recoverPoints(
     }),
     annulled: sorted.filter(({ lsn }) => lsn > vdl),
   };
+}
+
+/**
+ * Lowers each hint that lies beyond every group's gap-free log to the response's own `tail`
+ * (protocol choice). A segment that restarts receives the VDL before the records that it missed. If
+ * the read and write quorums do not overlap, no response may have those records.
+ */
+export function withVerifiedHints(
+  groups: readonly (readonly RecoveryResponse[])[],
+  ranges: readonly TruncationRange[],
+  rule: RecoveryRule,
+): readonly (readonly RecoveryResponse[])[] {
+  const completeLsn = Math.max(
+    ...groups.map((responses) => groupCompleteLsn(responses, mergeRecords(responses), rule)),
+  );
+  // A new writer's VDL starts at the end of its truncation range, where there is no record.
+  const lastRecordAt = (hint: Lsn): Lsn =>
+    ranges.reduceRight((lsn, { above, upTo }) => (lsn === upTo ? above : lsn), hint);
+  return groups.map((responses) =>
+    responses.map((response) =>
+      lastRecordAt(response.hint) <= completeLsn ? response : { ...response, hint: response.tail },
+    ),
+  );
 }
 
 const byLsn = (a: LogRecord, b: LogRecord): number => a.lsn - b.lsn;

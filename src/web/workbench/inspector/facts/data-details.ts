@@ -1,9 +1,5 @@
-import type {
-  ClusterView,
-  GroupView,
-  SegmentView,
-  TransactionView,
-} from '../../../../sim/aurora/view/view.ts';
+import { type RecordState, recordState } from '../../../../sim/aurora/view/record-state.ts';
+import type { ClusterView, GroupView, TransactionView } from '../../../../sim/aurora/view/view.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { formatLsn } from '../../../kit/format.ts';
 import type { EntityDetails } from './fact.ts';
@@ -47,10 +43,6 @@ const describeOpenTransaction = ({ state, commitLsn }: TransactionView): string 
     ? 'This transaction is active and has not requested a commit.'
     : `The commit is waiting for the VDL to reach ${formatLsn(commitLsn ?? 0)}.`;
 
-/**
- * Returns the details of a redo record. A segment has the record if the LSN is at or below its SCL,
- * or in a range stored after a gap.
- */
 export function recordDetails(view: ClusterView, lsn: number): EntityDetails {
   const group = findGroupOfRecord(view, lsn);
   return {
@@ -73,12 +65,10 @@ export function recordDetails(view: ClusterView, lsn: number): EntityDetails {
           {
             caption: 'Segments',
             columns: ['Slot', 'Node', 'Stored', 'Acked'],
-            rows: group.segments.map((segment) => [
-              segment.slot,
-              segment.host,
-              storedText(segment, lsn),
-              segment.ackedScl >= lsn ? 'yes' : 'no',
-            ]),
+            rows: group.segments.map((segment) => {
+              const state = recordState(view, segment, lsn);
+              return [segment.slot, segment.host, storedText(state), state.isAcked ? 'yes' : 'no'];
+            }),
           },
         ]
       : [],
@@ -94,11 +84,10 @@ export const findGroupOfRecord = ({ groups }: ClusterView, lsn: number): GroupVi
 export const findGroupOfPage = ({ groups }: ClusterView, page: number): GroupView | undefined =>
   groups.find(({ firstPage, lastPage }) => firstPage <= page && page <= lastPage);
 
-function storedText(segment: SegmentView, lsn: number): string {
-  if (segment.scl >= lsn) return 'yes';
-  return segment.ahead.some(({ first, last }) => first <= lsn && lsn <= last)
-    ? 'yes, after a gap'
-    : 'no';
+function storedText({ isStored, isAnnulled, isBeyondGap }: RecordState): string {
+  if (!isStored) return 'no';
+  if (isAnnulled) return 'yes, but annulled';
+  return isBeyondGap ? 'yes, after a gap' : 'yes';
 }
 
 export function pageDetails(view: ClusterView, page: number): EntityDetails {

@@ -1,7 +1,12 @@
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { allStatesView } from '../../../../graphics/scene/states.testkit.ts';
+import { createTimeline } from '../../../../scenario/open.ts';
+import { findPresetRun } from '../../../../scenario/preset-run.ts';
+import { buildClusterView } from '../../../../sim/aurora/view/cluster-view.ts';
+import { endOfInstant, millis } from '../../../../sim/engine/time.ts';
 import { menuActionsFor } from '../../actions/actions.ts';
+import { recordDetails } from './data-details.ts';
 import { entityKeyFacts } from './key-facts.ts';
 import { volumeSummaryFacts } from './volume-facts.ts';
 
@@ -66,4 +71,26 @@ it.each([
   const labels = menuActionsFor(view, { kind, id }).map(({ label }) => label);
   expect(labels.slice(0, 3)).toEqual(expected);
   expect(new Set(labels).size).toBe(labels.length);
+});
+
+function inspectRecord(preset: string, atMs: number, lsn: number) {
+  const opened = findPresetRun(preset);
+  assert(opened);
+  const timeline = createTimeline(opened.run);
+  timeline.seek(endOfInstant(millis(atMs)));
+  const shown = buildClusterView(timeline.kernel);
+  return {
+    facts: entityKeyFacts(shown, { kind: 'record', id: String(lsn) }).map(({ value }) => value),
+    rows: recordDetails(shown, lsn).tables.flatMap(({ rows }) => rows),
+  };
+}
+
+it('an annulled record is not durable, although the VDL has passed its LSN', () => {
+  expect(inspectRecord('crash-recovery', 300, 1_057).facts[0]).toBe('no, annulled');
+});
+
+it('a record counts the segments that have it beyond a gap, as its details do', () => {
+  const { facts, rows } = inspectRecord('figure-3', 50, 1_008);
+  expect(facts[1]).toBe('4 of 6');
+  expect(rows.filter(([, , stored]) => stored !== 'no')).toHaveLength(4);
 });

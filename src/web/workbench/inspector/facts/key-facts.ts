@@ -2,6 +2,11 @@ import { findSegment, findSegments } from '../../../../app/selectors/segments.ts
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
+import {
+  isRecordAnnulled,
+  isRecordDurable,
+  segmentsStoring,
+} from '../../../../sim/aurora/view/record-state.ts';
 import type { ClusterView, InstanceView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import { countIssuedLsns } from '../../../../sim/aurora/volume/epochs.ts';
 import { DNS_ID } from '../../../../sim/aurora/volume/topology.ts';
@@ -11,6 +16,7 @@ import { hostsInZone } from '../../../../status/components/zones.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { formatLsn } from '../../../kit/format.ts';
 import { applicationKeyFacts } from './application-details.ts';
+import { findGroupOfRecord } from './data-details.ts';
 import type { InspectorFact } from './fact.ts';
 import { durableLsnFact, latestLsnFact } from './volume-facts.ts';
 
@@ -207,13 +213,16 @@ function pageKeyFacts({ instances, groups }: ClusterView, page: number): KeyFact
   ];
 }
 
-function recordKeyFacts({ groups, volume }: ClusterView, lsn: number): KeyFacts {
-  const group = groups.find(
-    ({ segments, tail }) => tail === lsn || segments.some(({ recent }) => recent.includes(lsn)),
-  );
-  const holders = group?.segments.filter(({ scl }) => scl >= lsn).length ?? 0;
+function recordKeyFacts(view: ClusterView, lsn: number): KeyFacts {
+  const group = findGroupOfRecord(view, lsn);
+  const holders = group ? segmentsStoring(view, group, lsn).length : 0;
+  const notDurable = isRecordAnnulled(view, lsn, group?.id) ? 'no, annulled' : 'not yet';
   return [
-    { label: 'Durable', term: 'VDL', value: volume.vdl >= lsn ? 'yes' : 'not yet' },
+    {
+      label: 'Durable',
+      term: 'VDL',
+      value: isRecordDurable(view, lsn, group?.id) ? 'yes' : notDurable,
+    },
     ...(group ? [{ label: 'Segments that have it', value: `${holders} of ${group.copies}` }] : []),
   ];
 }

@@ -5,6 +5,8 @@
  * `ruler-layout.ts` positions the resulting `SegmentLogWindow`, and `segment-log-ruler.tsx` draws
  * it. `log-tab.tsx` is a separate, compact table of several segments.
  */
+
+import { isRecordAnnulled, recordState } from '../../../../sim/aurora/view/record-state.ts';
 import type { ClusterView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import type { LsnRange } from '../../../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../../../sim/database/ids.ts';
@@ -52,24 +54,23 @@ const LAGGING_SEGMENT_TICKS = 4;
  * Returns, in order, the recent LSNs reported by any segment in the protection group, excluding
  * annulled ones.
  */
-function recentGroupLsns({ groups, volume }: ClusterView, segment: SegmentView): readonly Lsn[] {
-  const { segments = [], tail = 0 } = groups[segment.group] ?? {};
+function recentGroupLsns(view: ClusterView, segment: SegmentView): readonly Lsn[] {
+  const { segments = [], tail = 0 } = view.groups[segment.group] ?? {};
   const lsns = segments.flatMap(({ recent, ahead }) => [
     ...recent,
     ...ahead.flatMap(({ first, last }) => [first, last]),
   ]);
-  const isAnnulled = (lsn: Lsn): boolean =>
-    volume.ranges.some(({ above, upTo }) => above < lsn && lsn <= upTo);
   return [...new Set([...lsns, segment.scl, tail])]
-    .filter((lsn) => lsn > 0 && !isAnnulled(lsn))
+    .filter((lsn) => lsn > 0 && !isRecordAnnulled(view, lsn, segment.group))
     .toSorted((a, b) => a - b);
 }
 
-function recordStatus({ volume }: ClusterView, segment: SegmentView, lsn: Lsn): LogTick['status'] {
-  if (segment.ahead.some(({ first, last }) => first <= lsn && lsn <= last)) return 'ahead';
-  if (segment.scl < lsn) return 'missing';
-  if (lsn <= volume.vdl) return 'durable';
-  return segment.ackedScl >= lsn ? 'acked' : 'stored';
+function recordStatus(view: ClusterView, segment: SegmentView, lsn: Lsn): LogTick['status'] {
+  const { isStored, isBeyondGap, isDurable, isAcked } = recordState(view, segment, lsn);
+  if (!isStored) return 'missing';
+  if (isBeyondGap) return 'ahead';
+  if (isDurable) return 'durable';
+  return isAcked ? 'acked' : 'stored';
 }
 
 export function segmentLogWindow(view: ClusterView, segment: SegmentView): SegmentLogWindow {

@@ -51,7 +51,7 @@ export function LogTable() {
           `${entry.mtr}${entry.cpl ? ' (last record)' : ''}`,
           entry.txn === 0 ? 'none' : entry.txn,
           durabilityText(entry),
-          ...rows.map((row) => describeLogCell(row, entry)),
+          ...rows.map((row) => describeLogCell(view, row, entry)),
         ])}
       />
     </>

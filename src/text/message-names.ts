@@ -129,6 +129,7 @@ const MESSAGE_DISPLAY_NAMES: Readonly<Record<string, string>> = {
   NORMAL: 'restore speed',
   BURST: 'write',
   READ_ONCE: 'read a row',
+  RESERVE_ROW: 'reserve a row',
 };
 
 /**

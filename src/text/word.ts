@@ -1,5 +1,7 @@
 /** The word that the reader writes to a row, and follows through the cluster. */
 
+import { graphemes } from './graphemes.ts';
+
 export const DEFAULT_WORD = 'hello';
 /** The limit in characters as a reader counts them, so an emoji sequence is one. */
 export const MAX_WORD_LENGTH = 10;
@@ -10,16 +12,10 @@ const MAX_CODE_UNITS = 40;
 const UNPRINTABLE = /[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}\p{Bidi_Control}]/gu;
 const VISIBLE = /[^\s\p{Default_Ignorable_Code_Point}]/u;
 
-/** Firefox has had `Intl.Segmenter` only since version 125. */
-const splitCharacters = (text: string): readonly string[] =>
-  Intl.Segmenter
-    ? Array.from(new Intl.Segmenter().segment(text), ({ segment }) => segment)
-    : [...text];
-
 /** Cuts text to the limit, between two characters. */
 export function limitWord(text: string): string {
   let word = '';
-  const characters = splitCharacters(text.slice(0, 2 * MAX_CODE_UNITS));
+  const characters = graphemes(text.slice(0, 2 * MAX_CODE_UNITS));
   for (const character of characters.slice(0, MAX_WORD_LENGTH)) {
     if (word.length + character.length > MAX_CODE_UNITS) break;
     word += character;

@@ -5,6 +5,7 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
+import type { PageNo } from '../../sim/database/ids.ts';
 import {
   applyPageReadNote,
   belongsToRead,
@@ -25,10 +26,12 @@ export interface FollowedRead extends WithSteps<ReadStepKind> {
   readonly isAbandoned: boolean;
 }
 
-/** Returns the read that begins in this event, if there is one. */
-export function startRead(event: AuroraEvent): FollowedRead | null {
+/** Returns the read that begins in this event, if there is one. `page` limits it to one page. */
+export function startRead(event: AuroraEvent, page?: PageNo): FollowedRead | null {
   const [shown, ...others] = event.notes.flatMap((note) =>
-    note.type === 'page-requested' ? newPageRead(note, event) : [],
+    note.type === 'page-requested' && note.page === (page ?? note.page)
+      ? newPageRead(note, event)
+      : [],
   );
   if (!shown) return null;
   const attempts = new Map([shown, ...others].map((each) => [each.segment, each]));

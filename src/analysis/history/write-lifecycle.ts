@@ -177,11 +177,22 @@ function applyReply(write: WriteLifecycle, event: AuroraEvent): WriteLifecycle {
   return write.isConfirmed ? withReachedStages(replied, at) : withStep(replied, 'outcome', at);
 }
 
+/**
+ * A writer that has to fetch the row's page changes it only after the statement has arrived. The
+ * `asked` step then moves to the change, or repeats there if the write has had other steps.
+ */
+function withLateChange(write: WriteLifecycle, at: Position): WriteLifecycle {
+  const last = write.steps.at(-1);
+  if (last?.kind !== 'asked' || last.at.timeUs === at.timeUs) return write;
+  return withStep(write.steps.length > 1 ? write : { ...write, steps: [] }, 'asked', at);
+}
+
 /** Applies an event to one write. Returns the same object if the event does not concern it. */
 export function followWrite(write: WriteLifecycle, event: AuroraEvent): WriteLifecycle {
   let next = applyReply(write, event);
   for (const note of event.notes) next = applyNote(next, note, positionOf(event));
-  return next;
+  const isFirstChange = write.records.length === 0 && next.records.length > 0;
+  return isFirstChange ? withLateChange(next, positionOf(event)) : next;
 }
 
 /** Returns how the write ended, or null if that is still open. */

@@ -98,7 +98,7 @@ export function createPlayer(
     frames,
     stats,
     stepSelection,
-    stepper: new LazyStepper(player, stepSelection),
+    stepper: new LazyStepper(player, stepSelection, word),
     reducedMotion: () => hooks.reducedMotion(),
     setHooks: (newHooks) => {
       hooks = newHooks;

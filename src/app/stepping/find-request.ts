@@ -1,24 +1,26 @@
 /** Moves the player to the start of the request that the stepper follows next. */
 
+import { startRowRead } from '../../analysis/history/row/row-read.ts';
 import { followWrite, startWrite, writeOutcome } from '../../analysis/history/write-lifecycle.ts';
 import { selectAct } from '../../lessons/questions/uncached-rows.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
+import { MAX_INTERVENTIONS } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import type { Act } from '../../sim/aurora/intervention.ts';
-import type { Lsn } from '../../sim/database/ids.ts';
+import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { comparePositions, millis, seconds } from '../../sim/engine/time.ts';
-import { findInstanceView, runningReplicas } from '../../status/components/nodes.ts';
+import { runningReplicas } from '../../status/components/nodes.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { findRowUncachedOnReplica } from '../selectors/uncached-row.ts';
+import { idleSession } from './sessions.ts';
 
 /** A look-ahead stops after this many events, which limits its cost in a busy cluster. */
 const MAX_SEARCH_EVENTS = 20_000;
 const MAX_WAIT_FOR_WRITE_US = seconds(2);
 const MAX_WAIT_FOR_WORKLOAD_READ_US = millis(15);
-const MAX_WAIT_FOR_READ_US = millis(50);
+const MAX_DELIVERY_US = millis(50);
 
 /** Yields the events of a copy of the run, in which `act` replaces all future acts. */
-function* eventsAhead(
+export function* eventsAhead(
   player: RunPlayer,
   spanUs: number,
   act: Act | null = null,
@@ -45,7 +47,7 @@ export function* recentWrites(player: RunPlayer): Generator<AuroraEvent> {
 export type SearchResult = 'found' | 'none' | 'canceled';
 
 /** Seeks to the first event that matches. If there is none, returns to where it started. */
-async function seekTo(
+export async function seekTo(
   player: RunPlayer,
   spanUs: number,
   test: (event: AuroraEvent) => boolean,
@@ -105,23 +107,9 @@ function submitWrite(player: RunPlayer): boolean {
   return false;
 }
 
-/**
- * Waits for a commit to reach a replica, reads a changed row there, and moves to the resulting page
- * request.
- */
-export async function seekToReadBack(player: RunPlayer, commitLsn: Lsn): Promise<SearchResult> {
-  const row = findRowUncachedOnReplica(player);
-  if (!row) return 'none';
-  const { replica, readAct: act } = row;
-  if ((findInstanceView(player.view(), replica)?.readPoint ?? 0) < commitLsn) {
-    const seesCommit = ({ notes }: AuroraEvent): boolean =>
-      notes.some(
-        (note) => note.type === 'read-view' && note.replica === replica && note.to >= commitLsn,
-      );
-    const result = await seekTo(player, MAX_WAIT_FOR_READ_US, seesCommit);
-    if (result !== 'found') return result;
-  }
-  return seekToPageRequest(player, replica, act);
+function isRowLookup(event: AuroraEvent): boolean {
+  const statement = startRowRead(event)?.statement;
+  return statement?.kind === 'select' && statement.where.length === 1;
 }
 
 /** Returns the event in which a replica will soon request a page that has redo records to apply. */
@@ -130,7 +118,7 @@ function findUpcomingRead(player: RunPlayer): AuroraEvent | undefined {
   const requests = new Map<string, AuroraEvent>();
   for (const event of eventsAhead(player, MAX_WAIT_FOR_WORKLOAD_READ_US))
     for (const note of event.notes) {
-      if (note.type === 'page-requested' && !note.hedged && replicas.includes(note.instance))
+      if (note.type === 'page-requested' && isRowLookup(event) && replicas.includes(note.instance))
         requests.set(`${note.instance} ${note.page}`, event);
       const request =
         note.type === 'page-base' &&
@@ -143,7 +131,7 @@ function findUpcomingRead(player: RunPlayer): AuroraEvent | undefined {
 
 /**
  * Follows the workload's next read of a changed page, if one comes soon. Otherwise, it reads a
- * changed row on a replica, and moves to the resulting page request. If the replica has
+ * changed row on a replica, and moves to that query's arrival. If the replica has
  * cached all changed rows, it reads a whole table instead.
  */
 export async function seekToStorageRead(player: RunPlayer): Promise<SearchResult> {
@@ -158,7 +146,7 @@ export async function seekToStorageRead(player: RunPlayer): Promise<SearchResult
     if (result !== 'none') return result;
   }
   const row = findRowUncachedOnReplica(player);
-  if (row) return seekToPageRequest(player, row.replica, row.readAct);
+  if (row) return sendQuery(player, row.readAct);
   const [replica] = runningReplicas(player.view());
   const [table] = player
     .run()
@@ -166,25 +154,31 @@ export async function seekToStorageRead(player: RunPlayer): Promise<SearchResult
       tables.map(({ create }) => ({ ...create.name, database: name })),
     );
   if (!replica || !table) return 'none';
-  return seekToPageRequest(player, replica.id, selectAct({ table, where: [] }, replica.id));
+  return sendQuery(player, selectAct({ table, where: [] }, replica.id));
 }
 
-async function seekToPageRequest(
+/**
+ * Sends a statement on an idle session, after the acts in `setup`, and moves to its arrival. The acts
+ * in `later` stay in the run.
+ */
+export async function sendQuery(
   player: RunPlayer,
-  replica: string,
-  act: Act,
+  query: Act,
+  setup: readonly Act[] = [],
+  later: readonly Intervention[] = [],
 ): Promise<SearchResult> {
-  // After stepping back, the read and the kills during it are still part of the run.
-  const isRecorded = player
-    .run()
-    .interventions.some(
-      (each) => comparePositions(each.at, player.position()) === 0 && deepEqual(each.act, act),
-    );
-  if (!isRecorded) player.intervene(act);
+  const [at, session] = [player.position(), idleSession(player)];
+  const added = [...setup, { ...query, session }].map((act) => ({ at, act }));
+  const { interventions } = player.run();
+  // After stepping back, the statement and the kills during it are still part of the run.
+  if (!interventions.some((each) => deepEqual(each, added.at(-1)))) {
+    if (interventions.length + added.length > MAX_INTERVENTIONS) return 'none';
+    player.interveneAll([...added, ...later], at);
+  }
   if (!(await player.settled())) return 'canceled';
-  return seekTo(player, MAX_WAIT_FOR_READ_US, ({ notes }) =>
-    notes.some(
-      (note) => note.type === 'page-requested' && note.instance === replica && !note.hedged,
-    ),
+  return seekTo(
+    player,
+    MAX_DELIVERY_US,
+    ({ envelope }) => envelope.type === 'QUERY' && envelope.message.session === session,
   );
 }

@@ -1,3 +1,4 @@
+import type { StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -17,10 +18,12 @@ export async function loadStepper(): Promise<void> {
 export class LazyStepper {
   readonly #player: RunPlayer;
   readonly #selection: StepSelection;
+  readonly #word: StoreApi<string>;
   readonly #listeners: (() => void)[] = [];
   #stepper: Stepper | null = null;
 
-  constructor(player: RunPlayer, selection: StepSelection) {
+  constructor(player: RunPlayer, selection: StepSelection, word: StoreApi<string>) {
+    this.#word = word;
     this.#player = player;
     this.#selection = selection;
     if (!this.loaded) selection.subscribe(() => this.#stepper || this.#notify());
@@ -29,7 +32,7 @@ export class LazyStepper {
   /** The stepper, or null until its code has loaded. */
   get loaded(): Stepper | null {
     if (this.#stepper || !LoadedStepper) return this.#stepper;
-    this.#stepper = new LoadedStepper(this.#player, this.#selection);
+    this.#stepper = new LoadedStepper(this.#player, this.#selection, this.#word);
     this.#stepper.subscribe(() => this.#notify());
     return this.#stepper;
   }

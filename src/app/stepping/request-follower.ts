@@ -88,23 +88,24 @@ export class RequestFollower<Request extends WithSteps> {
     const request = this.#history.current();
     if (!request) return null;
     const last = this.#lastIntervention();
-    const act = last && this.#isJustApplied(last, request) ? last.act : null;
+    const act = last && this.#isJustApplied(last) ? last.act : null;
     if (this.#moment?.view === view && this.#moment.act === act) return this.#moment;
     const group =
       view.groups[this.#kind.groupOf(request) ?? lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
     if (!group) throw new Error('the volume has no protection group');
     const status = describeClusterStatus(view, this.#player.run().scenario.config.detection, group);
-    const awaitsFailover = this.#awaitsFailover(status);
-    const inputs = [request, last, awaitsFailover];
+    const awaitsFailover = this.#kind.needsWriter(request) && this.#awaitsFailover(status);
+    const knownStuck = this.#kind.isStuck?.({ request, view, group });
+    const inputs = [request, last, awaitsFailover, knownStuck];
     if (inputs.some((input, k) => input !== this.#nextInputs[k])) {
       this.#nextInputs = inputs;
-      this.#next = this.#findNext(request, awaitsFailover);
+      this.#next = this.#findNext(request, awaitsFailover, knownStuck);
     }
     const isStuck = this.#next === 'stuck';
     // Recovery and the VDL depend on every group, so another one may be the cause.
     const blocking =
       isStuck &&
-      this.#kind.needsWriter &&
+      this.#kind.needsWriter(request) &&
       [group, ...view.groups].find(({ writesOk }) => !writesOk);
     const eventsNewestFirst = () => this.#history.eventsNewestFirst();
     this.#moment = {
@@ -115,6 +116,7 @@ export class RequestFollower<Request extends WithSteps> {
       act,
       isStuck,
       eventsNewestFirst,
+      inspect: (read) => this.#player.inspect(read),
     };
     return this.#moment;
   }
@@ -124,8 +126,8 @@ export class RequestFollower<Request extends WithSteps> {
     return this.#player.run().interventions.findLast(({ at }) => isBefore(at, now));
   }
 
-  #isJustApplied({ at, act }: Intervention, { steps }: Request): boolean {
-    const isDuringRequest = !isBefore(at, steps[0]?.at ?? at);
+  #isJustApplied({ at, act }: Intervention): boolean {
+    const isDuringRequest = !isBefore(at, this.#history.start() ?? at);
     return isDuringRequest && at.timeUs === this.#player.position().timeUs && !!stepActKind(act);
   }
 
@@ -133,17 +135,18 @@ export class RequestFollower<Request extends WithSteps> {
     const { state, instance } = classifyWriter(this.#player.view());
     const isMissing =
       state === 'unavailable' || state === 'restarting' || instance?.isolated === true;
-    return this.#kind.needsWriter && isMissing && status?.isWaiting === true;
+    return isMissing && status?.isWaiting === true;
   }
 
-  #findNext(request: Request, awaitsFailover: boolean): NextStep {
+  #findNext(request: Request, awaitsFailover: boolean, knownStuck?: boolean): NextStep {
     if (this.#kind.isFinished(request)) return 'finished';
+    if (knownStuck !== undefined) return knownStuck ? 'stuck' : 'distant';
     const { at, isMilestone } = lookAhead(this.#player.fork(null), this.#kind, request);
     return awaitsFailover && !isMilestone ? 'distant' : (at ?? 'stuck');
   }
 
   #actSteps(): readonly ActStep[] {
-    return actSteps(this.#player.run(), this.moment()?.request.steps[0]?.at ?? START_POSITION);
+    return actSteps(this.#player.run(), (this.moment() && this.#history.start()) ?? START_POSITION);
   }
 
   /** Returns the next kill or restart that the user applied before stepping back. */

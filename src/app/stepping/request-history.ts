@@ -49,6 +49,11 @@ export class RequestHistory<Request extends WithSteps> {
     return this.#at(count);
   }
 
+  /** The position of the request's first event, once that has been read. */
+  start(): Position | undefined {
+    return this.#versions[0]?.at;
+  }
+
   /** Returns the request as of an event. Events beyond the playhead must be passed in order. */
   after(event: AuroraEvent): Request | null {
     if (!this.#isClosed && event.count === this.#readCount + 1) this.#read(event);

@@ -1,9 +1,17 @@
 import {
-  type FollowedRead,
-  followRead,
-  isReadFinished,
-  startRead,
-} from '../../analysis/history/followed-read.ts';
+  type Coalescing,
+  followCoalescing,
+  isCoalescingFinished,
+  startCoalescing,
+} from '../../analysis/history/row/coalescing.ts';
+import {
+  type FollowedSelect,
+  followSelect,
+  isSelectFinished,
+  startSelect,
+} from '../../analysis/history/row/followed-select.ts';
+import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
+import type { RowRead } from '../../analysis/history/row/row-read.ts';
 import {
   awaitsGossip,
   followWrite,
@@ -11,6 +19,7 @@ import {
   type WriteLifecycle,
   writeOutcome,
 } from '../../analysis/history/write-lifecycle.ts';
+import { type StepMoment, segmentsHoldingLog } from '../../lessons/stepping/step-moment.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { parseSegmentId } from '../../sim/aurora/volume/topology.ts';
@@ -21,7 +30,9 @@ export interface RequestKind<Request> {
   follow(request: Request, event: AuroraEvent): Request;
   isFinished(request: Request): boolean;
   groupOf(request: Request): GroupId | undefined;
-  readonly needsWriter: boolean;
+  needsWriter(request: Request): boolean;
+  /** Replaces the look-ahead for a kind whose steps are seconds apart. */
+  isStuck?(moment: Pick<StepMoment<Request>, 'request' | 'view' | 'group'>): boolean;
 }
 
 export const WRITE: RequestKind<WriteLifecycle> = {
@@ -32,13 +43,30 @@ export const WRITE: RequestKind<WriteLifecycle> = {
     const commitGroup = groups.find(({ lastLsn }) => lastLsn === commitLsn);
     return ([commitGroup, ...groups].find((each) => each && !each.hasQuorum) ?? commitGroup)?.id;
   },
-  needsWriter: true,
+  needsWriter: () => true,
 };
 
-export const READ: RequestKind<FollowedRead> = {
-  start: startRead,
-  follow: followRead,
-  isFinished: isReadFinished,
-  groupOf: ({ shown }) => parseSegmentId(shown.segment).group,
-  needsWriter: false,
-};
+const groupOfRow = (write: WriteLifecycle | null): GroupId | undefined =>
+  write?.logged.find(({ lsn }) => lsn === rowChangeOf(write)?.lsn)?.group;
+
+/** `write` returns the write that is read back, or null for any other read. */
+export const readKind = (write: () => WriteLifecycle | null): RequestKind<FollowedSelect> => ({
+  start: (event) => startSelect(event, write()),
+  follow: followSelect,
+  isFinished: isSelectFinished,
+  groupOf: (read) =>
+    read.page ? parseSegmentId(read.page.shown.segment).group : groupOfRow(read.write),
+  needsWriter: ({ steps }) => steps.at(-1)?.kind === 'refused',
+});
+
+export const coalescingKind = (
+  write: () => WriteLifecycle | null,
+  select: () => RowRead | null,
+): RequestKind<Coalescing> => ({
+  start: (event) => startCoalescing(event, write(), select()),
+  follow: followCoalescing,
+  isFinished: isCoalescingFinished,
+  groupOf: ({ group }) => group,
+  needsWriter: () => false,
+  isStuck: (moment) => segmentsHoldingLog(moment).length > 0,
+});

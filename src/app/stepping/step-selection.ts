@@ -9,24 +9,33 @@ export type StepSelection = StoreApi<string | null>;
 
 export const createStepSelection = (): StepSelection => createStore<string | null>(() => null);
 
-/** A write or read, identified by the number of the event in which it starts. */
+/** The letter of each kind of request in a link. */
+const LETTERS = { write: 'w', read: 'r', 'read-back': 'b', coalescing: 'c' } as const;
+const KINDS = Object.keys(LETTERS) as readonly (keyof typeof LETTERS)[];
+
+/**
+ * A request, identified by the number of the event in which it starts. A read-back and coalescing
+ * concern the latest write before them.
+ */
 export interface RequestRef {
-  readonly kind: 'write' | 'read';
+  readonly kind: keyof typeof LETTERS;
   readonly count: number;
 }
 
 /** Previous step can return through this many requests. The limit keeps links short. */
 const MAX_REQUESTS = 12;
 
-/** Formats the requests followed so far, the current one last, as in `w63r104`. */
-export const formatRequests = (requests: readonly RequestRef[]): string | null =>
-  requests
-    .slice(-MAX_REQUESTS)
-    .map(({ kind, count }) => `${kind[0]}${count}`)
-    .join('') || null;
+/** Formats the requests followed so far, the current one last, as in `w63b104`. */
+export function formatRequests(requests: readonly RequestRef[]): string | null {
+  const first = requests.slice(0, 1 - MAX_REQUESTS).findLast(({ kind }) => kind === 'write');
+  const kept = [...(first ? [first] : []), ...requests.slice(1 - MAX_REQUESTS)];
+  return kept.map(({ kind, count }) => `${LETTERS[kind]}${count}`).join('') || null;
+}
 
 export const parseRequests = (selection: string | null): readonly RequestRef[] =>
-  [...(selection ?? '').matchAll(/([wr])([1-9]\d*)/g)].map(([, kind, count]) => ({
-    kind: kind === 'r' ? 'read' : 'write',
-    count: Number(count),
-  }));
+  [...(selection ?? '').matchAll(/([a-z])([1-9]\d*)/g)].flatMap(([, letter, count]) =>
+    KINDS.filter((kind) => LETTERS[kind] === letter).map((kind) => ({
+      kind,
+      count: Number(count),
+    })),
+  );

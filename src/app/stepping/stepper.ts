@@ -1,34 +1,31 @@
 /**
- * Steps through one write at a time on the first screen, and through a read of its page. Its only
- * state is the `StepSelection`. `RequestFollower` finds the steps, and `lessons/stepping` words them.
+ * Steps through the reader's write on the first screen, reads its row back, and follows it into a page
+ * on disk. Its only state is the `StepSelection`. `RequestFollower` finds the steps, and
+ * `lessons/stepping` words them.
  */
-import type { FollowedRead } from '../../analysis/history/followed-read.ts';
-import {
-  hasLostWriter,
-  type WriteLifecycle,
-  writeOutcome,
-} from '../../analysis/history/write-lifecycle.ts';
+import type { StoreApi } from 'zustand/vanilla';
+import { startWrite } from '../../analysis/history/write-lifecycle.ts';
 import { stepActKind } from '../../lessons/stepping/acts.ts';
+import { actionAtEnd } from '../../lessons/stepping/end-action.ts';
 import { findStepRemedy, type Remedy } from '../../lessons/stepping/remedy.ts';
-import {
-  isReadMoment,
-  type ReadMoment,
-  type WriteMoment,
-} from '../../lessons/stepping/step-moment.ts';
+import { type AnyMoment, isWriteMoment, writeOf } from '../../lessons/stepping/step-moment.ts';
 import type { Run } from '../../scenario/run.ts';
 import { type Act, type Intervention, isDropAct } from '../../sim/aurora/intervention.ts';
-import { comparePositions } from '../../sim/engine/time.ts';
+import { comparePositions, seconds } from '../../sim/engine/time.ts';
 import { hasSameScenarioAndSeed, positionOfDivergence } from '../run/run-history.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { findRowUncachedOnReplica } from '../selectors/uncached-row.ts';
+import { createFollower, type Follower } from './create-follower.ts';
 import {
   recentWrites,
+  type SearchResult,
+  seekTo,
   seekToNextWrite,
-  seekToReadBack,
   seekToStorageRead,
 } from './find-request.ts';
 import { RequestFollower } from './request-follower.ts';
-import { READ, WRITE } from './request-kinds.ts';
+import { WRITE } from './request-kinds.ts';
+import { sendReadBack } from './send-read-back.ts';
+import { sendWord, wordInRun } from './send-word.ts';
 import {
   formatRequests,
   parseRequests,
@@ -38,30 +35,34 @@ import {
 
 /** What the main button does at the current step. */
 export type StepAction =
-  | { readonly kind: 'step' | 'write' | 'read' | 'resume' }
+  | { readonly kind: 'step' | ReturnType<typeof actionAtEnd> }
   | ({ readonly kind: 'remedy' } & Remedy);
 
 /** A message in flight belongs to one of the latest few writes, unless the cluster is very busy. */
 const MAX_WRITES_SEARCHED = 8;
 
-type Follower = RequestFollower<WriteLifecycle> | RequestFollower<FollowedRead>;
+/** Even an idle cluster has an event this often. */
+const MAX_IDLE_US = seconds(5);
 
 export class Stepper {
   readonly #player: RunPlayer;
   readonly #selection: StepSelection;
+  readonly #word: StoreApi<string>;
   readonly #listeners = new Set<() => void>();
   #follower: Follower | null = null;
   /** Commands run one after another, because each may need several seeks. */
   #queue: Promise<unknown> = Promise.resolve();
   #pendingCount = 0;
 
-  constructor(player: RunPlayer, selection: StepSelection) {
+  constructor(player: RunPlayer, selection: StepSelection, word: StoreApi<string>) {
+    this.#word = word;
     this.#player = player;
     this.#selection = selection;
     const followSelection = (): void => {
-      const last = this.#requests().at(-1);
-      if (last?.kind === 'read') this.#follower = new RequestFollower(player, READ, last.count);
-      else this.#follower = last ? new RequestFollower(player, WRITE, last.count) : null;
+      this.#follower = createFollower(player, this.#requests());
+      // A link carries the word in its run.
+      const written = this.#follower && wordInRun(player.run());
+      if (written) word.setState(written);
       this.#notify();
     };
     followSelection();
@@ -105,7 +106,7 @@ export class Stepper {
   }
 
   /** Returns the followed request at the playhead, or null if the user is not stepping. */
-  moment(): WriteMoment | ReadMoment | null {
+  moment(): AnyMoment | null {
     return this.#follower?.containsPlayhead() ? this.#follower.moment() : null;
   }
 
@@ -116,11 +117,7 @@ export class Stepper {
       const remedy = findStepRemedy(moment);
       return remedy ? { kind: 'remedy', ...remedy } : { kind: 'resume' };
     }
-    if (!this.#follower?.isAtEnd()) return { kind: 'step' };
-    if (isReadMoment(moment)) return { kind: 'resume' };
-    const isCommitted =
-      writeOutcome(moment.request) === 'committed' && !hasLostWriter(moment.request);
-    return { kind: isCommitted && findRowUncachedOnReplica(this.#player) ? 'read' : 'write' };
+    return { kind: this.#follower?.isAtEnd() ? actionAtEnd(moment) : 'step' };
   }
 
   canGoBack(): boolean {
@@ -164,6 +161,7 @@ export class Stepper {
     if (!this.moment()) this.stop();
     if (action.kind === 'write') return this.#followNextWrite();
     if (action.kind === 'read') return this.#readBack();
+    if (action.kind === 'coalesce') return this.#followCoalescing();
     if (action.kind === 'remedy') this.#follower?.apply(action.acts);
     else if (action.kind === 'resume') this.#player.play();
     else await this.#follower?.forward();
@@ -175,40 +173,52 @@ export class Stepper {
     return true;
   }
 
-  async #followNextWrite(): Promise<boolean> {
-    const player = this.#player;
-    if (!this.#follower && (await this.#followBlockedWrite())) return true;
-    const result = await seekToNextWrite(player);
-    return result === 'found' ? this.#follow('write') : result === 'canceled';
+  #followIfFound(kind: RequestRef['kind'], result: SearchResult): boolean {
+    return result === 'found' ? this.#follow(kind) : result === 'canceled';
   }
 
-  /** Follows the write in progress, if the user's earlier kills have blocked it. */
-  async #followBlockedWrite(): Promise<boolean> {
-    const [start] = recentWrites(this.#player);
-    const follower = start && new RequestFollower(this.#player, WRITE, start.count);
-    const moment = follower?.moment();
-    if (!start || !moment || moment.request.isConfirmed || writeOutcome(moment.request))
-      return false;
-    if (!moment.isStuck && !moment.status?.blocksWrites) return false;
-    await follower?.snapToStep();
-    return this.#follow('write', start.count);
+  /** Writes the reader's word, or follows the run's own next write if it has no table for the word. */
+  async #followNextWrite(): Promise<boolean> {
+    const sent = await sendWord(this.#player, this.#word.getState());
+    return this.#followWrite(sent === 'none' ? await seekToNextWrite(this.#player) : sent);
+  }
+
+  /** Starts at the change of the row, even if the writer must fetch the row's page first. */
+  async #followWrite(result: SearchResult): Promise<boolean> {
+    if (result !== 'found') return result === 'canceled';
+    this.#follow('write');
+    const moment = this.moment();
+    if (
+      moment &&
+      isWriteMoment(moment) &&
+      moment.request.isAccepted &&
+      moment.request.txn === null
+    ) {
+      await this.#follower?.forward();
+      if (this.#player.state() === 'stepping') this.#player.finishStep();
+    }
+    return true;
   }
 
   async #readBack(): Promise<boolean> {
     const moment = this.moment();
-    const commitLsn = moment && !isReadMoment(moment) ? moment.request.commitLsn : null;
-    const result = await seekToReadBack(this.#player, commitLsn ?? 0);
-    if (result === 'found') this.#follow('read');
-    return result !== 'none' || this.#followNextWrite();
+    const write = moment && writeOf(moment);
+    return !!write && this.#followIfFound('read-back', await sendReadBack(this.#player, write));
   }
 
-  /** Starts stepping through a replica's read. Resolves to false if it requested no page. */
+  /** Starts just after the read's result, so that each step has a position of its own. */
+  async #followCoalescing(): Promise<boolean> {
+    const nowUs = this.#player.position().timeUs;
+    const result = await seekTo(this.#player, MAX_IDLE_US, ({ timeUs }) => timeUs > nowUs);
+    return this.#followIfFound('coalescing', result);
+  }
+
+  /** Starts stepping through a replica's read. Resolves to false if there is nothing to read. */
   followRead(): Promise<boolean> {
     return this.#enqueue(async () => {
       // A double click must not send a second query.
       if (this.#follower) return true;
-      const result = await seekToStorageRead(this.#player);
-      return result === 'found' ? this.#follow('read') : result === 'canceled';
+      return this.#followIfFound('read', await seekToStorageRead(this.#player));
     });
   }
 
@@ -269,21 +279,34 @@ export class Stepper {
       await player.settled();
       const isSameRun = hasSameScenarioAndSeed(before, player.run());
       this.#select(this.#requests().filter(({ count }) => isSameRun && count <= player.count()));
-      await (this.moment() ? this.#follower?.snapToStep() : this.#followNextWrite());
+      if (this.moment()) await this.#follower?.snapToStep();
+      // Undoing the reader's own write must not send it again.
+      else if (target || !isSameRun) await this.#followNextWrite();
     });
   }
 
   /** Switches to a run with other settings, and follows its write from the same time. */
   async replaceRun(run: Run): Promise<void> {
     await this.#enqueue(async () => {
-      const { timeUs } = this.moment()?.request.steps[0]?.at ?? this.#player.position();
+      const player = this.#player;
+      const moment = this.moment();
+      const write = moment && writeOf(moment);
+      const timeUs = write?.sinceUs ?? player.position().timeUs;
+      // With other settings, the write may not have committed when its read-back was sent.
+      const interventions = run.interventions.filter(
+        ({ at, act }) => act.op !== 'sql' || at.timeUs <= timeUs || !wordInRun(run),
+      );
       // Stepping stops only after the run is replaced, so that the previous history entry keeps
       // both its run and its step.
-      this.#player.batch(() => {
-        this.#player.replaceRun(run, { timeUs, n: 0 });
+      player.batch(() => {
+        player.replaceRun({ ...run, interventions }, { timeUs, n: 0 });
         this.stop();
       });
-      if (await this.#player.settled()) await this.#followNextWrite();
+      if (!(await player.settled())) return;
+      const result = write
+        ? await seekTo(player, MAX_IDLE_US, (event) => startWrite(event)?.session === write.session)
+        : 'none';
+      await (result === 'none' ? this.#followNextWrite() : this.#followWrite(result));
     });
   }
 }

@@ -25,6 +25,7 @@ import { describeActResult, isInstanceAct, withActResult } from './acts.ts';
 import { describeReplies } from './loss-captions.ts';
 import { hasNoWriter } from './remedy.ts';
 import { describeHosts, failedHosts, type StepCaption, type WriteMoment } from './step-moment.ts';
+import { nameChange } from './value-text.ts';
 import { progressInGroup } from './write-acks.ts';
 
 const wasSent = ({ groups, commitLsn }: WriteLifecycle): boolean =>
@@ -54,7 +55,8 @@ function describeRecords(moment: WriteMoment): string {
   const { request: write } = moment;
   if (!write.isAccepted) return 'The client keeps retrying its statement.';
   if (write.recovery) return 'Recovery has to run again.';
-  if (write.reply?.problem === null) return 'This write is already committed.';
+  if (write.reply?.problem === null)
+    return `Its memory is gone, but ${nameChange(write)} is committed, and in the storage nodes’ logs.`;
   if (write.isDurable) return 'This write is durable, but its client has no reply yet.';
   if (!wasSent(write)) return 'This write was still in the writer’s memory.';
   const stored = progressInGroup(moment)?.stored.length ?? 0;
@@ -85,7 +87,7 @@ function writerDownCaption(moment: WriteMoment): StepCaption {
   };
 }
 
-function takeoverCaption({ request: write, group }: WriteMoment): StepCaption {
+function takeoverCaption({ request: write }: WriteMoment): StepCaption {
   const id = responsibleInstance(write);
   const name = capitalize(instanceDisplayName(id));
   const error = write.reply?.lost ? 'The client got an error, and cannot know the outcome. ' : '';
@@ -94,29 +96,26 @@ function takeoverCaption({ request: write, group }: WriteMoment): StepCaption {
       id === write.instance
         ? `${name} is back, and starts recovery.`
         : `Failover: ${id} becomes the new writer.`,
-    detail: `${error}${name} asks a read quorum (${minQuorumSize(group.read)} of ${group.copies}) where the log ends.`,
+    detail: `${error}${name} asks the storage nodes where the log ends.`,
   };
 }
 
 function recoveryCaption(moment: WriteMoment): StepCaption {
   const { request, view } = moment;
   const { recovery } = request;
-  const replied = `${capitalize(spellCount(recovery?.replied.length ?? 0, 'node'))} replied.`;
-  const skipped = view.volume.ranges.find(({ upTo }) => upTo === recovery?.vdl);
+  const replied = `${capitalize(spellCount(recovery?.replied.length ?? 0, 'node'))} replied, which makes a read quorum.`;
   const merged = findMergedReplies(view, readRecoveryHistory(moment.eventsNewestFirst()));
   const rule = merged
     ? describeMergedReplies(merged)
-    : 'Recovery keeps the longest gap-free log among them, up to its last whole mini-transaction.';
+    : 'Recovery keeps the longest gap-free log among them.';
   return {
-    headline: `Recovery sets the VDL to ${recovery?.vdl}.`,
-    detail: skipped
-      ? `${replied} No record was added: an earlier recovery annulled LSNs ${skipped.above + 1}–${skipped.upTo}, and the VDL skips them.`
-      : (!merged && describeReplies(moment)) || `${replied} ${rule}`,
+    headline: 'Recovery finds where the log ends.',
+    detail: (!merged && describeReplies(moment)) || `${replied} ${rule}`,
   };
 }
 
 function outcomeCaption({ request: write }: WriteMoment): StepCaption {
-  const found = `Recovery found every redo record up to the write’s commit record, ${write.commitLsn}.`;
+  const found = `Recovery found ${nameChange(write)} and its commit record in the logs.`;
   switch (writeOutcome(write)) {
     case 'committed':
       return { headline: 'The committed write survived the crash.', detail: found };
@@ -134,7 +133,7 @@ function outcomeCaption({ request: write }: WriteMoment): StepCaption {
       return {
         headline: 'The write is lost, but it was never acknowledged.',
         detail: wasSent(write)
-          ? `Recovery found no complete log up to its commit record, ${write.commitLsn}. The row keeps its old value.`
+          ? 'Recovery found no complete log up to its commit record. The row keeps its old value.'
           : 'No commit record ever left the writer, so the row keeps its old value.',
       };
   }

@@ -144,7 +144,8 @@ export function lossStepCaption(moment: WriteMoment, kind: LossStepKind): StepCa
   if (cause?.type !== 'gap-found') return filledCaption(moment);
   return {
     headline: `${hostOf(group, cause.segment)} finds a gap in its log.`,
-    detail: `It received LSN ${cause.before}, but not the record before that. Its SCL stays at ${cause.after}, so its acks add nothing.`,
+    detail:
+      'A later write’s records have arrived without the ones before them. Its acks add nothing until the gap is filled.',
   };
 }
 

@@ -1,8 +1,11 @@
+import type { FollowedRead } from '../../analysis/history/followed-read.ts';
 import type { PageReadLifecycle } from '../../analysis/history/page-read-lifecycle.ts';
-import type { Act } from '../../sim/aurora/intervention.ts';
+import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
+import { valueInRow } from '../../analysis/history/row/row-value.ts';
 import { findHostView, isNodeReachable, nodeStatus } from '../../status/components/nodes.ts';
 import { capitalize, plural, spellCount, spellNumber } from '../../text/format.ts';
 import { describeActResult, withActResult } from './acts.ts';
+import { resultCaption } from './result-caption.ts';
 import {
   describeHosts,
   failedHosts,
@@ -10,6 +13,7 @@ import {
   type ReadMoment,
   type StepCaption,
 } from './step-moment.ts';
+import { describeRowValue, nameInstance } from './value-text.ts';
 
 /**
  * Describes the applied records. Several records may change one row, so the text counts both
@@ -18,7 +22,7 @@ import {
 function describeAppliedRecords({ recordCount, rows, lsnByKey }: PageReadLifecycle): string {
   const count = recordCount ?? 0;
   const changed = rows.filter(({ key }) => lsnByKey.has(key)).length;
-  const applied = `It applied ${spellCount(count, 'redo record')}${count > 1 ? ' in LSN order' : ''}`;
+  const applied = `It applied ${spellCount(count, 'redo record')}${count > 1 ? ' in order' : ''}`;
   const highlighted = plural(
     changed,
     'highlighted row',
@@ -28,7 +32,7 @@ function describeAppliedRecords({ recordCount, rows, lsnByKey }: PageReadLifecyc
 }
 
 /** Names the node that was asked. The instance's information is not current, so it may be down or behind. */
-function describeAskedNode({ request: { shown }, view, group }: ReadMoment): string {
+function describeAskedNode({ view, group }: ReadMoment, shown: PageReadLifecycle): string {
   const host = hostOf(group, shown.segment);
   const node = findHostView(view, host);
   if (node && !isNodeReachable(node))
@@ -38,27 +42,47 @@ function describeAskedNode({ request: { shown }, view, group }: ReadMoment): str
   return `one ${isUpToDate ? 'up-to-date ' : ''}storage node, ${host}.`;
 }
 
-function stageCaption(moment: ReadMoment): StepCaption {
-  const { request, group } = moment;
-  const { shown: page, steps, attempts } = request;
+/** Says what the written row holds in the page as it has been reconstructed so far. */
+function describeRow(
+  { request: { write } }: ReadMoment,
+  { rows }: PageReadLifecycle,
+): string | null {
+  const change = write && rowChangeOf(write);
+  return (
+    change &&
+    describeRowValue(
+      valueInRow(
+        rows.find(({ key }) => key === change.key),
+        change.column,
+      ),
+    )
+  );
+}
+
+function pageCaption(
+  moment: ReadMoment,
+  { shown: page, steps, attempts }: FollowedRead,
+): StepCaption {
+  const { view, group } = moment;
   const { instance, recordCount } = page;
   const host = hostOf(group, page.segment);
-  const reader = `Read replica ${instance}`;
+  const reader = nameInstance(view, instance);
+  const row = describeRow(moment, page);
   switch (steps.at(-1)?.kind) {
     case 'retry':
       return {
         headline: `${hostOf(group, [...attempts.keys()].at(-2) ?? '')} has not replied, so ${instance} asks ${host}.`,
-        detail: 'Any storage node whose log is complete up to the read point can serve the page.',
+        detail: 'Any storage node whose log is up to date can serve the page.',
       };
     case 'asked':
       return {
         headline: `${reader} needs page ${page.page}.`,
-        detail: `The page is not in its buffer cache, so it asks ${describeAskedNode(moment)}`,
+        detail: `The page is not in its buffer cache, so it asks ${describeAskedNode(moment, page)}`,
       };
     case 'base':
       return {
         headline: `${host} finds an older version of the page.`,
-        detail: `Its log holds ${spellCount(recordCount ?? 0, 'newer redo record')} for this page.`,
+        detail: `${row ? `In it, ${row}. The` : 'Its'} log holds ${spellCount(recordCount ?? 0, 'newer redo record')} for this page.`,
       };
     case 'built':
       return recordCount === 0
@@ -68,50 +92,85 @@ function stageCaption(moment: ReadMoment): StepCaption {
           }
         : {
             headline: `${host} reconstructs the page from its redo log.`,
-            detail: describeAppliedRecords(page),
+            detail: row
+              ? `It applied ${spellCount(recordCount ?? 0, 'redo record')} to the old page, and now ${row}.`
+              : describeAppliedRecords(page),
           };
     default:
       return {
         headline: `${reader} receives the page.`,
-        detail:
-          'Instances track which nodes are up to date, so a read asks one. A read quorum is for recovery, which must find every commit.',
+        detail: 'It tracks which storage nodes are up to date, so one reply is enough.',
       };
   }
 }
 
-/** Says what the user's kill or restart means for this read. */
-function describeActEffect(moment: ReadMoment): string {
-  const { shown, isAbandoned, steps } = moment.request;
-  const host = hostOf(moment.group, shown.segment);
+const instanceOf = ({ request: { select, page } }: ReadMoment): string =>
+  select?.instance ?? page?.shown.instance ?? '';
+
+function stageCaption(moment: ReadMoment): StepCaption {
+  const { steps, page, select, isAnswered } = moment.request;
   const kind = steps.at(-1)?.kind;
+  const instance = instanceOf(moment);
+  if (kind === 'result') return resultCaption(moment);
+  if (kind === 'refused')
+    return {
+      headline: 'The read must wait for a writer.',
+      detail: 'No database server can answer it yet, so the client keeps retrying.',
+    };
   if (kind === 'failed')
-    return `This read failed when ${shown.instance} went down. Storage still has the page.`;
-  if (kind === 'returned') return `${shown.instance} has already received the page.`;
-  if (kind === 'built') return `${host} has already sent the page, so this read continues.`;
-  return isAbandoned || failedHosts(moment).some(({ id }) => id === host)
-    ? `${host} cannot reply. After a timeout, ${shown.instance} repeats its request.`
-    : `This read needs only one up-to-date storage node, so it continues.`;
+    return {
+      headline: 'The read failed.',
+      detail:
+        select?.reply?.problem ??
+        `This read failed when ${instance} stopped serving it. That changes nothing in storage.`,
+    };
+  if (page) return pageCaption(moment, page);
+  const reader = nameInstance(moment.view, instance);
+  return isAnswered
+    ? {
+        headline: `${reader} already has the page.`,
+        detail: 'It is in its buffer cache, so no storage node is asked.',
+      }
+    : {
+        headline: `${reader} looks up the row.`,
+        detail: 'It must first find the page that holds it.',
+      };
 }
 
-const actCaption = (moment: ReadMoment, act: Act): StepCaption => ({
-  headline: `${describeActResult(moment, act)}.`,
-  detail: describeActEffect(moment),
-});
+/** Says what the user's kill or restart means for this read. */
+function describeActEffect(moment: ReadMoment): string {
+  const { page, steps, isAnswered } = moment.request;
+  const kind = steps.at(-1)?.kind;
+  const instance = instanceOf(moment);
+  if (kind === 'failed') return stageCaption(moment).detail;
+  if (kind === 'result' || kind === 'refused') return stageCaption(moment).headline;
+  if (isAnswered) return `${instance} has already sent the result.`;
+  if (kind === 'returned') return `${instance} has already received the page.`;
+  const host = page && hostOf(moment.group, page.shown.segment);
+  if (kind === 'built') return `${host} has already sent the page, so this read continues.`;
+  return page?.isAbandoned || failedHosts(moment).some(({ id }) => id === host)
+    ? `${host} cannot reply. After a timeout, ${instance} repeats its request.`
+    : 'This read needs only one up-to-date storage node, so it continues.';
+}
+
+function stuckCaption(moment: ReadMoment): StepCaption {
+  const { page, steps } = moment.request;
+  const failed = failedHosts(moment);
+  const cause = failed.length > 0 ? ` ${capitalize(describeHosts(failed))}.` : '';
+  const needed =
+    page && steps.at(-1)?.kind !== 'returned' ? `page ${page.shown.page}` : 'a page that it needs';
+  const reason =
+    steps.at(-1)?.kind === 'refused'
+      ? 'No database server can answer until a writer has recovered.'
+      : `${instanceOf(moment)} can reach no storage node that is up to date for ${needed}.`;
+  return { headline: 'This read is stuck.', detail: reason + cause };
+}
 
 /** Returns the caption for the followed read's current step. */
 export function readStepCaption(moment: ReadMoment): StepCaption {
-  const { request, act, isStuck } = moment;
-  const { instance, page } = request.shown;
-  if (isStuck) {
-    const failed = failedHosts(moment);
-    const cause = failed.length > 0 ? ` ${capitalize(describeHosts(failed))}.` : '';
-    return withActResult(moment, {
-      headline: 'This read is stuck.',
-      detail: `${instance} can reach no storage node that is up to date for page ${page}.${cause}`,
-    });
-  }
-  if (act) return actCaption(moment, act);
-  return request.steps.at(-1)?.kind === 'failed'
-    ? { headline: `${instance} has stopped.`, detail: describeActEffect(moment) }
+  const { act, isStuck } = moment;
+  if (isStuck) return withActResult(moment, stuckCaption(moment));
+  return act
+    ? { headline: `${describeActResult(moment, act)}.`, detail: describeActEffect(moment) }
     : stageCaption(moment);
 }

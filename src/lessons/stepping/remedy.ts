@@ -8,7 +8,14 @@ import { isSegmentDataIntact } from '../../status/cluster/reachability.ts';
 import { suggestZoneRestart } from '../../status/cluster/suggested-actions.ts';
 import { findOutageZone } from '../../status/components/zones.ts';
 import { formatList, spellCount } from '../../text/format.ts';
-import { failedHosts, isReadMoment, type ReadMoment, type WriteMoment } from './step-moment.ts';
+import {
+  type AnyMoment,
+  failedHosts,
+  isReadMoment,
+  isWriteMoment,
+  segmentsHoldingLog,
+  type WriteMoment,
+} from './step-moment.ts';
 import { formsWriteQuorum, possibleAcks } from './write-acks.ts';
 
 /** The action that lets a stuck request continue. */
@@ -18,7 +25,7 @@ export interface Remedy {
 }
 
 /** Returns the failed segments that still have their data, the most up-to-date first. */
-function restorableSegments(moment: WriteMoment | ReadMoment): readonly SegmentView[] {
+function restorableSegments(moment: AnyMoment): readonly SegmentView[] {
   const failed = failedHosts(moment).map(({ id }) => id);
   return moment.group.segments
     .filter((segment) => failed.includes(segment.host) && isSegmentDataIntact(moment.view, segment))
@@ -50,12 +57,19 @@ function segmentsForWrite(moment: WriteMoment): readonly SegmentView[] {
   return added.length > 0 ? added : restorable.slice(0, 1);
 }
 
-function storageRemedy(moment: WriteMoment | ReadMoment): Remedy | null {
-  const segments = isReadMoment(moment)
-    ? restorableSegments(moment)
-        .filter(({ kind }) => kind === 'full')
-        .slice(0, 1)
-    : segmentsForWrite(moment);
+const waitsForWriter = (moment: AnyMoment): boolean =>
+  isWriteMoment(moment) || moment.request.steps.at(-1)?.kind === 'refused';
+
+function segmentsToRestore(moment: AnyMoment): readonly SegmentView[] {
+  if (isWriteMoment(moment)) return segmentsForWrite(moment);
+  if (!isReadMoment(moment)) return segmentsHoldingLog(moment);
+  return restorableSegments(moment)
+    .filter(({ kind }) => kind === 'full' || waitsForWriter(moment))
+    .slice(0, 1);
+}
+
+function storageRemedy(moment: AnyMoment): Remedy | null {
+  const segments = segmentsToRestore(moment);
   const hosts = segments.map(({ host }) => host).sort();
   const acts = hosts.flatMap((host) => clickActionFor(moment.view, host).act ?? []);
   if (acts.length === 0) return null;
@@ -65,13 +79,13 @@ function storageRemedy(moment: WriteMoment | ReadMoment): Remedy | null {
 }
 
 /** True if no instance is writing or recovering. */
-export const hasNoWriter = ({ view }: WriteMoment): boolean =>
+export const hasNoWriter = ({ view }: AnyMoment): boolean =>
   ['unavailable', 'restarting'].includes(classifyWriter(view).state);
 
 /** Returns the action that helps a stuck request, or null if the user can do nothing. */
-export function findStepRemedy(moment: WriteMoment | ReadMoment): Remedy | null {
+export function findStepRemedy(moment: AnyMoment): Remedy | null {
   const { view, status } = moment;
-  const needsWriter = !isReadMoment(moment) && hasNoWriter(moment);
+  const needsWriter = waitsForWriter(moment) && hasNoWriter(moment);
   const zone = needsWriter && findOutageZone(view, view.endpoint.writer);
   const action = zone ? suggestZoneRestart(zone) : status?.action;
   const general = action ? { label: action.label, acts: [action.act] } : null;

@@ -1,5 +1,8 @@
-import type { ReadStepKind } from '../../analysis/history/followed-read.ts';
 import { PAGE_READ_STAGES } from '../../analysis/history/page-read-lifecycle.ts';
+import {
+  isSelectFinished,
+  type SelectStepKind,
+} from '../../analysis/history/row/followed-select.ts';
 import {
   awaitsGossip,
   hasLostWriter,
@@ -10,7 +13,15 @@ import {
   type WriteStepKind,
 } from '../../analysis/history/write-lifecycle.ts';
 import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
-import { isReadMoment, type ReadMoment, type WriteMoment } from './step-moment.ts';
+import {
+  type AnyMoment,
+  type CoalescingMoment,
+  isReadMoment,
+  isWriteMoment,
+  type ReadMoment,
+  type WriteMoment,
+} from './step-moment.ts';
+import { readBackAct } from './word-acts.ts';
 import { countAcks } from './write-acks.ts';
 
 /** One entry in the list of steps below the picture. */
@@ -22,9 +33,9 @@ export interface StepListItem {
 
 const WRITE_LABELS: Readonly<Record<WriteStepKind, string>> = {
   refused: 'No writer',
-  asked: 'Query',
+  asked: 'In memory',
   sent: 'Redo sent',
-  stored: 'Persisted',
+  stored: 'On disk',
   durable: 'Quorum',
   answered: 'Commit',
   stalled: 'Waiting',
@@ -38,13 +49,22 @@ const WRITE_LABELS: Readonly<Record<WriteStepKind, string>> = {
   outcome: 'Outcome',
 };
 
-const READ_LABELS: Readonly<Record<ReadStepKind, string>> = {
+const READ_LABELS: Readonly<Record<SelectStepKind, string>> = {
+  refused: 'No writer',
+  query: 'Query',
   asked: 'Request',
   retry: 'Retry',
   base: 'Old version',
   built: 'Redo applied',
   returned: 'Page returned',
+  result: 'Result',
   failed: 'Read failed',
+};
+
+const COALESCING_LABELS = {
+  waiting: 'In the log',
+  coalesced: 'In the page',
+  discarded: 'Record discarded',
 };
 
 const FAILURE_STEPS: readonly string[] = ['refused', 'stalled', 'gap', 'writer-down', 'failed'];
@@ -95,24 +115,38 @@ function writeStepList(moment: WriteMoment, isBrief: boolean): readonly StepList
   const needed = minQuorumSize(group.write);
   const labels = { ...WRITE_LABELS };
   if (write.recovery?.instance === write.instance) labels.failover = 'Restart';
-  if (!isBrief && !lastLoss && write.isAccepted && !hasLostWriter(write))
-    labels.durable =
-      stuckAt === 'durable'
-        ? `Quorum: ${countAcks(moment)} of ${needed} acks`
-        : `Quorum (${needed} of ${group.copies})`;
-  return toItems(taken, ahead, stuckAt, labels);
+  if (!isBrief && !lastLoss && stuckAt === 'durable')
+    labels.durable = `Quorum: ${countAcks(moment)} of ${needed} acks`;
+  if (write.isAccepted && write.records.length === 0) labels.asked = 'Query';
+  const items = toItems(taken, ahead, stuckAt, labels);
+  return readBackAct(write, write.instance)
+    ? [...items, { label: 'Read back', state: 'ahead', isCurrent: false }]
+    : items;
+}
+
+function readStepList({ request, isStuck }: ReadMoment, isBrief: boolean): readonly StepListItem[] {
+  const { steps, page, select } = request;
+  const taken = steps.map(({ kind }) => kind);
+  const ahead: SelectStepKind[] = page ? PAGE_READ_STAGES.slice(page.shown.stages.length) : [];
+  if (select) ahead.push('result');
+  const labels = { ...READ_LABELS, ...(isBrief && { built: 'Applied', returned: 'Returned' }) };
+  return toItems(
+    taken,
+    isSelectFinished(request) ? [] : ahead,
+    isStuck ? ahead[0] : undefined,
+    labels,
+  );
+}
+
+function coalescingStepList({ request, isStuck }: CoalescingMoment): readonly StepListItem[] {
+  const taken = request.steps.flatMap(({ kind }) => (kind === 'timeout' ? [] : [kind]));
+  const ahead = after(['waiting', 'coalesced', 'discarded'] as const, taken.at(-1));
+  const isStalled = isStuck || taken.length < request.steps.length;
+  return toItems(taken, ahead, isStalled ? ahead[0] : undefined, COALESCING_LABELS);
 }
 
 /** Returns the steps taken so far, followed by those expected if nothing else fails. */
-export function stepList(
-  moment: WriteMoment | ReadMoment,
-  isBrief: boolean,
-): readonly StepListItem[] {
-  if (!isReadMoment(moment)) return writeStepList(moment, isBrief);
-  const { steps, shown } = moment.request;
-  const taken = steps.map(({ kind }) => kind);
-  const ahead = taken.includes('failed') ? [] : PAGE_READ_STAGES.slice(shown.stages.length);
-  // A retry adds a fifth label, which leaves no space for the long ones on a phone.
-  const brief = isBrief && taken.includes('retry') && { built: 'Applied', returned: 'Returned' };
-  return toItems(taken, ahead, moment.isStuck ? ahead[0] : undefined, { ...READ_LABELS, ...brief });
+export function stepList(moment: AnyMoment, isBrief: boolean): readonly StepListItem[] {
+  if (isWriteMoment(moment)) return writeStepList(moment, isBrief);
+  return isReadMoment(moment) ? readStepList(moment, isBrief) : coalescingStepList(moment);
 }

@@ -4,11 +4,13 @@
  * (`remedy.ts`). Each is a pure function of a `StepMoment`, so a link reproduces it.
  */
 
-import type { FollowedRead } from '../../analysis/history/followed-read.ts';
+import type { Coalescing } from '../../analysis/history/row/coalescing.ts';
+import type { FollowedSelect } from '../../analysis/history/row/followed-select.ts';
 import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import type { ClusterView, GroupView, HostView } from '../../sim/aurora/view/view.ts';
+import type { ClusterView, GroupView, HostView, SegmentView } from '../../sim/aurora/view/view.ts';
+import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { ClusterStatus } from '../../status/cluster/status-types.ts';
 import { formatNodesWithVerb } from '../../status/components/node-names.ts';
 import { isNodeReachable, isNodeRestarting, nodeStatus } from '../../status/components/nodes.ts';
@@ -25,13 +27,21 @@ export interface StepMoment<Request> {
   /** The kill, restart or drop that the user has just applied, or null once time has moved on. */
   readonly act: Act | null;
   eventsNewestFirst(): Iterable<AuroraEvent>;
+  inspect<T>(read: (world: World) => T): T;
 }
 
 export type WriteMoment = StepMoment<WriteLifecycle>;
-export type ReadMoment = StepMoment<FollowedRead>;
+export type ReadMoment = StepMoment<FollowedSelect>;
+export type CoalescingMoment = StepMoment<Coalescing>;
+export type AnyMoment = WriteMoment | ReadMoment | CoalescingMoment;
 
-export const isReadMoment = (moment: WriteMoment | ReadMoment): moment is ReadMoment =>
-  'attempts' in moment.request;
+export const isWriteMoment = (moment: AnyMoment): moment is WriteMoment =>
+  'stages' in moment.request;
+export const isReadMoment = (moment: AnyMoment): moment is ReadMoment => 'page' in moment.request;
+
+/** Returns the write that the step is about, or null for a read that reads none back. */
+export const writeOf = (moment: AnyMoment): WriteLifecycle | null =>
+  isWriteMoment(moment) ? moment.request : moment.request.write;
 
 export interface StepCaption {
   readonly headline: string;
@@ -42,12 +52,24 @@ export const hostOf = ({ segments }: GroupView, segment: string): string =>
   segments.find(({ id }) => id === segment)?.host ?? segment;
 
 /** Returns the group's storage nodes that are unreachable and are not already restarting. */
-export const failedHosts = ({ view, group }: StepMoment<unknown>): readonly HostView[] =>
+export const failedHosts = ({
+  view,
+  group,
+}: Pick<AnyMoment, 'view' | 'group'>): readonly HostView[] =>
   view.hosts.filter(
     (host) =>
       !isNodeReachable(host) &&
       !isNodeRestarting(host) &&
       group.segments.some((segment) => segment.host === host.id),
+  );
+
+/** Returns the failed segments that have not acknowledged the record. Their peers keep it for them. */
+export const segmentsHoldingLog = (
+  moment: Pick<CoalescingMoment, 'request' | 'view' | 'group'>,
+): readonly SegmentView[] =>
+  moment.group.segments.filter(
+    ({ host, ackedScl }) =>
+      ackedScl < moment.request.change.lsn && failedHosts(moment).some(({ id }) => id === host),
   );
 
 /** Returns a phrase such as "A1 and B1 are down". */

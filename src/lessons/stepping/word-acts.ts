@@ -1,4 +1,6 @@
 /** The reader's own statements. They are built as data, so the word never passes through a parser. */
+import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
+import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
@@ -12,7 +14,9 @@ const orderRow = (id: number) =>
     where: [{ column: 'id', is: '=', value: id }],
   }) as const;
 
-const statementAct = (statement: Statement, endpoint: ActorId): Act => ({
+export type SqlAct = Extract<Act, { readonly op: 'sql' }>;
+
+const statementAct = (statement: Statement, endpoint: ActorId): SqlAct => ({
   op: 'sql',
   session: FIRST_CONSOLE_SESSION,
   endpoint,
@@ -21,15 +25,37 @@ const statementAct = (statement: Statement, endpoint: ActorId): Act => ({
 });
 
 /** Returns the act that sets an order's item to the word. */
-export const writeWordAct = (id: number, word: string, endpoint: ActorId = CLUSTER_ENDPOINT): Act =>
+export const writeWordAct = (
+  id: number,
+  word: string,
+  endpoint: ActorId = CLUSTER_ENDPOINT,
+): SqlAct =>
   statementAct(
     { kind: 'update', ...orderRow(id), set: [{ column: 'item', value: word }] },
     endpoint,
   );
 
 /** Returns the act that selects an order. */
-export const readOrderAct = (id: number, endpoint: ActorId = CLUSTER_ENDPOINT): Act =>
+export const readOrderAct = (id: number, endpoint: ActorId = CLUSTER_ENDPOINT): SqlAct =>
   statementAct({ kind: 'select', ...orderRow(id), columns: 'all', limit: null }, endpoint);
+
+/** Returns the act that selects the row that a write changed, or null if its key column is unknown. */
+export function readBackAct(write: WriteLifecycle, endpoint: ActorId): SqlAct | null {
+  const { statement } = write;
+  const key = rowChangeOf(write)?.key;
+  if (statement.kind === 'insert') {
+    const { database, table } = statement.table;
+    const isOrder = database === 'shop' && table === 'orders' && typeof key === 'number';
+    return isOrder ? readOrderAct(key, endpoint) : null;
+  }
+  if (statement.kind !== 'update' && statement.kind !== 'delete') return null;
+  const { table } = statement;
+  const where = statement.where.filter(
+    (each) => 'value' in each && each.is === '=' && each.value === key,
+  );
+  if (where.length !== 1) return null;
+  return statementAct({ kind: 'select', table, where, columns: 'all', limit: null }, endpoint);
+}
 
 /** Returns the word that an act writes, or null if it is not an UPDATE of an order's item. */
 export function wordOfAct(act: Act): string | null {

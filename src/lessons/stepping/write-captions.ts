@@ -1,3 +1,5 @@
+import { segmentsWithPage } from '../../analysis/history/row/coalescing.ts';
+import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
 import {
   awaitsGossip,
   hasLostWriter,
@@ -9,6 +11,7 @@ import { type Act, isDropAct } from '../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
 import { spellOrdinal } from '../../status/components/ordinals.ts';
 import { capitalize, formatList, plural, spellCount, spellNumber } from '../../text/format.ts';
+import { quoteWord } from '../../text/word.ts';
 import { describeActResult, isInstanceAct, stepActKind, withActResult } from './acts.ts';
 import { failoverCaption } from './failover-captions.ts';
 import {
@@ -27,6 +30,7 @@ import {
   type StepCaption,
   type WriteMoment,
 } from './step-moment.ts';
+import { nameChange } from './value-text.ts';
 import {
   countAcks,
   formsWriteQuorum,
@@ -40,38 +44,57 @@ function statementKindText({ text }: WriteLifecycle): string {
   return `${/^[IU]/.test(verb) ? 'an' : 'a'} ${verb}`;
 }
 
-/** Says why the latest ack moved the VDL. */
-const describeVdlAdvance = (moment: WriteMoment): string =>
-  `The ${spellOrdinal(countAcks(moment))} highest SCL covers the whole write, so the volume durable LSN (VDL) advances to ${moment.view.volume.vdl}.`;
-
 function quorumCaption(moment: WriteMoment): StepCaption {
+  const { request: write, group } = moment;
   const { acked = [], gossiped = [] } = progressInGroup(moment) ?? {};
   const headline = `${capitalize(spellCount(acked.length, 'ack'))}: the write is durable.`;
-  const vdl = describeVdlAdvance(moment);
+  const quorum = `${capitalize(spellNumber(acked.length))} of ${spellNumber(group.copies)} nodes have ${nameChange(write)} on disk, which makes a write quorum.`;
   const last = acked.at(-1);
   if (last && gossiped.includes(last))
-    return { headline, detail: `${hostOf(moment.group, last)} caught up by gossip. ${vdl}` };
+    return { headline, detail: `${hostOf(group, last)} caught up by gossip. ${quorum}` };
   // A dropped message's ack does not arrive later.
-  if (moment.request.losses) return { headline, detail: vdl };
+  if (write.losses) return { headline, detail: quorum };
   const pending = possibleAcks(moment).length - acked.length;
   const later = plural(pending, 'ack arrives', `${spellNumber(pending)} acks arrive`);
-  return { headline, detail: pending > 0 ? `${vdl} The last ${later} later.` : vdl };
+  return { headline, detail: pending > 0 ? `${quorum} The last ${later} later.` : quorum };
+}
+
+function inMemoryCaption(write: WriteLifecycle): StepCaption {
+  const change = rowChangeOf(write);
+  if (!change)
+    return {
+      headline: `A client sends ${statementKindText(write)} to the writer.`,
+      detail: 'The writer needs the row in its memory before it can change it.',
+    };
+  const { before, after } = change;
+  const verb = after === null ? 'deleted' : 'replaced';
+  const effect = before === null ? 'added the row to' : `${verb} ${quoteWord(before)} in`;
+  return {
+    headline: `${capitalize(nameChange(write))} is only in the writer’s memory.`,
+    detail: `${capitalize(statementKindText(write))} ${effect} a page, a 16 KB block of rows. A crash now would lose the change.`,
+  };
+}
+
+function commitCaption(moment: WriteMoment): StepCaption {
+  const { request: write, view } = moment;
+  const change = rowChangeOf(write);
+  const isOnlyInLog =
+    change && view.groups.every((group) => segmentsWithPage(change, group).length === 0);
+  return {
+    headline: `${capitalize(nameChange(write))} is committed${isOnlyInLog ? ', but no page on disk has it' : ''}.`,
+    detail: `The logs have it, and the client waited only for a write quorum.${describeGaps(moment)}`,
+  };
 }
 
 function stageCaption(moment: WriteMoment): StepCaption {
   const { request: write, group } = moment;
   switch (write.steps.at(-1)?.kind) {
     case 'asked':
-      return {
-        headline: `A client sends ${statementKindText(write)} to the writer.`,
-        detail:
-          'The writer is a database server. It changes a page, a 16 KB block of rows, in memory and logs redo records.',
-      };
+      return inMemoryCaption(write);
     case 'sent':
       return {
-        headline: 'Only the redo records cross the network.',
-        detail:
-          'Each has a log sequence number (LSN), and goes to every segment, or copy of the data. The page is never sent.',
+        headline: 'Only the change leaves the writer.',
+        detail: `${capitalize(spellCount(write.records.length, 'redo record'))} carry ${nameChange(write)}, how to undo it, and the commit. The page is never sent.`,
       };
     case 'stored': {
       const scl = group.segments.find(({ host }) => host === write.storedBy)?.scl ?? Infinity;
@@ -79,19 +102,14 @@ function stageCaption(moment: WriteMoment): StepCaption {
         headline: `${write.storedBy} writes the records to disk, then acknowledges.`,
         detail:
           scl < (progressInGroup(moment)?.lastLsn ?? 0)
-            ? 'Its log has an earlier gap, so this ack does not count toward the write quorum yet.'
-            : 'The ack carries its segment complete LSN (SCL), up to which no record is missing from its log.',
+            ? 'Its log has an earlier gap, so this ack does not count yet.'
+            : `This ack promises that ${nameChange(write)} is in its log, and will survive a power failure.`,
       };
     }
     case 'durable':
       return quorumCaption(moment);
-    default: {
-      const gaps = describeGaps(moment);
-      return {
-        headline: 'The writer confirms the commit to the client.',
-        detail: `It waited only for a write quorum${gaps ? `.${gaps}` : ': enough acks to make the write durable.'}`,
-      };
-    }
+    default:
+      return commitCaption(moment);
   }
 }
 

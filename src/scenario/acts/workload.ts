@@ -102,6 +102,12 @@ export const WORKLOAD_ACTS = {
     flagText: () => 'SQL',
     whyNoCounterpart: () => 'console SQL goes only to Aurora’s instances',
   },
+  'reserve-row': {
+    fields: { id: { min: 0, max: 1_000_000 } },
+    describe: ({ id }) => `Order ${id} reserved, so that the workload does not change it`,
+    flagText: ({ id }) => `order ${id} reserved`,
+    whyNoCounterpart: () => 'its workload cannot reserve a row',
+  },
   records: {
     fields: { groups: 'groups' },
     describe: ({ groups }) => `${capitalize(spellCount(groups.length, 'redo record'))} written`,

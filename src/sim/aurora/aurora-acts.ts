@@ -15,6 +15,7 @@ import { POSSIBLE_INSTANCE_IDS } from './control/instance-specs.ts';
 import type { Act, DropAct } from './intervention.ts';
 import type {
   ReadOnceMessage,
+  ReserveRowMessage,
   SetWorkloadMessage,
   SubmitStatementsMessage,
   WriteBurstMessage,
@@ -96,6 +97,10 @@ function applyActDirectly(
     case 'read':
     case 'workload':
       return resultWithMessages(network, [workloadMessage(act, network.endpoint)]);
+    case 'reserve-row': {
+      const message: ReserveRowMessage = { type: 'RESERVE_ROW', id: act.id };
+      return resultWithMessages(network, [{ to: LOAD_GENERATOR_ID, message }]);
+    }
     case 'lose': {
       const lost: HostLostMessage = { type: 'HOST_LOST', host: act.target };
       return resultWithMessages(network, [

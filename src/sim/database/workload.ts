@@ -81,20 +81,22 @@ export function generateWriteBurst(
  * The workload assumes the default volume. It updates existing rows, and inserts and deletes a
  * small fixed set of keys between them, so it never fails or grows the volume. It accesses rows in
  * ascending key order to avoid deadlocks between its own transactions. Reads are SELECTs without
- * BEGIN, so a replica can also run them.
+ * BEGIN, so a replica can also run them. A statement that would use the row `reservedId` uses the
+ * next one instead.
  */
 export function generateTransaction(
   options: WorkloadOptions,
   random: number,
+  reservedId?: number,
 ): readonly Statement[] {
   const isReadOnly =
     randomIntBelow(deriveRandom(random, RANDOM_STREAM.reads), 1000) < options.readPermille;
   const count = Math.min(MAX_STATEMENTS, Math.max(1, options.statementsPerTransaction));
   const access = (i: number): RowAccess => {
     const draw = deriveRandom(random, RANDOM_STREAM.statement + (i << 8));
-    return isReadOnly
-      ? generateRead(pickKeyIndex(options, draw), draw)
-      : generateWrite(pickKeyIndex(options, draw), draw);
+    const picked = pickKeyIndex(options, draw);
+    const key = rowIdAt(picked) === reservedId ? (picked + 1) % DEFAULT_KEYS.count : picked;
+    return isReadOnly ? generateRead(key, draw) : generateWrite(key, draw);
   };
   if (count === 1) return [access(0).statement];
   const accesses = Array.from({ length: count }, (_, i) => access(i));

@@ -22,15 +22,15 @@ export class CaptionBox {
   readonly #headline = createElement('h2', styles['headline']);
   readonly #detail = createElement('span', undefined);
   readonly #prompt = createElement('span', undefined);
-  readonly #link = createButton(styles['link'], () => this.#onLinkClick?.());
-  #onLinkClick: (() => void) | undefined;
+  readonly #buttons = [0, 1].map((k) => createButton(styles['link'], () => this.#links[k]?.[1]()));
+  #links: readonly CaptionLink[] = [];
   #renderedKey = '';
 
   constructor() {
     this.#headline.ariaLive = 'polite';
     this.#headline.id = 'headline';
     this.#headline.tabIndex = -1;
-    const action = createElement('span', styles['prompt'], this.#prompt, ' ', this.#link);
+    const action = createElement('span', styles['prompt'], this.#prompt, ' ', ...this.#buttons);
     this.root.append(
       this.#headline,
       createElement('p', styles['detail'], this.#detail, ' ', action),
@@ -41,10 +41,9 @@ export class CaptionBox {
     return getText(this.#headline);
   }
 
-  render({ headline, detail, prompt = '' }: Caption, link: CaptionLink | null): void {
-    const [label = '', onClick] = link ?? [];
-    this.#onLinkClick = onClick;
-    const key = [headline, detail, prompt, label].join('|');
+  render({ headline, detail, prompt = '' }: Caption, links: readonly CaptionLink[]): void {
+    this.#links = links;
+    const key = [headline, detail, prompt, ...links.map(([label]) => label)].join('|');
     if (key === this.#renderedKey) return;
     this.#renderedKey = key;
     const focused = this.root.querySelector(':focus');
@@ -52,8 +51,10 @@ export class CaptionBox {
     setText(this.#headline, headline, markGlossaryTerms(headline, markedTerms));
     setText(this.#detail, detail, markGlossaryTerms(detail, markedTerms));
     setText(this.#prompt, prompt, prompt ? [createIcon('power'), prompt] : []);
-    setText(this.#link, label);
-    this.#link.hidden = link === null;
+    this.#buttons.forEach((button, k) => {
+      setText(button, links[k]?.[0] ?? '');
+      button.hidden = !links[k];
+    });
     if (focused?.matches('[hidden]') || focused?.isConnected === false) this.#headline.focus();
   }
 }

@@ -4,7 +4,7 @@
  * write or a read. It uses plain DOM, without React.
  *
  * `LandingPage` owns the elements. It renders the `LandingScreen` that `landing-presenter.ts`
- * computes, with `picture.ts` for the drawing and `playback-bar.ts` for the controls. `start.ts` is
+ * computes, with `picture.ts` for the drawing and `bar/playback-bar.ts` for the controls. `start.ts` is
  * the entry point. Embeds reuse this page with a different `PageShell`.
  */
 
@@ -17,6 +17,7 @@ import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-li
 import type { Theme } from '../../graphics/scene/theme/palettes.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { AutoFastForward } from './auto-fast-forward.ts';
+import { LandingPlaybackBar } from './bar/playback-bar.ts';
 import { CaptionBox, type CaptionLink } from './caption-box.ts';
 import styles from './landing.module.css';
 import { LandingPresenter } from './landing-presenter.ts';
@@ -30,7 +31,6 @@ import {
   withStatusOnly,
 } from './page-layout.ts';
 import { createScreenPicture } from './picture.ts';
-import { LandingPlaybackBar } from './playback-bar.ts';
 import { QuorumSelect } from './quorum-select.ts';
 import { TimelineMarks } from './timeline-marks.ts';
 
@@ -102,7 +102,8 @@ export class LandingPage {
     this.#marks = new TimelineMarks(player);
     this.#fastForward = new AutoFastForward(player);
     this.#quorumSelect = new QuorumSelect(player, (run) => void presenter.replaceRun(run));
-    this.#bar = new LandingPlaybackBar(player, {
+    this.#bar = new LandingPlaybackBar(playerHandle, {
+      exit: () => this.stopStepping(),
       forward: () => void presenter.forward(),
       back: () => void presenter.back(),
       showRead: () => void presenter.showRead(),
@@ -175,6 +176,7 @@ export class LandingPage {
     const { isNarrow, isShort, captionY } = this.#layout;
     this.root.toggleAttribute('data-narrow', isNarrow);
     this.root.toggleAttribute('data-short', isShort);
+    this.#bar.placeQuestionsButton(isNarrow ? null : this.#shell.header);
     this.#captionBox.root.style.insetBlockStart = `${captionY}px`;
     this.host.setVisibleRange(Math.floor(this.#layout.viewport.area.y), captionY);
     const isTouch = TOUCH_MEDIA_QUERY.matches;
@@ -182,10 +184,20 @@ export class LandingPage {
     this.paint();
   }
 
-  #captionLink({ link }: LandingScreen): CaptionLink | null {
-    if (link === 'undo') return ['Undo', () => void this.#presenter.undo()];
+  #captionLinks({ link, steps }: LandingScreen): readonly CaptionLink[] {
     const { openQuestions } = this.#shell;
-    return link && openQuestions && ['Continue with the questions', openQuestions];
+    const target = steps?.writerToCrash;
+    const links: CaptionLink[] = [];
+    if (target) links.push(['Crash the writer first', () => this.#crashWriter(target)]);
+    if (link === 'undo') links.push(['Undo', () => void this.#presenter.undo()]);
+    else if (link && openQuestions) links.push(['Continue with the questions', openQuestions]);
+    return links;
+  }
+
+  #crashWriter(target: string): void {
+    // The link is about to become Undo, which a second Enter must not press.
+    this.#bar.focusMainButton();
+    void this.#presenter.act({ op: 'crash', target });
   }
 
   #renderControls(screen: LandingScreen): void {
@@ -193,7 +205,7 @@ export class LandingPage {
     if (!screen.steps && this.#marks.refresh())
       this.#bar.renderMarks(this.#marks.faults, this.#marks.commits);
     this.#bar.renderSteps(screen.steps);
-    this.#captionBox.render(screen.caption, this.#captionLink(screen));
+    this.#captionBox.render(screen.caption, this.#captionLinks(screen));
   }
 
   /** Paints the current state. Called for every frame in which something changes. */

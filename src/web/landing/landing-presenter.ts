@@ -38,8 +38,8 @@ const NOT_LOADED_CAPTION: Caption = {
 };
 
 const NO_READ_CAPTION: Caption = {
-  headline: 'The read replica requested no page.',
-  detail: 'It asks a storage node only for a page that is not in its buffer cache.',
+  headline: 'There is no read to step through.',
+  detail: 'No client can send one at this point in the run.',
 };
 
 export interface PresenterOptions {
@@ -132,12 +132,7 @@ export class LandingPresenter {
     this.#inputs = inputs;
     const screen =
       step && details && stepper.loaded
-        ? details.steppingScreen(
-            stepper.loaded,
-            step,
-            (read) => player.inspect(read),
-            this.#options.isNarrow,
-          )
+        ? details.steppingScreen(stepper.loaded, step, this.#options.isNarrow)
         : this.#clusterScreen();
     // The text changes when the step's animation arrives, and not on the way.
     const content =
@@ -232,7 +227,13 @@ export class LandingPresenter {
     const { timeUs } = player.position();
     const { scenario } = player.run();
     player.keepPlayingAcross(() => {
-      undoAndReturn(player);
+      // The stepper's statements came after the fault that the caption offers to undo.
+      const isStatement = (): boolean =>
+        ['sql', 'reserve-row'].includes(player.run().interventions.at(-1)?.act.op ?? '');
+      const hasWord = player.run().interventions.some(({ act }) => act.op === 'reserve-row');
+      const isSameRun = (): boolean => player.run().scenario === scenario;
+      while (hasWord && isSameRun() && isStatement() && undoAndReturn(player));
+      if (isSameRun()) undoAndReturn(player);
       if (player.run().scenario !== scenario) player.seek(endOfInstant(timeUs));
     });
   }

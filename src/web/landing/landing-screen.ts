@@ -12,6 +12,8 @@ export interface StepControls {
   /** The label of the main button. */
   readonly label: string;
   readonly canGoBack: boolean;
+  /** The writer that “Crash the writer first” kills, or null if that is not offered. */
+  readonly writerToCrash: string | null;
 }
 
 /** Everything that the landing page shows, as plain data. */

@@ -1,7 +1,7 @@
 import { writeOutcome } from '../../analysis/history/write-lifecycle.ts';
 import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/create-player.ts';
 import { FakeFrames } from '../../app/player/player.testkit.ts';
-import { isReadMoment } from '../../lessons/stepping/step-moment.ts';
+import { writeOf } from '../../lessons/stepping/step-moment.ts';
 import { clickActionFor } from '../../scenario/acts/click-action.ts';
 import { createLandingRun, LANDING_START_POSITION } from '../../scenario/landing-run.ts';
 import { createTimeline } from '../../scenario/open.ts';
@@ -31,8 +31,9 @@ export function openFirstScreen(
   const presenter = new LandingPresenter(handle);
   const write = () => {
     const moment = stepper.moment();
-    if (!moment || isReadMoment(moment)) throw new Error('not stepping through a write');
-    return moment.request;
+    const followed = moment && writeOf(moment);
+    if (!followed) throw new Error('not stepping through a write');
+    return followed;
   };
   return {
     ...handle,

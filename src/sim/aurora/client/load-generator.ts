@@ -25,6 +25,7 @@ import type {
   QueryReply,
   RawWriteMessage,
   ReadOnceMessage,
+  ReserveRowMessage,
   SetWorkloadMessage,
   SubmitStatementsMessage,
   WriteBurstMessage,
@@ -46,6 +47,8 @@ export interface LoadGenerator {
   readonly writer: ActorId;
   /** The number of transactions issued so far, used to choose connections round-robin. */
   readonly count: number;
+  /** The ID of the row that the steady workload leaves to the user. */
+  readonly reservedId?: number | undefined;
 }
 
 /** The key passed to `deriveRandom` when choosing the replica for a read-only transaction. */
@@ -62,8 +65,8 @@ function setWorkload(
   if (on || load.workload.on !== on) effects.push(note({ type: 'workload', on, perSecond }));
   if (on && perSecond > 0) effects.push(arm('tick', FIRST_TRANSACTION_DELAY_US, signal('TICK')));
   // Only `workload` changes. A spread would give the object a new hidden class in V8.
-  const { source, connections, replicas, writer, count } = load;
-  return [{ workload, source, connections, replicas, writer, count }, effects];
+  const { source, connections, replicas, writer, count, reservedId } = load;
+  return [{ workload, source, connections, replicas, writer, count, reservedId }, effects];
 }
 
 /** Starts one transaction and schedules the next after a randomized delay. */
@@ -77,7 +80,7 @@ function tick(load: LoadGenerator, { random }: SignalDelivery<'TICK'>): RuleResu
  * about 20 times slower in V8.
  */
 const addToCount = (
-  { workload, source, connections, replicas, writer, count }: LoadGenerator,
+  { workload, source, connections, replicas, writer, count, reservedId }: LoadGenerator,
   added: number,
 ): LoadGenerator => ({
   workload,
@@ -86,6 +89,7 @@ const addToCount = (
   replicas,
   writer,
   count: count + added,
+  reservedId,
 });
 
 function startTransaction(load: LoadGenerator, random: number): Effect {
@@ -93,7 +97,7 @@ function startTransaction(load: LoadGenerator, random: number): Effect {
     const raw: RawWriteMessage = { type: 'RAW', pages: [RAW_RECORDS_PAGE] };
     return send(load.writer, raw);
   }
-  const statements = generateTransaction(load.workload, random);
+  const statements = generateTransaction(load.workload, random, load.reservedId);
   const isReadOnly = statements.every(({ kind }) => kind === 'select');
   return submitTo(
     load,
@@ -144,6 +148,11 @@ function readOnce(
   return [addToCount(load, 1), [submitTo(load, load.count, message.endpoint, statements)]];
 }
 
+const reserveRow = (
+  load: LoadGenerator,
+  { message }: Delivery<ReserveRowMessage>,
+): RuleResult<LoadGenerator> => [{ ...load, reservedId: message.id }, []];
+
 /** Records the new writer after the cluster endpoint changes. */
 const onEndpointChanged = (
   load: LoadGenerator,
@@ -169,6 +178,7 @@ export type LoadGeneratorEvent =
   | Delivery<SetWorkloadMessage>
   | Delivery<WriteBurstMessage>
   | Delivery<ReadOnceMessage>
+  | Delivery<ReserveRowMessage>
   | SignalDelivery<'TICK'>;
 
 /**
@@ -189,6 +199,7 @@ export const loadGeneratorMachine = setup({
         TICK: { actions: ruleAction(tick) },
         BURST: { actions: ruleAction(burst) },
         READ_ONCE: { actions: ruleAction(readOnce) },
+        RESERVE_ROW: { actions: ruleAction(reserveRow) },
         ENDPOINT: { actions: ruleAction(onEndpointChanged) },
         RAW: { actions: ruleAction(forwardRawRecords) },
         REPLY: { actions: ruleAction(ignoreReply) },

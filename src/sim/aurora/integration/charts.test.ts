@@ -89,7 +89,10 @@ const CHARTS: readonly (readonly [AnyStateMachine, Readonly<Record<string, strin
     },
   ],
   [clientMachine, CLIENT_TRANSITIONS],
-  [loadGeneratorMachine, { ready: 'SET_WORKLOAD TICK BURST READ_ONCE ENDPOINT RAW REPLY' }],
+  [
+    loadGeneratorMachine,
+    { ready: 'SET_WORKLOAD TICK BURST READ_ONCE RESERVE_ROW ENDPOINT RAW REPLY' },
+  ],
 ];
 
 /**

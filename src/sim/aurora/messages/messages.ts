@@ -312,6 +312,12 @@ export interface ReadOnceMessage {
   readonly endpoint: ActorId;
 }
 
+/** Makes the load generator leave one row alone. */
+export interface ReserveRowMessage {
+  readonly type: 'RESERVE_ROW';
+  readonly id: number;
+}
+
 /** Asks the control plane to fail over to another instance. */
 export interface PromoteRequest {
   readonly type: 'PROMOTE';

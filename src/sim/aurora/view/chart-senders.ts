@@ -97,7 +97,7 @@ const EVENTS_BY_MACHINE: Readonly<Record<string, EventsBySender>> = {
     control: 'CLUSTER_DESCRIPTION',
   },
   application: {
-    user: 'BURST READ_ONCE SET_WORKLOAD RAW',
+    user: 'BURST READ_ONCE RESERVE_ROW SET_WORKLOAD RAW',
     timer: 'TICK',
     control: 'REPLICA_REMOVED ENDPOINT',
     instance: 'REPLY',

@@ -1,82 +1,112 @@
-import type { ClusterSource, Opened } from '../../../analysis/cluster-model/options.ts';
-import { PAGE_READ_STAGES } from '../../../analysis/history/page-read-lifecycle.ts';
-import { hasLostWriter } from '../../../analysis/history/write-lifecycle.ts';
+import type { Opened } from '../../../analysis/cluster-model/options.ts';
+import { hasLostWriter, writeOutcome } from '../../../analysis/history/write-lifecycle.ts';
 import type { StepAction, Stepper } from '../../../app/stepping/stepper.ts';
+import { coalescingCaption } from '../../../lessons/stepping/coalescing-captions.ts';
 import { gossipArrows } from '../../../lessons/stepping/loss-picture.ts';
 import { readStepCaption } from '../../../lessons/stepping/read-captions.ts';
 import { stepList } from '../../../lessons/stepping/step-list.ts';
 import {
+  type AnyMoment,
   hostOf,
   isReadMoment,
+  isWriteMoment,
   type ReadMoment,
-  type WriteMoment,
+  writeOf,
 } from '../../../lessons/stepping/step-moment.ts';
 import { writeStepCaption } from '../../../lessons/stepping/write-captions.ts';
-
 import { hasFailure, type LandingScreen, type ScreenContent } from '../landing-screen.ts';
 
 const ACTION_LABELS = {
   step: 'Next step',
   write: 'Next write',
   read: 'Read it back',
+  coalesce: 'Follow it to the page',
   resume: 'Resume',
 } as const;
 
+/** A recovery would add these by itself, but no step explains them. */
+const UNEXPLAINED = ['axis', 'scls', 'mtrs', 'epochs', 'vcl'] as const;
+
 /** Returns the storage node that is reconstructing the page, or has just done so. */
-function reconstructingNode({ group, request: { shown } }: ReadMoment): Opened | null {
-  const stage = PAGE_READ_STAGES[shown.stages.length - 1];
-  if (stage !== 'base' && stage !== 'built') return null;
-  return { id: hostOf(group, shown.segment), page: shown.page };
+function reconstructingNode({ view, group, request: { page, steps } }: ReadMoment): Opened | null {
+  if (!page) return null;
+  const { segment, instance, page: no } = page.shown;
+  const kind = steps.at(-1)?.kind;
+  const isLoading = view.rebuilds.some(
+    (each) => each.segment === segment && each.page === no && each.instance === instance,
+  );
+  return isLoading || kind === 'base' || kind === 'built'
+    ? { id: hostOf(group, segment), page: no }
+    : null;
 }
 
-function linkFor(
-  stepper: Stepper,
-  step: WriteMoment | ReadMoment,
-  action: StepAction,
-): LandingScreen['link'] {
-  const isDisturbed = !isReadMoment(step) && (hasLostWriter(step.request) || !!step.request.losses);
+function linkFor(stepper: Stepper, step: AnyMoment, action: StepAction): LandingScreen['link'] {
+  const write = writeOf(step);
+  const isDisturbed = !!write && (hasLostWriter(write) || !!write.losses);
   const isAffected = step.act !== null || hasFailure(step) || isDisturbed;
   if (isAffected && stepper.undoableAct()) return 'undo';
-  return action.kind === 'step' || step.isStuck ? null : 'questions';
+  return ['step', 'read'].includes(action.kind) || step.isStuck ? null : 'questions';
+}
+
+function contentOf(step: AnyMoment): Pick<ScreenContent, 'moment' | 'options' | 'caption'> {
+  const { view, group, eventsNewestFirst, inspect } = step;
+  const source = { view, group, write: writeOf(step), page: null, eventsNewestFirst, inspect };
+  if (isWriteMoment(step))
+    return {
+      moment: source,
+      options: {
+        follows: 'write',
+        show: ['head start'],
+        hide: UNEXPLAINED,
+        copies: gossipArrows(step),
+      },
+      caption: writeStepCaption(step),
+    };
+  const { select } = step.request;
+  if (isReadMoment(step))
+    return {
+      moment: { ...source, select, page: step.request.page?.shown ?? null },
+      options: { follows: 'read', hide: UNEXPLAINED, opened: reconstructingNode(step) },
+      caption: readStepCaption(step),
+    };
+  const { segment } = step.request;
+  return {
+    moment: { ...source, select },
+    options: {
+      follows: 'read',
+      hide: UNEXPLAINED,
+      opened: segment && { id: hostOf(group, segment) },
+    },
+    caption: coalescingCaption(step),
+  };
+}
+
+function labelOf(action: StepAction, step: AnyMoment): string {
+  if (action.kind === 'remedy') return action.label;
+  return action.kind === 'read' && isReadMoment(step)
+    ? 'Read it again'
+    : ACTION_LABELS[action.kind];
+}
+
+/** Returns the writer that the reader is invited to crash between its commit and the read-back. */
+function writerToCrash(step: AnyMoment, action: StepAction): string | null {
+  if (action.kind !== 'read' || !isWriteMoment(step)) return null;
+  const write = step.request;
+  return writeOutcome(write) === 'committed' && !hasLostWriter(write) ? write.instance : null;
 }
 
 export function steppingScreen(
   stepper: Stepper,
-  step: WriteMoment | ReadMoment,
-  inspect: ClusterSource['inspect'],
+  step: AnyMoment,
   isNarrow: boolean,
 ): ScreenContent {
   const action = stepper.nextAction();
   const steps = {
     items: stepList(step, isNarrow),
     action: action.kind,
-    label: action.kind === 'remedy' ? action.label : ACTION_LABELS[action.kind],
+    label: labelOf(action, step),
     canGoBack: stepper.canGoBack(),
+    writerToCrash: writerToCrash(step, action),
   };
-  const link = linkFor(stepper, step, action);
-  const { view, group, eventsNewestFirst } = step;
-  const source = { view, group, write: null, page: null, eventsNewestFirst, inspect };
-  return isReadMoment(step)
-    ? {
-        moment: { ...source, page: step.request.shown },
-        options: { follows: 'read', show: ['axis'], opened: reconstructingNode(step) },
-        caption: readStepCaption(step),
-        link,
-        steps,
-      }
-    : {
-        moment: { ...source, write: step.request },
-        // The captions introduce the SCL with the first ack.
-        options: {
-          follows: 'write',
-          show:
-            step.request.stages.length > 2
-              ? ['axis', 'scls', 'head start']
-              : ['axis', 'head start'],
-          copies: gossipArrows(step),
-        },
-        caption: writeStepCaption(step),
-        link,
-        steps,
-      };
+  return { ...contentOf(step), link: linkFor(stepper, step, action), steps };
 }

@@ -1,15 +1,16 @@
-import type { RunPlayer } from '../../app/run/run-player.ts';
-import { createButton, createElement, createIcon, createSvg } from '../../graphics/host/dom.ts';
-import { QUESTIONS } from '../../lessons/questions/table.ts';
-import type { StepListItem } from '../../lessons/stepping/step-list.ts';
-import styles from './landing.module.css';
-import type { StepControls } from './landing-screen.ts';
+import type { PlayerHandle } from '../../../app/player/create-player.ts';
+import { createButton, createElement, createIcon, createSvg } from '../../../graphics/host/dom.ts';
+import { QUESTIONS } from '../../../lessons/questions/table.ts';
+import type { StepListItem } from '../../../lessons/stepping/step-list.ts';
+import styles from '../landing.module.css';
+import type { StepControls } from '../landing-screen.ts';
 import {
   bindPlayButton,
   bindTimeSlider,
   eventTimeline,
   type Timeline,
-} from './playback-controls.ts';
+} from '../playback-controls.ts';
+import { createWordField } from './word-field.ts';
 
 const MIN_TIMELINE_EVENTS = 800;
 
@@ -17,6 +18,7 @@ export interface PlaybackBarCallbacks {
   forward(): void;
   back(): void;
   showRead(): void;
+  exit(): void;
   readonly openQuestions: (() => void) | null;
   readonly openLose: (() => void) | undefined;
 }
@@ -25,13 +27,11 @@ const buttonClass = (isPrimary: boolean): string =>
   `${styles['button']} ${styles['wide']} ${styles[isPrimary ? 'filled' : 'line']}`;
 
 /** On a small screen, a longer list labels only its current step. */
-const MAX_LABELED_STEPS = 5;
+const MAX_LABELED_STEPS = 6;
 
 function stepButtonContent(steps: StepControls | null): readonly (string | Node)[] {
   if (!steps) return ['Step through a write'];
-  return steps.action === 'remedy'
-    ? [createIcon('power'), steps.label]
-    : [steps.label, createIcon('next')];
+  return steps.action === 'remedy' ? [createIcon('power'), steps.label] : [steps.label];
 }
 
 function createStepItem({ label, state, isCurrent }: StepListItem): HTMLElement {
@@ -42,22 +42,22 @@ function createStepItem({ label, state, isCurrent }: StepListItem): HTMLElement 
   return item;
 }
 
-/** The play button, step controls, timeline and clock. */
+/** The controls below the picture. The main button keeps its place when stepping starts and ends. */
 export class LandingPlaybackBar {
   readonly root = createElement('footer', styles['bar']);
   readonly #timeline: Timeline;
   readonly #updates: readonly (() => void)[];
   readonly #backButton: HTMLButtonElement;
   readonly #stepButton: HTMLButtonElement;
-  readonly #readButton: HTMLButtonElement;
-  readonly #loseButton: HTMLButtonElement | null;
-  readonly #questionsButton: HTMLButtonElement;
+  readonly #questionsButton: HTMLButtonElement | null;
+  readonly #liveControls: readonly HTMLElement[];
+  readonly #stepControls: readonly HTMLElement[];
   readonly #stepList = createElement('ol', styles['steps']);
   readonly #marks = createSvg('0 0 1000 24', '', '');
   #stepsKey = '';
   #marksKey = '';
 
-  constructor(player: RunPlayer, acts: PlaybackBarCallbacks) {
+  constructor({ player, word }: PlayerHandle, acts: PlaybackBarCallbacks) {
     const round = `${styles['button']} ${styles['line']} ${styles['round']}`;
     const playButton = Object.assign(createElement('button', round), { type: 'button' });
     const slider = createElement('input', undefined);
@@ -69,32 +69,21 @@ export class LandingPlaybackBar {
     ];
     this.#backButton = createButton(`${round} ${styles['back']}`, acts.back, createIcon('back'));
     this.#backButton.ariaLabel = 'Previous step';
-    this.#stepButton = createButton(undefined, acts.forward);
-    this.#readButton = createButton(
-      `${buttonClass(false)} ${styles['read']}`,
-      () => {
-        // The clicked button is about to be hidden, so the focus moves to the button that takes the
-        // next step.
-        this.#stepButton.focus();
-        acts.showRead();
-      },
-      'Step through a read',
-    );
-    this.#loseButton = acts.openLose
-      ? createButton(
-          `${buttonClass(false)} ${styles['lose']}`,
-          acts.openLose,
-          'Try to lose a write',
-        )
-      : null;
-    this.#questionsButton = createButton(
-      undefined,
-      () => acts.openQuestions?.(),
-      `${QUESTIONS.length} questions`,
-      createIcon('next'),
-    );
-    this.#questionsButton.hidden = acts.openQuestions === null;
-    this.#questionsButton.dataset['questions'] = '';
+    this.#stepButton = createButton(`${buttonClass(true)} ${styles['step']}`, acts.forward);
+    // The control that calls this is about to be hidden.
+    const handOver = (action: () => void) => (): void => {
+      this.focusMainButton();
+      action();
+    };
+    const sideButton = (name: string, label: string, action: () => void): HTMLButtonElement =>
+      createButton(`${buttonClass(false)} ${styles[name]}`, action, label);
+    const wordField = createWordField(word, handOver(acts.forward));
+    const sideButtons = [sideButton('side', 'Step through a read', handOver(acts.showRead))];
+    if (acts.openLose) sideButtons.push(sideButton('side', 'Try to lose a write', acts.openLose));
+    const exitButton = sideButton('exit', 'Back to live', handOver(acts.exit));
+    this.#questionsButton =
+      acts.openQuestions && sideButton('side', `${QUESTIONS.length} questions`, acts.openQuestions);
+    this.#questionsButton?.toggleAttribute('data-questions');
     clock.translate = false;
     this.#stepList.ariaLabel = 'Steps';
     this.#marks.children[0]?.setAttribute('class', styles['fault'] ?? '');
@@ -103,20 +92,32 @@ export class LandingPlaybackBar {
     const time = createElement('div', styles['time'], this.#marks, slider);
     this.root.ariaLabel = 'Playback';
     this.root.addEventListener('keydown', (event) => this.#onKeyDown(event, acts));
+    this.#liveControls = [wordField, time, clock, ...sideButtons];
+    this.#stepControls = [this.#backButton, this.#stepList, exitButton];
+    this.root.toggleAttribute('data-stepper');
     this.root.append(
       playButton,
       this.#backButton,
       this.#stepButton,
-      this.#readButton,
-      time,
+      ...this.#liveControls,
       this.#stepList,
-      clock,
-      this.#loseButton ?? '',
-      this.#questionsButton,
+      exitButton,
     );
     // The bar is in the page before the first frame, and its buttons must already have their names.
     this.renderSteps(null);
     this.render();
+  }
+
+  focusMainButton(): void {
+    this.#stepButton.focus();
+  }
+
+  /** Puts the button that opens the course after the header's logo, or else in the bar. */
+  placeQuestionsButton(header: HTMLElement | null): void {
+    const button = this.#questionsButton;
+    if (!button || button.parentNode === (header ?? this.root)) return;
+    if (header) header.firstElementChild?.after(button);
+    else this.root.append(button);
   }
 
   /** While the list of steps replaces the slider, the arrow keys move through the steps. */
@@ -136,16 +137,12 @@ export class LandingPlaybackBar {
     const key = JSON.stringify(steps);
     if (key === this.#stepsKey) return;
     this.#stepsKey = key;
-    const { items = [], action, canGoBack } = steps ?? {};
+    const { items = [], canGoBack } = steps ?? {};
     this.root.toggleAttribute('data-stepping', steps !== null);
-    this.#backButton.hidden = this.#stepList.hidden = !steps;
-    this.#readButton.hidden = steps !== null;
-    this.#loseButton?.toggleAttribute('hidden', steps !== null);
+    for (const control of this.#liveControls) control.hidden = steps !== null;
+    for (const control of this.#stepControls) control.hidden = steps === null;
     this.#backButton.ariaDisabled = String(!canGoBack);
     this.#stepButton.replaceChildren(...stepButtonContent(steps));
-    const isPrimary = action === 'step' || action === 'remedy' || action === 'write';
-    this.#stepButton.className = `${buttonClass(isPrimary)} ${styles['step']}`;
-    this.#questionsButton.className = buttonClass(!isPrimary);
     this.#stepList.toggleAttribute('data-long', items.length > MAX_LABELED_STEPS);
     this.#stepList.replaceChildren(...items.map(createStepItem));
   }

@@ -1,0 +1,38 @@
+import type { Coalescing } from '../../analysis/history/row/coalescing.ts';
+import type { FollowedSelect } from '../../analysis/history/row/followed-select.ts';
+import type { WithSteps } from '../../analysis/history/step.ts';
+import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import { RequestFollower } from './request-follower.ts';
+import { RequestHistory } from './request-history.ts';
+import { coalescingKind, type RequestKind, readKind, WRITE } from './request-kinds.ts';
+import type { RequestRef } from './step-selection.ts';
+
+export type Follower =
+  | RequestFollower<WriteLifecycle>
+  | RequestFollower<FollowedSelect>
+  | RequestFollower<Coalescing>;
+
+/** Returns a follower of the last request, or null if there is none. */
+export function createFollower(
+  player: RunPlayer,
+  requests: readonly RequestRef[],
+): Follower | null {
+  const latest = <Request extends WithSteps>(
+    name: RequestRef['kind'],
+    kind: RequestKind<Request>,
+  ) => {
+    const ref = requests.findLast((each) => each.kind === name);
+    return ref ? new RequestHistory(player, kind, ref.count).current() : null;
+  };
+  // These run on first use, because a link's seek may not have reached the requests yet.
+  const write = () => latest('write', WRITE);
+  const select = () => latest('read-back', readKind(write))?.select ?? null;
+  const last = requests.at(-1);
+  if (!last) return null;
+  const { kind, count } = last;
+  if (kind === 'write') return new RequestFollower(player, WRITE, count);
+  if (kind === 'coalescing')
+    return new RequestFollower(player, coalescingKind(write, select), count);
+  return new RequestFollower(player, readKind(kind === 'read' ? () => null : write), count);
+}

@@ -1,0 +1,89 @@
+/** Chooses a moment and a row for the reader's word, and sends its UPDATE. */
+import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
+import { positionOf } from '../../analysis/history/step.ts';
+import {
+  followWrite,
+  startWrite,
+  type WriteLifecycle,
+} from '../../analysis/history/write-lifecycle.ts';
+import { wordOfAct, writeWordAct } from '../../lessons/stepping/word-acts.ts';
+import type { Run } from '../../scenario/run.ts';
+import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
+import { comparePositions, millis, type Position } from '../../sim/engine/time.ts';
+import { runningReplicas } from '../../status/components/nodes.ts';
+import { cleanWord } from '../../text/word.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import { eventsAhead, type SearchResult, sendQuery } from './find-request.ts';
+import { idleSession, pendingKeys } from './sessions.ts';
+
+/**
+ * Orders on different pages, with different items. None shares a page with the workload's hot rows,
+ * which every instance soon caches.
+ */
+const ORDER_IDS = [2000, 2040, 2110, 2170, 1850, 1790, 1730, 1680, 1560, 1520, 1440, 1380];
+
+/** A write takes less than this, even if it must fetch its page. */
+const QUIET_US = millis(3);
+const MAX_WAIT_US = millis(20);
+
+/** Returns the reader's latest word. Its UPDATE comes right after the act that reserves its row. */
+export function wordInRun({ interventions }: Run): string | null {
+  const update = interventions.findLast((_, k) => interventions[k - 1]?.act.op === 'reserve-row');
+  const word = update && wordOfAct(update.act);
+  return word ? cleanWord(word) : null;
+}
+
+/** Returns the start of the next long pause in the workload's writes, or else of the longest. */
+function findQuietMoment(player: RunPlayer): Position {
+  let from = player.position();
+  let best = { from, lengthUs: 0 };
+  for (const event of eventsAhead(player, MAX_WAIT_US)) {
+    const lengthUs = event.timeUs - from.timeUs;
+    if (lengthUs > QUIET_US) return from;
+    if (lengthUs > best.lengthUs) best = { from, lengthUs };
+    if (startWrite(event) || isCommitEvent(event)) from = positionOf(event);
+  }
+  return best.from;
+}
+
+/** Runs the UPDATE in a copy of the simulation, until it changes its row or ends. */
+function tryWrite(player: RunPlayer, id: number, word: string): WriteLifecycle | null {
+  const session = idleSession(player);
+  let write: WriteLifecycle | null = null;
+  for (const event of eventsAhead(player, QUIET_US, { ...writeWordAct(id, word), session })) {
+    const next: WriteLifecycle | null = write ? followWrite(write, event) : startWrite(event);
+    if (next?.session === session) write = next;
+    if (write && (write.reply || rowChangeOf(write))) break;
+  }
+  return write;
+}
+
+/**
+ * Chooses an order that the word changes, if possible on a page that the replica has not cached. A
+ * storage node must then reconstruct the page for the read-back.
+ */
+function chooseOrder(player: RunPlayer, word: string): number | undefined {
+  const [replica] = runningReplicas(player.view());
+  const pending = pendingKeys(player);
+  const usable: number[] = [];
+  for (const id of ORDER_IDS.filter((each) => !pending.includes(each))) {
+    const write = tryWrite(player, id, word);
+    const change = write && rowChangeOf(write);
+    if (change && !replica?.cache.some(({ page }) => page === change.page)) return id;
+    if (write && !write.reply) usable.push(id);
+  }
+  return usable[0];
+}
+
+/** Moves to the arrival of the reader's UPDATE. Returns `none` if the run has no order to update. */
+export async function sendWord(player: RunPlayer, word: string): Promise<SearchResult> {
+  player.seek(findQuietMoment(player));
+  if (!(await player.settled())) return 'canceled';
+  const id = chooseOrder(player, word);
+  if (id === undefined) return 'none';
+  const run = player.run();
+  const later = run.interventions.filter(({ at }) => comparePositions(at, player.position()) > 0);
+  // A scripted run keeps its faults, but the reader's earlier attempt is replaced.
+  const script = wordInRun(run) ? [] : later;
+  return sendQuery(player, writeWordAct(id, word), [{ op: 'reserve-row', id }], script);
+}

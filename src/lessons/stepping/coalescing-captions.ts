@@ -1,0 +1,67 @@
+import { COALESCING_TIMEOUT_S, segmentsWithPage } from '../../analysis/history/row/coalescing.ts';
+import { valueInPage } from '../../analysis/history/row/row-value.ts';
+import { segmentPageView } from '../../sim/aurora/view/view-segment-contents.ts';
+import { capitalize, formatList, spellCount, spellNumber } from '../../text/format.ts';
+import { describeActResult, withActResult } from './acts.ts';
+import {
+  type CoalescingMoment,
+  hostOf,
+  type StepCaption,
+  segmentsHoldingLog,
+} from './step-moment.ts';
+import { describeRowValue, nameChange } from './value-text.ts';
+
+function waitingCaption({ request: { write, change }, group }: CoalescingMoment): StepCaption {
+  const count = segmentsWithPage(change, group).length;
+  const word = capitalize(nameChange(write));
+  return count === 0
+    ? {
+        headline: `${word} is still in no page on disk.`,
+        detail: 'A read saves nothing. Storage nodes update their pages later, in the background.',
+      }
+    : {
+        headline: `${word} has reached the page on ${spellCount(count, 'disk')}.`,
+        detail: 'Its redo record stays in the logs until no read and no other node can need it.',
+      };
+}
+
+function stageCaption(moment: CoalescingMoment): StepCaption {
+  const { request, group, inspect } = moment;
+  const { steps, segment, change } = request;
+  const [previous, last] = [steps.at(-2), steps.at(-1)];
+  if (last?.kind === 'timeout')
+    return {
+      headline: `After ${spellNumber(COALESCING_TIMEOUT_S)} seconds, the record is still in the logs.`,
+      detail: 'A node keeps it until a writer reports that no read and no other node can need it.',
+    };
+  if (!segment) return waitingCaption(moment);
+  const host = hostOf(group, segment);
+  const { stored } = inspect((world) => segmentPageView(world, segment, change.page));
+  const row = describeRowValue(valueInPage(stored, change));
+  const merged = `It merged its redo records into the page on disk, where ${row}. No commit waits for this.`;
+  if (last?.kind === 'coalesced')
+    return { headline: `Later, ${host} coalesces the page.`, detail: merged };
+  return previous?.at.timeUs === last?.at.timeUs
+    ? { headline: `${host} coalesces the page, and discards the record.`, detail: merged }
+    : {
+        headline: `${host} discards the redo record.`,
+        detail: `No read needs it now. In the page on disk, ${row}.`,
+      };
+}
+
+/** Returns the caption for the current step of a row's way into a page on disk. */
+export function coalescingCaption(moment: CoalescingMoment): StepCaption {
+  const { act, isStuck } = moment;
+  if (isStuck) {
+    const hosts = formatList(segmentsHoldingLog(moment).map(({ host }) => host));
+    const caption = {
+      headline: 'The record must stay in the logs for now.',
+      detail: `${hosts} may still need it after a restart.`,
+    };
+    return withActResult(moment, caption, false);
+  }
+  const caption = stageCaption(moment);
+  return act
+    ? { headline: `${describeActResult(moment, act)}.`, detail: caption.headline }
+    : caption;
+}

@@ -1,0 +1,42 @@
+import type { StoreApi } from 'zustand/vanilla';
+import { createElement } from '../../../graphics/host/dom.ts';
+import { cleanWord, DEFAULT_WORD, limitWord, MAX_WORD_LENGTH } from '../../../text/word.ts';
+import styles from '../landing.module.css';
+
+/** Creates the field in which the reader replaces the word. Enter calls `submit`. */
+export function createWordField(word: StoreApi<string>, submit: () => void): HTMLElement {
+  const input = Object.assign(createElement('input', undefined), {
+    value: word.getState(),
+    placeholder: DEFAULT_WORD,
+    dir: 'auto',
+    translate: false,
+    spellcheck: false,
+    autocomplete: 'off',
+    autocapitalize: 'none',
+    enterKeyHint: 'go',
+  });
+  input.dataset['ownKeys'] = '';
+  const save = (isComposing: boolean): void => {
+    const limited = limitWord(input.value.trimStart());
+    // An input method may need more letters than the characters that they become.
+    if (!isComposing && limited !== input.value) input.value = limited;
+    word.setState(cleanWord(input.value));
+  };
+  input.addEventListener('input', (event) =>
+    save(event instanceof InputEvent && event.isComposing),
+  );
+  input.addEventListener('compositionend', () => save(false));
+  input.addEventListener('focus', () => input.select());
+  input.addEventListener('keydown', (event) => {
+    // The page repeats a key press once the rest of the app has loaded.
+    if (event.key !== 'Enter' || event.isComposing || !event.isTrusted) return;
+    // The focus moves to a button, which the same key must not press.
+    event.preventDefault();
+    submit();
+  });
+  word.subscribe((value) => {
+    if (value !== cleanWord(input.value)) input.value = value;
+  });
+  const hint = createElement('span', undefined, `Your word, up to ${MAX_WORD_LENGTH} letters`);
+  return createElement('label', styles['word'], hint, input);
+}

@@ -1,7 +1,9 @@
 /** The plain data that the inside of an opened machine draws. The `inside` folder derives it. */
+
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
+import type { RowValue } from '../history/row/row-value.ts';
 
 /** A page with all its newer records spelled out, so that the reader can reconstruct it by hand. */
 export interface RecordListInterior extends Pick<OpenedPage, 'stored' | 'built' | 'records'> {
@@ -22,6 +24,30 @@ export interface PageLane {
   /** The number of records that the newest version lacks. */
   readonly waitingCount: number;
   readonly isCorrupt: boolean;
+}
+
+/** A redo record that writes the followed row. */
+export interface RowRecord {
+  readonly lsn: Lsn;
+  readonly value: RowValue;
+}
+
+/** The followed row's value in each place where a storage node can have it. */
+export interface RowInNode {
+  readonly page: PageNo;
+  /** The row's key as it is shown, which is also the ID of its line in the page. */
+  readonly key: string;
+  readonly queued: RowRecord | null;
+  /** The newest record in the log. It is merged once a version on disk includes it. */
+  readonly logged: (RowRecord & { readonly isMerged: boolean }) | null;
+  /** The LSN of the followed write's record, once garbage collection has removed it from the log. */
+  readonly discardedLsn: Lsn | null;
+  /** The value in each version of the page on disk, oldest first. */
+  readonly stored: readonly RowValue[];
+  /** Undefined if the page is not in the page cache. */
+  readonly cached: RowValue | undefined;
+  /** Whether the page on disk and the cached one include the row's latest record. Null if there is none. */
+  readonly isUpToDate: { readonly stored: boolean; readonly cached: boolean } | null;
 }
 
 export interface NodeInterior {
@@ -49,8 +75,10 @@ export interface NodeInterior {
   /** Null under load, when the steps follow each other too quickly to read. */
   readonly lastRun: StepRun | null;
   readonly litSteps: readonly number[];
-  /** The first and last of the only steps to label, or null to label all eight. */
+  /** The first and last of the steps that a lesson numbers, or null to name only the lit ones. */
   readonly labeledSteps: readonly [number, number] | null;
+  /** Null under load, and if the row belongs to another segment. */
+  readonly row: RowInNode | null;
   readonly page: OpenedPage | null;
   /** False if the page is shown because of a followed read, so that it cannot be closed. */
   readonly isPageChosen: boolean;
@@ -76,8 +104,13 @@ export interface PageRecord {
   readonly lineId: string | null;
   /** The change, such as "chair → lamp". */
   readonly text: string;
-  /** A `later` record is above the read point, so the read skips it. */
-  readonly state: 'applied' | 'waiting' | 'later';
+  /** The value that it writes to the followed row, if it writes that row. */
+  readonly value?: RowValue | undefined;
+  /**
+   * A `later` record is above the read point, so the read skips it. A `merged` one is already part
+   * of the stored version.
+   */
+  readonly state: 'applied' | 'waiting' | 'later' | 'merged';
 }
 
 export interface OpenedPage {
@@ -85,16 +118,23 @@ export interface OpenedPage {
   readonly versionCount: number;
   /** The reconstructed image, or null if the node has none in memory. */
   readonly built: PageImage | null;
-  /** The newest records that `stored` lacks, oldest first. `recordCount` counts all of them. */
+  /**
+   * The followed row's record and the newest ones that `stored` lacks, oldest first. `recordCount`
+   * counts all that it lacks.
+   */
   readonly records: readonly PageRecord[];
   readonly recordCount: number;
   readonly readPoint: Lsn | null;
   /** The LSN of the cached image from which the followed read started, or null if it read the disk. */
   readonly cacheHitLsn: Lsn | null;
-  /** The line that stays in view even if no record changes it. */
+  /** The line of the followed row, which stays in view even if no record changes it. */
   readonly pinnedLineId: string | null;
   /** True while a read waits for the disk to return `stored`. */
   readonly isLoading: boolean;
+  /** The time that loading takes, which is known once the disk has started on it. */
+  readonly loading: { readonly fromUs: Micros; readonly toUs: Micros } | null;
+  /** The instance to which the reconstructed page is on its way. */
+  readonly sentTo: string | null;
   /** The record that is being applied, and the time that this takes. */
   readonly applying: { readonly lsn: Lsn; readonly fromUs: Micros; readonly toUs: Micros } | null;
 }
@@ -120,6 +160,8 @@ export interface InstanceRecord {
   readonly page: PageNo;
   /** What it changes, such as "row" or "commit". */
   readonly name: string;
+  /** The value that it writes to the followed row, if it writes that row. */
+  readonly value: RowValue | undefined;
   /** The line of the shown page that it changed, if any. */
   readonly lineId: string | null;
   /**
@@ -139,6 +181,10 @@ export interface InstanceInterior {
   /** In page order. A changed page has redo that is not durable yet, so it cannot be evicted. */
   readonly cache: readonly { readonly page: PageNo; readonly isChanged: boolean }[];
   readonly page: PageImage | null;
+  /** The chosen page or that of the followed row, if it is not cached. `page` is then null. */
+  readonly absentPage: PageNo | null;
+  /** The followed row, if it belongs in `page`. Its key is the ID of its line. */
+  readonly row: { readonly key: string; readonly value: RowValue } | null;
   readonly isPageChosen: boolean;
   readonly records: readonly InstanceRecord[];
   /** The statement that produced the records, or an empty string. */

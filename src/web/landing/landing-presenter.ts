@@ -16,6 +16,7 @@ import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 import { isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
+import type { CaptionState } from './captions/caption-parts.ts';
 import { loadDetails, loadedDetails } from './details/load-details.ts';
 import { type Caption, landingCaption } from './landing-caption.ts';
 import { hasFailure, type LandingScreen, type ScreenContent } from './landing-screen.ts';
@@ -41,6 +42,8 @@ const NO_READ_CAPTION: Caption = {
   headline: 'There is no read to step through.',
   detail: 'No client can send one at this point in the run.',
 };
+
+const QUIET_STATES: readonly CaptionState[] = ['healthy', 'other-quorum', 'all-back', 'promoted'];
 
 export interface PresenterOptions {
   /** The protection group to show, or null to let `deriveLandingState` choose. */
@@ -124,6 +127,7 @@ export class LandingPresenter {
       step,
       stepSelection.getState(),
       isAnimating,
+      player.isPlaying(),
       player.fault(),
       this.#notice,
       this.#options,
@@ -142,8 +146,14 @@ export class LandingPresenter {
     const { value: opened = content.options.opened ?? null } = this.opened;
     const derive = details?.deriveClusterModel ?? deriveOutside;
     const model = derive(content.moment, { ...content.options, lsnsPerColumn, opened });
-    this.#screen = { ...content, model };
+    this.#screen = { ...content, model, caption: this.#captionFor(content, model) };
     return this.#screen;
+  }
+
+  #captionFor({ caption, isQuiet }: ScreenContent, model: LandingScreen['model']): Caption {
+    const { player } = this.#handle;
+    if (!isQuiet || this.#notice || player.fault()) return caption;
+    return loadedDetails()?.openedCaption(model, !player.isPlaying()) ?? caption;
   }
 
   #clusterScreen(): ScreenContent {
@@ -156,7 +166,11 @@ export class LandingPresenter {
     const caption =
       dropped ?? landingCaption({ ...state, interventions, lostCommitCount, isTouch });
     const link = (dropped || hasFailure(state)) && player.canUndo() ? 'undo' : null;
-    return { moment: state, options: {}, caption, link, steps: null };
+    const isQuiet =
+      'state' in caption &&
+      QUIET_STATES.some((each) => each === caption.state) &&
+      !hasFailure(state);
+    return { moment: state, options: {}, caption, link, steps: null, isQuiet };
   }
 
   #withNotice(screen: ScreenContent): ScreenContent {

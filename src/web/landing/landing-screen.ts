@@ -30,6 +30,8 @@ export interface LandingScreen {
 /** A screen before its picture is derived. */
 export interface ScreenContent extends Omit<LandingScreen, 'model'> {
   readonly options: ClusterOptions;
+  /** True if the caption reports nothing that is going on, so an opened machine's can replace it. */
+  readonly isQuiet?: boolean;
 }
 
 /** True if the picture shows a storage node or an instance that is out of service. */

@@ -1,16 +1,18 @@
 /** The inside of an instance: its buffer cache, and the redo of its latest transaction. */
 
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { leafRowsOf } from '../../../sim/aurora/storage/segment-read.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { getInstance } from '../../../sim/aurora/view/view-actors.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import { type Lsn, type PageNo, SYSTEM_TXN } from '../../../sim/database/ids.ts';
-import { peekPage } from '../../../sim/database/pages/page-cache.ts';
+import { type PageCache, peekPage } from '../../../sim/database/pages/page-cache.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import type { PageReadLifecycle } from '../../history/page-read-lifecycle.ts';
+import { valueInPage, valueInRecord } from '../../history/row/row-value.ts';
 import type { InstanceInterior, InstanceRecord } from '../interior-model.ts';
 import type { ClusterSource, Opened } from '../options.ts';
-import { pageImage, rowLine } from './page-image.ts';
+import { lineIdOf, pageImage, rowLine } from './page-image.ts';
+import type { Followed } from './row-in-node.ts';
 
 const MAX_RECORDS = 6;
 
@@ -55,11 +57,21 @@ function readActivity(events: readonly AuroraEvent[], id: string, isWriter: bool
   return { records: sorted, outcomes, evicted };
 }
 
+function shownPage(cache: PageCache | null, no: PageNo | undefined, row: Followed['row']) {
+  const page = cache && no !== undefined && peekPage(cache, no);
+  if (!page) return { page: null, absentPage: no ?? null, row: null };
+  const value =
+    row?.page === no
+      ? { key: lineIdOf(row, leafRowsOf(page)), value: valueInPage(page, row) }
+      : null;
+  return { page: pageImage(page), absentPage: null, row: value };
+}
+
 export function deriveInstanceInterior(
   source: ClusterSource,
   instance: InstanceView,
   opened: Opened,
-  read: PageReadLifecycle | null,
+  { read, row }: Followed,
   events: readonly AuroraEvent[],
 ): InstanceInterior {
   const { id, readPoint } = instance;
@@ -79,15 +91,14 @@ export function deriveInstanceInterior(
   const txn = latest?.record.txn;
   const own = known.filter(({ record }) => record.txn === txn).slice(-MAX_RECORDS);
   const candidates = [
-    opened.page,
     read?.instance === id ? read.page : undefined,
     own.findLast(({ record }) => record.delta.kind === 'put-row')?.record.page,
     cached.find(({ kind }) => kind === 'leaf')?.page,
   ];
   const isCached = (no?: PageNo): boolean => cached.some(({ page }) => page === no);
-  const no = candidates.find(isCached);
+  const no = opened.page ?? row?.page ?? candidates.find(isCached);
   const cache = context.role === 'writer' ? context.db.cache : context.cache;
-  const page = no === undefined ? undefined : peekPage(cache, no);
+  const rowValueIn = (record: LogRecord) => (row ? valueInRecord(record, row) : undefined);
   const records = own.map(({ record, atUs }): InstanceRecord => {
     const { lsn, delta } = record;
     const outcome: Pick<InstanceRecord, 'state' | 'atUs'> = isWriter
@@ -95,7 +106,14 @@ export function deriveInstanceInterior(
       : (activity.outcomes.get(lsn) ?? { state: 'waiting', atUs });
     const isShown = record.page === no && (isWriter || outcome.state === 'applied');
     const lineId = isShown && delta.kind === 'put-row' ? rowLine(delta.row).id : null;
-    return { lsn, page: record.page, name: recordName(record), lineId, ...outcome };
+    return {
+      lsn,
+      page: record.page,
+      name: recordName(record),
+      value: rowValueIn(record),
+      lineId,
+      ...outcome,
+    };
   });
   return {
     kind: 'instance',
@@ -105,8 +123,8 @@ export function deriveInstanceInterior(
     cache: cached
       .map(({ page, durable }) => ({ page, isChanged: !durable }))
       .sort((a, b) => a.page - b.page),
-    page: page ? pageImage(page) : null,
-    isPageChosen: page !== undefined && no === opened.page,
+    ...shownPage(isRunning ? cache : null, no, row),
+    isPageChosen: isRunning && opened.page !== undefined,
     records,
     statement: isWriter && write && write.txn === txn ? write.text : '',
     evicted: isCached(activity.evicted?.page) ? null : activity.evicted,

@@ -6,13 +6,14 @@ import { pageRecordsBetween } from '../../../sim/aurora/storage/rebuild-page.ts'
 import type { Segment } from '../../../sim/aurora/storage/segment.ts';
 import type { GroupView, HostView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { getSegment, getStorageNode, type World } from '../../../sim/aurora/view/view-actors.ts';
+import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../../sim/database/ids.ts';
-import type { PageReadLifecycle } from '../../history/page-read-lifecycle.ts';
 import type { NodeInterior, PageLane, StepRun } from '../interior-model.ts';
 import type { LogModel } from '../model.ts';
 import type { ClusterSource, Opened } from '../options.ts';
 import { deriveOpenedPage } from './opened-page.ts';
 import { pageKind } from './page-image.ts';
+import { deriveRowInNode, type Followed } from './row-in-node.ts';
 import { recentSteps } from './steps.ts';
 
 type Columns = Pick<LogModel, 'columns' | 'lsnsPerColumn'>;
@@ -60,7 +61,7 @@ function deriveLane(segment: Segment, view: SegmentView, page: PageNo, log: Colu
 }
 
 /** Returns the records that a node has received and not yet written. */
-function queuedLsns(world: World, { id, segments, state }: HostView): readonly Lsn[] {
+function queuedRecords(world: World, { id, segments, state }: HostView): readonly LogRecord[] {
   if (state !== 'up') return [];
   // A job passes between a segment and its node's disk as a message, which takes no time.
   const passing = world.pending.flatMap(({ message, to }) =>
@@ -71,7 +72,7 @@ function queuedLsns(world: World, { id, segments, state }: HostView): readonly L
   );
   const waiting = getStorageNode(world, id).context.queue.map(({ request }) => request);
   return [...passing, ...waiting].flatMap(({ job }) =>
-    job.kind === 'write' ? job.write.records.map(({ lsn }) => lsn) : [],
+    job.kind === 'write' ? job.write.records : [],
   );
 }
 
@@ -104,6 +105,9 @@ function awaitsWrite(
   return newest > highest && !queued.includes(newest);
 }
 
+const hasPage = ({ firstPage, lastPage }: GroupView, page: PageNo | undefined): boolean =>
+  page !== undefined && firstPage <= page && page <= lastPage;
+
 /** Returns the node's segment that has the page, belongs to the followed group, or was written last. */
 function chooseSegment(
   { view, group }: ClusterSource,
@@ -111,9 +115,7 @@ function chooseSegment(
   page: PageNo | undefined,
   isBusy: boolean,
 ) {
-  const owner = view.groups.filter(({ firstPage, lastPage }) =>
-    page === undefined ? false : firstPage <= page && page <= lastPage,
-  );
+  const owner = view.groups.filter((each) => hasPage(each, page));
   // Under load, the segment that was written last would change in every frame.
   const highest = ({ segments }: GroupView): Lsn =>
     segments.find((segment) => segment.host === host.id)?.highest ?? 0;
@@ -134,16 +136,19 @@ function currentRun([latest]: Iterable<StepRun>, isAwaitingWrite: boolean): Step
 const labeledSteps = ({ step, lastStep }: Opened): NodeInterior['labeledSteps'] =>
   step === undefined ? null : [step, lastStep ?? step];
 
+const ifOnPage = <T extends { readonly page: PageNo }>(item: T | null, page?: PageNo): T | null =>
+  item?.page === page ? item : null;
+
 export function deriveNodeInterior(
   source: ClusterSource,
   host: HostView,
   opened: Opened,
-  followed: PageReadLifecycle | null,
+  followed: Followed,
   log: Columns,
   events: readonly AuroraEvent[],
 ): NodeInterior {
   const state = STATES[host.state];
-  const served = followed && host.segments.includes(followed.segment) ? followed : null;
+  const served = host.segments.some((id) => id === followed.read?.segment) ? followed.read : null;
   const pageNo = opened.page ?? served?.page;
   const common = {
     kind: 'node',
@@ -158,6 +163,7 @@ export function deriveNodeInterior(
       segment: null,
       lastRun: null,
       page: null,
+      row: null,
       queuedCount: 0,
       recordCount: 0,
       earlierCounts: [],
@@ -166,11 +172,18 @@ export function deriveNodeInterior(
   }
   const { group, shown } = chosen;
   const segment = source.inspect((world) => getSegment(world, shown.id).context);
-  const queued = source.inspect((world) => queuedLsns(world, host));
+  const queue = source.inspect((world) => queuedRecords(world, host));
+  const queued = queue.map(({ lsn }) => lsn);
+  const address = hasPage(group, followed.row?.page) ? followed.row : null;
+  const row = address && deriveRowInNode(segment, queue, address);
   const runs = recentSteps(state === 'running' ? events : [], group, shown.id);
   const lastRun = isBusy ? null : currentRun(runs, awaitsWrite(source, group, shown, queued));
-  const urgent = [lastRun?.page ?? [], shown.damage.map(({ page }) => page)].flat();
-  const read = served?.page === pageNo ? served : null;
+  const urgent = [
+    lastRun?.page ?? [],
+    shown.damage.map(({ page }) => page),
+    row?.page ?? [],
+  ].flat();
+  const onPage = { read: ifOnPage(served, pageNo), row: ifOnPage(row, pageNo) };
   return {
     ...common,
     segment: {
@@ -186,12 +199,13 @@ export function deriveNodeInterior(
       deriveLane(segment, shown, page, log),
     ),
     lastRun,
+    row,
     litSteps: isBusy
       ? [...new Set([...runs].flatMap(({ steps }) => steps))]
       : (lastRun?.steps ?? []),
     page:
       pageNo === undefined
         ? null
-        : deriveOpenedPage(source.view, segment, pageNo, read, events, opened.row ?? null),
+        : deriveOpenedPage(source, segment, { ...opened, page: pageNo }, onPage, events),
   };
 }

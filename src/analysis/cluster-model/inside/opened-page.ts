@@ -1,14 +1,18 @@
 /** One page of a segment: its version on disk, its newer redo records, and its image in memory. */
 
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { pageRecordsBetween, versionIndexAt } from '../../../sim/aurora/storage/rebuild-page.ts';
-import type { Segment } from '../../../sim/aurora/storage/segment.ts';
-import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import type { PageNo } from '../../../sim/database/ids.ts';
+import type { PageRebuild, Segment } from '../../../sim/aurora/storage/segment.ts';
+import type { PageRebuildView } from '../../../sim/aurora/view/flight-view.ts';
+import { getStorageNode, type World } from '../../../sim/aurora/view/view-actors.ts';
+import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
+import type { Lsn, PageNo } from '../../../sim/database/ids.ts';
 import { applyDelta, type PageDelta } from '../../../sim/database/pages/delta.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
 import { belongsToRead, type PageReadLifecycle } from '../../history/page-read-lifecycle.ts';
-import type { OpenedPage, PageRecord } from '../interior-model.ts';
+import type { OpenedPage, PageRecord, RowInNode } from '../interior-model.ts';
+import type { ClusterSource } from '../options.ts';
 import { findChange, pageImage, rowLine } from './page-image.ts';
 
 const MAX_RECORDS = 12;
@@ -28,18 +32,72 @@ function findCacheHitLsn(read: PageReadLifecycle | null, events: readonly Aurora
   return base?.hit ? base.lsn : null;
 }
 
+function loadingSpan(
+  world: World,
+  { id, host }: Segment,
+  read: PageRebuild,
+): OpenedPage['loading'] {
+  const head = getStorageNode(world, host).context.queue[0]?.request;
+  if (head?.segment !== id || head.job.kind !== 'read' || head.job.read !== read.id) return null;
+  const timer = world.pending.find(
+    ({ to, message }) => to === host && message.type === 'DISK_READY',
+  );
+  return timer ? { fromUs: timer.sentUs, toUs: timer.atUs } : null;
+}
+
+function mergedRecord(row: RowInNode | null, stored: Page): readonly PageRecord[] {
+  if (!row?.logged || row.logged.lsn > stored.lsn) return [];
+  const { lsn, value } = row.logged;
+  return [{ lsn, value, lineId: row.key, text: value ?? '', state: 'merged' }];
+}
+
+function describeRecords(
+  newer: readonly LogRecord[],
+  { stored, built, readPoint }: { stored: Page; built: Page | undefined; readPoint: Lsn | null },
+  row: RowInNode | null,
+): readonly PageRecord[] {
+  let page = stored;
+  const records = newer.flatMap(({ lsn, delta }, k): PageRecord[] => {
+    const before = page;
+    page = applyDelta(page, page.no, lsn, delta);
+    const value = row?.logged?.lsn === lsn ? row.logged.value : undefined;
+    if (k < newer.length - MAX_RECORDS && value === undefined) return [];
+    const change = describeChange(before, page, delta);
+    const isApplied = built !== undefined && lsn <= built.lsn;
+    const state = isApplied ? 'applied' : lsn > (readPoint ?? lsn) ? 'later' : 'waiting';
+    return [{ lsn, ...change, value, state }];
+  });
+  return [...mergedRecord(row, stored), ...records];
+}
+
+function applyingSpan(
+  rebuild: PageRebuildView | undefined,
+  events: readonly AuroraEvent[],
+): OpenedPage['applying'] {
+  const next = rebuild?.left[0];
+  if (!next || rebuild.phase !== 'applying') return null;
+  const isProgress = (note: AuroraNote): boolean =>
+    (note.type === 'page-base' || note.type === 'record-applied') &&
+    note.segment === rebuild.segment &&
+    note.page === rebuild.page;
+  const began = events.find(({ notes }) => notes.some(isProgress));
+  return began ? { lsn: next.lsn, fromUs: began.timeUs, toUs: rebuild.nextUs } : null;
+}
+
 /**
- * Derives what an opened page shows, or returns null if the segment does not store the page. `read`
- * is the page read that the user follows, or null if that read is for another page.
+ * Derives what an opened page shows, or returns null if the segment does not store the page. The
+ * followed read and row are null if they belong to another page.
  */
 export function deriveOpenedPage(
-  view: ClusterView,
+  source: ClusterSource,
   segment: Segment,
-  no: PageNo,
-  read: PageReadLifecycle | null,
+  opened: { readonly page: PageNo; readonly row?: string },
+  followed: { readonly read: PageReadLifecycle | null; readonly row: RowInNode | null },
   events: readonly AuroraEvent[],
-  pinnedLineId: string | null,
 ): OpenedPage | null {
+  const { view } = source;
+  const { read, row } = followed;
+  const no = opened.page;
   const index = no - segment.firstPage;
   const onDisk = segment.pages[index];
   const isShown = (page: PageNo, instance: string): boolean =>
@@ -55,44 +113,24 @@ export function deriveOpenedPage(
     : (active?.image ?? segment.pageCache.find((page) => page.no === no));
 
   const newer = pageRecordsBetween(segment, index, stored.lsn, segment.scl);
-  let page = stored;
-  const records = newer.flatMap(({ lsn, delta }, k): PageRecord[] => {
-    const before = page;
-    page = applyDelta(page, no, lsn, delta);
-    if (k < newer.length - MAX_RECORDS) return [];
-    const change = describeChange(before, page, delta);
-    const isApplied = built !== undefined && lsn <= built.lsn;
-    const state = isApplied ? 'applied' : lsn > (readPoint ?? lsn) ? 'later' : 'waiting';
-    return [{ lsn, ...change, state }];
-  });
-
   const rebuild = view.rebuilds.find(
     (each) => each.segment === segment.id && isShown(each.page, each.instance),
   );
-  const next = isLoading ? undefined : rebuild?.left[0];
-  const began =
-    next &&
-    events.find(({ notes }) =>
-      notes.some(
-        (note) =>
-          (note.type === 'page-base' || note.type === 'record-applied') &&
-          note.segment === segment.id &&
-          note.page === no,
-      ),
-    );
+  const sent = view.flights.find(
+    ({ kind, from, page, to }) => kind === 'page' && from === segment.id && isShown(page ?? -1, to),
+  );
   return {
     stored: pageImage(stored),
     versionCount: onDisk.versions.length,
     built: built ? pageImage(built) : null,
-    records,
+    records: describeRecords(newer, { stored, built, readPoint }, row),
     recordCount: newer.length,
     readPoint,
     cacheHitLsn: built ? findCacheHitLsn(read, events) : null,
-    pinnedLineId,
+    pinnedLineId: opened.row ?? row?.key ?? null,
     isLoading,
-    applying:
-      rebuild && next && began
-        ? { lsn: next.lsn, fromUs: began.timeUs, toUs: rebuild.nextUs }
-        : null,
+    loading: isLoading ? source.inspect((world) => loadingSpan(world, segment, active)) : null,
+    sentTo: (built && sent?.to) ?? null,
+    applying: applyingSpan(rebuild, events),
   };
 }

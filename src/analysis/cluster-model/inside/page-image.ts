@@ -5,6 +5,7 @@ import type { Row } from '../../../sim/database/ids.ts';
 import { pageIndexesInBitmap } from '../../../sim/database/pages/layout.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
 import { plural } from '../../../text/format.ts';
+import type { RowAddress } from '../../history/row/row-value.ts';
 import type { PageImage, PageLine } from '../interior-model.ts';
 
 const KIND_NAMES: Readonly<Record<Page['body']['kind'], string>> = {
@@ -27,6 +28,11 @@ export function rowLine(row: Row): PageLine {
   const { key, values, deleted } = withDisplayKey(row);
   const others = values.toSpliced(values.indexOf(key), values.includes(key) ? 1 : 0);
   return line(`${key}`, deleted ? '(deleted)' : others.map((value) => value ?? 'NULL').join(' '));
+}
+
+/** Returns the ID of a row's line. A text key is shown as it was typed, which only the row records. */
+export function lineIdOf({ key }: RowAddress, rows: readonly Row[]): string {
+  return `${displayKey(key, rows.find((row) => row.key === key)?.values)}`;
 }
 
 function pageLines({ body }: Page): readonly PageLine[] {

@@ -17,6 +17,11 @@ function describeStep(note: AuroraNote, { segments }: GroupView): Omit<StepRun, 
       const wrote = `wrote ${records(note.count)}`;
       return { ...run([2, 3], `${wrote} to disk, and sent an ack`, wrote, 'acked'), lsns: note };
     }
+    case 'page-answered': {
+      const sent = `sent page ${note.page} to ${note.instance}`;
+      const applied = `applied ${records(note.applied)}, and ${sent}`;
+      return { ...run([], note.applied > 0 ? applied : sent, sent), page: note.page };
+    }
     case 'gap-found':
       return run([2, 3], `found a gap after LSN ${note.after}`, 'found a gap');
     case 'gossip-asked':

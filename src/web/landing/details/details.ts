@@ -1,6 +1,8 @@
 /** What the small player needs only once the user steps through a request or opens a machine. */
+
 import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
+import { openedCaption } from './opened-caption.ts';
 import { describeRecordOrigin, latestRecordTargets } from './record-origins.ts';
 import { steppingScreen } from './stepping-screen.ts';
 
@@ -9,5 +11,6 @@ export const DETAILS = {
   createClusterRenderer,
   describeRecordOrigin,
   latestRecordTargets,
+  openedCaption,
   steppingScreen,
 };

@@ -1,13 +1,17 @@
 /** Describes the inside of an opened machine for screen readers. */
+
 import type {
   InstanceInterior,
   NodeInterior,
   OpenedPage,
   PageImage,
   PageLane,
+  RowInNode,
 } from '../../../../analysis/cluster-model/interior-model.ts';
 import type { NodeModel } from '../../../../analysis/cluster-model/model.ts';
+import type { RowValue } from '../../../../analysis/history/row/row-value.ts';
 import { formatCount } from '../../../../text/format.ts';
+import { quoteWord } from '../../../../text/word.ts';
 
 const sentences = (...parts: readonly (string | false | null)[]): string =>
   parts.filter(Boolean).join(' ');
@@ -17,6 +21,32 @@ const describeLines = ({ lines }: PageImage): string =>
 
 const describeLane = ({ page, versions, waitingCount, isCorrupt }: PageLane): string =>
   `Page ${page} has ${formatCount(versions.length, 'version')} and ${formatCount(waitingCount, 'record')} to apply${isCorrupt ? ', and is corrupted' : ''}.`;
+
+const describeValue = (value: RowValue): string => (value === null ? 'absent' : quoteWord(value));
+
+function describeRow({
+  key,
+  page,
+  queued,
+  logged,
+  stored,
+  cached,
+  discardedLsn,
+}: RowInNode): string {
+  const places = [
+    [queued?.value, 'in the queue'],
+    [logged?.value, 'in the log'],
+    [stored.at(-1), `in page ${page} on disk`],
+    [cached, 'in the page cache'],
+  ] as const;
+  const list = places.flatMap(([value, place]) =>
+    value === undefined ? [] : `${describeValue(value)} ${place}`,
+  );
+  return sentences(
+    list.length > 0 && `Row ${key} is ${list.join(', ')}.`,
+    discardedLsn !== null && 'Its redo record has been discarded.',
+  );
+}
 
 export function describeNode({ id, segments }: NodeModel, node: NodeInterior): string {
   const { state, segment, lastRun } = node;
@@ -28,13 +58,19 @@ export function describeNode({ id, segments }: NodeModel, node: NodeInterior): s
     `On disk: ${formatCount(segments.length, 'segment')}.`,
     segment &&
       `The segment of protection group ${segment.group} has a log of ${formatCount(segment.recordCount, 'redo record')}${segment.isTail ? ', and no pages' : ''}.`,
+    node.row && describeRow(node.row),
     ...node.lanes.map(describeLane),
     lastRun &&
       `${lastRun.steps.length > 0 ? `Step ${lastRun.steps.join(' and ')} of 8` : 'Just now'}: ${lastRun.wordings[0]}.`,
   );
 }
 
-const RECORD_STATES = { applied: 'applied', waiting: 'not applied', later: 'after the read point' };
+const RECORD_STATES = {
+  applied: 'applied',
+  waiting: 'not applied',
+  later: 'after the read point',
+  merged: 'already in the stored version',
+};
 
 export const describeOpenedPage = (id: string, page: OpenedPage): string =>
   sentences(
@@ -49,16 +85,22 @@ export const describeOpenedPage = (id: string, page: OpenedPage): string =>
     page.built
       ? `In memory, at LSN ${page.built.lsn}: ${describeLines(page.built)}.`
       : 'The page is not in memory.',
+    page.sentTo && `It is on its way to ${page.sentTo}.`,
   );
 
 export function describeInstance(id: string, instance: InstanceInterior): string {
-  const { cache, capacity, page, records, evicted } = instance;
+  const { cache, capacity, page, absentPage, records, evicted } = instance;
   if (!instance.isRunning) return `Inside ${id}: its buffer cache is lost.`;
   const list = records.map(({ lsn, name, state }) => `${lsn}, ${name}, ${state}`).join('; ');
   return sentences(
     `Inside ${id}: its buffer cache, in memory only, holds ${cache.length} of ${capacity} pages.`,
     page && `Page ${page.no}: ${describeLines(page)}.`,
+    absentPage !== null && `Page ${absentPage} is not cached.`,
     list && `Redo records that it ${instance.isWriter ? 'produced' : 'received'}: ${list}.`,
+    ...records.map(
+      ({ lsn, value }) =>
+        value !== undefined && `In record ${lsn}, the row is ${describeValue(value)}.`,
+    ),
     evicted && `It evicted page ${evicted.page}, and wrote nothing.`,
   );
 }

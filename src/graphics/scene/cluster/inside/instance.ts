@@ -1,4 +1,5 @@
 /** Draws an opened instance: its buffer cache at the left, and its redo records at the right. */
+
 import type {
   InstanceInterior,
   InstanceRecord,
@@ -27,6 +28,7 @@ import {
   SMALL_FONT,
   STRONG_FONT,
 } from './parts.ts';
+import { drawWordRecord } from './words.ts';
 
 const MARKS = {
   pending: 'pending',
@@ -39,7 +41,7 @@ const MARKS = {
 const LINE_PX = 20;
 
 function layoutRecords({ records, isWriter }: InstanceInterior, { body, countBox }: InteriorFrame) {
-  const w = clamp(body.w * 0.36, 100, 150);
+  const w = clamp(body.w * 0.36, 116, 150);
   const below = countBox ? bottom(body) - bottom(countBox) : body.h;
   const isBeside = countBox !== null && below < 3 * LINE_PX;
   const x = isBeside
@@ -49,7 +51,9 @@ function layoutRecords({ records, isWriter }: InstanceInterior, { body, countBox
   const area = rect(x, bottom(body) - h, (isBeside ? countBox.x : right(body)) - x, h);
   const count = Math.floor(h / LINE_PX) - 1;
   // The record of the changed row is the last one to be left out.
-  const changed = records.findLastIndex(({ lineId }) => lineId !== null);
+  const changed = records.findLastIndex(
+    ({ lineId, value }) => lineId !== null || value !== undefined,
+  );
   const first = Math.max(0, Math.min(records.length - count, changed < 0 ? Infinity : changed));
   const pitch = Math.min(28, (h - LINE_PX) / Math.max(1, Math.min(count, records.length)));
   const placed = records
@@ -70,6 +74,7 @@ function layoutInstance(instance: InstanceInterior, frame: InteriorFrame) {
     room,
     page?.lines ?? [],
     placed.map(({ lineId }) => lineId),
+    instance.row?.key,
   );
   const cell = body.h >= 280 ? { w: 38, h: 44 } : { w: 26, h: 30 };
   const columns = Math.floor((room.x - memory.x - 12) / cell.w);
@@ -93,10 +98,29 @@ function layoutInstance(instance: InstanceInterior, frame: InteriorFrame) {
 
 type InstanceLayout = ReturnType<typeof layoutInstance>;
 
-function recordWordings({ lsn, name, state }: InstanceRecord, isWriter: boolean) {
+function recordWordings({ lsn, name, state, value }: InstanceRecord, isWriter: boolean) {
+  if (value !== undefined) return isWriter ? [`${lsn} ${name}`, `${lsn}`, name] : [state];
   if (isWriter) return [`${lsn} ${name}`, name];
   const reason = state === 'skipped' ? [`${name}: skipped, not cached`] : [];
   return [...reason, `${name}: ${state}`, state];
+}
+
+/** Returns the width that the record takes. */
+function drawRecord(
+  pen: Pen,
+  { lsn, x, y, state, value }: InstanceLayout['placed'][number],
+  wordW: number,
+): number {
+  if (value !== undefined)
+    return drawWordRecord(
+      pen,
+      `record-${lsn}`,
+      value,
+      MARKS[state],
+      rect(x - 5 + wordW / 2, y, wordW, 18),
+    ).w;
+  drawRecordMark(pen, `record-${lsn}`, MARKS[state], rect(x, y, 10, 16));
+  return 10;
 }
 
 function drawRecords(
@@ -114,12 +138,16 @@ function drawRecords(
   labels.put(titles, area.x + 8, area.y + 11, { face: STRONG_FONT, fill, within: area });
   if (placed.length === 0)
     labels.put(['none lately'], area.x + 8, area.y + 30, { face: SMALL_FONT, within: area });
+  const wordW = clamp(area.w - 66, 52, 80);
   for (const record of placed) {
-    const { lsn, x, y, state, lineId } = record;
-    drawRecordMark(pen, `record-${lsn}`, MARKS[state], rect(x, y, 10, 16));
+    const { lsn, x, y, lineId } = record;
+    const w = drawRecord(pen, record, wordW);
     const row = rowBox(sheet, lineId);
     const style = { face: font(isWriter ? 13 : 12), fill: row ? colors.text : colors.muted };
-    labels.put(recordWordings(record, isWriter), x + 12, y, { ...style, within: area });
+    labels.put(recordWordings(record, isWriter), x + w + 1, y, {
+      ...style,
+      within: { ...area, w: area.w + 4 },
+    });
     if (!row) continue;
     // The writer turns a change into a record, and a replica turns a record into a change.
     const corners = [
@@ -136,7 +164,7 @@ function drawRecords(
 function drawCache(pen: Pen, labels: Labels, layout: InstanceLayout, instance: InstanceInterior) {
   const { colors } = pen;
   const { memory, sheet, cells, footer, placed } = layout;
-  const { page, cache, capacity, evicted } = instance;
+  const { page, absentPage, cache, capacity, evicted } = instance;
   for (const { page: no, box, isChanged } of cells)
     drawPageIcon(pen, `cached-${no}`, center(box), box.h * 0.82, {
       stroke: colors.lineStrong,
@@ -147,7 +175,16 @@ function drawCache(pen: Pen, labels: Labels, layout: InstanceLayout, instance: I
       title: pageName(page),
       stroke: colors.pageText,
       changedIds: placed.map(({ lineId }) => lineId),
+      pinnedId: instance.row?.key ?? null,
     });
+  else if (absentPage !== null) {
+    drawSheet(pen, labels, 'page', sheet, null, {
+      title: [`page ${absentPage}`],
+      stroke: colors.muted,
+    });
+    const { x, y } = center(sheet.box);
+    labels.put(['not cached'], x, y + 8, { align: 'center' });
+  }
   const style = { face: SMALL_FONT, within: memory };
   if (!evicted) {
     labels.put([`${cache.length} of ${capacity} pages`], footer.x - 6, footer.y, style);
@@ -226,6 +263,7 @@ export function layoutInstanceInterior(
     drawMotion: (pen, display) => drawMotion(pen, display, layout, instance),
     targets: [
       ...(isPageChosen ? [backTarget(id, frame)] : []),
+      ...(page && !isPageChosen ? [pageTarget(id, page.no, layout.sheet.box)] : []),
       ...layout.cells.map(({ page, box }) => pageTarget(id, page, box)),
     ],
     boxes: page ? { [`page:${page.no}`]: layout.sheet.box } : {},

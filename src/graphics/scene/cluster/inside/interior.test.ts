@@ -3,6 +3,7 @@ import { deriveClusterModel } from '../../../../analysis/cluster-model/cluster-m
 import type { ClusterOptions, ClusterSource } from '../../../../analysis/cluster-model/options.ts';
 import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
 import { STORAGE_NODE_CHAPTER } from '../../../../lessons/chapters/s04-inside-a-storage-node.ts';
+import { readOneOrder, updateOrder } from '../../../../lessons/setup/lesson-acts.ts';
 import { stepRangeOf } from '../../../../lessons/steps/step-range.ts';
 import { createHomeRun } from '../../../../scenario/home-run.ts';
 import { actAt } from '../../../../sim/aurora/integration/test-cluster.testkit.ts';
@@ -88,6 +89,16 @@ function expectLegible(source: ClusterSource, options: ClusterOptions): void {
   }
 }
 
+const STEP_NAMES = [
+  /^queue$/,
+  /^write/,
+  /^sort/,
+  /^gossip/,
+  /^coalesce$/,
+  /^back/,
+  /^collect/,
+  /^scrub/,
+];
 const STEP_NOTES = [
   ['received', [1]],
   ['persisted', [2, 3]],
@@ -100,7 +111,7 @@ const STEP_NOTES = [
 ] as const;
 
 describe('an opened storage node', () => {
-  it.each(STEP_NOTES)('lights its step when the segment has %s', (type, steps) => {
+  it.each(STEP_NOTES)('names only its current step when the segment has %s', (type, steps) => {
     // One segment's backup serves its whole group, so any node may be the one to take that step.
     const run = startRun();
     const source = type === 'staged' ? run.until(type, type) : run.until(type);
@@ -108,15 +119,23 @@ describe('an opened storage node', () => {
     const id = source.group.segments.find((each) => each.id === segment)?.host ?? '';
     const options = { opened: { id } };
     for (const size of BODY_SIZES) expect(draw(source, options, size).litSteps).toEqual(steps);
+    for (const size of BODY_SIZES) {
+      const { texts } = draw(source, options, size);
+      const named = STEP_NAMES.flatMap((name, k) =>
+        texts.some((text) => name.test(text)) ? k + 1 : [],
+      );
+      expect(named, `${size}`).toEqual(steps);
+      expect(texts.filter((text) => /^\d$/.test(text))).toEqual([]);
+    }
     expect(draw(source, options).description).toContain(`Step ${steps.join(' and ')} of 8`);
     expectLegible(source, options);
   });
 
   it('labels only the step that a lesson names', () => {
     const source = startRun().until('received');
-    expect(draw(source, B1).texts).toEqual(expect.arrayContaining(['queue', 'coalesce', 'scrub']));
+    expect(draw(source, B1).texts).toContain('queue');
     const { texts } = draw(source, { opened: { id: 'B1', step: 5 } });
-    expect(texts).toContain('coalesce');
+    expect(texts).toEqual(expect.arrayContaining(['5', 'coalesce']));
     expect(texts.filter((text) => text === 'queue' || text === 'scrub')).toEqual([]);
   });
 
@@ -181,7 +200,7 @@ describe('an opened storage node', () => {
     const { texts } = draw(RunSource.fromStart('busy').to(1_841).source(), B1);
     expect(texts).toContain('segments of PG 0, 2: 6 records');
     const later = draw(home().to(14_000).source(), B1);
-    const count = later.items.filter(({ id }) => id.startsWith('record-')).length;
+    const count = later.items.filter(({ id }) => /^record-|^logged-row$/.test(id)).length;
     expect(later.texts).toContain(`segment of PG 0: the latest ${count} of 15 records`);
   });
 
@@ -197,12 +216,6 @@ describe('an opened storage node', () => {
           expect(draw(source, { opened }, size).texts).toContainEqual(expect.stringMatching(label));
         expectLegible(source, { opened });
       }
-  });
-
-  it('names every step on a phone', () => {
-    const names = ['queue', 'write', 'sort', 'gossip', 'coalesce', 'backup', 'collect', 'scrub'];
-    const { texts } = draw(home().to(14_000).source(), B1, PHONE);
-    expect(texts).toEqual(expect.arrayContaining(names));
   });
 
   it('covers the routes and trails of the messages that pass it on a phone', () => {
@@ -315,5 +328,102 @@ describe('an opened instance', () => {
     run.cluster.runTo(400);
     expect(draw(run.now(), W).texts).toContain('everything here was lost');
     expect(draw(run.now(), W).targets).toEqual([]);
+  });
+});
+
+describe('the followed row', () => {
+  const WRITE = { ...B1, follows: 'write' } as const;
+  const PLAYING = { theme: 'light', rateUs: 500, isPlaying: true, reducedMotion: false } as const;
+
+  /** Writes a word to order 1900, which is a book, and keeps following that write. */
+  function writeWord(word: string) {
+    const { scenario, ...rest } = createHomeRun();
+    const workload = { ...scenario.config.workload, on: false };
+    const config = { ...scenario.config, workload, backupEveryUs: 200_000 };
+    const run = new RunSource({ ...rest, scenario: { ...scenario, config } });
+    const { write } = run.to(1_000).act(updateOrder(1900, word)).until('received').source();
+    return { run, now: () => ({ ...run.source(), write }) };
+  }
+
+  function expectWords(source: ClusterSource, options: ClusterOptions, words: object): void {
+    for (const size of BODY_SIZES) {
+      const drawn = draw(source, options, size).textItems.flatMap(({ id, text }) =>
+        id.endsWith('-row-word') ? [[id.replace('-row-word', ''), text]] : [],
+      );
+      expect(Object.fromEntries(drawn), `${size}`).toEqual(words);
+    }
+    expectLegible(source, options);
+  }
+
+  it('goes from the queue to the log, the page cache and the disk, and then leaves the log', () => {
+    const { run, now } = writeWord('hello');
+    const A1 = { ...WRITE, opened: { id: 'A1' } };
+    expectWords(now(), A1, { queued: 'hello', stored: 'book', cached: 'book' });
+    expectWords(now(), WRITE, { stored: 'book' });
+    run.after(4_000).act(readOneOrder(1900, 'R1')).after(4_000);
+    expectWords(now(), WRITE, { logged: 'hello', stored: 'book', cached: 'hello' });
+    expect(draw(now(), WRITE).description).toContain(
+      'Row 1900 is “hello” in the log, “book” in page 24 on disk, “hello” in the page cache.',
+    );
+    expectWords(now(), { ...WRITE, hide: ['values'] }, {});
+    const C1 = { ...WRITE, opened: { id: 'C1' } };
+    for (let k = 0; k < 18; k++) run.act(updateOrder(1920, `rug ${k}`)).after(4_000);
+    expectWords(now(), C1, { logged: 'hello', stored: 'hello' });
+    run.after(500_000).act(updateOrder(1920, 'mug')).after(2_000_000);
+    expectWords(now(), C1, { stored: 'hello' });
+    expect(draw(now(), C1).description).toContain('Its redo record has been discarded.');
+  });
+
+  it('is lost from the queue of a node that is killed', () => {
+    const { run, now } = writeWord('hello');
+    run.kill('A1');
+    expectWords(now(), { ...WRITE, opened: { id: 'A1' } }, { stored: 'book' });
+  });
+
+  it('moves from the disk and from the log into the page that is reconstructed', () => {
+    const { run } = writeWord('hello');
+    const positions = (text: string) => {
+      const source = run.source();
+      const { drawMotion } = draw(source, READ);
+      return [1, 1_000].map((afterUs) => {
+        const pen = new Pen(colors, estimateTextWidth);
+        drawMotion(pen, { ...PLAYING, shownUs: source.view.timeUs + afterUs });
+        const item = pen.items.find(
+          (each): each is TextItem => 'text' in each && each.text === text,
+        );
+        return item && (item.x < 180 ? 'memory' : 'disk');
+      });
+    };
+    run.after(4_000).act(readOneOrder(1900, 'R1'));
+    while (run.source().view.rebuilds.length === 0) run.step();
+    run.after(1);
+    expect(positions('1900 book')).toEqual(['disk', 'memory']);
+    run.until('page-base');
+    expect(positions('hello')).toEqual(['disk', 'memory']);
+    const source = run.until('page-answered').source();
+    for (const size of BODY_SIZES)
+      expect(draw(source, READ, size).texts).toEqual(
+        expect.arrayContaining(['1900 book', 'hello', '1900 hello', '← sent to R1']),
+      );
+  });
+
+  it.each(['WWWWWWWWWWWWWWWW', '你好世界你好世界你好', 'שלום עולם', '🎉🎉🎉🎉🎉🎉🎉🎉'])(
+    'stays legible as %s',
+    (word) => {
+      const source = writeWord(word).run.after(4_000).source();
+      for (const opened of [{ id: 'B1' }, { id: 'B1', page: 24 }, { id: 'W' }, { id: 'R1' }]) {
+        expectLegible(source, { opened });
+        const { texts, description } = draw(source, { opened }, PHONE);
+        expect(texts.join()).toContain(word.slice(0, 2));
+        expect(description).toContain(word);
+      }
+    },
+  );
+
+  it('is not replaced by another page in an instance that has not cached it', () => {
+    const source = writeWord('hello').run.after(4_000).source();
+    const { texts, targets } = draw(source, { opened: { id: 'R1', page: 24 } });
+    expect(texts).toEqual(expect.arrayContaining(['page 24', 'not cached', 'hello', 'skipped']));
+    expect(targets[0]?.opens).toEqual({ id: 'R1' });
   });
 });

@@ -1,13 +1,15 @@
 /** The geometry of an opened storage node: memory above, and the log and its pages on the disk below. */
+
 import type { NodeInterior, PageLane } from '../../../../analysis/cluster-model/interior-model.ts';
+import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { InteriorFrame } from './frame.ts';
-import { placeColumns } from './log-columns.ts';
+import { placeColumns, widthBetween, wordWidth } from './log-columns.ts';
 
 export interface LaneLayout extends PageLane {
   readonly box: Rect;
-  /** True for the page that the node has just worked on, or whose rows changed last. */
+  /** True for the followed row's page, or else the one that the node has worked on last. */
   readonly isFocus: boolean;
 }
 
@@ -15,6 +17,10 @@ export interface NodeLayout {
   readonly memory: Rect;
   readonly disk: Rect;
   readonly xs: readonly (number | null)[];
+  /** The center and greatest width of the followed row's record. Its column is -1 if that is out of view. */
+  readonly word: { readonly x: number; readonly w: number; readonly column: number } | null;
+  /** The width of a page that shows the row's value. */
+  readonly wordPageW: number;
   /** The left and right ends of the log. */
   readonly startX: number;
   readonly endX: number;
@@ -29,15 +35,31 @@ export interface NodeLayout {
   readonly footerY: number | null;
   /** True if the steps have room only for their short names. */
   readonly isCrowded: boolean;
-  /** The center of each step's number, and the side on which its label goes. */
+  /** The center of each step's marker, and the side on which its label goes. */
   readonly steps: readonly (Point & { readonly side: -1 | 1 })[];
 }
 
-export function layoutNode(
-  node: NodeInterior,
+/** The followed row's record stays at the start of the log once its column has left the view. */
+function placeLog(
+  { row }: NodeInterior,
+  { columns }: LogModel,
   frame: InteriorFrame,
-  columnCount: number,
-): NodeLayout {
+  span: Pick<Rect, 'x' | 'w'>,
+) {
+  const wordLsn = (row?.queued ?? row?.logged)?.lsn ?? row?.discardedLsn;
+  const column = columns.findIndex(({ lsn }) => lsn === wordLsn);
+  const xs = placeColumns(frame, columns.length, span, column);
+  if (wordLsn == null) return { xs, word: null };
+  const [x, w] = [xs[column], wordWidth(frame)];
+  if (x != null) return { xs, word: { x, w: Math.min(w, widthBetween(xs, x)), column } };
+  const rest = placeColumns(frame, columns.length, { x: span.x + w + 10, w: span.w - w - 10 });
+  return {
+    xs: rest.map((each, k) => (k > column ? each : null)),
+    word: { x: span.x - 8 + w / 2, w, column: -1 },
+  };
+}
+
+export function layoutNode(node: NodeInterior, frame: InteriorFrame, log: LogModel): NodeLayout {
   const { body, isNarrow } = frame;
   /** Scales a length between the smallest body and a tall one. */
   const grow = (min: number, max: number) =>
@@ -47,8 +69,8 @@ export function layoutNode(
   const disk = rect(body.x, diskY, body.w, bottom(body) - diskY);
   const isWide = body.w >= 480;
   const startX = body.x + (isWide ? 112 : 78);
-  const maxX = right(body) - (isWide ? Math.min(186, Math.floor(body.w * 0.27) + 18) : 110);
-  const xs = placeColumns(frame, columnCount, { x: startX + 10, w: maxX - startX - 10 });
+  const maxX = right(body) - (isWide ? Math.min(186, Math.floor(body.w * 0.27) + 18) : 122);
+  const { xs, word } = placeLog(node, log, frame, { x: startX + 10, w: maxX - startX - 10 });
   const endX = maxX + 18;
   const [headH, logH, labelH] = [grow(21, 28), grow(18, 36), grow(18, 24)];
   const [headY, logY] = [diskY + headH / 2 + 1, diskY + headH + logH / 2];
@@ -56,21 +78,29 @@ export function layoutNode(
   const footerH = body.h >= 210 ? 26 : 0;
   const room = bottom(disk) - lanesY - footerH - 2;
   const minLaneH = isNarrow && room >= 88 ? 44 : grow(20, 28);
-  const shown = node.lanes.slice(0, Math.floor(room / minLaneH));
+  const isOfRow = ({ page }: PageLane): boolean => page === node.row?.page;
+  // A lesson about a step is about the page that the step worked on.
+  const ranked = node.labeledSteps
+    ? node.lanes
+    : node.lanes.toSorted((a, b) => Number(isOfRow(b)) - Number(isOfRow(a)));
+  const shown = ranked.slice(0, Math.floor(room / minLaneH));
   const laneH = Math.min(44, room / Math.max(1, shown.length));
   const lanes = shown
     .toSorted((a, b) => a.page - b.page)
     .map((lane, k) => ({
       ...lane,
       box: rect(disk.x, lanesY + k * laneH, disk.w, laneH),
-      isFocus: lane === shown[0] && (lane.records.length > 0 || lane.waitingCount > 0),
+      isFocus:
+        lane === shown[0] && (isOfRow(lane) || lane.records.length > 0 || lane.waitingCount > 0),
     }));
   const labelY = lanesY - labelH / 2;
-  const pagesX = right(body) - (isWide ? 96 : 62);
+  const pagesX = right(body) - (isWide ? 116 : 84);
   return {
     memory,
     disk,
     xs,
+    word,
+    wordPageW: isWide ? 80 : 56,
     startX,
     endX,
     headY,
@@ -86,7 +116,7 @@ export function layoutNode(
       { x: endX, y: headY, side: -1 },
       { x: body.x + 17, y: labelY, side: 1 },
       { x: endX + 14, y: logY, side: 1 },
-      { x: isWide ? pagesX - 4 : pagesX - 22, y: labelY, side: -1 },
+      { x: pagesX - 4, y: labelY, side: 1 },
       { x: right(body) - 17, y: headY, side: -1 },
       { x: Math.max(startX + 10, body.x + 96), y: headY, side: 1 },
       { x: right(body) - 17, y: labelY, side: -1 },

@@ -1,4 +1,4 @@
-/** Draws the numbers and names of a storage node's eight steps (SIGMOD'17 Figure 4). */
+/** Labels the step that a storage node is taking, out of the eight in SIGMOD'17 Figure 4. */
 import type { NodeInterior } from '../../../../analysis/cluster-model/interior-model.ts';
 import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
 import type { Point } from '../../drawing/display-list.ts';
@@ -12,7 +12,7 @@ import { drawPulse, type Labels, progressSince, STRONG_FONT } from './parts.ts';
 /** The last wording of each step is its short name. */
 const STEPS = [
   { wordings: ['queue'], tone: 'redo' },
-  { wordings: ['write, ack', 'write'], tone: 'ack' },
+  { wordings: ['write to disk, then ack', 'write, ack', 'write'], tone: 'ack' },
   { wordings: ['sort by page', 'sort'], tone: 'redo' },
   { wordings: ['gossip with peers', 'gossip'], tone: 'gossip' },
   { wordings: ['coalesce'], tone: 'page' },
@@ -21,7 +21,8 @@ const STEPS = [
   { wordings: ['scrub'], tone: 'plain' },
 ] as const;
 
-export const BADGE_RADIUS_PX = 9;
+const BADGE_RADIUS_PX = 9;
+const DOT_RADIUS_PX = 4;
 
 export function stepColor({ colors }: Pen, step: number): string {
   const tone = STEPS[step - 1]?.tone ?? 'plain';
@@ -44,43 +45,27 @@ function drawBadge(pen: Pen, { x, y }: Point, step: number, isLit: boolean): voi
   pen.text(`step-${step}-number`, `${step}`, x, baselineAt(y, face), style);
 }
 
+/** A lesson's steps have the paper's numbers, and are labeled before they run. */
 export function drawSteps(pen: Pen, labels: Labels, node: NodeInterior, layout: NodeLayout): void {
-  const r = BADGE_RADIUS_PX;
+  const { labeledSteps, litSteps } = node;
+  const r = labeledSteps ? BADGE_RADIUS_PX : DOT_RADIUS_PX;
+  const isShown = (step: number): boolean =>
+    labeledSteps ? labeledSteps[0] <= step && step <= labeledSteps[1] : litSteps.includes(step);
   const shown = layout.steps
-    .map((at, k) => ({ ...at, step: k + 1, isLit: node.litSteps.includes(k + 1) }))
-    .filter(({ step }) => hasStep(node, step));
-  for (const at of shown) {
-    drawBadge(pen, at, at.step, at.isLit);
-    labels.reserve(rect(at.x - r, at.y - r + 1, 2 * r, 2 * r - 2));
+    .map((at, k) => ({ ...at, step: k + 1 }))
+    .filter(({ step }) => hasStep(node, step) && isShown(step));
+  for (const { x, y, step } of shown) {
+    if (labeledSteps) drawBadge(pen, { x, y }, step, litSteps.includes(step));
+    else pen.circle(`step-${step}`, 'state', x, y, r, { fill: stepColor(pen, step) });
+    labels.reserve(rect(x - r, y - r + 1, 2 * r, 2 * r - 2));
   }
-  labelSteps(pen, labels, node, layout, shown);
-}
-
-function labelSteps(
-  pen: Pen,
-  labels: Labels,
-  node: NodeInterior,
-  layout: NodeLayout,
-  shown: readonly (NodeLayout['steps'][number] & { step: number; isLit: boolean })[],
-): void {
-  const isChosen = node.labeledSteps !== null;
-  const [first, last] = node.labeledSteps ?? [1, STEPS.length];
-  const labeled = shown.filter(({ step }) => first <= step && step <= last);
-  const isShort = layout.isCrowded && !isChosen;
-  // A highlighted label keeps its font weight, so that no text moves when the highlight does.
-  const [size, firstWording] = isShort ? [12, -1] : [13, 0];
-  const face = isChosen ? STRONG_FONT : font(size);
-  for (const { x, y, side, step, isLit } of labeled)
-    labels.put(
-      STEPS[step - 1]?.wordings.slice(firstWording) ?? [],
-      x + side * (BADGE_RADIUS_PX + 5),
-      y,
-      {
-        face,
-        fill: isLit || isChosen ? stepColor(pen, step) : pen.colors.muted,
-        align: side < 0 ? 'right' : 'left',
-      },
-    );
+  const firstWording = layout.isCrowded && shown.length > 2 ? -1 : 0;
+  for (const { x, y, side, step } of shown)
+    labels.put(STEPS[step - 1]?.wordings.slice(firstWording) ?? [], x + side * (r + 5), y, {
+      face: STRONG_FONT,
+      fill: stepColor(pen, step),
+      align: side < 0 ? 'right' : 'left',
+    });
 }
 
 /** Rings the step that has just run. Records that have just been written drop from memory to disk. */

@@ -1,4 +1,5 @@
 /** Draws an opened storage node: its memory, its log, and the records and versions of a few pages. */
+
 import type { NodeInterior } from '../../../../analysis/cluster-model/interior-model.ts';
 import type { LogModel, NodeModel } from '../../../../analysis/cluster-model/model.ts';
 import { formatCount } from '../../../../text/format.ts';
@@ -10,7 +11,8 @@ import { describeNode } from './describe.ts';
 import { countInView, drawEarlierRecords } from './earlier-records.ts';
 import type { InteriorDrawing, InteriorFrame } from './frame.ts';
 import { type LaneLayout, layoutNode, type NodeLayout } from './node-layout.ts';
-import { BADGE_RADIUS_PX, drawStepMotion, drawSteps, stepColor } from './node-steps.ts';
+import { drawCoalescing, drawRowPage, drawRowRecord } from './node-row-values.ts';
+import { drawStepMotion, drawSteps, stepColor } from './node-steps.ts';
 import {
   drawArrow,
   drawTier,
@@ -22,6 +24,7 @@ import {
   SMALL_FONT,
   STRONG_FONT,
 } from './parts.ts';
+import { drawWordPage } from './words.ts';
 
 interface Drawing extends NodeLayout {
   readonly pen: Pen;
@@ -31,17 +34,17 @@ interface Drawing extends NodeLayout {
   readonly log: LogModel;
 }
 
-function drawMemory({ pen, labels, node, memory, xs, markH, endX, headY }: Drawing): void {
+function drawMemory({ pen, labels, node, memory, xs, word, markH, endX, logY }: Drawing): void {
   const { y } = center(memory);
-  const path = [Math.min(memory.x + 104, endX), y, endX, y, endX, headY - BADGE_RADIUS_PX];
+  const path = [Math.min(memory.x + 104, endX), y, endX, y, endX, logY];
   pen.poly('queue', 'edge', path, { stroke: pen.colors.record, width: 1.25 });
   const h = Math.min(markH, memory.h - 10);
   const queued = xs.filter((x, k): x is number => x !== null && node.queuedColumns.includes(k));
-  for (const x of queued) {
+  for (const x of queued.filter((each) => each !== word?.x)) {
     drawRecordMark(pen, `queued-${x}`, 'pending', rect(x, y, h / 2, h));
     labels.reserve(rect(x - h / 4, y - h / 2, h / 2, h));
   }
-  if (queued.length === 0 && node.queuedCount > 0) {
+  if (queued.length === 0 && !node.row?.queued && node.queuedCount > 0) {
     const count = [formatCount(node.queuedCount, 'record'), `${node.queuedCount}`];
     labels.put(count, endX - 14, y - 8, {
       face: SMALL_FONT,
@@ -51,30 +54,58 @@ function drawMemory({ pen, labels, node, memory, xs, markH, endX, headY }: Drawi
   }
 }
 
-function cacheSlots(node: NodeInterior, { memory, endX }: NodeLayout) {
+/** The followed row's page comes first, and is wide enough for its value. */
+function cacheSlots({ cache, row }: NodeInterior, { memory, endX, wordPageW }: NodeLayout) {
   const h = Math.min(32, memory.h - 8);
   const pitch = Math.max(26, h * PAGE_ASPECT + 6);
-  const count = Math.max(1, Math.floor((right(memory) - endX - 136) / pitch));
-  return node.cache.slice(0, count).map((page, k) => ({
-    page,
-    box: rect(right(memory) - 4 - (k + 1) * pitch, center(memory).y - h / 2, pitch, h),
-  }));
+  const extra = row?.cached === undefined ? 0 : wordPageW - pitch;
+  const count = Math.max(1, Math.floor((right(memory) - endX - 136 - extra) / pitch));
+  const pages = cache.toSorted((a, b) => Number(b === row?.page) - Number(a === row?.page));
+  return pages.slice(0, count).map((page, k) => {
+    const x = right(memory) - 4 - (k + 1) * pitch - extra;
+    return { page, box: rect(x, center(memory).y - h / 2, k === 0 ? pitch + extra : pitch, h) };
+  });
 }
 
 function drawCache(drawing: Drawing): void {
-  const { pen, labels, node, memory } = drawing;
-  const slots = cacheSlots(node, drawing);
-  for (const { page, box } of slots) {
-    drawPageIcon(pen, `cached-${page}`, center(box), box.h, { stroke: pen.colors.pageStroke });
+  const { pen, labels, node } = drawing;
+  const { row } = node;
+  const stroke = pen.colors.pageStroke;
+  for (const { page, box } of cacheSlots(node, drawing)) {
+    if (page === row?.page && row.cached !== undefined)
+      drawWordPage(pen, 'cached-row', row.cached, box, {
+        stroke,
+        isWritten: row.isUpToDate?.cached ?? false,
+      });
+    else drawPageIcon(pen, `cached-${page}`, center(box), box.h, { stroke });
     labels.reserve(box);
   }
-  const wordings =
-    slots.length > 0 ? ['page cache', 'cache'] : ['page cache: empty', 'cache: empty'];
-  const x = (slots.at(-1)?.box.x ?? right(memory) - 6) - 4;
-  labels.put(wordings, x, center(memory).y, { align: 'right' });
 }
 
-function drawLog({ pen, labels, node, row, log, xs, startX, endX, logY, markH }: Drawing): void {
+function labelCache(drawing: Drawing): void {
+  const { labels, node, memory, endX } = drawing;
+  const slots = cacheSlots(node, drawing);
+  const wordings =
+    slots.length > 0 ? ['page cache', 'cache'] : ['page cache: empty', 'cache: empty'];
+  const x = (slots.at(-1)?.box.x ?? right(memory) - 6) - 3;
+  labels.put(wordings, x, center(memory).y, {
+    face: SMALL_FONT,
+    align: 'right',
+    within: { ...memory, x: endX },
+  });
+}
+
+/** A cached value keeps its label, or else it would seem to be in the queue. */
+function labelStepsAndCache(drawing: Drawing): void {
+  const { pen, labels, node } = drawing;
+  const isCacheFirst = node.row?.cached !== undefined && !node.labeledSteps;
+  if (isCacheFirst) labelCache(drawing);
+  drawSteps(pen, labels, node, drawing);
+  if (!isCacheFirst && !node.segment?.isTail) labelCache(drawing);
+}
+
+function drawLog(drawing: Drawing): void {
+  const { pen, labels, node, row, log, xs, word, startX, endX, logY, markH } = drawing;
   pen.lines('log', 'ruler', [startX, logY, endX, logY], { stroke: pen.colors.line, width: 1.5 });
   const { lsns, steps: [step = 0] = [] } = node.lastRun ?? {};
   const worked = xs.filter((x, k): x is number => {
@@ -88,10 +119,12 @@ function drawLog({ pen, labels, node, row, log, xs, startX, endX, logY, markH }:
   }
   xs.forEach((x, k) => {
     const mark = row.marks?.[k] ?? 'none';
+    if (k === word?.column) return;
     if (x !== null && mark !== 'queued' && (mark !== 'missing' || !node.queuedColumns.includes(k)))
       drawRecordMark(pen, `record-${k}`, mark, rect(x, logY, Math.min(14, markH * 0.6), markH));
   });
   labels.put(['redo log', 'log'], startX - 6, logY, { align: 'right' });
+  if (node.row) drawRowRecord(pen, labels, drawing, node.row, row.marks?.[word?.column ?? -1]);
 }
 
 function drawVersions({ pen, labels, node, pagesX, pageH, disk }: Drawing, lane: LaneLayout): void {
@@ -117,19 +150,22 @@ function drawVersions({ pen, labels, node, pagesX, pageH, disk }: Drawing, lane:
   else if (versions.length > 2) labels.put([`+${versions.length - 2}`], x, y, style);
 }
 
-function drawLane(drawing: Drawing, lane: LaneLayout): void {
-  const { pen, labels, xs, startX, endX, logY, markH, pagesX, pageH, disk } = drawing;
+function drawLaneRecords(
+  { pen, node, xs, word, logY, markH }: Drawing,
+  lane: LaneLayout,
+  stroke: string,
+): void {
   const { colors } = pen;
-  const { page, isFocus, waitingCount } = lane;
+  const { page, isFocus } = lane;
   const { y } = center(lane.box);
-  const stroke = isFocus ? colors.redo : colors.line;
-  const tip = { x: pagesX - pageH * PAGE_ASPECT * 0.5 - 5, y };
-  drawArrow(pen, `lane-${page}`, [startX, y, tip.x, y], { stroke, width: isFocus ? 2 : 1.25 });
   const [color, outline] = isFocus
     ? [colors.redo, colors.redoStroke]
     : [colors.record, colors.record];
-  for (const { column, isMerged } of lane.records) {
-    const x = xs[column];
+  const row = node.row?.page === page ? node.row : null;
+  const pinned =
+    word?.column === -1 && row?.logged && !row.queued ? [{ ...word, ...row.logged }] : [];
+  const inView = lane.records.map((record) => ({ ...record, x: xs[record.column] }));
+  for (const { x, column, isMerged } of [...pinned, ...inView]) {
     if (x == null) continue;
     const name = `lane-${page}-${column}`;
     pen.lines(`${name}-drop`, 'edge', [x, logY + markH / 2, x, y], { stroke }, 0.7);
@@ -138,13 +174,25 @@ function drawLane(drawing: Drawing, lane: LaneLayout): void {
       : { fill: color, stroke: outline };
     pen.rect(name, 'pip', rect(x - 5, y - 5, 10, 10), 3, { ...style, width: 1.25 });
   }
+}
+
+function drawLane(drawing: Drawing, lane: LaneLayout): void {
+  const { pen, labels, node, startX, endX, pagesX, pageH, disk } = drawing;
+  const { colors } = pen;
+  const { page, isFocus, waitingCount } = lane;
+  const { y } = center(lane.box);
+  const stroke = isFocus ? colors.redo : colors.line;
+  const tip = { x: pagesX - pageH * PAGE_ASPECT * 0.5 - 5, y };
+  drawArrow(pen, `lane-${page}`, [startX, y, tip.x, y], { stroke, width: isFocus ? 2 : 1.25 });
+  drawLaneRecords(drawing, lane, stroke);
   const name = isFocus ? { face: STRONG_FONT, fill: colors.text } : {};
   labels.put(pageName({ no: page, kind: lane.kind }), startX - 6, y, {
     ...name,
     align: 'right',
     within: disk,
   });
-  drawVersions(drawing, lane);
+  if (node.row?.page === page && !lane.isCorrupt) drawRowPage(pen, labels, drawing, lane, node.row);
+  else drawVersions(drawing, lane);
   if (waitingCount === 0 || lane.box.h < 28) return;
   const within = rect(endX - 6, y - 18, tip.x - endX, 16);
   const style = { face: SMALL_FONT, align: 'right', within } as const;
@@ -187,8 +235,8 @@ function drawNode(drawing: Drawing, frame: InteriorFrame): void {
   if (!segment) return;
   if (state === 'running') {
     drawMemory(drawing);
-    drawSteps(pen, labels, node, drawing);
-    if (!segment.isTail) drawCache(drawing);
+    drawCache(drawing);
+    labelStepsAndCache(drawing);
   }
   drawLog(drawing);
   for (const lane of drawing.lanes.toSorted((a, b) => Number(a.isFocus) - Number(b.isFocus)))
@@ -198,7 +246,7 @@ function drawNode(drawing: Drawing, frame: InteriorFrame): void {
     labels.put(wordings, x, (logY + bottom(disk)) / 2 + 8, { align: 'center' });
   }
   drawEarlierRecords(pen, labels, node, drawing.row, drawing.xs, {
-    onLog: { x: drawing.startX, y: logY },
+    onLog: { x: drawing.startX + (drawing.word ? drawing.word.w + 8 : 0), y: logY },
     besideLog: { x: Math.max(drawing.startX, disk.x + 86), y: headY },
   });
   drawSegments(drawing);
@@ -212,11 +260,14 @@ export function layoutNodeInterior(
   log: LogModel,
   frame: InteriorFrame,
 ): InteriorDrawing {
-  const layout = layoutNode(node, frame, log.columns.length);
+  const layout = layoutNode(node, frame, log);
   return {
     draw: (pen) =>
       drawNode({ ...layout, pen, labels: new Labels(pen, frame), node, row, log }, frame),
-    drawMotion: (pen, display) => drawStepMotion(pen, display, node, layout, log),
+    drawMotion: (pen, display) => {
+      drawStepMotion(pen, display, node, layout, log);
+      drawCoalescing(pen, display, node, layout);
+    },
     targets: [
       ...cacheSlots(node, layout).map(({ page, box }) =>
         pageTarget(row.id, page, box, ' in the page cache'),

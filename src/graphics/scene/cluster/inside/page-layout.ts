@@ -3,7 +3,7 @@ import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { InteriorFrame } from './frame.ts';
-import { placeColumns } from './log-columns.ts';
+import { placeColumns, widthBetween, wordWidth } from './log-columns.ts';
 import { layoutSheet, rowBox } from './parts.ts';
 
 /** A record in the log, with the row that it changes if that row has room. */
@@ -14,25 +14,59 @@ export interface Link extends PageRecord {
 
 const EARLIER_PITCH_PX = 18;
 
+const hasValue = ({ value }: PageRecord): boolean => value !== undefined;
+
 /** Places the page's records that are older than the columns in view, to the left of those. */
 function placeRecords({ records }: OpenedPage, log: LogModel, frame: InteriorFrame, span: Rect) {
   const lsns = log.lsnsPerColumn === 1 ? log.columns.map(({ lsn }) => lsn) : [];
-  const maxCount = Math.floor(span.w / EARLIER_PITCH_PX);
-  const shown = records.slice(-maxCount);
+  const word = records.find(hasValue);
+  const wordPx = word ? wordWidth(frame) : 0;
+  const wordColumn = lsns.indexOf(word?.lsn ?? -1);
+  const maxCount = Math.floor((span.w - wordPx) / EARLIER_PITCH_PX);
+  const shown = records.filter((record, k) => record === word || k >= records.length - maxCount);
   // Each record that needs a place of its own may push another column out of view.
   for (let count = 0; ; count++) {
-    const pitch = clamp((span.w - 20) / (count + 3), EARLIER_PITCH_PX, 40);
-    const used = count === 0 ? 0 : count * pitch + 10;
-    const xs = placeColumns(frame, lsns.length, { x: span.x + used, w: span.w - used });
+    const earlier = shown.slice(0, count);
+    const wordAt = earlier.findIndex(hasValue);
+    const pitch = clamp((span.w - wordPx - 20) / (count + 3), EARLIER_PITCH_PX, 40);
+    const extra = wordAt < 0 ? 0 : wordPx / 2 - 8;
+    const used = count * pitch + 2 * extra + 10 * Math.sign(count);
+    const lastEarlier = earlier.at(-1)?.lsn ?? 0;
+    const xs = placeColumns(
+      frame,
+      lsns.length,
+      { x: span.x + used, w: span.w - used },
+      wordColumn,
+    ).map((x, k) => ((lsns[k] ?? 0) > lastEarlier ? x : null));
     const columnX = (lsn: number) => xs[lsns.indexOf(lsn)] ?? null;
-    const earlier = shown.filter(({ lsn }) => columnX(lsn) === null);
-    if (earlier.length > count) continue;
-    const placed = shown.map((record) => ({
+    if (shown.slice(count).some(({ lsn }) => columnX(lsn) === null)) continue;
+    const placed = shown.map((record, k) => ({
       ...record,
-      x: columnX(record.lsn) ?? span.x + earlier.indexOf(record) * pitch,
+      x: columnX(record.lsn) ?? span.x + k * pitch + extra * (1 + Math.sign(k - wordAt)),
     }));
-    return { xs, placed, breakX: earlier.length > 0 ? span.x + used - pitch / 2 - 4 : null };
+    const wordX = placed.find(hasValue)?.x ?? 0;
+    const wordW = Math.min(wordPx, widthBetween(xs, wordX));
+    return { xs, placed, wordW, breakX: count > 0 ? span.x + used - pitch / 2 - 4 : null };
   }
+}
+
+const SMALL_SHEET = { w: 104, rowH: 18 };
+
+function layoutVersions(page: OpenedPage, area: Rect, disk: Rect, hasStoredRows: boolean) {
+  const { lines } = page.built ?? page.stored;
+  const removed = page.stored.lines.filter(({ id }) => !lines.some((line) => line.id === id));
+  const changedIds = page.records.map(({ lineId }) => lineId);
+  const ids = page.stored.lines.flatMap(({ id }) => (id === page.pinnedLineId ? id : []));
+  const { w, rowH } = SMALL_SHEET;
+  const rowsH = hasStoredRows ? 0 : ids.length * (rowH + 4);
+  // The rows in memory start below a small stored version, so that no ribbon passes behind it.
+  const drop = area.h >= 62 ? rowsH : 0;
+  const room = { ...area, y: area.y + drop, h: area.h - drop };
+  const built = layoutSheet(room, [...lines, ...removed], changedIds, page.pinnedLineId);
+  const stored = hasStoredRows
+    ? { ...built, box: { ...built.box, x: right(disk) - area.w - 8 } }
+    : { ...built, box: rect(right(disk) - w - 8, area.y, w, built.titleH + rowsH), rowH, ids };
+  return { built, stored };
 }
 
 export function layoutPage(page: OpenedPage, log: LogModel, frame: InteriorFrame) {
@@ -45,27 +79,21 @@ export function layoutPage(page: OpenedPage, log: LogModel, frame: InteriorFrame
   const markH = body.h < 210 ? 16 : 26;
   const logY = bottom(body) - markH / 2 - (isShort ? 4 : 22);
   const sheetH = logY - markH / 2 - (body.h < 210 ? 2 : 26) - body.y - headH;
-  const area = rect(memory.x + 8, body.y + headH, sheetW, sheetH);
-  const { lines } = page.built ?? page.stored;
-  const removed = page.stored.lines.filter(({ id }) => !lines.some((line) => line.id === id));
-  const changedIds = [...page.records.map(({ lineId }) => lineId), page.pinnedLineId];
-  const built = layoutSheet(area, [...lines, ...removed], changedIds);
   // A narrow disk has room for the title of the stored version, and for a pinned row.
   const hasStoredRows = disk.w >= sheetW + 190;
-  const storedW = hasStoredRows ? sheetW : 104;
-  const storedBox = { ...built.box, x: right(disk) - storedW - 8, w: storedW };
-  const pinned = page.pinnedLineId === null ? [] : [page.pinnedLineId];
-  const narrowH = built.titleH + pinned.length * (built.rowH + 4);
-  const stored = hasStoredRows
-    ? { ...built, box: storedBox }
-    : { ...built, box: { ...storedBox, h: narrowH }, ids: pinned };
-  const endX = hasStoredRows ? storedBox.x - 12 : right(disk) - 22;
+  const { built, stored } = layoutVersions(
+    page,
+    rect(memory.x + 8, body.y + headH, sheetW, sheetH),
+    disk,
+    hasStoredRows,
+  );
+  const endX = hasStoredRows ? stored.box.x - 12 : right(disk) - 22;
   const span = rect(disk.x + 24, logY, endX - disk.x - 24, 0);
-  const { xs, placed, breakX } = placeRecords(page, log, frame, span);
+  const { xs, placed, wordW, breakX } = placeRecords(page, log, frame, span);
   // A cache hit does not apply the records that the cached page already has.
   const links: Link[] = placed.map((record) => ({
     ...record,
-    row: record.lsn > (page.cacheHitLsn ?? 0) ? rowBox(built, record.lineId) : null,
+    row: record.lsn > (page.cacheHitLsn ?? page.stored.lsn) ? rowBox(built, record.lineId) : null,
   }));
   return {
     memory,
@@ -77,6 +105,7 @@ export function layoutPage(page: OpenedPage, log: LogModel, frame: InteriorFrame
     stored,
     xs,
     links,
+    wordW,
     breakX,
   };
 }

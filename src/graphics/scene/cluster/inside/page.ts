@@ -3,7 +3,6 @@
  * right. A ribbon leads from each applied record to the row that it changed in memory, at the left.
  */
 
-import { pathRound } from 'd3-path';
 import type {
   NodeInterior,
   OpenedPage,
@@ -12,12 +11,13 @@ import type { LogModel, NodeModel } from '../../../../analysis/cluster-model/mod
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import type { ClusterTarget, FrameDisplay } from '../display.ts';
+import type { ClusterTarget } from '../display.ts';
 import { DASH, drawRecordMark, font } from '../marks.ts';
 import { describeOpenedPage } from './describe.ts';
 import { drawEarlierRecords } from './earlier-records.ts';
 import type { InteriorDrawing, InteriorFrame } from './frame.ts';
 import { type Link, layoutPage, type PageLayout } from './page-layout.ts';
+import { drawReconstruction, drawRibbon } from './page-motion.ts';
 import {
   backTarget,
   drawArrow,
@@ -32,27 +32,7 @@ import {
   SMALL_FONT,
   STRONG_FONT,
 } from './parts.ts';
-
-/** Draws a ribbon from the top of a record to its row. `progress` is the fraction that it covers. */
-function drawRibbon(pen: Pen, { logY, markH }: PageLayout, { lsn, x, row }: Link, progress = 1) {
-  if (!row) return;
-  const [half, top, endX] = [markH / 4, logY - markH / 2, right(row)];
-  const [rise, run] = [top - bottom(row), x - half - endX];
-  const length = progress * (rise + run);
-  const path = pathRound(1);
-  path.moveTo(x + half, top);
-  if (length <= rise) path.rect(x - half, top - length, 2 * half, length);
-  else {
-    const tipX = x - half - (length - rise);
-    const bend = Math.min(8, rise, length - rise);
-    path.arcTo(x + half, row.y, tipX, row.y, Math.min(row.h, 2 * half + bend));
-    path.lineTo(tipX, row.y);
-    path.lineTo(tipX, bottom(row));
-    path.arcTo(x - half, bottom(row), x - half, top, bend);
-    path.lineTo(x - half, top);
-  }
-  pen.path(`ribbon-${lsn}`, 'tail', `${path}Z`, [0, 0, 1], { fill: pen.colors.redo }, 0.28);
-}
+import { drawWordRecord } from './words.ts';
 
 function drawChanges(pen: Pen, labels: Labels, layout: PageLayout): void {
   const { colors } = pen;
@@ -145,13 +125,13 @@ function drawLog(pen: Pen, labels: Labels, layout: PageLayout, row: NodeModel) {
   });
   const below = { face: SMALL_FONT, align: 'center', within: disk } as const;
   const labelY = logY + markH / 2 + 10;
-  for (const { lsn, x, state } of links) {
-    drawRecordMark(
-      pen,
-      `${state === 'later' ? 'skipped' : 'lsn'}-${lsn}`,
-      state === 'later' ? 'beyond gap' : 'pending',
-      size(x),
-    );
+  for (const { lsn, x, state, value } of links) {
+    const [name, mark] =
+      state === 'later'
+        ? [`skipped-${lsn}`, 'beyond gap' as const]
+        : [`lsn-${lsn}`, 'pending' as const];
+    if (value === undefined) drawRecordMark(pen, name, mark, size(x));
+    else labels.reserve(drawWordRecord(pen, name, value, mark, { ...size(x), w: layout.wordW }));
     labels.put([`${lsn}`], x, labelY, { ...below, fill: colors.redoText });
   }
   labels.put(['redo log', 'log'], endX + 8, logY, { within: disk });
@@ -187,6 +167,11 @@ function drawPages(
 ) {
   const { colors } = pen;
   const { built, stored } = layout;
+  const pinnedId = page.pinnedLineId;
+  const row = node.row?.key === pinnedId ? node.row : null;
+  const isAhead = page.records.some(
+    ({ lineId, state }) => lineId === pinnedId && state !== 'merged',
+  );
   const versionAt = (lsn: number) => [`at LSN ${lsn}`, `LSN ${lsn}`];
   if (page.versionCount > 1) {
     const older = { ...stored.box, x: stored.box.x + 4, y: stored.box.y + 4 };
@@ -196,14 +181,14 @@ function drawPages(
   drawSheet(pen, labels, 'stored', stored, page.stored, {
     title: storedTitle,
     stroke: colors.muted,
-    changedIds: page.records.some(({ lineId }) => lineId === page.pinnedLineId)
-      ? []
-      : [page.pinnedLineId],
+    pinnedId,
+    changedIds: row?.isUpToDate?.stored && !isAhead ? [pinnedId] : [],
   });
   const absent = node.state === 'running' ? [page.isLoading ? 'loading' : 'not loaded'] : ['lost'];
   drawSheet(pen, labels, 'built', built, page.built, {
     title: page.built ? versionAt(page.built.lsn) : absent,
     stroke: page.built || page.isLoading ? colors.pageText : colors.faint,
+    pinnedId,
     changedIds: page.records.flatMap(({ state, lineId }) => (state === 'applied' ? [lineId] : [])),
   });
 }
@@ -217,16 +202,25 @@ function drawSource(pen: Pen, labels: Labels, layout: PageLayout, page: OpenedPa
     labels.put(['page cache hit', 'cache hit'], center(memory).x, logY, style);
     return;
   }
+  if (page.sentTo) {
+    const style = {
+      face: STRONG_FONT,
+      fill: colors.pageText,
+      align: 'center',
+      within: memory,
+    } as const;
+    labels.put([`← sent to ${page.sentTo}`], center(memory).x, logY, style);
+  }
   if (!page.isLoading && (page.built?.lsn ?? -1) < page.stored.lsn) return;
   const y = built.box.y + built.titleH / 2 + 2;
   const [from, tip] = [
     { x: stored.box.x - 6, y },
     { x: right(built.box) + 4, y },
   ];
-  const stroke = colors.lineStrong;
+  const stroke = colors.pageStroke;
   drawArrow(pen, 'base', [from.x, y, tip.x, y], {
     stroke,
-    width: 1.5,
+    width: 2,
     dash: page.isLoading ? DASH : [],
   });
   const within = rect(layout.disk.x, y - 20, from.x - layout.disk.x, 20);
@@ -277,16 +271,9 @@ export function layoutPageInterior(
       besideLog: { x: disk.x + 84, y: headY },
     });
   };
-  const drawMotion = (pen: Pen, { shownUs, reducedMotion }: FrameDisplay): void => {
-    const { applying } = page;
-    const link = layout.links.find(({ lsn }) => lsn === applying?.lsn);
-    if (!applying || !link || reducedMotion) return;
-    const progress = (shownUs - applying.fromUs) / (applying.toUs - applying.fromUs);
-    if (progress > 0) drawRibbon(pen, layout, link, Math.min(1, progress));
-  };
   return {
     draw,
-    drawMotion,
+    drawMotion: (pen, display) => drawReconstruction(pen, display, page, layout, frame),
     targets: [
       ...(node.isPageChosen ? [backTarget(row.id, frame)] : []),
       ...rowTargets(layout, page),

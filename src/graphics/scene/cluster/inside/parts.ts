@@ -113,17 +113,19 @@ export interface Sheet {
 const MIN_ROW_PX = 16;
 const MAX_ROW_PX = 32;
 
-/** Fits a page into `area`. If it has too many lines, those nearest to a changed one stay. */
+/** Fits a page into `area`. If it has too many lines, the pinned one and those nearest to a change stay. */
 export function layoutSheet(
   area: Rect,
   all: readonly PageLine[],
   changedIds: readonly (string | null)[],
+  pinnedId: string | null = null,
 ): Sheet {
   const titleH = area.h < 120 ? 18 : 26;
   const room = area.h - titleH - 4;
   const count = Math.floor(room / (area.h < 120 ? MIN_ROW_PX : MIN_ROW_PX + 3));
-  const changed = all.flatMap(({ id }, k) => (changedIds.includes(id) ? k : []));
-  const distance = (k: number) => Math.min(all.length, ...changed.map((at) => Math.abs(at - k)));
+  const changed = all.flatMap(({ id }, k) => (id === pinnedId || changedIds.includes(id) ? k : []));
+  const distance = (k: number) =>
+    all[k]?.id === pinnedId ? -1 : Math.min(all.length, ...changed.map((at) => Math.abs(at - k)));
   const kept = [...all.keys()].sort((a, b) => distance(a) - distance(b)).slice(0, count);
   const ids = all.filter((_, k) => kept.includes(k)).map(({ id }) => id);
   const rowH = Math.min(MAX_ROW_PX, Math.floor(room / Math.max(1, ids.length)));
@@ -140,11 +142,44 @@ interface SheetStyle {
   readonly title: Wordings;
   readonly stroke: string;
   readonly changedIds?: readonly (string | null)[];
+  /** The followed row, which stands out whether or not it has changed. */
+  readonly pinnedId?: string | null;
 }
 
-/** Leaves out a key that is so long that the row's values would not fit. */
-const keyPrefix = (pen: Pen, key: string, { font }: CanvasFont, sheet: Rect): string =>
-  pen.measure(key, font) < sheet.w / 2 ? `${key} ` : '';
+export function pageOutline(box: Rect, fold: number): readonly number[] {
+  const [x, y, r, b] = [box.x, box.y, right(box), bottom(box)];
+  return [x, y, r - fold, y, r, y + fold, r, b, x, b];
+}
+
+function drawLine(
+  pen: Pen,
+  name: string,
+  { key, text }: PageLine,
+  row: Rect,
+  { isChanged, isPinned }: { isChanged: boolean; isPinned: boolean },
+): void {
+  const { colors } = pen;
+  if (isChanged)
+    pen.rect(`${name}-tint`, 'state', row, 0, { fill: colors.redo }, isPinned ? 1 : 0.28);
+  else if (isPinned) pen.rect(`${name}-tint`, 'state', row, 0, { fill: colors.record }, 0.35);
+  const face = mono(row.h >= 20 && row.w >= 138 ? 14 : 12, isChanged || isPinned ? 700 : 500);
+  const [plain, changed] = isPinned
+    ? [colors.text, colors.onRedo]
+    : [colors.muted, colors.redoText];
+  const maxWidth = row.w - 14;
+  // The key is left out if it would crowd out the values.
+  const hasKey = isPinned
+    ? pen.measure(`${key} ${text}`, face.font) <= maxWidth
+    : pen.measure(key, face.font) < row.w / 2;
+  const style = { face, fill: isChanged ? changed : plain, maxWidth };
+  pen.text(
+    name,
+    hasKey ? `${key} ${text}` : text,
+    row.x + 9,
+    baselineAt(center(row).y, face),
+    style,
+  );
+}
 
 /** Draws a page with its lines, or a dashed outline if there is no page. */
 export function drawSheet(
@@ -153,36 +188,23 @@ export function drawSheet(
   name: string,
   sheet: Sheet,
   page: PageImage | null,
-  { title, stroke, changedIds = [] }: SheetStyle,
+  { title, stroke, changedIds = [], pinnedId }: SheetStyle,
 ): void {
   const { colors } = pen;
-  const { box, titleH, rowH } = sheet;
-  const [x, y, r, b] = [box.x, box.y, right(box), bottom(box)];
+  const { box, titleH } = sheet;
+  const { x, y } = box;
   const edge = page ? { fill: colors.card, width: 1.5 } : { dash: [4, 4] };
-  const outline = [x, y, r - 12, y, r, y + 12, r, b, x, b];
-  pen.poly(name, 'chip', outline, { stroke, ...edge }, true);
+  pen.poly(name, 'chip', pageOutline(box, 12), { stroke, ...edge }, true);
   const heading = { face: font(12, 650), fill: stroke, within: { ...box, w: box.w - 8 } };
   labels.put(title, x + 10, y + titleH / 2 + 1, heading);
-  const size = rowH >= 22 && box.w >= 140 ? 14 : 12;
-  const plain = { face: mono(size), fill: colors.muted };
-  const changed = { face: mono(size, 700), fill: colors.redoText };
-  for (const { id, key, text } of page?.lines ?? []) {
+  for (const line of page?.lines ?? []) {
+    const { id } = line;
     const row = rowBox(sheet, id);
     if (!row) continue;
-    const isChanged = changedIds.includes(id);
-    const { face, fill } = isChanged ? changed : plain;
-    if (isChanged) pen.rect(`${name}-${id}-tint`, 'state', row, 0, { fill: colors.redo }, 0.28);
-    pen.text(
-      `${name}-${id}`,
-      `${keyPrefix(pen, key, plain.face, box)}${text}`,
-      x + 10,
-      baselineAt(center(row).y, face),
-      {
-        face,
-        fill,
-        maxWidth: box.w - 16,
-      },
-    );
+    drawLine(pen, `${name}-${id}`, line, row, {
+      isChanged: changedIds.includes(id),
+      isPinned: id === pinnedId,
+    });
     labels.reserve(row);
   }
 }

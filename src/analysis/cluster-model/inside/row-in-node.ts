@@ -1,0 +1,63 @@
+/** Reads the followed row's value from a storage node's queue, log, stored pages and page cache. */
+
+import { pageRecordsBetween } from '../../../sim/aurora/storage/rebuild-page.ts';
+import type { Segment } from '../../../sim/aurora/storage/segment.ts';
+import { leafRowsOf } from '../../../sim/aurora/storage/segment-read.ts';
+import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
+import type { Lsn } from '../../../sim/database/ids.ts';
+import type { PageReadLifecycle } from '../../history/page-read-lifecycle.ts';
+import { type RowAddress, valueInPage, valueInRecord } from '../../history/row/row-value.ts';
+import type { RowInNode, RowRecord } from '../interior-model.ts';
+import { lineIdOf } from './page-image.ts';
+
+/** The row of a write also has the LSN and the value of that write's record. */
+type FollowedRow = RowAddress & { readonly lsn?: Lsn; readonly after?: RowRecord['value'] };
+
+/** The page read and the row that the picture follows. */
+export interface Followed {
+  readonly read: PageReadLifecycle | null;
+  readonly row: FollowedRow | null;
+}
+
+function newestRecord(records: readonly LogRecord[], row: RowAddress): RowRecord | null {
+  const record = records.findLast((each) => valueInRecord(each, row) !== undefined);
+  return record ? { lsn: record.lsn, value: valueInRecord(record, row) ?? null } : null;
+}
+
+function loggedRecords(segment: Segment, { page, lsn = Infinity }: FollowedRow) {
+  const { log, pages, firstPage, scl, aboveGap } = segment;
+  const stored = pages[page - firstPage]?.versions.at(-1);
+  // A tail segment does not chain its records by page.
+  const complete = stored
+    ? pageRecordsBetween(segment, page - firstPage, Math.min(stored.lsn, lsn - 1), scl)
+    : (log.at(log.firstIndex((record) => record.lsn >= lsn)) ?? []);
+  return [complete, aboveGap].flat();
+}
+
+export function deriveRowInNode(
+  segment: Segment,
+  queue: readonly LogRecord[],
+  row: FollowedRow,
+): RowInNode {
+  const versions = segment.pages[row.page - segment.firstPage]?.versions ?? [];
+  const storedLsn = versions.at(-1)?.lsn ?? 0;
+  const stored = versions.map((page) => valueInPage(page, row));
+  const records = loggedRecords(segment, row);
+  const [queued, logged] = [newestRecord(queue, row), newestRecord(records, row)];
+  const cached = segment.pageCache.find(({ no }) => no === row.page);
+  const isStored = storedLsn >= (row.lsn ?? Infinity) && stored.at(-1) === row.after;
+  const rows = records.flatMap(({ delta }) => (delta.kind === 'put-row' ? delta.row : []));
+  const discardedLsn = isStored && !logged ? (row.lsn ?? null) : null;
+  const latestLsn = Math.max(row.lsn ?? 0, (queued ?? logged)?.lsn ?? 0);
+  const isUpToDate = { stored: storedLsn >= latestLsn, cached: (cached?.lsn ?? 0) >= latestLsn };
+  return {
+    page: row.page,
+    key: lineIdOf(row, [...rows, ...versions.flatMap(leafRowsOf)]),
+    queued,
+    logged: logged && { ...logged, isMerged: logged.lsn <= storedLsn },
+    discardedLsn,
+    stored,
+    cached: cached && valueInPage(cached, row),
+    isUpToDate: queued || logged || isStored ? isUpToDate : null,
+  };
+}

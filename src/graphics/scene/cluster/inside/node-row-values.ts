@@ -1,0 +1,87 @@
+/** Draws the followed row's record in an opened storage node, and its page on disk. */
+import type { NodeInterior, RowInNode } from '../../../../analysis/cluster-model/interior-model.ts';
+import type { RecordMark } from '../../../../analysis/cluster-model/model.ts';
+import { center, rect, right } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import type { FrameDisplay } from '../display.ts';
+import { DASH, PAGE_ASPECT } from '../marks.ts';
+import type { LaneLayout, NodeLayout } from './node-layout.ts';
+import { type Labels, progressSince, SMALL_FONT } from './parts.ts';
+import { drawWordPage, drawWordRecord } from './words.ts';
+
+/** A record with any other mark is not the followed write's, or its column is out of view. */
+const FULL_MARKS: readonly RecordMark[] = [
+  'pending',
+  'durable',
+  'beyond gap',
+  'annulled',
+  'copied',
+];
+
+/** Draws the record in the queue or in the log, or the place from which it was discarded. */
+export function drawRowRecord(
+  pen: Pen,
+  labels: Labels,
+  { word, memory, logY, markH }: NodeLayout,
+  { queued, logged }: RowInNode,
+  mark: RecordMark | undefined,
+): void {
+  if (!word) return;
+  const { x, w } = word;
+  if (queued) {
+    const at = rect(x, center(memory).y, w, markH);
+    labels.reserve(drawWordRecord(pen, 'queued-row', queued.value, 'pending', at));
+  } else if (logged) {
+    const shown = FULL_MARKS.find((each) => each === mark) ?? 'earlier';
+    labels.reserve(drawWordRecord(pen, 'logged-row', logged.value, shown, rect(x, logY, w, markH)));
+  } else {
+    const within = rect(x - w / 2, logY - markH / 2, w, markH);
+    const outline = { fill: pen.colors.card, stroke: pen.colors.lineStrong, dash: DASH };
+    pen.rect('discarded-row', 'pip', within, 3, outline);
+    labels.put(['discarded', 'gone'], x, logY, { face: SMALL_FONT, align: 'center', within });
+  }
+}
+
+const storedBox = ({ pagesX, pageH, wordPageW }: NodeLayout, lane: LaneLayout) =>
+  rect(pagesX - (pageH * PAGE_ASPECT) / 2, center(lane.box).y - pageH / 2, wordPageW, pageH);
+
+/** Draws the page's newest version, with any older ones stacked behind it. */
+export function drawRowPage(
+  pen: Pen,
+  labels: Labels,
+  layout: NodeLayout,
+  lane: LaneLayout,
+  { stored, isUpToDate }: RowInNode,
+): void {
+  const { colors } = pen;
+  const box = storedBox(layout, lane);
+  const value = stored.at(-1) ?? null;
+  const isWritten = isUpToDate?.stored ?? false;
+  if (stored.length > 1) {
+    const older = { ...box, x: box.x + 3, y: box.y + 3 };
+    pen.rect('older-version', 'chip', older, 0, { stroke: colors.lineStrong });
+  }
+  const stroke = isWritten ? colors.pageStroke : colors.lineStrong;
+  drawWordPage(pen, 'stored-row', value, box, { stroke, isWritten });
+  labels.reserve(box);
+  if (!isUpToDate) return;
+  const style = { face: SMALL_FONT, fill: isWritten ? colors.pageText : colors.muted };
+  labels.put([isWritten ? 'new' : 'old'], right(box) + 7, center(box).y, style);
+}
+
+/** Moves the value along its lane and into the page that has just been coalesced. */
+export function drawCoalescing(
+  pen: Pen,
+  display: FrameDisplay,
+  { row, lastRun }: NodeInterior,
+  layout: NodeLayout,
+): void {
+  const { word, lanes } = layout;
+  const lane = lanes.find(({ page }) => page === row?.page && page === lastRun?.page);
+  if (!word || !lane || !row?.logged?.isMerged || !lastRun?.steps.includes(5)) return;
+  const t = progressSince(lastRun.atUs, display);
+  if (t === null) return;
+  const { x, y } = center(storedBox(layout, lane));
+  const at = rect(word.x + (x - word.x) * t, y, word.w, 18);
+  drawWordRecord(pen, 'coalescing', row.logged.value, 'pending', at);
+}

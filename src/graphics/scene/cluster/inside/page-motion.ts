@@ -1,0 +1,71 @@
+/** Animates a reconstruction: the stored page is copied to memory, and each record travels to its row. */
+import { pathRound } from 'd3-path';
+import type { OpenedPage } from '../../../../analysis/cluster-model/interior-model.ts';
+import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import type { FrameDisplay } from '../display.ts';
+import { drawRecordMark } from '../marks.ts';
+import type { InteriorFrame } from './frame.ts';
+import type { Link, PageLayout } from './page-layout.ts';
+import { drawSheet, Labels } from './parts.ts';
+import { drawWordRecord } from './words.ts';
+
+/** Draws a ribbon from the top of a record to its row. `progress` is the fraction that it covers. */
+export function drawRibbon(
+  pen: Pen,
+  { logY, markH }: PageLayout,
+  { lsn, x, row }: Link,
+  progress = 1,
+) {
+  if (!row) return;
+  const [half, top, endX] = [markH / 4, logY - markH / 2, right(row)];
+  const [rise, run] = [top - bottom(row), x - half - endX];
+  const length = progress * (rise + run);
+  const path = pathRound(1);
+  path.moveTo(x + half, top);
+  if (length <= rise) path.rect(x - half, top - length, 2 * half, length);
+  else {
+    const tipX = x - half - (length - rise);
+    const bend = Math.min(8, rise, length - rise);
+    path.arcTo(x + half, row.y, tipX, row.y, Math.min(row.h, 2 * half + bend));
+    path.lineTo(tipX, row.y);
+    path.lineTo(tipX, bottom(row));
+    path.arcTo(x - half, bottom(row), x - half, top, bend);
+    path.lineTo(x - half, top);
+  }
+  pen.path(`ribbon-${lsn}`, 'tail', `${path}Z`, [0, 0, 1], { fill: pen.colors.redo }, 0.28);
+}
+
+/** Draws a copy of the record at the tip of its ribbon. The record itself stays in the log. */
+function drawCarriedRecord(pen: Pen, layout: PageLayout, link: Link, progress: number): void {
+  const { x, row, value } = link;
+  if (!row) return;
+  const { logY, wordW } = layout;
+  const [rise, run] = [logY - center(row).y, x - center(row).x];
+  const length = progress * (rise + run);
+  const at = rect(x - Math.max(0, length - rise), logY - Math.min(length, rise), wordW, row.h + 2);
+  if (value === undefined) drawRecordMark(pen, 'carried', 'pending', { ...at, w: at.h / 2 });
+  else drawWordRecord(pen, 'carried', value, 'pending', at);
+}
+
+export function drawReconstruction(
+  pen: Pen,
+  { shownUs, reducedMotion, isPlaying }: FrameDisplay,
+  { applying, loading, stored, pinnedLineId }: OpenedPage,
+  layout: PageLayout,
+  frame: InteriorFrame,
+): void {
+  const span = loading ?? applying;
+  if (!span || reducedMotion || shownUs <= span.fromUs) return;
+  const progress = clamp((shownUs - span.fromUs) / (span.toUs - span.fromUs), 0, 1);
+  const link = layout.links.find(({ lsn }) => lsn === applying?.lsn);
+  if (link) drawRibbon(pen, layout, link, progress);
+  // In a paused picture, the moving parts would hide labels.
+  if (!isPlaying) return;
+  if (link) drawCarriedRecord(pen, layout, link, progress);
+  if (!loading) return;
+  const [from, to] = [layout.stored.box, layout.built.box];
+  const sheet = { ...layout.built, box: { ...to, x: from.x + (to.x - from.x) * progress } };
+  const style = { title: ['copy'], stroke: pen.colors.pageText, pinnedId: pinnedLineId };
+  drawSheet(pen, new Labels(pen, frame), 'loading', sheet, stored, style);
+}

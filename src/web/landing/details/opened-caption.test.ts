@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest';
+import type { Opened } from '../../../analysis/cluster-model/options.ts';
+import { endOfInstant } from '../../../sim/engine/time.ts';
+import { openFirstScreen } from '../stepping.testkit.ts';
+
+function open(opened: Opened) {
+  const screen = openFirstScreen();
+  screen.presenter.opened.choose(opened);
+  return screen;
+}
+
+it.each([
+  [{ id: 'B1' }, 'B1 logs each change'],
+  [{ id: 'B1', page: 24 }, 'Page 24 is a stored version'],
+  [{ id: 'W' }, 'The writer changes pages'],
+  [{ id: 'R1' }, 'R1 applies redo'],
+])('keeps one caption for %o during playback', (opened, headline) => {
+  const { player, presenter } = open(opened);
+  const captions = new Set<string>();
+  for (let timeUs = 5_000; timeUs < 15_000; timeUs += 250) {
+    player.seek(endOfInstant(timeUs));
+    player.play();
+    captions.add(JSON.stringify(presenter.screen().caption));
+  }
+  expect([...captions]).toEqual([expect.stringContaining(headline)]);
+});
+
+it('states the values in the log and on disk while paused', () => {
+  const { player, presenter, seen } = open({ id: 'B1' });
+  player.stepTo(({ notes }) =>
+    notes.some((note) => note.type === 'persisted' && note.host === 'B1'),
+  );
+  const [, word] = /'(.*)'/.exec(presenter.screen().moment.write?.text ?? '') ?? [];
+  expect(seen().detail).toMatch(new RegExp(`^The log has “${word}”, but page \\d+ on disk`));
+});
+
+it.each(['B1', 'C2', 'W', 'R1', 'a step'])('gives way to the caption about %s', async (subject) => {
+  const screens = [open({ id: 'B1' }), openFirstScreen()];
+  for (const screen of screens)
+    await (subject === 'a step' ? screen.press() : screen.click(subject));
+  const [opened, closed] = screens.map(({ presenter }) => presenter.screen().caption);
+  expect(opened).toEqual(closed);
+});

@@ -1,39 +1,46 @@
+import { isConsoleSession } from '../../sim/database/statements/connections.ts';
 import { findInstanceView, isNodeReachable } from '../../status/components/nodes.ts';
 import { groupQuorumStatus } from '../history/group-status.ts';
+import type { RowRead } from '../history/row/row-read.ts';
 import { hasLostWriter, type WriteLifecycle } from '../history/write-lifecycle.ts';
 import type { Context } from './context.ts';
 import type { ClientModel } from './model.ts';
+import { requestLines, resultWordings } from './values/request.ts';
 
-type ClientStatus = Pick<ClientModel, 'state' | 'statement' | 'wordings'>;
+type ClientStatus = Pick<ClientModel, 'state' | 'request' | 'wordings'>;
 
-const IDLE: ClientStatus = { state: 'idle', statement: '', wordings: [] };
-const waiting = (statement = '', label = 'waiting'): ClientStatus => ({
+const IDLE: ClientStatus = { state: 'idle', request: [], wordings: [] };
+const waiting = (request: readonly string[] = [], label = 'waiting'): ClientStatus => ({
   state: 'waiting',
-  statement,
+  request,
   wordings: [label],
 });
+const failed = (request: readonly string[], isLost: boolean): ClientStatus => ({
+  state: 'failed',
+  request,
+  wordings: isLost ? ['connection lost', 'error'] : ['error'],
+});
 
-/** Shortens a statement to its verb and table: `UPDATE shop.orders SET …` becomes `UPDATE orders`. */
-function abbreviate(statement: string): string {
-  const [verb = ''] = statement.split(' ');
-  const table = /(?:UPDATE|INTO|FROM)\s+(?:\w+\.)?(\w+)/i.exec(statement)?.[1] ?? '';
-  return `${verb} ${table}`.trim();
+function readStatus({ request: { row } }: Context, read: RowRead): ClientStatus {
+  const [request, wordings] = [requestLines(read.statement, row), resultWordings(read)];
+  if (wordings) return { state: 'answered', request, wordings };
+  // The client retries a refused statement.
+  return read.reply?.refused === null ? failed(request, read.reply.lost) : waiting(request);
 }
 
-function writeStatus({ view, isFollowingWrite }: Context, write: WriteLifecycle): ClientStatus {
-  const { stages, sinceUs, reply, text } = write;
-  if (isFollowingWrite && reply?.problem)
-    return {
-      state: 'failed',
-      statement: '',
-      wordings: reply.lost ? ['connection lost', 'error'] : ['error'],
-    };
+function writeStatus(
+  { view, isFollowingWrite, request: { row } }: Context,
+  write: WriteLifecycle,
+): ClientStatus {
+  const { stages, sinceUs, reply, statement } = write;
+  const request = requestLines(statement, row);
+  if (isFollowingWrite && reply?.problem) return failed(request, reply.lost);
   const answered = stages[4];
   if (answered) {
     const latency = `${((answered.timeUs - sinceUs) / 1_000).toFixed(2)} ms`;
     return {
       state: 'committed',
-      statement: '',
+      request: row ? request : [],
       wordings: [`committed in ${latency}`, 'committed'],
     };
   }
@@ -41,7 +48,7 @@ function writeStatus({ view, isFollowingWrite }: Context, write: WriteLifecycle)
   const isOver =
     reply !== null ||
     (!view.application && view.clients.every(({ waitingSinceUs }) => waitingSinceUs === null));
-  return isOver ? IDLE : waiting(abbreviate(text));
+  return isOver ? IDLE : waiting(request);
 }
 
 /** Under load, single writes pass too quickly to read, so the status sums them up. */
@@ -58,25 +65,42 @@ function workStatus(context: Context): ClientStatus {
 }
 
 function clientStatus(context: Context, isConnected: boolean): ClientStatus {
-  const { view, page, options, isFollowingWrite } = context;
-  if (options.follows === 'read') return page && page.stages.length < 4 ? waiting('SELECT') : IDLE;
+  const { view, page, options, isFollowingWrite, request } = context;
+  if (request.read) return readStatus(context, request.read);
+  if (options.follows === 'read')
+    return page && page.stages.length < 4 ? waiting(['SELECT']) : IDLE;
   if (view.application?.problem && !isFollowingWrite) return waiting();
   const own = workStatus(context);
   if (isConnected) return own;
   const reason = context.writer?.state === 'recovering' ? 'waiting' : 'no writer';
-  if (!isFollowingWrite || own === IDLE) return waiting('', reason);
+  if (!isFollowingWrite || own === IDLE) return waiting([], reason);
   // A check mark next to an unreachable writer would claim that it still commits.
   return own.state === 'committed' ? { ...own, state: 'idle' } : own;
 }
 
+function clientName({ request: { row, read }, write }: Context): ClientModel['name'] {
+  const session = (read ?? write)?.session ?? 0;
+  return row && isConsoleSession(session) ? 'You' : 'Client';
+}
+
+/** The client of a followed write is still drawn beside its original writer after that has failed. */
+const lostWriterId = ({ write, isFollowingWrite }: Context): string | null =>
+  isFollowingWrite && write?.isAccepted && hasLostWriter(write) ? write.instance : null;
+
 export function deriveClient(context: Context): ClientModel | null {
-  const { view, writer, write, page, options, hides, isFollowingWrite } = context;
+  const { view, writer, page, options, hides, request } = context;
   if (hides('client') || hides('instances')) return null;
-  // The client of a followed write is still drawn beside its original writer after that has failed.
-  const hasLost = isFollowingWrite && write?.isAccepted === true && hasLostWriter(write);
-  const ownId = options.follows === 'read' ? page?.instance : hasLost ? write.instance : undefined;
+  const lostId = request.read ? null : lostWriterId(context);
+  const ownId = options.follows === 'read' ? (request.read ?? page)?.instance : lostId;
   const instance = findInstanceView(view, ownId ?? null) ?? writer;
   if (!instance) return null;
-  const isConnected = isNodeReachable(instance) && !hasLost;
-  return { ...clientStatus(context, isConnected), instanceId: instance.id, isConnected };
+  const queried = findInstanceView(view, request.read?.instance ?? null) ?? instance;
+  const isConnected = isNodeReachable(queried) && lostId === null;
+  return {
+    ...clientStatus(context, isConnected),
+    name: clientName(context),
+    instanceId: instance.id,
+    queriedId: queried.id,
+    isConnected,
+  };
 }

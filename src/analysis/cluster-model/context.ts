@@ -7,12 +7,14 @@ import {
   readRecoveryHistory,
 } from '../history/recovery-history.ts';
 import type { ClusterDetail, ClusterOptions, ClusterPart, ClusterSource } from './options.ts';
+import { type FollowedRequest, followedRequest } from './row.ts';
 
 /** A moment and its options, with the facts that several parts of the model need. */
 export interface Context extends ClusterSource {
   readonly options: ClusterOptions;
   /** The instance that is recovering the volume, or else the current writer. */
   readonly writer: InstanceView | undefined;
+  readonly request: FollowedRequest;
   readonly isFollowingWrite: boolean;
   /** True while the picture is about a crash recovery, which may have ended. */
   readonly isRecovery: boolean;
@@ -60,6 +62,7 @@ export function createContext(source: ClusterSource, options: ClusterOptions): C
     eventsNewestFirst: () => source.eventsNewestFirst(),
     inspect: (read) => source.inspect(read),
     options,
+    request: followedRequest(source, options),
     writer: recovering ?? currentWriter(view),
     isFollowingWrite,
     isRecovery,

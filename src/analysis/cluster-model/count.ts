@@ -11,6 +11,8 @@ import type { QuorumCount, QuorumSetCount } from './model.ts';
 /** What is being counted, and which segments count. */
 interface Tally extends Pick<QuorumCount, 'unit' | 'result'> {
   readonly quorum: Quorum;
+  /** The record whose acks are counted. */
+  readonly lsn?: Lsn | undefined;
   counts(segment: SegmentView): boolean;
 }
 
@@ -75,6 +77,7 @@ function followedTally({ group, write }: Context): Tally | null {
     unit: 'acks',
     result: write?.isDurable ? 'durable' : progress?.hasQuorum ? 'quorum' : null,
     quorum: group.write,
+    lsn: progress?.lastLsn,
     counts: ({ id }) => progress?.acked.includes(id) ?? false,
   };
 }
@@ -121,19 +124,30 @@ function latestTally(context: Context): Tally | null {
   // A writer that counts each record's copies also has acks from beyond a gap, which no SCL shows.
   if (blockingRecord?.lsn === lsn && blockingRecord.acked > segments.filter(counts).length)
     return null;
-  if (lsn > pgcl) return { ...acks, result: null, counts };
+  if (lsn > pgcl) return { ...acks, lsn, result: null, counts };
   const hasQuorum = satisfiesQuorum(group.write, (member) =>
     segments.some((segment) => segment.member === member && counts(segment)),
   );
   // The acks that made the record durable may have come from segments that were since replaced.
   if (!hasQuorum) return null;
-  return { ...acks, result: lsn <= view.volume.vdl ? 'durable' : 'quorum', counts };
+  return { ...acks, lsn, result: lsn <= view.volume.vdl ? 'durable' : 'quorum', counts };
 }
 
 function chooseTally(context: Context): Tally {
   if (context.isRecovery) return replyTally(context);
   if (context.options.countsNodes) return nodeTally(context);
   return (context.isFollowingWrite ? followedTally : latestTally)(context) ?? nodeTally(context);
+}
+
+/** The order of the acks is known only for the source's write. */
+function ackOrderOf({ write, group, lsnsPerColumn }: Context, { lsn, quorum, counts }: Tally) {
+  const progress = write?.groups.find(({ id, lastLsn }) => id === group.id && lastLsn === lsn);
+  if (!progress || lsnsPerColumn > 1 || !('k' in quorum)) return {};
+  const ackOrder = (progress.quorumAcks ?? progress.acked).flatMap(
+    (id) => group.segments.find((each) => each.id === id && counts(each))?.host ?? [],
+  );
+  // A repair, or a writer that counts each record's copies, can leave the list short of a quorum.
+  return progress.hasQuorum && ackOrder.length < quorum.k ? {} : { ackOrder };
 }
 
 export function deriveCount(context: Context): QuorumCount | null {
@@ -146,6 +160,7 @@ export function deriveCount(context: Context): QuorumCount | null {
     unit: tally.unit,
     result: tally.result,
     sets: countSets(context, tally),
+    ...ackOrderOf(context, tally),
     operator: 'or' in tally.quorum ? 'or' : 'and',
     reachedUs: (isReached ? write?.stages[3]?.timeUs : null) ?? null,
     group: view.groups.length > 1 ? group.id : null,

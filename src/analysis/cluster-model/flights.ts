@@ -9,12 +9,12 @@ const READ_KINDS: Kinds = ['query', 'reply', 'page-request', 'page', 'refusal'];
 const WRITE_KINDS: Kinds = ['redo', 'ack', 'stream'];
 
 function isRelevant(
-  { write, page, options, shows, isFollowingWrite }: Context,
+  { write, page, request, options, shows, isFollowingWrite }: Context,
   flight: FlightView,
 ): boolean {
   const { kind, last, from, to, fromHost, toHost } = flight;
   if (options.follows === 'read')
-    return READ_KINDS.includes(kind) && [from, to].includes(page?.instance ?? '');
+    return READ_KINDS.includes(kind) && [from, to].includes((request.read ?? page)?.instance ?? '');
   if (isFollowingWrite && WRITE_KINDS.includes(kind))
     return (last ?? 0) >= (write?.records[0] ?? Infinity);
   if (!BACKGROUND_KINDS.includes(kind) || shows('background messages')) return true;

@@ -55,16 +55,21 @@ function rangeColumns({ view, firstLsn }: Context, step: number): readonly Colum
   }));
 }
 
+/** A followed write stays in view, also while its row is read back. */
+const writeInView = ({ write, isFollowingWrite, request }: Context) =>
+  isFollowingWrite || (request.read && request.change) ? write : null;
+
 type KnownRecord = Omit<Column, 'isAnnulled' | 'followsJump' | 'followsRecovery'>;
 
 /** Returns the latest records. The segments supply those that are older than the cached events. */
-function knownRecords({ view, history, write, isFollowingWrite }: Context): readonly KnownRecord[] {
+function knownRecords(context: Context): readonly KnownRecord[] {
+  const { view, history } = context;
   const { records, issuedUs } = history();
   const unseen = (group: GroupId, lsns: readonly Lsn[]) =>
     lsns.map((lsn) => ({ lsn, group, page: null, issuedUs: null, endsMtr: false }));
   const segments =
     records.length < MAX_COLUMNS ? view.groups.flatMap((group) => group.segments) : [];
-  const followed = (isFollowingWrite && write?.groups) || [];
+  const followed = writeInView(context)?.groups ?? [];
   const all: readonly KnownRecord[] = [
     ...segments.flatMap(({ group, recent }) => unseen(group, recent)),
     ...followed.flatMap((group) => unseen(group.id, group.records)),
@@ -113,7 +118,7 @@ function recordsAfterWrite({ view, group, shows }: Context, later: readonly Know
 }
 
 export function deriveColumns(context: Context): readonly Column[] {
-  const { view, write, isFollowingWrite, lsnsPerColumn } = context;
+  const { view, lsnsPerColumn } = context;
   if (lsnsPerColumn > 1) return rangeColumns(context, lsnsPerColumn);
   const ranges = annulledRanges(view);
   // A lesson about one segment's steps skips the records that go to other protection groups.
@@ -121,7 +126,7 @@ export function deriveColumns(context: Context): readonly Column[] {
   const known = knownRecords(context).filter(
     ({ group }) => !isOneGroup || group === context.group.id,
   );
-  const lastFollowed = isFollowingWrite ? write?.records.at(-1) : undefined;
+  const lastFollowed = writeInView(context)?.records.at(-1);
   const followedEnd = known.findIndex(({ lsn }) => lsn === lastFollowed) + 1;
   const latest = followedEnd
     ? [...known.slice(0, followedEnd), ...recordsAfterWrite(context, known.slice(followedEnd))]

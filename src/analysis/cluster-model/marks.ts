@@ -50,9 +50,10 @@ function truncatedMark(
 }
 
 /** True for a record of the write, or one that the followed recovery has made durable. */
-function isFollowed({ options: { follows }, write, attempt }: Context, lsn: Lsn): boolean {
+function isFollowed({ options: { follows }, write, attempt, request }: Context, lsn: Lsn): boolean {
   if (follows === 'recovery' && lsn > (attempt()?.oldWriter.vdl ?? lsn)) return true;
-  return follows !== 'read' && (write?.records.includes(lsn) ?? false);
+  const isOtherRead = (follows === 'read' || request.read !== null) && !request.change;
+  return !isOtherRead && (write?.records.includes(lsn) ?? false);
 }
 
 function recordMark(context: Context, segment: SegmentView, { lsn }: Column, vdl: Lsn): RecordMark {
@@ -62,8 +63,8 @@ function recordMark(context: Context, segment: SegmentView, { lsn }: Column, vdl
   if (!state.isStored) return absentMark(context, segment, lsn, vdl);
   if (state.isBeyondGap) return 'beyond gap';
   if (!state.isDurable) return 'pending';
-  if (isFollowed(context, lsn)) return 'durable';
-  return lsn <= segment.floor ? 'collected' : 'earlier';
+  if (lsn <= segment.floor) return 'collected';
+  return isFollowed(context, lsn) ? 'durable' : 'earlier';
 }
 
 /** Under load, a column stands for a range of LSNs, and its mark sums up all of a node's segments. */

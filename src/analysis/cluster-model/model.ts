@@ -3,6 +3,7 @@
  * `graphics/scene/cluster` draws it without access to the run. A list of `Wordings` lets the
  * drawing choose a text that fits.
  */
+
 import type { ClickAction } from '../../scenario/acts/click-action.ts';
 import type { FlightView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
@@ -10,6 +11,7 @@ import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { ComponentStatus } from '../../status/components/component-status.ts';
 import type { Interior } from './interior-model.ts';
+import type { DiskValue, MemoryValue, RowModel, ValueRecord } from './value-model.ts';
 
 /** Alternative wordings of one label, longest first. */
 export type Wordings = readonly string[];
@@ -22,13 +24,15 @@ export interface Note {
   readonly tone: Tone;
   /** Drawn in place of the text if no wording fits. */
   readonly icon?: ComponentStatus['icon'];
-  /** Keeps the note legible on a dimmed machine, because it says why the machine has no part. */
+  /** Keeps the note legible on a dimmed machine, because it explains `isDim`. */
   readonly isNeverDim?: true;
 }
 
 export interface ClusterModel {
   readonly zones: readonly ZoneModel[];
   readonly log: LogModel;
+  /** The followed row. Null keeps the space for its values, so that the layout does not shift. */
+  readonly row?: RowModel | null;
   /** The instance that has the volume open or is recovering it. The wires to storage start there. */
   readonly writerId: string | null;
   /** An instance that keeps its own card when there are too many. */
@@ -92,6 +96,8 @@ export interface InstanceModel extends MachineModel {
     readonly page: PageNo;
     readonly state: 'cached' | 'changed' | 'awaited';
   }[];
+  /** Shows the followed row's page in place of `pages`. */
+  readonly memory?: MemoryValue | null;
   /** The wire on which a replica receives the writer's redo, or null if there is none. */
   readonly stream: WireState | null;
   /** The storage node that it is reading a page from or, for a replica, last read one from. */
@@ -143,6 +149,8 @@ export interface NodeModel extends MachineModel {
   /** The wire from the writer, or null if the node has no segment of the followed group. */
   readonly wire: WireState | null;
   readonly segments: readonly SegmentModel[];
+  /** The followed row in the page on this node's disk. */
+  readonly diskValue?: DiskValue | null;
   /** The fraction copied so far, while the node is receiving a replacement segment. */
   readonly copied: number | null;
   /** The page that the node is reconstructing or has just sent, and the records that it applies. */
@@ -187,6 +195,7 @@ export interface LogModel {
   readonly lsnsPerColumn: number;
   /** True if every column must be shown, however narrow the picture is. */
   readonly isWhole?: boolean;
+  readonly valueRecord?: ValueRecord | null;
   readonly hasAxis: boolean;
   /** Brackets above the axis: mini-transactions, or transactions with a name. Null for none. */
   readonly spans: readonly LogSpan[] | null;
@@ -231,6 +240,8 @@ export interface QuorumCount {
   readonly operator: 'and' | 'or';
   /** `quorum` means that the record has its acks, but an earlier record holds back the VDL. */
   readonly result: 'durable' | 'quorum' | null;
+  /** The nodes whose acks count toward the quorum, in order of arrival. Later acks are left out. */
+  readonly ackOrder?: readonly string[];
   /** When the result was reached, if that is known. */
   readonly reachedUs: Micros | null;
   /** The protection group, or null if the volume has only one. */
@@ -257,9 +268,12 @@ export interface QuorumSector {
 
 export interface ClientModel {
   readonly instanceId: string;
-  readonly state: 'idle' | 'waiting' | 'committed' | 'failed';
-  /** The start of its statement, such as "UPDATE orders", or an empty string. */
-  readonly statement: string;
+  readonly state: 'idle' | 'waiting' | 'committed' | 'answered' | 'failed';
+  readonly name: 'Client' | 'You';
+  /** Its statement in one or two short lines, such as "set order 1900" and "to “lamp”". */
+  readonly request: readonly string[];
+  /** The instance that its wire leads to, if that is not the one that it is drawn beside. */
+  readonly queriedId?: string;
   readonly wordings: Wordings;
   readonly isConnected: boolean;
 }

@@ -8,12 +8,15 @@ import { deriveMachine, healthOf, isCut, statusNote } from './machine.ts';
 import { deriveMarks } from './marks.ts';
 import type { NodeModel, Note, QuorumCount, SegmentModel, WireState } from './model.ts';
 import { deriveRebuild, isReadInView, rebuildNote } from './rebuild.ts';
+import type { ValueRecord } from './value-model.ts';
+import { deriveDiskValue } from './values/pages.ts';
 
 /** The parts of the model that a node's row depends on. */
 export interface RowInputs {
   readonly columns: readonly Column[];
   readonly count: QuorumCount | null;
   readonly vdl: Lsn;
+  readonly valueRecord: ValueRecord | null;
 }
 
 function pagesOf({ view, options }: Context, { group, kind }: SegmentView): SegmentModel['pages'] {
@@ -54,11 +57,14 @@ function segmentNote(context: Context, segment: SegmentView, isCounted: boolean)
   return kind === 'tail' ? { wordings: ['log only', 'tail'], tone: 'plain' } : null;
 }
 
-function wireState(context: Context, host: HostView, isCounted: boolean): WireState | null {
+function wireState(context: Context, host: HostView, count: QuorumCount | null): WireState | null {
   const { writer, lsnsPerColumn } = context;
   if (!writer || healthOf(writer) === 'down' || writer.state === 'restarting') return null;
   if (isCut(writer, host)) return 'broken';
-  return isCounted && lsnsPerColumn === 1 && !isReadInView(context) ? 'acked' : 'idle';
+  const isCounted = count?.ackOrder?.includes(host.id) ?? isCountedIn(count, host);
+  return isCounted && !context.request.read && lsnsPerColumn === 1 && !isReadInView(context)
+    ? 'acked'
+    : 'idle';
 }
 
 function hostNote({ shows }: Context, host: HostView): Note | null {
@@ -82,14 +88,14 @@ const describedSegment = ({ group, hasRawRecords }: Context, segments: readonly 
   segments.find((segment) => segment.group === group.id) ??
   (hasRawRecords && segments.length === 1 ? segments[0] : undefined);
 
-type DiskContents = Pick<NodeModel, 'marks' | 'scl' | 'segments' | 'copied'>;
+type DiskContents = Pick<NodeModel, 'marks' | 'scl' | 'segments' | 'copied' | 'diskValue'>;
 
 const EMPTY_DISK: DiskContents = { marks: null, scl: null, segments: [], copied: null };
 
 function diskOf(
   context: Context,
   segments: readonly SegmentView[],
-  { columns, vdl }: RowInputs,
+  { columns, vdl, valueRecord }: RowInputs,
 ): DiskContents {
   const followed = describedSegment(context, segments);
   const percent = followed?.percent ?? null;
@@ -97,6 +103,7 @@ function diskOf(
     marks: context.hides('logs') ? null : deriveMarks(context, segments, columns, vdl),
     scl: followed && percent === null && context.shows('scls') ? followed.scl : null,
     segments: segments.map((segment) => segmentModel(context, segment)),
+    diskValue: deriveDiskValue(context, segments, valueRecord),
     copied: percent && percent / 100,
   };
 }
@@ -104,11 +111,26 @@ function diskOf(
 /**
  * Says what a node is doing. Only a closed node needs this note, because an opened one draws it.
  */
-function activityNote({ marks }: DiskContents, rebuild: NodeModel['rebuild']): Note | null {
+function activityNote(
+  { marks }: DiskContents,
+  rebuild: NodeModel['rebuild'],
+  ack: Note | null,
+): Note | null {
   if (rebuild) return rebuildNote(rebuild);
   return marks?.includes('queued')
     ? { wordings: ['writing to disk', 'writing'], tone: 'redo' }
-    : null;
+    : ack;
+}
+
+const ORDINALS = ['1st', '2nd', '3rd'];
+
+/** Says whether a node's ack was one of those that made the quorum. */
+function ackNote({ request }: Context, count: QuorumCount | null, host: HostView): Note | null {
+  if (!count?.ackOrder || !request.change || !isCountedIn(count, host)) return null;
+  const k = count.ackOrder.indexOf(host.id);
+  return k < 0
+    ? { wordings: ['ack not needed', 'extra ack'], tone: 'plain' }
+    : { wordings: [`${ORDINALS[k] ?? `${k + 1}th`} ack`], tone: 'ack' };
 }
 
 export function deriveNode(
@@ -119,13 +141,14 @@ export function deriveNode(
 ): NodeModel {
   const { options, lsnsPerColumn } = context;
   const followed = describedSegment(context, segments);
-  const isCounted = isCountedIn(inputs.count, host);
   const rebuild = deriveRebuild(context, host);
   const isEmpty = host.state === 'lost' || host.segments.length === 0;
   const disk = isEmpty ? EMPTY_DISK : diskOf(context, segments, inputs);
-  const ownNote = followed ? segmentNote(context, followed, isCounted) : null;
+  const ownNote = followed && segmentNote(context, followed, isCountedIn(inputs.count, host));
   const isOpen = host.id === options.opened?.id;
-  const activity = isOpen ? null : activityNote(disk, rebuild);
+  const activity = isOpen
+    ? null
+    : activityNote(disk, rebuild, ackNote(context, inputs.count, host));
   const machine = deriveMachine(context, host, hostNote(context, host) ?? ownNote ?? activity);
   // Under load, every protection group is being written.
   const isInUse = followed !== undefined || (segments.length > 0 && lsnsPerColumn > 1);
@@ -134,7 +157,7 @@ export function deriveNode(
     ...machine,
     ...disk,
     isDim: (machine.isDim || isIdle) && !isOpen,
-    wire: isInUse ? wireState(context, host, isCounted) : null,
+    wire: isInUse ? wireState(context, host, inputs.count) : null,
     rebuild,
     ...(options.selections && { selection: options.selections[host.id] }),
   };

@@ -11,7 +11,10 @@ import { deriveColumns, deriveLog, durableLsn } from './log.ts';
 import type { ClusterModel, ZoneModel } from './model.ts';
 import { deriveNode, type RowInputs } from './nodes.ts';
 import type { ClusterOptions, ClusterSource } from './options.ts';
+import { showsValues } from './row.ts';
 import { deriveServices } from './services.ts';
+import { deriveMemoryValue } from './values/pages.ts';
+import { deriveRow, deriveValueRecord } from './values/record.ts';
 
 /** A zone with more storage nodes gives rows only to those of the followed protection group. */
 const MAX_ROWS_PER_ZONE = 4;
@@ -50,7 +53,10 @@ function deriveZone(
     az,
     failure: zoneFailure(context, zone),
     action: hides('controls') ? null : clickActionFor(view, az),
-    instances: instances.map((instance) => deriveInstance(context, instance)),
+    instances: instances.map((instance) => ({
+      ...deriveInstance(context, instance),
+      memory: deriveMemoryValue(context, instance, inputs.valueRecord),
+    })),
     nodes: hosts
       .filter(hasRow)
       .map((host) => deriveNode(context, host, segmentsByHost.get(host.id) ?? [], inputs)),
@@ -79,16 +85,19 @@ export function deriveOutside(source: ClusterSource, options: ClusterOptions = {
   for (const { segments } of view.groups)
     for (const segment of segments) segmentsByHost.get(segment.host)?.push(segment);
   const columns = deriveColumns(context);
+  const valueRecord = deriveValueRecord(context);
   const inputs = {
     columns,
     count: deriveCount(context),
     vdl: durableLsn(context),
+    valueRecord,
   };
   const { pinned = null } = options;
-  const log = deriveLog(context, columns);
+  const log = { ...deriveLog(context, columns), valueRecord };
   return {
     zones: view.zones.map((zone) => deriveZone(context, zone, segmentsByHost, inputs)),
     log,
+    ...(showsValues(source, options) && { row: deriveRow(context, valueRecord) }),
     writerId: writer?.id ?? null,
     pinnedId: pinned,
     count: inputs.count,

@@ -1,9 +1,77 @@
-import { rowChangeOf } from '../history/row/row-change.ts';
+/** Chooses the one request, and the one row, whose values the picture shows. */
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
+import { currentWriter, isNodeReachable, isUp } from '../../status/components/nodes.ts';
+import { locateRow } from '../history/row/locate-row.ts';
+import { type RowChange, rowChangeOf } from '../history/row/row-change.ts';
+import { followRowRead, type RowRead, startRowRead } from '../history/row/row-read.ts';
 import type { RowAddress } from '../history/row/row-value.ts';
 import type { ClusterOptions, ClusterSource } from './options.ts';
 
-/** Returns the row whose values the picture shows. */
-export const followedRow = (
-  { write }: ClusterSource,
-  { hide }: ClusterOptions,
-): RowAddress | null => (write && !hide?.includes('values') ? rowChangeOf(write) : null);
+export interface FollowedRequest {
+  readonly row: RowAddress | null;
+  /** Set if the row is the one that the source's write has changed. */
+  readonly change: RowChange | null;
+  /** Set if the request is a SELECT. */
+  readonly read: RowRead | null;
+}
+
+const NO_REQUEST: FollowedRequest = { row: null, change: null, read: null };
+
+/** The search for a SELECT covers this many recent events. */
+const MAX_READ_EVENTS = 1_000;
+
+const locate = ({ view, inspect }: ClusterSource, statement: Statement) =>
+  inspect((world) => locateRow(world, view, statement));
+
+function findRead(source: ClusterSource, afterUs: number, matches: (read: RowRead) => boolean) {
+  const later: AuroraEvent[] = [];
+  for (const event of source.eventsNewestFirst()) {
+    if (event.timeUs <= afterUs) break;
+    const read = startRowRead(event);
+    if (read && matches(read)) return later.reduceRight(followRowRead, read);
+    if (later.push(event) > MAX_READ_EVENTS) break;
+  }
+  return null;
+}
+
+/** Returns the SELECT that caused the source's page read. */
+function readOfPage(source: ClusterSource): RowRead | null {
+  const { page } = source;
+  if (!page) return null;
+  const isCause = ({ instance, sinceUs, statement }: RowRead): boolean =>
+    instance === page.instance &&
+    sinceUs <= (page.stages[0]?.timeUs ?? 0) &&
+    locate(source, statement)?.page === page.page;
+  return findRead(source, -1, isCause);
+}
+
+/** A write that waits, or a cluster that cannot take one, matters more than a later read. */
+function readAfterWrite(source: ClusterSource): RowRead | null {
+  const { view, group, write } = source;
+  const writer = currentWriter(view);
+  const canWrite = group.writesOk && writer && isUp(writer) && isNodeReachable(writer);
+  if (!canWrite || view.application?.problem || write?.reply === null) return null;
+  return findRead(source, write?.stages.at(-1)?.timeUs ?? -1, () => true);
+}
+
+export const showsValues = ({ inspect }: ClusterSource, { hide = [] }: ClusterOptions): boolean =>
+  !hide.includes('values') &&
+  !hide.includes('logs') &&
+  inspect(({ network }) => network.cluster.config.source) !== 'records';
+
+export function followedRequest(source: ClusterSource, options: ClusterOptions): FollowedRequest {
+  const { write, select } = source;
+  const { follows, lsnsPerColumn = 1 } = options;
+  // Under load, single requests pass too quickly to read.
+  if (!showsValues(source, options) || (!follows && lsnsPerColumn > 1)) return NO_REQUEST;
+  const change = write && rowChangeOf(write);
+  if (select) return { row: change ?? locate(source, select.statement), change, read: select };
+  const read = follows ? follows === 'read' && readOfPage(source) : readAfterWrite(source);
+  if (read) return { row: locate(source, read.statement), change: null, read };
+  if (!write || follows === 'read') return NO_REQUEST;
+  return { row: change ?? locate(source, write.statement), change, read: null };
+}
+
+export const followedRow = (source: ClusterSource, options: ClusterOptions): RowAddress | null =>
+  followedRequest(source, options).row;

@@ -3,12 +3,14 @@
  * the write question and the workbench's tracer all read them. Quorums come from the writer's own
  * notes, so no quorum rule is assumed here.
  */
+
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { isKeptByRecovery } from '../../sim/aurora/view/record-state.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn, TxnId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
+import { rowChangeOf } from './row/row-change.ts';
 
 /** The progress of a transaction's records in one protection group. */
 export interface GroupProgress {
@@ -49,6 +51,8 @@ export interface WriteProgress {
   /** The LSN of the commit record, or null until it is logged. */
   readonly commitLsn: Lsn | null;
   readonly groups: readonly GroupProgress[];
+  /** What each replica did with the record that changes the first row. */
+  readonly replayed: Readonly<Record<ActorId, 'applied' | 'discarded'>>;
   /** True once the VDL of the transaction's own writer has reached the commit record. */
   readonly isDurable: boolean;
   /** True once the writer has sent the commit's confirmation. */
@@ -68,6 +72,7 @@ export const newWriteProgress = (instance: ActorId, txn: TxnId | null): WritePro
   logged: [],
   commitLsn: null,
   groups: [],
+  replayed: {},
   isDurable: false,
   isConfirmed: false,
   isRolledBack: false,
@@ -154,6 +159,15 @@ function storageChange(write: WriteProgress, note: AuroraNote): Change {
   }
 }
 
+function onReplayed(
+  write: WriteProgress,
+  { type, replica, lsn }: NoteOf<'replica-applied' | 'replica-skipped'>,
+): Change {
+  if (lsn !== rowChangeOf(write)?.lsn) return null;
+  const result = type === 'replica-applied' ? 'applied' : 'discarded';
+  return { replayed: { ...write.replayed, [replica]: result } };
+}
+
 function transactionChange(write: WriteProgress, note: AuroraNote): Change {
   switch (note.type) {
     case 'mtr-closed':
@@ -162,6 +176,9 @@ function transactionChange(write: WriteProgress, note: AuroraNote): Change {
       return note.txn === write.txn ? { commitLsn: note.lsn } : null;
     case 'commit-returned':
       return note.txn === write.txn ? { isConfirmed: true } : null;
+    case 'replica-applied':
+    case 'replica-skipped':
+      return onReplayed(write, note);
     case 'rolled-back':
       return note.txn === write.txn ? { isRolledBack: true } : null;
     default:

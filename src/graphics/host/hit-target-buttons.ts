@@ -71,7 +71,8 @@ export class HitTargetButtons<S extends HitTarget> {
     event.preventDefault();
     // A kill target touches its magnifier, but must not count as part of the magnifiers' column.
     const boxOf = (hitTarget: S) => insetRect(hitTarget, 2, 0);
-    const next = findNearestInDirection(this.#targets, boxOf(from), key, boxOf);
+    const focusable = this.#targets.filter(({ isPointerOnly }) => !isPointerOnly);
+    const next = findNearestInDirection(focusable, boxOf(from), key, boxOf);
     if (next) this.#buttons.get(next.id)?.focus();
   }
 
@@ -136,7 +137,7 @@ export class HitTargetButtons<S extends HitTarget> {
       const node = this.#buttons.get(hitTarget.id) ?? this.#createButton(hitTarget);
       updateButton(node, hitTarget);
       if (!node.parentNode) {
-        firstAdded ??= node;
+        if (!hitTarget.isPointerOnly) firstAdded ??= node;
         if (hitTarget.isDeferred) this.root.append(node);
         else previous.after(node);
       }
@@ -151,16 +152,17 @@ export class HitTargetButtons<S extends HitTarget> {
    */
   #passFocus(node: HTMLButtonElement, replacement: HTMLButtonElement | undefined): void {
     let next: Element | null = replacement ?? node;
-    while (next && !this.targetOf(next)) next = next.previousElementSibling;
+    while (next && (!this.targetOf(next) || next.ariaHidden)) next = next.previousElementSibling;
     if (next instanceof HTMLElement) next.focus({ preventScroll: true });
   }
 
-  #createButton({ id, entity }: S): HTMLButtonElement {
+  #createButton({ id, entity, isPointerOnly }: S): HTMLButtonElement {
     const onClick = ({ detail }: MouseEvent): void => {
       const hitTarget = this.targetOf(node);
       if (hitTarget) this.activate(hitTarget, detail);
     };
     const node = createButton(styles['target'], onClick, createElement('span', undefined));
+    if (isPointerOnly) Object.assign(node, { tabIndex: -1, ariaHidden: 'true' });
     if (entity) Object.assign(node.dataset, { target: entity.id, kind: entity.kind });
     this.#buttons.set(id, node);
     return node;

@@ -6,14 +6,23 @@ import { CLIENT, clientPoint, routeBetween } from './layout/routes.ts';
 import type { ClusterLayout } from './layout/types.ts';
 import { baselineAt, DASH, fitText, font, textColor } from './marks.ts';
 
+const LINE_PX = 17;
 const CHECK_PATH = 'M-3.6 0.2 -1 2.9 3.8 -2.6';
 const CROSS_PATH = 'M-3 -3 3 3M3 -3 -3 3';
-const TONES = { idle: 'plain', waiting: 'redo', committed: 'ack', failed: 'fail' } as const;
+const TONES = {
+  idle: 'plain',
+  waiting: 'redo',
+  committed: 'ack',
+  answered: 'page',
+  failed: 'fail',
+} as const;
 
 export function clientBox({ instanceId }: ClientModel, layout: ClusterLayout): Rect {
   const { x, y } = clientPoint(layout, instanceId);
   return layout.isNarrow ? rect(x - 8, y - 12, 64, 24) : rect(x - 32, y - 40, 64, 58);
 }
+
+const splitFirstWord = (text: string): readonly string[] => text.split(/ (.*)/s, 2);
 
 /** Splits a text into at most two lines. Returns no line if it does not fit. */
 function wrap(
@@ -22,39 +31,65 @@ function wrap(
   face: ReturnType<typeof font>,
   maxWidth: number,
 ): readonly string[] {
-  const space = text.indexOf(' ');
-  const options = [[text], [text.slice(0, space), text.slice(space + 1)]].slice(
-    0,
-    space < 0 ? 1 : 2,
-  );
+  const options = [[text], splitFirstWord(text)];
   return options.find((lines) => lines.every((line) => fitText(pen, [line], face, maxWidth))) ?? [];
 }
 
-function drawClientLabels(pen: Pen, client: ClientModel, layout: ClusterLayout): void {
-  const { instanceId, state, statement, wordings } = client;
-  const { isNarrow, area, bands, nodeX } = layout;
+/** A result is the point of a read, so it is set in bold, and cut instead of left out. */
+const statusFont = ({ state }: ClientModel, sizePx: number) =>
+  font(sizePx, state === 'answered' ? 700 : 500);
+
+/** On a phone, the status follows the name, and the statement stands above them if there is space. */
+function drawNarrowLabels(pen: Pen, client: ClientModel, layout: ClusterLayout): void {
+  const { instanceId, state, name, request, wordings } = client;
+  const { area, bands, nodeX } = layout;
   const { x, y } = clientPoint(layout, instanceId);
+  const [nameFace, face] = [font(13, 650), statusFont(client, 12)];
+  const baseline = baselineAt(y, nameFace);
+  const textX =
+    x +
+    20 +
+    pen.text('client-name', name, x + 14, baseline, { face: nameFace, fill: pen.colors.text });
+  const maxWidth = nodeX - textX - 6;
   const fill = textColor(pen.colors, TONES[state]);
-  const [nameFace, face] = isNarrow ? [font(13, 650), font(12)] : [font(15, 650), font(13)];
-  const name = { face: nameFace, fill: pen.colors.text };
-  if (isNarrow) {
-    const baseline = baselineAt(y, nameFace);
-    const textX = x + 20 + pen.text('client-name', 'Client', x + 14, baseline, name);
-    pen.text('news', fitText(pen, wordings, face, nodeX - textX - 8), textX, baseline, {
-      face,
-      fill,
-    });
-    return;
-  }
-  pen.text('client-name', 'Client', x, y - 21, { ...name, align: 'center' });
-  const maxWidth = bands.x - area.x - 6;
-  const status = wordings
-    .map((each) => wrap(pen, each, face, maxWidth))
-    .find((lines) => lines.length > 0);
-  const asked = fitText(pen, [statement, statement.split(' ')[0] ?? ''], face, maxWidth);
-  [asked, ...(status ?? [])].filter(Boolean).forEach((line, k) => {
-    pen.text(`news-${k}`, line, x, y + 31 + k * 17, { face, fill, align: 'center' });
+  pen.text('news', pen.pickFittingText(wordings, face, maxWidth), textX, baseline, {
+    face,
+    fill,
+    maxWidth,
   });
+  if (bands.y - area.y < 40 || request.length === 0) return;
+  const style = { face: font(12), fill: pen.colors.text, maxWidth: nodeX - bands.x - 8 };
+  const full = request.join(' ');
+  const text = pen.pickFittingText(
+    [full, full.replace(/ (order|row) /, ' ')],
+    style.face,
+    style.maxWidth,
+  );
+  pen.text('request-0', text, bands.x, baseline - 18, style);
+}
+
+function drawWideLabels(pen: Pen, client: ClientModel, layout: ClusterLayout): void {
+  const { instanceId, state, name, request, wordings } = client;
+  const { area, bands } = layout;
+  const { x, y } = clientPoint(layout, instanceId);
+  const maxWidth = bands.x - area.x - 6;
+  const plain = { fill: pen.colors.text, align: 'center', maxWidth } as const;
+  pen.text('client-name', name, x, y - 21, { ...plain, face: font(15, 650) });
+  const [face, statusFace] = [font(maxWidth < 100 ? 12 : 13), statusFont(client, 13)];
+  const status =
+    wordings
+      .map((each) => wrap(pen, each, statusFace, maxWidth))
+      .find((lines) => lines.length > 0) ?? splitFirstWord(wordings.at(-1) ?? '');
+  const asked = request.flatMap(
+    (line) => fitText(pen, [line], face, maxWidth) || splitFirstWord(line),
+  );
+  const spareLines = Math.floor((area.y + area.h - y - 18) / LINE_PX) - status.length;
+  const lines = asked.length <= spareLines ? asked : [];
+  const style = { ...plain, face: statusFace, fill: textColor(pen.colors, TONES[state]) };
+  for (const [k, line] of lines.entries())
+    pen.text(`request-${k}`, line, x, y + 31 + k * LINE_PX, { ...plain, face });
+  for (const [k, line] of status.entries())
+    pen.text(`news-${k}`, line, x, y + 31 + (lines.length + k) * LINE_PX, style);
 }
 
 export function drawClient(pen: Pen, client: ClientModel, layout: ClusterLayout): void {
@@ -62,16 +97,20 @@ export function drawClient(pen: Pen, client: ClientModel, layout: ClusterLayout)
   const { instanceId, state, isConnected } = client;
   const { x, y } = clientPoint(layout, instanceId);
   const stroke = state === 'idle' ? colors.lineStrong : textColor(colors, TONES[state]);
-  const route = routeBetween(layout, CLIENT, instanceId, instanceId);
+  const route = routeBetween(layout, CLIENT, client.queriedId ?? instanceId, instanceId);
   const wire =
     isConnected && state !== 'failed' ? { stroke } : { stroke: colors.failStroke, dash: DASH };
   if (route) pen.poly('way', 'edge', route.samples, { ...wire, width: 1.5 });
   const scale = layout.isNarrow ? 0.95 : 1.45;
-  const dot = { fill: state === 'committed' ? colors.ack : colors.card, stroke, width: 2.25 };
+  const dot = {
+    fill: state === 'committed' ? colors.ack : state === 'answered' ? stroke : colors.card,
+    stroke,
+    width: 2.25,
+  };
   pen.circle('client', 'port', x, y, 8 * scale, dot);
   if (state === 'committed')
     pen.path('heard', 'mark', CHECK_PATH, [x, y, scale], { stroke: colors.onAck, width: 2.25 });
   if (state === 'failed')
     pen.path('failed', 'mark', CROSS_PATH, [x, y, scale], { stroke, width: 1.75 });
-  drawClientLabels(pen, client, layout);
+  (layout.isNarrow ? drawNarrowLabels : drawWideLabels)(pen, client, layout);
 }

@@ -53,17 +53,22 @@ function placeDial(area: Rect): Dial {
   return { x: area.x + area.w - w / 2, y, r, label: rect(area.x, y - 8, area.w - w - 4, 16) };
 }
 
+function namedSetWordings(name: string, value: number, needed: number | null): Wordings {
+  if (needed === null) return [name];
+  // “5 of 4” would read as a mistake.
+  return [value > needed ? `${name} ≥ ${needed}` : `of ${needed} ${name}`, name];
+}
+
 function unitWordings(
-  { unit, result }: QuorumCount,
-  { value, needed, name }: QuorumSetCount,
+  { unit, result, ackOrder }: QuorumCount,
+  { value, needed, name, sectors }: QuorumSetCount,
 ): Wordings {
   if (unit === 'nodes up') return [`${name} ${plural(value, 'node')} up`.trim(), 'up'];
   if (unit === 'complete') return [unit];
   const noun = unit === 'acks' ? plural(value, 'ack') : plural(value, 'reply', 'replies');
-  if (name && needed === null) return [name];
-  // “5 of 4” would read as a mistake.
-  if (name) return [value > (needed ?? 0) ? `${name} ≥ ${needed}` : `of ${needed} ${name}`, name];
+  if (name) return namedSetWordings(name, value, needed);
   if (unit === 'replies' || needed === null) return [noun];
+  if (result && ackOrder) return [`of ${sectors.length} acks`, `of ${sectors.length}`];
   return result ? [`${noun}: ${result}`, result, noun] : [`of ${needed} acks`, `of ${needed}`];
 }
 
@@ -73,23 +78,26 @@ function drawSector(
   dial: Dial,
   shape: HexagonShape,
   counted: string,
+  isLate: boolean,
 ): void {
   const { colors } = pen;
   const { slot, host, isCounted, isDown } = sector;
   const at = [dial.x, dial.y, 1] as const;
-  const { fill, stroke, ink, downInk, downWidth } = isCounted
-    ? { fill: counted, stroke: counted, ink: colors.onAck, downInk: colors.onAck, downWidth: 2 }
-    : {
-        fill: colors.raised,
-        stroke: colors.ghost,
-        ink: colors.muted,
-        downInk: colors.failText,
-        downWidth: 1.25,
-      };
+  const { fill, stroke, ink, downInk, downWidth } =
+    isCounted && !isLate
+      ? { fill: counted, stroke: counted, ink: colors.onAck, downInk: colors.onAck, downWidth: 2 }
+      : {
+          fill: colors.raised,
+          stroke: colors.ghost,
+          ink: colors.muted,
+          downInk: colors.failText,
+          downWidth: 1.25,
+        };
   const edge = isDown
     ? { stroke: colors.failStroke, width: downWidth, dash: [3, 3] }
     : { stroke, width: 1 };
   pen.path('sector', 'sector', sectorPath(slot, shape), at, { fill, ...edge });
+  if (isLate) pen.path('late', 'state', sectorPath(slot, shape), at, { fill: counted }, 0.25);
   if (isDown && dial.r >= MIN_RADIUS_PX.number)
     pen.path(
       'hatch',
@@ -155,11 +163,28 @@ function drawSet(pen: Pen, count: QuorumCount, set: QuorumSetCount, area: Rect):
     ? { stroke: colors.ackStroke, width: clamp(r / 20, 2, 4) }
     : { stroke: colors.lineStrong, width: 1.25 };
   pen.path('outline', 'seal', hexagonPath(r), [x, y, 1], { fill: colors.card, ...edge });
+  const { ackOrder, result } = count;
+  const isLate = ({ isCounted, host }: QuorumSector) =>
+    isCounted && ackOrder?.includes(host) === false;
   for (const sector of set.sectors)
     pen.withOwner(`${pen.owner}${sector.slot}`, 1, () =>
-      drawSector(pen, sector, dial, shapeFor(r), counted),
+      drawSector(pen, sector, dial, shapeFor(r), counted, isLate(sector)),
     );
-  drawReading(pen, set.value, unitWordings(count, set), dial, isMet);
+  const value = set.value - set.sectors.filter(isLate).length;
+  const hasVerdict = result && ackOrder && r >= MIN_RADIUS_PX.unit;
+  drawReading(
+    pen,
+    value,
+    unitWordings(count, set),
+    hasVerdict ? { ...dial, y: y - 6 } : dial,
+    isMet,
+  );
+  if (hasVerdict)
+    pen.text('result', result, x, y + r * 0.23 + 11, {
+      face: font(12, 600),
+      fill: colors.ackText,
+      align: 'center',
+    });
 }
 
 /** Draws one hexagon for each quorum set, side by side, and the word that joins two of them. */

@@ -1,13 +1,16 @@
 /** Describes the cluster picture for screen readers. */
+
 import type {
+  ClientModel,
   ClusterModel,
   LogModel,
   NodeModel,
   QuorumCount,
 } from '../../../analysis/cluster-model/model.ts';
 import { formatCount, formatList, plural } from '../../../text/format.ts';
+import { describeValues } from './values/describe.ts';
 
-function describeCount({ unit, sets, operator, result, group }: QuorumCount): string {
+function describeCount({ unit, sets, operator, result, group, ackOrder }: QuorumCount): string {
   const where = group === null ? '' : ` in PG ${group}`;
   const counts = sets.map(({ value, needed, name }) =>
     [needed === null ? value : `${value} of ${needed}`, name].join(' ').trim(),
@@ -19,9 +22,16 @@ function describeCount({ unit, sets, operator, result, group }: QuorumCount): st
     return `Recovery has ${counts.join(` ${operator} `)} replies${where}`;
   if (unit === 'replies')
     return `Recovery has ${value} ${plural(value, 'reply', 'replies')}${where}; a read quorum needs ${needed}`;
+  if (result === 'durable' && ackOrder)
+    return `The latest write is durable, with ${formatCount(ackOrder.length, 'ack')}${where}, from ${formatList(ackOrder)}`;
   if (result === 'durable')
     return `The latest write is durable, with ${formatCount(value, 'ack')}${where}`;
   return `The latest write has ${counts.join(` ${operator} `)} acks${where}`;
+}
+
+function describeClient({ name, state, request, wordings }: ClientModel): string {
+  if (request.length > 0) return `${name}: ${wordings[0]} (${request.join(' ')})`;
+  return state === 'waiting' || state === 'failed' ? `${name}: ${wordings[0]}` : '';
 }
 
 function describeLogOf({ id, marks, scl, wire }: NodeModel, { columns }: LogModel): string {
@@ -70,7 +80,8 @@ export function describeCluster(model: ClusterModel): string {
     ...zones.flatMap(({ az, instances }) =>
       instances.map(({ role, id, status }) => `${role} ${id} in AZ ${az}: ${status}`),
     ),
-    (client?.state === 'waiting' || client?.state === 'failed') && `Client: ${client.wordings[0]}`,
+    client && describeClient(client),
+    ...describeValues(model),
     ...services.map(({ state, wordings }) => state !== 'idle' && wordings[0]),
     ...nodes.map(({ id, selection }) => selection?.tag && `${id} is ${selection.tag[0]}`),
     ...nodes.map(({ id, rebuild }) => rebuild && `${id} reconstructs page ${rebuild.page}`),

@@ -5,6 +5,7 @@ import type { Pen } from '../drawing/pen.ts';
 import type { InstancePlace } from './layout/types.ts';
 import { drawCard, drawLabels } from './machine.ts';
 import { baselineAt, drawPageIcon, fitText, font, PAGE_ASPECT } from './marks.ts';
+import { drawMemory } from './values/memory.ts';
 
 function drawCachedPages(
   pen: Pen,
@@ -42,5 +43,6 @@ export function drawInstanceCard(
   const isWriter = place.count !== null;
   drawCard(pen, instance, place, isWriter || place.isOpen);
   drawLabels(pen, instance, instance.names, place, hasControls);
-  if (place.pages) drawCachedPages(pen, instance.pages, place.pages, isWriter);
+  if (instance.memory) drawMemory(pen, instance.memory, place, instance.note !== null);
+  else if (place.pages) drawCachedPages(pen, instance.pages, place.pages, isWriter && !place.value);
 }

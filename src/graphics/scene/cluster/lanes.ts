@@ -1,8 +1,9 @@
 /** Draws a node's segments as separate logs, one below the other. */
 import type { SegmentLane } from '../../../analysis/cluster-model/model.ts';
 import type { Pen } from '../drawing/pen.ts';
+import type { Axis } from './columns/axis.ts';
 import type { ClusterLayout, NodePlace } from './layout/types.ts';
-import { type Axis, drawRecords } from './log.ts';
+import { drawRecords } from './log.ts';
 import { baselineAt, fitText, font, textColor } from './marks.ts';
 
 const NAME_PX = 26;

@@ -1,5 +1,5 @@
 /** Draws what moves with the LSN columns: the records, the axis, its brackets, and the lines. */
-import { easeCubicInOut, easeCubicOut } from 'd3-ease';
+import { easeCubicOut } from 'd3-ease';
 import { interpolateNumber } from 'd3-interpolate';
 import type {
   LogMarker,
@@ -10,8 +10,14 @@ import type {
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, clamp, insetRect, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { Lsn, Micros } from '../drawing/view-types.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
+import {
+  type Axis,
+  boundaryX,
+  columnOpacity,
+  extraWidthPx,
+  progressSince,
+} from './columns/axis.ts';
 import type { FrameDisplay } from './display.ts';
 import type { ClusterLayout, NodePlace } from './layout/types.ts';
 import {
@@ -28,65 +34,25 @@ import {
   textColor,
 } from './marks.ts';
 import { pageStack } from './node-row.ts';
+import { drawValueRecord } from './values/word.ts';
 
-/** The durations of the short animations, in seconds of wall-clock time. */
-const SECONDS = { scroll: 0.4, slide: 0.3 };
-
+const SLIDE_SECONDS = 0.3;
 const MAX_FULLY_LABELED_COLUMNS = 16;
 
-/** The columns' positions at one moment. */
-export interface Axis {
-  readonly lsns: readonly Lsn[];
-  readonly xs: readonly number[];
-  /** The index of the first column that is fully in view. */
-  readonly first: number;
-}
-
-const progressSince = (atUs: Micros, seconds: number, display: FrameDisplay): number =>
-  display.isPlaying && !display.reducedMotion
-    ? clamp((display.shownUs - atUs) / (display.rateUs * seconds), 0, 1)
-    : 1;
-
-/** Returns by how many columns the log has yet to scroll, to make space for its newest records. */
-export function pendingScroll(
-  { columns }: LogModel,
-  layout: ClusterLayout,
-  display: FrameDisplay,
-): number {
-  let pending = 0;
-  for (const { issuedUs } of columns)
-    if (issuedUs !== null)
-      pending += 1 - easeCubicInOut(progressSince(issuedUs, SECONDS.scroll, display));
-  return clamp(pending, 0, Math.max(0, columns.length - layout.columns.count));
-}
-
 export const isSliding = ({ markers }: LogModel, display: FrameDisplay): boolean =>
-  markers.some(({ moved }) => moved && progressSince(moved.atUs, SECONDS.slide, display) < 1);
+  markers.some(({ moved }) => moved && progressSince(moved.atUs, SLIDE_SECONDS, display) < 1);
 
-export function placeAxis({ columns }: LogModel, layout: ClusterLayout, scroll: number): Axis {
-  const { firstX, pitch, count } = layout.columns;
-  const offset = Math.max(0, columns.length - count) - scroll;
-  return {
-    lsns: columns.map(({ lsn }) => lsn),
-    xs: columns.map((_, k) => firstX + (k - offset) * pitch),
-    first: Math.ceil(offset),
-  };
-}
-
-/** A column fades as it scrolls past either end of the log. */
-const opacityAt = (x: number, { columns: { firstX, pitch, count } }: ClusterLayout): number =>
-  clamp(
-    Math.min(1 + (2 * (x - firstX)) / pitch, 1 + (2 * (firstX + (count - 1) * pitch - x)) / pitch) +
-      1e-6,
-    0,
-    1,
-  );
-
-/** Returns the x coordinate between `lsn` and the next column. */
-function boundaryX({ lsns, xs }: Axis, { columns }: ClusterLayout, lsn: Lsn): number {
-  const x = xs[lsns.findLastIndex((each) => each <= lsn)];
-  const before = (xs[0] ?? columns.firstX) - columns.pitch;
-  return clamp((x ?? before) + columns.pitch / 2, columns.left, columns.right);
+/** Returns the center and the size of the record in column `k`. */
+function recordAt(
+  { logY, record, box }: NodePlace,
+  axis: Axis,
+  layout: ClusterLayout,
+  k: number,
+): Rect {
+  const x = axis.xs[k] ?? 0;
+  if (k !== axis.wide?.index) return { x, y: logY, ...record };
+  const w = layout.columns.pitch + extraWidthPx(axis, layout, k) - (layout.isNarrow ? 1 : 4);
+  return { x, y: logY, w, h: Math.max(record.h, Math.min(15, box.h - 3)) };
 }
 
 /**
@@ -98,29 +64,31 @@ function drawRebuild(
   { rebuild }: Pick<NodeModel, 'rebuild'>,
   place: NodePlace,
   axis: Axis,
-  left: number,
+  layout: ClusterLayout,
 ): void {
+  const { left } = layout.columns;
   if (!rebuild || !place.disk) return;
   const { logY, record, box } = place;
   const page = pageStack(place.disk);
   // On a phone, the node's name is above its log, so the line runs below it.
   const isUnderName = logY > center(box).y + 2;
   const y = isUnderName ? bottom(box) - 4 : Math.max(box.y + 5, logY - record.h / 2 - 9);
-  const xs = rebuild.applied
-    .flatMap((lsn) => axis.xs[axis.lsns.indexOf(lsn)] ?? [])
-    .filter((x) => x > left);
+  const applied = rebuild.applied
+    .map((lsn) => axis.lsns.indexOf(lsn))
+    .filter((k) => columnOpacity(axis, layout, k) === 1)
+    .map((k) => recordAt(place, axis, layout, k));
   const style = { stroke: pen.colors.pageStroke, width: 2 };
-  const pageX = page.x - page.h * 0.39;
+  const pageX = place.valuePage?.x ?? page.x - page.h * 0.39;
   pen.lines(
     'applied',
     'mark',
-    xs.flatMap((x) => [x, logY, x, y]),
+    applied.flatMap(({ x }) => [x, logY, x, y]),
     style,
   );
   pen.poly('rebuild', 'mark', [pageX, logY, pageX - 8, logY, pageX - 8, y, left - 4, y], style);
   drawArrowhead(pen, { x: pageX, y }, { x: left - 4, y }, style.stroke);
-  for (const x of xs) {
-    const ring = rect(x - record.w / 2 - 2, logY - record.h / 2 - 2, record.w + 4, record.h + 4);
+  for (const { x, w, h } of applied) {
+    const ring = rect(x - w / 2 - 2, logY - h / 2 - 2, w + 4, h + 4);
     pen.rect(`applied-${x}`, 'mark', ring, 4, { fill: pen.colors.card, ...style });
   }
 }
@@ -148,13 +116,15 @@ export function drawRecords(
 ): void {
   const { marks, scl } = node;
   const { logY, record, box } = place;
-  drawRebuild(pen, node, place, axis, layout.columns.left);
+  drawRebuild(pen, node, place, axis, layout);
   marks?.forEach((mark, k) => {
-    const [x = 0, lsn = 0] = [axis.xs[k], axis.lsns[k]];
-    const opacity = opacityAt(x, layout);
+    const [name, at] = [`record-${axis.lsns[k]}`, recordAt(place, axis, layout, k)];
+    const opacity = columnOpacity(axis, layout, k);
     if (mark === 'none' || opacity === 0) return;
     pen.withOwner(pen.owner, opacity, () =>
-      drawRecordMark(pen, `record-${lsn}`, mark, { x, y: logY, ...record }),
+      k === axis.wide?.index
+        ? drawValueRecord(pen, name, mark, axis.wide.value, at)
+        : drawRecordMark(pen, name, mark, at),
     );
   });
   drawMissingLabel(pen, node, place, axis, layout);
@@ -175,7 +145,7 @@ function drawSpan(
   const y = bands.y - 28;
   const face = font(12, 600);
   const [start = 0, end = 0] = [first, last].map((lsn) => axis.xs[axis.lsns.indexOf(lsn)]);
-  if (opacityAt(end, layout) < 1) return;
+  if (columnOpacity(axis, layout, axis.lsns.indexOf(last)) < 1) return;
   const x = Math.max(columns.left, start);
   const text = fitText(pen, name ? [name] : [], face, end - x + columns.pitch - 12);
   const textW = pen.text(`span-${last}-name`, text, x - 6, y + 4, { face, fill: colors.text });
@@ -196,7 +166,7 @@ export function drawAxis(pen: Pen, log: LogModel, axis: Axis, layout: ClusterLay
   const phase = Math.round((axis.lsns.at(-1) ?? 0) / log.lsnsPerColumn) - axis.lsns.length + 1;
   log.columns.forEach(({ lsn, isAnnulled, followsJump }, k) => {
     const x = axis.xs[k] ?? 0;
-    if (opacityAt(x, layout) < 1) return;
+    if (columnOpacity(axis, layout, k) < 1) return;
     if (followsJump && k > axis.first) {
       const gapX = x - columns.pitch / 2;
       const style = { stroke: colors.lineStrong, width: 1.25, dash: [1, 5] };
@@ -282,7 +252,7 @@ export function drawMarkers(
 ): void {
   const placed = log.markers.map((marker) => {
     const { lsn, moved, isFrame } = marker;
-    const progress = moved ? easeCubicOut(progressSince(moved.atUs, SECONDS.slide, display)) : 1;
+    const progress = moved ? easeCubicOut(progressSince(moved.atUs, SLIDE_SECONDS, display)) : 1;
     const x = interpolateNumber(
       boundaryX(axis, layout, moved?.fromLsn ?? lsn),
       boundaryX(axis, layout, lsn),

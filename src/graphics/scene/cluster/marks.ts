@@ -94,12 +94,18 @@ export interface PageStyle {
 /** The width of a page, relative to its height. */
 export const PAGE_ASPECT = 0.78;
 
+/** Returns the corners of a page, whose upper right one is cut. */
+export function pageOutline({ x, y, w, h }: Rect): readonly number[] {
+  const fold = Math.min(h * 0.24, 14);
+  return [x, y, x + w - fold, y, x + w, y + fold, x + w, y + h, x, y + h];
+}
+
 /** Draws a small page of height `h`, centered on a point. */
 export function drawPageIcon(pen: Pen, name: string, at: Point, h: number, style: PageStyle): void {
   const { stroke, isChanged, isAwaited, isSolid } = style;
-  const [w, fold] = [h * PAGE_ASPECT, Math.min(h * 0.24, 14)];
+  const w = h * PAGE_ASPECT;
   const [x, y] = [at.x - w / 2, at.y - h / 2];
-  const outline = [x, y, x + w - fold, y, x + w, y + fold, x + w, y + h, x, y + h];
+  const outline = pageOutline(rect(x, y, w, h));
   const edge = { stroke, width: h > 24 ? 1.5 : 1.1, ...(isAwaited && { dash: [3, 3] }) };
   pen.poly(name, 'chip', outline, { fill: isSolid ? stroke : pen.colors.card, ...edge }, true);
   if (isAwaited) return;

@@ -9,8 +9,9 @@ import { bottom, center, insetRect, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { LogColumns, NodePlace } from './layout/types.ts';
 import { cardRadius, drawCard, drawLabels } from './machine.ts';
-import { drawPageIcon, drawTag, fitText, TAG_FONT, tagWidth } from './marks.ts';
+import { baselineAt, drawPageIcon, drawTag, fitText, font, TAG_FONT, tagWidth } from './marks.ts';
 import { drawSegments } from './segments/chips.ts';
+import { drawValuePage } from './values/word.ts';
 
 /** Returns the center and height of the front page of a node's stack of pages. */
 export function pageStack(disk: Rect) {
@@ -32,6 +33,23 @@ function drawPages(
   drawPageIcon(pen, 'page', { x, y }, h, {
     stroke: rebuild ? colors.pageStroke : stroke,
   });
+}
+
+/** A divider sets the page apart, because anything to the right of the durable line looks unsafe. */
+function drawDiskValue(
+  pen: Pen,
+  { diskValue, rebuild }: Pick<NodeModel, 'diskValue' | 'rebuild'>,
+  { valuePage: page, disk, box, logY }: NodePlace,
+): void {
+  if (!diskValue || !page || !disk) return;
+  const { colors } = pen;
+  const [x, isUnderName] = [disk.x - 1, logY > center(box).y + 2];
+  const divider = [x, isUnderName ? page.y - 2 : box.y, x, bottom(box)];
+  pen.lines('divider', 'ruler', divider, { stroke: colors.lineStrong, width: 1.25, cap: 'butt' });
+  drawValuePage(pen, 'page', diskValue, page, rebuild ? colors.pageStroke : colors.lineStrong);
+  const [face, labelX] = [font(12), page.x + page.w + 5];
+  const text = fitText(pen, diskValue.isOld ? ['old'] : [], face, disk.x + disk.w + 4 - labelX);
+  pen.text('old', text, labelX, baselineAt(logY, face), { face, fill: colors.muted });
 }
 
 export function drawSelection(pen: Pen, selection: RowSelection, place: NodePlace): void {
@@ -86,5 +104,6 @@ export function drawNodeRow(
     });
   }
   if (place.disk && disk !== 'pages') drawSegments(pen, node.segments, place.disk, disk);
+  else if (place.valuePage && node.diskValue) drawDiskValue(pen, node, place);
   else if (place.disk) drawPages(pen, node, place.disk);
 }

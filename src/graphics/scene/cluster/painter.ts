@@ -5,6 +5,7 @@
  * in `actors`, where an unchanged part keeps its items and so is not repainted. Messages and short
  * animations are in `front`.
  */
+
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
 import type { DirtyLayers, MeasureText, Point, Rect, Scene } from '../drawing/display-list.ts';
 import { clamp } from '../drawing/geometry.ts';
@@ -12,13 +13,14 @@ import type { Pen } from '../drawing/pen.ts';
 import type { Picture } from '../drawing/picture.ts';
 import { isDeepEqual } from '../drawing/same-items.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
+import { pendingScroll, placeAxis } from './columns/axis.ts';
 import { drawQuorumRipple } from './count.ts';
 import type { ClusterDisplay, ClusterTarget, ClusterViewport } from './display.ts';
 import { drawEmphases } from './emphases.ts';
 import { layoutCluster, shapeOf } from './layout/layout.ts';
 import { magnifyRect } from './layout/magnify.ts';
 import type { ClusterLayout, ClusterShape } from './layout/types.ts';
-import { isSliding, pendingScroll, placeAxis } from './log.ts';
+import { isSliding } from './log.ts';
 import { dropTargets } from './messages/drop-targets.ts';
 import { drawFlights, placeFlights, type RoutedFlight } from './messages/flights.ts';
 import { Streams } from './messages/streams.ts';
@@ -26,6 +28,7 @@ import { drawMessageTags } from './messages/tags.ts';
 import { PartCache } from './part-cache.ts';
 import { logParts, machineParts, markerPart, type Part } from './parts.ts';
 import { type InsideDrawer, prepare } from './prepare.ts';
+import { withValueBoxes } from './values/message.ts';
 import { drawBand } from './zones.ts';
 
 /** A larger area magnifies the picture. A lecture hall does so from a smaller size. */
@@ -179,9 +182,10 @@ class LayoutPainter {
     const placed = hasStreams ? [] : placeFlights(flights, display).filter(isUncovered);
     const front = movingParts(this.#prepared, motion, display, (pen) => {
       this.#streams.draw(pen, display, isUncovered);
-      drawFlights(pen, placed, layout, display, isUncovered);
+      const sized = withValueBoxes(pen, placed, layout);
+      drawFlights(pen, sized, layout, display, isUncovered);
       const hasHint = hasControls && !!model.hasHeadStart && !display.isPlaying;
-      drawMessageTags(pen, placed, layout, display, hasHint);
+      drawMessageTags(pen, sized, layout, display, hasHint);
     }).flatMap((part) => this.#cache.draw(part));
     const { widthPx: width, heightPx: height } = this.#viewport;
     return {

@@ -2,17 +2,19 @@
 import type { ClusterModel, NodeModel } from '../../../analysis/cluster-model/model.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { drawClient } from './client.ts';
+import type { Axis } from './columns/axis.ts';
+import { drawHeadings, drawLogHeadings, headingsOf } from './columns/headings.ts';
 import { drawCount, drawGroupName } from './count.ts';
 import type { ClusterDisplay } from './display.ts';
 import { drawInstanceCard } from './instance-card.ts';
 import { drawLanes } from './lanes.ts';
 import type { ClusterLayout } from './layout/types.ts';
-import { type Axis, drawAxis, drawMarkers, drawRecords, hasLogSpace } from './log.ts';
+import { drawAxis, drawMarkers, drawRecords, hasLogSpace } from './log.ts';
 import { drawNote } from './machine.ts';
 import { drawNodeRow, drawSelection } from './node-row.ts';
 import { drawOmitted, drawService } from './services.ts';
 import { drawCopyLabel, drawWire, wiresOf } from './wires.ts';
-import { drawFoldedNodes, drawHeadings, drawOverflowChip, drawZoneLabel } from './zones.ts';
+import { drawFoldedNodes, drawOverflowChip, drawZoneLabel } from './zones.ts';
 
 /** Something that is redrawn only when its `data` differs from the previous frame's. */
 export interface Part {
@@ -36,7 +38,14 @@ const part = (
 function cardOf({ count }: ClusterModel, { instances }: ClusterLayout, id: string) {
   const card = instances.get(id);
   if (count || !card?.count || card.note || card.box.h < 60) return card;
-  return { ...card, note: { ...card.count, x: card.name.x, w: card.box.w - 14, h: 16 } };
+  const y = card.value ? card.box.y + card.box.h - 18 : card.count.y;
+  const value = card.value && {
+    value: {
+      ...card.value,
+      text: card.value.text && { ...card.value.text, w: card.box.w - 10, h: y - card.value.text.y },
+    },
+  };
+  return { ...card, ...value, note: { y, x: card.name.x, w: card.box.w - 14, h: 16 } };
 }
 
 function nodeParts(
@@ -122,12 +131,10 @@ export function machineParts(
   layout: ClusterLayout,
   hasControls: boolean,
 ): readonly Part[] {
-  const { client, count, services, omitted, disk, databases, log } = model;
+  const { client, count, services, omitted } = model;
   const writer = layout.instances.get(model.writerId ?? '');
   const countBox = writer?.count;
-  const { hasAxis, lsnsPerColumn } = log;
-  const hasLogs = model.zones.some(({ nodes }) => nodes.some(({ marks }) => marks));
-  const headings = { disk, databases, hasAxis, lsnsPerColumn, hasLogs, hasClient: client !== null };
+  const headings = headingsOf(model);
   return [
     part('headings', headings, (pen) => drawHeadings(pen, headings, layout)),
     wiresOf(model).map((wire) =>
@@ -147,18 +154,16 @@ export function machineParts(
   ].flat();
 }
 
-export function logParts(
-  { zones, log, copies }: ClusterModel,
-  layout: ClusterLayout,
-  axis: Axis,
-): readonly Part[] {
+export function logParts(model: ClusterModel, layout: ClusterLayout, axis: Axis): readonly Part[] {
+  const { zones, log, copies } = model;
+  const headings = headingsOf(model);
   const rows = zones.flatMap(({ nodes }) =>
     nodes.flatMap(({ id, marks, scl, rebuild, lanes, isDim }) => {
       const [place, node] = [layout.nodes.get(id), { marks, scl, rebuild }];
       if (!place || place.isOpen || !hasLogSpace(layout)) return [];
       return part(
         id,
-        [node, lanes, axis.lsns],
+        [node, lanes, axis],
         (pen) =>
           lanes
             ? drawLanes(pen, lanes, place, axis, layout)
@@ -170,7 +175,16 @@ export function logParts(
   );
   return [
     ...rows,
-    part('axis', [log.columns, log.spans, log.hasAxis], (pen) => drawAxis(pen, log, axis, layout)),
+    part(
+      'headings',
+      [headings, log.valueRecord, log.spans, axis],
+      (pen) => drawLogHeadings(pen, headings, log, axis, layout),
+      false,
+      'log headings',
+    ),
+    part('axis', [log.columns, log.spans, log.hasAxis, axis], (pen) =>
+      drawAxis(pen, log, axis, layout),
+    ),
     // An arrow's label overlaps the rows, so it is drawn after them.
     ...copies
       .filter(({ label }) => label)
@@ -185,7 +199,7 @@ export function markerPart(
   display: ClusterDisplay,
 ): Part {
   const ids = services.map(({ id }) => id);
-  return part('markers', [log.markers, axis.lsns, ids], (pen) =>
+  return part('markers', [log.markers, axis, ids], (pen) =>
     drawMarkers(pen, log, axis, layout, display, ids),
   );
 }

@@ -1,11 +1,11 @@
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, contains, insetRect, rect, right } from '../drawing/geometry.ts';
+import { type Axis, columnOpacity, placeAxis } from './columns/axis.ts';
 import { describeCluster } from './description.ts';
 import type { InteriorDrawing, InteriorFrame } from './inside/frame.ts';
 import { magnifyRect } from './layout/magnify.ts';
 import type { ClusterLayout } from './layout/types.ts';
-import { type Axis, placeAxis } from './log.ts';
 import { routeFlights } from './messages/flights.ts';
 import { clusterBoxes, clusterTargets } from './targets.ts';
 
@@ -33,7 +33,7 @@ function openedInterior(
     box,
     body: rect(box.x + 8, bottom(name), box.w - 16, bottom(box) - bottom(name) - 8),
     header: rect(headerX, name.y, Math.max(0, right(box) - 44 - headerX), name.h),
-    columnXs: axis.xs.map((x, k) => (k < axis.first ? null : x)),
+    columnXs: axis.xs.map((x, k) => (columnOpacity(axis, layout, k) < 1 ? null : x)),
     countBox: (model.count && layout.instances.get(id)?.count) ?? null,
     isNarrow: layout.isNarrow,
   });

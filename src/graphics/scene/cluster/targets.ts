@@ -7,7 +7,7 @@ import type {
 } from '../../../analysis/cluster-model/model.ts';
 import type { ClickAction } from '../../../scenario/acts/click-action.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, rect, right } from '../drawing/geometry.ts';
+import { bottom, center, contains, insetRect, rect, right } from '../drawing/geometry.ts';
 import { clientBox } from './client.ts';
 import type { ClusterTarget } from './display.ts';
 import type { ClusterLayout, MachinePlace, ZonePlace } from './layout/types.ts';
@@ -85,8 +85,28 @@ function machineTargets(
   return [kill, { id: `open:${id}`, entity: null, ...label, ...box }];
 }
 
+/** Returns the button over a closed machine's page. It leaves the middle of the others uncovered. */
+function pageTarget(
+  machine: MachineModel,
+  place: MachinePlace | undefined,
+  box: Rect | null | undefined,
+  page: number | undefined,
+): ClusterTarget | [] {
+  const { id, action } = machine;
+  if (!place || !box || !action) return [];
+  const middle = center(killBox(place));
+  return {
+    id: `page-of:${id}`,
+    name: page === undefined ? 'Open the pages' : `Open page ${page}`,
+    entity: null,
+    opens: page === undefined ? { id } : { id, page },
+    isPointerOnly: true,
+    ...(contains(insetRect(box, -1), middle) ? { ...box, w: middle.x - box.x - 2 } : box),
+  };
+}
+
 export function clusterTargets(
-  { zones }: ClusterModel,
+  { zones, row, disk }: ClusterModel,
   layout: ClusterLayout,
 ): readonly ClusterTarget[] {
   return zones.flatMap(({ az, action, instances, nodes, folded }, k): ClusterTarget[] => {
@@ -112,6 +132,16 @@ export function clusterTargets(
       zone ?? [],
       instances.flatMap((each) => machineTargets(each, layout.instances.get(each.id))),
       nodes.flatMap((each) => machineTargets(each, layout.nodes.get(each.id))),
+      instances.flatMap((each) => {
+        const card = layout.instances.get(each.id);
+        const box = each.memory ? each.memory.cached && card?.value?.page : null;
+        return pageTarget(each, card, box, row?.page);
+      }),
+      nodes.flatMap((each) => {
+        const at = layout.nodes.get(each.id);
+        if (disk !== 'pages' || each.segments.every(({ isTail }) => isTail)) return [];
+        return pageTarget(each, at, at?.disk, each.diskValue ? row?.page : undefined);
+      }),
       more ?? [],
     ].flat();
   });

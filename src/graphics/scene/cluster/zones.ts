@@ -1,14 +1,12 @@
-/** Draws what frames the machines: the zones' bands and labels, and the headings above them. */
-import type { ClusterModel, ZoneModel } from '../../../analysis/cluster-model/model.ts';
+/** Draws what frames the machines: the zones' bands and labels. */
+import type { ZoneModel } from '../../../analysis/cluster-model/model.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { center, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { CanvasFont } from '../theme/fonts.ts';
-import type { ClusterLayout, ZonePlace } from './layout/types.ts';
+import type { ZonePlace } from './layout/types.ts';
 import { baselineAt, DASH, fitText, font } from './marks.ts';
-import { drawDatabaseKey } from './segments/database-pages.ts';
 
 export function drawBand(pen: Pen, { band }: ZonePlace, isDown: boolean): void {
   const { colors } = pen;
@@ -87,72 +85,4 @@ export function drawOverflowChip(pen: Pen, { box, ids }: NonNullable<ZonePlace['
     fill: colors.muted,
     align: 'center',
   });
-}
-
-interface Headings
-  extends Pick<ClusterModel, 'disk' | 'databases'>,
-    Pick<ClusterModel['log'], 'hasAxis' | 'lsnsPerColumn'> {
-  readonly hasClient: boolean;
-  readonly hasLogs: boolean;
-}
-
-function drawLogHeading(
-  pen: Pen,
-  { hasAxis, lsnsPerColumn, disk }: Headings,
-  layout: ClusterLayout,
-  minX: number,
-  face: CanvasFont,
-): void {
-  const { bands, nodeX, nodeW, columns, isNarrow } = layout;
-  const [y, fill] = [bands.y - 8, pen.colors.muted];
-  if (hasAxis) {
-    const text = columns.left - nodeX > 40 ? 'LSN' : '';
-    pen.text('lsn', text, columns.left - 10, y, { face: font(12, 600), fill, align: 'right' });
-    return;
-  }
-  const [left, end] = [Math.max(columns.left, minX + 8), isNarrow ? nodeX + nodeW : columns.right];
-  const scale = lsnsPerColumn > 1 ? [`redo log, on disk: ${lsnsPerColumn} LSNs per mark`] : [];
-  // A phone has space for only one heading, and the segments' bare numbers need it more.
-  const segments =
-    isNarrow && disk === 'all segments' && [...layout.nodes.values()].some((node) => node.disk)
-      ? ['segments, by PG', 'log and PGs']
-      : [];
-  const text = fitText(
-    pen,
-    [...segments, ...scale, 'redo log, on disk', 'redo log'],
-    face,
-    end - left,
-  );
-  pen.text('log', text, (left + end) / 2, y, { face, fill, align: 'center' });
-}
-
-function drawDiskHeading(
-  pen: Pen,
-  { disk, databases }: Headings,
-  { bands, columns }: ClusterLayout,
-  face: CanvasFont,
-): void {
-  const name = disk === 'pages' ? disk : 'segments';
-  const keyPx = databases.length > 0 ? 190 : 0;
-  const spacePx = right(bands) - columns.right - 14 - keyPx;
-  const text = fitText(pen, [`${name}, on disk`, name], face, spacePx);
-  pen.text('disk', text, columns.right + 12, bands.y - 8, { face, fill: pen.colors.muted });
-}
-
-/** Names the columns. The LSN axis takes the place of the logs' heading. */
-export function drawHeadings(pen: Pen, headings: Headings, layout: ClusterLayout): void {
-  const { disk, databases, hasAxis, hasClient } = headings;
-  const { bands, instanceX, nodeX, columns, isNarrow, instances } = layout;
-  const y = bands.y - 8;
-  const [title, plain] = isNarrow ? [font(13, 650), font(12)] : [font(15, 650), font(14)];
-  const strong = { face: title, fill: pen.colors.text };
-  if (instances.size > 0 && !(isNarrow && hasClient))
-    pen.text('instances', isNarrow ? 'Instances' : 'Database instances', instanceX + 2, y, strong);
-  const titlePx = hasAxis ? columns.left - nodeX - 40 : Math.max(60, columns.left - nodeX);
-  const text = fitText(pen, ['Storage nodes', 'Storage'], title, titlePx);
-  const titleEnd = nodeX + pen.text('storage', text, nodeX + 2, y, strong);
-  if (headings.hasLogs && !(isNarrow && databases.length > 0))
-    drawLogHeading(pen, headings, layout, titleEnd, plain);
-  if (!isNarrow && disk !== 'nothing') drawDiskHeading(pen, headings, layout, plain);
-  drawDatabaseKey(pen, databases, layout);
 }

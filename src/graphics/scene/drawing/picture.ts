@@ -42,6 +42,8 @@ export interface HitTarget extends Rect {
    * picture.
    */
   readonly isDeferred?: boolean;
+  /** A shortcut for the pointer. The keyboard and screen readers get there through other targets. */
+  readonly isPointerOnly?: boolean;
 }
 
 export interface PictureSize {

@@ -8,8 +8,9 @@ import {
   nodeStatus,
 } from '../../../status/components/nodes.ts';
 import { segmentStatus } from '../../../status/components/segments.ts';
+import type { Axis } from '../cluster/columns/axis.ts';
 import type { NodePlace } from '../cluster/layout/types.ts';
-import { type Axis, drawRecords } from '../cluster/log.ts';
+import { drawRecords } from '../cluster/log.ts';
 import { drawNodeRow } from '../cluster/node-row.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { type LogLayout, lsnRightEdgeX } from './log-layout.ts';

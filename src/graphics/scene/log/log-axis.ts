@@ -1,6 +1,6 @@
 /** Describes the visible columns, their brackets and the lines, for the cluster picture's functions. */
 import type { LogMarker, LogModel, LogSpan } from '../../../analysis/cluster-model/model.ts';
-import type { Axis } from '../cluster/log.ts';
+import type { Axis } from '../cluster/columns/axis.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { LogColumn } from './columns.ts';
 import { type LogLayout, lastLsnOf, lsnRightEdgeX } from './log-layout.ts';

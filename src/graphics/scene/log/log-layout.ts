@@ -87,7 +87,7 @@ function layoutTracks(
   return layoutCluster(
     {
       ...{ zones, writerId: null, openedId: null, pinnedId: null, hasClient: false },
-      ...{ hasRestoredVolume: false, segmentCount: 0 },
+      ...{ hasRestoredVolume: false, hasValues: false, segmentCount: 0 },
       ...{
         disk: 'nothing',
         hasSegmentPages: false,

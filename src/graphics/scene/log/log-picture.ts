@@ -8,11 +8,13 @@
  * marks the positions of the writer and replicas. `rows.ts` classifies each record's state at a
  * segment, for both the picture and its table.
  */
+
 import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { drawHeadings, drawLogHeadings, headingsOf } from '../cluster/columns/headings.ts';
 import { drawAxis, drawMarkers } from '../cluster/log.ts';
 import { baselineAt, font } from '../cluster/marks.ts';
-import { drawBand, drawHeadings, drawZoneLabel } from '../cluster/zones.ts';
+import { drawBand, drawZoneLabel } from '../cluster/zones.ts';
 import { rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -46,11 +48,12 @@ export function renderLogPicture(
   const { cluster } = layout;
   const { log, axis } = buildLogAxis(layout);
   drawZones(ground, layout);
-  drawHeadings(
-    ground,
-    { ...log, disk: 'nothing', databases: [], hasLogs: true, hasClient: false },
-    cluster,
-  );
+  const headings = {
+    ...headingsOf({ log, disk: 'nothing', databases: [], zones: [], client: null }),
+    hasLogs: true,
+  };
+  drawHeadings(ground, headings, cluster);
+  drawLogHeadings(ground, headings, log, axis, cluster);
   for (const [row, marks] of buildRecordMarks(layout).entries())
     drawLogTrack(actors, layout, row, marks, axis);
   for (const { label, box } of annulledRanges(layout))

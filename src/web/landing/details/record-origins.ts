@@ -5,8 +5,8 @@ import {
   findStatementForRecord,
 } from '../../../analysis/history/record-origin.ts';
 import type { ClusterPicture } from '../../../graphics/scene/cluster/cluster-picture.ts';
+import { placeAxis } from '../../../graphics/scene/cluster/columns/axis.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
-import { placeAxis } from '../../../graphics/scene/cluster/log.ts';
 import { center, contains } from '../../../graphics/scene/drawing/geometry.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';

@@ -7,17 +7,21 @@ const NARROW_PX = 740;
 const ROOMY_HEIGHT_PX = 500;
 
 /** Returns the widths of the instances and of the wires. An opened machine takes from both. */
-function columnWidths({ zones, openedId }: ClusterShape, w: number, isNarrow: boolean) {
+function columnWidths({ zones, openedId, hasValues }: ClusterShape, w: number, isNarrow: boolean) {
   if (zones.every(({ instances }) => instances.length === 0)) return [isNarrow ? 36 : 60, 4];
-  if (isNarrow) return [clamp(w * 0.325, 92, 210), clamp(w * 0.16, 44, 110)];
-  if (openedId === null) return [clamp(w * 0.28, 196, 360), clamp(w * 0.28 - 126, 72, 240)];
+  if (isNarrow) return [clamp(w * 0.325, 92, 210), clamp(w * (hasValues ? 0.12 : 0.16), 44, 110)];
+  if (openedId === null)
+    return [
+      clamp(w * (hasValues ? 0.295 : 0.28), 196, 380),
+      clamp(w * (hasValues ? 0.25 : 0.28) - 126, 72, 240),
+    ];
   const isInstance = zones.some(({ instances }) => instances.includes(openedId));
   return [isInstance ? clamp(w * 0.42, 280, 520) : clamp(w * 0.21, 170, 290), w * 0.1];
 }
 
 export function layoutFrame(shape: ClusterShape, area: Rect): Frame {
   const isNarrow = area.w < NARROW_PX;
-  const hasSpanLine = shape.hasSpans || (!isNarrow && area.h >= ROOMY_HEIGHT_PX);
+  const hasSpanLine = shape.hasSpans || shape.hasValues || (!isNarrow && area.h >= ROOMY_HEIGHT_PX);
   const headPx = (isNarrow ? 26 : 22) + (hasSpanLine ? 14 : 0);
   const clientPx = isNarrow || !shape.hasClient ? 0 : clamp(Math.round(area.w * 0.09), 84, 124);
   const bands = rect(area.x + clientPx, area.y + headPx, area.w - clientPx, area.h - headPx - 28);

@@ -52,13 +52,19 @@ function placePages(box: Rect, note: Rect | null, hasLabel: boolean): Rect | nul
   return h < 20 ? null : rect(note.x, end - h, note.w, h);
 }
 
-function placeWriter(id: string, box: Rect, { isNarrow }: Frame, isAlone: boolean): InstancePlace {
+function placeWriter(
+  id: string,
+  box: Rect,
+  { isNarrow }: Frame,
+  isAlone: boolean,
+  hasValues: boolean,
+): InstancePlace {
   // Under a wider card, the redo stream's label would be in the way of a longer overhang.
   const maxOverhangPx = box.w < 280 ? 23 : 18;
   const mayOverhang = isAlone && !isNarrow && box.h + 2 * maxOverhangPx >= MIN_OVERHANGING_PX;
   const overhangPx = mayOverhang ? clamp((MIN_OVERHANGING_PX - box.h) / 2, 13, maxOverhangPx) : -2;
   const base = { id, kind: 'instance', box } as const;
-  if (isNarrow && box.h >= 84) {
+  if (isNarrow && box.h >= (hasValues ? 52 : 84)) {
     const text = placeText(box, box.w, 15);
     const count = rect(box.x + 4, box.y + 27, box.w - 8, box.h - 30);
     return { ...base, ...text, note: null, pages: null, count };
@@ -100,7 +106,7 @@ function placeCard(
     const count = rect(right(box) - 22, box.y + 2, 20, box.h - 4);
     return { ...base, ...placeText(box, box.w - 20, 15), pages: null, count };
   }
-  if (isWriter) return placeWriter(id, box, frame, isAlone);
+  if (isWriter) return placeWriter(id, box, frame, isAlone, shape.hasValues);
   const text = placeText(
     box,
     box.w,

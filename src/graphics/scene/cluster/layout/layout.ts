@@ -3,14 +3,16 @@
  * Zone, a row is a machine, and a column is an LSN. An opened machine grows in place, and the
  * others shrink but keep their order.
  */
+
 import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, clamp, rect } from '../../drawing/geometry.ts';
 import { layoutBands, rowCount, thinRowPx } from './bands.ts';
 import { layoutFrame, layoutServices } from './frame.ts';
 import { layoutInstances } from './instances.ts';
-import { layoutColumns, layoutRows, placeNode, STACKED_ROW_PX } from './nodes.ts';
+import { layoutColumns, layoutRows, placeNode, stackedRowPx } from './nodes.ts';
 import type { ClusterLayout, ClusterShape, Frame, ZoneShape } from './types.ts';
+import { withValuePage } from './value-page.ts';
 
 /** A shorter band has its label beside its instances, instead of above them. */
 const STACKED_LABEL_BAND_PX = 52;
@@ -29,6 +31,7 @@ export const shapeOf = (model: ClusterModel): ClusterShape => ({
   writerId: model.writerId,
   openedId: model.opened?.id ?? null,
   pinnedId: model.zones.some(({ instances }) => instances.length > 2) ? model.pinnedId : null,
+  hasValues: model.row !== undefined,
   hasClient: model.client !== null,
   hasRestoredVolume: model.services.some(({ id }) => id === 'restored'),
   disk: model.disk === 'all segments' ? 'segments' : model.disk,
@@ -76,7 +79,11 @@ function layoutZone(zone: ZoneShape, band: Rect, shape: ClusterShape, frame: Fra
   const { places, overflow } = layoutInstances(zone.instances, area, shape, frame, openedBox);
   const folded = (zone.hasFolded && rows.at(-1)) || null;
   const nodes = zone.nodes.flatMap((id, k) => (rows[k] ? { id, box: rows[k] } : []));
-  return { place: { az: zone.az, band, label, folded, overflow }, nodes, instances: places };
+  return {
+    place: { az: zone.az, band, label, folded, overflow },
+    nodes,
+    instances: shape.hasValues ? places.map(withValuePage) : places,
+  };
 }
 
 export function layoutCluster(shape: ClusterShape, area: Rect): ClusterLayout {
@@ -87,7 +94,7 @@ export function layoutCluster(shape: ClusterShape, area: Rect): ClusterLayout {
   );
   const rows = zones.flatMap(({ nodes }) => nodes);
   const hasStackedRows =
-    frame.isNarrow && !shape.isLogOnly && rows.every(({ box }) => box.h >= STACKED_ROW_PX);
+    frame.isNarrow && !shape.isLogOnly && rows.every(({ box }) => box.h >= stackedRowPx(shape));
   const rowPx = Math.max(0, ...rows.map(({ id, box }) => (id === shape.openedId ? 0 : box.h)));
   const columns = layoutColumns(shape, frame, hasStackedRows, rowPx);
   return {

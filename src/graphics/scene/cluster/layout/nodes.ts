@@ -7,9 +7,15 @@ const MAX_ROW_PX = 80;
 /** A shorter row has its note beside its name. */
 const TWO_LINE_ROW_PX = 42;
 /** On a phone, a taller row has its name above its log. */
-export const STACKED_ROW_PX = 46;
+export const stackedRowPx = ({ hasValues }: ClusterShape): number => (hasValues ? 36 : 46);
 const MIN_ICON_ROW_PX = 14;
 const MAX_COLUMNS = 11;
+/** A log that shows every record has this many more columns, for the record with a value. */
+export const WHOLE_LOG_EXTRA_COLUMNS = 2;
+/** The width of a page that shows a value. */
+const VALUE_PAGE_PX = { narrow: 48, wide: 72 };
+/** The width of the word “old” beside such a page. */
+const OLD_LABEL_PX = 24;
 /** The width of a segment that shows its name and four pages. */
 export const PAGED_SEGMENT_PX = 112;
 /** On a phone, a one-line row has its name in this width, and its magnifier in the other. */
@@ -61,6 +67,13 @@ function narrowMargins(shape: ClusterShape, nodeW: number) {
   return [nodeW - after < 234 ? NARROW_NAME_PX : 112, after];
 }
 
+function diskWidthPx({ disk, hasValues }: ClusterShape, nodeW: number): number {
+  if (disk === 'nothing') return 0;
+  if (disk === 'segments') return nodeW < 620 ? 98 : 144;
+  if (!hasValues) return nodeW < 480 ? 44 : 56;
+  return 14 + (nodeW < 520 ? VALUE_PAGE_PX.narrow : VALUE_PAGE_PX.wide + OLD_LABEL_PX);
+}
+
 /** Returns the width left of the logs, for names, and right of them, for pages and the magnifier. */
 function margins(shape: ClusterShape, { isNarrow, nodeW }: Frame, isStacked: boolean) {
   const { disk, segmentCount, hasSegmentPages } = shape;
@@ -69,14 +82,12 @@ function margins(shape: ClusterShape, { isNarrow, nodeW }: Frame, isStacked: boo
     nodeW * (isNarrow ? 0.58 : 0.44),
     isNarrow ? Infinity : nodeW - 240,
   );
+  if (isStacked && shape.hasValues && disk === 'pages') return [4, VALUE_PAGE_PX.narrow + 9];
   if (isStacked) return [6, disk === 'nothing' ? 6 : Math.max(32, segmentsPx + 5)];
   if (isNarrow) return narrowMargins(shape, nodeW);
-  const diskPx = { nothing: 0, pages: nodeW < 480 ? 44 : 56, segments: nodeW < 620 ? 98 : 144 }[
-    disk
-  ];
   return [
     clamp(Math.round(nodeW * (segmentCount > 0 ? 0.26 : 0.22)), nodeW < 420 ? 104 : 124, 136),
-    Math.max(diskPx, segmentsPx) + 44,
+    Math.max(diskWidthPx(shape, nodeW), segmentsPx) + 44,
   ];
 }
 
@@ -98,8 +109,10 @@ export function layoutColumns(
   const hasOpenedNode = shape.zones.some(({ nodes }) => nodes.includes(shape.openedId ?? ''));
   const openedPx = hasOpenedNode && !frame.isNarrow ? Math.min(172, frame.nodeW * 0.27) : 0;
   const [left, end] = [frame.nodeX + before, frame.nodeX + frame.nodeW - Math.max(after, openedPx)];
-  const fitting = Math.floor((end - left) / clamp(rowPx * 0.6, 15, frame.isNarrow ? 19 : 24) - 0.5);
-  const count = shape.columnCount ?? clamp(fitting, 3, MAX_COLUMNS);
+  const [extra, narrowPx] = shape.hasValues ? [WHOLE_LOG_EXTRA_COLUMNS, 12] : [0, 19];
+  const minPitch = Math.min(clamp(rowPx * 0.6, 15, 24), frame.isNarrow ? narrowPx : Infinity);
+  const fitting = clamp(Math.floor((end - left) / minPitch - 0.5), 3, MAX_COLUMNS + extra);
+  const count = shape.columnCount === null ? fitting : shape.columnCount + extra;
   // Half a column stays free on the right, for a line after the last record.
   const pitch = (end - left) / (count + 0.5);
   return { firstX: left + pitch / 2, pitch, count, left, right: end };
@@ -149,6 +162,15 @@ function placeDisk(box: Rect, columns: LogColumns, { isNarrow }: Frame): Rect | 
   return w > 0 ? rect(columns.right + before, box.y + 3, w, box.h - 6) : null;
 }
 
+function placeValuePage({ hasValues, disk }: ClusterShape, area: Rect | null, { isNarrow }: Frame) {
+  if (!hasValues || disk !== 'pages' || !area || area.w < VALUE_PAGE_PX.narrow || area.h < 10)
+    return {};
+  const inset = isNarrow ? 3 : 8;
+  const h = clamp(area.h > 34 ? area.h - 6 : area.h + 2, 14, 50);
+  const w = Math.min(VALUE_PAGE_PX.wide, area.w - inset - Number(isNarrow));
+  return { valuePage: rect(area.x + inset, area.y + (area.h - h) / 2, w, h) };
+}
+
 export function placeNode(
   id: string,
   box: Rect,
@@ -169,14 +191,22 @@ export function placeNode(
     const logY = Math.round(bottom(box) - h * 0.29);
     const diskW = right(box) - columns.right - 5;
     const disk = rect(columns.right + 2, logY - recordH / 2 - 1, diskW, recordH + 2);
-    return { ...base, ...placeStackedLabels(box), logY, disk: hasDisk ? disk : null };
+    return {
+      ...base,
+      ...placeStackedLabels(h < 46 ? { ...box, y: y - 5 } : box),
+      ...placeValuePage(shape, disk, frame),
+      logY,
+      disk: hasDisk ? disk : null,
+    };
   }
+  const disk = hasDisk ? placeDisk(box, columns, frame) : null;
   const isTall = h >= TWO_LINE_ROW_PX && columns.left - box.x > 60;
   const magnifier = { x: right(box) - (frame.isNarrow ? 14 : 22), y: y + h / 2 };
   return {
     ...base,
     ...(isTall ? placeTallLabels : placeThinLabels)(box, columns.left),
     magnifier: h < MIN_ICON_ROW_PX ? null : magnifier,
-    disk: hasDisk ? placeDisk(box, columns, frame) : null,
+    disk,
+    ...placeValuePage(shape, disk, frame),
   };
 }

@@ -8,6 +8,8 @@ export interface ClusterShape {
   /** Set only if a zone may have too many instances to show them all. */
   readonly pinnedId: string | null;
   readonly hasClient: boolean;
+  /** True if there must be space for the followed row's values. */
+  readonly hasValues: boolean;
   readonly hasRestoredVolume: boolean;
   readonly disk: 'pages' | 'segments' | 'nothing';
   /** The number of segments that each row must have space for, or 0 to show as many as fit. */
@@ -72,11 +74,15 @@ export interface NodePlace extends MachinePlace {
   readonly record: { readonly w: number; readonly h: number };
   /** The area for its pages or segments. */
   readonly disk: Rect | null;
+  /** The page of the followed row, within `disk`. */
+  readonly valuePage?: Rect;
 }
 
 export interface InstancePlace extends MachinePlace {
   /** The line of cached pages. */
   readonly pages: Rect | null;
+  /** The page of the followed row, and the area for its labels. They take the place of `pages`. */
+  readonly value?: { readonly page: Rect; readonly text: Rect | null };
   /** The area of the writer's count, which may extend above and below the card. */
   readonly count: Rect | null;
 }

@@ -2,9 +2,11 @@
  * Draws the messages in flight. A message's position depends only on the layout and the simulated
  * time, so playback can pause, seek and reverse.
  */
+
 import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
+import type { PageValue } from '../../../../analysis/cluster-model/value-model.ts';
 import type { FlightView } from '../../../../sim/aurora/view/view.ts';
-import type { Point } from '../../drawing/display-list.ts';
+import type { Point, Rect } from '../../drawing/display-list.ts';
 import { flightPathFraction } from '../../drawing/flight-progress.ts';
 import { clamp, rect } from '../../drawing/geometry.ts';
 import {
@@ -20,6 +22,7 @@ import type { ClusterDisplay } from '../display.ts';
 import { CLIENT, routeBetween } from '../layout/routes.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 import { drawPageIcon } from '../marks.ts';
+import { drawValueMessage } from '../values/message.ts';
 import { wiresOf } from '../wires.ts';
 
 export interface RoutedFlight {
@@ -29,6 +32,8 @@ export interface RoutedFlight {
   readonly hasWire: boolean;
   /** True for a page to which its node applied redo records. */
   readonly isRebuilt?: boolean;
+  /** The followed row, if the message carries it. */
+  readonly carries?: PageValue | undefined;
   /** The share of its route at which the message first appears. */
   readonly start: number;
 }
@@ -37,6 +42,8 @@ export interface PlacedFlight extends RoutedFlight, Point {
   readonly fraction: number;
   /** True once a lost message has gone as far as it will. */
   readonly isLost: boolean;
+  /** Set if the message is drawn with the value that it carries. */
+  readonly valueBox?: Rect;
 }
 
 /** False for a point behind an opened machine. */
@@ -58,7 +65,11 @@ const GROWTH = { from: 0.55, px: 70 };
  * The share of its route that a message skips if the picture has the `head start` detail. Messages
  * would otherwise overlap, because the wires separate only near the storage nodes.
  */
-const HEAD_STARTS: Partial<Record<FlightView['kind'], number>> = { redo: 0.7, ack: 0.12 };
+const HEAD_STARTS: Partial<Record<FlightView['kind'], number>> = {
+  redo: 0.7,
+  ack: 0.12,
+  stream: 0.8,
+};
 
 /** On a phone, a wire runs down past other rows until this far from its end. */
 const NARROW_APPROACH_PX = 36;
@@ -75,6 +86,11 @@ function endsOf(
 ): readonly [string, string] {
   if (kind === 'query' && !instances.has(fromHost)) return [CLIENT, toHost];
   return kind === 'reply' && !instances.has(toHost) ? [fromHost, CLIENT] : [fromHost, toHost];
+}
+
+function carriedValue({ row, log }: ClusterModel, { id }: FlightView): PageValue | undefined {
+  const value = row?.carried[id];
+  return value === undefined ? value : { value, isChanged: value === log.valueRecord?.value };
 }
 
 /** Returns the messages whose sender and receiver are both in the picture. */
@@ -97,8 +113,10 @@ export function routeFlights(model: ClusterModel, layout: ClusterLayout): readon
       ? {
           flight,
           route,
-          hasWire: wired.has(ends.join(' ')) || ends.includes(clientOf),
+          hasWire:
+            wired.has(ends.join(' ')) || ends.includes((clientOf && client?.queriedId) ?? clientOf),
           isRebuilt: rebuilding.includes(flight.fromHost),
+          carries: carriedValue(model, flight),
           start: model.hasHeadStart ? headStart(flight, route, layout) : 0,
         }
       : [];
@@ -194,7 +212,7 @@ function drawMessage(
   hasTrail: boolean,
   isUncovered: IsUncovered,
 ): void {
-  const { flight, x, y, isLost } = placed;
+  const { flight, x, y, isLost, valueBox } = placed;
   const kind = glyphKindOf(flight);
   const { fill, stroke } = glyphColors(pen.colors, MESSAGE_GLYPHS[kind].color);
   const isMain = MAIN_KINDS.includes(kind);
@@ -210,7 +228,8 @@ function drawMessage(
   }
   if (hasTrail && isMain) drawTrail(pen, placed, fill, 7 * scale, isUncovered);
   const isUndo = flight.undoes > 0 && flight.undoes === flight.count;
-  if (kind === 'redo' && !isUndo) drawBatch(pen, placed, scale);
+  if (valueBox) drawValueMessage(pen, placed, valueBox, layout);
+  else if (kind === 'redo' && !isUndo) drawBatch(pen, placed, scale);
   else if (kind === 'page')
     drawPageIcon(pen, 'glyph', placed, 19 * scale, {
       stroke,

@@ -67,11 +67,11 @@ function hintsOf(placed: PlacedFlight, { isNarrow }: ClusterLayout): Wordings {
   return [...namesOf(placed.flight).map((name) => `${name}: ${hint}`), hint];
 }
 
-function tagPlaces(pen: Pen, { x, y }: PlacedFlight, text: string, isHint: boolean) {
+function tagPlaces(pen: Pen, { x, y, valueBox }: PlacedFlight, text: string, isHint: boolean) {
   const [w, h] = [tagWidth(pen, text), TAG_HEIGHT_PX];
   const corners = [
-    [-GAP_PX - w, -h / 2],
-    [GAP_PX, -h / 2],
+    [(valueBox ? valueBox.x - x - 6 : -GAP_PX) - w, -h / 2],
+    [valueBox ? valueBox.x + valueBox.w - x + 6 : GAP_PX, -h / 2],
     [-w / 2, -GAP_PX - h + 4],
     [-w / 2, GAP_PX - 4],
   ] as const;
@@ -93,7 +93,10 @@ export function drawMessageTags(
 ): void {
   if (flights.length === 0) return;
   const area = insetRect(layout.bands, 2);
-  const taken = [...obstaclesOf(layout), ...flights.map(({ x, y }) => rect(x - 9, y - 9, 18, 18))];
+  const taken = [
+    ...obstaclesOf(layout),
+    ...flights.map(({ x, y, valueBox }) => valueBox ?? rect(x - 9, y - 9, 18, 18)),
+  ];
   const labeled = new Set<string>();
   const label = (placed: PlacedFlight, isHint: boolean): boolean => {
     const { flight, isLost } = placed;

@@ -1,0 +1,52 @@
+/** The followed row's value in each place. Each is read from that component's own state. */
+import type { Lsn, PageNo } from '../../sim/database/ids.ts';
+import type { RowValue } from '../history/row/row-value.ts';
+
+export interface RowModel {
+  /** A name such as "order 1900". */
+  readonly name: string;
+  readonly page: PageNo;
+  /** The values that messages in flight carry, by `FlightView.id`. */
+  readonly carried: Readonly<Record<number, RowValue>>;
+}
+
+/** The row in one copy of its page. */
+export interface PageValue {
+  readonly value: RowValue;
+  /** True if the followed record has been applied to this copy. */
+  readonly isChanged: boolean;
+}
+
+export interface DiskValue extends PageValue {
+  /** True if the node's own log has another value, which it has not yet coalesced. */
+  readonly isOld: boolean;
+}
+
+export interface MemoryValue {
+  readonly page: PageNo;
+  /** Null if the page is not in the buffer cache. */
+  readonly cached: PageValue | null;
+  readonly activity: RowActivity | null;
+}
+
+/** The latest thing that an instance did with the row. */
+export type RowActivity =
+  | { readonly kind: 'changed'; readonly before: RowValue }
+  | { readonly kind: 'sent'; readonly bytesPerNode: number }
+  /** A replica queues a record until it is durable, and applies it only to a cached page. */
+  | { readonly kind: 'queued' | 'applied' | 'discarded'; readonly value: RowValue }
+  | { readonly kind: 'requested' | 'fetched'; readonly host: string }
+  | { readonly kind: 'cache hit' | 'memory lost' };
+
+/** The redo record that carries the row's value. Its column is wide enough to show the value. */
+export interface ValueRecord {
+  readonly lsn: Lsn;
+  readonly value: RowValue;
+  /** True if later records must not scroll it out of view. */
+  readonly isPinned: boolean;
+  /** Names the write, and says what each of its records is. Null if a read is followed alone. */
+  readonly write: {
+    readonly name: string;
+    readonly records: readonly { readonly lsn: Lsn; readonly role: string }[];
+  } | null;
+}

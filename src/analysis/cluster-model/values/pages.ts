@@ -1,0 +1,101 @@
+/** Reads the followed row from each copy of its page, on disk and in memory. */
+import { bufferCacheOf } from '../../../sim/aurora/instance/surviving-cache.ts';
+import type { Replica } from '../../../sim/aurora/replica/replica.ts';
+import type { InstanceView, SegmentView } from '../../../sim/aurora/view/view.ts';
+import { getInstance } from '../../../sim/aurora/view/view-actors.ts';
+import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
+import { recordBytes } from '../../../sim/aurora/volume/record-bytes.ts';
+import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
+import type { Page } from '../../../sim/database/pages/page.ts';
+import { peekPage } from '../../../sim/database/pages/page-cache.ts';
+import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
+import { type RowAddress, valueInPage, valueInRecord } from '../../history/row/row-value.ts';
+import type { Context } from '../context.ts';
+import type {
+  DiskValue,
+  MemoryValue,
+  PageValue,
+  RowActivity,
+  ValueRecord,
+} from '../value-model.ts';
+
+function pageValue(page: Page, row: RowAddress, record: ValueRecord | null): PageValue {
+  const value = valueInPage(page, row);
+  return { value, isChanged: record !== null && page.lsn >= record.lsn && value === record.value };
+}
+
+/** Returns null unless one of a node's `segments` stores the row's page. */
+export function deriveDiskValue(
+  { view, request: { row }, inspect }: Context,
+  segments: readonly SegmentView[],
+  record: ValueRecord | null,
+): DiskValue | null {
+  if (!row) return null;
+  const owner = view.groups.find(({ lastPage }) => row.page <= lastPage);
+  const segment = segments.find(({ group, kind }) => group === owner?.id && kind === 'full');
+  if (!segment || segment.percent !== null) return null;
+  const { stored, laterRecords } = inspect((world) => segmentPageView(world, segment.id, row.page));
+  const onDisk = pageValue(stored, row, record);
+  const inLog = laterRecords
+    .map((each) => valueInRecord(each, row))
+    .findLast((each) => each !== undefined);
+  return { ...onDisk, isOld: inLog !== undefined && inLog !== onDisk.value };
+}
+
+function readActivity(
+  context: Context,
+  instance: InstanceView,
+  cached: PageValue | null,
+): RowActivity | null {
+  const { view, page, request } = context;
+  const { row, read } = request;
+  const hostOf = (id: SegmentId | null) =>
+    view.hosts.find(({ segments }) => id && segments.includes(id))?.id ?? 'storage';
+  const pending = instance.pendingReads.find((each) => each.page === row?.page);
+  if (pending) return { kind: 'requested', host: hostOf(pending.segment) };
+  if (!cached || read?.instance !== instance.id) return null;
+  if (!page || (page.stages.at(-1)?.timeUs ?? 0) < read.sinceUs) return { kind: 'cache hit' };
+  const isOwn = page.instance === instance.id && page.page === row?.page;
+  return isOwn ? { kind: 'fetched', host: hostOf(page.segment) } : null;
+}
+
+function writeActivity({ write, group, request: { change } }: Context): RowActivity | null {
+  if (!write || !change || write.isInterrupted) return null;
+  const isSent = write.groups.some(({ id, isSent }) => id === group.id && isSent);
+  if (!isSent || write.isDurable) return { kind: 'changed', before: change.before };
+  const sent = write.logged.filter((record) => record.group === group.id);
+  return { kind: 'sent', bytesPerNode: sent.reduce((sum, each) => sum + recordBytes(each), 0) };
+}
+
+function streamActivity(
+  { write, request: { change } }: Context,
+  { id, queue }: Replica,
+  cached: PageValue | null,
+): RowActivity | null {
+  if (!write || !change) return null;
+  const isQueued = queue.at(queue.firstIndex(({ lsn }) => lsn >= change.lsn))?.lsn === change.lsn;
+  if (isQueued) return { kind: 'queued', value: change.after };
+  const kind = write.replayed[id];
+  // Once the page has been evicted or fetched, the record's fate no longer explains what it shows.
+  return kind === (cached ? 'applied' : 'discarded') ? { kind, value: change.after } : null;
+}
+
+export function deriveMemoryValue(
+  context: Context,
+  view: InstanceView,
+  record: ValueRecord | null,
+): MemoryValue | null {
+  const { request, write, inspect } = context;
+  const { row } = request;
+  if (!row) return null;
+  const instance = inspect((world) => getInstance(world, view.id).context);
+  const cache = bufferCacheOf(instance);
+  const image = peekPage(cache, row.page);
+  const cached = image ? pageValue(image, row, record) : null;
+  const memory = { page: row.page, cached };
+  if (isDownOrDestroyed(view))
+    return { ...memory, activity: cache.size === 0 ? { kind: 'memory lost' } : null };
+  const ofWriter = cached?.isChanged && write?.instance === view.id ? writeActivity(context) : null;
+  const own = instance.role === 'replica' ? streamActivity(context, instance, cached) : ofWriter;
+  return { ...memory, activity: readActivity(context, view, cached) ?? own };
+}

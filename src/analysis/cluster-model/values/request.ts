@@ -1,0 +1,39 @@
+/** Words what the client has asked for, and what it has received. */
+import type { Statement } from '../../../sim/database/statements/statement.ts';
+import { isRowStatement } from '../../history/row/locate-row.ts';
+import { type RowRead, valueInReply } from '../../history/row/row-read.ts';
+import { formatValue, type RowAddress } from '../../history/row/row-value.ts';
+import type { Wordings } from '../model.ts';
+import { quoteValue, rowName } from './wording.ts';
+
+/** Returns the constant that a statement writes to the row, if it has exactly one. */
+function writtenConstant(statement: Statement, { column }: RowAddress) {
+  if (statement.kind === 'insert')
+    return statement.rows.length === 1 && !statement.columns
+      ? statement.rows[0]?.[column]
+      : undefined;
+  const [first, second] = statement.kind === 'update' ? statement.set : [];
+  return first && !second && 'value' in first ? first.value : undefined;
+}
+
+/** Returns one or two short lines, such as "set order 1900" and "to “lamp”". */
+export function requestLines(statement: Statement, row: RowAddress | null): readonly string[] {
+  if (!isRowStatement(statement)) return [];
+  const abbreviated = [`${statement.kind.toUpperCase()} ${statement.table.table}`];
+  const isOneRow = statement.kind === 'insert' || statement.where[0]?.is === '=';
+  if (!row || !isOneRow) return abbreviated;
+  const name = rowName(statement, row);
+  if (statement.kind === 'select') return [`get ${name}`];
+  if (statement.kind === 'delete') return ['delete', name];
+  const value = writtenConstant(statement, row);
+  if (typeof value !== 'string' && typeof value !== 'number') return abbreviated;
+  return [`set ${name}`, `to ${quoteValue(formatValue(value))}`];
+}
+
+/** Returns null until the client has received rows. */
+export function resultWordings({ reply }: RowRead): Wordings | null {
+  const value = valueInReply(reply);
+  if (value === undefined || reply?.result?.kind !== 'rows') return null;
+  const count = reply.result.rows.length;
+  return count > 1 ? [`read ${count} rows`] : [`read ${quoteValue(value)}`];
+}

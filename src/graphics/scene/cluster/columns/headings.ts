@@ -1,0 +1,125 @@
+/** Names the picture's columns. */
+import type { ClusterModel, LogModel } from '../../../../analysis/cluster-model/model.ts';
+import { right } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import type { ClusterLayout } from '../layout/types.ts';
+import { fitText, font } from '../marks.ts';
+import { drawDatabaseKey } from '../segments/database-pages.ts';
+import type { Axis } from './axis.ts';
+import { drawWriteLabel } from './write-label.ts';
+
+export const headingsOf = ({
+  disk,
+  databases,
+  log,
+  zones,
+  client,
+  row,
+}: Pick<ClusterModel, 'disk' | 'databases' | 'log' | 'zones' | 'client' | 'row'>) => ({
+  disk,
+  databases,
+  hasAxis: log.hasAxis,
+  hasSpans: log.spans !== null,
+  lsnsPerColumn: log.lsnsPerColumn,
+  hasLogs: zones.some(({ nodes }) => nodes.some(({ marks }) => marks)),
+  hasClient: client !== null,
+  hasValues: row !== undefined,
+  page: row?.page ?? null,
+});
+
+type Headings = ReturnType<typeof headingsOf>;
+
+const titleFont = ({ isNarrow }: ClusterLayout) => font(isNarrow ? 13 : 15, 650);
+const plainFont = ({ isNarrow }: ClusterLayout) => font(isNarrow ? 12 : 14);
+
+/** On a phone, the write's label takes the line above the logs, so the headings move up. */
+const storageBaseline = (
+  { hasValues, hasAxis, hasSpans }: Headings,
+  { bands, isNarrow }: ClusterLayout,
+) => bands.y - (isNarrow && hasValues && !hasAxis && !hasSpans ? 24 : 8);
+
+function storageTitle(pen: Pen, { hasAxis }: Headings, layout: ClusterLayout): string {
+  const px = layout.columns.left - layout.nodeX;
+  return fitText(
+    pen,
+    ['Storage nodes', 'Storage'],
+    titleFont(layout),
+    hasAxis ? px - 40 : Math.max(60, px),
+  );
+}
+
+const hasValuePages = ({ page }: Headings, { nodes }: ClusterLayout): boolean =>
+  page !== null && [...nodes.values()].some(({ valuePage }) => valuePage);
+
+function logWordings({ lsnsPerColumn, disk }: Headings, { isNarrow, nodes }: ClusterLayout) {
+  const scale = lsnsPerColumn > 1 ? [`redo log, on disk: ${lsnsPerColumn} LSNs per mark`] : [];
+  // A phone has space for only one heading, and the segments' bare numbers need it more.
+  const hasNumbers =
+    isNarrow && disk === 'all segments' && [...nodes.values()].some((node) => node.disk);
+  return [
+    ...(hasNumbers ? ['segments, by PG', 'log and PGs'] : []),
+    ...scale,
+    'redo log, on disk',
+    'redo log',
+  ];
+}
+
+/** Names the logs and the followed write. The LSN axis takes the place of the logs' heading. */
+export function drawLogHeadings(
+  pen: Pen,
+  headings: Headings,
+  log: LogModel,
+  axis: Axis,
+  layout: ClusterLayout,
+): void {
+  const { nodeX, nodeW, columns, isNarrow } = layout;
+  if (!headings.hasLogs || (isNarrow && headings.databases.length > 0)) return;
+  const writeX = drawWriteLabel(pen, log, axis, layout);
+  const [y, fill] = [storageBaseline(headings, layout), pen.colors.muted];
+  if (headings.hasAxis) {
+    const text = columns.left - nodeX > 40 ? 'LSN' : '';
+    pen.text('lsn', text, columns.left - 10, y, { face: font(12, 600), fill, align: 'right' });
+    return;
+  }
+  const titlePx = pen.measure(storageTitle(pen, headings, layout), titleFont(layout).font);
+  const left = Math.max(columns.left, nodeX + titlePx + 8);
+  const narrowEnd = hasValuePages(headings, layout) ? columns.right : nodeX + nodeW;
+  const end = isNarrow ? narrowEnd : Math.min(columns.right, writeX - 8);
+  const face = plainFont(layout);
+  const text = fitText(pen, logWordings(headings, layout), face, end - left);
+  if (headings.hasValues) pen.text('log', text, left, y, { face, fill });
+  else pen.text('log', text, (left + end) / 2, y, { face, fill, align: 'center' });
+}
+
+function drawDiskHeading(pen: Pen, headings: Headings, layout: ClusterLayout): void {
+  const { disk, databases, page } = headings;
+  const { bands, columns, isNarrow } = layout;
+  const style = { face: plainFont(layout), fill: pen.colors.muted };
+  const hasPage = hasValuePages(headings, layout);
+  const name = hasPage ? `page ${page}` : disk === 'pages' ? disk : 'segments';
+  const x = columns.right + (isNarrow ? 9 : 12);
+  const spacePx = right(bands) - x - 2 - (databases.length > 0 ? 190 : 0);
+  const text = fitText(pen, [`${name}, on disk`, name], style.face, spacePx);
+  if (!isNarrow) pen.text('disk', text, x, bands.y - 8, style);
+  else if (hasPage) {
+    pen.text('disk', text, x, bands.y - 24, style);
+    pen.text('on-disk', 'on disk', x, bands.y - 8, style);
+  }
+}
+
+export function drawHeadings(pen: Pen, headings: Headings, layout: ClusterLayout): void {
+  const { bands, instanceX, nodeX, isNarrow, instances } = layout;
+  const strong = { face: titleFont(layout), fill: pen.colors.text };
+  const title = isNarrow ? 'Instances' : 'Database instances';
+  if (instances.size > 0 && !(isNarrow && headings.hasClient))
+    pen.text('instances', title, instanceX + 2, bands.y - 8, strong);
+  pen.text(
+    'storage',
+    storageTitle(pen, headings, layout),
+    nodeX + 2,
+    storageBaseline(headings, layout),
+    strong,
+  );
+  if (headings.disk !== 'nothing') drawDiskHeading(pen, headings, layout);
+  drawDatabaseKey(pen, headings.databases, layout);
+}

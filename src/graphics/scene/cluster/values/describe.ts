@@ -1,0 +1,67 @@
+/** Says where the followed row has which value, for screen readers. */
+import type {
+  ClusterModel,
+  InstanceModel,
+  NodeModel,
+} from '../../../../analysis/cluster-model/model.ts';
+import { quoteValue } from '../../../../analysis/cluster-model/values/wording.ts';
+import { formatCount, formatList } from '../../../../text/format.ts';
+import { activityLines } from './memory.ts';
+
+function describeMemory({ role, id, memory }: InstanceModel): string {
+  if (!memory) return '';
+  const { cached, activity } = memory;
+  const page = cached ? `has ${quoteValue(cached.value)}` : 'does not have the page';
+  const details = activityLines(activity).map(({ wordings }) => wordings[0]);
+  return [`${role} ${id} ${page} in memory`, ...details].join('; ');
+}
+
+/** Returns one sentence for each distinct fact, which ends with the nodes that it holds for. */
+function listByFact(nodes: readonly NodeModel[], factOf: (node: NodeModel) => string | undefined) {
+  const facts = nodes.map(factOf);
+  return [...new Set(facts)].flatMap((fact) =>
+    fact
+      ? `${fact} ${formatList(nodes.filter((_, k) => facts[k] === fact).map(({ id }) => id))}`
+      : [],
+  );
+}
+
+const IN_LOG = 'is in the log of';
+const RECORD_PLACES: Readonly<Record<string, string>> = {
+  earlier: IN_LOG,
+  pending: IN_LOG,
+  durable: IN_LOG,
+  'beyond gap': 'is beyond a gap on',
+  queued: 'is in the memory of',
+  missing: 'is missing on',
+  collected: 'was coalesced and discarded by',
+  annulled: 'is annulled on',
+  truncated: 'is annulled on',
+};
+
+export function describeValues({ row, zones, log, flights }: ClusterModel): readonly string[] {
+  if (!row) return [];
+  const nodes = zones.flatMap((zone) => zone.nodes);
+  const column = log.columns.findIndex(({ lsn }) => lsn === log.valueRecord?.lsn);
+  const value = log.valueRecord?.value ?? null;
+  const record =
+    value === null
+      ? 'The redo record that deletes it'
+      : `The redo record with ${quoteValue(value)}`;
+  const carried = flights.flatMap(({ id, lost }) => (lost === null ? (row.carried[id] ?? []) : []));
+  return [
+    `The picture follows ${row.name}, on page ${row.page}`,
+    ...zones.flatMap(({ instances }) => instances.map(describeMemory)),
+    ...[...new Set(carried)].map(
+      (each) =>
+        `${quoteValue(each)} is on its way in ${formatCount(carried.filter((other) => other === each).length, 'message')}`,
+    ),
+    ...listByFact(nodes, ({ marks }) => {
+      const place = RECORD_PLACES[marks?.[column] ?? ''];
+      return place && `${record} ${place}`;
+    }),
+    ...listByFact(nodes, ({ diskValue }) =>
+      diskValue ? `The page on disk has ${quoteValue(diskValue.value)} on` : undefined,
+    ),
+  ];
+}

@@ -1,0 +1,110 @@
+/** Draws the followed row's page in an instance's card, and what the instance last did with it. */
+import type { Note, Wordings } from '../../../../analysis/cluster-model/model.ts';
+import type { MemoryValue, RowActivity } from '../../../../analysis/cluster-model/value-model.ts';
+import { quoteValue } from '../../../../analysis/cluster-model/values/wording.ts';
+import { PAGE_BYTES } from '../../../../sim/database/pages/page.ts';
+import { formatCount } from '../../../../text/format.ts';
+import type { Rect } from '../../drawing/display-list.ts';
+import { rect } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import type { InstancePlace } from '../layout/types.ts';
+import { drawNote } from '../machine.ts';
+import { baselineAt, fitText, font, textColor } from '../marks.ts';
+import { drawValuePage } from './word.ts';
+
+const LINE_PX = 15;
+const PAGE_SIZE = `${PAGE_BYTES / 1_024} KB`;
+
+interface Line extends Note {
+  /** Starts the line with a square whose area is to the page's as these bytes are to a page. */
+  readonly bytes?: number;
+}
+
+export function activityLines(activity: RowActivity | null): readonly Line[] {
+  switch (activity?.kind) {
+    case undefined:
+      return [];
+    case 'changed':
+      return [
+        {
+          wordings: [activity.before === null ? 'new row' : `was ${quoteValue(activity.before)}`],
+          tone: 'plain',
+        },
+      ];
+    case 'sent': {
+      const bytes = activity.bytesPerNode;
+      const size = formatCount(bytes, 'byte');
+      return [
+        { wordings: [`${PAGE_SIZE} page stays`, `${PAGE_SIZE} stays`, PAGE_SIZE], tone: 'page' },
+        {
+          wordings: [`${size} go to each node`, `${size} sent`, `${bytes} B sent`, `${bytes} B`],
+          tone: 'redo',
+          bytes,
+        },
+      ];
+    }
+    case 'queued':
+    case 'applied':
+    case 'discarded': {
+      const { kind, value } = activity;
+      const named =
+        value === null
+          ? []
+          : [`${quoteValue(value)} record ${kind}`, `${quoteValue(value)} ${kind}`];
+      return [{ wordings: [...named, `record ${kind}`, `redo ${kind}`, kind], tone: 'redo' }];
+    }
+    case 'requested':
+      return [
+        { wordings: [`asking ${activity.host} for it`, `asks ${activity.host}`], tone: 'page' },
+      ];
+    case 'fetched':
+      return [{ wordings: [`read from ${activity.host}`, `from ${activity.host}`], tone: 'page' }];
+    case 'cache hit':
+      return [{ wordings: ['cache hit'], tone: 'page' }];
+    case 'memory lost':
+      return [
+        { wordings: ['its memory is gone', 'memory is gone', 'memory lost', 'gone'], tone: 'fail' },
+      ];
+  }
+}
+
+const placeWordings = ({ page, cached }: MemoryValue): Wordings =>
+  cached
+    ? [`page ${page}, in memory`, 'in memory', `page ${page}`]
+    : [`page ${page} is not in memory`, 'not in memory', 'no page'];
+
+function drawLines(pen: Pen, all: readonly Line[], area: Rect, page: Rect): void {
+  const lines = all.slice(Math.max(0, all.length - Math.floor(area.h / LINE_PX)));
+  const top = area.y + (area.x > page.x ? (area.h - lines.length * LINE_PX) / 2 : 0);
+  lines.forEach(({ wordings, tone, bytes = 0 }, k) => {
+    const [face, y] = [font(12, tone === 'plain' ? 500 : 600), top + (k + 0.5) * LINE_PX];
+    const side = Math.sqrt((page.w * page.h * bytes) / PAGE_BYTES);
+    // A large write's square would cover the other lines, and a smaller one would not be to scale.
+    const indent = side > 0 && side < LINE_PX ? side + 4 : 0;
+    const text = fitText(pen, wordings, face, area.w - indent);
+    if (text && indent)
+      pen.rect('bytes', 'mark', rect(area.x, y - side / 2, side, side), 0, {
+        fill: pen.colors.redoStroke,
+      });
+    const fill = textColor(pen.colors, tone);
+    pen.text(`activity-${k}`, text, area.x + indent, baselineAt(y, face), { face, fill });
+  });
+}
+
+/** The writer's count leaves little width, so its page is named in the note's line, if that is free. */
+export function drawMemory(
+  pen: Pen,
+  memory: MemoryValue,
+  place: InstancePlace,
+  hasNote: boolean,
+): void {
+  if (!place.value) return;
+  const { page, text } = place.value;
+  const { cached, activity } = memory;
+  const { pageStroke, lineStrong } = pen.colors;
+  drawValuePage(pen, 'page', cached, page, cached ? pageStroke : lineStrong);
+  const label: Note = { wordings: placeWordings(memory), tone: 'plain' };
+  const isNamed =
+    activity?.kind === 'memory lost' || (place.count && !hasNote && drawNote(pen, label, place));
+  if (text) drawLines(pen, [...(isNamed ? [] : [label]), ...activityLines(activity)], text, page);
+}

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createHomeRun } from '../../scenario/home-run.ts';
-import { countIssuedLsns } from '../../sim/aurora/volume/epochs.ts';
+import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
 import { createLogScale } from './log-scale.ts';
 import { deriveOutside } from './outside.ts';
 import { RunSource } from './run-source.testkit.ts';

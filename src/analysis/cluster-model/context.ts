@@ -38,6 +38,9 @@ const RAW_RECORD_DETAILS: readonly ClusterDetail[] = ['axis', 'scls', 'mtrs', 'v
 /** When one group holds back the others, the status names the record by its LSN. */
 const BLOCKED_GROUP_DETAILS: readonly ClusterDetail[] = ['axis', 'vcl'];
 
+const recoveryDetails = ({ hide }: ClusterOptions): readonly ClusterDetail[] =>
+  hide?.includes('recovery details') ? [] : RECOVERY_DETAILS;
+
 export function createContext(source: ClusterSource, options: ClusterOptions): Context {
   const { view, write } = source;
   const recovering = findRecoveringInstance(view);
@@ -48,7 +51,7 @@ export function createContext(source: ClusterSource, options: ClusterOptions): C
   const hasRawRecords = config.source === 'records';
   const details = [
     ...(options.show ?? []),
-    ...(isRecovery ? RECOVERY_DETAILS : []),
+    ...(isRecovery ? recoveryDetails(options) : []),
     ...(hasRawRecords ? RAW_RECORD_DETAILS : []),
     ...(view.volume.blockingRecord && view.groups.length > 1 ? BLOCKED_GROUP_DETAILS : []),
   ];

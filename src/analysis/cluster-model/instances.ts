@@ -1,7 +1,7 @@
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { RecoveryPhase } from '../../sim/aurora/volume/control-views.ts';
-import { countIssuedLsns } from '../../sim/aurora/volume/epochs.ts';
 import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
+import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
 import {
   findPreferredInstance,
   isDownOrDestroyed,
@@ -70,12 +70,12 @@ function replicaNote(
   return { wordings: [`${lag} behind`], tone: 'plain' };
 }
 
-function problemNote(instance: InstanceView): Note | null {
+function problemNote(instance: InstanceView, explainsRecovery: boolean): Note | null {
   const { refusedBy, epoch, recovery, stalled, undoLeft } = instance;
   const status = nodeStatus(instance);
   if (refusedBy !== null && status.name === 'fenced')
     return statusNote(status, `${status.label}: epoch ${epoch} is stale`);
-  if (recovery && status.name === 'recovering') {
+  if (explainsRecovery && recovery && status.name === 'recovering') {
     const phase = RECOVERY_PHASE_LABELS[recovery.phase];
     return statusNote(
       status,
@@ -90,9 +90,12 @@ function problemNote(instance: InstanceView): Note | null {
 }
 
 /** Returns the instance's most severe problem or current activity. */
-function instanceNote({ view, shows, writer }: Context, instance: InstanceView): Note | null {
+function instanceNote(
+  { view, shows, hides, writer }: Context,
+  instance: InstanceView,
+): Note | null {
   const { id, epoch, role, pendingReads } = instance;
-  const problem = problemNote(instance);
+  const problem = problemNote(instance, !hides('recovery details'));
   if (problem) return problem;
   if (view.control.failover?.target === id && id !== writer?.id)
     return { wordings: ['being promoted', 'promoted'], tone: 'warn' };

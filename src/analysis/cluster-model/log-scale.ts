@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { countIssuedLsns } from '../../sim/aurora/volume/epochs.ts';
 import type { Micros } from '../../sim/engine/time.ts';
+import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
 
 /** The LSN rate is averaged over this much wall-clock time, so that one write is not a load. */
 const WINDOW_SECONDS = 2;

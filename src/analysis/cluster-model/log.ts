@@ -3,9 +3,9 @@
 import { isRecordAnnulled } from '../../sim/aurora/view/record-state.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { TruncationRangeView } from '../../sim/aurora/volume/control-views.ts';
-import { countIssuedLsns } from '../../sim/aurora/volume/epochs.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
+import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
 import { isUp } from '../../status/components/nodes.ts';
 import { findMergedReplies } from '../history/merged-replies.ts';
 import type { Context } from './context.ts';
@@ -133,12 +133,14 @@ export function deriveColumns(context: Context): readonly Column[] {
     : known;
   const abridged = followedEnd ? null : abridge(context, known);
   const shown = abridged ?? latest.slice(-MAX_COLUMNS);
+  // Without an axis, nothing would explain a line where a recovery skipped LSNs.
+  const marksJumps = !isOneGroup && (context.shows('axis') || !context.hides('recovery details'));
   return shown.map((record, k) => ({
     ...record,
     issuedUs: abridged ? null : record.issuedUs,
     isAnnulled: isRecordAnnulled(view, record.lsn, record.group ?? undefined),
     followsRecovery: ranges.some(({ upTo }) => record.lsn === upTo + 1),
-    followsJump: !isOneGroup && record.lsn - (shown[k - 1]?.lsn ?? record.lsn) > 1,
+    followsJump: marksJumps && record.lsn - (shown[k - 1]?.lsn ?? record.lsn) > 1,
   }));
 }
 
@@ -162,9 +164,13 @@ export function durableLsn({ view, writer, history, attempt }: Context): Lsn {
   return attempt()?.points?.vdl ?? before ?? records[0]?.prevVolumeLsn ?? view.volume.vdl;
 }
 
-function recoveryMarkers({ view, attempt, history }: Context): readonly LogMarker[] {
+const DURABLE_WORDINGS = ['confirmed durable', 'durable'];
+
+function recoveryMarkers({ view, attempt, history, hides }: Context): readonly LogMarker[] {
   const [vdl, before] = [attempt()?.points?.vdl, attempt()?.oldWriter.vdl ?? null];
   if (vdl === undefined) return [];
+  if (hides('recovery details'))
+    return [{ id: 'vdl', lsn: vdl, wordings: DURABLE_WORDINGS, tone: 'ack' }];
   const plain = [`recomputed VDL: ${vdl}`, `new VDL: ${vdl}`];
   const wordings = findMergedReplies(view, history())
     ? [...plain.map((text) => `${text} (replies merged)`), `merged VDL: ${vdl}`]
@@ -191,7 +197,7 @@ function durableMarkers(context: Context): readonly LogMarker[] {
   );
   const named =
     lsn === vdl ? [`durable: VDL ${vdl}`, `VDL ${vdl}`] : [`durable up to ${lsn}`, 'durable'];
-  const wordings = shows('axis') ? named : ['confirmed durable', 'durable'];
+  const wordings = shows('axis') ? named : DURABLE_WORDINGS;
   const moved = lsnsPerColumn === 1 && history().vdlMove;
   const markers: LogMarker[] = [{ id: 'vdl', lsn, wordings, tone: 'ack', ...(moved && { moved }) }];
   const { vcl } = view.volume;

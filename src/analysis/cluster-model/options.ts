@@ -2,6 +2,7 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { PageNo } from '../../sim/database/ids.ts';
+import type { CatchUp } from '../history/healing-history.ts';
 import type { PageReadLifecycle } from '../history/page-read-lifecycle.ts';
 import type { RowRead } from '../history/row/row-read.ts';
 import type { WriteLifecycle } from '../history/write-lifecycle.ts';
@@ -75,6 +76,8 @@ export type ClusterPart =
   /** Running nodes without a segment, in zones where no node has failed. */
   | 'idle spares'
   | 'pages'
+  /** What a recovery adds by itself, for a screen that does not explain it. */
+  | 'recovery details'
   /** The followed row's values. */
   | 'values'
   | 'services';
@@ -107,6 +110,8 @@ export interface ClusterOptions {
   readonly markers?: readonly LogMarker[];
   /** Further arrows between storage nodes, such as for a transfer that has ended. */
   readonly copies?: ClusterModel['copies'];
+  /** Keeps these segments' gaps in view, and marks the records that gossip has filled in. */
+  readonly catchUps?: readonly CatchUp[];
   /** Draws these pages in their segments, marked by database. It needs `all segments`. */
   readonly databases?: {
     readonly names: readonly string[];

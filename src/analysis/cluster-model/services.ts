@@ -1,7 +1,7 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { FailoverPhase } from '../../sim/aurora/volume/control-views.ts';
-import { countIssuedLsns } from '../../sim/aurora/volume/epochs.ts';
 import type { Micros } from '../../sim/engine/time.ts';
+import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
 import type { Context } from './context.ts';
 import type { ServiceModel, Wordings } from './model.ts';

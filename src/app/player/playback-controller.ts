@@ -3,8 +3,9 @@ import { endOfInstant, type Micros, type Position } from '../../sim/engine/time.
 import type { SlicedTask } from '../clock/sliced-task.ts';
 import { type LoopRange, PlaybackBounds } from '../run/playback-bounds.ts';
 import type { Grain } from '../run/player-interface.ts';
-import type { SkippedRange, WaitCondition } from '../run/run-player.ts';
+import type { PacedPhase, PhaseSource, SkippedRange, WaitCondition } from '../run/run-player.ts';
 import { IdleTimer, idleSkipThresholds } from './guided-pace.ts';
+import { PhasePacer } from './phase-pacer.ts';
 import { DEFAULT_PLAYBACK_RATE, STILL_FRAME_MS, simulatedUsPerFrame } from './playback.ts';
 import type { Playhead, StopPredicate } from './playhead.ts';
 import type { EventClassifier } from './step-target.ts';
@@ -27,13 +28,15 @@ interface PlaybackDeps {
 }
 
 /**
- * Controls how simulated time advances during playback: the rate, idle time skipping, looping, and
- * where playback stops.
+ * Controls how simulated time advances during playback: the rate, idle time skipping, paced phases,
+ * looping, and where playback stops.
  */
 export class PlaybackController {
   readonly #deps: PlaybackDeps;
   readonly #bounds = new PlaybackBounds();
   readonly #idleTimer = new IdleTimer();
+  readonly #pacer: PhasePacer;
+  #phaseSource: PhaseSource | null = null;
   #rateUs: Micros = DEFAULT_PLAYBACK_RATE;
   #skipped: SkippedRange | null = null;
   /** The conditions that `playUntil` is waiting for. Empty during normal playback. */
@@ -41,6 +44,7 @@ export class PlaybackController {
 
   constructor(deps: PlaybackDeps) {
     this.#deps = deps;
+    this.#pacer = new PhasePacer(deps.playhead);
   }
 
   get rateUs(): Micros {
@@ -60,6 +64,24 @@ export class PlaybackController {
     this.#rateUs = rateUs;
     this.#deps.playhead.slowdown.reset();
     this.#idleTimer.reset();
+    this.restartPhase();
+  }
+
+  paceBy(source: PhaseSource | null): void {
+    this.#phaseSource = source;
+    this.restartPhase();
+  }
+
+  /** Gives the current phase its full time again, because its end or its caption may have changed. */
+  restartPhase(): void {
+    this.#pacer.reset();
+  }
+
+  /** Playback that waits for an event has a pace of its own, as in a tour. */
+  #currentPhase(): PacedPhase | null {
+    const phase = this.isWaiting ? null : (this.#phaseSource?.() ?? null);
+    if (!phase) this.restartPhase();
+    return phase;
   }
 
   setLoop(loop: LoopRange | null): void {
@@ -83,6 +105,7 @@ export class PlaybackController {
 
   /** Clears the skipped range and any wait conditions after a seek or step. */
   onJump(): void {
+    this.restartPhase();
     this.#skipped = null;
     this.#waitConditions = [];
   }
@@ -118,10 +141,26 @@ export class PlaybackController {
    * loop or skip idle time), or else null.
    */
   advanceFrame(wallMs: number): SlicedTask | null {
+    const phase = this.#currentPhase();
+    if (!phase) {
+      this.#idleTimer.advance(wallMs);
+      return this.#advanceBy(simulatedUsPerFrame(wallMs, this.#rateUs));
+    }
+    this.#idleTimer.reset();
+    if (!this.#pacer.hasPlanFor(phase)) return this.#pacer.plan(phase, this.#rateUs);
+    const spanUs = this.#pacer.frameSpanUs(wallMs);
+    return spanUs === null ? this.#finishPhase(phase) : this.#advanceBy(spanUs);
+  }
+
+  *#finishPhase(phase: PacedPhase): SlicedTask {
+    const stopped = yield* this.#pacer.finish(phase, this.#limitUs(), this.#pausePredicate());
+    if (stopped || this.replayPosition() !== null) this.#deps.pause();
+  }
+
+  #advanceBy(wantedUs: number): SlicedTask | null {
     const { playhead, skipsIdleTime, pause } = this.#deps;
-    this.#idleTimer.advance(wallMs);
     const remainingUs = this.#limitUs() - playhead.shownUs;
-    const spanUs = Math.min(simulatedUsPerFrame(wallMs, this.#rateUs), remainingUs);
+    const spanUs = Math.min(wantedUs, remainingUs);
     if (!playhead.advanceBy(spanUs, this.#frameStopPredicate()) || this.replayPosition() !== null) {
       pause();
       return null;
@@ -130,17 +169,20 @@ export class PlaybackController {
     const from = this.#loopRestartPosition();
     if (from === null) return this.#idleTimer.fireIfDue(skipsIdleTime) ? this.#skipIdle() : null;
     this.#idleTimer.reset();
+    this.restartPhase();
     return playhead.seek(from);
   }
 
   /**
    * Advances by one still frame in reduced-motion mode: to the awaited event if there is one, or
-   * else by one key event or a fixed time.
+   * else by one phase, one key event or a fixed time.
    */
   advanceStillFrame(): SlicedTask {
     if (this.isWaiting) return this.#seekToAwaitedEvent();
     const from = this.#loopRestartPosition();
     if (from !== null) return this.#deps.playhead.seek(from);
+    const phase = this.#currentPhase();
+    if (phase) return this.#advanceStillByPhase(phase);
     return this.#rateUs > MAX_KEY_EVENT_RATE_US
       ? this.#advanceStillByTime()
       : this.#advanceStillToKeyEvent();
@@ -154,6 +196,12 @@ export class PlaybackController {
     const { playhead, pause } = this.#deps;
     if (yield* playhead.seekUntil(this.#limitUs(), this.#pausePredicate())) pause();
     else this.#expireWaits();
+  }
+
+  /** A phase stays for two still frames, because one is too short to read its caption. */
+  #advanceStillByPhase(phase: PacedPhase): SlicedTask {
+    const wasShown = this.#pacer.hasPlanFor(phase);
+    return wasShown ? this.#finishPhase(phase) : this.#pacer.plan(phase, this.#rateUs);
   }
 
   *#advanceStillByTime(): SlicedTask {

@@ -38,6 +38,7 @@ import {
   undoLabels,
 } from '../run/run-history.ts';
 import type {
+  PhaseSource,
   RunBranch,
   RunPlayer,
   SeekProgress,
@@ -320,6 +321,10 @@ export class TimelinePlayer implements RunPlayer {
     this.#runGuarded(() => this.#playback.setRate(rateUs));
   }
 
+  paceBy(source: PhaseSource | null): void {
+    this.#playback.paceBy(source);
+  }
+
   setLoop(loop: LoopRange | null): void {
     this.#runGuarded(() => this.#playback.setLoop(loop));
   }
@@ -437,6 +442,7 @@ export class TimelinePlayer implements RunPlayer {
       }
       if (this.#playhead.isStepping) this.#chart.send({ type: 'JUMP' });
       const before = this.#history.run;
+      this.#playback.restartPhase();
       this.#history = history;
       const { applied } = this.#playhead.timeline;
       const at = to ?? equivalentPosition(before, history.run, { at: this.position(), applied });

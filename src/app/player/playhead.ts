@@ -223,6 +223,11 @@ export class Playhead {
     return outcome !== 'stopped';
   }
 
+  /** Looks ahead for the next matching event, without moving. */
+  findNext(goal: StepGoal): SlicedTask<Position | null> {
+    return findNextStepTarget(this.#timeline, this.#grains, goal, this.#slice);
+  }
+
   /**
    * Jumps to shortly before the next key event, if that skips at least `minSkipUs`. Returns the
    * skipped range, or null if nothing was skipped.
@@ -231,7 +236,7 @@ export class Playhead {
     { leadInUs, minSkipUs, limitUs }: SkipLimits,
     shouldStop: StopPredicate,
   ): SlicedTask<SkipResult | null> {
-    const keyEvent = yield* findNextStepTarget(this.#timeline, this.#grains, 'beat', this.#slice);
+    const keyEvent = yield* this.findNext('beat');
     const fromUs = this.#shownUs;
     const toUs = Math.min((keyEvent?.timeUs ?? fromUs) - leadInUs, limitUs);
     if (toUs - fromUs < minSkipUs) return null;
@@ -266,7 +271,7 @@ export class Playhead {
    */
   *startStep(goal: StepGoal, rateUs: number): SlicedTask<boolean> {
     this.#clearStepAndSeek();
-    const target = yield* findNextStepTarget(this.#timeline, this.#grains, goal, this.#slice);
+    const target = yield* this.findNext(goal);
     if (target === null) return false;
     const fromUs = this.#shownUs;
     const origin = {

@@ -1,6 +1,7 @@
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
@@ -41,6 +42,21 @@ export interface WaitCondition {
   onTimeout(): void;
 }
 
+/** A part of a run that stays on screen for a fixed time. */
+export interface PacedPhase {
+  /** Differs between consecutive phases. */
+  readonly key: string;
+  readonly seconds: number;
+  /**
+   * Returns a predicate that is called with each later event in order, and is true for the one that
+   * ends the phase. `readView` returns the view after that event.
+   */
+  watchForEnd(readView: () => ClusterView): (event: AuroraEvent) => boolean;
+}
+
+/** Returns the phase at the player's position, or null to play at the user's rate. */
+export type PhaseSource = () => PacedPhase | null;
+
 /** Extends `Player` with the operations that only the page's own UI needs. */
 export interface RunPlayer extends Player {
   /**
@@ -48,6 +64,8 @@ export interface RunPlayer extends Player {
    * undone.
    */
   open(run: Run, at?: Position, endUs?: Micros | null, lockedActs?: number): void;
+  /** Paces free playback by phases, until it is called with null. */
+  paceBy(source: PhaseSource | null): void;
   /** Prevents the first `lockedActs` acts from being undone. */
   lockActs(lockedActs: number): void;
   /**

@@ -1,5 +1,5 @@
 import type { ClusterView, GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
-import { countIssuedLsns } from '../../sim/aurora/volume/epochs.ts';
+import { countIssuedLsns } from '../components/issued-lsns.ts';
 import { findHostView, isNodeReachable, isUp } from '../components/nodes.ts';
 import { isSegmentDataIntact } from './reachability.ts';
 import type { SuggestedAction } from './suggested-actions.ts';

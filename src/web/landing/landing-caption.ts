@@ -20,10 +20,12 @@ import {
   nodesLeftText,
   restartPrompt,
 } from './captions/caption-parts.ts';
+import { catchUpCaption, reopenedCaption } from './captions/healing-captions.ts';
 import {
   failoverCaption,
   findLastAffectedReplica,
   lostCommitCaption,
+  replicaBackCaption,
   replicaCaption,
   unreachableReplicas,
   writerCaption,
@@ -86,29 +88,30 @@ const staleNodesCaption = (status: GroupQuorumStatus): LandingCaption | null =>
  * none.
  */
 function nodeRecoveryCaption(
-  { view, group, quorumStatus }: CaptionContext,
+  context: CaptionContext,
   hasRestartingNode: boolean,
   waiting: LandingCaption | null,
 ): LandingCaption | null {
+  const { view, group, quorumStatus } = context;
   const behind = laggingSegments(group).map(({ host }) => host);
   const writeStatus =
     quorumStatus.writesOk && !quorumStatus.isWriteStalled
       ? (waiting?.headline ?? 'Writes continue.')
       : 'Writes wait for a write quorum.';
-  const detail = `${writeStatus} Playback speeds up in the meantime.`;
   if (hasRestartingNode)
     return makeCaption(
       'restarting',
       `${formatNodesWithVerb(restartingHostIds(view))} restarting.`,
-      detail,
+      `${writeStatus} Playback skips the wait.`,
     );
   // Gossip cannot bring a node up to date unless a reachable peer is.
   if (!quorumStatus.readsOk) return staleNodesCaption(quorumStatus);
-  if (behind.length === 0) return null;
+  const phase = catchUpCaption(context, writeStatus);
+  if (phase || behind.length === 0) return phase;
   return makeCaption(
     'catching-up',
     `${formatNodesWithVerb(behind)} catching up by gossip.`,
-    detail,
+    writeStatus,
   );
 }
 
@@ -249,11 +252,12 @@ function waitingWritesCaption({ view, group }: CaptionContext): LandingCaption |
 
 /** Returns the caption for the cluster's current state, worded for a first-time visitor. */
 export function landingCaption(context: CaptionContext): LandingCaption {
-  const { view, quorumStatus, interventions, group } = context;
+  const { view, group } = context;
   const storage = classifyStorage(view, group);
   const waiting = waitingWritesCaption(context);
   const priorityCaption =
     writerCaption(context) ??
+    reopenedCaption(context) ??
     nodeRecoveryCaption(context, storage === 'restarting', waiting) ??
     waiting ??
     partitionCaption(context);
@@ -265,8 +269,14 @@ export function landingCaption(context: CaptionContext): LandingCaption {
   const affected = findLastAffectedReplica(context);
   if (affected) return replicaCaption(context, affected);
   if (storage === 'degraded') return degradedCaption(context);
-  const promoted = failoverCaption(context);
-  if (promoted) return promoted;
+  return healthyStorageCaption(context);
+}
+
+/** Returns the caption for a cluster that has a writer and all of its storage nodes. */
+function healthyStorageCaption(context: CaptionContext): LandingCaption {
+  const { view, quorumStatus, interventions, group } = context;
+  const outcome = replicaBackCaption(context) ?? failoverCaption(context);
+  if (outcome) return outcome;
   const [replica] = unreachableReplicas(view);
   if (replica) return replicaCaption(context, replica);
   const hadFault = interventions.some(

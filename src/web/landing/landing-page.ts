@@ -16,7 +16,6 @@ import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
 import type { Theme } from '../../graphics/scene/theme/palettes.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
-import { AutoFastForward } from './auto-fast-forward.ts';
 import { LandingPlaybackBar } from './bar/playback-bar.ts';
 import { CaptionBox, type CaptionLink } from './caption-box.ts';
 import styles from './landing.module.css';
@@ -80,7 +79,6 @@ export class LandingPage {
   readonly #quorumSelect: QuorumSelect;
   readonly #presenter: LandingPresenter;
   readonly #marks: TimelineMarks;
-  readonly #fastForward: AutoFastForward;
   #renderedScreen: LandingScreen | null = null;
   #group: GroupId | null = null;
   readonly #shell: PageShell;
@@ -100,7 +98,6 @@ export class LandingPage {
     this.#presenter = presenter;
     this.opened = presenter.opened;
     this.#marks = new TimelineMarks(player);
-    this.#fastForward = new AutoFastForward(player);
     this.#quorumSelect = new QuorumSelect(player, (run) => void presenter.replaceRun(run));
     this.#bar = new LandingPlaybackBar(playerHandle, {
       exit: () => this.stopStepping(),
@@ -157,8 +154,8 @@ export class LandingPage {
       if (!this.root.isConnected) this.#container.append(this.root);
     } else {
       this.root.remove();
-      this.#fastForward.stop();
     }
+    this.#presenter.setPacing(on);
     this.#applyLayout();
   }
 
@@ -216,7 +213,6 @@ export class LandingPage {
     if (screen !== this.#renderedScreen) this.#renderControls(screen);
     this.#renderedScreen = screen;
     const { moment } = screen;
-    this.#fastForward.update(moment.view);
     const { viewport } = this.#layout;
     const time = {
       shownUs: stepper.isSeeking() ? moment.view.timeUs : player.shownUs(),

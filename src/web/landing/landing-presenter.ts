@@ -18,9 +18,10 @@ import { endOfInstant } from '../../sim/engine/time.ts';
 import { isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
 import type { CaptionState } from './captions/caption-parts.ts';
 import { loadDetails, loadedDetails } from './details/load-details.ts';
+import { pacedHealingPhase } from './healing/healing-pace.ts';
 import { type Caption, landingCaption } from './landing-caption.ts';
 import { hasFailure, type LandingScreen, type ScreenContent } from './landing-screen.ts';
-import { deriveLandingState } from './landing-state.ts';
+import { deriveLandingState, livePictureOptions } from './landing-state.ts';
 import { OpenedChoice } from './opened-choice.ts';
 
 const NO_WRITE_CAPTION: Caption = {
@@ -43,7 +44,13 @@ const NO_READ_CAPTION: Caption = {
   detail: 'No client can send one at this point in the run.',
 };
 
-const QUIET_STATES: readonly CaptionState[] = ['healthy', 'other-quorum', 'all-back', 'promoted'];
+const QUIET_STATES: readonly CaptionState[] = [
+  'healthy',
+  'other-quorum',
+  'all-back',
+  'replica-back',
+  'promoted',
+];
 
 export interface PresenterOptions {
   /** The protection group to show, or null to let `deriveLandingState` choose. */
@@ -79,6 +86,13 @@ export class LandingPresenter {
 
   setOptions(options: Partial<PresenterOptions>): void {
     this.#options = { ...this.#options, ...options };
+  }
+
+  /** Paces restarts and failovers. Other screens share the player, so a hidden page turns this off. */
+  setPacing(isOn: boolean): void {
+    const { player } = this.#handle;
+    const state = () => deriveLandingState(player, this.#tracker, this.#options.group);
+    player.paceBy(isOn ? () => pacedHealingPhase(player, state()) : null);
   }
 
   /** Resolves to false, after saying so in the caption, if the code could not be loaded. */
@@ -170,7 +184,14 @@ export class LandingPresenter {
       'state' in caption &&
       QUIET_STATES.some((each) => each === caption.state) &&
       !hasFailure(state);
-    return { moment: state, options: {}, caption, link, steps: null, isQuiet };
+    return {
+      moment: state,
+      options: livePictureOptions(state),
+      caption,
+      link,
+      steps: null,
+      isQuiet,
+    };
   }
 
   #withNotice(screen: ScreenContent): ScreenContent {

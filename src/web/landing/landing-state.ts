@@ -1,14 +1,20 @@
-import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
+import type { ClusterOptions, ClusterSource } from '../../analysis/cluster-model/options.ts';
 import { type GroupQuorumStatus, groupQuorumStatus } from '../../analysis/history/group-status.ts';
+import { type HealingHistory, readHealingHistory } from '../../analysis/history/healing-history.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import type { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
+import { hostOf } from '../../lessons/stepping/step-moment.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { blockingGroupId } from '../../status/cluster/status-group.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
+import { formatCount } from '../../text/format.ts';
+import { type HealingPhase, healingPhase } from './healing/healing-phase.ts';
 
 /** The state that the landing page renders, derived from the run at one position. */
 export interface LandingState extends ClusterSource {
   readonly quorumStatus: GroupQuorumStatus;
+  readonly healing: HealingPhase | null;
+  readonly healingHistory: HealingHistory;
 }
 
 /**
@@ -25,13 +31,29 @@ export function deriveLandingState(
   const group = view.groups[requestedGroup ?? automatic ?? 0] ?? view.groups[0];
   if (!group) throw new Error('the volume has no protection group');
   const { write, page } = tracker.current();
+  const healingHistory = readHealingHistory(view, tracker.eventsNewestFirst());
   return {
     view,
     group,
     write,
     page,
     quorumStatus: groupQuorumStatus(view, group, write),
+    healing: healingPhase(view, group, healingHistory),
+    healingHistory,
     eventsNewestFirst: () => tracker.eventsNewestFirst(),
     inspect: (read) => player.inspect(read),
   };
+}
+
+/** Returns what the picture shows and hides while the user is not stepping. */
+export function livePictureOptions({ group, healingHistory }: LandingState): ClusterOptions {
+  const isMember = (id: string): boolean => group.segments.some((segment) => segment.id === id);
+  const catchUps = healingHistory.catchUps.filter(({ segment }) => isMember(segment));
+  const copies = catchUps.flatMap(({ segment, transfer, isComplete }) => {
+    if (!transfer || isComplete || !isMember(transfer.peer)) return [];
+    const from = hostOf(group, transfer.peer);
+    const contents = transfer.hasPages ? 'pages' : formatCount(transfer.recordCount, 'record');
+    return { from, to: hostOf(group, segment), label: `${contents} from ${from}` };
+  });
+  return { hide: ['recovery details'], catchUps, copies };
 }

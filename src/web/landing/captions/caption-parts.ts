@@ -2,6 +2,7 @@ import type { GroupQuorumStatus } from '../../../analysis/history/group-status.t
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
+import type { HealingPhase } from '../healing/healing-phase.ts';
 
 /** The text below the picture: a headline and a second line. */
 export interface Caption {
@@ -28,14 +29,17 @@ export type CaptionState =
   | 'partitioned'
   | 'restarting'
   | 'catching-up'
+  | 'writes-resume'
   | 'node-back'
   | 'all-back'
   | 'writer-away'
   | 'writer-restarting'
   | 'recovery-blocked'
   | 'promoting'
+  | 'reopened'
   | 'promoted'
   | 'replica-away'
+  | 'replica-back'
   | 'commit-lost'
   | 'application-failing';
 
@@ -52,6 +56,8 @@ export interface CaptionContext {
   readonly interventions: readonly Intervention[];
   /** The number of acknowledged commits that were lost. */
   readonly lostCommitCount: number;
+  /** Without it, one caption covers all phases of a recovery or a catch-up. */
+  readonly healing?: HealingPhase | null;
   /** If true, prompts say "Tap" instead of "Click". */
   readonly isTouch?: boolean;
 }

@@ -85,6 +85,23 @@ function changingTargetCaption(view: ClusterView): LandingCaption | null {
   );
 }
 
+/** Returns the caption for the later phase of detection or of recovery, or null in other phases. */
+function failoverPhaseCaption({ healing }: CaptionContext, successor: InstanceView | undefined) {
+  if (!successor || isNodeRestarting(successor)) return null;
+  if (healing?.kind === 'detecting')
+    return makeCaption(
+      'writer-away',
+      'The writer’s heartbeats have stopped.',
+      `The control plane waits a few seconds to be sure, then promotes ${successor.id}.`,
+    );
+  if (healing?.kind !== 'truncating') return null;
+  return makeCaption(
+    'promoting',
+    'Recovery has found where the log ends.',
+    'Storage keeps every change up to there, and new writes will follow it.',
+  );
+}
+
 /**
  * Returns the caption for a writer outage, restart or failover, or null if the writer is reachable.
  */
@@ -110,6 +127,8 @@ export function writerCaption(context: CaptionContext): LandingCaption | null {
   const changing = changingTargetCaption(view);
   if (changing) return changing;
   const recoveryText = 'It asks a read quorum of storage nodes which redo records are durable.';
+  const phase = failoverPhaseCaption(context, state === 'recovering' ? instance : failoverTarget);
+  if (phase) return phase;
   if (state === 'unavailable') return writerUnavailableCaption(context, writer, failoverTarget);
   return instance === writer
     ? makeCaption('writer-restarting', 'The writer is restarting.', recoveryText)
@@ -181,6 +200,18 @@ export function replicaCaption(context: CaptionContext, replica: InstanceView): 
     : 'but no replica is ready for failover now';
   const detail = `It is not part of the write quorum, ${failover}.`;
   return makeCaption('replica-away', headline, detail, repairPrompt(context, replica, replica.id));
+}
+
+/** Returns the caption for a replica that the latest intervention restarted, once it is running. */
+export function replicaBackCaption({ view, interventions }: CaptionContext): LandingCaption | null {
+  const act = interventions.at(-1)?.act;
+  if (act?.op !== 'restore' || unreachableReplicas(view).length > 0) return null;
+  if (!runningReplicas(view).some(({ id }) => id === act.target)) return null;
+  return makeCaption(
+    'replica-back',
+    `${act.target} is back as a read replica.`,
+    'It follows the writer’s redo stream, and reads pages from the same storage.',
+  );
 }
 
 /** Returns a sentence about the instances that an AZ's outage took down, or null if it had none. */

@@ -122,7 +122,10 @@ const CHECKS: Record<CaptionState, Check> = {
     nodesLeft(picture, caption);
     expect(picture.inState('').some((node) => caption.startsWith(node))).toBe(true);
   },
+  'writes-resume': ({ up }) => expect(up).toBeGreaterThanOrEqual(4),
   'all-back': allUp,
+  reopened: ({ writer }) => expect(writer).toMatch(/^Writer( R1)?$/),
+  'replica-back': ({ text }) => expect(text('R1.state')).toMatch(/^$|behind|needs page/),
   'writer-away': ({ writer }, caption) =>
     expect(writer).toBe(caption.includes('partitioned') ? 'Writer partitioned' : 'Writer down'),
   'replica-away': ({ text }, caption) => expect(caption).toContain(`R1 is ${text('R1.state')}`),
@@ -189,8 +192,8 @@ function scriptsFor(seed: number): readonly (readonly [Script, Partial<ClusterCo
     [[{ op: 'crash-zone', az: seed % 2 ? 'A' : 'C' }, pause, partition('W'), pause]],
     [[...first.map(kill), kill('W'), pause]],
     [[kill('W'), pause, restart('W'), pause]],
-    [inTurn([kill('R1'), restart('R1')])],
-    [[kill('W'), [60, 40]], quickFailover],
+    [[...inTurn([kill('R1'), restart('R1')]), [105, 1]]],
+    [[kill('W'), [60, 40], [300, 1]], quickFailover],
     [[{ op: 'partition', from: first, to: ['W'], on: true }, pause]],
     [[{ op: 'partition', from: ['W'], to: first, on: true }, pause]],
     [[[8, 1]], { application: WRITING_TO_REPLICA }],

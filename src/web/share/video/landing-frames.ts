@@ -7,7 +7,11 @@ import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-p
 import { interventionsUpTo } from '../../../scenario/run.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { landingCaption } from '../../landing/landing-caption.ts';
-import { deriveLandingState, type LandingState } from '../../landing/landing-state.ts';
+import {
+  deriveLandingState,
+  type LandingState,
+  livePictureOptions,
+} from '../../landing/landing-state.ts';
 import { layoutPage } from '../../landing/page-layout.ts';
 import type { FrameBuilderOptions, VideoFrameBuilder } from './frame-builder.ts';
 
@@ -32,7 +36,10 @@ export function createLandingFrameBuilder(
     const lsnsPerColumn = logScale(view, rateUs, true);
     if (shown?.state.view !== view) {
       const state = deriveLandingState(player, tracker, group);
-      shown = { state, model: deriveClusterModel(state, { lsnsPerColumn }) };
+      shown = {
+        state,
+        model: deriveClusterModel(state, { ...livePictureOptions(state), lsnsPerColumn }),
+      };
     }
     const { headline } = landingCaption({
       ...shown.state,

@@ -8,9 +8,9 @@ import {
   segmentsStoring,
 } from '../../../../sim/aurora/view/record-state.ts';
 import type { ClusterView, InstanceView, SegmentView } from '../../../../sim/aurora/view/view.ts';
-import { countIssuedLsns } from '../../../../sim/aurora/volume/epochs.ts';
 import { DNS_ID } from '../../../../sim/aurora/volume/topology.ts';
 import { APPLICATION_ID } from '../../../../sim/database/statements/connections.ts';
+import { countIssuedLsns } from '../../../../status/components/issued-lsns.ts';
 import { findHostView, findInstanceView, isUp } from '../../../../status/components/nodes.ts';
 import { hostsInZone } from '../../../../status/components/zones.ts';
 import { formatNumber } from '../../../../text/format.ts';

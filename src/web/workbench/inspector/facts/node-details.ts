@@ -3,8 +3,8 @@ import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity
 import { capacityOfSize } from '../../../../sim/aurora/settings/instance-size.ts';
 import type { ClusterView, InstanceView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import type { RecoveryPhase } from '../../../../sim/aurora/volume/control-views.ts';
-import { countIssuedLsns } from '../../../../sim/aurora/volume/epochs.ts';
 import { INITIAL_WRITER_ID } from '../../../../sim/aurora/volume/topology.ts';
+import { countIssuedLsns } from '../../../../status/components/issued-lsns.ts';
 import {
   findHostView,
   findInstanceView,

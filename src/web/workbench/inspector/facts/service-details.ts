@@ -1,6 +1,6 @@
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
-import { countIssuedLsns } from '../../../../sim/aurora/volume/epochs.ts';
+import { countIssuedLsns } from '../../../../status/components/issued-lsns.ts';
 import { isControlPlaneUp, serviceStatus } from '../../../../status/components/services.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { formatLsn } from '../../../kit/format.ts';

@@ -1,0 +1,104 @@
+import { describe, expect, it } from 'vitest';
+import { DEFAULT_PLAYER_HOOKS } from '../../../app/player/create-player.ts';
+import { needsManualRecovery } from '../../../app/selectors/manual-recovery.ts';
+import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
+import { LANDING_SIM_US_PER_SECOND } from '../../../scenario/landing-run.ts';
+import type { LandingScreen } from '../landing-screen.ts';
+import { openFirstScreen, reopen } from '../stepping.testkit.ts';
+
+const FRAME_MS = 100;
+
+/** Plays the first screen on a fake clock. The script has IDs to click, and seconds to wait. */
+async function play(script: readonly (string | number)[], reducedMotion = false) {
+  const screen = openFirstScreen(createHomeRun(), HOME_START_POSITION);
+  const { player, presenter, frames } = screen;
+  screen.setHooks({
+    ...DEFAULT_PLAYER_HOOKS,
+    reducedMotion: () => reducedMotion,
+    skipsIdleTime: () => !needsManualRecovery(player.view()),
+  });
+  presenter.setPacing(true);
+  player.setRate(LANDING_SIM_US_PER_SECOND);
+  player.play();
+  /** The frames since the last click, by headline. */
+  let phases: { headline: string; shown: LandingScreen[] }[] = [];
+  const wait = (seconds: number): void => {
+    for (let ms = 0; ms < seconds * 1_000; ms += FRAME_MS) {
+      frames.advance(FRAME_MS, FRAME_MS);
+      const shown = presenter.screen();
+      const { headline } = shown.caption;
+      if (phases.at(-1)?.headline !== headline) phases.push({ headline, shown: [] });
+      phases.at(-1)?.shown.push(shown);
+    }
+  };
+  for (const step of script) {
+    phases = [];
+    if (typeof step === 'number') wait(step);
+    else await screen.click(step);
+  }
+  return { ...screen, phases, wait };
+}
+
+const RESTART = [2, 'B1', 6, 'B1'];
+const SENDS = /^\w\d sends \w\d the redo records/;
+const CATCH_UP = [/restarting/, /catching up/, SENDS];
+const FAILOVER = [/is down/, /heartbeats/, /promoted/, /log ends/, /is open/, /first new write/];
+
+describe.each([false, true])('with reduced motion %s, each phase can be read', (reducedMotion) => {
+  it.each([
+    ['a node restarts', [...RESTART, 17], [...CATCH_UP, /filled/, /up again/]],
+    ['a zone restarts', [2, 'C', 6, 'C', 21], [...CATCH_UP, /filled/, /up again/]],
+    ['the writer fails', [2, 'W', 25], [...FAILOVER, /is now the writer/]],
+    ['a replica restarts', ['R1', 2, 'R1', 7], [/restarting/, /back as a read replica/]],
+    [
+      'the quorum returns',
+      ['A1', 'B1', 'C1', 8, 'B1', 21],
+      [...CATCH_UP, /filled/, /writes resume/, /B1 is back/],
+    ],
+  ])('when %s', async (_, script, headlines) => {
+    const screen = await play(script, reducedMotion);
+    const { phases, player } = screen;
+    // Each node of a zone has its own transfer, unless one ends during the other.
+    const seen = phases.map(({ headline }) => headline);
+    const isSecondTransfer = (k: number) => [k - 1, k].every((i) => SENDS.test(seen[i] ?? ''));
+    expect(seen.filter((_, k) => !isSecondTransfer(k))).toEqual(
+      headlines.map((pattern) => expect.stringMatching(pattern)),
+    );
+    for (const [k, { headline, shown }] of phases.entries())
+      expect(shown.length * FRAME_MS, headline).toBeGreaterThanOrEqual(k === 0 ? 1_500 : 3_000);
+    expect(reopen(screen).player.hash()).toBe(player.hash());
+  });
+});
+
+it('a link from any phase has the usual rate, and shows the same caption', async () => {
+  const screen = await play([...RESTART, 1]);
+  for (let k = 0; k < 5; k++) {
+    expect(screen.player.rateUs()).toBe(LANDING_SIM_US_PER_SECOND);
+    expect(reopen(screen).presenter.screen().caption).toEqual(screen.presenter.screen().caption);
+    screen.wait(3);
+  }
+});
+
+it('an old link with the fast-forward rate returns to the usual rate', async () => {
+  const { player, wait } = await play(RESTART);
+  player.setRate(25_000);
+  wait(1);
+  expect(player.rateUs()).toBe(LANDING_SIM_US_PER_SECOND);
+});
+
+it('nothing is skipped while a failover needs the user, or once the page is hidden', async () => {
+  const blocked = await play(['A1', 'B1', 'C1', 'W', 10]);
+  expect(blocked.player.shownUs()).toBeLessThan(20_000);
+  const hidden = await play(RESTART);
+  hidden.presenter.setPacing(false);
+  hidden.wait(5);
+  expect(hidden.seen().headline).toBe('B1 is restarting.');
+});
+
+it('a skip stays inside a loop', async () => {
+  const { player, wait, phases } = await play([2, 'W']);
+  player.setLoop({ fromUs: 13_000, toUs: 50_000 });
+  wait(9);
+  expect(phases).toHaveLength(1);
+  expect(player.shownUs()).toBeLessThan(20_000);
+});

@@ -14,7 +14,7 @@ const LINGER_US = 2_000;
 export function isReadInView({ view, page, write, options, lsnsPerColumn }: Context): boolean {
   const [asked, , , returned] = page?.stages ?? [];
   if (!asked || lsnsPerColumn > 1 || options.follows === 'write') return false;
-  const isAfterWrite = !write || (write.reply !== null && write.sinceUs < asked.timeUs);
+  const isAfterWrite = !write || (write.reply !== null && (write.stages.at(-1)?.timeUs ?? 0) < asked.timeUs);
   return isAfterWrite && view.timeUs - (returned ?? asked).timeUs < LINGER_US;
 }
 
@@ -41,7 +41,7 @@ function sentPage(context: Context, { id, segments }: HostView) {
   return page?.stages[3] && segments.includes(page.segment) && isReadInView(context) ? page : null;
 }
 
-export function deriveRebuild(context: Context, host: HostView): NodeModel['rebuild'] {
+function findRebuild(context: Context, host: HostView): NodeModel['rebuild'] {
   const { view, lsnsPerColumn } = context;
   if (lsnsPerColumn > 1 || isDownOrDestroyed(host)) return null;
   const lsnsOf = (records: readonly { readonly lsn: Lsn }[]) => records.map(({ lsn }) => lsn);
@@ -52,6 +52,13 @@ export function deriveRebuild(context: Context, host: HostView): NodeModel['rebu
   return (
     sent && { page: sent.page, applied: appliedRecords(context, sent.segment, sent.page), left: [] }
   );
+}
+
+/** The arrow starts at the page that the row shows, so it must not stand for another page. */
+export function deriveRebuild(context: Context, host: HostView): NodeModel['rebuild'] {
+  const rebuild = findRebuild(context, host);
+  const { row } = context.request;
+  return row && rebuild?.page !== row.page ? null : rebuild;
 }
 
 export function rebuildNote({ page, applied, left }: NonNullable<NodeModel['rebuild']>): Note {

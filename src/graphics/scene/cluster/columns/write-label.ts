@@ -26,7 +26,7 @@ export function drawWriteLabel(pen: Pen, log: LogModel, axis: Axis, layout: Clus
   const roles =
     records.length > MAX_NAMED_RECORDS
       ? `${records.length} records`
-      : records.map(({ role }) => role).join(' + ');
+      : records.map(({ role }) => role).join(isNarrow ? '+' : ' + ');
   const w = pen.measure(roles, face.font);
   if (w > columns.right - columns.left) return Infinity;
   const x = clamp((left + end) / 2, columns.left + w / 2, columns.right - w / 2);

@@ -2,7 +2,7 @@
 import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { InstancePlace } from './types.ts';
 
-const NOTE_PX = 18;
+const NOTE_PX = 20;
 const MIN_PAGE = { w: 46, h: 18 };
 /** A narrower text column has its labels under the page, instead of beside it. */
 const SIDE_BY_SIDE_PX = 120;

@@ -1,0 +1,119 @@
+import { describe, expect, it } from 'vitest';
+import { deriveClusterModel } from '../../../../analysis/cluster-model/cluster-model.ts';
+import type { ClusterOptions } from '../../../../analysis/cluster-model/options.ts';
+import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
+import { createHomeRun } from '../../../../scenario/home-run.ts';
+import type { Act } from '../../../../sim/aurora/intervention.ts';
+import { CLUSTER_ENDPOINT } from '../../../../sim/aurora/volume/topology.ts';
+import type { Statement } from '../../../../sim/database/statements/statement.ts';
+import { hitTargetAt } from '../../drawing/picture.ts';
+import { estimateTextWidth } from '../../measure.testkit.ts';
+import { findIllegibleTexts, sceneItems } from '../../texts.testkit.ts';
+import { createClusterRenderer } from '../cluster-picture.ts';
+import { clusterViewportIn } from '../viewport.ts';
+
+const NODES = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
+const ORDER = {
+  table: { database: 'shop', table: 'orders' },
+  where: [{ column: 'id', is: '=', value: 1900 }],
+} as const;
+
+const sql = (statement: Statement, endpoint: string): Act => ({ op: 'sql', session: 101, endpoint, statements: [statement], text: '' });
+const update = (value: string) => sql({ kind: 'update', ...ORDER, set: [{ column: 'item', value }] }, CLUSTER_ENDPOINT);
+const SELECT = sql({ kind: 'select', ...ORDER, columns: ['item'], limit: null }, 'R1');
+
+function write(word = 'hello'): RunSource {
+  const run = createHomeRun();
+  const workload = { ...run.scenario.config.workload, on: false };
+  return new RunSource(run).act({ op: 'workload', workload }).after(5_000).act(update(word));
+}
+
+const notesOf = (run: RunSource) => [...run.source().eventsNewestFirst()].reverse().flatMap(({ notes }) => notes);
+
+describe.each([
+  { widthPx: 1_440, heightPx: 620 },
+  { widthPx: 1_280, heightPx: 470 },
+  { widthPx: 390, heightPx: 520 },
+  { widthPx: 390, heightPx: 380 },
+])('the followed row at $widthPx × $heightPx', (size) => {
+  function draw(run: RunSource, options: ClusterOptions = { follows: 'write' }) {
+    const source = run.source();
+    const model = deriveClusterModel(source, { show: ['head start'], ...options });
+    const display = { theme: 'light', shownUs: source.view.timeUs, rateUs: 500, reducedMotion: false } as const;
+    const picture = createClusterRenderer(estimateTextWidth)(model, clusterViewportIn(size), display);
+    const items = sceneItems(picture.scene);
+    const texts = (id: RegExp) => items.flatMap((item) => (item.kind === 'text' && id.test(item.id) ? item.text : []));
+    return { picture, items, texts };
+  }
+  const [LOGS, DISKS] = [/^[ABC]\d\.record-\d+-value/, /^[ABC]\d\.page-value/];
+
+  it('is in the writer’s page and on the wires before it is in a log', () => {
+    const { texts } = draw(write().until('batch-sent'));
+    expect(texts(/^clients\.request/).join(' ')).toMatch(/1900 to “hello”/);
+    expect(texts(/^W\.page-value/)).toEqual(['hello']);
+    expect(new Set(texts(/glyph-value/))).toEqual(new Set(['hello']));
+    expect(texts(LOGS)).toEqual([]);
+    expect(texts(DISKS)).toEqual(NODES.map(() => 'book'));
+    expect(texts(/roles/)[0]).toMatch(/undo.+row.+commit/);
+  });
+
+  it('draws the bytes of the batch to the scale of the page', () => {
+    const run = write().until('batch-sent');
+    const bytes = notesOf(run).find((note) => note.type === 'batch-sent')?.bytes;
+    const { picture, items, texts } = draw(run);
+    const page = picture.layout.instances.get('W')?.value?.page;
+    const square = items.find(({ id }) => id === 'W.bytes');
+    if (!page || square?.kind !== 'rect') throw new Error('The sizes are not drawn.');
+    expect((16_384 * square.w * square.h) / (page.w * page.h)).toBeCloseTo(bytes ?? 0);
+    expect(texts(/^W\.activity/).join()).toContain(`${bytes} `);
+  });
+
+  it('counts the first four acks, and leaves every page on disk old', () => {
+    const run = write().after(10_000);
+    const { segments } = run.source().group;
+    const hosts = notesOf(run).flatMap((note) => note.type === 'acked' ? segments.find(({ id }) => id === note.segment)?.host : []);
+    const { texts, picture } = draw(run);
+    const notes = hosts.flatMap((host) => texts(new RegExp(`^${host}\\.state`)));
+    expect(notes.join()).toMatch(/^1st ack,2nd ack,3rd ack,4th ack(,ack not needed|,extra ack){2}$/);
+    expect(texts(/^seat:\.(count|needed)/).join(' ')).toMatch(/^4 of 6/);
+    expect(texts(LOGS)).toEqual(NODES.map(() => 'hello'));
+    expect(texts(DISKS)).toEqual(NODES.map(() => 'book'));
+    expect(picture.description).toMatch(/“hello” record discarded.*“hello” is in the log of A1.*on disk has “book” on A1/);
+  });
+
+  it('is only in the logs of the nodes that received it, once the writer has crashed', () => {
+    const { texts } = draw(write().kill('C1').after(10_000).kill('W').after(10));
+    expect(texts(/^(W|R1)\.page-value|^C1\.record/)).toEqual([]);
+    expect(texts(LOGS)).toHaveLength(5);
+  });
+
+  it.each([{}, { follows: 'read' }] as const)('travels in a page to the client with %o', (options) => {
+    const run = write().after(10_000).act(SELECT).until('page-answered');
+    expect(draw(run, options).texts(/glyph-value|^R1\.page-value|clients\.news/)).toEqual(['waiting', 'hello']);
+    const { texts } = draw(run.after(3_000), options);
+    expect(texts(/clients\.news/).join(' ')).toBe('read “hello”');
+    expect(texts(/^R1\.page-value/)).toEqual(['hello']);
+    expect(texts(DISKS)).toEqual(NODES.map(() => 'book'));
+  });
+
+  it('stays old in a replica’s cache until the record is durable', () => {
+    const run = write().after(10_000).act(SELECT).after(5_000).act(update('again'));
+    expect(draw(run.until('stream-received')).texts(/^(W|R1)\.page-value/)).toEqual(['again', 'hello']);
+    expect(draw(run.after(10_000)).texts(/^R1\.page-value/)).toEqual(['again']);
+  });
+
+  it('opens a page that is clicked, instead of killing its machine', () => {
+    const { picture } = draw(write().after(10_000));
+    const { nodes, instances } = picture.layout;
+    for (const id of [...NODES, 'W']) {
+      const { x = 0, y = 0, w = 0, h = 0 } = nodes.get(id)?.valuePage ?? instances.get(id)?.value?.page ?? {};
+      expect(hitTargetAt(picture, x + w / 2, y + h / 2)?.opens).toEqual({ id, page: 24 });
+    }
+  });
+
+  it.each(['WWWWWWWWWW', 'こんにちは世界の皆様', 'x'])('keeps every label legible with %s', (word) => {
+    const run = write(word);
+    for (const note of ['batch-sent', 'persisted', 'commit-returned'] as const)
+      expect(findIllegibleTexts(draw(run.until(note)).picture.scene)).toEqual([]);
+  });
+});

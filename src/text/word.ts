@@ -36,3 +36,9 @@ const RIGHT_TO_LEFT =
 /** Quotes a value in a sentence. Right-to-left text is isolated, so that it cannot reorder the rest. */
 export const quoteWord = (word: string): string =>
   RIGHT_TO_LEFT.test(word) ? `“\u2068${word}\u2069”` : `“${word}”`;
+
+export const NO_ROW = 'no row';
+
+/** Quotes a row's value, which is null if the row does not exist. */
+export const quoteValue = (value: string | null): string =>
+  value === null ? NO_ROW : quoteWord(value);

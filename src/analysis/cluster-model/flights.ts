@@ -1,5 +1,5 @@
-import { clientOfSession } from '../../sim/database/statements/connections.ts';
 import type { FlightView } from '../../sim/aurora/view/view.ts';
+import { clientOfSession } from '../../sim/database/statements/connections.ts';
 import { isNodeReachable } from '../../status/components/nodes.ts';
 import type { Context } from './context.ts';
 
@@ -23,14 +23,22 @@ function isRelevant(
 }
 
 /** One dot stands for all clients, so another client's messages would seem to be the followed one's. */
-function isOfOtherRequest({ view, write, request, options, isFollowingWrite }: Context, { kind, from, to }: FlightView): boolean {
+function isOfOtherRequest(
+  { view, write, request, options, isFollowingWrite }: Context,
+  { kind, from, to }: FlightView,
+): boolean {
   const followed = isFollowingWrite ? write : options.follows === 'read' && request.read;
   if (!followed) return false;
   if (kind === 'page' || kind === 'page-request')
-    return view.instances.some(({ id, role }) => role === 'replica' && id !== followed.instance && (id === from || id === to));
+    return view.instances.some(
+      ({ id, role }) =>
+        role === 'replica' && id !== followed.instance && (id === from || id === to),
+    );
   if (kind !== 'query' && kind !== 'reply') return false;
   const client = kind === 'query' ? from : to;
-  return client !== clientOfSession(followed.session) && view.clients.some(({ id }) => id === client);
+  return (
+    client !== clientOfSession(followed.session) && view.clients.some(({ id }) => id === client)
+  );
 }
 
 export function visibleFlights(context: Context): readonly FlightView[] {

@@ -14,7 +14,8 @@ const LINGER_US = 2_000;
 export function isReadInView({ view, page, write, options, lsnsPerColumn }: Context): boolean {
   const [asked, , , returned] = page?.stages ?? [];
   if (!asked || lsnsPerColumn > 1 || options.follows === 'write') return false;
-  const isAfterWrite = !write || (write.reply !== null && (write.stages.at(-1)?.timeUs ?? 0) < asked.timeUs);
+  const isAfterWrite =
+    !write || (write.reply !== null && (write.stages.at(-1)?.timeUs ?? 0) < asked.timeUs);
   return isAfterWrite && view.timeUs - (returned ?? asked).timeUs < LINGER_US;
 }
 

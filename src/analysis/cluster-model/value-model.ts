@@ -32,7 +32,7 @@ export interface MemoryValue {
 /** The latest thing that an instance did with the row. */
 export type RowActivity =
   | { readonly kind: 'changed'; readonly before: RowValue }
-  | { readonly kind: 'sent'; readonly bytesPerNode: number }
+  | { readonly kind: 'sent'; readonly bytesPerNode: number; readonly pageBytes: number }
   /** A replica queues a record until it is durable, and applies it only to a cached page. */
   | { readonly kind: 'queued' | 'applied' | 'discarded'; readonly value: RowValue }
   | { readonly kind: 'requested' | 'fetched'; readonly host: string }

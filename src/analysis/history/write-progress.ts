@@ -10,7 +10,6 @@ import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn, TxnId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import { rowChangeOf } from './row/row-change.ts';
 
 /** The progress of a transaction's records in one protection group. */
 export interface GroupProgress {
@@ -163,7 +162,7 @@ function onReplayed(
   write: WriteProgress,
   { type, replica, lsn }: NoteOf<'replica-applied' | 'replica-skipped'>,
 ): Change {
-  if (lsn !== rowChangeOf(write)?.lsn) return null;
+  if (lsn !== write.logged.find(({ delta }) => delta.kind === 'put-row')?.lsn) return null;
   const result = type === 'replica-applied' ? 'applied' : 'discarded';
   return { replayed: { ...write.replayed, [replica]: result } };
 }

@@ -6,7 +6,7 @@ import { getInstance } from '../../../sim/aurora/view/view-actors.ts';
 import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
 import { recordBytes } from '../../../sim/aurora/volume/record-bytes.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
-import type { Page } from '../../../sim/database/pages/page.ts';
+import { PAGE_BYTES, type Page } from '../../../sim/database/pages/page.ts';
 import { peekPage } from '../../../sim/database/pages/page-cache.ts';
 import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { type RowAddress, valueInPage, valueInRecord } from '../../history/row/row-value.ts';
@@ -64,7 +64,8 @@ function writeActivity({ write, group, request: { change } }: Context): RowActiv
   const isSent = write.groups.some(({ id, isSent }) => id === group.id && isSent);
   if (!isSent || write.isDurable) return { kind: 'changed', before: change.before };
   const sent = write.logged.filter((record) => record.group === group.id);
-  return { kind: 'sent', bytesPerNode: sent.reduce((sum, each) => sum + recordBytes(each), 0) };
+  const bytesPerNode = sent.reduce((sum, each) => sum + recordBytes(each), 0);
+  return { kind: 'sent', bytesPerNode, pageBytes: PAGE_BYTES };
 }
 
 function streamActivity(

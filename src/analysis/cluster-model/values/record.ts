@@ -9,7 +9,7 @@ import {
 } from '../../history/row/row-value.ts';
 import type { Context } from '../context.ts';
 import type { RowModel, ValueRecord } from '../value-model.ts';
-import { rowName } from './wording.ts';
+import { rowName } from './request.ts';
 
 const ROLES = { undo: 'undo', data: 'row', commit: 'commit', clr: 'rollback' } as const;
 

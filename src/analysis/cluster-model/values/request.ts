@@ -1,10 +1,17 @@
 /** Words what the client has asked for, and what it has received. */
+
+import { displayKey } from '../../../sim/database/collation.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
+import { quoteValue } from '../../../text/word.ts';
 import { isRowStatement } from '../../history/row/locate-row.ts';
 import { type RowRead, valueInReply } from '../../history/row/row-read.ts';
 import { formatValue, type RowAddress } from '../../history/row/row-value.ts';
 import type { Wordings } from '../model.ts';
-import { quoteValue, rowName } from './wording.ts';
+
+export function rowName(statement: Statement, { key }: RowAddress): string {
+  const isOrder = isRowStatement(statement) && statement.table.table === 'orders';
+  return `${isOrder ? 'order' : 'row'} ${displayKey(key)}`;
+}
 
 /** Returns the constant that a statement writes to the row, if it has exactly one. */
 function writtenConstant(statement: Statement, { column }: RowAddress) {

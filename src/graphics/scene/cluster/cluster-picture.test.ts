@@ -100,7 +100,7 @@ it('draws the same frame with and without its cache, through a kill and a failov
   expectSameFrames(40);
 });
 
-it('repaints only the count and one wire when an ack arrives', () => {
+it('repaints only the count, one wire and its node’s note when an ack arrives', () => {
   const [run, render] = [
     afterWrites(4).until('batch-sent'),
     createClusterRenderer(estimateTextWidth),
@@ -111,7 +111,7 @@ it('repaints only the count and one wire when an ack arrives', () => {
   const after = draw(run, DESKTOP, {}, {}, render);
   const owners = changedItems(before.scene.actors, after.scene.actors).map(({ of }) => of);
   expect(after.dirty.ground).toBe(false);
-  expect(owners.filter((owner) => !/^(seat|wire)/.test(owner ?? ''))).toEqual([]);
+  expect(owners.filter((owner) => !/^(seat|wire)/.test(owner ?? ''))).toEqual(['A2']);
   expect(new Set(owners.filter((owner) => owner?.startsWith('wire'))).size).toBe(1);
 });
 

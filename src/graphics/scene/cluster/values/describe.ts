@@ -4,8 +4,8 @@ import type {
   InstanceModel,
   NodeModel,
 } from '../../../../analysis/cluster-model/model.ts';
-import { quoteValue } from '../../../../analysis/cluster-model/values/wording.ts';
 import { formatCount, formatList } from '../../../../text/format.ts';
+import { quoteValue } from '../../../../text/word.ts';
 import { activityLines } from './memory.ts';
 
 function describeMemory({ role, id, memory }: InstanceModel): string {

@@ -1,9 +1,8 @@
 /** Draws the followed row's page in an instance's card, and what the instance last did with it. */
 import type { Note, Wordings } from '../../../../analysis/cluster-model/model.ts';
 import type { MemoryValue, RowActivity } from '../../../../analysis/cluster-model/value-model.ts';
-import { quoteValue } from '../../../../analysis/cluster-model/values/wording.ts';
-import { PAGE_BYTES } from '../../../../sim/database/pages/page.ts';
 import { formatCount } from '../../../../text/format.ts';
+import { quoteValue } from '../../../../text/word.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
@@ -13,11 +12,10 @@ import { baselineAt, fitText, font, textColor } from '../marks.ts';
 import { drawValuePage } from './word.ts';
 
 const LINE_PX = 15;
-const PAGE_SIZE = `${PAGE_BYTES / 1_024} KB`;
 
 interface Line extends Note {
-  /** Starts the line with a square whose area is to the page's as these bytes are to a page. */
-  readonly bytes?: number;
+  /** Starts the line with a square that has this share of the page's area. */
+  readonly pageShare?: number;
 }
 
 export function activityLines(activity: RowActivity | null): readonly Line[] {
@@ -32,14 +30,15 @@ export function activityLines(activity: RowActivity | null): readonly Line[] {
         },
       ];
     case 'sent': {
-      const bytes = activity.bytesPerNode;
+      const { bytesPerNode: bytes, pageBytes } = activity;
+      const pageSize = `${pageBytes / 1_024} KB`;
       const size = formatCount(bytes, 'byte');
       return [
-        { wordings: [`${PAGE_SIZE} page stays`, `${PAGE_SIZE} stays`, PAGE_SIZE], tone: 'page' },
+        { wordings: [`${pageSize} page stays`, `${pageSize} stays`, pageSize], tone: 'page' },
         {
           wordings: [`${size} go to each node`, `${size} sent`, `${bytes} B sent`, `${bytes} B`],
           tone: 'redo',
-          bytes,
+          pageShare: bytes / pageBytes,
         },
       ];
     }
@@ -76,9 +75,9 @@ const placeWordings = ({ page, cached }: MemoryValue): Wordings =>
 function drawLines(pen: Pen, all: readonly Line[], area: Rect, page: Rect): void {
   const lines = all.slice(Math.max(0, all.length - Math.floor(area.h / LINE_PX)));
   const top = area.y + (area.x > page.x ? (area.h - lines.length * LINE_PX) / 2 : 0);
-  lines.forEach(({ wordings, tone, bytes = 0 }, k) => {
+  lines.forEach(({ wordings, tone, pageShare = 0 }, k) => {
     const [face, y] = [font(12, tone === 'plain' ? 500 : 600), top + (k + 0.5) * LINE_PX];
-    const side = Math.sqrt((page.w * page.h * bytes) / PAGE_BYTES);
+    const side = Math.sqrt(page.w * page.h * pageShare);
     // A large write's square would cover the other lines, and a smaller one would not be to scale.
     const indent = side > 0 && side < LINE_PX ? side + 4 : 0;
     const text = fitText(pen, wordings, face, area.w - indent);

@@ -1,10 +1,11 @@
 /** Draws a message that carries the followed row: a batch of redo records, or a page. */
-import { streamLanePx } from '../layout/instances.ts';
+
 import type { PageValue } from '../../../../analysis/cluster-model/value-model.ts';
 import type { FlightView } from '../../../../sim/aurora/view/view.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { clamp, overlaps, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
+import { streamLanePx } from '../layout/instances.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 import { drawValuePage, drawWord, recordText, recordWidth } from './word.ts';
 
@@ -25,7 +26,7 @@ function boxOf(pen: Pen, message: Message, { value }: PageValue, layout: Cluster
   // A message waits at either end of the wires, so that it never covers a machine's labels.
   const [left, end] = isToStorage
     ? [instanceX + instanceW - 4, nodeX + 4]
-    : [instanceX + instanceW - streamLanePx(layout) - 4, right(bands)];
+    : [instanceX + instanceW - streamLanePx(layout) + (isNarrow ? -4 : 12), right(bands)];
   const wordPx = recordWidth(pen, value, isNarrow ? 12 : 14) + (kind === 'page' ? 8 : 0);
   const w = Math.min(wordPx + 2 * barPx(message, layout), end - left, 120);
   const h = (isNarrow ? 17 : 20) + (kind === 'page' ? 16 : 0);

@@ -18,8 +18,15 @@ const ORDER = {
   where: [{ column: 'id', is: '=', value: 1900 }],
 } as const;
 
-const sql = (statement: Statement, endpoint: string): Act => ({ op: 'sql', session: 101, endpoint, statements: [statement], text: '' });
-const update = (value: string) => sql({ kind: 'update', ...ORDER, set: [{ column: 'item', value }] }, CLUSTER_ENDPOINT);
+const sql = (statement: Statement, endpoint: string): Act => ({
+  op: 'sql',
+  session: 101,
+  endpoint,
+  statements: [statement],
+  text: '',
+});
+const update = (value: string) =>
+  sql({ kind: 'update', ...ORDER, set: [{ column: 'item', value }] }, CLUSTER_ENDPOINT);
 const SELECT = sql({ kind: 'select', ...ORDER, columns: ['item'], limit: null }, 'R1');
 
 function write(word = 'hello'): RunSource {
@@ -28,7 +35,8 @@ function write(word = 'hello'): RunSource {
   return new RunSource(run).act({ op: 'workload', workload }).after(5_000).act(update(word));
 }
 
-const notesOf = (run: RunSource) => [...run.source().eventsNewestFirst()].reverse().flatMap(({ notes }) => notes);
+const notesOf = (run: RunSource) =>
+  [...run.source().eventsNewestFirst()].reverse().flatMap(({ notes }) => notes);
 
 describe.each([
   { widthPx: 1_440, heightPx: 620 },
@@ -39,10 +47,20 @@ describe.each([
   function draw(run: RunSource, options: ClusterOptions = { follows: 'write' }) {
     const source = run.source();
     const model = deriveClusterModel(source, { show: ['head start'], ...options });
-    const display = { theme: 'light', shownUs: source.view.timeUs, rateUs: 500, reducedMotion: false } as const;
-    const picture = createClusterRenderer(estimateTextWidth)(model, clusterViewportIn(size), display);
+    const display = {
+      theme: 'light',
+      shownUs: source.view.timeUs,
+      rateUs: 500,
+      reducedMotion: false,
+    } as const;
+    const picture = createClusterRenderer(estimateTextWidth)(
+      model,
+      clusterViewportIn(size),
+      display,
+    );
     const items = sceneItems(picture.scene);
-    const texts = (id: RegExp) => items.flatMap((item) => (item.kind === 'text' && id.test(item.id) ? item.text : []));
+    const texts = (id: RegExp) =>
+      items.flatMap((item) => (item.kind === 'text' && id.test(item.id) ? item.text : []));
     return { picture, items, texts };
   }
   const [LOGS, DISKS] = [/^[ABC]\d\.record-\d+-value/, /^[ABC]\d\.page-value/];
@@ -71,14 +89,20 @@ describe.each([
   it('counts the first four acks, and leaves every page on disk old', () => {
     const run = write().after(10_000);
     const { segments } = run.source().group;
-    const hosts = notesOf(run).flatMap((note) => note.type === 'acked' ? segments.find(({ id }) => id === note.segment)?.host : []);
+    const hosts = notesOf(run).flatMap((note) =>
+      note.type === 'acked' ? segments.find(({ id }) => id === note.segment)?.host : [],
+    );
     const { texts, picture } = draw(run);
     const notes = hosts.flatMap((host) => texts(new RegExp(`^${host}\\.state`)));
-    expect(notes.join()).toMatch(/^1st ack,2nd ack,3rd ack,4th ack(,ack not needed|,extra ack){2}$/);
+    expect(notes.join()).toMatch(
+      /^1st ack,2nd ack,3rd ack,4th ack(,ack not needed|,extra ack){2}$/,
+    );
     expect(texts(/^seat:\.(count|needed)/).join(' ')).toMatch(/^4 of 6/);
     expect(texts(LOGS)).toEqual(NODES.map(() => 'hello'));
     expect(texts(DISKS)).toEqual(NODES.map(() => 'book'));
-    expect(picture.description).toMatch(/“hello” record discarded.*“hello” is in the log of A1.*on disk has “book” on A1/);
+    expect(picture.description).toMatch(
+      /“hello” record discarded.*“hello” is in the log of A1.*on disk has “book” on A1/,
+    );
   });
 
   it('is only in the logs of the nodes that received it, once the writer has crashed', () => {
@@ -87,18 +111,27 @@ describe.each([
     expect(texts(LOGS)).toHaveLength(5);
   });
 
-  it.each([{}, { follows: 'read' }] as const)('travels in a page to the client with %o', (options) => {
-    const run = write().after(10_000).act(SELECT).until('page-answered');
-    expect(draw(run, options).texts(/glyph-value|^R1\.page-value|clients\.news/)).toEqual(['waiting', 'hello']);
-    const { texts } = draw(run.after(3_000), options);
-    expect(texts(/clients\.news/).join(' ')).toBe('read “hello”');
-    expect(texts(/^R1\.page-value/)).toEqual(['hello']);
-    expect(texts(DISKS)).toEqual(NODES.map(() => 'book'));
-  });
+  it.each([{}, { follows: 'read' }] as const)(
+    'travels in a page to the client with %o',
+    (options) => {
+      const run = write().after(10_000).act(SELECT).until('page-answered');
+      expect(draw(run, options).texts(/glyph-value|^R1\.page-value|clients\.news/)).toEqual([
+        'waiting',
+        'hello',
+      ]);
+      const { texts } = draw(run.after(3_000), options);
+      expect(texts(/clients\.news/).join(' ')).toBe('read “hello”');
+      expect(texts(/^R1\.page-value/)).toEqual(['hello']);
+      expect(texts(DISKS)).toEqual(NODES.map(() => 'book'));
+    },
+  );
 
   it('stays old in a replica’s cache until the record is durable', () => {
     const run = write().after(10_000).act(SELECT).after(5_000).act(update('again'));
-    expect(draw(run.until('stream-received')).texts(/^(W|R1)\.page-value/)).toEqual(['again', 'hello']);
+    expect(draw(run.until('stream-received')).texts(/^(W|R1)\.page-value/)).toEqual([
+      'again',
+      'hello',
+    ]);
     expect(draw(run.after(10_000)).texts(/^R1\.page-value/)).toEqual(['again']);
   });
 
@@ -106,14 +139,22 @@ describe.each([
     const { picture } = draw(write().after(10_000));
     const { nodes, instances } = picture.layout;
     for (const id of [...NODES, 'W']) {
-      const { x = 0, y = 0, w = 0, h = 0 } = nodes.get(id)?.valuePage ?? instances.get(id)?.value?.page ?? {};
+      const {
+        x = 0,
+        y = 0,
+        w = 0,
+        h = 0,
+      } = nodes.get(id)?.valuePage ?? instances.get(id)?.value?.page ?? {};
       expect(hitTargetAt(picture, x + w / 2, y + h / 2)?.opens).toEqual({ id, page: 24 });
     }
   });
 
-  it.each(['WWWWWWWWWW', 'こんにちは世界の皆様', 'x'])('keeps every label legible with %s', (word) => {
-    const run = write(word);
-    for (const note of ['batch-sent', 'persisted', 'commit-returned'] as const)
-      expect(findIllegibleTexts(draw(run.until(note)).picture.scene)).toEqual([]);
-  });
+  it.each(['WWWWWWWWWW', 'こんにちは世界の皆様', 'x'])(
+    'keeps every label legible with %s',
+    (word) => {
+      const run = write(word);
+      for (const note of ['batch-sent', 'persisted', 'commit-returned'] as const)
+        expect(findIllegibleTexts(draw(run.until(note)).picture.scene)).toEqual([]);
+    },
+  );
 });

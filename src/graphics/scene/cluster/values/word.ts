@@ -1,8 +1,8 @@
 /** Draws the followed row's value, in a redo record or in a page. */
 import type { RecordMark } from '../../../../analysis/cluster-model/model.ts';
 import type { PageValue } from '../../../../analysis/cluster-model/value-model.ts';
-import { NO_ROW } from '../../../../analysis/cluster-model/values/wording.ts';
 import type { RowValue } from '../../../../analysis/history/row/row-value.ts';
+import { NO_ROW } from '../../../../text/word.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { center, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';

@@ -195,8 +195,8 @@ export function createApp(
 ): AppServices {
   const { target, version, loadScreen, storage, addressBar: address } = platform;
   const store = createWiredStore(platform, playing.player);
-  const { player, frames, stats, stepSelection } = playing;
-  const core = { player, store, frames, stepSelection };
+  const { player, frames, stats, stepSelection, word } = playing;
+  const core = { player, store, frames, stepSelection, word };
   const announcements = new AnnouncementBus();
   const { announce } = announcements;
   const reducedMotion = (): boolean => isMotionReduced(store, platform);

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { openLesson } from './lesson.testkit.ts';
+import RELEASED from './lose-links.json' with { type: 'json' };
 
 const VIEWPORT = createQuestionViewport(1_280, 720);
 const DISPLAY = { theme: 'light', shownUs: 0, rateUs: 1, reducedMotion: true } as const;
@@ -115,8 +116,25 @@ it('names every node of a larger overlap', async () => {
 it('Forward alone makes the best attempt, as in a tour', async () => {
   const game = await open();
   await game.finish();
-  expect(game.headline()).toBe('B2 has the write, so recovery finds it.');
+  expect(game.headline()).toBe('The committed row is still there.');
   await game.click('Try a write quorum of three');
   await game.finish();
   expect(game.headline()).toBe('You lost a committed write.');
 });
+
+it('writes the word from the first screen, and a link carries it', async () => {
+  const game = await open('');
+  game.app.word.setState("l'été 🎉");
+  await game.app.questions.open('lose');
+  await game.finish();
+  for (const each of [game, await game.reload()])
+    expect(each.caption().detail).toContain("returns “l'été 🎉”");
+});
+
+it.each(RELEASED)(
+  'a released link keeps its run and its verdict: $headline',
+  async ({ link, ...expected }) => {
+    const game = await open(link);
+    expect({ headline: game.headline(), hash: game.app.player.hash() }).toEqual(expected);
+  },
+);

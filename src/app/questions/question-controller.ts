@@ -7,6 +7,7 @@
  * and play until their result is visible. `guide/` presents that to the reader one step at a time.
  */
 
+import type { StoreApi } from 'zustand/vanilla';
 import { questionOfLesson } from '../../lessons/course/outline.ts';
 import { loadQuestion } from '../../lessons/questions/load.ts';
 import {
@@ -65,6 +66,7 @@ interface QuestionControllerDeps {
   checkerVerdict(): CheckerVerdict;
   reducedMotion(): boolean;
   readonly stepSelection: StepSelection;
+  readonly word: StoreApi<string>;
 }
 
 const QUESTION_LOAD_ERROR = 'This lesson could not be loaded. Check your connection and try again.';

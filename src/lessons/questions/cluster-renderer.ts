@@ -14,7 +14,7 @@ import type { QuestionMoment, QuestionRenderer } from './question.ts';
  * group, write or page read to follow than the latest.
  */
 export type ClusterChoice = ClusterOptions &
-  Partial<Pick<ClusterSource, 'group' | 'write' | 'page'>>;
+  Partial<Pick<ClusterSource, 'group' | 'write' | 'page' | 'select'>>;
 
 /** Returns the question's own labels as sentences. The picture itself describes the lines on an axis. */
 function describeLabels(
@@ -54,11 +54,12 @@ export function createQuestionRenderer(
         group = moment.group,
         write = moment.write,
         page = moment.page,
+        select = null,
         ...chosen
       } = choose(moment);
       const opened = moment.opened === undefined ? (chosen.opened ?? null) : moment.opened;
       const model = deriveClusterModel(
-        { ...moment, group, write, page },
+        { ...moment, group, write, page, select },
         { lsnsPerColumn, ...chosen, opened },
       );
       shown = { moment, lsnsPerColumn, model, labels: describeLabels(model, chosen) };

@@ -168,6 +168,8 @@ export interface QuestionMoment {
   readonly opened?: Opened | null | undefined;
   /** The number of acknowledged commits that the current writer's recovery did not find. */
   readonly lostCommitCount: number;
+  /** The word that the reader has chosen on the first screen. */
+  readonly word?: string;
   /** The selected step index of each slider. */
   readonly sliderSteps: readonly number[];
   /** Iterates over past simulation events, newest first. */

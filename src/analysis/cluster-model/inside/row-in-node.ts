@@ -5,6 +5,7 @@ import type { Segment } from '../../../sim/aurora/storage/segment.ts';
 import { leafRowsOf } from '../../../sim/aurora/storage/segment-read.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
+import type { Page } from '../../../sim/database/pages/page.ts';
 import type { PageReadLifecycle } from '../../history/page-read-lifecycle.ts';
 import { type RowAddress, valueInPage, valueInRecord } from '../../history/row/row-value.ts';
 import type { RowInNode, RowRecord } from '../interior-model.ts';
@@ -34,6 +35,12 @@ function loggedRecords(segment: Segment, { page, lsn = Infinity }: FollowedRow) 
   return [complete, aboveGap].flat();
 }
 
+function compareVersions(row: FollowedRow, recordLsn: Lsn | null, storedLsn: Lsn, cached?: Page) {
+  if (recordLsn === null) return null;
+  const latestLsn = Math.max(row.lsn ?? 0, recordLsn);
+  return { stored: storedLsn >= latestLsn, cached: (cached?.lsn ?? 0) >= latestLsn };
+}
+
 export function deriveRowInNode(
   segment: Segment,
   queue: readonly LogRecord[],
@@ -48,8 +55,6 @@ export function deriveRowInNode(
   const isStored = storedLsn >= (row.lsn ?? Infinity) && stored.at(-1) === row.after;
   const rows = records.flatMap(({ delta }) => (delta.kind === 'put-row' ? delta.row : []));
   const discardedLsn = isStored && !logged ? (row.lsn ?? null) : null;
-  const latestLsn = Math.max(row.lsn ?? 0, (queued ?? logged)?.lsn ?? 0);
-  const isUpToDate = { stored: storedLsn >= latestLsn, cached: (cached?.lsn ?? 0) >= latestLsn };
   return {
     page: row.page,
     key: lineIdOf(row, [...rows, ...versions.flatMap(leafRowsOf)]),
@@ -58,6 +63,6 @@ export function deriveRowInNode(
     discardedLsn,
     stored,
     cached: cached && valueInPage(cached, row),
-    isUpToDate: queued || logged || isStored ? isUpToDate : null,
+    isUpToDate: compareVersions(row, queued?.lsn ?? logged?.lsn ?? discardedLsn, storedLsn, cached),
   };
 }

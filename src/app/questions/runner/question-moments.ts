@@ -1,3 +1,4 @@
+import type { StoreApi } from 'zustand/vanilla';
 import { isOperationsScreen } from '../../../lessons/questions/names.ts';
 import type {
   Question,
@@ -20,6 +21,7 @@ import type { UserWriteSteps } from './user-write-steps.ts';
 interface QuestionMomentsDeps {
   readonly player: RunPlayer;
   readonly store: AppStore;
+  readonly word: StoreApi<string>;
   readonly writeSteps: UserWriteSteps;
   readonly frames: FrameScheduler;
   checkerVerdict(): CheckerVerdict;
@@ -128,6 +130,7 @@ export class QuestionMoments {
         return latest()?.page ?? null;
       },
       lostCommitCount: tracker?.lostCommitCount() ?? 0,
+      word: this.#deps.word.getState(),
       sliderSteps: this.#deps.store.getState().sliderSteps,
       opened: this.#deps.store.getState().opened,
       eventsNewestFirst: () => this.#lifecycles.eventsNewestFirst(),

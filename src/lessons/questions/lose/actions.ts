@@ -1,6 +1,7 @@
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
 import { spellCount, spellNumber } from '../../../text/format.ts';
+import { DEFAULT_WORD } from '../../../text/word.ts';
 import { untilNote } from '../pause-conditions.ts';
 import type { PauseCondition, QuestionAction, QuestionMoment } from '../question.ts';
 import {
@@ -51,10 +52,14 @@ export const UNTIL_READ: PauseCondition = {
 };
 
 /** With no node checked, sends the write to a bare quorum. */
-export const sendAction = (checked: readonly string[], quorum: WriteQuorum): QuestionAction => ({
+export const sendAction = (
+  checked: readonly string[],
+  quorum: WriteQuorum,
+  word = DEFAULT_WORD,
+): QuestionAction => ({
   label:
     checked.length > 0 ? `Send the write to ${spellCount(checked.length, 'node')}` : PICK_LABEL,
-  acts: writeActs(checked.length > 0 ? checked : NODES.slice(0, quorum)),
+  acts: writeActs(checked.length > 0 ? checked : NODES.slice(0, quorum), word),
   until: UNTIL_WRITTEN,
 });
 

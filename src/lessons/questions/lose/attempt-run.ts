@@ -50,13 +50,18 @@ export function openingWithQuorum(writeQuorum: WriteQuorum): QuestionOpening {
   };
 }
 
-export const INSERT_ROW = consoleInsertOrdersAct('W', ROW_ID, ['tea']);
+/** Returns the word that an act inserts as the reader's row, or null for any other act. */
+export function insertedWord(act: Act): string | null {
+  const statement = act.op === 'sql' ? act.statements[0] : undefined;
+  const [id, word] = (statement?.kind === 'insert' && statement.rows[0]) || [];
+  return id === ROW_ID && typeof word === 'string' ? word : null;
+}
 
 /**
  * Inserts the row on `nodes` alone. Gossip must not copy it to the other nodes, and the redo stream
  * must not put it in the replica's cache, which outlives a failover.
  */
-export function writeActs(nodes: readonly string[]): readonly Act[] {
+export function writeActs(nodes: readonly string[], word: string): readonly Act[] {
   const [from, to] = [['W', ...nodes], nodesExcept(nodes)];
   const cuts = [
     { from: ['W'], to: [NEW_WRITER] },
@@ -67,7 +72,10 @@ export function writeActs(nodes: readonly string[]): readonly Act[] {
         ]
       : []),
   ];
-  return [...cuts.map((cut): Act => ({ op: 'partition', ...cut, on: true })), INSERT_ROW];
+  return [
+    ...cuts.map((cut): Act => ({ op: 'partition', ...cut, on: true })),
+    consoleInsertOrdersAct('W', ROW_ID, [word]),
+  ];
 }
 
 /** Crashes the writer and every node but `nodes`, and fails over without the wait for missed heartbeats. */

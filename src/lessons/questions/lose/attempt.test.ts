@@ -15,6 +15,7 @@ import {
   writeActs,
 } from './attempt-run.ts';
 
+const WORD = "l'été 🎉";
 const SUBSETS = Array.from({ length: 63 }, (_, k) =>
   NODES.filter((_, bit) => (k + 1) & (1 << bit)),
 );
@@ -28,7 +29,7 @@ function run(quorum: WriteQuorum, holders: string[], repliers: string[], reads =
     acts.map((act) => ({ at: endOfInstant(timeUs), act }));
   const interventions = [
     ...run.interventions,
-    ...timed(at.timeUs, writeActs(holders)),
+    ...timed(at.timeUs, writeActs(holders, WORD)),
     ...timed(crashUs, crashActs(repliers)),
     ...timed(decidedUs, reads ? readActs(nodesExcept(repliers)) : []),
   ];
@@ -59,7 +60,7 @@ function check(
   expect(attempt, name).toMatchObject({
     isCommitted: holders.length >= quorum,
     isKept,
-    rowCount: reads ? Number(isKept) : null,
+    result: reads ? (isKept ? WORD : null) : undefined,
   });
   return attempt.isKept;
 }

@@ -1,17 +1,23 @@
 /** Reads from a run's events how far an attempt has come, and how it ended. */
 
 import {
+  followRowRead,
+  type RowRead,
+  startRowRead,
+  valueInReply,
+} from '../../../analysis/history/row/row-read.ts';
+import type { RowValue } from '../../../analysis/history/row/row-value.ts';
+import {
   followWrite,
   startWrite,
   type WriteLifecycle,
 } from '../../../analysis/history/write-lifecycle.ts';
-import { deepEqual } from '../../../scenario/json-values.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { isKeptByRecovery } from '../../../sim/aurora/view/record-state.ts';
 import { isDownOrDestroyed, isNodeReachable } from '../../../status/components/nodes.ts';
 import type { QuestionMoment } from '../question.ts';
-import { INSERT_ROW, READ_QUORUM, READ_SESSION } from './attempt-run.ts';
+import { insertedWord, READ_QUORUM, READ_SESSION } from './attempt-run.ts';
 
 export interface Attempt {
   readonly write: WriteLifecycle | null;
@@ -25,8 +31,9 @@ export interface Attempt {
   readonly overlap: readonly string[];
   /** Whether recovery kept the commit record, or null if it has not decided. */
   readonly isKept: boolean | null;
-  /** The number of rows that the SELECT returned, or null until it has. */
-  readonly rowCount: number | null;
+  readonly select: RowRead | null;
+  /** The value that the SELECT returned to the client, or undefined until it has. */
+  readonly result: RowValue | undefined;
 }
 
 const NO_ATTEMPT: Attempt = {
@@ -36,7 +43,8 @@ const NO_ATTEMPT: Attempt = {
   repliers: [],
   overlap: [],
   isKept: null,
-  rowCount: null,
+  select: null,
+  result: undefined,
 };
 
 const including = (ids: readonly string[], id: string): readonly string[] =>
@@ -45,8 +53,6 @@ const including = (ids: readonly string[], id: string): readonly string[] =>
 function applyNote(attempt: Attempt, note: AuroraNote): Attempt {
   const { write, isKept, repliers, overlap } = attempt;
   const commitLsn = write?.commitLsn ?? Infinity;
-  if (note.type === 'replied' && note.session === READ_SESSION)
-    return { ...attempt, rowCount: note.rows };
   if (isKept !== null) return attempt;
   if (note.type === 'recovery-points')
     return { ...attempt, isKept: isKeptByRecovery(note, commitLsn) };
@@ -58,6 +64,12 @@ function applyNote(attempt: Attempt, note: AuroraNote): Attempt {
   };
 }
 
+function followSelect(attempt: Attempt, event: AuroraEvent): Attempt {
+  const select = attempt.select ? followRowRead(attempt.select, event) : startRowRead(event);
+  if (select === attempt.select || select?.session !== READ_SESSION) return attempt;
+  return { ...attempt, select, result: valueInReply(select.reply) };
+}
+
 /** `events` start where the reader sent the write, and are oldest first. */
 export function readAttempt(events: Iterable<AuroraEvent>): Attempt {
   let attempt = NO_ATTEMPT;
@@ -67,7 +79,7 @@ export function readAttempt(events: Iterable<AuroraEvent>): Attempt {
       const holders = write.recovery ? attempt.holders : (write.groups[0]?.stored ?? []);
       attempt = { ...attempt, write, holders, isCommitted: write.reply?.problem === null };
     }
-    attempt = event.notes.reduce(applyNote, attempt);
+    attempt = event.notes.reduce(applyNote, followSelect(attempt, event));
   }
   return attempt;
 }
@@ -86,6 +98,8 @@ export type Stage =
 /** Like `Attempt`, but its lists hold storage nodes in the picture's order. */
 export interface AttemptStatus extends Attempt {
   readonly stage: Stage;
+  /** The word that the run inserts, or an empty string before the reader has sent it. */
+  readonly word: string;
 }
 
 /** Waits for every ack that can come, and for the client's reply if they make a quorum. */
@@ -110,7 +124,7 @@ function recoveryStage({ repliers }: Attempt, { view }: QuestionMoment): Stage {
  */
 function stageOf(attempt: Attempt, moment: QuestionMoment): Stage {
   const acts = moment.run.interventions.map(({ act }) => act);
-  if (attempt.rowCount !== null) return 'read';
+  if (attempt.result !== undefined) return 'read';
   const hasRead = acts.some((act) => act.op === 'sql' && act.session === READ_SESSION);
   if (attempt.isKept !== null) return hasRead ? 'reading' : 'decided';
   const hasCrash = attempt.isCommitted && acts.some(({ op }) => op === 'promote');
@@ -119,9 +133,9 @@ function stageOf(attempt: Attempt, moment: QuestionMoment): Stage {
 
 function computeStatus(moment: QuestionMoment): AttemptStatus {
   const { run, position, group } = moment;
-  const sent = run.interventions.find(({ act }) => deepEqual(act, INSERT_ROW))?.at;
-  if (!sent) return { ...NO_ATTEMPT, stage: 'choosing holders' };
-  const attempt = readAttempt(moment.eventsBetween(sent, position));
+  const sent = run.interventions.find(({ act }) => insertedWord(act) !== null);
+  if (!sent) return { ...NO_ATTEMPT, stage: 'choosing holders', word: '' };
+  const attempt = readAttempt(moment.eventsBetween(sent.at, position));
   const hostsOf = (segments: readonly string[]) =>
     group.segments.filter(({ id }) => segments.includes(id)).map(({ host }) => host);
   return {
@@ -129,6 +143,7 @@ function computeStatus(moment: QuestionMoment): AttemptStatus {
     holders: hostsOf(attempt.holders),
     repliers: hostsOf(attempt.repliers),
     overlap: hostsOf(attempt.overlap),
+    word: insertedWord(sent.act) ?? '',
     stage: stageOf(attempt, moment),
   };
 }

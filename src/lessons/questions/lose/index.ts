@@ -5,6 +5,7 @@
  */
 
 import { capitalize, formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
+import { quoteWord } from '../../../text/word.ts';
 import type { PauseCondition, Question, QuestionCaption, QuestionMoment } from '../question.ts';
 import {
   crashAction,
@@ -43,14 +44,13 @@ const chooseHolders: StageCaption = ({ stage }, quorum, moment) => ({
     quorum === 4
       ? 'A write commits once four of the six storage nodes have it. Pick the four that get it. Then crash the writer.'
       : 'Unlike Aurora, this cluster commits once three storage nodes have a write. Pick the three that get it.',
-  action: sendAction(checkedNodes(stage, moment), quorum),
+  action: sendAction(checkedNodes(stage, moment), quorum, moment.word),
   otherActions: [otherQuorumAction(quorum)],
 });
 
-const chooseRepliers: StageCaption = ({ stage, holders }, _, moment) => ({
+const chooseRepliers: StageCaption = ({ stage, holders, word }, _, moment) => ({
   headline: 'Committed. Now pick three nodes to survive a crash.',
-  detail:
-    'The writer and the other nodes go down. A new writer asks the survivors for the write. Can you make it miss?',
+  detail: `The writer and the other nodes go down. A new writer asks the survivors what they have. Can you make it miss ${quoteWord(word)}?`,
   action: crashAction(checkedNodes(stage, moment), holders),
 });
 
@@ -92,25 +92,24 @@ const decided: StageCaption = (status, quorum, moment) => {
   return {
     headline: `${subject} ${plural(overlap.length, 'has', 'have')} the write, so recovery finds it.`,
     detail: explainOverlap(status, quorum),
-    action: retryAction(quorum),
-    otherActions: [otherQuorumAction(quorum), readAction(moment)],
-    isAnswered: true,
+    action: readAction(moment),
+    otherActions: [retryAction(quorum), otherQuorumAction(quorum)],
   };
 };
 
-const read: StageCaption = ({ rowCount }, quorum) => {
+const read: StageCaption = ({ result, word }, quorum) => {
   const [retry, other] = [retryAction(quorum), otherQuorumAction(quorum)];
-  return rowCount === 0
+  return result !== word
     ? {
         headline: 'You lost a committed write.',
-        detail: `${SELECT_TEXT} returns no row, even with all six nodes back. That is why Aurora waits for four.`,
+        detail: `${SELECT_TEXT} does not find ${quoteWord(word)}, even with all six nodes back. That is why Aurora waits for four.`,
         action: other,
         otherActions: [retry],
         isAnswered: true,
       }
     : {
         headline: 'The committed row is still there.',
-        detail: `With all six nodes up, the new writer has reopened the volume. ${SELECT_TEXT} returns the row.`,
+        detail: `With all six nodes up, the new writer has reopened the volume. ${SELECT_TEXT} returns ${quoteWord(word)}.`,
         action: retry,
         otherActions: [other],
         isAnswered: true,

@@ -1,6 +1,5 @@
 import type { Note, RowSelection } from '../../../analysis/cluster-model/model.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
-import { formatCount } from '../../../text/format.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
 import type { Question, QuestionMoment, QuestionPicture } from '../question.ts';
 import { type AttemptStatus, attemptStatus } from './attempt.ts';
@@ -40,31 +39,30 @@ function nodeNote(status: AttemptStatus, node: string, isChecked: boolean): Note
   return holdingNote(hasWrite, repliers.includes(node));
 }
 
-function instanceNotes({ isKept, rowCount }: AttemptStatus, { run }: QuestionMoment) {
+function instanceNotes({ run }: QuestionMoment) {
   const quorum = `${writeQuorumOf(run)} of ${NODES.length}`;
-  const rows = formatCount(rowCount ?? 0, 'row');
   return {
     W: note('plain', `write quorum: ${quorum}`, `quorum: ${quorum}`, quorum),
-    [NEW_WRITER]:
-      rowCount === null ? note('plain') : note(isKept ? 'ack' : 'fail', `SELECT: ${rows}`, rows),
+    [NEW_WRITER]: note('plain'),
   };
 }
 
 function choosePicture(moment: QuestionMoment): ClusterChoice {
   const status = attemptStatus(moment);
-  const { stage, write, overlap } = status;
+  const { stage, write, select, overlap } = status;
   const checked = checkedNodes(stage, moment);
   const selections = isChoosing(stage)
     ? NODES.map((id) => [id, { isSelected: checked.includes(id), hasCheckbox: true }])
     : overlap.map((id) => [id, IN_BOTH]);
   const nodeNotes = NODES.map((id) => [id, nodeNote(status, id, checked.includes(id))]);
   return {
-    follows: 'write',
+    follows: select ? 'read' : 'write',
     write,
+    select,
     // The acks of an earlier write, or the replies to a finished recovery, would mislead.
     countsNodes: stage === 'choosing holders',
     hide: stage === 'read' ? [...HIDDEN, 'count'] : HIDDEN,
-    notes: { ...Object.fromEntries(nodeNotes), ...instanceNotes(status, moment) },
+    notes: { ...Object.fromEntries(nodeNotes), ...instanceNotes(moment) },
     selections: Object.fromEntries(selections),
   };
 }

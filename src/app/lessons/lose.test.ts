@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
+import { sceneItems } from '../../graphics/scene/texts.testkit.ts';
 import { openLesson } from './lesson.testkit.ts';
 import RELEASED from './lose-links.json' with { type: 'json' };
 
@@ -124,11 +125,20 @@ it('Forward alone makes the best attempt, as in a tour', async () => {
 
 it('writes the word from the first screen, and a link carries it', async () => {
   const game = await open('');
-  game.app.word.setState("l'été 🎉");
+  game.app.playing.word.setState("l'été 🎉");
   await game.app.questions.open('lose');
   await game.finish();
-  for (const each of [game, await game.reload()])
+  const friend = await game.reload();
+  const retry = await game.reload();
+  await retry.click('Try again');
+  await retry.finish();
+  for (const each of [game, friend, retry]) {
     expect(each.caption().detail).toContain("returns “l'été 🎉”");
+    const atClient = sceneItems(each.picture().scene).filter(({ of }) => of === 'clients');
+    expect(atClient).toContainEqual(
+      expect.objectContaining({ text: expect.stringContaining("l'été") }),
+    );
+  }
 });
 
 it.each(RELEASED)(

@@ -245,9 +245,9 @@ export class TimelinePlayer implements RunPlayer {
       });
   }
 
-  stepTo(target: StepGoal): void {
+  stepTo(target: StepGoal, minDurationMs = 0): void {
     this.#startStep((wasStepping) => {
-      if (!wasStepping) this.#startTask(this.#stepForward(target), { isStep: true });
+      if (!wasStepping) this.#startTask(this.#stepForward(target, minDurationMs), { isStep: true });
     });
   }
 
@@ -410,8 +410,8 @@ export class TimelinePlayer implements RunPlayer {
     this.#steppedBackFrom = undone > 0 ? undone : null;
   }
 
-  *#stepForward(target: StepGoal): SlicedTask {
-    const found = yield* this.#playhead.startStep(target, this.rateUs());
+  *#stepForward(target: StepGoal, minDurationMs: number): SlicedTask {
+    const found = yield* this.#playhead.startStep(target, this.rateUs(), minDurationMs);
     if (!found) this.#deps.onNothingAhead(typeof target === 'string' ? target : 'beat');
     else if (this.#deps.reducedMotion()) this.#playhead.finishStep();
     else this.#chart.send({ type: 'STEP' });

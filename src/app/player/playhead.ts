@@ -269,7 +269,7 @@ export class Playhead {
    * Finds the target of a forward step and starts its animation. Returns false if there is no
    * matching event ahead.
    */
-  *startStep(goal: StepGoal, rateUs: number): SlicedTask<boolean> {
+  *startStep(goal: StepGoal, rateUs: number, minDurationMs = 0): SlicedTask<boolean> {
     this.#clearStepAndSeek();
     const target = yield* this.findNext(goal);
     if (target === null) return false;
@@ -281,7 +281,7 @@ export class Playhead {
       restore: this.#timeline.checkpoint(),
     };
     this.#origins = [...this.#origins, origin].slice(-MAX_STEP_ORIGINS);
-    const durationMs = stepAnimationMs(target.timeUs - fromUs, rateUs);
+    const durationMs = Math.max(minDurationMs, stepAnimationMs(target.timeUs - fromUs, rateUs));
     this.#stepAnimation = { target, fromUs, durationMs, startedMs: null };
     return true;
   }

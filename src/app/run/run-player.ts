@@ -113,7 +113,7 @@ export interface RunPlayer extends Player {
    */
   slowBy(): number;
   /** Steps forward to the next event that satisfies `isTarget`. */
-  stepTo(isTarget: (event: AuroraEvent) => boolean): void;
+  stepTo(isTarget: (event: AuroraEvent) => boolean, minDurationMs?: number): void;
   /** Finishes the current step's animation immediately, as pressing the step key again does. */
   finishStep(): void;
   /**

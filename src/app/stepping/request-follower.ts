@@ -27,6 +27,12 @@ import { type ActStep, actSteps } from './act-steps.ts';
 import { RequestHistory } from './request-history.ts';
 import type { RequestKind } from './request-kinds.ts';
 
+/** Loading a page and applying its records take microseconds, which would be too brief to watch. */
+function minStepMs(request: WithSteps | undefined): number {
+  const kind = request && 'page' in request && request.steps.at(-1)?.kind;
+  return kind === 'asked' || kind === 'base' ? 1_600 : 0;
+}
+
 /** A request is stuck after this long without progress. Restarts and all retries take less. */
 const STUCK_AFTER_US = seconds(1.5);
 /** Bounds the look-ahead in a busy cluster, because it runs while the screen is drawn. */
@@ -193,7 +199,11 @@ export class RequestFollower<Request extends WithSteps> {
       );
     else if (typeof next === 'string') return;
     else if (act && isBefore(act.before, next)) player.seek(act.after);
-    else player.stepTo((event) => isMilestone(event) || !isBefore(event, next));
+    else
+      player.stepTo(
+        (event) => isMilestone(event) || !isBefore(event, next),
+        minStepMs(this.moment()?.request),
+      );
     await player.settled();
   }
 

@@ -268,6 +268,8 @@ export interface Question {
   opening(run?: Run): QuestionOpening | null;
   /** Replaces the usual playback after a click in the picture, if defined. With null, time stands still. */
   pauseAfter?(act: Act): PauseCondition | null | undefined;
+  /** Returns the reader's word if `run` has written it. */
+  wordIn?(run: Run): string | undefined;
   /** False if the question cannot show `run`. Without this method, it can show any run. */
   owns?(run: Run): boolean;
   /** Returns the caption for `moment`, or null to fall back to the generic cluster caption. */

@@ -47,7 +47,7 @@ function readActivity(events: readonly AuroraEvent[], id: string, isWriter: bool
           outcomes.set(note.lsn, { state: 'applied', atUs });
           break;
         case 'replica-skipped':
-          outcomes.set(note.lsn, { state: 'skipped', atUs });
+          outcomes.set(note.lsn, { state: 'discarded', atUs });
           break;
         case 'evicted':
           evicted ??= { page: note.page, atUs };

@@ -9,6 +9,7 @@ import type {
 import { latestDropCaption } from '../../../lessons/stepping/latest-drop.ts';
 import { comparePositions, type Position } from '../../../sim/engine/time.ts';
 import { lastWrittenGroupId } from '../../../status/components/groups.ts';
+import { DEFAULT_WORD } from '../../../text/word.ts';
 import type { FrameScheduler } from '../../clock/frame-scheduler.ts';
 import type { SlicedTask } from '../../clock/sliced-task.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
@@ -130,7 +131,7 @@ export class QuestionMoments {
         return latest()?.page ?? null;
       },
       lostCommitCount: tracker?.lostCommitCount() ?? 0,
-      word: this.#deps.word.getState(),
+      word: this.#adoptWord(),
       sliderSteps: this.#deps.store.getState().sliderSteps,
       opened: this.#deps.store.getState().opened,
       eventsNewestFirst: () => this.#lifecycles.eventsNewestFirst(),
@@ -144,6 +145,14 @@ export class QuestionMoments {
       inspect: player.inspect,
     };
     return this.#moment;
+  }
+
+  /** A link carries its word in the run. That word becomes the reader's, unless they have chosen one. */
+  #adoptWord(): string {
+    const { word, player, question } = this.#deps;
+    const written = question()?.wordIn?.(player.run());
+    if (written && word.getState() === DEFAULT_WORD) word.setState(written);
+    return word.getState();
   }
 
   writeStep = () =>

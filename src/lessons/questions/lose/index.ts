@@ -20,6 +20,7 @@ import {
 } from './actions.ts';
 import { type AttemptStatus, attemptStatus, type Stage } from './attempt.ts';
 import {
+  insertedWord,
   NODES,
   openingWithQuorum,
   SELECT_TEXT,
@@ -150,6 +151,7 @@ export const question: Question = {
   hasFixedZoom: true,
   opening: (run) => openingWithQuorum(run ? writeQuorumOf(run) : 4),
   warning: (run) => (writeQuorumOf(run) === 3 ? 'Write quorum of three: not Aurora' : undefined),
+  wordIn: ({ interventions }) => interventions.flatMap(({ act }) => insertedWord(act) ?? [])[0],
   caption(moment) {
     const status = attemptStatus(moment);
     return CAPTIONS[status.stage](status, writeQuorumOf(moment.run), moment);

@@ -76,7 +76,8 @@ function instanceCaption(id: string, instance: InstanceInterior, isPaused: boole
       }
     : {
         headline: `${id} applies redo only to the pages it has cached.`,
-        detail: values ?? 'It skips the other records, because storage can reconstruct any page.',
+        detail:
+          values ?? 'It discards the other records, because storage can reconstruct any page.',
       };
 }
 

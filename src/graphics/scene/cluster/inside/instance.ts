@@ -8,6 +8,7 @@ import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { FrameDisplay } from '../display.ts';
 import { baselineAt, drawPageIcon, drawRecordMark, font } from '../marks.ts';
+import { drawValueRecord } from '../values/word.ts';
 import { describeInstance } from './describe.ts';
 import type { InteriorDrawing, InteriorFrame } from './frame.ts';
 import {
@@ -28,20 +29,19 @@ import {
   SMALL_FONT,
   STRONG_FONT,
 } from './parts.ts';
-import { drawWordRecord } from './words.ts';
 
 const MARKS = {
   pending: 'pending',
   durable: 'durable',
   waiting: 'queued',
   applied: 'pending',
-  skipped: 'collected',
+  discarded: 'collected',
 } as const;
 
 const LINE_PX = 20;
 
 function layoutRecords({ records, isWriter }: InstanceInterior, { body, countBox }: InteriorFrame) {
-  const w = clamp(body.w * 0.36, 116, 150);
+  const w = clamp(body.w * 0.38, 126, 160);
   const below = countBox ? bottom(body) - bottom(countBox) : body.h;
   const isBeside = countBox !== null && below < 3 * LINE_PX;
   const x = isBeside
@@ -101,7 +101,7 @@ type InstanceLayout = ReturnType<typeof layoutInstance>;
 function recordWordings({ lsn, name, state, value }: InstanceRecord, isWriter: boolean) {
   if (value !== undefined) return isWriter ? [`${lsn} ${name}`, `${lsn}`, name] : [state];
   if (isWriter) return [`${lsn} ${name}`, name];
-  const reason = state === 'skipped' ? [`${name}: skipped, not cached`] : [];
+  const reason = state === 'discarded' ? [`${name}: discarded, not cached`] : [];
   return [...reason, `${name}: ${state}`, state];
 }
 
@@ -111,16 +111,18 @@ function drawRecord(
   { lsn, x, y, state, value }: InstanceLayout['placed'][number],
   wordW: number,
 ): number {
-  if (value !== undefined)
-    return drawWordRecord(
+  const w = value === undefined ? 10 : wordW;
+  const at = rect(x - 5 + w / 2, y, w, 17);
+  if (value === undefined) drawRecordMark(pen, `record-${lsn}`, MARKS[state], at);
+  else
+    drawValueRecord(
       pen,
       `record-${lsn}`,
+      state === 'discarded' ? 'earlier' : MARKS[state],
       value,
-      MARKS[state],
-      rect(x - 5 + wordW / 2, y, wordW, 18),
-    ).w;
-  drawRecordMark(pen, `record-${lsn}`, MARKS[state], rect(x, y, 10, 16));
-  return 10;
+      at,
+    );
+  return w;
 }
 
 function drawRecords(
@@ -138,7 +140,7 @@ function drawRecords(
   labels.put(titles, area.x + 8, area.y + 11, { face: STRONG_FONT, fill, within: area });
   if (placed.length === 0)
     labels.put(['none lately'], area.x + 8, area.y + 30, { face: SMALL_FONT, within: area });
-  const wordW = clamp(area.w - 66, 52, 80);
+  const wordW = clamp(area.w - 78, 48, 80);
   for (const record of placed) {
     const { lsn, x, y, lineId } = record;
     const w = drawRecord(pen, record, wordW);

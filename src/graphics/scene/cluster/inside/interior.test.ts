@@ -315,7 +315,7 @@ describe('an opened instance', () => {
       '1002, row, waiting',
     );
     run.cluster.runTo(4);
-    expect(draw(run.now(), R1).description).toContain('1002, row, skipped');
+    expect(draw(run.now(), R1).description).toContain('1002, row, discarded');
     expectLegible(run.now(), R1);
   });
 
@@ -348,7 +348,7 @@ describe('the followed row', () => {
   function expectWords(source: ClusterSource, options: ClusterOptions, words: object): void {
     for (const size of BODY_SIZES) {
       const drawn = draw(source, options, size).textItems.flatMap(({ id, text }) =>
-        id.endsWith('-row-word') ? [[id.replace('-row-word', ''), text]] : [],
+        id.endsWith('-row-value') ? [[id.replace('-row-value', ''), text]] : [],
       );
       expect(Object.fromEntries(drawn), `${size}`).toEqual(words);
     }
@@ -423,7 +423,7 @@ describe('the followed row', () => {
   it('is not replaced by another page in an instance that has not cached it', () => {
     const source = writeWord('hello').run.after(4_000).source();
     const { texts, targets } = draw(source, { opened: { id: 'R1', page: 24 } });
-    expect(texts).toEqual(expect.arrayContaining(['page 24', 'not cached', 'hello', 'skipped']));
+    expect(texts).toEqual(expect.arrayContaining(['page 24', 'not cached', 'hello', 'discarded']));
     expect(targets[0]?.opens).toEqual({ id: 'R1' });
   });
 });

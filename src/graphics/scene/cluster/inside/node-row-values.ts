@@ -4,10 +4,10 @@ import type { RecordMark } from '../../../../analysis/cluster-model/model.ts';
 import { center, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { FrameDisplay } from '../display.ts';
-import { DASH, PAGE_ASPECT } from '../marks.ts';
+import { PAGE_ASPECT } from '../marks.ts';
+import { drawValuePage, drawValueRecord } from '../values/word.ts';
 import type { LaneLayout, NodeLayout } from './node-layout.ts';
 import { type Labels, progressSince, SMALL_FONT } from './parts.ts';
-import { drawWordPage, drawWordRecord } from './words.ts';
 
 /** A record with any other mark is not the followed write's, or its column is out of view. */
 const FULL_MARKS: readonly RecordMark[] = [
@@ -28,18 +28,11 @@ export function drawRowRecord(
 ): void {
   if (!word) return;
   const { x, w } = word;
-  if (queued) {
-    const at = rect(x, center(memory).y, w, markH);
-    labels.reserve(drawWordRecord(pen, 'queued-row', queued.value, 'pending', at));
-  } else if (logged) {
-    const shown = FULL_MARKS.find((each) => each === mark) ?? 'earlier';
-    labels.reserve(drawWordRecord(pen, 'logged-row', logged.value, shown, rect(x, logY, w, markH)));
-  } else {
-    const within = rect(x - w / 2, logY - markH / 2, w, markH);
-    const outline = { fill: pen.colors.card, stroke: pen.colors.lineStrong, dash: DASH };
-    pen.rect('discarded-row', 'pip', within, 3, outline);
-    labels.put(['discarded', 'gone'], x, logY, { face: SMALL_FONT, align: 'center', within });
-  }
+  const at = rect(x, queued ? center(memory).y : logY, w, markH);
+  const shown = FULL_MARKS.find((each) => each === mark) ?? 'earlier';
+  if (queued) drawValueRecord(pen, 'queued-row', 'pending', queued.value, at);
+  else drawValueRecord(pen, 'logged-row', logged ? shown : 'collected', logged?.value ?? null, at);
+  labels.reserve({ ...at, x: x - w / 2, y: at.y - markH / 2 });
 }
 
 const storedBox = ({ pagesX, pageH, wordPageW }: NodeLayout, lane: LaneLayout) =>
@@ -62,7 +55,7 @@ export function drawRowPage(
     pen.rect('older-version', 'chip', older, 0, { stroke: colors.lineStrong });
   }
   const stroke = isWritten ? colors.pageStroke : colors.lineStrong;
-  drawWordPage(pen, 'stored-row', value, box, { stroke, isWritten });
+  drawValuePage(pen, 'stored-row', { value, isChanged: isWritten }, box, stroke);
   labels.reserve(box);
   if (!isUpToDate) return;
   const style = { face: SMALL_FONT, fill: isWritten ? colors.pageText : colors.muted };
@@ -83,5 +76,5 @@ export function drawCoalescing(
   if (t === null) return;
   const { x, y } = center(storedBox(layout, lane));
   const at = rect(word.x + (x - word.x) * t, y, word.w, 18);
-  drawWordRecord(pen, 'coalescing', row.logged.value, 'pending', at);
+  drawValueRecord(pen, 'coalescing', 'pending', row.logged.value, at);
 }

@@ -7,6 +7,7 @@ import { bottom, center, rect, right } from '../../drawing/geometry.ts';
 import { drawIcon } from '../../drawing/icons.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { drawPageIcon, drawRecordMark, PAGE_ASPECT } from '../marks.ts';
+import { drawValuePage } from '../values/word.ts';
 import { describeNode } from './describe.ts';
 import { countInView, drawEarlierRecords } from './earlier-records.ts';
 import type { InteriorDrawing, InteriorFrame } from './frame.ts';
@@ -24,7 +25,6 @@ import {
   SMALL_FONT,
   STRONG_FONT,
 } from './parts.ts';
-import { drawWordPage } from './words.ts';
 
 interface Drawing extends NodeLayout {
   readonly pen: Pen;
@@ -73,10 +73,13 @@ function drawCache(drawing: Drawing): void {
   const stroke = pen.colors.pageStroke;
   for (const { page, box } of cacheSlots(node, drawing)) {
     if (page === row?.page && row.cached !== undefined)
-      drawWordPage(pen, 'cached-row', row.cached, box, {
+      drawValuePage(
+        pen,
+        'cached-row',
+        { value: row.cached, isChanged: !!row.isUpToDate?.cached },
+        box,
         stroke,
-        isWritten: row.isUpToDate?.cached ?? false,
-      });
+      );
     else drawPageIcon(pen, `cached-${page}`, center(box), box.h, { stroke });
     labels.reserve(box);
   }

@@ -5,10 +5,10 @@ import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { FrameDisplay } from '../display.ts';
 import { drawRecordMark } from '../marks.ts';
+import { drawValueRecord } from '../values/word.ts';
 import type { InteriorFrame } from './frame.ts';
 import type { Link, PageLayout } from './page-layout.ts';
 import { drawSheet, Labels } from './parts.ts';
-import { drawWordRecord } from './words.ts';
 
 /** Draws a ribbon from the top of a record to its row. `progress` is the fraction that it covers. */
 export function drawRibbon(
@@ -45,7 +45,7 @@ function drawCarriedRecord(pen: Pen, layout: PageLayout, link: Link, progress: n
   const length = progress * (rise + run);
   const at = rect(x - Math.max(0, length - rise), logY - Math.min(length, rise), wordW, row.h + 2);
   if (value === undefined) drawRecordMark(pen, 'carried', 'pending', { ...at, w: at.h / 2 });
-  else drawWordRecord(pen, 'carried', value, 'pending', at);
+  else drawValueRecord(pen, 'carried', 'pending', value, at);
 }
 
 export function drawReconstruction(

@@ -13,6 +13,7 @@ import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { ClusterTarget } from '../display.ts';
 import { DASH, drawRecordMark, font } from '../marks.ts';
+import { drawValueRecord } from '../values/word.ts';
 import { describeOpenedPage } from './describe.ts';
 import { drawEarlierRecords } from './earlier-records.ts';
 import type { InteriorDrawing, InteriorFrame } from './frame.ts';
@@ -32,7 +33,6 @@ import {
   SMALL_FONT,
   STRONG_FONT,
 } from './parts.ts';
-import { drawWordRecord } from './words.ts';
 
 function drawChanges(pen: Pen, labels: Labels, layout: PageLayout): void {
   const { colors } = pen;
@@ -109,7 +109,12 @@ function labelChanges(pen: Pen, labels: Labels, layout: PageLayout, links: reado
 function drawLog(pen: Pen, labels: Labels, layout: PageLayout, row: NodeModel) {
   const { colors } = pen;
   const { disk, logY, markH, xs, links, breakX } = layout;
-  const endX = Math.max(...xs.map((x) => x ?? 0), ...links.map(({ x }) => x), disk.x + 60) + 14;
+  const endX =
+    Math.max(
+      ...xs.map((x) => x ?? 0),
+      ...links.map(({ x, value }) => (value === undefined ? x : x + layout.wordW / 2)),
+      disk.x + 60,
+    ) + 14;
   pen.lines('log', 'ruler', [disk.x + 10, logY, endX, logY], { stroke: colors.line, width: 1.5 });
   if (breakX !== null) {
     const slashes = [-2, 2].flatMap((dx) => [breakX + dx - 2, logY + 5, breakX + dx + 2, logY - 5]);
@@ -131,7 +136,7 @@ function drawLog(pen: Pen, labels: Labels, layout: PageLayout, row: NodeModel) {
         ? [`skipped-${lsn}`, 'beyond gap' as const]
         : [`lsn-${lsn}`, 'pending' as const];
     if (value === undefined) drawRecordMark(pen, name, mark, size(x));
-    else labels.reserve(drawWordRecord(pen, name, value, mark, { ...size(x), w: layout.wordW }));
+    else drawValueRecord(pen, name, mark, value, { ...size(x), w: layout.wordW });
     labels.put([`${lsn}`], x, labelY, { ...below, fill: colors.redoText });
   }
   labels.put(['redo log', 'log'], endX + 8, logY, { within: disk });

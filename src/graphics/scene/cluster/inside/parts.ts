@@ -2,13 +2,13 @@
 import type { PageImage, PageLine } from '../../../../analysis/cluster-model/interior-model.ts';
 import type { Wordings } from '../../../../analysis/cluster-model/model.ts';
 import type { Point, Rect, StrokeStyle } from '../../drawing/display-list.ts';
-import { bottom, center, encloses, overlaps, rect, right } from '../../drawing/geometry.ts';
+import { center, encloses, overlaps, rect, right } from '../../drawing/geometry.ts';
 import { type CustomIcon, drawIcon } from '../../drawing/icons.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { Micros } from '../../drawing/view-types.ts';
 import { type CanvasFont, createCanvasFont } from '../../theme/fonts.ts';
 import type { ClusterTarget, FrameDisplay } from '../display.ts';
-import { baselineAt, font } from '../marks.ts';
+import { baselineAt, font, pageOutline } from '../marks.ts';
 import type { InteriorFrame } from './frame.ts';
 
 export const SMALL_FONT = font(12);
@@ -146,11 +146,6 @@ interface SheetStyle {
   readonly pinnedId?: string | null;
 }
 
-export function pageOutline(box: Rect, fold: number): readonly number[] {
-  const [x, y, r, b] = [box.x, box.y, right(box), bottom(box)];
-  return [x, y, r - fold, y, r, y + fold, r, b, x, b];
-}
-
 function drawLine(
   pen: Pen,
   name: string,
@@ -194,7 +189,7 @@ export function drawSheet(
   const { box, titleH } = sheet;
   const { x, y } = box;
   const edge = page ? { fill: colors.card, width: 1.5 } : { dash: [4, 4] };
-  pen.poly(name, 'chip', pageOutline(box, 12), { stroke, ...edge }, true);
+  pen.poly(name, 'chip', pageOutline(box), { stroke, ...edge }, true);
   const heading = { face: font(12, 650), fill: stroke, within: { ...box, w: box.w - 8 } };
   labels.put(title, x + 10, y + titleH / 2 + 1, heading);
   for (const line of page?.lines ?? []) {

@@ -5,9 +5,9 @@ import type { InstanceView, SegmentView } from '../../../sim/aurora/view/view.ts
 import { getInstance } from '../../../sim/aurora/view/view-actors.ts';
 import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
 import { recordBytes } from '../../../sim/aurora/volume/record-bytes.ts';
-import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import { PAGE_BYTES, type Page } from '../../../sim/database/pages/page.ts';
 import { peekPage } from '../../../sim/database/pages/page-cache.ts';
+import type { ActorId } from '../../../sim/engine/effect.ts';
 import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { type RowAddress, valueInPage, valueInRecord } from '../../history/row/row-value.ts';
 import type { Context } from '../context.ts';
@@ -47,16 +47,14 @@ function readActivity(
   instance: InstanceView,
   cached: PageValue | null,
 ): RowActivity | null {
-  const { view, page, request } = context;
-  const { row, read } = request;
-  const hostOf = (id: SegmentId | null) =>
-    view.hosts.find(({ segments }) => id && segments.includes(id))?.id ?? 'storage';
-  const pending = instance.pendingReads.find((each) => each.page === row?.page);
-  if (pending) return { kind: 'requested', host: hostOf(pending.segment) };
-  if (!cached || read?.instance !== instance.id) return null;
-  if (!page || (page.stages.at(-1)?.timeUs ?? 0) < read.sinceUs) return { kind: 'cache hit' };
-  const isOwn = page.instance === instance.id && page.page === row?.page;
-  return isOwn ? { kind: 'fetched', host: hostOf(page.segment) } : null;
+  const { row, read } = context.request;
+  const hostOf = (id: ActorId) =>
+    context.inspect(({ network }) => network.cluster.placeOf(id).host);
+  const asked = instance.pendingReads.find(({ page }) => page === row?.page)?.segment;
+  if (asked) return { kind: 'requested', host: hostOf(asked) };
+  if (!row || !cached || read?.instance !== instance.id) return null;
+  const sender = read.fetched?.[row.page];
+  return sender ? { kind: 'fetched', host: hostOf(sender) } : { kind: 'cache hit' };
 }
 
 function writeActivity({ write, group, request: { change } }: Context): RowActivity | null {

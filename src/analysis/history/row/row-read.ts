@@ -1,7 +1,7 @@
 /** Follows one SELECT from its arrival at an instance until the client has its result. */
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { QueryReply } from '../../../sim/aurora/messages/messages.ts';
-import type { SessionId } from '../../../sim/database/ids.ts';
+import type { PageNo, SessionId } from '../../../sim/database/ids.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -13,6 +13,8 @@ export interface RowRead {
   readonly statement: Statement;
   /** When the client sent the statement. */
   readonly sinceUs: Micros;
+  /** The segment that sent each page that the instance received while the client waited. */
+  readonly fetched?: Readonly<Record<PageNo, ActorId>>;
   /** Null while the client waits. */
   readonly reply: Pick<QueryReply, 'result' | 'problem' | 'refused' | 'lost'> | null;
 }
@@ -29,8 +31,12 @@ export function followRowRead(read: RowRead, event: AuroraEvent): RowRead {
   const { envelope } = event;
   const retry = read.reply?.result ? null : startRowRead(event);
   if (retry?.statement === read.statement) return { ...retry, sinceUs: read.sinceUs };
-  if (read.reply || envelope.type !== 'REPLY' || envelope.lost !== null) return read;
-  return envelope.message.session === read.session ? { ...read, reply: envelope.message } : read;
+  if (read.reply || envelope.lost !== null) return read;
+  if (envelope.type === 'PAGE' && envelope.to === read.instance)
+    return { ...read, fetched: { [envelope.message.page.no]: envelope.from, ...read.fetched } };
+  return envelope.type === 'REPLY' && envelope.message.session === read.session
+    ? { ...read, reply: envelope.message }
+    : read;
 }
 
 /** Returns the last column of the first row that the client received, or undefined without a result. */

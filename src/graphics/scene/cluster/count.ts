@@ -153,6 +153,12 @@ function drawReading(
   });
 }
 
+/** Returns the line under the unit. Without it, six replies would seem to be required. */
+function footerOf({ unit, result, ackOrder }: QuorumCount, { needed, name }: QuorumSetCount) {
+  if (unit === 'replies') return needed === null || name ? null : `needs ${needed}`;
+  return ackOrder ? result : null;
+}
+
 function drawSet(pen: Pen, count: QuorumCount, set: QuorumSetCount, area: Rect): void {
   const { colors } = pen;
   const dial = placeDial(area);
@@ -163,7 +169,7 @@ function drawSet(pen: Pen, count: QuorumCount, set: QuorumSetCount, area: Rect):
     ? { stroke: colors.ackStroke, width: clamp(r / 20, 2, 4) }
     : { stroke: colors.lineStrong, width: 1.25 };
   pen.path('outline', 'seal', hexagonPath(r), [x, y, 1], { fill: colors.card, ...edge });
-  const { ackOrder, result } = count;
+  const { ackOrder } = count;
   const isLate = ({ isCounted, host }: QuorumSector) =>
     isCounted && ackOrder?.includes(host) === false;
   for (const sector of set.sectors)
@@ -171,18 +177,12 @@ function drawSet(pen: Pen, count: QuorumCount, set: QuorumSetCount, area: Rect):
       drawSector(pen, sector, dial, shapeFor(r), counted, isLate(sector)),
     );
   const value = set.value - set.sectors.filter(isLate).length;
-  const hasVerdict = result && ackOrder && r >= MIN_RADIUS_PX.unit;
-  drawReading(
-    pen,
-    value,
-    unitWordings(count, set),
-    hasVerdict ? { ...dial, y: y - 6 } : dial,
-    isMet,
-  );
-  if (hasVerdict)
-    pen.text('result', result, x, y + r * 0.23 + 11, {
+  const footer = r >= MIN_RADIUS_PX.unit ? footerOf(count, set) : null;
+  drawReading(pen, value, unitWordings(count, set), footer ? { ...dial, y: y - 6 } : dial, isMet);
+  if (footer)
+    pen.text('result', footer, x, y + r * 0.23 + 11, {
       face: font(12, 600),
-      fill: colors.ackText,
+      fill: isMet ? colors.ackText : colors.muted,
       align: 'center',
     });
 }

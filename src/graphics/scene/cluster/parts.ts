@@ -1,4 +1,5 @@
 /** Lists the parts of the picture that change only with an event, in paint order. */
+
 import type { ClusterModel, NodeModel } from '../../../analysis/cluster-model/model.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { drawClient } from './client.ts';
@@ -9,6 +10,7 @@ import type { ClusterDisplay } from './display.ts';
 import { drawInstanceCard } from './instance-card.ts';
 import { drawLanes } from './lanes.ts';
 import type { ClusterLayout } from './layout/types.ts';
+import { withValuePage } from './layout/value-page.ts';
 import { drawAxis, drawMarkers, drawRecords, hasLogSpace } from './log.ts';
 import { drawNote } from './machine.ts';
 import { drawNodeRow, drawSelection } from './node-row.ts';
@@ -38,14 +40,8 @@ const part = (
 function cardOf({ count }: ClusterModel, { instances }: ClusterLayout, id: string) {
   const card = instances.get(id);
   if (count || !card?.count || card.note || card.box.h < 60) return card;
-  const y = card.value ? card.box.y + card.box.h - 18 : card.count.y;
-  const value = card.value && {
-    value: {
-      ...card.value,
-      text: card.value.text && { ...card.value.text, w: card.box.w - 10, h: y - card.value.text.y },
-    },
-  };
-  return { ...card, ...value, note: { y, x: card.name.x, w: card.box.w - 14, h: 16 } };
+  const noted = { ...card, note: { ...card.count, x: card.name.x, w: card.box.w - 14, h: 16 } };
+  return card.value ? withValuePage(noted) : noted;
 }
 
 function nodeParts(

@@ -54,10 +54,21 @@ export function wiresOf({ zones, writerId, copies }: ClusterModel): readonly Wir
   const instances = zones.flatMap((zone) => zone.instances);
   // A lesson that hides the logs has not introduced redo yet.
   const hasLogs = zones.some(({ nodes }) => nodes.some(({ marks }) => marks));
+  const activity = instances.find(({ id }) => id === from)?.memory?.activity;
+  const readHost = activity && 'host' in activity && activity.host;
   const firstFed = hasLogs && instances.find(({ stream }) => stream === 'idle');
   return [
     ...zones.flatMap(({ nodes }) =>
-      nodes.flatMap(({ id: to, wire, isDim }) => (wire ? { from, to, state: wire, isDim } : [])),
+      nodes.flatMap(({ id: to, wire, isDim }) =>
+        wire
+          ? {
+              from,
+              to,
+              state: wire === 'idle' && to === readHost ? ('read' as const) : wire,
+              isDim,
+            }
+          : [],
+      ),
     ),
     ...instances.flatMap((instance) =>
       instanceWires(

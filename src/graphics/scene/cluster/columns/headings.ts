@@ -64,6 +64,15 @@ function logWordings({ lsnsPerColumn, disk }: Headings, { isNarrow, nodes }: Clu
   ];
 }
 
+function widerSide(
+  left: number,
+  end: number,
+  taken: readonly [number, number] | null,
+): readonly [number, number] {
+  if (!taken) return [left, end];
+  return taken[0] - left >= end - taken[1] ? [left, taken[0] - 8] : [taken[1] + 16, end];
+}
+
 /** Names the logs and the followed write. The LSN axis takes the place of the logs' heading. */
 export function drawLogHeadings(
   pen: Pen,
@@ -74,7 +83,7 @@ export function drawLogHeadings(
 ): void {
   const { nodeX, nodeW, columns, isNarrow } = layout;
   if (!headings.hasLogs || (isNarrow && headings.databases.length > 0)) return;
-  const writeX = drawWriteLabel(pen, log, axis, layout);
+  const taken = drawWriteLabel(pen, log, axis, layout);
   const [y, fill] = [storageBaseline(headings, layout), pen.colors.muted];
   if (headings.hasAxis) {
     const text = columns.left - nodeX > 40 ? 'LSN' : '';
@@ -82,9 +91,9 @@ export function drawLogHeadings(
     return;
   }
   const titlePx = pen.measure(storageTitle(pen, headings, layout), titleFont(layout).font);
-  const left = Math.max(columns.left, nodeX + titlePx + 8);
+  const start = Math.max(columns.left, nodeX + titlePx + 8);
   const narrowEnd = hasValuePages(headings, layout) ? columns.right : nodeX + nodeW;
-  const end = isNarrow ? narrowEnd : Math.min(columns.right, writeX - 8);
+  const [left, end] = isNarrow ? [start, narrowEnd] : widerSide(start, columns.right, taken);
   const face = plainFont(layout);
   const text = fitText(pen, logWordings(headings, layout), face, end - left);
   if (headings.hasValues) pen.text('log', text, left, y, { face, fill });

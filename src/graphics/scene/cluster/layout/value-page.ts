@@ -36,13 +36,13 @@ export function withValuePage(place: InstancePlace): InstancePlace {
   const spacePx = bottom(box) - NOTE_PX - 2 - top;
   if (!note || spacePx < MIN_PAGE.h || note.w < MIN_PAGE.w) return besideName(place);
   const isWide = note.w >= SIDE_BY_SIDE_PX;
-  const w = isWide ? clamp(Math.round(note.w * 0.36), 52, 80) : Math.min(note.w, 64);
+  const w = isWide ? clamp(Math.round(note.w * 0.36), 52, 80) : Math.min(note.w, 80);
   const h = isWide ? Math.min(spacePx, 56) : clamp(spacePx - 32, MIN_PAGE.h, 30);
   const page = rect(note.x, top + (isWide ? Math.floor((spacePx - h) / 2) : 0), w, h);
   const text = isWide
     ? rect(right(page) + 7, page.y, right(note) - right(page) - 5, h)
     : rect(note.x, bottom(page) + 2, note.w, spacePx - h - 2);
-  const noteY = (isWide ? bottom(page) : top + spacePx) + 2;
+  const noteY = (isWide ? bottom(page) : top + Math.min(spacePx, h + 32)) + 2;
   const pages = h < 20 ? null : rect(note.x, page.y, note.w, Math.min(32, h));
   return { ...place, note: { ...note, y: noteY }, pages, value: { page, text } };
 }

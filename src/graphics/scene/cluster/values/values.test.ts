@@ -119,9 +119,10 @@ describe.each([
         'waiting',
         'hello',
       ]);
-      const { texts } = draw(run.after(3_000), options);
+      const { texts, picture } = draw(run.after(3_000), options);
       expect(texts(/clients\.news/).join(' ')).toBe('read “hello”');
       expect(texts(/^R1\.page-value/)).toEqual(['hello']);
+      expect(picture.description).toMatch(/R1 has “hello” in memory; read from B\d/);
       expect(texts(DISKS)).toEqual(NODES.map(() => 'book'));
     },
   );

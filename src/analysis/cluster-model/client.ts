@@ -21,6 +21,9 @@ const failed = (request: readonly string[], isLost: boolean): ClientStatus => ({
   wordings: isLost ? ['connection lost', 'error'] : ['error'],
 });
 
+const hasWaitingClient = ({ clients }: Context['view']): boolean =>
+  clients.some(({ waitingSinceUs }) => waitingSinceUs !== null);
+
 function readStatus({ request: { row } }: Context, read: RowRead): ClientStatus {
   const [request, wordings] = [requestLines(read.statement, row), resultWordings(read)];
   if (wordings) return { state: 'answered', request, wordings };
@@ -35,6 +38,9 @@ function writeStatus(
   const { stages, sinceUs, reply, statement } = write;
   const request = requestLines(statement, row);
   if (isFollowingWrite && reply?.problem) return failed(request, reply.lost);
+  // The picture keeps the old writer's last write, but the client has moved on.
+  if (!isFollowingWrite && write.isAccepted && write.recovery)
+    return hasWaitingClient(view) ? waiting() : IDLE;
   const answered = stages[4];
   if (answered) {
     const latency = `${((answered.timeUs - sinceUs) / 1_000).toFixed(2)} ms`;
@@ -45,9 +51,7 @@ function writeStatus(
     };
   }
   // A write that ended in an error never reaches its last stage.
-  const isOver =
-    reply !== null ||
-    (!view.application && view.clients.every(({ waitingSinceUs }) => waitingSinceUs === null));
+  const isOver = reply !== null || (!view.application && !hasWaitingClient(view));
   return isOver ? IDLE : waiting(request);
 }
 
@@ -58,7 +62,7 @@ function workStatus(context: Context): ClientStatus {
   const isBlocked = !group.writesOk || isWriteStalled;
   if (lsnsPerColumn > 1 && !isBlocked) return { ...IDLE, wordings: ['committing'] };
   // A write that has waited for minutes is older than the events that are searched.
-  const isWaiting = isBlocked && view.clients.some(({ waitingSinceUs }) => waitingSinceUs !== null);
+  const isWaiting = isBlocked && hasWaitingClient(view);
   const status = write ? writeStatus(context, write) : isWaiting ? waiting() : IDLE;
   const lacksQuorum = status.state === 'waiting' && isWriteStalled && !group.writesOk;
   return lacksQuorum ? { ...status, wordings: ['waiting, no quorum', 'waiting'] } : status;

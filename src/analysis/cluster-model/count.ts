@@ -98,13 +98,13 @@ function findAwaitedLsn({ view, group, options }: Context): Lsn | null {
     : findHeldBackLsn(view, group.id);
 }
 
-/**
- * Under load, the latest record changes in every frame, so the count is of one that has settled. It
- * must be this writer's own, because an SCL passes over annulled LSNs without any ack.
- */
-function settledLsn({ view: { volume }, group, lsnsPerColumn }: Context): Lsn {
-  const firstOwnLsn = (volume.ranges.at(-1)?.upTo ?? 0) + 1;
-  return Math.max(firstOwnLsn, Math.min(group.pgcl, volume.vdl - lsnsPerColumn));
+/** A writer has acks only from this LSN on. The SCLs below it come from its recovery. */
+const firstOwnLsn = ({ view }: Context): Lsn => (view.volume.ranges.at(-1)?.upTo ?? 0) + 1;
+
+/** Under load, the latest record changes in every frame, so the count is of one that has settled. */
+function settledLsn(context: Context): Lsn {
+  const { view, group, lsnsPerColumn } = context;
+  return Math.max(firstOwnLsn(context), Math.min(group.pgcl, view.volume.vdl - lsnsPerColumn));
 }
 
 /**
@@ -116,7 +116,7 @@ function latestTally(context: Context): Tally | null {
   const { meter, writesOk, segments, pgcl } = group;
   const acks = { unit: 'acks', quorum: group.write } as const;
   if (hasUnsentWrite(context)) return { ...acks, result: null, counts: () => false };
-  if (!meter || (meter.durable && !writesOk)) return null;
+  if (!meter || meter.lsn < firstOwnLsn(context) || (meter.durable && !writesOk)) return null;
   const isSettled = lsnsPerColumn > 1 && writesOk && !options.countsLatest;
   const lsn = isSettled ? settledLsn(context) : (findAwaitedLsn(context) ?? meter.lsn);
   const counts = ({ ackedScl }: SegmentView): boolean => ackedScl >= lsn;

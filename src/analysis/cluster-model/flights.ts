@@ -2,6 +2,7 @@ import type { FlightView } from '../../sim/aurora/view/view.ts';
 import { clientOfSession } from '../../sim/database/statements/connections.ts';
 import { isNodeReachable } from '../../status/components/nodes.ts';
 import type { Context } from './context.ts';
+import { isCatchingUp } from './healing/catch-up.ts';
 
 type Kinds = readonly FlightView['kind'][];
 
@@ -47,11 +48,13 @@ export function visibleFlights(context: Context): readonly FlightView[] {
   // A check mark that leaves an unreachable instance would claim that it still commits.
   const isMisleading = ({ kind, from }: FlightView): boolean =>
     kind === 'reply' && view.instances.some((each) => each.id === from && !isNodeReachable(each));
+  const asksForGap = ({ kind, from }: FlightView): boolean =>
+    kind === 'gossip' && isCatchingUp(context, from);
   return view.flights.filter(
     (flight) =>
       !(flight.kind === 'ack' && hides('acks')) &&
       !isMisleading(flight) &&
       !isOfOtherRequest(context, flight) &&
-      isRelevant(context, flight),
+      (isRelevant(context, flight) || asksForGap(flight)),
   );
 }

@@ -9,6 +9,7 @@ import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
 import { isUp } from '../../status/components/nodes.ts';
 import { findMergedReplies } from '../history/merged-replies.ts';
 import type { Context } from './context.ts';
+import { firstGapEnd, lastMissedLsns } from './healing/catch-up.ts';
 import type { LogColumn, LogMarker, LogModel, LogSpan } from './model.ts';
 
 /** A column, with the facts that decide each node's mark in it. */
@@ -72,6 +73,7 @@ function knownRecords(context: Context): readonly KnownRecord[] {
   const followed = writeInView(context)?.groups ?? [];
   const all: readonly KnownRecord[] = [
     ...segments.flatMap(({ group, recent }) => unseen(group, recent)),
+    ...unseen(context.group.id, lastMissedLsns(context, MAX_COLUMNS)),
     ...followed.flatMap((group) => unseen(group.id, group.records)),
     ...records.map(({ lsn, group, page, cpl }) => ({
       lsn,
@@ -102,6 +104,17 @@ function abridge({ view, writer, hasRawRecords }: Context, known: readonly Known
 }
 
 /**
+ * If later writes would push a restarted segment's gap out of view, returns the end of the gap and
+ * the latest records. Otherwise returns null.
+ */
+function aroundGap(context: Context, known: readonly KnownRecord[]) {
+  const gapEnd = firstGapEnd(context) ?? Infinity;
+  const missed = known.filter(({ lsn }) => lsn <= gapEnd);
+  if (missed.length === 0 || known.length - missed.length <= MAX_COLUMNS_AFTER_WRITE) return null;
+  return [...missed, ...known.slice(-MAX_COLUMNS_AFTER_WRITE)].slice(-MAX_COLUMNS);
+}
+
+/**
  * Chooses which of the records after a followed write to show. The records at the VDL and at the
  * highest SCL are among them, because their markers would otherwise stand at another LSN.
  */
@@ -117,6 +130,13 @@ function recordsAfterWrite({ view, group, shows }: Context, later: readonly Know
     .sort((a, b) => a.lsn - b.lsn);
 }
 
+/** Without an axis, an earlier write's annulled records would look like a hole in every log. */
+const isLeftOut = ({ view, write, hides, shows }: Context, { lsn, group }: KnownRecord): boolean =>
+  hides('recovery details') &&
+  !shows('axis') &&
+  lsn < (write?.records[0] ?? 0) &&
+  isRecordAnnulled(view, lsn, group ?? undefined);
+
 export function deriveColumns(context: Context): readonly Column[] {
   const { view, lsnsPerColumn } = context;
   if (lsnsPerColumn > 1) return rangeColumns(context, lsnsPerColumn);
@@ -124,14 +144,14 @@ export function deriveColumns(context: Context): readonly Column[] {
   // A lesson about one segment's steps skips the records that go to other protection groups.
   const isOneGroup = context.options.opened?.step !== undefined;
   const known = knownRecords(context).filter(
-    ({ group }) => !isOneGroup || group === context.group.id,
+    (record) => (!isOneGroup || record.group === context.group.id) && !isLeftOut(context, record),
   );
   const lastFollowed = writeInView(context)?.records.at(-1);
   const followedEnd = known.findIndex(({ lsn }) => lsn === lastFollowed) + 1;
   const latest = followedEnd
     ? [...known.slice(0, followedEnd), ...recordsAfterWrite(context, known.slice(followedEnd))]
     : known;
-  const abridged = followedEnd ? null : abridge(context, known);
+  const abridged = followedEnd ? null : (aroundGap(context, known) ?? abridge(context, known));
   const shown = abridged ?? latest.slice(-MAX_COLUMNS);
   // Without an axis, nothing would explain a line where a recovery skipped LSNs.
   const marksJumps = !isOneGroup && (context.shows('axis') || !context.hides('recovery details'));

@@ -1,10 +1,15 @@
 /** Decides what a storage node's log shows in each column. */
 
-import { isRecordAnnulled, recordState } from '../../sim/aurora/view/record-state.ts';
+import {
+  isRecordAnnulled,
+  recordState,
+  segmentsStoring,
+} from '../../sim/aurora/view/record-state.ts';
 import type { SegmentView } from '../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { findHostView, isNodeReachable } from '../../status/components/nodes.ts';
 import type { Context } from './context.ts';
+import { isCatchingUp } from './healing/catch-up.ts';
 import type { Column } from './log.ts';
 import type { RecordMark } from './model.ts';
 
@@ -12,12 +17,8 @@ const covers = ({ first, last }: { first: Lsn | null; last: Lsn | null }, lsn: L
   first !== null && last !== null && first <= lsn && lsn <= last;
 
 /** Returns the mark of a record that the segment should get, but does not have on disk. */
-function absentMark(
-  { view, history, write }: Context,
-  segment: SegmentView,
-  lsn: Lsn,
-  vdl: Lsn,
-): RecordMark {
+function absentMark(context: Context, segment: SegmentView, lsn: Lsn, vdl: Lsn): RecordMark {
+  const { view, history, write } = context;
   const host = findHostView(view, segment.host);
   const isQueued =
     host !== undefined &&
@@ -31,7 +32,12 @@ function absentMark(
   const isOnItsWay = view.flights.some(
     (flight) => flight.to === segment.id && flight.kind === 'redo' && covers(flight, lsn),
   );
-  return lsn <= vdl && !isOnItsWay && host && isNodeReachable(host) ? 'missing' : 'none';
+  // A write that waits for its quorum is not durable, but a restarted segment has missed it too.
+  const wasMissed =
+    isCatchingUp(context, segment.id) && segmentsStoring(view, context.group, lsn).length > 0;
+  return (lsn <= vdl || wasMissed) && !isOnItsWay && host && isNodeReachable(host)
+    ? 'missing'
+    : 'none';
 }
 
 /**

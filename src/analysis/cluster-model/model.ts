@@ -140,6 +140,8 @@ export interface RowSelection {
 
 export interface NodeModel extends MachineModel {
   readonly selection?: RowSelection | undefined;
+  /** The LSNs that gossip is copying out of this log, or into it. */
+  readonly gossip?: { readonly first: Lsn; readonly last: Lsn } | undefined;
   /** One mark per column, or null if the log is destroyed or unknown. */
   readonly marks: readonly RecordMark[] | null;
   /** The SCL to mark under the log, or null to mark none. */

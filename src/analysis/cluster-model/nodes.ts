@@ -3,6 +3,7 @@ import type { Lsn } from '../../sim/database/ids.ts';
 import { nodeStatus } from '../../status/components/nodes.ts';
 import { isDownOrPartitioned, segmentStatus } from '../../status/components/segments.ts';
 import type { Context } from './context.ts';
+import { gossipNote, gossipRange } from './healing/catch-up.ts';
 import type { Column } from './log.ts';
 import { deriveMachine, healthOf, isCut, statusNote } from './machine.ts';
 import { deriveMarks } from './marks.ts';
@@ -54,7 +55,9 @@ function segmentNote(context: Context, segment: SegmentView, isCounted: boolean)
     return { wordings: [`SCL ${scl}`, `${scl}`], tone: isCounted ? 'ack' : 'plain' };
   if (context.group.places.some((place) => place.struck && place.segment === segment.id))
     return { wordings: ['not counted'], tone: 'warn' };
-  return kind === 'tail' ? { wordings: ['log only', 'tail'], tone: 'plain' } : null;
+  return kind === 'tail'
+    ? { wordings: ['log only', 'tail'], tone: 'plain' }
+    : gossipNote(context, segment);
 }
 
 function wireState(context: Context, host: HostView, count: QuorumCount | null): WireState | null {
@@ -156,6 +159,7 @@ export function deriveNode(
   return {
     ...machine,
     ...disk,
+    gossip: gossipRange(context, followed),
     isDim: (machine.isDim || isIdle) && !isOpen,
     wire: isInUse ? wireState(context, host, inputs.count) : null,
     rebuild,

@@ -52,6 +52,8 @@ function readAfterWrite(source: ClusterSource): RowRead | null {
   const writer = currentWriter(view);
   const canWrite = group.writesOk && writer && isUp(writer) && isNodeReachable(writer);
   if (!canWrite || view.application?.problem || write?.reply === null) return null;
+  // The last write before a failover stays in view until the new writer has one of its own.
+  if (write?.recovery && view.control.failover) return null;
   return findRead(source, write?.stages.at(-1)?.timeUs ?? -1, () => true);
 }
 

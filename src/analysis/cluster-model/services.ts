@@ -50,10 +50,12 @@ function objectStore({
 }: ClusterView): ServiceModel | null {
   if (!store) return null;
   const lagUs = timeUs - store.restorableToUs;
-  const isBehind = countIssuedLsns(volume.ranges, store.backedUpTo, volume.vdl) > 0;
+  // A backup waits for the writer's VDL, so the lag during a failover is normal too.
+  const isBehind =
+    !control.failover && countIssuedLsns(volume.ranges, store.backedUpTo, volume.vdl) > 0;
   if (isBehind && lagUs > NORMAL_BACKUP_LAG_US)
     return { id: 'S3', state: 'busy', wordings: [`S3: ${formatSeconds(lagUs)} behind`, 'S3'] };
-  // A failover is played quickly, and backups would only flicker beside it.
+  // A failover is not about backups, which would only flicker beside it.
   const isReceiving = !control.failover && flights.some(({ kind }) => kind === 'backup');
   return { id: 'S3', state: isReceiving ? 'busy' : 'idle', wordings: ['S3 backup', 'S3'] };
 }

@@ -16,6 +16,8 @@ export interface CatchUp {
   /** The first reply that carries anything. `hasPages` is true if the peer had coalesced records. */
   readonly transfer: {
     readonly peer: SegmentId;
+    readonly first: Lsn;
+    readonly last: Lsn;
     readonly recordCount: number;
     readonly hasPages: boolean;
   } | null;
@@ -115,9 +117,10 @@ function applyNote(history: HealingHistory, note: AuroraNote, atUs: Micros): Hea
 
 function applySent(history: HealingHistory, envelope: AuroraEvent['envelope']): HealingHistory {
   if (envelope.type !== 'GOSSIP_FILL' || envelope.lost !== null) return history;
-  const { segment: peer, records, blocks } = envelope.message;
+  const { segment: peer, records, blocks, scl: last } = envelope.message;
   if (records.length === 0 && blocks === null) return history;
-  const transfer = { peer, recordCount: records.length, hasPages: blocks !== null };
+  const first = blocks ? 0 : (records[0]?.lsn ?? last);
+  const transfer = { peer, first, last, recordCount: records.length, hasPages: blocks !== null };
   return setOnce(history, envelope.to, 'transfer', transfer);
 }
 

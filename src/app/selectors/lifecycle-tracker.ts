@@ -5,6 +5,7 @@ import {
 } from '../../analysis/history/page-read-lifecycle.ts';
 import {
   advanceWriteLifecycle,
+  followWrite,
   type WriteLifecycle,
 } from '../../analysis/history/write-lifecycle.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
@@ -15,12 +16,18 @@ import type { RunPlayer } from '../run/run-player.ts';
 export interface LatestLifecycles {
   readonly write: WriteLifecycle | null;
   readonly page: PageReadLifecycle | null;
+  /** While `write` finds no writer, the last write that did. */
+  readonly lastAccepted: WriteLifecycle | null;
 }
+
+const NO_LIFECYCLES: LatestLifecycles = { write: null, page: null, lastAccepted: null };
 
 /** How many events to search backward for a write. */
 const LOOKBACK_EVENTS = 3_000;
 /** The search goes back this far for a statement whose client is still waiting. */
 const MAX_LOOKBACK_EVENTS = 60_000;
+/** It goes back this much further for the write before a failover. */
+const FAILOVER_EVENTS = 9_000;
 
 /** The commits that each recovery lost, by the event that recorded its truncation range. */
 const lostCommitsCache = new WeakMap<AuroraEvent, readonly TxnId[]>();
@@ -33,7 +40,7 @@ export class LifecycleTracker {
   readonly #player: RunPlayer;
   #run: unknown = null;
   #count = 0;
-  #lifecycles: LatestLifecycles = { write: null, page: null };
+  #lifecycles: LatestLifecycles = NO_LIFECYCLES;
 
   constructor(player: RunPlayer) {
     this.#player = player;
@@ -51,10 +58,13 @@ export class LifecycleTracker {
     const from = this.#searchStart(readCount, count);
     const canContinue = readCount > 0 && from === readCount;
     this.#lifecycles = this.#applyEvents(
-      canContinue ? this.#lifecycles : { write: null, page: null },
+      canContinue ? this.#lifecycles : NO_LIFECYCLES,
       from,
       count,
     );
+    const { write, lastAccepted } = this.#lifecycles;
+    if (!canContinue && from > 0 && write?.isAccepted === false && !lastAccepted)
+      this.#lifecycles = this.#applyEvents(NO_LIFECYCLES, from - FAILOVER_EVENTS, count);
     this.#run = run;
     this.#count = count;
     return this.#lifecycles;
@@ -96,13 +106,15 @@ export class LifecycleTracker {
   }
 
   #applyEvents(before: LatestLifecycles, after: number, upTo: number): LatestLifecycles {
-    let { write, page } = before;
+    let { write, page, lastAccepted } = before;
     for (let count = after + 1; count <= upTo; count++) {
       const event = this.#player.eventAt(count);
       if (event === null) continue;
+      const accepted: WriteLifecycle | null = write?.isAccepted ? write : lastAccepted;
       write = advanceWriteLifecycle(write, event);
+      lastAccepted = write?.isAccepted ? null : accepted && followWrite(accepted, event);
       page = advancePageReadLifecycle(page, event);
     }
-    return { write, page };
+    return { write, page, lastAccepted };
   }
 }

@@ -30,15 +30,19 @@ export function deriveLandingState(
   const automatic = blockingGroupId(view) ?? lastWrittenGroupId(view);
   const group = view.groups[requestedGroup ?? automatic ?? 0] ?? view.groups[0];
   if (!group) throw new Error('the volume has no protection group');
-  const { write, page } = tracker.current();
+  const { write: latest, page, lastAccepted } = tracker.current();
+  // If the picture turned to a refused write's row, a failover would seem to erase the last value.
+  const write = lastAccepted ?? latest;
   const healingHistory = readHealingHistory(view, tracker.eventsNewestFirst());
+  const healing = healingPhase(view, group, healingHistory);
   return {
     view,
     group,
     write,
-    page,
+    // No caption explains the pages that a recovery reads for itself.
+    page: healing?.kind === 'truncating' || healing?.kind === 'reconnecting' ? null : page,
     quorumStatus: groupQuorumStatus(view, group, write),
-    healing: healingPhase(view, group, healingHistory),
+    healing,
     healingHistory,
     eventsNewestFirst: () => tracker.eventsNewestFirst(),
     inspect: (read) => player.inspect(read),

@@ -1,5 +1,7 @@
 /** Finds the followed row in the log and on the wires. */
+
 import type { AuroraMessage } from '../../../sim/aurora/aurora-event.ts';
+import { recordState } from '../../../sim/aurora/view/record-state.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
 import {
   type RowAddress,
@@ -42,15 +44,19 @@ function valueInMessage(message: AuroraMessage, row: RowAddress, followed: Value
   return record && valueInRecord(record, row);
 }
 
-export function deriveRow(
-  { request, write, inspect }: Context,
-  record: ValueRecord | null,
-): RowModel | null {
+/** Gossip also resends the records beyond a gap, but those are not what its receiver is missing. */
+const hasRecord = ({ view, group }: Context, id: string, record: ValueRecord | null): boolean =>
+  record !== null &&
+  group.segments.some((each) => each.id === id && recordState(view, each, record.lsn).isStored);
+
+export function deriveRow(context: Context, record: ValueRecord | null): RowModel | null {
+  const { request, write, inspect } = context;
   const { row, read } = request;
   const statement = (read ?? write)?.statement;
   if (!row || !statement) return null;
   const carried: Record<number, RowValue> = {};
-  for (const { order, message } of inspect(({ pending }) => pending)) {
+  for (const { order, message, to } of inspect(({ pending }) => pending)) {
+    if (message.type === 'GOSSIP_FILL' && hasRecord(context, to, record)) continue;
     const value = valueInMessage(message, row, record);
     if (value !== undefined) carried[order] = value;
   }

@@ -1,4 +1,5 @@
 /** Draws what moves with the LSN columns: the records, the axis, its brackets, and the lines. */
+
 import { easeCubicOut } from 'd3-ease';
 import { interpolateNumber } from 'd3-interpolate';
 import type {
@@ -18,6 +19,7 @@ import {
   extraWidthPx,
   progressSince,
 } from './columns/axis.ts';
+import { drawGossipFrame } from './columns/gossip.ts';
 import type { FrameDisplay } from './display.ts';
 import type { ClusterLayout, NodePlace } from './layout/types.ts';
 import {
@@ -109,22 +111,25 @@ function drawMissingLabel(
 
 export function drawRecords(
   pen: Pen,
-  node: Pick<NodeModel, 'marks' | 'scl' | 'rebuild'>,
+  node: Pick<NodeModel, 'marks' | 'scl' | 'rebuild' | 'gossip'>,
   place: NodePlace,
   axis: Axis,
   layout: ClusterLayout,
 ): void {
-  const { marks, scl } = node;
+  const { marks, scl, gossip } = node;
   const { logY, record, box } = place;
   drawRebuild(pen, node, place, axis, layout);
+  if (gossip) drawGossipFrame(pen, gossip, place, axis, layout);
   marks?.forEach((mark, k) => {
     const [name, at] = [`record-${axis.lsns[k]}`, recordAt(place, axis, layout, k)];
     const opacity = columnOpacity(axis, layout, k);
     if (mark === 'none' || opacity === 0) return;
+    const lsn = axis.lsns[k] ?? 0;
+    const isCopied = gossip && mark === 'earlier' && lsn >= gossip.first && lsn <= gossip.last;
     pen.withOwner(pen.owner, opacity, () =>
       k === axis.wide?.index
         ? drawValueRecord(pen, name, mark, axis.wide.value, at)
-        : drawRecordMark(pen, name, mark, at),
+        : drawRecordMark(pen, name, isCopied ? 'gossiped' : mark, at),
     );
   });
   drawMissingLabel(pen, node, place, axis, layout);

@@ -31,7 +31,12 @@ export const textColor = (colors: SceneColors, tone: Tone): string => colors[TEX
 export const DASH = [5, 4];
 
 /** Draws one record of a log, centered on a point. `w` and `h` are the size of a followed record. */
-export function drawRecordMark(pen: Pen, name: string, mark: RecordMark, { x, y, w, h }: Rect) {
+export function drawRecordMark(
+  pen: Pen,
+  name: string,
+  mark: RecordMark | 'gossiped',
+  { x, y, w, h }: Rect,
+) {
   const { colors } = pen;
   const box = (scale: number, style: PaintStyle): void => {
     const bounds = rect(x - (w * scale) / 2, y - (h * scale) / 2, w * scale, h * scale);
@@ -43,6 +48,8 @@ export function drawRecordMark(pen: Pen, name: string, mark: RecordMark, { x, y,
       return;
     case 'earlier':
       return box(0.66, { fill: colors.record });
+    case 'gossiped':
+      return box(0.8, { fill: colors.gossip });
     case 'collected':
       return box(0.6, { ...hollow, stroke: colors.record });
     case 'queued':

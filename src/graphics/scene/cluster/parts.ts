@@ -154,8 +154,8 @@ export function logParts(model: ClusterModel, layout: ClusterLayout, axis: Axis)
   const { zones, log, copies } = model;
   const headings = headingsOf(model);
   const rows = zones.flatMap(({ nodes }) =>
-    nodes.flatMap(({ id, marks, scl, rebuild, lanes, isDim }) => {
-      const [place, node] = [layout.nodes.get(id), { marks, scl, rebuild }];
+    nodes.flatMap(({ id, marks, scl, rebuild, gossip, lanes, isDim }) => {
+      const [place, node] = [layout.nodes.get(id), { marks, scl, rebuild, gossip }];
       if (!place || place.isOpen || !hasLogSpace(layout)) return [];
       return part(
         id,

@@ -25,7 +25,7 @@ const ACTION_LABELS = {
 } as const;
 
 /** A recovery would add these by itself, but no step explains them. */
-const UNEXPLAINED = ['axis', 'scls', 'mtrs', 'epochs', 'vcl'] as const;
+const UNEXPLAINED = ['axis', 'scls', 'mtrs', 'epochs', 'vcl', 'recovery details'] as const;
 
 /** Returns the storage node that is reconstructing the page, or has just done so. */
 function reconstructingNode({ view, group, request: { page, steps } }: ReadMoment): Opened | null {

@@ -4,6 +4,8 @@ import { needsManualRecovery } from '../../../app/selectors/manual-recovery.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { LANDING_SIM_US_PER_SECOND } from '../../../scenario/landing-run.ts';
 import type { LandingScreen } from '../landing-screen.ts';
+import { layoutPage } from '../page-layout.ts';
+import { pictureOf } from '../picture.testkit.ts';
 import { openFirstScreen, reopen } from '../stepping.testkit.ts';
 
 const FRAME_MS = 100;
@@ -68,6 +70,48 @@ describe.each([false, true])('with reduced motion %s, each phase can be read', (
       expect(shown.length * FRAME_MS, headline).toBeGreaterThanOrEqual(k === 0 ? 1_500 : 3_000);
     expect(reopen(screen).player.hash()).toBe(player.hash());
   });
+});
+
+const PHONE = layoutPage({ widthPx: 390, heightPx: 720 });
+
+it.each([
+  ['while writes continue', RESTART],
+  ['while a write waits', ['A1', 'B1', 'C1', 8, 'B1']],
+])('a gap stays in view until the named peer’s records fill it, %s', async (_, script) => {
+  const { phases, player } = await play([...script, 12]);
+  const [, gaps, filling, filled] = phases;
+  const crossesIn = (shown: LandingScreen): number =>
+    pictureOf(shown, PHONE).items.filter(({ id }) => /B1.*record-\d+-missing/.test(id)).length;
+  expect(Math.min(...(gaps?.shown.map(crossesIn) ?? [0]))).toBeGreaterThan(0);
+  expect(Math.min(...(filling?.shown.map(crossesIn) ?? [0]))).toBeGreaterThan(0);
+  expect(new Set(filled?.shown.map(crossesIn))).toEqual(new Set([0]));
+
+  const notes = player.events().flatMap((event) => event.notes);
+  const sender = notes.find((note) => note.type === 'gossip-filled')?.peer;
+  const peer = player.view().groups[0]?.segments.find(({ id }) => id === sender)?.host;
+  expect(filling?.headline).toMatch(`${peer} sends B1`);
+  const inFlight = filling?.shown.filter(({ model }) =>
+    model.flights.some(({ kind, fromHost }) => kind === 'gossip-fill' && fromHost === peer),
+  );
+  expect((inFlight?.length ?? 0) * FRAME_MS).toBeGreaterThan(1_000);
+});
+
+it('a failover leaves the logs and their last value in place, and adds no marks', async () => {
+  const screen = await play([2, 'W', 16]);
+  const frames = screen.phases.flatMap(({ shown }) => shown.at(-1) ?? []);
+  expect(frames).toHaveLength(5);
+  const logs = [...frames, reopen(screen).presenter.screen()].map((shown) => {
+    const { model, items, texts } = pictureOf(shown, PHONE);
+    expect(texts.map(({ text }) => text).join()).not.toMatch(/LSN|SCL|VDL|epoch|S3/);
+    expect(model.count?.unit).not.toBe('acks');
+    const records = items.flatMap((item) =>
+      item.kind === 'rect' && /A1.*record-/.test(item.id) ? [[item.id, item.x, item.y]] : [],
+    );
+    expect(records.length).toBeGreaterThan(3);
+    return { records, value: model.log.valueRecord?.value };
+  });
+  expect(logs[0]?.value).toBeDefined();
+  for (const log of logs) expect(log).toEqual(logs[0]);
 });
 
 it('a link from any phase has the usual rate, and shows the same caption', async () => {

@@ -170,17 +170,20 @@ function drawTrail(
   });
 }
 
+const isBatch = (flight: FlightView): boolean =>
+  glyphKindOf(flight) === 'redo' || (flight.kind === 'gossip-fill' && flight.count > 0);
+
 /** A batch is drawn as its records, so that they look the same on the wire and in a log. */
 function drawBatch(pen: Pen, { flight, x, y }: PlacedFlight, scale: number): void {
-  const { colors } = pen;
+  const { fill, stroke } = glyphColors(pen.colors, MESSAGE_GLYPHS[flight.kind].color);
   const count = Math.max(1, Math.min(MAX_RECORD_BARS, flight.count));
   const [pitch, h] = [5.2 * scale, 12 * scale];
   for (let k = 0; k < count; k++) {
     const bar = rect(x + (k - count / 2) * pitch + 0.5, y - h / 2, pitch - 1, h);
     const isMiddle = k === Math.floor(count / 2);
     pen.rect(isMiddle ? 'glyph' : `record-${k}`, isMiddle ? 'flight' : 'mark', bar, 1.5, {
-      fill: colors.redo,
-      stroke: colors.redoStroke,
+      fill,
+      stroke,
       width: 1,
     });
   }
@@ -215,7 +218,7 @@ function drawMessage(
   const { flight, x, y, isLost, valueBox } = placed;
   const kind = glyphKindOf(flight);
   const { fill, stroke } = glyphColors(pen.colors, MESSAGE_GLYPHS[kind].color);
-  const isMain = MAIN_KINDS.includes(kind);
+  const isMain = MAIN_KINDS.includes(kind) || isBatch(flight);
   const scale = isMain ? mainGlyphScale(placed, layout) : 1.15;
   if (isLost) {
     pen.circle('glyph', 'flight', x, y, 10, {
@@ -229,7 +232,7 @@ function drawMessage(
   if (hasTrail && isMain) drawTrail(pen, placed, fill, 7 * scale, isUncovered);
   const isUndo = flight.undoes > 0 && flight.undoes === flight.count;
   if (valueBox) drawValueMessage(pen, placed, valueBox, layout);
-  else if (kind === 'redo' && !isUndo) drawBatch(pen, placed, scale);
+  else if (isBatch(flight) && !isUndo) drawBatch(pen, placed, scale);
   else if (kind === 'page')
     drawPageIcon(pen, 'glyph', placed, 19 * scale, {
       stroke,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { createHomeRun } from '../../scenario/home-run.ts';
-import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
-import { createLogScale } from './log-scale.ts';
-import { deriveOutside } from './outside.ts';
-import { RunSource } from './run-source.testkit.ts';
+import { createHomeRun } from '../../../scenario/home-run.ts';
+import { countIssuedLsns } from '../../../status/components/issued-lsns.ts';
+import { createLogScale } from '../log-scale.ts';
+import { deriveOutside } from '../outside.ts';
+import { RunSource } from '../run-source.testkit.ts';
 
 const afterFailover = () =>
   new RunSource(createHomeRun()).to(50_000).kill('W').until('volume-opened', 'reconnect');
@@ -24,6 +24,11 @@ describe('the LSNs that a recovery annuls', () => {
       result: null,
       sets: [{ value: 0 }],
     });
+  });
+
+  it('give a recovered writer no acks before it has sent anything', () => {
+    const source = { ...afterFailover().source(), write: null };
+    expect(deriveOutside(source).count).toMatchObject({ unit: 'nodes up', result: null });
   });
 
   it('do not push the earlier records out of view under load', () => {

@@ -42,7 +42,7 @@ const statusFont = ({ state }: ClientModel, sizePx: number) =>
 /** On a phone, the status follows the name, and the statement stands above them if there is space. */
 function drawNarrowLabels(pen: Pen, client: ClientModel, layout: ClusterLayout): void {
   const { instanceId, state, name, request, wordings } = client;
-  const { area, bands, nodeX } = layout;
+  const { hasUpperLine, bands, nodeX } = layout;
   const { x, y } = clientPoint(layout, instanceId);
   const [nameFace, face] = [font(13, 650), statusFont(client, 12)];
   const baseline = baselineAt(y, nameFace);
@@ -52,12 +52,14 @@ function drawNarrowLabels(pen: Pen, client: ClientModel, layout: ClusterLayout):
     pen.text('client-name', name, x + 14, baseline, { face: nameFace, fill: pen.colors.text });
   const maxWidth = nodeX - textX - 6;
   const fill = textColor(pen.colors, TONES[state]);
-  pen.text('news', pen.pickFittingText(wordings, face, maxWidth), textX, baseline, {
+  const written = hasUpperLine ? undefined : /^to (.*)/s.exec(request[1] ?? '')?.[1];
+  const texts = written ? [`${written} ${wordings.at(-1)}`, ...wordings] : wordings;
+  pen.text('news', pen.pickFittingText(texts, face, maxWidth), textX, baseline, {
     face,
     fill,
     maxWidth,
   });
-  if (bands.y - area.y < 40 || request.length === 0) return;
+  if (!hasUpperLine || request.length === 0) return;
   const style = { face: font(12), fill: pen.colors.text, maxWidth: nodeX - bands.x - 8 };
   const full = request.join(' ');
   const text = pen.pickFittingText(

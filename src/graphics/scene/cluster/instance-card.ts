@@ -42,7 +42,11 @@ export function drawInstanceCard(
 ): void {
   const isWriter = place.count !== null;
   drawCard(pen, instance, place, isWriter || place.isOpen);
-  drawLabels(pen, instance, instance.names, place, hasControls);
-  if (instance.memory) drawMemory(pen, instance.memory, place, instance.note !== null);
+  const { memory, note } = instance;
+  const isLineShared = memory && place.value && place.value.page.y === place.note?.y;
+  const shownNote = isLineShared && note?.tone === 'plain' ? null : note;
+  drawLabels(pen, { ...instance, note: shownNote }, instance.names, place, hasControls);
+  if (isLineShared && shownNote) return;
+  if (memory) drawMemory(pen, memory, place, !!isLineShared || note !== null);
   else if (place.pages) drawCachedPages(pen, instance.pages, place.pages, isWriter && !place.value);
 }

@@ -168,7 +168,8 @@ export function drawAxis(pen: Pen, log: LogModel, axis: Axis, layout: ClusterLay
   const isDense = log.columns.length > MAX_FULLY_LABELED_COLUMNS && columns.pitch < labelPx * 1.25;
   const every = Math.ceil(((isDense ? 2.5 : 1) * labelPx) / columns.pitch);
   // Counting from a fixed LSN keeps the same labels while the log scrolls.
-  const phase = Math.round((axis.lsns.at(-1) ?? 0) / log.lsnsPerColumn) - axis.lsns.length + 1;
+  const lastPhase = Math.round((axis.lsns.at(-1) ?? 0) / log.lsnsPerColumn) - axis.lsns.length + 1;
+  const phase = axis.wide && log.valueRecord?.isPinned ? -axis.wide.index : lastPhase;
   log.columns.forEach(({ lsn, isAnnulled, followsJump }, k) => {
     const x = axis.xs[k] ?? 0;
     if (columnOpacity(axis, layout, k) < 1) return;

@@ -35,8 +35,8 @@ const plainFont = ({ isNarrow }: ClusterLayout) => font(isNarrow ? 12 : 14);
 /** On a phone, the write's label takes the line above the logs, so the headings move up. */
 const storageBaseline = (
   { hasValues, hasAxis, hasSpans }: Headings,
-  { bands, isNarrow }: ClusterLayout,
-) => bands.y - (isNarrow && hasValues && !hasAxis && !hasSpans ? 24 : 8);
+  { bands, isNarrow, hasUpperLine }: ClusterLayout,
+) => bands.y - (isNarrow && hasUpperLine && hasValues && !hasAxis && !hasSpans ? 24 : 8);
 
 function storageTitle(pen: Pen, { hasAxis }: Headings, layout: ClusterLayout): string {
   const px = layout.columns.left - layout.nodeX;
@@ -109,7 +109,7 @@ function drawDiskHeading(pen: Pen, headings: Headings, layout: ClusterLayout): v
   const x = columns.right + (isNarrow ? 9 : 12);
   const spacePx = right(bands) - x - 2 - (databases.length > 0 ? 190 : 0);
   const text = fitText(pen, [`${name}, on disk`, name], style.face, spacePx);
-  if (!isNarrow) pen.text('disk', text, x, bands.y - 8, style);
+  if (!isNarrow || (hasPage && !layout.hasUpperLine)) pen.text('disk', text, x, bands.y - 8, style);
   else if (hasPage) {
     pen.text('disk', text, x, bands.y - 24, style);
     pen.text('on-disk', 'on disk', x, bands.y - 8, style);

@@ -5,6 +5,8 @@ import type { ClusterShape, Frame } from './types.ts';
 const NARROW_PX = 740;
 /** In a taller picture, brackets above the logs always have space, so that adding them moves nothing. */
 const ROOMY_HEIGHT_PX = 500;
+/** A lower picture needs the height for its rows more than for the followed write's label. */
+const VALUE_LABELS_HEIGHT_PX = 300;
 
 /** Returns the widths of the instances and of the wires. An opened machine takes from both. */
 function columnWidths({ zones, openedId, hasValues }: ClusterShape, w: number, isNarrow: boolean) {
@@ -21,8 +23,9 @@ function columnWidths({ zones, openedId, hasValues }: ClusterShape, w: number, i
 
 export function layoutFrame(shape: ClusterShape, area: Rect): Frame {
   const isNarrow = area.w < NARROW_PX;
-  const hasSpanLine = shape.hasSpans || shape.hasValues || (!isNarrow && area.h >= ROOMY_HEIGHT_PX);
-  const headPx = (isNarrow ? 26 : 22) + (hasSpanLine ? 14 : 0);
+  const roomyPx = shape.hasValues ? VALUE_LABELS_HEIGHT_PX : isNarrow ? Infinity : ROOMY_HEIGHT_PX;
+  const hasUpperLine = shape.hasSpans || area.h >= roomyPx;
+  const headPx = (isNarrow ? 26 : 22) + (hasUpperLine ? 14 : 0);
   const clientPx = isNarrow || !shape.hasClient ? 0 : clamp(Math.round(area.w * 0.09), 84, 124);
   const bands = rect(area.x + clientPx, area.y + headPx, area.w - clientPx, area.h - headPx - 28);
   const instanceX = bands.x + (isNarrow ? 11 : 14);
@@ -30,7 +33,7 @@ export function layoutFrame(shape: ClusterShape, area: Rect): Frame {
   const nodeX = instanceX + instanceW + wireW;
   // The right margin is the lane for traffic between storage nodes.
   const nodeW = right(bands) - nodeX - (isNarrow ? 10 : 22);
-  return { isNarrow, area, bands, instanceX, instanceW, nodeX, nodeW };
+  return { isNarrow, hasUpperLine, area, bands, instanceX, instanceW, nodeX, nodeW };
 }
 
 /** Places the services below the bands: S3 under the pages, and the others under the instances. */

@@ -34,6 +34,8 @@ export interface ZoneShape {
 export interface Frame {
   /** True on a phone, where the client goes above the zones and a row has two lines. */
   readonly isNarrow: boolean;
+  /** True if there is a second line of labels above the zones. */
+  readonly hasUpperLine: boolean;
   readonly area: Rect;
   /** The bounds of the three bands together. */
   readonly bands: Rect;

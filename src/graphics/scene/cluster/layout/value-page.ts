@@ -8,11 +8,18 @@ const MIN_PAGE = { w: 46, h: 18 };
 const SIDE_BY_SIDE_PX = 120;
 const MIN_NAME_PX = 48;
 
+/** In a card that is both low and narrow, the page takes the line of a routine note. */
+function overNote(place: InstancePlace): InstancePlace {
+  const { note } = place;
+  if (!note || note.w < MIN_PAGE.w) return place;
+  return { ...place, value: { page: { ...note, w: Math.min(note.w, 64) }, text: null } };
+}
+
 /** A low card has the page at the end of its name's line. */
 function besideName(place: InstancePlace): InstancePlace {
   const { name, box, note } = place;
   const [w, h] = [Math.min(60, name.w - MIN_NAME_PX - 4), Math.min(note ? 18 : 22, box.h - 4)];
-  if (w < MIN_PAGE.w || h < MIN_PAGE.h) return place;
+  if (w < MIN_PAGE.w || h < MIN_PAGE.h) return overNote(place);
   const page = rect(right(name) - w, name.y + (name.h - h) / 2, w, h);
   return { ...place, name: { ...name, w: name.w - w - 4 }, value: { page, text: null } };
 }

@@ -18,7 +18,7 @@ export interface PageValue {
 }
 
 export interface DiskValue extends PageValue {
-  /** True if the node's own log has another value, which it has not yet coalesced. */
+  /** True if the node's own log has a newer record of the row, which it has not yet coalesced. */
   readonly isOld: boolean;
 }
 

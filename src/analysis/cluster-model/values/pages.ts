@@ -1,6 +1,8 @@
 /** Reads the followed row from each copy of its page, on disk and in memory. */
+
 import { bufferCacheOf } from '../../../sim/aurora/instance/surviving-cache.ts';
 import type { Replica } from '../../../sim/aurora/replica/replica.ts';
+import { isRecordAnnulled } from '../../../sim/aurora/view/record-state.ts';
 import type { InstanceView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { getInstance } from '../../../sim/aurora/view/view-actors.ts';
 import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
@@ -35,11 +37,11 @@ export function deriveDiskValue(
   const segment = segments.find(({ group, kind }) => group === owner?.id && kind === 'full');
   if (!segment || segment.percent !== null) return null;
   const { stored, laterRecords } = inspect((world) => segmentPageView(world, segment.id, row.page));
-  const onDisk = pageValue(stored, row, record);
-  const inLog = laterRecords
-    .map((each) => valueInRecord(each, row))
-    .findLast((each) => each !== undefined);
-  return { ...onDisk, isOld: inLog !== undefined && inLog !== onDisk.value };
+  const isOld = laterRecords.some(
+    (each) =>
+      valueInRecord(each, row) !== undefined && !isRecordAnnulled(view, each.lsn, each.group),
+  );
+  return { ...pageValue(stored, row, record), isOld };
 }
 
 function readActivity(
@@ -71,7 +73,7 @@ function streamActivity(
   { id, queue }: Replica,
   cached: PageValue | null,
 ): RowActivity | null {
-  if (!write || !change) return null;
+  if (!write || !change || write.isLost) return null;
   const isQueued = queue.at(queue.firstIndex(({ lsn }) => lsn >= change.lsn))?.lsn === change.lsn;
   if (isQueued) return { kind: 'queued', value: change.after };
   const kind = write.replayed[id];

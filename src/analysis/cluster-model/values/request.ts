@@ -34,7 +34,9 @@ export function requestLines(statement: Statement, row: RowAddress | null): read
   if (statement.kind === 'delete') return ['delete', name];
   const value = writtenConstant(statement, row);
   if (typeof value !== 'string' && typeof value !== 'number') return abbreviated;
-  return [`set ${name}`, `to ${quoteValue(formatValue(value))}`];
+  const quoted = quoteValue(formatValue(value));
+  const isNewRow = statement.kind === 'insert' && statement.onDuplicate.length === 0;
+  return isNewRow ? ['add a row', `with ${quoted}`] : [`set ${name}`, `to ${quoted}`];
 }
 
 /** Returns null until the client has received rows. */

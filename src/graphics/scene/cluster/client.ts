@@ -52,7 +52,7 @@ function drawNarrowLabels(pen: Pen, client: ClientModel, layout: ClusterLayout):
     pen.text('client-name', name, x + 14, baseline, { face: nameFace, fill: pen.colors.text });
   const maxWidth = nodeX - textX - 6;
   const fill = textColor(pen.colors, TONES[state]);
-  const written = hasUpperLine ? undefined : /^to (.*)/s.exec(request[1] ?? '')?.[1];
+  const written = hasUpperLine ? undefined : /“.*/s.exec(request[1] ?? '')?.[0];
   const texts = written ? [`${written} ${wordings.at(-1)}`, ...wordings] : wordings;
   pen.text('news', pen.pickFittingText(texts, face, maxWidth), textX, baseline, {
     face,

@@ -27,7 +27,7 @@ function besideName(place: InstancePlace): InstancePlace {
 /** On a phone, the writer's count is under its name, and gives its left half to the page. */
 function besideCount(place: InstancePlace): InstancePlace {
   const { box, name } = place;
-  const [top, w] = [bottom(name), Math.floor(box.w / 2) - 5];
+  const [top, w] = [bottom(name), Math.min(80, Math.floor(box.w / 2) - 5)];
   const page = rect(box.x + 5, top + 2, w, clamp(bottom(box) - top - 48, MIN_PAGE.h, 34));
   const text = rect(page.x, bottom(page) + 2, w + 2, Math.min(30, bottom(box) - bottom(page) - 4));
   const count = rect(right(page) + 2, top, right(box) - right(page) - 4, bottom(box) - top - 4);

@@ -96,5 +96,11 @@ export function drawValuePage(
       0.4,
     );
   if (page.isChanged) pen.rect(`${name}-row`, 'mark', row, 3, { fill: colors.redo });
-  drawWord(pen, name, page.value ?? NO_ROW, row, page.isChanged ? colors.onRedo : colors.muted);
+  drawWord(
+    pen,
+    name,
+    page.value ?? pen.pickFittingText([NO_ROW, 'none'], font(MIN_FONT_PX, WEIGHT), row.w - 3),
+    row,
+    page.isChanged ? colors.onRedo : colors.muted,
+  );
 }

@@ -166,6 +166,10 @@ export const REDUCED_MOTION = { reducedMotion: 'reduce' } as const;
 /** Full motion at six times the speed, for tests that wait for a run to pause at a result. */
 export const FAST_PLAYBACK = { reducedMotion: 'no-preference', playbackSpeedup: 6 } as const;
 
+/** Switches an open page to that speed, for a test that waits for a restart or a failover to end. */
+export const speedUpPlayback = (page: Page): Promise<void> =>
+  page.evaluate(speedUpFrames, FAST_PLAYBACK.playbackSpeedup);
+
 export { expect } from '@playwright/test';
 
 /**

@@ -6,6 +6,7 @@ import {
   expectAccessibleInBothThemes,
   expectEventually,
   FIRST_VISIT,
+  speedUpPlayback,
   test,
 } from '../fixtures.ts';
 import { readStateWhilePlaying, waitUntilSettled } from '../page-api.ts';
@@ -118,6 +119,7 @@ test('with the mouse, writes continue with five nodes, stop with three, and resu
   await expect(caption(page)).toHaveText('Four nodes left: just enough for a write quorum.');
   await nodeButton(page, 'C1').click();
   await expect(caption(page)).toHaveText('Three nodes left: writes stop.');
+  await speedUpPlayback(page);
   await nodeButton(page, 'B1').click();
   await expect(caption(page)).toHaveText('B1 is back: writes continue.');
   await nodeButton(page, 'A1').click();
@@ -169,6 +171,7 @@ test('an AZ and the writer can be killed by clicking their labels', async ({ pag
   await expect(caption(page)).toHaveText('Availability Zone C is down: writes continue.');
   await page.getByRole('button', { name: 'Kill the writer' }).click();
   await expect(caption(page)).toHaveText('The writer is down. Storage still has the data.');
+  await speedUpPlayback(page);
   await expectEventually(caption(page)).toHaveText(/R1 is now the writer|Zone C is down/);
 });
 
@@ -459,6 +462,7 @@ test.describe('on a phone', () => {
     await page.getByRole('button', { name: 'Play', exact: true }).tap();
     for (const name of ['A1', 'B1', 'C1']) await nodeButton(page, name).tap();
     await expect(caption(page)).toHaveText('Three nodes left: writes stop.');
+    await speedUpPlayback(page);
     await expect(page.getByText('Tap a failed node to restart it.')).toBeVisible();
     await nodeButton(page, 'C1').tap();
     await expect(caption(page)).toHaveText('C1 is back: writes continue.');

@@ -65,7 +65,12 @@ function setOnce<Field extends keyof CatchUp>(
   const index = catchUps.findIndex((each) => each.segment === segment);
   const found = catchUps[index];
   if (!found || found[field] || found.isComplete) return history;
-  return withCatchUps(history, catchUps.with(index, { ...found, [field]: value }));
+  const next = { ...found, [field]: value };
+  // Transfers are listed in the order in which they started.
+  return withCatchUps(
+    history,
+    field === 'transfer' ? [...catchUps.toSpliced(index, 1), next] : catchUps.with(index, next),
+  );
 }
 
 /** If a segment asks again before it is filled, the earlier reply was lost or refused. */

@@ -106,8 +106,8 @@ function nodeRecoveryCaption(
     );
   // Gossip cannot bring a node up to date unless a reachable peer is.
   if (!quorumStatus.readsOk) return staleNodesCaption(quorumStatus);
-  const phase = catchUpCaption(context, writeStatus);
-  if (phase || behind.length === 0) return phase;
+  if (context.healing !== undefined) return catchUpCaption(context, writeStatus);
+  if (behind.length === 0) return null;
   return makeCaption(
     'catching-up',
     `${formatNodesWithVerb(behind)} catching up by gossip.`,

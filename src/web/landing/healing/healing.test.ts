@@ -139,6 +139,11 @@ it('nothing is skipped while a failover needs the user, or once the page is hidd
   expect(hidden.seen().headline).toBe('B1 is restarting.');
 });
 
+it('a node without a running peer is not said to catch up', async () => {
+  const { seen } = await play(['A1', 'A2', 'B1', 'B2', 'C1', 'C2', 'A1', 4]);
+  expect(seen().headline).toMatch(/^One node left/);
+});
+
 it('a skip stays inside a loop', async () => {
   const { player, wait, phases } = await play([2, 'W']);
   player.setLoop({ fromUs: 13_000, toUs: 50_000 });

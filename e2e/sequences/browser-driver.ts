@@ -86,6 +86,11 @@ export class BrowserDriver implements Driver {
     await this.#settle();
   }
 
+  async typeWord(word: string): Promise<void> {
+    await this.#page.getByRole('textbox', { name: 'Your word' }).fill(word);
+    await this.#settle();
+  }
+
   async seek(timeUs: number): Promise<void> {
     await seek(this.#page, timeUs);
     await this.#settle();

@@ -1,19 +1,26 @@
 import { createTestApp, type TestApp } from '../../../app/app.testkit.ts';
+import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
+import { cleanWord } from '../../../text/word.ts';
 import { QUORUM_OPTIONS, withQuorum } from '../../landing/quorum-rules.ts';
 import { AppScreens } from './app-screens.testkit.ts';
+import { checkScreen } from './checks.testkit.ts';
 import {
   ADDRESS_DELAY_MS,
   type Driver,
+  type Fault,
   type Screen,
   type ScreenSummary,
 } from './driver.testkit.ts';
+import { checkValues } from './value-checks.testkit.ts';
 
 /** The longest frame that playback accepts. */
 const FRAME_MS = 100;
 /** Long enough to fire the timers that are due, and too short to advance playback. */
 const INSTANT_MS = 1e-9;
 const MAX_FRAMES_TO_SETTLE = 1_000;
+/** A longer wait checks this many frames, evenly spaced. */
+const MAX_CHECKED_FRAMES = 30;
 const MAX_CACHED_LINKS = 50_000;
 
 /** Resolves once pending promises and dynamic imports have settled. */
@@ -26,6 +33,7 @@ const screensByLink = new Map<string, ScreenSummary>();
 class AppDriver implements Driver {
   readonly #flush: Flush;
   readonly #errors: string[] = [];
+  readonly #faults: Fault[] = [];
   #page: TestApp;
   #screens: AppScreens;
 
@@ -50,11 +58,45 @@ class AppDriver implements Driver {
       const state = app.player.state();
       idle = state === 'seeking' || state === 'stepping' ? 0 : idle + 1;
       const ms = state === 'playing' ? INSTANT_MS : 5 * FRAME_MS;
+      if (state === 'stepping' && frame % 4 === 1) this.#checkFrame();
       frames.advance(ms, ms);
     }
   }
 
+  #checkFrame(): void {
+    const { player, playing } = this.#page.app;
+    // The page keeps its last picture while the stepper searches.
+    if (playing.stepper.isSeeking()) return;
+    const screen = this.#render();
+    // During a step's animation, the caption is still that of the previous step.
+    const faults = [
+      ...this.#checkValues(screen),
+      ...(player.isPlaying() ? checkScreen(screen) : []),
+    ];
+    for (const { kind, message } of faults)
+      this.#faults.push({
+        kind: `${kind}, in a played frame`,
+        message: `${message}, at ${screen.position.timeUs} µs`,
+      });
+  }
+
+  #checkValues(screen: Screen): readonly Fault[] {
+    const { player } = this.#page.app;
+    const events = new LifecycleTracker(player).eventsNewestFirst();
+    return player.inspect((world) => [...checkValues(screen, world, events)]);
+  }
+
+  takeFaults(): readonly Fault[] {
+    return this.#faults.splice(0);
+  }
+
   async read(): Promise<Screen> {
+    const screen = this.#render();
+    this.#faults.push(...this.#checkValues(screen));
+    return { ...screen, errors: [...screen.errors, ...this.#errors.splice(0)] };
+  }
+
+  #render(): Screen {
     const { app, address } = this.#page;
     const { player, links, store } = app;
     const { linkTitle, linkProblem } = store.getState();
@@ -73,7 +115,7 @@ class AppDriver implements Driver {
       link: links.currentLink().slice(address.base().length),
       address: address.hash,
       historyIndex: address.index,
-      errors: [...problems, ...this.#errors.splice(0)],
+      errors: problems,
     };
   }
 
@@ -102,14 +144,21 @@ class AppDriver implements Driver {
     return this.settle(this.#screens.presenter.replaceRun(run));
   }
 
+  typeWord(word: string): Promise<void> {
+    return this.settle(this.#page.app.playing.word.setState(cleanWord(word)));
+  }
+
   seek(timeUs: number): Promise<void> {
     return this.settle(this.#page.app.player.seek(endOfInstant(timeUs)));
   }
 
   wait(ms: number): Promise<void> {
     const { app, frames } = this.#page;
-    for (let left = ms; left > 0 && app.player.isPlaying(); left -= FRAME_MS)
+    const stride = Math.ceil(ms / FRAME_MS / MAX_CHECKED_FRAMES);
+    for (let frame = 0; frame * FRAME_MS < ms && app.player.isPlaying(); frame++) {
       frames.advance(FRAME_MS, FRAME_MS);
+      if (frame % stride === 0) this.#checkFrame();
+    }
     return this.settle();
   }
 

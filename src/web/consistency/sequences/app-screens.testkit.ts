@@ -59,6 +59,7 @@ export class AppScreens {
   readonly #follow: (fragment: string) => void;
   readonly #incident: IncidentControls;
   readonly #drawLanding = createScreenPicture(estimateTextWidth);
+  #isPaced = false;
 
   constructor(app: AppServices, follow: (fragment: string) => void) {
     this.#app = app;
@@ -73,6 +74,9 @@ export class AppScreens {
     const { store, questions } = this.#app;
     const { isLanding, screen, lesson, course } = store.getState();
     this.controls.clear();
+    const isFirstScreen = isLanding && screen.kind === 'first' && course === null;
+    if (isFirstScreen !== this.#isPaced) this.presenter.setPacing(isFirstScreen);
+    this.#isPaced = isFirstScreen;
     this.controls.set('Redoscope', () => this.#follow(HOME_FRAGMENT));
     if (course !== null) return this.#course(course);
     this.#offerCommand(isLanding ? 'All tools' : 'Simple view', 'simple');
@@ -150,12 +154,18 @@ export class AppScreens {
     controls.set(label ?? 'Step through a write', () => presenter.forward());
     if (steps?.canGoBack) controls.set('Previous step', () => presenter.back());
     if (link === 'undo') controls.set('Undo', () => presenter.undo());
+    const target = steps?.writerToCrash;
+    if (target)
+      controls.set('Crash the writer first', () => presenter.act({ op: 'crash', target }));
+    if (steps) controls.set('Back to live', () => this.#app.player.play());
     if (!steps) controls.set('Step through a read', () => presenter.showRead());
     controls.set('Incidents', () => this.#follow('#q=incidents'));
     this.#offerPlayback();
     this.#offerQuestionList();
     this.#offerDemonstrations();
     const picture = this.#drawLanding(screen, LANDING_VIEWPORT, this.#displayOptions());
+    for (const { name, opens } of picture.hitTargets)
+      if (opens !== undefined) controls.set(name, () => presenter.opened.choose(opens));
     if (picture.countBox) controls.set('Write quorum', () => {});
     return {
       kind: 'first screen',
@@ -244,11 +254,11 @@ export class AppScreens {
       place: tab,
       headline: summary.status.headline,
       ...(focusGroup !== 'all' && { group: focusGroup }),
-      picture: tab === 'cluster' ? itemsOf(this.#clusterView()) : [],
+      ...(tab === 'cluster' && this.#clusterView()),
     };
   }
 
-  #clusterView(): Scene {
+  #clusterView(): Pick<Screen, 'picture' | 'description'> {
     const { player, store } = this.#app;
     const view = player.view();
     const nodes = [...view.hosts, ...view.instances];
@@ -263,6 +273,11 @@ export class AppScreens {
     const { model, display } = new FrameReader(player).read(choices, playback);
     const frame = { theme: 'dark', shownUs: player.shownUs(), reducedMotion: false } as const;
     const render = createClusterRenderer(estimateTextWidth);
-    return render(model, clusterViewportIn(SIZE), { ...display, ...playback, ...frame }).scene;
+    const { scene, description = '' } = render(model, clusterViewportIn(SIZE), {
+      ...display,
+      ...playback,
+      ...frame,
+    });
+    return { picture: itemsOf(scene), description };
   }
 }

@@ -4,10 +4,12 @@ import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { spellNumber } from '../../../text/format.ts';
 import { findFalseClaims } from './caption-checks.testkit.ts';
 import { type Fault, type Screen, type ScreenSummary, SUGGESTED_ACTION } from './driver.testkit.ts';
+import { findFalseVerdicts } from './verdict-checks.testkit.ts';
 
 /** The controls that lead to the first screen. */
 const HOME = /^Redoscope|^How many nodes can fail/;
-export const STEP = /^(Step through a write|Next step|Next write|Read it back|Resume)$/;
+export const STEP =
+  /^(Step through a write|Next step|Next write|Read it (back|again)|Follow it to the page|Resume)$/;
 const FORWARD =
   /^(Play|Pause|Replay|Try another|Finish|Crash the writer|Kill .*|Restart .*|Next.*|.*\?)$/;
 const BROKEN_TEXT = /\b(undefined|null|NaN|Infinity)\b|\[object /;
@@ -124,6 +126,8 @@ const CHECKS: Readonly<Record<string, (screen: Screen) => Iterable<string>>> = {
     [screen.headline, screen.detail, screen.description, ...drawnTexts(screen)].filter((text) =>
       BROKEN_TEXT.test(text),
     ),
+  'a SELECT contradicts the verdict': (screen) =>
+    isTextCurrent(screen) ? findFalseVerdicts(screen) : [],
   *'no way home'({ kind, place, controls }) {
     if (kind !== 'first screen' && !controls.some((name) => HOME.test(name))) yield place;
   },

@@ -8,13 +8,17 @@ import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
 import { isStepName, PRACTICE_NAMES } from '../../../lessons/questions/names.ts';
 import { QUESTIONS } from '../../../lessons/questions/table.ts';
 import { decodeLink, encodeLink } from '../../../scenario/links/link.ts';
+import { QUORUM_OPTIONS } from '../../landing/quorum-rules.ts';
 import { compareScreens, isSame, STEP } from './checks.testkit.ts';
 import {
   DROP,
   dropBetweenSteps,
+  failOverOnOtherNodes,
+  killAndWatch,
   killBetweenSteps,
   killWaitAndUndo,
   showChapterSteps,
+  writeAndReadBack,
 } from './compound-actions.testkit.ts';
 import { type Driver, SEARCH_PREFIX, SUGGESTED_ACTION } from './driver.testkit.ts';
 import { STILL_DEMONSTRATIONS } from './press-checks.testkit.ts';
@@ -197,7 +201,23 @@ const PLAY = command(
   },
 );
 
+const isLive = offers('Step through a write');
+const QUORUMS = QUORUM_OPTIONS.map(([label]) => label);
+/** “book” is also the old value of many rows. */
+const WORDS = ['plum', 'book', `<b>'"&`, 'שלום', '👩‍👩‍👧é', 'WWWWWWWWWW'];
+
+const chooseQuorum = (session: Session, rule: string): Promise<void> =>
+  session.perform(`choose the quorum ${rule}`, () => session.driver.selectQuorum(rule));
+
+const LONG_COMMANDS = [
+  command(24, isLive, fc.tuple(fc.constantFrom(...WORDS), fc.option(fc.nat(5))), writeAndReadBack),
+  command(6, isLive, fc.boolean(), failOverOnOtherNodes),
+  command(6, isLive, fc.nat(17), killAndWatch),
+];
+
 const RUN_COMMANDS = [
+  ...LONG_COMMANDS,
+  press(12, /^(Look inside|Open page|Close) /),
   STEP_FORWARD,
   press(16, 'Previous step'),
   command(20, canStepOn, none, stepAndReturn),
@@ -231,6 +251,7 @@ const RUN_COMMANDS = [
   press(8, 'Back to the question'),
   press(16, 'Undo'),
   press(8, 'Pause'),
+  press(6, 'Back to live'),
   press(10, SUGGESTED_ACTION),
   press(40, /^Predict: /),
   command(30, canStepInQuestion, fc.nat(3), stepQuestionAndReturn),
@@ -240,13 +261,7 @@ const RUN_COMMANDS = [
     await session.perform(`seek to ${timeUs} µs`, () => session.driver.seek(timeUs));
     session.seekResults.push(session.screen);
   }),
-  command(
-    10,
-    offers('Write quorum'),
-    fc.constantFrom('3 of 6', '6 of 6', '2 of 3', '4 of 6 (Aurora)'),
-    (session, rule) =>
-      session.perform(`choose the quorum ${rule}`, () => session.driver.selectQuorum(rule)),
-  ),
+  command(10, offers('Write quorum'), fc.constantFrom(...QUORUMS), chooseQuorum),
 ];
 
 /** The ways to leave the first screen. */
@@ -307,6 +322,18 @@ const NAVIGATION_COMMANDS = [
 const sequenceOf = (commands: readonly fc.WeightedArbitrary<Command>[]) =>
   fc.commands([fc.oneof(...commands)], { maxCommands: MAX_COMMANDS, size: 'max' });
 
+/** Starts on the first screen, with each quorum in turn. */
+function openingCommand(seed: number): fc.Arbitrary<Command> {
+  const quorum = Math.floor(Math.abs(seed) / 4) % QUORUMS.length;
+  return fc.oneof(STEP_FORWARD, PLAY, ...LONG_COMMANDS).map((first) => ({
+    check: always,
+    async run(session, driver) {
+      if (quorum > 0) await chooseQuorum(session, QUORUMS[quorum]!);
+      await first.run(session, driver);
+    },
+  }));
+}
+
 /**
  * Generates a seed's first command and the rest. Most seeds stay near the first screen, which is the
  * cheapest to simulate. One in eight starts elsewhere, and one in eight keeps changing screens.
@@ -314,7 +341,7 @@ const sequenceOf = (commands: readonly fc.WeightedArbitrary<Command>[]) =>
 export function commandSequence(seed: number): fc.Arbitrary<[Command, Iterable<Command>]> {
   const navigationFactor = seed % 8 === 0 ? 4 : 1;
   return fc.tuple(
-    seed % 4 === 0 ? fc.oneof(...DEPARTURES) : fc.oneof(STEP_FORWARD, PLAY),
+    seed % 4 === 0 ? fc.oneof(...DEPARTURES) : openingCommand(seed),
     sequenceOf([
       ...RUN_COMMANDS,
       ...NAVIGATION_COMMANDS.map((each) => ({ ...each, weight: each.weight * navigationFactor })),

@@ -50,3 +50,59 @@ export async function showChapterSteps(session: Session, skipped: number): Promi
   await session.press(SUGGESTED_ACTION);
   await play(session);
 }
+
+/** More than a request has, even with a failover. */
+const MAX_STEPS = 10;
+
+async function stepOn(session: Session, count = MAX_STEPS): Promise<void> {
+  for (let k = 0; k < count; k++) await session.press('Next step');
+}
+
+const KILL_WRITER = /^Kill the writer|^Crash the writer first$/;
+
+/** Writes a word, kills the writer after `crashStep` steps unless that is null, and reads it back. */
+export async function writeAndReadBack(
+  session: Session,
+  [word, crashStep]: readonly [string, number | null],
+) {
+  await session.perform(`type “${word}”`, () => session.driver.typeWord(word));
+  await session.press('Step through a write');
+  await stepOn(session, crashStep ?? 0);
+  if (crashStep !== null) await session.press(KILL_WRITER);
+  await stepOn(session);
+  await session.press('Read it back');
+  await stepOn(session);
+}
+
+/** Writes on half of the nodes, and fails over on the other half. A quorum of three loses the write. */
+export async function failOverOnOtherNodes(session: Session, isStepped: boolean): Promise<void> {
+  const pressAll = async (verb: string, ids: readonly string[]) => {
+    for (const id of ids) await session.press(`${verb} ${id}`);
+  };
+  const goOn = (ms: number) => (isStepped ? stepOn(session) : play(session, ms));
+  const [stale, holders] = [
+    ['A1', 'A2', 'B1'],
+    ['B2', 'C1', 'C2'],
+  ];
+  await pressAll('Kill', stale);
+  await session.press(isStepped ? 'Step through a write' : 'Play');
+  await goOn(8_000);
+  await pressAll('Kill', holders);
+  await pressAll('Restart', stale);
+  await goOn(15_000);
+  await session.press(KILL_WRITER);
+  await goOn(PLAYBACK_MS);
+  await pressAll('Restart', holders);
+  await goOn(PLAYBACK_MS);
+  await session.press('Read it back');
+  await stepOn(session);
+}
+
+/** Plays the whole of a failover or a catch-up. */
+export async function killAndWatch(session: Session, choice: number): Promise<void> {
+  await session.press('Play');
+  await session.press(VICTIMS[choice % 3]!, Math.floor(choice / 3));
+  await play(session);
+  await session.press(/^Restart /, choice);
+  await play(session, 15_000);
+}

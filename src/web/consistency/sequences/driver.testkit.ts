@@ -77,6 +77,8 @@ export interface Driver {
   /** Activates one of the screen's `controls`. */
   press(name: string): Promise<void>;
   selectQuorum(label: string): Promise<void>;
+  /** Replaces the word that “Step through a write” writes. */
+  typeWord(word: string): Promise<void>;
   seek(timeUs: number): Promise<void>;
   /** Lets up to `ms` of playback pass. */
   wait(ms: number): Promise<void>;
@@ -89,6 +91,11 @@ export interface Driver {
   reload(): Promise<void>;
   /** Returns what a first-time visitor sees who opens the link. */
   readInNewTab(fragment: string): Promise<ScreenSummary>;
+  /**
+   * Returns the new faults that only a driver inside the simulation can find: wrong values, and
+   * faults in the frames that were played on the way to the current screen.
+   */
+  takeFaults?(): readonly Fault[];
 }
 
 /** A failed check. Faults of one `kind` are reported together. */

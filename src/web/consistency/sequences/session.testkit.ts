@@ -99,6 +99,7 @@ export class Session {
     this.#history[screen.historyIndex] = screen;
     this.links.add(screen.link);
     this.report(checkScreen(screen));
+    this.report(this.driver.takeFaults?.() ?? []);
     const shared = await this.driver.readInNewTab(screen.link);
     this.report(shared.errors.map((message) => ({ kind: 'shared link: error', message })));
     this.report(compareScreens('shared link', screen, shared));

@@ -46,8 +46,8 @@ function statementKindText({ text }: WriteLifecycle): string {
 
 function quorumCaption(moment: WriteMoment): StepCaption {
   const { request: write, group } = moment;
-  const { acked = [], gossiped = [] } = progressInGroup(moment) ?? {};
-  const headline = `${capitalize(spellCount(acked.length, 'ack'))}: the write is durable.`;
+  const { acked = [], quorumAcks = acked, gossiped = [] } = progressInGroup(moment) ?? {};
+  const headline = `${capitalize(spellCount(quorumAcks.length, 'ack'))}: the write is durable.`;
   const quorum = `${capitalize(spellNumber(acked.length))} of ${spellNumber(group.copies)} nodes have ${nameChange(write)} on disk, which makes a write quorum.`;
   const last = acked.at(-1);
   if (last && gossiped.includes(last))
@@ -141,7 +141,7 @@ function stuckCaption(moment: WriteMoment): StepCaption {
   const missing = needed > acks + 1 ? spellNumber(needed) : `a ${spellOrdinal(acks + 1)}`;
   return {
     headline,
-    detail: `It needs ${missing} for a write quorum, but ${describeHosts(failed)}. No committed write is lost.`,
+    detail: `It needs ${missing} for a write quorum, but ${describeHosts(failed)}. Waiting loses no committed write.`,
   };
 }
 

@@ -27,6 +27,7 @@ import { DEMONSTRATIONS } from '../../../scenario/demonstrations/demonstrations.
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { loadDetails } from '../../landing/details/load-details.ts';
 import { LandingPresenter } from '../../landing/landing-presenter.ts';
+import type { LandingScreen } from '../../landing/landing-screen.ts';
 import { layoutPage } from '../../landing/page-layout.ts';
 import { createScreenPicture } from '../../landing/picture.ts';
 import { shownStep } from '../../questions/steps/shown-step.ts';
@@ -145,11 +146,8 @@ export class AppScreens {
     return { picture: itemsOf(scene), description };
   }
 
-  #firstScreen(): Content {
+  #offerStepper({ link, steps }: LandingScreen): void {
     const { presenter, controls } = this;
-    presenter.opened.show(this.#app.store.getState().opened);
-    const screen = presenter.screen();
-    const { caption, link, steps } = screen;
     const label = steps?.action === 'remedy' ? SUGGESTED_ACTION : steps?.label;
     controls.set(label ?? 'Step through a write', () => presenter.forward());
     if (steps?.canGoBack) controls.set('Previous step', () => presenter.back());
@@ -159,6 +157,14 @@ export class AppScreens {
       controls.set('Crash the writer first', () => presenter.act({ op: 'crash', target }));
     if (steps) controls.set('Back to live', () => this.#app.player.play());
     if (!steps) controls.set('Step through a read', () => presenter.showRead());
+  }
+
+  #firstScreen(): Content {
+    const { presenter, controls } = this;
+    presenter.opened.show(this.#app.store.getState().opened);
+    const screen = presenter.screen();
+    const { caption, steps } = screen;
+    this.#offerStepper(screen);
     controls.set('Incidents', () => this.#follow('#q=incidents'));
     this.#offerPlayback();
     this.#offerQuestionList();

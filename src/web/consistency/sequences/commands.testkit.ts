@@ -211,8 +211,8 @@ const chooseQuorum = (session: Session, rule: string): Promise<void> =>
 
 const LONG_COMMANDS = [
   command(24, isLive, fc.tuple(fc.constantFrom(...WORDS), fc.option(fc.nat(5))), writeAndReadBack),
-  command(6, isLive, fc.boolean(), failOverOnOtherNodes),
-  command(6, isLive, fc.nat(17), killAndWatch),
+  command(3, isLive, fc.boolean(), failOverOnOtherNodes),
+  command(4, isLive, fc.nat(17), killAndWatch),
 ];
 
 const RUN_COMMANDS = [

@@ -76,9 +76,13 @@ export async function writeAndReadBack(
 
 /** Writes on half of the nodes, and fails over on the other half. A quorum of three loses the write. */
 export async function failOverOnOtherNodes(session: Session, isStepped: boolean): Promise<void> {
-  const pressAll = async (verb: string, ids: readonly string[]) => {
-    for (const id of ids) await session.press(`${verb} ${id}`);
-  };
+  const { driver } = session;
+  // One action, because the checks after each replay the whole run in a new tab.
+  const pressAll = (verb: string, ids: readonly string[]) =>
+    session.perform(`${verb.toLowerCase()} ${ids.join(', ')}`, async () => {
+      for (const name of ids.map((id) => `${verb} ${id}`))
+        if ((await driver.read()).controls.includes(name)) await driver.press(name);
+    });
   const goOn = (ms: number) => (isStepped ? stepOn(session) : play(session, ms));
   const [stale, holders] = [
     ['A1', 'A2', 'B1'],

@@ -78,7 +78,7 @@ function inNode(subject: Subject, host: string, part: string): readonly string[]
 
 /** Returns the values that an item may show, or null for an item that is not checked. */
 function valuesAt(subject: Subject, id: string): readonly string[] | null {
-  const [, owner, part = ''] = /^(\w+)\W(?:.*\.)?([\w-]+)-(?:value|word)$/.exec(id) ?? [];
+  const [, owner, part = ''] = /\b([A-Z]\d*|\d+)\b[^.]*\.([\w-]+)-(?:value|word)$/.exec(id) ?? [];
   if (!owner) return null;
   if (part === 'glyph') return inMessage(subject, Number(owner));
   if (subject.screen.view.hosts.some((host) => host.id === owner))

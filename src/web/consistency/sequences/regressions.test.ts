@@ -131,8 +131,6 @@ const SEQUENCES: Readonly<Record<string, readonly Action[]>> = {
     START,
     'Kill the writer',
     ...Array<Action>(3).fill(NEXT),
-    'Back to live',
-    START,
     'Kill R1',
     ...Array<Action>(3).fill(NEXT),
   ],

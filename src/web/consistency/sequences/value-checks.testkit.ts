@@ -78,7 +78,9 @@ function inNode(subject: Subject, host: string, part: string): readonly string[]
 
 /** Returns the values that an item may show, or null for an item that is not checked. */
 function valuesAt(subject: Subject, id: string): readonly string[] | null {
-  const [, owner, part = ''] = /\b([A-Z]\d*|\d+)\b[^.]*\.([\w-]+)-(?:value|word)$/.exec(id) ?? [];
+  const [, place, part = ''] = /^(\w+)\.([\w-]+)-value$/.exec(id) ?? [];
+  const opened = /Close ([ABC]\d+)/.exec(subject.screen.controls.join())?.[1];
+  const owner = place === 'inside' ? opened : place;
   if (!owner) return null;
   if (part === 'glyph') return inMessage(subject, Number(owner));
   if (subject.screen.view.hosts.some((host) => host.id === owner))

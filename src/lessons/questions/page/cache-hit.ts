@@ -2,10 +2,12 @@
  * The second half of question 3. The replica restarts and repeats its query, and the storage node
  * answers from its page cache.
  */
+
 import { PAGE_READ_STAGES } from '../../../analysis/history/page-read-lifecycle.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
-import { millis, seconds } from '../../../sim/engine/time.ts';
+import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
+import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
 import { spellCount } from '../../../text/format.ts';
 import type { CaptionText, PauseCondition, QuestionCaption, QuestionMoment } from '../question.ts';
 import type { UserRead } from './page-state.ts';
@@ -15,6 +17,14 @@ export const untilRestarted = (id: string): PauseCondition => ({
     notes.some((note) => note.type === 'instance' && note.instance === id && note.state === 'up'),
   timeoutUs: seconds(1),
   rateUs: 40_000,
+});
+
+/** Plays until the result of the reader's query has reached the client. */
+export const untilResult = (rateUs: Micros): PauseCondition => ({
+  matches: ({ envelope }) =>
+    envelope.type === 'REPLY' && isConsoleSession(envelope.message.session),
+  timeoutUs: Math.min(millis(20), 20 * rateUs),
+  rateUs,
 });
 
 export const restartActs = (target: string): readonly Act[] => [
@@ -46,22 +56,14 @@ export function emptyCacheAction(
 }
 
 export function repeatQueryCaption(query: Act, read: UserRead, host: string): QuestionCaption {
-  const { instance, page } = read;
+  const { instance } = read;
   return {
     headline: `${instance} no longer has this page, but ${host} does.`,
     detail: `${host} keeps the pages that it has recently served in memory, in its page cache.`,
     action: {
       label: 'Read the row again',
       acts: [query],
-      until: {
-        matches: ({ notes }) =>
-          notes.some(
-            (note) =>
-              note.type === 'page-admitted' && note.page === page && note.instance === instance,
-          ),
-        timeoutUs: millis(20),
-        rateUs: 1_000,
-      },
+      until: untilResult(1_000),
     },
   };
 }

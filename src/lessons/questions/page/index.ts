@@ -43,6 +43,7 @@ import {
   hasLostPage,
   repeatQueryCaption,
   untilRestarted,
+  untilResult,
 } from './cache-hit.ts';
 import { getPageQuestionState, type PageQuestionState, type UserRead } from './page-state.ts';
 import { prediction } from './prediction.ts';
@@ -75,7 +76,7 @@ const opening = (): QuestionOpening => ({
 /** Pauses at a stage of one instance's read of one page. Other reads can run concurrently. */
 const untilPageNote = (
   { page, instance }: Pick<PageReadLifecycle, 'page' | 'instance'>,
-  type: `page-${'requested' | 'answered' | 'admitted'}`,
+  type: `page-${'requested' | 'answered'}`,
   rateUs: Micros,
 ): PauseCondition => ({
   matches: ({ notes }) =>
@@ -98,7 +99,7 @@ const rebuildRateUs = (changes: number): Micros => 4 + 3 * changes;
 /** Plays a pending read's next step. If its node is down, the request is retried on another. */
 function continueReadAction(read: PageReadLifecycle, isNodeDown: boolean): QuestionAction {
   const { timeout, request, response } = PLAYBACK_RATE_US;
-  const delivered = untilPageNote(read, 'page-admitted', response);
+  const delivered = untilResult(response);
   // With no records to apply, there is no step between the request and the delivery.
   const startsRebuild = (note: AuroraNote): boolean =>
     belongsToRead(read, note) && note.type === 'page-base' && note.records.length > 0;

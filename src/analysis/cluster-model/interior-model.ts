@@ -124,6 +124,8 @@ export interface OpenedPage {
    */
   readonly records: readonly PageRecord[];
   readonly recordCount: number;
+  /** See `RowInNode`. */
+  readonly discardedLsn: Lsn | null;
   readonly readPoint: Lsn | null;
   /** The LSN of the cached image from which the followed read started, or null if it read the disk. */
   readonly cacheHitLsn: Lsn | null;

@@ -24,7 +24,12 @@ const MAX_READ_EVENTS = 1_000;
 const locate = ({ view, inspect }: ClusterSource, statement: Statement) =>
   inspect((world) => locateRow(world, view, statement));
 
-function findRead(source: ClusterSource, afterUs: number, matches: (read: RowRead) => boolean) {
+/** Returns the latest matching SELECT that reached an instance after a time. */
+export function findRead(
+  source: ClusterSource,
+  afterUs: number,
+  matches: (read: RowRead) => boolean,
+) {
   const later: AuroraEvent[] = [];
   for (const event of source.eventsNewestFirst()) {
     if (event.timeUs <= afterUs) break;

@@ -15,7 +15,8 @@ const TEN_ORDERS = Array.from({ length: 10 }, (_, i) => [20 + i, 'mug'] as const
 /** Opens node B3, and labels only the given steps of its eight. */
 const insideB3 = (step: number, lastStep = step): ClusterOptions => ({
   opened: { id: 'B3', step, lastStep },
-  hide: ['durable line'],
+  // The later steps are about other records and pages than the latest row's.
+  hide: step < 3 ? ['durable line'] : ['durable line', 'values'],
 });
 
 export const STORAGE_NODE_CHAPTER: Chapter = {

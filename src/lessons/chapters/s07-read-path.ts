@@ -122,6 +122,7 @@ export const READ_PATH_CHAPTER: Chapter = {
       until: {
         all: [{ noted: RECORD_APPLIED }, { noted: { ...PAGE_ADMITTED, page: UNCACHED_PAGE } }],
       },
+      showsResult: true,
       outcome: {
         headline: 'Both updates are back, although the writer never saved the page.',
         detail:
@@ -184,6 +185,7 @@ export const READ_PATH_CHAPTER: Chapter = {
           { noted: UPDATED_PAGE_ANSWERED },
         ],
       },
+      showsResult: true,
       outcome: {
         headline: 'The writer asked one up-to-date segment, in another AZ.',
         detail:

@@ -64,10 +64,11 @@ export const REPLICAS_CHAPTER: Chapter = {
       },
       action: { label: 'Read order 7 from R1', acts: [readOneOrder(7, 'R1')] },
       until: { all: [{ noted: R1_REPLIED }, { check: 'caught-up', instance: 'R1' }] },
+      showsResult: true,
       outcome: {
         headline: 'R1 found {rows} rows, because it runs slightly behind.',
         detail:
-          'A replica shows a row only after two notices arrive from the writer: the records are durable, and the transaction has committed.',
+          'It has the row only now, after two notices from the writer: the records are durable, and the transaction has committed.',
         more: 'A replica answers from its [[read view|read point]], a consistent snapshot from slightly in the past. So a committed write is not immediately visible there (SIGMOD 2018, §3.4). An application that must see its own writes should read from the writer.',
       },
       placeholders: { rows: { of: R1_REPLIED, field: 'rows', as: 'number' } },
@@ -124,10 +125,10 @@ export const REPLICAS_CHAPTER: Chapter = {
         all: [{ noted: R1_RECORD_SKIPPED }, { noted: { type: 'commit-noticed', replica: 'R1' } }],
       },
       outcome: {
-        headline: 'R1 skips the record for page {page}, which it lacks.',
+        headline: 'R1 discards the record for page {page}, which it lacks.',
         detail:
           'It applies records only to pages in its own cache. The instances share the volume, but each cache is private.',
-        more: 'The writer has the page in its cache now, and R1 still does not. Skipping is safe, because R1 can read the page from storage when a query needs it. Replicas need the redo stream only to keep their cached pages current (SIGMOD 2017, §4.2.4).',
+        more: 'The writer has the page in its cache now, and R1 still does not. Discarding is safe, because R1 can read the page from storage when a query needs it. Replicas need the redo stream only to keep their cached pages current (SIGMOD 2017, §4.2.4).',
       },
       placeholders: { page: { of: R1_RECORD_SKIPPED, field: 'page', as: 'name' } },
       claims: [
@@ -135,13 +136,13 @@ export const REPLICAS_CHAPTER: Chapter = {
         { check: 'cached', instance: 'R1', page: UNCACHED_PAGE, is: false },
       ],
       presenterNotes:
-        'Skipping a record is safe, because the replica can read the page from the volume when a query needs it.',
+        'Discarding a record is safe, because the replica can read the page from the volume when a query needs it.',
     },
     {
       id: 'from-storage',
       title: 'Other pages come from storage',
       intro: {
-        headline: 'Now a query on R1 needs the skipped page.',
+        headline: 'Now a query on R1 needs that page.',
         detail: 'R1 did not keep the redo record. Where does it get the updated row?',
       },
       view: 'cluster',
@@ -154,6 +155,7 @@ export const REPLICAS_CHAPTER: Chapter = {
       until: {
         all: [{ noted: R1_PAGE_REQUESTED }, { noted: R1_PAGE_ADMITTED }, { noted: R1_REPLIED }],
       },
+      showsResult: true,
       outcome: {
         headline: 'R1 read the page from one segment, as the writer does.',
         detail:

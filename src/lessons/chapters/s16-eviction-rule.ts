@@ -39,7 +39,8 @@ const fullCacheOpening = (mutations: readonly MutationName[]) =>
     25,
   );
 
-const WRITER_OPENED = { opened: { id: 'W', page: UPDATED_PAGE } } as const;
+/** The opened page shows the row in question, which is not the one that is written last. */
+const WRITER_OPENED = { opened: { id: 'W', page: UPDATED_PAGE }, hide: ['values'] } as const;
 
 const uncommittedUpdates = [
   BEGIN,

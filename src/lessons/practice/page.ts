@@ -136,7 +136,15 @@ function modelOf(problem: PageCase, scene: ProblemScene): ClusterModel {
   const model = deriveClusterModel(source, {
     follows: step ? 'read' : null,
     highlight: [id, instance],
-    hide: ['client', 'count', 'durable line', 'services', ...(step ? [] : (['messages'] as const))],
+    // The row's values in the other machines would give the answer away.
+    hide: [
+      'values',
+      'client',
+      'count',
+      'durable line',
+      'services',
+      ...(step ? [] : (['messages'] as const)),
+    ],
   });
   return { ...model, opened: { id, interior: recordList(problem, scene) } };
 }

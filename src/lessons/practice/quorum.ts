@@ -109,6 +109,7 @@ const atRest = (isAnswered: boolean): ClusterOptions => ({
     'durable line',
     'messages',
     'services',
+    'values',
     ...(isAnswered ? [] : (['count'] as const)),
   ],
 });

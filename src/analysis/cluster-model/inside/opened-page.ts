@@ -125,12 +125,13 @@ export function deriveOpenedPage(
     built: built ? pageImage(built) : null,
     records: describeRecords(newer, { stored, built, readPoint }, row),
     recordCount: newer.length,
+    discardedLsn: row?.discardedLsn ?? null,
     readPoint,
     cacheHitLsn: built ? findCacheHitLsn(read, events) : null,
     pinnedLineId: opened.row ?? row?.key ?? null,
     isLoading,
     loading: isLoading ? source.inspect((world) => loadingSpan(world, segment, active)) : null,
-    sentTo: (built && sent?.to) ?? null,
+    sentTo: sent?.to ?? null,
     applying: applyingSpan(rebuild, events),
   };
 }

@@ -1,8 +1,11 @@
+import { findRead } from '../../../analysis/cluster-model/row.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
 import { statusGroupId } from '../../../status/cluster/status-group.ts';
 import type { ChapterStep } from '../../steps/step.ts';
 import { focusedGroupOfStep } from '../../steps/step-setup.ts';
 import type { ClusterChoice } from '../cluster-renderer.ts';
+import type { QuestionMoment } from '../question.ts';
 
 /** Returns what a step's picture shows, in the app and in the transcript. */
 export function stepPicture(step: ChapterStep, view: ClusterView): ClusterChoice {
@@ -13,4 +16,17 @@ export function stepPicture(step: ChapterStep, view: ClusterView): ClusterChoice
     ...(typeof step.picture === 'function' ? step.picture(view) : step.picture),
     ...(group && { group }),
   };
+}
+
+/** Also follows the step's SELECT. Until that has been sent, the row's values would give its result away. */
+export function playedStepPicture(
+  step: ChapterStep,
+  moment: QuestionMoment,
+  startUs: Micros,
+): ClusterChoice {
+  const picture = stepPicture(step, moment.view);
+  if (!step.showsResult) return picture;
+  const select = findRead(moment, startUs, () => true);
+  if (select) return { ...picture, select, write: null };
+  return step.prediction ? { ...picture, hide: [...(picture.hide ?? []), 'values'] } : picture;
 }

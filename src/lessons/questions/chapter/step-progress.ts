@@ -106,11 +106,16 @@ export class StepProgress {
     const { at } = this.#range.end;
     if (comparePositions(moment.position, at) >= 0) return null;
     const ahead = this.isPastMidpoint(moment) ? undefined : this.#step.midpoint?.at;
+    const { showsResult } = this.#step;
+    const hasResult = (): boolean =>
+      moment
+        .inspect(buildClusterView)
+        .clients.every(({ waitingSinceUs }) => waitingSinceUs === null);
     return {
       matches: (event) =>
-        comparePositions(event, at) >= 0 ||
+        (comparePositions(event, at) >= 0 && (!showsResult || hasResult())) ||
         (!!ahead && event.notes.some((note) => matchesPattern(note, ahead))),
-      timeoutUs: at.timeUs - moment.position.timeUs + 1,
+      timeoutUs: at.timeUs - moment.position.timeUs + (showsResult ? EXTRA_TIME_US : 1),
     };
   }
 

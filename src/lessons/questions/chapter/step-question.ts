@@ -22,7 +22,7 @@ import type {
 } from '../question.ts';
 import { clusterStatusCaption } from '../status-caption.ts';
 import { splitAtMarkedTerms } from './marked-terms.ts';
-import { stepPicture } from './step-picture.ts';
+import { playedStepPicture } from './step-picture.ts';
 import { StepProgress } from './step-progress.ts';
 
 const NO_FIGURES: ReadonlyMap<string, string> = new Map();
@@ -141,6 +141,8 @@ export function createStepQuestion(chapter: Chapter, index: number): Question {
     caption,
     splitAtTerms: splitAtMarkedTerms(step),
     createRenderer: (measure) =>
-      createQuestionRenderer(measure, ({ view }) => stepPicture(step, view)),
+      createQuestionRenderer(measure, (moment) =>
+        playedStepPicture(step, moment, range.start.at.timeUs),
+      ),
   };
 }

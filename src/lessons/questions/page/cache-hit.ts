@@ -22,8 +22,10 @@ export const untilRestarted = (id: string): PauseCondition => ({
 /** Plays until the result of the reader's query has reached the client. */
 export const untilResult = (rateUs: Micros): PauseCondition => ({
   matches: ({ envelope }) =>
-    envelope.type === 'REPLY' && isConsoleSession(envelope.message.session),
-  timeoutUs: Math.min(millis(20), 20 * rateUs),
+    envelope.type === 'REPLY' &&
+    envelope.message.result?.kind === 'rows' &&
+    isConsoleSession(envelope.message.session ?? 0),
+  timeoutUs: millis(20),
   rateUs,
 });
 

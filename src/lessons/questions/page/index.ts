@@ -76,7 +76,7 @@ const opening = (): QuestionOpening => ({
 /** Pauses at a stage of one instance's read of one page. Other reads can run concurrently. */
 const untilPageNote = (
   { page, instance }: Pick<PageReadLifecycle, 'page' | 'instance'>,
-  type: `page-${'requested' | 'answered'}`,
+  type: `page-${'requested' | 'answered' | 'admitted'}`,
   rateUs: Micros,
 ): PauseCondition => ({
   matches: ({ notes }) =>
@@ -89,7 +89,7 @@ const untilPageNote = (
  * The playback rate for each phase of a read, in simulated microseconds per second. A message takes
  * tenths of a millisecond, while applying a record takes microseconds.
  */
-const PLAYBACK_RATE_US = { query: 1_000, request: 300, timeout: 1_000, response: 250 };
+const PLAYBACK_RATE_US = { query: 1_000, request: 300, timeout: 1_000, response: 300 };
 /**
  * Returns a playback rate at which reconstructing the page takes about two seconds, however many
  * records there are.
@@ -98,8 +98,8 @@ const rebuildRateUs = (changes: number): Micros => 4 + 3 * changes;
 
 /** Plays a pending read's next step. If its node is down, the request is retried on another. */
 function continueReadAction(read: PageReadLifecycle, isNodeDown: boolean): QuestionAction {
-  const { timeout, request, response } = PLAYBACK_RATE_US;
-  const delivered = untilResult(response);
+  const { query, timeout, request, response } = PLAYBACK_RATE_US;
+  const delivered = untilResult(query);
   // With no records to apply, there is no step between the request and the delivery.
   const startsRebuild = (note: AuroraNote): boolean =>
     belongsToRead(read, note) && note.type === 'page-base' && note.records.length > 0;
@@ -112,7 +112,7 @@ function continueReadAction(read: PageReadLifecycle, isNodeDown: boolean): Quest
         }
       : {
           ...untilPageNote(read, 'page-answered', rebuildRateUs(read.recordCount)),
-          next: delivered,
+          next: { ...untilPageNote(read, 'page-admitted', response), next: delivered },
         };
   return { label: 'Next step', until };
 }

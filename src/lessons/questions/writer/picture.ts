@@ -56,10 +56,11 @@ function chooseRule(moment: QuestionMoment, progress: RecoveryProgress): Cluster
   return commitRecord(lastCommit(moment)?.lsn ?? null, points.vdl);
 }
 
-/** Once the volume is open, the client and the logs show what became of the interrupted write. */
+/** The logs show the interrupted write. Once the volume is open, the client shows what became of it. */
 function chooseEnding(moment: QuestionMoment, { points }: RecoveryProgress): ClusterChoice {
-  const write = points && !findRecoveringInstance(moment.view) && lastCommitWrite(moment);
-  return write ? { write, follows: write.recovery ? 'write' : 'recovery' } : {};
+  const write = lastCommitWrite(moment);
+  const isOpen = points && !findRecoveringInstance(moment.view);
+  return write ? { write, follows: isOpen && write.recovery ? 'write' : 'recovery' } : {};
 }
 
 export function chooseFailoverPicture(moment: QuestionMoment): ClusterChoice {

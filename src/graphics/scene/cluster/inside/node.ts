@@ -88,8 +88,9 @@ function drawCache(drawing: Drawing): void {
 function labelCache(drawing: Drawing): void {
   const { labels, node, memory, endX } = drawing;
   const slots = cacheSlots(node, drawing);
-  const wordings =
-    slots.length > 0 ? ['page cache', 'cache'] : ['page cache: empty', 'cache: empty'];
+  const isOld = node.row?.cached !== undefined && node.row.isUpToDate?.cached === false;
+  const names = isOld ? ['page cache: old', 'cache: old', 'old'] : ['page cache', 'cache'];
+  const wordings = slots.length > 0 ? names : ['page cache: empty', 'cache: empty'];
   const x = (slots.at(-1)?.box.x ?? right(memory) - 6) - 3;
   labels.put(wordings, x, center(memory).y, {
     face: SMALL_FONT,

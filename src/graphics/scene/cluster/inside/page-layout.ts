@@ -17,11 +17,16 @@ const EARLIER_PITCH_PX = 18;
 const hasValue = ({ value }: PageRecord): boolean => value !== undefined;
 
 /** Places the page's records that are older than the columns in view, to the left of those. */
-function placeRecords({ records }: OpenedPage, log: LogModel, frame: InteriorFrame, span: Rect) {
+function placeRecords(
+  { records, discardedLsn }: OpenedPage,
+  log: LogModel,
+  frame: InteriorFrame,
+  span: Rect,
+) {
   const lsns = log.lsnsPerColumn === 1 ? log.columns.map(({ lsn }) => lsn) : [];
   const word = records.find(hasValue);
   const wordPx = word ? wordWidth(frame) : 0;
-  const wordColumn = lsns.indexOf(word?.lsn ?? -1);
+  const wordColumn = lsns.indexOf(word?.lsn ?? discardedLsn ?? -1);
   const maxCount = Math.floor((span.w - wordPx) / EARLIER_PITCH_PX);
   const shown = records.filter((record, k) => record === word || k >= records.length - maxCount);
   // Each record that needs a place of its own may push another column out of view.
@@ -75,7 +80,7 @@ export function layoutPage(page: OpenedPage, log: LogModel, frame: InteriorFrame
   const sheetW = clamp(Math.round(body.w * 0.25), 104, 156);
   const memory = { ...body, w: sheetW + 16 };
   const disk = rect(right(memory) + 8, body.y, body.w - memory.w - 8, body.h);
-  const headH = isShort ? 20 : 28;
+  const headH = body.h < 180 ? 20 : 28;
   const markH = body.h < 210 ? 16 : 26;
   const logY = bottom(body) - markH / 2 - (isShort ? 4 : 22);
   const sheetH = logY - markH / 2 - (body.h < 210 ? 2 : 26) - body.y - headH;

@@ -17,6 +17,7 @@ import { drawValueRecord } from '../values/word.ts';
 import { describeOpenedPage } from './describe.ts';
 import { drawEarlierRecords } from './earlier-records.ts';
 import type { InteriorDrawing, InteriorFrame } from './frame.ts';
+import { widthBetween } from './log-columns.ts';
 import { type Link, layoutPage, type PageLayout } from './page-layout.ts';
 import { drawReconstruction, drawRibbon } from './page-motion.ts';
 import {
@@ -106,7 +107,13 @@ function labelChanges(pen: Pen, labels: Labels, layout: PageLayout, links: reado
   }
 }
 
-function drawLog(pen: Pen, labels: Labels, layout: PageLayout, row: NodeModel) {
+function drawLog(
+  pen: Pen,
+  labels: Labels,
+  layout: PageLayout,
+  row: NodeModel,
+  discardedColumn: number,
+) {
   const { colors } = pen;
   const { disk, logY, markH, xs, links, breakX } = layout;
   const endX =
@@ -126,7 +133,12 @@ function drawLog(pen: Pen, labels: Labels, layout: PageLayout, row: NodeModel) {
     if (x === null || mark === 'queued' || links.some((link) => link.x === x)) return;
     // Amber is kept for this page's records.
     const isOther = mark === 'pending' || mark === 'durable';
-    drawRecordMark(pen, `record-${k}`, isOther ? 'earlier' : mark, size(x));
+    if (k === discardedColumn)
+      drawValueRecord(pen, `record-${k}`, 'collected', null, {
+        ...size(x),
+        w: Math.min(84, widthBetween(xs, x)),
+      });
+    else drawRecordMark(pen, `record-${k}`, isOther ? 'earlier' : mark, size(x));
   });
   const below = { face: SMALL_FONT, align: 'center', within: disk } as const;
   const labelY = logY + markH / 2 + 10;
@@ -262,7 +274,13 @@ export function layoutPageInterior(
       fill: pen.colors.pageText,
     });
     drawChanges(pen, labels, layout);
-    drawLog(pen, labels, layout, row);
+    drawLog(
+      pen,
+      labels,
+      layout,
+      row,
+      log.columns.findIndex(({ lsn }) => lsn === page.discardedLsn),
+    );
     if (page.readPoint !== null) drawReadPoint(pen, labels, layout, log, page.readPoint);
     if (page.versionCount > 1)
       labels.put([`${page.versionCount} versions`], right(disk) - 10, headY, {

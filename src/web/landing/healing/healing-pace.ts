@@ -1,8 +1,11 @@
-import { advanceHealingHistory } from '../../../analysis/history/healing-history.ts';
+import {
+  advanceHealingHistory,
+  type HealingHistory,
+} from '../../../analysis/history/healing-history.ts';
 import type { PacedPhase, RunPlayer } from '../../../app/run/run-player.ts';
 import { LANDING_SIM_US_PER_SECOND } from '../../../scenario/landing-run.ts';
 import { changesClusterStatus } from '../../../sim/aurora/narration/key-events.ts';
-import type { LandingState } from '../landing-state.ts';
+import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import { type HealingPhase, healingPhase } from './healing-phase.ts';
 
 /** A phase stays long enough to read its caption. A restart has little to read or to watch. */
@@ -13,12 +16,18 @@ const MAX_PACED_RATE_US = 25_000;
 /** Links that version 1.0 made during a restart have this rate, which the user did not choose. */
 const OLD_FAST_FORWARD_RATE_US = 25_000;
 
+interface HealingState {
+  readonly group: GroupView;
+  readonly healing: HealingPhase | null;
+  readonly healingHistory: HealingHistory;
+}
+
 const keyOf = (phase: HealingPhase | null): string => JSON.stringify(phase);
 
 /** Returns the phase of a restart or a failover that the player should hold on screen, if any. */
 export function pacedHealingPhase(
   player: RunPlayer,
-  { healing, healingHistory, group: { id } }: LandingState,
+  { healing, healingHistory, group: { id } }: HealingState,
 ): PacedPhase | null {
   if (!healing || player.rateUs() > MAX_PACED_RATE_US) return null;
   if (player.rateUs() === OLD_FAST_FORWARD_RATE_US) player.setRate(LANDING_SIM_US_PER_SECOND);

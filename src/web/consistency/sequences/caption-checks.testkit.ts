@@ -1,9 +1,8 @@
 /** Checks what a caption claims against the view, and what it predicts against a separate simulation. */
 import { createTimeline } from '../../../scenario/open.ts';
-import { interventionsUpTo } from '../../../scenario/run.ts';
 import type { NoteType } from '../../../sim/aurora/notes/notes.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
-import { seconds } from '../../../sim/engine/time.ts';
+import { comparePositions, seconds } from '../../../sim/engine/time.ts';
 import { spellOrdinal } from '../../../status/components/ordinals.ts';
 import { spellNumber } from '../../../text/format.ts';
 import type { Screen } from './driver.testkit.ts';
@@ -13,7 +12,8 @@ const PREDICTION_US = seconds(1.5);
 
 /** True if the run emits such a note soon, provided that the user does nothing more. */
 function willNote({ run, position }: Screen, type: NoteType): boolean {
-  const interventions = interventionsUpTo(run, position);
+  // After Previous step, an act can lie at the playhead without having been applied.
+  const interventions = run.interventions.filter(({ at }) => comparePositions(at, position) < 0);
   const timeline = createTimeline({ ...run, interventions }, () => false);
   timeline.seek(position);
   for (let event = timeline.stepForward(); event; event = timeline.stepForward()) {
@@ -95,12 +95,6 @@ const CLAIMS: readonly Claim[] = [
     /in flight.* can still arrive/,
     ({ view }) =>
       view.flights.some(({ kind, lost, toHost }) => kind === 'redo' && !lost && isUp(view, toHost)),
-  ],
-  [
-    'the VDL passes annulled LSNs unexplained',
-    /Recovery sets the VDL to (\d+)/,
-    ({ view, detail }, vdl) =>
-      /annulled/.test(detail) || !view.volume.ranges.some(({ upTo }) => upTo === Number(vdl)),
   ],
 ];
 

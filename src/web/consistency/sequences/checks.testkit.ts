@@ -9,7 +9,7 @@ import { findFalseVerdicts } from './verdict-checks.testkit.ts';
 /** The controls that lead to the first screen. */
 const HOME = /^Redoscope|^How many nodes can fail/;
 export const STEP =
-  /^(Step through a write|Next step|Next write|Read it (back|again)|Follow it to the page|Resume)$/;
+  /^(Step through a write|Next step|Next write|Read it (back|again)|Follow it to the page|Write another|Resume)$/;
 const FORWARD =
   /^(Play|Pause|Replay|Try another|Finish|Crash the writer|Kill .*|Restart .*|Next.*|.*\?)$/;
 const BROKEN_TEXT = /\b(undefined|null|NaN|Infinity)\b|\[object /;
@@ -50,7 +50,13 @@ export function compareScreens(
     return [{ kind: `${action}: wrong moment of the tour`, message: actual.tourCaption }];
   // A puzzle's Check that finds no solution changes nothing, so no link holds its result.
   const isCheckResult = expected.detail.startsWith('Looking ahead: ');
-  const hasText = isTextCurrent(expected) && isTextCurrent(actual) && !isCheckResult;
+  // An opened machine's caption names the row's values only while playback is paused.
+  const differsByPause =
+    expected.isPlaying !== actual.isPlaying &&
+    expected.headline === actual.headline &&
+    expected.description.includes('Inside ');
+  const hasText =
+    isTextCurrent(expected) && isTextCurrent(actual) && !isCheckResult && !differsByPause;
   // A link to a step of “Show me” opens at the step's end.
   const isMidStep = expected.kind === 'practice' && expected.isPlaying;
   const aspect = aspects
@@ -72,11 +78,17 @@ const drawnText = ({ picture }: Screen, id: string): string | undefined =>
 const drawnTexts = ({ picture }: Screen): readonly string[] =>
   picture.flatMap((item) => (item.kind === 'text' ? item.text : []));
 
+/** Returns all of the count's text, such as “4 of 6 acks durable”. Its size decides how that is split. */
+const drawnReading = (screen: Screen): string =>
+  ['count', 'needed', 'result']
+    .flatMap((part) => drawnText(screen, `seat:.${part}`) ?? [])
+    .join(' ');
+
 /** Returns the number of acks in the writer's count, or null unless it counts one set of acks. */
 function drawnAcks(screen: Screen): number | null {
   const isOneSet = drawnText(screen, 'seat1:.count') === undefined;
-  const countsAcks = /acks?$|^durable$|^quorum$/.test(drawnText(screen, 'seat:.needed') ?? '');
-  return isOneSet && countsAcks ? Number(drawnText(screen, 'seat:.count')) : null;
+  const reading = drawnReading(screen);
+  return isOneSet && /ack|durable|quorum/.test(reading) ? Number.parseInt(reading, 10) : null;
 }
 
 /** A number of acks that have arrived. A rule, such as "needs four acks", is not a count. */
@@ -193,7 +205,7 @@ const CHECKS: Readonly<Record<string, (screen: Screen) => Iterable<string>>> = {
   *'the count calls a write durable without a quorum'(screen) {
     const acks = drawnAcks(screen);
     const needed = Math.min(...screen.view.groups.map(({ write }) => minQuorumSize(write)));
-    if (acks !== null && acks < needed && drawnText(screen, 'seat:.needed') === 'durable')
+    if (acks !== null && acks < needed && drawnReading(screen).includes('durable'))
       yield `${acks} acks, but a quorum needs ${needed}`;
   },
   *'the count contradicts the acks in the headline'(screen) {

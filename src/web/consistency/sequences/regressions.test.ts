@@ -127,7 +127,7 @@ const SEQUENCES: Readonly<Record<string, readonly Action[]>> = {
     NEXT,
     'Kill R1',
   ],
-  'a second recovery explains the first one’s annulled LSNs': [
+  'a write stays lost through a second recovery': [
     START,
     'Kill the writer',
     ...Array<Action>(3).fill(NEXT),

@@ -109,7 +109,8 @@ export function drawCopyLabel(
   { nodes }: ClusterLayout,
 ): void {
   const [sender, box] = [nodes.get(from)?.box, nodes.get(to)?.box];
-  if (!label || !sender || !box) return;
+  // Beside a thin row, the label would cover the next one.
+  if (!label || !sender || !box || box.h <= TAG_HEIGHT_PX + 6) return;
   const [w, y] = [tagWidth(pen, label), sender.y < box.y ? box.y - 14 : bottom(box) - 6];
   drawTag(pen, label, rect(right(box) - w + 2, y, w, TAG_HEIGHT_PX), 'gossip');
 }

@@ -54,7 +54,7 @@ export function catchUpCaption(
       return makeCaption(
         'writes-resume',
         'The write quorum is back: writes resume.',
-        `The waiting write has committed, after ${formatNumber(Math.round(healing.waitedUs / 1_000))} ms.`,
+        `The waiting write has committed, after about ${formatNumber(Math.round(healing.waitedUs / 1_000))} ms.`,
       );
     default:
       return null;

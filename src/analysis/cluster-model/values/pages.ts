@@ -4,7 +4,7 @@ import { bufferCacheOf } from '../../../sim/aurora/instance/surviving-cache.ts';
 import type { Replica } from '../../../sim/aurora/replica/replica.ts';
 import { isRecordAnnulled } from '../../../sim/aurora/view/record-state.ts';
 import type { InstanceView, SegmentView } from '../../../sim/aurora/view/view.ts';
-import { getInstance } from '../../../sim/aurora/view/view-actors.ts';
+import { getInstance, getSegment } from '../../../sim/aurora/view/view-actors.ts';
 import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
 import { recordBytes } from '../../../sim/aurora/volume/record-bytes.ts';
 import { PAGE_BYTES, type Page } from '../../../sim/database/pages/page.ts';
@@ -37,7 +37,8 @@ export function deriveDiskValue(
   const segment = segments.find(({ group, kind }) => group === owner?.id && kind === 'full');
   if (!segment || segment.percent !== null) return null;
   const { stored, laterRecords } = inspect((world) => segmentPageView(world, segment.id, row.page));
-  const isOld = laterRecords.some(
+  const { aboveGap } = inspect((world) => getSegment(world, segment.id).context);
+  const isOld = [...laterRecords, ...aboveGap].some(
     (each) =>
       valueInRecord(each, row) !== undefined && !isRecordAnnulled(view, each.lsn, each.group),
   );

@@ -84,12 +84,15 @@ export function startSelect(
 
 function followReply(read: FollowedSelect, event: AuroraEvent): FollowedSelect {
   const { envelope } = event;
-  if (!read.isAnswered && hasOwnNote(read, event, 'replied')) return { ...read, isAnswered: true };
-  if (!read.select || envelope.type !== 'REPLY') return read;
-  const { refused } = envelope.message;
+  if (!read.select) return read;
+  const isAnswered = read.isAnswered || hasOwnNote(read, event, 'replied');
+  const refused = envelope.type === 'REPLY' ? envelope.message.refused : null;
   const isRetried = refused !== null && (read.usesClusterEndpoint || refused === 'no-connection');
-  const select = isRetried ? read.select : followRowRead(read.select, event);
-  return select === read.select ? read : { ...read, select };
+  const select =
+    isRetried || envelope.type === 'QUERY' ? read.select : followRowRead(read.select, event);
+  return select === read.select && isAnswered === read.isAnswered
+    ? read
+    : { ...read, select, isAnswered };
 }
 
 function lastStep(

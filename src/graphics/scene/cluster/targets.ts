@@ -134,8 +134,8 @@ export function clusterTargets(
       nodes.flatMap((each) => machineTargets(each, layout.nodes.get(each.id))),
       instances.flatMap((each) => {
         const card = layout.instances.get(each.id);
-        const box = each.memory ? each.memory.cached && card?.value?.page : null;
-        return pageTarget(each, card, box, row?.page);
+        const box = each.memory && each.health !== 'down' ? card?.value?.page : null;
+        return pageTarget(each, card, box, each.memory?.cached ? row?.page : undefined);
       }),
       nodes.flatMap((each) => {
         const at = layout.nodes.get(each.id);

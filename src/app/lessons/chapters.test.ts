@@ -39,7 +39,10 @@ it.each(CHAPTERS)(
       expect(reader.caption().isAnswered).toBe(true);
       expect(JSON.stringify(reader.caption())).not.toMatch(/…|\[\[/);
       expect(actsOf(player.run())).toEqual(actsOf(end.run));
-      if (chapter.steps[index]?.until) expect(player.position()).toEqual(end.at);
+      if (chapter.steps[index]?.showsResult) {
+        expect(player.position().timeUs).toBeGreaterThanOrEqual(end.at.timeUs);
+        expect(player.eventAt(player.count())?.envelope.type).toBe('REPLY');
+      } else if (chapter.steps[index]?.until) expect(player.position()).toEqual(end.at);
       await reader.move(1);
     }
     expect(store.getState().screen.kind).toBe('question');

@@ -64,6 +64,62 @@ async function saveWebPage(page: Page): Promise<string> {
   return path;
 }
 
+test('a typed word triggers no shortcut, and stays text in a link, an SVG and a saved page', async ({
+  page,
+  browser,
+}) => {
+  const word = `k 1<b>'&\\é`;
+  const firstStep = `“${word}” is only in the writer’s memory.`;
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page, '#q=1');
+  const field = page.getByLabel('Your word');
+  await field.focus();
+  await page.keyboard.type(`${word}?more`);
+  await expect(field).toHaveValue(word);
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await page.keyboard.press('Enter');
+  await expect(page.locator('#headline')).toHaveText(firstStep);
+  await expect(page.getByRole('button', { name: 'Next step' })).toBeFocused();
+  await page.reload();
+  await expect(page.locator('#headline')).toHaveText(firstStep);
+
+  const download = async (tab: 'Picture' | 'Web page', name: string): Promise<string> => {
+    await openShareTab(page, tab);
+    const saving = page.waitForEvent('download');
+    await page.getByRole('button', { name }).click();
+    const path = test.info().outputPath((await saving).suggestedFilename());
+    await (await saving).saveAs(path);
+    await page.keyboard.press('Escape');
+    return path;
+  };
+  const svg = await openOffline(browser, await download('Picture', 'SVG'));
+  await expect(svg.page.locator('text', { hasText: firstStep })).toHaveCount(1);
+  await svg.page.context().close();
+
+  const saved = await openOffline(browser, await download('Web page', 'Save web page'), {
+    reducedMotion: 'reduce',
+  });
+  const headline = saved.page.locator('#headline');
+  await expect(headline).toHaveText(firstStep);
+  const steps = (count: number) => Array<string>(count).fill('Next step');
+  for (const name of [
+    ...steps(4),
+    'Crash the writer first',
+    ...steps(3),
+    'Read it back',
+    ...steps(5),
+  ]) {
+    const before = (await headline.textContent())!;
+    await saved.page.getByRole('button', { name }).click();
+    await expect(headline).not.toHaveText(before);
+  }
+  await expect(headline).toHaveText(`You read “${word}”. The commit survived.`);
+  await saved.page.getByRole('button', { name: 'Back to live' }).click();
+  await expect(saved.page.getByLabel('Your word')).toHaveValue(word);
+  expect(saved.pageErrors).toEqual([]);
+  await saved.page.context().close();
+});
+
 test('a run saved as a web page plays from disk and can be reopened in the app', async ({
   page,
   browser,

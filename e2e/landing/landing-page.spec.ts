@@ -19,23 +19,9 @@ const caption = (page: Page) => page.locator('#headline');
 const nodeButton = (page: Page, name: string) =>
   page.getByRole('button', { name: new RegExp(`^(Kill|Restart|Reconnect) ${name}$`) });
 
-/**
- * Asserts that the caption names the statement that the writer has just received. The workload
- * mixes kinds of statement, so the kind depends on how long the run has played.
- */
-async function expectCaptionOfLatestStatement(page: Page): Promise<void> {
-  await expect(caption(page)).toHaveText(/^A client sends /);
-  await waitUntilSettled(page);
-  const notes = await page.evaluate(() => {
-    const { events, position } = window.redoscope!;
-    return events({ type: 'statement', to: position() }).at(-1)!.notes;
-  });
-  const [verb] = String(notes.find(({ type }) => type === 'statement')!['text']).split(' ');
-  const article = verb === 'DELETE' ? 'a' : 'an';
-  await expect(caption(page)).toHaveText(`A client sends ${article} ${verb} to the writer.`);
-}
+const FIRST_STEP = '“hello” is only in the writer’s memory.';
 
-test('the first screen labels its picture and stays within 11 controls and 115 words', async ({
+test('the first screen labels its picture and stays within 12 controls and 115 words', async ({
   page,
 }) => {
   await page.goto('/');
@@ -43,7 +29,7 @@ test('the first screen labels its picture and stays within 11 controls and 115 w
   await expect(page.getByText('How Amazon Aurora stores your data', { exact: true })).toBeVisible();
   await expect(page.locator('[data-term]')).toHaveCount(2);
   await page.evaluate(() => window.redoscope!.ready);
-  expect(await countControls(page)).toBeLessThanOrEqual(11);
+  expect(await countControls(page)).toBeLessThanOrEqual(12);
   // Sample a frame every 100 µs during one write and one read, so that the frame with the most text is included.
   const frames = await page.evaluate(async () => {
     const { pause, seek, displayList } = window.redoscope!;
@@ -79,7 +65,7 @@ test('the playback bar has its labels before the first frame', async ({ page }) 
   await page.goto('/');
   await expect(page.locator('body')).toHaveAttribute(
     'data-first-labels',
-    /^(Play|Pause),Step through a write,Step through a read,Try to lose a write,\d+ questions$/,
+    /^(Play|Pause),Step through a write,Step through a read,Try to lose a write$/,
   );
 });
 
@@ -126,7 +112,7 @@ test('with the mouse, writes continue with five nodes, stop with three, and resu
   await nodeButton(page, 'C1').click();
   await expect(caption(page)).toHaveText('All six nodes are up again.');
   await page.getByRole('button', { name: 'Step through a write' }).click();
-  await expectCaptionOfLatestStatement(page);
+  await expect(caption(page)).toHaveText(FIRST_STEP);
 });
 
 test('a published link without a run keeps the run that it had', async ({ page }) => {
@@ -176,11 +162,11 @@ test('an AZ and the writer can be killed by clicking their labels', async ({ pag
 });
 
 const WRITE_STAGES = [
-  'A client sends an UPDATE to the writer.',
-  'Only the redo records cross the network.',
+  FIRST_STEP,
+  'Only the change leaves the writer.',
   /writes the records to disk, then acknowledges\.$/,
   'Four acks: the write is durable.',
-  /^The writer confirms the commit/,
+  /^“hello” is committed/,
 ];
 const PAGE_READ_STAGES = [
   /^Read replica R1 needs page/,
@@ -206,7 +192,7 @@ test('steps forward and back through the five stages of a write, then reconstruc
   }
   // The button must not move, so that repeated clicks in the same place keep stepping forward.
   expect((await step.boundingBox())!.x).toBe(x);
-  await page.getByRole('button', { name: 'Continue with the questions' }).click();
+  await page.getByRole('button', { name: /^\d+ questions$/ }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   const back = page.getByRole('button', { name: 'Previous step' });
   for (const expected of WRITE_STAGES.slice(0, -1).reverse()) {
@@ -231,7 +217,7 @@ test('K resumes playback after a step, and Undo moves the focus to the caption',
   await page.goto('/');
   await page.evaluate(() => window.redoscope!.ready);
   await page.getByRole('button', { name: 'Step through a write' }).click();
-  await expect(caption(page)).toHaveText('A client sends an UPDATE to the writer.');
+  await expect(caption(page)).toHaveText(FIRST_STEP);
   await page.keyboard.press('k');
   await expect(caption(page)).toHaveText('Aurora sends each redo record to six storage nodes.');
   await nodeButton(page, 'A1').click();
@@ -425,7 +411,7 @@ test('has no accessibility violations, initially or while stepping', async ({ pa
   await page.evaluate(() => window.redoscope!.ready);
   await expectAccessibleInBothThemes(page);
   await page.getByRole('button', { name: 'Step through a write' }).click();
-  await expectCaptionOfLatestStatement(page);
+  await expect(caption(page)).toHaveText(FIRST_STEP);
   await expectAccessibleInBothThemes(page);
 });
 
@@ -458,8 +444,8 @@ test.describe('on a phone', () => {
   }) => {
     await page.goto('/');
     await page.getByRole('button', { name: 'Step through a write' }).tap();
-    await expect(caption(page)).toHaveText('A client sends an UPDATE to the writer.');
-    await page.getByRole('button', { name: 'Play', exact: true }).tap();
+    await expect(caption(page)).toHaveText(FIRST_STEP);
+    await page.getByRole('button', { name: 'Back to live' }).tap();
     for (const name of ['A1', 'B1', 'C1']) await nodeButton(page, name).tap();
     await expect(caption(page)).toHaveText('Three nodes left: writes stop.');
     await speedUpPlayback(page);
@@ -502,7 +488,7 @@ test('after the last step, the course’s logo returns to the running cluster, a
     }
   };
   await stepToCommit();
-  await page.getByRole('button', { name: 'Continue with the questions' }).click();
+  await page.getByRole('button', { name: /^\d+ questions$/ }).click();
   await page
     .getByRole('dialog')
     .getByRole('link', { name: /^Redoscope/ })

@@ -1,5 +1,11 @@
 import type { Page } from '@playwright/test';
-import { expect, expectAccessibleInBothThemes, FIRST_VISIT, test } from '../fixtures.ts';
+import {
+  expect,
+  expectAccessibleInBothThemes,
+  expectEventually,
+  FIRST_VISIT,
+  test,
+} from '../fixtures.ts';
 
 test.use(FIRST_VISIT);
 
@@ -15,9 +21,9 @@ test.beforeEach(async ({ page }) => {
   // Reduced motion opens the page paused, so every test follows the same write.
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/');
-  await press(page, 'Step through a write', /^A client sends/);
+  await press(page, 'Step through a write', /only in the writer’s memory/);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await press(page, 'Next step', /^Only the redo records/);
+  await press(page, 'Next step', /^Only the change/);
 });
 
 test('drops messages by click and by keyboard, with a reload and Undo', async ({ page }) => {
@@ -37,16 +43,16 @@ test('follows a write through a failover, a reload and Ctrl+Z', async ({ page })
   const outcome = 'The write survived, although its client got an error.';
   await press(page, 'Kill the writer', 'The writer is down.');
   await press(page, 'Next step', /^Failover/);
-  await press(page, 'Next step', /^Recovery sets/);
+  await press(page, 'Next step', /^Recovery finds/);
   await press(page, 'Next step', outcome);
-  await expect(page.getByRole('img', { name: /VDL/ })).toBeVisible();
+  await expect(page.getByRole('img', { name: /hello/ })).toBeVisible();
   await expectAccessibleInBothThemes(page);
   await page.reload();
   await expect(headline(page)).toHaveText(outcome);
-  await press(page, 'Previous step', /^Recovery sets/);
+  await press(page, 'Previous step', /^Recovery finds/);
   await page.evaluate(() => window.redoscope!.ready);
   await page.keyboard.press('Control+z');
-  await expect(headline(page)).toHaveText(/^Only the redo records/);
+  await expect(headline(page)).toHaveText(/^Only the change/);
 });
 
 test('on a phone, a stuck write offers the restart that commits it', async ({ page }) => {
@@ -62,7 +68,27 @@ test('on a phone, a stuck write offers the restart that commits it', async ({ pa
   await expect(headline(page)).toHaveText(/^C1 is restarting/);
   await press(page, 'Next step', 'Four acks: the write is durable.');
   await page.keyboard.press('ArrowRight');
-  await expect(headline(page)).toHaveText(/confirms the commit/);
+  await expect(headline(page)).toHaveText(/is committed/);
+});
+
+test('the keyboard leads from a crash to the page on disk, and on to another word', async ({
+  page,
+}) => {
+  for (const expected of [/to disk/, /durable/, /is committed/])
+    await press(page, 'Next step', expected);
+  await press(page, 'Crash the writer first', 'The writer is down.');
+  await expect(button(page, 'Next step')).toBeFocused();
+  const headlines = ['The writer is down.'];
+  while (await button(page, 'Write another').isHidden()) {
+    await page.keyboard.press('Enter');
+    await expectEventually(headline(page)).not.toHaveText(headlines.at(-1)!);
+    expect(headlines.push((await headline(page).textContent())!)).toBeLessThan(16);
+  }
+  expect(headlines).toContain('You read “hello”. The commit survived.');
+  expect(headlines.at(-1)).toContain('discards');
+  await page.keyboard.press('Enter');
+  await page.keyboard.type('again\n');
+  await expect(headline(page)).toHaveText('“again” is only in the writer’s memory.');
 });
 
 test('shows a read after four kills', async ({ page }) => {

@@ -1,6 +1,6 @@
 /**
  * Records the README's animation: the first screen steps through a write, the writer is killed, and
- * recovery finds the write. The page runs on a fake clock, so a slow computer drops no frames.
+ * the word is read back. The page runs on a fake clock, so a slow computer drops no frames.
  */
 
 import { writeFileSync } from 'node:fs';
@@ -13,7 +13,7 @@ const FRAME_MS = 70;
 /** How long the animation stays on a step, so that its headline can be read. */
 const HOLD_MS = 1_300;
 const MAX_FRAMES_PER_STEP = 100;
-const MAX_STEPS = 8;
+const MAX_STEPS = 10;
 const MAX_BYTES = 1_500_000;
 
 interface Frame {
@@ -64,7 +64,7 @@ async function openStepper(page: Page, url: string): Promise<void> {
     await document.fonts.ready;
   });
   await page.getByRole('button', { name: 'Step through a write' }).click();
-  await page.locator('#headline', { hasText: 'UPDATE' }).waitFor();
+  await page.locator('#headline', { hasText: 'memory' }).waitFor();
   await page.mouse.move(0, 0);
   await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 10_000);
 }
@@ -84,7 +84,7 @@ export async function recordReadmeLoop(browser: Browser, url: string, path: stri
   await recordStepsUntil(page, frames, /commit/);
   await page.evaluate(() => window.redoscope?.intervene({ op: 'crash', target: 'W' }));
   await recordUntilPaused(page, frames);
-  await recordStepsUntil(page, frames, /survived/);
+  await recordStepsUntil(page, frames, /^You read .* survived/);
   await captureFrame(page, frames, HOLD_MS);
   await page.close();
 

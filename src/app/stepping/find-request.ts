@@ -3,12 +3,13 @@
 import { startRowRead } from '../../analysis/history/row/row-read.ts';
 import { followWrite, startWrite, writeOutcome } from '../../analysis/history/write-lifecycle.ts';
 import { selectAct } from '../../lessons/questions/uncached-rows.ts';
+import { ORDER_IDS, readOrderAct } from '../../lessons/stepping/word-acts.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import { MAX_INTERVENTIONS } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { comparePositions, millis, seconds } from '../../sim/engine/time.ts';
-import { runningReplicas } from '../../status/components/nodes.ts';
+import { isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { findRowUncachedOnReplica } from '../selectors/uncached-row.ts';
 import { idleSession } from './sessions.ts';
@@ -129,10 +130,18 @@ function findUpcomingRead(player: RunPlayer): AuroraEvent | undefined {
   return undefined;
 }
 
+/** True if the instance would ask storage for a page as soon as the query arrives. */
+function missesCache(player: RunPlayer, query: Act): boolean {
+  const act = { ...query, session: idleSession(player) };
+  for (const event of eventsAhead(player, MAX_DELIVERY_US, act))
+    if (startRowRead(event)?.session === act.session)
+      return event.notes.some(({ type }) => type === 'page-requested');
+  return false;
+}
+
 /**
- * Follows the workload's next read of a changed page, if one comes soon. Otherwise, it reads a
- * changed row on a replica, and moves to that query's arrival. If the replica has
- * cached all changed rows, it reads a whole table instead.
+ * Moves to the arrival of the workload's next read of a changed page, if one comes soon. Otherwise,
+ * it reads a row that a replica has not cached, or else a whole table.
  */
 export async function seekToStorageRead(player: RunPlayer): Promise<SearchResult> {
   const upcoming = findUpcomingRead(player);
@@ -145,15 +154,18 @@ export async function seekToStorageRead(player: RunPlayer): Promise<SearchResult
     );
     if (result !== 'none') return result;
   }
-  const row = findRowUncachedOnReplica(player);
-  if (row) return sendQuery(player, row.readAct);
-  const [replica] = runningReplicas(player.view());
+  const replica = runningReplicas(player.view()).find(isNodeReachable);
+  if (!replica) return 'none';
+  const changed = findRowUncachedOnReplica(player)?.readAct ?? [];
+  const lookups = [changed, ORDER_IDS.map((id) => readOrderAct(id, replica.id))].flat();
+  const lookup = lookups.find((act) => missesCache(player, act));
+  if (lookup) return sendQuery(player, lookup);
   const [table] = player
     .run()
     .scenario.config.volume.databases.flatMap(({ name, tables }) =>
       tables.map(({ create }) => ({ ...create.name, database: name })),
     );
-  if (!replica || !table) return 'none';
+  if (!table) return 'none';
   return sendQuery(player, selectAct({ table, where: [] }, replica.id));
 }
 

@@ -194,7 +194,7 @@ export class RequestFollower<Request extends WithSteps> {
     if (act?.before.timeUs === now.timeUs) player.seek(act.after);
     else if (next === 'distant')
       player.seekUntil(
-        act?.before.timeUs ?? now.timeUs + MAX_FAILOVER_US,
+        act?.before.timeUs ?? now.timeUs + (this.#kind.maxWaitUs ?? MAX_FAILOVER_US),
         (event) => isMilestone(event) || blocksFailover(event),
       );
     else if (typeof next === 'string') return;

@@ -1,4 +1,5 @@
 import {
+  COALESCING_TIMEOUT_S,
   type Coalescing,
   followCoalescing,
   isCoalescingFinished,
@@ -23,6 +24,7 @@ import { type StepMoment, segmentsHoldingLog } from '../../lessons/stepping/step
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { parseSegmentId } from '../../sim/aurora/volume/topology.ts';
+import { type Micros, seconds } from '../../sim/engine/time.ts';
 
 /** How to follow one kind of request through a run's events. */
 export interface RequestKind<Request> {
@@ -31,6 +33,8 @@ export interface RequestKind<Request> {
   isFinished(request: Request): boolean;
   groupOf(request: Request): GroupId | undefined;
   needsWriter(request: Request): boolean;
+  /** The longest time to the next step, if that is less than a failover can take. */
+  readonly maxWaitUs?: Micros;
   /** Replaces the look-ahead for a kind whose steps are seconds apart. */
   isStuck?(moment: Pick<StepMoment<Request>, 'request' | 'view' | 'group'>): boolean;
 }
@@ -68,5 +72,7 @@ export const coalescingKind = (
   isFinished: isCoalescingFinished,
   groupOf: ({ group }) => group,
   needsWriter: () => false,
+  // The timeout is noticed at the first event after it.
+  maxWaitUs: seconds(COALESCING_TIMEOUT_S + 2),
   isStuck: (moment) => segmentsHoldingLog(moment).length > 0,
 });

@@ -6,7 +6,7 @@ import {
   startWrite,
   type WriteLifecycle,
 } from '../../analysis/history/write-lifecycle.ts';
-import { wordOfAct, writeWordAct } from '../../lessons/stepping/word-acts.ts';
+import { ORDER_IDS, wordOfAct, writeWordAct } from '../../lessons/stepping/word-acts.ts';
 import type { Run } from '../../scenario/run.ts';
 import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
 import { comparePositions, millis, type Position } from '../../sim/engine/time.ts';
@@ -15,12 +15,6 @@ import { cleanWord } from '../../text/word.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { eventsAhead, type SearchResult, sendQuery } from './find-request.ts';
 import { idleSession, pendingKeys } from './sessions.ts';
-
-/**
- * Orders on different pages, with different items. None shares a page with the workload's hot rows,
- * which every instance soon caches.
- */
-const ORDER_IDS = [2000, 2040, 2110, 2170, 1850, 1790, 1730, 1680, 1560, 1520, 1440, 1380];
 
 /** A write takes less than this, even if it must fetch its page. */
 const QUIET_US = millis(3);

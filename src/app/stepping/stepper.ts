@@ -58,11 +58,13 @@ export class Stepper {
     this.#word = word;
     this.#player = player;
     this.#selection = selection;
+    let lastWritten: string | null = null;
     const followSelection = (): void => {
       this.#follower = createFollower(player, this.#requests());
-      // A link carries the word in its run.
+      // A link carries the word in its run. An older word must not replace one that was typed since.
       const written = this.#follower && wordInRun(player.run());
-      if (written) word.setState(written);
+      if (written && written !== lastWritten) word.setState(written);
+      lastWritten = written ?? lastWritten;
       this.#notify();
     };
     followSelection();

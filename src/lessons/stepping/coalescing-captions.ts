@@ -17,7 +17,8 @@ function waitingCaption({ request: { write, change }, group }: CoalescingMoment)
   return count === 0
     ? {
         headline: `${word} is still in no page on disk.`,
-        detail: 'A read saves nothing. Storage nodes update their pages later, in the background.',
+        detail:
+          'Reading a page does not write it to disk. Storage nodes do that later, in the background.',
       }
     : {
         headline: `${word} has reached the page on ${spellCount(count, 'disk')}.`,

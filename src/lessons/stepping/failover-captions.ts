@@ -103,7 +103,7 @@ function takeoverCaption({ request: write }: WriteMoment): StepCaption {
 function recoveryCaption(moment: WriteMoment): StepCaption {
   const { request, view } = moment;
   const { recovery } = request;
-  const replied = `${capitalize(spellCount(recovery?.replied.length ?? 0, 'node'))} replied, which makes a read quorum.`;
+  const replied = `${capitalize(spellCount(recovery?.replied.length ?? 0, 'node'))} replied.`;
   const merged = findMergedReplies(view, readRecoveryHistory(moment.eventsNewestFirst()));
   const rule = merged
     ? describeMergedReplies(merged)
@@ -115,7 +115,7 @@ function recoveryCaption(moment: WriteMoment): StepCaption {
 }
 
 function outcomeCaption({ request: write }: WriteMoment): StepCaption {
-  const found = `Recovery found ${nameChange(write)} and its commit record in the logs.`;
+  const found = `Enough nodes replied for a read quorum, and their logs had ${nameChange(write)}.`;
   switch (writeOutcome(write)) {
     case 'committed':
       return { headline: 'The committed write survived the crash.', detail: found };
@@ -138,6 +138,13 @@ function outcomeCaption({ request: write }: WriteMoment): StepCaption {
       };
   }
 }
+
+/** Replaces a committed write's outcome where its read-back is about to give the verdict. */
+export const reopenedCaption = ({ request: write }: WriteMoment): StepCaption => ({
+  headline: `The database is open again. Is ${nameChange(write)} still there?`,
+  detail:
+    'Recovery needed only the logs of a read quorum: enough nodes to find where the log ends.',
+});
 
 /** Counts the segments that are reachable or restarting. A replacement counts once it has its data. */
 const countUsableSegments = (moment: WriteMoment): number =>

@@ -68,6 +68,7 @@ function pageCaption(
   const host = hostOf(group, page.segment);
   const reader = nameInstance(view, instance);
   const row = describeRow(moment, page);
+  const quorumNote = row ? '' : ' A read quorum is needed only after a crash.';
   switch (steps.at(-1)?.kind) {
     case 'retry':
       return {
@@ -77,7 +78,7 @@ function pageCaption(
     case 'asked':
       return {
         headline: `${reader} needs page ${page.page}.`,
-        detail: `The page is not in its buffer cache, so it asks ${describeAskedNode(moment, page)}`,
+        detail: `The page is not in its memory, so it asks ${describeAskedNode(moment, page)}`,
       };
     case 'base':
       return {
@@ -99,7 +100,7 @@ function pageCaption(
     default:
       return {
         headline: `${reader} receives the page.`,
-        detail: 'It tracks which storage nodes are up to date, so one reply is enough.',
+        detail: `It tracks which nodes are up to date, so one reply is enough.${quorumNote}`,
       };
   }
 }
@@ -129,7 +130,7 @@ function stageCaption(moment: ReadMoment): StepCaption {
   return isAnswered
     ? {
         headline: `${reader} already has the page.`,
-        detail: 'It is in its buffer cache, so no storage node is asked.',
+        detail: 'It is cached in its memory, so no storage node is asked.',
       }
     : {
         headline: `${reader} looks up the row.`,

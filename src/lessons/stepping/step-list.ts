@@ -113,14 +113,15 @@ function writeStepList(moment: WriteMoment, isBrief: boolean): readonly StepList
   const pending = taken.at(-1) === 'recovery' ? 'recovery' : ahead[0];
   const stuckAt = isStuck ? pending : undefined;
   const needed = minQuorumSize(group.write);
-  const labels = { ...WRITE_LABELS };
+  const labels = { ...WRITE_LABELS, ...(isBrief && { asked: 'Memory', sent: 'Sent' }) };
   if (write.recovery?.instance === write.instance) labels.failover = 'Restart';
   if (!isBrief && !lastLoss && stuckAt === 'durable')
     labels.durable = `Quorum: ${countAcks(moment)} of ${needed} acks`;
+  if (write.isConfirmed) labels.outcome = 'Reopened';
   if (write.isAccepted && write.records.length === 0) labels.asked = 'Query';
   const items = toItems(taken, ahead, stuckAt, labels);
   return readBackAct(write, write.instance)
-    ? [...items, { label: 'Read back', state: 'ahead', isCurrent: false }]
+    ? [...items, { label: isBrief ? 'Read' : 'Read back', state: 'ahead', isCurrent: false }]
     : items;
 }
 
@@ -129,7 +130,10 @@ function readStepList({ request, isStuck }: ReadMoment, isBrief: boolean): reado
   const taken = steps.map(({ kind }) => kind);
   const ahead: SelectStepKind[] = page ? PAGE_READ_STAGES.slice(page.shown.stages.length) : [];
   if (select) ahead.push('result');
-  const labels = { ...READ_LABELS, ...(isBrief && { built: 'Applied', returned: 'Returned' }) };
+  const labels = {
+    ...READ_LABELS,
+    ...(isBrief && { base: 'Old page', built: 'Applied', returned: 'Returned' }),
+  };
   return toItems(
     taken,
     isSelectFinished(request) ? [] : ahead,

@@ -8,6 +8,12 @@ import { printStatement } from '../../sim/database/statements/print-statement.ts
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 
+/**
+ * Orders on different pages, with different items. None shares a page with the workload's hot rows,
+ * which every instance soon caches.
+ */
+export const ORDER_IDS = [2000, 2040, 2110, 2170, 1850, 1790, 1730, 1680, 1560, 1520, 1440, 1380];
+
 const orderRow = (id: number) =>
   ({
     table: { database: 'shop', table: 'orders' },

@@ -46,15 +46,15 @@ function statementKindText({ text }: WriteLifecycle): string {
 
 function quorumCaption(moment: WriteMoment): StepCaption {
   const { request: write, group } = moment;
-  const { acked = [], quorumAcks = acked, gossiped = [] } = progressInGroup(moment) ?? {};
-  const headline = `${capitalize(spellCount(quorumAcks.length, 'ack'))}: the write is durable.`;
-  const quorum = `${capitalize(spellNumber(acked.length))} of ${spellNumber(group.copies)} nodes have ${nameChange(write)} on disk, which makes a write quorum.`;
+  const { acked: all = [], quorumAcks: acked = all, gossiped = [] } = progressInGroup(moment) ?? {};
+  const headline = `${capitalize(spellCount(acked.length, 'ack'))}: the write is durable.`;
+  const quorum = `${capitalize(spellNumber(acked.length))} of ${spellNumber(group.copies)} nodes have acknowledged ${nameChange(write)}, which makes a write quorum.`;
   const last = acked.at(-1);
   if (last && gossiped.includes(last))
     return { headline, detail: `${hostOf(group, last)} caught up by gossip. ${quorum}` };
   // A dropped message's ack does not arrive later.
   if (write.losses) return { headline, detail: quorum };
-  const pending = possibleAcks(moment).length - acked.length;
+  const pending = possibleAcks(moment).length - all.length;
   const later = plural(pending, 'ack arrives', `${spellNumber(pending)} acks arrive`);
   return { headline, detail: pending > 0 ? `${quorum} The last ${later} later.` : quorum };
 }
@@ -71,7 +71,7 @@ function inMemoryCaption(write: WriteLifecycle): StepCaption {
   const effect = before === null ? 'added the row to' : `${verb} ${quoteWord(before)} in`;
   return {
     headline: `${capitalize(nameChange(write))} is only in the writer’s memory.`,
-    detail: `${capitalize(statementKindText(write))} ${effect} a page, a 16 KB block of rows. A crash now would lose the change.`,
+    detail: `The writer, a database server, ran ${statementKindText(write)} that ${effect} a page: a 16 KB block of rows.`,
   };
 }
 

@@ -31,10 +31,7 @@ describe('the stepper', () => {
     ['. W A1 B1', `${RECOVERY_QUORUMS} Recovery will have four.`],
     ['. W A1 B1 C1 . . .', `reopen for writes. ${RECOVERY_QUORUMS} A1, B1, and C1 are down.`],
     ['. W A1 A2 B1 C1 . .', `find every commit. ${RECOVERY_QUORUMS} Four nodes are down.`],
-    [
-      '. W . . . . R1 . . .',
-      'Recovery sets the VDL to 2003. Six nodes replied. No record was added: an earlier recovery annulled LSNs 1004–2003',
-    ],
+    ['. W . . . R1 . . .', 'Recovery finds where the log ends.'],
   ])('after “%s”, says “%s”', async (script, text) => {
     const { headline, detail } = (await afterClicks(script)).seen();
     expect(`${headline} ${detail}`).toContain(text);

@@ -8,7 +8,7 @@ import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';
 import { testViewport } from '../../graphics/scene/texts.testkit.ts';
 import { parseScenarioFile } from '../../scenario/files/file.ts';
 import { seconds } from '../../sim/engine/time.ts';
-import { openFirstScreen } from '../landing/stepping.testkit.ts';
+import { idleLandingRun, openFirstScreen } from '../landing/stepping.testkit.ts';
 
 const NODES = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 const isolate = (at: string, to: string[], on = true) => ({
@@ -70,11 +70,12 @@ describe('merging the replies', () => {
   it.each([
     [
       ['B1', 'C1'],
-      'The highest SCL among the replies is 1006, but merging their records keeps the log up to 1009.',
+      'The highest SCL among the replies is 1003, but merging their records keeps the log up to 1006.',
     ],
     [['B1', 'C2'], 'Recovery keeps the longest gap-free log among them'],
   ])('is named by the stepper only if it keeps more, after %j fail', async (crashed, rule) => {
-    const screen = openFirstScreen();
+    // Without a workload or page reads, the next message to a node is the reader's write.
+    const screen = openFirstScreen(idleLandingRun({ cachePages: 40 }));
     const dropBatches = (...nodes: string[]) => {
       for (const target of nodes) screen.player.executeAct({ op: 'drop-next', target });
     };
@@ -91,7 +92,7 @@ describe('merging the replies', () => {
     // Recovery needs gossip to reopen the volume. The gaps are still there when the segments reply.
     await screen.presenter.act({ op: 'partition', from: NODES, to: NODES, on: false });
     await screen.press();
-    expect(screen.seen().headline).toBe('Recovery sets the VDL to 1009.');
+    expect(screen.seen().headline).toBe('Recovery finds where the log ends.');
     expect(screen.seen().detail).toContain(rule);
   });
 

@@ -11,6 +11,8 @@ export interface StepControls {
   readonly action: StepAction['kind'];
   /** The label of the main button. */
   readonly label: string;
+  /** True if the main button leads back to the field, for another word. */
+  readonly asksForWord: boolean;
   readonly canGoBack: boolean;
   /** The writer that “Crash the writer first” kills, or null if that is not offered. */
   readonly writerToCrash: string | null;

@@ -1,30 +1,23 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isLossStep } from '../../analysis/history/write-lifecycle.ts';
 import { createTraceTarget, TransactionTracer } from '../../app/tracing/transaction-tracer.ts';
 import { createLandingRun, LANDING_START_POSITION } from '../../scenario/landing-run.ts';
 import { endOfInstant, millis, seconds } from '../../sim/engine/time.ts';
 import { QUORUM_OPTIONS, withQuorum } from './quorum-rules.ts';
-import { type FirstScreen, openFirstScreen, reopen, rowHasNewValue } from './stepping.testkit.ts';
+import {
+  checkedPress,
+  type FirstScreen,
+  idleLandingRun,
+  openFirstScreen,
+  reopen,
+  rowHasNewValue,
+} from './stepping.testkit.ts';
 
 const NODES = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 const RUNS = QUORUM_OPTIONS.map(
   ([label, rule]) => [label, withQuorum(createLandingRun(), rule)] as const,
 );
 const labelsOf = (screen: FirstScreen) => screen.seen().steps?.items.map(({ label }) => label);
-
-/** Presses the main button. It must show something new, and Previous step must return exactly. */
-async function checkedPress(screen: FirstScreen): Promise<void> {
-  const before = screen.seen();
-  await screen.press();
-  const after = screen.seen();
-  expect(after.headline + after.detail).not.toBe(before.headline + before.detail);
-  expect(after.headline + after.detail).not.toMatch(/\b(undefined|null|NaN|zero)\b/);
-  await screen.presenter.back();
-  expect(screen.seen()).toEqual(before);
-  await screen.press();
-  expect(screen.seen()).toEqual(after);
-}
 
 /** Presses Next step for as long as it is offered, and returns the headlines. */
 async function stepToEnd(screen: FirstScreen): Promise<string[]> {
@@ -91,16 +84,17 @@ describe('stepping through a write', () => {
     expect(screen.seen().headline).toBe('The writer is down.');
     expect(await stepToEnd(screen)).toEqual([
       'Failover: R1 becomes the new writer.',
-      'Recovery sets the VDL to 1006.',
+      'Recovery finds where the log ends.',
       'The write survived, although its client got an error.',
     ]);
     expect(labelsOf(screen)).toEqual([
-      'Query',
+      'In memory',
       'Redo sent',
       'Writer down',
       'Failover',
       'Recovery',
       'Outcome',
+      'Read back',
     ]);
     expect(screen.presenter.screen().link).toBe('undo');
     await checkedPress(screen);
@@ -167,7 +161,7 @@ describe('stepping through a write', () => {
     await screen.click('W');
     await screen.press();
     await screen.presenter.undo();
-    expect(screen.seen()).toEqual((await openAtStep(2)).seen());
+    expect(screen.seen()).toEqual((await openAtStep(1)).seen());
   });
 
   it('waits for a repair that recovery depends on', async () => {
@@ -178,12 +172,7 @@ describe('stepping through a write', () => {
   });
 
   it('submits a write if the run has no workload', async () => {
-    const run = createLandingRun();
-    const config = {
-      ...run.scenario.config,
-      workload: { ...run.scenario.config.workload, on: false },
-    };
-    const screen = await openAtStep(1, { ...run, scenario: { ...run.scenario, config } });
+    const screen = await openAtStep(1, idleLandingRun());
     await stepToEnd(screen);
     expect(screen.outcome()).toBe('committed');
     await screen.click('R1');
@@ -249,7 +238,7 @@ describe('stepping through a read', () => {
     expect(screen.seen().detail).toContain(`${host} cannot reply`);
     const headlines = await stepToEnd(screen);
     expect(headlines[0]).toMatch(`${host} has not replied, so R1 asks`);
-    expect(headlines.at(-1)).toBe('Read replica R1 receives the page.');
+    expect(headlines.at(-1)).toBe('You read “hello”.');
   });
 
   it.each([6, 7, 8])(
@@ -258,7 +247,7 @@ describe('stepping through a read', () => {
       const screen = await openAtStep(step);
       await screen.click(...NODES);
       await stepToOutcome(screen);
-      expect(screen.seen().headline).toBe('Read replica R1 receives the page.');
+      expect(screen.seen().headline).toBe('You read “hello”.');
     },
   );
 
@@ -268,7 +257,7 @@ describe('stepping through a read', () => {
     await screen.click('R1');
     expect(labelsOf(screen)).toEqual(['Request', 'Read failed']);
     expect(screen.presenter.screen().model.count).toBeNull();
-    expect(screen.seen().steps?.label).toBe('Resume');
+    expect(screen.seen().steps?.label).toBe('Read it again');
   });
 });
 
@@ -285,7 +274,7 @@ describe('dropping a message', () => {
     expect(screen.seen().headline).toBe('The redo to B2 is lost: this write can still commit.');
     expect(reopen(screen).seen()).toEqual(screen.seen());
     expect((await stepToEnd(screen)).slice(2)).toEqual([
-      'The writer confirms the commit to the client.',
+      '“hello” is committed, but no page on disk has it.',
       'B2 finds a gap in its log.',
       expect.stringMatching(/^B2 gets the lost records from \w+, by gossip\.$/),
     ]);
@@ -293,16 +282,13 @@ describe('dropping a message', () => {
     expect(scl).toBeGreaterThanOrEqual(screen.write().commitLsn!);
   });
 
-  it('has a column for the VDL and the SCL that it names after gossip', async () => {
+  it('has columns for the write’s records after gossip', async () => {
     const screen = await dropRedo('B1');
     await stepToEnd(screen);
     const { log, copies } = screen.presenter.screen().model;
-    const { volume, groups } = screen.player.view();
-    const scl = Math.max(...groups[0]!.segments.map((segment) => segment.scl));
     expect(log.columns.map(({ lsn }) => lsn)).toEqual(
-      expect.arrayContaining([...screen.write().records, volume.vdl, scl]),
+      expect.arrayContaining([...screen.write().records]),
     );
-    expect(log.columns.some(({ followsJump }) => followsJump)).toBe(true);
     expect(copies).toMatchObject([{ to: 'B1', label: 'redo records' }]);
   });
 
@@ -314,7 +300,7 @@ describe('dropping a message', () => {
 
   it('resends the records if no node got them', async () => {
     const screen = await dropRedo(...NODES);
-    expect((await stepToEnd(screen))[0]).toBe('The writer times out, and resends the records.');
+    expect(await stepToEnd(screen)).toContain('The writer times out, and resends the records.');
     expect(screen.outcome()).toBe('committed');
   });
 
@@ -340,8 +326,9 @@ describe('dropping a message', () => {
   });
 
   it('pauses playback, and follows the message’s write', async () => {
-    const { player } = await dropRedo();
-    const screen = openFirstScreen(undefined, endOfInstant(player.position().timeUs + 20));
+    const screen = openFirstScreen();
+    screen.player.stepTo(({ notes }) => notes.some(({ type }) => type === 'batch-sent'));
+    screen.player.seek(endOfInstant(screen.player.position().timeUs + 20));
     screen.player.play();
     await screen.drop('C2');
     expect(screen.player.isPlaying()).toBe(false);
@@ -361,12 +348,7 @@ describe('dropping a message', () => {
       for (const each of sequence) await makeMove(screen, each);
       expect(reopen(screen).seen()).toEqual(screen.seen());
       await stepToOutcome(screen);
-      // While gossip is awaited, the workload's later writes may change the row again.
-      const kinds = screen.write().steps.map(({ kind }) => kind);
-      const afterCommit = kinds.slice(kinds.indexOf('answered') + 1);
-      if (kinds.includes('answered') && afterCommit.some(isLossStep))
-        expect(screen.outcome()).toBe('committed');
-      else expectRowToMatchOutcome(screen);
+      expectRowToMatchOutcome(screen);
     }
   });
 });

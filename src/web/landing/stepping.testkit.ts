@@ -1,5 +1,10 @@
+import { expect } from 'vitest';
 import { writeOutcome } from '../../analysis/history/write-lifecycle.ts';
-import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/create-player.ts';
+import {
+  createPlayer,
+  DEFAULT_PLAYER_HOOKS,
+  type PlayerHandle,
+} from '../../app/player/create-player.ts';
 import { FakeFrames } from '../../app/player/player.testkit.ts';
 import { writeOf } from '../../lessons/stepping/step-moment.ts';
 import { clickActionFor } from '../../scenario/acts/click-action.ts';
@@ -14,6 +19,15 @@ import { loadDetails } from './details/load-details.ts';
 import { LandingPresenter } from './landing-presenter.ts';
 
 await loadDetails();
+
+export function idleLandingRun(settings: Partial<Run['scenario']['config']> = {}): Run {
+  const { scenario, ...run } = createLandingRun();
+  const workload = { ...scenario.config.workload, on: false };
+  return {
+    ...run,
+    scenario: { ...scenario, config: { ...scenario.config, workload, ...settings } },
+  };
+}
 
 /** Opens the first screen without a browser. */
 export function openFirstScreen(
@@ -69,8 +83,21 @@ export function openFirstScreen(
 
 export type FirstScreen = ReturnType<typeof openFirstScreen>;
 
+/** Presses the main button. It must show something new, and Previous step must return exactly. */
+export async function checkedPress(screen: FirstScreen): Promise<void> {
+  const before = screen.seen();
+  await screen.press();
+  const after = screen.seen();
+  expect(after.headline + after.detail).not.toBe(before.headline + before.detail);
+  expect(after.headline + after.detail).not.toMatch(/\b(undefined|null|NaN|zero)\b/);
+  await screen.presenter.back();
+  expect(screen.seen()).toEqual(before);
+  await screen.press();
+  expect(screen.seen()).toEqual(after);
+}
+
 /** Opens what a link to the screen contains: the run, the position and the selection. */
-export function reopen({ player, stepSelection }: FirstScreen): FirstScreen {
+export function reopen({ player, stepSelection }: PlayerHandle): FirstScreen {
   const copy = openFirstScreen(structuredClone(player.run()), player.position());
   copy.stepSelection.setState(stepSelection.getState());
   return copy;

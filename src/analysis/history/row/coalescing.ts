@@ -25,6 +25,8 @@ export interface Coalescing extends WithSteps<'waiting' | 'coalesced' | 'discard
   readonly group: GroupId;
   /** The segment that the latest step is about. */
   readonly segment: SegmentId | null;
+  /** True if that segment has gone down, so that the next step may be about another. */
+  readonly isAbandoned?: true;
 }
 
 /** Returns the segments whose page on disk includes the change. */
@@ -52,13 +54,16 @@ export function startCoalescing(
 }
 
 function applyNote(before: Coalescing, note: AuroraNote, at: Position): Coalescing {
+  if (note.type === 'segment-state' && note.segment === before.segment && note.state === 'down')
+    return { ...before, isAbandoned: true };
   if (note.type !== 'coalesced' && note.type !== 'collected') return before;
   const { change, group, segment } = before;
   const coversRow =
     note.type === 'coalesced'
       ? note.page === change.page && note.to >= change.lsn
       : parseSegmentId(note.segment).group === group && note.floor >= change.lsn;
-  if (!coversRow) return before;
+  const isFollowed = before.isAbandoned || [null, note.segment].includes(segment);
+  if (!coversRow || !isFollowed) return before;
   const next = segment ? before : withStep({ ...before, segment: note.segment }, 'coalesced', at);
   return note.type === 'collected'
     ? withStep({ ...next, segment: note.segment }, 'discarded', at)

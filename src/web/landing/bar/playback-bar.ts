@@ -54,6 +54,7 @@ export class LandingPlaybackBar {
   readonly #stepControls: readonly HTMLElement[];
   readonly #stepList = createElement('ol', styles['steps']);
   readonly #marks = createSvg('0 0 1000 24', '', '');
+  #asksForWord = false;
   #stepsKey = '';
   #marksKey = '';
 
@@ -69,7 +70,11 @@ export class LandingPlaybackBar {
     ];
     this.#backButton = createButton(`${round} ${styles['back']}`, acts.back, createIcon('back'));
     this.#backButton.ariaLabel = 'Previous step';
-    this.#stepButton = createButton(`${buttonClass(true)} ${styles['step']}`, acts.forward);
+    this.#stepButton = createButton(`${buttonClass(true)} ${styles['step']}`, () => {
+      if (!this.#asksForWord) return acts.forward();
+      acts.exit();
+      wordField.querySelector('input')?.focus();
+    });
     // The control that calls this is about to be hidden.
     const handOver = (action: () => void) => (): void => {
       this.focusMainButton();
@@ -137,6 +142,7 @@ export class LandingPlaybackBar {
     const key = JSON.stringify(steps);
     if (key === this.#stepsKey) return;
     this.#stepsKey = key;
+    this.#asksForWord = steps?.asksForWord ?? false;
     const { items = [], canGoBack } = steps ?? {};
     this.root.toggleAttribute('data-stepping', steps !== null);
     for (const control of this.#liveControls) control.hidden = steps !== null;

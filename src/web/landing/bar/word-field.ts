@@ -1,13 +1,14 @@
-import type { StoreApi } from 'zustand/vanilla';
+import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import { createElement } from '../../../graphics/host/dom.ts';
 import { cleanWord, DEFAULT_WORD, limitWord, MAX_WORD_LENGTH } from '../../../text/word.ts';
 import styles from '../landing.module.css';
 
 /** Creates the field in which the reader replaces the word. Enter calls `submit`. */
-export function createWordField(word: StoreApi<string>, submit: () => void): HTMLElement {
+export function createWordField(word: PlayerHandle['word'], submit: () => void): HTMLElement {
   const input = Object.assign(createElement('input', undefined), {
     value: word.getState(),
     placeholder: DEFAULT_WORD,
+    title: `Up to ${MAX_WORD_LENGTH} characters`,
     dir: 'auto',
     translate: false,
     spellcheck: false,
@@ -37,6 +38,6 @@ export function createWordField(word: StoreApi<string>, submit: () => void): HTM
   word.subscribe((value) => {
     if (value !== cleanWord(input.value)) input.value = value;
   });
-  const hint = createElement('span', undefined, `Your word, up to ${MAX_WORD_LENGTH} letters`);
+  const hint = createElement('span', undefined, `Your word (max ${MAX_WORD_LENGTH})`);
   return createElement('label', styles['word'], hint, input);
 }

@@ -2,6 +2,8 @@ import type { Opened } from '../../../analysis/cluster-model/options.ts';
 import { hasLostWriter, writeOutcome } from '../../../analysis/history/write-lifecycle.ts';
 import type { StepAction, Stepper } from '../../../app/stepping/stepper.ts';
 import { coalescingCaption } from '../../../lessons/stepping/coalescing-captions.ts';
+import { actionAtEnd } from '../../../lessons/stepping/end-action.ts';
+import { reopenedCaption } from '../../../lessons/stepping/failover-captions.ts';
 import { gossipArrows } from '../../../lessons/stepping/loss-picture.ts';
 import { readStepCaption } from '../../../lessons/stepping/read-captions.ts';
 import { stepList } from '../../../lessons/stepping/step-list.ts';
@@ -11,6 +13,7 @@ import {
   isReadMoment,
   isWriteMoment,
   type ReadMoment,
+  type WriteMoment,
   writeOf,
 } from '../../../lessons/stepping/step-moment.ts';
 import { writeStepCaption } from '../../../lessons/stepping/write-captions.ts';
@@ -24,8 +27,9 @@ const ACTION_LABELS = {
   resume: 'Resume',
 } as const;
 
-/** A recovery would add these by itself, but no step explains them. */
-const UNEXPLAINED = ['axis', 'scls', 'mtrs', 'epochs', 'vcl', 'recovery details'] as const;
+/** No step explains the LSNs and epochs that a recovery would add to the picture. */
+const UNEXPLAINED = ['recovery details'] as const;
+const HIDDEN_IN_READ = [...UNEXPLAINED, 'services'] as const;
 
 /** Returns the storage node that is reconstructing the page, or has just done so. */
 function reconstructingNode({ view, group, request: { page, steps } }: ReadMoment): Opened | null {
@@ -48,6 +52,12 @@ function linkFor(stepper: Stepper, step: AnyMoment, action: StepAction): Landing
   return ['step', 'read'].includes(action.kind) || step.isStuck ? null : 'questions';
 }
 
+const awaitsVerdict = (step: WriteMoment): boolean =>
+  !step.act &&
+  hasLostWriter(step.request) &&
+  writeOutcome(step.request) === 'committed' &&
+  actionAtEnd(step) === 'read';
+
 function contentOf(step: AnyMoment): Pick<ScreenContent, 'moment' | 'options' | 'caption'> {
   const { view, group, eventsNewestFirst, inspect } = step;
   const source = { view, group, write: writeOf(step), page: null, eventsNewestFirst, inspect };
@@ -60,13 +70,13 @@ function contentOf(step: AnyMoment): Pick<ScreenContent, 'moment' | 'options' | 
         hide: UNEXPLAINED,
         copies: gossipArrows(step),
       },
-      caption: writeStepCaption(step),
+      caption: awaitsVerdict(step) ? reopenedCaption(step) : writeStepCaption(step),
     };
   const { select } = step.request;
   if (isReadMoment(step))
     return {
       moment: { ...source, select, page: step.request.page?.shown ?? null },
-      options: { follows: 'read', hide: UNEXPLAINED, opened: reconstructingNode(step) },
+      options: { follows: 'read', hide: HIDDEN_IN_READ, opened: reconstructingNode(step) },
       caption: readStepCaption(step),
     };
   const { segment } = step.request;
@@ -74,15 +84,19 @@ function contentOf(step: AnyMoment): Pick<ScreenContent, 'moment' | 'options' | 
     moment: { ...source, select },
     options: {
       follows: 'read',
-      hide: UNEXPLAINED,
+      hide: HIDDEN_IN_READ,
       opened: segment && { id: hostOf(group, segment) },
     },
     caption: coalescingCaption(step),
   };
 }
 
+const asksForWord = (action: StepAction, step: AnyMoment): boolean =>
+  action.kind === 'resume' && !step.isStuck && writeOf(step) !== null;
+
 function labelOf(action: StepAction, step: AnyMoment): string {
   if (action.kind === 'remedy') return action.label;
+  if (asksForWord(action, step)) return 'Write another';
   return action.kind === 'read' && isReadMoment(step)
     ? 'Read it again'
     : ACTION_LABELS[action.kind];
@@ -105,6 +119,7 @@ export function steppingScreen(
     items: stepList(step, isNarrow),
     action: action.kind,
     label: labelOf(action, step),
+    asksForWord: asksForWord(action, step),
     canGoBack: stepper.canGoBack(),
     writerToCrash: writerToCrash(step, action),
   };

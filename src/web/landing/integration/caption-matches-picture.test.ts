@@ -252,29 +252,30 @@ const showsRead: Check = ({ writer, text, writeMarks, acks, unit, allText }, cap
 };
 
 const STEP_CHECKS: Record<string, Check> = {
-  Query: ({ acks, greenSectors, writeMarks, news }, caption) => {
+  'In memory': ({ acks, greenSectors, writeMarks, allText }, caption) => {
     expect([acks, greenSectors, writeMarks]).toEqual([0, 0, []]);
-    expect(caption).toContain(news.split(' ')[0]);
+    expect(caption).toMatch(/^“hello” is only in/);
+    expect(allText.filter((text) => text === 'hello')).toHaveLength(1);
   },
   'Redo sent': ({ acks, writeMarks, allText, redoPlaces }) => {
     expect(redoPlaces).toBeGreaterThanOrEqual(6);
     expect(acks).toBe(0);
     expect(new Set(writeMarks.map(({ kind }) => kind))).toEqual(new Set(['redo']));
-    expect(allText).toContain('LSN');
+    expect(allText).not.toContain('LSN');
   },
-  Persisted: ({ text, unit }, caption) => {
-    expect(text(`${caption.slice(0, 2)}.state`)).toMatch(/^SCL \d+$/);
+  'On disk': ({ allText, unit }) => {
+    expect(allText.join()).not.toContain('SCL');
     expect(unit).toBe('of 4 acks');
   },
   Quorum: ({ acks, unit, greenSectors, up, text }, caption) => {
-    expect([acks, greenSectors, unit]).toEqual([4, 4, 'durable']);
+    expect([acks, greenSectors, unit]).toEqual([4, 4, 'of 6 acks']);
     expect(caption).toMatch(/^Four acks/);
-    expect(text('marker:vdl.tag-text')).toContain(`VDL ${/advances to (\d+)/.exec(caption)?.[1]}`);
+    expect(text('marker:vdl.tag-text')).toContain('durable');
     expect(/The last .* later/.exec(caption)?.[0]).toBe(
       [undefined, 'The last ack arrives later', 'The last two acks arrive later'][up - 4],
     );
   },
-  Commit: ({ news, unit }) => expect(`${unit}, ${news}`).toMatch(/^durable, committed/),
+  Commit: ({ news, unit }) => expect(`${unit}, ${news}`).toMatch(/^of 6 acks, .*committed/),
   Request: showsRead,
   'Old version': (picture, caption) => {
     showsRead(picture, caption);
@@ -282,11 +283,11 @@ const STEP_CHECKS: Record<string, Check> = {
   },
   'Redo applied': (picture, caption) => {
     showsRead(picture, caption);
-    const count = picture.highlightedRows;
-    const rows = ['', 'highlighted row'][count] ?? `${spellNumber(count)} highlighted rows`;
-    expect(/changed the (.*)\./.exec(caption)?.[1] ?? '').toBe(rows);
+    expect(picture.highlightedRows).toBe(1);
+    expect(caption).toContain('now the row says “hello”');
   },
   'Page returned': showsRead,
+  Result: ({ news }, caption) => expect(news).toContain(/“.*”/.exec(caption)?.[0]),
 };
 
 it('draws a picture that matches the caption at every step of a write and the following read', async () => {
@@ -295,8 +296,7 @@ it('draws a picture that matches the caption at every step of a write and the fo
     const { handle, player } = openRun(seed);
     for (const host of ['A2', 'C1'].slice(0, seed % 3)) player.executeAct(kill(host));
     const presenter = new LandingPresenter(handle);
-    presenter.setOptions({ isNarrow: true });
-    for (let k = 0; k < 9 && presenter.screen().steps?.action !== 'resume'; k++) {
+    for (let k = 0; k < 10 && presenter.screen().steps?.action !== 'resume'; k++) {
       await presenter.forward();
       const screen = presenter.screen();
       const name = screen.steps?.items.find(({ isCurrent }) => isCurrent)?.label ?? '';

@@ -16,8 +16,9 @@ async function expectReadToSucceed(screen: FirstScreen): Promise<void> {
   expect(screen.seen().headline).toMatch(/^Read replica R1 needs page/);
   for (let left = 12; left > 0 && screen.seen().steps?.action === 'step'; left--)
     await screen.press();
-  expect(screen.seen().headline).toBe('Read replica R1 receives the page.');
-  expect(screen.seen().detail).toContain('A read quorum is for recovery');
+  expect(screen.seen().headline).toMatch(/^The client reads /);
+  await screen.presenter.back();
+  expect(screen.seen().detail).toContain('A read quorum is needed only after a crash');
   expect(reopen(screen).seen()).toEqual(screen.seen());
 }
 
@@ -40,7 +41,7 @@ it('says that a read needs a replica', async () => {
   });
 });
 
-it('explains the writer and a segment where it first names them', async () => {
+it('explains the writer, a page and an ack where it first names them', async () => {
   const screen = openFirstScreen();
   const sentences: string[] = [];
   for (let step = 0; step < 6; step++) {
@@ -51,6 +52,5 @@ it('explains the writer and a segment where it first names them', async () => {
   const firstWith = (term: string) => sentences.find((sentence) => sentence.includes(term));
   expect(firstWith('ack')).toMatch(/writes the records to disk, then acknowledges/);
   expect(firstWith('The writer')).toContain('a database server');
-  expect(firstWith('segment')).toContain('copy of the data');
-  expect(firstWith('VDL')).toContain('fourth highest SCL');
+  expect(firstWith('page')).toContain('a 16 KB block of rows');
 });

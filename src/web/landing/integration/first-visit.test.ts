@@ -35,7 +35,9 @@ it('steps through the workload’s own read, and opens its node while it reconst
     await screen.press();
     opened.push(openedId(screen));
   }
-  expect(opened).toEqual([undefined, 'B1', 'B1', undefined]);
+  expect(opened).toEqual([undefined, 'B1', 'B1', undefined, undefined]);
+  expect(screen.seen().headline).toBe('The client reads “clock”.');
+  await screen.presenter.back();
   await screen.presenter.back();
   expect(screen.seen().detail).toContain('applied two redo records');
   expect(reopen(screen).seen()).toEqual(screen.seen());
@@ -71,7 +73,9 @@ it.each([
     const [node, record] = ['A1', 'log:A1'].map((id) => hitTargets.find((each) => each.id === id)!);
     expect(contains(record!, center(node!))).toBe(false);
     screen.presenter.showRecordOrigin(record!.id, record!.lsn!);
-    expect(screen.seen().headline).toBe('A1 received redo record 1015 from the writer.');
+    expect(screen.seen().headline).toBe(
+      `A1 received redo record ${screen.write().commitLsn} from the writer.`,
+    );
   },
 );
 

@@ -232,6 +232,6 @@ describe('the client of a dead writer', () => {
     await screen.press();
     const { model, description } = pictureOf(screen.presenter.screen());
     expect(model.client?.state).toBe('failed');
-    expect(description).toContain('Client: connection lost');
+    expect(description).toContain('You: connection lost');
   });
 });

@@ -46,7 +46,7 @@ export const STEP_CAPTION_CLAIMS: readonly CaptionClaim[] = [
   [/^The writer times out, and resends/, (m) => batchesSentForWrite(m).length > 1],
   [/^(\w+) finds a gap/, (m, [, id]) => !hasWrite(m, id)],
   [/^(\w+) (?:gets the lost|stores the resent) records/, (m, [, id]) => hasWrite(m, id)],
-  [/^The writer confirms the commit|^The write is committed/, wasConfirmed],
+  [/^(“.*”|The write) is committed/, wasConfirmed],
   [
     /^(.+?) (?:is|are) down[.:]/,
     (m, [, names = '']) => extractNodeIds(names).every((id) => isNodeDown(m, id)),
@@ -66,10 +66,7 @@ export const STEP_CAPTION_CLAIMS: readonly CaptionClaim[] = [
   [/stays (committed|durable)|still receives its commit|^The committed write/, wasConfirmed],
   [/^Failover: (\w+) becomes/, (m, [, id]) => lastNoteOfType(m, 'recovery')?.instance === id],
   [/starts recovery\.$/, (m) => m.view.instances.some(({ state }) => state === 'recovering')],
-  [
-    /^Recovery sets .* to (\d+)/,
-    (m, [, lsn]) => lastNoteOfType(m, 'recovery-points')?.vdl === Number(lsn),
-  ],
+  [/^Recovery finds where the log ends/, (m) => !!lastNoteOfType(m, 'recovery-points')],
   [/write survived/, (m) => !wasAnnulled(m)],
   [/lost, but it was never acknowledged/, (m) => wasAnnulled(m) && !wasConfirmed(m)],
 ];

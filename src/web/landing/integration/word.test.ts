@@ -1,0 +1,292 @@
+/** Follows the reader's word from its UPDATE to its read-back, and into a page on disk. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
+import { valueInReply } from '../../../analysis/history/row/row-read.ts';
+import { valueInRecord } from '../../../analysis/history/row/row-value.ts';
+import { writeOutcome } from '../../../analysis/history/write-lifecycle.ts';
+import { createTestApp } from '../../../app/app.testkit.ts';
+import { glossaryTermsUsedIn } from '../../../lessons/glossary/auto-terms.ts';
+import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
+import { DEFAULT_LINK, encodeLink } from '../../../scenario/links/link.ts';
+import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
+import { cleanWord, quoteWord } from '../../../text/word.ts';
+import { LandingPresenter } from '../landing-presenter.ts';
+import { QUORUM_OPTIONS, withQuorum } from '../quorum-rules.ts';
+import {
+  checkedPress,
+  type FirstScreen,
+  idleLandingRun,
+  openFirstScreen,
+  reopen,
+} from '../stepping.testkit.ts';
+
+const NODES = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
+const RUNS = QUORUM_OPTIONS.map(
+  ([label, rule]) => [label, withQuorum(createHomeRun(), rule)] as const,
+);
+
+const openHome = (at = HOME_START_POSITION, run = createHomeRun()) => openFirstScreen(run, at);
+const selectOf = ({ presenter }: FirstScreen) => presenter.screen().moment.select;
+const valueRead = (screen: FirstScreen) => valueInReply(selectOf(screen)?.reply ?? null);
+const textOf = ({ seen }: FirstScreen) => `${seen().headline} ${seen().detail}`;
+
+async function pressUntil(
+  screen: FirstScreen,
+  isDone: () => boolean,
+  press = (each: FirstScreen) => each.press(),
+) {
+  for (let count = 0; !isDone(); count++) {
+    expect(count, textOf(screen)).toBeLessThan(30);
+    await press(screen);
+  }
+}
+
+async function readBack(screen: FirstScreen, press?: typeof checkedPress): Promise<void> {
+  await pressUntil(screen, () => valueRead(screen) !== undefined, press);
+  expect(selectOf(screen)?.statement).toMatchObject({
+    where: [{ value: rowChangeOf(screen.write())?.key }],
+  });
+}
+
+const finish = (screen: FirstScreen, press?: typeof checkedPress) =>
+  pressUntil(screen, () => screen.seen().steps?.action === 'resume', press);
+
+describe.each(RUNS)('with a write quorum of %s', (_, run) => {
+  it('reconstructs the word for the replica at any start time', async () => {
+    for (const timeUs of [0, 10_700, 11_400, 13_600, 19_000, 33_333, 61_000, 150_000]) {
+      const screen = openHome(endOfInstant(timeUs), run);
+      await screen.press();
+      expect(screen.seen()).toMatchObject({
+        headline: '“hello” is only in the writer’s memory.',
+        steps: { canGoBack: false },
+      });
+      await readBack(screen);
+      expect(textOf(screen)).toMatch(/^You read “hello”\. \w+ reconstructed page/);
+    }
+  });
+
+  it('reads the word after a crash, and follows it into a page', async () => {
+    const screen = openHome(undefined, run);
+    await screen.press(5);
+    await screen.click(screen.seen().steps!.writerToCrash!);
+    await readBack(screen);
+    expect(textOf(screen)).toMatch(/^You read “hello”\. The commit survived\. \w+ reconstructed/);
+    await finish(screen);
+    expect(textOf(screen)).toMatch(/discards.*the row says “hello”/);
+  });
+});
+
+it.each([[[]], [['W']]])(
+  'introduces at most one term a step, with %j killed at the commit',
+  async (ids) => {
+    const screen = openHome();
+    // The first screen's picture has already named the writer.
+    const known = new Set(glossaryTermsUsedIn(`${textOf(screen)} The writer.`));
+    await finish(screen, async () => {
+      await (ids.length > 0 && screen.seen().steps?.writerToCrash
+        ? screen.click(...ids)
+        : screen.press());
+      const { size } = known;
+      for (const term of glossaryTermsUsedIn(textOf(screen))) known.add(term);
+      expect.soft([...known].slice(size + 1), textOf(screen)).toEqual([]);
+      expect(textOf(screen)).not.toMatch(/LSN|SCL|VDL|segment/);
+    });
+  },
+);
+
+it.each(['שלום!', '👨‍👩‍👧‍👦🇯🇵', `o'c "x" \\`, '</script>', '漢字 é', 'book', 'BOOK', 'NULL', '42'])(
+  'reads back %s, also from a link',
+  async (word) => {
+    const screen = openHome();
+    screen.word.setState(cleanWord(word));
+    await readBack(screen);
+    expect(valueRead(screen)).toBe(word);
+    expect(rowChangeOf(screen.write())?.before).not.toBe(word);
+    const { app } = await createTestApp({ isLanding: true });
+    const { player, stepSelection } = screen;
+    const ui = { step: stepSelection.getState() };
+    app.links.open(
+      `${encodeLink({ ...DEFAULT_LINK, run: player.run(), at: player.position(), ui })}&simple=1`,
+    );
+    expect(new LandingPresenter(app.playing).screen().caption.headline).toBe(
+      `You read ${quoteWord(word)}.`,
+    );
+    expect(app.playing.word.getState()).toBe(word);
+  },
+);
+
+it('keeps the workload from overwriting the word', async () => {
+  const screen = openHome();
+  await screen.press(5);
+  const row = rowChangeOf(screen.write())!;
+  const isOverwritten = (act: Parameters<typeof screen.player.fork>[0]): boolean => {
+    const fork = screen.player.fork(act);
+    while (fork.position.timeUs < seconds(4)) {
+      const records = fork
+        .step()!
+        .notes.flatMap((note) => (note.type === 'mtr-closed' ? note.records : []));
+      if (records.some((record) => valueInRecord(record, row))) return true;
+    }
+    return false;
+  };
+  expect([null, { op: 'reserve-row', id: 0 } as const].map(isOverwritten)).toEqual([false, true]);
+});
+
+it('shows a cache hit, and coalesces in an idle cluster', async () => {
+  const screen = openFirstScreen(idleLandingRun({ cachePages: 40 }));
+  await screen.press(6);
+  expect(screen.seen().headline).toBe('Read replica R1 already has the page.');
+  await readBack(screen, checkedPress);
+  expect(textOf(screen)).toMatch(/^You read “hello”\. R1 had the page in its buffer cache/);
+  await finish(screen, checkedPress);
+  expect(textOf(screen)).toMatch(/discards.*“hello”/);
+});
+
+it('says that a replica lags, and offers to read again', async () => {
+  const screen = openHome();
+  await screen.press(2);
+  await screen.presenter.act({ op: 'partition', from: ['W'], to: ['R1'], on: true });
+  await readBack(screen);
+  expect(screen.seen()).toMatchObject({
+    headline: 'You read “book”. R1 is behind the writer.',
+    steps: { label: 'Read it again' },
+  });
+});
+
+it('reads the old word if the write or its commit was lost', async () => {
+  const early = openHome();
+  await early.press();
+  await early.click('W');
+  await readBack(early);
+  expect(early.seen().headline).toBe('You read “book”. The write was lost.');
+
+  const unsafe = openHome(undefined, RUNS[1]![1]);
+  await unsafe.press();
+  await unsafe.click('A1', 'B1', 'C1');
+  await unsafe.press(4);
+  await unsafe.click(...NODES, 'W');
+  await readBack(unsafe);
+  expect(unsafe.seen().headline).toBe('You read “book”. The commit was lost.');
+});
+
+it('keeps the record for a node that is down, until it has restarted', async () => {
+  const screen = openHome();
+  await screen.click('C1');
+  await readBack(screen);
+  await screen.press();
+  expect(screen.seen().steps?.label).toBe('Restart C1');
+  await finish(screen);
+  expect(textOf(screen)).toMatch(/discards.*“hello”/);
+});
+
+it('reads back the workload’s own row after a dropped message', async () => {
+  for (let timeUs = 10_700; timeUs < 50_000; timeUs += 4_000) {
+    const screen = openHome(endOfInstant(timeUs));
+    screen.player.stepTo(({ notes }) => notes.some(({ type }) => type === 'commit-queued'));
+    screen.player.stepTo(({ notes }) => notes.some(({ type }) => type === 'batch-sent'));
+    await screen.drop('C2');
+    expect(screen.write().session).toBe(1);
+    await readBack(screen);
+    const isSame = valueRead(screen) === rowChangeOf(screen.write())?.after;
+    expect(screen.seen().headline).toMatch(isSame ? /^You read [^.]*\.$/ : /A later write changed/);
+  }
+});
+
+it('continues a link of release 1.0 to the result, and steps back into its write', async () => {
+  const { app } = await createTestApp({ isLanding: true });
+  app.links.open(
+    '#v1.d.g6opzqzQTc4vyAS2OOBKDIGNMogjTIwsDEAOgWRAA1imJKq4xF0BkV0MWgJbtYRKQpCteliKQ6BeeCACW5mQkAOGFzCylMrNjIsMDcyAIQcA&t=4.944ms.1&simple=1',
+  );
+  expect([app.playing.stepSelection.getState(), app.player.hash()]).toEqual([
+    'w63r106',
+    'c87c08e2ebfb5abf',
+  ]);
+  const screen = reopen(app.playing);
+  expect(screen.seen().headline).toBe('Read replica R1 receives the page.');
+  await checkedPress(screen);
+  const word = quoteWord(valueRead(screen)!);
+  expect(screen.seen().headline).toBe(`The client reads ${word}.`);
+  for (let step = 0; step < 5; step++) await screen.presenter.back();
+  expect(screen.seen().headline).toMatch(`${word} is committed`);
+  await readBack(screen);
+  expect(screen.seen().headline).toBe(`You read ${word}.`);
+});
+
+it('undoes the crash, and not the read-back, after stepping has ended', async () => {
+  const screen = openHome();
+  await screen.press(5);
+  await screen.click('W');
+  await readBack(screen);
+  screen.stepper.stop();
+  await screen.presenter.undo();
+  expect(screen.player.run().interventions.map(({ act }) => act.op)).toEqual([
+    'reserve-row',
+    'sql',
+  ]);
+});
+
+it('follows the same UPDATE under another quorum', async () => {
+  const screen = openHome();
+  await readBack(screen);
+  await screen.presenter.replaceRun(withQuorum(screen.player.run(), QUORUM_OPTIONS[1]![1]));
+  expect(screen.seen().headline).toBe('“hello” is only in the writer’s memory.');
+  await readBack(screen);
+  expect(screen.player.run().interventions).toHaveLength(3);
+});
+
+it('keeps the later faults of a scripted run', async () => {
+  const fault = { at: endOfInstant(millis(500)), act: { op: 'crash', target: 'C1' } } as const;
+  const screen = openHome(undefined, { ...createHomeRun(), interventions: [fault] });
+  await screen.press();
+  expect(screen.player.run().interventions.at(-1)).toEqual(fault);
+});
+
+it('undoes a kill at every step', async () => {
+  const screen = openHome();
+  await finish(screen, async () => {
+    await screen.press();
+    const before = screen.seen();
+    for (const id of ['W', 'R1', 'B1']) {
+      await screen.click(id);
+      expect(textOf(screen)).toContain(' down');
+      await screen.presenter.undo();
+      expect(screen.seen()).toEqual(before);
+    }
+  });
+});
+
+const move = fc.oneof(
+  fc.constant('next'),
+  fc.constantFrom(...NODES, 'W', 'R1', 'B', 'C', 'back', 'undo', 'drop'),
+);
+const SEQUENCES = fc.sample(
+  fc.tuple(fc.nat(3), fc.nat(40_000), fc.nat(10), fc.array(move, { minLength: 2, maxLength: 7 })),
+  {
+    seed: 1,
+    numRuns: Number(process.env['SEEDS'] ?? 8),
+  },
+);
+
+async function makeMove(screen: FirstScreen, name: string): Promise<void> {
+  if (name === 'back') await screen.presenter.back();
+  else if (name === 'drop') await screen.drop('B1', 'C2');
+  else if (name === 'undo')
+    await (screen.presenter.screen().link === 'undo' && screen.presenter.undo());
+  else if (name !== 'next') await screen.click(name);
+  else if (screen.seen().steps?.action !== 'resume') await checkedPress(screen);
+}
+
+it.each(SEQUENCES)(
+  'gives a true verdict with quorum %i from %i µs, after %i steps and %j',
+  async (rule, timeUs, steps, moves) => {
+    const screen = openHome(endOfInstant(timeUs), RUNS[rule]![1]);
+    await screen.press(1 + steps);
+    for (const name of moves) await makeMove(screen, name);
+    expect(reopen(screen).seen()).toEqual(screen.seen());
+    await readBack(screen, checkedPress);
+    expect(valueRead(screen) === 'hello').toBe(!writeOutcome(screen.write())?.includes('lost'));
+    await finish(screen);
+    expect(screen.stepper.moment()?.isStuck, textOf(screen)).toBe(false);
+  },
+);

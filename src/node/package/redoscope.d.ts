@@ -464,6 +464,8 @@ export type Act =
   /** Runs one read of the built-in workload on the target instance. */
   | { readonly op: 'read'; readonly target: ActorId }
   | { readonly op: 'workload'; readonly workload: WorkloadConfig }
+  /** Keeps the built-in workload away from one row of `orders`, until another is reserved. */
+  | { readonly op: 'reserve-row'; readonly id: number }
   /**
    * Sets the probability that a message to or from a segment is delivered twice, in parts per
    * million.

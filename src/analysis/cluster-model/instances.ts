@@ -89,19 +89,21 @@ function problemNote(instance: InstanceView, explainsRecovery: boolean): Note | 
   return undoLeft > 0 ? { wordings, tone: 'warn' } : null;
 }
 
+/** While a row is followed step by step, another request's page read would seem to belong to it. */
+const shownRead = ({ options, request: { row } }: Context, { pendingReads }: InstanceView) =>
+  pendingReads.find(({ page }) => !options.follows || !row || page === row.page);
+
 /** Returns the instance's most severe problem or current activity. */
-function instanceNote(
-  { view, shows, hides, writer }: Context,
-  instance: InstanceView,
-): Note | null {
-  const { id, epoch, role, pendingReads } = instance;
+function instanceNote(context: Context, instance: InstanceView): Note | null {
+  const { view, shows, hides, writer } = context;
+  const { id, epoch, role } = instance;
   const problem = problemNote(instance, !hides('recovery details'));
   if (problem) return problem;
   if (view.control.failover?.target === id && id !== writer?.id)
     return { wordings: ['being promoted', 'promoted'], tone: 'warn' };
   if (role !== 'replica')
     return shows('epochs') ? { wordings: [`epoch ${epoch}`], tone: 'plain' } : null;
-  const [read] = pendingReads;
+  const read = shownRead(context, instance);
   return read
     ? { wordings: [`needs page ${read.page}`], tone: 'page' }
     : replicaNote(view, instance);
@@ -144,7 +146,7 @@ function lastReadSegment({ eventsNewestFirst }: Context, id: string): SegmentId 
 function readsOf(context: Context, instance: InstanceView): InstanceModel['reads'] {
   const { view, page, lsnsPerColumn, shows } = context;
   const isAlwaysShown = shows('replica wires') && instance.role === 'replica';
-  const [pending] = instance.pendingReads;
+  const pending = shownRead(context, instance);
   const isLatest = page?.instance === instance.id && instance.role === 'replica';
   const last = isLatest ? page.segment : isAlwaysShown && lastReadSegment(context, instance.id);
   const segment = pending?.segment ?? last;

@@ -60,6 +60,18 @@ function rangeColumns({ view, firstLsn }: Context, step: number): readonly Colum
 const writeInView = ({ write, isFollowingWrite, request }: Context) =>
   isFollowingWrite || (request.read && request.change) ? write : null;
 
+/**
+ * The records before an old write have left the recent events, and would seem to have been deleted.
+ * In a volume with one protection group, their LSNs are enough to draw them.
+ */
+function lsnsBeforeWrite(context: Context): readonly Lsn[] {
+  const { view, firstLsn } = context;
+  const first = writeInView(context)?.records[0];
+  if (first === undefined || view.groups.length > 1) return [];
+  const lsns = Array.from({ length: MAX_COLUMNS }, (_, k) => first - 1 - k);
+  return lsns.filter((lsn) => lsn > firstLsn && !isRecordAnnulled(view, lsn));
+}
+
 type KnownRecord = Omit<Column, 'isAnnulled' | 'followsJump' | 'followsRecovery'>;
 
 /** Returns the latest records. The segments supply those that are older than the cached events. */
@@ -74,6 +86,7 @@ function knownRecords(context: Context): readonly KnownRecord[] {
   const all: readonly KnownRecord[] = [
     ...segments.flatMap(({ group, recent }) => unseen(group, recent)),
     ...unseen(context.group.id, lastMissedLsns(context, MAX_COLUMNS)),
+    ...unseen(context.group.id, lsnsBeforeWrite(context)),
     ...followed.flatMap((group) => unseen(group.id, group.records)),
     ...records.map(({ lsn, group, page, cpl }) => ({
       lsn,

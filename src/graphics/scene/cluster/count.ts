@@ -22,7 +22,7 @@ import type { FrameDisplay } from './display.ts';
 import { baselineAt, fitText, font } from './marks.ts';
 
 /** From these radii, the hexagon holds its number, then also its unit, then the nodes' names. */
-const MIN_RADIUS_PX = { number: 19, unit: 52, names: 68 };
+const MIN_RADIUS_PX = { number: 14, unit: 52, names: 68 };
 const UNIT_LINE_PX = 15;
 const RIPPLE_SECONDS = 0.9;
 
@@ -117,6 +117,7 @@ function drawSector(
 function shapeFor(r: number): HexagonShape {
   const holes = [
     [MIN_RADIUS_PX.number, 0.4],
+    [19, 0.68],
     [MIN_RADIUS_PX.unit, 0.56],
     [MIN_RADIUS_PX.names, 0.74],
   ] as const;

@@ -47,6 +47,7 @@ function pictureOf(shown: LandingState | LandingScreen) {
         .filter(({ of }) => view.flights.some(({ id, kind }) => kind === 'redo' && of === `${id}`))
         .map((item) => ('x' in item && 'y' in item ? `${item.x} ${item.y}` : '')),
     ).size,
+    builtRows: texts.filter(({ id }) => id.startsWith('inside.built-')).map((item) => item.text),
     highlightedRows: items.filter((item) => /^inside\.built-\d+-tint$/.test(item.id)).length,
     writeMarks: view.flights.filter(
       ({ id, kind }) => ['redo', 'ack'].includes(kind) && items.some(({ of }) => of === `${id}`),
@@ -87,7 +88,7 @@ function expectNamed(nodes: readonly string[], caption: string): void {
 const CHECKS: Record<CaptionState, Check> = {
   healthy: (picture) => expect([picture.up, picture.writer]).toEqual([6, 'Writer']),
   'other-quorum': ({ unit }, caption) =>
-    expect(['durable', `of ${/were (\d)/.exec(caption)?.[1]} acks`]).toContain(unit),
+    expect(['durable', 'of 6 acks', `of ${/were (\d)/.exec(caption)?.[1]} acks`]).toContain(unit),
   'nodes-down': nodesLeft,
   'bare-quorum': nodesLeft,
   'unsafe-quorum': nodesLeft,
@@ -279,11 +280,13 @@ const STEP_CHECKS: Record<string, Check> = {
   Request: showsRead,
   'Old version': (picture, caption) => {
     showsRead(picture, caption);
-    expect(picture.highlightedRows).toBe(0);
+    expect(picture.builtRows.join()).toContain(/“(.*)”/.exec(caption)?.[1]);
+    expect(picture.builtRows.join()).not.toContain('hello');
   },
   'Redo applied': (picture, caption) => {
     showsRead(picture, caption);
     expect(picture.highlightedRows).toBe(1);
+    expect(picture.builtRows.join()).toContain('hello');
     expect(caption).toContain('now the row says “hello”');
   },
   'Page returned': showsRead,

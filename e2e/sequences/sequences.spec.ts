@@ -5,7 +5,7 @@ import { BrowserDriver } from './browser-driver.ts';
 test.use(FIRST_VISIT);
 
 /** These seeds cover stepping, a question, the course, the workbench, Back and reloading. */
-const SEEDS = (process.env['UI_SEEDS'] ?? '8,128').split(',').map(Number);
+const SEEDS = (process.env['UI_SEEDS'] ?? '128,144,192').split(',').map(Number);
 
 for (const seed of SEEDS)
   test(`random user actions keep the page consistent: seed ${seed}`, async ({ page, newPage }) => {

@@ -36,7 +36,13 @@ export function activityLines(activity: RowActivity | null): readonly Line[] {
       return [
         { wordings: [`${pageSize} page stays`, `${pageSize} stays`, pageSize], tone: 'page' },
         {
-          wordings: [`${size} go to each node`, `${size} sent`, `${bytes} B sent`, `${bytes} B`],
+          wordings: [
+            `${size} go to each node`,
+            `${size} per node`,
+            `${size} sent`,
+            `${bytes} B sent`,
+            `${bytes} B`,
+          ],
           tone: 'redo',
           pageShare: bytes / pageBytes,
         },

@@ -9,7 +9,7 @@ import type { Context } from './context.ts';
 import type { QuorumCount, QuorumSetCount } from './model.ts';
 
 /** What is being counted, and which segments count. */
-interface Tally extends Pick<QuorumCount, 'unit' | 'result'> {
+interface Tally extends Pick<QuorumCount, 'unit' | 'result' | 'awaitsWriteQuorum'> {
   readonly quorum: Quorum;
   /** The record whose acks are counted. */
   readonly lsn?: Lsn | undefined;
@@ -60,13 +60,21 @@ const nodeTally = ({ view, group }: Context): Tally => ({
   counts: (segment) => !isDownOrPartitioned(segmentStatus(view, segment)),
 });
 
-function replyTally({ group, attempt, writer }: Context): Tally {
+function replyTally({ group, attempt, writer, isFollowingWrite }: Context): Tally {
   // The events of a long recovery may have left the cache, but the writer still has its replies.
   const replied =
     attempt()?.replies.map(({ segment }) => segment) ??
     writer?.recovery?.groups.find(({ id }) => id === group.id)?.answered;
   const counts = ({ id }: SegmentView): boolean => replied?.includes(id) ?? false;
-  return { unit: 'replies', result: null, quorum: group.read, counts };
+  const tally = { unit: 'replies', result: null, counts } as const;
+  const isMet = (quorum: Quorum): boolean =>
+    satisfiesQuorum(quorum, (id) =>
+      group.segments.some((each) => each.member === id && counts(each)),
+    );
+  const isBlocked = isFollowingWrite && writer?.state === 'recovering' && !group.writesOk;
+  return isBlocked && isMet(group.read) && !isMet(group.write)
+    ? { ...tally, quorum: group.write, awaitsWriteQuorum: true }
+    : { ...tally, quorum: group.read };
 }
 
 function followedTally({ group, write }: Context): Tally | null {
@@ -159,6 +167,7 @@ export function deriveCount(context: Context): QuorumCount | null {
   return {
     unit: tally.unit,
     result: tally.result,
+    ...(tally.awaitsWriteQuorum && { awaitsWriteQuorum: true }),
     sets: countSets(context, tally),
     ...ackOrderOf(context, tally),
     operator: 'or' in tally.quorum ? 'or' : 'and',

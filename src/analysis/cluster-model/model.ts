@@ -244,6 +244,8 @@ export interface QuorumCount {
   readonly result: 'durable' | 'quorum' | null;
   /** The nodes whose acks count toward the quorum, in order of arrival. Later acks are left out. */
   readonly ackOrder?: readonly string[];
+  /** True if recovery has its read quorum, and the replies now count toward a write quorum. */
+  readonly awaitsWriteQuorum?: true;
   /** When the result was reached, if that is known. */
   readonly reachedUs: Micros | null;
   /** The protection group, or null if the volume has only one. */

@@ -19,9 +19,14 @@ const NORMAL_BACKUP_LAG_US = 3_000_000;
 const formatSeconds = (us: Micros): string => `${Number((us / 1e6).toPrecision(3))} s`;
 
 /** Returns the control plane's most urgent activity, or null if it is idle. */
-function controlActivity({ control, groups }: ClusterView): Wordings | null {
+function controlActivity({ control, groups, instances }: ClusterView): Wordings | null {
   const { failover, growing, patching, withoutZone } = control;
   if (failover?.isBlocked) return ['failover blocked, no instance', 'failover blocked'];
+  // The new writer opens before its report reaches the control plane.
+  const isOpen = instances.some(
+    ({ id, role, state }) => id === failover?.target && role === 'writer' && state === 'open',
+  );
+  if (failover?.phase === 'recovering' && isOpen) return ['finishing the failover', 'failover'];
   if (failover) return [FAILOVER_LABELS[failover.phase], 'failover'];
   if (growing) return [`adding PG ${growing.group}`, 'growing'];
   const repaired = groups.find(({ places }) => places.some(({ replacement }) => replacement));

@@ -71,7 +71,7 @@ export class PhasePacer {
       return isStopped || isAtLimit || isEnd(event);
     };
     this.reset();
-    yield* playhead.seekUntil(Math.min(limitUs, playhead.shownUs + MAX_SKIP.us), endsSkip);
+    yield* playhead.seekUntil(Math.min(limitUs, playhead.shownUs + MAX_SKIP.us), endsSkip, true);
     // The states between the events of one microsecond are not worth a frame.
     return isStopped || (yield* playhead.seekUntil(playhead.shownUs, shouldStop));
   }

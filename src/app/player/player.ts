@@ -229,7 +229,9 @@ export class TimelinePlayer implements RunPlayer {
     // event.
     const shouldStop = (event: AuroraEvent): boolean =>
       [breakpoint?.(event), predicate?.(event)].includes(true);
-    this.#jump(() => this.#playhead.seekUntil(toUs, breakpoint || predicate ? shouldStop : null));
+    this.#jump(() =>
+      this.#playhead.seekUntil(toUs, breakpoint || predicate ? shouldStop : null, !!predicate),
+    );
   }
 
   seekEdge(): void {

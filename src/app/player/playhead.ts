@@ -247,15 +247,15 @@ export class Playhead {
 
   /**
    * Advances without animation until an event matches `shouldStop` or `toUs` is reached. Returns
-   * true if an event matched.
+   * true if an event matched. In a search, `toUs` is only a limit, so no range is reported.
    */
-  *seekUntil(toUs: number, shouldStop: StopPredicate): SlicedTask<boolean> {
+  *seekUntil(toUs: number, shouldStop: StopPredicate, isSearch = false): SlicedTask<boolean> {
     this.#clearStepAndSeek();
     this.#origins = [];
     const fromUs = this.#shownUs;
     let outcome = this.#advanceTo(toUs, shouldStop);
     while (outcome === 'late') {
-      this.#seekRange = { fromUs, toUs };
+      this.#seekRange = isSearch ? null : { fromUs, toUs };
       this.#syncShownTime();
       yield;
       outcome = this.#advanceTo(toUs, shouldStop);

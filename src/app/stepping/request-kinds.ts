@@ -74,5 +74,8 @@ export const coalescingKind = (
   needsWriter: () => false,
   // The timeout is noticed at the first event after it.
   maxWaitUs: seconds(COALESCING_TIMEOUT_S + 2),
-  isStuck: (moment) => segmentsHoldingLog(moment).length > 0,
+  // A failed node holds back only the discarding. Its peers still coalesce as more records arrive.
+  isStuck: (moment) =>
+    (moment.request.segment !== null || !moment.group.writesOk) &&
+    segmentsHoldingLog(moment).length > 0,
 });

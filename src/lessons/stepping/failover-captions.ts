@@ -26,6 +26,7 @@ import { describeReplies } from './loss-captions.ts';
 import { hasNoWriter } from './remedy.ts';
 import { describeHosts, failedHosts, type StepCaption, type WriteMoment } from './step-moment.ts';
 import { nameChange } from './value-text.ts';
+import { isReadersWrite } from './word-acts.ts';
 import { progressInGroup } from './write-acks.ts';
 
 const wasSent = ({ groups, commitLsn }: WriteLifecycle): boolean =>
@@ -216,8 +217,10 @@ export function failoverCaption(moment: WriteMoment): StepCaption {
   switch (mainStep(write)) {
     case 'refused':
       return {
-        headline: 'A client has a write, but finds no writer.',
-        detail: 'It retries until a writer has recovered the volume.',
+        headline: isReadersWrite(write)
+          ? 'Your write finds no writer.'
+          : 'A client has a write, but finds no writer.',
+        detail: 'The client retries until a writer has recovered the volume.',
       };
     case 'answered':
       return {

@@ -123,7 +123,7 @@ function stageCaption(moment: ReadMoment): StepCaption {
       headline: 'The read failed.',
       detail:
         select?.reply?.problem ??
-        `This read failed when ${instance} stopped serving it. That changes nothing in storage.`,
+        `${instance} can no longer answer, so the client’s wait will end in an error. Storage is unchanged.`,
     };
   if (page) return pageCaption(moment, page);
   const reader = nameInstance(moment.view, instance);

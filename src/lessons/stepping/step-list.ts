@@ -21,7 +21,7 @@ import {
   type ReadMoment,
   type WriteMoment,
 } from './step-moment.ts';
-import { readBackAct } from './word-acts.ts';
+import { isReadersWrite, readBackAct } from './word-acts.ts';
 import { countAcks } from './write-acks.ts';
 
 /** One entry in the list of steps below the picture. */
@@ -102,6 +102,16 @@ function writeStepsAhead(write: WriteLifecycle): readonly WriteStepKind[] {
   return after(hasLostWriter(write) ? FAILOVER_STEPS : WRITE_STAGES, last);
 }
 
+function expectsReadBack(write: WriteLifecycle): boolean {
+  // The row to read is known only once the writer has changed it.
+  const awaitsChange =
+    isReadersWrite(write) &&
+    write.records.length === 0 &&
+    !write.reply &&
+    !(write.isAccepted && hasLostWriter(write));
+  return awaitsChange || readBackAct(write, write.instance) !== null;
+}
+
 function writeStepList(moment: WriteMoment, isBrief: boolean): readonly StepListItem[] {
   const { request: write, group, isStuck } = moment;
   // There is space for only one step about a dropped message, so earlier ones are left out.
@@ -120,7 +130,7 @@ function writeStepList(moment: WriteMoment, isBrief: boolean): readonly StepList
   if (write.isConfirmed) labels.outcome = 'Reopened';
   if (write.isAccepted && write.records.length === 0) labels.asked = 'Query';
   const items = toItems(taken, ahead, stuckAt, labels);
-  return readBackAct(write, write.instance)
+  return expectsReadBack(write)
     ? [...items, { label: isBrief ? 'Read' : 'Read back', state: 'ahead', isCurrent: false }]
     : items;
 }
@@ -133,6 +143,7 @@ function readStepList({ request, isStuck }: ReadMoment, isBrief: boolean): reado
   const labels = {
     ...READ_LABELS,
     ...(isBrief && { base: 'Old page', built: 'Applied', returned: 'Returned' }),
+    ...(page?.shown.recordCount === 0 && { built: 'Up to date' }),
   };
   return toItems(
     taken,

@@ -3,7 +3,10 @@ import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
 import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
-import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
+import {
+  FIRST_CONSOLE_SESSION,
+  isConsoleSession,
+} from '../../sim/database/statements/connections.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
@@ -40,6 +43,10 @@ export const writeWordAct = (
     { kind: 'update', ...orderRow(id), set: [{ column: 'item', value: word }] },
     endpoint,
   );
+
+/** True for the reader's own UPDATE, as opposed to a write of the workload. */
+export const isReadersWrite = ({ session, statement }: WriteLifecycle): boolean =>
+  isConsoleSession(session) && statement.kind === 'update';
 
 /** Returns the act that selects an order. */
 export const readOrderAct = (id: number, endpoint: ActorId = CLUSTER_ENDPOINT): SqlAct =>

@@ -31,6 +31,7 @@ import {
   type WriteMoment,
 } from './step-moment.ts';
 import { nameChange } from './value-text.ts';
+import { isReadersWrite } from './word-acts.ts';
 import {
   countAcks,
   formsWriteQuorum,
@@ -63,7 +64,7 @@ function inMemoryCaption(write: WriteLifecycle): StepCaption {
   const change = rowChangeOf(write);
   if (!change)
     return {
-      headline: `A client sends ${statementKindText(write)} to the writer.`,
+      headline: `${isReadersWrite(write) ? 'You send' : 'A client sends'} ${statementKindText(write)} to the writer.`,
       detail: 'The writer needs the row in its memory before it can change it.',
     };
   const { before, after } = change;

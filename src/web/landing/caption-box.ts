@@ -7,6 +7,7 @@ import {
 } from '../../graphics/host/dom.ts';
 import { markGlossaryTerms } from '../../graphics/host/terms.ts';
 import type { CaptionTerm } from '../../text/terms.ts';
+import { guardDoubleClicks } from './bar/double-click.ts';
 import styles from './landing.module.css';
 import type { Caption } from './landing-caption.ts';
 
@@ -31,6 +32,7 @@ export class CaptionBox {
     this.#headline.id = 'headline';
     this.#headline.tabIndex = -1;
     const action = createElement('span', styles['prompt'], this.#prompt, ' ', ...this.#buttons);
+    guardDoubleClicks(this.root);
     this.root.append(
       this.#headline,
       createElement('p', styles['detail'], this.#detail, ' ', action),

@@ -10,7 +10,15 @@ import type {
 import { formatCount, formatList, plural } from '../../../text/format.ts';
 import { describeValues } from './values/describe.ts';
 
-function describeCount({ unit, sets, operator, result, group, ackOrder }: QuorumCount): string {
+function describeCount({
+  unit,
+  sets,
+  operator,
+  result,
+  group,
+  ackOrder,
+  awaitsWriteQuorum,
+}: QuorumCount): string {
   const where = group === null ? '' : ` in PG ${group}`;
   const counts = sets.map(({ value, needed, name }) =>
     [needed === null ? value : `${value} of ${needed}`, name].join(' ').trim(),
@@ -21,7 +29,7 @@ function describeCount({ unit, sets, operator, result, group, ackOrder }: Quorum
   if (unit === 'replies' && sets.length > 1)
     return `Recovery has ${counts.join(` ${operator} `)} replies${where}`;
   if (unit === 'replies')
-    return `Recovery has ${value} ${plural(value, 'reply', 'replies')}${where}; a read quorum needs ${needed}`;
+    return `Recovery has ${value} ${plural(value, 'reply', 'replies')}${where}; a ${awaitsWriteQuorum ? 'write' : 'read'} quorum needs ${needed}`;
   if (result === 'durable' && ackOrder)
     return `The latest write is durable, with ${formatCount(ackOrder.length, 'ack')}${where}, from ${formatList(ackOrder)}`;
   if (result === 'durable')

@@ -10,6 +10,7 @@ import {
   eventTimeline,
   type Timeline,
 } from '../playback-controls.ts';
+import { guardDoubleClicks } from './double-click.ts';
 import { createWordField } from './word-field.ts';
 
 const MIN_TIMELINE_EVENTS = 800;
@@ -75,6 +76,15 @@ export class LandingPlaybackBar {
       acts.exit();
       wordField.querySelector('input')?.focus();
     });
+    guardDoubleClicks(this.root);
+    // The label changes only once the first step has loaded, which can outlast a double click.
+    this.#stepButton.addEventListener(
+      'click',
+      (event) => {
+        if (event.detail > 1 && this.#stepList.hidden) event.stopImmediatePropagation();
+      },
+      true,
+    );
     // The control that calls this is about to be hidden.
     const handOver = (action: () => void) => (): void => {
       this.focusMainButton();

@@ -17,6 +17,7 @@ import {
   writeOf,
 } from '../../../lessons/stepping/step-moment.ts';
 import { writeStepCaption } from '../../../lessons/stepping/write-captions.ts';
+import { comparePositions } from '../../../sim/engine/time.ts';
 import { hasFailure, type LandingScreen, type ScreenContent } from '../landing-screen.ts';
 
 const ACTION_LABELS = {
@@ -48,7 +49,11 @@ function linkFor(stepper: Stepper, step: AnyMoment, action: StepAction): Landing
   const write = writeOf(step);
   const isDisturbed = !!write && (hasLostWriter(write) || !!write.losses);
   const isAffected = step.act !== null || hasFailure(step) || isDisturbed;
-  if (isAffected && stepper.undoableAct()) return 'undo';
+  const [act, start] = [stepper.undoableAct(), write?.stages[0] ?? step.request.steps[0]?.at];
+  // Undoing an earlier act would also discard the request on screen.
+  const canUndo = act && start && comparePositions(act.at, start) >= 0;
+  const hasEnded = ['coalesce', 'resume'].includes(action.kind) && !step.act && !step.isStuck;
+  if (isAffected && canUndo && !hasEnded) return 'undo';
   return ['step', 'read'].includes(action.kind) || step.isStuck ? null : 'questions';
 }
 

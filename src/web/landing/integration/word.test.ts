@@ -30,6 +30,7 @@ const openHome = (at = HOME_START_POSITION, run = createHomeRun()) => openFirstS
 const selectOf = ({ presenter }: FirstScreen) => presenter.screen().moment.select;
 const valueRead = (screen: FirstScreen) => valueInReply(selectOf(screen)?.reply ?? null);
 const textOf = ({ seen }: FirstScreen) => `${seen().headline} ${seen().detail}`;
+const labelsOf = ({ seen }: FirstScreen) => seen().steps?.items.map(({ label }) => label);
 
 async function pressUntil(
   screen: FirstScreen,
@@ -160,6 +161,7 @@ it('reads the old word if the write or its commit was lost', async () => {
   await early.click('W');
   await readBack(early);
   expect(early.seen().headline).toBe('You read “book”. The write was lost.');
+  expect(labelsOf(early)).toEqual(['Request', 'Up to date', 'Page returned', 'Result']);
 
   const unsafe = openHome(undefined, RUNS[1]![1]);
   await unsafe.press();
@@ -175,9 +177,78 @@ it('keeps the record for a node that is down, until it has restarted', async () 
   await screen.click('C1');
   await readBack(screen);
   await screen.press();
+  await checkedPress(screen);
+  expect(textOf(screen)).toMatch(
+    /coalesces the page, but keeps.*“hello”. C1 is down, and will need/,
+  );
   expect(screen.seen().steps?.label).toBe('Restart C1');
   await finish(screen);
   expect(textOf(screen)).toMatch(/discards.*“hello”/);
+});
+
+it('does not say that a failed node needs a record that it has', async () => {
+  const screen = openHome();
+  await screen.press(7);
+  await screen.click('B2');
+  await readBack(screen);
+  await screen.press();
+  await screen.click('W');
+  await screen.press();
+  expect(textOf(screen)).toMatch(/coalesces the page.*B2 is down, and cannot confirm/);
+});
+
+it('leads onward after a crash, and does not offer to undo it during the next write', async () => {
+  const screen = openHome();
+  await screen.press(5);
+  await screen.click('W');
+  await pressUntil(screen, () => textOf(screen).includes('open again'));
+  const { link, model } = screen.presenter.screen();
+  expect(link).toBe('undo');
+  expect(model.services[0]?.wordings[0]).toBe('Control plane: finishing the failover');
+  await finish(screen);
+  expect(screen.presenter.screen().link).toBe('questions');
+  screen.stepper.stop();
+  await screen.press(5);
+  expect(screen.presenter.screen().link).toBeNull();
+});
+
+it('counts toward the write quorum while recovery waits for it', async () => {
+  const screen = openHome();
+  await screen.press(5);
+  await screen.click('A1', 'A2', 'B1', 'W');
+  await pressUntil(screen, () => screen.outcome() === 'stuck');
+  expect(screen.presenter.screen().model.count?.sets).toMatchObject([
+    { value: 3, needed: 4, isMet: false },
+  ]);
+});
+
+it('agrees with the waiting client when its replica fails', async () => {
+  const screen = openHome();
+  await screen.press(6);
+  await screen.click('R1');
+  expect(screen.presenter.screen().model.client?.state).toBe('waiting');
+  expect(textOf(screen)).toContain('wait will end in an error');
+});
+
+it('names no time while it searches for an event', () => {
+  const { player, frames } = openHome();
+  frames.costMs = 1;
+  player.seekUntil(seconds(12), () => false);
+  expect(player.seekProgress()).toEqual({ toUs: null, fraction: 0 });
+});
+
+it('treats a word that finds no writer as the reader’s', async () => {
+  const screen = openHome();
+  await screen.click('W');
+  await pressUntil(
+    screen,
+    () => screen.seen().steps?.action === 'read',
+    async () => {
+      await screen.press();
+      expect(textOf(screen)).not.toContain('A client');
+      expect(labelsOf(screen)).toContain('Read back');
+    },
+  );
 });
 
 it('reads back the workload’s own row after a dropped message', async () => {

@@ -40,5 +40,5 @@ export const quoteWord = (word: string): string =>
 export const NO_ROW = 'no row';
 
 /** Quotes a row's value, which is null if the row does not exist. */
-export const quoteValue = (value: string | null): string =>
+export const quoteRowValue = (value: string | null): string =>
   value === null ? NO_ROW : quoteWord(value);

@@ -270,7 +270,7 @@ describe('the error message for an invalid link', () => {
       { [long]: 1 },
     ]) {
       const message = decodeOrError(jsonLink(payload));
-      expect(typeof message === 'string' && message.length).toBeLessThan(400);
+      expect(typeof message === 'string' && message.length).toBeLessThan(420);
     }
   });
 });

@@ -13,7 +13,13 @@ const DESKTOP = layoutPage({ widthPx: 1_440, heightPx: 900 });
 /** Draws a screen, or a moment as the first screen shows it outside the stepper. */
 export function pictureOf(shown: LandingScreen | ClusterSource, { viewport } = DESKTOP) {
   const screen =
-    'model' in shown ? shown : { moment: shown, model: deriveClusterModel(shown), steps: null };
+    'model' in shown
+      ? shown
+      : {
+          moment: shown,
+          model: deriveClusterModel(shown, { hide: ['recovery details'] }),
+          steps: null,
+        };
   const shownUs = screen.moment.view.timeUs;
   const display = { theme: 'light', shownUs, rateUs: 500, reducedMotion: true } as const;
   const picture = createScreenPicture(estimateTextWidth)(screen, viewport, display);

@@ -2,7 +2,7 @@
 
 import { displayKey } from '../../../sim/database/collation.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
-import { quoteValue } from '../../../text/word.ts';
+import { quoteRowValue } from '../../../text/word.ts';
 import { isRowStatement } from '../../history/row/locate-row.ts';
 import { type RowRead, valueInReply } from '../../history/row/row-read.ts';
 import { formatValue, type RowAddress } from '../../history/row/row-value.ts';
@@ -34,7 +34,7 @@ export function requestLines(statement: Statement, row: RowAddress | null): read
   if (statement.kind === 'delete') return ['delete', name];
   const value = writtenConstant(statement, row);
   if (typeof value !== 'string' && typeof value !== 'number') return abbreviated;
-  const quoted = quoteValue(formatValue(value));
+  const quoted = quoteRowValue(formatValue(value));
   const isNewRow = statement.kind === 'insert' && statement.onDuplicate.length === 0;
   return isNewRow ? ['add a row', `with ${quoted}`] : [`set ${name}`, `to ${quoted}`];
 }
@@ -44,5 +44,5 @@ export function resultWordings({ reply }: RowRead): Wordings | null {
   const value = valueInReply(reply);
   if (value === undefined || reply?.result?.kind !== 'rows') return null;
   const count = reply.result.rows.length;
-  return count > 1 ? [`read ${count} rows`] : [`read ${quoteValue(value)}`];
+  return count > 1 ? [`read ${count} rows`] : [`read ${quoteRowValue(value)}`];
 }

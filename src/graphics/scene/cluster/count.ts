@@ -68,7 +68,8 @@ function unitWordings(
   const noun = unit === 'acks' ? plural(value, 'ack') : plural(value, 'reply', 'replies');
   if (name) return namedSetWordings(name, value, needed);
   if (unit === 'replies' || needed === null) return [noun];
-  if (result && ackOrder) return [`of ${sectors.length} acks`, `of ${sectors.length}`];
+  if (result === 'durable' && ackOrder)
+    return [`of ${sectors.length} acks`, `of ${sectors.length}`];
   return result ? [`${noun}: ${result}`, result, noun] : [`of ${needed} acks`, `of ${needed}`];
 }
 
@@ -157,7 +158,7 @@ function drawReading(
 /** Returns the line under the unit. Without it, six replies would seem to be required. */
 function footerOf({ unit, result, ackOrder }: QuorumCount, { needed, name }: QuorumSetCount) {
   if (unit === 'replies') return needed === null || name ? null : `needs ${needed}`;
-  return ackOrder ? result : null;
+  return ackOrder && result === 'durable' ? result : null;
 }
 
 function drawSet(pen: Pen, count: QuorumCount, set: QuorumSetCount, area: Rect): void {

@@ -44,9 +44,9 @@ export function drawInstanceCard(
   drawCard(pen, instance, place, isWriter || place.isOpen);
   const { memory, note } = instance;
   const isLineShared = memory && place.value && place.value.page.y === place.note?.y;
-  const shownNote = isLineShared && note?.tone === 'plain' ? null : note;
+  const shownNote = isLineShared && !isWriter && note?.tone === 'plain' ? null : note;
   drawLabels(pen, { ...instance, note: shownNote }, instance.names, place, hasControls);
   if (isLineShared && shownNote) return;
-  if (memory) drawMemory(pen, memory, place, !!isLineShared || note !== null);
+  if (memory) drawMemory(pen, memory, place, note);
   else if (place.pages) drawCachedPages(pen, instance.pages, place.pages, isWriter && !place.value);
 }

@@ -37,13 +37,18 @@ function fitName(pen: Pen, names: Wordings, { name, namePx }: MachinePlace) {
 }
 
 /** Returns false if no wording fits. */
-export function drawNote(pen: Pen, { wordings, tone }: Note, { box, note }: MachinePlace): boolean {
+export function drawNote(
+  pen: Pen,
+  { wordings, tone }: Note,
+  { box, note }: MachinePlace,
+  name = 'state',
+): boolean {
   if (!note) return false;
   const face = font(box.h < 56 || note.w < 110 ? 12 : 13, tone === 'plain' ? 500 : 600);
   const style = { face, fill: textColor(pen.colors, tone) };
   return (
     pen.text(
-      'state',
+      name,
       fitText(pen, wordings, face, note.w),
       note.x,
       baselineAt(center(note).y, face),

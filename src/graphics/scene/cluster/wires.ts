@@ -1,4 +1,5 @@
 /** Draws the standing wires. Any other route appears only while a message is on it. */
+
 import type {
   ClusterModel,
   InstanceModel,
@@ -8,6 +9,7 @@ import type { StrokeStyle } from '../drawing/display-list.ts';
 import { bottom, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { pointOnRoute } from '../drawing/route.ts';
+import { streamLanePx } from './layout/instances.ts';
 import { routeBetween } from './layout/routes.ts';
 import type { ClusterLayout } from './layout/types.ts';
 import { DASH, drawArrowhead, drawTag, font, TAG_HEIGHT_PX, tagWidth } from './marks.ts';
@@ -88,13 +90,15 @@ function drawWireLabel(pen: Pen, { from, to }: Wire, layout: ClusterLayout): voi
   if (!card || layout.isNarrow || card.w < 240 || card.h < 48) return;
   const face = font(12, 600);
   if (isStream) {
+    const laneX =
+      Math.min(right(card), layout.instanceX + layout.instanceW - streamLanePx(layout)) + 20;
     const style = { face, fill: pen.colors.redoText, align: 'right' } as const;
     // The label shares a line with the zone's name, so it is drawn only if that name is above the
     // card.
     const isBelowName = layout.zones.some(
       ({ label }) => Math.abs(bottom(label) - card.y) < 3 && card.x <= label.x,
     );
-    if (isBelowName) pen.text('label', 'redo stream', right(card) + 10, card.y - 6, style);
+    if (isBelowName) pen.text('label', 'redo stream', laneX - 10, card.y - 6, style);
   } else
     pen.text('label', 'page reads', right(card) + 6, bottom(card) + 8, {
       face,

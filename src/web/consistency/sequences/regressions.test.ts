@@ -70,10 +70,11 @@ const SEQUENCES: Readonly<Record<string, readonly Action[]>> = {
     'Kill R1',
     'Kill B1',
   ],
-  'undoing a kill between two steps ends on a step': [
-    play(700),
-    'Kill the writer',
+  'undoing a kill from a later step ends on a step': [
     START,
+    NEXT,
+    'Kill the writer',
+    NEXT,
     'Undo',
     stepAndReturn,
   ],

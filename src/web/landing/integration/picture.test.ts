@@ -131,9 +131,9 @@ describe('the writer’s count', () => {
   };
 
   it.each([
-    [0, '6 durable'],
-    [1, '6 durable'],
-    [2, '6 durable'],
+    [0, '4 of 6 acks'],
+    [1, '4 of 6 acks'],
+    [2, '4 of 6 acks'],
     [3, '3 nodes up'],
     [6, '0 nodes up'],
   ])('keeps the acks of nodes that fail, until writes stop (%d down)', (downCount, label) =>

@@ -36,8 +36,9 @@ const findText = (items: readonly DisplayItem[], id: RegExp): string | undefined
   items.flatMap((item) => (item.kind === 'text' && id.test(item.id) ? item.text : []))[0];
 const showsLabels = ({ texts }: RenderedPicture, ...labels: readonly string[]): boolean =>
   labels.every((label) => texts.includes(label));
+/** The count reads “of 4 acks” until the write is durable, and “of 6 acks” from then on. */
 const showsDurableCount = ({ items }: RenderedPicture): boolean =>
-  findText(items, /^seat:\.needed$/)?.endsWith('durable') ?? false;
+  /(durable|of 6( acks)?)$/.test(findText(items, /^seat:\.needed$/) ?? '');
 const recomputedVdlOf = ({ items }: RenderedPicture): string | undefined =>
   findText(items, /^marker:(?:vdl|commit)\./)?.match(/(?:new|recomputed) VDL: (\d+)/)?.[1];
 const showsRecomputedVdl = (picture: RenderedPicture): boolean =>

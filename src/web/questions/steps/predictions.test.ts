@@ -91,7 +91,7 @@ it.each([
   ['growth', /room for/],
   ['row', /your row|page \d|acks/],
   ['odds', /pyramids|dinosaurs|Earth/],
-  ['three', /copies|“/],
+  ['three', /copies|read “|row:? (lost|found)|annulled/],
 ] as const)('%s: the picture does not show %s before the choice', async (name, giveaway) => {
   const { scene, description } = draw(await Reader.open(name), 1_440, 900);
   expect([...sceneTexts(scene), description].join()).not.toMatch(giveaway);

@@ -64,7 +64,7 @@ function placeWriter(
   const mayOverhang = isAlone && !isNarrow && box.h + 2 * maxOverhangPx >= MIN_OVERHANGING_PX;
   const overhangPx = mayOverhang ? clamp((MIN_OVERHANGING_PX - box.h) / 2, 13, maxOverhangPx) : -2;
   const base = { id, kind: 'instance', box } as const;
-  if (isNarrow && box.h >= (hasValues ? 52 : 84)) {
+  if (isNarrow && box.h >= (hasValues ? 66 : 84)) {
     const text = placeText(box, box.w, 15);
     const count = rect(box.x + 4, box.y + 27, box.w - 8, box.h - 30);
     return { ...base, ...text, note: null, pages: null, count };

@@ -5,13 +5,13 @@ import type {
   NodeModel,
 } from '../../../../analysis/cluster-model/model.ts';
 import { formatCount, formatList } from '../../../../text/format.ts';
-import { quoteValue } from '../../../../text/word.ts';
+import { quoteRowValue } from '../../../../text/word.ts';
 import { activityLines } from './memory.ts';
 
 function describeMemory({ role, id, memory }: InstanceModel): string {
   if (!memory) return '';
   const { cached, activity } = memory;
-  const page = cached ? `has ${quoteValue(cached.value)}` : 'does not have the page';
+  const page = cached ? `has ${quoteRowValue(cached.value)}` : 'does not have the page';
   const details = activityLines(activity).map(({ wordings }) => wordings[0]);
   return [`${role} ${id} ${page} in memory`, ...details].join('; ');
 }
@@ -47,21 +47,21 @@ export function describeValues({ row, zones, log, flights }: ClusterModel): read
   const record =
     value === null
       ? 'The redo record that deletes it'
-      : `The redo record with ${quoteValue(value)}`;
+      : `The redo record with ${quoteRowValue(value)}`;
   const carried = flights.flatMap(({ id, lost }) => (lost === null ? (row.carried[id] ?? []) : []));
   return [
     `The picture follows ${row.name}, on page ${row.page}`,
     ...zones.flatMap(({ instances }) => instances.map(describeMemory)),
     ...[...new Set(carried)].map(
       (each) =>
-        `${quoteValue(each)} is on its way in ${formatCount(carried.filter((other) => other === each).length, 'message')}`,
+        `${quoteRowValue(each)} is on its way in ${formatCount(carried.filter((other) => other === each).length, 'message')}`,
     ),
     ...listByFact(nodes, ({ marks }) => {
       const place = RECORD_PLACES[marks?.[column] ?? ''];
       return place && `${record} ${place}`;
     }),
     ...listByFact(nodes, ({ diskValue }) =>
-      diskValue ? `The page on disk has ${quoteValue(diskValue.value)} on` : undefined,
+      diskValue ? `The page on disk has ${quoteRowValue(diskValue.value)} on` : undefined,
     ),
   ];
 }

@@ -2,7 +2,7 @@
 import type { Note, Wordings } from '../../../../analysis/cluster-model/model.ts';
 import type { MemoryValue, RowActivity } from '../../../../analysis/cluster-model/value-model.ts';
 import { formatCount } from '../../../../text/format.ts';
-import { quoteValue } from '../../../../text/word.ts';
+import { quoteRowValue } from '../../../../text/word.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
@@ -25,7 +25,9 @@ export function activityLines(activity: RowActivity | null): readonly Line[] {
     case 'changed':
       return [
         {
-          wordings: [activity.before === null ? 'new row' : `was ${quoteValue(activity.before)}`],
+          wordings: [
+            activity.before === null ? 'new row' : `was ${quoteRowValue(activity.before)}`,
+          ],
           tone: 'plain',
         },
       ];
@@ -55,7 +57,7 @@ export function activityLines(activity: RowActivity | null): readonly Line[] {
       const named =
         value === null
           ? []
-          : [`${quoteValue(value)} record ${kind}`, `${quoteValue(value)} ${kind}`];
+          : [`${quoteRowValue(value)} record ${kind}`, `${quoteRowValue(value)} ${kind}`];
       return [{ wordings: [...named, `record ${kind}`, `redo ${kind}`, kind], tone: 'redo' }];
     }
     case 'requested':
@@ -101,15 +103,25 @@ export function drawMemory(
   pen: Pen,
   memory: MemoryValue,
   place: InstancePlace,
-  hasNote: boolean,
+  note: Note | null,
 ): void {
   if (!place.value) return;
   const { page, text } = place.value;
   const { cached, activity } = memory;
   const { pageStroke, lineStrong } = pen.colors;
   drawValuePage(pen, 'page', cached, page, cached ? pageStroke : lineStrong);
+  if (!text) return;
   const label: Note = { wordings: placeWordings(memory), tone: 'plain' };
   const isNamed =
-    activity?.kind === 'memory lost' || (place.count && !hasNote && drawNote(pen, label, place));
-  if (text) drawLines(pen, [...(isNamed ? [] : [label]), ...activityLines(activity)], text, page);
+    activity?.kind === 'memory lost' ||
+    (place.count && !note && drawNote(pen, label, place, 'page-name'));
+  // On a phone, the count has taken the note's own line.
+  const displaced =
+    note && !place.note && fitText(pen, note.wordings, font(12, 600), text.w) ? [note] : [];
+  drawLines(
+    pen,
+    [...(isNamed ? [] : [label]), ...activityLines(activity), ...displaced],
+    text,
+    page,
+  );
 }

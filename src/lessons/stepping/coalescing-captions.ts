@@ -1,5 +1,6 @@
 import { COALESCING_TIMEOUT_S, segmentsWithPage } from '../../analysis/history/row/coalescing.ts';
 import { valueInPage } from '../../analysis/history/row/row-value.ts';
+import { recordState } from '../../sim/aurora/view/record-state.ts';
 import { segmentPageView } from '../../sim/aurora/view/view-segment-contents.ts';
 import { capitalize, spellCount, spellNumber } from '../../text/format.ts';
 import { describeActResult, withActResult } from './acts.ts';
@@ -33,7 +34,9 @@ function describeHold(moment: CoalescingMoment): string | null {
   if (segments.length === 0) return null;
   const hosts = moment.view.hosts.filter(({ id }) => segments.some(({ host }) => host === id));
   // A node may have the record without the current writer knowing it.
-  const reason = segments.every(({ scl }) => scl < moment.request.change.lsn)
+  const reason = segments.every(
+    (each) => !recordState(moment.view, each, moment.request.change.lsn).isStored,
+  )
     ? 'will need the record to catch up'
     : 'cannot confirm having the record';
   return `${capitalize(describeHosts(hosts))}, and ${reason}.`;

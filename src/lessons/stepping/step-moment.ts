@@ -9,6 +9,7 @@ import type { FollowedSelect } from '../../analysis/history/row/followed-select.
 import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
+import { recordState } from '../../sim/aurora/view/record-state.ts';
 import type { ClusterView, GroupView, HostView, SegmentView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { ClusterStatus } from '../../status/cluster/status-types.ts';
@@ -68,8 +69,9 @@ export const segmentsHoldingLog = (
   moment: Pick<CoalescingMoment, 'request' | 'view' | 'group'>,
 ): readonly SegmentView[] =>
   moment.group.segments.filter(
-    ({ host, ackedScl }) =>
-      ackedScl < moment.request.change.lsn && failedHosts(moment).some(({ id }) => id === host),
+    (segment) =>
+      !recordState(moment.view, segment, moment.request.change.lsn).isAcked &&
+      failedHosts(moment).some(({ id }) => id === segment.host),
   );
 
 /** Returns a phrase such as "A1 and B1 are down". */

@@ -15,6 +15,8 @@ import { segmentChips } from './segments/chips.ts';
 import { zonePowerPoint } from './zones.ts';
 
 const TOUCH_PX = 44;
+/** The smallest target that WCAG 2.2 allows. */
+const MIN_TARGET_PX = 24;
 
 function actionVerb({ on, act }: ClickAction): string {
   if (!on) return 'Kill';
@@ -95,13 +97,15 @@ function pageTarget(
   const { id, action } = machine;
   if (!place || !box || !action) return [];
   const middle = center(killBox(place));
+  const h = Math.max(box.h, Math.min(MIN_TARGET_PX, place.box.h));
+  const bounds = { ...box, y: Math.min(box.y, bottom(place.box) - h), h };
   return {
     id: `page-of:${id}`,
     name: page === undefined ? 'Open the pages' : `Open page ${page}`,
     entity: null,
     opens: page === undefined ? { id } : { id, page },
     isPointerOnly: true,
-    ...(contains(insetRect(box, -1), middle) ? { ...box, w: middle.x - box.x - 2 } : box),
+    ...(contains(insetRect(bounds, -1), middle) ? { ...bounds, w: middle.x - box.x - 2 } : bounds),
   };
 }
 

@@ -10,6 +10,9 @@ export const runButton = (page: Page): Locator =>
 export const sqlResult = (page: Page, statement: string): Locator =>
   page.getByRole('log', { name: 'Results' }).getByRole('article', { name: statement }).last();
 
+/** Each poll advances the run a little, so a result that is still far away needs quick polls. */
+const POLL_INTERVALS_MS = [100, 250, 500, 1_000, 1_000, 100];
+
 /** Enters and runs a statement, then advances simulated time until its result arrives. */
 export async function runSql(page: Page, statement: string): Promise<void> {
   await openPanel(page, 'SQL');
@@ -19,9 +22,12 @@ export async function runSql(page: Page, statement: string): Promise<void> {
   // The statement is submitted only after the parser has loaded, and its result then takes
   // simulated time to arrive.
   await expect
-    .poll(async () => {
-      await advanceUs(page, 5_000);
-      return sqlResult(page, statement).textContent();
-    })
+    .poll(
+      async () => {
+        await advanceUs(page, 5_000);
+        return sqlResult(page, statement).textContent();
+      },
+      { intervals: POLL_INTERVALS_MS },
+    )
     .not.toContain('waiting');
 }

@@ -123,6 +123,8 @@ export interface CaptionText {
   readonly detail: string;
   /** Paragraphs of further detail and sources, shown on request. */
   readonly more?: readonly string[];
+  /** The entry of `Question.steps` that the bar marks. A lead-in defaults to its caption's. */
+  readonly step?: string;
 }
 
 /** The text and controls that a question shows for one moment of its run. */
@@ -247,6 +249,8 @@ interface QuestionView {
 
 /** A question's run, captions, and picture. */
 export interface Question {
+  /** The names in the step bar. The reader sees them from the start, so none may give an answer away. */
+  readonly steps?: readonly string[];
   readonly prediction?: Prediction;
   readonly followUp?: FollowUp;
   /** If set, the reader steps through the question even though it asks for no prediction. */

@@ -131,7 +131,7 @@ it.each([1, 7, 18])('opens recovery problem %i with its own solution', async (se
 
 it('teaches the VDL between questions 8 and 9, in seven presses', async () => {
   const { app, move } = await openLesson('#q=vdl');
-  expect([app.questions.adjacent(-1), app.questions.adjacent(1)]).toEqual(['growth', 'row']);
+  expect([app.questions.adjacent(-1), app.questions.adjacent(1)]).toEqual(['growth', 'mysql']);
   for (let press = 0; press < 7; press++) {
     expect(app.lessons.progress()).not.toBe('finished');
     await move(1);

@@ -8,10 +8,10 @@
  */
 
 import type { StoreApi } from 'zustand/vanilla';
+import { adjacentLesson } from '../../lessons/course/order.ts';
 import { questionOfLesson } from '../../lessons/course/outline.ts';
 import { loadQuestion } from '../../lessons/questions/load.ts';
 import {
-  adjacentQuestionScreen,
   isOperationsScreen,
   isStepName,
   type LessonName,
@@ -140,7 +140,7 @@ export class QuestionController {
   adjacent(direction: 1 | -1): LessonName | null {
     const { lesson } = this.#deps.store.getState();
     const chapter = this.#unzoomedQuestion?.chapter;
-    if (!chapter) return adjacentQuestionScreen(lesson, direction);
+    if (!chapter) return adjacentLesson(lesson, direction);
     const index = chapter.steps.findIndex(({ name }) => name === lesson);
     return chapter.steps[index + direction]?.name ?? lessonScreenOf(questionOfLesson(chapter.id));
   }

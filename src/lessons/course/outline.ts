@@ -1,13 +1,15 @@
 /** The course's structure, which derives from the table of questions. */
-import { formatCount } from '../../text/format.ts';
+
+import { formatCount, spellNumber } from '../../text/format.ts';
 import { QUESTIONS, type QuestionName, type QuestionRow } from '../questions/table.ts';
+import { MAIN_QUESTIONS, OPTIONAL_QUESTIONS } from './order.ts';
 
-export const COURSE_PARTS = [...new Set(QUESTIONS.map(({ part }) => part))].map((title) => ({
-  title,
-  rows: QUESTIONS.filter(({ part }) => part === title),
-}));
+export const COURSE_PARTS = [
+  { title: 'Start here', rows: MAIN_QUESTIONS },
+  { title: 'Go deeper', rows: OPTIONAL_QUESTIONS },
+] as const;
 
-export const COURSE_TITLE = `Aurora’s storage in ${QUESTIONS.length} questions`;
+export const COURSE_TITLE = `Aurora’s storage in ${spellNumber(MAIN_QUESTIONS.length)} questions`;
 
 /** Returns the question to which a chapter or a puzzle belongs. */
 export function questionOfLesson(id: string): QuestionName {

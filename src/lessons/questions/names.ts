@@ -61,14 +61,8 @@ export function lessonKindOf(name: LessonName): LessonKind {
   return isIncidentName(name) ? 'incident' : 'question';
 }
 
-const SCREEN_ORDER: readonly LessonName[] = [
-  ...QUESTIONS.flatMap(({ name, sequel }) => (sequel ? [name, sequel] : [name])),
-  'answers',
-  'own',
-];
-
-/** The screens outside the course's sequence, other than practice and the operators' screens. */
-const UNORDERED_SCREENS: readonly LessonName[] = ['course', 'quorum', 'lose', 'log'];
+/** The screens that `#q=` can name, other than questions, practice and the operators' screens. */
+const OTHER_SCREENS = ['course', 'quorum', 'lose', 'log', 'vdl', 'answers', 'own'] as const;
 
 /** The first screen (`copies`) asks nothing, so question 1 has a second screen for its lesson. */
 export const lessonScreenOf = (name: LessonName): LessonName =>
@@ -77,7 +71,7 @@ export const lessonScreenOf = (name: LessonName): LessonName =>
 /** The inverse of `lessonScreenOf`. */
 export const questionOf = (name: LessonName): LessonName => (name === 'quorum' ? 'copies' : name);
 
-/** Returns the question's 1-based number, or null if the screen is not a question. */
+/** Returns the number by which links name a question, or null if the screen is not a question. */
 export function questionNumber(name: LessonName): number | null {
   return QUESTIONS.findIndex((row) => row.name === questionOf(name)) + 1 || null;
 }
@@ -88,15 +82,6 @@ export const questionFragment = (name: LessonName): string =>
 
 /** Parses a screen name or a question number. Returns null if `text` is neither. */
 export const parseLessonName = (text: unknown): LessonName | null =>
-  SCREEN_ORDER.find((name) => name === text || `${questionNumber(name) ?? ''}` === text) ??
-  UNORDERED_SCREENS.find((name) => name === text) ??
+  QUESTIONS.find(({ name }, i) => name === text || `${i + 1}` === text)?.name ??
+  OTHER_SCREENS.find((name) => name === text) ??
   (isOperationsScreen(text) || isPracticeName(text) ? text : null);
-
-/**
- * Returns the next screen if `direction` is 1, or the previous one if it is -1. Returns null at
- * either end of the sequence.
- */
-export const adjacentQuestionScreen = (name: LessonName, direction: 1 | -1): LessonName | null => {
-  const index = SCREEN_ORDER.indexOf(questionOf(name));
-  return (index >= 0 && SCREEN_ORDER.map(lessonScreenOf)[index + direction]) || null;
-};

@@ -6,7 +6,7 @@ export const questionRowOf = (name: LessonName): QuestionRow | undefined =>
 
 /** Returns the title used to label links to a screen. */
 export function questionScreenTitle(name: LessonName): string {
-  if (name === 'answers') return `All ${QUESTIONS.length} answers`;
+  if (name === 'answers') return 'The answers';
   if (name === 'log') return 'Your own log';
   if (name === 'vdl') return 'How much is durable?';
   if (name === 'lose') return 'Try to lose a committed write';

@@ -18,8 +18,6 @@ export type PracticeName = (typeof PRACTICE_NAMES)[number];
 interface Row<Name extends string> {
   /** Names the question's folder. It appears in links and in stored progress, so it must never change. */
   readonly name: Name;
-  /** The heading under which the course lists the question. */
-  readonly part: string;
   readonly question: string;
   readonly answer: string;
   readonly icon: QuestionIcon;
@@ -34,7 +32,6 @@ interface Row<Name extends string> {
 const ROWS = [
   {
     name: 'copies',
-    part: 'Writes and reads',
     question: 'How many nodes can fail?',
     answer: 'Writes (4 of 6) survive two failures. Data and quorum reads (3 of 6) survive three.',
     icon: 'copies',
@@ -44,7 +41,6 @@ const ROWS = [
   },
   {
     name: 'write',
-    part: 'Writes and reads',
     question: 'What does a write send?',
     answer: 'Redo records, never pages.',
     icon: 'write',
@@ -53,7 +49,6 @@ const ROWS = [
   },
   {
     name: 'page',
-    part: 'Writes and reads',
     question: 'Where do pages come from?',
     answer: 'A storage node reconstructs them from its redo log.',
     icon: 'page',
@@ -63,7 +58,6 @@ const ROWS = [
   },
   {
     name: 'reader',
-    part: 'Writes and reads',
     question: 'How far behind are read replicas?',
     answer: 'Milliseconds, and the writer does not wait for them.',
     icon: 'reader',
@@ -72,7 +66,6 @@ const ROWS = [
   },
   {
     name: 'writer',
-    part: 'Failures',
     question: 'What if the writer crashes?',
     answer: 'A replica is promoted. No commit is lost, but an unconfirmed write may be.',
     icon: 'writer',
@@ -82,7 +75,6 @@ const ROWS = [
   },
   {
     name: 'zone',
-    part: 'Failures',
     question: 'What if an Availability Zone fails?',
     answer: 'Writes continue. Lose one more node (AZ+1) and data survives.',
     icon: 'zone',
@@ -92,7 +84,6 @@ const ROWS = [
   },
   {
     name: 'repair',
-    part: 'Failures',
     question: 'How is a lost segment repaired?',
     answer: 'A new node copies it from a peer, in seconds.',
     icon: 'repair',
@@ -101,7 +92,6 @@ const ROWS = [
   },
   {
     name: 'growth',
-    part: 'The volume',
     question: 'How does the volume grow?',
     answer: 'Aurora adds a protection group for every 10 GB.',
     icon: 'growth',
@@ -112,7 +102,6 @@ const ROWS = [
   },
   {
     name: 'row',
-    part: 'The volume',
     question: 'Where is my row?',
     answer: 'On one page, in one protection group, on six storage nodes.',
     icon: 'row',
@@ -121,7 +110,6 @@ const ROWS = [
   },
   {
     name: 'mysql',
-    part: 'Why this design',
     question: 'How does Aurora differ from mirrored MySQL?',
     answer: 'One parallel round trip instead of 12 sequential hops.',
     icon: 'mysql',
@@ -130,7 +118,6 @@ const ROWS = [
   },
   {
     name: 'odds',
-    part: 'Why this design',
     question: 'How likely is data loss?',
     answer: 'Less than once in 10 billion years, if failures are independent.',
     icon: 'odds',
@@ -139,7 +126,6 @@ const ROWS = [
   },
   {
     name: 'three',
-    part: 'Why this design',
     question: 'Why not a write quorum of three?',
     answer: 'Two sets of three need not overlap, so a commit can be lost.',
     icon: 'three',
@@ -152,3 +138,6 @@ export type QuestionName = (typeof ROWS)[number]['name'];
 export type QuestionRow = Row<QuestionName>;
 
 export const QUESTIONS: readonly QuestionRow[] = ROWS;
+
+/** The questions that every reader is led through, in order. The others are optional. */
+export const MAIN_PATH = ['write', 'page', 'row', 'copies', 'writer', 'reader'] as const;

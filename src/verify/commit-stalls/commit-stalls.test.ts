@@ -3,9 +3,11 @@
  * default, each kind of fault runs briefly on one target. With `COMMIT_STALLS_MS=3000`, every fault
  * runs on every target for 3,000 ms.
  */
+
 import { describe, expect, it } from 'vitest';
+import { adjacentLesson } from '../../lessons/course/order.ts';
 import { loadQuestion } from '../../lessons/questions/load.ts';
-import { adjacentQuestionScreen, type LessonName } from '../../lessons/questions/names.ts';
+import { type LessonName } from '../../lessons/questions/names.ts';
 import { BASE_CONFIG } from '../../scenario/demonstrations/base-config.ts';
 import { PRESETS } from '../../scenario/presets.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
@@ -22,11 +24,7 @@ import {
 const EXHAUSTIVE_US = millis(Number(process.env['COMMIT_STALLS_MS'] ?? 0));
 
 const configs = new Map(PRESETS.map(({ id, config }) => [id, config]));
-for (
-  let name: LessonName | null = 'copies';
-  name !== null;
-  name = adjacentQuestionScreen(name, 1)
-) {
+for (let name: LessonName | null = 'copies'; name !== null; name = adjacentLesson(name, 1)) {
   const opening = (await loadQuestion(name))?.opening();
   if (opening) configs.set(`question ${name}`, opening.run.scenario.config);
 }

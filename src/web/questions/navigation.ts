@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { isSaveDataOn } from '../../app/browser/save-data.ts';
-import { adjacentQuestionScreen, type LessonName } from '../../lessons/questions/names.ts';
+import { adjacentLesson } from '../../lessons/course/order.ts';
+import { type LessonName } from '../../lessons/questions/names.ts';
 import { usePage } from '../kit/hooks/page.ts';
 
 /** Lets the current question finish loading before the next one is fetched. */
@@ -10,7 +11,7 @@ const PRELOAD_DELAY_MS = 1_000;
 export function usePreloadNext(name: LessonName): void {
   const { questions } = usePage();
   useEffect(() => {
-    const next = adjacentQuestionScreen(name, 1);
+    const next = adjacentLesson(name, 1);
     if (!next || isSaveDataOn()) return;
     const timer = setTimeout(() => void questions.preload(next), PRELOAD_DELAY_MS);
     return () => clearTimeout(timer);

@@ -25,7 +25,7 @@ interface TestAppOptions {
   /** The tab to load the page in. The default is a new tab at `hash`. */
   readonly address?: MemoryTab;
   /** True to start on the first screen, as a first visit does. */
-  readonly isLanding?: boolean;
+  readonly isSimpleView?: boolean;
   readonly hash?: string;
   readonly reducedMotion?: boolean;
   readonly parse?: ParseSql;
@@ -46,10 +46,10 @@ export async function createPausedTestApp(options: TestAppOptions = {}): Promise
 
 /** Creates and starts the complete app. As on a real visit, playback may start automatically. */
 export async function createTestApp(options: TestAppOptions = {}): Promise<TestApp> {
-  const { hash, address: addressBar = new MemoryTab(hash), isLanding = false } = options;
+  const { hash, address: addressBar = new MemoryTab(hash), isSimpleView = false } = options;
   const { reducedMotion = false, parse, beforeStart } = options;
   const frames = new FakeFrames();
-  const landing = isLanding
+  const landing = isSimpleView
     ? createPlayer(frames, createHomeRun(), DEFAULT_PLAYER_HOOKS)
     : undefined;
   const focused: string[] = [];
@@ -76,8 +76,8 @@ export async function createTestApp(options: TestAppOptions = {}): Promise<TestA
     },
     landing,
   );
-  if (isLanding) {
-    app.store.getState().setLanding(true);
+  if (isSimpleView) {
+    app.store.getState().setSimpleView(true);
     app.player.setRate(LANDING_SIM_US_PER_SECOND);
     app.player.seek(HOME_START_POSITION);
     if (!reducedMotion) app.player.play();

@@ -129,9 +129,9 @@ class AnnouncementBus {
 
 /** True if playback should skip idle time between key events. */
 function isGuided(store: AppStore, player: RunPlayer): boolean {
-  const { settings, isLanding, screen } = store.getState();
+  const { settings, isSimpleView, screen } = store.getState();
   if (screen.kind === 'practice') return false;
-  const isShortened = isLanding && !needsManualRecovery(player.view());
+  const isShortened = isSimpleView && !needsManualRecovery(player.view());
   return settings.pace === 'guided' || isShortened;
 }
 
@@ -161,8 +161,8 @@ const MIN_WORKER_CHECK_EVENTS = 1_000;
  * violation, so they are checked as they play.
  */
 function showsLesson(store: AppStore): boolean {
-  const { isLanding, lesson, screen } = store.getState();
-  return isLanding && !['first', 'chapter'].includes(screen.kind) && lesson !== 'own';
+  const { isSimpleView, lesson, screen } = store.getState();
+  return isSimpleView && !['first', 'chapter'].includes(screen.kind) && lesson !== 'own';
 }
 
 const createChecker = (
@@ -278,8 +278,8 @@ function refreshSqlConsole(store: AppStore, sqlRunner: SqlRunner): void {
 }
 
 function showsOperationsScreen(store: AppStore): boolean {
-  const { isLanding, lesson } = store.getState();
-  return isLanding && isOperationsScreen(lesson);
+  const { isSimpleView, lesson } = store.getState();
+  return isSimpleView && isOperationsScreen(lesson);
 }
 
 /** Starts playback if the workbench was opened without a link, unless reduced motion is on. */
@@ -287,7 +287,7 @@ function autoplayUnlessLinked(
   addressBar: UrlAdapter,
   { player, store, reducedMotion }: Pick<AppServices, 'player' | 'store' | 'reducedMotion'>,
 ): void {
-  if (frontEndOf(addressBar.href()) !== 'default' || store.getState().isLanding) return;
+  if (frontEndOf(addressBar.href()) !== 'default' || store.getState().isSimpleView) return;
   if (!reducedMotion()) player.play();
 }
 

@@ -3,8 +3,8 @@ import type { AppStore } from '../store/app-store.ts';
 /** Opens the Inspect panel when the selection changes. */
 export function openInspectorOnSelect(store: AppStore): void {
   store.subscribe((state, previous) => {
-    const { selection, isLanding, showPanel } = state;
-    if (selection === null || selection === previous.selection || isLanding) return;
+    const { selection, isSimpleView, showPanel } = state;
+    if (selection === null || selection === previous.selection || isSimpleView) return;
     showPanel('inspect');
   });
 }

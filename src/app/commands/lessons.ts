@@ -47,9 +47,9 @@ export function lessonCommands({ store, lessons, questions }: CommandContext): r
       enabled: alwaysEnabled,
       isPressed: () => store.getState().presenting,
       run: () => {
-        const { presenting, setPresenting, setLanding } = store.getState();
+        const { presenting, setPresenting, setSimpleView } = store.getState();
         setPresenting(!presenting);
-        if (!presenting) setLanding(true);
+        if (!presenting) setSimpleView(true);
       },
     },
   ];

@@ -100,8 +100,8 @@ export const pageReconstructionCommand = ({ player, store }: CommandContext): Co
   run: async () => {
     const row = findRowUncachedOnReplica(player);
     if (!row) return;
-    const { setAsTable, setLanding, setTab } = store.getState();
-    setLanding(false);
+    const { setAsTable, setSimpleView, setTab } = store.getState();
+    setSimpleView(false);
     if (!isClusterDiagramVisible(store.getState())) {
       setTab('cluster');
       setAsTable(false);

@@ -5,11 +5,11 @@ it('toggles between the workbench and the landing page, and saves the choice for
   const { app } = await createPausedTestApp();
   const command = app.commands.find(({ id }) => id === 'simple')!;
   const snapshot = () => {
-    const { settings, isLanding } = app.store.getState();
-    return { isLanding, stored: settings.simple, next: command.title() };
+    const { settings, isSimpleView } = app.store.getState();
+    return { isSimpleView, stored: settings.simple, next: command.title() };
   };
   void command.run();
-  expect(snapshot()).toEqual({ isLanding: true, stored: true, next: 'Show all tools' });
+  expect(snapshot()).toEqual({ isSimpleView: true, stored: true, next: 'Show all tools' });
   void command.run();
-  expect(snapshot()).toEqual({ isLanding: false, stored: false, next: 'Show the simple view' });
+  expect(snapshot()).toEqual({ isSimpleView: false, stored: false, next: 'Show the simple view' });
 });

@@ -8,13 +8,13 @@ import type { Command, CommandContext } from './command.ts';
 export const toggleSimpleViewCommand = ({ store }: CommandContext): Command => ({
   id: 'simple',
   group: 'Page',
-  title: () => (store.getState().isLanding ? 'Show all tools' : 'Show the simple view'),
+  title: () => (store.getState().isSimpleView ? 'Show all tools' : 'Show the simple view'),
   keys: [],
   enabled: alwaysEnabled,
   run: () => {
-    const { updateSettings, setPresenting, setLanding } = store.getState();
-    const simple = !store.getState().isLanding;
-    setLanding(simple);
+    const { updateSettings, setPresenting, setSimpleView } = store.getState();
+    const simple = !store.getState().isSimpleView;
+    setSimpleView(simple);
     if (!simple) setPresenting(false);
     updateSettings({ simple });
   },

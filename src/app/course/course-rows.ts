@@ -69,11 +69,11 @@ export function screenLesson(
 ): CourseLink {
   const isFinished = store.getState().settings.seen.includes(questionOf(name));
   const open = () => {
-    const { screen, isLanding, lesson, clearedProgress, closeCourse } = store.getState();
+    const { screen, isSimpleView, lesson, clearedProgress, closeCourse } = store.getState();
     // After a reset, resuming would show the old answer and finish the question at once.
     if (!isFinished && clearedProgress?.seen.includes(questionOf(name)))
       return questions.open(name, true);
-    if (isLanding && lesson === name) return closeCourse();
+    if (isSimpleView && lesson === name) return closeCourse();
     return screen.kind === 'workbench' ? questions.show(name) : questions.open(name);
   };
   return { title, fragment: questionFragment(name), isFinished, open };

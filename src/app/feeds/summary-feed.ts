@@ -77,7 +77,7 @@ export class SummaryFeed {
         now.filter === before.filter &&
         now.selection === before.selection &&
         pinnedGroupOf(now) === pinnedGroupOf(before) &&
-        now.isLanding === before.isLanding &&
+        now.isSimpleView === before.isSimpleView &&
         now.followedTxn === before.followedTxn;
       if (same) return;
       this.#matchesFilter = this.#createFilter();
@@ -132,9 +132,9 @@ export class SummaryFeed {
   /** Refreshes immediately after a user action, and throttles refreshes caused by playback. */
   #onPlayerChange(): void {
     const { player, frames, store } = this.#deps;
-    const { isLanding, summary } = store.getState();
+    const { isSimpleView, summary } = store.getState();
     const { state, interventions, rateUs, count } = summary;
-    const periodMs = isLanding ? LANDING_PERIOD_MS : PERIOD_MS;
+    const periodMs = isSimpleView ? LANDING_PERIOD_MS : PERIOD_MS;
     const isUrgent =
       player.state() === 'paused' ||
       player.state() !== state ||

@@ -49,8 +49,8 @@ export class IncidentControls {
 
   #loadedQuestion(): IncidentQuestion | null {
     const { question } = this.#deps.questions;
-    const { isLanding } = this.#deps.store.getState();
-    return isLanding && question instanceof IncidentQuestion ? question : null;
+    const { isSimpleView } = this.#deps.store.getState();
+    return isSimpleView && question instanceof IncidentQuestion ? question : null;
   }
 
   attempts(): AttemptStack | null {

@@ -147,7 +147,7 @@ export class QuestionController {
 
   /** A chapter's next step continues the run, so it opens at its start. Any other lesson resumes. */
   async openAdjacent(direction: 1 | -1): Promise<void> {
-    const name = this.#deps.store.getState().isLanding && this.adjacent(direction);
+    const name = this.#deps.store.getState().isSimpleView && this.adjacent(direction);
     if (name) await this.open(name, direction === 1 && isStepName(name));
   }
 
@@ -209,7 +209,7 @@ export class QuestionController {
     const openings = name === 'copies' ? [HOME_OPENING, LANDING_OPENING] : [question?.opening()];
     const isSame = store.getState().lesson === name;
     if (isSame && openings.some((each) => each?.run.scenario.id === player.run().scenario.id))
-      store.getState().setLanding(true);
+      store.getState().setSimpleView(true);
     else await this.start(name, question, isSame);
   }
 

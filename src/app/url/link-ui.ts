@@ -28,7 +28,7 @@ function parseViewZoom(text: unknown): ViewZoom {
 
 /** Converts the view state to link parameters, omitting default values. */
 export function linkUiFromState(state: AppState): LinkUiSettings {
-  const { screen, selection, focusGroup, focusPinned, fleet, isLanding } = state;
+  const { screen, selection, focusGroup, focusPinned, fleet, isSimpleView } = state;
   const cam = formatViewZoom(state.viewZoom);
   return {
     ...(selection && { sel: formatSelection(selection) }),
@@ -37,7 +37,7 @@ export function linkUiFromState(state: AppState): LinkUiSettings {
     ...(fleet.scale !== 'live' && { fleet: fleet.scale }),
     ...(fleet.form !== 'comb' && { form: fleet.form }),
     ...(cam !== '' && { cam }),
-    ...(!isLanding && workbenchUi(state)),
+    ...(!isSimpleView && workbenchUi(state)),
   };
 }
 

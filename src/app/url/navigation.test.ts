@@ -6,22 +6,22 @@ import { FIRST_SCREEN } from '../store/navigation/screen.ts';
 import { activePanel } from '../store/settings.ts';
 import { fragmentOf, HOME_FRAGMENT } from './fragment.ts';
 
-const firstVisit = () => createTestApp({ isLanding: true, reducedMotion: true });
+const firstVisit = () => createTestApp({ isSimpleView: true, reducedMotion: true });
 const openAfresh = (link: string) => createTestApp({ hash: fragmentOf(link), reducedMotion: true });
 
 /** Describes what the user sees, without using the code that creates links. */
 async function observe({ app }: TestApp) {
   await app.links.settled();
   const state = app.store.getState();
-  const { screen, sliderSteps, asTable, linkTitle, isLanding } = state;
+  const { screen, sliderSteps, asTable, linkTitle, isSimpleView } = state;
   return {
     screen,
     sliderSteps,
     asTable,
     linkTitle,
     opened: state.opened,
-    panel: isLanding ? null : activePanel(state),
-    headline: isLanding ? app.questions.caption()?.headline : undefined,
+    panel: isSimpleView ? null : activePanel(state),
+    headline: isSimpleView ? app.questions.caption()?.headline : undefined,
     step: app.playing.stepSelection.getState(),
     at: app.player.position(),
     hash: app.player.hash(),

@@ -114,12 +114,12 @@ export class Router {
   }
 
   #openEntry({ fragment, run, isSameVisit }: HistoryEntry): Promise<void> | undefined {
-    const { isLanding } = this.#deps.store.getState();
+    const { isSimpleView } = this.#deps.store.getState();
     const isFirstEntry = this.#isFirstEntry;
     this.#isFirstEntry = false;
     // Without a link, the page has already started its default run.
     if (isFirstEntry && fragmentOf(fragment) === '') return undefined;
-    const route = this.#parse(fragment === '' && isLanding ? HOME_FRAGMENT : fragment);
+    const route = this.#parse(fragment === '' && isSimpleView ? HOME_FRAGMENT : fragment);
     if (!route) return undefined;
     this.#prepareFor(route, fragment, isFirstEntry);
     if (isSameVisit && this.#showViewOf(route)) return undefined;
@@ -132,12 +132,12 @@ export class Router {
     // In a new tab, the course covers the first screen.
     if (isFirstEntry && isCourse) void this.#deps.questions.start('copies', null, true);
     if (isFirstEntry) return;
-    const { isLanding, openDialog, openMenu, updateSettings } = this.#deps.store.getState();
+    const { isSimpleView, openDialog, openMenu, updateSettings } = this.#deps.store.getState();
     openDialog(null);
     openMenu(null);
     // Leaving the workbench by Back or by the logo makes the simple view the default for the next
     // visit, as the “Simple view” button does.
-    if (!isLanding && !isCourse && frontEndOf(fragment) === 'simple')
+    if (!isSimpleView && !isCourse && frontEndOf(fragment) === 'simple')
       updateSettings({ simple: true });
   }
 

@@ -56,7 +56,7 @@ describe('the stepper', () => {
 });
 
 it('counts the acks of the pinned group in the workbench’s headline', async () => {
-  const { player, store } = (await createTestApp({ isLanding: false })).app;
+  const { player, store } = (await createTestApp({ isSimpleView: false })).app;
   openScenario(player, store, 'two-groups');
   let otherGroupCount = 0;
   for (let step = 0; step < 60; step++) {
@@ -74,7 +74,7 @@ it('counts the acks of the pinned group in the workbench’s headline', async ()
 
 describe.each(['the link', 'Ctrl+Z'])('Undo on the first screen, by %s', (method) => {
   it('returns to the moment of the kill, and plays on', async () => {
-    const { player, playing, commands } = (await createTestApp({ isLanding: true })).app;
+    const { player, playing, commands } = (await createTestApp({ isSimpleView: true })).app;
     const killedAt = player.position();
     player.executeAct({ op: 'crash', target: 'W' });
     player.seek(endOfInstant(seconds(7.1)));
@@ -93,7 +93,7 @@ describe.each(['the link', 'Ctrl+Z'])('Undo on the first screen, by %s', (method
 
 describe('a demonstration that is opened during playback', () => {
   async function open(id: string) {
-    const { app } = await createTestApp({ isLanding: true });
+    const { app } = await createTestApp({ isSimpleView: true });
     app.player.play();
     openScenario(app.player, app.store, id);
     await app.player.settled();

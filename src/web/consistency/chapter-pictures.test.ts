@@ -17,7 +17,7 @@ function acksIn(headline: string): number | null {
 }
 
 async function createWorkbench() {
-  const { player, store } = (await createTestApp({ isLanding: false })).app;
+  const { player, store } = (await createTestApp({ isSimpleView: false })).app;
   const reader = new FrameReader(player);
   /** Returns the acks in the headline and in the picture, if the headline counts any. */
   const readCounts = (isPlaying: boolean, nowMs: number) => {

@@ -13,7 +13,7 @@ export function Toasts({ inlineToast }: { readonly inlineToast: Toast | null }) 
   const toasts = useAppState((state) => state.toasts);
   const hasUpdate = useAppState((state) => state.updateAvailable);
   const olderEngine = useRunSummary((summary) => summary.checker.olderEngineNotice);
-  const simple = useAppState((state) => state.isLanding);
+  const simple = useAppState((state) => state.isSimpleView);
   return (
     <div
       className={styles['toasts']}

@@ -8,7 +8,7 @@ import type { SharedTour } from './tour/share-subject.tsx';
 /** Starts presentation mode for the shared tour, or else for the lesson on screen. */
 export function PresentButton({ shared }: { readonly shared: SharedTour | undefined }) {
   const { links, store, tourDraft } = usePage();
-  const showsLesson = useAppState((state) => state.isLanding);
+  const showsLesson = useAppState((state) => state.isSimpleView);
   const open = links.tours.state.getState()?.tour;
   if (!shared && !showsLesson && !open) return null;
   const present = (): void => {

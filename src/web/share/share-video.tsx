@@ -141,11 +141,12 @@ function VideoOptionsForm({ page, exporter, initialRange }: VideoOptionsFormProp
 function currentViewOptions({
   store,
 }: PageServices): Pick<VideoSpec, 'isSimpleView' | 'displayOptions'> {
-  const { isLanding, selection, followedTxn, focusPinned, focusGroup, settings } = store.getState();
+  const { isSimpleView, selection, followedTxn, focusPinned, focusGroup, settings } =
+    store.getState();
   const { opened = null } = store.getState();
   const { labels } = settings;
   return {
-    isSimpleView: isLanding,
+    isSimpleView,
     displayOptions: {
       selection,
       followedTxn,

@@ -24,7 +24,7 @@ const PreviewPopover = lazyComponent(
 export function App() {
   const { api } = usePage();
   const hasLinkProblem = useAppState((state) => state.linkProblem !== null);
-  const isLanding = useAppState((state) => state.isLanding);
+  const isSimpleView = useAppState((state) => state.isSimpleView);
   const inlineToast = useInlineUndoToast();
   // An invalid link shows an error page instead of the stage, so there is no first frame to wait
   // for.
@@ -34,9 +34,9 @@ export function App() {
   const idle = useIdle();
   return (
     <>
-      {isLanding ? <ScenarioDescription /> : null}
+      {isSimpleView ? <ScenarioDescription /> : null}
       <ActiveScreen />
-      {isLanding ? (
+      {isSimpleView ? (
         <ErrorBoundary fallback={null} onError={showLoadFailure}>
           <ActionMenu />
         </ErrorBoundary>

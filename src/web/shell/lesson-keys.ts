@@ -58,9 +58,9 @@ function pageHandler(
 export function listenForLessonKeys(app: Services): void {
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, target, repeat, shiftKey } = event;
-    const { isLanding, course, presenting } = app.store.getState();
+    const { isSimpleView, course, presenting } = app.store.getState();
     const isWithin = (selector: string) => target instanceof Element && !!target.closest(selector);
-    if (!isLanding || course !== null || hasBrowserModifier(event) || isWithin(ownersOf(key)))
+    if (!isSimpleView || course !== null || hasBrowserModifier(event) || isWithin(ownersOf(key)))
       return;
     if (shiftKey && key.length > 1 && !presenting) return;
     const handler = findHandler(key, isWithin(KEY_OWNERS), app);

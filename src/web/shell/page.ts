@@ -21,7 +21,7 @@ export function createPageServices(
     // The first screen needs its history entry before the user leaves it.
     openTools: (view) =>
       void started.then(() => {
-        if (store.getState().isLanding) commands.find(({ id }) => id === 'simple')?.run();
+        if (store.getState().isSimpleView) commands.find(({ id }) => id === 'simple')?.run();
         if (view) store.getState().setTab(view);
       }),
     openLink: (fragment) => void started.then(() => links.open(fragment)),

@@ -127,7 +127,7 @@ export async function startEmbeddedLesson(
 ): Promise<void> {
   const app = createApp(createEmbedPlatform(link.fragment, reducedMotion));
   const { store, player, links, questions } = app;
-  store.getState().setLanding(true);
+  store.getState().setSimpleView(true);
   // The embed applies its theme itself, and has no settings to change.
   store.setState({ applyLinkTheme: ignore });
   store.subscribe((state) => {

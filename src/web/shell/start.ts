@@ -58,7 +58,7 @@ export function startApp(root: HTMLElement, landing?: LandingApp): AppHandle {
       focusRegion: focusAdjacentRegion,
       focusedEntity,
       focusFilter: () => {
-        app.store.getState().setLanding(false);
+        app.store.getState().setSimpleView(false);
         app.store.getState().openPanel('events');
         focusWhenMounted('events-filter');
       },
@@ -73,11 +73,11 @@ export function startApp(root: HTMLElement, landing?: LandingApp): AppHandle {
     platform,
     landing?.playerHandle ?? createPlayer(browserFrameScheduler, INITIAL_RUN, DEFAULT_PLAYER_HOOKS),
   );
-  const isLanding = landing !== undefined || frontEndOf(browserUrl.href()) === 'simple';
-  // `setLanding` ends stepping, as any change of screen does. Here it only tells the store which
+  const isSimpleView = landing !== undefined || frontEndOf(browserUrl.href()) === 'simple';
+  // `setSimpleView` ends stepping, as any change of screen does. Here it only tells the store which
   // screen is already showing, so the step is restored afterward.
   const step = app.playing.stepSelection.getState();
-  app.store.getState().setLanding(isLanding);
+  app.store.getState().setSimpleView(isSimpleView);
   app.playing.stepSelection.setState(step);
   syncTheme(app);
   installTermPopover(app.player, { appUrl: browserUrl.base(), opensNewTab: false });

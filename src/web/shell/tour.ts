@@ -36,8 +36,8 @@ function followPresentation(page: PageServices): void {
     () => exitPresentation(page),
   );
   const render = (): void => {
-    const { presenting, isLanding } = store.getState();
-    const isShown = presenting && isLanding && !links.tours.state.getState();
+    const { presenting, isSimpleView } = store.getState();
+    const isShown = presenting && isSimpleView && !links.tours.state.getState();
     if (isShown === bar.isConnected) return;
     if (isShown) document.body.append(bar);
     else bar.remove();

@@ -16,7 +16,7 @@ interface NavigationState {
   /** The same object for as long as the screen stays the same. */
   readonly screen: Screen;
   /** True if a lesson is shown instead of the workbench. */
-  readonly isLanding: boolean;
+  readonly isSimpleView: boolean;
   /** The open lesson, or the one that the workbench would return to. */
   readonly lesson: LessonName;
   readonly tab: ViewTab;
@@ -36,7 +36,7 @@ export interface NavigationSlice extends NavigationState {
   /** Waits for the next screen's code. Resolves to undefined if the user moves on first. */
   load<T>(promise: Promise<T>): Promise<T | undefined>;
   cancelLoad(): void;
-  setLanding(on: boolean): void;
+  setSimpleView(on: boolean): void;
   setTab(tab: ViewTab): void;
   /** Kill mode needs clickable nodes, so turning it on also shows the cluster diagram. */
   setKillMode(on: boolean): void;
@@ -48,7 +48,7 @@ function mirror(snapshot: NavigationSnapshot, previous?: Screen): NavigationStat
   const screen = screenOf(snapshot);
   return {
     screen: previous && deepEqual(previous, screen) ? previous : screen,
-    isLanding: isLessonScreen(screen),
+    isSimpleView: isLessonScreen(screen),
     lesson: snapshot.context.lesson.lesson,
     tab: screen.kind === 'workbench' ? screen.view : 'cluster',
     linkProblem: screen.kind === 'linkProblem' ? screen.problem : null,
@@ -92,7 +92,7 @@ export function navigationSlice(
         actor.send({ type: 'LOAD', load: { promise, onEnd } });
       }),
     cancelLoad,
-    setLanding: (on) => navigate({ type: on ? 'SHOW_SIMPLE' : 'SHOW_TOOLS' }),
+    setSimpleView: (on) => navigate({ type: on ? 'SHOW_SIMPLE' : 'SHOW_TOOLS' }),
     setTab: (view) => navigate({ type: 'SHOW_VIEW', view }),
     setKillMode: (killMode) => {
       if (killMode) navigate({ type: 'SHOW_VIEW', view: 'cluster' });

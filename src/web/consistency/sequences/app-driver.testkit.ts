@@ -193,7 +193,7 @@ class AppDriver implements Driver {
 
 /** Opens the app as on a first visit. */
 export async function openAppDriver(flush: Flush, hash = ''): Promise<Driver> {
-  const driver = new AppDriver(await createTestApp({ hash, isLanding: hash === '' }), flush);
+  const driver = new AppDriver(await createTestApp({ hash, isSimpleView: hash === '' }), flush);
   await driver.settle();
   return driver;
 }

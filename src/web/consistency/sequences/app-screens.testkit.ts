@@ -73,15 +73,15 @@ export class AppScreens {
 
   render(): Content {
     const { store, questions } = this.#app;
-    const { isLanding, screen, lesson, course } = store.getState();
+    const { isSimpleView, screen, lesson, course } = store.getState();
     this.controls.clear();
-    const isFirstScreen = isLanding && screen.kind === 'first' && course === null;
+    const isFirstScreen = isSimpleView && screen.kind === 'first' && course === null;
     if (isFirstScreen !== this.#isPaced) this.presenter.setPacing(isFirstScreen);
     this.#isPaced = isFirstScreen;
     this.controls.set('Redoscope', () => this.#follow(HOME_FRAGMENT));
     if (course !== null) return this.#course(course);
-    this.#offerCommand(isLanding ? 'All tools' : 'Simple view', 'simple');
-    if (!isLanding) return this.#workbench();
+    this.#offerCommand(isSimpleView ? 'All tools' : 'Simple view', 'simple');
+    if (!isSimpleView) return this.#workbench();
     if (this.#app.practice.current()) return renderPractice(this.#app, this.controls);
     if (screen.kind === 'log') return renderLog(this.#app, this.controls);
     if (screen.kind === 'first') return this.#firstScreen();

@@ -104,7 +104,7 @@ it.each(['שלום!', '👨‍👩‍👧‍👦🇯🇵', `o'c "x" \\`, '</scri
     await readBack(screen);
     expect(valueRead(screen)).toBe(word);
     expect(rowChangeOf(screen.write())?.before).not.toBe(word);
-    const { app } = await createTestApp({ isLanding: true });
+    const { app } = await createTestApp({ isSimpleView: true });
     const { player, stepSelection } = screen;
     const ui = { step: stepSelection.getState() };
     app.links.open(
@@ -265,7 +265,7 @@ it('reads back the workload’s own row after a dropped message', async () => {
 });
 
 it('continues a link of release 1.0 to the result, and steps back into its write', async () => {
-  const { app } = await createTestApp({ isLanding: true });
+  const { app } = await createTestApp({ isSimpleView: true });
   app.links.open(
     '#v1.d.g6opzqzQTc4vyAS2OOBKDIGNMogjTIwsDEAOgWRAA1imJKq4xF0BkV0MWgJbtYRKQpCteliKQ6BeeCACW5mQkAOGFzCylMrNjIsMDcyAIQcA&t=4.944ms.1&simple=1',
   );

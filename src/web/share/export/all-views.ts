@@ -43,13 +43,13 @@ export async function exportAllViews(
   }: { extension: string; encode: PictureEncoder; onProgress(title: string, n: number): void },
 ): Promise<ViewsArchive | null> {
   const { store, links } = page;
-  const { isLanding, tab, asTable, setLanding, setTab, setAsTable } = store.getState();
+  const { isSimpleView, tab, asTable, setSimpleView, setTab, setAsTable } = store.getState();
   const release = links.suspendUrlUpdates();
   const files: Record<string, Uint8Array<ArrayBuffer>> = {};
   const missing: string[] = [];
   let last = tab;
   try {
-    setLanding(false);
+    setSimpleView(false);
     setAsTable(false);
     for (const [i, { id, title }] of VIEW_TABS.entries()) {
       if (store.getState().dialog !== 'share') return null;
@@ -66,7 +66,7 @@ export async function exportAllViews(
     if (store.getState().tab === last) {
       setTab(tab);
       setAsTable(asTable);
-      setLanding(isLanding);
+      setSimpleView(isSimpleView);
     }
     release();
   }

@@ -24,7 +24,7 @@ export function currentExportCaption({
   viewExports,
 }: Pick<PageServices, 'player' | 'store' | 'viewExports'>): ExportCaption {
   const state = store.getState();
-  const tab = state.isLanding ? 'cluster' : state.tab;
+  const tab = state.isSimpleView ? 'cluster' : state.tab;
   const { title: viewTitle = '', description = '' } = VIEW_TABS.find(({ id }) => id === tab) ?? {};
   const { scenario, seed, interventions } = player.run();
   const timeLabel = formatClockTime(player.position().timeUs);

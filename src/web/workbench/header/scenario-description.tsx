@@ -22,7 +22,7 @@ function DescriptionStrip() {
   const { store, announce } = usePage();
   const scenario = useAppState((state) => state.describedScenario);
   const linkTitle = useAppState((state) => state.linkTitle);
-  const isLanding = useAppState((state) => state.isLanding);
+  const isSimpleView = useAppState((state) => state.isSimpleView);
   const title = linkTitle || scenario?.title;
   const strip = useRef<HTMLElement>(null);
   const height = useElementSize(strip)?.height ?? 0;
@@ -47,7 +47,7 @@ function DescriptionStrip() {
       className={styles['description']}
       aria-label={scenario ? 'Scenario description' : 'Link title'}
       data-titled={linkTitle !== '' || undefined}
-      data-simple={isLanding || undefined}
+      data-simple={isSimpleView || undefined}
     >
       <p>
         <strong>{scenario ? `${title}:` : title}</strong>{' '}

@@ -89,8 +89,8 @@ function openRun(
   decodingWarnings: readonly string[],
 ): void {
   const { player, store } = page;
-  const { toast, linkProblem, setLanding } = store.getState();
-  if (linkProblem) setLanding(false);
+  const { toast, linkProblem, setSimpleView } = store.getState();
+  if (linkProblem) setSimpleView(false);
   if (rateUs !== null) player.setRate(rateUs);
   // If the file saved a position, stay paused there. Otherwise, keep playing.
   if (at) player.open(run, at);
@@ -98,7 +98,7 @@ function openRun(
   showScenarioDescription(store, run.scenario, at);
   // Switch to the landing page's first question, which can describe any run. The other questions
   // have text that is accurate only for their own runs.
-  if (store.getState().isLanding) page.questions.resume(FIRST_SCREEN, null);
+  if (store.getState().isSimpleView) page.questions.resume(FIRST_SCREEN, null);
   if (lab !== '') {
     store.getState().setLabQuery(lab);
     store.getState().setTab('lab');

@@ -13,8 +13,8 @@ export function useInlineUndoToast(): Toast | null {
   const isPhone = useLayoutMode() === 'narrow';
   const isShort = useMediaQuery('(max-height: 699px)');
   const isCovered = useOpenPanel() !== null && isPhone && isShort;
-  return useAppState(({ isLanding, linkProblem, toasts }) => {
-    if (isLanding || linkProblem || isCovered) return null;
+  return useAppState(({ isSimpleView, linkProblem, toasts }) => {
+    if (isSimpleView || linkProblem || isCovered) return null;
     return toasts.findLast(({ action, details }) => action === 'undo' && !details.length) ?? null;
   });
 }

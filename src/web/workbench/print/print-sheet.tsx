@@ -23,9 +23,9 @@ export function PrintSheet() {
     // The browser prints the DOM as soon as this handler returns, so the sheet must render
     // synchronously.
     const before = (): void => {
-      const { isLanding, lesson } = page.store.getState();
+      const { isSimpleView, lesson } = page.store.getState();
       // The landing page's answers card has its own print layout.
-      if (isLanding && lesson === 'answers') return;
+      if (isSimpleView && lesson === 'answers') return;
       page.player.pause();
       const snapshot = capturePrintContent(page);
       flushSync(() => setContent(snapshot));

@@ -172,7 +172,7 @@ export async function importTables(
     });
   if (state.importProgress) return refuse('Another import is still running.');
   if (plan.tables.length === 0) return refuse(plan.warnings[0] ?? NO_TABLES_MESSAGE);
-  state.setLanding(false);
+  state.setSimpleView(false);
   state.showPanel('sql');
   player.pause();
   const session = earlier?.session ?? state.openSession(CLUSTER_ENDPOINT);

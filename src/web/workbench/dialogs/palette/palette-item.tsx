@@ -28,9 +28,9 @@ export function PaletteItem({ entry }: { readonly entry: PaletteEntry }) {
       data-blocked={disabledReason ? true : undefined}
       aria-description={disabledReason ?? description}
       onSelect={() => {
-        const { openDialog, setLanding } = store.getState();
+        const { openDialog, setSimpleView } = store.getState();
         flushSync(() => openDialog(null));
-        if (needsWorkbench) setLanding(false);
+        if (needsWorkbench) setSimpleView(false);
         onSelect();
       }}
     >

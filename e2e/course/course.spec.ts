@@ -75,7 +75,7 @@ test('progress follows another tab, can be reset, and decides which answers show
   await expect(course(page).getByRole('img', { name: /^finished/ })).toHaveCount(0);
   await button(page, 'Undo reset').click();
   await expect(courseLink(page, 'Continue')).toHaveAttribute('href', '#q=write');
-  await courseLink(page, /^All \d+ answers$/).click();
+  await courseLink(page, 'The answers').click();
   const answers = page.getByRole('listitem').getByRole('heading');
   await expect(answers).toHaveCount(2);
   await button(page, 'Show all answers').click();
@@ -86,7 +86,7 @@ test('progress follows another tab, can be reset, and decides which answers show
 test('the course leads to the reference pages, which lead back to a chapter', async ({ page }) => {
   await page.goto('/#q=course');
   await expect(courseLink(page, 'Guide to the papers')).toHaveAttribute('href', 'papers.html');
-  await courseLink(page, 'Misconceptions').click();
+  await courseLink(page, 'Guide to the papers').click();
   await expect(page.locator('#misconceptions').getByRole('link', { name: /^Show me/ })).toHaveCount(
     22,
   );

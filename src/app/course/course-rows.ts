@@ -1,6 +1,7 @@
 /** What the table of contents shows for the reader's progress, and where each of its links leads. */
 
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
+import { QUESTIONS_IN_READING_ORDER } from '../../lessons/course/order.ts';
 import { PRACTICE_TITLES } from '../../lessons/practice/titles.ts';
 import type { Puzzle } from '../../lessons/puzzles/puzzle.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
@@ -14,7 +15,7 @@ import {
   questionOf,
 } from '../../lessons/questions/names.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
-import { QUESTIONS, type QuestionRow } from '../../lessons/questions/table.ts';
+import type { QuestionRow } from '../../lessons/questions/table.ts';
 import { formerStepNames } from '../../lessons/steps/removed-steps.ts';
 import type { Chapter } from '../../lessons/steps/step.ts';
 import { formatStepRef, parseStepRef } from '../../lessons/steps/step-ref.ts';
@@ -54,7 +55,7 @@ export function nextQuestion({
   settings,
   clearedProgress,
 }: AppState): QuestionName | undefined {
-  const names = QUESTIONS.map((row) => row.name);
+  const names = QUESTIONS_IN_READING_ORDER.map((row) => row.name);
   if (clearedProgress && settings.seen.length === 0) return names[0];
   const current = names.findIndex((name) => lessonScreenOf(name) === lesson);
   return [...names.slice(Math.max(0, current)), ...names].find(

@@ -6,8 +6,8 @@ import { formatCount } from '../../text/format.ts';
 import { MISCONCEPTIONS } from '../articles/misconceptions.ts';
 import { PUZZLES } from '../puzzles/puzzles.ts';
 import { PUZZLES_CHAPTER_ID } from '../questions/names.ts';
-import { QUESTIONS } from '../questions/table.ts';
 import type { Chapter } from '../steps/step.ts';
+import { QUESTIONS_IN_READING_ORDER } from './order.ts';
 
 /** The entry for the puzzles, which are listed in the table of contents like a chapter. */
 export const PUZZLES_CHAPTER = {
@@ -20,7 +20,7 @@ export const PUZZLES_CHAPTER = {
 export const chaptersWithPuzzles = (
   chapters: readonly Chapter[],
 ): readonly (Chapter | typeof PUZZLES_CHAPTER)[] => [
-  ...QUESTIONS.flatMap((row) => row.chapters).flatMap((id) =>
+  ...QUESTIONS_IN_READING_ORDER.flatMap((row) => row.chapters).flatMap((id) =>
     chapters.filter((chapter) => chapter.id === id),
   ),
   PUZZLES_CHAPTER,

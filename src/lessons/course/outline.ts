@@ -2,12 +2,7 @@
 
 import { formatCount, spellNumber } from '../../text/format.ts';
 import { QUESTIONS, type QuestionName, type QuestionRow } from '../questions/table.ts';
-import { MAIN_QUESTIONS, OPTIONAL_QUESTIONS } from './order.ts';
-
-export const COURSE_PARTS = [
-  { title: 'Start here', rows: MAIN_QUESTIONS },
-  { title: 'Go deeper', rows: OPTIONAL_QUESTIONS },
-] as const;
+import { MAIN_QUESTIONS } from './order.ts';
 
 export const COURSE_TITLE = `Aurora’s storage in ${spellNumber(MAIN_QUESTIONS.length)} questions`;
 

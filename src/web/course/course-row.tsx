@@ -1,8 +1,7 @@
 import { type CourseLink, courseRow, nextQuestion } from '../../app/course/course-rows.ts';
 import { isRowExpanded, toggleRow } from '../../lessons/course/expanded-rows.ts';
 import { countLessons } from '../../lessons/course/outline.ts';
-import { questionNumber } from '../../lessons/questions/names.ts';
-import type { QuestionRow } from '../../lessons/questions/table.ts';
+import { MAIN_PATH, type QuestionRow } from '../../lessons/questions/table.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { buttonClass } from '../screen/button-class.ts';
 import { Icon } from '../screen/icon.tsx';
@@ -18,12 +17,10 @@ export function CourseRow({ row }: { readonly row: QuestionRow }) {
   const isNext = useAppState(nextQuestion) === row.name;
   const { question, chapters, puzzles, sequel, practice } = courseRow(page, row);
   const isExpanded = isRowExpanded(list, row);
-  const number = questionNumber(row.name);
   const titleId = `course-${row.name}`;
   return (
     <li className={styles['row']}>
       <QuestionGlyph name={row.icon} />
-      <span className={styles['number']}>{number}</span>
       <LessonLink
         id={titleId}
         className={styles['question']}
@@ -54,7 +51,7 @@ export function CourseRow({ row }: { readonly row: QuestionRow }) {
           aria-describedby={titleId}
           data-continue
         >
-          {seen.length === 0 && number === 1 ? 'Start' : 'Continue'}
+          {seen.length === 0 && row.name === MAIN_PATH[0] ? 'Start' : 'Continue'}
         </LessonLink>
       ) : (
         <span

@@ -6,8 +6,9 @@
 import { useEffect, useRef } from 'react';
 import { screenLesson } from '../../app/course/course-rows.ts';
 import { NARROW_WIDTH_PX } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
-import { COURSE_PARTS, COURSE_TITLE } from '../../lessons/course/outline.ts';
-import { QUESTIONS } from '../../lessons/questions/table.ts';
+import { MAIN_QUESTIONS, OPTIONAL_QUESTIONS } from '../../lessons/course/order.ts';
+import { COURSE_TITLE } from '../../lessons/course/outline.ts';
+import type { QuestionRow } from '../../lessons/questions/table.ts';
 import { spellNumber } from '../../text/format.ts';
 import { classNames } from '../kit/class-names.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
@@ -15,6 +16,7 @@ import { useMediaQuery } from '../kit/hooks/use-media.ts';
 import landingStyles from '../landing/landing.module.css';
 import { Icon } from '../screen/icon.tsx';
 import { BrandLink, ShareButton } from '../screen/screen-header.tsx';
+import { Activities } from './activities.tsx';
 import styles from './course.module.css';
 import { CourseRow } from './course-row.tsx';
 import { LessonLink } from './lesson-link.tsx';
@@ -57,25 +59,34 @@ export function CourseScreen() {
       <div className={styles['contents']}>
         <h2>{COURSE_TITLE}</h2>
         <Progress />
-        {COURSE_PARTS.map(({ title, rows }) => (
-          <section key={title} className={styles['part']}>
-            <h3>{title}</h3>
-            <ol>
-              {rows.map((row) => (
-                <CourseRow key={row.name} row={row} />
-              ))}
-            </ol>
-          </section>
-        ))}
+        <Part title="Start here" rows={MAIN_QUESTIONS} />
+        <Activities />
+        <Part title="Go deeper" rows={OPTIONAL_QUESTIONS} />
         <FurtherLinks />
       </div>
     </div>
   );
 }
 
+interface PartProps {
+  readonly title: string;
+  readonly rows: readonly QuestionRow[];
+}
+
+const Part = ({ title, rows }: PartProps) => (
+  <section className={styles['part']}>
+    <h3>{title}</h3>
+    <ol>
+      {rows.map((row) => (
+        <CourseRow key={row.name} row={row} />
+      ))}
+    </ol>
+  </section>
+);
+
 function describeProgress(finished: number): string {
   if (finished === 0) return 'Predict each answer, then run it.';
-  return `You have finished ${finished === QUESTIONS.length ? 'them all' : spellNumber(finished)}.`;
+  return `You have finished ${finished === MAIN_QUESTIONS.length ? 'all ' : ''}${spellNumber(finished)}.`;
 }
 
 function Progress() {
@@ -85,10 +96,10 @@ function Progress() {
   const hasProgress =
     [seen, story.done, misses].some(({ length }) => length > 0) || story.last !== null;
   const canUndo = useAppState((state) => state.clearedProgress !== null) && !hasProgress;
-  const finished = QUESTIONS.filter(({ name }) => seen.includes(name)).length;
+  const finished = MAIN_QUESTIONS.filter(({ name }) => seen.includes(name)).length;
   const note = isBlocked
     ? 'This browser cannot save your progress.'
-    : 'Chapters and practice are optional.';
+    : 'Everything else is optional.';
   return (
     <p className={styles['progress']}>
       <span role="status">
@@ -108,16 +119,13 @@ function FurtherLinks() {
   const isMisconceptionsLink = useAppState((state) => state.course === 'read');
   return (
     <nav className={styles['further']} aria-label="Beyond the course">
-      <LessonLink lesson={screenLesson(page, 'lose')} />
-      <LessonLink lesson={screenLesson(page, 'incidents', 'Incidents')} />
-      <LessonLink lesson={screenLesson(page, 'log')} />
-      <LessonLink lesson={screenLesson(page, 'own')} />
       <LessonLink lesson={screenLesson(page, 'answers')} />
-      <a href="#q=home&hall">Lecture hall</a>
-      <a href="transcript.html">Chapters on one page</a>
-      <a href="papers.html#misconceptions" data-requested={isMisconceptionsLink || undefined}>
-        Misconceptions
-      </a>
+      <a href="transcript.html">Read it as an article</a>
+      {isMisconceptionsLink ? (
+        <a href="papers.html#misconceptions" data-requested>
+          Misconceptions
+        </a>
+      ) : null}
       <a href="papers.html">Guide to the papers</a>
       <a href="glossary.html">Glossary</a>
     </nav>

@@ -1,5 +1,6 @@
 import { NARROW_WIDTH_PX } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
-import { QUESTIONS } from '../../lessons/questions/table.ts';
+import { MAIN_QUESTIONS, QUESTIONS_IN_READING_ORDER } from '../../lessons/course/order.ts';
+import { spellNumber } from '../../text/format.ts';
 import { QuestionGlyph } from '../course/question-glyph.tsx';
 import { useAppState, useCommand, usePage } from '../kit/hooks/page.ts';
 import { useMediaQuery } from '../kit/hooks/use-media.ts';
@@ -16,11 +17,18 @@ import questionStyles from './questions.module.css';
 import { MissedPredictions } from './steps/missed-predictions.tsx';
 
 const TITLE = 'How Amazon Aurora stores your data';
-const ANSWERS = QUESTIONS.map(({ answer }) => answer);
+const ANSWERS = QUESTIONS_IN_READING_ORDER.map(({ answer }) => answer);
+
+function describeProgress(finishedCount: number): string {
+  const questions = `${spellNumber(MAIN_QUESTIONS.length)} questions`;
+  if (finishedCount === MAIN_QUESTIONS.length)
+    return `You have finished the course. Everything after these ${questions} is optional.`;
+  return `You have finished ${finishedCount > 0 ? spellNumber(finishedCount) : 'none'} of the ${questions}.`;
+}
 
 /**
- * Sums up the finished questions, and the others on request. The printout has every answer, with the
- * questions left of a fold line, so the sheet can be used as a quiz.
+ * Ends the main path with the finished questions' answers, and the others on request. The printout
+ * has every answer, with the questions left of a fold line, so that it can be used as a quiz.
  */
 export function AnswersScreen() {
   const { questions, headerActions } = usePage();
@@ -30,7 +38,9 @@ export function AnswersScreen() {
   // Stored like a question's slider, so that links keep it.
   const showsAll = useAppState((state) => state.sliderSteps[0] === 1);
   const toggleAll = (): void => questions.setSlider(0, showsAll ? 0 : 1);
-  const isFinished = QUESTIONS.every(({ name }) => seen.includes(name));
+  const finishedCount = MAIN_QUESTIONS.filter(({ name }) => seen.includes(name)).length;
+  const isFinished = finishedCount === MAIN_QUESTIONS.length;
+  const hasSeenAll = QUESTIONS_IN_READING_ORDER.every(({ name }) => seen.includes(name));
   useSteps({
     next: () => {
       if (showsAll || isFinished) return false;
@@ -56,10 +66,14 @@ export function AnswersScreen() {
           </p>
           <QrCode text={`${location.protocol}//${address}`} />
         </div>
-        <MissedPredictions />
+        <p className={styles['progress']}>{describeProgress(finishedCount)}</p>
         <ol>
-          {QUESTIONS.map(({ name, question, answer, icon }, i) => (
-            <li key={name} data-withheld={!(showsAll || seen.includes(name)) || undefined}>
+          {QUESTIONS_IN_READING_ORDER.map(({ name, question, answer, icon }, i) => (
+            <li
+              key={name}
+              data-optional={i >= MAIN_QUESTIONS.length || undefined}
+              data-withheld={!(showsAll || seen.includes(name)) || undefined}
+            >
               <QuestionGlyph name={icon} />
               <p>{question}</p>
               <small>Not finished yet</small>
@@ -69,8 +83,9 @@ export function AnswersScreen() {
             </li>
           ))}
         </ol>
+        <MissedPredictions />
         <nav aria-label="Answers">
-          {isFinished ? null : (
+          {hasSeenAll ? null : (
             <button type="button" onClick={toggleAll}>
               {showsAll ? 'Hide unfinished answers' : 'Show all answers'}
             </button>

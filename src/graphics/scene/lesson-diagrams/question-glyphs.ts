@@ -22,6 +22,14 @@ export const segmentSectorsPath = (slots: string, r = 31): string =>
 export const rectPath = (x: number, y: number, w: number, h: number): string =>
   `M${x} ${y}h${w}v${h}h${-w}z`;
 
+/** Draws a record for each `#`, in up to six columns. */
+const gridPath = (rows: readonly string[], top: number): string =>
+  rows
+    .flatMap((row, y) =>
+      [...row].map((cell, x) => (cell === '#' ? rectPath(13 * x - 36, top + 16 * y, 7, 12) : '')),
+    )
+    .join('');
+
 /** The centers of the six squares that represent redo records in the `write` icon. */
 const REDO_MARKER_POSITIONS = [
   [-13.5, -23.5],
@@ -129,6 +137,30 @@ export const QUESTION_GLYPHS = {
     parts: [
       ['full', segmentSectorsPath('abc'), 'translate(-7) rotate(-6)'],
       ['empty', segmentSectorsPath('def'), 'translate(7) rotate(6)'],
+    ],
+  },
+  lose: {
+    left: -36,
+    parts: [
+      ['redo', gridPath(['####'], -9)],
+      ['empty', gridPath(['    ##'], -9)],
+      ['line', 'M-37 -15v-7h48v7M1 9v7h36v-7'],
+    ],
+  },
+  log: {
+    left: -36,
+    parts: [
+      ['full', gridPath(['###', '# #', '###', '###'], -30)],
+      ['redo', gridPath(['   ###', '   ##', '    #', '   #'], -30)],
+      ['dead', gridPath(['', ' #', '   #'], -30)],
+      ['line', 'M0 -36v72'],
+    ],
+  },
+  own: {
+    left: -34,
+    parts: [
+      ['line', `${rectPath(-34, -22, 68, 44)}M-24 -8l9 8l-9 8`],
+      ['redo', rectPath(-7, -5, 30, 10)],
     ],
   },
 } satisfies Record<string, GlyphShape>;

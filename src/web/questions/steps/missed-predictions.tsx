@@ -1,5 +1,5 @@
+import { QUESTIONS_IN_READING_ORDER } from '../../../lessons/course/order.ts';
 import { lessonScreenOf } from '../../../lessons/questions/names.ts';
-import { QUESTIONS } from '../../../lessons/questions/table.ts';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { buttonClass } from '../../screen/button-class.ts';
 import styles from './missed-predictions.module.css';
@@ -8,21 +8,19 @@ import styles from './missed-predictions.module.css';
 export function MissedPredictions() {
   const { questions } = usePage();
   const misses = useAppState((state) => state.settings.misses);
-  const rows = QUESTIONS.flatMap(({ name, question: title }, i) =>
+  const rows = QUESTIONS_IN_READING_ORDER.flatMap(({ name, question: title }) =>
     misses
       .filter(({ question }) => question === name)
       .toSorted((a, b) => Number(a.isFollowUp) - Number(b.isFollowUp))
-      .map((miss) => ({ ...miss, name, title, number: i + 1 })),
+      .map((miss) => ({ ...miss, name, title })),
   );
   if (rows.length === 0) return null;
   return (
     <section className={styles['misses']} aria-labelledby="misses">
       <h2 id="misses">Where the simulation surprised you</h2>
-      {rows.map(({ name, title, number, isFollowUp, prompt, verdict }) => (
+      {rows.map(({ name, title, isFollowUp, prompt, verdict }) => (
         <div key={`${name} ${isFollowUp}`}>
-          <h3>
-            <span>{number}</span> {prompt}
-          </h3>
+          <h3>{prompt}</h3>
           <p>{verdict}</p>
           <button
             type="button"

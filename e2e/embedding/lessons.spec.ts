@@ -60,12 +60,33 @@ test('an embedded question plays without the app’s header, storage or history'
 });
 
 test('a host that controls a moment in a lesson gets the small player', async ({ page }) => {
-  await openHost(page, `<redo-scope src="${momentLink(3_000, [], { q: 'own' })}"></redo-scope>`);
+  await openHost(page, `<redo-scope src="${momentLink(3_000, [], { q: 'own' })}" style="height:720px"></redo-scope>`);
   const frame = page.frameLocator('redo-scope iframe');
   await expect(frame.getByRole('button', { name: 'Skip to what happens next' })).toBeVisible();
   await killB1(page);
   await expect(frame.getByRole('heading')).toHaveText('Five nodes left: writes continue.');
 });
+
+/** Share gave this moment of a question a height of 480 px, before embeds played lessons. */
+const PUBLISHED_MOMENT =
+  '#v1.d.g6pBa2LC2pPgghmqHtoETAFWNVCPQtpPkDqSiHYVuMWE2q4yALaSoB41BbfOgCqQUwDUt8DmIMSLBaVVVWBPAyOsQBdSKYIa5NBiC2JlSQXQdktgcxTYjgC1g2FxALahthYA&t=50.000ms.4&embed=1';
+
+for (const display of ['block', 'none'])
+  test(`a moment that was published at 480 px keeps its player, from display: ${display}`, async ({
+    page,
+  }) => {
+    await openHost(
+      page,
+      `<script>onmessage = ({ data }) => data.type === 'ready' && (frame.style.display = 'block')</script>
+      <iframe id="frame" src="/${PUBLISHED_MOMENT}" width="700" height="480" style="display:${display}"></iframe>`,
+    );
+    const button = (name: RegExp) => page.frameLocator('iframe').getByRole('button', { name });
+    await expect(button(/^Play$/)).toBeInViewport({ ratio: 1 });
+    await expect(button(/^Step through a write/)).toBeInViewport({ ratio: 1 });
+    await expect
+      .poll(async () => (await button(/^(Kill|Restart) A1$/).boundingBox())?.height)
+      .toBeGreaterThanOrEqual(24);
+  });
 
 /** The parts of a slide deck that the documented example uses. A hidden slide stays in place, as in a fade. */
 const DECK = `
@@ -87,7 +108,7 @@ test('a tour on a slide takes the keys without a click, and gives them back', as
   await openHost(
     page,
     `<style>section { display: block; position: fixed; inset: 0 } [hidden] { opacity: 0; z-index: -1 }</style>
-    <section></section><section><redo-scope src="${tourFragment(TOUR)}"></redo-scope></section><section></section><section></section>
+    <section></section><section><redo-scope src="${tourFragment(TOUR)}" style="height:640px"></redo-scope></section><section></section><section></section>
     <script>${DECK}${example}</script>`,
   );
   const frame = page.frameLocator('redo-scope iframe');

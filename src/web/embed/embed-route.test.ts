@@ -10,8 +10,8 @@ const tourOf = (...links: string[]) => ({
   moments: links.map((link) => ({ link, caption: '' })),
 });
 
-function open(link: string) {
-  const parsed = parseEmbedLink(parseEmbedParams(`${link}&embed=1`));
+function open(link: string, heightPx = 720) {
+  const parsed = parseEmbedLink(parseEmbedParams(`${link}&embed=1`), heightPx);
   return parsed.ok ? parsed.value : { kind: 'error', problems: [parsed.problem] };
 }
 
@@ -40,6 +40,17 @@ describe('an embed’s link', () => {
   ])('shows %s on the small player', (_, link) =>
     expect(open(link)).toMatchObject({ kind: 'run', problems: [] }),
   );
+
+  it.each([400, 480, 560])('keeps the small player in a frame that is %i px high', (heightPx) => {
+    expect(open(MOMENT, heightPx)).toMatchObject({ kind: 'run', problems: [] });
+    expect(open(tourFragment(SAMPLE_TOUR), heightPx)).toMatchObject({ kind: 'run', tour: {} });
+    expect(open('#q=zone', heightPx).kind).toBe('lesson');
+  });
+
+  it.each([0, 640, 720, 860])('keeps the lesson in a frame that is %i px high', (heightPx) => {
+    expect(open(MOMENT, heightPx).kind).toBe('moment');
+    expect(open(tourFragment(SAMPLE_TOUR), heightPx).kind).toBe('tour');
+  });
 
   it('opens a tour that contains a lesson on the lesson player', () => {
     const fragment = tourFragment(SAMPLE_TOUR, 2);

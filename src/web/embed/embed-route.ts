@@ -75,13 +75,20 @@ function parseLessonLink(route: Route, params: EmbedParams): ParsedEmbedLink {
   return ok({ kind: 'lesson', fragment: params.run, problems: [...params.problems, ...ignored] });
 }
 
-function parseRunLink({ run, from, runOptions, problems }: EmbedParams): ParsedEmbedLink {
+/**
+ * True if the frame was sized for a run, which gets 480 or 560 px. Before embeds played lessons, Share
+ * gave that size to every link, so only the frame tells the two apart. A hidden frame has no height yet.
+ */
+export const isSizedForRun = (heightPx: number): boolean => heightPx > 0 && heightPx < 600;
+
+function parseRunLink(params: EmbedParams, heightPx: number): ParsedEmbedLink {
+  const { run, from, runOptions, problems } = params;
   const route = parseRunRoute(run, true);
   if (route.kind === 'invalid') return err(route.problem.message);
   const link = { ...route, at: from };
   const all = [...problems, ...(link.adjusted ?? [])].concat(link.engineWarning ?? []);
   // A host that sets one of the small player's options expects that player, whatever the link names.
-  if (runOptions.length > 0 || !isEmbeddableLesson(link))
+  if (runOptions.length > 0 || isSizedForRun(heightPx) || !isEmbeddableLesson(link))
     return ok({ kind: 'run', link, problems: all });
   return ok({
     kind: 'moment',
@@ -92,16 +99,16 @@ function parseRunLink({ run, from, runOptions, problems }: EmbedParams): ParsedE
 }
 
 /** Decodes the link in the embed URL, and chooses its player. The default is the first screen's run. */
-export function parseEmbedLink(params: EmbedParams): ParsedEmbedLink {
+export function parseEmbedLink(params: EmbedParams, heightPx: number): ParsedEmbedLink {
   const { run } = params;
   if (run === '') return startingAt(LANDING_ROUTE, params);
   const lesson = isLessonLink(run) && parseRoute(run);
   if (lesson) return parseLessonLink(lesson, params);
   const tour = parseTourRoute(run, browserUrl);
-  if (!tour) return parseRunLink(params);
+  if (!tour) return parseRunLink(params, heightPx);
   if (tour.kind === 'invalid') return err(tour.problem.message);
   const problems = params.problems.concat(tour.warning ?? []);
-  return hasEmbeddableLesson(tour.tour)
+  return hasEmbeddableLesson(tour.tour) && !isSizedForRun(heightPx)
     ? ok({ kind: 'tour', fragment: run, problems })
     : ok({ kind: 'run', link: LANDING_ROUTE, tour, problems });
 }

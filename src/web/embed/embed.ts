@@ -145,7 +145,7 @@ export async function mountEmbed(
   const params = parseEmbedParams(location.hash);
   watchHashChanges(params);
   forwardKeysToParent();
-  const parsed = parseEmbedLink(params);
+  const parsed = parseEmbedLink(params, innerHeight);
   const fail = (problem: string): void => {
     root.replaceChildren();
     showProblem(problem, params);

@@ -13,7 +13,7 @@ import { questionFragment } from '../../lessons/questions/names.ts';
 import { createEmbedCommands } from '../embed/commands.ts';
 import { createEmbedHeader, NEEDS_APP_TEXT, openFleetInApp } from '../embed/embed-chrome.ts';
 import { EmbedNotifier } from '../embed/embed-notifier.ts';
-import type { EmbeddedLesson } from '../embed/embed-route.ts';
+import { type EmbeddedLesson, isSizedForRun } from '../embed/embed-route.ts';
 import { createEmbedStage, reportSelections } from '../embed/embed-stage.ts';
 import { currentAppLink, needsApp, prepareForHost, stepAlone } from '../embed/lesson-controls.ts';
 import { listenForEmbedRequests } from '../embed/parent-messaging.ts';
@@ -120,6 +120,19 @@ function captionOf({ store, viewExports, questions }: PageServices): string {
   return viewExports.overrides?.caption() ?? questions.guide.step().caption?.headline ?? '';
 }
 
+/** A frame that loaded on a hidden slide may turn out to be sized for the small player. */
+function matchFrameOnceShown(app: AppServices, { kind }: EmbeddedLesson): void {
+  const match = (): void => {
+    if (innerHeight === 0) return;
+    removeEventListener('resize', match);
+    if (!isSizedForRun(innerHeight)) return;
+    if (kind === 'moment') prepareForHost(app, kind);
+    else if (kind === 'tour') location.reload();
+  };
+  addEventListener('resize', match);
+  match();
+}
+
 export async function startEmbeddedLesson(
   root: HTMLElement,
   link: EmbeddedLesson,
@@ -144,6 +157,7 @@ export async function startEmbeddedLesson(
   await Promise.all(
     [started, link.kind !== 'lesson' && [loadDetails(), loadScreen('first')]].flat(),
   );
+  matchFrameOnceShown(app, link);
   const state = store.getState();
   if (!needsApp(state)) await loadScreen(moduleOf(state.screen, questions.question !== null));
   mountApp(root, page, EmbeddedApp);

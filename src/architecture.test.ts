@@ -71,7 +71,7 @@ const belowRender = [
 
 const belowWeb = ['app', 'graphics/host', 'graphics/render', ...belowRender];
 const react = ['react', 'react-dom', 'radix-ui', 'lucide-react', 'react-error-boundary', 'zustand'];
-const belowScreens = ['web/screen', 'web/kit', 'web/landing', ...belowWeb, ...react];
+const belowScreens = ['web/screen', 'web/kit', 'web/frame', ...belowWeb, ...react];
 const tools = ['web/share', 'web/notices', 'web/offline'];
 const screens = [
   'web/course',
@@ -193,17 +193,18 @@ const layers: Readonly<Record<string, Layer>> = {
     // The manifest is the only source of the version number.
     files: ['../package.json'],
   },
-  // The small player and its two other hosts may not import React.
-  'web/landing': { imports: [...belowWeb, 'd3-ease'] },
-  'web/tours': { imports: ['web/landing', ...belowWeb] },
-  'web/embed': { imports: ['web/tours', 'web/landing', ...belowWeb] },
+  // The frame, the small player and its two other hosts may not import React.
+  'web/frame': { imports: belowWeb },
+  'web/landing': { imports: ['web/frame', ...belowWeb, 'd3-ease'] },
+  'web/tours': { imports: ['web/frame', ...belowWeb] },
+  'web/embed': { imports: ['web/tours', 'web/landing', 'web/frame', ...belowWeb] },
   'web/standalone': {
-    imports: ['web/embed', 'web/landing', 'app', 'graphics/host', ...belowRender],
+    imports: ['web/embed', 'web/landing', 'web/frame', 'app', 'graphics/host', ...belowRender],
   },
-  'web/kit': { imports: ['web/landing', ...belowWeb, ...react, 'uqr'] },
-  'web/screen': { imports: ['web/kit', 'web/landing', ...belowWeb, ...react] },
+  'web/kit': { imports: ['web/frame', ...belowWeb, ...react, 'uqr'] },
+  'web/screen': { imports: ['web/kit', 'web/frame', ...belowWeb, ...react] },
   'web/course': { imports: belowScreens },
-  'web/questions': { imports: ['web/course', ...belowScreens] },
+  'web/questions': { imports: ['web/course', 'web/landing', ...belowScreens] },
   'web/practice': { imports: belowScreens },
   'web/log': { imports: ['web/practice', ...belowScreens] },
   'web/incidents': { imports: belowScreens },
@@ -211,12 +212,28 @@ const layers: Readonly<Record<string, Layer>> = {
   'web/offline': { imports: belowWeb },
   'web/notices': { imports: ['web/offline', ...belowScreens] },
   'web/share': {
-    imports: ['web/embed', 'web/offline', ...belowScreens, 'd3-array', 'd3-dsv', 'fflate'],
+    imports: [
+      'web/embed',
+      'web/landing',
+      'web/offline',
+      ...belowScreens,
+      'd3-array',
+      'd3-dsv',
+      'fflate',
+    ],
     lazy: ['mediabunny'],
   },
   'web/workbench': { imports: [...screens, ...tools, ...belowScreens, 'cmdk', 'd3-array'] },
   'web/shell': {
-    imports: ['web/embed', 'web/tours', 'web/workbench', ...screens, ...tools, ...belowScreens],
+    imports: [
+      'web/embed',
+      'web/landing',
+      'web/tours',
+      'web/workbench',
+      ...screens,
+      ...tools,
+      ...belowScreens,
+    ],
   },
   'web/reference': {
     imports: [

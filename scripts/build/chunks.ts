@@ -10,7 +10,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   main: [
     'main.ts',
     // Putting these style sheets in one chunk lets the page start with a single CSS file.
-    ...['web/landing/landing.module.css', 'graphics/host/picture.module.css'],
+    ...['web/frame/frame.module.css', 'graphics/host/picture.module.css'],
     // `route` shares these with the simulator, and must not wait for it.
     ...['sim/engine/assert.ts', 'sim/engine/result.ts'],
     // `route` shares this with the small player, which must not need `route`.
@@ -28,8 +28,8 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'app/run/current-engine.ts',
     'app/selectors/background-checker.ts',
     'scenario/preset-run.ts',
-    'web/landing/terms/term-popover.ts',
-    'web/landing/seek-progress-banner.ts',
+    'web/frame/terms/term-popover.ts',
+    'web/frame/seek-progress-banner.ts',
   ],
   app: ['web/shell/start.ts', 'app/run/pause-temporarily.ts'],
   shell: [

@@ -10,10 +10,10 @@ import { MAIN_QUESTIONS, OPTIONAL_QUESTIONS } from '../../lessons/course/order.t
 import { COURSE_TITLE } from '../../lessons/course/outline.ts';
 import type { QuestionRow } from '../../lessons/questions/table.ts';
 import { spellNumber } from '../../text/format.ts';
+import landingStyles from '../frame/frame.module.css';
 import { classNames } from '../kit/class-names.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { useMediaQuery } from '../kit/hooks/use-media.ts';
-import landingStyles from '../landing/landing.module.css';
 import { Icon } from '../screen/icon.tsx';
 import { BrandLink, ShareButton } from '../screen/screen-header.tsx';
 import { Activities } from './activities.tsx';

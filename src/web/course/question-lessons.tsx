@@ -1,8 +1,8 @@
 import { countLessons } from '../../lessons/course/outline.ts';
 import { type LessonName, questionNumber } from '../../lessons/questions/names.ts';
 import { questionRowOf } from '../../lessons/questions/question-text.ts';
+import styles from '../frame/frame.module.css';
 import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
-import styles from '../landing/landing.module.css';
 
 /** Leads from the questions about quorums to the screen that lets the reader test them. */
 export function LoseLink({ from }: { readonly from: LessonName }) {

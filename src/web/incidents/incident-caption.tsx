@@ -1,7 +1,7 @@
 import { useRef } from 'react';
 import type { AttemptStack } from '../../lessons/questions/incident/attempts.ts';
+import landingStyles from '../frame/frame.module.css';
 import { usePage } from '../kit/hooks/page.ts';
-import landingStyles from '../landing/landing.module.css';
 import { useFocusFallback } from '../screen/use-focus-fallback.ts';
 import styles from './incident.module.css';
 import { IncidentText } from './incident-text.tsx';

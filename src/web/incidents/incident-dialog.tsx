@@ -1,7 +1,7 @@
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { pauseTemporarily } from '../../app/run/pause-temporarily.ts';
+import landingStyles from '../frame/frame.module.css';
 import { usePage } from '../kit/hooks/page.ts';
-import landingStyles from '../landing/landing.module.css';
 import { Icon } from '../screen/icon.tsx';
 import styles from './incident-dialog.module.css';
 

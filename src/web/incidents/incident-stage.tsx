@@ -13,9 +13,9 @@ import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/que
 import type { IncidentQuestion } from '../../lessons/questions/incident/incident-question.ts';
 import type { QuestionPicture } from '../../lessons/questions/question.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
+import { type Timeline, togglePlayback } from '../frame/playback-controls.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { useElementSize } from '../kit/hooks/use-element-size.ts';
-import { type Timeline, togglePlayback } from '../landing/playback-controls.ts';
 import { PlayButton, TimeSlider } from '../screen/playback.tsx';
 import { ScreenMain } from '../screen/screen-frame.tsx';
 import { usePictureHost } from '../screen/use-picture-host.ts';

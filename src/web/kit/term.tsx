@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { TermKey } from '../../lessons/glossary/glossary.ts';
 
-/** A glossary term. `web/landing/terms/term-popover.ts` shows its definition on hover, focus and tap. */
+/** A glossary term. `web/frame/terms/term-popover.ts` shows its definition on hover, focus and tap. */
 export function Term({ name, children }: { readonly name: TermKey; readonly children: ReactNode }) {
   return (
     // A <button> cannot wrap across lines.

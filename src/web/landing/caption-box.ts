@@ -7,8 +7,8 @@ import {
 } from '../../graphics/host/dom.ts';
 import { markGlossaryTerms } from '../../graphics/host/terms.ts';
 import type { CaptionTerm } from '../../text/terms.ts';
-import { guardDoubleClicks } from './bar/double-click.ts';
-import styles from './landing.module.css';
+import { guardDoubleClicks } from '../frame/double-click.ts';
+import styles from '../frame/frame.module.css';
 import type { Caption } from './landing-caption.ts';
 
 /** A link shown at the end of the caption's second line. */

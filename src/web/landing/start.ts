@@ -7,8 +7,9 @@ import {
 import { needsManualRecovery } from '../../app/selectors/manual-recovery.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
 import { LANDING_SIM_US_PER_SECOND } from '../../scenario/landing-run.ts';
-import { createPageShell, type HeaderActions } from './header.ts';
+import type { HeaderActions } from '../frame/header.ts';
 import { LandingPage } from './landing-page.ts';
+import { createPageShell } from './page-shell.ts';
 
 /** The parts of the app that are available at startup: the player and the landing page. */
 export interface LandingApp {

@@ -3,9 +3,9 @@ import { MAX_GROUPS, MAX_RECORDS, NODES } from '../../analysis/edited-log/edited
 import { addRecord, removeLastRecord, setGroupCount } from '../../analysis/edited-log/edits.ts';
 import { answerChoices, includesSegment, NO_RECORD } from '../../lessons/log/log-state.ts';
 import { formatPoint, groupName } from '../../lessons/practice/log-facts.ts';
+import landingStyles from '../frame/frame.module.css';
 import { classNames } from '../kit/class-names.ts';
 import { usePage } from '../kit/hooks/page.ts';
-import landingStyles from '../landing/landing.module.css';
 import problemStyles from '../practice/practice.module.css';
 import { buttonClass } from '../screen/button-class.ts';
 import type { EditorProps } from './editor-props.ts';

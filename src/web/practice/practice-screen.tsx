@@ -1,10 +1,10 @@
 /** Shows one practice problem. The problems are in `src/lessons/practice`, and `PracticeController` runs them. */
 import { type PropsWithChildren, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { isSoundAnswer } from '../../lessons/practice/problem.ts';
+import landingStyles from '../frame/frame.module.css';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { useMediaQuery } from '../kit/hooks/use-media.ts';
 import { TermText } from '../kit/term-text.tsx';
-import landingStyles from '../landing/landing.module.css';
 import { ScreenFrame, ScreenMain } from '../screen/screen-frame.tsx';
 import { AnswerForm } from './answer-form.tsx';
 import styles from './practice.module.css';

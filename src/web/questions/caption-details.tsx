@@ -1,7 +1,7 @@
 import type { FocusEvent, KeyboardEvent } from 'react';
+import landingStyles from '../frame/frame.module.css';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { TermText } from '../kit/term-text.tsx';
-import landingStyles from '../landing/landing.module.css';
 import styles from './questions.module.css';
 import type { QuestionContent } from './use-question-content.ts';
 

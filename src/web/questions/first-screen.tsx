@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect } from 'react';
+import { useContext, useEffect, useLayoutEffect } from 'react';
 import { undoAndReturn } from '../../app/run/undo-and-return.ts';
 import type { Scene } from '../../graphics/scene/drawing/display-list.ts';
 import { isNodeReachable } from '../../status/components/nodes.ts';
@@ -6,13 +6,15 @@ import { usePage } from '../kit/hooks/page.ts';
 import { displayOptionsOf } from '../landing/display-options.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import { useSteps } from '../screen/use-steps.ts';
+import { LandingPageContext } from './landing-context.ts';
 import { usePreloadNext } from './navigation.ts';
 import { connectZoom } from './picture-zoom.ts';
 import { outgoingScene, setOutgoingScene } from './scene-handover.ts';
 
 /** Question 1. It shows the small player, which may have been on screen before React loaded. */
 export function FirstScreen() {
-  const { landingPage, store, questions, player } = usePage();
+  const landingPage = useContext(LandingPageContext);
+  const { store, questions, player } = usePage();
   useSmallPlayer();
   useEffect(() => {
     const { root, host } = landingPage();
@@ -40,7 +42,8 @@ export function FirstScreen() {
 
 /** Shows the small player, with a transition from any question and to the second one. */
 function useSmallPlayer(): void {
-  const { landingPage, store } = usePage();
+  const landingPage = useContext(LandingPageContext);
+  const { store } = usePage();
   useLayoutEffect(() => {
     const page = landingPage();
     let lastScene: Scene | null = null;

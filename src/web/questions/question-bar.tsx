@@ -3,9 +3,9 @@ import { type LessonName, questionNumber, questionOf } from '../../lessons/quest
 import type { ChapterPlace } from '../../lessons/questions/question.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { QUESTIONS } from '../../lessons/questions/table.ts';
+import landingStyles from '../frame/frame.module.css';
+import { eventTimeline } from '../frame/playback-controls.ts';
 import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
-import landingStyles from '../landing/landing.module.css';
-import { eventTimeline } from '../landing/playback-controls.ts';
 import { buttonClass } from '../screen/button-class.ts';
 import { Icon } from '../screen/icon.tsx';
 import { TimeSlider } from '../screen/playback.tsx';

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { UNDONE_OUTCOME } from '../../app/replies/sql-runner.ts';
 import type { SqlOutcome } from '../../app/store/app-store.ts';
+import landingStyles from '../frame/frame.module.css';
 import { useAppState } from '../kit/hooks/page.ts';
-import landingStyles from '../landing/landing.module.css';
 import { SqlForm } from '../screen/sql-form.tsx';
 import styles from './questions.module.css';
 

@@ -1,5 +1,5 @@
+import styles from '../frame/frame.module.css';
 import { classNames } from '../kit/class-names.ts';
-import styles from '../landing/landing.module.css';
 
 /** Styles a button or a link like the first screen's buttons. */
 export const buttonClass = (

@@ -1,7 +1,7 @@
 /** The small player's controls as components. They follow playback without re-rendering. */
 import { type HTMLAttributes, useLayoutEffect, useRef } from 'react';
+import { bindPlayButton, bindTimeSlider, type Timeline } from '../frame/playback-controls.ts';
 import { usePage } from '../kit/hooks/page.ts';
-import { bindPlayButton, bindTimeSlider, type Timeline } from '../landing/playback-controls.ts';
 
 interface ControlProps extends HTMLAttributes<HTMLElement> {
   /** Must keep its identity between renders. */

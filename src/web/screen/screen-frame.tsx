@@ -3,8 +3,8 @@
  * screen and use its style sheet.
  */
 import type { ComponentProps, ReactNode } from 'react';
+import styles from '../frame/frame.module.css';
 import { classNames } from '../kit/class-names.ts';
-import styles from '../landing/landing.module.css';
 import { type BackLink, ScreenHeader } from './screen-header.tsx';
 
 interface ScreenFrameProps extends ComponentProps<'div'> {

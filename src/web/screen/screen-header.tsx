@@ -1,9 +1,9 @@
 import { type MouseEvent, type PropsWithChildren, useCallback } from 'react';
 import { HOME_FRAGMENT } from '../../app/url/fragment.ts';
 import { questionFragment } from '../../lessons/questions/names.ts';
+import styles from '../frame/frame.module.css';
+import { ALL_TOOLS_BUTTON_ID, followInApp, LOGO, TAGLINE } from '../frame/header.ts';
 import { usePage } from '../kit/hooks/page.ts';
-import { ALL_TOOLS_BUTTON_ID, followInApp, LOGO, TAGLINE } from '../landing/header.ts';
-import styles from '../landing/landing.module.css';
 import { Icon } from './icon.tsx';
 
 const LINKS = { Home: HOME_FRAGMENT, Incidents: questionFragment('incidents') };

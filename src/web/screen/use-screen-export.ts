@@ -1,12 +1,16 @@
 import { useEffect, useLayoutEffect, useRef } from 'react';
+import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
+import type { Theme } from '../../graphics/scene/theme/palettes.ts';
 import { usePage } from '../kit/hooks/page.ts';
-import type { LandingPage } from '../landing/landing-page.ts';
 
 /** The glyphs that these screens draw, for the legend of an exported image. */
 const LEGEND_GLYPHS = ['redo', 'ack', 'page'];
 
-type ScreenContent = Pick<LandingPage, 'says'> &
-  Partial<Pick<LandingPage, 'snapshot' | 'displayList'>>;
+interface ScreenContent {
+  readonly says: string;
+  snapshot?(theme: Theme): Scene | null;
+  displayList?(): readonly DisplayItem[];
+}
 
 /** Offers the screen's headline and picture to Share, to printing and to the console API. */
 export function useScreenExport(getContent: () => ScreenContent): void {

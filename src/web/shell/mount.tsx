@@ -1,16 +1,20 @@
 import { StrictMode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { PageContext, type PageServices } from '../kit/hooks/page.ts';
+import { PageContext } from '../kit/hooks/page.ts';
+import { LandingPageContext } from '../questions/landing-context.ts';
 import { App } from './app.tsx';
+import type { ShellServices } from './services.ts';
 
 /** Renders synchronously, so that the caller can replace what was on screen without a gap. */
-export function mountApp(root: HTMLElement, page: PageServices, Root = App): void {
+export function mountApp(root: HTMLElement, page: ShellServices, Root = App): void {
   flushSync(() =>
     createRoot(root).render(
       <StrictMode>
         <PageContext value={page}>
-          <Root />
+          <LandingPageContext value={page.landingPage}>
+            <Root />
+          </LandingPageContext>
         </PageContext>
       </StrictMode>,
     ),

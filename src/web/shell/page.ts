@@ -1,18 +1,19 @@
 import type { AppServices } from '../../app/app.ts';
-import type { PageServices } from '../kit/hooks/page.ts';
+import type { HeaderActions } from '../frame/header.ts';
 import { ViewExportRegistry } from '../kit/hooks/view-export.ts';
 import { loadDetails } from '../landing/details/load-details.ts';
 import { displayOptionsOf } from '../landing/display-options.ts';
-import { createPageShell, type HeaderActions } from '../landing/header.ts';
 import { LandingPage } from '../landing/landing-page.ts';
+import { createPageShell } from '../landing/page-shell.ts';
 import { loadScreen, moduleOf } from './screen-modules.ts';
+import type { ShellServices } from './services.ts';
 
 /** `started` resolves once the link in the URL is open. `shown` is the first screen, if it is already visible. */
 export function createPageServices(
   app: AppServices,
   started: Promise<void>,
   shown?: LandingPage,
-): PageServices {
+): ShellServices {
   const { store, commands, links } = app;
   const headerActions: HeaderActions = {
     share: () => void started.then(() => store.getState().openDialog('share')),
@@ -45,7 +46,7 @@ export function createPageServices(
 /** Replaces the poster with the open screen. The first screen does not wait for React. */
 export async function showPage(
   root: HTMLElement,
-  page: PageServices,
+  page: ShellServices,
   shown?: LandingPage,
 ): Promise<void> {
   const { store, questions } = page;

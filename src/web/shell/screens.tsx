@@ -6,11 +6,11 @@ import {
   useState,
   useSyncExternalStore,
 } from 'react';
+import { ALL_TOOLS_BUTTON_ID } from '../frame/header.ts';
+import { mountSeekProgressBanner } from '../frame/seek-progress-banner.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import { focusWhenMounted } from '../kit/regions.ts';
-import { ALL_TOOLS_BUTTON_ID } from '../landing/header.ts';
-import { mountSeekProgressBanner } from '../landing/seek-progress-banner.ts';
 import { showLoadFailure } from './load-failure.ts';
 import { poster } from './root.ts';
 import { loadedScreen, loadScreen, moduleOf, type ScreenModule } from './screen-modules.ts';

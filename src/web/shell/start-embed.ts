@@ -18,16 +18,16 @@ import { createEmbedStage, reportSelections } from '../embed/embed-stage.ts';
 import { currentAppLink, needsApp, prepareForHost, stepAlone } from '../embed/lesson-controls.ts';
 import { listenForEmbedRequests } from '../embed/parent-messaging.ts';
 import { pauseWhenOffscreen } from '../embed/visibility.ts';
-import type { PageServices } from '../kit/hooks/page.ts';
+import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { hasBrowserModifier } from '../kit/modifiers.ts';
 import { loadDetails } from '../landing/details/load-details.ts';
 import type { LandingPage } from '../landing/landing-page.ts';
-import { installTermPopover } from '../landing/terms/term-popover.ts';
 import { listenForTourKeys } from '../tours/tour-keys.ts';
 import { EmbeddedApp } from './embedded-app.tsx';
 import { mountApp } from './mount.tsx';
 import { createPageServices } from './page.ts';
 import { loadScreen, moduleOf } from './screen-modules.ts';
+import type { ShellServices } from './services.ts';
 import { followTours } from './tour.ts';
 
 const ignore = (): void => {};
@@ -60,7 +60,7 @@ function createEmbedPage(
   app: AppServices,
   started: Promise<void>,
   problems: readonly string[],
-): PageServices {
+): ShellServices {
   const page = createPageServices(app, started);
   const appLink = (): string => currentAppLink(app);
   const createHeader = (): HTMLElement => createEmbedHeader(problems, appLink);
@@ -86,7 +86,7 @@ function createEmbedPage(
   };
 }
 
-function listenForInput(page: PageServices, isTour: boolean): void {
+function listenForInput(page: ShellServices, isTour: boolean): void {
   const { links, lessons } = page;
   if (isTour) followTours(page);
   else
@@ -113,7 +113,7 @@ function listenForInput(page: PageServices, isTour: boolean): void {
   addEventListener('wheel', (event) => event.ctrlKey || event.stopPropagation(), options);
 }
 
-function captionOf({ store, viewExports, questions }: PageServices): string {
+function captionOf({ store, viewExports, questions }: ShellServices): string {
   const state = store.getState();
   if (needsApp(state)) return state.linkProblem?.message ?? NEEDS_APP_TEXT;
   // A workbench view in the picture's place exports no caption of its own.

@@ -4,7 +4,7 @@ import { isSaveDataOn } from '../../app/browser/save-data.ts';
 import { nextTask } from '../../app/clock/next-task.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { restoreDraft, saveDraftOnUnload } from '../../app/url/first-screen-draft.ts';
-import type { HeaderActions } from '../landing/header.ts';
+import type { HeaderActions } from '../frame/header.ts';
 import { createLandingPlayer, type LandingApp, mountLandingPage } from '../landing/start.ts';
 import { showLoadFailure } from './load-failure.ts';
 import { loadAppOnInput } from './load-triggers.ts';

@@ -1,13 +1,13 @@
 import { lessonTakesForward, stepLesson } from '../../app/lessons/tour-steps.ts';
 import { setText } from '../../graphics/host/dom.ts';
-import type { PageServices } from '../kit/hooks/page.ts';
 import { createHomeworkRow } from '../tours/homework-row.ts';
 import { createExitButton, createPresenterBar } from '../tours/presenter-bar.ts';
 import { createTourLink, TourBar } from '../tours/tour-bar.ts';
 import { listenForTourKeys } from '../tours/tour-keys.ts';
+import type { ShellServices } from './services.ts';
 
 /** Shows the tour bar whenever a tour is open, and the presenter's bar for a lesson outside one. */
-export function followTours(page: PageServices): void {
+export function followTours(page: ShellServices): void {
   const { store, links, tourDraft } = page;
   listenForTourKeys(
     links.tours,
@@ -23,13 +23,13 @@ export function followTours(page: PageServices): void {
   });
 }
 
-function exitPresentation({ store }: PageServices): void {
+function exitPresentation({ store }: ShellServices): void {
   store.getState().setPresenting(false);
   // The button that had the focus is gone.
   document.querySelector<HTMLElement>('#tour, #stage')?.focus();
 }
 
-function followPresentation(page: PageServices): void {
+function followPresentation(page: ShellServices): void {
   const { store, links, lessons } = page;
   const bar = createPresenterBar(
     (direction) => void lessons.move(direction),
@@ -48,13 +48,13 @@ function followPresentation(page: PageServices): void {
 }
 
 /** An embed has no Share panel, so it opens the link to the answers in a new tab. */
-function shareAnswers({ store, links, createEmbedHeader }: PageServices): void {
+function shareAnswers({ store, links, createEmbedHeader }: ShellServices): void {
   const link = createEmbedHeader && links.answersLink();
   if (link) open(link, '_blank', 'noopener');
   else store.getState().openShareDialog('answers');
 }
 
-function mountTourBar(page: PageServices): void {
+function mountTourBar(page: ShellServices): void {
   const { store, links, tourDraft, player, questions, practice, landingPage } = page;
   const { tours, homework } = links;
   const isOwnTour = (): boolean => {

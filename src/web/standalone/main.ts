@@ -21,13 +21,13 @@ import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { createOpenInAppLink, openFleetInApp } from '../embed/embed-chrome.ts';
 import { mountOlderEngineNotice } from '../embed/older-engine.ts';
+import styles from '../frame/frame.module.css';
+import { createBrandBlock } from '../frame/header.ts';
+import { mountSeekProgressBanner } from '../frame/seek-progress-banner.ts';
+import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { loadDetails } from '../landing/details/load-details.ts';
-import { createBrandBlock } from '../landing/header.ts';
-import styles from '../landing/landing.module.css';
 import { LandingPage } from '../landing/landing-page.ts';
-import { mountSeekProgressBanner } from '../landing/seek-progress-banner.ts';
 import { createLandingPlayer } from '../landing/start.ts';
-import { installTermPopover } from '../landing/terms/term-popover.ts';
 
 /**
  * True in a sandboxed iframe, which may be unable to navigate or open tabs. Links to the app are

@@ -10,8 +10,7 @@ import type { AppServices } from '../../../app/app.ts';
 import type { Command } from '../../../app/commands/command.ts';
 import type { AppState, PlayerSummary } from '../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import type { HeaderActions } from '../../landing/header.ts';
-import type { LandingPage } from '../../landing/landing-page.ts';
+import type { HeaderActions } from '../../frame/header.ts';
 import type { ViewExportRegistry } from './view-export.ts';
 
 /** The app's services, created once in `shell/start.ts`. */
@@ -21,8 +20,6 @@ export interface PageServices extends AppServices {
   readonly createEmbedHeader?: () => HTMLElement;
   /** Opens runs, tours, tables or the AWS CLI's output. */
   openFiles(files: readonly File[]): Promise<void>;
-  /** Returns the small player, which is created on first use. */
-  landingPage(): LandingPage;
   /** Gives exports and printing access to the current view's content. */
   readonly viewExports: ViewExportRegistry;
 }

@@ -2,15 +2,15 @@ import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import { createButton, createElement, createIcon, createSvg } from '../../../graphics/host/dom.ts';
 import { QUESTIONS } from '../../../lessons/questions/table.ts';
 import type { StepListItem } from '../../../lessons/stepping/step-list.ts';
-import styles from '../landing.module.css';
-import type { StepControls } from '../landing-screen.ts';
+import { guardDoubleClicks } from '../../frame/double-click.ts';
+import styles from '../../frame/frame.module.css';
 import {
   bindPlayButton,
   bindTimeSlider,
   eventTimeline,
   type Timeline,
-} from '../playback-controls.ts';
-import { guardDoubleClicks } from './double-click.ts';
+} from '../../frame/playback-controls.ts';
+import type { StepControls } from '../landing-screen.ts';
 import { createWordField } from './word-field.ts';
 
 const MIN_TIMELINE_EVENTS = 800;

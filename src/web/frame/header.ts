@@ -3,8 +3,7 @@ import { HOME_FRAGMENT } from '../../app/url/fragment.ts';
 import { createButton, createElement, createIcon, createSvg } from '../../graphics/host/dom.ts';
 import { hexagonLogoPaths } from '../../graphics/scene/drawing/hexagon.ts';
 import { questionFragment } from '../../lessons/questions/names.ts';
-import styles from './landing.module.css';
-import type { PageShell } from './landing-page.ts';
+import styles from './frame.module.css';
 
 /** Callbacks through which the landing page opens other parts of the app. */
 export interface HeaderActions {
@@ -62,12 +61,8 @@ export function followInApp(click: MouseEvent, anchor: Element, { openLink }: He
   openLink(anchor.getAttribute('href') ?? '');
 }
 
-/**
- * Creates the shell of the full landing page, whose header has the logo, a link to the incidents, and
- * the Share and All tools buttons.
- */
-export function createPageShell(actions: HeaderActions): PageShell {
-  const { share, openTools, openQuestions, openMenu } = actions;
+export function createHeader(actions: HeaderActions): HTMLElement {
+  const { share, openTools } = actions;
   const buttonClass = styles['button'] ?? '';
   const shareButton = createHeaderButton('Share', buttonClass, 'share', share);
   shareButton.ariaHasPopup = 'dialog';
@@ -80,12 +75,5 @@ export function createPageShell(actions: HeaderActions): PageShell {
   for (const anchor of [logo, link])
     anchor.addEventListener('click', (click) => followInApp(click, anchor, actions));
   const controls = [link, shareButton, toolsButton];
-  return {
-    header: createElement('header', styles['header'], logo, ...controls),
-    stage: createElement('main', undefined),
-    openQuestions,
-    openLose: () => actions.openLink(questionFragment('lose')),
-    openMenu,
-    openFleet: () => openTools('fleet'),
-  };
+  return createElement('header', styles['header'], logo, ...controls);
 }

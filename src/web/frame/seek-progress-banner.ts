@@ -1,7 +1,7 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { createButton, createElement, getText, setText } from '../../graphics/host/dom.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
-import landingStyles from './landing.module.css';
+import landingStyles from './frame.module.css';
 import styles from './seek-progress-banner.module.css';
 
 const STOP_LABEL = 'Stop here';

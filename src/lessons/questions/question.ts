@@ -28,6 +28,7 @@ import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
+import type { Caption } from '../../text/caption.ts';
 import type { TextPiece } from '../../text/terms.ts';
 import type { TermKey } from '../glossary/glossary.ts';
 import type { WriteMoment } from '../stepping/step-moment.ts';
@@ -116,7 +117,7 @@ export type QuestionInput =
       actionFor(input: string): QuestionAction;
     };
 
-export interface CaptionText {
+export interface CaptionText extends Partial<Caption> {
   /** One sentence, shown in large type. */
   readonly headline: string;
   /** One line of explanation, shown below the headline. */

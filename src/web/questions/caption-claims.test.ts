@@ -6,6 +6,7 @@ import type { LessonName } from '../../lessons/questions/names.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { findPictureMismatches } from './caption-claims/picture.testkit.ts';
+import { findRunMismatches } from './caption-claims/run-checks.testkit.ts';
 import { isCaptionTrue } from './caption-claims.testkit.ts';
 import { fallbackCaption } from './fallback-caption.ts';
 import { LESSON_NAMES } from './steps/reader.testkit.ts';
@@ -53,9 +54,14 @@ function expectCaptionHolds(
   const failureContext = `“${caption.headline} ${caption.detail}” after ${appliedActions.join(', ')} (${player.position().timeUs} µs)`;
   const texts = [...(caption.leadIn ?? []), caption];
   for (const text of texts)
-    expect
-      .soft(isCaptionTrue(text, moment), `“${text.headline}” with ${failureContext}`)
-      .toBe(true);
+    if (text.claim)
+      expect
+        .soft(findRunMismatches(text.claim, moment), `${text.id} with ${failureContext}`)
+        .toEqual([]);
+    else
+      expect
+        .soft(isCaptionTrue(text, moment), `“${text.headline}” with ${failureContext}`)
+        .toBe(true);
   const display = displayOf(player);
   const draw = questions.question?.createRenderer(estimateTextWidth);
   if (!draw) throw new Error('no question is open');

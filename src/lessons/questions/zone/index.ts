@@ -122,8 +122,10 @@ function zoneDownCaption(
   });
   const target = alive.at(-1)?.host;
   return {
+    id: 'zone.down',
     headline: `Availability Zone ${zone} is down. Writes continue.`,
     detail: `Each AZ holds two of the six segments. ${capitalize(spellCount(reachable, 'storage node'))} are left, and the write quorum is ${spellNumber(writeQuorum)}.`,
+    claim: { zoneDown: zone, canWrite: true, liveSegments: reachable },
     ...(target
       ? {
           action: {

@@ -9,10 +9,12 @@ import {
 } from '../../../graphics/scene/texts.testkit.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import type {
-  QuestionCaption,
+  CaptionText,
   QuestionMoment,
   QuestionPicture,
 } from '../../../lessons/questions/question.ts';
+import type { PictureFacts } from '../../../text/caption.ts';
+import { type Checks, counts, equals, findFalseFacts, forEach } from './checks.testkit.ts';
 import {
   extractNodeIds,
   findNode,
@@ -51,6 +53,54 @@ const showsReadPoint = ({ items, moment }: RenderedPicture): boolean =>
   ) ?? false;
 const hasText = ({ texts }: RenderedPicture, pattern: RegExp): boolean =>
   texts.some((text) => pattern.test(text));
+
+/** True if the labels contain `part`, other than inside a longer word or number. */
+function hasPhrase({ texts }: RenderedPicture, part: string): boolean {
+  const escaped = part.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+  return new RegExp(`(?<![\\w.,])${escaped}(?!\\w|[.,]\\d)`).test(texts.join(' '));
+}
+const hasItem = ({ items }: RenderedPicture, id: string): boolean =>
+  items.some((item) => item.id === id);
+
+const PICTURE_CHECKS: Checks<PictureFacts, RenderedPicture> = {
+  showsText: forEach(hasPhrase),
+  hidesText: forEach(({ texts }, part) => !texts.some((text) => text.includes(part))),
+  showsInside: equals((d) => countItems(d, /^inside\./) > 0),
+  showsDurable: equals(showsDurableCount),
+  showsCount: counts((d) => Number(d.centerLabel)),
+  showsLiveAcksUpTo({ centerLabel, moment: { group } }, max) {
+    // The ack of a node that has just been killed still counts.
+    const kept = group.segments.filter(
+      ({ state, ackedScl }) => state === 'down' && ackedScl >= (group.meter?.lsn ?? 0),
+    );
+    const count = Number(centerLabel);
+    return !(count - kept.length > max && count <= 6);
+  },
+  showsLsnAxis: equals((d) => countItems(d, /^axis\.lsn-\d+$/) > 0),
+  showsRecords: counts((d) => countItems(d, RECORD_ID_PATTERN)),
+  showsChangedRows: counts((d) => countItems(d, HIGHLIGHTED_ROW_ID_PATTERN)),
+  showsStoredPage: equals((d) => showsLabels(d, 'on disk') && hasItem(d, 'inside.stored')),
+  showsStoredValue: (d, value) =>
+    findText(d.items, /^inside\.stored-1000$/)?.endsWith(value) ?? false,
+  showsCacheHit: equals(
+    (d) => hasText(d, /cache hit$/) && countItems(d, /^inside\.(?:ribbon|base)/) === 0,
+  ),
+  showsReadPoint: equals(showsReadPoint),
+  showsRecoveredVdl: equals(showsRecomputedVdl),
+  showsAnnulled: equals(({ items }) =>
+    items.some(
+      (item) =>
+        /\.lsn-\d+$/.test(item.id) && 'fill' in item && item.fill === sceneColors('light').failText,
+    ),
+  ),
+  showsWires: counts((d) => countItems(d, /^wire:\w+-[ABC]\d\.wire$/)),
+  showsCopying: (d, { from, to }) =>
+    hasItem(d, `wire:${from}-${to}.wire`) && hasItem(d, `${to}.copied`),
+  showsGossip: (d, { from, to }) => hasItem(d, `wire:${from}-${to}.wire`) && hasText(d, /gossip$/),
+  // The group in focus is drawn as the quorum's hexagon.
+  showsGroups: counts((d) => 1 + countItems(d, /^group:\d+\.(?:outline|all)$/)),
+  showsHops: counts((d) => countItems(d, /^(?:redo|binlog) [a-z ]+\.way$/)),
+};
 
 /**
  * Claims that captions make about their pictures. Each pattern is matched against the headline and
@@ -228,7 +278,7 @@ const findMisplacedZones = (
  * is true (the caption is not a fallback), every node that it names must also be drawn.
  */
 export function findPictureMismatches(
-  { headline, detail }: Pick<QuestionCaption, 'headline' | 'detail'>,
+  { headline, detail, claim }: CaptionText,
   isQuestionCaption: boolean,
   { scene, boxes }: QuestionPicture,
   moment: QuestionMoment,
@@ -243,11 +293,14 @@ export function findPictureMismatches(
   const caption = `${headline} ${detail}`;
   const failed = PICTURE_CLAIMS.filter(([pattern, holds]) => {
     const match = caption.match(pattern);
-    return match && !holds(picture, match);
+    return !claim && match && !holds(picture, match);
   });
   const missing = isQuestionCaption ? extractNodeIds(caption).filter((id) => !(id in boxes)) : [];
   return [
     ...failed.map(([pattern]) => `contradicts ${pattern}: ${picture.texts.join(' | ')}`),
+    ...findFalseFacts(PICTURE_CHECKS, claim ?? {}, picture).map(
+      (fact) => `contradicts ${fact} in ${picture.texts.join(' | ')}`,
+    ),
     ...missing.map((id) => `does not draw ${id}`),
     ...findWronglyHatched(picture, boxes).map((id) => `shows the wrong state for ${id}`),
     ...findMisplacedZones(picture, boxes),

@@ -50,13 +50,15 @@ export const isWriterActive = (moment: QuestionMoment, id: string): boolean =>
 
 export const notesNewestFirst = ({ eventsNewestFirst }: QuestionMoment) =>
   [...eventsNewestFirst()].flatMap((event) => event.notes);
+export const notesOfType = <Type extends AuroraNote['type']>(moment: QuestionMoment, type: Type) =>
+  notesNewestFirst(moment).filter((note): note is NoteOf<Type> => note.type === type);
 export const lastNoteOfType = <Type extends AuroraNote['type']>(
   moment: QuestionMoment,
   type: Type,
 ) => notesNewestFirst(moment).find((note): note is NoteOf<Type> => note.type === type);
 export const batchesSentForWrite = (moment: QuestionMoment) =>
-  notesNewestFirst(moment).filter(
-    (note) => note.type === 'batch-sent' && note.last >= (moment.write?.records[0] ?? Infinity),
+  notesOfType(moment, 'batch-sent').filter(
+    (note) => note.last >= (moment.write?.records[0] ?? Infinity),
   );
 
 /** True if a client is waiting for a reply. */

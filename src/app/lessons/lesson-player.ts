@@ -3,13 +3,15 @@
  * passes them to the open `Lesson`. It alone detects that a file, the workbench or the console API
  * has replaced a lesson's run.
  */
+import { deepEqual } from '../../scenario/json-values.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import { FIRST_SCREEN, isLessonScreen, type Screen } from '../store/navigation/screen.ts';
 import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
-import type { Lesson, LessonProgress, Steps } from './lesson.ts';
+import type { Lesson, LessonProgress, StepBarModel, Steps } from './lesson.ts';
 import { LogLesson } from './log-lesson.ts';
 import { PracticeLesson } from './practice-lesson.ts';
 import { type LessonDeps, QuestionLesson } from './question-lesson.ts';
+import { sequelOf, stepBarOf } from './step-bar.ts';
 
 export class LessonPlayer implements Steps {
   readonly #deps: LessonDeps;
@@ -17,6 +19,7 @@ export class LessonPlayer implements Steps {
   readonly #practice: Lesson;
   readonly log: LogLesson;
   #screenSteps: Steps | null = null;
+  #bar: StepBarModel | null = null;
 
   constructor(deps: LessonDeps) {
     this.#deps = deps;
@@ -71,9 +74,28 @@ export class LessonPlayer implements Steps {
   isAtFollowUp = (): boolean => this.#current?.isAtFollowUp?.() ?? false;
   linkKeys = (): LinkUiSettings => this.#current?.linkKeys() ?? {};
 
+  /** Calls `listener` after any change that `bar` may reflect, including each frame of playback. */
+  subscribe = (listener: () => void): (() => void) => {
+    const { player, store, questions, practice } = this.#deps;
+    const sources = [player, store, questions, practice, this.log];
+    const stops = sources.map((source) => source.subscribe(listener));
+    return () => {
+      for (const stop of stops) stop();
+    };
+  };
+
+  /** Null on a screen that is not stepped. The same object is returned until its content changes. */
+  bar = (): StepBarModel | null => {
+    const place = this.#current?.place();
+    const bar = place ? stepBarOf(place, this.#deps) : null;
+    if (!deepEqual(bar, this.#bar)) this.#bar = bar;
+    return this.#bar;
+  };
+
   /** Takes a step or, at either end of the lesson, opens the adjacent one. */
   async move(direction: 1 | -1): Promise<void> {
-    if (!(direction === 1 ? this.next() : this.previous()))
-      await this.#deps.questions.openAdjacent(direction);
+    if (direction === 1 ? this.next() : this.previous()) return;
+    if (direction === 1 && this.bar()) await sequelOf(this.#deps).open();
+    else await this.#deps.questions.openAdjacent(direction);
   }
 }

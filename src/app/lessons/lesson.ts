@@ -14,6 +14,25 @@ export interface Steps {
  */
 export type LessonProgress = 'introducing' | 'asking' | 'under way' | 'finished';
 
+/** The reader's place among a lesson's named steps. */
+export interface LessonPlace {
+  readonly steps: readonly string[];
+  /** It never decreases on `next`, and a finished lesson is at its last step. */
+  readonly index: number;
+  /** Says what `next` does. Null if the lesson has no further step. */
+  readonly nextLabel: string | null;
+  /** True if `next` shows what the reader is invited to work out. */
+  readonly reveals: boolean;
+  readonly canGoBack: boolean;
+}
+
+/** What the step bar draws. Its buttons call `LessonPlayer.move`, as Page Down and Page Up do. */
+export interface StepBarModel extends Omit<LessonPlace, 'nextLabel'> {
+  readonly mainLabel: string;
+  /** True if the main button leaves the lesson or its chapter. */
+  readonly leadsOn: boolean;
+}
+
 /** Anything that a reader steps through. */
 export interface Lesson extends Steps {
   /** Loads the code that a route needs. The result is synchronous if it needs none. */
@@ -25,6 +44,8 @@ export interface Lesson extends Steps {
   /** Answers with the choice at `index`. Returns false if no such choice is on offer. */
   choose(index: number): boolean;
   progress(): LessonProgress;
+  /** Null on a screen that is not stepped, such as the sandbox. */
+  place(): LessonPlace | null;
   /** True if the lesson is `asking` a second time, so the reader has already started it. */
   isAtFollowUp?(): boolean;
   /** What a link must hold, besides the run and the position, to return to the reader's place. */

@@ -9,7 +9,7 @@ import { isLessonScreen } from '../store/navigation/screen.ts';
 import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
 import { formatRoute } from '../url/route.ts';
 import { showLinkProblem } from '../url/show-run.ts';
-import type { Lesson, LessonProgress } from './lesson.ts';
+import type { Lesson, LessonPlace, LessonProgress } from './lesson.ts';
 import type { LessonDeps } from './question-lesson.ts';
 
 /** A long link limits the length of each value, so the address takes up to this many keys. */
@@ -90,6 +90,7 @@ export class LogLesson implements Lesson {
   previous = (): boolean => this.editor()?.previous() ?? false;
   choose = (index: number): boolean => this.editor()?.choose(index) ?? false;
   progress = (): LessonProgress => this.editor()?.progress() ?? 'finished';
+  place = (): LessonPlace | null => this.editor()?.place() ?? null;
 
   linkKeys(): LinkUiSettings {
     const address = this.editor()?.address() ?? '';

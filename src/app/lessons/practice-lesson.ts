@@ -12,7 +12,7 @@ import {
 import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
 import { formatRoute } from '../url/route.ts';
 import { showLinkProblem } from '../url/show-run.ts';
-import type { Lesson, LessonProgress } from './lesson.ts';
+import type { Lesson, LessonPlace, LessonProgress } from './lesson.ts';
 import type { LessonDeps } from './question-lesson.ts';
 
 /** A practice problem. Its steps are those of “Show me”. */
@@ -68,6 +68,21 @@ export class PracticeLesson implements Lesson {
     if (!attempt) return 'finished';
     if (attempt.step === 0) return attempt.answer === null ? 'asking' : 'finished';
     return attempt.step < attempt.problem.steps.length ? 'under way' : 'finished';
+  }
+
+  place(): LessonPlace | null {
+    const attempt = this.#deps.practice.current();
+    if (!attempt) return null;
+    const { step, problem } = attempt;
+    const isAsking = this.progress() === 'asking';
+    const label = step === 0 ? 'Show me' : 'Next step';
+    return {
+      steps: ['Problem', 'Solution'],
+      index: isAsking ? 0 : 1,
+      nextLabel: step < problem.steps.length ? label : null,
+      reveals: isAsking,
+      canGoBack: step > 0,
+    };
   }
 
   linkKeys(): LinkUiSettings {

@@ -1,5 +1,5 @@
 import { type LessonName, PUZZLE_PREFIX } from '../../lessons/questions/names.ts';
-import type { Question } from '../../lessons/questions/question.ts';
+import type { Question, QuestionAction } from '../../lessons/questions/question.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
@@ -18,11 +18,13 @@ import { sliderStepsFromLink } from '../url/link-ui.ts';
 import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
 import { formatRoute, type RunRoute } from '../url/route.ts';
 import { type ShowRunDeps, showLinkProblem, showRun } from '../url/show-run.ts';
-import type { Lesson, LessonProgress } from './lesson.ts';
+import type { Lesson, LessonPlace, LessonProgress } from './lesson.ts';
 
 export interface LessonDeps extends ShowRunDeps {
   readonly practice: PracticeController;
 }
+
+const JUST_SHOW_ME: QuestionAction = { label: 'Just show me', reveals: true };
 
 /** Returns a message if the name is that of a chapter's step or a puzzle that does not exist. */
 function describeUnknown({ kind, lesson }: LessonScreen, question: Question | null): string | null {
@@ -121,7 +123,7 @@ export class QuestionLesson implements Lesson {
   next(): boolean {
     const { guide } = this.#deps.questions;
     if (this.progress() === 'finished') return false;
-    void guide.next(actionOf(guide.step(), guide.isGuiding()));
+    void guide.next(guide.mainAction());
     return true;
   }
 
@@ -150,6 +152,33 @@ export class QuestionLesson implements Lesson {
     if (step.isHeld) return 'under way';
     if (step.caption?.isAnswered || !actionOf(step, guide.isGuiding())) return 'finished';
     return guide.isAtStart() ? 'introducing' : 'under way';
+  }
+
+  place(): LessonPlace | null {
+    const { questions, store, player } = this.#deps;
+    const { guide, question, unzoomedQuestion } = questions;
+    const { screen, lesson } = store.getState();
+    if (!question || screen.kind === 'incident' || screen.kind === 'drill') return null;
+    if (lesson === 'own' && question === unzoomedQuestion) return null;
+    const step = guide.step();
+    const action = step.prediction ? JUST_SHOW_ME : actionOf(step, guide.isGuiding());
+    const isFinished = this.progress() === 'finished';
+    return {
+      ...this.#namedSteps(isFinished ? Infinity : step.index),
+      nextLabel: isFinished ? null : (action?.label ?? null),
+      reveals: !isFinished && action?.reveals === true,
+      canGoBack: guide.canGoBack() || player.canUndo(),
+    };
+  }
+
+  /** Each step of a chapter is a question of its own, so the bar names the chapter's steps. */
+  #namedSteps(reached: number): Pick<LessonPlace, 'steps' | 'index'> {
+    const { steps = [], chapter } = this.#deps.questions.unzoomedQuestion ?? {};
+    if (!chapter || steps.length > 0) return { steps, index: Math.min(reached, steps.length - 1) };
+    return {
+      steps: chapter.steps.map(({ title }) => title),
+      index: chapter.steps.findIndex(({ name }) => name === chapter.step),
+    };
   }
 
   isAtFollowUp = (): boolean =>

@@ -7,7 +7,7 @@ import {
   type LogState,
   plainState,
 } from '../../lessons/log/log-state.ts';
-import { LESSON_STEPS } from '../../lessons/log/vdl-lesson.ts';
+import { LESSON_STEPS, suggestionLabel } from '../../lessons/log/vdl-lesson.ts';
 import type { LogScreenName } from '../../lessons/questions/names.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { Result } from '../../sim/engine/result.ts';
@@ -99,6 +99,21 @@ export class LogEditor {
     if (step === 0) return asked && answer === null ? 'asking' : 'finished';
     if (step === 1 && !this.isTried()) return 'introducing';
     return step === LESSON_STEPS.length && this.isTried() ? 'finished' : 'under way';
+  }
+
+  /** Returns the reader's place in the lesson, or null in their own log. */
+  place() {
+    const index = this.#state.step - 1;
+    const step = LESSON_STEPS[index];
+    if (!step) return null;
+    const label = this.isTried() ? 'Next step' : suggestionLabel(step);
+    return {
+      steps: LESSON_STEPS.map(({ name }) => name),
+      index,
+      nextLabel: this.progress() === 'finished' ? null : label,
+      reveals: false,
+      canGoBack: this.progress() !== 'introducing',
+    };
   }
 
   /** Makes the step's suggested change or, after any change, opens the next step. */

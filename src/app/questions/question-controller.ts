@@ -115,6 +115,10 @@ export class QuestionController {
     return this.#zoom.question ?? this.#unzoomedQuestion;
   }
 
+  get unzoomedQuestion(): Question | null {
+    return this.#unzoomedQuestion;
+  }
+
   #setQuestion(question: Question | null): void {
     this.#zoom.clear();
     this.#unzoomedQuestion = question;

@@ -4,6 +4,8 @@ import type { Lsn } from '../../sim/database/ids.ts';
 import type { Caption } from '../practice/problem.ts';
 
 export interface LessonStep {
+  /** The step's name in the step bar. */
+  readonly name: string;
   /** The last of the points that the picture marks and the caption explains. */
   readonly point: 'SCL' | 'VCL' | 'VDL';
   readonly log: EditedLog;
@@ -33,6 +35,7 @@ const logOf = ({ missing = {}, ends = LSNS, secondGroup = [] }: LogPlan): Edited
 
 export const LESSON_STEPS: readonly LessonStep[] = [
   {
+    name: 'One segment',
     point: 'SCL',
     log: logOf({}),
     rule: {
@@ -43,6 +46,7 @@ export const LESSON_STEPS: readonly LessonStep[] = [
     suggestion: { lsn: 503, node: 'B1' },
   },
   {
+    name: 'Six segments',
     point: 'VCL',
     log: logOf({ missing: { 503: ['B1'], 505: ['C2'] } }),
     rule: {
@@ -53,6 +57,7 @@ export const LESSON_STEPS: readonly LessonStep[] = [
     suggestion: { lsn: 505, node: 'A2' },
   },
   {
+    name: 'Whole changes',
     point: 'VDL',
     log: logOf({ missing: { 506: ['A2', 'B1', 'C2'] }, ends: [503, 506] }),
     rule: {
@@ -63,6 +68,7 @@ export const LESSON_STEPS: readonly LessonStep[] = [
     suggestion: { lsn: 506, node: 'B1' },
   },
   {
+    name: 'Two groups',
     point: 'VDL',
     log: logOf({ missing: { 504: ['A2', 'B1', 'C2'] }, ends: [503, 506], secondGroup: [502, 504] }),
     rule: {

@@ -69,6 +69,8 @@ export interface QuestionOpening extends RunOpening {
 
 /** The action behind a question's button. It applies acts, opens another run, or only advances time. */
 export interface QuestionAction extends LessonAction {
+  /** Set if the action shows what the reader is invited to work out. Its button is less prominent. */
+  readonly reveals?: true;
   /** Returns from a zoomed-in or zoomed-out view to the question's own picture. */
   readonly resetsZoom?: true;
   /** Applies the acts at the current step of the user's write or, without acts, takes the next step. */

@@ -8,6 +8,8 @@ export interface PastStep {
   readonly at: Position;
   /** True if the question was still asking for a prediction. */
   readonly isAsking: boolean;
+  /** The named step that the bar marked. No later step marks an earlier one. */
+  readonly index: number;
   /** Set if the next step opened another run. A link holds one run, so this one is then `unknown`. */
   readonly leftRun?: Run | 'unknown';
 }
@@ -44,19 +46,23 @@ function formatTrail(trail: readonly PastStep[]): string {
     0,
     trail.findLastIndex(({ leftRun }) => leftRun),
   );
-  const parts = trail
-    .slice(first)
-    .map(({ at, isAsking, leftRun }) =>
-      leftRun ? OTHER_RUN : `${at.timeUs}.${at.n}${isAsking ? '?' : ''}`,
-    );
+  const parts = trail.slice(first).map(({ at, isAsking, leftRun, index }) => {
+    const place = leftRun ? OTHER_RUN : `${at.timeUs}.${at.n}${isAsking ? '?' : ''}`;
+    return index > 0 ? `${place}s${index}` : place;
+  });
   while (parts.join().length > MAX_UI_VALUE_LENGTH) parts.shift();
   return parts.join();
 }
 
-function parseStep(text: string): readonly PastStep[] {
-  if (text === OTHER_RUN) return [{ at: START_POSITION, isAsking: false, leftRun: 'unknown' }];
+function parseStep(part: string): readonly PastStep[] {
+  const [, text = part, digit = 0] = /^(.*)s(\d)$/.exec(part) ?? [];
+  const index = Number(digit);
+  if (text === OTHER_RUN)
+    return [{ at: START_POSITION, isAsking: false, index, leftRun: 'unknown' }];
   const [, timeUs, n, mark] = /^(\d+)\.(\d+)(\?)?$/.exec(text) ?? [];
-  return timeUs ? [{ at: { timeUs: Number(timeUs), n: Number(n) }, isAsking: mark === '?' }] : [];
+  return timeUs
+    ? [{ at: { timeUs: Number(timeUs), n: Number(n) }, isAsking: mark === '?', index }]
+    : [];
 }
 
 export const guideStateToLink = ({

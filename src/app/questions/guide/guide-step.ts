@@ -13,6 +13,8 @@ export interface GuideStep {
   readonly moment: QuestionMoment;
   /** Null if the question has no caption of its own for `moment`. */
   readonly caption: QuestionCaption | null;
+  /** The index in `Question.steps` that the reader has reached. */
+  readonly index: number;
   /** Set while the step offers the prediction's choices. */
   readonly prediction?: Prediction;
   readonly verdict?: Verdict | null;
@@ -26,7 +28,10 @@ export interface GuideStep {
 const SKIP_AHEAD: QuestionAction = { label: 'Skip ahead' };
 
 /** Returns the action behind a step's main button. Without a remedy, a guided reader waits for the cluster. */
-export function actionOf(step: GuideStep, isGuided: boolean): QuestionAction | undefined {
+export function actionOf(
+  step: Omit<GuideStep, 'index'>,
+  isGuided: boolean,
+): QuestionAction | undefined {
   if (step.isHeld) return SKIP_AHEAD;
   const { moment } = step;
   const caption =

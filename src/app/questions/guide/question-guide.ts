@@ -54,6 +54,7 @@ export class QuestionGuide {
   #moves: Promise<unknown> = Promise.resolve();
   /** The reader's choices that await a verdict. A link's or a tour's choice is not among them. */
   readonly #ownChoices = new Map<Prediction, number | null>();
+  #typedText: string | null = null;
 
   constructor(deps: QuestionGuideDeps) {
     this.#deps = deps;
@@ -121,8 +122,9 @@ export class QuestionGuide {
     if (asked && this.isAtStart()) return asked.leadIn ?? [];
     const caption = this.#deps.runner.caption();
     if (!asked || !caption) return (asked ?? caption)?.leadIn ?? [];
-    const { leadIn = [], headline, detail, more } = caption;
-    return [...leadIn, { headline, detail, ...(more && { more }) }, ...(asked.leadIn ?? [])];
+    const { leadIn = [], headline, detail, more, step } = caption;
+    const text = { headline, detail, ...(more && { more }), ...(step && { step }) };
+    return [...leadIn, text, ...(asked.leadIn ?? [])];
   }
 
   #leadInIndex = (): number => Math.min(this.state.leadIn ?? Infinity, this.#leadIns().length);
@@ -138,18 +140,47 @@ export class QuestionGuide {
     return drop ? { ...caption, detail: `${drop.headline} ${caption.detail}`.trim() } : caption;
   }
 
+  /** Returns the furthest named step so far, because a caption may name none or an earlier one. */
+  #stepIndex(prediction: Prediction | undefined): number {
+    const { runner, player, question } = this.#deps;
+    const { steps } = question() ?? {};
+    const caption = this.isAsking() ? prediction?.prompt : runner.caption();
+    const texts = [...this.#leadIns(prediction), prediction?.prompt ?? caption];
+    const named = texts
+      .slice(0, (this.state.leadIn ?? Infinity) + 1)
+      .map((text) => steps?.indexOf(text?.step ?? caption?.step ?? '') ?? 0);
+    const past = this.#state.trail.findLast(
+      ({ at, leftRun }) => leftRun ?? comparePositions(at, player.destination()) <= 0,
+    );
+    return Math.min(Math.max(past?.index ?? 0, ...named), (steps?.length ?? Infinity) - 1);
+  }
+
+  /** Keeps the content of the caption's text field, for the main button. Null forgets it. */
+  setTypedText(text: string | null): void {
+    this.#typedText = text;
+  }
+
+  mainAction(): QuestionAction | undefined {
+    const step = this.step();
+    const field = step.caption?.inputs?.find((input) => input.kind === 'text');
+    return field && this.#typedText !== null
+      ? field.actionFor(this.#typedText)
+      : actionOf(step, this.isGuiding());
+  }
+
   step(): GuideStep {
     const { runner } = this.#deps;
     if (this.#held && this.isGuiding()) return this.#held;
     const moment = runner.moment();
     const prediction = this.#asked();
     const leadIn = this.#leadIns(prediction)[this.state.leadIn ?? Infinity];
+    const index = this.#stepIndex(prediction);
     if (prediction && !leadIn) {
       const caption = this.#withDrop(prediction.prompt);
-      return { moment, caption, prediction, outlines: prediction.outlines };
+      return { moment, caption, index, prediction, outlines: prediction.outlines };
     }
     const caption = leadIn ? this.#withDrop({ ...leadIn, action: NEXT_STEP }) : runner.caption();
-    return this.#withVerdict({ moment, caption, outlines: leadIn?.outlines });
+    return this.#withVerdict({ moment, caption, index, outlines: leadIn?.outlines });
   }
 
   #latestChoice() {
@@ -273,7 +304,7 @@ export class QuestionGuide {
 
   #trailToHere(leavesRun = false): readonly PastStep[] {
     const { player } = this.#deps;
-    const here = { at: player.position(), isAsking: this.isAtStart() };
+    const here = { at: player.position(), isAsking: this.isAtStart(), index: this.step().index };
     return [...this.#earlierSteps(), leavesRun ? { ...here, leftRun: player.run() } : here];
   }
 
@@ -292,8 +323,15 @@ export class QuestionGuide {
     move: () => unknown,
     direction = this.#actor.getSnapshot().context.move?.direction ?? 1,
   ): Promise<void> {
-    const { moment, caption, verdict = null, prediction, isOutdated = !prediction } = this.step();
-    const held: GuideStep = { moment, caption, verdict, isHeld: true, isOutdated };
+    const {
+      moment,
+      caption,
+      index,
+      verdict = null,
+      prediction,
+      isOutdated = !prediction,
+    } = this.step();
+    const held: GuideStep = { moment, caption, index, verdict, isHeld: true, isOutdated };
     const earlier = this.#actor.getSnapshot().matches('moving') && this.#moves;
     let moved: unknown;
     const run = (): Promise<unknown> => {
@@ -351,12 +389,12 @@ export class QuestionGuide {
   async #replayFirstRun(): Promise<void> {
     const { runner, playback, player } = this.#deps;
     await this.#reopen();
-    const trail = [{ at: player.position(), isAsking: true }];
+    const trail = [{ at: player.position(), isAsking: true, index: 0 }];
     for (let count = 0; count < MAX_REPLAYED_ACTIONS && this.#held; count++) {
       const { action, inputs } = runner.caption() ?? {};
       if (!action || action.opensRun) break;
       // As in `choose`, an opening caption with inputs is a step of its own.
-      if (count > 0 || inputs) trail.push({ at: player.position(), isAsking: false });
+      if (count > 0 || inputs) trail.push({ at: player.position(), isAsking: false, index: 0 });
       await runner.runAction(action);
       await playback.finish();
     }

@@ -1,0 +1,36 @@
+/** Joins a lesson's own steps to what precedes and follows it. */
+import { isStepName, type LessonName } from '../../lessons/questions/names.ts';
+import type { LessonPlace, StepBarModel } from './lesson.ts';
+import type { LessonDeps } from './question-lesson.ts';
+
+interface Sequel {
+  readonly label: string;
+  open(): void | Promise<void>;
+}
+
+function labelBetween(from: LessonName, to: LessonName): string {
+  if (isStepName(from)) return isStepName(to) ? 'Next step' : 'Back to the question';
+  if (to === 'own') return 'Try your own';
+  return to === 'answers' ? 'Finish' : 'Next question';
+}
+
+/** Returns what the main button does at the end of the open lesson. */
+export function sequelOf({ questions, practice, store }: LessonDeps): Sequel {
+  if (practice.current()) return { label: 'Try another', open: () => practice.tryAnother() };
+  const { lesson, openCourse } = store.getState();
+  const next = questions.adjacent(1);
+  return next
+    ? { label: labelBetween(lesson, next), open: () => questions.openAdjacent(1) }
+    : { label: 'Choose a question', open: () => openCourse() };
+}
+
+export function stepBarOf({ nextLabel, ...place }: LessonPlace, deps: LessonDeps): StepBarModel {
+  const staysInChapter = (direction: 1 | -1) =>
+    isStepName(deps.questions.adjacent(direction) ?? '');
+  return {
+    ...place,
+    mainLabel: nextLabel ?? sequelOf(deps).label,
+    leadsOn: nextLabel === null && !staysInChapter(1) && !deps.practice.current(),
+    canGoBack: place.canGoBack || staysInChapter(-1),
+  };
+}

@@ -17,7 +17,7 @@ test.describe('without JavaScript', () => {
 
   test('the page links to the transcript, which is readable on a phone', async ({ page }) => {
     await page.goto('./');
-    await page.getByRole('link', { name: 'all the chapters' }).click();
+    await page.getByRole('link', { name: 'the whole course' }).click();
     await expect(page.getByRole('main')).toHaveCount(1);
     const chapters = page.getByRole('navigation', { name: 'Contents' });
     await chapters.getByRole('link', { name: 'When a write commits', exact: true }).click();
@@ -28,7 +28,7 @@ test.describe('without JavaScript', () => {
     await step.getByText('Show the answer').click();
     await expect(correctAnswer).toBeVisible();
     await expect(step.getByText(/After \d+ µs, the writer replies/)).toBeVisible();
-    await expect(step.getByRole('img', { name: /^Cluster at .* ms, simulated\./ })).toBeVisible();
+    await expect(step.getByRole('img', { name: /acks/ })).toBeVisible();
     await step.getByRole('link', { name: 'protection group (PG)' }).click();
     await expect(
       page.getByText('is the set of six segments that hold the same 10 GB'),
@@ -47,7 +47,7 @@ test('the transcript lists all chapters, and a chapter link opens its first step
   await page.getByRole('link', { name: 'Run “When a write commits” yourself' }).click();
   await expect(page.getByRole('button', { name: 'When a write commits' })).toBeVisible();
   await openCourse(page);
-  await courseLink(page, 'Chapters on one page').click();
+  await courseLink(page, 'Read it as an article').click();
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
 });
 
@@ -61,7 +61,7 @@ test('the transcript has no accessibility violations on a phone in either theme'
   expect(await horizontalOverflow(page)).toBeLessThanOrEqual(0);
 });
 
-test('the printed transcript is dark on white, shows its answers, and does not split figures across pages', async ({
+test('the printed transcript is dark on white, shows its answers, and keeps each figure with its text', async ({
   page,
 }) => {
   await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
@@ -74,8 +74,8 @@ test('the printed transcript is dark on white, shows its answers, and does not s
     return {
       paper: styleOf('body').backgroundColor,
       textColor: styleOf('.step p').color,
-      picture: styleOf('figure').breakInside,
-      chapter: styleOf('.chapter').breakBefore,
+      picture: styleOf('.passage:has(p + figure)').breakInside,
+      chapter: styleOf('.chapter + .chapter').breakBefore,
       smallest: Math.min(
         ...[...document.querySelectorAll('p, li, dt, dd, th, td, figcaption, small')].map((each) =>
           Number.parseFloat(getComputedStyle(each).fontSize),

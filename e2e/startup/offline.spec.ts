@@ -276,7 +276,7 @@ test('opened as a file, the page explains that it needs a server and links to th
   try {
     await page.goto(pathToFileURL('dist/index.html').href);
     await expect(page.getByRole('heading', { name: 'Redoscope needs a web server' })).toBeVisible();
-    await page.getByRole('link', { name: 'all the chapters' }).click();
+    await page.getByRole('link', { name: 'the whole course' }).click();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(/How Amazon Aurora stores/);
     // The transcript's style sheet also loads from a file.
     await expect(page.locator('body')).toHaveCSS('font-family', /Inter/);

@@ -19,7 +19,7 @@ async function generate(entry: string, name: string): Promise<PageContent> {
     configFile: false,
     logLevel: 'warn',
     ssr: { noExternal: true },
-    build: { ssr: entry, write: false },
+    build: { ssr: entry, write: false, rolldownOptions: { output: { codeSplitting: false } } },
   });
   if (!('output' in bundled)) throw new Error(`${entry} did not produce a single bundle`);
   const [{ code }, ...others] = bundled.output;

@@ -13,7 +13,7 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { NotePattern, StepCondition } from '../conditions/condition.ts';
 
 /** The workbench views that a step can display. */
-type StepView = 'cluster' | 'log' | 'spacetime' | 'fleet' | 'metrics' | 'compare';
+type StepView = 'cluster' | 'fleet' | 'metrics' | 'compare';
 
 /**
  * Identifies an entity in the cluster picture, in the format used by links: `node:B2`, `group:0`,

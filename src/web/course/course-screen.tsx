@@ -120,6 +120,7 @@ function FurtherLinks() {
   return (
     <nav className={styles['further']} aria-label="Beyond the course">
       <LessonLink lesson={screenLesson(page, 'answers')} />
+      <a href="#q=home&hall">Lecture hall</a>
       <a href="transcript.html">Read it as an article</a>
       {isMisconceptionsLink ? (
         <a href="papers.html#misconceptions" data-requested>

@@ -1,6 +1,4 @@
-import { VIEW_TABS } from '../../app/store/views.ts';
 import { escapeXml } from '../../graphics/render/escape-xml.ts';
-import type { SharedSvgContent } from '../../graphics/render/svg-painter.ts';
 import { MISCONCEPTIONS, type Misconception } from '../../lessons/articles/misconceptions.ts';
 import { VERDICT_LABELS } from '../../lessons/articles/verdict.ts';
 import { paragraphsOf } from '../../lessons/glossary/step-texts.ts';
@@ -11,19 +9,10 @@ import { formatStepRef } from '../../lessons/steps/step-ref.ts';
 import { brokenRuleWarning } from '../../lessons/steps/step-setup.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../text/format.ts';
-import { clusterAltText, proseHtml } from './prose-markup.ts';
+import { type FigureRenderContext, figureHtml } from './figure.ts';
+import { proseHtml } from './prose-markup.ts';
 import { type RecordedStep, recordChapter } from './recorder.ts';
-import { figureViewTabOf, renderStepSvg } from './step-figure.ts';
-import type { ThemeVariables } from './theme-variables.ts';
-
-/**
- * State shared by all figures in the transcript: the CSS variables for colors and fonts, and the
- * reused SVG fragments.
- */
-export interface FigureRenderContext {
-  readonly variables: ThemeVariables;
-  readonly shared: SharedSvgContent;
-}
+import { drawStep } from './step-figure.ts';
 
 /** Returns the URL that opens a chapter's step in the app. */
 const stepUrl = (chapter: string, step: string): string =>
@@ -59,8 +48,10 @@ ${warning ? `<p class="warning">${warning}.</p>` : ''}
 ${step.prediction ? predictionHtml(step.prediction) : ''}
 ${actionHtml(step.action.label)}
 ${midpointHtml(step)}
+<div class="passage">
 <p class="outcome">${proseHtml(paragraphsOf(step.outcome).join(' '), resolvePlaceholders(step, watch))}</p>
-${figureHtml(id, recorded, context)}
+${figureHtml((theme) => drawStep(recorded, theme), figureCaptionHtml(id, recorded), context)}
+</div>
 ${misconceptionLinksHtml(related)}
 </article>`;
 }
@@ -86,21 +77,9 @@ function predictionHtml({ question, choices }: PredictionQuiz): string {
 </div>`;
 }
 
-function figureHtml(
-  chapter: string,
-  recorded: RecordedStep,
-  { variables, shared }: FigureRenderContext,
-): string {
-  const { step, view } = recorded;
-  const tab = figureViewTabOf(recorded);
-  const { title = '', description = '' } = VIEW_TABS.find(({ id }) => id === tab) ?? {};
-  const at = formatClockTime(view.timeUs);
-  const link = `<a href="${stepUrl(chapter, step.id)}" aria-label="Open this step: ${escapeXml(step.title)}">Open this step</a>`;
-  return `<figure>
-<div class="picture" role="img" aria-label="${escapeXml(`${title} at ${at}, simulated. ${description} ${clusterAltText(view)}`)}">${renderStepSvg(recorded, variables, shared)}</div>
-<figcaption><span>${title} at <time translate="no">${at}</time> <small>simulated</small></span> ${link}</figcaption>
-</figure>`;
-}
+const figureCaptionHtml = (chapter: string, { step, view }: RecordedStep): string =>
+  `<span>At <time translate="no">${formatClockTime(view.timeUs)}</time> <small>simulated</small></span>
+<a href="${stepUrl(chapter, step.id)}" aria-label="Open this step: ${escapeXml(step.title)}">Open this step</a>`;
 
 /**
  * Returns a paragraph for each misconception that the step addresses, with a link to its full

@@ -6,20 +6,30 @@ import {
   describeChaptersLength,
   type PUZZLES_CHAPTER,
 } from '../../lessons/course/contents.ts';
+import { MAIN_QUESTIONS, OPTIONAL_QUESTIONS } from '../../lessons/course/order.ts';
+import type { QuestionRow } from '../../lessons/questions/table.ts';
 import type { Chapter } from '../../lessons/steps/step.ts';
+import { questionAnchor } from './question.ts';
 
-/** Returns the table of contents, with links to every chapter, step, and appendix. */
+/** Returns the table of contents, with links to every question, chapter, step, and appendix. */
 export const tableOfContentsHtml =
   (): string => `<nav class="contents" aria-labelledby="contents-title">
 <h2 id="contents-title">Contents</h2>
+<p>The main path, above.</p>
+${questionListHtml(MAIN_QUESTIONS)}
+<p>Everything below is optional.</p>
+${questionListHtml(OPTIONAL_QUESTIONS)}
 <p>${describeChaptersLength(CHAPTERS)}.</p>
 <ol>
 ${chaptersWithPuzzles(CHAPTERS).map(chapterItemHtml).join('\n')}
-${Object.entries(APPENDIX_TITLES).map(appendixItemHtml).join('\n')}
+${Object.entries(APPENDIX_TITLES).map(itemHtml).join('\n')}
 </ol>
 </nav>`;
 
-const appendixItemHtml = ([id, title]: readonly [id: string, title: string]): string =>
+const questionListHtml = (rows: readonly QuestionRow[]): string =>
+  `<ol>${rows.map((row) => itemHtml([questionAnchor(row), row.question])).join('')}</ol>`;
+
+const itemHtml = ([id, title]: readonly [id: string, title: string]): string =>
   `<li><a href="#${id}">${escapeXml(title)}</a></li>`;
 
 function chapterItemHtml(chapter: Chapter | typeof PUZZLES_CHAPTER): string {

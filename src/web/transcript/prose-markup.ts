@@ -1,10 +1,8 @@
-import { downComponentNames, segmentAvailabilityText } from '../../app/selectors/cluster-text.ts';
 import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import { glossaryAnchor, isTermKey } from '../../lessons/glossary/glossary.ts';
 import { type ProseToken, parseProse } from '../../lessons/glossary/prose.ts';
-import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { formatCount, formatList } from '../../text/format.ts';
 import { NODE_NAME } from '../../text/node-names.ts';
+import { splitAtTerms } from '../../text/terms.ts';
 
 const NO_FIGURES: ReadonlyMap<string, string> = new Map();
 
@@ -15,6 +13,14 @@ const NO_FIGURES: ReadonlyMap<string, string> = new Map();
 export const proseHtml = (text: string, figures = NO_FIGURES): string =>
   parseProse(text)
     .map((piece) => pieceHtml(piece, figures))
+    .join('');
+
+/** Converts a question's caption to HTML, and links each term that is not yet in `linkedTerms`. */
+export const captionHtml = (caption: string, linkedTerms: Set<string>): string =>
+  splitAtTerms(caption, linkedTerms)
+    .map(({ text, term }) =>
+      pieceHtml(term ? { kind: 'term', text, term } : { kind: 'text', text }, NO_FIGURES),
+    )
     .join('');
 
 function pieceHtml(piece: ProseToken, figures: ReadonlyMap<string, string>): string {
@@ -32,24 +38,4 @@ function pieceHtml(piece: ProseToken, figures: ReadonlyMap<string, string>): str
   const value = figures.get(piece.name);
   if (value === undefined) throw new Error(`The run produced no value for {${piece.name}}.`);
   return `<b class="value">${escapeXml(value)}</b>`;
-}
-
-/** Returns alt text that describes the cluster's state. */
-export function clusterAltText(view: ClusterView): string {
-  const { groups, volume, flights, instances } = view;
-  const degraded = groups
-    .filter(({ healthy, copies }) => healthy < copies)
-    .map(segmentAvailabilityText);
-  const down = downComponentNames(view);
-  const waiting = instances.reduce((sum, { waitingCommits }) => sum + waitingCommits.length, 0);
-  const { vdl, allocated } = volume;
-  return [
-    down.length > 0 ? `Down: ${formatList(down)}.` : 'Everything is up.',
-    degraded.length > 0
-      ? `${formatList(degraded)}.`
-      : 'Every protection group has all its segments.',
-    `The durable LSN (VDL) is ${vdl}, and the latest LSN is ${allocated}.`,
-    `${formatCount(waiting, 'commit is', 'commits are')} waiting.`,
-    `${formatCount(flights.length, 'message is', 'messages are')} in flight.`,
-  ].join(' ');
 }

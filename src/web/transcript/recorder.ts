@@ -1,6 +1,4 @@
 import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
-import { LogHistory } from '../../analysis/history/log-history.ts';
-import { MessageHistory } from '../../analysis/history/messages/message-history.ts';
 import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.ts';
 import { advancePageReadLifecycle } from '../../analysis/history/page-read-lifecycle.ts';
 import { advanceWriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
@@ -22,11 +20,9 @@ const KEPT_EVENTS = 3_000;
 
 /**
  * Observes a chapter's step from the start of its run and records the history that the step's view
- * needs: recent events, log entries, messages, or metrics.
+ * needs: recent events or metrics.
  */
 class StepRecorder {
-  readonly log = new LogHistory();
-  readonly messages = new MessageHistory();
   readonly metrics: MetricsHistory;
   readonly #checker: InvariantObserver | null;
   readonly #reader: EventConsumer | null;
@@ -36,13 +32,7 @@ class StepRecorder {
   constructor(world: World, step: ChapterStep) {
     this.#world = world;
     this.metrics = new MetricsHistory(world.network.cluster.config);
-    const { log, messages: spacetime, metrics } = this;
-    const readers: Partial<Record<ChapterStep['view'], EventConsumer>> = {
-      log,
-      spacetime,
-      metrics,
-    };
-    this.#reader = readers[step.view] ?? null;
+    this.#reader = step.view === 'metrics' ? this.metrics : null;
     this.#checker = stepNeedsChecker(step) ? createCheckerObserver(world) : null;
   }
 

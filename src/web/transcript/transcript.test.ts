@@ -4,18 +4,22 @@ import { parseRoute } from '../../app/url/route.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
 import { MISCONCEPTIONS } from '../../lessons/articles/misconceptions.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
+import { OPTIONAL_QUESTIONS } from '../../lessons/course/order.ts';
 import { GLOSSARY, glossaryAnchor, isTermKey } from '../../lessons/glossary/glossary.ts';
 import { proseToPlainText } from '../../lessons/glossary/prose.ts';
 import { stepTexts } from '../../lessons/glossary/step-texts.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
+import { lessonScreenOf } from '../../lessons/questions/names.ts';
+import { MAIN_PATH, QUESTIONS } from '../../lessons/questions/table.ts';
 import { RELEASED_STEPS } from '../../lessons/steps/released-steps.testkit.ts';
+import { Reader } from '../questions/steps/reader.testkit.ts';
 import { chapterHtml } from './chapter.ts';
 import { SvgFragmentPool } from './svg-fragment-pool.ts';
 import { ThemeVariables } from './theme-variables.ts';
 import { transcript } from './transcript.ts';
 
 const mergeThemesSpy = vi.spyOn(ThemeVariables.prototype, 'mergeThemes');
-const { css, body } = transcript();
+const { css, body } = await transcript();
 const pictures = mergeThemesSpy.mock.calls.map(([light, dark], k) => {
   const merged: Scene = mergeThemesSpy.mock.results[k]?.value;
   return { light, dark, merged };
@@ -83,6 +87,24 @@ function unclosedTags(markup: string): readonly string[] {
 }
 
 describe('the transcript', () => {
+  it('starts with the main path, and has the other questions before the chapters', () => {
+    expect(captureAll(/<h2 id="(?:q-)?(\w+)-title"/g).slice(0, QUESTIONS.length + 2)).toEqual([
+      ...MAIN_PATH,
+      'contents',
+      ...OPTIONAL_QUESTIONS.map(({ name }) => name),
+      's02',
+    ]);
+  });
+
+  it.each(MAIN_PATH)('has every caption that the app shows in %s', async (name) => {
+    const reader = await Reader.open(lessonScreenOf(name));
+    expect(visibleText).toContain(reader.text);
+    while (!reader.step.isAnswered) {
+      await reader.next();
+      expect(visibleText).toContain(reader.text);
+    }
+  });
+
   it('lists every chapter, each with a link that opens its first step', () => {
     for (const { id, title, steps } of CHAPTERS) {
       expect(links).toContain(`#${id}`);
@@ -169,9 +191,11 @@ describe('the transcript', () => {
     expect(missingIds).toEqual([]);
   });
 
-  it('has a figure with alt text and a timestamp for every step', () => {
+  it('describes each figure in its own words, and has one with a timestamp for every step', () => {
     const steps = CHAPTERS.flatMap((chapter) => chapter.steps);
-    expect(captureAll(/role="img" aria-label="([^"]+)"/g)).toHaveLength(steps.length);
+    const descriptions = captureAll(/role="img" aria-label="([^"]+)"/g);
+    expect(descriptions).toHaveLength(pictures.length);
+    expect(new Set(descriptions).size).toBeGreaterThan(0.9 * pictures.length);
     expect(captureAll(/<time translate="no">(\d[^<]*)<\/time>/g)).toHaveLength(steps.length);
   });
 
@@ -198,9 +222,9 @@ describe('the transcript', () => {
     expect(unclosedTags('<p><b></p>')).not.toEqual([]);
   });
 
-  it('stays under 1.5 MB, and 250 KB gzipped', () => {
-    expect(body.length).toBeLessThan(1_500_000);
-    expect(gzipSync(body).length).toBeLessThan(250_000);
+  it('stays under 2.4 MB, and 350 KB gzipped', () => {
+    expect(body.length).toBeLessThan(2_400_000);
+    expect(gzipSync(body).length).toBeLessThan(350_000);
   });
 
   it('renders a chapter deterministically', () => {

@@ -1,19 +1,20 @@
 /**
- * The transcript is every chapter as one static HTML page that can be read or printed without
- * JavaScript. It is generated at build time by simulating every chapter, so its numbers and figures
+ * The transcript is the course as one static article that can be read or printed without JavaScript.
+ * It is generated at build time by playing every question and chapter, so its numbers and figures
  * come from real runs.
  *
- * `recorder.ts` runs each chapter, `chapter.ts` and `prose-markup.ts` produce its HTML, and
- * `step-figure.ts` renders each step as SVG. To keep the page small, `theme-variables.ts` merges
- * each figure's light and dark versions, and `svg-fragment-pool.ts` deduplicates markup across
- * figures.
+ * To keep the page small, `theme-variables.ts` merges each figure's light and dark versions, and
+ * `svg-fragment-pool.ts` deduplicates markup across figures.
  */
+
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import { chaptersWithPuzzles } from '../../lessons/course/contents.ts';
+import { MAIN_QUESTIONS, QUESTIONS_IN_READING_ORDER } from '../../lessons/course/order.ts';
 import { appendixSectionsHtml } from './appendices.ts';
 import { chapterHtml } from './chapter.ts';
 import { tableOfContentsHtml } from './contents.ts';
 import { puzzlesChapterHtml } from './puzzles.ts';
+import { questionHtml } from './question.ts';
 import { SvgFragmentPool } from './svg-fragment-pool.ts';
 import { ThemeVariables } from './theme-variables.ts';
 
@@ -25,14 +26,22 @@ interface Transcript {
   readonly body: string;
 }
 
-/** Simulates every chapter and returns the transcript. The output is deterministic. */
-export function transcript(): Transcript {
+/** Plays the course and returns the transcript. The output is deterministic. */
+export async function transcript(): Promise<Transcript> {
   const variables = new ThemeVariables();
   const shared = new SvgFragmentPool();
+  const questions: string[] = [];
+  for (const row of QUESTIONS_IN_READING_ORDER)
+    questions.push(await questionHtml(row, { variables, shared }));
   const chapters = chaptersWithPuzzles(CHAPTERS).map((chapter) =>
     'steps' in chapter ? chapterHtml(chapter, { variables, shared }) : puzzlesChapterHtml(),
   );
-  const text = [tableOfContentsHtml(), ...chapters, ...appendixSectionsHtml()].join('\n');
+  // The contents follow the main path, so that the article starts at the top of the page.
+  const text = [
+    ...questions.toSpliced(MAIN_QUESTIONS.length, 0, tableOfContentsHtml()),
+    ...chapters,
+    ...appendixSectionsHtml(),
+  ].join('\n');
   const html = shared.inlineUnshared(text);
   return {
     css: `:root{${variables.css}}`,

@@ -1,0 +1,55 @@
+/** Steps through a question with the app's own player, as a reader who makes no prediction. */
+import type { FrameScheduler } from '../../app/clock/frame-scheduler.ts';
+import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/create-player.ts';
+import { actionOf, type GuideStep } from '../../app/questions/guide/guide-step.ts';
+import { QuestionController } from '../../app/questions/question-controller.ts';
+import { EMPTY_VERDICT } from '../../app/selectors/verdict.ts';
+import { loadStepper } from '../../app/stepping/lazy-stepper.ts';
+import { createAppStore } from '../../app/store/app-store.ts';
+import { createSettingsStorage } from '../../app/store/storage.ts';
+import { loadQuestion } from '../../lessons/questions/load.ts';
+import type { LessonName } from '../../lessons/questions/names.ts';
+import type { Question, QuestionCaption } from '../../lessons/questions/question.ts';
+import { createHomeRun } from '../../scenario/home-run.ts';
+
+const MAX_SCREENS = 30;
+
+const ignore = (): void => {};
+
+/** While this clock stands still, no time slice expires, so every seek and task ends at once. */
+const STOPPED_CLOCK: FrameScheduler = {
+  now: () => 0,
+  request: () => 0,
+  cancel: ignore,
+  after: () => ignore,
+  isVisible: () => true,
+  onVisibilityChange: () => ignore,
+};
+
+export interface QuestionScreen extends GuideStep {
+  readonly question: Question;
+  readonly caption: QuestionCaption;
+}
+
+/** Yields each screen up to the answer. A screen's moment is valid only until the next is requested. */
+export async function* readQuestion(name: LessonName): AsyncGenerator<QuestionScreen> {
+  const [question] = await Promise.all([loadQuestion(name), loadStepper()]);
+  if (!question) throw new Error(`There is no question “${name}”.`);
+  const reducedMotion = (): boolean => true;
+  const questions = new QuestionController({
+    ...createPlayer(STOPPED_CLOCK, createHomeRun(), { ...DEFAULT_PLAYER_HOOKS, reducedMotion }),
+    store: createAppStore(createSettingsStorage(() => null)),
+    checkerVerdict: () => EMPTY_VERDICT,
+    reducedMotion,
+  });
+  await questions.start(name, question, true);
+  for (let count = 0; count < MAX_SCREENS; count++) {
+    const step = questions.guide.step();
+    const { caption } = step;
+    // A screen without a caption of its own only reports the cluster's status.
+    if (caption) yield { ...step, question, caption };
+    if (caption?.isAnswered) return;
+    await questions.guide.next(actionOf(step, true));
+  }
+  throw new Error(`The question “${name}” has no answer after ${MAX_SCREENS} screens.`);
+}

@@ -247,7 +247,7 @@ export interface ChapterPlace {
 /** A workbench view that takes the place of the cluster picture. */
 interface QuestionView {
   readonly tab: ChapterStep['view'];
-  readonly group: number | 'all' | null;
+  readonly group: number | null;
 }
 
 /** A question's run, captions, and picture. */

@@ -10,15 +10,12 @@ const TARGET_STEP_SECONDS = 8;
 /** The slowest playback rate for a step. It is slow enough to follow a single write. */
 const MIN_SIM_US_PER_SECOND = 300;
 
-/**
- * Returns the protection group that a step highlights. If it highlights several, returns `all` in
- * the Log view. Otherwise, returns null.
- */
-export function focusedGroupOfStep({ focus, view }: ChapterStep): number | 'all' | null {
+/** Returns the protection group that a step highlights, or null unless there is exactly one. */
+export function focusedGroupOfStep({ focus }: ChapterStep): number | null {
   const groups = new Set(
     focus.flatMap((target) => /^(?:group:|segment:)(\d+)/.exec(target)?.[1] ?? []),
   );
-  if (groups.size > 1) return view === 'log' ? 'all' : null;
+  if (groups.size > 1) return null;
   const [group] = groups;
   return group === undefined ? null : Number(group);
 }

@@ -9,7 +9,7 @@ import { renderChartGrid } from '../../graphics/scene/metrics/metrics-picture.ts
 import { buildMetricsPlots } from '../../graphics/scene/metrics/plots.ts';
 import { computeTimeRange } from '../../graphics/scene/metrics/time-range.ts';
 import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
-import { stepPicture } from '../../lessons/questions/chapter/step-picture.ts';
+import { playedStepPicture, stepPicture } from '../../lessons/questions/chapter/step-picture.ts';
 import type { ChapterStep } from '../../lessons/steps/step.ts';
 import { troubledGroupId } from '../../status/cluster/status-group.ts';
 import { FIGURE_WIDTH_PX, type FigurePicture } from './figure.ts';
@@ -49,11 +49,12 @@ function buildFleetFigure(recorded: RecordedStep, viewport: Viewport): FigurePic
 }
 
 function buildClusterFigure(
-  { step, view, recorder }: RecordedStep,
+  { step, start, view, recorder }: RecordedStep,
   { theme, measure, ...size }: Viewport,
 ): FigurePicture {
-  const { group, ...options } = stepPicture(step, view);
-  const model = deriveClusterModel(recorder.clusterSource(view, group?.id ?? 0), options);
+  const source = recorder.clusterSource(view, 0);
+  const choice = playedStepPicture(step, source, start.at.timeUs);
+  const model = deriveClusterModel({ ...source, ...choice }, choice);
   const viewport = clusterViewportIn({ ...size, isReadOnly: true });
   // The rate matters only while a picture plays.
   const display = { theme, shownUs: view.timeUs, rateUs: 1, reducedMotion: false };

@@ -1,3 +1,4 @@
+import type { ClusterSource } from '../../../analysis/cluster-model/options.ts';
 import { findRead } from '../../../analysis/cluster-model/row.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -5,7 +6,6 @@ import { statusGroupId } from '../../../status/cluster/status-group.ts';
 import type { ChapterStep } from '../../steps/step.ts';
 import { focusedGroupOfStep } from '../../steps/step-setup.ts';
 import type { ClusterChoice } from '../cluster-renderer.ts';
-import type { QuestionMoment } from '../question.ts';
 
 /** Returns what a step's picture shows, in the app and in the transcript. */
 export function stepPicture(step: ChapterStep, view: ClusterView): ClusterChoice {
@@ -21,7 +21,7 @@ export function stepPicture(step: ChapterStep, view: ClusterView): ClusterChoice
 /** Also follows the step's SELECT. Until that has been sent, the row's values would give its result away. */
 export function playedStepPicture(
   step: ChapterStep,
-  moment: QuestionMoment,
+  moment: ClusterSource,
   startUs: Micros,
 ): ClusterChoice {
   const picture = stepPicture(step, moment.view);

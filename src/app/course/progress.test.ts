@@ -126,7 +126,7 @@ it('starts a question afresh after a reset', async () => {
   app.store.getState().markQuestionSeen('zone');
   app.store.getState().openCourse();
   app.store.getState().resetProgress();
-  expect(nextQuestion(app.store.getState())).toBe('copies');
+  expect(nextQuestion(app.store.getState())).toBe('write');
   await courseRow(app, questionRowOf('zone')!).question.open();
   expect(app.player.run()).toEqual(opening);
 });

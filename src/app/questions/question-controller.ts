@@ -112,7 +112,8 @@ export class QuestionController {
    * for the first question (`copies`), which uses the landing page's default run.
    */
   get question(): Question | null {
-    return this.#zoom.question ?? this.#unzoomedQuestion;
+    const question = this.#zoom.question ?? this.#unzoomedQuestion;
+    return question?.editionFor?.(this.#deps.player.run()) ?? question;
   }
 
   get unzoomedQuestion(): Question | null {
@@ -187,7 +188,8 @@ export class QuestionController {
     // If the user is returning to the same question, its state was saved when they left.
     if (isLessonScreen(screen) && screen.lesson !== name) this.#saveState();
     const saved = restart ? undefined : this.#savedStates.get(name);
-    const opening = name === 'copies' ? firstOpening : (question?.opening() ?? idleOpening(name));
+    const own = question?.opening(undefined, this.#deps.word.getState());
+    const opening = name === 'copies' ? firstOpening : (own ?? idleOpening(name));
     this.#setQuestion(null);
     // The address bar must not record the new run under the previous question's name.
     this.#deps.player.batch(() => {

@@ -270,9 +270,12 @@ export interface Question {
   readonly stepsThroughWrite?: true;
   /**
    * Returns the run to open, or null to stay in the current run. Some questions have several
-   * openings. If `run` is given, they return the opening that `run` started from.
+   * openings. If `run` is given, they return the opening that `run` started from. Otherwise, an
+   * opening that has already written the reader's word uses `word`.
    */
-  opening(run?: Run): QuestionOpening | null;
+  opening(run?: Run, word?: string): QuestionOpening | null;
+  /** Returns an earlier edition of the question if `run` comes from a link to that edition. */
+  editionFor?(run: Run): Question | undefined;
   /** Replaces the usual playback after a click in the picture, if defined. With null, time stands still. */
   pauseAfter?(act: Act): PauseCondition | null | undefined;
   /** Returns the reader's word if `run` has written it. */

@@ -379,7 +379,7 @@ export class QuestionGuide {
 
   async #reopen(): Promise<void> {
     const { actions, playback, question } = this.#deps;
-    const opening = question()?.opening();
+    const opening = question()?.opening(undefined, this.#deps.runner.moment().word);
     if (!opening) return;
     actions.openRun(opening, question());
     await playback.playOpening(opening.until, true);

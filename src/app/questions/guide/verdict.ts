@@ -69,7 +69,8 @@ export const isFollowUpDue = (
 function isTestedIn(question: Question, prediction: Prediction, { run }: QuestionMoment): boolean {
   const { followUp } = question;
   if (prediction === followUp && followUp.isTestedIn) return followUp.isTestedIn(run);
-  return deepEqual(question.opening(run)?.run, question.opening()?.run);
+  const first = question.opening(undefined, question.wordIn?.(run));
+  return deepEqual(question.opening(run)?.run, first?.run);
 }
 
 /** `result` is the wording of `observed`, with its caveats. */

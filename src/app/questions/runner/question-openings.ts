@@ -19,7 +19,8 @@ import type { Run } from '../../../scenario/run.ts';
  */
 export function countPresetInterventions(run: Run, question: Question | null): number {
   const { interventions } = run;
-  const preset = question?.opening(run)?.run.interventions ?? [];
+  const edition = question?.editionFor?.(run) ?? question;
+  const preset = edition?.opening(run)?.run.interventions ?? [];
   const firstDifference = preset.findIndex((each, i) => !deepEqual(each, interventions[i]));
   return firstDifference < 0 ? preset.length : firstDifference;
 }

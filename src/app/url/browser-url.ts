@@ -5,6 +5,10 @@ export const browserUrl: UrlAdapter = {
   href: () => location.href,
   base: () => withoutFragment(location.href),
   state: () => history.state ?? {},
+  isReloaded: () =>
+    (performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]).some(
+      ({ type }) => type === 'reload',
+    ),
   write: (method, url, state) => {
     try {
       history[method](state, '', url);

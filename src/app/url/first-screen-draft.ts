@@ -9,6 +9,7 @@ import type { Run } from '../../scenario/run.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import type { PlayerHandle } from '../player/create-player.ts';
+import { LAST_ENTRY_KEY } from './fragment.ts';
 import type { UrlAdapter } from './session-history.ts';
 
 /** The script's URL changes with each build, so a build reads only drafts that it wrote itself. */
@@ -42,6 +43,7 @@ export function saveDraftOnUnload(
     };
     const hasRouter = tab.state().id !== undefined;
     tab.writeSession(DRAFT_KEY, hasRouter ? null : JSON.stringify(draft));
+    if (!hasRouter) tab.writeSession(LAST_ENTRY_KEY, null);
   });
 }
 

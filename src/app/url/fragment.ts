@@ -28,3 +28,6 @@ export function frontEndOf(url: string): FrontEnd {
 
 /** Opens the first screen as a visitor without a link sees it. `#q=1` keeps its published run. */
 export const HOME_FRAGMENT = '#q=home';
+
+/** The key in session storage that describes the history entry that was left last. */
+export const LAST_ENTRY_KEY = 'redoscope:last-entry';

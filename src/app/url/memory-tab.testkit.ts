@@ -15,6 +15,9 @@ export class MemoryTab implements UrlAdapter {
   /** The position of the current entry in `fragments`. */
   index = 0;
   #entries: Entry[];
+  /** The fragment that a reload has requested, while the old page is still running. */
+  #reloading: string | null = null;
+  #isReloaded = false;
   readonly #session = new Map<string, string>();
   #navigateListeners: (() => void)[] = [];
   #unloadListeners: (() => void)[] = [];
@@ -39,6 +42,7 @@ export class MemoryTab implements UrlAdapter {
   base = (): string => 'https://example.test/';
   href = (): string => this.base() + this.hash;
   state = (): EntryState => this.#entries[this.index]?.state ?? {};
+  isReloaded = (): boolean => this.#isReloaded;
   onNavigate = (listener: () => void): void => void this.#navigateListeners.push(listener);
   onUnload = (listener: () => void): void => void this.#unloadListeners.push(listener);
   readSession = (key: string): string | null => this.#session.get(key) ?? null;
@@ -71,11 +75,21 @@ export class MemoryTab implements UrlAdapter {
   back = (): void => this.#go(-1);
   forward = (): void => this.#go(1);
 
+  /** Starts a reload on a slow network. The page keeps running until `unload`. */
+  requestReload(): void {
+    this.#reloading = this.hash;
+  }
+
   /** Unloads the page. As in a browser, it is too late for the page to change its entry. */
   unload(): void {
     const entries = [...this.#entries];
     for (const listener of this.#unloadListeners) listener();
     this.#entries = entries;
+    // Chromium loads the URL that it requested, and drops the state if the entry has another by now.
+    if (this.#reloading !== null && this.#reloading !== this.hash)
+      entries[this.index] = { hash: this.#reloading, state: {} };
+    this.#reloading = null;
+    this.#isReloaded = true;
     this.#navigateListeners = [];
     this.#unloadListeners = [];
   }

@@ -201,3 +201,20 @@ it('returns from All tools to the same step, and remembers the return for the ne
     expect(app.store.getState().settings.simple).toBe(true);
   }
 });
+
+it('a reload keeps changes that reach the address bar while the new page is being fetched', async () => {
+  const page = await createTestApp({ hash: '#q=lose', reducedMotion: true });
+  page.app.questions.setSlider(0, 1);
+  page.app.questions.setSlider(1, 1);
+  const requested = page.address.hash;
+  page.address.requestReload();
+  page.frames.advance(2_000);
+  expect(page.address.hash).not.toBe(requested);
+  expect((await page.reload()).app.store.getState().sliderSteps).toEqual([1, 1]);
+});
+
+it('a reload opens a link that was typed just before it', async () => {
+  const { address } = await createTestApp({ hash: '#q=lose', reducedMotion: true });
+  address.type('#q=vdl', () => address.unload());
+  expect((await createTestApp({ address })).app.store.getState().lesson).toBe('vdl');
+});

@@ -1,5 +1,5 @@
 import type { Run } from '../../scenario/run.ts';
-import { fragmentOf, withoutFragment } from './fragment.ts';
+import { fragmentOf, LAST_ENTRY_KEY, withoutFragment } from './fragment.ts';
 
 /** The data that the app stores in a history entry. An entry that the user typed has none. */
 export interface EntryState {
@@ -16,6 +16,8 @@ export interface UrlAdapter {
   /** Returns the URL without its fragment. */
   base(): string;
   state(): EntryState;
+  /** True if a reload has loaded this page. */
+  isReloaded(): boolean;
   write(method: 'pushState' | 'replaceState', url: string, state: EntryState): void;
   /** Calls the listener at least once after Back, Forward or a change of the fragment. */
   onNavigate(listener: () => void): void;
@@ -30,11 +32,22 @@ export interface UrlAdapter {
 
 const entryKey = (id: number): string => `redoscope:entry:${id}`;
 
-/** Returns the URL of the current entry as the user left it, which may be newer than the address bar. */
-function latestUrl(tab: UrlAdapter): string {
-  const { id } = tab.state();
-  const fragment = id === undefined ? null : tab.readSession(entryKey(id));
-  return fragment === null ? tab.href() : tab.base() + fragment;
+/** More URLs than a page writes while its reload waits for the network. */
+const MAX_RECENT_URLS = 10;
+
+interface LastEntry {
+  readonly state: EntryState;
+  readonly urls: readonly string[];
+}
+
+/**
+ * Returns the state of the entry in which the page has loaded. A page keeps running while its reload
+ * is fetched. If it updates its URL in that time, Chromium opens the earlier URL with no state.
+ */
+function stateOnLoad(tab: UrlAdapter): EntryState {
+  if (tab.state().id !== undefined || !tab.isReloaded()) return tab.state();
+  const last: LastEntry | null = JSON.parse(tab.readSession(LAST_ENTRY_KEY) ?? 'null');
+  return last?.urls.includes(tab.href()) ? last.state : {};
 }
 
 /**
@@ -47,6 +60,8 @@ export class SessionHistory {
   #id = 0;
   #visit = 0;
   #location = '';
+  /** The URLs that the page has replaced since the user last navigated. */
+  #recentUrls: readonly string[] = [];
 
   constructor(tab: UrlAdapter) {
     this.#tab = tab;
@@ -59,12 +74,16 @@ export class SessionHistory {
 
   /** Takes over the browser's current entry, and returns its content. */
   enter() {
-    const { id = Math.random(), visit = Math.random(), run } = this.#tab.state();
+    const state = this.#location === '' ? stateOnLoad(this.#tab) : this.#tab.state();
+    const { id = Math.random(), visit = Math.random(), run } = state;
     const isSameVisit = visit === this.#visit;
     this.#id = id;
     this.#visit = visit;
     this.#location = this.#locationKey();
-    const url = latestUrl(this.#tab);
+    this.#recentUrls = [];
+    // The fragment at which the user left the entry may be newer than the address bar.
+    const left = this.#tab.readSession(entryKey(id));
+    const url = left === null ? this.#tab.href() : this.#tab.base() + left;
     const fragment = fragmentOf(url) || url.slice(withoutFragment(url).length);
     return { fragment, run, isSameVisit };
   }
@@ -72,6 +91,8 @@ export class SessionHistory {
   /** Keeps the final fragment of the entry that the user is leaving. */
   leave(fragment: string): void {
     this.#tab.writeSession(entryKey(this.#id), fragment);
+    const last: LastEntry = { state: this.#tab.state(), urls: this.#recentUrls };
+    this.#tab.writeSession(LAST_ENTRY_KEY, this.hasMoved() ? null : JSON.stringify(last));
   }
 
   replace(fragment: string, run?: Run): void {
@@ -86,6 +107,7 @@ export class SessionHistory {
   }
 
   #write(method: 'pushState' | 'replaceState', fragment: string, run: Run | undefined): void {
+    this.#recentUrls = [...this.#recentUrls, this.#tab.href()].slice(-MAX_RECENT_URLS);
     this.#tab.write(method, this.#tab.base() + fragment, { id: this.#id, visit: this.#visit, run });
     this.#location = this.#locationKey();
   }

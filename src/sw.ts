@@ -1,9 +1,9 @@
 /**
  * The service worker, which precaches the app so that it works offline. HTML pages are fetched from
  * the network first. Assets have a content hash in their name and are served from the cache first.
- * A new worker takes over only when the user clicks "Reload", and it keeps the caches of older
- * versions while another tab may still be using them. A service worker library would be larger than
- * this file.
+ * A new worker takes over when the user clicks "Reload", or once a page runs its version. It keeps
+ * the caches of older versions while another tab may still be using them. A service worker library
+ * would be larger than this file.
  *
  * Under Save-Data, the worker precaches nothing. It caches the files that pages use, and the rest
  * only when the user asks for them.
@@ -78,7 +78,8 @@ worker.addEventListener('message', (event) => {
   if (data === 'which version') ports[0]?.postMessage(__VERSION__);
   if (data === 'cache all')
     event.waitUntil(cacheAll().then((succeeded) => ports[0]?.postMessage(succeeded)));
-  if (data?.version === __VERSION__) event.waitUntil(cacheUsed(data.used));
+  if (data?.version === __VERSION__)
+    event.waitUntil(cacheUsed(data.used).then(() => savesData && worker.skipWaiting()));
 });
 worker.addEventListener('fetch', (event) => {
   const { request } = event;

@@ -61,11 +61,11 @@ it("reports an update if the waiting worker's version differs from the page's", 
   expect(store.getState().updateAvailable).toBe(true);
 });
 
-it('reports no update if the waiting worker has the same version as the page', async () => {
+it('activates a waiting worker of the page’s own version, and reports no update', async () => {
   const waiting = new FakeWaitingWorker('2');
   stubBrowser(waiting);
   await registerServiceWorker(store);
-  expect(waiting.received).toEqual(['which version']);
+  expect(waiting.received).toEqual(['which version', 'take over']);
   expect(store.getState().updateAvailable).toBe(false);
 });
 

@@ -36,9 +36,11 @@ export async function registerServiceWorker(store: AppStore): Promise<void> {
       const { waiting } = registration;
       if (!waiting || !serviceWorker.controller) return;
       // When online, the page is loaded from the network, so it may already be the build that the
-      // waiting worker has cached.
-      if ((await requestWorkerVersion(waiting)) !== currentBuildVersion())
-        store.getState().setUpdateAvailable(true);
+      // waiting worker has cached. That worker must then take over, or an offline reload would bring
+      // back the previous build.
+      if ((await requestWorkerVersion(waiting)) === currentBuildVersion())
+        waiting.postMessage('take over');
+      else store.getState().setUpdateAvailable(true);
     };
     const watch = (): void =>
       registration.installing?.addEventListener('statechange', () => void checkForUpdate());

@@ -120,3 +120,23 @@ for (const [screen, fragment] of [
       });
     });
   });
+
+test('a double tap on Close opens nothing else, although iOS does not count taps', async ({
+  page,
+}) => {
+  await openPage(page);
+  await button(page, 'Look inside B1').click();
+  await expectOpened(page, 'B1');
+  const tap = (name: string, timeStamp: number) =>
+    button(page, name).evaluate((target, value) => {
+      const press = new PointerEvent('pointerdown', { pointerType: 'touch', bubbles: true });
+      target.dispatchEvent(Object.defineProperty(press, 'timeStamp', { value }));
+      target.dispatchEvent(new MouseEvent('click', { detail: 1, bubbles: true }));
+    }, timeStamp);
+  await tap('Close B1', 1_000);
+  await tap('Look inside A2', 1_150);
+  // If the second tap had opened A2, this button would be gone.
+  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
+  await tap('Look inside A2', 2_000);
+  await expectOpened(page, 'A2');
+});

@@ -5,6 +5,7 @@ import { findNearestInDirection, isArrowKey } from '../scene/drawing/spatial-nav
 import { createButton, createElement, getText, setText } from './dom.ts';
 import { isMagnifier } from './opening-targets.ts';
 import styles from './picture.module.css';
+import { isRepeatedClick, watchDoubleTaps } from './repeated-click.ts';
 
 export interface HitTargetHandlers<S extends HitTarget> {
   /** Called when an enabled target is clicked. */
@@ -35,6 +36,7 @@ export class HitTargetButtons<S extends HitTarget> {
 
   constructor(container: HTMLElement, handlers: HitTargetHandlers<S>) {
     this.#handlers = handlers;
+    watchDoubleTaps();
     const { root } = this;
     root.hidden = true;
     root.role = 'group';
@@ -76,9 +78,9 @@ export class HitTargetButtons<S extends HitTarget> {
     if (next) this.#buttons.get(next.id)?.focus();
   }
 
-  activate(hitTarget: S & ClusterTarget, clickCount: number): void {
+  activate(hitTarget: S & ClusterTarget, click: MouseEvent): void {
     // Opening and dropping change the targets, so the rest of a double click could hit one that kills.
-    if (clickCount > 1 && this.#hasClickMovedTargets) return;
+    if (isRepeatedClick(click) && this.#hasClickMovedTargets) return;
     this.#hasClickMovedTargets = hitTarget.opens !== undefined || toneOf(hitTarget) === 'drop';
     this.#showDisabledReason(hitTarget);
     if (!this.#rejectedId) this.#handlers.activate(hitTarget);
@@ -157,9 +159,9 @@ export class HitTargetButtons<S extends HitTarget> {
   }
 
   #createButton({ id, entity, isPointerOnly }: S): HTMLButtonElement {
-    const onClick = ({ detail }: MouseEvent): void => {
+    const onClick = (click: MouseEvent): void => {
       const hitTarget = this.targetOf(node);
-      if (hitTarget) this.activate(hitTarget, detail);
+      if (hitTarget) this.activate(hitTarget, click);
     };
     const node = createButton(styles['target'], onClick, createElement('span', undefined));
     if (isPointerOnly) Object.assign(node, { tabIndex: -1, ariaHidden: 'true' });

@@ -34,7 +34,7 @@ export function listenForMessageClicks<S extends HitTarget>(
     if (!result) return;
     event.stopPropagation();
     if (result === 'near miss') buttons.showTooltip(nearMissText(pressed?.name ?? ''), pressed);
-    else buttons.activate(result, event.detail);
+    else buttons.activate(result, event);
   };
   const options = { signal, capture: true };
   container.addEventListener('pointermove', onMove, options);

@@ -23,6 +23,12 @@ describe('zoom gestures', () => {
     ['one finger pans when zoomed in', { type: 'touchstart', touches: [1] }, true, true],
     ['a drag does nothing when not zoomed in', { type: 'mousedown', button: 0 }, false, false],
     ['a drag pans when zoomed in', { type: 'mousedown', button: 0 }, true, true],
+    [
+      'a Control-click starts no drag',
+      { type: 'mousedown', button: 0, ctrlKey: true },
+      true,
+      false,
+    ],
     ['a double click is not a zoom', { type: 'dblclick', button: 0 }, true, false],
   ])('%s', (_, event, zoomed, expected) => {
     expect(isZoomGesture(event as unknown as Event, zoomed)).toBe(expected);

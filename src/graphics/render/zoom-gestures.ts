@@ -31,7 +31,9 @@ export function isZoomGesture(event: Event, canDrag: boolean): boolean {
     return wheel.ctrlKey || wheel.metaKey;
   }
   if (event.type.startsWith('touch')) return (event as TouchEvent).touches.length > 1 || canDrag;
-  return event.type !== 'dblclick' && canDrag && (event as MouseEvent).button === 0;
+  // On a Mac, a Control-click opens the context menu, and no `mouseup` would end the drag.
+  const { button, ctrlKey } = event as MouseEvent;
+  return event.type !== 'dblclick' && canDrag && button === 0 && !ctrlKey;
 }
 
 /** Adds the gestures to an element, until `detachZoom` is called. */

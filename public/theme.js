@@ -12,3 +12,15 @@ try {
 } catch {
   // Storage may be blocked or corrupt. The system theme applies in that case.
 }
+
+// This check is here because a browser that fails it may not be able to parse the app's modules.
+if (!('showPopover' in HTMLElement.prototype))
+  addEventListener('DOMContentLoaded', () => {
+    const notice = document.createElement('button');
+    notice.textContent =
+      'Parts of Redoscope will not work in this browser. It needs Chrome or Edge 114, Firefox 125, Safari 17 or newer. Dismiss';
+    notice.style.cssText =
+      'position:fixed;top:0;left:0;z-index:9999;width:100%;padding:12px;background:#fff3cd;color:#000';
+    notice.onclick = () => notice.remove();
+    document.body.prepend(notice);
+  });

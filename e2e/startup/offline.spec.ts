@@ -218,7 +218,7 @@ test('pages open online and offline on a host that strips .html from URLs', asyn
   }
 });
 
-test('no update is offered when the page is already the new version but the old one is still cached', async ({
+test('after a reload has brought the new version, no update is offered, and it stays offline', async ({
   browser,
 }) => {
   const { server, base, deployNewVersion } = await serve('/');
@@ -231,26 +231,15 @@ test('no update is offered when the page is already the new version but the old 
     deployNewVersion();
     await page.reload();
     await page.evaluate(() => window.redoscope!.ready);
+    // The new worker deletes the previous cache when it takes over.
     await expect
-      .poll(() =>
-        page.evaluate(async () =>
-          Boolean((await navigator.serviceWorker.getRegistration())?.waiting),
-        ),
-      )
-      .toBe(true);
-    // Ask the waiting service worker for its version. The page sent the same query earlier, so once
-    // this one is answered, the page has received its reply too.
-    const waitingVersion = await page.evaluate(async () => {
-      const { port1, port2 } = new MessageChannel();
-      const answer = new Promise((resolve) => {
-        port1.onmessage = ({ data }) => resolve(data);
-      });
-      const registration = await navigator.serviceWorker.getRegistration();
-      registration?.waiting?.postMessage('which version', [port2]);
-      return answer;
-    });
-    expect(waitingVersion).toBe('newer');
+      .poll(() => page.evaluate(() => caches.keys()))
+      .toEqual([expect.stringMatching(/newer$/)]);
     await expect(page.getByText('A new version of Redoscope is available')).toHaveCount(0);
+    server.close();
+    server.closeAllConnections();
+    await page.reload();
+    await expect(page.locator('meta[name=build]')).toHaveAttribute('content', 'newer');
   } finally {
     await context.close();
     server.close();
@@ -283,4 +272,16 @@ test('opened as a file, the page explains that it needs a server and links to th
   } finally {
     await page.close();
   }
+});
+
+test('an old browser gets no `light-dark()`, and is told which versions work', async ({ page }) => {
+  await page.addInitScript(() => Reflect.deleteProperty(HTMLElement.prototype, 'showPopover'));
+  await openPage(page);
+  const surface = await page.evaluate(() =>
+    getComputedStyle(document.documentElement).getPropertyValue('--surface'),
+  );
+  expect(surface.trim()).toMatch(/^#\w+$/);
+  const notice = page.getByRole('button', { name: /Firefox 125/ });
+  await notice.click();
+  await expect(notice).toHaveCount(0);
 });

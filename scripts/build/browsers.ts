@@ -1,5 +1,5 @@
 /**
- * The first version of each browser that supports CSS `light-dark()`. Targeting older ones would
- * emit a slower fallback.
+ * For these targets, the build replaces CSS `light-dark()`. They are older than the supported
+ * versions, which `public/theme.js` names, so that a browser without popovers still shows the page.
  */
-export const BROWSER_TARGETS = ['chrome123', 'firefox120', 'safari17.5'];
+export const BROWSER_TARGETS = ['chrome111', 'firefox115', 'safari16.4'];

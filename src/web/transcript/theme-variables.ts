@@ -12,6 +12,7 @@ const COLOR_KEYS = ['fill', 'stroke', 'fade'] as const;
  */
 export class ThemeVariables {
   readonly #namesByValue = new Map<string, string>();
+  readonly #lightColors = new Map<string, string>();
 
   /**
    * Merges the light and dark renderings of a scene into one scene whose colors and fonts are CSS
@@ -30,6 +31,11 @@ export class ThemeVariables {
   /** The CSS declarations of all variables assigned so far. */
   get css(): string {
     return [...this.#namesByValue].map(([value, name]) => `${name}:${value}`).join(';');
+  }
+
+  /** The declarations of the light colors alone, for browsers without `light-dark()`. */
+  get fallbackCss(): string {
+    return [...this.#lightColors].map((entry) => entry.join(':')).join(';');
   }
 
   /**
@@ -85,7 +91,7 @@ export class ThemeVariables {
       }));
       return { ...light, parts };
     }
-    const font = light.kind === 'text' ? { font: this.#variableFor(light.font) } : {};
+    const font = light.kind === 'text' ? { font: `var(${this.#nameOf(light.font)})` } : {};
     return { ...light, ...this.#mergeColors(light, dark), ...font };
   }
 
@@ -101,13 +107,15 @@ export class ThemeVariables {
   }
 
   #colorVariable([light, dark]: LightDarkPair): string {
-    return this.#variableFor(light === dark ? light : `light-dark(${light},${dark})`);
+    const name = this.#nameOf(light === dark ? light : `light-dark(${light},${dark})`);
+    this.#lightColors.set(name, light);
+    return `var(${name})`;
   }
 
-  #variableFor(value: string): string {
+  #nameOf(value: string): string {
     const name = this.#namesByValue.get(value) ?? `--${this.#namesByValue.size.toString(36)}`;
     this.#namesByValue.set(value, name);
-    return `var(${name})`;
+    return name;
   }
 }
 

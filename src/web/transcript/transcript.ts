@@ -44,7 +44,7 @@ export async function transcript(): Promise<Transcript> {
   ].join('\n');
   const html = shared.inlineUnshared(text);
   return {
-    css: `:root{${variables.css}}`,
+    css: `@supports not (color:light-dark(red,red)){html:root{${variables.fallbackCss}}}:root{${variables.css}}`,
     body: `<svg class="shared" aria-hidden="true" width="0" height="0" stroke-linecap="round" stroke-linejoin="round">${shared}</svg>\n${html}`,
   };
 }

@@ -1,4 +1,5 @@
-# Runs all tests. Except for pull requests, it then publishes the tested build on GitHub Pages.
+# Publishes the app on GitHub Pages once `npm test` has passed. The slow tests run beside it.
+# A pull request is only tested. To start a run by hand, use Actions > Test and publish > Run workflow.
 # One-time setup: in the repository settings, set Pages > Source to "GitHub Actions".
 name: Test and publish
 
@@ -10,16 +11,13 @@ on:
 
 permissions: {}
 
-# Only the newest queued run is published, and a deployment in progress is never canceled.
-# Each pull request has its own group, in which a new push cancels the previous run.
-concurrency:
-  group: ${{ github.event_name == 'pull_request' && github.ref || 'pages' }}
-  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
-
 jobs:
   build:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 30
+    concurrency:
+      group: build-${{ github.ref }}
+      cancel-in-progress: true
     permissions:
       contents: read
       pages: read
@@ -34,7 +32,10 @@ jobs:
       - id: pages
         if: github.event_name != 'pull_request'
         uses: actions/configure-pages@v6
-      - run: bash .ci/run
+      - run: npm test
+      # The tests need links to their own server, so the public address goes into a second build.
+      - run: npm run build
+        if: github.event_name != 'pull_request'
         env:
           PAGE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5
@@ -42,7 +43,27 @@ jobs:
         with:
           path: dist
 
+  slow-tests:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    concurrency:
+      group: slow-tests-${{ github.ref }}
+      cancel-in-progress: true
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version-file: .nvmrc
+          cache: npm
+      - run: npm run test:slow
+
   publish:
+    # A deployment in progress is never canceled.
+    concurrency: pages
     needs: build
     if: github.event_name != 'pull_request'
     runs-on: ubuntu-latest

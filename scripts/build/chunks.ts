@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { posix } from 'node:path';
+import { normalizePath } from 'vite';
 
 /**
  * The chunks that routes are made of, each with the files or folders that it starts from, relative to `src`. A
@@ -64,5 +65,7 @@ export const CHUNK_GROUPS = Object.entries(CHUNKS).map(([name, paths]) => {
   if (missing) throw new Error(`The chunk "${name}" lists src/${missing}, which does not exist.`);
   const isListed = (id: string): boolean =>
     paths.some((path) => id.endsWith(posix.join('/src', path)));
-  return { name, test: (id: string) => isListed(id) || isListed(posix.dirname(id)) };
+  const test = (id: string): boolean =>
+    [normalizePath(id), posix.dirname(normalizePath(id))].some(isListed);
+  return { name, test };
 });

@@ -13,6 +13,8 @@ import { aptInstall, findOnPath, isDebian, isMain, isRoot, runCommand } from './
  * tests in 20% less time.
  */
 const HEADLESS_SHELL = 'chromium-headless-shell';
+/** Chromium only recommends its fonts, and recommended packages are not installed. */
+const APT_PACKAGES = ['chromium', 'fonts-liberation'];
 const executableNames = ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome'];
 const commonPaths = [
   '/usr/lib/chromium/chromium',
@@ -59,11 +61,11 @@ export function ensureBrowser() {
     process.exit(1);
   }
   if (isRoot && isDebian && !override && !findOnPath([HEADLESS_SHELL]))
-    aptInstall(['chromium', HEADLESS_SHELL]);
+    aptInstall([...APT_PACKAGES, HEADLESS_SHELL]);
   if (!findTestBrowser()) {
     console.log('No Chromium found; installing one for the browser tests.');
     const downloaded = runCommand(['npx', 'playwright', 'install', 'chromium']);
-    if (!downloaded && isRoot && process.platform === 'linux') aptInstall(['chromium']);
+    if (!downloaded && isRoot && process.platform === 'linux') aptInstall(APT_PACKAGES);
   }
   const found = findTestBrowser();
   if (!found || (found === chromium.executablePath() && !canLaunch(found))) {

@@ -24,7 +24,7 @@ function main() {
   const isRequired = isDebian && inCi;
   const packages = () => missingBrowsers().flatMap(([, needs]) => needs.packages);
   if (missingBrowsers().length > 0 && isDebian && (isRoot || inCi))
-    aptInstall(['--no-install-recommends', ...packages()], isRoot ? [] : ['sudo', '-n']);
+    aptInstall(packages(), isRoot ? [] : ['sudo', '-n']);
   if (missingBrowsers().length === 0) {
     console.log(`Cross-browser tests also run in: ${installedOtherBrowsers().join(', ')}`);
     return;

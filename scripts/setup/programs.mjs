@@ -33,7 +33,7 @@ export function runCommand([program = '', ...rest]) {
  */
 export function aptInstall(args, sudoPrefix = []) {
   if (runCommand([...sudoPrefix, 'apt-get', 'update']))
-    runCommand([...sudoPrefix, 'apt-get', 'install', '-y', ...args]);
+    runCommand([...sudoPrefix, 'apt-get', 'install', '-y', '--no-install-recommends', ...args]);
 }
 
 /**

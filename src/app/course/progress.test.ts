@@ -37,7 +37,7 @@ it.each([
   const { app } = await createTestApp({ address, reducedMotion: true });
   const finished = QUESTIONS.filter((row) => courseRow(app, row).question.isFinished);
   expect(finished.map(({ name }) => name)).toEqual(questions);
-  expect(nextQuestion(app.store.getState())).toBe(questions.length > 0 ? 'page' : 'copies');
+  expect(nextQuestion(app.store.getState())).toBe(questions.length > 0 ? 'page' : 'write');
   const unfinished = QUESTIONS.map((row) => courseRow(app, row))
     .flatMap(({ chapters, puzzles }) => [...chapters, ...puzzles])
     .filter(({ isFinished }) => !isFinished);

@@ -142,7 +142,8 @@ describe('a fix', () => {
     });
   });
 
-  it('passes an identifier through a shell as one unchanged argument', () => {
+  const hasShell = process.platform !== 'win32';
+  it.runIf(hasShell)('passes an identifier through a shell as one unchanged argument', () => {
     const name = `-a b'$(echo c)"; echo \`d\` *`;
     const cluster = importOne(...describeCluster(['a 1 r6g.xlarge', 'b 1 r6g.large'], {}, name));
     const script = `aws() { printf '%s\\n' "$@"; }; ${listFindings(cluster)[0]?.fix.command}`;

@@ -79,7 +79,9 @@ worker.addEventListener('message', (event) => {
   if (data === 'cache all')
     event.waitUntil(cacheAll().then((succeeded) => ports[0]?.postMessage(succeeded)));
   if (data?.version === __VERSION__)
-    event.waitUntil(cacheUsed(data.used).then(() => savesData && worker.skipWaiting()));
+    event.waitUntil(
+      cacheUsed(data.used).then(() => (savesData ? worker.skipWaiting() : undefined)),
+    );
 });
 worker.addEventListener('fetch', (event) => {
   const { request } = event;

@@ -10,13 +10,19 @@ import { waitUntilSettled } from '../page-api.ts';
 const QUESTION_BUDGET = { controls: 16, wordsAround: 70, wordsInPicture: 130 } as const;
 
 export const questionCaption = (page: Page) => page.locator('#headline');
-export const actionButton = (page: Page) => page.locator('[data-is=action]');
-export const nextButton = (page: Page) => page.locator('#playback button').last();
+/** The bar's main button, which takes each step and then leads to the next lesson. */
+export const actionButton = (page: Page) => page.locator('#main-button');
+export const questionsButton = (page: Page) =>
+  page.getByRole('button', { name: 'Questions', exact: true });
+/** The header's text that says where the reader is. */
+export const headerPlace = (page: Page) => page.locator('#header > p');
 
 /** Counts the controls around the picture. The machines and records in it are the subject, and do not count. */
 export const countControls = (page: Page): Promise<number> =>
   page
-    .locator(':is(button, input, select, a, summary):not([data-tone], [role=grid] *):visible')
+    .locator(
+      ':is(button, input, select, a, summary):not([data-tone], [data-skip], [role=grid] *):visible',
+    )
     .count();
 
 /** Counts the words around the picture and in it, excluding node names and numbers. */
@@ -28,7 +34,7 @@ export const countWords = (page: Page): Promise<{ around: number; inPicture: num
     const wordCount = (text: string): number => text.match(/\p{L}{2,}/gu)?.length ?? 0;
     // The label of a button over the picture is transparent until the button is hovered, and
     // only screen readers present the headers of a log's rows.
-    const unseen = 'button[data-tone], [role=rowheader].visually-hidden';
+    const unseen = 'button[data-tone], [data-skip], [role=rowheader].visually-hidden';
     const unseenLabels = [...document.querySelectorAll<HTMLElement>(unseen)].map(textOf);
     // `innerText` includes the simulation's announcement, which only screen readers present.
     const visibleText = textOf(document.body).replace(/^Simulation: .*$/m, '');
@@ -57,7 +63,7 @@ export async function answerQuestion(
     await expect(questionCaption(page)).toBeVisible();
     await waitUntilSettled(page);
     await expect(questionCaption(page)).not.toHaveAttribute('aria-busy');
-    if ((await nextButton(page).getAttribute('data-answered')) === 'true') return;
+    if ((await actionButton(page).getAttribute('data-answered')) === 'true') return;
     await press();
   }
   throw new Error(`not answered: ${await questionCaption(page).textContent()}`);

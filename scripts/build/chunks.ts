@@ -11,7 +11,10 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   main: [
     'main.ts',
     // Putting these style sheets in one chunk lets the page start with a single CSS file.
-    ...['web/frame/frame.module.css', 'graphics/host/picture.module.css'],
+    ...['page', 'button', 'header', 'caption', 'bar', 'step-bar', 'playback-bar'].map(
+      (name) => `web/frame/${name}.module.css`,
+    ),
+    ...['web/landing/landing.module.css', 'graphics/host/picture.module.css'],
     // `route` shares these with the simulator, and must not wait for it.
     ...['sim/engine/assert.ts', 'sim/engine/result.ts'],
     // `route` shares this with the small player, which must not need `route`.

@@ -2,8 +2,8 @@ import { type CourseLink, courseRow, nextQuestion } from '../../app/course/cours
 import { isRowExpanded, toggleRow } from '../../lessons/course/expanded-rows.ts';
 import { countLessons } from '../../lessons/course/outline.ts';
 import { MAIN_PATH, type QuestionRow } from '../../lessons/questions/table.ts';
+import { buttonClass } from '../frame/button-class.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
-import { buttonClass } from '../screen/button-class.ts';
 import { Icon } from '../screen/icon.tsx';
 import styles from './course.module.css';
 import { LessonLink } from './lesson-link.tsx';

@@ -10,12 +10,11 @@ import { MAIN_QUESTIONS, OPTIONAL_QUESTIONS } from '../../lessons/course/order.t
 import { COURSE_TITLE } from '../../lessons/course/outline.ts';
 import type { QuestionRow } from '../../lessons/questions/table.ts';
 import { spellNumber } from '../../text/format.ts';
-import landingStyles from '../frame/frame.module.css';
+import pageStyles from '../frame/page.module.css';
 import { classNames } from '../kit/class-names.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { useMediaQuery } from '../kit/hooks/use-media.ts';
-import { Icon } from '../screen/icon.tsx';
-import { BrandLink, ShareButton } from '../screen/screen-header.tsx';
+import { ScreenHeader } from '../screen/screen-header.tsx';
 import { Activities } from './activities.tsx';
 import styles from './course.module.css';
 import { CourseRow } from './course-row.tsx';
@@ -33,7 +32,7 @@ export function CourseScreen() {
   return (
     <div
       ref={root}
-      className={classNames(landingStyles['landing'], styles['course'])}
+      className={classNames(pageStyles['page'], styles['course'])}
       id="course"
       role="dialog"
       aria-label="Course"
@@ -43,19 +42,7 @@ export function CourseScreen() {
       data-titled={hasLinkTitle || undefined}
       onKeyDown={moveFocusByArrow}
     >
-      <div className={landingStyles['header']}>
-        <BrandLink />
-        <ShareButton />
-        <button
-          type="button"
-          className={landingStyles['button']}
-          aria-label="Close"
-          onClick={closeCourse}
-        >
-          <Icon name="close" />
-          <span>Close</span>
-        </button>
-      </div>
+      <ScreenHeader place={{ title: 'Questions' }} onClose={closeCourse} />
       <div className={styles['contents']}>
         <h2>{COURSE_TITLE}</h2>
         <Progress />

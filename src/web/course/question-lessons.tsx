@@ -1,7 +1,7 @@
 import { countLessons } from '../../lessons/course/outline.ts';
 import { type LessonName, questionNumber } from '../../lessons/questions/names.ts';
 import { questionRowOf } from '../../lessons/questions/question-text.ts';
-import styles from '../frame/frame.module.css';
+import styles from '../frame/button.module.css';
 import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 
 /** Leads from the questions about quorums to the screen that lets the reader test them. */

@@ -102,7 +102,11 @@ export function DrillScreen() {
     page.links.open(next.link);
   };
   return (
-    <OperationsFrame className={styles['drill']} data-dragging={isDragging || undefined}>
+    <OperationsFrame
+      place={{ section: 'Incidents', title: 'Failover drill' }}
+      className={styles['drill']}
+      data-dragging={isDragging || undefined}
+    >
       <ScreenMain ref={main} data-initial-focus onClick={rememberWatchLink}>
         {report ? <ReportView key={report.link} report={report} onOpen={open} /> : <ImportForm />}
       </ScreenMain>

@@ -33,7 +33,7 @@ export function createEmbedStage(
   select: (entity: EntityRef) => void,
 ): LandingPage {
   const stage = new LandingPage(document.body, playerHandle, {
-    header,
+    header: { root: header },
     // Use `<main>` only outside an iframe, because the parent page has its own main landmark.
     stage:
       parent === window

@@ -1,18 +1,20 @@
-/** Keeps the rest of a double click from pressing a control that has replaced the clicked one. */
-export function guardDoubleClicks(root: HTMLElement): void {
-  let previous: { control: Element | null; label: string | undefined } | null = null;
-  let isReplaced = false;
-  const guard = (event: MouseEvent): void => {
-    if (event.type === 'mousedown' && event.target instanceof Element) {
-      const control = event.target.closest('button, label, input');
-      const label = control?.textContent;
-      isReplaced = control !== previous?.control || label !== previous.label;
-      previous = { control, label };
+/**
+ * Ignores the rest of a double click if its first click changed what `target` does. `readPurpose`
+ * returns a value that stands for that, such as a button's untranslated label.
+ */
+export function guardDoubleClicks(target: EventTarget, readPurpose: () => string | boolean): void {
+  let previous: string | boolean | undefined;
+  let hasChanged = false;
+  const guard = (event: Event & { readonly detail?: number }): void => {
+    if (event.type === 'mousedown') {
+      const purpose = readPurpose();
+      hasChanged = purpose !== previous;
+      previous = purpose;
     }
-    if (event.detail <= 1 || !isReplaced) return;
+    if ((event.detail ?? 0) <= 1 || !hasChanged) return;
     event.preventDefault();
-    event.stopPropagation();
+    event.stopImmediatePropagation();
   };
-  root.addEventListener('mousedown', guard, true);
-  root.addEventListener('click', guard, true);
+  for (const type of ['mousedown', 'click'])
+    target.addEventListener(type, guard, { capture: true });
 }

@@ -1,11 +1,21 @@
 import type { EntityRef } from '../../app/store/app-store.ts';
 import { HOME_FRAGMENT } from '../../app/url/fragment.ts';
-import { createButton, createElement, createIcon, createSvg } from '../../graphics/host/dom.ts';
+import {
+  createButton,
+  createElement,
+  createIcon,
+  createSvg,
+  type DomIconName,
+  setText,
+} from '../../graphics/host/dom.ts';
 import { hexagonLogoPaths } from '../../graphics/scene/drawing/hexagon.ts';
 import { questionFragment } from '../../lessons/questions/names.ts';
-import styles from './frame.module.css';
+import { MAIN_BUTTON_ID } from './bar.ts';
+import { buttonClass } from './button-class.ts';
+import { guardDoubleClicks } from './double-click.ts';
+import styles from './header.module.css';
 
-/** Callbacks through which the landing page opens other parts of the app. */
+/** Callbacks through which a screen opens other parts of the app. */
 export interface HeaderActions {
   /** Opens the Share panel. */
   share(): void;
@@ -20,60 +30,103 @@ export interface HeaderActions {
 /** The element ID of the button that opens the workbench. */
 export const ALL_TOOLS_BUTTON_ID = 'all-tools';
 
-export const LOGO = hexagonLogoPaths(['a', 'b', 'c', 'd']);
-export const TAGLINE = 'How Amazon Aurora stores your data';
+/** Where the reader is, such as “Question 2 of 6” and that question. */
+export interface Place {
+  readonly section?: string;
+  readonly title: string;
+}
 
-export function createBrandBlock(tag: 'div' | 'a' = 'div'): HTMLElement {
-  const mark = createSvg(LOGO.viewBox, LOGO.lit.join(''), LOGO.unlit.join(''));
-  const tagline = createElement('p', styles['tagline'], TAGLINE);
-  return createElement(
-    tag,
-    styles['brand'],
-    mark,
+export const HOME_PLACE: Place = { title: 'How Amazon Aurora stores your data' };
+
+export interface Header {
+  readonly root: HTMLElement;
+  setPlace(place: Place): void;
+}
+
+/** Creates a header with only the logo and the place, which is all that a saved page has. */
+export function createBareHeader(
+  root: HTMLElement = createElement('header', undefined),
+  brand: HTMLElement = createElement('div', undefined),
+): Header {
+  const { viewBox, lit, unlit } = hexagonLogoPaths(['a', 'b', 'c', 'd']);
+  brand.className = styles['brand'] ?? '';
+  brand.append(
+    createSvg(viewBox, lit.join(''), unlit.join('')),
     createElement('h1', undefined, 'Redoscope'),
-    tagline,
   );
+  const section = createElement('span', styles['section']);
+  const title = createElement('span', styles['title']);
+  root.className = styles['header'] ?? '';
+  root.dataset['frame'] = 'header';
+  root.append(brand, createElement('p', styles['place'], section, ' ', title));
+  const setPlace = (place: Place): void => {
+    setText(section, place.section ?? '');
+    setText(title, place.title);
+  };
+  return { root, setPlace };
+}
+
+/** An item has an `aria-label` because its visible label is hidden on phones. */
+function asItem(control: HTMLElement, name: string, icon: DomIconName): HTMLElement {
+  control.append(createIcon(icon), createElement('span', undefined, name));
+  return Object.assign(control, {
+    className: buttonClass('plain', styles['item']),
+    ariaLabel: name,
+  });
+}
+
+/** The link opens through the router, which may have to load and record the first screen before that. */
+function createLink(href: string, { openLink }: HeaderActions): HTMLElement {
+  const link = Object.assign(createElement('a', undefined), { href });
+  link.addEventListener('click', (click) => {
+    if (click.ctrlKey || click.metaKey || click.shiftKey || click.altKey) return;
+    click.preventDefault();
+    openLink(href);
+  });
+  return link;
+}
+
+/** Leads past the picture's many buttons. It is not a link, because the URL's fragment holds the run. */
+function createSkipButton(): HTMLElement {
+  const skip = (): void =>
+    [MAIN_BUTTON_ID, 'tour', 'stage']
+      .map((id) => document.getElementById(id))
+      .find((element) => element?.offsetHeight)
+      ?.focus();
+  const button = createButton(buttonClass('line', styles['skip']), skip, 'Skip to the controls');
+  button.toggleAttribute('data-skip');
+  return button;
 }
 
 /**
- * Creates a header button. It has an `aria-label` because the visible label is hidden on phones.
+ * Creates the app's header. The list of questions passes `close`, which replaces the button that
+ * opened it. That list covers a screen, whose own header keeps the landmark and the IDs.
  */
-function createHeaderButton(
-  name: string,
-  className: string,
-  icon: 'share' | 'tools',
-  onClick: () => void,
-) {
-  const control = createButton(
-    className,
-    onClick,
-    createIcon(icon),
-    createElement('span', undefined, name),
+export function createHeader(actions: HeaderActions, close?: () => void): Header {
+  const logo = Object.assign(createLink(HOME_FRAGMENT, actions), { title: 'Home' });
+  const header = createBareHeader(createElement(close ? 'div' : 'header', undefined), logo);
+  const item = (name: string, icon: DomIconName, action: () => void): HTMLElement =>
+    asItem(
+      createButton(undefined, () => action()),
+      name,
+      icon,
+    );
+  const questions = close
+    ? item('Close', 'close', close)
+    : item('Questions', 'list', actions.openQuestions);
+  questions.toggleAttribute('data-questions');
+  guardDoubleClicks(questions, () => close !== undefined);
+  const incidents = asItem(
+    createLink(questionFragment('incidents'), actions),
+    'Incidents',
+    'incidents',
   );
-  control.ariaLabel = name;
-  return control;
-}
-
-/** Opens a link through the router, which may have to load and record the first screen before that. */
-export function followInApp(click: MouseEvent, anchor: Element, { openLink }: HeaderActions): void {
-  if (click.ctrlKey || click.metaKey || click.shiftKey || click.altKey) return;
-  click.preventDefault();
-  openLink(anchor.getAttribute('href') ?? '');
-}
-
-export function createHeader(actions: HeaderActions): HTMLElement {
-  const { share, openTools } = actions;
-  const buttonClass = styles['button'] ?? '';
-  const shareButton = createHeaderButton('Share', buttonClass, 'share', share);
-  shareButton.ariaHasPopup = 'dialog';
-  const toolsButton = createHeaderButton('All tools', buttonClass, 'tools', () => openTools());
-  toolsButton.id = ALL_TOOLS_BUTTON_ID;
-  const label = createElement('span', undefined, 'Incidents');
-  const link = createElement('a', buttonClass, createIcon('incidents'), label);
-  Object.assign(link, { href: questionFragment('incidents'), ariaLabel: 'Incidents' });
-  const logo = Object.assign(createBrandBlock('a'), { href: HOME_FRAGMENT, title: 'Home' });
-  for (const anchor of [logo, link])
-    anchor.addEventListener('click', (click) => followInApp(click, anchor, actions));
-  const controls = [link, shareButton, toolsButton];
-  return createElement('header', styles['header'], logo, ...controls);
+  const share = Object.assign(item('Share', 'share', actions.share), { ariaHasPopup: 'dialog' });
+  const tools = item('All tools', 'tools', actions.openTools);
+  header.root.append(questions, incidents, share, tools);
+  if (close) return header;
+  questions.ariaHasPopup = 'dialog';
+  tools.id = ALL_TOOLS_BUTTON_ID;
+  Object.assign(header.root, { id: 'header', tabIndex: -1 }).prepend(createSkipButton());
+  return header;
 }

@@ -15,6 +15,7 @@ export interface Timeline {
   isAtEnd?(): boolean;
 }
 
+const MIN_TIMELINE_EVENTS = 800;
 /** An event timeline is always slightly longer than the run so far. */
 const HEADROOM_FACTOR = 1.15;
 /** It grows by this many events at a time, so that its marks rarely move. */
@@ -26,20 +27,21 @@ const GROWTH_STEP_EVENTS = 100;
  */
 const TIME_REFRESH_MS = 100;
 
-/** Spaces the events after `startCount` evenly, regardless of the simulated time between them. */
-export function eventTimeline(player: RunPlayer, minEvents: number, startCount = 0): Timeline {
-  const start = (): number => Math.min(startCount, player.count());
+/** Spaces the events evenly, regardless of the simulated time between them. */
+export function eventTimeline(player: RunPlayer): Timeline {
   return {
     read: () => {
-      const events = (player.cachedRange().to - start()) * HEADROOM_FACTOR;
+      const events = player.cachedRange().to * HEADROOM_FACTOR;
       return {
-        value: player.count() - start(),
-        max: Math.max(minEvents, Math.ceil(events / GROWTH_STEP_EVENTS) * GROWTH_STEP_EVENTS),
+        value: player.count(),
+        max: Math.max(
+          MIN_TIMELINE_EVENTS,
+          Math.ceil(events / GROWTH_STEP_EVENTS) * GROWTH_STEP_EVENTS,
+        ),
         text: formatClockTime(player.shownUs()),
       };
     },
-    seek: (value) => {
-      const count = start() + value;
+    seek: (count) => {
       const { from, to } = player.cachedRange();
       const event = player.eventAt(Math.max(from, Math.min(count, to)));
       if (count === 0) player.seek({ timeUs: 0, n: 0 });
@@ -56,7 +58,7 @@ export function bindTimeSlider(
   slider: HTMLInputElement,
   player: RunPlayer,
   timeline: Timeline,
-  clock?: HTMLElement | null,
+  clock?: HTMLElement,
 ): () => void {
   let renderedKey = '';
   let renderedMs = Number.NEGATIVE_INFINITY;
@@ -95,6 +97,7 @@ export function bindPlayButton(
     if (action === rendered) return;
     rendered = action;
     button.ariaLabel = PLAY_LABELS[action];
+    button.dataset['icon'] = action;
     button.replaceChildren(createIcon(action));
   };
 }

@@ -1,7 +1,7 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { createButton, createElement, getText, setText } from '../../graphics/host/dom.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
-import landingStyles from './frame.module.css';
+import buttonStyles from './button.module.css';
 import styles from './seek-progress-banner.module.css';
 
 const STOP_LABEL = 'Stop here';
@@ -17,7 +17,7 @@ export function mountSeekProgressBanner(player: RunPlayer): () => void {
   const bar = createElement('progress', undefined);
   const percent = createElement('bdi', styles['percent']);
   const stop = createButton(
-    `${landingStyles['button']} ${landingStyles['line']}`,
+    `${buttonStyles['button']} ${buttonStyles['line']}`,
     () => player.pause(),
     STOP_LABEL,
   );

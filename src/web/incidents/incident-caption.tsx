@@ -1,6 +1,7 @@
 import { useRef } from 'react';
 import type { AttemptStack } from '../../lessons/questions/incident/attempts.ts';
-import landingStyles from '../frame/frame.module.css';
+import buttonStyles from '../frame/button.module.css';
+import captionStyles from '../frame/caption.module.css';
 import { usePage } from '../kit/hooks/page.ts';
 import { useFocusFallback } from '../screen/use-focus-fallback.ts';
 import styles from './incident.module.css';
@@ -29,46 +30,41 @@ export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) 
   if (!caption) return null;
   const { headline, isAnswered } = caption;
   const detail = isRetrying && isAnswered ? 'Each fix replays the same failure.' : caption.detail;
+  // During playback, captions change faster than they can be spoken.
+  const politeness = isAnswered || isPaused ? 'polite' : 'off';
   return (
     <section ref={root} className={styles['caption']}>
       <h2
         ref={heading}
         id="headline"
         tabIndex={-1}
-        className={landingStyles['headline']}
-        // During playback, captions change faster than they can be spoken.
-        aria-live={isAnswered || isPaused ? 'polite' : 'off'}
+        className={captionStyles['headline']}
+        aria-live={politeness}
         aria-atomic="true"
       >
         <IncidentText text={headline} />
       </h2>
-      <p className={landingStyles['detail']}>
-        <span>
+      <p className={captionStyles['detail']}>
+        <span aria-live={politeness} aria-atomic>
           <IncidentText text={detail} precedingText={headline} />
         </span>{' '}
-        <span className={landingStyles['prompt']}>
-          {isAtStart ? null : <StepButton direction={-1} />}
-          {isAnswered ? null : <StepButton direction={1} />}
+        <span className={captionStyles['prompt']}>
+          {isAtStart ? null : (
+            <button
+              type="button"
+              className={buttonStyles['link']}
+              onClick={() => controls.step(-1)}
+            >
+              Previous step
+            </button>
+          )}
           {attempts.added.length > 0 && (
-            <button type="button" className={landingStyles['link']} onClick={() => controls.undo()}>
+            <button type="button" className={buttonStyles['link']} onClick={() => controls.undo()}>
               Undo
             </button>
           )}
         </span>
       </p>
     </section>
-  );
-}
-
-function StepButton({ direction }: { readonly direction: 1 | -1 }) {
-  const controls = useIncidentControls();
-  return (
-    <button
-      type="button"
-      className={landingStyles['link']}
-      onClick={() => controls.step(direction)}
-    >
-      {direction > 0 ? 'Next step' : 'Previous step'}
-    </button>
   );
 }

@@ -1,6 +1,6 @@
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { pauseTemporarily } from '../../app/run/pause-temporarily.ts';
-import landingStyles from '../frame/frame.module.css';
+import buttonStyles from '../frame/button.module.css';
 import { usePage } from '../kit/hooks/page.ts';
 import { Icon } from '../screen/icon.tsx';
 import styles from './incident-dialog.module.css';
@@ -37,12 +37,7 @@ export function IncidentDialog({ title, subtitle, label, children, onClose }: In
       <div className={styles['head']}>
         <h2 id="incident-dialog-title">{title}</h2>
         <p>{subtitle}</p>
-        <button
-          type="button"
-          className={landingStyles['button']}
-          aria-label="Close"
-          onClick={close}
-        >
+        <button type="button" className={buttonStyles['button']} aria-label="Close" onClick={close}>
           <Icon name="close" />
         </button>
       </div>

@@ -30,7 +30,7 @@ function Plot({ kind, data }: { readonly kind: 'thumbnail' | 'swatch'; readonly 
 export function IncidentListScreen() {
   useScreenExport(() => ({ says: HEADLINE }));
   return (
-    <OperationsFrame back="Home" className={styles['list']}>
+    <OperationsFrame place={{ title: 'Incidents' }} className={styles['list']}>
       <ScreenMain data-initial-focus>
         <h2 id="headline">{HEADLINE}</h2>
         <p>Pick a symptom, check the evidence, and try a fix on a simulated Aurora cluster.</p>

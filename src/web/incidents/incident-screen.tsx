@@ -5,11 +5,14 @@ import type { IncidentControls } from '../../app/questions/incident-controls.ts'
 import { CODE_SAMPLES } from '../../lessons/incidents/code-samples.ts';
 import type { CodeSample, Evidence, Fix } from '../../lessons/incidents/incident.ts';
 import { INCIDENT_NAMES } from '../../lessons/incidents/names.ts';
+import { INCIDENT_SUMMARIES } from '../../lessons/incidents/summaries.ts';
 import { isResolvedByUser } from '../../lessons/questions/incident/attempts.ts';
 import { isIncidentName, questionFragment } from '../../lessons/questions/names.ts';
-import { useAppState } from '../kit/hooks/page.ts';
+import { barButtonClass } from '../frame/bar.ts';
+import { useAppState, usePage } from '../kit/hooks/page.ts';
+import { ActionBar, BarButton, type MainAction } from '../screen/action-bar.tsx';
 import { Icon } from '../screen/icon.tsx';
-import { ScreenFooter } from '../screen/screen-frame.tsx';
+import { PlayButton } from '../screen/playback.tsx';
 import { useFocusFallback } from '../screen/use-focus-fallback.ts';
 import { useSteps } from '../screen/use-steps.ts';
 import { CodeDialog, CodePanel } from './code-panel.tsx';
@@ -17,8 +20,9 @@ import { EvidenceButtons, EvidenceDialog } from './evidence-dialog.tsx';
 import styles from './incident.module.css';
 import { IncidentCaption } from './incident-caption.tsx';
 import { IncidentStage } from './incident-stage.tsx';
-import { LargeButton, LargeLink, OperationsFrame } from './operations-frame.tsx';
+import { OperationsFrame } from './operations-frame.tsx';
 import { useIncident, useIncidentControls } from './use-incident.ts';
+import { useIncidentTimeline } from './use-incident-timeline.ts';
 
 function readIncident(controls: IncidentControls) {
   const [question, attempts] = [controls.question, controls.attempts()];
@@ -26,7 +30,7 @@ function readIncident(controls: IncidentControls) {
   const { isPlayed, recording } = attempts.current;
   const isResolved =
     isPlayed && recording.outcome?.isResolved === true && !isResolvedByUser(attempts);
-  return { question, attempts, isPlayed, isResolved };
+  return { question, attempts, isResolved };
 }
 
 /** Plays an incident or a drill: the picture and its strips, a caption, the evidence and the fixes. */
@@ -41,7 +45,7 @@ function keepSpaceForButtons(event: KeyboardEvent): void {
 }
 
 function Incident(props: NonNullable<ReturnType<typeof readIncident>>) {
-  const { question, attempts, isPlayed, isResolved } = props;
+  const { question, attempts, isResolved } = props;
   const { fixes, evidence, run } = question.replay;
   const controls = useIncidentControls();
   useSteps({ next: () => controls.step(1), previous: () => controls.step(-1) });
@@ -73,36 +77,47 @@ function Incident(props: NonNullable<ReturnType<typeof readIncident>>) {
     flushSync(() => setRetriedAfter(sliderSteps));
     footer.current?.querySelector<HTMLElement>('[data-fix=untried]')?.focus();
   };
+  const timeline = useIncidentTimeline();
+  const main = useMainAction(isResolved ? undefined : fixes.find((fix) => !isTried(fix)), tryFix);
+  const title = isIncidentName(name) ? INCIDENT_SUMMARIES[name].title : 'Failover drill';
+  const [exitLabel, exitLink] =
+    fixes.length > 0
+      ? ['All incidents', questionFragment('incidents')]
+      : ['Back to the report', encodeReportLink(run, sliderSteps)];
   const caption = <IncidentCaption attempts={attempts} isRetrying={isRetrying} />;
   return (
-    <OperationsFrame ref={frame} className={styles['incident']}>
-      <IncidentStage question={question} endUs={controls.endUs()} frame={frame} caption={caption}>
+    <OperationsFrame
+      place={{ section: 'Incidents', title }}
+      ref={frame}
+      className={styles['incident']}
+    >
+      <IncidentStage question={question} timeline={timeline} frame={frame} caption={caption}>
         {samples ? (
           <CodePanel samples={samples} onExpand={setOpened} />
         ) : (
           <EvidenceButtons offered={evidence} onOpen={setOpened} />
         )}
       </IncidentStage>
-      <ScreenFooter ref={footer} data-keys="stage" onKeyDown={keepSpaceForButtons}>
-        {fixes.length === 0 && (
-          <LargeLink href={encodeReportLink(run, sliderSteps)}>
-            <Icon name="back" />
-            Back to the report
-          </LargeLink>
-        )}
+      <ActionBar
+        ref={footer}
+        data-keys="stage"
+        onKeyDown={keepSpaceForButtons}
+        round={<PlayButton timeline={timeline} className={barButtonClass('round')} />}
+        main={main}
+        exit={
+          <a className={barButtonClass('exit')} href={exitLink}>
+            {exitLabel}
+          </a>
+        }
+      >
         {isChoosing ? (
           fixes.map((fix) => (
             <FixButton key={fix.id} fix={fix} isTried={isTried(fix)} onTry={tryFix} />
           ))
         ) : (
-          <>
-            <LargeButton isPrimary={isPlayed && !isResolved} onClick={offerFixes}>
-              {fixes.every(isTried) ? 'Fixes' : 'Try another fix'}
-            </LargeButton>
-            <NextLink isPrimary={isResolved} />
-          </>
+          <BarButton onClick={offerFixes}>Choose another fix</BarButton>
         )}
-      </ScreenFooter>
+      </ActionBar>
       {opened && <Details of={opened} onClose={() => setOpened(null)} />}
     </OperationsFrame>
   );
@@ -118,7 +133,7 @@ function Details({ of, onClose }: { readonly of: Evidence | CodeSample; onClose(
 
 function FixButton({ fix, isTried, onTry }: { fix: Fix; isTried: boolean; onTry(fix: Fix): void }) {
   return (
-    <LargeButton
+    <BarButton
       className={styles['fix']}
       data-fix={isTried ? 'tried' : 'untried'}
       aria-description={isTried ? 'Already tried' : undefined}
@@ -126,17 +141,22 @@ function FixButton({ fix, isTried, onTry }: { fix: Fix; isTried: boolean; onTry(
     >
       <Icon name={isTried ? 'replay' : 'play'} />
       {fix.label}
-    </LargeButton>
+    </BarButton>
   );
 }
 
-function NextLink({ isPrimary }: { readonly isPrimary: boolean }) {
+/** The main button steps through the attempt, then tries `nextFix` if there is one, and then leads on. */
+function useMainAction(nextFix: Fix | undefined, tryFix: (fix: Fix) => void): MainAction {
+  const { questions, headerActions } = usePage();
+  const controls = useIncidentControls();
   const name = useAppState((state) => state.lesson);
-  const next = isIncidentName(name) && INCIDENT_NAMES[INCIDENT_NAMES.indexOf(name) + 1];
-  return (
-    <LargeLink isPrimary={isPrimary} href={questionFragment(next || 'drill')}>
-      {next ? 'Next incident' : 'Failover drill'}
-      <Icon name="next" />
-    </LargeLink>
-  );
+  const isAtEnd = useIncident(() => controls.question && questions.caption()?.isAnswered);
+  if (!isAtEnd) return { label: 'Next step', press: () => controls.step(1) };
+  if (nextFix) return { label: 'Try a fix', press: () => tryFix(nextFix) };
+  if (!isIncidentName(name)) return { label: 'Watch again', press: () => controls.play() };
+  const next = INCIDENT_NAMES[INCIDENT_NAMES.indexOf(name) + 1];
+  return {
+    label: next ? 'Next incident' : 'Failover drill',
+    press: () => headerActions.openLink(questionFragment(next ?? 'drill')),
+  };
 }

@@ -3,7 +3,6 @@ import {
   type ReactNode,
   type RefObject,
   useLayoutEffect,
-  useMemo,
   useRef,
   useState,
 } from 'react';
@@ -16,7 +15,7 @@ import { deepEqual } from '../../scenario/json-values.ts';
 import { type Timeline, togglePlayback } from '../frame/playback-controls.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { useElementSize } from '../kit/hooks/use-element-size.ts';
-import { PlayButton, TimeSlider } from '../screen/playback.tsx';
+import { TimeSlider } from '../screen/playback.tsx';
 import { ScreenMain } from '../screen/screen-frame.tsx';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
@@ -25,7 +24,7 @@ import { followPlayback, useIncidentControls } from './use-incident.ts';
 
 interface StageProps {
   readonly question: IncidentQuestion;
-  readonly endUs: number;
+  readonly timeline: Timeline;
   /** The whole screen, whose size decides the picture's layout. */
   readonly frame: RefObject<HTMLElement | null>;
   readonly caption: ReactNode;
@@ -81,23 +80,10 @@ const placeAt = (box: Rect | undefined) =>
 
 /** The picture and what surrounds it. An invisible slider makes the current strip the timeline. */
 export function IncidentStage(props: StageProps) {
-  const { endUs, caption, children } = props;
+  const { timeline, caption, children } = props;
   const { player } = usePage();
-  const controls = useIncidentControls();
   const container = useRef<HTMLDivElement>(null);
-  const { playButton, timeline: strip, panel } = usePainting(container, props);
-  const timeline = useMemo((): Timeline => {
-    const timeUs = (): number => Math.min(player.seekProgress()?.toUs ?? player.shownUs(), endUs);
-    return {
-      read: () => {
-        const [value, max] = [Math.round(timeUs() / 1e6), Math.round(endUs / 1e6)];
-        return { value, max, text: `${value} of ${max} simulated seconds` };
-      },
-      seek: (seconds) => controls.seek(seconds * 1e6),
-      play: () => controls.play(),
-      isAtEnd: () => timeUs() === endUs,
-    };
-  }, [player, controls, endUs]);
+  const { timeline: strip, panel } = usePainting(container, props);
   const toggleOnSpace = (event: KeyboardEvent): void => {
     if (event.key !== ' ') return;
     event.preventDefault();
@@ -106,7 +92,6 @@ export function IncidentStage(props: StageProps) {
   return (
     <ScreenMain data-initial-focus>
       <div ref={container} className={styles['picture']} />
-      <PlayButton timeline={timeline} className={styles['play']} style={placeAt(playButton)} />
       <TimeSlider
         timeline={timeline}
         className={styles['slider']}

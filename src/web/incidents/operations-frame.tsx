@@ -1,14 +1,14 @@
 /** The frame and the buttons that the list of incidents, an incident and the drill share. */
 import { type ComponentProps, useEffect } from 'react';
+import { buttonClass } from '../frame/button-class.ts';
 import { classNames } from '../kit/class-names.ts';
-import { buttonClass } from '../screen/button-class.ts';
 import { ScreenFrame } from '../screen/screen-frame.tsx';
 import styles from './operations-frame.module.css';
 
 const SCROLL_KEY = /^(?:Arrow(?:Up|Down)|Page(?:Up|Down)|Home|End)$/;
 
 /** A screen that scrolls if the window is too short. */
-export function OperationsFrame({ className, ...rest }: ComponentProps<typeof ScreenFrame>) {
+export function OperationsFrame(props: ComponentProps<typeof ScreenFrame>) {
   useEffect(() => {
     // The keys scroll this screen only if it has focus, and after a page load nothing does.
     const onKeyDown = ({ key, target }: KeyboardEvent): void => {
@@ -18,9 +18,7 @@ export function OperationsFrame({ className, ...rest }: ComponentProps<typeof Sc
     addEventListener('keydown', onKeyDown);
     return () => removeEventListener('keydown', onKeyDown);
   }, []);
-  return (
-    <ScreenFrame back="Incidents" className={classNames(styles['page'], className)} {...rest} />
-  );
+  return <ScreenFrame data-scrolls {...props} />;
 }
 
 /** A screen has at most one primary control. */

@@ -7,8 +7,9 @@ import {
 } from '../../graphics/host/dom.ts';
 import { markGlossaryTerms } from '../../graphics/host/terms.ts';
 import type { CaptionTerm } from '../../text/terms.ts';
+import buttonStyles from '../frame/button.module.css';
+import styles from '../frame/caption.module.css';
 import { guardDoubleClicks } from '../frame/double-click.ts';
-import styles from '../frame/frame.module.css';
 import type { Caption } from './landing-caption.ts';
 
 /** A link shown at the end of the caption's second line. */
@@ -23,7 +24,9 @@ export class CaptionBox {
   readonly #headline = createElement('h2', styles['headline']);
   readonly #detail = createElement('span', undefined);
   readonly #prompt = createElement('span', undefined);
-  readonly #buttons = [0, 1].map((k) => createButton(styles['link'], () => this.#links[k]?.[1]()));
+  readonly #buttons = [0, 1].map((k) =>
+    createButton(buttonStyles['link'], () => this.#links[k]?.[1]()),
+  );
   #links: readonly CaptionLink[] = [];
   #renderedKey = '';
 
@@ -32,11 +35,17 @@ export class CaptionBox {
     this.#headline.id = 'headline';
     this.#headline.tabIndex = -1;
     const action = createElement('span', styles['prompt'], this.#prompt, ' ', ...this.#buttons);
-    guardDoubleClicks(this.root);
+    guardDoubleClicks(this.root, () => this.#links.map(([label]) => label).join());
     this.root.append(
       this.#headline,
       createElement('p', styles['detail'], this.#detail, ' ', action),
     );
+  }
+
+  /** During playback, the second line changes too often to be read aloud. */
+  setAnnouncesDetail(isOn: boolean): void {
+    const politeness = isOn ? 'polite' : 'off';
+    if (this.#detail.ariaLive !== politeness) this.#detail.ariaLive = politeness;
   }
 
   get says(): string {

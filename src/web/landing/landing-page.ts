@@ -4,7 +4,7 @@
  * write or a read. It uses plain DOM, without React.
  *
  * `LandingPage` owns the elements. It renders the `LandingScreen` that `landing-presenter.ts`
- * computes, with `picture.ts` for the drawing and `bar/playback-bar.ts` for the controls. `start.ts` is
+ * computes, with `picture.ts` for the drawing and `bar/landing-bar.ts` for the controls. `start.ts` is
  * the entry point. Embeds reuse this page with a different `PageShell`.
  */
 
@@ -16,9 +16,12 @@ import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
 import type { Theme } from '../../graphics/scene/theme/palettes.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
-import styles from '../frame/frame.module.css';
-import { LandingPlaybackBar } from './bar/playback-bar.ts';
+import { focusMainButton } from '../frame/bar.ts';
+import { type Header, HOME_PLACE } from '../frame/header.ts';
+import pageStyles from '../frame/page.module.css';
+import { LandingBar } from './bar/landing-bar.ts';
 import { CaptionBox, type CaptionLink } from './caption-box.ts';
+import styles from './landing.module.css';
 import { LandingPresenter } from './landing-presenter.ts';
 import type { LandingScreen } from './landing-screen.ts';
 import type { OpenedChoice, OpenedValue } from './opened-choice.ts';
@@ -38,7 +41,8 @@ import { TimelineMarks } from './timeline-marks.ts';
  * full app and an embed.
  */
 export interface PageShell {
-  readonly header: HTMLElement;
+  /** An embed's header does not say where the reader is. */
+  readonly header: Pick<Header, 'root'> & Partial<Header>;
   /** The container for the picture and its caption. */
   readonly stage: HTMLElement;
   /**
@@ -75,7 +79,7 @@ export class LandingPage {
   readonly #playerHandle: PlayerHandle;
   readonly #picture;
   readonly #captionBox = new CaptionBox();
-  readonly #bar: LandingPlaybackBar;
+  readonly #bar: LandingBar;
   readonly #quorumSelect: QuorumSelect;
   readonly #presenter: LandingPresenter;
   readonly #marks: TimelineMarks;
@@ -89,7 +93,7 @@ export class LandingPage {
 
   /** Builds the page's elements. Nothing is painted until `show` is called. */
   constructor(container: HTMLElement, playerHandle: PlayerHandle, shell: PageShell) {
-    const { header, stage, openQuestions, openMenu } = shell;
+    const { header, stage, openMenu } = shell;
     const { player } = playerHandle;
     this.#container = container;
     this.#playerHandle = playerHandle;
@@ -99,21 +103,20 @@ export class LandingPage {
     this.opened = presenter.opened;
     this.#marks = new TimelineMarks(player);
     this.#quorumSelect = new QuorumSelect(player, (run) => void presenter.replaceRun(run));
-    this.#bar = new LandingPlaybackBar(playerHandle, {
+    this.#bar = new LandingBar(playerHandle, {
       exit: () => this.stopStepping(),
       forward: () => void presenter.forward(),
       back: () => void presenter.back(),
       showRead: () => void presenter.showRead(),
-      openQuestions,
       openLose: shell.openLose,
     });
     stage.classList.add(styles['stage'] ?? '');
     stage.setAttribute('aria-labelledby', 'headline');
     // These IDs are the targets of the keyboard shortcuts that move between regions. The workbench
     // uses the same ones.
-    const regions = { header, stage, playback: this.#bar.root };
+    const regions = { header: header.root, stage, playback: this.#bar.root };
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
-    this.root = createElement('div', styles['landing'], ...Object.values(regions));
+    this.root = createElement('div', pageStyles['page'], ...Object.values(regions));
     container.append(this.root);
     this.host = new PictureHost(stage, {
       onInvalidate: () => this.#applyLayout(),
@@ -173,7 +176,6 @@ export class LandingPage {
     const { isNarrow, isShort, captionY } = this.#layout;
     this.root.toggleAttribute('data-narrow', isNarrow);
     this.root.toggleAttribute('data-short', isShort);
-    this.#bar.placeQuestionsButton(isNarrow ? null : this.#shell.header);
     this.#captionBox.root.style.insetBlockStart = `${captionY}px`;
     this.host.setVisibleRange(Math.floor(this.#layout.viewport.area.y), captionY);
     const isTouch = TOUCH_MEDIA_QUERY.matches;
@@ -193,15 +195,17 @@ export class LandingPage {
 
   #crashWriter(target: string): void {
     // The link is about to become Undo, which a second Enter must not press.
-    this.#bar.focusMainButton();
+    focusMainButton();
     void this.#presenter.act({ op: 'crash', target });
   }
 
   #renderControls(screen: LandingScreen): void {
     // The list of steps hides the timeline.
     if (!screen.steps && this.#marks.refresh())
-      this.#bar.renderMarks(this.#marks.faults, this.#marks.commits);
+      this.#bar.playback.renderMarks(this.#marks.faults, this.#marks.commits);
     this.#bar.renderSteps(screen.steps);
+    this.#shell.header.setPlace?.(screen.steps ? { title: screen.steps.title } : HOME_PLACE);
+    this.#captionBox.setAnnouncesDetail(screen.steps !== null);
     this.#captionBox.render(screen.caption, this.#captionLinks(screen));
   }
 
@@ -226,7 +230,7 @@ export class LandingPage {
       return picture;
     });
     this.#hasSeenWritesStop ||= !moment.group.writesOk;
-    this.#bar.render();
+    this.#bar.playback.render();
   }
 
   /**

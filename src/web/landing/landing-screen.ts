@@ -5,8 +5,9 @@ import type { StepListItem } from '../../lessons/stepping/step-list.ts';
 import { isDownOrDestroyed } from '../../status/components/nodes.ts';
 import type { Caption } from './landing-caption.ts';
 
-/** The state of the playback bar while the user steps. */
+/** The state of the header and the bar while the user steps. */
 export interface StepControls {
+  readonly title: string;
   readonly items: readonly StepListItem[];
   readonly action: StepAction['kind'];
   /** The label of the main button. */

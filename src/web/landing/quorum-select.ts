@@ -3,7 +3,7 @@ import { createElement, setText } from '../../graphics/host/dom.ts';
 import type { Rect } from '../../graphics/scene/drawing/display-list.ts';
 import { isDeepEqual } from '../../graphics/scene/drawing/same-items.ts';
 import type { Run } from '../../scenario/run.ts';
-import styles from '../frame/frame.module.css';
+import styles from './landing.module.css';
 import { matchesQuorum, QUORUM_OPTIONS, withQuorum } from './quorum-rules.ts';
 
 /** Under a narrower count, the dropdown shows only the numbers. */

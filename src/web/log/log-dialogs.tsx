@@ -2,7 +2,7 @@ import { type FormEvent, type PropsWithChildren, useId, useLayoutEffect, useRef 
 import { MAX_GROUPS, MAX_RECORDS } from '../../analysis/edited-log/edited-log.ts';
 import { EXAMPLES } from '../../analysis/edited-log/examples.ts';
 import type { LogEditor } from '../../app/log/log-editor.ts';
-import { buttonClass } from '../screen/button-class.ts';
+import { buttonClass } from '../frame/button-class.ts';
 import { Icon } from '../screen/icon.tsx';
 import styles from './log.module.css';
 import type { Draft, TableInput } from './use-table-input.ts';

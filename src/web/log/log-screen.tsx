@@ -1,18 +1,20 @@
 /** Shows a log that the reader edits: their own, or a step of the lesson on the VDL. */
 import { useMemo, useRef, useSyncExternalStore } from 'react';
 import type { LogEditor } from '../../app/log/log-editor.ts';
-import { type LogContent, listPoints, logContent } from '../../lessons/log/log-content.ts';
-import { LESSON_STEPS } from '../../lessons/log/vdl-lesson.ts';
+import { listPoints, logContent } from '../../lessons/log/log-content.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
+import buttonStyles from '../frame/button.module.css';
 import { classNames } from '../kit/class-names.ts';
-import { useAppState, usePage } from '../kit/hooks/page.ts';
+import { useAppState, useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import { useMediaQuery } from '../kit/hooks/use-media.ts';
 import { TermText } from '../kit/term-text.tsx';
 import problemStyles from '../practice/practice.module.css';
+import { LessonBar } from '../screen/lesson-bar.tsx';
+import { lessonPlace } from '../screen/lesson-place.ts';
 import { ScreenFrame, ScreenMain } from '../screen/screen-frame.tsx';
 import { useFocusFallback } from '../screen/use-focus-fallback.ts';
 import styles from './log.module.css';
-import { LessonBar, OwnLogBar } from './log-bar.tsx';
+import { OwnLogBar } from './log-bar.tsx';
 import { LogPicture } from './log-picture.tsx';
 import { LogTools } from './log-tools.tsx';
 import { useTableInput } from './use-table-input.ts';
@@ -41,6 +43,8 @@ function Editor({ editor }: { readonly editor: LogEditor }) {
   return (
     <ScreenFrame
       ref={frame}
+      place={lessonPlace(isLesson ? 'vdl' : 'log')}
+      data-scrolls
       className={classNames(problemStyles['page'], styles['page'])}
       data-lesson={isLesson || undefined}
       data-choosing={state.asked !== null || state.silent !== null || undefined}
@@ -49,9 +53,18 @@ function Editor({ editor }: { readonly editor: LogEditor }) {
     >
       <ScreenMain data-log>
         <section className={classNames(problemStyles['caption'], styles['caption'])}>
-          <Title content={content} />
+          {isLesson ? null : (
+            <p id="points" className={problemStyles['title']}>
+              {listPoints(content).join(' · ')}
+            </p>
+          )}
           <div aria-live="polite" aria-atomic>
-            <h2 ref={heading} id="headline" tabIndex={-1} data-initial-focus>
+            <h2
+              ref={heading}
+              id="headline"
+              tabIndex={-1}
+              data-initial-focus={!isLesson || undefined}
+            >
               <TermText text={headline} />
             </h2>
             <p id="detail" className={problemStyles['detail']}>
@@ -63,26 +76,32 @@ function Editor({ editor }: { readonly editor: LogEditor }) {
               </p>
             ))}
           </div>
+          {isLesson && editor.progress() === 'finished' ? <Sequels /> : null}
         </section>
         <LogPicture content={content} editor={editor} />
         {isLesson ? null : <LogTools content={content} editor={editor} />}
       </ScreenMain>
-      {isLesson ? (
-        <LessonBar state={state} editor={editor} />
-      ) : (
-        <OwnLogBar state={state} editor={editor} input={input} />
-      )}
+      {isLesson ? <LessonBar /> : <OwnLogBar state={state} editor={editor} input={input} />}
     </ScreenFrame>
   );
 }
 
-function Title({ content }: { readonly content: LogContent }) {
-  const { step } = content.state;
-  const parts = step > 0 ? [`Step ${step} of ${LESSON_STEPS.length}`] : listPoints(content);
+/** Offers to apply the rule that the lesson has taught. */
+function Sequels() {
+  const { questions } = usePage();
+  const linkTo = (name: 'log' | 'practice-vdl', label: string) => (
+    <button
+      type="button"
+      className={buttonStyles['link']}
+      onClick={() => void questions.open(name)}
+    >
+      {label}
+    </button>
+  );
   return (
-    <p className={problemStyles['title']}>
-      <b>{questionScreenTitle(step > 0 ? 'vdl' : 'log')}</b>
-      <span id="points">{parts.join(' · ')}</span>
-    </p>
+    <div className={problemStyles['actions']}>
+      {linkTo('log', questionScreenTitle('log'))}
+      {useIsEmbedded() ? null : linkTo('practice-vdl', 'Practice')}
+    </div>
   );
 }

@@ -1,7 +1,7 @@
 import type { FormEvent } from 'react';
 import { formatAnswer, type Problem } from '../../lessons/practice/problem.ts';
+import { buttonClass } from '../frame/button-class.ts';
 import { usePage } from '../kit/hooks/page.ts';
-import { buttonClass } from '../screen/button-class.ts';
 import styles from './practice.module.css';
 
 /** One button for each choice or, if several can be right, checkboxes and a Check button. */

@@ -9,19 +9,16 @@ function describeAnswer({ problem, answer }: Attempt): string | null {
   return `Your answer: ${chosen || 'none'} (${isSoundAnswer(problem, answer) ? right : 'wrong'})`;
 }
 
-/** Returns the screen's text, and which of its controls apply. */
+/** Returns the screen's text, and whether the problem is still open. */
 export function practiceContent(attempt: Attempt) {
   const { problem, answer, step } = attempt;
   const { headline, detail } =
     problem.steps[step - 1] ?? (answer === null ? problem.prompt : problem.judge(answer));
-  const forwardLabel = step === 0 ? 'Show me' : 'Next step';
   return {
     headline,
     detail,
     verdict: describeAnswer(attempt),
     isAsking: answer === null && step === 0,
-    forward:
-      step < problem.steps.length ? { label: forwardLabel, by: 1 } : { label: 'Done', by: -step },
   };
 }
 

@@ -1,15 +1,17 @@
 /** Shows one practice problem. The problems are in `src/lessons/practice`, and `PracticeController` runs them. */
 import { type PropsWithChildren, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { isSoundAnswer } from '../../lessons/practice/problem.ts';
-import landingStyles from '../frame/frame.module.css';
+import { PRACTICE_TITLES } from '../../lessons/practice/titles.ts';
+import buttonStyles from '../frame/button.module.css';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { useMediaQuery } from '../kit/hooks/use-media.ts';
 import { TermText } from '../kit/term-text.tsx';
+import { LessonBar } from '../screen/lesson-bar.tsx';
 import { ScreenFrame, ScreenMain } from '../screen/screen-frame.tsx';
 import { AnswerForm } from './answer-form.tsx';
 import styles from './practice.module.css';
-import { PracticeBar } from './practice-bar.tsx';
 import { type AttemptProps, practiceContent } from './practice-content.ts';
+import { PracticeLinks } from './practice-links.tsx';
 import { ProblemPicture } from './problem-picture.tsx';
 import { SeedForm, useStudentSeed } from './seed-form.tsx';
 
@@ -30,6 +32,8 @@ export function PracticeScreen() {
   };
   return (
     <ScreenFrame
+      place={{ section: 'Practice', title: PRACTICE_TITLES[attempt.name] }}
+      data-scrolls
       className={styles['page']}
       data-narrow={isNarrow || undefined}
       data-projector={isPresenting || undefined}
@@ -39,7 +43,7 @@ export function PracticeScreen() {
           <button
             ref={toggle}
             type="button"
-            className={landingStyles['link']}
+            className={buttonStyles['link']}
             aria-expanded={isEditing || isMissing}
             onClick={() => setEditedAttempt(isEditing ? null : attempt)}
           >
@@ -54,7 +58,7 @@ export function PracticeScreen() {
           <Answer attempt={attempt} />
         )}
       </ScreenMain>
-      <PracticeBar attempt={attempt} />
+      <LessonBar />
     </ScreenFrame>
   );
 }
@@ -75,7 +79,7 @@ function Caption({ attempt, children }: PropsWithChildren<AttemptProps>) {
       announce(`${headline} ${detail}`);
     else if (
       document.activeElement === document.body ||
-      document.activeElement?.closest('#playback')
+      document.activeElement?.closest('#playback, [data-practice-links]')
     )
       heading.current?.focus();
   });
@@ -113,7 +117,7 @@ function EditLog({ attempt }: AttemptProps) {
   return (
     <button
       type="button"
-      className={landingStyles['link']}
+      className={buttonStyles['link']}
       onClick={() => void lessons.log.edit({ ...editable, asked, answer: null, step: 0 })}
     >
       Edit this log
@@ -138,6 +142,7 @@ function Answer({ attempt }: AttemptProps) {
       {step > 0 ? (
         <p className={styles['title']}>{`Step ${step} of ${problem.steps.length}`}</p>
       ) : null}
+      <PracticeLinks attempt={attempt} />
     </div>
   );
 }

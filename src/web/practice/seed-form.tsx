@@ -2,9 +2,9 @@ import { type FormEvent, useEffect, useId, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { MAX_SEED_CHARACTERS, parseSeed } from '../../app/practice/seed.ts';
 import { TASKS, tasksOf } from '../../lessons/practice/tasks.ts';
-import landingStyles from '../frame/frame.module.css';
+import buttonStyles from '../frame/button.module.css';
+import { buttonClass } from '../frame/button-class.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
-import { buttonClass } from '../screen/button-class.ts';
 import styles from './practice.module.css';
 import type { AttemptProps } from './practice-content.ts';
 
@@ -74,7 +74,7 @@ export function SeedForm({ attempt, takesFocus, onClose }: SeedFormProps) {
       {student.isMissing ? (
         <button
           type="button"
-          className={landingStyles['link']}
+          className={buttonStyles['link']}
           onClick={() => links.homework.setSeed(attempt.seed)}
         >
           Skip

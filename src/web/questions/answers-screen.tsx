@@ -6,17 +6,17 @@ import { useAppState, useCommand, usePage } from '../kit/hooks/page.ts';
 import { useMediaQuery } from '../kit/hooks/use-media.ts';
 import { QrCode } from '../kit/qr-code.tsx';
 import { TermText } from '../kit/term-text.tsx';
-import { buttonClass } from '../screen/button-class.ts';
-import { Icon } from '../screen/icon.tsx';
+import { LessonBar } from '../screen/lesson-bar.tsx';
+import { lessonPlace } from '../screen/lesson-place.ts';
 import { ScreenFrame, ScreenMain } from '../screen/screen-frame.tsx';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import { useSteps } from '../screen/use-steps.ts';
 import styles from './answers-screen.module.css';
-import { QuestionBar } from './question-bar.tsx';
 import questionStyles from './questions.module.css';
 import { MissedPredictions } from './steps/missed-predictions.tsx';
 
 const TITLE = 'How Amazon Aurora stores your data';
+const NO_STEPS = { steps: [], index: 0, reveals: false, canGoBack: true };
 const ANSWERS = QUESTIONS_IN_READING_ORDER.map(({ answer }) => answer);
 
 function describeProgress(finishedCount: number): string {
@@ -31,7 +31,8 @@ function describeProgress(finishedCount: number): string {
  * has every answer, with the questions left of a fold line, so that it can be used as a quiz.
  */
 export function AnswersScreen() {
-  const { questions, headerActions } = usePage();
+  const { questions } = usePage();
+  const print = useCommand('print');
   const isPresenting = useAppState((state) => state.presenting);
   const isNarrow = useMediaQuery(`(width < ${NARROW_WIDTH_PX}px)`);
   const seen = useAppState((state) => state.settings.seen);
@@ -41,9 +42,10 @@ export function AnswersScreen() {
   const finishedCount = MAIN_QUESTIONS.filter(({ name }) => seen.includes(name)).length;
   const isFinished = finishedCount === MAIN_QUESTIONS.length;
   const hasSeenAll = QUESTIONS_IN_READING_ORDER.every(({ name }) => seen.includes(name));
+  const leadsOn = showsAll || isFinished;
   useSteps({
     next: () => {
-      if (showsAll || isFinished) return false;
+      if (leadsOn) return false;
       toggleAll();
       return true;
     },
@@ -56,7 +58,7 @@ export function AnswersScreen() {
       className={`${questionStyles['page']} ${styles['answers']}`}
       data-projector={isPresenting || undefined}
       data-narrow={isNarrow || undefined}
-      headerControl={<PrintButton />}
+      place={lessonPlace('answers')}
     >
       <ScreenMain>
         <div className={styles['head']}>
@@ -90,28 +92,15 @@ export function AnswersScreen() {
               {showsAll ? 'Hide unfinished answers' : 'Show all answers'}
             </button>
           )}
-          <button type="button" aria-haspopup="dialog" onClick={headerActions.openQuestions}>
-            Open the course
+          <button type="button" onClick={() => void print.run()}>
+            Print
           </button>
         </nav>
         <p className={styles['fold']}>Fold here to quiz yourself.</p>
       </ScreenMain>
-      <QuestionBar name="answers" isAnswered />
+      <LessonBar
+        model={{ ...NO_STEPS, leadsOn, mainLabel: leadsOn ? 'Go deeper' : 'Show the rest' }}
+      />
     </ScreenFrame>
-  );
-}
-
-function PrintButton() {
-  const print = useCommand('print');
-  return (
-    <button
-      type="button"
-      className={buttonClass('line')}
-      aria-label="Print"
-      onClick={() => void print.run()}
-    >
-      <Icon name="print" />
-      <span>Print</span>
-    </button>
   );
 }

@@ -1,5 +1,5 @@
 import type { FocusEvent, KeyboardEvent } from 'react';
-import landingStyles from '../frame/frame.module.css';
+import buttonStyles from '../frame/button.module.css';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { TermText } from '../kit/term-text.tsx';
 import styles from './questions.module.css';
@@ -33,7 +33,7 @@ export function CaptionDetails({ content }: { readonly content: QuestionContent 
   if (paragraphs.length === 0) return null;
   return (
     <details className={styles['details']} onBlur={closeOnBlur} onKeyDown={closeOnEscape}>
-      <summary className={landingStyles['link']}>{assumptions ? 'Assumptions' : 'Details'}</summary>
+      <summary className={buttonStyles['link']}>{assumptions ? 'Assumptions' : 'Details'}</summary>
       {/* The keyboard must be able to scroll a long text. */}
       <div role="group" aria-label="Details" tabIndex={0}>
         {paragraphs.map((text) => (

@@ -1,13 +1,14 @@
 import type { CSSProperties } from 'react';
 import { type FormEvent, useLayoutEffect, useRef } from 'react';
-import { lessonKindOf, questionNumber, questionOf } from '../../lessons/questions/names.ts';
+import { lessonKindOf, questionOf } from '../../lessons/questions/names.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { LoseLink, QuestionLessons } from '../course/question-lessons.tsx';
-import landingStyles from '../frame/frame.module.css';
+import { focusMainButton } from '../frame/bar.ts';
+import buttonStyles from '../frame/button.module.css';
+import captionStyles from '../frame/caption.module.css';
 import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import { TermText } from '../kit/term-text.tsx';
-import { buttonClass } from '../screen/button-class.ts';
-import { Icon } from '../screen/icon.tsx';
+import { useStepBarModel } from '../screen/lesson-bar.tsx';
 import { CaptionDetails } from './caption-details.tsx';
 import styles from './questions.module.css';
 import { Moves } from './steps/moves.tsx';
@@ -17,11 +18,17 @@ import type { QuestionContent } from './use-question-content.ts';
 
 interface ContentProps {
   readonly content: QuestionContent;
+  /** True if there is no step bar, which would offer the suggested action and Undo. */
+  readonly isSandbox: boolean;
 }
 
-/** The question's title, a headline, a detail line, and the inputs and buttons. */
-export function Caption({ content, topY }: ContentProps & { readonly topY: number | undefined }) {
-  const { questions, headerActions } = usePage();
+/** A verdict, a headline, a detail line, and the choices and links. */
+export function Caption({
+  content,
+  isSandbox,
+  topY,
+}: ContentProps & { readonly topY: number | undefined }) {
+  const { questions } = usePage();
   const { name, chapter, headline, detail, sliders } = content;
   const isEmbedded = useIsEmbedded();
   const split = questions.question?.splitAtTerms;
@@ -33,36 +40,31 @@ export function Caption({ content, topY }: ContentProps & { readonly topY: numbe
       style={{ '--caption-top': topY && `${topY}px` } as CSSProperties}
     >
       <div className={styles['overline']}>
-        <button
-          type="button"
-          className={styles['title']}
-          aria-haspopup="dialog"
-          disabled={isEmbedded}
-          onClick={headerActions.openQuestions}
-        >
-          {isEmbedded ? null : <Icon name="list" />}
-          {chapter || isEmbedded || name === 'lose' ? null : <b>{questionNumber(name)}</b>}
-          <span>{chapter?.title ?? questionScreenTitle(name)}</span>
-        </button>
+        {/* An embed's header does not name the lesson. */}
+        {isEmbedded ? (
+          <p className={styles['title']}>{chapter?.title ?? questionScreenTitle(name)}</p>
+        ) : null}
         {content.warning ? <p className={styles['warning']}>{content.warning}</p> : null}
         <VerdictLine verdict={content.verdict} />
       </div>
       <div>
         <h2
           id="headline"
-          className={styles['headline']}
+          className={`${captionStyles['headline']} ${styles['headline']}`}
           style={{ '--headline-length': headline.length }}
           tabIndex={-1}
           aria-live="polite"
           aria-atomic
+          data-caption={content.id}
           aria-busy={content.isHeld}
-          data-outdated={content.isOutdated || undefined}
-          data-initial-focus={!content.actionLabel || undefined}
         >
           <TermText text={headline} split={split} />
         </h2>
-        {/* A puzzle's hints and explanations change only this line. */}
-        <p className={styles['detail']} aria-live={content.moves && 'polite'}>
+        <p
+          className={`${captionStyles['detail']} ${styles['detail']}`}
+          aria-live="polite"
+          aria-atomic
+        >
           <TermText text={detail} precedingText={headline} split={split} />
         </p>
       </div>
@@ -82,89 +84,64 @@ export function Caption({ content, topY }: ContentProps & { readonly topY: numbe
           </label>
         ))}
       </div>
-      <Actions content={content} />
+      <Actions content={content} isSandbox={isSandbox} />
     </section>
   );
 }
 
-const KEEPS_FOCUS = 'input, [data-is=previous], [data-is=other]';
-
-/** When the caption changes, a focus in the form moves to its first button, so Enter continues. */
-function useFocusOnFirstButton(content: QuestionContent) {
+/** If the focused choice or link disappears, the main button gets the focus, so Enter continues. */
+function useFocusOnMain() {
   const form = useRef<HTMLFormElement>(null);
-  const previous = useRef(content);
   // Read during the render, while the previous controls are still in the document.
-  const focused = form.current?.contains(document.activeElement) && document.activeElement;
+  const hadFocus = form.current?.contains(document.activeElement);
   useLayoutEffect(() => {
-    if (content === previous.current) return;
-    previous.current = content;
-    if (!focused || (focused.isConnected && focused.matches(KEEPS_FOCUS))) return;
-    const first = form.current?.querySelector<HTMLElement>(
-      content.moves ? '[data-is=action]' : 'button:not([data-is=previous], [data-done])',
-    );
-    // Enter, pressed once too often, must not make a prediction.
-    ((!content.choices && first) || document.getElementById('headline'))?.focus();
+    if (hadFocus && document.activeElement === document.body) focusMainButton();
   });
   return form;
 }
 
-/** Once a question is answered, the bar's next button is the filled one. */
-const actionKind = ({ name, isAnswered, isHeld }: ContentProps['content']): 'line' | 'filled' =>
-  (isAnswered && questionNumber(name) !== null) || isHeld ? 'line' : 'filled';
+/** The main button uses what the reader types here. */
+function TextField({ label, example }: { readonly label: string; readonly example: string }) {
+  const { guide } = usePage().questions;
+  useLayoutEffect(() => () => guide.setTypedText(null), [guide]);
+  return (
+    <input
+      className={styles['input']}
+      aria-label={label}
+      defaultValue={example}
+      maxLength={40}
+      spellCheck={false}
+      autoComplete="off"
+      onFocus={({ target }) => target.select()}
+      onChange={({ target }) => guide.setTypedText(target.value)}
+    />
+  );
+}
 
-function Actions({ content }: ContentProps) {
+function Actions({ content, isSandbox }: ContentProps) {
   const { questions } = usePage();
   const { name, textField, actionLabel, canUndo, isAnswered } = content;
-  const form = useFocusOnFirstButton(content);
-  const input = useRef<HTMLInputElement>(null);
+  const mainLabel = useStepBarModel()?.mainLabel;
+  const form = useFocusOnMain();
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    const caption = shownStep(questions);
-    const field = caption.inputs?.find((each) => each.kind === 'text');
-    const action = field && input.current ? field.actionFor(input.current.value) : caption.action;
-    void questions.guide.next(action);
+    void questions.guide.next(questions.guide.mainAction());
   };
+  // Once a lesson is answered, the main button leads on, and the caption keeps any further action.
+  const hasOwnAction = (isSandbox || isAnswered) && actionLabel !== mainLabel && !content.options;
   return (
     <form ref={form} className={styles['actions']} onSubmit={submit}>
       {content.choices ? <Choices choices={content.choices} /> : null}
-      <Options options={content.options} mainLabel={actionLabel} />
+      <Options options={content.options} mainLabel={mainLabel} />
       {content.moves ? <Moves moves={content.moves} /> : null}
-      {textField ? (
-        <input
-          key={textField.example}
-          ref={input}
-          className={styles['input']}
-          aria-label={textField.label}
-          defaultValue={textField.example}
-          maxLength={40}
-          spellCheck={false}
-          autoComplete="off"
-          onFocus={({ target }) => target.select()}
-        />
-      ) : null}
-      {actionLabel && !content.options ? (
-        <button
-          type="submit"
-          className={buttonClass(actionKind(content), styles['action'])}
-          data-is="action"
-          data-initial-focus
-        >
+      {textField ? <TextField key={textField.example} {...textField} /> : null}
+      {actionLabel && hasOwnAction ? (
+        <button type="submit" className={buttonStyles['link']} data-is="action">
           {actionLabel}
         </button>
       ) : null}
-      {content.canGoBack ? (
-        <button
-          type="button"
-          className={`${landingStyles['link']} ${styles['previous']}`}
-          data-is="previous"
-          aria-keyshortcuts="ArrowLeft"
-          onClick={() => void questions.guide.back()}
-        >
-          Previous<span className={styles['about']}> step</span>
-        </button>
-      ) : null}
-      {canUndo ? (
-        <button type="button" className={landingStyles['link']} onClick={questions.undo}>
+      {isSandbox && canUndo ? (
+        <button type="button" className={buttonStyles['link']} onClick={questions.undo}>
           Undo
         </button>
       ) : null}
@@ -172,8 +149,7 @@ function Actions({ content }: ContentProps) {
         <button
           key={label}
           type="button"
-          className={landingStyles['link']}
-          data-is="other"
+          className={buttonStyles['link']}
           onClick={() => void questions.guide.next(shownStep(questions).otherActions?.[i])}
         >
           {label}

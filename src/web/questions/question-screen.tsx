@@ -1,7 +1,7 @@
 /**
  * The screen that shows one question at a time. The questions are defined in `src/lessons/questions`,
  * and the `QuestionController` runs them. React renders when the caption changes, while the canvas
- * and the time slider follow the player directly.
+ * follows the player directly.
  */
 
 import { type ReactNode, useEffect, useRef } from 'react';
@@ -10,15 +10,16 @@ import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
 import { SQL_INPUT_PX } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
+import { LessonBar, useStepBarModel } from '../screen/lesson-bar.tsx';
+import { lessonPlace } from '../screen/lesson-place.ts';
 import { ScreenFrame, ScreenMain } from '../screen/screen-frame.tsx';
 import { useScreenExport } from '../screen/use-screen-export.ts';
-import { CourseBar } from './course-bar.tsx';
 import { usePreloadNext } from './navigation.ts';
-import { QuestionBar } from './question-bar.tsx';
 import { Caption } from './question-caption.tsx';
 import styles from './questions.module.css';
+import { SandboxBar } from './sandbox-bar.tsx';
 import { SandboxSql } from './sandbox-sql.tsx';
-import { type QuestionContent, useQuestionContent } from './use-question-content.ts';
+import { useQuestionContent } from './use-question-content.ts';
 import { useQuestionPicture } from './use-question-picture.ts';
 
 /** The gap between the sandbox's SQL input and the picture. */
@@ -33,6 +34,7 @@ export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
   const { host, viewport, isSideways } = useQuestionPicture(container, isPresenting);
   const content = useQuestionContent();
   const { name, isAnswered } = content;
+  const isSandbox = useStepBarModel() === null && name === 'own';
   usePreloadNext(name);
   usePageTitle(name === 'lose' ? questionScreenTitle(name) : null);
   useEffect(() => {
@@ -40,6 +42,7 @@ export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
   }, [isAnswered, name, questions, store]);
   return (
     <ScreenFrame
+      place={lessonPlace(name, content.chapter?.title)}
       className={styles['page']}
       data-projector={isPresenting || undefined}
       data-narrow={(host && viewport.narrow) || undefined}
@@ -68,26 +71,14 @@ export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
           <PictureExport host={host} says={content.headline} heightPx={viewport.captionY} />
         )}
         {name === 'own' ? <SandboxSql bottomY={viewport.top + SQL_INPUT_PX - SQL_GAP_PX} /> : null}
-        <Caption content={content} topY={isSideways ? undefined : viewport.captionY} />
+        <Caption
+          content={content}
+          isSandbox={isSandbox}
+          topY={isSideways ? undefined : viewport.captionY}
+        />
       </ScreenMain>
-      <Bar content={content} />
+      {isSandbox ? <SandboxBar isWaiting={content.isWaiting} /> : <LessonBar />}
     </ScreenFrame>
-  );
-}
-
-function Bar({ content }: { readonly content: QuestionContent }) {
-  const { name, chapter, isAnswered, startCount } = content;
-  if (name === 'lose') return <CourseBar />;
-  return (
-    <QuestionBar
-      name={name}
-      chapter={chapter}
-      // Within a chapter, the caption's own button leads to the next step.
-      isAnswered={isAnswered && !(chapter && content.actionLabel)}
-      isWaiting={content.isWaiting}
-      // A question with sliders shows results that do not depend on time.
-      timelineStart={content.sliders.length === 0 ? startCount : undefined}
-    />
   );
 }
 

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { UNDONE_OUTCOME } from '../../app/replies/sql-runner.ts';
 import type { SqlOutcome } from '../../app/store/app-store.ts';
-import landingStyles from '../frame/frame.module.css';
+import buttonStyles from '../frame/button.module.css';
 import { useAppState } from '../kit/hooks/page.ts';
 import { SqlForm } from '../screen/sql-form.tsx';
 import styles from './questions.module.css';
@@ -49,7 +49,7 @@ export function SandboxSql({ bottomY }: { readonly bottomY: number }) {
       <output aria-live="polite" data-is={outcome?.kind}>
         {summarizeOutcome(outcome)}
       </output>
-      <button type="submit" className={landingStyles['link']}>
+      <button type="submit" className={buttonStyles['link']}>
         Run
       </button>
     </SqlForm>

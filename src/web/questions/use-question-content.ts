@@ -39,33 +39,22 @@ function readContent({ player, questions, store }: Services) {
     actionLabel: action?.label,
     sliders: inputs.filter((input) => input.kind === 'slider'),
     textField: inputs.find((input) => input.kind === 'text'),
-    canGoBack: questions.guide.canGoBack(),
-    // In a guided question, Previous step also undoes.
-    canUndo: !questions.guide.isGuiding() && player.canUndo(),
+    canUndo: player.canUndo(),
   };
 }
 
-export interface QuestionContent extends ReturnType<typeof readContent> {
-  /** The number of events that had been simulated when the question opened. */
-  readonly startCount: number;
-}
+export type QuestionContent = ReturnType<typeof readContent>;
 
 function createContentStore(app: Services) {
-  const first = readContent(app);
-  let key = JSON.stringify(first);
-  let content: QuestionContent = { ...first, startCount: app.player.count() };
-  // A lesson that starts late in its run takes several frames to get there.
-  let isSeekingToStart = app.player.state() === 'seeking';
+  let content = readContent(app);
+  let key = JSON.stringify(content);
   const subscribe = (onChange: () => void) =>
     watchQuestion(app, () => {
       const next = readContent(app);
-      const isOpening = isSeekingToStart || next.name !== content.name;
-      isSeekingToStart = isOpening && app.player.state() === 'seeking';
       const nextKey = JSON.stringify(next);
-      if (nextKey === key && (!isOpening || isSeekingToStart)) return;
+      if (nextKey === key) return;
       key = nextKey;
-      const startCount = isOpening ? app.player.count() : content.startCount;
-      content = { ...next, startCount };
+      content = next;
       onChange();
     });
   return { subscribe, get: () => content };

@@ -6,23 +6,21 @@ import { usePage } from '../kit/hooks/page.ts';
 interface ControlProps extends HTMLAttributes<HTMLElement> {
   /** Must keep its identity between renders. */
   readonly timeline: Timeline;
-  /** An element that shows the slider's time as text. */
-  readonly clock?: HTMLElement | null;
 }
 
-export function TimeSlider({ timeline, clock, ...props }: ControlProps) {
+export function TimeSlider({ timeline, ...props }: ControlProps) {
   const { player } = usePage();
   const slider = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => {
     if (!slider.current) return;
-    const update = bindTimeSlider(slider.current, player, timeline, clock);
+    const update = bindTimeSlider(slider.current, player, timeline);
     update();
     return player.subscribe(update);
-  }, [player, timeline, clock]);
+  }, [player, timeline]);
   return <input ref={slider} type="range" {...props} />;
 }
 
-export function PlayButton({ timeline, ...props }: Omit<ControlProps, 'clock'>) {
+export function PlayButton({ timeline, ...props }: ControlProps) {
   const { player } = usePage();
   const button = useRef<HTMLButtonElement>(null);
   useLayoutEffect(() => {

@@ -1,27 +1,17 @@
-/**
- * The parts that the questions, the incidents and the drill share. These screens look like the first
- * screen and use its style sheet.
- */
-import type { ComponentProps, ReactNode } from 'react';
-import styles from '../frame/frame.module.css';
+import type { ComponentProps } from 'react';
+import type { Place } from '../frame/header.ts';
+import styles from '../frame/page.module.css';
 import { classNames } from '../kit/class-names.ts';
-import { type BackLink, ScreenHeader } from './screen-header.tsx';
+import { ScreenHeader } from './screen-header.tsx';
 
 interface ScreenFrameProps extends ComponentProps<'div'> {
-  readonly back?: BackLink;
-  readonly headerControl?: ReactNode;
+  readonly place: Place;
 }
 
-/** A full-window screen with its header. The children are a `ScreenMain` and a `ScreenFooter`. */
-export const ScreenFrame = ({
-  back,
-  headerControl,
-  className,
-  children,
-  ...rest
-}: ScreenFrameProps) => (
-  <div className={classNames(styles['landing'], className)} {...rest}>
-    <ScreenHeader back={back}>{headerControl}</ScreenHeader>
+/** A full-window screen with its header. The children are a `ScreenMain` and a bar. */
+export const ScreenFrame = ({ place, className, children, ...rest }: ScreenFrameProps) => (
+  <div className={classNames(styles['page'], className)} {...rest}>
+    <ScreenHeader place={place} />
     {children}
   </div>
 );

@@ -23,6 +23,7 @@ export function createPageServices(
     openTools: (view) =>
       void started.then(() => {
         if (store.getState().isSimpleView) commands.find(({ id }) => id === 'simple')?.run();
+        else store.getState().closeCourse();
         if (view) store.getState().setTab(view);
       }),
     openLink: (fragment) => void started.then(() => links.open(fragment)),

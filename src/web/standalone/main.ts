@@ -21,8 +21,7 @@ import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { createOpenInAppLink, openFleetInApp } from '../embed/embed-chrome.ts';
 import { mountOlderEngineNotice } from '../embed/older-engine.ts';
-import styles from '../frame/frame.module.css';
-import { createBrandBlock } from '../frame/header.ts';
+import { createBareHeader } from '../frame/header.ts';
 import { mountSeekProgressBanner } from '../frame/seek-progress-banner.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { loadDetails } from '../landing/details/load-details.ts';
@@ -69,7 +68,7 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
     player.open(run, at ?? START_POSITION);
     playing.stepSelection.setState(saved.step ?? null);
   } else if (!prefersReducedMotion()) player.play();
-  const header = createElement('header', styles['header'], createBrandBlock());
+  const header = createBareHeader();
   const hasApp = appUrl !== null && !isSandboxedFrame();
   const chrome = {
     header,
@@ -80,12 +79,12 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
   };
   const stage = new LandingPage(document.body, playing, chrome);
   const currentLink = (): string => buildCurrentLink(playing, appUrl, stage.opened.linkUi);
-  if (hasApp) header.append(createOpenInAppLink(currentLink));
+  if (hasApp) header.root.append(createOpenInAppLink(currentLink));
   stage.show(true);
   mountSeekProgressBanner(player);
   installTermPopover(player, { appUrl: isSandboxedFrame() ? null : appUrl, opensNewTab: true });
   if (player.run().scenario.config.engine !== ENGINE_VERSION)
-    mountOlderEngineNotice(playing, header);
+    mountOlderEngineNotice(playing, header.root);
   const console = installConsoleApi(window, {
     player,
     links: { currentLink },

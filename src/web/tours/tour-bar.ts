@@ -12,7 +12,7 @@ import {
   setText,
 } from '../../graphics/host/dom.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
-import shared from '../frame/frame.module.css';
+import shared from '../frame/button.module.css';
 import styles from './tour-bar.module.css';
 
 /** A longer caption is set in smaller type, so that it covers about the same area. */

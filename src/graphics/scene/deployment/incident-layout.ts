@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, clamp, rect } from '../drawing/geometry.ts';
+import { clamp, rect } from '../drawing/geometry.ts';
 import type { PictureSize } from '../drawing/picture.ts';
 import {
   type DeploymentArea,
@@ -22,7 +22,6 @@ export interface IncidentLayout {
   readonly hasLabelsAbove: boolean;
   /** The baseline of the markers' labels. */
   readonly markerY: number;
-  readonly playButton: Rect;
   /** The space beside the strips that is left for the page's panel, if the screen is wide enough. */
   readonly panel: Rect | null;
   /** The height of the picture, which is less than the window's. */
@@ -34,7 +33,6 @@ const MAX_CONTENT_WIDTH_PX = 1_216;
 const WIDE_WIDTH_PX = 1_100;
 const NARROW_WIDTH_PX = 720;
 const LABEL_COLUMN_PX = 212;
-const BUTTON_PX = 44;
 
 /** Returns the height of all strips together on a wide screen: what the caption and buttons leave. */
 function wideStripsHeight(freePx: number, spacing: number, isComparing: boolean): number {
@@ -91,16 +89,12 @@ export function layoutIncident(
     const row = rect(x, top + i * rowHeight, rowWidth, rowHeight);
     return { row, plot: plotWithin(row, isComparing, isNarrow) };
   });
-  const last = rect(x, top + (stripCount - 1) * rowHeight, rowWidth, rowHeight);
   const endY = Math.round(top + stripsHeight + (isNarrow ? 56 : 28));
   return {
     deployment,
     strips,
     hasLabelsAbove: isNarrow,
     markerY,
-    playButton: isNarrow
-      ? rect(x, bottom(last) + 4, BUTTON_PX, BUTTON_PX)
-      : rect(x - BUTTON_PX - 12, last.y + (last.h - BUTTON_PX) / 2, BUTTON_PX, BUTTON_PX),
     panel: hasPanel
       ? rect(x + w - panelWidth, markerY - 16, panelWidth, endY - markerY + 12)
       : null,

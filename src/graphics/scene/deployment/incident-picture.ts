@@ -63,10 +63,9 @@ export function createIncidentPictureRenderer(measure: MeasureText): DiagramRend
         ...target,
         isDeferred: i > 0,
       })),
-    boxes: ({ strips, playButton, panel, heightPx }) => ({
+    boxes: ({ strips, panel, heightPx }) => ({
       picture: rect(0, 0, 0, heightPx),
-      timeline: strips.at(-1)?.plot ?? playButton,
-      playButton,
+      timeline: strips.at(-1)?.plot ?? rect(0, 0, 0, 0),
       ...(panel ? { panel } : {}),
     }),
     describe: ({ view }, { deployment, options, chart }) =>

@@ -109,7 +109,7 @@ function drawAxis(pen: Pen, { scale, title, notes }: StripChart, layout: Inciden
   const text = { face: FONTS.tiny, fill: colors.muted, align: 'center' } as const;
   const end = `${scale.lengthSeconds} s`;
   if (layout.hasLabelsAbove) {
-    const x = right(layout.playButton) + 8;
+    const { x } = row;
     const style = { ...text, align: 'left', maxWidth: right(row) - x } as const;
     const [titleWidth = 0] = [title, ...notes].map((line, i) =>
       pen.text(`line-${i}`, line, x, y + 15 * i, style),

@@ -39,7 +39,7 @@ const PHONE_DESIGN: DesignBounds = { w: 390, top: 60, bottom: 480 };
 
 /**
  * Where the caption goes: below the picture, below it in large type for a projector, or beside
- * it. `bottom` is like `below`, but on a phone the caption takes the place of the bar. A figure in
+ * it. `bottom` is like `below`, but on a phone it leaves less space for the caption. A figure in
  * an article has `none`, and no header either.
  */
 export type CaptionPlacement = 'below' | 'bottom' | 'projector' | 'beside' | 'none';
@@ -53,12 +53,12 @@ export function createQuestionViewport(
   const isShort = heightPx < SHORT_HEIGHT_PX;
   const design = narrow ? PHONE_DESIGN : WIDE_DESIGN;
   const top = placement === 'projector' || placement === 'none' ? 12 : narrow || isShort ? 56 : 72;
-  const defaultCaptionPx = narrow ? 356 : isShort ? 246 : 266;
+  const defaultCaptionPx = narrow ? 320 : isShort ? 220 : 236;
   const captionPx = {
     below: defaultCaptionPx,
-    bottom: narrow ? 256 : defaultCaptionPx,
+    bottom: narrow ? 276 : defaultCaptionPx,
     projector: PRESENTATION_CAPTION_RATIO * heightPx,
-    beside: 0,
+    beside: 56,
     none: 0,
   }[placement];
   const captionY = Math.max(top + 120, heightPx - captionPx);

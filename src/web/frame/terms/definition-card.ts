@@ -65,7 +65,7 @@ export function createDefinitionCard(key: TermKey, links: TermLinkOptions): HTML
 }
 
 /** The playback bar, a question's main action, and other controls that advance the run or a lesson. */
-const PLAYBACK_CONTROLS = '#playback, [data-is=action], [data-playback]';
+const PLAYBACK_CONTROLS = '#playback, [data-playback]';
 
 /** Shows the card next to its term, clear of the playback controls. */
 export function showDefinitionCard(card: HTMLElement, term: HTMLElement): void {

@@ -1,7 +1,7 @@
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import { createElement } from '../../../graphics/host/dom.ts';
 import { cleanWord, DEFAULT_WORD, limitWord, MAX_WORD_LENGTH } from '../../../text/word.ts';
-import styles from '../../frame/frame.module.css';
+import styles from '../landing.module.css';
 
 /** Creates the field in which the reader replaces the word. Enter calls `submit`. */
 export function createWordField(word: PlayerHandle['word'], submit: () => void): HTMLElement {

@@ -121,6 +121,7 @@ export function steppingScreen(
 ): ScreenContent {
   const action = stepper.nextAction();
   const steps = {
+    title: writeOf(step) ? 'Follow a write' : 'Follow a read',
     items: stepList(step, isNarrow),
     action: action.kind,
     label: labelOf(action, step),

@@ -1,7 +1,7 @@
 import { QUESTIONS_IN_READING_ORDER } from '../../../lessons/course/order.ts';
 import { lessonScreenOf } from '../../../lessons/questions/names.ts';
+import { buttonClass } from '../../frame/button-class.ts';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
-import { buttonClass } from '../../screen/button-class.ts';
 import styles from './missed-predictions.module.css';
 
 /** The predictions that the reader got wrong, in the order of the course. A right retry removes one. */

@@ -1,6 +1,6 @@
 import type { QuestionMoves } from '../../../lessons/questions/question.ts';
+import { buttonClass } from '../../frame/button-class.ts';
 import { usePage } from '../../kit/hooks/page.ts';
-import { buttonClass } from '../../screen/button-class.ts';
 import styles from './moves.module.css';
 
 /** A puzzle's choice of what a click on a machine does, and its moves that need no machine. */
@@ -30,7 +30,6 @@ export function Moves({ moves }: { readonly moves: QuestionMoves }) {
           key={action.label}
           type="button"
           className={buttonClass('line', styles['move'])}
-          data-is="other"
           onClick={() => void questions.guide.next(action)}
         >
           {action.label}

@@ -1,10 +1,10 @@
 import type { MouseEvent } from 'react';
 import type { Verdict } from '../../../app/questions/guide/verdict.ts';
+import { buttonClass } from '../../frame/button-class.ts';
 import { usePage } from '../../kit/hooks/page.ts';
-import { buttonClass } from '../../screen/button-class.ts';
 import styles from './prediction.module.css';
 
-/** The choices replace another button, so the second half of a double click on it lands on them. */
+/** Choices can replace other choices, and must not take the second half of a double click. */
 function ignoreRepeatedClick(event: MouseEvent): void {
   if (event.detail <= 1) return;
   event.preventDefault();
@@ -14,34 +14,24 @@ function ignoreRepeatedClick(event: MouseEvent): void {
 export function Choices({ choices }: { readonly choices: readonly string[] }) {
   const { guide } = usePage().questions;
   return (
-    <>
-      <fieldset
-        className={styles['choices']}
-        aria-label="Your prediction"
-        aria-describedby="headline"
-        onClickCapture={ignoreRepeatedClick}
-      >
-        {choices.map((choice, i) => (
-          <button
-            key={choice}
-            type="button"
-            className={buttonClass('line')}
-            data-is="choice"
-            onClick={() => void guide.choose(i)}
-          >
-            {choice}
-          </button>
-        ))}
-      </fieldset>
-      <button
-        type="submit"
-        className={styles['skip']}
-        data-is="action"
-        onClick={ignoreRepeatedClick}
-      >
-        Just show me
-      </button>
-    </>
+    <fieldset
+      className={styles['choices']}
+      aria-label="Your prediction"
+      aria-describedby="headline"
+      onClickCapture={ignoreRepeatedClick}
+    >
+      {choices.map((choice, i) => (
+        <button
+          key={choice}
+          type="button"
+          className={buttonClass('line')}
+          data-is="choice"
+          onClick={() => void guide.choose(i)}
+        >
+          {choice}
+        </button>
+      ))}
+    </fieldset>
   );
 }
 
@@ -49,7 +39,7 @@ interface OptionsProps {
   readonly options:
     | readonly { readonly label: string; readonly isDone: boolean | undefined }[]
     | undefined;
-  /** The label of the option that is also the caption's action. */
+  /** The label of the option that the bar's main button offers. */
   readonly mainLabel: string | undefined;
 }
 
@@ -67,9 +57,8 @@ export function Options({ options, mainLabel }: OptionsProps) {
         <button
           key={label}
           type="button"
-          className={buttonClass(isDone ? 'line' : 'filled')}
-          data-is={label === mainLabel ? 'action' : 'option'}
-          data-initial-focus={label === mainLabel || undefined}
+          className={buttonClass('line')}
+          data-main={label === mainLabel || undefined}
           data-done={isDone || undefined}
           onClick={() => lessons.choose(i)}
         >

@@ -3,7 +3,7 @@
  * view buttons. On narrow screens the tabs and the picker collapse into `views-menu.tsx`.
  * `scenario-list.tsx` lists the preset scenarios, and `scenario-files.ts` opens runs from files.
  */
-import { ChevronDown, Columns3, Search, Share2 } from 'lucide-react';
+import { ChevronDown, Columns3, List, Search, Share2 } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { VIEW_TABS } from '../../../app/store/views.ts';
 import { Button, IconButton } from '../../kit/button.tsx';
@@ -19,6 +19,7 @@ export function PageHeader() {
   const fitsViews = useMediaQuery('(min-width: 1000px)');
   const fitsName = useMediaQuery('(min-width: 1100px), (min-width: 620px) and (max-width: 999px)');
   const fitsScenario = useMediaQuery('(min-width: 480px)');
+  const { headerActions } = usePage();
   const share = useCommand('share');
   const palette = useCommand('palette');
   return (
@@ -37,6 +38,7 @@ export function PageHeader() {
         shortcut="Ctrl+K"
         onClick={() => void palette.run()}
       />
+      <IconButton label="Questions" icon={List} onClick={headerActions.openQuestions} />
       <IconButton label="Share" icon={Share2} shortcut="S" onClick={() => void share.run()} />
       <SimpleViewButton iconOnly={!fitsScenario} />
     </header>

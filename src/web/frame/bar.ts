@@ -1,0 +1,55 @@
+/**
+ * The bar below a screen has four places: a round button, the main button, a middle and a way out.
+ * `Bar` holds the main button, and `StepBar` or `PlaybackBar` fills the other places. The first
+ * screen switches between those two, so its main button keeps the focus.
+ */
+import { createButton, createElement, createIcon, setText } from '../../graphics/host/dom.ts';
+import styles from './bar.module.css';
+import { buttonClass } from './button-class.ts';
+import { guardDoubleClicks } from './double-click.ts';
+
+export const MAIN_BUTTON_ID = 'main-button';
+
+export const focusMainButton = (): void => document.getElementById(MAIN_BUTTON_ID)?.focus();
+
+/** A `side` button stands in the middle. */
+export const barButtonClass = (
+  place: 'round' | 'main' | 'side' | 'exit',
+  isFilled = false,
+): string => buttonClass(isFilled ? 'filled' : 'line', styles['control'], styles[place]);
+
+export const createMiddle = (...content: readonly Node[]): HTMLElement =>
+  createElement('div', styles['middle'], ...content);
+
+export interface MainButtonState {
+  readonly label: string;
+  /** True while the screen's own choices should draw the eye. */
+  readonly isQuiet?: boolean;
+  readonly isDisabled?: boolean;
+  readonly hasPowerIcon?: boolean;
+}
+
+export class Bar {
+  readonly root = createElement('footer', styles['bar']);
+  readonly mainButton: HTMLButtonElement;
+  #main: MainButtonState = { label: '' };
+
+  constructor(press: (event: MouseEvent) => void) {
+    this.mainButton = createButton(undefined, (event) => {
+      if (!this.#main.isDisabled) press(event);
+    });
+    this.mainButton.id = MAIN_BUTTON_ID;
+    guardDoubleClicks(this.mainButton, () => this.#main.label);
+    Object.assign(this.root, { id: 'playback', tabIndex: -1, ariaLabel: 'Playback' });
+    this.root.dataset['frame'] = 'bar';
+    this.root.append(this.mainButton);
+  }
+
+  renderMain(main: MainButtonState): void {
+    const { label, isQuiet, isDisabled, hasPowerIcon } = main;
+    this.#main = main;
+    this.mainButton.className = barButtonClass('main', !isQuiet);
+    this.mainButton.ariaDisabled = isDisabled ? 'true' : null;
+    setText(this.mainButton, label, hasPowerIcon ? [createIcon('power'), label] : [label]);
+  }
+}

@@ -1,0 +1,82 @@
+import type { PlayerHandle } from '../../../app/player/create-player.ts';
+import { createButton } from '../../../graphics/host/dom.ts';
+import { Bar, barButtonClass, focusMainButton } from '../../frame/bar.ts';
+import { guardDoubleClicks } from '../../frame/double-click.ts';
+import { PlaybackBar } from '../../frame/playback-bar.ts';
+import { StepBar } from '../../frame/step-bar.ts';
+import type { StepControls } from '../landing-screen.ts';
+import { createWordField } from './word-field.ts';
+
+interface LandingBarActions {
+  forward(): void;
+  back(): void;
+  showRead(): void;
+  exit(): void;
+  readonly openLose: (() => void) | undefined;
+}
+
+/** Wraps the action of a control that the action hides. */
+const withFocusOnMain = (action: () => void) => (): void => {
+  focusMainButton();
+  action();
+};
+
+/** Shows the playback bar with the reader's word, or the step bar while the reader steps. */
+export class LandingBar {
+  readonly #bar = new Bar((event) => this.#press(event));
+  readonly root = this.#bar.root;
+  readonly playback: PlaybackBar;
+  readonly #stepBar: StepBar;
+  readonly #wordField: HTMLElement;
+  readonly #actions: LandingBarActions;
+  #steps: StepControls | null | undefined;
+
+  constructor({ player, word }: PlayerHandle, actions: LandingBarActions) {
+    const { forward, back, showRead, exit, openLose } = actions;
+    this.#actions = actions;
+    this.#wordField = createWordField(word, withFocusOnMain(forward));
+    this.root.append(this.#wordField);
+    const side = barButtonClass('side');
+    const sideButtons = [createButton(side, withFocusOnMain(showRead), 'Step through a read')];
+    if (openLose) sideButtons.push(createButton(side, openLose, 'Try to lose a write'));
+    this.playback = new PlaybackBar(this.#bar, player, sideButtons);
+    this.#stepBar = new StepBar(this.#bar, { back, exit: withFocusOnMain(exit) });
+    guardDoubleClicks(this.root, () => this.#steps === null);
+    this.root.addEventListener('keydown', (event) => this.#onKeyDown(event));
+    // The bar is in the page before the first frame, and its buttons must already have their names.
+    this.renderSteps(null);
+  }
+
+  #press({ detail }: MouseEvent): void {
+    // The label changes only once the first step has loaded, which can outlast a double click.
+    if (detail > 1 && !this.#steps) return;
+    if (this.#steps?.asksForWord) {
+      this.#actions.exit();
+      this.#wordField.querySelector('input')?.focus();
+    } else this.#actions.forward();
+  }
+
+  /** While the list of steps replaces the slider, the arrow keys move through the steps. */
+  #onKeyDown(event: KeyboardEvent): void {
+    const { key, altKey, ctrlKey, metaKey, shiftKey } = event;
+    const move = { ArrowRight: this.#actions.forward, ArrowLeft: this.#actions.back }[key];
+    if (!move || !this.#steps || altKey || ctrlKey || metaKey || shiftKey) return;
+    event.preventDefault();
+    event.stopPropagation();
+    move();
+  }
+
+  renderSteps(steps: StepControls | null): void {
+    if (steps === this.#steps) return;
+    this.#steps = steps;
+    const focused = this.root.querySelector(':focus');
+    const { label = 'Step through a write', action } = steps ?? {};
+    this.root.toggleAttribute('data-stepping', steps !== null);
+    this.#bar.renderMain({ label, hasPowerIcon: action === 'remedy' });
+    this.#wordField.hidden = steps !== null;
+    this.playback.setHidden(steps !== null);
+    this.#stepBar.render(steps && { ...steps, exitLabel: 'Back to live' });
+    // Escape and the browser's Back also switch the bars.
+    if (focused?.closest('[hidden]')) focusMainButton();
+  }
+}

@@ -1,0 +1,17 @@
+import { MAIN_QUESTIONS } from '../../lessons/course/order.ts';
+import { type LessonName, lessonKindOf } from '../../lessons/questions/names.ts';
+import { questionRowOf, questionScreenTitle } from '../../lessons/questions/question-text.ts';
+import type { Place } from '../frame/header.ts';
+
+/** Names a lesson for the header. A chapter and a puzzle supply their own title. */
+export function lessonPlace(name: LessonName, title = questionScreenTitle(name)): Place {
+  const kind = lessonKindOf(name);
+  if (kind === 'chapter') return { section: 'Chapter', title };
+  if (kind === 'puzzle') return { section: 'Puzzle', title };
+  const row = questionRowOf(name);
+  const number = row ? MAIN_QUESTIONS.indexOf(row) + 1 : 0;
+  return {
+    section: number > 0 ? `Question ${number} of ${MAIN_QUESTIONS.length}` : 'Questions',
+    title,
+  };
+}

@@ -66,8 +66,8 @@ test('a tap kills a node on a narrow screen', async ({ visitor, site }) => {
 
 test('a question can be completed and leads to the next question', async ({ visitor, site }) => {
   await visitor.open(`${site.url}#q=write`);
-  await visitor.expectText('#stage [aria-haspopup=dialog]', 'What does a write send?');
-  const [action, answered] = ['[data-is=action]', '[data-answered=true]'];
+  await visitor.expectText('#header > p', 'What does a write send?');
+  const [action, answered] = ['#main-button', '[data-answered=true]'];
   for (let actions = 0; ; actions++) {
     await visitor.waitUntilSettled();
     await visitor.expectText(`${action}, ${answered}`, /\w/);
@@ -77,8 +77,8 @@ test('a question can be completed and leads to the next question', async ({ visi
     await visitor.click(await visitor.textOf(action));
     await expectPoll(() => visitor.textOf('#headline')).not.toBe(before);
   }
-  await visitor.click('Where do pages come from?');
-  await visitor.expectText('#stage [aria-haspopup=dialog]', 'Where do pages come from?');
+  await visitor.click('Next question');
+  await visitor.expectText('#header > p', 'Where do pages come from?');
 });
 
 test('a shared link reproduces the same state in the browser and in Node', async ({

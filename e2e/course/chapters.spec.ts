@@ -104,7 +104,7 @@ test.describe('on a phone', () => {
       if (view === 'cluster') continue;
       await page.goto(`/${fragment}`);
       await expect(page.locator('[data-lesson-view] canvas').first()).toBeVisible();
-      await expect(page.locator('[data-is=action]')).toBeInViewport({ ratio: 1 });
+      await expect(page.locator('#main-button')).toBeInViewport({ ratio: 1 });
       await expectAccessible(page);
     }
   });

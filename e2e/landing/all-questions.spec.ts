@@ -1,4 +1,3 @@
-import type { Page } from '@playwright/test';
 import { QUESTIONS } from '../../src/lessons/questions/table.ts';
 import { courseLink } from '../course-page.ts';
 import {
@@ -8,10 +7,9 @@ import {
   FIRST_VISIT,
   test,
 } from '../fixtures.ts';
+import { actionButton, answerQuestion, questionsButton } from './question-page.ts';
 
 test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK });
-
-const questionButton = (page: Page, title: string) => page.getByRole('button', { name: title });
 
 test('the answer sheet has a Print button and prints on one page', async ({ page }) => {
   await page.addInitScript(() => {
@@ -42,8 +40,8 @@ test('the “Try your own” screen does not show the result of a statement from
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/#q=write');
-  await page.getByRole('button', { name: 'Just show me' }).click();
-  await questionButton(page, 'What does a write send?').click();
+  await answerQuestion(page);
+  await questionsButton(page).click();
   await courseLink(page, 'Try your own').click();
   const reply = page.locator('#stage form output');
   await expect(page.getByRole('textbox', { name: 'SQL' })).toBeVisible();
@@ -83,7 +81,7 @@ test('on a phone in landscape, the caption is beside the picture', async ({ page
     await page.goto(`/#q=${name}`);
     const picture = await page.locator('#stage').getByRole('img').first().boundingBox();
     const caption = await page.locator('#headline').boundingBox();
-    const action = await page.locator('#stage').getByRole('button').last().boundingBox();
+    const action = await actionButton(page).boundingBox();
     if (!picture || !caption || !action)
       throw new Error('the picture, caption or button is not visible');
     expect(picture.height).toBeGreaterThan(300);

@@ -11,7 +11,7 @@ import {
 } from '../fixtures.ts';
 import { readStateWhilePlaying, waitUntilSettled } from '../page-api.ts';
 import { openShareTab } from '../share-panel.ts';
-import { countControls } from './question-page.ts';
+import { countControls, headerPlace, questionsButton } from './question-page.ts';
 
 test.use(FIRST_VISIT);
 
@@ -39,7 +39,9 @@ test('the first screen labels its picture and stays within 12 controls and 165 w
       await seek(us);
       const items = displayList() as readonly { readonly text?: string }[];
       // Skip the buttons over the picture, whose labels are transparent until hovered.
-      const parts = document.querySelectorAll<HTMLElement>('header, #stage > section, footer');
+      const parts = document.querySelectorAll<HTMLElement>(
+        'header > :not([data-skip]), #stage > section, footer',
+      );
       // biome-ignore lint/performance/useDomNodeTextContent: only visible text should be counted
       const written = [...parts].map((part) => part.innerText);
       texts.push([...written, ...items.flatMap(({ text }) => text ?? [])]);
@@ -192,7 +194,7 @@ test('steps forward and back through the five stages of a write, then reconstruc
   }
   // The button must not move, so that repeated clicks in the same place keep stepping forward.
   expect((await step.boundingBox())!.x).toBe(x);
-  await page.getByRole('button', { name: /^\d+ questions$/ }).click();
+  await questionsButton(page).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   const back = page.getByRole('button', { name: 'Previous step' });
   for (const expected of WRITE_STAGES.slice(0, -1).reverse()) {
@@ -283,7 +285,7 @@ test('switching to All tools and back keeps the position in the run, and the cho
   await nodeButton(page, 'C1').click();
   await page.getByRole('button', { name: 'Pause' }).click();
   await waitUntilSettled(page);
-  const clock = await page.locator('footer output').textContent();
+  const clock = await page.getByRole('timer').textContent();
   await page.getByRole('button', { name: 'All tools' }).click();
   await expect(page.getByRole('button', { name: /^Storage node C1, down/ })).toBeVisible();
   await expect(page.getByText(clock ?? '').first()).toBeVisible();
@@ -310,9 +312,9 @@ test('stepping and the questions are still offered once writes stop', async ({ p
   await expect(page.getByRole('list', { name: 'Steps' })).toBeVisible();
   await page.locator('#stage').getByRole('button', { name: 'Restart B1' }).click();
   await expect(page.getByRole('button', { name: 'Next step' })).toBeEnabled();
-  await page.getByRole('button', { name: /^\d+ questions$/ }).click();
+  await questionsButton(page).click();
   await page.getByRole('link', { name: 'What does a write send?' }).click();
-  await expect(page.locator('#stage')).toContainText('What does a write send?');
+  await expect(headerPlace(page)).toContainText('What does a write send?');
   await expect(caption(page)).not.toHaveText(/nodes left/);
 });
 
@@ -488,7 +490,7 @@ test('after the last step, the course’s logo returns to the running cluster, a
     }
   };
   await stepToCommit();
-  await page.getByRole('button', { name: /^\d+ questions$/ }).click();
+  await questionsButton(page).click();
   await page
     .getByRole('dialog')
     .getByRole('link', { name: /^Redoscope/ })

@@ -1,13 +1,16 @@
 import type { Locator } from '@playwright/test';
-import { QUESTIONS } from '../../src/lessons/questions/table.ts';
+import { adjacentLesson } from '../../src/lessons/course/order.ts';
+import type { LessonName } from '../../src/lessons/questions/names.ts';
+import { questionScreenTitle } from '../../src/lessons/questions/question-text.ts';
 import type { CaptionTerm } from '../../src/text/terms.ts';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
 import { waitUntilSettled } from '../page-api.ts';
 import {
   actionButton,
   expectWithinQuestionBudget,
-  nextButton,
+  headerPlace,
   questionCaption,
+  questionsButton,
 } from './question-page.ts';
 
 test.use(FIRST_VISIT);
@@ -47,7 +50,7 @@ const EXAM_ANSWERS = {
 const MAX_CLICKS = 150;
 const MAX_NEW_TERMS = 3;
 
-test('the main path teaches all 16 terms and the nine exam answers within its budgets', async ({
+test('by keyboard, the questions teach all 16 terms and the nine exam answers within its budgets', async ({
   page,
 }) => {
   test.slow();
@@ -85,7 +88,7 @@ test('the main path teaches all 16 terms and the nine exam answers within its bu
   };
   const finishLesson = async (): Promise<void> => {
     await readQuestion();
-    while ((await nextButton(page).getAttribute('data-answered')) !== 'true') {
+    while ((await actionButton(page).getAttribute('data-answered')) !== 'true') {
       await click(actionButton(page));
       await readQuestion();
     }
@@ -104,20 +107,12 @@ test('the main path teaches all 16 terms and the nine exam answers within its bu
     await click(buttonNamed(`Kill ${node}`));
     await readStep();
   }
-  await click(buttonNamed(`${QUESTIONS.length} questions`));
-  const title = page.locator('#stage button[aria-haspopup=dialog] b');
-  for (let number = 1; number <= QUESTIONS.length; number++) {
-    await click(
-      number === 1
-        ? page.getByRole('link', { name: 'How many nodes can fail?' })
-        : nextButton(page),
-    );
-    await expect(title).toHaveText(String(number));
-    await finishLesson();
-    if (!QUESTIONS[number - 1]?.sequel) continue;
-    await click(nextButton(page));
-    await expect(page.getByRole('grid')).toBeVisible();
-    await finishLesson();
+  await click(questionsButton(page));
+  await click(page.getByRole('link', { name: /^Start/ }));
+  for (let name: LessonName = 'write'; name !== 'own'; name = adjacentLesson(name, 1)!) {
+    await expect(headerPlace(page)).toContainText(questionScreenTitle(name));
+    if (name !== 'answers') await finishLesson();
+    await click(actionButton(page));
   }
 
   expect([...seenTerms].toSorted()).toEqual(KEY_TERMS.toSorted());

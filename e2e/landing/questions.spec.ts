@@ -1,5 +1,3 @@
-import type { Page } from '@playwright/test';
-import { questionScreenTitle } from '../../src/lessons/questions/question-text.ts';
 import { QUESTIONS } from '../../src/lessons/questions/table.ts';
 import {
   expect,
@@ -14,7 +12,7 @@ import {
   answerQuestion,
   countControls,
   expectWithinQuestionBudget,
-  nextButton,
+  headerPlace,
   questionCaption,
 } from './question-page.ts';
 
@@ -23,20 +21,12 @@ test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK });
 /** The ID and the title of each question after the first screen's. */
 const QUESTION_ENTRIES = QUESTIONS.slice(1).map(({ name, question }) => [name, question] as const);
 
-/** The same, with the lessons that follow a question. */
-const LESSON_ENTRIES = QUESTIONS.slice(1)
-  .flatMap(({ name, sequel }) => (sequel ? [name, sequel] : [name]))
-  .map((name) => [name, questionScreenTitle(name)] as const);
-
-const questionTitle = (page: Page) =>
-  page.locator('#stage button[aria-haspopup=dialog], [data-log] section > p > b');
-
 for (const [name, title] of QUESTION_ENTRIES) {
   test(`“${title}” is accessible and stays within its budget of controls and words`, async ({
     page,
   }) => {
     await openPage(page, `#q=${name}`);
-    await expect(questionTitle(page)).toContainText(title);
+    await expect(headerPlace(page)).toContainText(title);
     await waitUntilSettled(page);
     await expectWithinQuestionBudget(page);
     await expect(page.getByRole('img')).not.toHaveAccessibleName('');
@@ -74,7 +64,7 @@ test('in presentation mode, Page Down advances from the first question to the se
   await page.keyboard.press('PageDown');
   await expect(page.locator('[data-projector]')).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(questionTitle(page)).toContainText('What does a write send?');
+  await expect(headerPlace(page)).toContainText('What does a write send?');
 });
 
 test('a prediction survives a reload, and every step can be taken back, also in a lecture hall', async ({
@@ -104,74 +94,13 @@ test('a prediction survives a reload, and every step can be taken back, also in 
   await expect(page.getByText('You were right')).toBeVisible();
 });
 
-test('all questions can be completed with the mouse and revisited in reverse', async ({ page }) => {
-  test.slow();
-  await page.goto('/');
-  for (const name of ['A1', 'B1', 'C1']) {
-    await page.getByRole('button', { name: `Kill ${name}` }).click();
-  }
-  await page.getByRole('button', { name: `${QUESTIONS.length} questions` }).click();
-  for (const [name, title] of LESSON_ENTRIES) {
-    const next = name === 'write' ? page.getByRole('link', { name: title }) : nextButton(page);
-    await expect(next).toHaveText(title);
-    await next.click();
-    await expect(questionTitle(page)).toContainText(title);
-    await answerQuestion(page, () => actionButton(page).click());
-  }
-  await expect(nextButton(page)).toHaveText(`All ${QUESTIONS.length} answers`);
-  for (const [, title] of LESSON_ENTRIES.toReversed()) {
-    await expect(questionTitle(page)).toContainText(title);
-    // The question is still marked as answered.
-    await expect(nextButton(page)).toHaveAttribute('data-answered', 'true');
-    const back = page.getByRole('button', { name: /^Back: / });
-    // On the lesson about the VDL, the same button first takes back its steps.
-    while (!(await back.isVisible()))
-      await page.getByRole('button', { name: 'Previous step' }).click();
-    await back.click();
-  }
-  await expect(questionTitle(page)).toContainText('How many nodes can fail?');
-});
-
-test('all questions can be completed by keyboard with reduced motion', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openPage(page, '#q=write');
-  for (const [, title] of LESSON_ENTRIES) {
-    await expect(questionTitle(page)).toContainText(title);
-    await answerQuestion(page, async () => {
-      await actionButton(page).focus();
-      await page.keyboard.press('Enter');
-    });
-    await nextButton(page).focus();
-    await page.keyboard.press('Enter');
-  }
-});
-
-test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-  test('all questions can be completed by touch with reduced motion', async ({ page }) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await openPage(page, '#q=write');
-    for (const [, title] of LESSON_ENTRIES) {
-      await expect(questionTitle(page)).toContainText(title);
-      await answerQuestion(page, () => actionButton(page).tap());
-      await nextButton(page).tap();
-    }
-  });
-});
-
-test('the course’s Start focuses Next step, and a double click on it predicts nothing', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 1_280, height: 720 });
+test('the course’s Start focuses the main button', async ({ page }) => {
   await page.goto('/#q=course');
   await page.getByRole('link', { name: /^Start/ }).press('Enter');
-  await expect.soft(actionButton(page)).toBeFocused();
-  await actionButton(page).press('Enter');
-  await actionButton(page).dblclick({ delay: 50 });
-  await expect(page.getByRole('button', { name: 'The third' })).toBeVisible();
+  await expect(actionButton(page)).toBeFocused();
 });
 
-test('on a phone, a long caption’s links stay clear of the timeline', async ({ page }) => {
+test('on a phone, a long caption’s links stay clear of the bar', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, '#q=writer');

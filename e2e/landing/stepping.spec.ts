@@ -86,7 +86,8 @@ test('the keyboard leads from a crash to the page on disk, and on to another wor
   }
   expect(headlines).toContain('You read “hello”. The commit survived.');
   expect(headlines.at(-1)).toContain('discards');
-  await page.keyboard.press('Enter');
+  await expect(button(page, 'Start the questions')).toBeFocused();
+  await button(page, 'Write another').press('Enter');
   await page.keyboard.type('again\n');
   await expect(headline(page)).toHaveText('“again” is only in the writer’s memory.');
 });

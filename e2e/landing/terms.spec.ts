@@ -113,6 +113,6 @@ test('a definition never covers the controls that step or play', async ({ page }
   await page.getByRole('button', { name: 'Next step' }).click();
   await expectControlsUncovered();
   await page.goto(`/${GLOSSARY['write quorum'].demoLink}`);
-  await expect(page.locator('[data-is=action]')).toBeVisible();
+  await expect(page.locator('#main-button')).toBeVisible();
   await expectControlsUncovered();
 });

@@ -6,7 +6,6 @@
 import type { Page } from '@playwright/test';
 import { describeCluster } from '../../src/analysis/operations/drill/import/import.testkit.ts';
 import { VIEW_TABS } from '../../src/app/store/views.ts';
-import { QUESTIONS } from '../../src/lessons/questions/table.ts';
 import { test as base, expect } from '../fixtures.ts';
 import { advanceUs, openPage, openRun, seek, waitUntilSettled } from '../page-api.ts';
 import {
@@ -78,13 +77,9 @@ const press = (name: string | RegExp, role: 'button' | 'link' | 'tab' = 'button'
 test('the first screen and the questions', async ({ compare }) => {
   const { run, translated } = await compare('chrome');
   await run(open(''), advance(3_000), press('Kill B2'), advance(3_000));
-  await run(
-    press('Step through a write'),
-    pressKey('Enter'),
-    press(`${QUESTIONS.length} questions`),
-  );
+  await run(press('Step through a write'), pressKey('Enter'), press('Questions'));
   await run(press('3 chapters'));
-  const act: Step = settled((page) => page.locator('[data-is=action]').press('Enter'));
+  const act: Step = settled((page) => page.locator('#main-button').press('Enter'));
   await run(
     open('#q=write'),
     act,

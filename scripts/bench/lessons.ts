@@ -59,7 +59,7 @@ async function waitForOpening(page: Page, id: string): Promise<void> {
   );
 }
 
-const BUTTON_SELECTORS = { Question: '[data-is=action]', Incident: '[data-fix]' };
+const BUTTON_SELECTORS = { Question: '#main-button', Incident: '[data-fix]' };
 type LessonKind = keyof typeof BUTTON_SELECTORS;
 
 /** Opens a lesson, waits for its opening to end, and plays its actions with a slow CPU. */

@@ -51,7 +51,7 @@ async function answerQuestion(page: Page): Promise<void> {
   await nextButton.waitFor();
   await waitUntilPaused(page);
   while ((await nextButton.getAttribute('data-answered')) !== 'true') {
-    await page.locator('[data-is=action]').press('Enter');
+    await page.locator('#main-button').press('Enter');
     await waitUntilPaused(page);
   }
 }
@@ -60,7 +60,7 @@ const stepTo =
   (headline: string) =>
   async (page: Page): Promise<void> => {
     while (!(await page.locator('#headline').textContent())?.includes(headline)) {
-      await page.locator('[data-is=action]').press('Enter');
+      await page.locator('#main-button').press('Enter');
       await waitUntilPaused(page);
     }
   };
@@ -77,7 +77,7 @@ async function fixReadOnlyIncident(page: Page): Promise<void> {
   await page.getByText('ERROR 1290:').waitFor();
   await page.getByRole('button', { name: 'Shorten the DNS cache' }).press('Enter');
   await page.getByText('The pool reconnected before DNS changed').waitFor();
-  await page.getByRole('button', { name: 'Try another fix' }).press('Enter');
+  await page.getByRole('button', { name: 'Choose another fix' }).press('Enter');
   await page.getByRole('button', { name: /^Discard/ }).press('Enter');
   await page.getByText('RejectReadOnly = true').waitFor();
   await waitUntilPaused(page);

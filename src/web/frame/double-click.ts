@@ -1,3 +1,5 @@
+import { isRepeatedClick } from '../../graphics/host/repeated-click.ts';
+
 /**
  * Ignores the rest of a double click if its first click changed what `target` does. `readPurpose`
  * returns a value that stands for that, such as a button's untranslated label.
@@ -11,7 +13,7 @@ export function guardDoubleClicks(target: EventTarget, readPurpose: () => string
       hasChanged = purpose !== previous;
       previous = purpose;
     }
-    if ((event.detail ?? 0) <= 1 || !hasChanged) return;
+    if (!isRepeatedClick({ detail: event.detail ?? 0 }) || !hasChanged) return;
     event.preventDefault();
     event.stopImmediatePropagation();
   };

@@ -15,6 +15,7 @@ import { PictureHost } from '../../graphics/host/picture-host.ts';
 import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
 import type { Theme } from '../../graphics/scene/theme/palettes.ts';
+import type { LessonName } from '../../lessons/questions/names.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { focusMainButton } from '../frame/bar.ts';
 import { type Header, HOME_PLACE } from '../frame/header.ts';
@@ -49,8 +50,8 @@ export interface PageShell {
    * Opens the list of guided questions. Null where the questions are unavailable, as in an embed.
    */
   readonly openQuestions: (() => void) | null;
-  /** Opens “Try to lose a committed write”. An embed leaves it out. */
-  readonly openLose?: () => void;
+  /** An embed leaves this out. */
+  readonly openLesson?: (name: LessonName) => void;
   /** Opens the menu of actions for an entity. */
   openMenu(subject: EntityRef): void;
   /** Shows the run in the Fleet view, which lists every storage node. Null if there is no app to open. */
@@ -108,7 +109,7 @@ export class LandingPage {
       forward: () => void presenter.forward(),
       back: () => void presenter.back(),
       showRead: () => void presenter.showRead(),
-      openLose: shell.openLose,
+      openLesson: shell.openLesson,
     });
     stage.classList.add(styles['stage'] ?? '');
     stage.setAttribute('aria-labelledby', 'headline');
@@ -184,11 +185,14 @@ export class LandingPage {
   }
 
   #captionLinks({ link, steps }: LandingScreen): readonly CaptionLink[] {
-    const { openQuestions } = this.#shell;
+    const { openQuestions, openLesson } = this.#shell;
     const target = steps?.writerToCrash;
     const links: CaptionLink[] = [];
     if (target) links.push(['Crash the writer first', () => this.#crashWriter(target)]);
     if (link === 'undo') links.push(['Undo', () => void this.#presenter.undo()]);
+    // The main button leads to the questions instead.
+    else if (steps?.asksForWord && openLesson)
+      links.push([steps.label, () => this.#bar.askForWord()]);
     else if (link && openQuestions) links.push(['Continue with the questions', openQuestions]);
     return links;
   }

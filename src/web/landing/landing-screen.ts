@@ -12,7 +12,7 @@ export interface StepControls {
   readonly action: StepAction['kind'];
   /** The label of the main button. */
   readonly label: string;
-  /** True if the main button leads back to the field, for another word. */
+  /** True at the end of a write, where the reader may return to the field for another word. */
   readonly asksForWord: boolean;
   readonly canGoBack: boolean;
   /** The writer that “Crash the writer first” kills, or null if that is not offered. */

@@ -8,7 +8,7 @@ export const createPageShell = (actions: HeaderActions): PageShell => ({
   header: createHeader(actions),
   stage: createElement('main', undefined),
   openQuestions: actions.openQuestions,
-  openLose: () => actions.openLink(questionFragment('lose')),
+  openLesson: (name) => actions.openLink(questionFragment(name)),
   openMenu: actions.openMenu,
   openFleet: () => actions.openTools('fleet'),
 });

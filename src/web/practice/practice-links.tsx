@@ -32,8 +32,10 @@ export function PracticeLinks({ attempt }: AttemptProps) {
 function Rule({ attempt: { name, problem } }: AttemptProps) {
   const page = usePage();
   const isEmbedded = useIsEmbedded();
-  const closeOnEscape = ({ key, currentTarget }: KeyboardEvent<HTMLDetailsElement>): void => {
-    if (key !== 'Escape') return;
+  const closeOnEscape = (event: KeyboardEvent<HTMLDetailsElement>): void => {
+    const { key, currentTarget } = event;
+    if (key !== 'Escape' || !currentTarget.open) return;
+    event.stopPropagation();
     currentTarget.open = false;
     currentTarget.querySelector('summary')?.focus();
   };

@@ -64,7 +64,11 @@ export function SeedForm({ attempt, takesFocus, onClose }: SeedFormProps) {
           defaultValue={student.isPersonal ? (student.seed ?? '') : attempt.seed}
           aria-invalid={problem !== ''}
           aria-describedby={hintId}
-          onKeyDown={({ key }) => key === 'Escape' && onClose()}
+          onKeyDown={(event) => {
+            if (event.key !== 'Escape') return;
+            event.stopPropagation();
+            onClose();
+          }}
         />
       </label>
       {tasks.length > 0 ? <TaskField attempt={attempt} /> : null}

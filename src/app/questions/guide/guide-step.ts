@@ -20,8 +20,6 @@ export interface GuideStep {
   readonly verdict?: Verdict | null;
   /** True while the run plays on from this step to the next. */
   readonly isHeld?: true;
-  /** True if the held caption describes a moment that the picture has left. */
-  readonly isOutdated?: boolean;
   readonly outlines?: Prediction['outlines'];
 }
 

@@ -323,15 +323,8 @@ export class QuestionGuide {
     move: () => unknown,
     direction = this.#actor.getSnapshot().context.move?.direction ?? 1,
   ): Promise<void> {
-    const {
-      moment,
-      caption,
-      index,
-      verdict = null,
-      prediction,
-      isOutdated = !prediction,
-    } = this.step();
-    const held: GuideStep = { moment, caption, index, verdict, isHeld: true, isOutdated };
+    const { moment, caption, index, verdict = null } = this.step();
+    const held: GuideStep = { moment, caption, index, verdict, isHeld: true };
     const earlier = this.#actor.getSnapshot().matches('moving') && this.#moves;
     let moved: unknown;
     const run = (): Promise<unknown> => {

@@ -11,16 +11,19 @@ const VIEWPORT = {
 } as const;
 
 /** Stands in for the practice screen, and adds its controls to `controls`. */
-export function renderPractice({ practice }: AppServices, controls: Map<string, () => unknown>) {
+export function renderPractice(
+  { practice, lessons }: AppServices,
+  controls: Map<string, () => unknown>,
+) {
   const attempt = practice.current()!;
   const { name, seed, step, problem } = attempt;
-  const { headline, detail, isAsking, forward } = practiceContent(attempt);
+  const { headline, detail, isAsking } = practiceContent(attempt);
   for (const choice of isAsking ? problem.choices : [])
     controls.set(`Answer: ${choice}`, () => practice.answer(formatAnswer([choice])));
-  controls.set(forward.label, () => practice.step(forward.by));
+  controls.set(lessons.bar()!.mainLabel, () => lessons.move(1));
   controls.set('Try another', () => practice.tryAnother());
   if (step > 0) controls.set('Previous step', () => practice.step(-1));
-  else controls.set('Back to the question', () => practice.returnToQuestion(name));
+  controls.set('Back to the question', () => practice.returnToQuestion(name));
   const { model, time } = practice.frameOf(attempt);
   const picture = createProblemRenderer(VIEWPORT)(model, { ...time, theme: 'light' }).scene.actors;
   return { kind: 'practice', place: `${name} ${seed}`, headline, detail, picture } as const;

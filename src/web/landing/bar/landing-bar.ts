@@ -1,5 +1,8 @@
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import { createButton } from '../../../graphics/host/dom.ts';
+import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
+import type { LessonName } from '../../../lessons/questions/names.ts';
+import { MAIN_PATH } from '../../../lessons/questions/table.ts';
 import { Bar, barButtonClass, focusMainButton } from '../../frame/bar.ts';
 import { guardDoubleClicks } from '../../frame/double-click.ts';
 import { PlaybackBar } from '../../frame/playback-bar.ts';
@@ -12,7 +15,7 @@ interface LandingBarActions {
   back(): void;
   showRead(): void;
   exit(): void;
-  readonly openLose: (() => void) | undefined;
+  readonly openLesson: ((name: LessonName) => void) | undefined;
 }
 
 /** Wraps the action of a control that the action hides. */
@@ -32,13 +35,14 @@ export class LandingBar {
   #steps: StepControls | null | undefined;
 
   constructor({ player, word }: PlayerHandle, actions: LandingBarActions) {
-    const { forward, back, showRead, exit, openLose } = actions;
+    const { forward, back, showRead, exit, openLesson } = actions;
     this.#actions = actions;
     this.#wordField = createWordField(word, withFocusOnMain(forward));
     this.root.append(this.#wordField);
     const side = barButtonClass('side');
     const sideButtons = [createButton(side, withFocusOnMain(showRead), 'Step through a read')];
-    if (openLose) sideButtons.push(createButton(side, openLose, 'Try to lose a write'));
+    if (openLesson)
+      sideButtons.push(createButton(side, () => openLesson('lose'), 'Try to lose a write'));
     this.playback = new PlaybackBar(this.#bar, player, sideButtons);
     this.#stepBar = new StepBar(this.#bar, { back, exit: withFocusOnMain(exit) });
     guardDoubleClicks(this.root, () => this.#steps === null);
@@ -47,13 +51,17 @@ export class LandingBar {
     this.renderSteps(null);
   }
 
-  #press({ detail }: MouseEvent): void {
+  #press(event: MouseEvent): void {
     // The label changes only once the first step has loaded, which can outlast a double click.
-    if (detail > 1 && !this.#steps) return;
-    if (this.#steps?.asksForWord) {
-      this.#actions.exit();
-      this.#wordField.querySelector('input')?.focus();
-    } else this.#actions.forward();
+    if (isRepeatedClick(event) && !this.#steps) return;
+    if (!this.#steps?.asksForWord) this.#actions.forward();
+    else if (this.#actions.openLesson) this.#actions.openLesson(MAIN_PATH[0]);
+    else this.askForWord();
+  }
+
+  askForWord(): void {
+    this.#actions.exit();
+    this.#wordField.querySelector('input')?.focus();
   }
 
   /** While the list of steps replaces the slider, the arrow keys move through the steps. */
@@ -72,7 +80,11 @@ export class LandingBar {
     const focused = this.root.querySelector(':focus');
     const { label = 'Step through a write', action } = steps ?? {};
     this.root.toggleAttribute('data-stepping', steps !== null);
-    this.#bar.renderMain({ label, hasPowerIcon: action === 'remedy' });
+    const leadsOn = steps?.asksForWord && this.#actions.openLesson;
+    this.#bar.renderMain({
+      label: leadsOn ? 'Start the questions' : label,
+      hasPowerIcon: action === 'remedy',
+    });
     this.#wordField.hidden = steps !== null;
     this.playback.setHidden(steps !== null);
     this.#stepBar.render(steps && { ...steps, exitLabel: 'Back to live' });

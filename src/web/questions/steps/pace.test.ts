@@ -38,18 +38,6 @@ it.each([
   expect(reader.text).toMatch(text);
 });
 
-it('marks a held status as outdated, but not a held prompt', async () => {
-  const reader = await Reader.open('zone', false);
-  const { guide } = reader.app.questions;
-  await guide.choose(0);
-  expect(reader.step).toMatchObject({ isHeld: true, isOutdated: false });
-  await reader.next();
-  await guide.next(reader.step.action);
-  expect(reader.step.isOutdated).toBe(true);
-  await reader.next();
-  expect(reader.step.isOutdated).toBeFalsy();
-});
-
 it('describes the race with a slow disk in its own words', async () => {
   const texts = await (await Reader.open('mysql')).readToEnd();
   expect(texts.at(-2)).toContain('slow disk');

@@ -1,12 +1,13 @@
 import type { MouseEvent } from 'react';
 import type { Verdict } from '../../../app/questions/guide/verdict.ts';
+import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
 import { buttonClass } from '../../frame/button-class.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 import styles from './prediction.module.css';
 
 /** Choices can replace other choices, and must not take the second half of a double click. */
 function ignoreRepeatedClick(event: MouseEvent): void {
-  if (event.detail <= 1) return;
+  if (!isRepeatedClick(event)) return;
   event.preventDefault();
   event.stopPropagation();
 }

@@ -25,7 +25,7 @@ export function figureHtml(
   if (!description) throw new Error(`A figure has no description: ${captionHtml}`);
   const svg = renderSceneSvg(variables.mergeThemes(scene, draw('dark').scene), { shared });
   return `<figure>
-<div class="picture" role="img" aria-label="${escapeXml(description)}">${svg}</div>
+<div class="picture" style="aspect-ratio:${scene.width}/${scene.height}" role="img" aria-label="${escapeXml(description)}">${svg}</div>
 <figcaption>${captionHtml}</figcaption>
 </figure>`;
 }

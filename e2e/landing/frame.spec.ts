@@ -81,7 +81,7 @@ test('the keyboard skips the picture, and only steps and opened machines are ann
   const announced = (hasText: RegExp) => page.locator('[aria-live=polite]').filter({ hasText });
   await expect(announced(/ran an UPDATE/)).toHaveCount(1);
   await page.getByRole('button', { name: 'Look inside B1' }).press('Enter');
-  await expect(announced(/^Inside B1: .* on disk/)).toHaveCount(1);
+  await expect(announced(/^Inside B1, in memory: .* On disk/)).toHaveCount(1);
 });
 
 test('the workbench leads to the questions, and their header leads back', async ({ page }) => {

@@ -33,8 +33,9 @@ export const countWords = (page: Page): Promise<{ around: number; inPicture: num
     const textOf = (element: HTMLElement): string => element.innerText;
     const wordCount = (text: string): number => text.match(/\p{L}{2,}/gu)?.length ?? 0;
     // The label of a button over the picture is transparent until the button is hovered, and
-    // only screen readers present the headers of a log's rows.
-    const unseen = 'button[data-tone], [data-skip], [role=rowheader].visually-hidden';
+    // only screen readers present the headers of a log's rows and an opened machine's contents.
+    const unseen =
+      'button[data-tone], [data-skip], :is([role=rowheader], [aria-live]).visually-hidden';
     const unseenLabels = [...document.querySelectorAll<HTMLElement>(unseen)].map(textOf);
     // `innerText` includes the simulation's announcement, which only screen readers present.
     const visibleText = textOf(document.body).replace(/^Simulation: .*$/m, '');

@@ -51,7 +51,7 @@ export function readScreen(suggestedAction: string): Screen {
   // Some of the picture's buttons are created only once the pointer has moved over it.
   all('main [role=img]')[0]?.dispatchEvent(new PointerEvent('pointermove', { bubbles: true }));
 
-  const questionList = 'main section:has(#headline) > div > button[aria-haspopup=dialog]';
+  const practice = all('[data-practice]')[0]?.dataset['practice'];
   const controlName = (control: HTMLElement): string => {
     if (control.matches('[aria-label=Course] [aria-expanded]'))
       return `Lessons of ${control.closest('li')?.querySelector('a')?.textContent}`;
@@ -59,26 +59,32 @@ export function readScreen(suggestedAction: string): Screen {
       control.matches('[data-stepping] *') && /^Re(start|connect) /.test(nameOf(control));
     if (control.matches('[data-practice] form *')) return `Answer: ${nameOf(control)}`;
     if (control.matches('[data-is=choice]')) return `Predict: ${nameOf(control)}`;
-    if (isRemedy || control.matches('[data-is=action]')) return suggestedAction;
-    return control.matches(`[data-questions], ${questionList}`) ? 'Questions' : nameOf(control);
+    if (control.matches('#main-button[data-answered=true]')) return 'Next';
+    if (
+      control.matches('[data-stepping] #main-button') &&
+      nameOf(control) === 'Start the questions'
+    )
+      return 'Next';
+    const isSuggested =
+      !practice && control.matches('#main-button[data-answered], [data-is=action]');
+    return isRemedy || isSuggested ? suggestedAction : nameOf(control);
   };
   const controls = all('button, a[href], select', all(':modal')[0]).filter(
-    (control) => !control.matches(':disabled, [aria-disabled=true], [data-term]'),
+    (control) => !control.matches(':disabled, [aria-disabled=true], [data-term], [data-skip]'),
   );
   window.controlsByName = new Map(controls.map((control) => [controlName(control), control]));
 
   const identify = (): Pick<Screen, 'kind' | 'place'> => {
     const view = textOf('[aria-label=Views] [aria-selected=true]');
     if (view) return { kind: 'workbench', place: view };
-    if (textOf('[data-questions], [data-status-only]') || textOf('[aria-label=Steps]'))
-      return { kind: 'first screen', place: '' };
-    if (textOf(questionList)) return { kind: 'question', place: textOf(questionList) };
+    // The small player is the only screen outside React's root.
+    if (all('main:not(#root *)').length > 0) return { kind: 'first screen', place: '' };
+    if (textOf('section[data-lesson]')) return { kind: 'question', place: textOf('#header > p') };
     const { id, config } = api.run().scenario;
     return config.deployment && all('main [type=range]').length > 0
       ? { kind: 'incident', place: id }
       : { kind: 'page', place: textOf('main h2') };
   };
-  const practice = all('[data-practice]')[0]?.dataset['practice'];
   const shown = practice
     ? { kind: 'practice' as const, place: `${practice} ${textOf('#problem')}` }
     : identify();
@@ -88,7 +94,7 @@ export function readScreen(suggestedAction: string): Screen {
     tourCaption: textOf('#tour blockquote'),
     headline: textOf('#headline, #caption p'),
     detail: `${textOf('#headline + p')} ${textOf('[data-verdict]')}`.trim(),
-    steps: all('[aria-label=Steps] li').map((step) =>
+    steps: all('[data-stepping] li').map((step) =>
       step.ariaCurrent ? `[${nameOf(step)}]` : nameOf(step),
     ),
     controls: [...window.controlsByName.keys()],

@@ -19,11 +19,11 @@ import {
 } from '../scene/drawing/picture.ts';
 import type { Theme } from '../scene/theme/palettes.ts';
 import { currentTheme, watchTheme } from './current-theme.ts';
-import { createElement } from './dom.ts';
+import { createElement, setText } from './dom.ts';
 import { HitTargetButtons, type HitTargetHandlers } from './hit-target-buttons.ts';
 import { MessageAim } from './message-aim.ts';
 import { listenForMessageClicks } from './message-clicks.ts';
-import { findCloseTarget } from './opening-targets.ts';
+import { findCloseTarget, findZoomOutTarget } from './opening-targets.ts';
 import styles from './picture.module.css';
 import { watchPixelRatio } from './pixel-ratio.ts';
 import { createRenderErrorAlert } from './render-error.ts';
@@ -48,6 +48,9 @@ interface PictureHostHandlers<S extends HitTarget> extends HitTargetHandlers<S> 
 export class PictureHost<S extends HitTarget> {
   readonly drawing = createElement('div', styles['drawing']);
   readonly #buttons: HitTargetButtons<S>;
+  readonly #announcer = Object.assign(createElement('p', 'visually-hidden'), {
+    ariaLive: 'polite',
+  });
   readonly #aim = new MessageAim<S>();
   readonly #isMoving: () => boolean;
   readonly #abort = new AbortController();
@@ -79,7 +82,7 @@ export class PictureHost<S extends HitTarget> {
     this.#allowsMotion = () => handlers.reducedMotion?.() === false;
     this.#isMoving = () => handlers.isMoving?.() ?? false;
     this.#buttons = new HitTargetButtons(container, handlers);
-    container.append(this.drawing, this.#buttons.root);
+    container.append(this.drawing, this.#buttons.root, this.#announcer);
     this.drawing.role = 'img';
     this.#syncViewport();
     const syncViewport = (): void => {
@@ -119,7 +122,8 @@ export class PictureHost<S extends HitTarget> {
     this.#transition.stop();
     this.#resizeObserver.disconnect();
     this.#surface?.destroy();
-    for (const part of [this.drawing, this.#buttons.root, this.#errorAlert]) part?.remove();
+    for (const part of [this.drawing, this.#buttons.root, this.#announcer, this.#errorAlert])
+      part?.remove();
   }
 
   #setViewport(viewport: Viewport): void {
@@ -185,6 +189,8 @@ export class PictureHost<S extends HitTarget> {
     const [before, now] = [this.hitTargets(), hitTargets];
     const hasOpenedOrClosed =
       before !== now && findCloseTarget(before)?.id !== findCloseTarget(now)?.id;
+    if (before !== now && findZoomOutTarget(before)?.name !== findZoomOutTarget(now)?.name)
+      setText(this.#announcer, picture.openedDescription?.() ?? '');
     if (hasOpenedOrClosed && (!this.#isStale || this.#transition.isRunning))
       this.animateFrom(this.shownScene());
     this.#picture = picture;

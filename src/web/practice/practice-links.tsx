@@ -15,17 +15,18 @@ export function PracticeLinks({ attempt }: AttemptProps) {
   const { practice } = usePage();
   const mainLabel = useStepBarModel()?.mainLabel;
   return (
-    <div className={styles['actions']} data-practice-links>
+    <>
       <Rule key={`${attempt.name} ${attempt.seed}`} attempt={attempt} />
       <button
         type="button"
         className={buttonStyles['link']}
+        data-another
         hidden={mainLabel === TRY_ANOTHER}
         onClick={() => practice.tryAnother()}
       >
         {TRY_ANOTHER}
       </button>
-    </div>
+    </>
   );
 }
 

@@ -50,6 +50,7 @@ export function PracticeScreen() {
             Change seed
           </button>
           <EditLog attempt={attempt} />
+          <PracticeLinks attempt={attempt} />
         </Caption>
         <ProblemPicture attempt={attempt} />
         {isEditing || isMissing ? (
@@ -79,19 +80,19 @@ function Caption({ attempt, children }: PropsWithChildren<AttemptProps>) {
       announce(`${headline} ${detail}`);
     else if (
       document.activeElement === document.body ||
-      document.activeElement?.closest('#playback, [data-practice-links]')
+      document.activeElement?.closest('#playback, [data-another]')
     )
       heading.current?.focus();
   });
   return (
     <section className={styles['caption']}>
-      <p className={styles['title']}>
+      <div className={styles['title']}>
         <b id="problem">
           Practice problem <bdi translate="no">{typeof seed === 'number' ? seed : `“${seed}”`}</bdi>
         </b>
         {children}
         {isAsking ? null : <span>{problem.prompt.headline}</span>}
-      </p>
+      </div>
       <h2
         ref={heading}
         id="headline"
@@ -142,7 +143,6 @@ function Answer({ attempt }: AttemptProps) {
       {step > 0 ? (
         <p className={styles['title']}>{`Step ${step} of ${problem.steps.length}`}</p>
       ) : null}
-      <PracticeLinks attempt={attempt} />
     </div>
   );
 }

@@ -8,10 +8,12 @@ export function lessonPlace(name: LessonName, title = questionScreenTitle(name))
   const kind = lessonKindOf(name);
   if (kind === 'chapter') return { section: 'Chapter', title };
   if (kind === 'puzzle') return { section: 'Puzzle', title };
+  if (name === 'answers') return { section: 'Questions', title };
+  if (['lose', 'log', 'own'].includes(name)) return { section: 'Experiment', title };
   const row = questionRowOf(name);
   const number = row ? MAIN_QUESTIONS.indexOf(row) + 1 : 0;
   return {
-    section: number > 0 ? `Question ${number} of ${MAIN_QUESTIONS.length}` : 'Questions',
+    section: number > 0 ? `Question ${number} of ${MAIN_QUESTIONS.length}` : 'Go deeper',
     title,
   };
 }

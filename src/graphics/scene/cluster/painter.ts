@@ -175,7 +175,7 @@ class LayoutPainter {
     const [scale, { layout, hasControls }] = [this.#scale, this.#prepared];
     if (model !== this.#prepared.model)
       this.#prepared = prepare(model, layout, scale, hasControls, this.#inside);
-    const { flights, isUncovered, hitTargets, scaledBoxes, description } = this.#prepared;
+    const { flights, isUncovered, hitTargets, scaledBoxes, description, interior } = this.#prepared;
     const motion = motionOf(this.#prepared, display);
     const dirty = this.#updateStill(motion, display);
     const hasStreams = this.#streams.update(flights, model.log.lsnsPerColumn > 1, display);
@@ -205,6 +205,7 @@ class LayoutPainter {
       get boxes() {
         return scaledBoxes();
       },
+      openedDescription: () => interior?.description,
       get description() {
         return description();
       },

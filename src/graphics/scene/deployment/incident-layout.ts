@@ -29,7 +29,7 @@ export interface IncidentLayout {
 }
 
 const MAX_CONTENT_WIDTH_PX = 1_216;
-/** From this width, the application fits between the header's buttons and the strips get a panel. */
+/** From this width, the strips get a panel. */
 const WIDE_WIDTH_PX = 1_100;
 const NARROW_WIDTH_PX = 720;
 const LABEL_COLUMN_PX = 212;
@@ -57,8 +57,7 @@ function deploymentArea({ widthPx, heightPx }: PictureSize): DeploymentArea {
   const x = Math.round((widthPx - w) / 2);
   if (widthPx < WIDE_WIDTH_PX)
     return { x, y: 64, w, spacing: clamp((heightPx - 800) / 220, 0, isNarrow ? 0.4 : 1) };
-  const spacing = clamp((heightPx - 620) / 280, 0, 1);
-  return { x, y: Math.round(8 + 32 * spacing), w, spacing };
+  return { x, y: 56, w, spacing: clamp((heightPx - 720) / 200, 0, 1) };
 }
 
 /**

@@ -68,6 +68,8 @@ export interface Picture<S extends HitTarget = HitTarget> {
   readonly messageTargets?: (() => readonly S[]) | undefined;
   /** A description for screen readers. */
   readonly description?: string;
+  /** The part of `description` that is read aloud when a machine or a page opens. */
+  readonly openedDescription?: () => string | undefined;
   /**
    * A custom hit test for shapes that are not rectangles. It takes precedence over `hitTargets`.
    */

@@ -14,6 +14,7 @@ import { DEFAULT_RUN, PRESETS } from '../scenario/presets.ts';
 import { dismissStaleUndo } from './browser/dismiss-stale-undo.ts';
 import { focusStatusGroup } from './browser/group-focus.ts';
 import { openInspectorOnSelect } from './browser/inspect-selected.ts';
+import { keepWord } from './browser/keep-word.ts';
 import { openWorkbenchWhenNeeded } from './browser/needs-workbench.ts';
 import { resetOpenedWithScenario } from './browser/reset-opened.ts';
 import { hideStaleDescription } from './browser/scenario-description.ts';
@@ -35,7 +36,8 @@ import { SummaryFeed } from './feeds/summary-feed.ts';
 import { LessonPlayer } from './lessons/lesson-player.ts';
 import { createPlayer, DEFAULT_PLAYER_HOOKS, type PlayerHandle } from './player/create-player.ts';
 import { PracticeController } from './practice/practice-controller.ts';
-import { type LoadScreen, QuestionController } from './questions/question-controller.ts';
+import type { LoadScreen } from './questions/opening/question-loader.ts';
+import { QuestionController } from './questions/question-controller.ts';
 import { ReplayThread, type ReplayWorker } from './replay/replay-thread.ts';
 import { type ParseSql, SqlRunner } from './replies/sql-runner.ts';
 import type { Grain } from './run/player-interface.ts';
@@ -172,7 +174,9 @@ const createChecker = (
   new BackgroundChecker({ player, frames, onChange, waitsForPause: () => showsLesson(store) });
 
 /** Practice and an edited log open like a question, so loading that question also loads their code. */
-function createLessons(deps: ConstructorParameters<typeof QuestionController>[0]) {
+function createLessons(
+  deps: ConstructorParameters<typeof QuestionController>[0] & Pick<PlayerHandle, 'stepper'>,
+) {
   const loadScreen: LoadScreen = async (name, hasLesson) => {
     await Promise.all([
       deps.loadScreen?.(name, hasLesson),
@@ -195,8 +199,8 @@ export function createApp(
 ): AppServices {
   const { target, version, loadScreen, storage, addressBar: address } = platform;
   const store = createWiredStore(platform, playing.player);
-  const { player, frames, stats, stepSelection, word } = playing;
-  const core = { player, store, frames, stepSelection, word };
+  const { player, frames, stats, stepSelection, stepper, word } = playing;
+  const core = { player, store, frames, stepSelection, stepper, word };
   const announcements = new AnnouncementBus();
   const { announce } = announcements;
   const reducedMotion = (): boolean => isMotionReduced(store, platform);
@@ -254,13 +258,11 @@ export function createApp(
     reducedMotion,
     onAnnouncement: announcements.subscribe,
     announce,
-    commands: createCommands(
-      { ...core, stepper: playing.stepper, shell, ...lessons },
-      lessons.practice,
-    ),
+    commands: createCommands({ ...core, tours: links.tours, shell, ...lessons }, lessons.practice),
     api,
     start: async () => {
       autoplayUnlessLinked(platform.addressBar, { player, store, reducedMotion });
+      keepWord(address, word);
       await links.start();
       // If the link requires a long seek, the UI stays usable during it, but the console API's
       // `ready` waits until it ends.

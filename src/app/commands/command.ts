@@ -4,6 +4,7 @@ import type { QuestionController } from '../questions/question-controller.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { LazyStepper } from '../stepping/lazy-stepper.ts';
 import type { AppStore, EntityRef } from '../store/app-store.ts';
+import type { TourPlayer } from '../tours/tour-player.ts';
 
 export type CommandGroup = 'Time' | 'Workload' | 'Fault' | 'Inspect' | 'Lessons' | 'Copy' | 'Page';
 
@@ -67,6 +68,7 @@ export interface CommandContext {
   readonly player: RunPlayer;
   readonly store: AppStore;
   readonly shell: CommandShell;
-  readonly lessons: Pick<LessonPlayer, 'move' | 'log'>;
+  readonly lessons: Pick<LessonPlayer, 'move' | 'exit' | 'log'>;
+  readonly tours: Pick<TourPlayer, 'state'>;
   readonly questions: Pick<QuestionController, 'open'>;
 }

@@ -126,23 +126,29 @@ function followWriteCommand({ store }: CommandContext): Command {
 
 /**
  * Each press of Escape dismisses one layer, in this order: menu, dialog, legend, kill mode,
- * opened page or machine, followed write, selection.
+ * opened page or machine, followed write, selection. In the simple view, the last layer is the
+ * stepper or the lesson, unless a tour is showing it.
  */
-const escapeCommand = ({ store }: CommandContext): Command => ({
+const escapeCommand = (context: CommandContext): Command => ({
   id: 'escape',
   group: 'Inspect',
   title: () => 'Close, exit kill mode, or clear the selection',
   keys: ['Escape'],
   enabled: alwaysEnabled,
   run: () => {
-    const state = store.getState();
+    const state = context.store.getState();
     if (state.menu) state.openMenu(null);
     else if (state.dialog) state.openDialog(null);
     else if (state.legend) state.setLegend(false);
+    else if (state.isSimpleView) closeOrExit(context);
     else if (isClickToKillActive(state)) state.setKillMode(false);
     else if (!closeOpened(state)) clearFollowedOrSelected(state);
   },
 });
+
+function closeOrExit({ store, lessons, tours }: CommandContext): void {
+  if (!closeOpened(store.getState()) && !tours.state.getState()) void lessons.exit();
+}
 
 /** Returns false if the screen shows no opened machine. */
 function closeOpened(state: AppState): boolean {

@@ -19,6 +19,8 @@ export class LessonPlayer implements Steps {
   readonly #practice: Lesson;
   readonly log: LogLesson;
   #screenSteps: Steps | null = null;
+  /** The shell sets these, because the first screen takes keys before React has mounted it. */
+  firstScreenSteps: Steps | null = null;
   #bar: StepBarModel | null = null;
 
   constructor(deps: LessonDeps) {
@@ -57,8 +59,8 @@ export class LessonPlayer implements Steps {
     this.#lessonOf(route.screen)?.open(route) ?? null;
 
   /**
-   * Sends the Forward and Back commands to a screen that has its own steps, such as the first
-   * screen. Returns a function that stops sending them.
+   * Sends the Forward and Back commands to a screen that has its own steps, such as an
+   * incident. Returns a function that stops sending them.
    */
   stepWith(steps: Steps): () => void {
     this.#screenSteps = steps;
@@ -67,8 +69,14 @@ export class LessonPlayer implements Steps {
     };
   }
 
-  next = (): boolean => (this.#screenSteps ?? this.#current)?.next() ?? false;
-  previous = (): boolean => (this.#screenSteps ?? this.#current)?.previous() ?? false;
+  get #steps(): Steps | null {
+    const { store, questions } = this.#deps;
+    const isFirstScreen = store.getState().screen.kind === 'first' && !questions.question;
+    return isFirstScreen ? this.firstScreenSteps : (this.#screenSteps ?? this.#current);
+  }
+
+  next = (): boolean => this.#steps?.next() ?? false;
+  previous = (): boolean => this.#steps?.previous() ?? false;
   choose = (index: number): boolean => this.#current?.choose(index) ?? false;
   progress = (): LessonProgress => this.#current?.progress() ?? 'finished';
   isAtFollowUp = (): boolean => this.#current?.isAtFollowUp?.() ?? false;
@@ -91,6 +99,18 @@ export class LessonPlayer implements Steps {
     if (!deepEqual(bar, this.#bar)) this.#bar = bar;
     return this.#bar;
   };
+
+  /** Leaves the innermost of a zoom level, the stepper and a stepped lesson. */
+  async exit(): Promise<void> {
+    const { questions, practice, stepper, player, store, reducedMotion } = this.#deps;
+    const attempt = practice.current();
+    if (questions.zoom.question) await questions.runAction({ label: '', resetsZoom: true });
+    else if (stepper.isActive()) {
+      stepper.stop();
+      if (!reducedMotion()) player.play();
+    } else if (attempt) await practice.returnToQuestion(attempt.name);
+    else if (this.bar()) store.getState().openCourse();
+  }
 
   /** Takes a step or, at either end of the lesson, opens the adjacent one. */
   async move(direction: 1 | -1): Promise<void> {

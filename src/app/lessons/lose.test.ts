@@ -116,9 +116,8 @@ it('names every node of a larger overlap', async () => {
 
 it('Forward alone makes the best attempt, as in a tour', async () => {
   const game = await open();
-  await game.finish();
-  expect(game.headline()).toBe('The committed row is still there.');
-  await game.click('Try a write quorum of three');
+  for (let k = 0; k < 3; k++) await game.move(1);
+  expect(game.caption().id).toBe('lose.kept');
   await game.finish();
   expect(game.headline()).toBe('You lost a committed write.');
 });
@@ -127,11 +126,11 @@ it('writes the word from the first screen, and a link carries it', async () => {
   const game = await open('');
   game.app.playing.word.setState("l'été 🎉");
   await game.app.questions.open('lose');
-  await game.finish();
+  for (let k = 0; k < 3; k++) await game.move(1);
   const friend = await game.reload();
   const retry = await game.reload();
   await retry.click('Try again');
-  await retry.finish();
+  for (let k = 0; k < 3; k++) await retry.move(1);
   for (const each of [game, friend, retry]) {
     expect(each.caption().detail).toContain("returns “l'été 🎉”");
     const atClient = sceneItems(each.picture().scene).filter(({ of }) => of === 'clients');

@@ -172,3 +172,18 @@ it.each([
   await finish();
   expect(app.lessons.next()).toBe(false);
 });
+
+it('gives no credit for a shown solution, in a link either, and Previous restores the attempt', async () => {
+  const { app, click, finish, move, caption } = await openPuzzle('without-the-writer', false);
+  await click('Restart C1');
+  const attempt = app.player.run();
+  await finish();
+  const shown = { id: 'puzzle.shown', isAnswered: false };
+  expect(caption()).toMatchObject(shown);
+  expect((await openLesson(app.links.currentLink())).caption()).toMatchObject(shown);
+  await move(-1);
+  expect(app.player.run()).toEqual(attempt);
+  await move(-1);
+  await click('Restart C2', 'Restart C1', 'Check');
+  expect(caption()).toMatchObject({ id: 'puzzle.solved', isAnswered: true });
+});

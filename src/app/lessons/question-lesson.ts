@@ -1,8 +1,10 @@
+import type { StoreApi } from 'zustand/vanilla';
 import { type LessonName, PUZZLE_PREFIX } from '../../lessons/questions/names.ts';
 import type { Question, QuestionAction } from '../../lessons/questions/question.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
+import { cleanWord } from '../../text/word.ts';
 import type { PracticeController } from '../practice/practice-controller.ts';
 import {
   type GuideState,
@@ -11,7 +13,9 @@ import {
   START_STATE,
 } from '../questions/guide/guide-state.ts';
 import { actionOf } from '../questions/guide/guide-step.ts';
+import { unwrittenWord } from '../questions/opening/short-fragment.ts';
 import { HOME_OPENING, LANDING_OPENING } from '../questions/runner/question-openings.ts';
+import type { LazyStepper } from '../stepping/lazy-stepper.ts';
 import { suspendStepping } from '../stepping/suspend-stepping.ts';
 import { isLessonScreen, type LessonScreen, plainScreenFor } from '../store/navigation/screen.ts';
 import { sliderStepsFromLink } from '../url/link-ui.ts';
@@ -22,6 +26,9 @@ import type { Lesson, LessonPlace, LessonProgress } from './lesson.ts';
 
 export interface LessonDeps extends ShowRunDeps {
   readonly practice: PracticeController;
+  readonly stepper: LazyStepper;
+  readonly word: StoreApi<string>;
+  reducedMotion(): boolean;
 }
 
 const JUST_SHOW_ME: QuestionAction = { label: 'Just show me', reveals: true };
@@ -103,7 +110,8 @@ export class QuestionLesson implements Lesson {
         if (unknown) store.getState().toast(unknown, { tone: 'problem' });
       };
     const { zoom } = ui;
-    const restoreZoom = typeof zoom === 'string' ? await questions.loadZoom(zoom) : undefined;
+    const restoreZoom =
+      typeof zoom === 'string' ? await questions.zoom.loadLinked(zoom) : undefined;
     const lesson: LessonName = question?.chapter?.step ?? screen.lesson;
     return () => this.#resume({ ...route, screen: { ...screen, lesson } }, question, restoreZoom);
   }
@@ -111,6 +119,8 @@ export class QuestionLesson implements Lesson {
   #resume(route: RunRoute, question: Question | null, afterSeek?: () => void): void {
     const sliderSteps = sliderStepsFromLink(route.ui);
     const guide = guideStateOf(route, question);
+    const { word } = route.ui;
+    if (typeof word === 'string') this.#deps.word.setState(cleanWord(word));
     showRun(route, this.#deps, { question, sliderSteps, guide, afterSeek });
   }
 
@@ -148,7 +158,7 @@ export class QuestionLesson implements Lesson {
     const { guide, question } = this.#deps.questions;
     if (!question) return 'finished';
     const step = guide.step();
-    if (step.prediction) return 'asking';
+    if (step.prediction || step.caption?.action?.reveals) return 'asking';
     if (step.isHeld) return 'under way';
     if (step.caption?.isAnswered || !actionOf(step, guide.isGuiding())) return 'finished';
     return guide.isAtStart() ? 'introducing' : 'under way';
@@ -181,14 +191,18 @@ export class QuestionLesson implements Lesson {
     };
   }
 
-  isAtFollowUp = (): boolean =>
-    this.progress() === 'asking' && !this.#deps.questions.guide.isAtStart();
+  isAtFollowUp(): boolean {
+    const { guide } = this.#deps.questions;
+    return guide.isGuiding() && this.progress() === 'asking' && !guide.isAtStart();
+  }
 
   linkKeys(): LinkUiSettings {
     const { questions, store } = this.#deps;
     const { sliderSteps } = store.getState();
-    const zoom = questions.zoomName();
+    const zoom = questions.zoom.name;
+    const word = unwrittenWord(this.#deps, questions.unzoomedQuestion);
     return {
+      ...(word !== null && { word }),
       ...(sliderSteps.length > 0 && { set: sliderSteps.join() }),
       ...(zoom !== null && { zoom }),
       ...guideStateToLink(questions.guide.state),

@@ -81,6 +81,6 @@ it.each([1, 2, 3, 4, 5])('shows accurate captions with seed %i', async (seed) =>
 it('can zoom into a single group', async () => {
   const { runToResult, questions, caption } = await openTestQuestion('growth');
   await runToResult();
-  await questions.showGroup(1);
+  await questions.zoom.showGroup(1);
   expect(caption().action?.label).toBe('Back to the question');
 });

@@ -3,33 +3,21 @@
  * which take the same form.
  *
  * The questions are defined in `lessons/questions/` and loaded on demand. `QuestionController`
- * opens a question's run in the player. The classes in `runner/` compute its caption, apply actions
- * and play until their result is visible. `guide/` presents that to the reader one step at a time.
+ * holds the open question and connects three parts. `opening/` loads a question and opens its run.
+ * `runner/` computes its caption, applies actions and plays until their result is visible. `guide/`
+ * presents that to the reader one step at a time.
  */
 
 import type { StoreApi } from 'zustand/vanilla';
 import { adjacentLesson } from '../../lessons/course/order.ts';
 import { questionOfLesson } from '../../lessons/course/outline.ts';
-import { loadQuestion } from '../../lessons/questions/load.ts';
-import {
-  isOperationsScreen,
-  isStepName,
-  type LessonName,
-  lessonScreenOf,
-  questionFragment,
-  questionOf,
-} from '../../lessons/questions/names.ts';
+import { isStepName, type LessonName, lessonScreenOf } from '../../lessons/questions/names.ts';
 import type {
-  Prediction,
   Question,
   QuestionAction,
   QuestionCaption,
   QuestionMoment,
-  QuestionOpening,
 } from '../../lessons/questions/question.ts';
-import { parseZoomLevel, type ZoomLevel } from '../../lessons/questions/zoom/zoom-level.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
-import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -39,24 +27,16 @@ import { undoAndReturn } from '../run/undo-and-return.ts';
 import type { CheckerVerdict } from '../selectors/verdict.ts';
 import type { StepSelection } from '../stepping/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
-import { isLessonScreen, lessonScreen, type Screen } from '../store/navigation/screen.ts';
-import { type GuideState, START_STATE, UNGUIDED_STATE } from './guide/guide-state.ts';
 import { QuestionGuide } from './guide/question-guide.ts';
-import type { Verdict } from './guide/verdict.ts';
+import { recordFinished, recordVerdict } from './guide/record-progress.ts';
+import { type LoadScreen, QuestionLoader } from './opening/question-loader.ts';
+import { QuestionOpener } from './opening/question-opener.ts';
+import { shortFragment } from './opening/short-fragment.ts';
 import { QuestionActions } from './runner/question-actions.ts';
 import { QuestionMoments } from './runner/question-moments.ts';
-import {
-  countPresetInterventions,
-  HOME_OPENING,
-  idleOpening,
-  LANDING_OPENING,
-} from './runner/question-openings.ts';
 import { QuestionPlayback } from './runner/question-playback.ts';
 import { QuestionZoom } from './runner/question-zoom.ts';
 import { UserWriteSteps } from './runner/user-write-steps.ts';
-
-/** Loads the code that renders a question, so that the run and the screen can switch together. */
-export type LoadScreen = (name: LessonName, hasLesson: boolean) => Promise<void>;
 
 interface QuestionControllerDeps {
   readonly loadScreen?: LoadScreen | undefined;
@@ -69,8 +49,6 @@ interface QuestionControllerDeps {
   readonly word: StoreApi<string>;
 }
 
-const QUESTION_LOAD_ERROR = 'This lesson could not be loaded. Check your connection and try again.';
-
 /** Opens questions and drives the player for them. It does not depend on the DOM. */
 export class QuestionController {
   readonly #deps: QuestionControllerDeps;
@@ -78,13 +56,10 @@ export class QuestionController {
   readonly #moments: QuestionMoments;
   readonly #playback: QuestionPlayback;
   readonly #actions: QuestionActions;
-  /** The run, position, and playback rate that each question had when the user left it. */
-  readonly #savedStates = new Map<LessonName, QuestionOpening & { guide: GuideState }>();
   readonly #listeners = new Set<() => void>();
-  readonly #zoom = new QuestionZoom({
-    onChange: () => this.#notify(),
-    loadScreen: () => this.#deps.loadScreen?.('copies', true),
-  });
+  readonly #loader: QuestionLoader;
+  readonly #opener: QuestionOpener;
+  readonly zoom: QuestionZoom;
   #unzoomedQuestion: Question | null = null;
 
   constructor(deps: QuestionControllerDeps) {
@@ -102,7 +77,18 @@ export class QuestionController {
       ...shared,
       runner: this,
       actions: this.#actions,
-      onVerdict: (prediction, verdict) => this.#recordVerdict(prediction, verdict),
+      onVerdict: (prediction, verdict) =>
+        recordVerdict(deps.store, prediction, prediction === this.question?.followUp, verdict),
+    });
+    this.#loader = new QuestionLoader(deps);
+    const parts = { ...shared, loader: this.#loader, moments: this.#moments };
+    this.zoom = new QuestionZoom({ ...parts, onChange: () => this.#notify() });
+    this.#opener = new QuestionOpener({
+      ...parts,
+      guide: this.guide,
+      actions: this.#actions,
+      setQuestion: (question) => this.#setQuestion(question),
+      refresh: () => this.refresh(),
     });
     deps.store.subscribe(({ opened }, before) => opened !== before.opened && this.refresh());
   }
@@ -112,16 +98,16 @@ export class QuestionController {
    * for the first question (`copies`), which uses the landing page's default run.
    */
   get question(): Question | null {
-    const question = this.#zoom.question ?? this.#unzoomedQuestion;
-    return question?.editionFor?.(this.#deps.player.run()) ?? question;
+    return this.zoom.question ?? this.unzoomedQuestion;
   }
 
   get unzoomedQuestion(): Question | null {
-    return this.#unzoomedQuestion;
+    const question = this.#unzoomedQuestion;
+    return question?.editionFor?.(this.#deps.player.run()) ?? question;
   }
 
   #setQuestion(question: Question | null): void {
-    this.#zoom.clear();
+    this.zoom.clear();
     this.#unzoomedQuestion = question;
   }
 
@@ -131,15 +117,12 @@ export class QuestionController {
     return () => this.#listeners.delete(listener);
   }
 
-  /**
-   * Opens a question at its saved state. Starts from the beginning if there is no saved state or
-   * `restart` is true.
-   */
-  async open(name: LessonName, restart = false): Promise<void> {
-    const question = await this.#deps.store.getState().load(this.load(name));
-    if (question === null && isStepName(name)) this.#deps.store.getState().openCourse('chapters');
-    else if (question !== undefined) await this.start(name, question, restart);
-  }
+  open: QuestionOpener['open'] = (...args) => this.#opener.open(...args);
+  start: QuestionOpener['start'] = (...args) => this.#opener.start(...args);
+  show: QuestionOpener['show'] = (name) => this.#opener.show(name);
+  resume: QuestionOpener['resume'] = (...args) => this.#opener.resume(...args);
+  load: QuestionLoader['load'] = (...args) => this.#loader.load(...args);
+  preload: QuestionLoader['preload'] = (name) => this.#loader.preload(name);
 
   /** Returns the lesson after (1) or before (-1) the open one. A chapter leads back to its question. */
   adjacent(direction: 1 | -1): LessonName | null {
@@ -156,150 +139,10 @@ export class QuestionController {
     if (name) await this.open(name, direction === 1 && isStepName(name));
   }
 
-  /** Records in the reader's progress that the open lesson has reached its answer. */
-  markFinished(): void {
-    const { lesson, markStepDone, markQuestionSeen } = this.#deps.store.getState();
-    if (isStepName(lesson)) markStepDone(lesson);
-    else markQuestionSeen(questionOf(lesson));
-  }
-
-  /** The ending revisits the questions' predictions, but not the chapters'. */
-  #recordVerdict(prediction: Prediction, { kind, text }: Verdict): void {
-    const { lesson, recordPrediction } = this.#deps.store.getState();
-    if (isStepName(lesson)) return;
-    const isFollowUp = prediction === this.question?.followUp;
-    const { headline: prompt } = prediction.prompt;
-    recordPrediction(
-      { question: questionOf(lesson), isFollowUp, prompt, verdict: text },
-      kind === 'wrong',
-    );
-  }
-
-  /** Like `open`, for a question that has loaded. The screen changes synchronously. */
-  async start(
-    requested: LessonName,
-    question: Question | null,
-    restart: boolean,
-    firstOpening = HOME_OPENING,
-  ): Promise<void> {
-    const { screen, openCourse } = this.#deps.store.getState();
-    const name = question?.chapter?.step ?? requested;
-    if (name === 'course') return openCourse();
-    // If the user is returning to the same question, its state was saved when they left.
-    if (isLessonScreen(screen) && screen.lesson !== name) this.#saveState();
-    const saved = restart ? undefined : this.#savedStates.get(name);
-    const own = question?.opening(undefined, this.#deps.word.getState());
-    const opening = name === 'copies' ? firstOpening : (own ?? idleOpening(name));
-    this.#setQuestion(null);
-    // The address bar must not record the new run under the previous question's name.
-    this.#deps.player.batch(() => {
-      if (saved) this.#actions.openRun(saved, question);
-      else if (opening) this.#actions.openRun(opening, question);
-      this.guide.restore(
-        saved?.guide ?? (question?.prediction || question?.isGuided ? START_STATE : UNGUIDED_STATE),
-      );
-      this.#activate(lessonScreen(name), question, saved?.sliderSteps);
-      this.#applyView(question);
-    });
-    if (!saved) await this.#playOpening(opening);
-  }
-
-  /**
-   * Switches to the landing page and shows a question. If the question's run is already open, it
-   * continues from the current position.
-   */
-  async show(name: LessonName): Promise<void> {
-    const { player, store } = this.#deps;
-    const question = await store.getState().load(this.load(name));
-    if (question === undefined) return;
-    const openings = name === 'copies' ? [HOME_OPENING, LANDING_OPENING] : [question?.opening()];
-    const isSame = store.getState().lesson === name;
-    if (isSame && openings.some((each) => each?.run.scenario.id === player.run().scenario.id))
-      store.getState().setSimpleView(true);
-    else await this.start(name, question, isSame);
-  }
-
-  /**
-   * Plays a question's opening sequence. The first question has no stop condition and plays until
-   * the user acts.
-   */
-  async #playOpening(opening: QuestionOpening | null | undefined): Promise<void> {
-    const { player, reducedMotion } = this.#deps;
-    if (opening !== HOME_OPENING && opening !== LANDING_OPENING)
-      await this.#playback.playOpening(opening?.until, this.guide.isAsking());
-    else if (!reducedMotion()) player.play();
-  }
-
-  /** Saves the current question's run and position, so that `open` can resume there. */
-  #saveState(): void {
-    const { player, store } = this.#deps;
-    const [run, at] = [player.run(), player.position()];
-    const rateUs = this.#actions.baseRateUs ?? player.rateUs();
-    const { lesson, sliderSteps } = store.getState();
-    this.#savedStates.set(lesson, { run, at, rateUs, sliderSteps, guide: this.guide.state });
-  }
-
-  /** Opens a screen on the run that a link or a file has opened. `question` is the screen's, if any. */
-  resume(
-    screen: Screen,
-    question: Question | null,
-    sliderSteps?: readonly number[],
-    guide = UNGUIDED_STATE,
-  ): void {
-    const { player } = this.#deps;
-    this.#actions.baseRateUs = question?.opening()?.rateUs ?? null;
-    player.lockActs(countPresetInterventions(player.run(), question));
-    this.guide.restore(guide);
-    this.#activate(screen, question, sliderSteps);
-  }
-
-  /** Points the workbench view that a chapter's step shows at the step's subject. */
-  #applyView(question: Question | null): void {
-    if (!question?.chapter) return;
-    const { select, setFocusGroup } = this.#deps.store.getState();
-    select(null);
-    setFocusGroup(question.view?.group ?? null);
-  }
-
-  /** Preloads a question that the user is likely to open next. Errors are ignored. */
-  async preload(name: LessonName): Promise<void> {
-    await this.#loadWithScreen(name).catch(() => {});
-  }
-
-  #activate(screen: Screen, question: Question | null, sliderSteps: readonly number[] = []): void {
-    const { store, stepSelection } = this.#deps;
-    this.#setQuestion(question);
-    this.#moments.invalidate();
-    store.getState().navigate({ type: 'OPEN', screen });
-    if (screen.kind === 'chapter') store.getState().saveLastStep(screen.lesson);
-    store.getState().setSliderSteps(sliderSteps);
-    store.getState().setOpened(undefined);
-    stepSelection.setState(null);
-    this.refresh();
-  }
+  markFinished = (): void => recordFinished(this.#deps.store);
 
   #notify(): void {
     for (const listener of this.#listeners) listener();
-  }
-
-  /** Loads a question. On failure, shows an error toast and returns undefined. */
-  load(name: LessonName, linkedRun?: Run): Promise<Question | null | undefined> {
-    return this.#reportFailure(this.#loadWithScreen(name, linkedRun));
-  }
-
-  async #loadWithScreen(name: LessonName, linkedRun?: Run): Promise<Question | null> {
-    const screen = this.#deps.loadScreen?.(name, name === 'drill' && linkedRun !== undefined);
-    const [question] = await Promise.all([loadQuestion(name, linkedRun), screen]);
-    return question;
-  }
-
-  async #reportFailure<T>(loading: Promise<T>): Promise<T | undefined> {
-    try {
-      return await loading;
-    } catch {
-      this.#deps.store.getState().toast(QUESTION_LOAD_ERROR, { tone: 'problem' });
-      return undefined;
-    }
   }
 
   moment = (): QuestionMoment => this.#moments.moment();
@@ -310,25 +153,7 @@ export class QuestionController {
   /** The caption of the current moment. `guide.step()` decides when the reader sees it. */
   caption = (): QuestionCaption | null => this.#moments.caption();
 
-  /**
-   * Returns the short URL fragment for the question, or undefined if the user has modified the
-   * question or left the landing page.
-   */
-  shortUrlHash(): string | undefined {
-    const { player, store } = this.#deps;
-    const { lesson, screen, sliderSteps, course } = store.getState();
-    if (course !== null) return course === 'course' ? questionFragment(course) : undefined;
-    const initialRun = this.question?.opening()?.run;
-    const isUnmodified =
-      (lesson === 'answers' && sliderSteps.length === 0) ||
-      (isOperationsScreen(lesson) && this.question === null) ||
-      (sliderSteps.length === 0 && initialRun !== undefined && deepEqual(player.run(), initialRun));
-    // A drill's run comes from its link, so the name alone would not reproduce it.
-    if (lesson === 'drill' && player.run().scenario.config.deployment) return undefined;
-    return isLessonScreen(screen) && !screen.view && isUnmodified
-      ? questionFragment(lesson)
-      : undefined;
-  }
+  shortUrlHash = (): string | undefined => shortFragment(this.#deps, this.question);
 
   /** True unless the user has moved away from the moment at which the question opened. */
   isAtOpening = (): boolean =>
@@ -348,7 +173,7 @@ export class QuestionController {
   /** Runs an action suggested by the question, then plays until its result is visible. */
   async runAction(action: QuestionAction): Promise<void> {
     if (action.looksAhead) return this.#moments.lookAhead(action.looksAhead());
-    if (action.startsOver) return this.#startOver(action.startsOver);
+    if (action.startsOver) return this.#opener.startOver(action.startsOver, this.question);
     if (action.opensLesson) await this.open(action.opensLesson, true);
     if (action.sliderSteps) {
       this.#deps.store.getState().setSliderSteps(action.sliderSteps);
@@ -356,52 +181,14 @@ export class QuestionController {
     }
     if (action.opensLesson) return;
     if (action.resetsZoom) {
-      this.#zoom.clear();
+      this.zoom.clear();
       this.#deps.store.getState().setOpened(undefined);
       this.#notify();
     }
     return this.#actions.run(action);
   }
 
-  async #startOver(opening: QuestionOpening): Promise<void> {
-    const { player, store } = this.#deps;
-    player.batch(() => {
-      this.#actions.openRun(opening, this.question);
-      this.guide.restore(START_STATE);
-      store.getState().setSliderSteps([]);
-      this.refresh();
-    });
-    await this.#playOpening(opening);
-  }
-
   act = (act: Act): Promise<void> => this.#actions.act(act);
-
-  /** Zooms out to the volume, unless the question's own picture is the volume already. */
-  async showVolume(): Promise<void> {
-    const isOwn = this.#deps.store.getState().lesson === 'growth' && this.#zoom.name === null;
-    if (!isOwn) await this.#showLevel({ kind: 'volume' });
-  }
-
-  /** Zooms in on a protection group's cluster. The default is the most recently written group. */
-  showGroup = (group = this.moment().group.id): Promise<void> =>
-    this.#showLevel({ kind: 'group', group });
-
-  async #showLevel(level: ZoomLevel): Promise<void> {
-    const show = await this.#deps.store.getState().load(this.#reportFailure(this.#zoom.load()));
-    show?.(level);
-  }
-
-  zoomName = (): string | null => this.#zoom.name;
-
-  /** Loads a link's zoom level. Returns a function that shows it, if the run has that level. */
-  async loadZoom(name: string): Promise<() => void> {
-    const show = await this.#reportFailure(this.#zoom.load());
-    return () => {
-      const parsed = parseZoomLevel(name, this.#deps.player.view());
-      if (parsed?.opened) this.#deps.store.getState().setOpened(parsed.opened);
-      if (parsed) show?.(parsed.level);
-    };
-  }
 
   /** Skips ahead to the next change in cluster status or the next SQL reply. */
   skipToNextEvent = (): Promise<void> =>

@@ -22,9 +22,9 @@ it('zooms out to the volume, in to a page, and back to the question', async () =
   const { questions, player, store } = await openTestQuestion('writer');
   const headline = () => questions.caption()?.headline;
   const question = questions.question;
-  await questions.showVolume();
+  await questions.zoom.showVolume();
   expect(headline()).toBe('This volume has one protection group.');
-  await questions.showGroup();
+  await questions.zoom.showGroup();
   store.getState().setOpened({ id: 'B1' });
   expect(headline()).toBe('B1 holds a redo log and the pages built from it.');
   store.getState().setOpened({ id: 'B1', page: 3 });
@@ -42,12 +42,12 @@ it.each(PRESETS.map(({ id }) => id))('shows every zoom level of "%s"', async (id
   const scenario = PRESETS.find((preset) => preset.id === id);
   if (!scenario) throw new Error(id);
   player.open({ scenario, seed: 1, interventions: [] }, { timeUs: 3_000, n: 0 });
-  await questions.showVolume();
+  await questions.zoom.showVolume();
   expect(draw(questions).description).toMatch(/^A volume of/);
   const last = player.view().groups.at(-1);
   const host = last?.segments.find(({ kind }) => kind === 'full')?.host;
   if (!last || !host) throw new Error('the volume has no full segment');
-  await questions.showGroup(last.id);
+  await questions.zoom.showGroup(last.id);
   // A link can name any page, even one that the volume lacks.
   for (const page of [last.firstPage, 999_999]) {
     store.getState().setOpened({ id: host, page });
@@ -64,7 +64,7 @@ it.each(ZOOM_LINKS)('opens the subject of an older link to $zoom', async ({ link
   const hash = new URL(test.app.links.currentLink()).hash;
   for (const { app } of [test, await createPausedTestApp({ hash })]) {
     await app.player.settled();
-    expect(app.questions.zoomName()).toBe(subject.level);
+    expect(app.questions.zoom.name).toBe(subject.level);
     expect(app.store.getState().opened ?? null).toEqual(subject.opened);
     if (subject.opened) expect(closeButtonName(app.questions)).toBe(`Close ${subject.opened.id}`);
     if (subject.opened?.page)

@@ -142,8 +142,8 @@ export class Stepper {
         this.#notify();
       }
     };
-    if (player.isPlaying()) player.pause();
     this.#pendingCount++;
+    if (player.isPlaying()) player.pause();
     const done = this.#queue.then(run, run);
     this.#queue = done;
     return done;

@@ -2,8 +2,11 @@ import { deepEqual } from '../../scenario/json-values.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import type { LazyStepper } from '../stepping/lazy-stepper.ts';
+import type { StepSelection } from '../stepping/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
 import type { Screen } from '../store/navigation/screen.ts';
+import { HOME_FRAGMENT } from './fragment.ts';
 import { type HistoryEntry, SessionHistory, type UrlAdapter } from './session-history.ts';
 import type { PageRoute } from './tour-route.ts';
 import { WriteBudget } from './write-budget.ts';
@@ -11,6 +14,8 @@ import { WriteBudget } from './write-budget.ts';
 interface AddressBarDeps {
   readonly player: RunPlayer;
   readonly store: AppStore;
+  readonly stepper: LazyStepper;
+  readonly stepSelection: StepSelection;
   readonly frames: FrameScheduler;
   readonly address: UrlAdapter;
   currentRoute(): PageRoute;
@@ -39,8 +44,8 @@ function settingsOf(route: PageRoute, isPlaying: boolean): object {
 }
 
 /**
- * Keeps the browser's history in step with the page. Another screen or another run gets a new
- * entry, and any other change updates the current entry.
+ * Keeps the browser's history in step with the page. Another screen, another run or the start of
+ * the stepper gets a new entry, and any other change updates the current entry.
  */
 export class AddressBarSync {
   readonly #deps: AddressBarDeps;
@@ -86,6 +91,8 @@ export class AddressBarSync {
       queueMicrotask(() => this.#isEntryDue() && this.#writeSoon('entry'));
       return;
     }
+    // The stepper is still looking for its first step, so Back must return to the moment before.
+    if (this.#isLive() && this.#deps.stepper.isActive()) return;
     this.#latest = this.#snapshot();
     if (this.#latest.run !== this.#written?.run) this.#writeSoon('act');
     else if (!this.#isWriteScheduled && this.#isUrlStale()) this.#scheduleWrite();
@@ -106,6 +113,11 @@ export class AddressBarSync {
   }
 
   #isFollowingPage = (): boolean => this.#opening === null && !this.#isSuspended;
+
+  /** True if the current entry shows a run outside the stepper and outside a tour. */
+  #isLive = (): boolean => this.#latest.route.kind === 'run' && this.#latest.route.step === null;
+
+  #isStepping = (): boolean => this.#deps.stepSelection.getState() !== null;
 
   #snapshot(): Snapshot {
     const { currentRoute, store, player } = this.#deps;
@@ -139,9 +151,16 @@ export class AddressBarSync {
         this.#isPartial = entry.run !== undefined;
         this.#latest = this.#snapshot();
         this.#written = null;
+        if (entry.fragment === '' && this.#isStepping()) this.#insertHomeEntry();
         this.#writeSoon('entry');
       }
     }
+  }
+
+  /** Gives Back a first screen to return to, if the user started to step before this code loaded. */
+  #insertHomeEntry(): void {
+    this.#history.replace(HOME_FRAGMENT);
+    this.#history.push(...this.#encodeLatest(), false);
   }
 
   #isEntryDue(): boolean {
@@ -150,11 +169,11 @@ export class AddressBarSync {
     return this.#isAnotherRun() || !deepEqual(screen, this.#latest.screen);
   }
 
-  /** True if the player has opened a different run, as opposed to editing the entry's. */
+  /** True if the player has opened a different run or started to step, as opposed to editing the entry's. */
   #isAnotherRun(): boolean {
     const { player } = this.#deps;
     const [before, now] = [this.#latest.run, player.run()];
-    if (this.#isEntryRequested) return true;
+    if (this.#isEntryRequested || (this.#isLive() && this.#isStepping())) return true;
     if (before === now) return false;
     if (before.scenario !== now.scenario || before.seed !== now.seed) return true;
     const isFresh = !player.canUndo() && !player.canRedo();

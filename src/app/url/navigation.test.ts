@@ -35,7 +35,8 @@ const SCREENS: Record<string, (app: AppServices) => unknown> = {
     store.getState().setAsTable(true);
   },
   'a question': ({ questions }) => questions.open('zone'),
-  'a zoomed question': ({ questions }) => questions.open('zone').then(() => questions.showVolume()),
+  'a zoomed question': ({ questions }) =>
+    questions.open('zone').then(() => questions.zoom.showVolume()),
   'a question with an opened node': ({ questions, store }) =>
     questions.open('zone').then(() => store.getState().setOpened({ id: 'B1' })),
   'the answers': ({ questions }) => questions.open('answers'),

@@ -1,5 +1,6 @@
 import { isPartialLink } from '../../scenario/links/link.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
+import type { LazyStepper } from '../stepping/lazy-stepper.ts';
 import type { KeyValueStorage } from '../store/storage.ts';
 import { Homework } from '../tours/homework.ts';
 import { TourPlayer } from '../tours/tour-player.ts';
@@ -18,6 +19,7 @@ import type { HistoryEntry, UrlAdapter } from './session-history.ts';
 import { formatPageRoute, type PageRoute, parseTourRoute } from './tour-route.ts';
 
 export interface RouterDeps extends RouteDeps {
+  readonly stepper: LazyStepper;
   readonly frames: FrameScheduler;
   readonly address: UrlAdapter;
   readonly storage: () => KeyValueStorage | null;
@@ -62,10 +64,10 @@ export class Router {
 
   /** Resolves when the screen that the URL names is open. */
   start(): Promise<void> {
-    const { player, store, stepSelection, questions, practice, lessons } = this.#deps;
+    const { player, store, stepSelection, stepper, questions, practice, lessons } = this.#deps;
     const screens = [store, questions, practice, lessons.log];
     for (const source of screens) source.subscribe(this.tours.refresh);
-    for (const source of [this.tours.state, player, stepSelection, ...screens])
+    for (const source of [this.tours.state, player, stepSelection, stepper, ...screens])
       source.subscribe(this.addressBar.update);
     // A link's title describes only the link's own scenario.
     let { scenario } = player.run();

@@ -93,7 +93,7 @@ export const RECOVER_FROM_AZ_PLUS_ONE: Puzzle = {
   hints: [
     'Three segments remain. That is no write quorum, but it is a read quorum.',
     'A lost segment can be rebuilt on another node in its AZ, and AZ B has a spare.',
-    'Choose Replace and click B1. When B3 has copied the segment, write a row.',
+    'Replace B1. When B3 has copied the segment, write a row.',
   ],
   explain: explainRestoredQuorum,
   solution: [

@@ -61,7 +61,7 @@ export const LAGGING_REPLICA: Puzzle = {
   hints: [
     'A replica shows a change once it learns that the change is durable. From where?',
     'A replica learns what is durable from the writer’s redo stream, not from storage.',
-    'Choose Slow down and click the writer. Its redo stream then reaches R1 late.',
+    'Slow down the writer. Its redo stream then reaches R1 late.',
   ],
   explain: explainReplicaLag,
   solution: scheduleAt(250, slowDownActs('W')),
@@ -175,7 +175,7 @@ export const CATCH_UP_WITHOUT_WRITER: Puzzle = {
   hints: [
     'Where does a segment get missing records: from the writer, or from its peers?',
     'Segments fill gaps by gossip. C1 can reach only one peer, which needs the rows first.',
-    'Choose Kill/restart, and click C2 and C1. The rows then reach C1 through C2.',
+    'Restart C2 and then C1. The rows then reach C1 through C2.',
   ],
   explain: explainGossip,
   solution: scheduleAt(60, [

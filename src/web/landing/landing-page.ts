@@ -245,11 +245,9 @@ export class LandingPage {
     return this.#hasSeenWritesStop && !this.#playerHandle.stepper.isActive();
   }
 
-  /** Takes one step. Returns false if the user is not stepping. */
-  step(direction: 1 | -1): boolean {
-    if (!this.#playerHandle.stepper.isActive()) return false;
+  /** Takes one step. A step forward starts the stepper if necessary. */
+  step(direction: 1 | -1): void {
     void (direction === 1 ? this.#presenter.forward() : this.#presenter.back());
-    return true;
   }
 
   /** Leaves stepping mode and resumes playback, unless reduced motion is enabled. */

@@ -1,11 +1,8 @@
 import { useContext, useEffect, useLayoutEffect } from 'react';
-import { undoAndReturn } from '../../app/run/undo-and-return.ts';
 import type { Scene } from '../../graphics/scene/drawing/display-list.ts';
-import { isNodeReachable } from '../../status/components/nodes.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { displayOptionsOf } from '../landing/display-options.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
-import { useSteps } from '../screen/use-steps.ts';
 import { LandingPageContext } from './landing-context.ts';
 import { usePreloadNext } from './navigation.ts';
 import { connectZoom } from './picture-zoom.ts';
@@ -14,27 +11,13 @@ import { outgoingScene, setOutgoingScene } from './scene-handover.ts';
 /** Question 1. It shows the small player, which may have been on screen before React loaded. */
 export function FirstScreen() {
   const landingPage = useContext(LandingPageContext);
-  const { store, questions, player } = usePage();
+  const { store, questions } = usePage();
   useSmallPlayer();
   useEffect(() => {
     const { root, host } = landingPage();
     const stage = root.querySelector('main');
     return stage ? connectZoom({ store, questions }, stage, host) : undefined;
   }, [landingPage, questions, store]);
-  useSteps({
-    // Takes a step, or kills one more storage node until the question is answered.
-    next: () => {
-      if (landingPage().step(1)) return true;
-      const node = player.view().hosts.find(isNodeReachable);
-      if (landingPage().isReadyToAdvance() || !node) return false;
-      player.executeAct({ op: 'crash', target: node.id });
-      return true;
-    },
-    previous: () => {
-      if (!landingPage().step(-1)) player.keepPlayingAcross(() => undoAndReturn(player));
-      return true;
-    },
-  });
   usePreloadNext('copies');
   useScreenExport(landingPage);
   return null;

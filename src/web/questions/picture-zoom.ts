@@ -34,11 +34,13 @@ export function connectZoom(
     if (targets.some(isMagnifier)) follow(findZoomInTarget(targets, at, focused));
     else if (canChangeLevel()) {
       const hitTargets = targets.filter(({ entity }) => entity?.kind === 'group');
-      void questions.showGroup(groupIdOf(at ? hitTargetAt({ hitTargets }, at.x, at.y) : focused));
+      void questions.zoom.showGroup(
+        groupIdOf(at ? hitTargetAt({ hitTargets }, at.x, at.y) : focused),
+      );
     }
   };
   const zoomOut = (): void => {
-    if (!close() && canChangeLevel()) void questions.showVolume();
+    if (!close() && canChangeLevel()) void questions.zoom.showVolume();
   };
   const keys = {
     zoomIn: () => zoomIn(null),

@@ -33,7 +33,7 @@ function activate({ questions, store, headerActions }: PageServices, target: Clu
     questions.setSlider(slider, store.getState().sliderSteps[slider] === 1 ? 0 : 1);
   } else if (opens !== undefined) store.getState().setOpened(opens);
   else if (leadsTo) headerActions.openTools(leadsTo);
-  else if (target.entity?.kind === 'group') void questions.showGroup(groupIdOf(target));
+  else if (target.entity?.kind === 'group') void questions.zoom.showGroup(groupIdOf(target));
 }
 
 /** Paints each frame of the open question, with a transition when its entities move. */

@@ -1,5 +1,4 @@
 import type { AppServices } from '../../app/app.ts';
-import { actionOf } from '../../app/questions/guide/guide-step.ts';
 import { hasBrowserModifier } from '../kit/modifiers.ts';
 
 type Services = Pick<AppServices, 'store' | 'lessons' | 'questions' | 'practice' | 'links'>;
@@ -29,28 +28,38 @@ function digitHandler(key: string, { lessons, questions, practice }: Services): 
 function hallHandler(key: string, { store, lessons }: Services): Handler {
   const direction = HALL_DIRECTIONS[key];
   if (direction) return () => lessons.move(direction);
-  return key === 'Escape' ? () => store.getState().setPresenting(false) : undefined;
+  const { zoomable, setPresenting } = store.getState();
+  return key === 'Escape' ? () => zoomable?.close?.() || setPresenting(false) : undefined;
 }
 
 function findHandler(key: string, isOwned: boolean, app: Services): Handler {
   const { presenting } = app.store.getState();
   const hasRemote = presenting || app.links.tours.state.getState() !== null;
   if (/^\d$/.test(key)) return hasRemote && !isOwned ? digitHandler(key, app) : undefined;
-  return presenting ? hallHandler(key, app) : pageHandler(key, isOwned, app);
+  if (presenting) return hallHandler(key, app);
+  return key.startsWith('Page') ? pageKeyHandler(key, app) : arrowHandler(key, isOwned, app);
 }
 
-function pageHandler(
+/** Page Down and Page Up press the step bar's buttons. On a screen without steps, they scroll. */
+function pageKeyHandler(key: string, { store, lessons }: Services): Handler {
+  const { kind } = store.getState().screen;
+  const bar = lessons.bar();
+  if (!bar && kind !== 'first' && kind !== 'incident') return undefined;
+  // A key that a student presses in order to scroll must not give a problem away.
+  if (kind === 'practice' && bar?.reveals) return undefined;
+  return () => lessons.move(key === 'PageUp' ? -1 : 1);
+}
+
+function arrowHandler(
   key: string,
   isOwned: boolean,
   { store, lessons, questions }: Services,
 ): Handler {
   const { guide } = questions;
   const isChapter = store.getState().screen.kind === 'chapter';
-  if (isChapter && /^Page(Up|Down)$/.test(key))
-    return () => lessons.move(key === 'PageUp' ? -1 : 1);
   if (isOwned || !guide.isGuiding()) return undefined;
   if (key === 'ArrowLeft') return () => (isChapter ? lessons.move(-1) : guide.back());
-  const action = key === 'ArrowRight' && actionOf(guide.step(), true);
+  const action = key === 'ArrowRight' && guide.mainAction();
   return action ? () => guide.next(action) : undefined;
 }
 

@@ -1,5 +1,6 @@
 import { isReturnToPage, whenIdleAfterPaint } from '../../app/browser/browser.ts';
 import { onDroppedFiles } from '../../app/browser/dropped-files.ts';
+import { keepWord } from '../../app/browser/keep-word.ts';
 import { isSaveDataOn } from '../../app/browser/save-data.ts';
 import { nextTask } from '../../app/clock/next-task.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
@@ -21,6 +22,7 @@ export async function startFirstScreen(
   readyRequested: Promise<void>,
 ): Promise<void> {
   const playing = createLandingPlayer(reducedMotion);
+  keepWord(browserUrl, playing.word);
   const draft = isReturnToPage() ? await restoreDraft(browserUrl, playing) : null;
   let app: Promise<AppHandle> | null = null;
   const withApp = (use?: (handle: AppHandle) => unknown): Promise<unknown> => {
@@ -28,6 +30,8 @@ export async function startFirstScreen(
     return app.then(use, showLoadFailure);
   };
   const removeTriggers = loadAppOnInput(() => withApp());
+  // The app gives the stepper its history entry.
+  playing.stepSelection.subscribe(() => app ?? withApp());
   const actions: HeaderActions = {
     share: () => void withApp(({ share }) => share()),
     openMenu: (subject) => void withApp(({ openMenu }) => openMenu(subject)),

@@ -26,6 +26,7 @@ import type { LandingApp } from '../landing/start.ts';
 import { reloadPage } from '../offline/reload-page.ts';
 import { listenForTypeAhead } from '../workbench/dialogs/palette/type-ahead.ts';
 import { printSheetReady } from '../workbench/print/sheet-ready.ts';
+import { createFirstScreenSteps } from './first-screen-steps.ts';
 import { listenForShortcuts } from './keyboard-shortcuts.ts';
 import { listenForLessonKeys } from './lesson-keys.ts';
 import { showLoadFailure } from './load-failure.ts';
@@ -89,6 +90,7 @@ export function startApp(root: HTMLElement, landing?: LandingApp): AppHandle {
   addEventListener('storage', app.store.getState().reloadProgress);
   const started = app.start();
   const page = createPageServices(app, started, landing?.stage);
+  app.lessons.firstScreenSteps = createFirstScreenSteps(app, page.landingPage);
   // A tour's keys take precedence over those of its lessons.
   followTours(page);
   listenForLessonKeys(app);

@@ -27,6 +27,11 @@ export interface GuideState {
   /** The position to which `leadIn` applies. Null while the player is on its way to a step. */
   readonly leadInAt: Position | null;
   readonly trail: readonly PastStep[];
+  /**
+   * For the prediction and the follow-up, the screen that showed its verdict, once the reader has moved
+   * on from it. No other screen repeats that verdict.
+   */
+  readonly judgedAt: readonly [string, string];
 }
 
 export const UNGUIDED_STATE: GuideState = {
@@ -35,6 +40,7 @@ export const UNGUIDED_STATE: GuideState = {
   leadIn: null,
   leadInAt: null,
   trail: [],
+  judgedAt: ['', ''],
 };
 export const START_STATE: GuideState = { ...UNGUIDED_STATE, choice: 'asking', leadIn: 0 };
 
@@ -70,19 +76,26 @@ export const guideStateToLink = ({
   followUp,
   leadIn,
   trail,
+  judgedAt,
 }: GuideState): LinkUiSettings => ({
   ...(choice !== null && { choice }),
   ...(followUp !== null && { followUp }),
   ...(leadIn !== null && { leadIn }),
   ...(trail.length > 0 && { trail: formatTrail(trail) }),
+  ...(judgedAt.some(Boolean) && { judged: judgedAt.join() }),
 });
 
 const parseIndex = (value: unknown): number | null =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 ? value : null;
 
+function parseJudgedAt(value: unknown): GuideState['judgedAt'] {
+  const [, first = '', followUp = ''] = /^([\d.]{0,40}),([\d.]{0,40})$/.exec(`${value}`) ?? [];
+  return [first, followUp];
+}
+
 /** A link without these keys shows its moment's caption, and asks nothing. */
 export const guideStateFromLink = (
-  { choice, followUp, leadIn, trail }: LinkUiSettings,
+  { choice, followUp, leadIn, trail, judged }: LinkUiSettings,
   leadInAt: Position,
 ): GuideState => ({
   choice: choice === 'asking' ? choice : parseIndex(choice),
@@ -90,4 +103,5 @@ export const guideStateFromLink = (
   leadIn: parseIndex(leadIn),
   leadInAt,
   trail: typeof trail === 'string' ? trail.split(',').flatMap(parseStep) : [],
+  judgedAt: parseJudgedAt(judged),
 });

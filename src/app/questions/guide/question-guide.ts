@@ -205,7 +205,23 @@ export class QuestionGuide {
     const { question, prediction, choice } = this.#latestChoice();
     if (!question || !prediction || typeof choice !== 'number' || player.state() !== 'paused')
       return step;
+    const judgedAt = this.#state.judgedAt[Number(prediction === question.followUp)];
+    if (judgedAt && judgedAt !== this.#screenKey()) return step;
     return { ...step, verdict: judge(question, prediction, choice, step, player) };
+  }
+
+  #screenKey(): string {
+    const { timeUs, n } = this.#deps.player.destination();
+    return `${timeUs}.${n}.${this.#leadInIndex()}`;
+  }
+
+  /** Moving on ties a verdict to this screen. Going back frees it, because the run may then differ. */
+  #judgedAfter(direction: 1 | -1): GuideState['judgedAt'] {
+    const { judgedAt, followUp } = this.#state;
+    const { verdict, isHeld } = this.step();
+    if (isHeld || !verdict || verdict.kind === 'untested') return judgedAt;
+    const key = direction === 1 ? this.#screenKey() : '';
+    return typeof followUp === 'number' ? [judgedAt[0], key] : [key, ''];
   }
 
   /** True if the reader's only acts are drops, and `action` still continues their run. */
@@ -224,7 +240,10 @@ export class QuestionGuide {
     if (asked && !this.isAtStart()) {
       const test =
         asked.test?.(runner.moment()) ?? actionOf({ moment: runner.moment(), caption }, true);
-      const change = { followUp: choice ?? 'skipped' } as const;
+      const change = {
+        followUp: choice ?? 'skipped',
+        judgedAt: [this.#state.judgedAt[0], ''],
+      } as const;
       return this.#moveOn(() => test && runner.runAction(test), change, Boolean(test?.opensRun));
     }
     // The prompt replaces the opening caption, so a choice normally runs that caption's action at
@@ -237,6 +256,7 @@ export class QuestionGuide {
     return this.#moveOn(() => action && runner.runAction(action), {
       choice,
       followUp: this.#deps.question()?.followUp ? 'asking' : null,
+      judgedAt: START_STATE.judgedAt,
     });
   }
 
@@ -246,8 +266,7 @@ export class QuestionGuide {
     if (!this.isGuiding() || action?.opensLesson || action?.startsOver)
       return action && runner.runAction(action);
     if (this.#held) return this.#move({}, () => playback.finish());
-    if (this.#leadInIndex() < this.#leadIns().length)
-      return this.#showLeadIn(this.#leadInIndex() + 1);
+    if (this.#leadInIndex() < this.#leadIns().length) return this.#moveLeadIn(1);
     if (this.#asked()) return this.choose(null);
     if (action)
       await this.#moveOn(() => runner.runAction(action), {}, action.opensRun !== undefined);
@@ -266,7 +285,7 @@ export class QuestionGuide {
   async back(): Promise<void> {
     const { player } = this.#deps;
     if (!this.canGoBack() || (this.#dropWhileAsking() && undoAndReturn(player))) return;
-    if (!this.#held && this.#leadInIndex() > 0) return this.#showLeadIn(this.#leadInIndex() - 1);
+    if (!this.#held && this.#leadInIndex() > 0) return this.#moveLeadIn(-1);
     if (this.isAtStart() && undoAndReturn(player)) return;
     const trail = this.#earlierSteps();
     const step = trail.at(-1);
@@ -285,9 +304,12 @@ export class QuestionGuide {
     );
   }
 
-  #showLeadIn(leadIn: number): void {
-    this.restore({ ...this.#state, leadIn, leadInAt: this.#deps.player.destination() });
+  #moveLeadIn(direction: 1 | -1): void {
+    const leadIn = this.#leadInIndex() + direction;
+    const judgedAt = this.#judgedAfter(direction);
+    this.restore({ ...this.#state, judgedAt, leadIn, leadInAt: this.#deps.player.destination() });
     this.#deps.runner.refresh();
+    this.#reportVerdict();
   }
 
   /** Returns the trail without the steps that the timeline or Undo has already gone back over. */
@@ -332,7 +354,8 @@ export class QuestionGuide {
       this.#moves = Promise.allSettled([earlier, moved]);
       return this.#moves;
     };
-    this.#actor.send({ type: 'MOVE', move: { held, direction, run }, change });
+    const place = { judgedAt: this.#judgedAfter(direction), ...change };
+    this.#actor.send({ type: 'MOVE', move: { held, direction, run }, change: place });
     await waitFor(this.#actor, (snapshot) => !snapshot.matches('moving'));
     this.#releaseOnArrival();
     await moved;

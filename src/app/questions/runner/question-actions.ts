@@ -46,15 +46,15 @@ export class QuestionActions {
     const { player, store } = this.#deps;
     if (isWriteStep)
       return acts.length > 0 ? this.#deps.writeSteps.apply(acts) : this.#deps.writeSteps.forward();
-    if (opensRun?.until)
+    if (opensRun)
       // Subscribers must not see the new run with the previous run's slider steps.
       player.batch(() => {
-        this.openRun(opensRun, this.#deps.question());
+        if (opensRun.until) this.openRun(opensRun, this.#deps.question());
+        // With no opening sequence to play, use `replaceRun` so that undo can restore the previous run.
+        else player.replaceRun(opensRun.run, opensRun.at);
         if (opensRun.sliderSteps) store.getState().setSliderSteps(opensRun.sliderSteps);
         this.#deps.moments.invalidate();
       });
-    // With no opening sequence to play, use `replaceRun` so that undo can restore the previous run.
-    else if (opensRun) player.replaceRun(opensRun.run, opensRun.at);
     const stopCondition = until ?? opensRun?.until;
     if (!stopCondition) return this.#applyAndPlay(acts);
     for (const act of acts) player.intervene(act);

@@ -1,9 +1,20 @@
 import type { Question } from '../../../lessons/questions/question.ts';
-import { formatZoomLevel, type ZoomLevel } from '../../../lessons/questions/zoom/zoom-level.ts';
+import {
+  formatZoomLevel,
+  parseZoomLevel,
+  type ZoomLevel,
+} from '../../../lessons/questions/zoom/zoom-level.ts';
+import type { RunPlayer } from '../../run/run-player.ts';
+import type { AppStore } from '../../store/app-store.ts';
+import type { QuestionLoader } from '../opening/question-loader.ts';
+import type { QuestionMoments } from './question-moments.ts';
 
 interface QuestionZoomDeps {
+  readonly player: RunPlayer;
+  readonly store: AppStore;
+  readonly loader: QuestionLoader;
+  readonly moments: QuestionMoments;
   onChange(): void;
-  loadScreen(): Promise<void> | undefined;
 }
 
 /** The zoom level that temporarily replaces a question's own picture and caption. */
@@ -25,15 +36,37 @@ export class QuestionZoom {
     return this.#shown?.name ?? null;
   }
 
+  /** Zooms out to the volume, unless the question's own picture is the volume already. */
+  async showVolume(): Promise<void> {
+    const isOwn = this.#deps.store.getState().lesson === 'growth' && this.name === null;
+    if (!isOwn) await this.#show({ kind: 'volume' });
+  }
+
+  /** Zooms in on a protection group's cluster. The default is the most recently written group. */
+  showGroup = (group = this.#deps.moments.moment().group.id): Promise<void> =>
+    this.#show({ kind: 'group', group });
+
+  async #show(level: ZoomLevel): Promise<void> {
+    const show = await this.#deps.store.getState().load(this.#load());
+    show?.(level);
+  }
+
+  /** Loads a link's zoom level. Returns a function that shows it, if the run has that level. */
+  async loadLinked(name: string): Promise<() => void> {
+    const show = await this.#load();
+    return () => {
+      const parsed = parseZoomLevel(name, this.#deps.player.view());
+      if (parsed?.opened) this.#deps.store.getState().setOpened(parsed.opened);
+      if (parsed) show(parsed.level);
+    };
+  }
+
   /** Loads the levels' code. Returns a function that shows a level. */
-  async load(): Promise<(level: ZoomLevel) => void> {
-    const [{ questionForZoomLevel }] = await Promise.all([
-      import('../../../lessons/questions/zoom/zoom-question.ts'),
-      this.#deps.loadScreen(),
-    ]);
+  async #load(): Promise<(level: ZoomLevel) => void> {
+    const questionForZoomLevel = await this.#deps.loader.loadZoom();
     return (level) => {
       const name = formatZoomLevel(level);
-      if (name === this.name) return;
+      if (!questionForZoomLevel || name === this.name) return;
       this.#shown = { name, question: questionForZoomLevel(level) };
       this.#deps.onChange();
     };

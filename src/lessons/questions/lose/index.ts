@@ -4,6 +4,7 @@
  * verdict is read from that run's events (`attempt.ts`).
  */
 
+import type { Claim } from '../../../text/caption.ts';
 import { capitalize, formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { PauseCondition, Question, QuestionCaption, QuestionMoment } from '../question.ts';
@@ -37,6 +38,8 @@ type StageCaption = (
 ) => QuestionCaption;
 
 const chooseHolders: StageCaption = ({ stage }, quorum, moment) => ({
+  id: `lose.choose-${quorum}`,
+  claim: { liveSegments: NODES.length, showsText: [`${quorum} of ${NODES.length}`] },
   headline:
     quorum === 4
       ? 'Can you make Aurora lose a committed write?'
@@ -50,12 +53,16 @@ const chooseHolders: StageCaption = ({ stage }, quorum, moment) => ({
 });
 
 const chooseRepliers: StageCaption = ({ stage, holders, word }, _, moment) => ({
+  id: 'lose.committed',
+  claim: { isCommitted: true, storedOn: holders },
   headline: 'Committed. Now pick three nodes to survive a crash.',
   detail: `The writer and the other nodes go down. A new writer asks the survivors what they have. Can you make it miss ${quoteWord(word)}?`,
   action: crashAction(checkedNodes(stage, moment), holders),
 });
 
 const uncommitted: StageCaption = ({ holders }, quorum) => ({
+  id: 'lose.uncommitted',
+  claim: { isCommitted: false, segmentsWithWrite: holders.length },
   headline: `With ${spellCount(holders.length, 'node')}, the write does not commit.`,
   detail: `It needs ${spellNumber(quorum)}, so the client is still waiting. If this write is lost, no commit is lost.`,
   action: retryAction(quorum),
@@ -63,10 +70,12 @@ const uncommitted: StageCaption = ({ holders }, quorum) => ({
 });
 
 const undecided: StageCaption = ({ repliers }, quorum, moment) => ({
+  id: 'lose.undecided',
+  claim: { hasWriter: false, liveSegments: repliers.length, isAnnulled: false },
   headline: `With ${spellCount(repliers.length, 'reply', 'replies')}, recovery cannot decide.`,
   detail: 'Finding every commit takes three nodes, so the new writer waits. Nothing is lost yet.',
-  action: retryAction(quorum),
-  otherActions: [restartAction(moment)],
+  action: restartAction(moment),
+  otherActions: [retryAction(quorum)],
 });
 
 function explainOverlap({ holders, repliers }: AttemptStatus, quorum: WriteQuorum): string {
@@ -84,6 +93,8 @@ const decided: StageCaption = (status, quorum, moment) => {
   const { isKept, overlap, holders, repliers } = status;
   if (!isKept)
     return {
+      id: 'lose.missed',
+      claim: { down: holders, up: repliers, missingOn: repliers },
       headline: 'No node is in both quorums: recovery misses the write.',
       detail: `It is on ${formatList(holders)}, but ${formatList(repliers)} replied. Restart every node and read the row: is it really gone?`,
       action: readAction(moment),
@@ -91,6 +102,8 @@ const decided: StageCaption = (status, quorum, moment) => {
   const subject =
     overlap.length > 3 ? capitalize(spellCount(overlap.length, 'node')) : formatList(overlap);
   return {
+    id: 'lose.found',
+    claim: { up: overlap, storedOn: overlap, isAnnulled: false },
     headline: `${subject} ${plural(overlap.length, 'has', 'have')} the write, so recovery finds it.`,
     detail: explainOverlap(status, quorum),
     action: readAction(moment),
@@ -102,6 +115,9 @@ const read: StageCaption = ({ result, word }, quorum) => {
   const [retry, other] = [retryAction(quorum), otherQuorumAction(quorum)];
   return result !== word
     ? {
+        id: 'lose.lost',
+        claim: { liveSegments: NODES.length, keepsCommits: false },
+        step: 'Result',
         headline: 'You lost a committed write.',
         detail: `${SELECT_TEXT} does not find ${quoteWord(word)}, even with all six nodes back. That is why Aurora waits for four.`,
         action: other,
@@ -109,22 +125,32 @@ const read: StageCaption = ({ result, word }, quorum) => {
         isAnswered: true,
       }
     : {
+        id: 'lose.kept',
+        claim: { liveSegments: NODES.length, hasReopened: true, keepsCommits: true },
         headline: 'The committed row is still there.',
         detail: `With all six nodes up, the new writer has reopened the volume. ${SELECT_TEXT} returns ${quoteWord(word)}.`,
-        action: retry,
-        otherActions: [other],
-        isAnswered: true,
+        // Only a quorum of three can lose the write, so the main button leads there.
+        action: quorum === 4 ? other : retry,
+        otherActions: [quorum === 4 ? retry : other],
       };
 };
 
 /** The reader sees these only after pausing the run on its way to a result. */
 const underWay =
-  (headline: string, detail: string, until: PauseCondition): StageCaption =>
-  () => ({ headline, detail, action: { label: 'Continue', until } });
+  (
+    id: string,
+    claim: Claim,
+    headline: string,
+    detail: string,
+    until: PauseCondition,
+  ): StageCaption =>
+  () => ({ id, claim, headline, detail, action: { label: 'Continue', until } });
 
 const CAPTIONS: Readonly<Record<Stage, StageCaption>> = {
   'choosing holders': chooseHolders,
   writing: underWay(
+    'lose.writing',
+    { hasWriter: true },
     'The write is on its way.',
     'It can reach only the nodes that you picked.',
     UNTIL_WRITTEN,
@@ -132,6 +158,8 @@ const CAPTIONS: Readonly<Record<Stage, StageCaption>> = {
   uncommitted,
   'choosing repliers': chooseRepliers,
   recovering: underWay(
+    'lose.recovering',
+    { hasWriter: false },
     'A new writer asks the nodes what they have.',
     'Finding every commit takes three replies.',
     UNTIL_DECIDED,
@@ -139,6 +167,8 @@ const CAPTIONS: Readonly<Record<Stage, StageCaption>> = {
   undecided,
   decided,
   reading: underWay(
+    'lose.reading',
+    { isCommitted: true },
     'The client is about to read the row.',
     'It retries until it reaches the new writer.',
     UNTIL_READ,
@@ -146,7 +176,14 @@ const CAPTIONS: Readonly<Record<Stage, StageCaption>> = {
   read,
 };
 
+function stepOf(stage: Stage, quorum: WriteQuorum): string {
+  if (quorum === 3) return 'Quorum of 3';
+  if (stage === 'reading' || stage === 'read') return 'Read back';
+  return ['choosing holders', 'writing', 'uncommitted'].includes(stage) ? 'Write' : 'Crash';
+}
+
 export const question: Question = {
+  steps: ['Write', 'Crash', 'Read back', 'Quorum of 3', 'Result'],
   isGuided: true,
   hasFixedZoom: true,
   opening: (run) => openingWithQuorum(run ? writeQuorumOf(run) : 4),
@@ -154,7 +191,11 @@ export const question: Question = {
   wordIn: ({ interventions }) => interventions.flatMap(({ act }) => insertedWord(act) ?? [])[0],
   caption(moment) {
     const status = attemptStatus(moment);
-    return CAPTIONS[status.stage](status, writeQuorumOf(moment.run), moment);
+    const quorum = writeQuorumOf(moment.run);
+    return {
+      step: stepOf(status.stage, quorum),
+      ...CAPTIONS[status.stage](status, quorum, moment),
+    };
   },
   createRenderer,
 };

@@ -1,6 +1,8 @@
 /**
- * Plays a puzzle as a question. Its sliders hold the number of hints that the reader has seen and the
- * chosen tool. The run is judged up to the playhead whenever it pauses. Check also judges what the
+ * Plays a puzzle as a question. Its sliders hold the number of hints that the reader has seen, the
+ * chosen tool, and whether the solution was shown.
+ *
+ * The run is judged up to the playhead whenever it pauses. Check also judges what the
  * moves will lead to, and moves the playhead only to a solution, so a miss costs the reader no time.
  */
 import type { Run } from '../../../scenario/run.ts';
@@ -13,6 +15,7 @@ import { PUZZLE_PREFIX } from '../names.ts';
 import type { Question, QuestionAction, QuestionCaption, QuestionMoment } from '../question.ts';
 import { pauseAfterClick, puzzleMoves } from './moves.ts';
 import { createPuzzleRenderer } from './puzzle-picture.ts';
+import { isSolutionShown, showSolutionAction } from './solution.ts';
 
 /** Plays half a second of simulated time in ten seconds of real time. */
 const RATE_US = 50_000;
@@ -70,6 +73,31 @@ function judgeSoFar(puzzle: Puzzle, moment: QuestionMoment): PuzzleVerdict | nul
   return verdict && verdict.is !== 'unsolved' ? verdict : null;
 }
 
+const checkAction = (check: Check, moment: QuestionMoment): QuestionAction =>
+  check.resultAt(moment) === 'running'
+    ? { label: 'Checking…' }
+    : { label: 'Check', looksAhead: () => check.start(moment) };
+
+const hasMoves = ({ opening }: Puzzle, { run }: QuestionMoment): boolean =>
+  run.interventions.length > opening.run.interventions.length;
+
+/** The last hint spells the solution out. */
+const solutionText = ({ hints }: Puzzle) => ({
+  id: 'puzzle.solution',
+  headline: 'Here is one solution.',
+  detail: hints[2],
+});
+
+function resultText({ is, explanation: detail }: PuzzleVerdict, isShown: boolean) {
+  if (is === 'solved' && isShown)
+    return { id: 'puzzle.shown', headline: 'That reaches the goal.', detail };
+  return {
+    id: `puzzle.${is}`,
+    headline: HEADLINES[is],
+    detail: is === 'unsolved' ? `Looking ahead: ${detail}` : detail,
+  };
+}
+
 function puzzleCaption(
   puzzle: Puzzle,
   name: StepName,
@@ -97,30 +125,28 @@ function puzzleCaption(
   const otherActions = hintCount < puzzle.hints.length ? [hint, restart] : [restart];
   const moves = puzzleMoves(puzzle, moment);
   const verdict = check.resultAt(moment) ?? judgeSoFar(puzzle, moment);
-  if (verdict === null || verdict === 'running') {
-    const action = verdict
-      ? { label: 'Checking…' }
-      : { label: 'Check', looksAhead: () => check.start(moment) };
-    return {
-      headline: puzzle.headline,
-      detail: hints.at(-1) ?? puzzle.detail,
-      more,
-      moves,
-      action,
-      otherActions,
-    };
-  }
-  const result = { headline: HEADLINES[verdict.is], detail: verdict.explanation, more };
-  // A result has no main action, so that Forward opens the next lesson instead of repeating Check.
-  if (verdict.is === 'unsolved')
-    return { ...result, detail: `Looking ahead: ${result.detail}`, moves, otherActions };
-  const noMoves = { ...moves, tools: [], actions: [] };
-  return {
-    ...result,
-    moves: noMoves,
+  const isShown = isSolutionShown(puzzle, moment);
+  const solution = showSolutionAction(puzzle, moment);
+  // The judge words a verdict from its own replay of the run, which may look ahead of this moment.
+  const controls = { claim: {}, step: 'Moves', more, moves, otherActions };
+  const withoutMoves = {
+    ...controls,
+    moves: { ...moves, tools: [], actions: [] },
     otherActions: [restart],
-    isAnswered: verdict.is === 'solved',
   };
+  if (verdict === null || verdict === 'running') {
+    const action = checkAction(check, moment);
+    if (isShown) return { ...withoutMoves, ...solutionText(puzzle), action };
+    const { headline, detail } = puzzle;
+    const goal = { ...controls, id: 'puzzle.goal', headline, detail: hints.at(-1) ?? detail };
+    return hasMoves(puzzle, moment)
+      ? { ...goal, action }
+      : { ...goal, step: 'Goal', action: solution };
+  }
+  const result = resultText(verdict, isShown);
+  if (verdict.is === 'solved')
+    return { ...withoutMoves, ...result, step: 'Result', isAnswered: !isShown };
+  return { ...(verdict.is === 'unsolved' ? controls : withoutMoves), ...result, action: solution };
 }
 
 export function findPuzzleQuestion(name: StepName): Question | null {
@@ -129,6 +155,7 @@ export function findPuzzleQuestion(name: StepName): Question | null {
   const { id, title } = puzzle;
   const check = new Check(puzzle);
   return {
+    steps: ['Goal', 'Moves', 'Result'],
     chapter: { id, title, step: name, steps: [{ name, title }] },
     opening: () => ({ ...puzzle.opening, rateUs: RATE_US }),
     pauseAfter: pauseAfterClick,

@@ -1,0 +1,164 @@
+import type { StoreApi } from 'zustand/vanilla';
+import { isStepName, type LessonName } from '../../../lessons/questions/names.ts';
+import type { Question, QuestionOpening } from '../../../lessons/questions/question.ts';
+import type { RunPlayer } from '../../run/run-player.ts';
+import type { StepSelection } from '../../stepping/step-selection.ts';
+import type { AppStore } from '../../store/app-store.ts';
+import { isLessonScreen, lessonScreen, type Screen } from '../../store/navigation/screen.ts';
+import { type GuideState, START_STATE, UNGUIDED_STATE } from '../guide/guide-state.ts';
+import type { QuestionGuide } from '../guide/question-guide.ts';
+import type { QuestionActions } from '../runner/question-actions.ts';
+import type { QuestionMoments } from '../runner/question-moments.ts';
+import {
+  countPresetInterventions,
+  HOME_OPENING,
+  idleOpening,
+  LANDING_OPENING,
+} from '../runner/question-openings.ts';
+import type { QuestionPlayback } from '../runner/question-playback.ts';
+import type { QuestionLoader } from './question-loader.ts';
+
+interface QuestionOpenerDeps {
+  readonly player: RunPlayer;
+  readonly store: AppStore;
+  readonly stepSelection: StepSelection;
+  readonly word: StoreApi<string>;
+  readonly loader: QuestionLoader;
+  readonly guide: QuestionGuide;
+  readonly actions: QuestionActions;
+  readonly moments: QuestionMoments;
+  readonly playback: QuestionPlayback;
+  reducedMotion(): boolean;
+  setQuestion(question: Question | null): void;
+  refresh(): void;
+}
+
+/** Switches the run, the guide and the screen to a question, and remembers the one that it leaves. */
+export class QuestionOpener {
+  readonly #deps: QuestionOpenerDeps;
+  /** The run, position, and playback rate that each question had when the user left it. */
+  readonly #savedStates = new Map<LessonName, QuestionOpening & { guide: GuideState }>();
+
+  constructor(deps: QuestionOpenerDeps) {
+    this.#deps = deps;
+  }
+
+  /**
+   * Opens a question at its saved state. Starts from the beginning if there is no saved state or
+   * `restart` is true.
+   */
+  async open(name: LessonName, restart = false): Promise<void> {
+    const question = await this.#deps.store.getState().load(this.#deps.loader.load(name));
+    if (question === null && isStepName(name)) this.#deps.store.getState().openCourse('chapters');
+    else if (question !== undefined) await this.start(name, question, restart);
+  }
+
+  /** Like `open`, for a question that has loaded. The screen changes synchronously. */
+  async start(
+    requested: LessonName,
+    question: Question | null,
+    restart: boolean,
+    firstOpening = HOME_OPENING,
+  ): Promise<void> {
+    const { screen, openCourse } = this.#deps.store.getState();
+    const name = question?.chapter?.step ?? requested;
+    if (name === 'course') return openCourse();
+    // If the user is returning to the same question, its state was saved when they left.
+    if (isLessonScreen(screen) && screen.lesson !== name) this.#saveState();
+    const saved = restart ? undefined : this.#savedStates.get(name);
+    const own = question?.opening(undefined, this.#deps.word.getState());
+    const opening = name === 'copies' ? firstOpening : (own ?? idleOpening(name));
+    this.#deps.setQuestion(null);
+    // The address bar must not record the new run under the previous question's name.
+    this.#deps.player.batch(() => {
+      if (saved) this.#deps.actions.openRun(saved, question);
+      else if (opening) this.#deps.actions.openRun(opening, question);
+      this.#deps.guide.restore(
+        saved?.guide ?? (question?.prediction || question?.isGuided ? START_STATE : UNGUIDED_STATE),
+      );
+      this.#activate(lessonScreen(name), question, saved?.sliderSteps);
+      this.#applyView(question);
+    });
+    if (!saved) await this.#playOpening(opening);
+  }
+
+  /**
+   * Switches to the simple view and shows a question. If the question's run is already open, it
+   * continues from the current position.
+   */
+  async show(name: LessonName): Promise<void> {
+    const { player, store } = this.#deps;
+    const question = await store.getState().load(this.#deps.loader.load(name));
+    if (question === undefined) return;
+    const openings = name === 'copies' ? [HOME_OPENING, LANDING_OPENING] : [question?.opening()];
+    const isSame = store.getState().lesson === name;
+    if (isSame && openings.some((each) => each?.run.scenario.id === player.run().scenario.id))
+      store.getState().setSimpleView(true);
+    else await this.start(name, question, isSame);
+  }
+
+  /**
+   * Plays a question's opening sequence. The first question has no stop condition and plays until
+   * the user acts.
+   */
+  async #playOpening(opening: QuestionOpening | null | undefined): Promise<void> {
+    const { player, reducedMotion } = this.#deps;
+    if (opening !== HOME_OPENING && opening !== LANDING_OPENING)
+      await this.#deps.playback.playOpening(opening?.until, this.#deps.guide.isAsking());
+    else if (!reducedMotion()) player.play();
+  }
+
+  /** Saves the current question's run and position, so that `open` can resume there. */
+  #saveState(): void {
+    const { player, store } = this.#deps;
+    const [run, at] = [player.run(), player.position()];
+    const rateUs = this.#deps.actions.baseRateUs ?? player.rateUs();
+    const { lesson, sliderSteps } = store.getState();
+    this.#savedStates.set(lesson, { run, at, rateUs, sliderSteps, guide: this.#deps.guide.state });
+  }
+
+  /** Opens a screen on the run that a link or a file has opened. `question` is the screen's, if any. */
+  resume(
+    screen: Screen,
+    question: Question | null,
+    sliderSteps?: readonly number[],
+    guide = UNGUIDED_STATE,
+  ): void {
+    const { player } = this.#deps;
+    this.#deps.actions.baseRateUs = question?.opening()?.rateUs ?? null;
+    player.lockActs(countPresetInterventions(player.run(), question));
+    this.#deps.guide.restore(guide);
+    this.#activate(screen, question, sliderSteps);
+  }
+
+  /** Points the workbench view that a chapter's step shows at the step's subject. */
+  #applyView(question: Question | null): void {
+    if (!question?.chapter) return;
+    const { select, setFocusGroup } = this.#deps.store.getState();
+    select(null);
+    setFocusGroup(question.view?.group ?? null);
+  }
+
+  #activate(screen: Screen, question: Question | null, sliderSteps: readonly number[] = []): void {
+    const { store, stepSelection } = this.#deps;
+    this.#deps.setQuestion(question);
+    this.#deps.moments.invalidate();
+    store.getState().navigate({ type: 'OPEN', screen });
+    if (screen.kind === 'chapter') store.getState().saveLastStep(screen.lesson);
+    store.getState().setSliderSteps(sliderSteps);
+    store.getState().setOpened(undefined);
+    stepSelection.setState(null);
+    this.#deps.refresh();
+  }
+
+  async startOver(opening: QuestionOpening, question: Question | null): Promise<void> {
+    const { player, store } = this.#deps;
+    player.batch(() => {
+      this.#deps.actions.openRun(opening, question);
+      this.#deps.guide.restore(START_STATE);
+      store.getState().setSliderSteps([]);
+      this.#deps.refresh();
+    });
+    await this.#playOpening(opening);
+  }
+}

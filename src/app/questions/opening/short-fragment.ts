@@ -1,0 +1,45 @@
+import type { StoreApi } from 'zustand/vanilla';
+import { isOperationsScreen, questionFragment } from '../../../lessons/questions/names.ts';
+import type { Question } from '../../../lessons/questions/question.ts';
+import { deepEqual } from '../../../scenario/json-values.ts';
+import { DEFAULT_WORD } from '../../../text/word.ts';
+import type { RunPlayer } from '../../run/run-player.ts';
+import type { AppStore } from '../../store/app-store.ts';
+import { isLessonScreen } from '../../store/navigation/screen.ts';
+
+interface ShortFragmentDeps {
+  readonly player: RunPlayer;
+  readonly store: AppStore;
+  readonly word: StoreApi<string>;
+}
+
+/** Returns the reader's word if the question uses it, and the run does not carry it yet. */
+export function unwrittenWord(
+  { player, word }: ShortFragmentDeps,
+  question: Question | null,
+): string | null {
+  const chosen = word.getState();
+  const isImplied = chosen === DEFAULT_WORD || chosen === question?.wordIn?.(player.run());
+  return question?.wordIn && !isImplied ? chosen : null;
+}
+
+/** Returns a fragment such as `#q=write`, unless that would lose something that the reader has changed. */
+export function shortFragment(
+  deps: ShortFragmentDeps,
+  question: Question | null,
+): string | undefined {
+  const { player, store } = deps;
+  const { lesson, screen, sliderSteps, course } = store.getState();
+  if (course !== null) return course === 'course' ? questionFragment(course) : undefined;
+  if (unwrittenWord(deps, question)) return undefined;
+  const initialRun = question?.opening()?.run;
+  const isUnmodified =
+    (lesson === 'answers' && sliderSteps.length === 0) ||
+    (isOperationsScreen(lesson) && question === null) ||
+    (sliderSteps.length === 0 && initialRun !== undefined && deepEqual(player.run(), initialRun));
+  // A drill's run comes from its link, so the name alone would not reproduce it.
+  if (lesson === 'drill' && player.run().scenario.config.deployment) return undefined;
+  return isLessonScreen(screen) && !screen.view && isUnmodified
+    ? questionFragment(lesson)
+    : undefined;
+}

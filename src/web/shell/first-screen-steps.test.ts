@@ -1,0 +1,99 @@
+import { expect, it } from 'vitest';
+import { createTestApp, type TestApp } from '../../app/app.testkit.ts';
+import { createFirstScreenSteps } from './first-screen-steps.ts';
+
+const MAX_PRESSES = 30;
+
+const firstVisit = (reducedMotion = true) => createTestApp({ isSimpleView: true, reducedMotion });
+const pressEscape = ({ app }: TestApp) => app.commands.find(({ id }) => id === 'escape')?.run();
+
+it('Forward steps through a write to its page, and then opens the first question', async () => {
+  const { app } = await firstVisit();
+  let stepped: unknown;
+  const step = (): void => {
+    stepped = app.playing.stepper.forward();
+  };
+  app.lessons.firstScreenSteps = createFirstScreenSteps(app, () => ({
+    step,
+    isReadyToAdvance: () => false,
+  }));
+  let followed: string | null = null;
+  for (let k = 0; k < MAX_PRESSES && app.store.getState().lesson === 'copies'; k++) {
+    followed = app.playing.stepSelection.getState();
+    await app.lessons.move(1);
+    await stepped;
+  }
+  expect(followed).toMatch(/^w\d+b\d+c\d+$/);
+  expect(app.store.getState().lesson).toBe('write');
+});
+
+it('Back leaves the stepper for the live cluster, and Forward returns to the step', async () => {
+  const { app, address, frames } = await firstVisit(false);
+  const { stepper, player } = app.playing;
+  const live = player.run().interventions;
+  await stepper.forward();
+  await stepper.forward();
+  frames.advance(5_000);
+  const position = player.position();
+  expect(address.fragments).toHaveLength(2);
+  address.back();
+  expect([stepper.isActive(), player.isPlaying()]).toEqual([false, true]);
+  expect(player.run().interventions).toEqual(live);
+  address.forward();
+  expect([stepper.isActive(), player.position()]).toEqual([true, position]);
+  frames.advance(5_000);
+  expect(address.fragments).toHaveLength(2);
+});
+
+it('Back leaves a stepper that started before the router', async () => {
+  const { playing } = (await firstVisit()).app;
+  await playing.stepper.forward();
+  const { app, address } = await createTestApp({
+    isSimpleView: true,
+    reducedMotion: true,
+    beforeStart: (early) => {
+      early.player.open(playing.player.run(), playing.player.position());
+      early.playing.stepSelection.setState(playing.stepSelection.getState());
+    },
+  });
+  expect(app.playing.stepper.isActive()).toBe(true);
+  address.back();
+  await app.links.settled();
+  expect(app.playing.stepper.isActive()).toBe(false);
+});
+
+it('Escape closes an opened node, then the stepper, and then nothing', async () => {
+  const page = await firstVisit();
+  const { store, playing } = page.app;
+  await playing.stepper.forward();
+  store.getState().setOpened({ id: 'B1' });
+  await pressEscape(page);
+  expect([store.getState().opened, playing.stepper.isActive()]).toEqual([null, true]);
+  await pressEscape(page);
+  expect(playing.stepper.isActive()).toBe(false);
+  await pressEscape(page);
+  expect(store.getState().course).toBeNull();
+});
+
+it('Escape closes a zoom level, and then leaves the lesson for the contents', async () => {
+  const page = await createTestApp({ hash: '#q=zone', reducedMotion: true });
+  const { store, questions } = page.app;
+  await questions.zoom.showVolume();
+  await pressEscape(page);
+  expect([questions.zoom.name, store.getState().course]).toEqual([null, null]);
+  await pressEscape(page);
+  expect(store.getState().course).not.toBeNull();
+});
+
+it('the word survives a reload on any screen, and a link carries it before it is written', async () => {
+  const page = await firstVisit();
+  page.app.playing.word.setState('a&b #é');
+  await page.app.questions.open('vdl');
+  const { questions, links } = (await page.reload()).app;
+  for (const name of ['lose', 'write'] as const) {
+    await questions.open(name);
+    expect(questions.shortUrlHash()).toBeUndefined();
+    const friend = await createTestApp({ hash: new URL(links.currentLink()).hash });
+    expect(friend.app.questions.moment().word).toBe('a&b #é');
+  }
+});

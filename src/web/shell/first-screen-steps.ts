@@ -1,0 +1,42 @@
+import type { AppServices } from '../../app/app.ts';
+import type { Steps } from '../../app/lessons/lesson.ts';
+import { undoAndReturn } from '../../app/run/undo-and-return.ts';
+import { isNodeReachable } from '../../status/components/nodes.ts';
+import type { LandingPage } from '../landing/landing-page.ts';
+
+/** True once the stepper's last step is on screen. */
+function hasFinished({ player, playing: { stepper } }: AppServices): boolean {
+  const isSettled = !stepper.isSeeking() && player.state() === 'paused';
+  return isSettled && stepper.loaded?.nextAction().kind === 'resume' && !stepper.moment()?.isStuck;
+}
+
+/**
+ * Forward steps through a write, and then leads to the questions. In a presentation that is not
+ * stepping, it kills storage nodes until writes stop.
+ */
+export function createFirstScreenSteps(
+  app: AppServices,
+  page: () => Pick<LandingPage, 'step' | 'isReadyToAdvance'>,
+): Steps {
+  const { player, playing, store } = app;
+  const isKilling = (): boolean => store.getState().presenting && !playing.stepper.isActive();
+  const killNext = (): boolean => {
+    const node = player.view().hosts.find(isNodeReachable);
+    if (page().isReadyToAdvance() || !node) return false;
+    player.executeAct({ op: 'crash', target: node.id });
+    return true;
+  };
+  return {
+    next() {
+      if (isKilling()) return killNext();
+      if (hasFinished(app)) return false;
+      page().step(1);
+      return true;
+    },
+    previous() {
+      if (isKilling()) player.keepPlayingAcross(() => undoAndReturn(player));
+      else if (playing.stepper.isActive()) page().step(-1);
+      return true;
+    },
+  };
+}

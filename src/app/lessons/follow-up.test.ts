@@ -12,7 +12,7 @@ async function openFollowUp() {
 }
 
 type OpenLesson = Awaited<ReturnType<typeof openLesson>>;
-const verdictOf = ({ app }: OpenLesson) => app.questions.guide.step().verdict;
+const verdictOf = ({ verdicts }: OpenLesson) => verdicts.at(-1);
 const reload = ({ app }: OpenLesson) => openLesson(app.links.currentLink());
 
 it('asks after the caption of its moment, and judges the choice from the run', async () => {

@@ -1,5 +1,6 @@
 import { createPausedTestApp } from '../app.testkit.ts';
 import { nextTask } from '../clock/next-task.ts';
+import type { Verdict } from '../questions/guide/verdict.ts';
 
 const FRAME_MS = 16;
 const MAX_FRAMES = 10_000;
@@ -9,6 +10,8 @@ const MAX_STEPS = 40;
 export async function openLesson(link: string, reducedMotion = true) {
   const { app, frames } = await createPausedTestApp({ reducedMotion });
   const { player, questions, lessons, links } = app;
+  /** The verdicts that the reader has seen, oldest first. */
+  const verdicts: Verdict[] = [];
   const press = async (command: () => unknown): Promise<void> => {
     const done = command();
     await nextTask();
@@ -18,6 +21,8 @@ export async function openLesson(link: string, reducedMotion = true) {
       frames.advance(FRAME_MS);
     }
     await done;
+    const { verdict } = questions.guide.step();
+    if (verdict) verdicts.push(verdict);
   };
   const move = (direction: 1 | -1) => press(() => lessons.move(direction));
   /** Steps to the lesson's end. Answers its question with `choice`, if one is given. */
@@ -35,5 +40,5 @@ export async function openLesson(link: string, reducedMotion = true) {
   links.open(link.slice(link.indexOf('#')));
   await links.settled();
   await press(() => {});
-  return { app, frames, press, move, finish, caption };
+  return { app, frames, press, move, finish, caption, verdicts };
 }

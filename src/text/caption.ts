@@ -90,6 +90,8 @@ export interface WriteFacts {
 }
 
 export interface ReadFacts {
+  /** What the reader's latest SELECT has returned to the client. */
+  valueRead: string;
   pendingRead: Transfer;
   /** The node has served a page, with or without applying redo records or using its cache. */
   served: { node: string; appliedRedo?: boolean; fromCache?: boolean };

@@ -62,6 +62,7 @@ function segmentNote(context: Context, segment: SegmentView, isCounted: boolean)
 
 function wireState(context: Context, host: HostView, count: QuorumCount | null): WireState | null {
   const { writer, lsnsPerColumn } = context;
+  if (context.hides('wires')) return null;
   if (!writer || healthOf(writer) === 'down' || writer.state === 'restarting') return null;
   if (isCut(writer, host)) return 'broken';
   const isCounted = count?.ackOrder?.includes(host.id) ?? isCountedIn(count, host);

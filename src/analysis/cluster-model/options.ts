@@ -71,6 +71,8 @@ export type ClusterPart =
   | 'other groups'
   | 'messages'
   | 'acks'
+  /** The wires from the writer to the storage nodes. */
+  | 'wires'
   /** The highlight on the followed protection group's segments. */
   | 'followed group'
   /** Running nodes without a segment, in zones where no node has failed. */

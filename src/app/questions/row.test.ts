@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { locateLastInsertedRow } from '../../lessons/questions/row/row-location.ts';
+import { locateLastWrittenRow } from '../../lessons/questions/row/row-location.ts';
 import { segmentPageView } from '../../sim/aurora/view/view-segment-contents.ts';
 import { findRowInLeaf } from '../../sim/database/reads/tree.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
@@ -28,7 +28,7 @@ async function openRowQuestion(reducedMotion = false) {
     }
     return headlines;
   };
-  return { ...question, type, finish, found: () => locateLastInsertedRow(questions.moment()) };
+  return { ...question, type, finish, found: () => locateLastWrittenRow(questions.moment()) };
 }
 
 it('traces a row to its page, its protection group, and six storage nodes', async () => {

@@ -242,7 +242,7 @@ export function drawGroupName(pen: Pen, group: number, card: Rect, label: Rect):
   if (card.y >= label.y + label.h - 1)
     pen.text(
       'group-name',
-      `PG ${group}`,
+      `group ${group}`,
       label.x + label.w - 2,
       baselineAt(center(label).y, face),
       style,

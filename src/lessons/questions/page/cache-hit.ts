@@ -1,14 +1,14 @@
 /**
- * The second half of question 3. The replica restarts and repeats its query, and the storage node
+ * The second half of the question. The replica restarts and repeats its query, and the storage node
  * answers from its page cache.
  */
 
 import { PAGE_READ_STAGES } from '../../../analysis/history/page-read-lifecycle.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
-import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
-import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
+import { seconds } from '../../../sim/engine/time.ts';
 import { spellCount } from '../../../text/format.ts';
+import { untilResult } from '../main-path/word-requests.ts';
 import type { CaptionText, PauseCondition, QuestionCaption, QuestionMoment } from '../question.ts';
 import type { UserRead } from './page-state.ts';
 
@@ -17,16 +17,6 @@ export const untilRestarted = (id: string): PauseCondition => ({
     notes.some((note) => note.type === 'instance' && note.instance === id && note.state === 'up'),
   timeoutUs: seconds(1),
   rateUs: 40_000,
-});
-
-/** Plays until the result of the reader's query has reached the client. */
-export const untilResult = (rateUs: Micros): PauseCondition => ({
-  matches: ({ envelope }) =>
-    envelope.type === 'REPLY' &&
-    envelope.message.result?.kind === 'rows' &&
-    isConsoleSession(envelope.message.session ?? 0),
-  timeoutUs: millis(20),
-  rateUs,
 });
 
 export const restartActs = (target: string): readonly Act[] => [
@@ -40,7 +30,7 @@ export const hasLostPage = ({ cache }: InstanceView, { page, stages }: UserRead)
 
 /**
  * A replica asks whichever node has been faster so far. After this many more writes, which leave the
- * page alone, the question's run has it ask the same node again.
+ * page alone, the released run has it ask the same node again.
  */
 const LAST_WRITES = 3;
 
@@ -49,10 +39,16 @@ export function emptyCacheAction(
   { run }: QuestionMoment,
   { id }: InstanceView,
 ): NonNullable<QuestionCaption['action']> {
-  const workload = { ...run.scenario.config.workload, on: false };
+  const { workload } = run.scenario.config;
+  const stop: readonly Act[] = workload.on
+    ? [
+        { op: 'workload', workload: { ...workload, on: false } },
+        { op: 'write', count: LAST_WRITES },
+      ]
+    : [];
   return {
     label: `Kill and restart ${id}`,
-    acts: [{ op: 'workload', workload }, { op: 'write', count: LAST_WRITES }, ...restartActs(id)],
+    acts: [...stop, ...restartActs(id)],
     until: untilRestarted(id),
   };
 }
@@ -60,6 +56,9 @@ export function emptyCacheAction(
 export function repeatQueryCaption(query: Act, read: UserRead, host: string): QuestionCaption {
   const { instance } = read;
   return {
+    id: 'page.cache-lost',
+    step: 'Restart',
+    claim: { up: [instance, host] },
     headline: `${instance} no longer has this page, but ${host} does.`,
     detail: `${host} keeps the pages that it has recently served in memory, in its page cache.`,
     action: {
@@ -71,6 +70,9 @@ export function repeatQueryCaption(query: Act, read: UserRead, host: string): Qu
 }
 
 export const cacheHitCaption = ({ recordCount }: UserRead, host: string): CaptionText => ({
+  id: 'page.cache-hit',
+  step: 'Read again',
+  claim: { served: { node: host, fromCache: true }, ...(!recordCount && { showsCacheHit: true }) },
   headline: `${host} served this page from its page cache.`,
   detail: `It read nothing from disk, and applied ${recordCount ? `only ${spellCount(recordCount, 'newer redo record')}` : 'no redo records'}. A page that is not in this cache is reconstructed from disk.`,
 });

@@ -1,9 +1,9 @@
 /**
- * Question 3: where pages come from (SIGMOD'17 §3.2 and §4.2.3). The user reads a row that a
+ * Shows where pages come from (SIGMOD'17 §3.2 and §4.2.3). The user reads a row that a
  * replica has not cached, and one storage node reconstructs the page by applying redo records to an
  * older version. A second read finds the page in that node's page cache (`cache-hit.ts`).
  *
- * `page-state.ts` chooses the row to read and the segment to show. This file defines the run, the
+ * `page-state.ts` chooses the row to read and the segment to show. This file defines the
  * playback rates and the captions, and opens the node that serves the read.
  */
 
@@ -12,8 +12,6 @@ import {
   PAGE_READ_STAGES,
   type PageReadLifecycle,
 } from '../../../analysis/history/page-read-lifecycle.ts';
-import type { Run } from '../../../scenario/run.ts';
-import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { SegmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
@@ -27,15 +25,18 @@ import {
   isNodeReachable,
   isUp,
 } from '../../../status/components/nodes.ts';
+import type { Caption } from '../../../text/caption.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
+import { quoteWord } from '../../../text/word.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
+import { untilResult, valueRead } from '../main-path/word-requests.ts';
+import { isWordRun, mainPathQuestion, ORDER_ID } from '../main-path/word-run.ts';
 import type {
   PauseCondition,
   Question,
   QuestionAction,
   QuestionCaption,
   QuestionMoment,
-  QuestionOpening,
 } from '../question.ts';
 import {
   cacheHitCaption,
@@ -43,40 +44,18 @@ import {
   hasLostPage,
   repeatQueryCaption,
   untilRestarted,
-  untilResult,
 } from './cache-hit.ts';
 import { getPageQuestionState, type PageQuestionState, type UserRead } from './page-state.ts';
 import { prediction } from './prediction.ts';
+import { opening, releasedOpening } from './runs.ts';
 
 /** The number of stages that a page read has completed once its page is reconstructed. */
 const STAGE_COUNT_WHEN_BUILT = PAGE_READ_STAGES.indexOf('built') + 1;
 
-/**
- * At the opening position of this run, a page that no replica has cached has three recent redo
- * records, and the next write is several milliseconds away.
- */
-const initialRun: Run = {
-  scenario: {
-    ...SIX_COPIES_PRESET,
-    config: {
-      ...SIX_COPIES_PRESET.config,
-      workload: { ...SIX_COPIES_PRESET.config.workload, skewPermille: 0 },
-    },
-  },
-  seed: 340,
-  interventions: [],
-};
-
-const opening = (): QuestionOpening => ({
-  run: initialRun,
-  at: { timeUs: 45_000, n: 0 },
-  rateUs: 300,
-});
-
 /** Pauses at a stage of one instance's read of one page. Other reads can run concurrently. */
 const untilPageNote = (
   { page, instance }: Pick<PageReadLifecycle, 'page' | 'instance'>,
-  type: `page-${'requested' | 'answered' | 'admitted'}`,
+  type: `page-${'base' | 'answered' | 'admitted'}`,
   rateUs: Micros,
 ): PauseCondition => ({
   matches: ({ notes }) =>
@@ -137,8 +116,8 @@ function nextReadAction({
       acts: [nextRead.readAct],
       until: untilPageNote(
         { page: nextRead.page, instance: nextRead.replica },
-        'page-requested',
-        PLAYBACK_RATE_US.query,
+        'page-base',
+        PLAYBACK_RATE_US.request,
       ),
     },
   };
@@ -153,9 +132,16 @@ function replicaDownCaption(
   const { id } = replica;
   const detail = 'No data is lost: the pages and the redo log are on the storage nodes.';
   if (!isDownOrDestroyed(replica))
-    return { headline: `${id} is restarting with an empty cache.`, detail };
+    return {
+      id: 'page.replica-starting',
+      claim: { starting: [id] },
+      headline: `${id} is restarting with an empty cache.`,
+      detail,
+    };
   const { label, act } = suggestRestartWithZone(view, replica);
   return {
+    id: 'page.replica-down',
+    claim: { down: [id] },
     headline: `${id} is down. It held only cached pages.`,
     detail,
     action: {
@@ -192,13 +178,24 @@ function pendingReadCaption(
 ): QuestionCaption {
   return recordCount === null
     ? {
+        id: 'page.requested',
+        step: 'Read',
+        claim: {
+          pendingRead: { from: instance, to: host },
+          showsText: [`read point ${readPoint}`],
+        },
         headline: `${instance} asks ${host} for this page.`,
         detail: `The request names a read point, ${readPoint}: the LSN as of which it wants the page. Any segment that is complete up to there can serve it.`,
       }
     : {
+        id: 'page.applying',
+        step: 'Read',
+        claim: { up: [host], showsText: [`read point ${readPoint}`] },
         headline: `${host} applies the redo records to a copy in memory.`,
-        detail:
-          'It applies only this page’s records at or below the read point, in LSN order. It skips later records, and those of other pages.',
+        detail: `${instance} asked for the page as of LSN ${readPoint}, its read point. ${host} applies this page’s records up to there, in order.`,
+        more: [
+          'It skips later records, and those of other pages. Any storage node whose log is complete up to the read point can serve the page.',
+        ],
       };
 }
 
@@ -212,10 +209,26 @@ function nodeDownCaption(
   isRequested: boolean,
 ): QuestionCaption {
   const detail = describeOtherSegments(others);
-  if (isRequested) return { headline: `${id} does not respond.`, detail };
+  if (isRequested)
+    return {
+      id: 'page.node-silent',
+      claim: { unreachable: [id], liveSegments: { min: others } },
+      headline: `${id} does not respond.`,
+      detail,
+    };
   return state === 'lost'
-    ? { headline: `${id} was destroyed, along with its disk.`, detail }
-    : { headline: `${id} is down. Its log and pages are still on disk.`, detail };
+    ? {
+        id: 'page.node-destroyed',
+        claim: { destroyed: [id], liveSegments: { min: others } },
+        headline: `${id} was destroyed, along with its disk.`,
+        detail,
+      }
+    : {
+        id: 'page.node-down',
+        claim: { down: [id], liveSegments: { min: others } },
+        headline: `${id} is down. Its log and pages are still on disk.`,
+        detail,
+      };
 }
 
 /** Returns the caption shown before the user's first read. */
@@ -223,8 +236,15 @@ function beforeReadCaption({ page, focus }: PageQuestionState, host: string): Qu
   const count = page?.laterRecords.length ?? 0;
   const cacheMissText = `Read replica ${focus.requesterId} has not cached this page, so it must ask a storage node.`;
   return count === 0
-    ? { headline: `${host} has the latest version of this page.`, detail: cacheMissText }
+    ? {
+        id: 'page.unchanged',
+        claim: { notDown: [host], showsRecords: 0 },
+        headline: `${host} has the latest version of this page.`,
+        detail: cacheMissText,
+      }
     : {
+        id: 'page.old',
+        claim: { notDown: [host], showsRecords: count, showsStoredPage: true },
         headline: `${host} has an old page and ${spellCount(count, 'newer redo record')}.`,
         detail: `Both are on its disk, and each record has an LSN. ${cacheMissText}`,
       };
@@ -235,33 +255,56 @@ function beforeReadCaption({ page, focus }: PageQuestionState, host: string): Qu
  * the picture, which they may not: the node may have coalesced some records into its stored page
  * since the read. Rows are counted separately, because several records may change one row.
  */
-function describeAppliedRecords(records: number, page: SegmentPageView | null): string {
+function describeAppliedRecords(
+  records: number,
+  page: SegmentPageView | null,
+): Pick<Caption, 'detail' | 'claim'> {
   const applied = page?.laterRecords.filter(({ lsn }) => lsn <= page.materialized.lsn) ?? [];
   if (applied.length !== records)
-    return 'It applied the newer redo records to the old page, in LSN order.';
+    return {
+      detail: 'It applied the newer redo records to the old page, in LSN order.',
+      claim: {},
+    };
   const keys = applied.flatMap(({ delta }) => (delta.kind === 'put-row' ? delta.row.key : []));
   const rows = new Set(keys).size;
   const target = rows > 0 && rows < records ? `${spellCount(rows, 'row')} of ` : '';
   const order = records > 1 ? ', in LSN order' : '';
-  return `It applied ${spellCount(records, 'record')} to ${target}the old page${order}.`;
+  return {
+    detail: `It applied ${spellCount(records, 'record')} to ${target}the old page${order}.`,
+    claim: { showsRecords: records, showsChangedRows: rows },
+  };
 }
 
 const SINGLE_NODE_READ_TEXT = 'A read needs no quorum: instances track which nodes are up to date.';
 
-const afterReadCaption = (
+function afterReadCaption(
   { recordCount }: PageReadLifecycle,
   { page }: PageQuestionState,
   host: string,
-): QuestionCaption =>
-  recordCount
-    ? {
-        headline: `${host} reconstructed this page from its redo log.`,
-        detail: `${describeAppliedRecords(recordCount, page)} ${SINGLE_NODE_READ_TEXT}`,
-      }
-    : {
-        headline: `${host} already had the latest version of this page.`,
-        detail: `There were no newer redo records to apply. ${SINGLE_NODE_READ_TEXT}`,
-      };
+  value: string | undefined,
+): QuestionCaption {
+  if (!recordCount)
+    return {
+      id: 'page.served-unchanged',
+      step: 'Result',
+      claim: { served: { node: host, appliedRedo: false } },
+      headline: `${host} already had the latest version of this page.`,
+      detail: `There were no newer redo records to apply. ${SINGLE_NODE_READ_TEXT}`,
+    };
+  const { detail, claim } = describeAppliedRecords(recordCount, page);
+  return {
+    id: 'page.reconstructed',
+    step: 'Result',
+    claim: {
+      ...claim,
+      served: { node: host, appliedRedo: true },
+      ...(value && { valueRead: value }),
+    },
+    headline: `${host} reconstructed this page from its redo log.`,
+    detail: value ? `${detail} Your query returns ${quoteWord(value)}.` : detail,
+    more: [SINGLE_NODE_READ_TEXT],
+  };
+}
 
 /** Returns the caption for a page that has been served. The first one leads on to a cache hit. */
 function servedCaption(
@@ -271,7 +314,9 @@ function servedCaption(
   host: string,
 ): QuestionCaption {
   const { view, group } = moment;
-  const text = read.isCacheHit ? cacheHitCaption(read, host) : afterReadCaption(read, state, host);
+  const text = read.isCacheHit
+    ? cacheHitCaption(read, host)
+    : afterReadCaption(read, state, host, valueRead(moment));
   const replica = findInstanceView(view, read.instance);
   const writer = currentWriter(view);
   // A replica restarts only while there is a writer to attach to.
@@ -340,7 +385,7 @@ function choosePicture(moment: QuestionMoment): ClusterChoice {
   const replica = findInstanceView(moment.view, requesterId);
   const isBeforeRead = !lastRead || (replica && hasLostPage(replica, lastRead));
   return {
-    opened: { id, page },
+    opened: { id, page, ...(isWordRun(moment.run) && { row: String(ORDER_ID) }) },
     follows: 'read',
     page: lastRead,
     highlight: [id, requesterId],
@@ -349,9 +394,13 @@ function choosePicture(moment: QuestionMoment): ClusterChoice {
   };
 }
 
-export const question: Question = {
-  prediction,
-  opening,
-  caption,
-  createRenderer: (measure) => createQuestionRenderer(measure, choosePicture),
-};
+export const question: Question = mainPathQuestion(
+  {
+    steps: ['Predict', 'Read', 'Result', 'Restart', 'Read again'],
+    prediction,
+    opening,
+    caption,
+    createRenderer: (measure) => createQuestionRenderer(measure, choosePicture),
+  },
+  { opening: releasedOpening },
+);

@@ -16,7 +16,7 @@ import {
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import { runningReplicas } from '../../../status/components/nodes.ts';
-import { pastInterventions } from '../prediction/observations.ts';
+import { isSelectAct, pastInterventions } from '../prediction/observations.ts';
 import type { QuestionMoment } from '../question.ts';
 import { findUncachedRows, type UncachedRow } from '../uncached-rows.ts';
 
@@ -69,7 +69,7 @@ function computeState(moment: QuestionMoment): PageQuestionState {
 }
 
 function findRepeatableQuery(moment: QuestionMoment, read: UserRead | null): Act | null {
-  const [query, ...later] = pastInterventions(moment).filter(({ act }) => act.op === 'sql');
+  const [query, ...later] = pastInterventions(moment).filter(({ act }) => isSelectAct(act));
   if (!query || later.length > 0 || !read?.recordCount || read.isCacheHit) return null;
   const { pageCache } = moment.inspect((world) => getSegment(world, read.segment).context);
   return pageCache.some(({ no }) => no === read.page) ? query.act : null;
@@ -87,7 +87,7 @@ const focusedPage = (
  */
 function findLastRead({ run, view, eventsNewestFirst }: QuestionMoment): UserRead | null {
   const lastQuery = run.interventions.findLast(
-    ({ act, at }) => act.op === 'sql' && at.timeUs <= view.timeUs,
+    ({ act, at }) => isSelectAct(act) && at.timeUs <= view.timeUs,
   );
   if (lastQuery?.act.op !== 'sql') return null;
   const { endpoint } = lastQuery.act;

@@ -1,4 +1,4 @@
-import { notesOfType, pastInterventions } from '../prediction/observations.ts';
+import { isSelectAct, notesOfType, pastInterventions } from '../prediction/observations.ts';
 import type { Prediction } from '../question.ts';
 import { restartActs } from './cache-hit.ts';
 
@@ -10,14 +10,16 @@ const CHOICES = {
 
 export const prediction: Prediction = {
   prompt: {
+    id: 'page.prompt',
+    claim: {},
     headline: 'R1 needs this page. What does storage send back?',
     detail:
-      'R1 is a read replica: an instance that only reads. Storage has an old version of the page, and newer redo records.',
+      'The read replica has not cached it. Storage has an old version of the page, and newer redo records.',
   },
   choices: Object.values(CHOICES),
   plannedActs: restartActs('R1'),
   observe(notes, moment) {
-    const read = pastInterventions(moment).find(({ act }) => act.op === 'sql');
+    const read = pastInterventions(moment).find(({ act }) => isSelectAct(act));
     if (read?.act.op !== 'sql') return null;
     const { endpoint } = read.act;
     const answers = notesOfType(notes, 'page-answered', read.at.timeUs).filter(

@@ -41,3 +41,6 @@ export const commitsWithin = (notes: readonly TimedNote[], fromUs: Micros, toUs 
   notesOfType(notes, 'commit-returned', fromUs, toUs).filter(
     ({ timeUs, waitedUs }) => timeUs - waitedUs >= fromUs,
   );
+
+export const isSelectAct = (act: Act): boolean =>
+  act.op === 'sql' && act.statements[0]?.kind === 'select';

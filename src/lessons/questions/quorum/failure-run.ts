@@ -9,7 +9,7 @@ import { millis, seconds } from '../../../sim/engine/time.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
 import { untilCommits } from '../pause-conditions.ts';
-import { pastInterventions } from '../prediction/observations.ts';
+import { isSelectAct, pastInterventions } from '../prediction/observations.ts';
 import type {
   CaptionText,
   PauseCondition,
@@ -83,7 +83,7 @@ export function servingHost(moment: QuestionMoment): string | undefined {
   const { page, group } = moment;
   const last = pastInterventions(moment).at(-1);
   const builtUs = page?.stages[2]?.timeUs ?? -1;
-  if (last?.act.op !== 'sql' || builtUs < last.at.timeUs) return undefined;
+  if (!last || !isSelectAct(last.act) || builtUs < last.at.timeUs) return undefined;
   return group.segments.find(({ id }) => id === page?.segment)?.host;
 }
 
@@ -93,6 +93,8 @@ export function reconnectingCaption(moment: QuestionMoment): QuestionCaption | n
     if (notes.some(({ type }) => type === 'commit-returned')) break;
     if (notes.some(({ type }) => type === 'volume-opened'))
       return {
+        id: 'quorum.reconnecting',
+        claim: { hasReopened: true, liveSegments: { min: 4 } },
         headline: 'The cluster has a writer again.',
         detail: 'Writes resume once the client has reconnected.',
         action: {
@@ -105,14 +107,17 @@ export function reconnectingCaption(moment: QuestionMoment): QuestionCaption | n
 }
 
 export const belowReadQuorumText = (reachable: number): CaptionText => ({
+  id: 'quorum.below-read-quorum',
+  claim: { liveSegments: reachable, showsLiveAcksUpTo: reachable },
   headline: `${capitalize(spellCount(reachable, 'node'))} left: too few for recovery.`,
   detail:
     'Without a read quorum, a new writer could miss a commit. This writer is still running, though. Can it read?',
 });
 
-function choosePicture(moment: QuestionMoment): ClusterChoice {
+export function chooseFailurePicture(moment: QuestionMoment): ClusterChoice {
   // The count of acks would show the size of the write quorum, which gives the prediction away.
-  if (moment.isPredicting) return { countsNodes: true, write: null };
+  if (moment.isPredicting)
+    return { countsNodes: true, write: null, page: null, hide: ['messages'] };
   const { reachable, readQuorum } = groupQuorumStatus(moment.view, moment.group, null);
   const host = servingHost(moment);
   return {
@@ -123,4 +128,4 @@ function choosePicture(moment: QuestionMoment): ClusterChoice {
 }
 
 export const createRenderer: Question['createRenderer'] = (measure) =>
-  createQuestionRenderer(measure, choosePicture);
+  createQuestionRenderer(measure, chooseFailurePicture);

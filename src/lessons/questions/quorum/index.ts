@@ -1,5 +1,5 @@
 /**
- * Question 1 as a lesson. Storage nodes fail one at a time, which shows how many segments a write, a
+ * Storage nodes fail one at a time, which shows how many segments a write, a
  * recovery and a normal read each need (SIGMOD'17 §2.1 and §4.2.3).
  */
 
@@ -14,6 +14,10 @@ import {
   isNodeRestarting,
 } from '../../../status/components/nodes.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
+import { quoteWord } from '../../../text/word.ts';
+import { createQuestionRenderer } from '../cluster-renderer.ts';
+import { sentUs, valueRead } from '../main-path/word-requests.ts';
+import { isWordRun, mainPathQuestion, wordAt } from '../main-path/word-run.ts';
 import { UNTIL_APPLIED, untilWriteStage } from '../pause-conditions.ts';
 import type {
   CaptionText,
@@ -33,7 +37,16 @@ import {
   servingHost,
   untilOneAckShort,
 } from './failure-run.ts';
-import { followUp, prediction } from './prediction.ts';
+import { followUp, prediction, releasedFollowUp, releasedPrediction } from './prediction.ts';
+import {
+  canReadWord,
+  chooseWordPicture,
+  hasJustCommitted,
+  hasJustSent,
+  readWordAction,
+  wordOpening,
+  writeWordAction,
+} from './word-steps.ts';
 
 function killAction({ view }: QuestionMoment, until: PauseCondition): QuestionAction {
   const isUp = (id: string) => view.hosts.some((host) => host.id === id && isNodeReachable(host));
@@ -43,6 +56,9 @@ function killAction({ view }: QuestionMoment, until: PauseCondition): QuestionAc
 
 function writingText({ reachable, copies }: GroupQuorumStatus): CaptionText {
   return {
+    id: 'quorum.writing',
+    step: 'Write',
+    claim: { liveSegments: reachable, showsLiveAcksUpTo: reachable },
     headline:
       reachable === copies
         ? `${reachable} of ${copies} storage nodes are up.`
@@ -54,14 +70,24 @@ function writingText({ reachable, copies }: GroupQuorumStatus): CaptionText {
   };
 }
 
+const committedText = (moment: QuestionMoment, status: GroupQuorumStatus): CaptionText => ({
+  ...writingText(status),
+  id: 'quorum.committed',
+  claim: { liveSegments: status.reachable, showsDurable: true, showsText: ['committed'] },
+  headline: `${capitalize(spellCount(status.reachable, 'node'))} left: ${quoteWord(wordAt(moment))} still commits.`,
+});
+
 function writingCaption(moment: QuestionMoment, status: GroupQuorumStatus): QuestionCaption {
   const until =
     status.reachable > status.writeQuorum
       ? untilWriteStage('answered', null, millis(10))
       : untilOneAckShort();
-  return (
-    reconnectingCaption(moment) ?? { ...writingText(status), action: killAction(moment, until) }
-  );
+  const isUnwritten = isWordRun(moment.run) && sentUs(moment, 'update') === undefined;
+  const action = isUnwritten
+    ? writeWordAction(moment, status.writeQuorum)
+    : killAction(moment, until);
+  const text = hasJustCommitted(moment) ? committedText(moment, status) : writingText(status);
+  return reconnectingCaption(moment) ?? { ...text, action };
 }
 
 function quorumTexts({
@@ -73,10 +99,16 @@ function quorumTexts({
   const [all, write, read] = [copies, writeQuorum, readQuorum].map((count) => spellNumber(count));
   return [
     {
+      id: 'quorum.writes-stop',
+      step: 'Kill more',
+      claim: { liveSegments: reachable, showsLiveAcksUpTo: reachable, showsDurable: false },
       headline: `${capitalize(spellCount(reachable, 'node'))} left: writes stop${reachable >= readQuorum ? ', but the data survives' : ''}.`,
       detail: `A commit needs acks from ${write} of the ${all} segments. That is the write quorum.`,
     },
     {
+      id: 'quorum.read-quorum',
+      step: 'What is left',
+      claim: { liveSegments: { max: readQuorum } },
       headline: `Finding every commit takes ${read}: a read quorum.`,
       detail: `Any ${read} overlap any ${write}, so after a crash, recovery finds every commit on them. Reopening for writes takes ${write}.`,
     },
@@ -98,41 +130,60 @@ const hasExplainedQuorums = (
       periods[i + 1]?.down.at(-1) === KILL_ORDER.find((id) => !down.includes(id)),
   );
 
-/** If the reader's own kills have already broken the write quorum, lets a write stall. */
-function test({ view, group, write }: QuestionMoment): QuestionAction | undefined {
-  const { reachable, writeQuorum } = groupQuorumStatus(view, group, write);
-  return reachable < writeQuorum ? { label: 'Continue', until: untilOneAckShort() } : undefined;
-}
-
 function caption(moment: QuestionMoment): QuestionCaption | null {
   const { view, group, write } = moment;
   const writer = currentWriter(view);
   if (!writer || !isNodeReachable(writer) || view.hosts.some(isNodeRestarting)) return null;
   const status = groupQuorumStatus(view, group, write);
-  const { reachable, writeQuorum, readQuorum, isWriteStalled, readsOk } = status;
+  const { reachable, writeQuorum, isWriteStalled } = status;
   if (reachable >= writeQuorum) return isWriteStalled ? null : writingCaption(moment, status);
+  return stoppedCaption(moment, status, writer.id);
+}
+
+function stoppedCaption(
+  moment: QuestionMoment,
+  status: GroupQuorumStatus,
+  writer: string,
+): QuestionCaption | null {
+  const { reachable, readQuorum, readsOk } = status;
   const [writeText, readText] = quorumTexts(status);
+  const readWord = canReadWord(moment) && readWordAction(moment, readQuorum);
   if (reachable >= readQuorum)
-    return { leadIn: [writeText], ...readText, action: killAction(moment, UNTIL_APPLIED) };
+    return {
+      leadIn: [writeText],
+      ...readText,
+      action: readWord || killAction(moment, UNTIL_APPLIED),
+    };
   if (!readsOk) return null;
   const host = servingHost(moment);
   if (!host)
     return {
       leadIn: hasExplainedQuorums(moment, status) ? [] : [writeText, readText],
       ...belowReadQuorumText(reachable),
-      action: readAllRowsAction(writer.id),
+      action: readWord || readAllRowsAction(writer),
     };
+  const value = hasJustSent(moment, 'select') && valueRead(moment);
+  const result = value
+    ? `sent the page, and your query returns ${quoteWord(value)}`
+    : 'sent a page';
   return {
+    id: 'quorum.one-segment',
+    step: 'Read',
+    claim: { served: { node: host }, ...(value && { valueRead: value }) },
     headline: 'A normal read needs only one up-to-date segment.',
-    detail: `${host} sent a page: a block of rows. A running instance tracks which segments have every commit, so it needs no quorum to read.`,
+    detail: `${host} ${result}. A running instance tracks which segments have every commit, so only recovery needs a read quorum.`,
     isAnswered: true,
   };
 }
 
-export const question: Question = {
-  prediction: { ...prediction, test },
-  followUp,
-  opening,
-  caption,
-  createRenderer,
-};
+export const question: Question = mainPathQuestion(
+  {
+    steps: ['Predict', 'Write', 'Kill more', 'What is left', 'Read'],
+    prediction,
+    followUp,
+    opening: wordOpening,
+    caption,
+    createRenderer: (measure) => createQuestionRenderer(measure, chooseWordPicture),
+  },
+  { prediction: releasedPrediction, followUp: releasedFollowUp, opening, createRenderer },
+);

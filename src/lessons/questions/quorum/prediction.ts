@@ -5,31 +5,32 @@ import {
   isNodeReachable,
   isNodeRestarting,
 } from '../../../status/components/nodes.ts';
-import { commitsWithin, notesOfType, pastInterventions } from '../prediction/observations.ts';
+import {
+  commitsWithin,
+  isSelectAct,
+  notesOfType,
+  pastInterventions,
+} from '../prediction/observations.ts';
 import type { FollowUp, Prediction } from '../question.ts';
 import { failurePeriods, KILL_ORDER } from './failure-periods.ts';
+import { untilOneAckShort } from './failure-run.ts';
+import { canReadWord } from './word-steps.ts';
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth'];
 
 export const prediction: Prediction = {
-  leadIn: [
-    {
-      headline: 'Instances run your SQL. Storage nodes keep the data.',
-      detail: 'An instance is a database server. One instance, the writer, makes every change.',
-      outlines: [{ ids: ['W'], label: 'instance' }],
-    },
-    {
-      headline: 'Each storage node holds a segment: one copy of the data.',
-      detail:
-        'Six segments with the same data form a protection group. The writer has a connection to each.',
-      outlines: [{ ids: KILL_ORDER.toSorted(), label: 'protection group' }],
-    },
-  ],
   prompt: {
+    id: 'quorum.prompt',
+    claim: {},
     headline: 'Storage nodes fail one by one. Which failure stops writes?',
-    detail: 'Make a prediction, and the simulation will test it.',
+    detail: 'These six nodes hold one protection group, and a client keeps writing to it.',
   },
   choices: ['The first', 'The third', 'The fourth'],
+  test: ({ view, group, write }) => {
+    // If the reader's own kills have already broken the write quorum, a write has to stall first.
+    const { reachable, writeQuorum } = groupQuorumStatus(view, group, write);
+    return reachable < writeQuorum ? { label: 'Continue', until: untilOneAckShort() } : undefined;
+  },
   plannedActs: KILL_ORDER.map((target) => ({ op: 'crash', target })),
   observe(notes, moment) {
     const { group } = moment;
@@ -46,6 +47,27 @@ export const prediction: Prediction = {
   },
 };
 
+export const releasedPrediction: Prediction = {
+  ...prediction,
+  leadIn: [
+    {
+      id: 'quorum.tiers',
+      claim: { copies: 6 },
+      headline: 'Instances run your SQL. Storage nodes keep the data.',
+      detail: 'An instance is a database server. One instance, the writer, makes every change.',
+      outlines: [{ ids: ['W'], label: 'instance' }],
+    },
+    {
+      id: 'quorum.group',
+      claim: { copies: 6 },
+      headline: 'Each storage node holds a segment: one copy of the data.',
+      detail:
+        'Six segments with the same data form a protection group. The writer has a connection to each.',
+      outlines: [{ ids: KILL_ORDER.toSorted(), label: 'protection group' }],
+    },
+  ],
+};
+
 const READ_CHOICES = {
   none: 'No, it needs a read quorum',
   all: 'Yes, from all that are left',
@@ -53,8 +75,11 @@ const READ_CHOICES = {
 };
 
 /** A reader who has just learned the read quorum has good reason to expect that reads need it. */
-export const followUp: FollowUp = {
+export const releasedFollowUp: FollowUp = {
   prompt: {
+    id: 'quorum.follow-up',
+    step: 'Read',
+    claim: {},
     headline: 'The writer needs rows from storage. Can it get them?',
     detail: 'The rows are not in its memory, and fewer than three segments are left.',
   },
@@ -64,13 +89,13 @@ export const followUp: FollowUp = {
     const { reachable, readQuorum, readsOk } = groupQuorumStatus(view, group, null);
     const writer = currentWriter(view);
     if (!writer || !isNodeReachable(writer) || view.hosts.some(isNodeRestarting)) return false;
-    const hasRead = pastInterventions(moment).some(({ act }) => act.op === 'sql');
+    const hasRead = pastInterventions(moment).some(({ act }) => isSelectAct(act));
     // With one segment left, two of the choices would be the same.
     return !hasRead && readsOk && reachable > 1 && reachable < readQuorum;
   },
   observe(notes, moment) {
     const acts = pastInterventions(moment);
-    const read = acts.findIndex(({ act }) => act.op === 'sql');
+    const read = acts.findIndex(({ act }) => isSelectAct(act));
     const [fromUs = Infinity, toUs] = [read, read + 1].map((i) => acts[i]?.at.timeUs);
     const [first, ...later] = notesOfType(notes, 'page-answered', fromUs, toUs);
     if (!first) return null;
@@ -81,4 +106,18 @@ export const followUp: FollowUp = {
     const hasWaitedForMore = later.some((note) => isSameRead(note) && note.timeUs < endUs);
     return hasWaitedForMore ? READ_CHOICES.all : READ_CHOICES.one;
   },
+};
+
+export const followUp: FollowUp = {
+  ...releasedFollowUp,
+  prompt: {
+    id: 'quorum.follow-up',
+    step: 'Read',
+    claim: {},
+    headline: 'With only two nodes left, can R1 still read your row?',
+    detail:
+      'Two are less than a read quorum. The row’s page is not in R1’s memory, so it must come from storage.',
+  },
+  isDue: (moment) =>
+    canReadWord(moment) && groupQuorumStatus(moment.view, moment.group, null).reachable > 1,
 };

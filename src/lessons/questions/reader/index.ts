@@ -1,5 +1,5 @@
 /**
- * Question 4: how far behind read replicas are (SIGMOD'17 §4.2.4). The user slows down a replica
+ * Shows how far behind read replicas are (SIGMOD'17 §4.2.4). The user slows down a replica
  * and sees its lag grow while commit latency stays the same.
  *
  * `lag-history.ts` derives the lag from recent events. `picture.ts` labels the replica
@@ -18,6 +18,12 @@ import {
   isUp,
 } from '../../../status/components/nodes.ts';
 import { createQuestionRenderer } from '../cluster-renderer.ts';
+import {
+  createWordRun,
+  isWordRun,
+  mainPathQuestion,
+  WHOLE_CACHE_PAGES,
+} from '../main-path/word-run.ts';
 import type {
   PauseCondition,
   Question,
@@ -38,6 +44,7 @@ import {
 } from './lag-history.ts';
 import { chooseReplicaLagPicture } from './picture.ts';
 import { prediction } from './prediction.ts';
+import { withWordSteps } from './word-steps.ts';
 
 const RATE_US = 500;
 /**
@@ -51,7 +58,7 @@ const LOW_LAG_US = 1_000;
  * Opens a cluster with about two writes and one read per millisecond, on more pages than fit in the
  * buffer cache.
  */
-const opening = (): QuestionOpening => ({
+const releasedOpening = (): QuestionOpening => ({
   run: {
     scenario: {
       ...SIX_COPIES_PRESET,
@@ -74,6 +81,19 @@ const opening = (): QuestionOpening => ({
   rateUs: RATE_US,
   until: { matches: () => false, timeoutUs: 1_800 },
 });
+
+/**
+ * The replica has cached the reader's row, so the picture can show its value there. Under a heavier
+ * load, it would fall so far behind that it restarts before the read.
+ */
+function opening(): QuestionOpening {
+  const { run, ...start } = releasedOpening();
+  const workload = { ...run.scenario.config.workload, perSecond: 800, readPermille: 0 };
+  return {
+    ...start,
+    run: createWordRun({ ...run.scenario.config, workload, cachePages: WHOLE_CACHE_PAGES }),
+  };
+}
 
 /**
  * Pauses after replica `id` has advanced its read point `times` times with a lag that satisfies
@@ -143,6 +163,9 @@ function slowReplicaCaption(
     since.length > 0 &&
     medianCommitLatencyUs(since) < UNCHANGED_LATENCY_RATIO * medianCommitLatencyUs(before);
   return {
+    id: 'reader.lagging',
+    step: 'Slow down',
+    claim: { canWrite: true, showsReadPoint: true, showsText: ['lag'] },
     headline: 'Replica lag grows, and the writer does not wait.',
     detail: isLatencyUnchanged
       ? `Commits still take ${formatMedianLatency(since)}. ${staleText}`
@@ -160,6 +183,8 @@ function runningReplicaCaption(
   const speedChange = lastSpeedChange(moment, id);
   if (!speedChange) {
     return {
+      id: 'reader.ready',
+      claim: { replica: id },
       headline: `Read replica ${id} shares the writer’s storage.`,
       detail:
         'It applies the writer’s stream of redo records to its own cache. What if it slows down?',
@@ -171,6 +196,9 @@ function runningReplicaCaption(
   const lagUs = replicaLagUs(history, moment.view.timeUs);
   if (lagUs > HIGH_LAG_US) {
     return {
+      id: 'reader.catching-up',
+      step: 'Catch up',
+      claim: { up: [id] },
       headline: `${id} is catching up.`,
       detail: 'The redo records sent while it was slow have yet to arrive.',
       action: { label: 'Let it catch up', until: untilCaughtUp(id) },
@@ -178,6 +206,9 @@ function runningReplicaCaption(
     };
   }
   return {
+    id: 'reader.caught-up',
+    step: 'Catch up',
+    claim: { up: [id], showsText: [`lag: ${formatUsAsMs(lagUs)}`] },
     headline: `${id} has caught up: replica lag is ${formatUsAsMs(lagUs)}.`,
     detail: `AWS measured ${PUBLISHED_REPLICA_LAG_TEXT} on real clusters under load (SIGMOD 2017, Table 4).`,
     isAnswered: true,
@@ -191,10 +222,15 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   if (!history || writer?.id !== 'W' || !isNodeReachable(writer) || !group.writesOk) return null;
   if (view.hosts.some((host) => isDownOrDestroyed(host) || isNodeRestarting(host))) return null;
   const { replica } = history;
-  if (isNodeReachable(replica)) return runningReplicaCaption(moment, history);
+  if (isNodeReachable(replica)) {
+    const lag = runningReplicaCaption(moment, history);
+    return lag.isAnswered && isWordRun(moment.run) ? withWordSteps(moment, replica, lag) : lag;
+  }
   if (isUp(replica)) return null;
   if (isDownOrDestroyed(replica)) {
     return {
+      id: 'reader.down',
+      claim: { down: [replica.id] },
       headline: `${replica.id} is down. Writes continue.`,
       detail: 'A read replica holds only a cache, so no data is lost.',
       action: {
@@ -210,6 +246,8 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
     };
   }
   return {
+    id: 'reader.starting',
+    claim: { starting: [replica.id] },
     headline: `${replica.id} is restarting.`,
     detail: 'No data has to be copied, because it shares the writer’s storage.',
     action: {
@@ -224,9 +262,13 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   };
 }
 
-export const question: Question = {
-  prediction: { ...prediction, test: () => slowDownAction('R1') },
-  opening,
-  caption,
-  createRenderer: (measure) => createQuestionRenderer(measure, chooseReplicaLagPicture),
-};
+export const question: Question = mainPathQuestion(
+  {
+    steps: ['Predict', 'Slow down', 'Write', 'Read', 'Catch up'],
+    prediction: { ...prediction, test: () => slowDownAction('R1') },
+    opening,
+    caption,
+    createRenderer: (measure) => createQuestionRenderer(measure, chooseReplicaLagPicture),
+  },
+  { opening: releasedOpening },
+);

@@ -1,8 +1,10 @@
 import type { LogMarker } from '../../../analysis/cluster-model/model.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
 import type { ClusterChoice } from '../cluster-renderer.ts';
+import { findWordWrite } from '../main-path/word-requests.ts';
 import type { QuestionMoment } from '../question.ts';
 import { formatUsAsMs, HIGH_LAG_US, replicaLagHistory, replicaLagUs } from './lag-history.ts';
+import { latestRead } from './word-steps.ts';
 
 /** At this scale, the read point of a slow replica is still within the logs. */
 const LSNS_PER_COLUMN = 10;
@@ -27,8 +29,10 @@ export function chooseReplicaLagPicture(moment: QuestionMoment): ClusterChoice {
     tone: 'page',
     isDashed: true,
   };
+  const [write, select] = [findWordWrite(moment), latestRead(moment)];
   return {
     ...base,
+    ...(write && { write, select, follows: select ? 'read' : 'write', hide: ['acks', 'services'] }),
     markers: [marker],
     notes: { [id]: { wordings: [`replica lag: ${lag}`, `lag: ${lag}`], tone } },
   };

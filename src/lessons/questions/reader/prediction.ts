@@ -39,8 +39,11 @@ function controlNotes(run: Run, slowUs: Micros): readonly TimedNote[] {
 
 export const prediction: Prediction = {
   prompt: {
+    id: 'reader.prompt',
+    claim: {},
     headline: 'Replica R1 slows down. What happens to commits?',
-    detail: 'A read replica applies the writer’s redo records to its cache.',
+    detail:
+      'It applies the redo stream to its cached pages. Replica lag is how far it trails the writer.',
   },
   choices: Object.values(CHOICES),
   isTemporary: true,

@@ -1,85 +1,82 @@
 /**
- * Question 9: where a row is stored. The user inserts a word and sees the page, protection group,
- * and six storage nodes that hold it. The same row on twelve nodes then shows that the other nodes
- * are sent nothing, that a failure affects only a node's own groups, and how databases share them.
- *
- * `word-keys.ts` maps words to primary keys in alphabetical order, and `row-location.ts` finds the
- * row in the B+tree. `picture.ts` labels the result.
+ * Shows where a row is stored (SIGMOD'17 §2.2 and §4.2.1). On twelve storage nodes, the reader's row
+ * goes to six, another row goes to the other six, and a second database shares their segments.
  */
-
-import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
-import { spellCount } from '../../../text/format.ts';
+import { currentWriter } from '../../../status/components/nodes.ts';
+import { quoteWord } from '../../../text/word.ts';
 import { createQuestionRenderer } from '../cluster-renderer.ts';
-import type { Question, QuestionCaption, QuestionMoment } from '../question.ts';
+import { mainPathQuestion, wordAt } from '../main-path/word-run.ts';
+import type { CaptionText, Question, QuestionCaption, QuestionMoment } from '../question.ts';
 import { canWrite, isQueryPending } from '../write-readiness.ts';
-import { insertControls, insertOnTwelveNodes, untilCommitted } from './insert-actions.ts';
 import { chooseRowPicture } from './picture.ts';
 import { followUp, prediction } from './prediction.ts';
-import { type InsertedRow, locateLastInsertedRow, pastInserts } from './row-location.ts';
-import { isTwelveNodeRun, SIX_NODES, TWELVE_NODES } from './runs.ts';
-import { hostsOf, stageOf } from './stage.ts';
-import { twelveNodeCaption } from './twelve-nodes.ts';
+import {
+  groupName,
+  pageName,
+  recipientsText,
+  secondRowText,
+  untilCommitted,
+} from './recipients.ts';
+import { releasedEdition } from './released/edition.ts';
+import { locateLastWrittenRow, type WrittenRow, writtenRows } from './row-location.ts';
+import { BLOG, opening, plannedWrites, updateAct } from './run.ts';
 
-/** Returns the caption that gives the row's location once the row is durable. */
-function rowLocationCaption(
-  { leaf, group, holders, word }: InsertedRow,
-  { view }: QuestionMoment,
-): QuestionCaption {
-  const nodes = spellCount(holders.length, 'storage node');
-  const downHost = view.hosts.find(
-    (host) => hostsOf(group).includes(host.id) && isDownOrDestroyed(host),
-  );
+const databasesText = (own: WrittenRow, row: WrittenRow): CaptionText => ({
+  id: 'row.databases',
+  step: 'Databases',
+  claim: { databases: 2, writtenGroup: own.group.id, showsText: [own.database, row.database] },
+  headline: 'Several databases share the same segments.',
+  detail: `The ${row.database}’s ${pageName(row)} is in ${groupName(row.group)}, like ${quoteWord(own.word)} on ${pageName(own)}. A cluster’s storage is one volume, divided by page and not by database.`,
+});
+
+function writtenText(moment: QuestionMoment, first: WrittenRow | undefined): CaptionText {
+  const row = locateLastWrittenRow(moment);
+  if (!first || !row)
+    return {
+      id: 'row.waiting',
+      claim: { isClientWaiting: false, hasWriter: true },
+      headline: 'The writer is ready for your next UPDATE.',
+      detail: 'Which storage nodes will get its redo records?',
+    };
+  if (row.database === BLOG.database) return databasesText(first, row);
+  if (row.key === first.key) return recipientsText(moment, row, quoteWord(row.word));
   return {
-    // A non-breaking space keeps "page" and its number on one line.
-    headline: `On page\u00a0${leaf.no}, in protection group ${group.id}, on ${nodes}.`,
-    detail: downHost
-      ? `${downHost.id} is down. Once it restarts, it will catch up by gossip.`
-      : `PG ${group.id} holds pages ${group.firstPage} to ${group.lastPage}, with one segment on each node. But a real fleet has far more than six nodes.`,
-    action: insertOnTwelveNodes(word),
+    ...secondRowText(moment, first, row),
+    more: [
+      'More nodes can therefore take more writes. A failed node affects only the groups that have a segment on it.',
+    ],
   };
-}
-
-function pendingCaption(row: InsertedRow | null): QuestionCaption {
-  const action = { label: 'Next step', until: untilCommitted() };
-  return row
-    ? {
-        headline: `The row goes on page ${row.leaf.no}, in key order.`,
-        detail: `The table’s index, a B+tree, keeps the rows in that order. The page is in protection group ${row.group.id}, so the redo record goes to that group’s segments.`,
-        action,
-      }
-    : {
-        headline: 'The writer looks up the page for the new row.',
-        detail: 'The table’s index, a B+tree, keeps the rows in key order.',
-        action,
-      };
 }
 
 function caption(moment: QuestionMoment): QuestionCaption | null {
-  const { view, run } = moment;
-  if (!canWrite(view)) return null;
-  const row = locateLastInsertedRow(moment);
-  if (isQueryPending(view)) return pendingCaption(row);
-  if (isTwelveNodeRun(run)) {
-    const next = twelveNodeCaption(moment, stageOf(moment));
-    if (row || pastInserts(moment).length === 0) return next;
+  const { view } = moment;
+  const writer = currentWriter(view);
+  if (!writer || !canWrite(view)) return null;
+  if (isQueryPending(view))
     return {
-      ...next,
-      headline: 'The last insert did not commit.',
-      detail: 'Its row is not in the table, so the client must send it again.',
+      id: 'row.writing',
+      claim: { isClientWaiting: true },
+      headline: 'The writer runs your UPDATE.',
+      detail:
+        'It finds the row’s page in the table’s index. The page’s number decides the protection group.',
+      action: { label: 'Next step', until: untilCommitted() },
     };
-  }
-  if (row && row.group.pgcl >= row.leaf.lsn) return rowLocationCaption(row, moment);
-  return {
-    headline: 'Insert a word as a row.',
-    detail: `This volume has ${spellCount(view.groups.length, 'protection group')} (PGs). Which one will hold your row?`,
-    ...insertControls(moment, 'Insert the row'),
-  };
+  const rows = writtenRows(moment);
+  const text = writtenText(moment, rows[0]);
+  const next = plannedWrites(wordAt(moment))[rows.length];
+  if (!next) return { ...text, isAnswered: true };
+  const acts = [updateAct(writer.id, next.table, next.key, next.word)];
+  return { ...text, action: { label: next.label, acts, until: untilCommitted() } };
 }
 
-export const question: Question = {
-  prediction,
-  followUp,
-  opening: (run) => (run && isTwelveNodeRun(run) ? TWELVE_NODES : SIX_NODES),
-  caption,
-  createRenderer: (measure) => createQuestionRenderer(measure, chooseRowPicture),
-};
+export const question: Question = mainPathQuestion(
+  {
+    steps: ['Predict', 'Your row', 'Another row', 'Databases'],
+    prediction,
+    followUp,
+    opening,
+    caption,
+    createRenderer: (measure) => createQuestionRenderer(measure, chooseRowPicture),
+  },
+  releasedEdition,
+);

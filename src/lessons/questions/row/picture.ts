@@ -1,16 +1,17 @@
 import type { Note } from '../../../analysis/cluster-model/model.ts';
 import { findPageOwners } from '../../../analysis/history/fleet/page-owners.ts';
 import { findBlockedGroup } from '../../../status/cluster/status-group.ts';
+import { quoteWord } from '../../../text/word.ts';
 import type { ClusterChoice } from '../cluster-renderer.ts';
+import { ORDER_ID } from '../main-path/word-run.ts';
 import type { QuestionMoment } from '../question.ts';
-import { type InsertedRow, locateLastInsertedRow, readPages } from './row-location.ts';
-import { BLOG, isTwelveNodeRun, SHOP } from './runs.ts';
-import { downMembers, hostsOf, nodesSentNothing, stageOf } from './stage.ts';
-import { countRunningSegments } from './twelve-nodes.ts';
+import { downMembers, hostsOf, nodesSentNothing } from './recipients.ts';
+import { locateKey, readPages, type WrittenRow, writtenRows } from './row-location.ts';
+import { BLOG, SHOP } from './run.ts';
 
 /** A longer word could make the label wider than a phone. */
 const MAX_QUOTED_LENGTH = 12;
-const HAS_ROW: Note = { wordings: ['has your row', 'your row', 'row'], tone: 'ack' };
+const HAS_ROW: Note = { wordings: ['has the row', 'has it', 'row'], tone: 'ack' };
 const SENT_NOTHING: Note = {
   wordings: ['sent nothing', 'nothing'],
   tone: 'plain',
@@ -18,20 +19,20 @@ const SENT_NOTHING: Note = {
 };
 const DATABASES: readonly string[] = [SHOP.database, BLOG.database];
 
-const show = ['all segments'] as const;
+export const show = ['all segments'] as const;
 
 /** Follows no group, because a highlight or a count would single one out. */
-const wholeVolume = ({ view }: QuestionMoment): ClusterChoice => ({
+export const wholeVolume = ({ view }: QuestionMoment): ClusterChoice => ({
   show,
-  hide: ['followed group', 'count', 'durable line', 'services', 'acks'],
+  hide: ['followed group', 'count', 'durable line', 'services', 'acks', 'wires'],
   highlight: [...view.hosts, ...view.instances].map(({ id }) => id),
 });
 
-function followRow(moment: QuestionMoment, row: InsertedRow): ClusterChoice {
-  const { write, run, view } = moment;
+export function followRow(moment: QuestionMoment, row: WrittenRow): ClusterChoice {
+  const { write, view } = moment;
   const { word, leaf, group, holders } = row;
-  const place = `page ${leaf.no}, PG ${group.id}`;
-  const name = word.trim() && word.length <= MAX_QUOTED_LENGTH ? `“${word}”` : 'your row';
+  const place = `page ${leaf.no}, protection group ${group.id}`;
+  const name = word.trim() && word.length <= MAX_QUOTED_LENGTH ? quoteWord(word) : 'your row';
   const wordings = [`${name}: ${place}`, place];
   // Until the redo record leaves, the row is only on the page in the writer's memory.
   const isUnsent = write?.stages.length === 1 && !write.isInterrupted;
@@ -49,34 +50,18 @@ function followRow(moment: QuestionMoment, row: InsertedRow): ClusterChoice {
       .map(({ id }) => id)
       .filter((id) => !idle.includes(id) || downMembers(view).includes(id)),
     markers: [{ id: 'row', lsn: leaf.lsn, wordings, tone: 'redo', isDashed: true }],
-    opened: isUnsent && !isTwelveNodeRun(run) ? { id: write.instance, page: leaf.no } : null,
-  };
-}
-
-/** Follows a group that has lost a segment, and labels every node with the state of its groups. */
-function showOutage(moment: QuestionMoment): ClusterChoice {
-  const { view } = moment;
-  const down = downMembers(view);
-  const affected = view.groups.filter((group) => hostsOf(group).some((id) => down.includes(id)));
-  const noteOf = (id: string): Note => {
-    const group = affected.find((each) => hostsOf(each).includes(id));
-    if (!group) return { wordings: ['unaffected'], tone: 'plain', isNeverDim: true };
-    const count = `${countRunningSegments(view, group)} of ${group.segments.length}`;
-    return { wordings: [`${count} left`, count], tone: 'warn' };
-  };
-  return {
-    show,
-    hide: ['durable line', 'services', 'followed group'],
-    write: null,
-    group: affected[0] ?? moment.group,
-    countsNodes: true,
-    notes: Object.fromEntries(view.hosts.map(({ id }) => [id, noteOf(id)])),
-    highlight: [...affected.flatMap(hostsOf), ...view.instances.map(({ id }) => id)],
+    opened:
+      isUnsent && view.hosts.length === group.segments.length
+        ? { id: write.instance, page: leaf.no }
+        : null,
   };
 }
 
 /** Lists the tables' pages, and marks those of the `changed` rows. */
-function showDatabases(moment: QuestionMoment, changed: readonly InsertedRow[]): ClusterChoice {
+export function showDatabases(
+  moment: QuestionMoment,
+  changed: readonly WrittenRow[],
+): ClusterChoice {
   const pages = [...readPages(moment, findPageOwners)]
     .map(([page, { database }]) => ({
       page,
@@ -88,30 +73,33 @@ function showDatabases(moment: QuestionMoment, changed: readonly InsertedRow[]):
   return { databases: { names: DATABASES, pages } };
 }
 
-function chooseTwelveNodePicture(moment: QuestionMoment, row: InsertedRow | null): ClusterChoice {
-  const { name, rows } = stageOf(moment);
-  const followed = row ? followRow(moment, row) : wholeVolume(moment);
-  switch (name) {
-    case 'node down':
-      return showOutage(moment);
-    case 'two databases':
-      return { ...wholeVolume(moment), ...showDatabases(moment, []), write: null };
-    case 'blog row':
-    case 'further row':
-      return { ...followed, ...showDatabases(moment, rows.slice(-1)) };
-    case 'shop row':
-      return { ...followed, ...showDatabases(moment, rows.slice(-2)) };
-    default:
-      return followed;
-  }
+/** Points out the nodes that hold the reader's row, without the wires that would answer the prediction. */
+function showHolders(moment: QuestionMoment): ClusterChoice {
+  const found = locateKey(moment, SHOP.database, ORDER_ID);
+  if (!found || moment.leadInIndex === 0) return wholeVolume(moment);
+  const { leaf, group } = found;
+  const note: Note = { wordings: [`has page ${leaf.no}`, `page ${leaf.no}`], tone: 'page' };
+  const notes = Object.fromEntries(hostsOf(group).map((id) => [id, note]));
+  return {
+    ...wholeVolume(moment),
+    group,
+    notes,
+    hide: ['count', 'durable line', 'services', 'wires'],
+  };
 }
 
-/** Shows every segment of the volume, and highlights those of the row's protection group. */
 export function chooseRowPicture(moment: QuestionMoment): ClusterChoice {
-  const row = locateLastInsertedRow(moment);
-  if (!isTwelveNodeRun(moment.run)) return row ? followRow(moment, row) : wholeVolume(moment);
-  // While a group is blocked, the caption describes that group, so the picture follows it instead
-  // of the row's group.
   const blocked = findBlockedGroup(moment.view);
-  return blocked ? { show, group: blocked.group } : chooseTwelveNodePicture(moment, row);
+  if (blocked) return { show, group: blocked.group };
+  const rows = writtenRows(moment);
+  const row = rows.at(-1);
+  if (!row) return showHolders(moment);
+  if (row.database === BLOG.database) {
+    const changed = rows.filter(({ group }) => group.id === row.group.id);
+    return { ...followRow(moment, row), ...showDatabases(moment, changed) };
+  }
+  // The second prediction is about another database, so it shows no write.
+  return moment.leadInIndex === 1 && rows.length === 2
+    ? { ...wholeVolume(moment), write: null }
+    : followRow(moment, row);
 }

@@ -1,16 +1,13 @@
-import { segmentsStoring } from '../../../sim/aurora/view/record-state.ts';
-import { capitalize, spellNumber } from '../../../text/format.ts';
 import { groupOfPage } from '../latest-page.ts';
 import { notesOfType } from '../prediction/observations.ts';
 import type { FollowUp, Prediction, QuestionMoment, TimedNote } from '../question.ts';
 import { canWrite, isQueryPending } from '../write-readiness.ts';
-import { locateLastInsertedRow } from './row-location.ts';
-import { isTwelveNodeRun } from './runs.ts';
-import { hostsOf } from './stage.ts';
-import { SUGGESTED_VICTIM } from './twelve-nodes.ts';
+import { hostsOf, sharesNodes } from './recipients.ts';
+import { writtenRows } from './row-location.ts';
+import { BLOG, SHOP } from './run.ts';
 
 /** Returns the first row's redo record and protection group, once a commit has returned. */
-function firstCommittedRow(notes: readonly TimedNote[], moment: QuestionMoment) {
+export function firstCommittedRow(notes: readonly TimedNote[], moment: QuestionMoment) {
   const [commit] = notesOfType(notes, 'commit-returned');
   const record = notesOfType(notes, 'mtr-closed')
     .flatMap(({ records }) => records)
@@ -19,51 +16,21 @@ function firstCommittedRow(notes: readonly TimedNote[], moment: QuestionMoment) 
   return commit && record && group ? { commit, record, group } : null;
 }
 
-export const prediction: Prediction = {
-  prompt: {
-    headline: 'You insert one row. How many segments will store it?',
-    detail:
-      'This volume has 42 segments, in seven protection groups (PGs) and three Availability Zones.',
-  },
-  choices: ['Three', 'Six', 'All 42'],
-  observe(notes, moment) {
-    const row = firstCommittedRow(notes, moment);
-    if (!row) return null;
-    const { record, group } = row;
-    return capitalize(spellNumber(segmentsStoring(moment.view, group, record.lsn).length));
-  },
-};
-
 const OTHER_NODES_GET = {
   record: 'The redo, which they ignore',
   lsn: 'Only its LSN, to avoid a gap',
   nothing: 'Nothing',
 };
 
-export const followUp: FollowUp = {
-  prompt: {
-    headline: 'With 12 storage nodes, what are the other six sent?',
-    detail: 'Six of the 12 will hold your row’s page. Does its redo go to all of them?',
-  },
+export const otherNodes: Omit<Prediction, 'prompt'> = {
   choices: Object.values(OTHER_NODES_GET),
   explanations: [
     'The writer has a map of which nodes hold each page, so it need not broadcast.',
     'Each record names the previous one of its own group, so other groups’ LSNs are no gap.',
     'That is why more nodes can take more writes.',
   ],
-  plannedActs: [
-    { op: 'crash', target: SUGGESTED_VICTIM },
-    { op: 'restore', target: SUGGESTED_VICTIM },
-  ],
-  isDue(moment) {
-    const { run, view } = moment;
-    if (isTwelveNodeRun(run) || !canWrite(view) || isQueryPending(view)) return false;
-    const row = locateLastInsertedRow(moment);
-    return row !== null && row.group.pgcl >= row.leaf.lsn;
-  },
-  isTestedIn: isTwelveNodeRun,
   observe(notes, moment) {
-    const row = isTwelveNodeRun(moment.run) && firstCommittedRow(notes, moment);
+    const row = firstCommittedRow(notes, moment);
     if (!row) return null;
     const { commit, record, group } = row;
     const others = moment.view.groups
@@ -74,5 +41,54 @@ export const followUp: FollowUp = {
     );
     if (batches.length === 0) return OTHER_NODES_GET.nothing;
     return batches.some(({ count }) => count > 0) ? OTHER_NODES_GET.record : OTHER_NODES_GET.lsn;
+  },
+};
+
+export const prediction: Prediction = {
+  ...otherNodes,
+  leadIn: [
+    {
+      id: 'row.groups',
+      claim: { groups: 4, copies: 6 },
+      headline: 'A larger database is split into protection groups.',
+      detail:
+        'Each group is a range of pages, kept in six copies called segments. Here, four groups are spread over 12 storage nodes.',
+      more: [
+        'A real protection group (PG) holds 10 GB. These hold ten pages each, so that a small table spans several.',
+      ],
+    },
+  ],
+  prompt: {
+    id: 'row.prompt',
+    claim: {},
+    headline: 'Six nodes hold your row. What are the other six sent?',
+    detail: 'You update the row again. Does its redo go to all 12 storage nodes?',
+  },
+};
+
+const PLACES = {
+  nodes: 'On nodes of its own',
+  segments: 'In segments of its own',
+  shared: 'In the same segments',
+};
+
+export const followUp: FollowUp = {
+  prompt: {
+    id: 'row.follow-up',
+    step: 'Databases',
+    claim: { databases: 2 },
+    headline: 'Where does a second database keep its rows?',
+    detail: `Your order is in the database ${SHOP.database}. This cluster also has one called ${BLOG.database}.`,
+  },
+  choices: Object.values(PLACES),
+  isDue: (moment) =>
+    canWrite(moment.view) && !isQueryPending(moment.view) && writtenRows(moment).length === 2,
+  observe(_notes, moment) {
+    const rows = writtenRows(moment);
+    const blog = rows.find(({ database }) => database === BLOG.database);
+    if (!blog || isQueryPending(moment.view)) return null;
+    const others = rows.filter((row) => row !== blog).map(({ group }) => group);
+    if (others.some(({ id }) => id === blog.group.id)) return PLACES.shared;
+    return others.some((group) => sharesNodes(group, blog.group)) ? PLACES.segments : PLACES.nodes;
   },
 };

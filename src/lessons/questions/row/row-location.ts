@@ -6,6 +6,7 @@ import { catalogBodyOf } from '../../../sim/database/pages/page.ts';
 import { peekPage } from '../../../sim/database/pages/page-cache.ts';
 import type { GetPage } from '../../../sim/database/reads/read-view.ts';
 import { descendToLeaf, findRowInLeaf, type LeafPage } from '../../../sim/database/reads/tree.ts';
+import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { findHostView, isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { groupOfPage, reconstructLatestPage } from '../latest-page.ts';
@@ -18,14 +19,14 @@ interface KeyLocation {
   readonly group: GroupView;
 }
 
-interface Insert {
+interface RowWrite {
   readonly database: string;
   readonly key: number;
   readonly word: string;
   readonly timeUs: Micros;
 }
 
-export interface InsertedRow extends Insert, KeyLocation {
+export interface WrittenRow extends RowWrite, KeyLocation {
   /** The segments on running nodes that have every redo record of the page. */
   readonly holders: readonly SegmentView[];
 }
@@ -53,30 +54,45 @@ export const locateKey = (
     return group ? { leaf: path.leaf, group } : null;
   });
 
-/** Returns the user's inserts so far, oldest first. */
-export const pastInserts = (moment: QuestionMoment): readonly Insert[] =>
+function keyAndValue(statement: Extract<Statement, { kind: 'insert' | 'update' }>) {
+  if (statement.kind === 'insert') return statement.rows[0] ?? [];
+  return [statement.where[0], statement.set[0]].map((each) =>
+    each && 'value' in each ? each.value : null,
+  );
+}
+
+/** Returns the user's inserts and updates so far, oldest first. */
+export const pastRowWrites = (moment: QuestionMoment): readonly RowWrite[] =>
   pastInterventions(moment).flatMap(({ at: { timeUs }, act }) => {
     const statement = act.op === 'sql' ? act.statements[0] : undefined;
-    if (statement?.kind !== 'insert') return [];
-    const [key, word] = statement.rows[0] ?? [];
+    if (statement?.kind !== 'insert' && statement?.kind !== 'update') return [];
+    const [key, word] = keyAndValue(statement);
     const database =
       statement.table.database ?? moment.run.scenario.config.volume.databases[0]?.name;
     if (typeof key !== 'number' || database === undefined) return [];
     return { database, key, word: typeof word === 'string' ? word : '', timeUs };
   });
 
-/** Returns null unless the row is on a page. */
-export function locateInsert(moment: QuestionMoment, insert: Insert): InsertedRow | null {
-  const found = locateKey(moment, insert.database, insert.key);
-  if (!found || !findRowInLeaf(found.leaf, insert.key)) return null;
+/** Returns null unless the row's page has the written word. */
+export function locateWrite(moment: QuestionMoment, write: RowWrite): WrittenRow | null {
+  const found = locateKey(moment, write.database, write.key);
+  if (!found || findRowInLeaf(found.leaf, write.key)?.values[1] !== write.word) return null;
   const holders = found.group.segments.filter(({ scl, host }) => {
     const node = findHostView(moment.view, host);
     return scl >= found.leaf.lsn && node !== undefined && !isDownOrDestroyed(node);
   });
-  return { ...insert, ...found, holders };
+  return { ...write, ...found, holders };
 }
 
-export function locateLastInsertedRow(moment: QuestionMoment): InsertedRow | null {
-  const insert = pastInserts(moment).at(-1);
-  return insert ? locateInsert(moment, insert) : null;
+export function locateLastWrittenRow(moment: QuestionMoment): WrittenRow | null {
+  const write = pastRowWrites(moment).at(-1);
+  return write ? locateWrite(moment, write) : null;
+}
+
+/** Returns the written rows, oldest first. A write that was lost with its writer has none. */
+export function writtenRows(moment: QuestionMoment): readonly WrittenRow[] {
+  const writes = pastRowWrites(moment);
+  return writes
+    .filter((write) => write === writes.findLast(({ key }) => key === write.key))
+    .flatMap((write) => locateWrite(moment, write) ?? []);
 }

@@ -11,6 +11,8 @@ export const gapsCaption = ({
 }: QuestionMoment): QuestionCaption | null =>
   instances.every(isNodeReachable)
     ? {
+        id: 'write.gaps',
+        claim: { showsText: [`VDL ${volume.vdl}`] },
         headline: `The VCL is ${volume.vcl}, and the VDL is ${volume.vdl}.`,
         detail:
           'In this run, the network lost some redo records. The writer recomputes both points whenever an ack reports a higher SCL.',

@@ -1,7 +1,7 @@
 /**
- * Shows that a write sends redo records and never pages (SIGMOD'17 §3.2). The user updates one row,
- * then steps through that write to its outcome, with the same steps as on the first screen, and
- * waits for a storage node to change the page on its disk (`stored-row.ts`).
+ * Shows that a write sends redo records and never pages (SIGMOD'17 §3.2). It opens beside mirrored
+ * MySQL (`traffic.ts`). The reader then steps through the write to its commit, and waits for a storage
+ * node to change the page on its disk (`stored-row.ts`).
  *
  * This file defines the run and the captions of an undisturbed write. `picture.ts` chooses what the
  * picture opens and labels.
@@ -14,15 +14,24 @@ import {
   type WriteLifecycle,
   writeOutcome,
 } from '../../../analysis/history/write-lifecycle.ts';
-import type { Run } from '../../../scenario/run.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { currentWriter, isNodeReachable } from '../../../status/components/nodes.ts';
 import { capitalize, formatCount, spellCount, spellNumber } from '../../../text/format.ts';
+import { quoteWord } from '../../../text/word.ts';
 import { findStepRemedy } from '../../stepping/remedy.ts';
 import type { WriteMoment } from '../../stepping/step-moment.ts';
+import { writeWordAct } from '../../stepping/word-acts.ts';
 import { writeStepCaption } from '../../stepping/write-captions.ts';
-import { createQuestionRenderer } from '../cluster-renderer.ts';
+import { sentUs } from '../main-path/word-requests.ts';
+import {
+  createWordRun,
+  isWordRun,
+  mainPathQuestion,
+  ORDER_ID,
+  WHOLE_CACHE_PAGES,
+  wordAt,
+} from '../main-path/word-run.ts';
 import { UNTIL_APPLIED, untilWriteStage } from '../pause-conditions.ts';
 import type {
   PauseCondition,
@@ -34,26 +43,31 @@ import type {
 } from '../question.ts';
 import { updateRowAction } from '../write-acts.ts';
 import { gapsCaption, isGapsRun } from './gaps-run.ts';
-import { chooseWritePicture } from './picture.ts';
-import { followUp, prediction } from './prediction.ts';
+import { createRenderer } from './picture.ts';
+import { followUp, prediction, releasedFollowUp, releasedPrediction } from './prediction.ts';
 import { findStoredRow, type StoredRow, writesPage } from './stored-row.ts';
+import { isUndisturbed, showsTraffic, trafficText } from './traffic.ts';
 import { latestUserWrite } from './user-write.ts';
 
 /** Simulated microseconds per second of playback. This is slow enough to follow each message. */
 const RATE_US = 250;
 const { config } = SIX_COPIES_PRESET;
 
-/**
- * Opens just after a background write has finished. Background writes are rare in this run, so the
- * user's write is the only one in flight.
- */
 const opening = (): QuestionOpening => ({
+  run: createWordRun({ cachePages: WHOLE_CACHE_PAGES }),
+  at: { timeUs: 2_600, n: 0 },
+  rateUs: RATE_US,
+});
+
+const releasedOpening = (): QuestionOpening => ({
   run: {
     scenario: {
       ...SIX_COPIES_PRESET,
-      // The cache is large enough to hold the row's page, so the update needs no page read and only
-      // redo crosses the network.
-      config: { ...config, cachePages: 40, workload: { ...config.workload, perSecond: 10 } },
+      config: {
+        ...config,
+        cachePages: WHOLE_CACHE_PAGES,
+        workload: { ...config.workload, perSecond: 10 },
+      },
     },
     seed: 114,
     interventions: [],
@@ -78,58 +92,117 @@ function bytesSentPerNode(
   return bytes;
 }
 
-const updateAction = (run: Run, writer: string): QuestionAction => ({
-  label: 'Update a row',
-  ...updateRowAction(writer, run),
-  until: untilWriteStage('asked', null, millis(1)),
-});
+/** A second write needs another value, because the first may have survived. */
+function updateAction(moment: QuestionMoment, writer: string): QuestionAction {
+  const { run } = moment;
+  if (!isWordRun(run) || sentUs(moment, 'update') !== undefined)
+    return {
+      label: 'Update a row',
+      ...updateRowAction(writer, run),
+      until: untilWriteStage('asked', null, millis(1)),
+    };
+  return {
+    label: 'Update your row',
+    acts: [writeWordAct(ORDER_ID, wordAt(moment), writer)],
+    until: untilWriteStage('sent', null, millis(1)),
+  };
+}
 
 /** The caption shown before the user has written anything. */
-function beforeWriteCaption({ run, view, group }: QuestionMoment, writer: string): QuestionCaption {
+function beforeWriteCaption(moment: QuestionMoment, writer: string): QuestionCaption {
+  const { view, group } = moment;
   const { reachable, copies, writeQuorum } = groupQuorumStatus(view, group, null);
-  const action = updateAction(run, writer);
+  const action = updateAction(moment, writer);
   if (reachable < copies) {
     return {
+      id: 'write.nodes-up',
+      claim: { liveSegments: reachable },
       headline: `${reachable} of ${copies} storage nodes are up.`,
       detail: `The write quorum is ${writeQuorum}, so you can still update a row. What does the writer send?`,
       action,
     };
   }
   return {
+    id: 'write.ready',
+    claim: { liveSegments: copies, hidesText: ['acks'] },
     headline: 'You update one row on a 16 KB page.',
     detail: 'Six storage nodes each keep a copy of that page. What does the writer send them?',
     action,
   };
 }
 
+const committedText = (
+  moment: QuestionMoment,
+  writeQuorum: number,
+  copies: number,
+): QuestionCaption => ({
+  id: 'write.only-in-log',
+  step: 'Commit',
+  claim: {
+    isCommitted: true,
+    showsDurable: true,
+    showsCount: writeQuorum,
+    rowOnDisk: { node: 'A1', isSaved: false },
+  },
+  headline: `${quoteWord(wordAt(moment))} is committed, but no page on disk has it.`,
+  detail: `The hexagon counts acks. ${capitalize(spellNumber(writeQuorum))} of ${spellNumber(copies)} are a write quorum, which makes the log durable up to the green line.`,
+  more: [
+    'The log is enough, because the old page plus the record gives the new page. Only the writer and the read replica change the page at once, in their buffer caches.',
+  ],
+});
+
 function writeStageCaption(write: WriteLifecycle, moment: QuestionMoment): QuestionCaption {
   const { writeQuorum, copies } = groupQuorumStatus(moment.view, moment.group, write);
   switch (write.stages.length) {
     case 1:
       return {
+        id: 'write.in-memory',
+        step: 'Send',
+        claim: { batchesSent: 0, showsInside: !showsTraffic(moment) },
         headline: 'The row changes in the writer’s memory.',
         detail:
           'The writer keeps pages in memory, in its buffer cache. It also logs redo records, each describing one change to one page.',
       };
     case 2:
+      if (showsTraffic(moment)) return trafficText(moment);
       return {
+        id: 'write.sent',
+        step: 'Send',
+        claim: { batchesSent: { min: 1 } },
         headline: `The writer sends redo records to all ${spellNumber(copies)} storage nodes.`,
-        detail:
-          'Each record has a log sequence number (LSN). The page stays in the writer’s memory.',
+        detail: 'Each describes one change to one page. The page stays in the writer’s memory.',
       };
     case 3:
       return {
+        id: 'write.stored',
+        step: 'Store',
+        claim: { storedOn: [write.storedBy ?? ''], showsInside: true },
         headline: `${write.storedBy} writes the records to disk, then acknowledges.`,
         detail:
           'They only pass through a queue in its memory. Its ack promises that they will survive a power failure.',
       };
     case 4:
       return {
+        id: 'write.durable',
+        step: 'Commit',
+        claim: {
+          vdlReached: write.commitLsn ?? 0,
+          showsDurable: true,
+          showsText: [`VDL ${write.commitLsn}`],
+        },
         headline: `${capitalize(spellCount(writeQuorum, 'ack'))} make a write quorum: the write is durable.`,
         detail: `The database’s whole storage is called the volume. The volume durable LSN (VDL) advances to ${write.commitLsn}, without waiting for more acks.`,
       };
     default:
+      if (isUndisturbed(moment)) return committedText(moment, writeQuorum, copies);
       return {
+        id: 'write.committed',
+        step: 'Commit',
+        claim: {
+          isCommitted: true,
+          showsDurable: true,
+          bytesSent: bytesSentPerNode(write, moment),
+        },
         headline: 'Committed. A write sends redo records, never pages.',
         detail: `The writer sent each storage node ${formatCount(bytesSentPerNode(write, moment), 'byte')} instead of a 16 KB page.`,
       };
@@ -143,12 +216,21 @@ const MAX_PAGE_WAIT_US = seconds(5);
 function storedRowCaption(row: StoredRow, { view, group }: QuestionMoment): QuestionCaption {
   const { host, segment, text, isOnPage, isDiscarded, isTextOnPage, sinceCommitUs } = row;
   const result = isTextOnPage
-    ? `so the row now says “${text}”`
+    ? `so the row now says ${quoteWord(text)}`
     : 'along with later changes to the row';
   if (isOnPage)
     return {
+      id: 'write.page-saved',
+      step: 'Later',
+      claim: {
+        rowOnDisk: { node: host, isSaved: true },
+        ...(isTextOnPage && { showsStoredValue: text }),
+      },
       headline: `Later, ${host} saves a new version of the page.`,
-      detail: `In the background, it applied the redo record${isDiscarded ? ' and discarded it' : ''}, ${result}. No commit waits for this.`,
+      detail: `In the background, it applied the log up to log sequence number (LSN) ${row.pageLsn}, ${result}.${isDiscarded ? ' It then discarded the old records.' : ''}`,
+      more: [
+        'Every redo record has an LSN, which gives its place in the log. No commit waits for a page to be saved.',
+      ],
       isAnswered: true,
     };
   const { reachable, copies } = groupQuorumStatus(view, group, null);
@@ -161,18 +243,22 @@ function storedRowCaption(row: StoredRow, { view, group }: QuestionMoment): Ques
     rateUs: millis(600),
   };
   return {
+    id: 'write.page-old',
+    step: 'Commit',
+    claim: { rowOnDisk: { node: host, isSaved: false }, showsText: [`→ ${text}`] },
     headline: `The page on ${host}’s disk has not changed yet.`,
-    detail: `“${text}” is only in a redo record beside it. That is enough: the old page plus the record gives the new page.`,
-    ...(canWait
-      ? { action: { label: 'Wait for the page to change', until } }
-      : { isAnswered: true }),
+    detail: `${quoteWord(text)} is only in a redo record beside it. That is enough: the old page plus the record gives the new page.`,
+    ...(canWait ? { action: { label: 'Wait for the page', until } } : { isAnswered: true }),
   };
 }
 
-const afterCommit = (moment: QuestionMoment): Partial<QuestionCaption> =>
-  findStoredRow(moment) && moment.group.writesOk
-    ? { action: { label: 'Next step', until: UNTIL_APPLIED } }
-    : { isAnswered: true };
+function afterCommit(moment: QuestionMoment): Partial<QuestionCaption> {
+  const row = findStoredRow(moment);
+  if (!row || !moment.group.writesOk) return { isAnswered: true };
+  // An undisturbed write's commit already shows that the pages are old.
+  const wait = isUndisturbed(moment) && storedRowCaption(row, moment).action;
+  return { action: wait || { label: 'Next step', until: UNTIL_APPLIED } };
+}
 
 function stepCaption(step: WriteMoment, moment: QuestionMoment): QuestionCaption | null {
   const { request: write, act, isStuck, view } = step;
@@ -188,11 +274,23 @@ function stepCaption(step: WriteMoment, moment: QuestionMoment): QuestionCaption
   if (outcome) {
     const writer = currentWriter(view);
     return writer && isNodeReachable(writer)
-      ? { ...text, action: updateAction(moment.run, writer.id) }
+      ? { ...text, action: updateAction(moment, writer.id) }
       : null;
   }
-  const action = isStuck ? findStepRemedy(step) : { label: 'Next step' };
-  return action ? { ...text, action: { ...action, isWriteStep: true } } : text;
+  const action = nextStepAction(step, moment);
+  return action ? { ...text, action } : text;
+}
+
+/** An undisturbed write plays from its first ack to its commit, because one caption covers both. */
+function nextStepAction(step: WriteMoment, moment: QuestionMoment): QuestionAction | null {
+  const label = 'Next step';
+  if (isUndisturbed(moment) && step.request.stages.length === 3)
+    return {
+      label,
+      until: { ...untilWriteStage('answered', step.request, millis(3)), rateUs: 2 * RATE_US },
+    };
+  const action = step.isStuck ? findStepRemedy(step) : { label };
+  return action ? { ...action, isWriteStep: true } : null;
 }
 
 function caption(moment: QuestionMoment): QuestionCaption | null {
@@ -209,16 +307,25 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
     ({ kind, waitingSinceUs }) => kind === 'console' && waitingSinceUs !== null,
   );
   return isQueryPending
-    ? { headline: 'Your UPDATE is on its way to the writer.', detail: 'Nothing has changed yet.' }
+    ? {
+        id: 'write.on-its-way',
+        claim: { isClientWaiting: true, hidesText: ['acks'] },
+        headline: 'Your UPDATE is on its way to the writer.',
+        detail: 'Nothing has changed yet.',
+      }
     : beforeWriteCaption(moment, writer.id);
 }
 
 /** The question "What does a write send?" */
-export const question: Question = {
-  prediction,
-  followUp,
-  stepsThroughWrite: true,
-  opening,
-  caption,
-  createRenderer: (measure) => createQuestionRenderer(measure, chooseWritePicture),
-};
+export const question: Question = mainPathQuestion(
+  {
+    steps: ['Predict', 'Send', 'Store', 'Commit', 'Later'],
+    prediction,
+    followUp,
+    stepsThroughWrite: true,
+    opening,
+    caption,
+    createRenderer,
+  },
+  { opening: releasedOpening, prediction: releasedPrediction, followUp: releasedFollowUp },
+);

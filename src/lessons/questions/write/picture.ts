@@ -1,10 +1,13 @@
 import { hasLostWriter } from '../../../analysis/history/write-lifecycle.ts';
+import { createTrafficRenderer } from '../../../graphics/scene/lesson-diagrams/write-traffic.ts';
 import { gossipArrows } from '../../stepping/loss-picture.ts';
 import type { WriteMoment } from '../../stepping/step-moment.ts';
-import type { ClusterChoice } from '../cluster-renderer.ts';
-import type { QuestionMoment } from '../question.ts';
+import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
+import { rendererFor } from '../diagram-renderer.ts';
+import type { Question, QuestionMoment } from '../question.ts';
 import { isGapsRun } from './gaps-run.ts';
 import { findStoredRow } from './stored-row.ts';
+import { isUndisturbed, showsTraffic, trafficAt } from './traffic.ts';
 import { latestUserWrite } from './user-write.ts';
 
 /**
@@ -32,9 +35,30 @@ function chooseStepPicture(step: WriteMoment): ClusterChoice {
   return { ...followed, opened, show: stageCount > 1 ? ['axis', 'head start'] : [] };
 }
 
-export function chooseWritePicture(moment: QuestionMoment): ClusterChoice {
+/** Adds each mark at the step whose caption explains it. */
+function chooseUndisturbedPicture(step: WriteMoment, leadInIndex?: number): ClusterChoice {
+  const { request: write, group } = step;
+  const followed = { follows: 'write', write, group, show: ['head start'] } as const;
+  const hide = ['count', 'durable line', 'services'] as const;
+  switch (write.stages.length) {
+    case 2:
+      return leadInIndex === 1
+        ? { write: null, hide: [...hide, 'logs', 'messages'] }
+        : { ...followed, hide };
+    case 3:
+      return { ...chooseStepPicture(step), hide };
+    case 5:
+      return followed;
+    default:
+      return chooseStepPicture(step);
+  }
+}
+
+function chooseWritePicture(moment: QuestionMoment): ClusterChoice {
   if (isGapsRun(moment.run))
     return { write: null, show: ['axis', 'all columns', 'scls', 'mtrs', 'vcl'] };
+  if (moment.writeStep && isUndisturbed(moment))
+    return chooseUndisturbedPicture(moment.writeStep, moment.leadInIndex);
   if (moment.writeStep) return chooseStepPicture(moment.writeStep);
   const row = findStoredRow(moment);
   if (row && moment.group.writesOk) {
@@ -46,3 +70,17 @@ export function chooseWritePicture(moment: QuestionMoment): ClusterChoice {
   const hide = moment.isPredicting ? (['logs', 'durable line', 'messages'] as const) : [];
   return { write: null, countsNodes: true, hide };
 }
+
+export const createRenderer: Question['createRenderer'] = (measure) => {
+  const cluster = createQuestionRenderer(measure, chooseWritePicture);
+  const traffic = rendererFor(createTrafficRenderer(measure), trafficAt);
+  let previous = cluster;
+  return (moment, viewport, display) => {
+    const render = showsTraffic(moment) ? traffic : cluster;
+    const picture = render(moment, viewport, display);
+    if (render === previous) return picture;
+    previous = render;
+    // Each renderer reports only what has changed since its own last frame.
+    return { ...picture, dirty: { ground: true, actors: true, front: true } };
+  };
+};

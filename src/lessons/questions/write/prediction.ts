@@ -1,6 +1,7 @@
 import { firstActUs, notesOfType } from '../prediction/observations.ts';
 import type { FollowUp, Prediction } from '../question.ts';
 import { userRowRecordIn, writesPage } from './stored-row.ts';
+import { isUndisturbed } from './traffic.ts';
 
 const CHOICES = {
   page: 'The whole changed page',
@@ -9,8 +10,10 @@ const CHOICES = {
 };
 const PAGE_BYTES = 16_384;
 
-export const prediction: Prediction = {
+export const releasedPrediction: Prediction = {
   prompt: {
+    id: 'write.prompt',
+    claim: {},
     headline: 'You update one row. What does the writer send to storage?',
     detail: 'Rows are stored in 16 KB pages, and six storage nodes each keep a copy of this one.',
   },
@@ -22,6 +25,17 @@ export const prediction: Prediction = {
   },
 };
 
+export const prediction: Prediction = {
+  ...releasedPrediction,
+  prompt: {
+    id: 'write.prompt',
+    claim: {},
+    headline: 'You change one word. What does Aurora send to storage?',
+    detail:
+      'MySQL sends its logs and two whole 16 KB pages, twice: the row’s page, and an undo page with the old value.',
+  },
+};
+
 const PLACES = {
   nowhere: 'Nowhere yet',
   memory: 'Only in their memory',
@@ -29,17 +43,21 @@ const PLACES = {
 };
 
 /** Asked while the records are in flight, because the opened node then shows the answer. */
-export const followUp: FollowUp = {
+export const releasedFollowUp: FollowUp = {
   isDue: ({ writeStep }) =>
     writeStep?.request.steps.at(-1)?.kind === 'sent' && !writeStep.act && !writeStep.isStuck,
   prompt: {
+    id: 'write.follow-up',
+    step: 'Store',
+    claim: {},
     headline: 'At the commit, where do the nodes have the changed page?',
     detail: 'The records are on their way. The commit will wait until the write is durable.',
   },
   choices: Object.values(PLACES),
-  observe(notes, { writeStep }) {
+  observe(notes, moment) {
+    const { writeStep } = moment;
     // The verdict waits for the step that shows the page.
-    if (writeStep) return null;
+    if (writeStep && !(isUndisturbed(moment) && writeStep.request.reply)) return null;
     const records = notes.flatMap((note) => userRowRecordIn(note) ?? []);
     const commit = notesOfType(notes, 'commit-returned').find(({ txn }) =>
       records.some((record) => record.txn === txn),
@@ -52,5 +70,23 @@ export const followUp: FollowUp = {
       ({ page, lsn }) => page === record.page && lsn >= record.lsn,
     );
     return isBuilt ? PLACES.memory : PLACES.nowhere;
+  },
+};
+
+export const followUp: FollowUp = {
+  ...releasedFollowUp,
+  leadIn: [
+    {
+      id: 'write.tiers',
+      claim: { hasWriter: true },
+      headline: 'Instances run your SQL. Storage nodes keep the data.',
+      detail:
+        'The writer makes every change, and a read replica only reads. Each Availability Zone (AZ) is a separate data center.',
+    },
+  ],
+  prompt: {
+    ...releasedFollowUp.prompt,
+    detail:
+      'The writer has changed it in memory. The records are on their way, and a redo stream copies them to the replica.',
   },
 };

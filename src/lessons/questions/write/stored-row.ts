@@ -15,11 +15,9 @@ import type { Lsn, PageNo } from '../../../sim/database/ids.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { findHostView, isNodeReachable } from '../../../status/components/nodes.ts';
+import { eventsSince } from '../main-path/word-requests.ts';
 import { pastInterventions } from '../prediction/observations.ts';
 import type { QuestionMoment } from '../question.ts';
-
-/** A run that was left playing for longer than this is no longer about the user's write. */
-const MAX_LOOKBACK_EVENTS = 10_000;
 
 export interface StoredRow {
   readonly write: WriteLifecycle;
@@ -28,6 +26,8 @@ export interface StoredRow {
   readonly page: PageNo;
   /** The LSN of the redo record that changed the row. */
   readonly lsn: Lsn;
+  /** The LSN of the last record that the page on disk includes. */
+  readonly pageLsn: Lsn;
   readonly key: string;
   readonly text: string;
   /** True once the node's page on disk includes the record. */
@@ -50,17 +50,6 @@ export const writesPage = (note: AuroraNote, { page, lsn }: Pick<LogRecord, 'pag
   (note.type === 'coalesced' && note.page === page && note.to >= lsn) ||
   (note.type === 'collected' && note.floor >= lsn);
 
-function eventsSinceStatement(moment: QuestionMoment): readonly AuroraEvent[] {
-  const sent = pastInterventions(moment).findLast(({ act }) => act.op === 'sql');
-  if (!sent) return [];
-  const events: AuroraEvent[] = [];
-  for (const event of moment.eventsNewestFirst()) {
-    if (event.timeUs < sent.at.timeUs) break;
-    if (events.push(event) > MAX_LOOKBACK_EVENTS) return [];
-  }
-  return events.reverse();
-}
-
 const isCommitted = (write: WriteLifecycle | null): boolean =>
   write !== null && writeOutcome(write) === 'committed';
 
@@ -77,7 +66,8 @@ function findCommittedWrite(events: readonly AuroraEvent[]): WriteLifecycle | nu
 
 function computeStoredRow(moment: QuestionMoment): StoredRow | null {
   const { view, group, inspect } = moment;
-  const events = eventsSinceStatement(moment);
+  const sent = pastInterventions(moment).findLast(({ act }) => act.op === 'sql');
+  const events = eventsSince(moment, sent?.at.timeUs);
   const write = findCommittedWrite(events);
   const record =
     write && events.flatMap(({ notes }) => notes.map(userRowRecordIn)).findLast(Boolean);
@@ -93,6 +83,7 @@ function computeStoredRow(moment: QuestionMoment): StoredRow | null {
   const { key, text } = rowLine(delta.row);
   return {
     ...{ write, host: holder.host, segment: holder.id, page, lsn, key, text },
+    pageLsn: stored.lsn,
     isOnPage: stored.lsn >= lsn,
     isDiscarded: holder.floor >= lsn,
     isTextOnPage: pageImage(stored).lines.some((line) => line.key === key && line.text === text),

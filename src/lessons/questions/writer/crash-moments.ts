@@ -4,6 +4,16 @@ import type { Run } from '../../../scenario/run.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant, type Micros, millis } from '../../../sim/engine/time.ts';
+import { writeWordAct } from '../../stepping/word-acts.ts';
+import { readWordAct, untilResult } from '../main-path/word-requests.ts';
+import {
+  actAt,
+  createWordRun,
+  isWordRun,
+  ORDER_ID,
+  WHOLE_CACHE_PAGES,
+  wordFor,
+} from '../main-path/word-run.ts';
 import { UNTIL_APPLIED } from '../pause-conditions.ts';
 import type {
   PauseCondition,
@@ -15,24 +25,53 @@ import { UNTIL_READ_QUORUM, UNTIL_VOLUME_OPENS } from './recovery-captions.ts';
 import { dropNextBatches, SETUP_ACTS, unblockGossip } from './uneven-logs.ts';
 
 const RATE_US = 500;
-/** The time at which the first storage node has the write on disk, and the opening pauses. */
-const FIRST_COPY_US = 4_784;
 /** Just before the writer sends the write. The network decides a message's fate when it is sent. */
 const BEFORE_SEND_US = 4_570;
+/** By this time, the promoted replica has opened the volume in each of the three replays. */
+const READ_BACK_US = 7_060_000;
+
+/** When the first storage node has the write on disk, and when each of the `CRASH_MOMENTS` is. */
+const timesOf = (run: Run) =>
+  isWordRun(run)
+    ? { oneCopy: 4_878, twoCopies: 4_944, fourCopies: 5_210, committed: 6_720 }
+    : { oneCopy: 4_784, twoCopies: 4_850, fourCopies: 5_110, committed: 6_100 };
 
 const interventionsFrom = (timeUs: Micros, acts: readonly Act[]): readonly Intervention[] =>
-  acts.map((act, i) => ({ at: { timeUs: timeUs + i, n: 0 }, act }));
+  acts.map((act, i) => actAt(timeUs + i, act));
+
+const SETUP = interventionsFrom(4_190, SETUP_ACTS);
 
 /** It has two replicas: one to be promoted, and one that keeps serving reads. */
-const RUN: Run = {
+const wordRun = (word: string): Run =>
+  createWordRun({ replicas: 2, cachePages: WHOLE_CACHE_PAGES }, [
+    // Two earlier commits give recovery something that it must keep.
+    actAt(100, writeWordAct(1_000, 'tea', 'W')),
+    actAt(2_100, writeWordAct(1_100, 'jam', 'W')),
+    ...SETUP,
+    actAt(4_400, writeWordAct(ORDER_ID, word, 'W')),
+  ]);
+
+/** Returns the run before the reader's first act. A released link keeps its engine. */
+function initialRun(run: Run): Run {
+  if (isWordRun(run)) return wordRun(wordFor(run));
+  const config = { ...RELEASED_RUN.scenario.config, engine: run.scenario.config.engine };
+  return { ...RELEASED_RUN, scenario: { ...RELEASED_RUN.scenario, config } };
+}
+
+const RELEASED_RUN: Run = {
   scenario: { ...SIX_COPIES_PRESET, config: { ...SIX_COPIES_PRESET.config, replicas: 2 } },
   seed: 114,
-  interventions: interventionsFrom(4_190, SETUP_ACTS),
+  interventions: SETUP,
 };
 
+export const opening = (run?: Run, word?: string): QuestionOpening =>
+  openingOf(wordRun(wordFor(run, word)));
+
+export const releasedOpening = (): QuestionOpening => openingOf(RELEASED_RUN);
+
 /** Pauses with redo records in flight, so that recovery has to decide what becomes of them. */
-export const opening = (): QuestionOpening => ({
-  run: RUN,
+const openingOf = (run: Run): QuestionOpening => ({
+  run,
   at: { timeUs: 4_200, n: 0 },
   rateUs: RATE_US,
   until: {
@@ -43,7 +82,7 @@ export const opening = (): QuestionOpening => ({
 
 interface CrashMoment {
   readonly label: string;
-  readonly timeUs: Micros;
+  readonly time: keyof ReturnType<typeof timesOf>;
   /**
    * The additional nodes whose batch is dropped. A batch in flight would otherwise still arrive
    * after the writer has crashed.
@@ -53,9 +92,9 @@ interface CrashMoment {
 
 /** In the order of the endings to which they lead. */
 export const CRASH_MOMENTS: readonly CrashMoment[] = [
-  { label: 'Crash at two copies', timeUs: 4_850, lostFor: ['B1', 'C1'] },
-  { label: 'Crash at four copies', timeUs: 5_110, lostFor: [] },
-  { label: 'Crash after the commit', timeUs: 6_100, lostFor: [] },
+  { label: 'Crash at two copies', time: 'twoCopies', lostFor: ['B1', 'C1'] },
+  { label: 'Crash at four copies', time: 'fourCopies', lostFor: [] },
+  { label: 'Crash after the commit', time: 'committed', lostFor: [] },
 ];
 
 const CRASH_WRITER: Act = { op: 'crash', target: 'W' };
@@ -84,34 +123,52 @@ export const pauseAfterKill = (act: Act): PauseCondition | undefined =>
  * once the reader has acted.
  */
 export const canChooseMoment = ({ run, view }: QuestionMoment): boolean =>
-  deepEqual(run, RUN) && CRASH_MOMENTS.some(({ timeUs }) => view.timeUs < timeUs);
+  view.timeUs < timesOf(run).committed && deepEqual(run, initialRun(run));
 
-const runWith = ({ timeUs, lostFor }: CrashMoment, acts: readonly Act[]): Run => ({
-  ...RUN,
-  interventions: [
-    ...RUN.interventions,
+function runWith(
+  run: Run,
+  { time, lostFor }: CrashMoment,
+  acts: readonly Act[],
+  later: readonly Intervention[] = [],
+): Run {
+  const initial = initialRun(run);
+  const interventions = [
+    ...initial.interventions,
     ...interventionsFrom(BEFORE_SEND_US, dropNextBatches(lostFor)),
-    ...interventionsFrom(timeUs, acts),
-  ],
-});
+    ...interventionsFrom(timesOf(run)[time], acts),
+    ...later,
+  ];
+  return { ...initial, interventions };
+}
 
 const playPastCrash = (crash: CrashMoment, run: Run, next: PauseCondition): QuestionOpening => ({
   run,
-  at: endOfInstant(FIRST_COPY_US),
+  at: endOfInstant(timesOf(run).oneCopy),
   rateUs: RATE_US,
-  until: { matches: ({ timeUs }) => timeUs >= crash.timeUs, timeoutUs: millis(4), next },
+  until: {
+    matches: ({ timeUs }) => timeUs >= timesOf(run)[crash.time],
+    timeoutUs: millis(4),
+    next,
+  },
 });
 
 /** Crashes the writer, and leaves the failover for the reader to step through. */
-export const crashAt = (crash: CrashMoment): QuestionOpening =>
-  playPastCrash(crash, runWith(crash, [CRASH_WRITER]), UNTIL_LANDED);
+export const crashAt = (run: Run, crash: CrashMoment): QuestionOpening =>
+  playPastCrash(crash, runWith(run, crash, [CRASH_WRITER]), UNTIL_LANDED);
 
-const replayRun = (crash: CrashMoment): Run =>
-  runWith(crash, [...PLANNED_CRASHES, ...unblockGossip(RUN)]);
+const replayRun = (run: Run, crash: CrashMoment): Run =>
+  runWith(
+    run,
+    crash,
+    [...PLANNED_CRASHES, ...unblockGossip(initialRun(run))],
+    isWordRun(run) ? [actAt(READ_BACK_US, readWordAct('R1'))] : [],
+  );
 
 /** Plays through to the ending, for a reader who has already stepped through one failover. */
-export const replayAt = (crash: CrashMoment): QuestionOpening =>
-  playPastCrash(crash, replayRun(crash), { ...UNTIL_READ_QUORUM, next: UNTIL_VOLUME_OPENS });
+export function replayAt(run: Run, crash: CrashMoment): QuestionOpening {
+  const next = { ...UNTIL_VOLUME_OPENS, ...(isWordRun(run) && { next: untilResult(millis(10)) }) };
+  return playPastCrash(crash, replayRun(run, crash), { ...UNTIL_READ_QUORUM, next });
+}
 
 export const isReplay = (run: Run): boolean =>
-  CRASH_MOMENTS.some((crash) => deepEqual(run, replayRun(crash)));
+  CRASH_MOMENTS.some((crash) => deepEqual(run, replayRun(run, crash)));

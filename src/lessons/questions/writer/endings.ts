@@ -1,6 +1,9 @@
 import { isRecordAnnulled } from '../../../sim/aurora/view/record-state.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { formatList } from '../../../text/format.ts';
+import { quoteWord } from '../../../text/word.ts';
+import { valueRead } from '../main-path/word-requests.ts';
+import { isWordRun, wordAt } from '../main-path/word-run.ts';
 import type { CaptionText, QuestionCaption, QuestionMoment, QuestionOption } from '../question.ts';
 import { CRASH_MOMENTS, replayAt } from './crash-moments.ts';
 import { lastCommit, type RecoveryProgress } from './recovery-progress.ts';
@@ -15,26 +18,41 @@ const REMAINING_TEXTS = [
   'Two endings remain.',
 ];
 
-function endingText(ending: Ending, lsn: Lsn, progress: RecoveryProgress): CaptionText {
+function endingText(
+  ending: Ending,
+  lsn: Lsn,
+  progress: RecoveryProgress,
+  subject: string,
+): CaptionText {
   if (ending === 'committed')
     return {
-      headline: 'The write committed, and it is still there.',
+      id: 'writer.committed',
+      claim: { lastCommit: { isAnnulled: false, isConfirmed: true } },
+      headline: `${subject} committed, and it is still there.`,
       detail: 'A commit waits for a write quorum, which overlaps every read quorum.',
     };
   if (ending === 'survived')
     return {
-      headline: 'The write survived, but was never confirmed.',
+      id: 'writer.survived',
+      claim: { lastCommit: { isAnnulled: false, isConfirmed: false } },
+      headline: `${subject} survived, but was never confirmed.`,
       detail: 'Recovery found its commit record. The client must check before it retries.',
     };
   const hosts = progress.hostsWith(({ first, last }) => first <= lsn && lsn <= last);
   return {
-    headline: 'The write is lost, but was never confirmed.',
+    id: 'writer.lost',
+    claim: { lastCommit: { isAnnulled: true, isConfirmed: false } },
+    headline: `${subject} is lost, but was never confirmed.`,
     detail:
       hosts.length > 0
-        ? `Recovery cut the log before it, and annulled (discarded) its records on ${formatList(hosts)}.`
+        ? `Recovery annulled the write’s records on ${formatList(hosts)}.`
         : 'Its commit record reached no disk, so recovery could not keep it.',
   };
 }
+
+/** True until the reader has read the row back, which is the evidence for the ending. */
+export const awaitsReadBack = (moment: QuestionMoment): boolean =>
+  isWordRun(moment.run) && valueRead(moment) === undefined;
 
 /** Returns the caption for a recovered volume, or null if no write came before the crash. */
 export function endingCaption(
@@ -52,13 +70,22 @@ export function endingCaption(
     (crash, i): QuestionOption => ({
       label: seen.includes(i) ? `Seen: ${ENDINGS[i]}` : crash.label,
       isDone: seen.includes(i),
-      opensRun: { ...replayAt(crash), sliderSteps: seen },
+      opensRun: { ...replayAt(moment.run, crash), sliderSteps: seen },
     }),
   );
-  const { headline, detail } = endingText(ending, commit.lsn, progress);
+  const value = valueRead(moment);
+  const text = endingText(
+    ending,
+    commit.lsn,
+    progress,
+    value ? quoteWord(wordAt(moment)) : 'The write',
+  );
+  const result = value ? `Your query returns ${quoteWord(value)}. ` : '';
   return {
-    headline,
-    detail: `${detail} ${REMAINING_TEXTS[ENDINGS.length - seen.length]}`,
+    ...text,
+    step: 'Result',
+    claim: { ...text.claim, ...(value && { valueRead: value }) },
+    detail: `${result}${text.detail} ${REMAINING_TEXTS[ENDINGS.length - seen.length]}`,
     options,
     isAnswered: true,
   };

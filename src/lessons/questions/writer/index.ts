@@ -25,8 +25,11 @@ import {
   PUBLISHED_FAILOVER_TEXT,
 } from '../../../text/failover-time.ts';
 import { capitalize, formatCount, formatList, plural, spellNumber } from '../../../text/format.ts';
+import { quoteWord } from '../../../text/word.ts';
 import { createQuestionRenderer } from '../cluster-renderer.ts';
 import { nodeDisplayName } from '../describe-nodes.ts';
+import { readWordAct, untilResult } from '../main-path/word-requests.ts';
+import { isWordRun, mainPathQuestion, wordAt } from '../main-path/word-run.ts';
 import type { CaptionText, Question, QuestionCaption, QuestionMoment } from '../question.ts';
 import {
   CRASH_MOMENTS,
@@ -36,8 +39,9 @@ import {
   KILL_WRITER,
   opening,
   pauseAfterKill,
+  releasedOpening,
 } from './crash-moments.ts';
-import { endingCaption } from './endings.ts';
+import { awaitsReadBack, endingCaption } from './endings.ts';
 import { chooseFailoverPicture } from './picture.ts';
 import { prediction } from './prediction.ts';
 import { recoveryCaption, UNTIL_READ_QUORUM } from './recovery-captions.ts';
@@ -48,9 +52,15 @@ import {
 } from './recovery-progress.ts';
 import { nodesWithLastWrite } from './uneven-logs.ts';
 
-function momentCaption(): QuestionCaption {
-  const options = CRASH_MOMENTS.map((crash) => ({ label: crash.label, opensRun: crashAt(crash) }));
+function momentCaption({ run }: QuestionMoment): QuestionCaption {
+  const options = CRASH_MOMENTS.map((crash) => ({
+    label: crash.label,
+    opensRun: crashAt(run, crash),
+  }));
   return {
+    id: 'writer.choose',
+    step: 'Crash',
+    claim: { hasWriter: true },
     headline: 'Choose the moment of the crash.',
     detail:
       'The write gains a copy each time a storage node saves it, and commits after four acks. Each moment has its own ending.',
@@ -63,6 +73,8 @@ function momentCaption(): QuestionCaption {
 function healthyWriterCaption({ view }: QuestionMoment): QuestionCaption {
   const replicas = runningReplicas(view).map(({ id }) => id);
   return {
+    id: 'writer.healthy',
+    claim: { hasWriter: true },
     headline: 'Every write goes through one writer.',
     detail:
       replicas.length === 0
@@ -73,6 +85,8 @@ function healthyWriterCaption({ view }: QuestionMoment): QuestionCaption {
 }
 
 const lostCommitsCaption = (count: number): QuestionCaption => ({
+  id: 'writer.commit-lost',
+  claim: { keepsCommits: false },
   headline: plural(count, 'A committed write was lost.', `${count} committed writes were lost.`),
   detail: `Recovery could not reach any storage node that had ${plural(count, 'it', 'them')}.`,
 });
@@ -81,7 +95,7 @@ const lostCommitsCaption = (count: number): QuestionCaption => ({
 function promotedTexts(
   { id, epoch }: InstanceView,
   moment: QuestionMoment,
-): readonly CaptionText[] {
+): readonly [opened: CaptionText, promoted: CaptionText] {
   const durationUs = failoverDurationUs(moment, id);
   const pauseText =
     durationUs === null
@@ -89,10 +103,16 @@ function promotedTexts(
       : `Writes paused for ${formatCount(Math.round(durationUs / seconds(1)), 'second')}, omitting ${OMITTED_FAILOVER_STEPS}. `;
   return [
     {
+      id: 'writer.opened',
+      step: 'Failover',
+      claim: { writer: id, epoch, showsText: [`epoch ${epoch}`] },
       headline: `${id} opens the volume without replaying the log.`,
-      detail: `Storage nodes apply redo records themselves. ${id} brought a write quorum up to date, and raised the epoch to ${epoch}. Nodes reject the old writer’s lower number: that is fencing.`,
+      detail: `Storage nodes apply redo themselves. ${id} raised the volume’s epoch to ${epoch}, so they reject the old writer’s lower number: that is fencing.`,
     },
     {
+      id: 'writer.promoted',
+      step: 'Failover',
+      claim: { writer: id, keepsCommits: true, showsRecoveredVdl: true },
       headline: `Failover: ${id} is promoted, and no commit is lost.`,
       detail: `${pauseText}${PUBLISHED_FAILOVER_TEXT}`,
       more: [
@@ -109,18 +129,38 @@ function openedCaption(
   moment: QuestionMoment,
 ): QuestionCaption {
   const recovered = {
+    id: 'writer.recovered',
+    step: 'Failover',
+    claim: { writer: writer.id, keepsCommits: true, showsRecoveredVdl: true },
     headline: `${capitalize(nodeDisplayName(writer.id))} has recovered, and no commit is lost.`,
     detail: `It kept every record up to LSN ${progress.points?.vdl}, the new VDL. It replays no log.`,
   };
   const ending = endingCaption(progress, moment);
   if (!ending) return { ...recovered, isAnswered: true };
-  if (isReplay(moment.run)) return ending;
   const isPromoted = writer.id.startsWith('R') && writer.id !== progress.oldWriter;
-  return { ...ending, leadIn: isPromoted ? promotedTexts(writer, moment) : [recovered] };
+  const [opened, promoted] = promotedTexts(writer, moment);
+  if (awaitsReadBack(moment)) {
+    const more = [
+      'It first brought a write quorum up to date.',
+      promoted.detail,
+      ...(promoted.more ?? []),
+    ];
+    const action = {
+      label: 'Read your row',
+      acts: [readWordAct(writer.id)],
+      until: untilResult(1_000),
+    };
+    return { ...(isPromoted ? { ...opened, more } : recovered), action };
+  }
+  if (isWordRun(moment.run) || isReplay(moment.run)) return ending;
+  return { ...ending, leadIn: isPromoted ? [opened, promoted] : [recovered] };
 }
 
 function writerDownCaption(progress: RecoveryProgress, moment: QuestionMoment): QuestionCaption {
   const text = {
+    id: 'writer.down',
+    step: 'Crash',
+    claim: { hasWriter: false },
     headline: 'The writer is down. The storage nodes still have the data.',
     detail: FAILOVER_DELAY_TEXT,
   };
@@ -129,11 +169,15 @@ function writerDownCaption(progress: RecoveryProgress, moment: QuestionMoment): 
     return { ...text, action: { label: 'Next step', until: UNTIL_READ_QUORUM } };
   const targets = hosts.slice(0, 2);
   const isQuorum = hosts.length >= progress.writeQuorum;
-  const missedCount = moment.group.segments.length - hosts.length;
+  const subject = isWordRun(moment.run) ? quoteWord(wordAt(moment)) : 'its last write';
   return {
-    leadIn: [text],
-    headline: `The last write reached ${spellNumber(hosts.length)} segments, ${isQuorum ? 'a' : 'short of a'} write quorum.`,
-    detail: `The network lost it on the way to the other ${spellNumber(missedCount)}, and this run blocks gossip, so they stay behind. What if ${formatList(targets)} fail before recovery?`,
+    leadIn: isWordRun(moment.run) ? [] : [text],
+    more: [FAILOVER_DELAY_TEXT],
+    id: 'writer.reached',
+    step: 'Crash',
+    claim: { hasWriter: false, lastCommit: { segments: hosts.length } },
+    headline: `The writer is down, and ${subject} is on ${spellNumber(hosts.length)} segments.`,
+    detail: `That is ${isQuorum ? 'a' : 'short of a'} write quorum. The others missed it, and this run blocks gossip, by which nodes catch up. What if ${formatList(targets)} fail too?`,
     action: {
       label: `Kill ${formatList(targets)}`,
       acts: targets.map((target) => ({ op: 'crash', target })),
@@ -160,7 +204,7 @@ function failoverCaption(
 }
 
 function caption(moment: QuestionMoment): QuestionCaption | null {
-  if (canChooseMoment(moment)) return momentCaption();
+  if (canChooseMoment(moment)) return momentCaption(moment);
   const progress = recoveryProgressAt(moment);
   if (progress) return failoverCaption(progress, moment);
   const { view, group, run } = moment;
@@ -172,6 +216,9 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   if (moment.lostCommitCount > 0) return lostCommitsCaption(moment.lostCommitCount);
   if (writer.id === 'W') return healthyWriterCaption(moment);
   return {
+    id: 'writer.next-write',
+    step: 'Result',
+    claim: { writer: writer.id, keepsCommits: true },
     headline: `${writer.id} now writes to the same storage nodes.`,
     detail:
       'No commit was lost, and the volume was not copied. The nodes reject the old writer’s epoch.',
@@ -180,10 +227,14 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 }
 
 /** The question "What if the writer crashes?" */
-export const question: Question = {
-  prediction,
-  opening,
-  pauseAfter: pauseAfterKill,
-  caption,
-  createRenderer: (measure) => createQuestionRenderer(measure, chooseFailoverPicture),
-};
+export const question: Question = mainPathQuestion(
+  {
+    steps: ['Predict', 'Crash', 'Recovery', 'Failover', 'Result'],
+    prediction,
+    opening,
+    pauseAfter: pauseAfterKill,
+    caption,
+    createRenderer: (measure) => createQuestionRenderer(measure, chooseFailoverPicture),
+  },
+  { opening: releasedOpening },
+);

@@ -3,7 +3,10 @@ import type { LogMarker, Note } from '../../../analysis/cluster-model/model.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { findRecoveringInstance } from '../../../status/components/nodes.ts';
 import type { ClusterChoice } from '../cluster-renderer.ts';
+import { findWordRead } from '../main-path/word-requests.ts';
+import { isWordRun } from '../main-path/word-run.ts';
 import type { QuestionMoment } from '../question.ts';
+import { awaitsReadBack } from './endings.ts';
 import {
   lastCommit,
   lastCommitWrite,
@@ -63,21 +66,41 @@ function chooseEnding(moment: QuestionMoment, { points }: RecoveryProgress): Clu
   return write ? { write, follows: isOpen && write.recovery ? 'write' : 'recovery' } : {};
 }
 
+/** Blocking gossip would put a partition warning on all six nodes, which would distract from the write. */
+function withoutWarnings({ run, view }: QuestionMoment): ClusterChoice {
+  const silenced = isGossipBlocked(run) ? view.hosts : [];
+  const noNote: Note = { wordings: [], tone: 'plain' };
+  return { notes: Object.fromEntries(silenced.map(({ id }) => [id, noNote])) };
+}
+
+/** Leaves out each detail of recovery until a caption has explained it. */
+function withExplainedDetails(
+  moment: QuestionMoment,
+  { points }: RecoveryProgress,
+  choice: ClusterChoice,
+): ClusterChoice {
+  const hide = [...OWN_MARKERS, 'mtrs', 'epochs'] as const;
+  if (findRecoveringInstance(moment.view)) return { ...choice, hide };
+  if (!points)
+    return { ...choice, ...withoutWarnings(moment), hide: ['services', 'recovery details'] };
+  const select = findWordRead(moment);
+  return select && !awaitsReadBack(moment)
+    ? { ...choice, follows: 'read', select, hide: [...hide, 'count'] }
+    : { ...choice, hide: ['services', 'mtrs'] };
+}
+
 export function chooseFailoverPicture(moment: QuestionMoment): ClusterChoice {
   const progress = recoveryProgressAt(moment);
-  const { view, run } = moment;
   const hide = ['services'] as const;
-  if (progress)
-    return {
+  if (progress) {
+    const choice: ClusterChoice = {
       follows: 'recovery',
       hide,
       ...chooseRule(moment, progress),
       ...chooseEnding(moment, progress),
     };
-  if (view.volume.ranges.length > 0) return { hide, show: ['axis', 'epochs'] };
-  // Blocking gossip would put a partition warning on all six nodes, which would distract from the
-  // write. The warnings are hidden, and a later caption explains why gossip is blocked.
-  const silenced = isGossipBlocked(run) ? view.hosts : [];
-  const noNote: Note = { wordings: [], tone: 'plain' };
-  return { hide, notes: Object.fromEntries(silenced.map(({ id }) => [id, noNote])) };
+    return isWordRun(moment.run) ? withExplainedDetails(moment, progress, choice) : choice;
+  }
+  if (moment.view.volume.ranges.length > 0) return { hide, show: ['axis', 'epochs'] };
+  return { hide, ...withoutWarnings(moment) };
 }

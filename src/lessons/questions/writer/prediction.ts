@@ -2,6 +2,7 @@ import { isKeptByRecovery } from '../../../sim/aurora/view/record-state.ts';
 import { notesOfType } from '../prediction/observations.ts';
 import type { Prediction } from '../question.ts';
 import { canChooseMoment, KILL_WRITER, PLANNED_CRASHES } from './crash-moments.ts';
+import { awaitsReadBack } from './endings.ts';
 
 const CHOICES = {
   survives: 'It survives',
@@ -12,6 +13,8 @@ const CHOICES = {
 
 export const prediction: Prediction = {
   prompt: {
+    id: 'writer.prompt',
+    claim: {},
     headline: 'The writer crashes during this write. What happens to it?',
     detail:
       'Its redo records are sent, but no ack has arrived yet. A failover will make a read replica the writer.',
@@ -21,7 +24,8 @@ export const prediction: Prediction = {
   plannedActs: PLANNED_CRASHES,
   test: (moment) => (canChooseMoment(moment) ? undefined : KILL_WRITER),
   outlines: [{ ids: ['W'], label: 'crashes' }],
-  observe(notes) {
+  observe(notes, moment) {
+    if (awaitsReadBack(moment)) return null;
     const [recovery] = notesOfType(notes, 'recovery-points');
     if (!recovery) return null;
     const commit = notesOfType(notes, 'commit-queued', 0, recovery.timeUs).at(-1);

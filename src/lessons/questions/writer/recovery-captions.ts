@@ -28,13 +28,19 @@ export const UNTIL_VOLUME_OPENS: PauseCondition = {
   rateUs: RATE_US,
 };
 
-function pollingCaption(name: string, progress: RecoveryProgress): QuestionCaption {
+function pollingCaption(id: string, progress: RecoveryProgress): QuestionCaption {
   const { readQuorum, writeQuorum, hasReadQuorum } = progress;
   const replies = progress.replies.length;
-  const count = `${capitalize(spellCount(replies, 'segment has', 'segments have'))} replied with a segment complete LSN (SCL).`;
+  const count = `${capitalize(spellCount(replies, 'segment has', 'segments have'))} replied with a segment complete LSN (SCL): the end of their unbroken log.`;
   return {
-    headline: `${name} asks the storage nodes where the log ends.`,
-    detail: `${count} Finding every commit takes ${spellNumber(readQuorum)} nodes, a read quorum. Reopening for writes takes ${spellNumber(writeQuorum)}.`,
+    id: 'writer.polling',
+    step: 'Recovery',
+    claim: { recovering: id, showsCount: replies },
+    headline: `${capitalize(nodeDisplayName(id))} asks the storage nodes where the log ends.`,
+    detail: `${count} Finding every commit takes ${spellNumber(readQuorum)}, a read quorum.`,
+    more: [
+      `Reopening the volume for writes takes ${spellNumber(writeQuorum)} nodes, a write quorum.`,
+    ],
     action: {
       label: 'Next step',
       until: hasReadQuorum
@@ -62,6 +68,13 @@ function highestSclText(progress: RecoveryProgress, vcl: Lsn): CaptionText {
       ? whyHighest(progress, vcl)
       : `An earlier recovery skipped ahead to ${skippedTo}.`;
   return {
+    id: 'writer.highest-scl',
+    step: 'Recovery',
+    claim: {
+      recoveredVcl: vcl,
+      showsText: [`new VCL: ${vcl}`],
+      ...(!merged && { showsCount: replies.length }),
+    },
     headline: 'Recovery starts from the highest SCL among the replies.',
     detail: merged
       ? `${describeMergedReplies(merged)} The new VCL (volume complete LSN) is ${vcl}.`
@@ -71,13 +84,24 @@ function highestSclText(progress: RecoveryProgress, vcl: Lsn): CaptionText {
 
 /** Speaks of a cut only if some disk holds a record above the new VDL. */
 function cutText({ hostsWith }: RecoveryProgress, vdl: Lsn): CaptionText {
-  const [headline, later] =
-    hostsWith(({ last }) => last > vdl).length > 0
-      ? [`Recovery cuts the log after LSN ${vdl}.`, 'Later records are annulled (discarded).']
-      : [`Recovery keeps the log up to LSN ${vdl}.`, 'No disk has a later record to cut.'];
+  const cutsLog = hostsWith(({ last }) => last > vdl).length > 0;
+  const [headline, later] = cutsLog
+    ? [`Recovery cuts the log after LSN ${vdl}.`, 'Later records are annulled (discarded).']
+    : [`Recovery keeps the log up to LSN ${vdl}.`, 'No disk has a later record to cut.'];
   return {
+    id: cutsLog ? 'writer.cut' : 'writer.kept',
+    step: 'Recovery',
+    claim: {
+      recoveredVdl: vdl,
+      cutsLog,
+      showsRecoveredVdl: true,
+      ...(cutsLog && { showsAnnulled: true }),
+    },
     headline,
-    detail: `It keeps whole mini-transactions, up to ${vdl}, the new VDL. ${later} A transaction survives if its commit record is kept.`,
+    detail: `That is the new volume durable LSN (VDL). ${later} A write counts only if its commit record is kept.`,
+    more: [
+      'The VDL is the end of the last whole mini-transaction at or below the VCL. A mini-transaction is a group of records that must be applied together.',
+    ],
   };
 }
 
@@ -86,7 +110,7 @@ export function recoveryCaption(
   progress: RecoveryProgress,
   run: Run,
 ): QuestionCaption {
-  if (!progress.points) return pollingCaption(capitalize(nodeDisplayName(id)), progress);
+  if (!progress.points) return pollingCaption(id, progress);
   const { vcl, vdl } = progress.points;
   return {
     leadIn: [highestSclText(progress, vcl)],

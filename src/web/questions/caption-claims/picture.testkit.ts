@@ -81,7 +81,7 @@ const PICTURE_CHECKS: Checks<PictureFacts, RenderedPicture> = {
   showsChangedRows: counts((d) => countItems(d, HIGHLIGHTED_ROW_ID_PATTERN)),
   showsStoredPage: equals((d) => showsLabels(d, 'on disk') && hasItem(d, 'inside.stored')),
   showsStoredValue: (d, value) =>
-    findText(d.items, /^inside\.stored-1000$/)?.endsWith(value) ?? false,
+    findText(d.items, /^inside\.stored-[12]000$/)?.endsWith(value) ?? false,
   showsCacheHit: equals(
     (d) => hasText(d, /cache hit$/) && countItems(d, /^inside\.(?:ribbon|base)/) === 0,
   ),

@@ -1,6 +1,7 @@
 /** Checks each fact that a caption can claim about the run. */
 
 import type { QuestionMoment } from '../../../lessons/questions/question.ts';
+import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
 import type {
   Claim,
   ClusterFacts,
@@ -112,6 +113,18 @@ const WRITE_CHECKS: Checks<WriteFacts, QuestionMoment> = {
 const agrees = (claimed: boolean | undefined, actual: boolean): boolean => claimed !== !actual;
 
 const READ_CHECKS: Checks<ReadFacts, QuestionMoment> = {
+  valueRead(m, value) {
+    for (const {
+      envelope: { message },
+    } of m.eventsNewestFirst())
+      if (
+        message.type === 'REPLY' &&
+        message.result?.kind === 'rows' &&
+        isConsoleSession(message.session ?? 0)
+      )
+        return message.result.rows[0]?.at(-1) === value;
+    return false;
+  },
   pendingRead: (m, { from, to }) =>
     m.view.instances.some(
       ({ id, pendingReads }) =>

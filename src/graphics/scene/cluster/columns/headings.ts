@@ -57,7 +57,7 @@ function logWordings({ lsnsPerColumn, disk }: Headings, { isNarrow, nodes }: Clu
   const hasNumbers =
     isNarrow && disk === 'all segments' && [...nodes.values()].some((node) => node.disk);
   return [
-    ...(hasNumbers ? ['segments, by PG', 'log and PGs'] : []),
+    ...(hasNumbers ? ['protection groups', 'groups'] : []),
     ...scale,
     'redo log, on disk',
     'redo log',
@@ -108,7 +108,8 @@ function drawDiskHeading(pen: Pen, headings: Headings, layout: ClusterLayout): v
   const name = hasPage ? `page ${page}` : disk === 'pages' ? disk : 'segments';
   const x = columns.right + (isNarrow ? 9 : 12);
   const spacePx = right(bands) - x - 2 - (databases.length > 0 ? 190 : 0);
-  const text = fitText(pen, [`${name}, on disk`, name], style.face, spacePx);
+  const groups = disk === 'all segments' && !hasPage ? ['protection groups'] : [];
+  const text = fitText(pen, [...groups, `${name}, on disk`, name], style.face, spacePx);
   if (!isNarrow || (hasPage && !layout.hasUpperLine)) pen.text('disk', text, x, bands.y - 8, style);
   else if (hasPage) {
     pen.text('disk', text, x, bands.y - 24, style);

@@ -17,7 +17,7 @@ const VALUE_PAGE_PX = { narrow: 48, wide: 72 };
 /** The width of the word “old” beside such a page. */
 const OLD_LABEL_PX = 24;
 /** The width of a segment that shows its name and four pages. */
-export const PAGED_SEGMENT_PX = 112;
+export const PAGED_SEGMENT_PX = 132;
 /** On a phone, a one-line row has its name in this width, and its magnifier in the other. */
 const [NARROW_NAME_PX, NARROW_MAGNIFIER_PX] = [52, 26];
 

@@ -9,12 +9,12 @@ import { baselineAt, fitText, font, textColor } from '../marks.ts';
 import { drawSegmentPages } from './database-pages.ts';
 
 const CHIP_PX = 46;
+/** “PG” can be read as “page”, so a name of this width says “group”. */
+const SPELLED_NAME_PX = 54;
 /** A chip of this width still holds one digit. */
 const MIN_CHIP_PX = 13;
 const MIN_PREFIXED_CHIP_PX = 32;
 const MIN_PAGED_CHIP_PX = 88;
-/** The part of a chip with pages that its name takes. */
-const PAGED_NAME_PX = 36;
 
 /** Returns a chip for each segment that fits. The followed one always does. */
 export function segmentChips(
@@ -25,7 +25,7 @@ export function segmentChips(
   const sharePx = Math.floor((disk.w + 2) / segments.length);
   const [minPx, maxPx] = segments.some(({ pages }) => pages.length > 0)
     ? [MIN_PAGED_CHIP_PX, PAGED_SEGMENT_PX]
-    : [MIN_CHIP_PX, CHIP_PX];
+    : [MIN_CHIP_PX, SPELLED_NAME_PX + 10];
   const pitch = mode === 'all segments' ? clamp(sharePx, minPx, maxPx) : CHIP_PX;
   const fitting = Math.max(1, Math.floor((disk.w + 2) / pitch));
   const count = segments.length > fitting ? Math.max(1, fitting - 1) : fitting;
@@ -47,16 +47,17 @@ function drawSegment(
   const [face, tint, ink] = isFollowed
     ? [font(12, 700), colors.redo, colors.redoText]
     : [font(12), colors.record, colors.muted];
-  const name = pages.length > 0 ? { ...box, w: Math.min(PAGED_NAME_PX, box.w * 0.42) } : box;
+  const name = pages.length > 0 ? { ...box, w: Math.min(SPELLED_NAME_PX, box.w * 0.42) } : box;
   const { x, y } = center(name);
   const fill = problem ? textColor(colors, problem.tone === 'fail' ? 'fail' : 'warn') : ink;
   if (isTail) pen.rect(`segment-${id}`, 'chip', box, 5, { stroke: colors.ghost, dash: [2, 3] });
   else pen.rect(`segment-${id}`, 'chip', box, 5, { fill: tint }, 0.24);
   const iconPx = problem?.icon ? 14 : 0;
   if (problem?.icon) drawIcon(pen, problem.icon, box.x + 9, y, 12, fill);
-  // Only the chip's width decides whether “PG” is shown. Measuring the text would label equal chips
+  // Only the chip's width decides which prefix is shown. Measuring the text would label equal chips
   // differently, because digits differ in width.
-  const prefixed = name.w < MIN_PREFIXED_CHIP_PX ? [] : [`PG ${group}`];
+  const prefix = name.w - iconPx < SPELLED_NAME_PX ? 'PG' : 'group';
+  const prefixed = name.w < MIN_PREFIXED_CHIP_PX ? [] : [`${prefix} ${group}`];
   const text = fitText(pen, [...prefixed, `${group}`], face, name.w - iconPx - 2);
   pen.text(`segment-${id}-name`, text, x + iconPx / 2, baselineAt(y, face), {
     face,

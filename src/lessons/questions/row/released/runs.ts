@@ -1,14 +1,11 @@
 /** The question's two idle clusters. Their tables span several small protection groups. */
-import type { Run } from '../../../scenario/run.ts';
-import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
-import { DEFAULT_VOLUME, type VolumeSpec } from '../../../sim/database/volume.ts';
-import { START_POSITION } from '../../../sim/engine/time.ts';
-import type { QuestionOpening } from '../question.ts';
+import type { Run } from '../../../../scenario/run.ts';
+import { SIX_COPIES_PRESET } from '../../../../scenario/six-copies.ts';
+import { DEFAULT_VOLUME, type VolumeSpec } from '../../../../sim/database/volume.ts';
+import { START_POSITION } from '../../../../sim/engine/time.ts';
+import type { QuestionOpening } from '../../question.ts';
+import { BLOG, SHOP, type WordTable } from '../run.ts';
 import { INITIAL_ROW_WORDS, primaryKeyForWord } from './word-keys.ts';
-
-export const SHOP = { database: 'shop', table: 'orders' } as const;
-export const BLOG = { database: 'blog', table: 'tags' } as const;
-export type WordTable = typeof SHOP | typeof BLOG;
 
 const PAGES_PER_GROUP = 8;
 

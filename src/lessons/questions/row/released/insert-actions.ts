@@ -1,27 +1,18 @@
-import type { Act } from '../../../sim/aurora/intervention.ts';
-import type { GroupView } from '../../../sim/aurora/view/view.ts';
-import { millis, START_POSITION } from '../../../sim/engine/time.ts';
-import { currentWriter } from '../../../status/components/nodes.ts';
-import { untilNote, untilReplies } from '../pause-conditions.ts';
-import type {
-  PauseCondition,
-  QuestionAction,
-  QuestionCaption,
-  QuestionMoment,
-} from '../question.ts';
-import { consoleInsertRowAct } from '../write-acts.ts';
-import { locateKey } from './row-location.ts';
-import { isTwelveNodeRun, SHOP, TWELVE_NODES, type WordTable } from './runs.ts';
+import type { Act } from '../../../../sim/aurora/intervention.ts';
+import type { GroupView } from '../../../../sim/aurora/view/view.ts';
+import { millis, START_POSITION } from '../../../../sim/engine/time.ts';
+import { currentWriter } from '../../../../status/components/nodes.ts';
+import { untilNote } from '../../pause-conditions.ts';
+import type { QuestionAction, QuestionCaption, QuestionMoment } from '../../question.ts';
+import { consoleInsertRowAct } from '../../write-acts.ts';
+import { untilCommitted } from '../recipients.ts';
+import { locateKey } from '../row-location.ts';
+import { SHOP, type WordTable } from '../run.ts';
+import { isTwelveNodeRun, TWELVE_NODES } from './runs.ts';
 import { primaryKeyForWord } from './word-keys.ts';
 
 /** Sample words that, between them, belong on every leaf page. */
 const EXAMPLE_WORDS = ['tea', 'moon', 'bicycle', 'giraffe', 'yogurt', 'kite', 'pear', 'eagle'];
-
-/** Plays on after the client's reply, so that the last acks can arrive. */
-export const untilCommitted = (): PauseCondition => ({
-  ...untilReplies(1, millis(20)),
-  lingerUs: 500,
-});
 
 const nextKey = ({ run }: QuestionMoment, word: string): number =>
   primaryKeyForWord(word, run.interventions.length + 1);

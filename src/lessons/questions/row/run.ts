@@ -1,0 +1,57 @@
+/** An idle cluster of twelve storage nodes, each with segments of two of the four protection groups. */
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import { printStatement } from '../../../sim/database/statements/print-statement.ts';
+import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
+import { writeWordAct } from '../../stepping/word-acts.ts';
+import { createWordRun, ORDER_ID, WHOLE_CACHE_PAGES } from '../main-path/word-run.ts';
+import type { QuestionOpening } from '../question.ts';
+
+export const SHOP = { database: 'shop', table: 'orders' } as const;
+export const BLOG = { database: 'blog', table: 'tags' } as const;
+export type WordTable = typeof SHOP | typeof BLOG;
+
+const tables = DEFAULT_VOLUME.databases.flatMap((database) => database.tables);
+
+/** With these orders and this group size, the reader's row is on the same page as in the other questions. */
+const RUN = createWordRun(
+  {
+    hostsPerZone: 4,
+    groups: 4,
+    pagesPerGroup: 10,
+    cachePages: 2 * WHOLE_CACHE_PAGES,
+    volume: {
+      databases: [
+        {
+          name: SHOP.database,
+          tables: tables.map(({ create, rows }) => ({ create, rows: rows.slice(72, 114) })),
+        },
+        {
+          name: BLOG.database,
+          tables: tables.map(({ create, rows }) => ({
+            create: { ...create, name: BLOG },
+            rows: rows.slice(0, 18).map(([, item = null], k) => [k + 1, item]),
+          })),
+        },
+      ],
+    },
+  },
+  [],
+  1,
+);
+
+export const opening = (): QuestionOpening => ({ run: RUN, at: { timeUs: 1, n: 0 }, rateUs: 500 });
+
+/** The reader's row, an order on the other six nodes, and a tag in the same group as the reader's row. */
+export const plannedWrites = (word: string) => [
+  { label: 'Update your row', table: SHOP, key: ORDER_ID, word },
+  { label: 'Update another row', table: SHOP, key: 1_920, word: 'tea' },
+  { label: `Write to ${BLOG.database}`, table: BLOG, key: 1, word: 'news' },
+];
+
+export function updateAct(writer: string, table: WordTable, key: number, word: string): Act {
+  const act = writeWordAct(key, word, writer);
+  const statements = act.statements.map((each) =>
+    each.kind === 'update' ? { ...each, table } : each,
+  );
+  return { ...act, statements, text: statements.map(printStatement).join('') };
+}

@@ -16,13 +16,13 @@ test('a puzzle can be solved by keyboard, stays solved, and its solution can be 
   await page.goto('/#ch=s15.late-replica');
   await expect(headline(page)).toContainText('replica lag');
   await openLesson(page, /Catch up without a writer/);
-  await expect(button(page, 'Check')).toBeFocused();
+  await expect(button(page, 'Show a solution')).toBeFocused();
   await page.getByText('Details', { exact: true }).press('Enter');
   await expect(page.getByText(/The writer must stay down\./)).toBeVisible();
-  await button(page, 'Check').press('Enter');
+  for (const name of ['Restart C1', 'Check']) await button(page, name).press('Enter');
   await expect(headline(page)).toHaveText('Not solved yet.');
-  await expect(headline(page)).toBeFocused();
   await expectAccessibleInBothThemes(page);
+  await button(page, 'Previous step').press('Enter');
   await page.getByRole('radio', { name: 'Kill/restart' }).press('ArrowRight');
   await expect(button(page, 'Slow down A1')).toBeVisible();
   await page.keyboard.press('ArrowLeft');
@@ -53,8 +53,10 @@ test('a puzzle gives hints one at a time and reports a broken rule automatically
   await button(page, 'Kill the writer').press('Enter');
   await expect(detail(page)).toContainText('Writer killed. You may only kill storage nodes');
   await button(page, 'Start over').click();
-  await expect(button(page, 'Check')).toBeVisible();
-  await button(page, 'Back to the question').click();
+  await expect(button(page, 'Hint')).toHaveCount(0);
+  await expect(headline(page)).not.toHaveText('That breaks a rule.');
+  for (const name of ['Show a solution', 'Check', 'Back to the question'])
+    await button(page, name).click();
   await expect(button(page, 'Stop all commits')).toHaveCount(0);
   await expect(button(page, 'All tools')).toBeVisible();
 });
@@ -64,6 +66,6 @@ test('the puzzle with the most controls fits a phone', async ({ page }) => {
   await page.goto('/#ch=s15.three-records');
   await page.getByRole('radio', { name: 'Drop message' }).check();
   await button(page, 'Drop the next message to C2').click();
-  for (const name of ['Write a row', 'Check', 'Undo', 'Hint', 'Start over'])
+  for (const name of ['Write a row', 'Check', 'Previous step', 'Hint', 'Start over'])
     await expect(button(page, name)).toBeInViewport({ ratio: 1 });
 });

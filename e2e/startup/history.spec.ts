@@ -108,6 +108,20 @@ test.describe('on a first visit', () => {
     await expect(headline).toHaveText(/each redo record/);
   });
 
+  test('Page Down starts the stepper, and Back and Escape leave it', async ({ page }) => {
+    const steps = page.getByRole('list', { name: 'Steps' });
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await openPage(page);
+    await page.keyboard.press('PageDown');
+    await expect(steps).toBeVisible();
+    await page.goBack();
+    await expect(steps).toBeHidden();
+    await page.goForward();
+    await expect(steps).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(steps).toBeHidden();
+  });
+
   test('a link’s title is shown as plain text', async ({ page }) => {
     const title = '<b>Look</b> at B1';
     await page.goto(

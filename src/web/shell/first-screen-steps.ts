@@ -1,11 +1,13 @@
 import type { AppServices } from '../../app/app.ts';
 import type { Steps } from '../../app/lessons/lesson.ts';
 import { undoAndReturn } from '../../app/run/undo-and-return.ts';
+import { parseRequests } from '../../app/stepping/step-selection.ts';
 import { isNodeReachable } from '../../status/components/nodes.ts';
 import type { LandingPage } from '../landing/landing-page.ts';
 
-/** True once the stepper's last step is on screen. */
-function hasFinished({ player, playing: { stepper } }: AppServices): boolean {
+/** True once the last step of a write is on screen. */
+function hasFinished({ player, playing: { stepper, stepSelection } }: AppServices): boolean {
+  if (parseRequests(stepSelection.getState()).at(-1)?.kind === 'read') return false;
   const isSettled = !stepper.isSeeking() && player.state() === 'paused';
   return isSettled && stepper.loaded?.nextAction().kind === 'resume' && !stepper.moment()?.isStuck;
 }

@@ -39,7 +39,7 @@ type StageCaption = (
 
 const chooseHolders: StageCaption = ({ stage }, quorum, moment) => ({
   id: `lose.choose-${quorum}`,
-  claim: { liveSegments: NODES.length, showsText: [`${quorum} of ${NODES.length}`] },
+  claim: { liveSegments: NODES.length, canWrite: true },
   headline:
     quorum === 4
       ? 'Can you make Aurora lose a committed write?'

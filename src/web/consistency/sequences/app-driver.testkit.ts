@@ -104,6 +104,7 @@ class AppDriver implements Driver {
     return {
       ...{ place: '', headline: '', detail: '', steps: [], picture: [], description: '' },
       ...this.#screens.render(),
+      stepIndex: app.lessons.bar()?.index,
       tourCaption: this.#renderTour(),
       controls: [...this.#screens.controls.keys()],
       text: linkTitle,

@@ -21,7 +21,7 @@ import { isRowExpanded, toggleRow } from '../../../lessons/course/expanded-rows.
 import { countLessons } from '../../../lessons/course/outline.ts';
 import { isOperationsScreen, questionNumber } from '../../../lessons/questions/names.ts';
 import type { Question } from '../../../lessons/questions/question.ts';
-import { questionRowOf, questionScreenTitle } from '../../../lessons/questions/question-text.ts';
+import { questionRowOf } from '../../../lessons/questions/question-text.ts';
 import { QUESTIONS } from '../../../lessons/questions/table.ts';
 import { DEMONSTRATIONS } from '../../../scenario/demonstrations/demonstrations.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
@@ -82,6 +82,7 @@ export class AppScreens {
     if (course !== null) return this.#course(course);
     this.#offerCommand(isSimpleView ? 'All tools' : 'Simple view', 'simple');
     if (!isSimpleView) return this.#workbench();
+    this.#offerCommand('Escape', 'escape');
     if (this.#app.practice.current()) return renderPractice(this.#app, this.controls);
     if (screen.kind === 'log') return renderLog(this.#app, this.controls);
     if (screen.kind === 'first') return this.#firstScreen();
@@ -150,6 +151,7 @@ export class AppScreens {
     const { presenter, controls } = this;
     const label = steps?.action === 'remedy' ? SUGGESTED_ACTION : steps?.label;
     controls.set(label ?? 'Step through a write', () => presenter.forward());
+    if (steps?.asksForWord) controls.set('Next', () => this.#app.questions.openAdjacent(1));
     if (steps?.canGoBack) controls.set('Previous step', () => presenter.back());
     if (link === 'undo') controls.set('Undo', () => presenter.undo());
     const target = steps?.writerToCrash;
@@ -194,17 +196,19 @@ export class AppScreens {
   }
 
   #offerSteps(): void {
-    const { questions, player } = this.#app;
+    const { questions, lessons, player } = this.#app;
     const { controls } = this;
-    const { action, choices, options = [] } = shownStep(questions);
+    const { action, choices, options = [], otherActions = [] } = shownStep(questions);
     const { guide } = questions;
-    if (action || choices) controls.set(SUGGESTED_ACTION, () => guide.next(action));
+    const bar = lessons.bar();
+    if (action) controls.set(SUGGESTED_ACTION, () => guide.next(action));
+    if (bar) controls.set(bar.leadsOn ? 'Next' : SUGGESTED_ACTION, () => lessons.move(1));
     for (const [i, choice] of choices?.entries() ?? [])
       controls.set(`Predict: ${choice}`, () => guide.choose(i));
-    for (const option of options.filter((each) => each !== action))
-      controls.set(option.label, () => guide.next(option));
-    if (guide.canGoBack()) controls.set('Previous step', () => guide.back());
-    if (!guide.isGuiding() && player.canUndo()) controls.set('Undo', questions.undo);
+    for (const other of [...options, ...otherActions].filter((each) => each !== action))
+      controls.set(other.label, () => guide.next(other));
+    if (bar?.canGoBack) controls.set('Previous step', () => lessons.move(-1));
+    if (!bar && player.canUndo()) controls.set('Undo', questions.undo);
   }
 
   #question(question: Question): Content {
@@ -219,14 +223,6 @@ export class AppScreens {
       controls.set(countLessons({ ...row, puzzles: [] }), () =>
         store.getState().openCourse(`${questionNumber(place)}`),
       );
-    for (const direction of place === 'own' ? [] : ([-1, 1] as const)) {
-      const name = questions.adjacent(direction);
-      const prefix = direction < 0 ? 'Back: ' : '';
-      if (name)
-        controls.set(prefix + (questionScreenTitle(name) || 'Next'), () =>
-          questions.openAdjacent(direction),
-        );
-    }
     this.#offerQuestionList();
     return {
       kind: 'question',

@@ -139,8 +139,8 @@ async function stepQuestionAndReturn(session: Session, choice: number): Promise<
   const before = session.screen;
   await session.press(QUESTION_STEP, choice);
   if (session.screen.isPlaying) await wait(session, QUESTION_PLAYBACK_MS);
-  // The sandbox has no steps.
-  if (!session.offers('Previous step')) return;
+  // The sandbox has no steps, and in a puzzle, Previous step undoes a move.
+  if (!session.offers('Previous step') || session.offers('Start over')) return;
   await session.press('Previous step');
   session.report(compareScreens('Previous step', before, session.screen));
 }
@@ -247,7 +247,7 @@ const RUN_COMMANDS = [
   ),
   press(30, /^Restart /),
   press(60, /^Answer: /),
-  press(60, /^(Show me|Done|Try another)$/),
+  press(60, /^(Show me|Try another)$/),
   press(8, 'Back to the question'),
   press(16, 'Undo'),
   press(8, 'Pause'),
@@ -270,7 +270,7 @@ const DEPARTURES = [
     4,
     PRACTICE_NAMES.flatMap((name) => [1, 7, 9].map((seed) => `#q=${name}&seed=${seed}`)),
   ),
-  followOneOf(3, ['#q=log', '#q=log&example=figure-3', '#q=vdl']),
+  followOneOf(3, ['#q=log', '#q=log&example=figure-3', '#q=vdl', '#q=lose']),
   press(6, 'All tools'),
   command(3, offers('Questions'), fc.nat(43), async (session, choice) => {
     await session.press('Questions');
@@ -296,7 +296,7 @@ const NAVIGATION_COMMANDS = [
   press(2, 'Incidents'),
   command(5, ({ screen }) => screen.kind !== 'course', fc.boolean(), visitCourse),
   press(10, /^(Close|Reset progress)$/),
-  press(6, /^Back: |\?$/),
+  press(6, /^Escape$|\?$/),
   press(10, 'Next'),
   command(8, ({ screen }) => screen.kind !== 'first screen', none, goHome),
   command(16, ({ screen }) => screen.kind === 'question', none, answerAndReadMore),

@@ -46,9 +46,10 @@ export async function killWaitAndUndo(session: Session, choice: number): Promise
 
 /** Skips some of a chapter's steps, and plays the next one to its end. */
 export async function showChapterSteps(session: Session, skipped: number): Promise<void> {
-  for (let k = 0; k < skipped; k++) await session.press('Next');
-  await session.press(SUGGESTED_ACTION);
-  await play(session);
+  for (let k = 0; k <= 2 * skipped; k++) {
+    await session.press(SUGGESTED_ACTION);
+    await play(session);
+  }
 }
 
 /** More than a request has, even with a failover. */

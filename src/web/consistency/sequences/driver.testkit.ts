@@ -41,6 +41,8 @@ export interface Screen {
   readonly detail: string;
   /** The stepper's list of steps, with the current one in brackets. Empty unless stepping. */
   readonly steps: readonly string[];
+  /** The index of the step that a lesson's bar marks, if the driver can tell. */
+  readonly stepIndex?: number | undefined;
   /** The accessible names of the enabled controls. */
   readonly controls: readonly string[];
   /** The visible text, or as much of it as the driver has. */

@@ -2,7 +2,7 @@
 import { findPresetRun } from '../../../scenario/preset-run.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { seconds } from '../../../sim/engine/time.ts';
-import { type Fault, type Screen, SEARCH_PREFIX } from './driver.testkit.ts';
+import { type Fault, type Screen, SEARCH_PREFIX, SUGGESTED_ACTION } from './driver.testkit.ts';
 
 /** More than twice the longest step, which waits for an instance to be created. */
 const MAX_STEP_US = seconds(300);
@@ -47,8 +47,15 @@ function* checkDemonstration({ run, position, isPlaying }: Screen): Iterable<Fau
     yield { kind: 'a demonstration plays past its point', message: id };
 }
 
+function* checkStepBar(before: Screen, after: Screen): Iterable<Fault> {
+  // At a lesson's end, the caption's own action may start it again.
+  if (!before.controls.includes('Next') && (after.stepIndex ?? Infinity) < (before.stepIndex ?? 0))
+    yield { kind: 'the step bar moves backward', message: after.headline };
+}
+
 export function* checkPress(name: string, before: Screen, after: Screen): Iterable<Fault> {
   if (name.startsWith(SEARCH_PREFIX)) yield* checkDemonstration(after);
+  if (name === SUGGESTED_ACTION || name.startsWith('Predict: ')) yield* checkStepBar(before, after);
   if (before.kind !== 'first screen' || after.kind !== 'first screen') return;
   if (name === 'Undo') yield* checkUndo(before, after);
   if (/^(Next step$|Kill |Restart )/.test(name)) yield* checkEpochs(before, after);

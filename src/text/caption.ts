@@ -15,8 +15,16 @@ export interface Caption {
   readonly claim: Claim;
 }
 
-/** Facts that must all hold while the caption is shown. */
-export type Claim = Partial<RunFacts & PictureFacts>;
+/** A part of a caption's text, with what it claims. */
+export interface Clause {
+  readonly text: string;
+  readonly claim: Claim;
+}
+
+type Facts = RunFacts & PictureFacts;
+
+/** Facts that must all hold while the caption is shown. A fact whose value is undefined is false. */
+export type Claim = { readonly [Name in keyof Facts]?: Facts[Name] | undefined };
 
 /** An exact number, or a range that includes its bounds. */
 export type Count = number | { readonly min?: number; readonly max?: number };
@@ -29,12 +37,18 @@ export interface Transfer {
   readonly to: string;
 }
 
-export type RunFacts = ClusterFacts & WriteFacts & ReadFacts & RecoveryFacts & VolumeFacts;
+export type RunFacts = ClusterFacts &
+  WriteFacts &
+  ReadFacts &
+  DiskFacts &
+  RecoveryFacts &
+  VolumeFacts;
 
 export interface ClusterFacts {
   up: Ids;
   down: Ids;
   destroyed: Ids;
+  partitioned: Ids;
   /** Restarting, recovering or attaching. */
   starting: Ids;
   /** Down, starting or partitioned. */
@@ -47,7 +61,6 @@ export interface ClusterFacts {
   zoneDown: string;
   /** The members of the shown protection group whose nodes are up. */
   liveSegments: Count;
-  completeSegments: Count;
   reaches: { instance: string; segments: Count };
   /** The instance that is open for writes. */
   writer: string;
@@ -64,6 +77,19 @@ export interface ClusterFacts {
   withoutClients: string;
   hasSlowNode: boolean;
   copies: Count;
+  writeQuorum: number;
+  readQuorum: number;
+  /** How many more live segments a write quorum takes. */
+  missingSegments: Count;
+  /** A write quorum of segments has no gaps to fill. */
+  hasCompleteQuorum: boolean;
+  /** A live segment has every durable record. */
+  hasCurrentSegment: boolean;
+  isControlPlaneUp: boolean;
+  hasApplicationProblem: boolean;
+  injectedFault: string;
+  /** Six copies lose data at least this many times less often than three. */
+  safetyFactor: number;
 }
 
 /** Facts about the latest write, or the one that the reader follows. */
@@ -75,6 +101,12 @@ export interface WriteFacts {
   missingOn: Ids;
   segmentsWithWrite: Count;
   acks: Count;
+  /** The segments that have not acknowledged the write, but will. */
+  laterAcks: Count;
+  /** The node has written a record of the write to disk, even if it lies beyond a gap. */
+  persistedBy: string;
+  /** Null stands for a deleted row. */
+  writtenValue: string | null;
   isDurable: boolean;
   /** The writer has confirmed the commit. */
   isCommitted: boolean;
@@ -90,11 +122,26 @@ export interface WriteFacts {
 }
 
 export interface ReadFacts {
-  /** What the reader's latest SELECT has returned to the client. */
-  valueRead: string;
   pendingRead: Transfer;
   /** The node has served a page, with or without applying redo records or using its cache. */
-  served: { node: string; appliedRedo?: boolean; fromCache?: boolean };
+  served: { node: string; appliedRedo?: boolean; fromCache?: boolean; records?: Count };
+  requestedPage: number;
+  /** A value in the latest result that a client received. Null stands for no row. */
+  valueRead: string | null;
+  readRows: Count;
+  hasFailedQuery: boolean;
+}
+
+export interface DiskFacts {
+  logReaches: { node: string; lsn: number };
+  received: { node: string; lsn: number };
+  discarded: { node: string; lsn: number };
+  /** The segments that have stored the record and not discarded it. */
+  logsWithRecord: { lsn: number; logs: Count };
+  /** The disks whose version of the page includes the record. */
+  pagesWithChange: { page: number; lsn: number; disks: Count };
+  /** The written row in the page on the node's disk. Null stands for no row. */
+  storedValue: { node: string; page: number; value: string | null };
 }
 
 export interface RecoveryFacts {
@@ -104,6 +151,7 @@ export interface RecoveryFacts {
   hasReopened: boolean;
   recoveredVcl: number;
   recoveredVdl: number;
+  recoveryKeepsWrite: boolean;
   /** A segment has stored a record above the recovered VDL. */
   cutsLog: boolean;
   epoch: number;
@@ -121,11 +169,18 @@ export interface VolumeFacts {
   repairs: Count;
   copied: { from: Ids; to: string };
   gossiped: Transfer;
+  /** The records may still be on their way. */
+  gossipSent: Transfer;
+  hasFilledGap: boolean;
+  repairSeconds: number;
+  pagesPerGroup: number;
   groups: Count;
   volumeGb: number;
   volumeLimit: { tib: number; groups: number };
   isGrowing: boolean;
   groupHealth: { group: number; segments: Count };
+  /** How many more segments the group needs for a write quorum. */
+  groupShortfall: { group: number; segments: Count };
   /** Exactly these groups have a segment on a node that is down. */
   damagedGroups: readonly number[];
   /** The latest write has a record for this group. */
@@ -156,6 +211,10 @@ export interface PictureFacts {
   showsStoredPage: boolean;
   /** The value of the reader's row on the stored page. */
   showsStoredValue: string;
+  /** A value on the page that the opened node is reconstructing. */
+  showsBuiltValue: string;
+  /** The marker on the commit record after a recovery. */
+  showsRowOutcome: 'lost' | 'found';
   showsCacheHit: boolean;
   /** A line marks the replica's actual read point. */
   showsReadPoint: boolean;

@@ -12,6 +12,14 @@ import type { RunPlayer } from '../run/run-player.ts';
 import { currentWorkload } from '../run/workload.ts';
 import type { EntityRef, StatusSummary } from '../store/app-store.ts';
 
+const WRITES_CONTINUE_IDS = [
+  'status.degraded',
+  'status.injected-fault',
+  'status.no-failover',
+  'status.instance-starting',
+  'status.no-replica',
+];
+
 /** The maximum number of past events to search for an ack. */
 const MAX_LOOKBACK_EVENTS = 500;
 
@@ -68,7 +76,7 @@ function computeStatus(
     // If writes continue with some segments unavailable, omit the detail, because nothing is
     // waiting for those segments.
     const detail =
-      hasUnhealthySegments && headline.startsWith('Writes continue') ? '' : status.detail;
+      hasUnhealthySegments && WRITES_CONTINUE_IDS.includes(status.id) ? '' : status.detail;
     return {
       headline,
       detail,

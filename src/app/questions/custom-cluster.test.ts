@@ -12,14 +12,15 @@ describe('a custom cluster', () => {
       playUntilPaused();
     };
     expect(caption()).toMatchObject({
-      headline: 'The writer and all six storage nodes are up.',
+      id: 'own.healthy',
       isWaiting: false,
     });
     await act({ op: 'crash-zone', az: 'C' });
-    expect(caption().headline).toBe('Writes continue with four segments.');
+    expect(caption()).toMatchObject({ id: 'status.degraded', claim: { liveSegments: 4 } });
     await act({ op: 'crash', target: 'B1' });
     expect(caption()).toMatchObject({
-      headline: 'Writes are blocked: the write quorum needs one more segment.',
+      id: 'status.no-write-quorum',
+      claim: { missingSegments: 1 },
       action: { label: 'Restart B1' },
       isWaiting: false,
     });
@@ -29,7 +30,8 @@ describe('a custom cluster', () => {
       playUntilPaused();
     }
     expect(caption()).toMatchObject({
-      headline: expect.stringMatching(/^R\d needs a fourth segment to reopen for writes\.$/),
+      id: 'status.cannot-reopen',
+      claim: { starting: [expect.stringMatching(/^R/)], missingSegments: 1 },
       action: { label: 'Restart B1' },
     });
     await runAction();
@@ -37,7 +39,7 @@ describe('a custom cluster', () => {
       await questions.skipToNextEvent();
       playUntilPaused();
     }
-    expect(caption().headline).toBe('Writes continue with four segments.');
+    expect(caption()).toMatchObject({ id: 'status.degraded', claim: { liveSegments: 4 } });
     expect(currentWriter(player.view())?.id).not.toBe('W');
     expect(questions.moment().lostCommitCount).toBe(0);
   });

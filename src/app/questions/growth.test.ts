@@ -15,26 +15,28 @@ it('adds a protection group whenever the newest one is full', async () => {
   const { caption, runToResult, openingDurationMs, player } = await openTestQuestion('growth');
   const groups = (): number => player.view().groups.length;
   expect(openingDurationMs).toBe(0);
-  expect(caption().headline).toBe('This volume’s only protection group is full: 10 GB.');
+  expect(caption().id).toBe('growth.full');
   expect(groups()).toBe(1);
   expect(await runToResult()).toBeLessThan(5_000);
   expect(groups()).toBe(2);
   expect(caption()).toMatchObject({
-    headline: 'Aurora adds a protection group for every 10 GB.',
-    detail: expect.stringContaining('The limit is 256 TiB: 26,215 groups'),
+    id: 'growth.size',
+    claim: { groups: 2, volumeLimit: { tib: 256, groups: 26_215 } },
   });
   await runToResult();
   expect(caption()).toMatchObject({
-    headline: 'The update’s redo goes to PG\u00a00, where its page is.',
+    id: 'growth.updated',
+    claim: { writtenGroup: 0, writtenGroups: 1 },
     isAnswered: true,
   });
   for (let clicks = 0; clicks < 3; clicks++) {
     const before = groups();
     expect(await runToResult()).toBeLessThan(6_000);
     expect(groups()).toBeGreaterThanOrEqual(before + 9);
-    expect(caption().headline).toBe(
-      `${groups()} protection groups hold up to ${groups() * 10} GB.`,
-    );
+    expect(caption()).toMatchObject({
+      id: 'growth.size',
+      claim: { groups: groups(), volumeGb: groups() * 10 },
+    });
   }
 });
 
@@ -55,7 +57,7 @@ it('in engine 6, waits for six available nodes before growing', async () => {
   playUntilPaused();
   await runToResult();
   expect(caption()).toMatchObject({
-    headline: 'The new protection group cannot be created yet.',
+    id: 'growth.blocked',
     action: { label: 'Restart B1' },
   });
   expect(await runToResult()).toBeLessThan(5_000);
@@ -69,13 +71,13 @@ it.each([1, 2, 3, 4, 5])('shows accurate captions with seed %i', async (seed) =>
   player.open({ ...player.run(), seed }, player.position());
   const before = groupLayout(player.view());
   const [[first = 0, last = 0] = []] = before;
-  expect(caption().detail).toContain(`${Number(last) - Number(first) + 1} pages stand for 10 GB`);
+  expect(caption().claim).toMatchObject({ pagesPerGroup: Number(last) - Number(first) + 1 });
   await runToResult();
-  expect(caption().detail).toContain('Existing data does not move');
+  expect(caption().id).toBe('growth.size');
   expect(groupLayout(player.view()).slice(0, 1)).toEqual(before);
   expect(player.view().groups[1]?.segments).toHaveLength(6);
   player.undo();
-  expect(caption().headline).toBe('This volume’s only protection group is full: 10 GB.');
+  expect(caption().id).toBe('growth.full');
 });
 
 it('can zoom into a single group', async () => {

@@ -3,22 +3,23 @@ import { compareWithMysql } from '../../scenario/comparison/compare.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
-const msText = (us: number): string => (us / 1_000).toFixed(1);
+const msText = (us: number): string => `${(us / 1_000).toFixed(1)} ms`;
 
 describe('the question of why Aurora is faster than mirrored MySQL', () => {
   it('shows each answer within five seconds', async () => {
     const { caption, runToResult, openingDurationMs } = await openTestQuestion('mysql');
     expect(openingDurationMs).toBe(0);
-    expect(caption().headline).toBe('Two databases commit the same update.');
+    expect(caption().id).toBe('mysql.intro');
     expect(caption().isAnswered).toBeUndefined();
     expect(await runToResult()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({
-      headline: 'One parallel round trip instead of 12 sequential hops.',
+      id: 'mysql.result',
+      claim: { showsHops: 12 },
       action: { label: 'Slow down one disk' },
     });
-    expect(caption().more?.join()).toMatch(/no injected fault, AWS measured 35 times .*Table 1/);
+    expect(caption().more?.join()).toMatch(/\b35\b.*Table 1/);
     expect(await runToResult()).toBeLessThan(5_000);
-    expect(JSON.stringify(caption())).not.toContain('AWS measured');
+    expect(JSON.stringify(caption())).not.toContain('Table 1');
     expect(caption().isAnswered).toBe(true);
   });
 
@@ -46,8 +47,8 @@ describe('the question of why Aurora is faster than mirrored MySQL', () => {
       const second = waits[1] ?? 0;
       expect(waits.length).toBe(2);
       expect(second).toBeLessThan(2_000);
-      const both = `${msText(second)} ms and MySQL ${msText(mysql.commitUs.p999)}`;
-      expect(caption().headline).toBe(`With one slow disk, Aurora takes ${both} ms.`);
+      const both = [second, mysql.commitUs.p999].map(msText);
+      expect(caption()).toMatchObject({ id: 'mysql.slow-result', claim: { showsText: both } });
     },
   );
 
@@ -60,7 +61,7 @@ describe('the question of why Aurora is faster than mirrored MySQL', () => {
     expect(caption().headline).toBe(headline);
     player.undo();
     player.undo();
-    expect(caption().headline).toBe('Two databases commit the same update.');
+    expect(caption().id).toBe('mysql.intro');
   });
 
   it('reports which system is still waiting during the commit', async () => {
@@ -68,8 +69,8 @@ describe('the question of why Aurora is faster than mirrored MySQL', () => {
     const { timeUs } = player.position();
     await runToResult();
     player.seek({ timeUs: timeUs + 300, n: 0 });
-    expect(caption().headline).toBe('Both are writing the update.');
+    expect(caption().id).toBe('mysql.writing');
     player.seek({ timeUs: timeUs + 4_000, n: 0 });
-    expect(caption().headline).toBe('Aurora has committed. MySQL is still waiting.');
+    expect(caption().id).toBe('mysql.aurora-first');
   });
 });

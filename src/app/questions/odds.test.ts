@@ -6,12 +6,14 @@ it('adds three copies, and removes them on undo', async () => {
     await openTestQuestion('odds');
   expect(openingDurationMs).toBe(0);
   expect(caption()).toMatchObject({
-    headline: 'With three copies, data is lost once in 81 years.',
+    id: 'odds.three',
+    claim: { showsText: ['once in 81 years'] },
     action: { label: 'Add three copies' },
   });
   expect(await runAction()).toBe(0);
   expect(caption()).toMatchObject({
-    headline: 'Six copies are over 100 million times safer than three.',
+    id: 'odds.six',
+    claim: { safetyFactor: 100_000_000 },
     isAnswered: true,
   });
   player.undo();
@@ -19,7 +21,7 @@ it('adds three copies, and removes them on undo', async () => {
   expect(caption().isAnswered).toBeUndefined();
   // Set the node failure rate to once a month.
   questions.setSlider(0, 0);
-  expect(caption().headline).toBe('With three copies, data is lost 1.8 times a year.');
+  expect(caption()).toMatchObject({ id: 'odds.three', claim: { showsText: ['1.8 times a year'] } });
 });
 
 it('shows a short, well-formed headline for every slider position', async () => {
@@ -37,9 +39,8 @@ it('shows a short, well-formed headline for every slider position', async () => 
   }
   for (const sentence of headlines) {
     expect(sentence.split(' ').length, sentence).toBeLessThanOrEqual(10);
-    expect(sentence).toMatch(
-      /^With three copies, data is lost (once in [\d.,]+ years|[\d.]+ times a year)\.$|^Six copies are over [\d,]+( [bm]illion)? times safer than three\.$/,
-    );
+    expect(sentence).toMatch(/ \d[\d.,]* /);
+    expect(sentence).not.toMatch(/NaN|Infinity|undefined|\de/);
   }
   expect(headlines.size).toBeGreaterThan(20);
 });

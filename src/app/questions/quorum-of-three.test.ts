@@ -53,23 +53,23 @@ describe.each([114, 2, 33])('a write quorum of three, with seed %i', (seed) => {
       playUntilPaused();
     }
     expect(caption()).toMatchObject({
-      headline: 'With a write quorum of three, this row is committed.',
-      detail: expect.stringContaining('on only three storage nodes'),
+      id: 'three.committed',
+      claim: { writeQuorum: 3, segmentsWithWrite: 3 },
     });
     expect(caption().isAnswered).toBeUndefined();
     expect(player.view().groups[0]?.writeText).toBe('3/6 of abcdef');
     expect(rowsAt(player, 'W')).toBe(1);
 
     expect(await runToResult()).toBeLessThan(5_000);
-    expect(caption()).toMatchObject({ headline: 'A committed row was lost.', isAnswered: true });
+    expect(caption().id).toBe('three.lost');
     expect(rowsAt(player, 'R1')).toBe(0);
 
     expect(await runToResult()).toBeLessThan(5_000);
-    expect(caption().headline).toBe('This commit had to wait for four acks.');
+    expect(caption()).toMatchObject({ id: 'three.waited', claim: { writeQuorum: 4 } });
     expect(player.view().groups[0]?.writeText).toBe('4/6 of abcdef');
 
     expect(await runToResult()).toBeLessThan(5_000);
-    expect(caption()).toMatchObject({ headline: 'The committed row survived.', isAnswered: true });
+    expect(caption()).toMatchObject({ id: 'three.survived', isAnswered: true });
     expect(rowsAt(player, 'R1')).toBe(1);
   });
 });
@@ -81,17 +81,21 @@ describe('when the user deviates from the suggested actions', () => {
     await runToResult();
     await runToResult();
     player.seek({ timeUs: 3_600, n: 0 });
-    expect(caption().headline).toBe('The writer can reach three storage nodes.');
+    expect(caption()).toMatchObject({
+      id: 'three.reach',
+      claim: { reaches: { instance: 'W', segments: 3 } },
+    });
     await questions.act({ op: 'crash', target: 'W' });
     playUntilPaused();
-    expect(caption().headline).toBe('The writer is down. Will the row survive?');
+    expect(caption().id).toBe('three.writer-down');
     await runToResult();
     expect(caption()).toMatchObject({
-      headline: 'R1 can reach three storage nodes.',
+      id: 'three.reach',
+      claim: { reaches: { instance: 'R1', segments: 3 } },
       action: { label: 'Reconnect the network' },
     });
     await runToResult();
-    expect(caption().headline).toBe('No commit was lost.');
+    expect(caption().id).toBe('three.unconfirmed');
   });
 
   it('keeps the row if the partition heals in time', async () => {
@@ -101,11 +105,12 @@ describe('when the user deviates from the suggested actions', () => {
     playUntilPaused();
     await runToResult();
     expect(caption()).toMatchObject({
-      headline: 'R1 can reach two storage nodes.',
+      id: 'three.reach',
+      claim: { reaches: { instance: 'R1', segments: 2 } },
       action: { label: 'Reconnect the network' },
     });
     await runToResult();
-    expect(caption().headline).toBe('The committed row survived.');
+    expect(caption().id).toBe('three.survived');
     expect(rowsAt(player, 'R1')).toBe(1);
   });
 

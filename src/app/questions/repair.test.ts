@@ -27,15 +27,18 @@ describe('a lost segment', () => {
     expect(caption().isAnswered).toBeUndefined();
 
     expect(await runToResult()).toBeLessThan(5_000);
-    expect(caption().headline).toBe('A3 is copying the segment from C1.');
+    expect(caption()).toMatchObject({
+      id: 'repair.copying',
+      claim: { showsCopying: { from: 'C1', to: 'A3' } },
+    });
     expect(caption().isAnswered).toBeUndefined();
     const [group] = player.view().groups;
     expect(group?.writeText).toBe('4/6 of abcdef AND 4/6 of acdefg');
 
     expect(await runToResult()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({
-      headline: 'A3 copied the 10 GB segment from C1 in 8 seconds.',
-      detail: expect.stringContaining('from C1 by gossip'),
+      id: 'repair.copied',
+      claim: { copied: { from: ['C1'], to: 'A3' }, repairSeconds: 8, gossiped: { from: 'C1' } },
       isAnswered: true,
     });
     expect(caption().action).toBeUndefined();
@@ -47,10 +50,13 @@ describe('a lost segment', () => {
     await runToResult();
     await questions.act({ op: 'restore', target: 'A2' });
     playUntilPaused();
-    while (caption().headline !== 'A2 is back and keeps its segment.') await runToResult();
+    while (caption().id !== 'repair.kept') await runToResult();
     expect(player.view().groups[0]?.writeText).toBe('4/6 of abcdef');
     expect(await runToResult()).toBeLessThan(5_000);
-    expect(caption().headline).toMatch(/^A3 copied the 10 GB segment from \w+ in 8 seconds\.$/);
+    expect(caption()).toMatchObject({
+      id: 'repair.copied',
+      claim: { copied: { to: 'A3' }, repairSeconds: 8 },
+    });
   });
 
   it('is rebuilt from another peer if the first source also fails', async () => {
@@ -59,7 +65,7 @@ describe('a lost segment', () => {
     await runToResult();
     await questions.act({ op: 'crash', target: 'C1' });
     playUntilPaused();
-    expect(caption().headline).toBe('C1 is down too. Another peer will continue the copy.');
+    expect(caption()).toMatchObject({ id: 'repair.source-down', claim: { down: ['C1'] } });
     expect(player.view().groups[0]?.places[1]?.replacement?.percent).toBeGreaterThan(60);
     await runToResult();
     expect(player.view().groups[0]?.places[1]?.segment).toBe('0/g@A3');
@@ -69,11 +75,11 @@ describe('a lost segment', () => {
     const { caption, runAction, questions, playUntilPaused } = await openTestQuestion('repair');
     await questions.act({ op: 'crash', target: 'B1' });
     playUntilPaused();
-    expect(caption().headline).toBe('B1 is not responding, but is not replaced yet.');
+    expect(caption()).toMatchObject({ id: 'repair.unresponsive', claim: { unreachable: ['B1'] } });
     await questions.act({ op: 'restore', target: 'B1' });
     playUntilPaused();
-    if (caption().headline === 'B1 is restarting.') await runAction();
-    expect(caption().headline).toBe('B1 is back and keeps its segment.');
+    if (caption().id === 'repair.restarting') await runAction();
+    expect(caption()).toMatchObject({ id: 'repair.kept', claim: { members: ['B1'] } });
   });
 
   it.each([
@@ -88,11 +94,15 @@ describe('a lost segment', () => {
       await questions.act({ op: 'crash', target: dead });
       playUntilPaused();
       if (caption().action?.label === 'Continue') await runAction();
-      expect(caption().headline).toBe(`${dead[0]}3 is copying the segment from ${source}.`);
+      expect(caption()).toMatchObject({
+        id: 'repair.copying',
+        claim: { showsCopying: { from: source, to: `${dead[0]}3` } },
+      });
       await runAction();
-      expect(caption().headline).toBe(
-        `${dead[0]}3 copied the 10 GB segment from ${source} in 8 seconds.`,
-      );
+      expect(caption()).toMatchObject({
+        id: 'repair.copied',
+        claim: { copied: { from: [source], to: `${dead[0]}3` }, repairSeconds: 8 },
+      });
       const notes = notesOf(player.run(), seconds(11));
       const at = (type: AuroraNote['type']) => notes.find(({ note }) => note.type === type)?.timeUs;
       const parts = notes.flatMap(({ note }) => (note.type === 'copied' ? [note.source] : []));

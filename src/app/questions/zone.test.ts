@@ -14,33 +14,33 @@ it.each(SEEDS)(
     expect(openingDurationMs).toBe(0);
     player.open({ ...player.run(), seed }, player.position());
     expect(caption()).toMatchObject({
-      headline: 'Each Availability Zone (AZ) holds two of the six copies.',
+      id: 'zone.intro',
     });
     const { timeUs: zoneFailureUs } = player.position();
 
     expect(await runAction()).toBeLessThan(5_000);
-    expect(caption().headline).toBe('Availability Zone C is down. Writes continue.');
+    expect(caption()).toMatchObject({ id: 'zone.down', claim: { zoneDown: 'C' } });
     expect(questions.moment().write?.stages.at(-1)?.timeUs).toBeGreaterThan(zoneFailureUs);
     expect(questions.moment().group).toMatchObject({ healthy: 4, writesOk: true });
 
     expect(await runAction()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({
-      headline: 'Lose an AZ plus one node (AZ+1): writes stop, but data survives.',
+      id: 'zone.plus-one',
       action: { label: 'Read all rows' },
     });
     const blockedWrite = questions.moment().write;
     expect(questions.moment().group.meter).toMatchObject({ acked: 3, durable: false });
 
     expect(await runAction()).toBeLessThan(5_000);
-    expect(caption().headline).toBe('Reads continue. Writes wait for one more node.');
+    expect(caption()).toMatchObject({ id: 'zone.reads-continue', claim: { missingSegments: 1 } });
     const { page, write, group } = questions.moment();
     const host = group.segments.find(({ id }) => id === page?.segment)?.host;
-    expect(caption().detail).toContain(`${host} sent a page`);
+    expect(caption().claim).toMatchObject({ served: { node: host } });
     expect(player.view().flights.some((flight) => flight.kind === 'page')).toBe(true);
     expect(write).toEqual(blockedWrite);
 
     expect(await runAction()).toBeLessThan(6_000);
-    expect(caption().headline).toBe('B2 is back, and the write commits.');
+    expect(caption()).toMatchObject({ id: 'zone.write-commits', claim: { up: ['B2'] } });
     expect(questions.moment().write).toMatchObject({
       sinceUs: blockedWrite?.sinceUs,
       commitLsn: blockedWrite?.commitLsn,
@@ -54,21 +54,19 @@ it('updates its caption when the user kills and restarts other nodes', async () 
   const { caption, runAction, playUntilPaused, questions } = await openTestQuestion('zone');
   await questions.act({ op: 'crash', target: 'A1' });
   playUntilPaused();
-  expect(caption().headline).toBe('5 of 6 storage nodes are up.');
+  expect(caption()).toMatchObject({ id: 'zone.nodes-up', claim: { liveSegments: 5 } });
   await runAction();
-  expect(caption().headline).toBe(
-    'Lose an AZ plus one node (AZ+1): writes stop, but data survives.',
-  );
+  expect(caption().id).toBe('zone.plus-one');
   await questions.act({ op: 'restore-zone', az: 'C' });
   expect(playUntilPaused()).toBeLessThan(6_000);
-  expect(caption().headline).toBe('5 of 6 storage nodes are up.');
+  expect(caption()).toMatchObject({ id: 'zone.nodes-up', claim: { liveSegments: 5 } });
 });
 
 it('continues when the zone that holds the writer fails', async () => {
   const { caption, runAction, playUntilPaused, questions } = await openTestQuestion('zone');
   await questions.act({ op: 'crash-zone', az: 'A' });
   playUntilPaused();
-  expect(caption().headline).toBe('Availability Zone A is down. Writes continue.');
+  expect(caption()).toMatchObject({ id: 'zone.down', claim: { zoneDown: 'A' } });
   expect(caption().action?.label).toBe('Kill C2 too');
   await runAction();
   expect(questions.moment().group).toMatchObject({ healthy: 3, writesOk: false });
@@ -80,7 +78,7 @@ it('shows a page in flight with reduced motion', async () => {
     expect(caption().action?.label).toBe(label);
     await runAction();
   }
-  expect(caption().headline).toBe('Reads continue. Writes wait for one more node.');
+  expect(caption()).toMatchObject({ id: 'zone.reads-continue', claim: { missingSegments: 1 } });
   const { flights, timeUs } = player.view();
   const page = flights.find(({ kind }) => kind === 'page');
   expect(page?.sentUs).toBeLessThan(timeUs);

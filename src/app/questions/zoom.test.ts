@@ -20,15 +20,15 @@ const closeButtonName = (questions: QuestionController) =>
 
 it('zooms out to the volume, in to a page, and back to the question', async () => {
   const { questions, player, store } = await openTestQuestion('writer');
-  const headline = () => questions.caption()?.headline;
+  const captionId = () => questions.caption()?.id;
   const question = questions.question;
   await questions.zoom.showVolume();
-  expect(headline()).toBe('This volume has one protection group.');
+  expect(captionId()).toBe('zoom.volume');
   await questions.zoom.showGroup();
   store.getState().setOpened({ id: 'B1' });
-  expect(headline()).toBe('B1 holds a redo log and the pages built from it.');
+  expect(captionId()).toBe('zoom.node');
   store.getState().setOpened({ id: 'B1', page: 3 });
-  expect(headline()).toBe('This is page 3 on B1.');
+  expect(captionId()).toBe('zoom.page');
   const action = questions.caption()?.action;
   expect(action?.label).toBe('Back to the question');
   if (action) await questions.runAction(action);

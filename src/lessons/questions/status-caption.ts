@@ -1,17 +1,24 @@
 import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
+import type { Caption } from '../../text/caption.ts';
 import type { QuestionCaption, QuestionMoment } from './question.ts';
 
 /**
  * Returns a caption that explains what the cluster is waiting for, or null if the cluster is
  * healthy. Any question can use it.
  */
-export function clusterStatusCaption({ view, group, run }: QuestionMoment): QuestionCaption | null {
+export function clusterStatusCaption({
+  view,
+  group,
+  run,
+}: QuestionMoment): (QuestionCaption & Caption) | null {
   const status = describeClusterStatus(view, run.scenario.config.detection, group);
   if (!status) return null;
-  const { headline, detail, action, isWaiting } = status;
+  const { id, headline, detail, claim, action, isWaiting } = status;
   return {
+    id,
     headline,
     detail,
+    claim,
     isWaiting,
     ...(action ? { action: { label: action.label, acts: [action.act] } } : {}),
   };

@@ -1,15 +1,19 @@
 import { type Act, isDropAct } from '../../sim/aurora/intervention.ts';
+import type { ClusterView, HostView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { instanceDisplayName } from '../../status/cluster/suggested-actions.ts';
 import { droppedMessageName } from '../../status/components/droppable.ts';
 import {
+  claimStates,
   findInstanceView,
   findNodeOrInstance,
   isNodeReachable,
   nodeStatus,
 } from '../../status/components/nodes.ts';
 import { findZoneView, zoneStatus } from '../../status/components/zones.ts';
+import type { Caption, Clause } from '../../text/caption.ts';
 import { capitalize } from '../../text/format.ts';
-import { describeHosts, type StepCaption, type StepMoment } from './step-moment.ts';
+import { claimDrop } from './latest-drop.ts';
+import { describeHosts, type StepMoment } from './step-moment.ts';
 
 /** Classifies the acts that count as steps of their own. Returns null for all others. */
 export function stepActKind(act: Act): 'fault' | 'repair' | null {
@@ -36,29 +40,53 @@ export function stepActKind(act: Act): 'fault' | 'repair' | null {
 export const isInstanceAct = ({ view }: StepMoment<unknown>, act: Act): boolean =>
   act.op === 'add-instance' || ('target' in act && !!findInstanceView(view, act.target));
 
-/** Returns the result of an act as a clause, such as "A1 and B1 are down". */
-export function describeActResult({ view }: StepMoment<unknown>, act: Act): string {
-  if (isDropAct(act)) return `${capitalize(droppedMessageName(act))} is lost`;
-  if (act.op === 'add-instance') return `A new instance is starting in AZ ${act.az}`;
-  const zone = 'az' in act && findZoneView(view, act.az);
-  if (zone) return `AZ ${zone.az} is ${zoneStatus(view, zone).label}`;
-  const node = findNodeOrInstance(view, 'target' in act ? act.target : null);
-  if (!node) return 'The cluster has changed';
-  if (isNodeReachable(node)) return `${capitalize(instanceDisplayName(node.id))} is reconnected`;
+function nodeResult(view: ClusterView, node: HostView | InstanceView): Clause {
+  const name = capitalize(instanceDisplayName(node.id));
+  const claim = claimStates([node]);
+  if (isNodeReachable(node)) return { text: `${name} is reconnected`, claim };
   const { label } = nodeStatus(node);
-  if (!('role' in node))
-    return capitalize(describeHosts(view.hosts.filter((host) => nodeStatus(host).label === label)));
+  if (!('role' in node)) {
+    const hosts = view.hosts.filter((host) => nodeStatus(host).label === label);
+    return { text: capitalize(describeHosts(hosts)), claim: claimStates(hosts) };
+  }
   const isReplaced =
     node.id === 'W' && (view.control.failover?.target ?? view.endpoint.writer) !== 'W';
-  return `${isReplaced ? 'The old writer' : capitalize(instanceDisplayName(node.id))} is ${label}`;
+  return { text: `${isReplaced ? 'The old writer' : name} is ${label}`, claim };
 }
+
+/** Returns the result of an act as a clause, such as "A1 and B1 are down". */
+export function actResult({ view }: StepMoment<unknown>, act: Act): Clause {
+  if (isDropAct(act))
+    return { text: `${capitalize(droppedMessageName(act))} is lost`, claim: claimDrop(act) };
+  if (act.op === 'add-instance')
+    return { text: `A new instance is starting in AZ ${act.az}`, claim: {} };
+  const zone = 'az' in act && findZoneView(view, act.az);
+  if (zone) {
+    const claim =
+      act.op === 'crash-zone'
+        ? { zoneDown: zone.az }
+        : claimStates(view.hosts.filter(({ az }) => az === zone.az));
+    return { text: `AZ ${zone.az} is ${zoneStatus(view, zone).label}`, claim };
+  }
+  const node = findNodeOrInstance(view, 'target' in act ? act.target : null);
+  return node ? nodeResult(view, node) : { text: 'The cluster has changed', claim: {} };
+}
+
+export const describeActResult = (moment: StepMoment<unknown>, act: Act): string =>
+  actResult(moment, act).text;
+
+/** Adds the result of the user's latest act to the claim of a caption that reports it. */
+export const withActClaim = (moment: StepMoment<unknown>, caption: Caption): Caption =>
+  moment.act
+    ? { ...caption, claim: { ...actResult(moment, moment.act).claim, ...caption.claim } }
+    : caption;
 
 /** Mentions the user's latest act, unless the caption's list of failed nodes already reflects it. */
 export function withActResult(
   moment: StepMoment<unknown>,
-  caption: StepCaption,
+  caption: Caption,
   listsNodes = true,
-): StepCaption {
+): Caption {
   const { act, group } = moment;
   const isListed =
     listsNodes && group.segments.some(({ host }) => act && 'target' in act && host === act.target);

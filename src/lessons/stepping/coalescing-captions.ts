@@ -2,93 +2,124 @@ import { COALESCING_TIMEOUT_S, segmentsWithPage } from '../../analysis/history/r
 import { valueInPage } from '../../analysis/history/row/row-value.ts';
 import { recordState } from '../../sim/aurora/view/record-state.ts';
 import { segmentPageView } from '../../sim/aurora/view/view-segment-contents.ts';
+import type { Caption, Clause } from '../../text/caption.ts';
 import { capitalize, spellCount, spellNumber } from '../../text/format.ts';
-import { describeActResult, withActResult } from './acts.ts';
-import {
-  type CoalescingMoment,
-  describeHosts,
-  hostOf,
-  type StepCaption,
-  segmentsHoldingLog,
-} from './step-moment.ts';
+import { actResult, describeActResult, withActResult } from './acts.ts';
+import { type CoalescingMoment, describeHosts, hostOf, segmentsHoldingLog } from './step-moment.ts';
 import { describeRowValue, nameChange } from './value-text.ts';
 
-function waitingCaption({ request: { write, change }, group }: CoalescingMoment): StepCaption {
+function waitingCaption({ request: { write, change }, group }: CoalescingMoment): Caption {
   const count = segmentsWithPage(change, group).length;
   const word = capitalize(nameChange(write));
+  const claim = { pagesWithChange: { page: change.page, lsn: change.lsn, disks: count } };
   return count === 0
     ? {
+        id: 'coalescing.not-started',
         headline: `${word} is still in no page on disk.`,
         detail:
           'Reading a page does not write it to disk. Storage nodes do that later, in the background.',
+        claim,
       }
     : {
+        id: 'coalescing.started',
         headline: `${word} has reached the page on ${spellCount(count, 'disk')}.`,
         detail: 'Its redo record stays in the logs until no read and no other node can need it.',
+        claim,
       };
 }
 
 /** Says which failed nodes the record is kept for, or returns null if there are none. */
-function describeHold(moment: CoalescingMoment): string | null {
+function describeHold(moment: CoalescingMoment): Clause | null {
   const segments = segmentsHoldingLog(moment);
   if (segments.length === 0) return null;
   const hosts = moment.view.hosts.filter(({ id }) => segments.some(({ host }) => host === id));
   // A node may have the record without the current writer knowing it.
-  const reason = segments.every(
+  const isMissing = segments.every(
     (each) => !recordState(moment.view, each, moment.request.change.lsn).isStored,
-  )
+  );
+  const reason = isMissing
     ? 'will need the record to catch up'
     : 'cannot confirm having the record';
-  return `${capitalize(describeHosts(hosts))}, and ${reason}.`;
+  const ids = hosts.map(({ id }) => id);
+  return {
+    text: `${capitalize(describeHosts(hosts))}, and ${reason}.`,
+    claim: { unreachable: ids, missingOn: isMissing ? ids : [] },
+  };
 }
 
-function stageCaption(moment: CoalescingMoment): StepCaption {
+function stageCaption(moment: CoalescingMoment): Caption {
   const { request, group, inspect } = moment;
   const { steps, segment, change } = request;
   const [previous, last] = [steps.at(-2), steps.at(-1)];
   const hold = describeHold(moment);
   if (last?.kind === 'timeout')
     return {
+      id: 'coalescing.timeout',
       headline: `After ${spellNumber(COALESCING_TIMEOUT_S)} seconds, the record is still in the logs.`,
       detail:
-        hold ??
+        hold?.text ??
         'A node keeps it until a writer reports that no read and no other node can need it.',
+      claim: { logsWithRecord: { lsn: change.lsn, logs: { min: 1 } } },
     };
   if (!segment) return waitingCaption(moment);
   const host = hostOf(group, segment);
   const { stored } = inspect((world) => segmentPageView(world, segment, change.page));
-  const row = describeRowValue(valueInPage(stored, change));
+  const value = valueInPage(stored, change);
+  const storedValue = { node: host, page: change.page, value };
+  const discarded = { node: host, lsn: change.lsn };
+  const row = describeRowValue(value);
   const merged = `It merged its redo records into the page on disk, where ${row}. No commit waits for this.`;
   if (moment.isStuck)
     return {
+      id: 'coalescing.keeps-record',
       headline: `${host} coalesces the page, but keeps the record for now.`,
-      detail: `In its page on disk, ${row}. ${hold}`,
+      detail: `In its page on disk, ${row}. ${hold?.text}`,
+      claim: { storedValue, ...hold?.claim },
     };
   if (last?.kind === 'coalesced')
-    return { headline: `Later, ${host} coalesces the page.`, detail: merged };
+    return {
+      id: 'coalescing.merged',
+      headline: `Later, ${host} coalesces the page.`,
+      detail: merged,
+      claim: { storedValue },
+    };
   return previous?.at.timeUs === last?.at.timeUs
-    ? { headline: `${host} coalesces the page, and discards the record.`, detail: merged }
+    ? {
+        id: 'coalescing.merged-and-discarded',
+        headline: `${host} coalesces the page, and discards the record.`,
+        detail: merged,
+        claim: { storedValue, discarded },
+      }
     : {
+        id: 'coalescing.discarded',
         headline: `${host} discards the redo record.`,
         detail: `No read needs it now. In the page on disk, ${row}.`,
+        claim: { storedValue, discarded },
       };
 }
 
 /** Returns the caption for the current step of a row's way into a page on disk. */
-export function coalescingCaption(moment: CoalescingMoment): StepCaption {
+export function coalescingCaption(moment: CoalescingMoment): Caption {
   const { act, isStuck, request, view } = moment;
   const hasJustCoalesced =
     !act && request.segment && request.steps.at(-1)?.at.timeUs === view.timeUs;
   const hold = isStuck && describeHold(moment);
   if (hold && !hasJustCoalesced) {
     const caption = {
+      id: 'coalescing.held',
       headline: 'The record must stay in the logs for now.',
-      detail: hold,
+      detail: hold.text,
+      claim: hold.claim,
     };
     return withActResult(moment, caption, false);
   }
   const caption = stageCaption(moment);
   return act
-    ? { headline: `${describeActResult(moment, act)}.`, detail: caption.headline }
+    ? {
+        id: 'coalescing.after-act',
+        headline: `${describeActResult(moment, act)}.`,
+        detail: caption.headline,
+        claim: actResult(moment, act).claim,
+      }
     : caption;
 }

@@ -20,11 +20,12 @@ import {
 } from '../../status/components/nodes.ts';
 import { describeMergedReplies } from '../../status/components/recovery-merge.ts';
 import { findOutageZone } from '../../status/components/zones.ts';
+import type { Caption } from '../../text/caption.ts';
 import { capitalize, spellCount, spellNumber } from '../../text/format.ts';
 import { describeActResult, isInstanceAct, withActResult } from './acts.ts';
 import { describeReplies } from './loss-captions.ts';
 import { hasNoWriter } from './remedy.ts';
-import { describeHosts, failedHosts, type StepCaption, type WriteMoment } from './step-moment.ts';
+import { describeHosts, failedHosts, type WriteMoment } from './step-moment.ts';
 import { nameChange } from './value-text.ts';
 import { isReadersWrite } from './word-acts.ts';
 import { progressInGroup } from './write-acks.ts';
@@ -76,32 +77,40 @@ function describeSuccessor({ view, request }: WriteMoment): string {
   return target ? `${target.id} can take over.` : 'No read replica can take over.';
 }
 
-function writerDownCaption(moment: WriteMoment): StepCaption {
+function writerDownCaption(moment: WriteMoment): Caption {
   const { view, request: write } = moment;
   const id = responsibleInstance(write);
   const zone = findOutageZone(view, id);
   const name = id === write.instance ? 'The writer' : 'The new writer';
   const state = findInstanceView(view, id)?.refusedBy ? 'fenced' : 'down';
   return {
+    id: 'failover.writer-down',
     headline: zone ? `${name} ran in AZ ${zone}, so it is down too.` : `${name} is ${state}.`,
     detail: `${describeRecords(moment)} ${describeSuccessor(moment)}`,
+    claim: {
+      unreachable: [id],
+      ...(state === 'down' && { hasWriter: false }),
+      ...(zone && { zoneDown: zone }),
+    },
   };
 }
 
-function takeoverCaption({ request: write }: WriteMoment): StepCaption {
+function takeoverCaption({ request: write }: WriteMoment): Caption {
   const id = responsibleInstance(write);
   const name = capitalize(instanceDisplayName(id));
   const error = write.reply?.lost ? 'The client got an error, and cannot know the outcome. ' : '';
   return {
+    id: id === write.instance ? 'failover.restarted' : 'failover.promoted',
     headline:
       id === write.instance
         ? `${name} is back, and starts recovery.`
         : `Failover: ${id} becomes the new writer.`,
     detail: `${error}${name} asks the storage nodes where the log ends.`,
+    claim: { recovering: id, recoveredBy: id },
   };
 }
 
-function recoveryCaption(moment: WriteMoment): StepCaption {
+function recoveryCaption(moment: WriteMoment): Caption {
   const { request, view } = moment;
   const { recovery } = request;
   const replied = `${capitalize(spellCount(recovery?.replied.length ?? 0, 'node'))} replied.`;
@@ -110,41 +119,59 @@ function recoveryCaption(moment: WriteMoment): StepCaption {
     ? describeMergedReplies(merged)
     : 'Recovery keeps the longest gap-free log among them.';
   return {
+    id: 'failover.log-end',
     headline: 'Recovery finds where the log ends.',
     detail: (!merged && describeReplies(moment)) || `${replied} ${rule}`,
+    claim: {
+      recoveredVdl: recovery?.vdl ?? undefined,
+      recoveryKeepsWrite: recovery?.keepsWrite ?? false,
+    },
   };
 }
 
-function outcomeCaption({ request: write }: WriteMoment): StepCaption {
+function outcomeCaption({ request: write }: WriteMoment): Caption {
   const found = `Enough nodes replied for a read quorum, and their logs had ${nameChange(write)}.`;
   switch (writeOutcome(write)) {
     case 'committed':
-      return { headline: 'The committed write survived the crash.', detail: found };
+      return {
+        id: 'failover.commit-survived',
+        headline: 'The committed write survived the crash.',
+        detail: found,
+        claim: { isCommitted: true, isAnnulled: false },
+      };
     case 'survived':
       return {
+        id: 'failover.write-survived',
         headline: `The write survived, although its client got ${write.reply ? 'an error' : 'no reply'}.`,
         detail: `${found} A retry would run it twice.`,
+        claim: { isAnnulled: false },
       };
     case 'commit-lost':
       return {
+        id: 'failover.commit-lost',
         headline: 'The write is lost, although it was committed.',
         detail: 'Recovery’s read quorum did not include a node of the write quorum.',
+        claim: { isCommitted: true, isAnnulled: true },
       };
     default:
       return {
+        id: 'failover.write-lost',
         headline: 'The write is lost, but it was never acknowledged.',
         detail: wasSent(write)
           ? 'Recovery found no complete log up to its commit record. The row keeps its old value.'
           : 'No commit record ever left the writer, so the row keeps its old value.',
+        claim: { isCommitted: false, isAnnulled: true },
       };
   }
 }
 
 /** Replaces a committed write's outcome where its read-back is about to give the verdict. */
-export const reopenedCaption = ({ request: write }: WriteMoment): StepCaption => ({
+export const reopenedCaption = ({ request: write }: WriteMoment): Caption => ({
+  id: 'failover.reopened',
   headline: `The database is open again. Is ${nameChange(write)} still there?`,
   detail:
     'Recovery needed only the logs of a read quorum: enough nodes to find where the log ends.',
+  claim: { hasReopened: true, hasWriter: true },
 });
 
 /** Counts the segments that are reachable or restarting. A replacement counts once it has its data. */
@@ -157,47 +184,90 @@ const countUsableSegments = (moment: WriteMoment): number =>
 const describeQuorums = ({ group }: WriteMoment): string =>
   `Finding every commit takes ${spellCount(minQuorumSize(group.read), 'node')}, and reopening for writes takes ${spellNumber(minQuorumSize(group.write))}.`;
 
-function stuckCaption(moment: WriteMoment): StepCaption {
-  const { request: write, group, status } = moment;
+function unreachableWriterCaption(moment: WriteMoment): Caption {
+  const { request: write, status } = moment;
+  const isMissing = hasNoWriter(moment);
+  return {
+    id: 'failover.stuck',
+    headline: `${write.isConfirmed ? 'Failover' : 'This write'} is stuck${isMissing ? ' without a writer' : ''}.`,
+    detail: status
+      ? `${status.headline.replace('No writer: ', '')} ${status.detail}`
+      : 'The client cannot reach a writer.',
+    claim: { isCommitted: write.isConfirmed, ...(isMissing && { hasWriter: false }) },
+  };
+}
+
+function stuckCaption(moment: WriteMoment): Caption {
+  const { request: write, group } = moment;
   const failed = failedHosts(moment);
-  if (hasNoWriter(moment) || failed.length === 0)
-    return {
-      headline: `${write.isConfirmed ? 'Failover' : 'This write'} is stuck${hasNoWriter(moment) ? ' without a writer' : ''}.`,
-      detail: status
-        ? `${status.headline.replace('No writer: ', '')} ${status.detail}`
-        : 'The client cannot reach a writer.',
-    };
+  if (hasNoWriter(moment) || failed.length === 0) return unreachableWriterCaption(moment);
   const left = countUsableSegments(moment);
   const [read, written] = [minQuorumSize(group.read), minQuorumSize(group.write)];
   const hosts = describeHosts(failed);
   const detail = `${describeQuorums(moment)} ${capitalize(hosts)}.`;
   if (left < read && (write.recovery?.vdl ?? null) === null)
-    return { headline: 'Recovery cannot find every commit.', detail };
+    return {
+      id: 'failover.no-read-quorum',
+      headline: 'Recovery cannot find every commit.',
+      detail,
+      claim: { liveSegments: { max: read - 1 }, readQuorum: read },
+    };
   return left < written
-    ? { headline: 'Recovery cannot reopen for writes.', detail }
+    ? {
+        id: 'failover.no-write-quorum',
+        headline: 'Recovery cannot reopen for writes.',
+        detail,
+        claim: { missingSegments: { min: 1 }, writeQuorum: written },
+      }
     : {
+        id: 'failover.gap',
         headline: 'Recovery cannot reopen for writes: the log has a gap.',
         detail: `The running nodes need redo records from a peer, but ${hosts}.`,
+        claim: { hasWriter: false, unreachable: failed.map(({ id }) => id) },
       };
 }
 
-function actCaption(moment: WriteMoment, act: Act): StepCaption {
+function actCaption(moment: WriteMoment, act: Act): Caption {
   const { request: write, group } = moment;
   const headline = `${describeActResult(moment, act)}.`;
-  if (write.steps.at(-1)?.kind === 'outcome')
-    return { headline, detail: outcomeCaption(moment).headline };
-  if (isDropAct(act) && !write.recovery) return { headline, detail: describeRecords(moment) };
+  const outcome = write.steps.at(-1)?.kind === 'outcome' && outcomeCaption(moment);
+  if (outcome)
+    return {
+      id: 'failover.act-after-outcome',
+      headline,
+      detail: outcome.headline,
+      claim: outcome.claim,
+    };
+  if (isDropAct(act) && !write.recovery)
+    return {
+      id: 'failover.drop',
+      headline,
+      detail: describeRecords(moment),
+      claim: { hasWriter: false },
+    };
   const left = countUsableSegments(moment);
   const needed = Math.max(minQuorumSize(group.read), minQuorumSize(group.write));
   if (isInstanceAct(moment, act)) {
     if (hasNoWriter(moment))
-      return { headline, detail: `${describeRecords(moment)} ${describeSuccessor(moment)}` };
+      return {
+        id: 'failover.still-no-writer',
+        headline,
+        detail: `${describeRecords(moment)} ${describeSuccessor(moment)}`,
+        claim: { hasWriter: false },
+      };
     if (left >= needed)
-      return { headline, detail: 'Recovery continues, because it needs only the storage nodes.' };
+      return {
+        id: 'failover.continues',
+        headline,
+        detail: 'Recovery continues, because it needs only the storage nodes.',
+        claim: { hasWriter: false },
+      };
   }
   return {
+    id: 'failover.nodes-left',
     headline,
     detail: `${describeQuorums(moment)} Recovery will have ${left === 0 ? 'none' : spellNumber(left)}.`,
+    claim: { liveSegments: { max: left } },
   };
 }
 
@@ -210,28 +280,35 @@ function killedWriter({ view, request }: WriteMoment, act: Act): boolean {
   return act.op === 'crash' && act.target === id;
 }
 
-export function failoverCaption(moment: WriteMoment): StepCaption {
+export function failoverCaption(moment: WriteMoment): Caption {
   const { request: write, act, isStuck, view } = moment;
   if (isStuck) return withActResult(moment, stuckCaption(moment), !hasNoWriter(moment));
   if (act && !killedWriter(moment, act)) return actCaption(moment, act);
+  const target = view.control.failover?.target;
   switch (mainStep(write)) {
     case 'refused':
       return {
+        id: 'failover.no-writer',
         headline: isReadersWrite(write)
           ? 'Your write finds no writer.'
           : 'A client has a write, but finds no writer.',
         detail: 'The client retries until a writer has recovered the volume.',
+        claim: { hasWriter: false },
       };
     case 'answered':
       return {
+        id: 'failover.confirmed',
         headline: 'The client still receives its commit.',
         detail: 'The confirmation left the writer before the crash. Recovery must keep this write.',
+        claim: { isCommitted: true },
       };
     case 'launch':
       return {
-        headline: `With no replica to promote, Aurora starts ${view.control.failover?.target ?? 'a new writer'}.`,
+        id: 'failover.new-instance',
+        headline: `With no replica to promote, Aurora starts ${target ?? 'a new writer'}.`,
         detail:
           'Creating an instance (a database server) takes much longer than promoting a read replica.',
+        claim: { hasWriter: false, starting: target ? [target] : [] },
       };
     case 'failover':
       return takeoverCaption(moment);

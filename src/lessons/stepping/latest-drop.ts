@@ -1,8 +1,12 @@
-import { type Intervention, isDropAct } from '../../sim/aurora/intervention.ts';
+import { type DropAct, type Intervention, isDropAct } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { droppedMessageName } from '../../status/components/droppable.ts';
+import type { Caption, Claim } from '../../text/caption.ts';
 import { capitalize } from '../../text/format.ts';
-import type { StepCaption } from './step-moment.ts';
+
+export const claimDrop = ({ op, target }: DropAct): Claim => ({
+  dropped: { kind: op === 'drop-ack' ? 'ack' : 'redo', node: target },
+});
 
 /**
  * Returns the caption for a message that the user has dropped at this very moment, or null. It is
@@ -11,15 +15,17 @@ import type { StepCaption } from './step-moment.ts';
 export function latestDropCaption(
   interventions: readonly Intervention[],
   { timeUs, flights }: ClusterView,
-): StepCaption | null {
+): Caption | null {
   if (!flights.some(({ droppedUs }) => droppedUs === timeUs)) return null;
   const act = interventions.findLast(({ at }) => at.timeUs === timeUs)?.act;
   if (!act || !isDropAct(act)) return null;
   return {
+    id: 'drop.lost',
     headline: `${capitalize(droppedMessageName(act))} is lost.`,
     detail:
       act.op === 'drop-ack'
         ? 'The records stay on its disk, and its next ack reports them too.'
         : 'Gossip can fill the gap. The writer resends records only if they lack a write quorum.',
+    claim: claimDrop(act),
   };
 }

@@ -1,17 +1,14 @@
 /** The captions of a write after the user has dropped one of its messages. */
+
 import { hasLostWriter } from '../../analysis/history/write-lifecycle.ts';
 import type { LossStepKind } from '../../analysis/history/write-losses.ts';
 import type { DropAct } from '../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
+import type { Caption } from '../../text/caption.ts';
 import { formatList, plural, spellCount, spellNumber } from '../../text/format.ts';
 import { describeActResult } from './acts.ts';
-import {
-  describeHosts,
-  failedHosts,
-  hostOf,
-  type StepCaption,
-  type WriteMoment,
-} from './step-moment.ts';
+import { claimDrop } from './latest-drop.ts';
+import { describeHosts, failedHosts, hostOf, type WriteMoment } from './step-moment.ts';
 import {
   countAcks,
   formsWriteQuorum,
@@ -56,13 +53,15 @@ export const needsSecondTry = (moment: WriteMoment): boolean =>
   !formsWriteQuorum(moment, expectedAcks(moment));
 
 /** The caption after an act that leaves too few messages for a write quorum. */
-export function delayedCaption(moment: WriteMoment, result: string): StepCaption {
+export function delayedCaption(moment: WriteMoment, result: string): Caption {
   const count = expectedAcks(moment).length;
   const expected =
     count === 0 ? 'none is' : `only ${spellNumber(count)} ${plural(count, 'is', 'are')}`;
   return {
+    id: 'drop.must-wait',
     headline: `${result}: this write must wait.`,
     detail: `It needs ${spellCount(minQuorumSize(moment.group.write), 'ack')}, and ${expected} expected. A resend or gossip has to make up for the rest.`,
+    claim: { acks: { max: count }, isDurable: false },
   };
 }
 
@@ -86,76 +85,94 @@ const isOwnDrop = ({ request, view }: WriteMoment, { op, target, sentUs }: DropA
   );
 
 /** Says what a drop means for a write that its running writer can still commit, or has committed. */
-export function dropCaption(moment: WriteMoment, act: DropAct): StepCaption {
+export function dropCaption(moment: WriteMoment, act: DropAct): Caption {
   const { request: write, group } = moment;
   const result = describeActResult(moment, act);
   if (!isOwnDrop(moment, act))
     return {
+      id: 'drop.unrelated',
       headline: `${result}.`,
       detail: 'That message was about other redo records than this write’s.',
+      claim: claimDrop(act),
     };
   if (needsSecondTry(moment)) return delayedCaption(moment, result);
   const effect = describeDrop(moment, act);
   const quorum = spellCount(minQuorumSize(group.write), 'ack');
   return write.isDurable
     ? {
+        id: 'drop.stays-durable',
         headline: `${result}: this write stays ${write.reply ? 'committed' : 'durable'}.`,
         detail: `${effect} The write already has its ${quorum}.`,
+        claim: { isDurable: true },
       }
     : {
+        id: 'drop.can-commit',
         headline: `${result}: this write can still commit.`,
         detail: `${effect} The write needs ${quorum}, and can get ${spellNumber(expectedAcks(moment).length)}.`,
+        claim: { isCommitted: false },
       };
 }
 
-function filledCaption(moment: WriteMoment): StepCaption {
+function filledCaption(moment: WriteMoment): Caption {
   const { request: write, group } = moment;
   const cause = write.losses?.cause;
   const host = cause && 'segment' in cause ? hostOf(group, cause.segment) : '';
   const gaps = describeGaps(moment);
   if (cause?.type !== 'gossip-filled')
     return {
+      id: 'drop.resend-stored',
       headline: `${host} stores the resent records.`,
       detail: `The commit did not wait for it.${gaps}`,
+      claim: { storedOn: [host] },
     };
   const how = hasLostWriter(write)
     ? 'Gossip needs no writer, so the write spreads before recovery starts.'
     : 'Storage nodes compare their logs, and copy what is missing.';
   return {
+    id: 'drop.gossiped',
     headline: `${host} gets the lost records from ${hostOf(group, cause.peer)}, by gossip.`,
     detail: `${how}${gaps}`,
+    claim: { storedOn: [host], gossiped: { from: hostOf(group, cause.peer), to: host } },
   };
 }
 
-export function lossStepCaption(moment: WriteMoment, kind: LossStepKind): StepCaption {
+export function lossStepCaption(moment: WriteMoment, kind: LossStepKind): Caption {
   const { request: write, group } = moment;
   const cause = write.losses?.cause;
   if (kind === 'stalled')
     return {
+      id: 'drop.waiting',
       headline: `The write waits at ${spellCount(countAcks(moment), 'ack')}.`,
       detail: `It needs ${spellNumber(minQuorumSize(group.write))}, and the other messages were lost. The client has no reply yet.`,
+      claim: { acks: countAcks(moment), isCommitted: false },
     };
   if (kind === 'resent')
     return {
+      id: 'drop.resent',
       headline: 'The writer times out, and resends the records.',
       detail:
         'They have no write quorum yet. A node that already has them just acknowledges again.',
+      claim: { batchesSent: { min: 2 } },
     };
   if (cause?.type !== 'gap-found') return filledCaption(moment);
   return {
+    id: 'drop.gap-found',
     headline: `${hostOf(group, cause.segment)} finds a gap in its log.`,
     detail:
       'A later write’s records have arrived without the ones before them. Its acks add nothing until the gap is filled.',
+    claim: { missingOn: [hostOf(group, cause.segment)] },
   };
 }
 
 /** The caption for a committed write whose gap gossip does not fill soon. */
-export function openGapCaption(moment: WriteMoment): StepCaption {
+export function openGapCaption(moment: WriteMoment): Caption {
   const [hosts, failed] = [hostsWithGap(moment), failedHosts(moment)];
   const reason = failed.length > 0 ? `, but ${describeHosts(failed)}` : '';
   return {
+    id: 'drop.gap-open',
     headline: `The write is committed, but ${nameNodes(hosts)} still ${plural(hosts.length, 'lacks', 'lack')} it.`,
     detail: `Gossip fills a gap only between running nodes that can reach each other${reason}.`,
+    claim: { isCommitted: true, missingOn: hosts },
   };
 }
 

@@ -3,16 +3,11 @@ import type { PageReadLifecycle } from '../../analysis/history/page-read-lifecyc
 import { rowChangeOf } from '../../analysis/history/row/row-change.ts';
 import { valueInRow } from '../../analysis/history/row/row-value.ts';
 import { findHostView, isNodeReachable, nodeStatus } from '../../status/components/nodes.ts';
+import type { Caption, Clause } from '../../text/caption.ts';
 import { capitalize, plural, spellCount, spellNumber } from '../../text/format.ts';
-import { describeActResult, withActResult } from './acts.ts';
+import { actResult, describeActResult, withActResult } from './acts.ts';
 import { resultCaption } from './result-caption.ts';
-import {
-  describeHosts,
-  failedHosts,
-  hostOf,
-  type ReadMoment,
-  type StepCaption,
-} from './step-moment.ts';
+import { describeHosts, failedHosts, hostOf, type ReadMoment } from './step-moment.ts';
 import { describeRowValue, nameInstance } from './value-text.ts';
 
 /**
@@ -46,61 +41,69 @@ function describeAskedNode({ view, group }: ReadMoment, shown: PageReadLifecycle
 function describeRow(
   { request: { write } }: ReadMoment,
   { rows }: PageReadLifecycle,
-): string | null {
+): Clause | null {
   const change = write && rowChangeOf(write);
-  return (
-    change &&
-    describeRowValue(
-      valueInRow(
-        rows.find(({ key }) => key === change.key),
-        change.column,
-      ),
-    )
-  );
+  if (!change) return null;
+  const row = rows.find(({ key }) => key === change.key);
+  const value = valueInRow(row, change.column);
+  return { text: describeRowValue(value), claim: value ? { showsBuiltValue: value } : {} };
 }
 
-function pageCaption(
-  moment: ReadMoment,
-  { shown: page, steps, attempts }: FollowedRead,
-): StepCaption {
+function pageCaption(moment: ReadMoment, { shown: page, steps, attempts }: FollowedRead): Caption {
   const { view, group } = moment;
-  const { instance, recordCount } = page;
+  const { instance } = page;
+  const recordCount = page.recordCount ?? 0;
   const host = hostOf(group, page.segment);
   const reader = nameInstance(view, instance);
   const row = describeRow(moment, page);
+  const pendingRead = { from: instance, to: host };
+  const served = { node: host, records: recordCount };
+
   const quorumNote = row ? '' : ' A read quorum is needed only after a crash.';
   switch (steps.at(-1)?.kind) {
     case 'retry':
       return {
+        id: 'read.retry',
         headline: `${hostOf(group, [...attempts.keys()].at(-2) ?? '')} has not replied, so ${instance} asks ${host}.`,
         detail: 'Any storage node whose log is up to date can serve the page.',
+        claim: { pendingRead },
       };
     case 'asked':
       return {
+        id: 'read.request',
         headline: `${reader} needs page ${page.page}.`,
         detail: `The page is not in its memory, so it asks ${describeAskedNode(moment, page)}`,
+        claim: { pendingRead, requestedPage: page.page },
       };
     case 'base':
       return {
+        id: 'read.old-version',
         headline: `${host} finds an older version of the page.`,
-        detail: `${row ? `In it, ${row}. The` : 'Its'} log holds ${spellCount(recordCount ?? 0, 'newer redo record')} for this page.`,
+        detail: `${row ? `In it, ${row.text}. The` : 'Its'} log holds ${spellCount(recordCount, 'newer redo record')} for this page.`,
+        claim: { served, ...row?.claim },
       };
     case 'built':
       return recordCount === 0
         ? {
+            id: 'read.up-to-date',
             headline: `${host} already has the current page.`,
             detail: 'No redo records need applying.',
+            claim: { served },
           }
         : {
+            id: 'read.reconstructed',
             headline: `${host} reconstructs the page from its redo log.`,
             detail: row
-              ? `It applied ${spellCount(recordCount ?? 0, 'redo record')} to the old page, and now ${row}.`
+              ? `It applied ${spellCount(recordCount, 'redo record')} to the old page, and now ${row.text}.`
               : describeAppliedRecords(page),
+            claim: { served, ...row?.claim },
           };
     default:
       return {
+        id: 'read.returned',
         headline: `${reader} receives the page.`,
         detail: `It tracks which nodes are up to date, so one reply is enough.${quorumNote}`,
+        claim: { served },
       };
   }
 }
@@ -108,33 +111,41 @@ function pageCaption(
 const instanceOf = ({ request: { select, page } }: ReadMoment): string =>
   select?.instance ?? page?.shown.instance ?? '';
 
-function stageCaption(moment: ReadMoment): StepCaption {
+function stageCaption(moment: ReadMoment): Caption {
   const { steps, page, select, isAnswered } = moment.request;
   const kind = steps.at(-1)?.kind;
   const instance = instanceOf(moment);
   if (kind === 'result') return resultCaption(moment);
   if (kind === 'refused')
     return {
+      id: 'read.no-writer',
       headline: 'The read must wait for a writer.',
       detail: 'No database server can answer it yet, so the client keeps retrying.',
+      claim: { isClientWaiting: true },
     };
   if (kind === 'failed')
     return {
+      id: 'read.failed',
       headline: 'The read failed.',
       detail:
         select?.reply?.problem ??
         `${instance} can no longer answer, so the client’s wait will end in an error. Storage is unchanged.`,
+      claim: select?.reply ? { hasFailedQuery: true } : { unreachable: [instance] },
     };
   if (page) return pageCaption(moment, page);
   const reader = nameInstance(moment.view, instance);
   return isAnswered
     ? {
+        id: 'read.cached',
         headline: `${reader} already has the page.`,
         detail: 'It is cached in its memory, so no storage node is asked.',
+        claim: { up: [instance] },
       }
     : {
+        id: 'read.lookup',
         headline: `${reader} looks up the row.`,
         detail: 'It must first find the page that holds it.',
+        claim: { up: [instance], isClientWaiting: true },
       };
 }
 
@@ -154,7 +165,7 @@ function describeActEffect(moment: ReadMoment): string {
     : 'This read needs only one up-to-date storage node, so it continues.';
 }
 
-function stuckCaption(moment: ReadMoment): StepCaption {
+function stuckCaption(moment: ReadMoment): Caption {
   const { page, steps } = moment.request;
   const failed = failedHosts(moment);
   const cause = failed.length > 0 ? ` ${capitalize(describeHosts(failed))}.` : '';
@@ -164,14 +175,24 @@ function stuckCaption(moment: ReadMoment): StepCaption {
     steps.at(-1)?.kind === 'refused'
       ? 'No database server can answer until a writer has recovered.'
       : `${instanceOf(moment)} can reach no storage node that is up to date for ${needed}.`;
-  return { headline: 'This read is stuck.', detail: reason + cause };
+  return {
+    id: 'read.stuck',
+    headline: 'This read is stuck.',
+    detail: reason + cause,
+    claim: { unreachable: failed.map(({ id }) => id), isClientWaiting: true },
+  };
 }
 
 /** Returns the caption for the followed read's current step. */
-export function readStepCaption(moment: ReadMoment): StepCaption {
+export function readStepCaption(moment: ReadMoment): Caption {
   const { act, isStuck } = moment;
   if (isStuck) return withActResult(moment, stuckCaption(moment));
   return act
-    ? { headline: `${describeActResult(moment, act)}.`, detail: describeActEffect(moment) }
+    ? {
+        id: 'read.after-act',
+        headline: `${describeActResult(moment, act)}.`,
+        detail: describeActEffect(moment),
+        claim: actResult(moment, act).claim,
+      }
     : stageCaption(moment);
 }

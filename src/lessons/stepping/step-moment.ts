@@ -44,11 +44,6 @@ export const isReadMoment = (moment: AnyMoment): moment is ReadMoment => 'page' 
 export const writeOf = (moment: AnyMoment): WriteLifecycle | null =>
   isWriteMoment(moment) ? moment.request : moment.request.write;
 
-export interface StepCaption {
-  readonly headline: string;
-  readonly detail: string;
-}
-
 export const hostOf = ({ segments }: GroupView, segment: string): string =>
   segments.find(({ id }) => id === segment)?.host ?? segment;
 

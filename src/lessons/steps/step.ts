@@ -6,10 +6,12 @@
  * `simulate-chapter.ts` runs a chapter headlessly, `step-range.ts` looks up where each step starts
  * and ends, `placeholders.ts` fills in the values, and `step-ref.ts` identifies steps in links.
  */
+
 import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
 import type { LessonAction } from '../../scenario/acts/lesson-action.ts';
 import type { PositionedRun } from '../../scenario/preset-run.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { Claim } from '../../text/caption.ts';
 import type { NotePattern, StepCondition } from '../conditions/condition.ts';
 
 /** The workbench views that a step can display. */
@@ -42,6 +44,8 @@ export interface StepText {
   readonly detail: string;
   /** Further detail and the sources, which the reader opens with a click. */
   readonly more?: string;
+  /** What this screen says about the moment or the picture, beyond the step's own `claims`. */
+  readonly claim?: Claim;
 }
 
 /** A value taken from the run and substituted for `{name}` in a step's text. */

@@ -91,7 +91,16 @@ function describeWritableCluster(
   if (headline) {
     const detail = 'Select the client to see where its connections lead.';
     const blocksWrites = reconnect?.blocksWrites ?? false;
-    return { action: null, isWaiting: false, ...status, headline, detail, blocksWrites };
+    return {
+      action: null,
+      isWaiting: false,
+      ...status,
+      id: 'status.application-failing',
+      headline,
+      detail,
+      claim: { hasApplicationProblem: true },
+      blocksWrites,
+    };
   }
   // A current problem takes priority over the notice of a completed patch.
   const patch = status && writer?.patch?.phase === 'done' ? null : describePatchStatus(writer);

@@ -25,8 +25,10 @@ export function describeClientReconnect(view: ClusterView): ClusterStatus | null
   const hasReconnected = applications.some((client) => client.endpoint === writer.id);
   if (applications.length === 0 || hasReconnected) return null;
   return {
+    id: 'status.reconnecting',
     headline: `${writer.id} is the writer, but clients have not reconnected.`,
     detail: 'They keep using the old address until their DNS cache expires.',
+    claim: { writer: writer.id, withoutClients: writer.id },
     action: null,
     blocksWrites: !isCommitting(view, writer),
     isWaiting: true,

@@ -20,8 +20,10 @@ export function describeFailoverReadiness(view: ClusterView): ClusterStatus | nu
     const detail = 'Failover and repair need the control plane, which is down.';
     return {
       ...base,
+      id: 'status.no-failover',
       headline: 'Writes continue, but failover is unavailable.',
       detail,
+      claim: { hasWriter: true, isControlPlaneUp: false },
       action: RESTART_CONTROL_PLANE_ACTION,
     };
   }
@@ -30,8 +32,10 @@ export function describeFailoverReadiness(view: ClusterView): ClusterStatus | nu
     const detail = 'Next it asks the control plane for its role: writer or replica.';
     return {
       ...base,
+      id: 'status.instance-starting',
       headline: `Writes continue. ${restarting.id} is ${nodeStatus(restarting).label}.`,
       detail,
+      claim: { canWrite: true, starting: [restarting.id] },
       action: null,
       isWaiting: true,
     };
@@ -42,5 +46,12 @@ export function describeFailoverReadiness(view: ClusterView): ClusterStatus | nu
   // Label the instance by its ID, because the default label calls W "the writer" even after it has
   // lost that role.
   const action = { ...suggestRestart(downInstance.id), label: `Restart ${downInstance.id}` };
-  return { ...base, headline: 'Writes continue. No read replica is left.', detail, action };
+  return {
+    ...base,
+    id: 'status.no-replica',
+    headline: 'Writes continue. No read replica is left.',
+    detail,
+    claim: { canWrite: true, liveInstances: 1 },
+    action,
+  };
 }

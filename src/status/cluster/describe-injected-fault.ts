@@ -27,8 +27,10 @@ export function describeInjectedFault({
   const segmentsText = group.healthy < group.copies ? `${describeAvailableSegments(group)} ` : '';
   const blockedText = isVolumeBlocked ? 'are blocked' : `to PG ${group.id} are blocked`;
   return {
+    id: quorumShortfall > 0 ? 'status.injected-outage' : 'status.injected-fault',
     headline: `Writes ${quorumShortfall > 0 ? blockedText : 'continue'}. A query injected ${FAULT_LABELS[fault.is]}.`,
     detail: `${segmentsText}The fault ends within ${seconds} s.`,
+    claim: { injectedFault: fault.is },
     action: suggestSegmentRestore(view, writer),
     blocksWrites: isVolumeBlocked,
     isWaiting: true,

@@ -28,8 +28,10 @@ export const describeRestartingNodes = (names: readonly string[]): string =>
 
 function describeStorageRestart(names: readonly string[], blocksWrites: boolean): ClusterStatus {
   return {
+    id: 'status.nodes-restarting',
     headline: `${capitalize(describeRestartingNodes(names))}.`,
     detail: 'Gossip will then fill in any missed redo records.',
+    claim: { restartingNodes: names },
     action: null,
     blocksWrites,
     isWaiting: true,
@@ -57,8 +59,15 @@ function describeLostWriteQuorum(context: StatusContext): ClusterStatus {
   const base = { blocksWrites: isVolumeBlocked, ...remedy };
   const notBackedUpCount = countRecordsNotBackedUp(view, group);
   const detail = lostQuorumDetail(group, notBackedUpCount);
+  const groupHealth = { group: group.id, segments: group.healthy };
   if (remedy.action === null && !remedy.isWaiting)
-    return { ...base, headline: `Too many segments are destroyed${groupSuffix}.`, detail };
+    return {
+      ...base,
+      id: 'status.destroyed',
+      headline: `Too many segments are destroyed${groupSuffix}.`,
+      detail,
+      claim: { groupHealth },
+    };
   if (remedy.action?.target === 'S3') {
     const backupText =
       notBackedUpCount > 0
@@ -66,23 +75,42 @@ function describeLostWriteQuorum(context: StatusContext): ClusterStatus {
         : 'The backup has every redo record.';
     return {
       ...base,
+      id: 'status.needs-backup',
       headline: `Too many segments are destroyed${groupSuffix}.`,
       detail: backupText,
+      claim: { groupHealth },
     };
   }
   if (!isVolumeBlocked)
     return {
       ...base,
+      id: 'status.group-blocked',
       headline: `PG ${group.id} has no write quorum: it needs ${formatMoreSegments(quorumShortfall)}.`,
       detail: group.readsOk ? 'The first write to it will block all later commits.' : detail,
+      claim: { groupShortfall: { group: group.id, segments: quorumShortfall } },
     };
   const percent = repairProgressPercent(view, group);
   const progressText = percent === null ? detail : describeRepairProgress(percent);
-  const headline =
-    percent === null || remedy.action
-      ? `Writes are blocked: the write quorum needs ${formatMoreSegments(quorumShortfall)}${groupSuffix}.`
-      : 'Writes are blocked until a segment is repaired.';
-  return { ...base, headline, detail: progressText };
+  if (percent !== null && !remedy.action)
+    return {
+      ...base,
+      id: 'status.awaiting-repair',
+      headline: 'Writes are blocked until a segment is repaired.',
+      detail: progressText,
+      claim: { canWrite: false, repairs: { min: 1 } },
+    };
+  return {
+    ...base,
+    id: 'status.no-write-quorum',
+    headline: `Writes are blocked: the write quorum needs ${formatMoreSegments(quorumShortfall)}${groupSuffix}.`,
+    detail: progressText,
+    claim: {
+      missingSegments: quorumShortfall,
+      liveSegments: group.healthy,
+      showsLiveAcksUpTo: group.healthy,
+      showsDurable: false,
+    },
+  };
 }
 
 /**
@@ -101,8 +129,10 @@ function describeLaggingSegments(context: StatusContext): ClusterStatus | null {
     isCommitting(view, writer) &&
     (writer.lastCommitUs ?? 0) > (writer.waitingCommits[0]?.sinceUs ?? 0);
   return {
+    id: 'status.catching-up',
     headline: `Writes are ${isQueueMoving ? 'slow' : 'blocked'}: ${formatNodesWithVerb(lagging)} catching up.`,
     detail: 'A segment counts toward the write quorum only after it has filled its gaps.',
+    claim: { up: lagging, missingSegments: 0, hasCompleteQuorum: false },
     action: findRemedy(context).action,
     blocksWrites: !isQueueMoving,
     isWaiting: true,
@@ -124,11 +154,13 @@ export function describeStorageStatus(context: StatusContext): ClusterStatus | n
   if (state === 'healthy') return null;
   const predicate = 'needs only a write quorum, not every segment.';
   return {
+    id: 'status.degraded',
     headline: `Writes continue with ${spellCount(group.healthy, 'segment')}${formatGroupSuffix(view, group)}.`,
     detail:
       writer?.id === 'W'
         ? `The writer ${predicate}`
         : `${writer?.id}, the new writer, ${predicate}`,
+    claim: { canWrite: true, liveSegments: group.healthy },
     blocksWrites: false,
     ...findRemedy(context),
   };

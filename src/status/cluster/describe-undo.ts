@@ -2,8 +2,10 @@ import { isNodeReachable } from '../components/nodes.ts';
 import type { ClusterStatus, StatusContext } from './status-types.ts';
 
 const UNDO_AT_LIMIT_STATUS: ClusterStatus = {
+  id: 'status.undo-limit',
   headline: 'Writes fail: undo has reached its size limit.',
   detail: 'An open transaction holds back purge. End it with COMMIT or ROLLBACK.',
+  claim: { hasWriter: true },
   action: null,
   blocksWrites: true,
   isWaiting: false,
@@ -25,8 +27,10 @@ export function describeUndoStall({
   );
   if (quorumShortfall > 0 || unresponsiveId === undefined) return null;
   return {
+    id: 'status.undo-full',
     headline: 'Writes are waiting for undo space.',
     detail: `${unresponsiveId} is not responding and may still need old row versions. The writer will detach it shortly.`,
+    claim: { isUndoFull: true, unreachable: [unresponsiveId] },
     action: null,
     blocksWrites: true,
     isWaiting: true,

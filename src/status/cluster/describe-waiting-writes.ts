@@ -4,6 +4,7 @@
  */
 
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
+import type { Claim } from '../../text/caption.ts';
 import { capitalize, formatCount } from '../../text/format.ts';
 import { currentWriter } from '../components/nodes.ts';
 import { isCommitting } from './classify.ts';
@@ -12,9 +13,17 @@ import type { ClusterStatus } from './status-types.ts';
 /** Longer than a retransmission, a retried page read or a round of gossip normally takes. */
 const OVERDUE_US = 500_000;
 
-const status = (headline: string, detail: string, blocksWrites = true): ClusterStatus => ({
+const status = (
+  id: string,
+  claim: Claim,
+  headline: string,
+  detail: string,
+  blocksWrites = true,
+): ClusterStatus => ({
+  id,
   headline,
   detail,
+  claim,
   blocksWrites,
   action: null,
   isWaiting: false,
@@ -32,6 +41,8 @@ function describeLock(view: ClusterView, writer: InstanceView): ClusterStatus | 
     waiters >= (workloadClients(view).length || pooled.length) && !isCommitting(view, writer);
   const subject = blocksAll ? 'The workload is' : formatCount(waiters, 'write is', 'writes are');
   return status(
+    'status.row-lock',
+    { writer: id },
     `${subject} blocked by a row lock.`,
     `SQL session ${holder} has locked row ${key} of ${table}. Run COMMIT or ROLLBACK there.`,
     blocksAll,
@@ -42,7 +53,13 @@ function describeGossip({ groups }: ClusterView): ClusterStatus | null {
   if (!groups.some(({ viaGossip }) => viaGossip)) return null;
   const detail =
     'The writer’s messages reach too few segments. The rest get each record from a peer.';
-  return status('Writes are slow: the write quorum depends on gossip.', detail, false);
+  return status(
+    'status.via-gossip',
+    { hasWriter: true },
+    'Writes are slow: the write quorum depends on gossip.',
+    detail,
+    false,
+  );
 }
 
 /**
@@ -53,7 +70,12 @@ function describeOverdue(view: ClusterView, writer: InstanceView): ClusterStatus
   const isOverdue = (sinceUs = view.timeUs): boolean => view.timeUs - sinceUs > OVERDUE_US;
   const hasStopped = isOverdue(writer.lastCommitUs ?? 0);
   if (hasStopped && isOverdue(writer.waitingCommits[0]?.sinceUs))
-    return status('Writes are stalled.', 'The oldest commit is still waiting for a write quorum.');
+    return status(
+      'status.stalled',
+      { isStalled: true },
+      'Writes are stalled.',
+      'The oldest commit is still waiting for a write quorum.',
+    );
   const stuck = writer.sessions.find(
     ({ state, sinceUs }) =>
       (state === 'stalled' || state === 'reading a page') && isOverdue(sinceUs),
@@ -67,7 +89,13 @@ function describeOverdue(view: ClusterView, writer: InstanceView): ClusterStatus
   const cause =
     stuck.state === 'stalled' ? stuck.detail : `no segment has returned ${stuck.detail}`;
   const detail = writer.stalled ?? `${capitalize(cause)}.`;
-  return status(blocksAll ? 'Writes are stalled.' : 'A statement is stalled.', detail, blocksAll);
+  return status(
+    blocksAll ? 'status.stalled' : 'status.statement-stalled',
+    blocksAll ? { isStalled: true } : { writer: writer.id },
+    blocksAll ? 'Writes are stalled.' : 'A statement is stalled.',
+    detail,
+    blocksAll,
+  );
 }
 
 export function describeWaitingWrites(view: ClusterView): ClusterStatus | null {

@@ -1,4 +1,5 @@
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
+import type { Claim } from '../../text/caption.ts';
 import { capitalize, formatCount } from '../../text/format.ts';
 import {
   findInstanceView,
@@ -34,11 +35,13 @@ import {
 } from './suggested-actions.ts';
 
 const blockedStatus = (
+  id: string,
+  claim: Claim,
   headline: string,
   detail: string,
   isWaiting: boolean,
   action: SuggestedAction | null = null,
-): ClusterStatus => ({ headline, detail, isWaiting, action, blocksWrites: true });
+): ClusterStatus => ({ id, headline, detail, claim, isWaiting, action, blocksWrites: true });
 
 const FAILOVER_ACTION: SuggestedAction = {
   label: 'Fail over',
@@ -77,6 +80,8 @@ function describeRecovery(context: StatusContext, instance: InstanceView): Clust
   const subject = capitalizedName(instance.id);
   if (instance.isolated)
     return blockedStatus(
+      'status.recovery-partitioned',
+      { starting: [instance.id], partitioned: [instance.id] },
       `${subject} cannot recover the volume: it is partitioned.`,
       'After a timeout, the control plane tries another instance.',
       detection.on,
@@ -90,6 +95,8 @@ function describeRecovery(context: StatusContext, instance: InstanceView): Clust
       : null;
     const detail = 'It asks a read quorum of segments where the redo log ends.';
     return blockedStatus(
+      'status.recovering',
+      { starting: [instance.id] },
       `${subject} is recovering the volume.`,
       detail,
       reconnectAction === null,
@@ -99,6 +106,8 @@ function describeRecovery(context: StatusContext, instance: InstanceView): Clust
   const starting = restartingHostIds(view);
   if (starting.length > 0)
     return blockedStatus(
+      'status.recovery-awaits-restart',
+      { starting: [instance.id], restartingNodes: starting },
       `${subject} cannot finish recovery: ${describeRestartingNodes(starting)}.`,
       'Until then, too few segments are available for a quorum.',
       true,
@@ -112,9 +121,12 @@ function describeMissingQuorum(context: StatusContext, instance: InstanceView): 
   const subject = capitalizedName(instance.id);
   const groupSuffix = formatGroupSuffix(view, group);
   const { action, isWaiting } = findRemedyOrBackup(context);
+  const starting = [instance.id];
   const timeout = describeRecoveryTimeout(view, instance);
   if (timeout)
     return blockedStatus(
+      'status.recovery-cut-off',
+      { starting },
       `${subject} cannot recover: it cannot reach a quorum.`,
       timeout,
       true,
@@ -124,6 +136,8 @@ function describeMissingQuorum(context: StatusContext, instance: InstanceView): 
   if (!canReachReadQuorum(view, group, instance)) {
     const headline = `${subject} cannot recover yet: it needs ${formatMoreSegments(quorumShortfall)}${groupSuffix}.`;
     return blockedStatus(
+      'status.no-read-quorum',
+      { starting, missingSegments: quorumShortfall },
       headline,
       'Without a read quorum, it cannot find every commit.',
       willProgress,
@@ -142,7 +156,17 @@ function describeMissingQuorum(context: StatusContext, instance: InstanceView): 
     percent === null
       ? 'Finding every commit takes a read quorum, but reopening for writes takes a write quorum.'
       : describeRepairProgress(percent);
-  return blockedStatus(headline, detail, willProgress, action);
+  return blockedStatus(
+    'status.cannot-reopen',
+    {
+      starting,
+      ...(percent === null ? { missingSegments: quorumShortfall } : { repairs: { min: 1 } }),
+    },
+    headline,
+    detail,
+    willProgress,
+    action,
+  );
 }
 
 /**
@@ -177,6 +201,8 @@ function describeBlockedFailover(
     target: 'control',
   };
   return blockedStatus(
+    'status.writer-zone-down',
+    { hasWriter: false, ...(writerZone.unavailable === 'outage' && { zoneDown: writerZone.az }) },
     `No writer: Availability Zone ${writerZone.az} is ${writerZone.unavailable === 'outage' ? 'down' : 'partitioned'}.`,
     'There is no replica to promote.',
     false,
@@ -193,6 +219,8 @@ function describeMissingWriter(context: StatusContext): ClusterStatus {
   const preferred = findPreferredInstance(view);
   if (preferred)
     return blockedStatus(
+      'status.target-changed',
+      { hasWriter: false, notDown: [preferred.id] },
       `No writer: ${preferred.id} will be promoted.`,
       `It is ready sooner than ${candidate?.id}, which is still being created.`,
       true,
@@ -203,6 +231,8 @@ function describeMissingWriter(context: StatusContext): ClusterStatus {
       ? 'Creating an instance takes much longer than promoting a replica.'
       : 'Next it asks a read quorum of segments where the redo log ends.';
     return blockedStatus(
+      'status.writer-starting',
+      { starting: [candidate.id] },
       `${capitalizedName(candidate.id)} is ${nodeStatus(candidate).label}.`,
       detail,
       true,
@@ -215,6 +245,8 @@ function describeMissingWriter(context: StatusContext): ClusterStatus {
   const seconds = detection.instanceUs / 1_000_000;
   if (detection.on && failoverTarget)
     return blockedStatus(
+      'status.failover-pending',
+      { hasWriter: false, notDown: [failoverTarget.id] },
       `No writer: ${failoverTarget.id} will be promoted.`,
       `Failover starts after ${formatCount(seconds, 'second')} without a heartbeat, in case the network is just slow.`,
       true,
@@ -224,6 +256,8 @@ function describeMissingWriter(context: StatusContext): ClusterStatus {
     );
   const detail = 'Storage still has every committed write.';
   return blockedStatus(
+    'status.no-writer',
+    { hasWriter: false },
     'No writer is available.',
     detail,
     detection.on,
@@ -255,6 +289,8 @@ export function describeWriterStatus(context: StatusContext): ClusterStatus | nu
       : 'No failover';
     const detail = 'The control plane chooses the writer and points the cluster endpoint at it.';
     return blockedStatus(
+      'status.control-plane-down',
+      { isControlPlaneUp: false, hasWriter },
       `${subject}: the control plane is down.`,
       detail,
       false,

@@ -1,15 +1,13 @@
 import type { FailureDetectionConfig } from '../../sim/aurora/settings/config.ts';
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
+import type { Caption } from '../../text/caption.ts';
 import type { SuggestedAction } from './suggested-actions.ts';
 
 /**
  * A summary of what the cluster is doing or waiting for, with an action that would resolve the
  * problem.
  */
-export interface ClusterStatus {
-  readonly headline: string;
-  /** A second line of explanation, shown if there is space. */
-  readonly detail: string;
+export interface ClusterStatus extends Caption {
   /** The action suggested to the user, or null if none is needed or none would help. */
   readonly action: SuggestedAction | null;
   /** True if writes cannot complete in the current state. */

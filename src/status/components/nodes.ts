@@ -5,6 +5,7 @@ import type {
   InstanceView,
   SegmentView,
 } from '../../sim/aurora/view/view.ts';
+import type { Claim } from '../../text/caption.ts';
 import { defineStatusTable } from './component-status.ts';
 
 export type NodeOrInstanceView = HostView | InstanceView;
@@ -143,3 +144,16 @@ export const findPreferredInstance = (view: ClusterView): InstanceView | undefin
   view.control.failover?.preferred
     ?.map((id) => findInstanceView(view, id))
     .find((each) => each && !isDownOrDestroyed(each) && !each.isolated);
+
+function stateFactOf(node: HostView | InstanceView) {
+  if (isDownOrDestroyed(node)) return 'down';
+  if (isComingOnline(node)) return 'starting';
+  return isNodeReachable(node) ? 'up' : 'unreachable';
+}
+
+/** Returns the claim of a caption that names the status of each node. */
+export function claimStates(nodes: readonly (HostView | InstanceView)[]): Claim {
+  const idsWith = (fact: string) =>
+    nodes.flatMap((node) => (stateFactOf(node) === fact ? node.id : []));
+  return Object.fromEntries(nodes.map(stateFactOf).map((fact) => [fact, idsWith(fact)]));
+}

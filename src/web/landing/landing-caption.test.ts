@@ -58,7 +58,7 @@ function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
       }
       return commitCount;
     },
-    says(part: 'headline' | 'detail' | 'prompt' = 'headline'): string {
+    caption() {
       const view = buildClusterView(world);
       const [group] = view.groups;
       if (!group) throw new Error('the volume has no protection group');
@@ -72,13 +72,10 @@ function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
         ),
       ).length;
       const context = { view, group, quorumStatus, interventions: applied, lostCommitCount };
-      return landingCaption(context)[part] ?? '';
+      return landingCaption(context);
     },
   };
 }
-
-const WRITES_CONTINUE = /writes continue|just enough|Aurora sends/;
-const WRITES_STOP = /writes stop|only reads still work|nodes are down/;
 
 describe('the landing caption', () => {
   it.each(COMBINATIONS.map((downHosts) => [downHosts]))(
@@ -86,28 +83,29 @@ describe('the landing caption', () => {
     (downHosts) => {
       const run = startRun(downHosts.map((host) => [3, 'crash', host]));
       run.runTo(7);
-      const caption = run.says();
-      expect(caption).toMatch(downHosts.length <= 2 ? WRITES_CONTINUE : WRITES_STOP);
-      expect(run.runTo(25) > 0).toBe(WRITES_CONTINUE.test(caption));
+      const { id, claim } = run.caption();
+      const continues = id === 'cluster.healthy' || claim.canWrite;
+      expect(continues).toBe(downHosts.length <= 2);
+      expect(run.runTo(25) > 0).toBe(continues);
     },
   );
 
   it.each([1, 2, 3, 6])('describes %d partitioned nodes as partitioned, not down', (count) => {
     const run = startRun(HOSTS.slice(0, count).map((host) => [3, 'isolate', host]));
     run.runTo(7);
-    expect(run.says()).toMatch(/^(A1 is|Availability Zone A is|\w+ nodes are) partitioned: /);
-    expect(run.runTo(25) > 0).toBe(WRITES_CONTINUE.test(run.says()));
+    expect(run.caption().claim.partitioned).toEqual(HOSTS.slice(0, count));
+    expect(run.runTo(25) > 0).toBe(run.caption().claim.canWrite);
   });
 
-  it.each<[name: string, settings: QuorumSettings, downHosts: readonly string[], expected: RegExp]>(
-    [
-      ['6 of 6', { quorumModel: '6/6' }, ['B1'], WRITES_STOP],
-      ['3 of 6', { mutations: ['three-writes'] }, ['A1', 'A2', 'B1'], WRITES_CONTINUE],
-      ['3 of 6', { mutations: ['three-writes'] }, ['A1', 'A2', 'B1', 'B2'], WRITES_STOP],
-      ['2 of 3', { quorumModel: '2/3' }, ['A1'], WRITES_CONTINUE],
-      ['2 of 3', { quorumModel: '2/3' }, ['A1', 'B1'], WRITES_STOP],
-    ],
-  )(
+  it.each<
+    [name: string, settings: QuorumSettings, downHosts: readonly string[], expected: boolean]
+  >([
+    ['6 of 6', { quorumModel: '6/6' }, ['B1'], false],
+    ['3 of 6', { mutations: ['three-writes'] }, ['A1', 'A2', 'B1'], true],
+    ['3 of 6', { mutations: ['three-writes'] }, ['A1', 'A2', 'B1', 'B2'], false],
+    ['2 of 3', { quorumModel: '2/3' }, ['A1'], true],
+    ['2 of 3', { quorumModel: '2/3' }, ['A1', 'B1'], false],
+  ])(
     'predicts whether writes continue with a quorum of %s',
     (_name, settings, downHosts, expected) => {
       const run = startRun(
@@ -115,9 +113,8 @@ describe('the landing caption', () => {
         settings,
       );
       run.runTo(9);
-      const caption = run.says();
-      expect(caption).toMatch(expected);
-      expect(run.runTo(30) > 0).toBe(WRITES_CONTINUE.test(caption));
+      expect(run.caption().claim.canWrite).toBe(expected);
+      expect(run.runTo(30) > 0).toBe(expected);
     },
   );
 
@@ -127,11 +124,14 @@ describe('the landing caption', () => {
       [7, 'restore-zone', 'C'],
     ]);
     run.runTo(6);
-    expect(run.says()).toBe('Availability Zone C is down: writes continue.');
+    expect(run.caption()).toMatchObject({ id: 'cluster.zone-down', claim: { zoneDown: 'C' } });
     run.runTo(30);
-    expect(run.says()).toBe('C1 and C2 are restarting.');
+    expect(run.caption()).toMatchObject({
+      id: 'cluster.restarting',
+      claim: { restartingNodes: ['C1', 'C2'] },
+    });
     run.runTo(1_000);
-    expect(run.says()).toBe('All six nodes are up again.');
+    expect(run.caption().id).toBe('cluster.all-back');
   });
 
   it('describes a zone partition and the reconnection', () => {
@@ -140,71 +140,87 @@ describe('the landing caption', () => {
       [7, 'connect-zone', 'C'],
     ]);
     run.runTo(6);
-    expect(run.says()).toBe('Availability Zone C is partitioned: writes continue.');
+    expect(run.caption()).toMatchObject({
+      id: 'cluster.partitioned',
+      claim: { partitioned: ['C1', 'C2'], canWrite: true },
+    });
     run.runTo(1_000);
-    expect(run.says()).toBe('All six nodes are up again.');
+    expect(run.caption().id).toBe('cluster.all-back');
   });
 
   it('explains that the writer was in the zone that failed, before and after the failover', () => {
     const run = startRun([[3, 'crash-zone', 'A']]);
     run.runTo(10);
-    expect(run.says()).toBe('Availability Zone A is down, and the writer was in it.');
-    expect(run.says('detail')).toContain('promote R1 in AZ B');
+    expect(run.caption()).toMatchObject({
+      id: 'cluster.writer-away',
+      claim: { zoneDown: 'A', notDown: ['R1'] },
+    });
     run.runTo(9_000);
-    expect(run.says('detail')).toContain('R1 in AZ B is now the writer.');
+    expect(run.caption().claim).toMatchObject({ zoneDown: 'A', writer: 'R1' });
   });
 
   it('names the replica in a zone that failed', () => {
     const run = startRun([[3, 'crash-zone', 'B']]);
     run.runTo(10);
-    expect(run.says('detail')).toContain('Read replica R1 was also in AZ B.');
+    expect(run.caption().claim).toMatchObject({ zoneDown: 'B', down: ['R1'] });
   });
 
   it.each([
-    [1, 'no replica is ready'],
-    [2, 'another replica is ready'],
-  ])('says what killing one of %d replicas means, even with a node down', (replicas, failover) => {
-    const run = startRun(
-      [
-        [3, 'crash', 'C1'],
-        [4, 'crash', 'R1'],
-      ],
-      { replicas },
-    );
-    run.runTo(10);
-    expect(run.says()).toBe('Read replica R1 is down: writes continue.');
-    expect(run.says('detail')).toContain(failover);
-    expect(run.runTo(25)).toBeGreaterThan(0);
-  });
+    [1, 1],
+    [2, { min: 2 }],
+  ])(
+    'says what killing one of %d replicas means, even with a node down',
+    (replicas, liveInstances) => {
+      const run = startRun(
+        [
+          [3, 'crash', 'C1'],
+          [4, 'crash', 'R1'],
+        ],
+        { replicas },
+      );
+      run.runTo(10);
+      expect(run.caption()).toMatchObject({
+        id: 'cluster.replica-away',
+        claim: { down: ['R1'], liveInstances },
+      });
+      expect(run.runTo(25)).toBeGreaterThan(0);
+    },
+  );
 
   it('describes a partitioned writer as still running', () => {
     const run = startRun([[3, 'isolate', 'W']]);
     run.runTo(10);
-    expect(run.says()).toBe('The writer is running, but partitioned.');
+    expect(run.caption()).toMatchObject({
+      id: 'cluster.writer-away',
+      claim: { partitioned: ['W'] },
+    });
   });
 
   it('describes each phase of a failover, in which no commit is lost', () => {
     const run = startRun([[3, 'crash', 'W']]);
     run.runTo(10);
-    expect(run.says()).toBe('The writer is down. Storage still has the data.');
+    expect(run.caption()).toMatchObject({
+      id: 'cluster.writer-away',
+      claim: { down: ['W'], hasCurrentSegment: true },
+    });
     // Sample every millisecond, because crash recovery takes only two.
     const caption = [...Array(200).keys()].map((k) => {
       run.runTo(7_000 + k);
-      return run.says();
+      return run.caption().id;
     });
-    expect(caption).toContain('Failover: R1 is being promoted.');
+    expect(caption).toContain('cluster.promoting');
     expect(run.runTo(9_000)).toBeGreaterThan(0);
-    expect(run.says()).toBe('R1 is now the writer. No commit was lost.');
+    expect(run.caption()).toMatchObject({ id: 'cluster.promoted', claim: { writer: 'R1' } });
   });
 
-  it.each<[QuorumSettings, string]>([
-    [{}, 'Aurora sends each redo record to six storage nodes.'],
-    [{ quorumModel: '2/3' }, 'What if the write quorum were 2 of 3?'],
-    [{ quorumModel: '6/6' }, 'What if the write quorum were 6 of 6?'],
-  ])('describes the quorum settings before the first write: %j', (settings, expected) => {
+  it.each<[QuorumSettings, string, number]>([
+    [{}, 'cluster.healthy', 4],
+    [{ quorumModel: '2/3' }, 'cluster.other-quorum', 2],
+    [{ quorumModel: '6/6' }, 'cluster.other-quorum', 6],
+  ])('describes the quorum settings before the first write: %j', (settings, id, writeQuorum) => {
     const run = startRun([], settings);
     run.runTo(0.1);
-    expect(run.says()).toBe(expected);
+    expect(run.caption()).toMatchObject({ id, claim: { writeQuorum } });
   });
 
   it('describes a restarting writer, then returns to the initial caption', () => {
@@ -213,9 +229,9 @@ describe('the landing caption', () => {
       [5, 'restore', 'W'],
     ]);
     run.runTo(6);
-    expect(run.says()).toBe('The writer is restarting.');
+    expect(run.caption().id).toBe('cluster.writer-restarting');
     run.runTo(3_000);
-    expect(run.says()).toBe('Aurora sends each redo record to six storage nodes.');
+    expect(run.caption().id).toBe('cluster.healthy');
   });
 
   /** Commits on three nodes, swaps them for the other three, and then kills the writer. */
@@ -236,19 +252,22 @@ describe('the landing caption', () => {
     const run = startSwappedRun(100);
     expect(run.runTo(11)).toBeGreaterThan(0);
     run.runTo(9_000);
-    expect(run.says()).toBe('R1 recovered, but a committed write is lost.');
+    expect(run.caption().id).toBe('cluster.commit-lost');
   });
 
   it('promises no gossip and no data while only stale nodes are up', () => {
     const run = startSwappedRun(1_050);
     run.runTo(11);
-    expect(run.says('prompt')).toMatch(/^Kill A1, A2,? and B1\. Restart B2, C1,? and C2\. Then/);
+    expect(run.caption().prompt?.match(/[ABC]\d/g)).toEqual(HOSTS);
     for (let atMs = 14; atMs < 1_000; atMs++) {
       run.runTo(atMs);
-      expect(run.says()).not.toMatch(/gossip|continue/);
+      expect(['cluster.restarting', 'cluster.only-stale-nodes']).toContain(run.caption().id);
     }
-    expect(run.says()).toBe('No reachable node has the latest writes.');
+    expect(run.caption().id).toBe('cluster.only-stale-nodes');
     run.runTo(1_100);
-    expect(run.says()).toBe('The writer is down. No reachable node has the latest writes.');
+    expect(run.caption()).toMatchObject({
+      id: 'cluster.writer-away',
+      claim: { down: ['W'], hasCurrentSegment: false },
+    });
   });
 });

@@ -10,9 +10,11 @@ import { formatNodesWithVerb } from '../../status/components/node-names.ts';
 import { isActiveWriter, isNodeReachable, nodeStatus } from '../../status/components/nodes.ts';
 import { laggingSegments } from '../../status/components/segment-lag.ts';
 import { downZoneIds, hasRunningInstance, zoneStatus } from '../../status/components/zones.ts';
+import type { Clause } from '../../text/caption.ts';
 import { formatList, plural, spellCount, spellNumber } from '../../text/format.ts';
 import {
   type CaptionContext,
+  claimNodesLeft,
   clickVerb,
   type LandingCaption,
   makeCaption,
@@ -22,6 +24,7 @@ import {
 } from './captions/caption-parts.ts';
 import { catchUpCaption, reopenedCaption } from './captions/healing-captions.ts';
 import {
+  describeZoneInstances,
   failoverCaption,
   findLastAffectedReplica,
   lostCommitCaption,
@@ -29,11 +32,10 @@ import {
   replicaCaption,
   unreachableReplicas,
   writerCaption,
-  zoneInstancesText,
 } from './captions/instance-captions.ts';
 import { isCrashOrIsolation } from './timeline-marks.ts';
 
-export type { Caption, CaptionContext, CaptionState } from './captions/caption-parts.ts';
+export type { Caption, CaptionContext, ClusterCaptionId } from './captions/caption-parts.ts';
 
 const writeStatusText = ({ writesOk }: GroupQuorumStatus): string =>
   `writes ${writesOk ? 'continue' : 'stop'}`;
@@ -57,13 +59,15 @@ function introCaption(context: CaptionContext): LandingCaption {
   const kill = `${clickVerb(context)} any node to kill it.`;
   if (writeQuorum === 4 && copies === 6)
     return makeCaption(
-      'healthy',
+      'cluster.healthy',
+      { liveSegments: copies, writeQuorum },
       `Aurora ${sends}.`,
       'A record is one change. Four copies make it durable.',
       kill,
     );
   return makeCaption(
-    'other-quorum',
+    'cluster.other-quorum',
+    { copies, writeQuorum },
     `What if the write quorum were ${writeQuorum} of ${copies}?`,
     `The writer ${sends} and commits after ${acks}.`,
     canQuorumsBeDisjoint(context.quorumStatus)
@@ -76,7 +80,8 @@ function introCaption(context: CaptionContext): LandingCaption {
 const staleNodesCaption = (status: GroupQuorumStatus): LandingCaption | null =>
   status.writesOk && status.reachable < status.copies && canQuorumsBeDisjoint(status)
     ? makeCaption(
-        'only-stale-nodes',
+        'cluster.only-stale-nodes',
+        { hasCurrentSegment: false },
         NO_CURRENT_NODE_TEXT,
         'Gossip cannot copy them from the failed nodes.',
         'Kill the writer.',
@@ -100,7 +105,8 @@ function nodeRecoveryCaption(
       : 'Writes wait for a write quorum.';
   if (hasRestartingNode)
     return makeCaption(
-      'restarting',
+      'cluster.restarting',
+      { restartingNodes: restartingHostIds(view) },
       `${formatNodesWithVerb(restartingHostIds(view))} restarting.`,
       `${writeStatus} Playback skips the wait.`,
     );
@@ -109,7 +115,8 @@ function nodeRecoveryCaption(
   if (context.healing !== undefined) return catchUpCaption(context, writeStatus);
   if (behind.length === 0) return null;
   return makeCaption(
-    'catching-up',
+    'cluster.catching-up',
+    { up: behind },
     `${formatNodesWithVerb(behind)} catching up by gossip.`,
     writeStatus,
   );
@@ -132,7 +139,12 @@ function partitionCaption(context: CaptionContext): LandingCaption | null {
     ? `Availability Zone ${first.az} is`
     : formatNodesWithVerb(partitioned.map(({ id }) => id));
   return makeCaption(
-    'partitioned',
+    'cluster.partitioned',
+    {
+      partitioned: partitioned.map(({ id }) => id),
+      liveSegments: quorumStatus.reachable,
+      canWrite: quorumStatus.writesOk,
+    },
     `${subject} partitioned: ${writeStatusText(quorumStatus)}.`,
     `The writer can reach ${spellCount(quorumStatus.reachable, 'node')}. ${writeQuorumText(quorumStatus)}`,
     `${clickVerb(context)} ${partitioned.length > 1 ? 'a partitioned node' : first.id} to reconnect it.`,
@@ -153,11 +165,11 @@ function findOnlyDownZone(view: ClusterView): string | null {
  * Returns the name of the node or zone that the latest intervention restarted, or null if it did
  * something else.
  */
-function lastRestartedName({ interventions, group }: CaptionContext): string | null {
+function lastRestarted({ interventions, group }: CaptionContext): Clause | null {
   const act = interventions.at(-1)?.act;
-  if (act?.op === 'restore')
-    return group.segments.some(({ host }) => host === act.target) ? act.target : null;
-  return act?.op === 'restore-zone' ? `Availability Zone ${act.az}` : null;
+  if (act?.op === 'restore' && group.segments.some(({ host }) => host === act.target))
+    return { text: act.target, claim: { up: [act.target] } };
+  return act?.op === 'restore-zone' ? { text: `Availability Zone ${act.az}`, claim: {} } : null;
 }
 
 /** Returns the caption for when some storage nodes are down but a write quorum remains. */
@@ -165,11 +177,13 @@ function degradedCaption(context: CaptionContext): LandingCaption {
   const { view, group, quorumStatus } = context;
   const { reachable, writeQuorum } = quorumStatus;
   const rule = writeQuorumText(quorumStatus);
-  const restartedName = lastRestartedName(context);
-  if (restartedName !== null) {
-    const headline = `${restartedName} is back: writes continue.`;
+  const claim = { ...claimNodesLeft(reachable, true), writeQuorum };
+  const restarted = lastRestarted(context);
+  if (restarted) {
+    const headline = `${restarted.text} is back: writes continue.`;
     return makeCaption(
-      'node-back',
+      'cluster.node-back',
+      { ...claim, ...restarted.claim, keepsCommits: true },
       headline,
       `${nodesUpText(reachable)} ${rule}`,
       restartPrompt(context),
@@ -178,24 +192,34 @@ function degradedCaption(context: CaptionContext): LandingCaption {
   const continues = `${nodesLeftText(reachable)}: writes continue.`;
   if (reachable === writeQuorum && canQuorumsBeDisjoint(quorumStatus)) {
     const members = view.hosts.filter(({ id }) => group.segments.some(({ host }) => host === id));
-    const names = (isUp: boolean): string =>
-      formatList(members.filter((node) => isNodeReachable(node) === isUp).map(({ id }) => id));
-    const prompt = `Kill ${names(true)}. Restart ${names(false)}. Then kill the writer.`;
-    return makeCaption('unsafe-quorum', continues, 'The other nodes miss these writes.', prompt);
+    const ids = (isUp: boolean) =>
+      members.filter((node) => isNodeReachable(node) === isUp).map(({ id }) => id);
+    const prompt = `Kill ${formatList(ids(true))}. Restart ${formatList(ids(false))}. Then kill the writer.`;
+    return makeCaption(
+      'cluster.unsafe-quorum',
+      { ...claim, up: ids(true), unreachable: ids(false) },
+      continues,
+      'The other nodes miss these writes.',
+      prompt,
+    );
   }
   const zone = findOnlyDownZone(view);
   if (zone !== null) {
+    const instances = describeZoneInstances(view, zone);
     const headline = `Availability Zone ${zone} is down: writes continue.`;
     return makeCaption(
-      'zone-down',
+      'cluster.zone-down',
+      { ...claim, zoneDown: zone, ...instances?.claim },
       headline,
-      `${nodesUpText(reachable)} ${zoneInstancesText(view, zone) ?? rule}`,
+      `${nodesUpText(reachable)} ${instances?.text ?? rule}`,
       'Kill one more.',
     );
   }
-  if (reachable > writeQuorum) return makeCaption('nodes-down', continues, rule, 'Kill another.');
+  if (reachable > writeQuorum)
+    return makeCaption('cluster.nodes-down', claim, continues, rule, 'Kill another.');
   return makeCaption(
-    'bare-quorum',
+    'cluster.bare-quorum',
+    claim,
     `${nodesLeftText(reachable)}: just enough for a write quorum.`,
     `Every write now waits for the slowest of the ${spellNumber(reachable)}.`,
     'Kill one more.',
@@ -209,10 +233,12 @@ const nodesUpText = (count: number): string =>
 function writesStoppedCaption(context: CaptionContext): LandingCaption {
   const { reachable, copies, readQuorum, readsOk } = context.quorumStatus;
   const prompt = restartPrompt(context);
+  const claim = claimNodesLeft(reachable, false);
   const cachedOnly = 'Only pages already in a buffer cache can be read.';
   if (reachable === 0)
     return makeCaption(
-      'all-down',
+      'cluster.all-down',
+      { liveSegments: 0, canWrite: false },
       `All ${spellNumber(copies)} nodes are down.`,
       cachedOnly,
       prompt,
@@ -220,7 +246,8 @@ function writesStoppedCaption(context: CaptionContext): LandingCaption {
   if (!readsOk) {
     const detail = `No running node has the latest writes. ${cachedOnly}`;
     return makeCaption(
-      'no-current-node',
+      'cluster.no-current-node',
+      { ...claim, hasCurrentSegment: false, showsDurable: false },
       `${nodesLeftText(reachable)}: writes stop.`,
       detail,
       prompt,
@@ -228,13 +255,20 @@ function writesStoppedCaption(context: CaptionContext): LandingCaption {
   }
   if (reachable < readQuorum)
     return makeCaption(
-      'below-read-quorum',
+      'cluster.below-read-quorum',
+      { ...claim, hasCurrentSegment: true, readQuorum },
       `${nodesLeftText(reachable)}: only reads still work.`,
       `A read asks one up-to-date node. Crash recovery would need a read quorum of ${spellNumber(readQuorum)} to find every commit.`,
       prompt,
     );
   const detail = `Nothing is lost. A read quorum (${readQuorum} of ${copies}) still has every committed write.`;
-  return makeCaption('writes-stop', `${nodesLeftText(reachable)}: writes stop.`, detail, prompt);
+  return makeCaption(
+    'cluster.writes-stop',
+    { ...claim, hasCurrentSegment: true, readQuorum, showsDurable: false },
+    `${nodesLeftText(reachable)}: writes stop.`,
+    detail,
+    prompt,
+  );
 }
 
 /** Returns the caption for writes that wait although enough storage nodes are up, or else null. */
@@ -242,12 +276,13 @@ function waitingWritesCaption({ view, group }: CaptionContext): LandingCaption |
   if (!group.writesOk || !view.instances.some(isActiveWriter)) return null;
   if (group.health !== 'writes continue')
     return makeCaption(
-      'writes-wait',
+      'cluster.links-cut',
+      { hasWriter: true, missingSegments: 0 },
       'Links to storage are cut: writes stop.',
       'Too few acks reach the writer for a write quorum.',
     );
   const status = describeWaitingWrites(view);
-  return status && makeCaption('writes-wait', status.headline, status.detail);
+  return status && makeCaption('cluster.writes-wait', status.claim, status.headline, status.detail);
 }
 
 /** Returns the caption for the cluster's current state, worded for a first-time visitor. */
@@ -265,7 +300,13 @@ export function landingCaption(context: CaptionContext): LandingCaption {
   if (storage === 'no-quorum') return writesStoppedCaption(context);
   if (context.lostCommitCount > 0) return lostCommitCaption(context);
   const problem = view.application?.problem;
-  if (problem) return makeCaption('application-failing', problem, 'Storage has a write quorum.');
+  if (problem)
+    return makeCaption(
+      'cluster.application-failing',
+      { hasApplicationProblem: true, missingSegments: 0 },
+      problem,
+      'Storage has a write quorum.',
+    );
   const affected = findLastAffectedReplica(context);
   if (affected) return replicaCaption(context, affected);
   if (storage === 'degraded') return degradedCaption(context);
@@ -287,10 +328,17 @@ function healthyStorageCaption(context: CaptionContext): LandingCaption {
   // Under a workload, such waits are brief, and the caption would flicker.
   const blocking =
     view.clients.every(({ kind }) => kind === 'console') && describeBlockingRecord(view);
-  if (blocking) return makeCaption('writes-wait', `${blocking}.`, describeHeldVdl(view));
+  if (blocking)
+    return makeCaption(
+      'cluster.record-waits',
+      { hasWriter: true, missingSegments: 0 },
+      `${blocking}.`,
+      describeHeldVdl(view),
+    );
   if (!hadFault) return introCaption(context);
   return makeCaption(
-    'all-back',
+    'cluster.all-back',
+    { liveSegments: quorumStatus.copies },
     `All ${spellNumber(quorumStatus.copies)} nodes are up again.`,
     'They fetch any redo records they missed from their peers, by gossip.',
   );

@@ -16,7 +16,7 @@ import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 import { isNodeReachable, runningReplicas } from '../../status/components/nodes.ts';
-import type { CaptionState } from './captions/caption-parts.ts';
+import type { ClusterCaptionId } from './captions/caption-parts.ts';
 import { loadDetails, loadedDetails } from './details/load-details.ts';
 import { pacedHealingPhase } from './healing/healing-pace.ts';
 import { type Caption, landingCaption } from './landing-caption.ts';
@@ -25,31 +25,39 @@ import { deriveLandingState, livePictureOptions } from './landing-state.ts';
 import { OpenedChoice } from './opened-choice.ts';
 
 const NO_WRITE_CAPTION: Caption = {
+  id: 'notice.no-write',
   headline: 'There is no write to step through.',
   detail: 'No client can send one at this point in the run. Choose Play to continue.',
+  claim: {},
 };
 
 const NO_REPLICA_CAPTION: Caption = {
+  id: 'notice.no-replica',
   headline: 'There is no read replica to query.',
   detail: 'These steps follow a page from a storage node to a running replica.',
+  claim: { liveInstances: { max: 1 } },
 };
 
 const NOT_LOADED_CAPTION: Caption = {
+  id: 'notice.not-loaded',
   headline: 'This part of Redoscope could not be loaded.',
   detail: 'Check your connection, then reload the page.',
+  claim: {},
 };
 
 const NO_READ_CAPTION: Caption = {
+  id: 'notice.no-read',
   headline: 'There is no read to step through.',
   detail: 'No client can send one at this point in the run.',
+  claim: {},
 };
 
-const QUIET_STATES: readonly CaptionState[] = [
-  'healthy',
-  'other-quorum',
-  'all-back',
-  'replica-back',
-  'promoted',
+const QUIET_CAPTIONS: readonly ClusterCaptionId[] = [
+  'cluster.healthy',
+  'cluster.other-quorum',
+  'cluster.all-back',
+  'cluster.replica-back',
+  'cluster.promoted',
 ];
 
 export interface PresenterOptions {
@@ -180,10 +188,7 @@ export class LandingPresenter {
     const caption =
       dropped ?? landingCaption({ ...state, interventions, lostCommitCount, isTouch });
     const link = (dropped || hasFailure(state)) && player.canUndo() ? 'undo' : null;
-    const isQuiet =
-      'state' in caption &&
-      QUIET_STATES.some((each) => each === caption.state) &&
-      !hasFailure(state);
+    const isQuiet = QUIET_CAPTIONS.some((each) => each === caption.id) && !hasFailure(state);
     return {
       moment: state,
       options: livePictureOptions(state),
@@ -198,8 +203,10 @@ export class LandingPresenter {
     const fault = this.#handle.player.fault();
     if (fault) {
       const caption = {
+        id: 'notice.engine-fault',
         headline: 'The simulation has stopped.',
         detail: describeEngineFault(fault),
+        claim: {},
       };
       return { ...screen, caption, link: null };
     }

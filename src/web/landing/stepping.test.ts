@@ -19,14 +19,14 @@ const RUNS = QUORUM_OPTIONS.map(
 );
 const labelsOf = (screen: FirstScreen) => screen.seen().steps?.items.map(({ label }) => label);
 
-/** Presses Next step for as long as it is offered, and returns the headlines. */
+/** Presses Next step for as long as it is offered, and returns the captions' IDs. */
 async function stepToEnd(screen: FirstScreen): Promise<string[]> {
-  const headlines: string[] = [];
+  const ids: string[] = [];
   while (screen.seen().steps?.action === 'step') {
     await checkedPress(screen);
-    expect(headlines.push(screen.seen().headline)).toBeLessThanOrEqual(10);
+    expect(ids.push(screen.seen().id)).toBeLessThanOrEqual(10);
   }
-  return headlines;
+  return ids;
 }
 
 /** Steps to the end, and takes the suggested action whenever the request is stuck. */
@@ -81,11 +81,11 @@ describe('stepping through a write', () => {
     const screen = await openAtStep(2);
     const before = screen.seen();
     await screen.click('W');
-    expect(screen.seen().headline).toBe('The writer is down.');
+    expect(screen.seen().id).toBe('failover.writer-down');
     expect(await stepToEnd(screen)).toEqual([
-      'Failover: R1 becomes the new writer.',
-      'Recovery finds where the log ends.',
-      'The write survived, although its client got an error.',
+      'failover.promoted',
+      'failover.log-end',
+      'failover.write-survived',
     ]);
     expect(labelsOf(screen)).toEqual([
       'In memory',
@@ -105,9 +105,10 @@ describe('stepping through a write', () => {
   it('stalls at three acks, and commits after a restart', async () => {
     const screen = await openAtStep(2);
     await screen.click('A1');
-    expect(screen.seen().headline).toBe('A1 is down: this write can still commit.');
+    expect(screen.seen()).toMatchObject({ id: 'step.can-commit', claim: { down: ['A1'] } });
     await screen.click('B1', 'C1');
-    expect((await stepToEnd(screen)).at(-1)).toBe('This write is stuck at three acks.');
+    await stepToEnd(screen);
+    expect(screen.seen()).toMatchObject({ id: 'step.stuck-on-acks', claim: { acks: 3 } });
     expect(screen.seen()).toMatchObject({ tally: [3], steps: { label: 'Restart C1' } });
     await stepToOutcome(screen);
     expect(screen.outcome()).toBe('committed');
@@ -116,7 +117,7 @@ describe('stepping through a write', () => {
   it('says why the writer fails with its zone', async () => {
     const screen = await openAtStep(2);
     await screen.click('A');
-    expect(screen.seen().headline).toContain('ran in AZ A');
+    expect(screen.seen()).toMatchObject({ id: 'failover.writer-down', claim: { zoneDown: 'A' } });
   });
 
   it('does not label a zone as down while its writer runs', async () => {
@@ -128,7 +129,7 @@ describe('stepping through a write', () => {
   it('waits for a new instance if there is no replica', async () => {
     const screen = await openAtStep(2);
     await screen.click('R1', 'W');
-    expect((await stepToEnd(screen))[0]).toBe('With no replica to promote, Aurora starts W2.');
+    expect((await stepToEnd(screen))[0]).toBe('failover.new-instance');
     expect(screen.outcome()).toBe('survived');
   });
 
@@ -184,7 +185,7 @@ describe('stepping through a write', () => {
     await screen.press(2);
     await screen.click('A1', 'B1', 'C1');
     await Promise.all(Array.from({ length: 5 }, () => screen.press()));
-    expect(screen.seen().headline).toBe('This write is stuck at three acks.');
+    expect(screen.seen()).toMatchObject({ id: 'step.stuck-on-acks', claim: { acks: 3 } });
   });
 
   it('ends when the run plays, and ignores a selection that names no write', async () => {
@@ -232,13 +233,13 @@ describe('stepping through a write', () => {
 describe('stepping through a read', () => {
   it.each([6, 7])('asks another node if its own is killed after %i presses', async (step) => {
     const screen = await openAtStep(step);
-    const { headline, detail } = screen.seen();
-    const [host = ''] = /[ABC]\d/.exec(headline + detail) ?? [];
+    const { pendingRead, served } = screen.seen().claim;
+    const host = pendingRead?.to ?? served?.node ?? '';
     await screen.click(host);
-    expect(screen.seen().detail).toContain(`${host} cannot reply`);
-    const headlines = await stepToEnd(screen);
-    expect(headlines[0]).toMatch(`${host} has not replied, so R1 asks`);
-    expect(headlines.at(-1)).toBe('You read “hello”.');
+    expect(screen.seen()).toMatchObject({ id: 'read.after-act', claim: { down: [host] } });
+    const ids = await stepToEnd(screen);
+    expect(ids[0]).toBe('read.retry');
+    expect(screen.seen()).toMatchObject({ id: 'result.kept', claim: { valueRead: 'hello' } });
   });
 
   it.each([6, 7, 8])(
@@ -247,7 +248,7 @@ describe('stepping through a read', () => {
       const screen = await openAtStep(step);
       await screen.click(...NODES);
       await stepToOutcome(screen);
-      expect(screen.seen().headline).toBe('You read “hello”.');
+      expect(screen.seen()).toMatchObject({ id: 'result.kept', claim: { valueRead: 'hello' } });
     },
   );
 
@@ -271,12 +272,15 @@ describe('dropping a message', () => {
 
   it('commits without one node, which then finds its gap and fills it by gossip', async () => {
     const screen = await dropRedo('B2');
-    expect(screen.seen().headline).toBe('The redo to B2 is lost: this write can still commit.');
+    expect(screen.seen()).toMatchObject({
+      id: 'drop.can-commit',
+      claim: { dropped: { kind: 'redo', node: 'B2' } },
+    });
     expect(reopen(screen).seen()).toEqual(screen.seen());
     expect((await stepToEnd(screen)).slice(2)).toEqual([
-      '“hello” is committed, but no page on disk has it.',
-      'B2 finds a gap in its log.',
-      expect.stringMatching(/^B2 gets the lost records from \w+, by gossip\.$/),
+      'step.committed',
+      'drop.gap-found',
+      'drop.gossiped',
     ]);
     const { scl } = screen.player.view().groups[0]!.segments.find(({ host }) => host === 'B2')!;
     expect(scl).toBeGreaterThanOrEqual(screen.write().commitLsn!);
@@ -294,20 +298,20 @@ describe('dropping a message', () => {
 
   it('waits at three acks until gossip supplies the fourth', async () => {
     const screen = await dropRedo('A1', 'B1', 'C1');
-    expect(screen.seen().headline).toBe('The redo to C1 is lost: this write must wait.');
-    expect((await stepToEnd(screen)).join(' ')).toMatch(/waits at three acks.*gossip.*Four acks/);
+    expect(screen.seen().id).toBe('drop.must-wait');
+    expect((await stepToEnd(screen)).join(' ')).toMatch(/drop.waiting.*drop.gossiped.*step.quorum/);
   });
 
   it('resends the records if no node got them', async () => {
     const screen = await dropRedo(...NODES);
-    expect(await stepToEnd(screen)).toContain('The writer times out, and resends the records.');
+    expect(await stepToEnd(screen)).toContain('drop.resent');
     expect(screen.outcome()).toBe('committed');
   });
 
   it.each([
-    [['W'], 'survived', /At least one of them has this write/],
-    [['W', 'A2'], 'lost', /This write is only on A2/],
-  ])('with one copy, killing %j ends as %s', async (victims, outcome, reason) => {
+    [['W'], 'survived'],
+    [['W', 'A2'], 'lost'],
+  ])('with one copy, killing %j ends as %s', async (victims, outcome) => {
     const screen = await dropRedo('A1', 'B1', 'B2', 'C1', 'C2');
     await screen.press();
     await screen.click(...victims);
@@ -315,7 +319,7 @@ describe('dropping a message', () => {
     expect(screen.outcome()).toBe(outcome);
     expectRowToMatchOutcome(screen);
     await screen.presenter.back();
-    expect(screen.seen().detail).toMatch(reason);
+    expect(screen.seen().claim.recoveryKeepsWrite).toBe(outcome === 'survived');
   });
 
   it('is undone without a trace', async () => {
@@ -332,7 +336,10 @@ describe('dropping a message', () => {
     screen.player.play();
     await screen.drop('C2');
     expect(screen.player.isPlaying()).toBe(false);
-    expect(screen.seen().headline).toBe('The redo to C2 is lost: this write can still commit.');
+    expect(screen.seen()).toMatchObject({
+      id: 'drop.can-commit',
+      claim: { dropped: { kind: 'redo', node: 'C2' } },
+    });
     expect(screen.presenter.screen().link).toBe('undo');
   });
 

@@ -15,8 +15,10 @@ import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections
 import { endOfInstant } from '../../sim/engine/time.ts';
 import { dropActFor } from '../../status/components/droppable.ts';
 import { currentWriter } from '../../status/components/nodes.ts';
+import { findRunMismatches } from '../questions/caption-claims/run-checks.testkit.ts';
 import { loadDetails } from './details/load-details.ts';
 import { LandingPresenter } from './landing-presenter.ts';
+import type { LandingScreen } from './landing-screen.ts';
 
 await loadDetails();
 
@@ -43,6 +45,7 @@ export function openFirstScreen(
   const { player, stepper } = handle;
   player.seek(at);
   const presenter = new LandingPresenter(handle);
+  let checked: LandingScreen | null = null;
   const write = () => {
     const moment = stepper.moment();
     const followed = moment && writeOf(moment);
@@ -55,9 +58,15 @@ export function openFirstScreen(
     presenter,
     write,
     outcome: () => (stepper.moment()?.isStuck ? 'stuck' : writeOutcome(write())),
-    /** What the user can read on the screen, and the engine's state behind it. */
+    /** What the user can read on the screen, and the engine's state behind it. The caption must be true. */
     seen() {
-      const { caption, steps, model } = presenter.screen();
+      const screen = presenter.screen();
+      const { caption, steps, model, moment } = screen;
+      if (screen !== checked && player.state() !== 'stepping')
+        expect
+          .soft(findRunMismatches(caption.claim, { ...moment, run: player.run() }), caption.id)
+          .toEqual([]);
+      checked = screen;
       const tally = model.count?.sets.map(({ value }) => value);
       return { ...caption, steps, tally, at: player.position(), hash: player.hash() };
     },

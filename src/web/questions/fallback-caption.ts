@@ -13,12 +13,12 @@ export function fallbackCaption(moment: QuestionMoment): QuestionCaption {
   if (statusCaption) return statusCaption;
   const quorumStatus = groupQuorumStatus(view, group, write);
   const interventions = run.interventions.filter(({ at }) => at.timeUs <= view.timeUs);
-  const { headline, detail } = landingCaption({
+  const { id, headline, detail, claim } = landingCaption({
     view,
     group,
     quorumStatus,
     interventions,
     lostCommitCount,
   });
-  return { headline, detail };
+  return { id, headline, detail, claim };
 }

@@ -7,7 +7,7 @@ import { proseToPlainText } from '../../glossary/prose.ts';
 import { resolvePlaceholders } from '../../steps/placeholders.ts';
 import type { Chapter, ChapterStep, PredictionQuiz, StepText } from '../../steps/step.ts';
 import { type StepRange, stepRangeOf } from '../../steps/step-range.ts';
-import { formatStepRef } from '../../steps/step-ref.ts';
+import { formatStepRef, type StepName } from '../../steps/step-ref.ts';
 import { brokenRuleWarning, focusedGroupOfStep, stepPlaybackRate } from '../../steps/step-setup.ts';
 import { createQuestionRenderer } from '../cluster-renderer.ts';
 import { isCrashAct, isRestartAct } from '../prediction/observations.ts';
@@ -27,12 +27,23 @@ import { StepProgress } from './step-progress.ts';
 
 const NO_FIGURES: ReadonlyMap<string, string> = new Map();
 
-function captionTextOf({ headline, detail, more }: StepText, figures = NO_FIGURES): CaptionText {
+function captionTextOf(
+  id: string,
+  { headline, detail, more, claim = {} }: StepText,
+  figures = NO_FIGURES,
+): CaptionText {
   const plain = (text: string): string => proseToPlainText(text, figures);
-  return { headline: plain(headline), detail: plain(detail), more: more ? [plain(more)] : [] };
+  return {
+    id,
+    headline: plain(headline),
+    detail: plain(detail),
+    claim,
+    more: more ? [plain(more)] : [],
+  };
 }
 
 function createPrediction(
+  name: StepName,
   step: ChapterStep,
   { question, choices }: PredictionQuiz,
   { end }: StepRange,
@@ -40,8 +51,8 @@ function createPrediction(
 ): Prediction {
   const plain = (text = ''): string => proseToPlainText(text, NO_FIGURES);
   return {
-    leadIn: [captionTextOf(step.intro)],
-    prompt: { headline: plain(question), detail: '' },
+    leadIn: [captionTextOf(`${name}.intro`, step.intro)],
+    prompt: { id: `${name}.prompt`, headline: plain(question), detail: '', claim: {} },
     choices: choices.map(({ text }) => plain(text)),
     explanations: choices.map(({ feedback }) => plain(feedback)),
     plannedActs: end.run.interventions
@@ -73,11 +84,13 @@ function placeOf(chapter: Chapter, step: ChapterStep): ChapterPlace {
 
 /** The step's own words may be false for a run that the reader has changed. */
 function changedRunCaption(moment: QuestionMoment, action: QuestionAction): QuestionCaption {
-  const headline = clusterStatusCaption(moment)?.headline ?? 'The cluster is healthy.';
+  const { headline = 'The cluster is healthy.', claim = { canWrite: true } } =
+    clusterStatusCaption(moment) ?? {};
+  const id = action.opensLesson ? 'chapter.off-course' : 'chapter.changed';
   const detail = action.opensLesson
     ? 'This run no longer leads to the step’s result.'
     : 'You have changed this run, so the step may end differently.';
-  return { headline, detail, action };
+  return { id, headline, detail, claim, action };
 }
 
 export function createStepQuestion(chapter: Chapter, index: number): Question {
@@ -87,10 +100,14 @@ export function createStepQuestion(chapter: Chapter, index: number): Question {
   const place = placeOf(chapter, step);
   const next = place.steps[index + 1];
   const restart: QuestionAction = { label: 'Start this step again', opensLesson: place.step };
-  const intro = captionTextOf(step.intro);
+  const intro = captionTextOf(`${place.step}.intro`, step.intro);
 
   const outcomeCaption = (moment: QuestionMoment): QuestionCaption => {
-    const text = captionTextOf(step.outcome, resolvePlaceholders(step, progress.watch(moment)));
+    const text = captionTextOf(
+      `${place.step}.outcome`,
+      step.outcome,
+      resolvePlaceholders(step, progress.watch(moment)),
+    );
     return {
       ...text,
       isAnswered: true,
@@ -104,7 +121,10 @@ export function createStepQuestion(chapter: Chapter, index: number): Question {
   const scriptedCaption = (moment: QuestionMoment, action: QuestionAction): QuestionCaption => {
     const { midpoint } = step;
     return midpoint && progress.isPastMidpoint(moment)
-      ? { ...captionTextOf(midpoint.text), action: { ...action, label: midpoint.label } }
+      ? {
+          ...captionTextOf(`${place.step}.midpoint`, midpoint.text),
+          action: { ...action, label: midpoint.label },
+        }
       : { ...intro, action };
   };
 
@@ -131,7 +151,9 @@ export function createStepQuestion(chapter: Chapter, index: number): Question {
   const { view, prediction } = step;
   return {
     chapter: place,
-    ...(prediction && { prediction: createPrediction(step, prediction, range, progress) }),
+    ...(prediction && {
+      prediction: createPrediction(place.step, step, prediction, range, progress),
+    }),
     ...(view !== 'cluster' && {
       view: { tab: view, group: focusedGroupOfStep(step) },
     }),

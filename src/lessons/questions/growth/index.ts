@@ -88,8 +88,10 @@ function growingCaption(moment: QuestionMoment): QuestionCaption {
   const { view, run } = moment;
   if (pastStatements(moment).at(-1)?.kind === 'update')
     return {
+      id: 'growth.updating',
       headline: 'The writer updates an old row.',
       detail: 'The commit waits for a write quorum.',
+      claim: { isClientWaiting: true },
     };
   const downHost = view.hosts.find(isDownOrDestroyed);
   const growsOnQuorum = engineHasRule(
@@ -98,14 +100,18 @@ function growingCaption(moment: QuestionMoment): QuestionCaption {
   );
   if (view.control.growing && downHost && growsOnQuorum) {
     return {
+      id: 'growth.waits-for-node',
       headline: `The new protection group waits for ${downHost.id}.`,
       detail: 'After a short timeout, a write quorum of its segments is enough.',
+      claim: { isGrowing: true, down: [downHost.id] },
     };
   }
   if (view.control.growing && downHost) {
     return {
+      id: 'growth.blocked',
       headline: 'The new protection group cannot be created yet.',
       detail: `It needs six storage nodes, and ${downHost.id} is down. The write waits too.`,
+      claim: { isGrowing: true, down: [downHost.id] },
       action: {
         label: `Restart ${downHost.id}`,
         acts: [{ op: 'restore', target: downHost.id }],
@@ -120,29 +126,45 @@ function growingCaption(moment: QuestionMoment): QuestionCaption {
   }
   return view.groups.length === 1
     ? {
+        id: 'growth.no-free-page',
         headline: 'No page is free, so the write waits for a new protection group.',
         detail: 'Aurora creates its six segments, two in each Availability Zone.',
+        claim: { groups: 1, isClientWaiting: true },
       }
     : {
+        id: 'growth.adding',
         headline: 'When one protection group is full, Aurora adds another.',
         detail: 'The volume grows automatically, with no downtime.',
+        claim: { groups: { min: 2 } },
       };
 }
 
 const sizeText = (groupCount: number): CaptionText => ({
+  id: 'growth.size',
   headline:
     groupCount === 2
       ? `Aurora adds a protection group for every ${GROUP_GB} GB.`
       : `${formatCount(groupCount, 'protection group')} hold up to ${formatNumber(groupCount * GROUP_GB)} GB.`,
   detail: `Each has its own six segments. Existing data does not move, and there is no downtime. The limit is ${CURRENT_VOLUME_LIMIT.size}: ${formatNumber(CURRENT_VOLUME_LIMIT.groups)} groups.`,
+  claim: {
+    groups: groupCount,
+    volumeGb: groupCount * GROUP_GB,
+    volumeLimit: {
+      tib: Number.parseInt(CURRENT_VOLUME_LIMIT.size, 10),
+      groups: CURRENT_VOLUME_LIMIT.groups,
+    },
+    showsGroups: groupCount,
+  },
 });
 
 const updateText = (groups: readonly number[]): CaptionText => ({
+  id: 'growth.updated',
   headline: `The update’s redo goes to ${formatList(groups.map((id) => `PG\u00a0${id}`))}, where its page is.`,
   detail: 'A page stays in its protection group. The volume grows only to hold new pages.',
+  claim: { writtenGroup: groups[0], writtenGroups: groups.length },
 });
 
-function caption(moment: QuestionMoment): QuestionCaption | null {
+function volumeCaption(moment: QuestionMoment): QuestionCaption | null {
   const { view } = moment;
   const writer = currentWriter(view);
   if (!writer || !canWrite(view)) return null;
@@ -151,8 +173,10 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   const { length } = view.groups;
   if (length === 1) {
     return {
+      id: 'growth.full',
       headline: `This volume’s only protection group is full: ${GROUP_GB} GB.`,
       detail: `In this simulation, ${PAGES_PER_GROUP} pages stand for ${GROUP_GB} GB. Where do new rows go?`,
+      claim: { groups: 1, volumeGb: GROUP_GB, pagesPerGroup: PAGES_PER_GROUP },
       action: {
         label: 'Insert more rows',
         ...insertRowsAction(moment, writer.id, SMALL_INSERT),
@@ -176,11 +200,18 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   };
 }
 
+function caption(moment: QuestionMoment): QuestionCaption | null {
+  const text = volumeCaption(moment);
+  const hasUpdated = pastStatements(moment).some(({ kind }) => kind === 'update');
+  return text && { ...text, step: hasUpdated ? 'Update' : 'Insert' };
+}
+
 /**
- * Question 8: "How does the volume grow?" The user inserts rows into a full volume and watches
+ * The question "How does the volume grow?" The user inserts rows into a full volume and watches
  * Aurora add protection groups (SIGMOD'17 §2.2).
  */
 export const question: Question = {
+  steps: ['Predict', 'Insert', 'Update'],
   prediction,
   followUp,
   opening,

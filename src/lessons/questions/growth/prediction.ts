@@ -11,15 +11,21 @@ const CHOICES = {
 export const prediction: Prediction = {
   leadIn: [
     {
+      id: 'growth.group',
+      step: 'Predict',
       headline: 'A protection group (PG) holds 10 GB of pages.',
       detail:
         'Each of its six segments has a copy of the same pages, on its own storage node. Here, 8 pages stand for 10 GB.',
+      claim: { groups: 1, pagesPerGroup: 8 },
     },
   ],
   prompt: {
+    id: 'growth.prompt',
+    step: 'Predict',
     headline: 'The volume is full. Where do new rows go?',
     detail:
       'The volume is all of a cluster’s storage. This one has a single protection group, with no free page.',
+    claim: {},
   },
   choices: Object.values(CHOICES),
   observe(notes) {
@@ -33,8 +39,11 @@ const REDO_GOES = { newest: 'To the new group', full: 'To the full group', both:
 
 export const followUp: FollowUp = {
   prompt: {
+    id: 'growth.update-prompt',
+    step: 'Update',
     headline: 'You update a row in the full group. Where does its redo go?',
     detail: 'PG 0 has the row, but no free page. PG 1 is the newest group, and has free pages.',
+    claim: {},
   },
   choices: Object.values(REDO_GOES),
   explanations: [

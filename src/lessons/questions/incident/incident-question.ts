@@ -141,18 +141,24 @@ export class IncidentQuestion implements Question {
     const { run, outcome } = recording;
     if (outcome && view.timeUs >= run.scenario.lengthUs) {
       const detail = lostQuorum ?? explainOutcome(attempts, outcome);
-      return { headline: outcome.headline, detail, isAnswered: true };
+      return {
+        id: outcome.isResolved ? 'incident.resolved' : 'incident.unresolved',
+        headline: outcome.headline,
+        detail,
+        claim: {},
+        isAnswered: true,
+      };
     }
     const milestone = findMilestones(run, recording.record()).findLast(
       ({ atUs }) => atUs <= view.timeUs,
     );
     if (milestone) {
       const detail = lostQuorum ?? describeConnections(view, recording.record());
-      return { headline: milestone.headline, detail };
+      return { id: 'incident.milestone', headline: milestone.headline, detail, claim: {} };
     }
     return fix
-      ? { headline: fix.label, detail: 'Same failure, same seed.' }
-      : { headline: this.title, detail: this.replay.setting };
+      ? { id: 'incident.fix', headline: fix.label, detail: 'Same failure, same seed.', claim: {} }
+      : { id: 'incident.setting', headline: this.title, detail: this.replay.setting, claim: {} };
   }
 
   createRenderer(measure: MeasureText): QuestionRenderer {

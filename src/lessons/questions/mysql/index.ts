@@ -1,5 +1,5 @@
 /**
- * Question 10: why Aurora commits faster than mirrored MySQL (SIGMOD'17 §3.1 and §3.2). The same
+ * Shows why Aurora commits faster than mirrored MySQL (SIGMOD'17 §3.1 and §3.2). The same
  * update runs on both systems, first normally and then with one slow disk.
  *
  * `race.ts` simulates both commits ahead of playback and returns their timings as a `CommitRace`.
@@ -68,7 +68,7 @@ function raceWriteAction(
   return { label, acts: [...setup, ...acts], until };
 }
 
-const formatMs = (us: number): string => (us / 1_000).toFixed(1);
+const formatMs = (us: number): string => `${(us / 1_000).toFixed(1)} ms`;
 const PUBLISHED_SPEEDUP = Math.round(
   PUBLISHED_IO_RESULTS.aurora.transactions / PUBLISHED_IO_RESULTS.mysql.transactions,
 );
@@ -79,17 +79,24 @@ function resultCaption(
   isSlow: boolean,
 ): QuestionCaption {
   if (isSlow) {
+    const [auroraTime, mysqlTime] = [formatMs(aurora.waitedUs), formatMs(mysql.waitedUs)];
     return {
-      headline: `With one slow disk, Aurora takes ${formatMs(aurora.waitedUs)} ms and MySQL ${formatMs(mysql.waitedUs)} ms.`,
+      id: 'mysql.slow-result',
+      step: 'One slow disk',
+      headline: `With one slow disk, Aurora takes ${auroraTime} and MySQL ${mysqlTime}.`,
       detail:
         'Aurora waits only for the four fastest acks. MySQL waits for every disk in its chain.',
+      claim: { hasSlowNode: true, showsText: [auroraTime, mysqlTime] },
       isAnswered: true,
     };
   }
   return {
+    id: 'mysql.result',
+    step: 'Healthy disks',
     headline: `One parallel round trip instead of ${mysql.steps.length} sequential hops.`,
     detail:
       'MySQL writes its redo log through a chain of mirrors, then does the same with its binlog, a second log for replication.',
+    claim: { commits: { min: 1 }, showsHops: mysql.steps.length },
     more: [
       'The hops and the times come from this simulation. The chain follows Figure 2 of the SIGMOD 2017 paper.',
       `In a 30-minute write benchmark with no injected fault, AWS measured ${PUBLISHED_SPEEDUP} times as many transactions on Aurora (SIGMOD 2017, Table 1).`,
@@ -112,9 +119,12 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   if (!started) {
     if (latestSqlIntervention(moment)) return null;
     return {
+      id: 'mysql.intro',
+      step: 'Healthy disks',
       headline: 'Two databases commit the same update.',
       detail:
         'Aurora keeps six copies. Mirrored MySQL keeps four, on a primary and a standby. Which commits first?',
+      claim: { copies: 6, commits: 0 },
       action: raceWriteAction(moment, 'Update a row'),
     };
   }
@@ -122,6 +132,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   const elapsedUs = view.timeUs - started.startUs;
   const priorActs = run.interventions.slice(0, run.interventions.indexOf(started.write));
   const isSlow = priorActs.some(({ act }) => act.op === 'slow' && act.on);
+  const step = isSlow ? 'One slow disk' : 'Healthy disks';
   const playTo = (waitedUs: Micros): QuestionAction => ({
     label: 'Next step',
     until: {
@@ -132,18 +143,24 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   });
   if (elapsedUs < race.aurora.waitedUs) {
     return {
+      id: 'mysql.writing',
+      step,
       headline: 'Both are writing the update.',
       detail: 'Neither commits until the write is durable.',
+      claim: { isClientWaiting: true },
       action: playTo(race.aurora.waitedUs),
     };
   }
   if (elapsedUs < race.mysql.waitedUs) {
     const isSpared = isSlow && !hasWaitedFor(race, SLOW_NODE_ID, moment);
     return {
+      id: 'mysql.aurora-first',
+      step,
       headline: `Aurora has committed${isSpared ? ' despite the slow disk' : ''}. MySQL is still waiting.`,
       detail: isSpared
         ? 'Aurora can reach its write quorum without that disk. MySQL’s chain passes through every disk, including the slow one.'
         : 'Neither commits until the write is durable, and each of MySQL’s hops starts only when the previous one ends.',
+      claim: { commits: { min: 1 }, ...(isSpared && { hasSlowNode: true }) },
       action: playTo(race.mysql.waitedUs),
     };
   }
@@ -151,6 +168,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 }
 
 export const question: Question = {
+  steps: ['Predict', 'Healthy disks', 'One slow disk'],
   prediction,
   opening,
   caption,

@@ -12,9 +12,12 @@ const DELAYED_RATIO = 2;
 
 export const prediction: Prediction = {
   prompt: {
+    id: 'mysql.prompt',
+    step: 'Predict',
     headline: 'One disk slows down. What happens to commits?',
     detail:
       'Aurora keeps six copies. Mirrored MySQL keeps four, on a primary and a standby. They first race with healthy disks.',
+    claim: {},
   },
   choices: Object.values(CHOICES),
   observe(_notes, moment) {

@@ -1,5 +1,5 @@
 /**
- * Question 11: how likely data loss is with three copies and with six (SIGMOD'17 §2.1 and §2.2).
+ * Shows how likely data loss is with three copies and with six (SIGMOD'17 §2.1 and §2.2).
  * The loss rates are computed from failure rates that the user sets with sliders; they are not
  * measured in a run.
  *
@@ -67,13 +67,13 @@ function describeAssumptions(sliderSteps: readonly number[]): string {
 }
 
 /**
- * Formats how many times safer six copies are than three. Rounds down to one significant digit,
+ * Returns how many times safer six copies are than three. Rounds down to one significant digit,
  * because the estimate is no more precise than that.
  */
-function formatSafetyFactor(sliderSteps: readonly number[]): string {
+function roundedSafetyFactor(sliderSteps: readonly number[]): number {
   const factor = safetyFactorFor(sliderSteps);
   const magnitude = 10 ** Math.floor(Math.log10(factor));
-  return formatApproximate(Math.floor(factor / magnitude) * magnitude);
+  return Math.floor(factor / magnitude) * magnitude;
 }
 
 function caption(moment: QuestionMoment): QuestionCaption {
@@ -83,23 +83,32 @@ function caption(moment: QuestionMoment): QuestionCaption {
     assumptions: describeAssumptions(sliderSteps),
   };
   if (!hasSixCopies(moment)) {
+    const frequency = formatFrequency(annualLossRatesFor(sliderSteps).three);
     const terabytes = Number(quorumParamsFromSliders(sliderSteps).groups) * GROUP_TB;
     return {
       ...common,
-      headline: `With three copies, data is lost ${formatFrequency(annualLossRatesFor(sliderSteps).three)}.`,
+      id: 'odds.three',
+      step: 'Three copies',
+      headline: `With three copies, data is lost ${frequency}.`,
       detail: `For a ${formatNumber(terabytes)} TB volume, at these failure rates:`,
+      claim: { copies: 3, showsText: [frequency] },
       action: { label: 'Add three copies', opensRun: openingWithQuorum('4/6') },
     };
   }
+  const safetyFactor = roundedSafetyFactor(sliderSteps);
   return {
     ...common,
-    headline: `Six copies are over ${formatSafetyFactor(sliderSteps)} times safer than three.`,
+    id: 'odds.six',
+    step: 'Six copies',
+    headline: `Six copies are over ${formatApproximate(safetyFactor)} times safer than three.`,
     detail: `Assuming independent failures and repair in ${formatRiskSetting('repair', quorumParamsFromSliders(sliderSteps).repair)}.`,
+    claim: { copies: 6, safetyFactor },
     isAnswered: true,
   };
 }
 
 export const question: Question = {
+  steps: ['Predict', 'Three copies', 'Six copies'],
   prediction,
   opening: () => openingWithQuorum('2/3'),
   caption,

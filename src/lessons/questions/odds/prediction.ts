@@ -9,9 +9,12 @@ const CHOICES = {
 
 export const prediction: Prediction = {
   prompt: {
+    id: 'odds.prompt',
+    step: 'Predict',
     headline: 'How much safer are six copies than three?',
     detail:
       'Data is lost if too many copies fail before one is repaired. Assume that failures are independent.',
+    claim: {},
   },
   choices: Object.values(CHOICES),
   observe(_notes, moment) {

@@ -1,5 +1,5 @@
 /**
- * Question 7: how a lost segment is repaired (SIGMOD'17 §2.2, SIGMOD'18 §4.1). The user kills a
+ * Shows how a lost segment is repaired (SIGMOD'17 §2.2, SIGMOD'18 §4.1). The user kills a
  * storage node and watches a membership change copy its segment to a spare node while writes
  * continue.
  *
@@ -112,13 +112,19 @@ function unresponsiveNodeCaption(
   const { id, az } = first;
   if (!spareHostsFor(view, group).some((host) => host.az === az && !isDownOrDestroyed(host))) {
     return {
+      id: 'repair.no-spare',
+      step: 'A node fails',
       headline: `No spare node can replace ${id}.`,
       detail: `Every other storage node in AZ ${az} is down or already holds a segment.`,
+      claim: { unreachable: [id] },
     };
   }
   return {
+    id: 'repair.unresponsive',
+    step: 'A node fails',
     headline: `${id} is not responding, but is not replaced yet.`,
     detail: 'It may only be slow. After a timeout, a spare node takes its place.',
+    claim: { unreachable: [id], repairs: 0 },
     action: { label: 'Continue', until: untilPartlyCopied },
   };
 }
@@ -139,30 +145,45 @@ function activeRepairCaption(
     // The AZ has no other spare node, so waiting would never end.
     const { label, act } = suggestRestartWithZone(view, newHost);
     return {
+      id: 'repair.stalled',
+      step: 'Repair',
       headline: `${replacement.host} is down too, so the repair is stalled.`,
       detail,
+      claim: { down: [replacement.host], replacement: replacement.host },
       action: { ...continueAction, label, acts: [act] },
     };
   }
-  if (isDead(source)) {
+  if (source && isDead(source)) {
     return {
+      id: 'repair.source-down',
+      step: 'Repair',
       headline: `${source} is down too. Another peer will continue the copy.`,
       detail: 'A segment is copied in parts. Parts that have arrived are not sent again.',
+      claim: { down: [source], replacement: replacement.host },
       action: continueAction,
     };
   }
   if (!isDead(oldHost)) {
     return {
+      id: 'repair.reversible',
+      step: 'Repair',
       headline: `${oldHost} came back before ${replacement.host} finished copying.`,
       detail: 'The old set of six is still valid, so the membership change can be reversed.',
+      claim: { notDown: [oldHost], replacement: replacement.host },
       action: { label: 'Continue', until: untilMembershipSettles('back') },
     };
   }
   return {
+    id: source ? 'repair.copying' : 'repair.replacing',
+    step: 'Repair',
     headline: source
       ? `${replacement.host} is copying the segment from ${source}.`
       : `${replacement.host} is replacing ${oldHost}.`,
     detail,
+    claim: {
+      replacement: replacement.host,
+      ...(source && { notDown: [source], showsCopying: { from: source, to: replacement.host } }),
+    },
     action: { label: 'Finish the repair', until: untilMembershipSettles('forward') },
   };
 }
@@ -173,14 +194,24 @@ function completedRepairCaption({
   durationUs,
   gossipPeer,
 }: CompletedRepair): QuestionCaption {
-  const durationText = formatCount(Math.round(durationUs / seconds(1)), 'second');
+  const repairSeconds = Math.round(durationUs / seconds(1));
+  const transfer = gossipPeer ? { from: gossipPeer, to: host } : null;
   const from = sources.length > 0 ? formatList(sources) : 'its peers';
   const gossip = gossipPeer
     ? `It got the newest redo records from ${gossipPeer} by gossip, which is how peers fill small gaps.`
     : 'Peers fill small gaps by gossip.';
   return {
-    headline: `${host} copied the 10 GB segment from ${from} in ${durationText}.`,
+    id: 'repair.copied',
+    step: 'Result',
+    headline: `${host} copied the 10 GB segment from ${from} in ${formatCount(repairSeconds, 'second')}.`,
     detail: `${gossip} The repair needed no operator.`,
+    claim: {
+      repairs: 0,
+      members: [host],
+      copied: { from: sources, to: host },
+      repairSeconds,
+      ...(transfer && { gossiped: transfer, showsGossip: transfer }),
+    },
     isAnswered: true,
   };
 }
@@ -193,16 +224,22 @@ function healthyGroupCaption(moment: QuestionMoment): QuestionCaption {
   const newest = newestReplacementSegment(moment);
   if (newest) {
     return {
+      id: 'repair.replaced',
+      step: 'Result',
       headline: `${newest.host} now holds the sixth segment.`,
       detail: 'The repair needed no operator.',
+      claim: { repairs: 0, members: [newest.host] },
       isAnswered: true,
     };
   }
   const startingHost = view.hosts.find(isNodeRestarting);
   if (startingHost) {
     return {
+      id: 'repair.restarting',
+      step: 'Repair',
       headline: `${startingHost.id} is restarting.`,
       detail: 'Its data is still on its disk.',
+      claim: { starting: [startingHost.id] },
       action: { label: 'Continue', until: { matches: () => false, timeoutUs: seconds(0.5) } },
     };
   }
@@ -215,8 +252,11 @@ function healthyGroupCaption(moment: QuestionMoment): QuestionCaption {
   if (lastRestore?.act.op === 'restore') {
     const { target } = lastRestore.act;
     return {
+      id: 'repair.kept',
+      step: 'Result',
       headline: `${target} is back and keeps its segment.`,
       detail: 'It catches up by gossip. Any unfinished replacement is canceled.',
+      claim: { members: [target] },
       action: {
         label: `Kill ${target} again`,
         acts: [crashAct(target)],
@@ -226,8 +266,11 @@ function healthyGroupCaption(moment: QuestionMoment): QuestionCaption {
     };
   }
   return {
+    id: 'repair.intro',
+    step: 'A node fails',
     headline: 'Six segments with the same 10 GB form a protection group.',
     detail: 'Each segment is on a different storage node. What if a node never comes back?',
+    claim: { liveSegments: 6, showsWires: 6 },
     action: KILL_A2,
   };
 }
@@ -244,6 +287,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 }
 
 export const question: Question = {
+  steps: ['Predict', 'A node fails', 'Repair', 'Result'],
   prediction: { ...prediction, test: () => KILL_A2 },
   opening,
   caption,

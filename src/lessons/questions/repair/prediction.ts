@@ -9,9 +9,12 @@ const CHOICES = {
 
 export const prediction: Prediction = {
   prompt: {
+    id: 'repair.prompt',
+    step: 'Predict',
     headline: 'A2 fails for good. Where does a new copy come from?',
     detail:
       'Six segments with the same 10 GB form a protection group. Each is on a different storage node.',
+    claim: {},
   },
   choices: Object.values(CHOICES),
   plannedActs: [{ op: 'crash', target: 'A2' }],

@@ -125,16 +125,22 @@ const reconnectAction = (until: PauseCondition): QuestionAction => ({
 function committedCaption(moment: QuestionMoment): QuestionCaption {
   const action = { ...killWriter, until: untilReadQuorum };
   const writeQuorum = writeQuorumSizeOf(moment.group);
+  const claim = { writeQuorum, isCommitted: true, showsText: ['committed'] };
   if (isNetworkPartitioned(moment)) {
+    const holders = segmentsHoldingCommit(moment).length;
     return {
+      id: 'three.committed',
       headline: `With a write quorum of ${spellNumber(writeQuorum)}, this row is committed.`,
-      detail: `The network is partitioned, so the row is on only ${spellCount(segmentsHoldingCommit(moment).length, 'storage node')}. What if the writer crashes now?`,
+      detail: `The network is partitioned, so the row is on only ${spellCount(holders, 'storage node')}. What if the writer crashes now?`,
+      claim: { ...claim, segmentsWithWrite: holders },
       action,
     };
   }
   return {
+    id: 'three.waited',
     headline: `This commit had to wait for ${spellCount(writeQuorum, 'ack')}.`,
     detail: 'The row was committed only after the partition ended. What if the writer crashes now?',
+    claim: { ...claim, segmentsWithWrite: { min: writeQuorum } },
     action,
   };
 }
@@ -158,11 +164,13 @@ function reachabilityCaption(
   );
   const isStuck = reachableCount < writeQuorum && isNetworkPartitioned(moment) && !willReconnect;
   return {
+    id: 'three.reach',
     headline: `${name} can reach ${spellCount(reachableCount, 'storage node')}.`,
     detail:
       reachableCount < writeQuorum
         ? `${id === 'W' ? 'It needs a write quorum of' : 'Finding every commit takes three nodes, and reopening for writes takes'} ${spellNumber(writeQuorum)}, so it waits. Nothing commits until then.`
         : `In this run, the write quorum is ${spellNumber(writeQuorum)}.`,
+    claim: { reaches: { instance: id, segments: reachableCount }, writeQuorum },
     action: isStuck
       ? reconnectAction({ ...until, timeoutUs: seconds(2), rateUs: seconds(0.5) })
       : { label: 'Continue', until },
@@ -176,30 +184,35 @@ function afterFailoverCaption(
 ): QuestionCaption {
   if (lostCommitCount > 0) {
     return {
+      id: 'three.lost',
       headline: 'A committed row was lost.',
       detail: `Two sets of three nodes need not overlap: ${newWriter} reached only nodes without the row. With a write quorum of four, every read quorum includes the write.`,
+      claim: { keepsCommits: false, showsRowOutcome: 'lost' },
       action: { label: 'Try a quorum of four', opensRun: openingWithQuorum(4) },
-      isAnswered: true,
     };
   }
   if (write?.stages.length !== 5) {
     return {
+      id: 'three.unconfirmed',
       headline: 'No commit was lost.',
       detail: 'The client was never told that the row had committed.',
+      claim: { keepsCommits: true, isCommitted: false },
       isAnswered: true,
     };
   }
   return {
+    id: 'three.survived',
     headline: 'The committed row survived.',
     detail:
       writeQuorumSizeOf(group) > 3
         ? `Any write quorum (4 of 6) overlaps any read quorum (3 of 6), so ${newWriter} always finds the row.`
         : `${newWriter} happened to reach a node that had it. A write quorum of three does not guarantee that.`,
+    claim: { keepsCommits: true, showsRowOutcome: 'found' },
     isAnswered: true,
   };
 }
 
-function caption(moment: QuestionMoment): QuestionCaption | null {
+function runCaption(moment: QuestionMoment): QuestionCaption | null {
   const { view, write } = moment;
   const recovering = findRecoveringInstance(view);
   if (recovering)
@@ -214,8 +227,10 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   if (isDownOrDestroyed(writer)) {
     if (!isFailoverPending(view)) return null;
     return {
+      id: 'three.writer-down',
       headline: 'The writer is down. Will the row survive?',
       detail: FAILOVER_DELAY_TEXT,
+      claim: { hasWriter: false },
       action: { label: 'Continue', until: untilReadQuorum },
     };
   }
@@ -229,8 +244,15 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   );
 }
 
+function caption(moment: QuestionMoment): QuestionCaption | null {
+  const text = runCaption(moment);
+  const step = writeQuorumSizeOf(moment.group) > 3 ? 'Quorum of four' : 'Quorum of three';
+  return text && { ...text, step };
+}
+
 /** The question "Why not a write quorum of three?" */
 export const question: Question = {
+  steps: ['Predict', 'Quorum of three', 'Quorum of four'],
   prediction,
   opening: (run) => openingWithQuorum(run?.scenario.config.mutations.length === 0 ? 4 : 3),
   warning: ({ scenario }) =>

@@ -10,9 +10,12 @@ const CHOICES = {
 
 export const prediction: Prediction = {
   prompt: {
+    id: 'three.prompt',
+    step: 'Predict',
     headline: 'The writer crashes now. What does its successor do?',
     detail:
       'Here the write quorum is three. The network is partitioned, and a row has just committed on three storage nodes.',
+    claim: {},
   },
   choices: Object.values(CHOICES),
   plannedActs: [{ op: 'crash', target: 'W' }],

@@ -34,9 +34,11 @@ import {
 import { followUp, prediction } from './prediction.ts';
 
 const BEYOND_DESIGN = {
+  id: 'zone.beyond-design',
   headline: 'More nodes are down than Aurora is designed for.',
   detail:
     'It is designed to lose an AZ plus one node (AZ+1). That leaves three segments: a read quorum, but no write quorum.',
+  claim: { liveSegments: { max: 2 } },
 };
 
 const killZoneAction = (): QuestionAction => ({
@@ -66,23 +68,45 @@ function writeQuorumLostCaption(
   writer: string,
 ): QuestionCaption | null {
   const from = servingHost(moment);
+  const restart = restartNodeControls(moment);
   if (from)
     return {
+      id: 'zone.reads-continue',
+      step: 'A read',
       headline: `Reads continue. Writes wait for ${spellCount(writeQuorum - reachable, 'more node')}.`,
       detail: `${from} sent a page: a normal read needs one up-to-date segment. A write needs ${spellCount(writeQuorum, 'ack')}.`,
-      ...restartNodeControls(moment),
-      isAnswered: true,
+      claim: {
+        served: { node: from },
+        missingSegments: writeQuorum - reachable,
+        showsDurable: false,
+      },
+      ...restart,
+      isAnswered: !restart.action,
     };
   if (pastInterventions(moment).at(-1)?.act.op === 'sql') return null;
   const action = readAllRowsAction(writer);
   if (reachable < readQuorum)
-    return { leadIn: [BEYOND_DESIGN], ...belowReadQuorumText(reachable), action };
+    return {
+      leadIn: [BEYOND_DESIGN],
+      ...belowReadQuorumText(reachable),
+      step: 'One more node',
+      action,
+    };
+  const [zone] = downZoneIds(moment.view);
   return {
-    headline:
-      downZoneIds(moment.view).length > 0
-        ? 'Lose an AZ plus one node (AZ+1): writes stop, but data survives.'
-        : `${capitalize(spellCount(reachable, 'node'))} left: writes stop, but the data survives.`,
+    id: zone ? 'zone.plus-one' : 'zone.writes-stop',
+    step: 'One more node',
+    headline: zone
+      ? 'Lose an AZ plus one node (AZ+1): writes stop, but data survives.'
+      : `${capitalize(spellCount(reachable, 'node'))} left: writes stop, but the data survives.`,
     detail: `${capitalize(spellCount(reachable, 'copy', 'copies'))} are a read quorum, so recovery can still find every commit. A fourth can be rebuilt from them.`,
+    claim: {
+      ...(zone && { zoneDown: zone }),
+      liveSegments: reachable,
+      missingSegments: 1,
+      showsLiveAcksUpTo: reachable,
+      showsDurable: false,
+    },
     action,
   };
 }
@@ -96,12 +120,22 @@ function nodeRestartedCaption(
   const responseStage = write?.stages[4];
   if (!write || !responseStage || write.sinceUs > sinceUs) {
     const detail = 'Its peers send it any missed redo records by gossip.';
-    return { headline: `${host} is back, and writes continue.`, detail, isAnswered: true };
+    return {
+      id: 'zone.node-back',
+      step: 'A restart',
+      headline: `${host} is back, and writes continue.`,
+      detail,
+      claim: { up: [host], canWrite: true },
+      isAnswered: true,
+    };
   }
   const waitText = `The write waited ${Math.round((responseStage.timeUs - write.sinceUs) / 1_000)} ms.`;
   return {
+    id: 'zone.write-commits',
+    step: 'A restart',
     headline: `${host} is back, and the write commits.`,
     detail: lostCommitCount === 0 ? `${waitText} Nothing was lost.` : waitText,
+    claim: { up: [host], isCommitted: true, keepsCommits: lostCommitCount === 0 },
     isAnswered: true,
   };
 }
@@ -123,6 +157,7 @@ function zoneDownCaption(
   const target = alive.at(-1)?.host;
   return {
     id: 'zone.down',
+    step: 'An AZ fails',
     headline: `Availability Zone ${zone} is down. Writes continue.`,
     detail: `Each AZ holds two of the six segments. ${capitalize(spellCount(reachable, 'storage node'))} are left, and the write quorum is ${spellNumber(writeQuorum)}.`,
     claim: { zoneDown: zone, canWrite: true, liveSegments: reachable },
@@ -150,18 +185,22 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   const [zone] = downZoneIds(view);
   if (zone) return zoneDownCaption(moment, status, zone);
   return {
+    id: reachable === copies ? 'zone.intro' : 'zone.nodes-up',
+    step: 'An AZ fails',
     headline:
       reachable === copies
         ? 'Each Availability Zone (AZ) holds two of the six copies.'
         : `${reachable} of ${copies} storage nodes are up.`,
     detail:
       'An AZ is one or more data centers with their own power and network. What if one fails?',
+    claim: { liveSegments: reachable },
     action: killZoneAction(),
   };
 }
 
 /** The question "What if an Availability Zone fails?" */
 export const question: Question = {
+  steps: ['Predict', 'An AZ fails', 'One more node', 'A read', 'A restart'],
   prediction: { ...prediction, test: killZoneAction },
   followUp,
   opening,

@@ -32,9 +32,12 @@ function wasZonePlusOneDown(moment: QuestionMoment, timeUs: Micros): boolean {
 
 export const prediction: Prediction = {
   prompt: {
+    id: 'zone.prompt',
+    step: 'Predict',
     headline: 'An Availability Zone fails, then one more node. What still works?',
     detail:
       'An Availability Zone (AZ) is one or more data centers with their own power and network.',
+    claim: {},
   },
   choices: Object.values(CHOICES),
   outlines: [
@@ -75,8 +78,11 @@ const RESTART_CHOICES = {
  */
 export const followUp: FollowUp = {
   prompt: {
+    id: 'zone.restart-prompt',
+    step: 'A restart',
     headline: 'One node restarts. What happens to the waiting write?',
     detail: 'The node still has its disk, but its segment is out of date. The AZ stays down.',
+    claim: {},
   },
   choices: Object.values(RESTART_CHOICES),
   isDue(moment) {

@@ -3,12 +3,14 @@
  * Each level is presented as a `Question` with its own caption and renderer, but without a run of
  * its own.
  */
+
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
+import type { Caption } from '../../../text/caption.ts';
 import { spellCount } from '../../../text/format.ts';
 import { createQuestionRenderer } from '../cluster-renderer.ts';
 import { clusterCaption } from '../own/own.ts';
-import type { CaptionText, Question, QuestionMoment } from '../question.ts';
+import type { Question, QuestionMoment } from '../question.ts';
 import { clusterStatusCaption } from '../status-caption.ts';
 import { createVolumeRenderer } from '../volume-picture.ts';
 import type { ZoomLevel } from './zoom-level.ts';
@@ -18,13 +20,15 @@ const RESET_ZOOM_ACTION = { label: 'Back to the question', resetsZoom: true } as
 const groupByIdOrCurrent = ({ view, group }: QuestionMoment, id: GroupId): GroupView =>
   view.groups.find((each) => each.id === id) ?? group;
 
-const volumeCaption = ({ view }: QuestionMoment): CaptionText => ({
+const volumeCaption = ({ view }: QuestionMoment): Caption => ({
+  id: 'zoom.volume',
   headline: `This volume has ${spellCount(view.groups.length, 'protection group')}.`,
   detail: 'A protection group keeps six copies of 10 GB of the volume.',
+  claim: { groups: view.groups.length },
 });
 
 /** Describes the opened storage node, unless the cluster's status matters more. */
-function groupCaption(moment: QuestionMoment): CaptionText {
+function groupCaption(moment: QuestionMoment): Caption {
   const { opened, group } = moment;
   const segment = group.segments.find(({ host }) => host === opened?.id);
   if (!segment || clusterStatusCaption(moment))
@@ -34,22 +38,29 @@ function groupCaption(moment: QuestionMoment): CaptionText {
     );
   const { host, kind, scl } = segment;
   const detail = `Its segment has every redo record of its protection group up to LSN ${scl}, which is its SCL.`;
-  if (kind !== 'full') return { headline: `${host} holds a redo log, but no pages.`, detail };
+  const claim = { logReaches: { node: host, lsn: scl } };
+  if (kind !== 'full')
+    return { id: 'zoom.tail', headline: `${host} holds a redo log, but no pages.`, detail, claim };
   const page = opened?.page ?? -1;
   return page >= group.firstPage && page <= group.lastPage
-    ? { headline: `This is page ${page} on ${host}.`, detail }
-    : { headline: `${host} holds a redo log and the pages built from it.`, detail };
+    ? { id: 'zoom.page', headline: `This is page ${page} on ${host}.`, detail, claim }
+    : {
+        id: 'zoom.node',
+        headline: `${host} holds a redo log and the pages built from it.`,
+        detail,
+        claim,
+      };
 }
 
 /** Returns a question that shows the current run at the given zoom level. */
 export const questionForZoomLevel = (level: ZoomLevel): Question => ({
   opening: () => null,
   caption: (moment) => {
-    const { headline, detail } =
+    const { id, headline, detail, claim } =
       level.kind === 'volume'
         ? volumeCaption(moment)
         : groupCaption({ ...moment, group: groupByIdOrCurrent(moment, level.group) });
-    return { headline, detail, action: RESET_ZOOM_ACTION };
+    return { id, headline, detail, claim, action: RESET_ZOOM_ACTION };
   },
   createRenderer: (measure) =>
     level.kind === 'volume'

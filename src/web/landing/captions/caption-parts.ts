@@ -1,50 +1,58 @@
 import type { GroupQuorumStatus } from '../../../analysis/history/group-status.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
+import type { Caption as BaseCaption, Claim } from '../../../text/caption.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
 import type { HealingPhase } from '../healing/healing-phase.ts';
 
-/** The text below the picture: a headline and a second line. */
-export interface Caption {
-  readonly headline: string;
-  readonly detail: string;
+/** The text below the first screen's picture. */
+export interface Caption extends BaseCaption {
   /** A suggestion of what to kill, restart or reconnect next. It is shown after a power icon. */
   readonly prompt?: string;
 }
 
 /** The state of the cluster that a caption describes. */
-export type CaptionState =
-  | 'healthy'
-  | 'other-quorum'
-  | 'nodes-down'
-  | 'bare-quorum'
-  | 'unsafe-quorum'
-  | 'zone-down'
-  | 'writes-stop'
-  | 'writes-wait'
-  | 'below-read-quorum'
-  | 'no-current-node'
-  | 'only-stale-nodes'
-  | 'all-down'
-  | 'partitioned'
-  | 'restarting'
-  | 'catching-up'
-  | 'writes-resume'
-  | 'node-back'
-  | 'all-back'
-  | 'writer-away'
-  | 'writer-restarting'
-  | 'recovery-blocked'
-  | 'promoting'
-  | 'reopened'
-  | 'promoted'
-  | 'replica-away'
-  | 'replica-back'
-  | 'commit-lost'
-  | 'application-failing';
+export type ClusterCaptionId =
+  | 'cluster.healthy'
+  | 'cluster.other-quorum'
+  | 'cluster.nodes-down'
+  | 'cluster.bare-quorum'
+  | 'cluster.unsafe-quorum'
+  | 'cluster.zone-down'
+  | 'cluster.writes-stop'
+  | 'cluster.writes-wait'
+  | 'cluster.links-cut'
+  | 'cluster.record-waits'
+  | 'cluster.below-read-quorum'
+  | 'cluster.no-current-node'
+  | 'cluster.only-stale-nodes'
+  | 'cluster.all-down'
+  | 'cluster.partitioned'
+  | 'cluster.restarting'
+  | 'cluster.catching-up'
+  | 'cluster.gossip-sent'
+  | 'cluster.gap-filled'
+  | 'cluster.writes-resume'
+  | 'cluster.node-back'
+  | 'cluster.all-back'
+  | 'cluster.writer-away'
+  | 'cluster.writer-restarting'
+  | 'cluster.recovery-blocked'
+  | 'cluster.detecting'
+  | 'cluster.recovery-cut-off'
+  | 'cluster.target-changed'
+  | 'cluster.promoting'
+  | 'cluster.log-end'
+  | 'cluster.reopened'
+  | 'cluster.first-write'
+  | 'cluster.promoted'
+  | 'cluster.replica-away'
+  | 'cluster.replica-back'
+  | 'cluster.commit-lost'
+  | 'cluster.application-failing';
 
 export interface LandingCaption extends Caption {
-  readonly state: CaptionState;
+  readonly id: ClusterCaptionId;
 }
 
 /** The inputs from which a caption is generated. */
@@ -63,14 +71,16 @@ export interface CaptionContext {
 }
 
 export const makeCaption = (
-  state: CaptionState,
+  id: ClusterCaptionId,
+  claim: Claim,
   headline: string,
   detail: string,
   prompt = '',
 ): LandingCaption => ({
-  state,
+  id,
   headline: capitalize(headline),
   detail: capitalize(detail),
+  claim,
   prompt,
 });
 
@@ -78,4 +88,9 @@ export const clickVerb = ({ isTouch }: CaptionContext): string => (isTouch ? 'Ta
 export const restartPrompt = (context: CaptionContext): string =>
   `${clickVerb(context)} a failed node to restart it.`;
 export const nodesLeftText = (count: number): string => `${spellCount(count, 'node')} left`;
+export const claimNodesLeft = (count: number, canWrite: boolean): Claim => ({
+  liveSegments: count,
+  canWrite,
+  showsLiveAcksUpTo: count,
+});
 export const NO_CURRENT_NODE_TEXT = 'No reachable node has the latest writes.';

@@ -13,7 +13,8 @@ function gapsCaption({ group }: CaptionContext, ids: readonly SegmentId[], write
   const hasGap = behind.some(({ scl }) => scl < group.tail);
   const asks = plural(ids.length, 'It asks', 'Each asks');
   return makeCaption(
-    'catching-up',
+    'cluster.catching-up',
+    { up: behind.map(({ host }) => host) },
     `${formatNodesWithVerb(behind.map(({ host }) => host))} catching up by gossip.`,
     `${asks} a peer for ${hasGap ? 'the' : 'any'} redo records that it missed. ${writeStatus}`,
   );
@@ -25,7 +26,8 @@ function fillingCaption(
 ) {
   const [from, to] = [hostOf(group, peer), hostOf(group, segment)];
   return makeCaption(
-    'catching-up',
+    'cluster.gossip-sent',
+    { gossipSent: { from, to } },
     `${from} sends ${to} the ${hasPages ? 'changes' : 'redo records'} that it missed.`,
     hasPages
       ? `${from} has applied the older records to its pages, so it sends the pages.`
@@ -46,13 +48,15 @@ export function catchUpCaption(
       return fillingCaption(context, healing);
     case 'filled':
       return makeCaption(
-        'catching-up',
+        'cluster.gap-filled',
+        { hasFilledGap: true },
         'Gossip has filled the gap.',
         'The copied records are on disk, and an ack tells the writer.',
       );
     case 'resumed':
       return makeCaption(
-        'writes-resume',
+        'cluster.writes-resume',
+        { canWrite: true },
         'The write quorum is back: writes resume.',
         `The waiting write has committed, after about ${formatNumber(Math.round(healing.waitedUs / 1_000))} ms.`,
       );
@@ -69,13 +73,15 @@ export function reopenedCaption(context: CaptionContext): LandingCaption | null 
   const name = id === 'W' ? 'The writer' : id;
   if (healing?.kind === 'reconnecting')
     return makeCaption(
-      'reopened',
+      'cluster.reopened',
+      { writer: id, hasReopened: true },
       `${name} is open for writes.`,
       'The log stayed in storage all along. Now the client has to reconnect.',
     );
   if (healing?.kind !== 'first write') return null;
   return makeCaption(
-    'reopened',
+    'cluster.first-write',
+    { writer: id, hasReopened: true },
     `${name} sends the first new write.`,
     'Its redo records continue the same log, on the same storage nodes.',
   );

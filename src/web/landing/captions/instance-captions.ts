@@ -6,6 +6,7 @@ import {
 } from '../../../status/cluster/failover-target.ts';
 import { groupQuorumShortfall } from '../../../status/cluster/reachability.ts';
 import {
+  claimStates,
   currentWriter,
   findPreferredInstance,
   isComingOnline,
@@ -17,10 +18,12 @@ import {
   runningReplicas,
 } from '../../../status/components/nodes.ts';
 import { findOutageZone } from '../../../status/components/zones.ts';
+import type { Clause } from '../../../text/caption.ts';
 import { FAILOVER_TIME_CAVEAT } from '../../../text/failover-time.ts';
 import { capitalize, spellNumber } from '../../../text/format.ts';
 import {
   type CaptionContext,
+  claimNodesLeft,
   clickVerb,
   type LandingCaption,
   makeCaption,
@@ -51,6 +54,11 @@ function writerUnavailableCaption(
     ? `Availability Zone ${outage} is down, and the writer was in it.`
     : `The writer is down. ${data}`;
   const headline = isUp(writer) ? 'The writer is running, but partitioned.' : down;
+  const claim = {
+    hasWriter: false,
+    ...(isUp(writer) ? { partitioned: [writer.id] } : claimStates([writer])),
+    ...(outage ? { zoneDown: outage } : { hasCurrentSegment: context.quorumStatus.readsOk }),
+  };
   if (failoverTarget) {
     const { id, az } = failoverTarget;
     const failover = outage
@@ -59,10 +67,16 @@ function writerUnavailableCaption(
     const detail = isNodeRestarting(failoverTarget)
       ? `${id} is starting and will become the writer.`
       : failover;
-    return makeCaption('writer-away', headline, detail);
+    return makeCaption('cluster.writer-away', { ...claim, notDown: [id] }, headline, detail);
   }
   const prompt = repairPrompt(context, writer, 'the writer');
-  return makeCaption('writer-away', headline, 'No read replica is available for failover.', prompt);
+  return makeCaption(
+    'cluster.writer-away',
+    { ...claim, liveInstances: 0 },
+    headline,
+    'No read replica is available for failover.',
+    prompt,
+  );
 }
 
 /** Returns the caption for a failover whose target may give way to another instance, or null. */
@@ -73,13 +87,19 @@ function changingTargetCaption(view: ClusterView): LandingCaption | null {
       view.groups.some((group) => groupQuorumShortfall(view, group, instance) > 0) &&
       describeRecoveryTimeout(view, instance);
     return detail
-      ? makeCaption('promoting', `${instance.id} cannot reach a write quorum.`, detail)
+      ? makeCaption(
+          'cluster.recovery-cut-off',
+          { recovering: instance.id },
+          `${instance.id} cannot reach a write quorum.`,
+          detail,
+        )
       : null;
   }
   const preferred = findPreferredInstance(view);
   if (!preferred) return null;
   return makeCaption(
-    'promoting',
+    'cluster.target-changed',
+    { notDown: [preferred.id], hasWriter: false },
     `${preferred.id} is back and will become the writer.`,
     `It is ready sooner than ${view.control.failover?.target}, which is still being created.`,
   );
@@ -90,13 +110,15 @@ function failoverPhaseCaption({ healing }: CaptionContext, successor: InstanceVi
   if (!successor || isNodeRestarting(successor)) return null;
   if (healing?.kind === 'detecting')
     return makeCaption(
-      'writer-away',
+      'cluster.detecting',
+      { notDown: [successor.id], hasWriter: false },
       'The writer’s heartbeats have stopped.',
       `The control plane waits a few seconds to be sure, then promotes ${successor.id}.`,
     );
   if (healing?.kind !== 'truncating') return null;
   return makeCaption(
-    'promoting',
+    'cluster.log-end',
+    { recovering: successor.id },
     'Recovery has found where the log ends.',
     'Storage keeps every change up to there, and new writes will follow it.',
   );
@@ -118,7 +140,8 @@ export function writerCaption(context: CaptionContext): LandingCaption | null {
     const outage = findOutageZone(view, writer.id);
     const subject = outage ? `The writer was in AZ ${outage}. A new one` : 'It';
     return makeCaption(
-      'recovery-blocked',
+      'cluster.recovery-blocked',
+      { ...claimNodesLeft(reachable, false), readQuorum, writeQuorum },
       `${nodesLeftText(reachable)}: a new writer cannot start.`,
       `${subject} needs ${readQuorum} of ${copies} nodes to find every commit, and ${writeQuorum} to reopen for writes.`,
       restartPrompt(context),
@@ -131,14 +154,25 @@ export function writerCaption(context: CaptionContext): LandingCaption | null {
   if (phase) return phase;
   if (state === 'unavailable') return writerUnavailableCaption(context, writer, failoverTarget);
   return instance === writer
-    ? makeCaption('writer-restarting', 'The writer is restarting.', recoveryText)
-    : makeCaption('promoting', `Failover: ${instance.id} is being promoted.`, recoveryText);
+    ? makeCaption(
+        'cluster.writer-restarting',
+        { starting: [writer.id] },
+        'The writer is restarting.',
+        recoveryText,
+      )
+    : makeCaption(
+        'cluster.promoting',
+        { starting: [instance.id] },
+        `Failover: ${instance.id} is being promoted.`,
+        recoveryText,
+      );
 }
 
 /** Returns the caption for a recovery that lost an acknowledged commit. */
 export const lostCommitCaption = ({ view }: CaptionContext): LandingCaption =>
   makeCaption(
-    'commit-lost',
+    'cluster.commit-lost',
+    { writer: currentWriter(view)?.id, keepsCommits: false },
     `${currentWriter(view)?.id} recovered, but a committed write is lost.`,
     'None of the storage nodes in its read quorum had that write.',
   );
@@ -156,7 +190,8 @@ export function failoverCaption(context: CaptionContext): LandingCaption | null 
   // instance in a deployment has a size.
   const isShortened = writer?.startsWith('R') && !currentWriter(view)?.size;
   return makeCaption(
-    'promoted',
+    'cluster.promoted',
+    { writer, keepsCommits: true },
     `${writer} is now the writer. No commit was lost.`,
     isShortened
       ? `No data was copied. ${FAILOVER_TIME_CAVEAT}`
@@ -189,17 +224,26 @@ export const unreachableReplicas = (view: ClusterView): readonly InstanceView[] 
 export function replicaCaption(context: CaptionContext, replica: InstanceView): LandingCaption {
   const { view } = context;
   const headline = `Read replica ${replica.id} is ${nodeStatus(replica).label}: writes continue.`;
+  const claim = { ...claimStates([replica]), replica: replica.id, canWrite: true };
   if (isComingOnline(replica))
     return makeCaption(
-      'replica-away',
+      'cluster.replica-away',
+      claim,
       headline,
       'It copies no data, because it reads the same storage as the writer.',
     );
-  const failover = runningReplicas(view).some(isNodeReachable)
+  const hasOther = runningReplicas(view).some(isNodeReachable);
+  const failover = hasOther
     ? 'and another replica is ready for failover'
     : 'but no replica is ready for failover now';
   const detail = `It is not part of the write quorum, ${failover}.`;
-  return makeCaption('replica-away', headline, detail, repairPrompt(context, replica, replica.id));
+  return makeCaption(
+    'cluster.replica-away',
+    { ...claim, liveInstances: hasOther ? { min: 2 } : 1 },
+    headline,
+    detail,
+    repairPrompt(context, replica, replica.id),
+  );
 }
 
 /** Returns the caption for a replica that the latest intervention restarted, once it is running. */
@@ -208,22 +252,27 @@ export function replicaBackCaption({ view, interventions }: CaptionContext): Lan
   if (act?.op !== 'restore' || unreachableReplicas(view).length > 0) return null;
   if (!runningReplicas(view).some(({ id }) => id === act.target)) return null;
   return makeCaption(
-    'replica-back',
+    'cluster.replica-back',
+    { replica: act.target, up: [act.target] },
     `${act.target} is back as a read replica.`,
     'It follows the writer’s redo stream, and reads pages from the same storage.',
   );
 }
 
 /** Returns a sentence about the instances that an AZ's outage took down, or null if it had none. */
-export function zoneInstancesText(view: ClusterView, az: string): string | null {
+export function describeZoneInstances(view: ClusterView, az: string): Clause | null {
   const down = view.instances.filter((each) => each.az === az && isDownOrDestroyed(each));
   const [first] = down;
   if (!first) return null;
   const writer = currentWriter(view);
-  if (writer && writer.id !== 'W') return `${writer.id} in AZ ${writer.az} is now the writer.`;
+  if (writer && writer.id !== 'W')
+    return {
+      text: `${writer.id} in AZ ${writer.az} is now the writer.`,
+      claim: { writer: writer.id },
+    };
   const subject =
     down.length > 1
       ? `${spellNumber(down.length)} read replicas were`
       : `read replica ${first.id} was`;
-  return `${capitalize(subject)} also in AZ ${az}.`;
+  return { text: `${capitalize(subject)} also in AZ ${az}.`, claim: claimStates(down) };
 }

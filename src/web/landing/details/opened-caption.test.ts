@@ -10,11 +10,11 @@ function open(opened: Opened) {
 }
 
 it.each([
-  [{ id: 'B1' }, 'B1 logs each change'],
-  [{ id: 'B1', page: 24 }, 'Page 24 is a stored version'],
-  [{ id: 'W' }, 'The writer changes pages'],
-  [{ id: 'R1' }, 'R1 applies redo'],
-])('keeps one caption for %o during playback', (opened, headline) => {
+  [{ id: 'B1' }, 'opened.node'],
+  [{ id: 'B1', page: 24 }, 'opened.page'],
+  [{ id: 'W' }, 'opened.writer'],
+  [{ id: 'R1' }, 'opened.replica'],
+])('keeps one caption for %o during playback', (opened, id) => {
   const { player, presenter } = open(opened);
   const captions = new Set<string>();
   for (let timeUs = 5_000; timeUs < 15_000; timeUs += 250) {
@@ -22,7 +22,7 @@ it.each([
     player.play();
     captions.add(JSON.stringify(presenter.screen().caption));
   }
-  expect([...captions]).toEqual([expect.stringContaining(headline)]);
+  expect([...captions]).toEqual([expect.stringContaining(id)]);
 });
 
 it('states the values in the log and on disk while paused', () => {
@@ -31,7 +31,7 @@ it('states the values in the log and on disk while paused', () => {
     notes.some((note) => note.type === 'persisted' && note.host === 'B1'),
   );
   const [, word] = /'(.*)'/.exec(presenter.screen().moment.write?.text ?? '') ?? [];
-  expect(seen().detail).toMatch(new RegExp(`^The log has “${word}”, but page \\d+ on disk`));
+  expect(seen().detail).toContain(`“${word}”`);
 });
 
 it.each(['B1', 'C2', 'W', 'R1', 'a step'])('gives way to the caption about %s', async (subject) => {

@@ -1,4 +1,5 @@
 /** The caption of an opened machine. It states values only while paused, because they change too fast to read. */
+
 import type {
   InstanceInterior,
   NodeInterior,
@@ -6,6 +7,7 @@ import type {
   RowInNode,
 } from '../../../analysis/cluster-model/interior-model.ts';
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
+import type { Claim } from '../../../text/caption.ts';
 import { spellCount } from '../../../text/format.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { Caption } from '../landing-caption.ts';
@@ -30,31 +32,42 @@ function pageDetail({ recordCount }: OpenedPage): string {
     : `The version on disk is ${spellCount(recordCount, 'record')} behind the log.`;
 }
 
+const claimOpened = (id: string): Claim => ({ notDown: [id], showsInside: true });
+
 function nodeCaption(id: string, { segment, page, row }: NodeInterior, isPaused: boolean): Caption {
+  const claim = claimOpened(id);
   if (!segment)
     return {
+      id: 'opened.spare',
       headline: `${id} stores no segment of this volume.`,
       detail: 'It can get one when the volume grows, or when another node fails.',
+      claim,
     };
   if (segment.isTail)
     return {
+      id: 'opened.tail',
       headline: `${id} stores the redo log, but no pages.`,
       detail: 'Its acks count toward the write quorum. Other nodes serve the reads.',
+      claim,
     };
   const values = isPaused && row && (!page || page.stored.no === row.page) ? rowDetail(row) : null;
   if (!page)
     return {
+      id: 'opened.node',
       headline: `${id} logs each change now, and updates pages later.`,
       detail:
         values ?? 'It sends an ack once the redo record is on disk. Open a page to see its rows.',
+      claim,
     };
   return {
+    id: 'opened.page',
     headline: `Page ${page.stored.no} is a stored version plus its redo records.`,
     detail:
       values ??
       (isPaused
         ? pageDetail(page)
         : `For a read, ${id} copies it to memory and applies the newer records.`),
+    claim,
   };
 }
 
@@ -70,14 +83,18 @@ function instanceCaption(id: string, instance: InstanceInterior, isPaused: boole
   const values = isPaused ? cacheDetail(instance) : null;
   return instance.isWriter
     ? {
+        id: 'opened.writer',
         headline: 'The writer changes pages only in memory.',
         detail:
           values ?? 'It sends each change to storage as a redo record, and never sends a page.',
+        claim: { ...claimOpened(id), writer: id },
       }
     : {
+        id: 'opened.replica',
         headline: `${id} applies redo only to the pages it has cached.`,
         detail:
           values ?? 'It discards the other records, because storage can reconstruct any page.',
+        claim: { ...claimOpened(id), replica: id },
       };
 }
 

@@ -58,10 +58,22 @@ export function describeRecordOrigin(targetId: string, lsn: Lsn, source: Cluster
   const segment =
     segments.find((each) => isOnNode(each) && each.recent.includes(lsn)) ??
     source.group.segments.find(isOnNode);
-  if (!segment) return { headline: `Redo record ${lsn} wrote this row.`, detail };
+  if (!segment)
+    return { id: 'origin.row', headline: `Redo record ${lsn} wrote this row.`, detail, claim: {} };
   const from = findRecordSource(source.eventsNewestFirst(), segment.id, lsn)?.from;
-  if (!from) return { headline: `${segment.host} has redo record ${lsn} on disk.`, detail };
+  if (!from)
+    return {
+      id: 'origin.unknown',
+      headline: `${segment.host} has redo record ${lsn} on disk.`,
+      detail,
+      claim: { received: { node: segment.host, lsn } },
+    };
   const peerHost = segments.find(({ id }) => id === from)?.host ?? from;
   const sender = from === 'writer' ? 'the writer' : `${peerHost}, by gossip`;
-  return { headline: `${segment.host} received redo record ${lsn} from ${sender}.`, detail };
+  return {
+    id: from === 'writer' ? 'origin.writer' : 'origin.gossip',
+    headline: `${segment.host} received redo record ${lsn} from ${sender}.`,
+    detail,
+    claim: { received: { node: segment.host, lsn } },
+  };
 }

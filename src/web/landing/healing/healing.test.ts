@@ -42,29 +42,29 @@ async function play(script: readonly (string | number)[], reducedMotion = false)
 }
 
 const RESTART = [2, 'B1', 6, 'B1'];
-const SENDS = /^\w\d sends \w\d the redo records/;
-const CATCH_UP = [/restarting/, /catching up/, SENDS];
-const FAILOVER = [/is down/, /heartbeats/, /promoted/, /log ends/, /is open/, /first new write/];
+const SENDS = 'gossip-sent';
+const CATCH_UP = ['restarting', 'catching-up', SENDS, 'gap-filled'];
+const FAILOVER = ['writer-away', 'detecting', 'promoting', 'log-end', 'reopened', 'first-write'];
 
 describe.each([false, true])('with reduced motion %s, each phase can be read', (reducedMotion) => {
   it.each([
-    ['a node restarts', [...RESTART, 17], [...CATCH_UP, /filled/, /up again/]],
-    ['a zone restarts', [2, 'C', 6, 'C', 21], [...CATCH_UP, /filled/, /up again/]],
-    ['the writer fails', [2, 'W', 25], [...FAILOVER, /is now the writer/]],
-    ['a replica restarts', ['R1', 2, 'R1', 7], [/restarting/, /back as a read replica/]],
+    ['a node restarts', [...RESTART, 17], [...CATCH_UP, 'all-back']],
+    ['a zone restarts', [2, 'C', 6, 'C', 21], [...CATCH_UP, 'all-back']],
+    ['the writer fails', [2, 'W', 25], [...FAILOVER, 'promoted']],
+    ['a replica restarts', ['R1', 2, 'R1', 7], ['replica-away', 'replica-back']],
     [
       'the quorum returns',
       ['A1', 'B1', 'C1', 8, 'B1', 21],
-      [...CATCH_UP, /filled/, /writes resume/, /B1 is back/],
+      [...CATCH_UP, 'writes-resume', 'node-back'],
     ],
-  ])('when %s', async (_, script, headlines) => {
+  ])('when %s', async (_, script, names) => {
     const screen = await play(script, reducedMotion);
     const { phases, player } = screen;
     // Each node of a zone has its own transfer, unless one ends during the other.
-    const seen = phases.map(({ headline }) => headline);
-    const isSecondTransfer = (k: number) => [k - 1, k].every((i) => SENDS.test(seen[i] ?? ''));
+    const seen = phases.map(({ shown }) => shown[0]?.caption.id);
+    const isSecondTransfer = (k: number) => [k - 1, k].every((i) => seen[i] === `cluster.${SENDS}`);
     expect(seen.filter((_, k) => !isSecondTransfer(k))).toEqual(
-      headlines.map((pattern) => expect.stringMatching(pattern)),
+      names.map((name) => `cluster.${name}`),
     );
     for (const [k, { headline, shown }] of phases.entries())
       expect(shown.length * FRAME_MS, headline).toBeGreaterThanOrEqual(k === 0 ? 1_500 : 3_000);
@@ -89,7 +89,7 @@ it.each([
   const notes = player.events().flatMap((event) => event.notes);
   const sender = notes.find((note) => note.type === 'gossip-filled')?.peer;
   const peer = player.view().groups[0]?.segments.find(({ id }) => id === sender)?.host;
-  expect(filling?.headline).toMatch(`${peer} sends B1`);
+  expect(filling?.shown[0]?.caption.claim.gossipSent).toEqual({ from: peer, to: 'B1' });
   const inFlight = filling?.shown.filter(({ model }) =>
     model.flights.some(({ kind, fromHost }) => kind === 'gossip-fill' && fromHost === peer),
   );
@@ -136,12 +136,12 @@ it('nothing is skipped while a failover needs the user, or once the page is hidd
   const hidden = await play(RESTART);
   hidden.presenter.setPacing(false);
   hidden.wait(5);
-  expect(hidden.seen().headline).toBe('B1 is restarting.');
+  expect(hidden.seen().id).toBe('cluster.restarting');
 });
 
 it('a node without a running peer is not said to catch up', async () => {
   const { seen } = await play(['A1', 'A2', 'B1', 'B2', 'C1', 'C2', 'A1', 4]);
-  expect(seen().headline).toMatch(/^One node left/);
+  expect(seen().claim.liveSegments).toBe(1);
 });
 
 it('a skip stays inside a loop', async () => {

@@ -8,8 +8,9 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import { DEFAULT_APPLICATION } from '../../../sim/aurora/settings/application-config.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
-import { spellNumber } from '../../../text/format.ts';
-import { type CaptionState, landingCaption } from '../landing-caption.ts';
+import type { Claim } from '../../../text/caption.ts';
+import { findRunMismatches } from '../../questions/caption-claims/run-checks.testkit.ts';
+import { type ClusterCaptionId, landingCaption } from '../landing-caption.ts';
 import { LandingPresenter } from '../landing-presenter.ts';
 import type { LandingScreen } from '../landing-screen.ts';
 import { deriveLandingState, type LandingState } from '../landing-state.ts';
@@ -56,10 +57,9 @@ function pictureOf(shown: LandingState | LandingScreen) {
 }
 
 type Picture = ReturnType<typeof pictureOf>;
-type Check = (picture: Picture, caption: string) => void;
+type Check = (picture: Picture, claim: Claim) => void;
 
-const nodesLeft: Check = ({ up }, caption) =>
-  expect(caption.toLowerCase()).toMatch(new RegExp(`\\b${spellNumber(up)} nodes? (left|are up)`));
+const nodesLeft: Check = ({ up }, { liveSegments }) => expect(liveSegments).toBe(up);
 
 const noQuorum: Check = ({ acks, unit, greenSectors, up, news }) => {
   expect(acks).toBeLessThan(4);
@@ -72,72 +72,81 @@ const noQuorum: Check = ({ acks, unit, greenSectors, up, news }) => {
   }
 };
 
-const stopped: Check = (picture, caption) => {
-  nodesLeft(picture, caption);
-  noQuorum(picture, caption);
+const stopped: Check = (picture, claim) => {
+  nodesLeft(picture, claim);
+  noQuorum(picture, claim);
 };
 
 const allUp: Check = ({ up }) => expect(up).toBe(6);
 
-function expectNamed(nodes: readonly string[], caption: string): void {
-  expect(nodes.length).toBeGreaterThan(0);
-  if (nodes.length > 2) expect(caption.toLowerCase()).toContain(spellNumber(nodes.length));
-  else for (const node of nodes) expect(caption).toMatch(new RegExp(`${node}|Zone ${node[0]}`));
-}
+const hasQuorum: Check = ({ up }) => expect(up).toBeGreaterThanOrEqual(4);
+const namedAreUp: Check = ({ inState }, { up = [], gossipSent = {} }) =>
+  expect(inState('')).toEqual(expect.arrayContaining([...up, ...Object.values(gossipSent)]));
+const isOpen: Check = ({ writer }) => expect(writer).toMatch(/^Writer( R1)?$/);
+const isRecovering: Check = ({ writer }) => expect(writer).toMatch(/R1 recovering$/);
 
-const CHECKS: Record<CaptionState, Check> = {
-  healthy: (picture) => expect([picture.up, picture.writer]).toEqual([6, 'Writer']),
-  'other-quorum': ({ unit }, caption) =>
-    expect(['durable', 'of 6 acks', `of ${/were (\d)/.exec(caption)?.[1]} acks`]).toContain(unit),
-  'nodes-down': nodesLeft,
-  'bare-quorum': nodesLeft,
-  'unsafe-quorum': nodesLeft,
-  'zone-down': (picture, caption) => expectNamed(picture.inState('down'), caption),
-  'writes-stop': (picture, caption) => {
-    stopped(picture, caption);
-    expect(caption).toContain('A read quorum (3 of 6)');
+/** These need a deployment, an idle cluster or finer samples. */
+type Unscripted =
+  | 'cluster.recovery-cut-off'
+  | 'cluster.target-changed'
+  | 'cluster.record-waits'
+  | 'cluster.first-write';
+
+const CHECKS: Readonly<Record<string, Check>> = {
+  'cluster.healthy': (picture) => expect([picture.up, picture.writer]).toEqual([6, 'Writer']),
+  'cluster.other-quorum': ({ unit }, { writeQuorum }) =>
+    expect(['durable', 'of 6 acks', `of ${writeQuorum} acks`]).toContain(unit),
+  'cluster.nodes-down': nodesLeft,
+  'cluster.bare-quorum': nodesLeft,
+  'cluster.unsafe-quorum': nodesLeft,
+  'cluster.zone-down': ({ inState }, { zoneDown }) =>
+    expect(inState('down')).toEqual([`${zoneDown}1`, `${zoneDown}2`]),
+  'cluster.writes-stop': (picture, claim) => {
+    stopped(picture, claim);
+    expect(claim.readQuorum).toBe(3);
   },
-  'below-read-quorum': (picture, caption) => {
-    nodesLeft(picture, caption);
+  'cluster.below-read-quorum': (picture, claim) => {
+    nodesLeft(picture, claim);
     expect(picture.up).toBeLessThan(3);
     expect(picture.unit).not.toBe('durable');
-    expect(caption).toContain('read quorum of three');
+    expect(claim.readQuorum).toBe(3);
   },
-  'writes-wait': ({ up }) => expect(up).toBeGreaterThanOrEqual(4),
-  'no-current-node': nodesLeft,
-  'only-stale-nodes': ({ up }) => expect(up).toBe(3),
-  'all-down': (picture, caption) => {
-    expect(picture.up).toBe(0);
-    noQuorum(picture, caption);
+  'cluster.writes-wait': hasQuorum,
+  'cluster.links-cut': hasQuorum,
+  'cluster.no-current-node': nodesLeft,
+  'cluster.only-stale-nodes': ({ up }) => expect(up).toBe(3),
+  'cluster.all-down': stopped,
+  'cluster.partitioned': (picture, claim) => {
+    expect(picture.inState('partitioned')).toEqual(claim.partitioned);
+    (claim.canWrite ? nodesLeft : stopped)(picture, claim);
   },
-  partitioned: (picture, caption) => {
-    expectNamed(picture.inState('partitioned'), caption);
-    expect(caption).toContain(`reach ${spellNumber(picture.up)} node`);
-    if (caption.includes('writes stop')) noQuorum(picture, caption);
+  'cluster.restarting': ({ inState }, { restartingNodes }) =>
+    expect(inState('restarting')).toEqual(restartingNodes),
+  'cluster.catching-up': namedAreUp,
+  'cluster.gossip-sent': namedAreUp,
+  'cluster.gap-filled': hasQuorum,
+  'cluster.node-back': (picture, claim) => {
+    nodesLeft(picture, claim);
+    expect(picture.inState('')).toContain(claim.up?.[0]);
   },
-  restarting: (picture, caption) => expectNamed(picture.inState('restarting'), caption),
-  'catching-up': ({ inState }, caption) => {
-    for (const node of inState('down')) expect(caption).not.toContain(node);
-  },
-  'node-back': (picture, caption) => {
-    nodesLeft(picture, caption);
-    expect(picture.inState('').some((node) => caption.startsWith(node))).toBe(true);
-  },
-  'writes-resume': ({ up }) => expect(up).toBeGreaterThanOrEqual(4),
-  'all-back': allUp,
-  reopened: ({ writer }) => expect(writer).toMatch(/^Writer( R1)?$/),
-  'replica-back': ({ text }) => expect(text('R1.state')).toMatch(/^$|behind|needs page/),
-  'writer-away': ({ writer }, caption) =>
-    expect(writer).toBe(caption.includes('partitioned') ? 'Writer partitioned' : 'Writer down'),
-  'replica-away': ({ text }, caption) => expect(caption).toContain(`R1 is ${text('R1.state')}`),
-  'writer-restarting': ({ writer }) =>
+  'cluster.writes-resume': hasQuorum,
+  'cluster.all-back': allUp,
+  'cluster.reopened': isOpen,
+  'cluster.replica-back': ({ text }) => expect(text('R1.state')).toMatch(/^$|behind|needs page/),
+  'cluster.writer-away': ({ writer }, { partitioned }) =>
+    expect(writer).toBe(partitioned ? 'Writer partitioned' : 'Writer down'),
+  'cluster.detecting': ({ writer }) => expect(writer).toBe('Writer down'),
+  'cluster.replica-away': ({ text }, { down }) =>
+    expect(text('R1.state')).toBe(down ? 'down' : 'restarting'),
+  'cluster.writer-restarting': ({ writer }) =>
     expect(writer).toMatch(/^(Writer|New writer) (restarting|recovering)$/),
-  'recovery-blocked': stopped,
-  promoting: ({ writer }) => expect(writer).toMatch(/R1 recovering$/),
-  promoted: ({ writer }) => expect(writer).toBe('Writer R1'),
-  'commit-lost': ({ writer }) => expect(writer).toBe('Writer R1'),
-  'application-failing': ({ up }) => expect(up).toBeGreaterThanOrEqual(4),
-};
+  'cluster.recovery-blocked': stopped,
+  'cluster.promoting': isRecovering,
+  'cluster.log-end': isRecovering,
+  'cluster.promoted': ({ writer }) => expect(writer).toBe('Writer R1'),
+  'cluster.commit-lost': ({ writer }) => expect(writer).toBe('Writer R1'),
+  'cluster.application-failing': hasQuorum,
+} satisfies Record<Exclude<ClusterCaptionId, Unscripted>, Check>;
 
 function openRun(seed: number, config: Partial<ClusterConfig> = {}) {
   const { scenario } = createLandingRun();
@@ -219,6 +228,7 @@ function* sampleStates(seed: number, script: Script, config?: Partial<ClusterCon
       const landingState = deriveLandingState(player, tracker);
       yield {
         ...landingState,
+        run: player.run(),
         interventions: player.run().interventions,
         lostCommitCount: tracker.lostCommitCount(),
       };
@@ -227,35 +237,35 @@ function* sampleStates(seed: number, script: Script, config?: Partial<ClusterCon
 }
 
 it('draws a picture that matches the caption in every state of the landing page', () => {
-  const reached = new Set<CaptionState>();
+  const reached = new Set<ClusterCaptionId>();
   for (const seed of SEEDS)
     for (const [script, config] of scriptsFor(seed))
       for (const landingState of sampleStates(seed, script, config)) {
-        const { state, headline, detail } = landingCaption(landingState);
+        const { id, headline, claim } = landingCaption(landingState);
         const picture = pictureOf(landingState);
-        reached.add(state);
+        reached.add(id);
         if (picture.unit === 'durable')
           expect(picture.acks, headline).toBeGreaterThanOrEqual(
             landingState.quorumStatus.writeQuorum,
           );
-        CHECKS[state](picture, `${headline} ${detail}`);
+        expect.soft(findRunMismatches(claim, landingState), id).toEqual([]);
+        CHECKS[id]?.(picture, claim);
       }
   expect([...reached].sort()).toEqual(Object.keys(CHECKS).sort());
 });
 
-const showsRead: Check = ({ writer, text, writeMarks, acks, unit, allText }, caption) => {
+const showsRead: Check = ({ text, writeMarks, acks, unit, allText }, claim) => {
   expect([acks, unit]).toEqual([0, '']);
-  if (caption.startsWith('Read replica R1')) expect(text('R1.name')).toBe('Read replica R1');
-  if (caption.startsWith('The writer')) expect(writer).toBe('Writer');
+  expect(text('R1.name')).toBe('Read replica R1');
   expect(writeMarks).toEqual([]);
-  const page = /page \d+/.exec(caption)?.[0];
-  if (page) expect(allText).toContainEqual(expect.stringContaining(page));
+  const page = claim.requestedPage;
+  if (page) expect(allText).toContainEqual(expect.stringContaining(`page ${page}`));
 };
 
 const STEP_CHECKS: Record<string, Check> = {
-  'In memory': ({ acks, greenSectors, writeMarks, allText }, caption) => {
+  'In memory': ({ acks, greenSectors, writeMarks, allText }, claim) => {
     expect([acks, greenSectors, writeMarks]).toEqual([0, 0, []]);
-    expect(caption).toMatch(/^“hello” is only in/);
+    expect(claim.writtenValue).toBe('hello');
     expect(allText.filter((text) => text === 'hello')).toHaveLength(1);
   },
   'Redo sent': ({ acks, writeMarks, allText, redoPlaces }) => {
@@ -268,29 +278,26 @@ const STEP_CHECKS: Record<string, Check> = {
     expect(allText.join()).not.toContain('SCL');
     expect(unit).toBe('of 4 acks');
   },
-  Quorum: ({ acks, unit, greenSectors, up, text }, caption) => {
+  Quorum: ({ acks, unit, greenSectors, up, text }, claim) => {
     expect([acks, greenSectors, unit]).toEqual([4, 4, 'of 6 acks']);
-    expect(caption).toMatch(/^Four acks/);
+    expect(claim).toMatchObject({ acks: 4, laterAcks: up - 4 });
     expect(text('marker:vdl.tag-text')).toContain('durable');
-    expect(/The last .* later/.exec(caption)?.[0]).toBe(
-      [undefined, 'The last ack arrives later', 'The last two acks arrive later'][up - 4],
-    );
   },
   Commit: ({ news, unit }) => expect(`${unit}, ${news}`).toMatch(/^of 6 acks, .*committed/),
   Request: showsRead,
-  'Old version': (picture, caption) => {
-    showsRead(picture, caption);
-    expect(picture.builtRows.join()).toContain(/“(.*)”/.exec(caption)?.[1]);
+  'Old version': (picture, claim) => {
+    showsRead(picture, claim);
+    expect(picture.builtRows.join()).toContain(claim.showsBuiltValue);
     expect(picture.builtRows.join()).not.toContain('hello');
   },
-  'Redo applied': (picture, caption) => {
-    showsRead(picture, caption);
+  'Redo applied': (picture, claim) => {
+    showsRead(picture, claim);
     expect(picture.highlightedRows).toBe(1);
     expect(picture.builtRows.join()).toContain('hello');
-    expect(caption).toContain('now the row says “hello”');
+    expect(claim.showsBuiltValue).toBe('hello');
   },
   'Page returned': showsRead,
-  Result: ({ news }, caption) => expect(news).toContain(/“.*”/.exec(caption)?.[0]),
+  Result: ({ news }, claim) => expect(news).toContain(`“${claim.valueRead}”`),
 };
 
 it('draws a picture that matches the caption at every step of a write and the following read', async () => {
@@ -304,7 +311,7 @@ it('draws a picture that matches the caption at every step of a write and the fo
       const screen = presenter.screen();
       const name = screen.steps?.items.find(({ isCurrent }) => isCurrent)?.label ?? '';
       reached.add(name);
-      STEP_CHECKS[name]?.(pictureOf(screen), `${screen.caption.headline} ${screen.caption.detail}`);
+      STEP_CHECKS[name]?.(pictureOf(screen), screen.caption.claim);
     }
   }
   expect([...reached].sort()).toEqual(Object.keys(STEP_CHECKS).sort());

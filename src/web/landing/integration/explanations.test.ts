@@ -11,14 +11,17 @@ function wait({ player, stepper }: FirstScreen): void {
 }
 
 async function expectReadToSucceed(screen: FirstScreen): Promise<void> {
-  expect(screen.seen().headline).toBe('Two nodes left: only reads still work.');
+  expect(screen.seen()).toMatchObject({
+    id: 'cluster.below-read-quorum',
+    claim: { liveSegments: 2 },
+  });
   await screen.presenter.showRead();
-  expect(screen.seen().headline).toMatch(/^Read replica R1 needs page/);
+  expect(screen.seen().id).toBe('read.request');
   for (let left = 12; left > 0 && screen.seen().steps?.action === 'step'; left--)
     await screen.press();
-  expect(screen.seen().headline).toMatch(/^The client reads /);
+  expect(screen.seen().id).toBe('result.plain');
   await screen.presenter.back();
-  expect(screen.seen().detail).toContain('A read quorum is needed only after a crash');
+  expect(screen.seen().id).toBe('read.returned');
   expect(reopen(screen).seen()).toEqual(screen.seen());
 }
 
@@ -36,7 +39,7 @@ it('says that a read needs a replica', async () => {
   await screen.click('R1', ...NODES.slice(2));
   await screen.presenter.showRead();
   expect(screen.seen()).toMatchObject({
-    headline: 'There is no read replica to query.',
+    id: 'notice.no-replica',
     steps: null,
   });
 });

@@ -36,10 +36,10 @@ it('steps through the workload’s own read, and opens its node while it reconst
     opened.push(openedId(screen));
   }
   expect(opened).toEqual([undefined, 'B1', 'B1', undefined, undefined]);
-  expect(screen.seen().headline).toBe('The client reads “clock”.');
+  expect(screen.seen()).toMatchObject({ id: 'result.plain', claim: { valueRead: 'clock' } });
   await screen.presenter.back();
   await screen.presenter.back();
-  expect(screen.seen().detail).toContain('applied two redo records');
+  expect(screen.seen().claim.served?.records).toBe(2);
   expect(reopen(screen).seen()).toEqual(screen.seen());
   screen.presenter.opened.choose(null);
   expect(openedId(screen)).toBeUndefined();
@@ -50,14 +50,17 @@ it('reads the first write back', async () => {
   await screen.press(5);
   expect(screen.seen().steps?.label).toBe('Read it back');
   await screen.press(3);
-  expect(screen.seen().headline).toMatch(/reconstructs the page/);
+  expect(screen.seen().id).toBe('read.reconstructed');
 });
 
 it('steps through a read at any time of the first two minutes', async () => {
   for (let timeUs = 11_000; timeUs < 70_000; timeUs += 2_300) {
     const screen = openFirstScreen(createHomeRun(), endOfInstant(timeUs));
     await screen.presenter.showRead();
-    expect(screen.seen().headline).toMatch(/^Read replica R1 needs page/);
+    expect(screen.seen()).toMatchObject({
+      id: 'read.request',
+      claim: { pendingRead: { from: 'R1' } },
+    });
   }
 });
 
@@ -73,9 +76,10 @@ it.each([
     const [node, record] = ['A1', 'log:A1'].map((id) => hitTargets.find((each) => each.id === id)!);
     expect(contains(record!, center(node!))).toBe(false);
     screen.presenter.showRecordOrigin(record!.id, record!.lsn!);
-    expect(screen.seen().headline).toBe(
-      `A1 received redo record ${screen.write().commitLsn} from the writer.`,
-    );
+    expect(screen.seen()).toMatchObject({
+      id: 'origin.writer',
+      claim: { received: { node: 'A1', lsn: screen.write().commitLsn } },
+    });
   },
 );
 
@@ -103,9 +107,12 @@ it('hands a machine that was opened early to the store, once', () => {
 it('names no sender for a record whose arrival has left the history', () => {
   const source = RunSource.fromStart('six-copies').until('commit-returned').source();
   const { host, scl } = source.group.segments.find((each) => each.recent.length > 0)!;
-  const { headline } = describeRecordOrigin(`log:${host}`, scl, {
+  const caption = describeRecordOrigin(`log:${host}`, scl, {
     ...source,
     eventsNewestFirst: () => [],
   });
-  expect(headline).toBe(`${host} has redo record ${scl} on disk.`);
+  expect(caption).toMatchObject({
+    id: 'origin.unknown',
+    claim: { received: { node: host, lsn: scl } },
+  });
 });

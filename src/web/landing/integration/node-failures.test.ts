@@ -37,16 +37,15 @@ function runWithHostsDown(downHosts: readonly string[]): RunPlayer {
   return player;
 }
 
-function captionText(player: RunPlayer): string {
+function claimOf(player: RunPlayer) {
   const tracker = new LifecycleTracker(player);
   const state = deriveLandingState(player, tracker);
   const interventions = player.run().interventions;
-  const { headline, detail } = landingCaption({
+  return landingCaption({
     ...state,
     interventions,
     lostCommitCount: tracker.lostCommitCount(),
-  });
-  return `${headline} ${detail}`;
+  }).claim;
 }
 
 /** Seeks to `timeUs` and returns the types of the notes emitted on the way. */
@@ -60,30 +59,27 @@ function noteTypesUntil(player: RunPlayer, timeUs: number): readonly string[] {
 describe.each(HOST_SUBSETS.map((downHosts) => [downHosts]))('with %j down', (downHosts) => {
   it('an uncached page can be read if any node is up, and the caption agrees', () => {
     const player = runWithHostsDown(downHosts);
-    const caption = captionText(player);
+    const claim = claimOf(player);
     const readAct = findRowUncachedOnReplica(player)?.readAct;
     if (!readAct) throw new Error('every page is already cached on the replica');
     player.intervene(readAct);
     const isRead = noteTypesUntil(player, millis(60)).includes('page-admitted');
     expect(isRead).toBe(downHosts.length < 6);
-    if (downHosts.length >= 3)
-      expect(/still has every committed write|reads still work/.test(caption)).toBe(isRead);
+    if (downHosts.length >= 3) expect(claim.hasCurrentSegment ?? false).toBe(isRead);
   });
 });
 
 describe.each([2, 3, 4, 5])('with %d nodes down', (count) => {
   it('a new writer needs three nodes to find every commit and four to reopen, and the caption agrees', () => {
     const player = runWithHostsDown(HOSTS.slice(0, count));
-    expect(/recovery would need a read quorum of three/.test(captionText(player))).toBe(count > 3);
+    expect(claimOf(player).readQuorum).toBe(count > 2 ? 3 : undefined);
     player.intervene({ op: 'crash', target: 'W' });
     player.seek({ timeUs: seconds(9), n: 0 });
     const failoverTarget = findInstanceView(player.view(), 'R1');
     expect(failoverTarget?.state).toBe(count > 2 ? 'recovering' : 'open');
     if (count > 2) {
       expect(failoverTarget?.recovery?.vdl === null).toBe(count > 3);
-      expect(captionText(player)).toContain(
-        '3 of 6 nodes to find every commit, and 4 to reopen for writes',
-      );
+      expect(claimOf(player)).toMatchObject({ readQuorum: 3, writeQuorum: 4 });
     }
   });
 });

@@ -30,6 +30,11 @@ const openHome = (at = HOME_START_POSITION, run = createHomeRun()) => openFirstS
 const selectOf = ({ presenter }: FirstScreen) => presenter.screen().moment.select;
 const valueRead = (screen: FirstScreen) => valueInReply(selectOf(screen)?.reply ?? null);
 const textOf = ({ seen }: FirstScreen) => `${seen().headline} ${seen().detail}`;
+const RECONSTRUCTED = {
+  valueRead: 'hello',
+  served: { records: expect.toSatisfy((count: number) => count > 0) },
+};
+const DISCARDED = { discarded: {}, storedValue: { value: 'hello' } };
 const labelsOf = ({ seen }: FirstScreen) => seen().steps?.items.map(({ label }) => label);
 
 async function pressUntil(
@@ -59,11 +64,12 @@ describe.each(RUNS)('with a write quorum of %s', (_, run) => {
       const screen = openHome(endOfInstant(timeUs), run);
       await screen.press();
       expect(screen.seen()).toMatchObject({
-        headline: '“hello” is only in the writer’s memory.',
+        id: 'step.in-memory',
+        claim: { writtenValue: 'hello' },
         steps: { canGoBack: false },
       });
       await readBack(screen);
-      expect(textOf(screen)).toMatch(/^You read “hello”\. \w+ reconstructed page/);
+      expect(screen.seen()).toMatchObject({ id: 'result.kept', claim: RECONSTRUCTED });
     }
   });
 
@@ -72,9 +78,9 @@ describe.each(RUNS)('with a write quorum of %s', (_, run) => {
     await screen.press(5);
     await screen.click(screen.seen().steps!.writerToCrash!);
     await readBack(screen);
-    expect(textOf(screen)).toMatch(/^You read “hello”\. The commit survived\. \w+ reconstructed/);
+    expect(screen.seen()).toMatchObject({ id: 'result.survived', claim: RECONSTRUCTED });
     await finish(screen);
-    expect(textOf(screen)).toMatch(/discards.*the row says “hello”/);
+    expect(screen.seen().claim).toMatchObject(DISCARDED);
   });
 });
 
@@ -110,9 +116,7 @@ it.each(['שלום!', '👨‍👩‍👧‍👦🇯🇵', `o'c "x" \\`, '</scri
     app.links.open(
       `${encodeLink({ ...DEFAULT_LINK, run: player.run(), at: player.position(), ui })}&simple=1`,
     );
-    expect(new LandingPresenter(app.playing).screen().caption.headline).toBe(
-      `You read ${quoteWord(word)}.`,
-    );
+    expect(new LandingPresenter(app.playing).screen().caption.headline).toContain(quoteWord(word));
     expect(app.playing.word.getState()).toBe(word);
   },
 );
@@ -137,11 +141,11 @@ it('keeps the workload from overwriting the word', async () => {
 it('shows a cache hit, and coalesces in an idle cluster', async () => {
   const screen = openFirstScreen(idleLandingRun({ cachePages: 40 }));
   await screen.press(6);
-  expect(screen.seen().headline).toBe('Read replica R1 already has the page.');
+  expect(screen.seen().id).toBe('read.cached');
   await readBack(screen, checkedPress);
-  expect(textOf(screen)).toMatch(/^You read “hello”\. R1 had the page in its buffer cache/);
+  expect(screen.seen().claim).toEqual({ valueRead: 'hello', writtenValue: 'hello' });
   await finish(screen, checkedPress);
-  expect(textOf(screen)).toMatch(/discards.*“hello”/);
+  expect(screen.seen().claim).toMatchObject(DISCARDED);
 });
 
 it('says that a replica lags, and offers to read again', async () => {
@@ -150,7 +154,8 @@ it('says that a replica lags, and offers to read again', async () => {
   await screen.presenter.act({ op: 'partition', from: ['W'], to: ['R1'], on: true });
   await readBack(screen);
   expect(screen.seen()).toMatchObject({
-    headline: 'You read “book”. R1 is behind the writer.',
+    id: 'result.lagging',
+    claim: { valueRead: 'book', replica: 'R1' },
     steps: { label: 'Read it again' },
   });
 });
@@ -160,7 +165,7 @@ it('reads the old word if the write or its commit was lost', async () => {
   await early.press();
   await early.click('W');
   await readBack(early);
-  expect(early.seen().headline).toBe('You read “book”. The write was lost.');
+  expect(early.seen()).toMatchObject({ id: 'result.write-lost', claim: { valueRead: 'book' } });
   expect(labelsOf(early)).toEqual(['Request', 'Up to date', 'Page returned', 'Result']);
 
   const unsafe = openHome(undefined, RUNS[1]![1]);
@@ -169,7 +174,7 @@ it('reads the old word if the write or its commit was lost', async () => {
   await unsafe.press(4);
   await unsafe.click(...NODES, 'W');
   await readBack(unsafe);
-  expect(unsafe.seen().headline).toBe('You read “book”. The commit was lost.');
+  expect(unsafe.seen()).toMatchObject({ id: 'result.commit-lost', claim: { valueRead: 'book' } });
 });
 
 it('keeps the record for a node that is down, until it has restarted', async () => {
@@ -178,12 +183,13 @@ it('keeps the record for a node that is down, until it has restarted', async () 
   await readBack(screen);
   await screen.press();
   await checkedPress(screen);
-  expect(textOf(screen)).toMatch(
-    /coalesces the page, but keeps.*“hello”. C1 is down, and will need/,
-  );
+  expect(screen.seen()).toMatchObject({
+    id: 'coalescing.keeps-record',
+    claim: { storedValue: { value: 'hello' }, missingOn: ['C1'] },
+  });
   expect(screen.seen().steps?.label).toBe('Restart C1');
   await finish(screen);
-  expect(textOf(screen)).toMatch(/discards.*“hello”/);
+  expect(screen.seen().claim).toMatchObject(DISCARDED);
 });
 
 it('does not say that a failed node needs a record that it has', async () => {
@@ -194,14 +200,17 @@ it('does not say that a failed node needs a record that it has', async () => {
   await screen.press();
   await screen.click('W');
   await screen.press();
-  expect(textOf(screen)).toMatch(/coalesces the page.*B2 is down, and cannot confirm/);
+  expect(screen.seen()).toMatchObject({
+    id: 'coalescing.keeps-record',
+    claim: { unreachable: ['B2'], missingOn: [] },
+  });
 });
 
 it('leads onward after a crash, and does not offer to undo it during the next write', async () => {
   const screen = openHome();
   await screen.press(5);
   await screen.click('W');
-  await pressUntil(screen, () => textOf(screen).includes('open again'));
+  await pressUntil(screen, () => screen.seen().id === 'failover.reopened');
   const { link, model } = screen.presenter.screen();
   expect(link).toBe('undo');
   expect(model.services[0]?.wordings[0]).toBe('Control plane: finishing the failover');
@@ -227,7 +236,8 @@ it('agrees with the waiting client when its replica fails', async () => {
   await screen.press(6);
   await screen.click('R1');
   expect(screen.presenter.screen().model.client?.state).toBe('waiting');
-  expect(textOf(screen)).toContain('wait will end in an error');
+  expect(screen.seen().claim).toEqual({ down: ['R1'] });
+  expect(labelsOf(screen)).toContain('Read failed');
 });
 
 it('names no time while it searches for an event', () => {
@@ -260,7 +270,7 @@ it('reads back the workload’s own row after a dropped message', async () => {
     expect(screen.write().session).toBe(1);
     await readBack(screen);
     const isSame = valueRead(screen) === rowChangeOf(screen.write())?.after;
-    expect(screen.seen().headline).toMatch(isSame ? /^You read [^.]*\.$/ : /A later write changed/);
+    expect(screen.seen().id).toBe(isSame ? 'result.kept' : 'result.overwritten');
   }
 });
 
@@ -274,14 +284,14 @@ it('continues a link of release 1.0 to the result, and steps back into its write
     'c87c08e2ebfb5abf',
   ]);
   const screen = reopen(app.playing);
-  expect(screen.seen().headline).toBe('Read replica R1 receives the page.');
+  expect(screen.seen().id).toBe('read.returned');
   await checkedPress(screen);
-  const word = quoteWord(valueRead(screen)!);
-  expect(screen.seen().headline).toBe(`The client reads ${word}.`);
+  const word = valueRead(screen);
+  expect(screen.seen()).toMatchObject({ id: 'result.plain', claim: { valueRead: word } });
   for (let step = 0; step < 5; step++) await screen.presenter.back();
-  expect(screen.seen().headline).toMatch(`${word} is committed`);
+  expect(screen.seen().id).toBe('step.committed');
   await readBack(screen);
-  expect(screen.seen().headline).toBe(`You read ${word}.`);
+  expect(screen.seen()).toMatchObject({ id: 'result.kept', claim: { valueRead: word } });
 });
 
 it('undoes the crash, and not the read-back, after stepping has ended', async () => {
@@ -301,7 +311,7 @@ it('follows the same UPDATE under another quorum', async () => {
   const screen = openHome();
   await readBack(screen);
   await screen.presenter.replaceRun(withQuorum(screen.player.run(), QUORUM_OPTIONS[1]![1]));
-  expect(screen.seen().headline).toBe('“hello” is only in the writer’s memory.');
+  expect(screen.seen()).toMatchObject({ id: 'step.in-memory', claim: { writtenValue: 'hello' } });
   await readBack(screen);
   expect(screen.player.run().interventions).toHaveLength(3);
 });
@@ -320,7 +330,7 @@ it('undoes a kill at every step', async () => {
     const before = screen.seen();
     for (const id of ['W', 'R1', 'B1']) {
       await screen.click(id);
-      expect(textOf(screen)).toContain(' down');
+      expect([screen.seen().claim.down, screen.seen().claim.unreachable].flat()).toContain(id);
       await screen.presenter.undo();
       expect(screen.seen()).toEqual(before);
     }

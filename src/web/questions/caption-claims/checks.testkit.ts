@@ -28,12 +28,12 @@ export const forEach =
 /** Returns the facts of `claim` that `checks` covers and finds false. */
 export function findFalseFacts<Facts, Subject>(
   checks: Checks<Facts, Subject>,
-  claim: Partial<NoInfer<Facts>>,
+  claim: NoInfer<{ readonly [Name in keyof Facts]?: Facts[Name] | undefined }>,
   subject: Subject,
 ): readonly string[] {
   return (Object.keys(checks) as (keyof Facts & string)[]).flatMap((name) => {
-    const claimed = claim[name];
-    const holds = claimed === undefined || checks[name](subject, claimed);
+    const claimed: Facts[typeof name] | undefined = claim[name];
+    const holds = claimed === undefined ? !(name in claim) : checks[name](subject, claimed);
     return holds ? [] : `${name}: ${JSON.stringify(claimed)}`;
   });
 }

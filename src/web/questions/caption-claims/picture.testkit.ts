@@ -82,6 +82,12 @@ const PICTURE_CHECKS: Checks<PictureFacts, RenderedPicture> = {
   showsStoredPage: equals((d) => showsLabels(d, 'on disk') && hasItem(d, 'inside.stored')),
   showsStoredValue: (d, value) =>
     findText(d.items, /^inside\.stored-[12]000$/)?.endsWith(value) ?? false,
+  showsBuiltValue: ({ items }, value) =>
+    items.some(
+      (item) =>
+        item.kind === 'text' && item.id.startsWith('inside.built-') && item.text.includes(value),
+    ),
+  showsRowOutcome: (d, outcome) => hasText(d, new RegExp(`row:? ${outcome}$`)),
   showsCacheHit: equals(
     (d) => hasText(d, /cache hit$/) && countItems(d, /^inside\.(?:ribbon|base)/) === 0,
   ),

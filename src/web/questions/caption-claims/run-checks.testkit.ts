@@ -1,10 +1,14 @@
 /** Checks each fact that a caption can claim about the run. */
 
-import type { QuestionMoment } from '../../../lessons/questions/question.ts';
+import { annualLossRatesFor } from '../../../lessons/questions/odds/risks.ts';
+import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
+import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
+import type { Row } from '../../../sim/database/ids.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
 import type {
   Claim,
   ClusterFacts,
+  DiskFacts,
   ReadFacts,
   RecoveryFacts,
   RunFacts,
@@ -24,7 +28,6 @@ import {
   areAllCommitsPreserved,
   areZoneHostsDown,
   batchesSentForWrite,
-  canClusterWrite,
   countLiveSegments,
   countSegmentsReachableFrom,
   countSegmentsWithWrite,
@@ -41,12 +44,25 @@ import {
   notesNewestFirst,
   notesOfType,
   pendingReplacements,
+  type RunMoment,
 } from './run-facts.testkit.ts';
 
-const CLUSTER_CHECKS: Checks<ClusterFacts, QuestionMoment> = {
+/** Reads the quorum sizes from the scenario, whereas captions read them from the group. */
+function quorumSizes({ run }: RunMoment) {
+  const { quorumModel, mutations } = run.scenario.config;
+  if (mutations.includes('three-writes')) return { write: 3, read: 3 };
+  const [write = 4, copies = 6] = quorumModel.match(/\d/g)?.map(Number) ?? [];
+  return { write, read: copies - write + 1 };
+}
+
+const countMissingSegments = (m: RunMoment): number =>
+  Math.max(0, quorumSizes(m).write - countLiveSegments(m));
+
+const CLUSTER_CHECKS: Checks<ClusterFacts, RunMoment> = {
   up: forEach(isNodeAlive),
   down: forEach(isNodeDown),
   destroyed: forEach((m, id) => findNode(m, id)?.state === 'lost'),
+  partitioned: forEach((m, id) => findNode(m, id)?.isolated === true),
   starting: forEach(isNodeStarting),
   unreachable: forEach((m, id) => !!findNode(m, id) && !isNodeAlive(m, id)),
   notDown: forEach((m, id) => !!findNode(m, id) && !isNodeDown(m, id)),
@@ -55,16 +71,13 @@ const CLUSTER_CHECKS: Checks<ClusterFacts, QuestionMoment> = {
   unreachableNodes: counts((m) => m.view.hosts.filter(({ id }) => !isNodeAlive(m, id)).length),
   zoneDown: areZoneHostsDown,
   liveSegments: counts(countLiveSegments),
-  completeSegments: counts(
-    (m) => memberSegments(m).filter(({ state }) => state === 'complete').length,
-  ),
   reaches: (m, { instance, segments }) =>
     isWithin(countSegmentsReachableFrom(m, instance), segments),
   writer: isWriterActive,
   hasWriter: (m, claimed) => activeWriters(m).length === (claimed ? 1 : 0),
   replica: (m, id) => m.view.instances.some((each) => each.id === id && each.role === 'replica'),
   liveInstances: counts((m) => m.view.instances.filter(({ id }) => isNodeAlive(m, id)).length),
-  canWrite: equals(canClusterWrite),
+  canWrite: equals((m) => activeWriters(m).length === 1 && countMissingSegments(m) === 0),
   isStalled: equals((m) =>
     activeWriters(m).some(({ lastCommitUs = 0 }) => m.view.timeUs - lastCommitUs > 500_000),
   ),
@@ -76,23 +89,72 @@ const CLUSTER_CHECKS: Checks<ClusterFacts, QuestionMoment> = {
     m.view.clients.every(({ kind, endpoint }) => kind === 'console' || endpoint !== id),
   hasSlowNode: equals((m) => m.run.interventions.some(({ act }) => act.op === 'slow')),
   copies: counts((m) => m.group.places.length),
+  writeQuorum: equals((m) => quorumSizes(m).write),
+  readQuorum: equals((m) => quorumSizes(m).read),
+  missingSegments: counts(countMissingSegments),
+  hasCompleteQuorum: equals(
+    (m) =>
+      memberSegments(m).filter(({ state }) => state === 'complete').length >= quorumSizes(m).write,
+  ),
+  hasCurrentSegment: equals((m) =>
+    m.group.segments.some(({ host, scl }) => isNodeAlive(m, host) && scl >= m.group.pgcl),
+  ),
+  isControlPlaneUp: equals((m) => m.view.control.state === 'available'),
+  hasApplicationProblem: equals((m) => !!m.view.application?.problem),
+  injectedFault: (m, fault) => m.view.simulated?.some(({ is }) => is === fault) ?? false,
+  safetyFactor({ sliderSteps = [] }, factor) {
+    const { three, six } = annualLossRatesFor(sliderSteps);
+    return three / six >= factor;
+  },
 };
 
-const commitLsn = (m: QuestionMoment): number => m.write?.commitLsn ?? Infinity;
-const hasWrite = (m: QuestionMoment, id: string): boolean =>
+const commitLsn = (m: RunMoment): number => m.write?.commitLsn ?? Infinity;
+const hasWrite = (m: RunMoment, id: string): boolean =>
   memberSegments(m).some(({ host, scl }) => host === id && scl >= commitLsn(m));
-const wasConfirmed = (m: QuestionMoment, lsn: number): boolean =>
+const wasConfirmed = (m: RunMoment, lsn: number): boolean =>
   notesOfType(m, 'commit-returned').some((note) => note.lsn === lsn);
-const wasAnnulled = (m: QuestionMoment, lsn: number): boolean =>
-  m.view.volume.ranges.some(({ above, upTo }) => above < lsn && lsn <= upTo);
+/** With an unsafe quorum, the recovered VDL can pass over records that recovery did not find. */
+const wasAnnulled = ({ view: { volume } }: RunMoment, lsn: number): boolean =>
+  volume.ranges.some(
+    ({ above, upTo }, i) => Math.max(...(volume.groupTails?.[i] ?? [above])) < lsn && lsn <= upTo,
+  );
 
-const WRITE_CHECKS: Checks<WriteFacts, QuestionMoment> = {
+const writtenRecords = (m: RunMoment) =>
+  notesOfType(m, 'mtr-closed')
+    .flatMap(({ records }) => records)
+    .filter(({ lsn }) => m.write?.records.includes(lsn));
+const writtenRow = (m: RunMoment) =>
+  writtenRecords(m).flatMap(({ delta }) => (delta.kind === 'put-row' ? [delta.row] : []))[0];
+const liveValues = (row: Row | undefined) => (row?.deleted ? undefined : row?.values);
+const hasValue = (values: readonly unknown[] | undefined, value: string | null): boolean =>
+  values ? values.some((each) => String(each ?? 'NULL') === value) : value === null;
+
+const WRITE_CHECKS: Checks<WriteFacts, RunMoment> = {
   batchesSent: counts((m) => batchesSentForWrite(m).length),
   bytesSent: counts((m) => batchesSentForWrite(m).reduce((sum, { bytes }) => sum + bytes, 0)),
   storedOn: forEach(hasWrite),
   missingOn: forEach((m, id) => !hasWrite(m, id)),
   segmentsWithWrite: counts(countSegmentsWithWrite),
   acks: counts((m) => memberSegments(m).filter(({ ackedScl }) => ackedScl >= commitLsn(m)).length),
+  laterAcks: counts(
+    (m) =>
+      memberSegments(m).filter(
+        ({ host, ackedScl }) =>
+          ackedScl < commitLsn(m) &&
+          (isNodeAlive(m, host) ||
+            isNodeStarting(m, host) ||
+            m.view.flights.some(
+              ({ kind, fromHost, last }) =>
+                kind === 'ack' && fromHost === host && (last ?? 0) >= commitLsn(m),
+            )),
+      ).length,
+  ),
+  persistedBy: (m, id) =>
+    notesOfType(m, 'persisted').some(
+      ({ host, first, last }) =>
+        host === id && m.write?.records.some((lsn) => first <= lsn && lsn <= last),
+    ),
+  writtenValue: (m, value) => hasValue(liveValues(writtenRow(m)), value),
   isDurable: equals((m) => m.view.volume.vdl >= commitLsn(m)),
   isCommitted: equals((m) => wasConfirmed(m, commitLsn(m))),
   // A write that never got its commit record cannot survive either.
@@ -112,39 +174,84 @@ const WRITE_CHECKS: Checks<WriteFacts, QuestionMoment> = {
 /** True if the caption claims the actual value, or claims nothing. */
 const agrees = (claimed: boolean | undefined, actual: boolean): boolean => claimed !== !actual;
 
-const READ_CHECKS: Checks<ReadFacts, QuestionMoment> = {
-  valueRead(m, value) {
-    for (const {
-      envelope: { message },
-    } of m.eventsNewestFirst())
-      if (
-        message.type === 'REPLY' &&
-        message.result?.kind === 'rows' &&
-        isConsoleSession(message.session ?? 0)
-      )
-        return message.result.rows[0]?.at(-1) === value;
-    return false;
-  },
+/** Returns the replies that clients have received, newest first. */
+const replies = (m: RunMoment) =>
+  [...m.eventsNewestFirst()].flatMap(({ envelope }) =>
+    envelope.type === 'REPLY' ? [envelope.message] : [],
+  );
+
+/** Returns the reader's latest result, or the workload's if the reader has read nothing. */
+function latestRows(m: RunMoment) {
+  const results = replies(m).flatMap(({ result, session }) =>
+    result?.kind === 'rows' ? { rows: result.rows, session } : [],
+  );
+  return (results.find(({ session }) => isConsoleSession(session ?? 0)) ?? results[0])?.rows;
+}
+
+const READ_CHECKS: Checks<ReadFacts, RunMoment> = {
   pendingRead: (m, { from, to }) =>
     m.view.instances.some(
       ({ id, pendingReads }) =>
         id === from && pendingReads.some(({ segment }) => hostOfSegment(m, segment) === to),
     ),
-  served: (m, { node, appliedRedo, fromCache }) =>
+  served: (m, { node, appliedRedo, fromCache, records: applied = {} }) =>
     notesOfType(m, 'page-base').some(
       ({ segment, records, hit }) =>
         hostOfSegment(m, segment) === node &&
+        isWithin(records.length, applied) &&
         agrees(appliedRedo, records.length > 0) &&
         agrees(fromCache, Boolean(hit)),
     ),
+  requestedPage: (m, page) =>
+    m.view.instances.some(({ pendingReads }) => pendingReads.some((each) => each.page === page)),
+  valueRead(m, value) {
+    const rows = latestRows(m);
+    return rows !== undefined && hasValue(rows[0], value);
+  },
+  readRows: counts((m) => latestRows(m)?.length ?? NaN),
+  hasFailedQuery: equals((m) => replies(m).some(({ problem }) => problem !== null)),
 };
 
-const RECOVERY_CHECKS: Checks<RecoveryFacts, QuestionMoment> = {
+const segmentsOn = ({ group }: RunMoment, node: string) =>
+  group.segments.filter(({ host }) => host === node);
+const storedPage = (m: RunMoment, segment: SegmentId, page: number) =>
+  m.inspect((world) => segmentPageView(world, segment, page)).stored;
+const hasDiscarded = (m: RunMoment, id: string, lsn: number): boolean =>
+  notesOfType(m, 'collected').some(({ segment, floor }) => segment === id && floor >= lsn);
+
+const DISK_CHECKS: Checks<DiskFacts, RunMoment> = {
+  logReaches: (m, { node, lsn }) => segmentsOn(m, node).some(({ scl }) => scl === lsn),
+  received: (m, { node, lsn }) => segmentsOn(m, node).some(({ recent }) => recent.includes(lsn)),
+  discarded: (m, { node, lsn }) => segmentsOn(m, node).some(({ id }) => hasDiscarded(m, id, lsn)),
+  logsWithRecord: (m, { lsn, logs }) =>
+    isWithin(
+      m.group.segments.filter(({ id, scl }) => scl >= lsn && !hasDiscarded(m, id, lsn)).length,
+      logs,
+    ),
+  pagesWithChange: (m, { page, lsn, disks }) =>
+    isWithin(m.group.segments.filter(({ id }) => storedPage(m, id, page).lsn >= lsn).length, disks),
+  storedValue: (m, { node, page, value }) =>
+    segmentsOn(m, node).some(({ id }) => {
+      const { body } = storedPage(m, id, page);
+      const key = writtenRow(m)?.key;
+      return (
+        body.kind === 'leaf' &&
+        hasValue(liveValues(body.rows.find((row) => row.key === key)), value)
+      );
+    }),
+};
+
+const RECOVERY_CHECKS: Checks<RecoveryFacts, RunMoment> = {
   recovering: (m, id) => findNode(m, id)?.state === 'recovering',
   recoveredBy: (m, id) => lastNoteOfType(m, 'recovery')?.instance === id,
   hasReopened: equals((m) => !!lastNoteOfType(m, 'volume-opened')),
   recoveredVcl: (m, lsn) => lastNoteOfType(m, 'recovery-points')?.vcl === lsn,
   recoveredVdl: (m, lsn) => lastNoteOfType(m, 'recovery-points')?.vdl === lsn,
+  recoveryKeepsWrite: equals(
+    (m) =>
+      Math.max(...(lastNoteOfType(m, 'recovery-points')?.tails ?? [])) >= commitLsn(m) &&
+      !wasAnnulled(m, commitLsn(m)),
+  ),
   cutsLog: equals((m) => {
     const vdl = lastNoteOfType(m, 'recovery-points')?.vdl ?? Infinity;
     return notesOfType(m, 'persisted').some(({ last }) => last > vdl);
@@ -163,7 +270,7 @@ const RECOVERY_CHECKS: Checks<RecoveryFacts, QuestionMoment> = {
 };
 
 const hasReceived = (
-  m: QuestionMoment,
+  m: RunMoment,
   type: 'copied' | 'gossip-filled',
   from: string,
   to: string,
@@ -176,27 +283,41 @@ const hasReceived = (
   );
 
 /** Returns the groups to which the writer sent a record of the latest write. */
-function writtenGroups(m: QuestionMoment) {
-  const records = notesOfType(m, 'mtr-closed')
-    .flatMap((note) => note.records)
-    .filter(({ lsn }) => m.write?.records.includes(lsn));
+function writtenGroups(m: RunMoment) {
+  const records = writtenRecords(m);
   return m.view.groups.filter(({ id }) => records.some(({ group }) => group === id));
 }
 
 const GROUP_GB = 10;
 
-const VOLUME_CHECKS: Checks<VolumeFacts, QuestionMoment> = {
+const VOLUME_CHECKS: Checks<VolumeFacts, RunMoment> = {
   members: forEach((m, id) => memberSegments(m).some(({ host }) => host === id)),
   replacement: (m, id) => pendingReplacements(m).some(({ host }) => host === id),
   repairs: counts((m) => pendingReplacements(m).length),
   copied: (m, { from, to }) => from.every((source) => hasReceived(m, 'copied', source, to)),
   gossiped: (m, { from, to }) => hasReceived(m, 'gossip-filled', from, to),
+  gossipSent: (m, { from, to }) =>
+    notesOfType(m, 'gossip-asked').some(
+      ({ segment, peer }) => hostOfSegment(m, segment) === to && hostOfSegment(m, peer) === from,
+    ),
+  hasFilledGap: equals((m) => !!lastNoteOfType(m, 'gossip-filled')),
+  repairSeconds: equals((m) => {
+    const segment = lastNoteOfType(m, 'hydrated')?.segment;
+    const timeOf = (type: 'host-chosen' | 'hydrated'): number =>
+      [...m.eventsNewestFirst()].find(({ notes }) =>
+        notes.some((note) => note.type === type && note.segment === segment),
+      )?.timeUs ?? NaN;
+    return Math.round((timeOf('hydrated') - timeOf('host-chosen')) / 1e6);
+  }),
+  pagesPerGroup: equals(({ group }) => group.lastPage - group.firstPage + 1),
   groups: counts((m) => m.view.groups.length),
   volumeGb: counts((m) => m.view.groups.length * GROUP_GB),
   volumeLimit: (m, { tib, groups }) =>
     groups === Math.ceil((tib * 1_024) / GROUP_GB) && groups === m.run.scenario.config.maxGroups,
   isGrowing: equals((m) => m.view.control.growing !== null),
   groupHealth: (m, { group, segments }) => isWithin(m.view.groups[group]?.healthy ?? NaN, segments),
+  groupShortfall: (m, { group, segments }) =>
+    isWithin(quorumSizes(m).write - (m.view.groups[group]?.healthy ?? NaN), segments),
   damagedGroups: (m, ids) =>
     m.view.groups
       .flatMap(({ id, segments }) => (segments.some(({ host }) => isNodeDown(m, host)) ? id : []))
@@ -222,10 +343,11 @@ const RUN_CHECKS = {
   ...CLUSTER_CHECKS,
   ...WRITE_CHECKS,
   ...READ_CHECKS,
+  ...DISK_CHECKS,
   ...RECOVERY_CHECKS,
   ...VOLUME_CHECKS,
 };
 
 /** Returns the facts of `claim` that the run contradicts. */
-export const findRunMismatches = (claim: Claim, moment: QuestionMoment): readonly string[] =>
-  findFalseFacts<RunFacts, QuestionMoment>(RUN_CHECKS, claim, moment);
+export const findRunMismatches = (claim: Claim, moment: RunMoment): readonly string[] =>
+  findFalseFacts<RunFacts, RunMoment>(RUN_CHECKS, claim, moment);

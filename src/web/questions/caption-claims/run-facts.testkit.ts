@@ -8,6 +8,12 @@ import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 
+export type RunMoment = Pick<
+  QuestionMoment,
+  'run' | 'view' | 'group' | 'write' | 'eventsNewestFirst' | 'inspect'
+> &
+  Partial<Pick<QuestionMoment, 'sliderSteps'>>;
+
 type CaptionMatch = RegExpMatchArray;
 type ClaimCheck = (moment: QuestionMoment, found: CaptionMatch) => boolean;
 
@@ -21,13 +27,13 @@ export const parseCount = (word = ''): number =>
 /** Returns the id of the instance that a caption names, mapping "The writer" to W. */
 export const parseInstanceId = (name = ''): string => (name === 'The writer' ? 'W' : name);
 
-export const findNode = ({ view }: QuestionMoment, id = '') =>
+export const findNode = ({ view }: RunMoment, id = '') =>
   [...view.hosts, ...view.instances].find((each) => each.id === (id === 'writer' ? 'W' : id));
-export const isNodeDown = (moment: QuestionMoment, id?: string): boolean =>
+export const isNodeDown = (moment: RunMoment, id?: string): boolean =>
   ['down', 'lost'].includes(findNode(moment, id)?.state ?? '');
-export const isNodeStarting = (moment: QuestionMoment, id?: string): boolean =>
+export const isNodeStarting = (moment: RunMoment, id?: string): boolean =>
   ['restarting', 'recovering', 'attaching'].includes(findNode(moment, id)?.state ?? '');
-export const isNodeAlive = (moment: QuestionMoment, id?: string): boolean => {
+export const isNodeAlive = (moment: RunMoment, id?: string): boolean => {
   const found = findNode(moment, id);
   return found !== undefined && ['up', 'open'].includes(found.state) && !found.isolated;
 };
@@ -36,40 +42,38 @@ export const isNodeAlive = (moment: QuestionMoment, id?: string): boolean => {
  * Returns the group's six current member segments, excluding replacements that are still being
  * filled.
  */
-export const memberSegments = ({ group }: QuestionMoment) =>
+export const memberSegments = ({ group }: RunMoment) =>
   group.places.flatMap(({ segment }) => group.segments.filter(({ id }) => id === segment));
-export const countLiveSegments = (moment: QuestionMoment): number =>
+export const countLiveSegments = (moment: RunMoment): number =>
   memberSegments(moment).filter(({ host }) => isNodeAlive(moment, host)).length;
 
-export const activeWriters = ({ view }: QuestionMoment) =>
+export const activeWriters = ({ view }: RunMoment) =>
   view.instances.filter(
     ({ role, state, isolated }) => role === 'writer' && state === 'open' && !isolated,
   );
-export const isWriterActive = (moment: QuestionMoment, id: string): boolean =>
+export const isWriterActive = (moment: RunMoment, id: string): boolean =>
   activeWriters(moment).some((each) => each.id === id);
 
-export const notesNewestFirst = ({ eventsNewestFirst }: QuestionMoment) =>
+export const notesNewestFirst = ({ eventsNewestFirst }: RunMoment) =>
   [...eventsNewestFirst()].flatMap((event) => event.notes);
-export const notesOfType = <Type extends AuroraNote['type']>(moment: QuestionMoment, type: Type) =>
+export const notesOfType = <Type extends AuroraNote['type']>(moment: RunMoment, type: Type) =>
   notesNewestFirst(moment).filter((note): note is NoteOf<Type> => note.type === type);
-export const lastNoteOfType = <Type extends AuroraNote['type']>(
-  moment: QuestionMoment,
-  type: Type,
-) => notesNewestFirst(moment).find((note): note is NoteOf<Type> => note.type === type);
-export const batchesSentForWrite = (moment: QuestionMoment) =>
+export const lastNoteOfType = <Type extends AuroraNote['type']>(moment: RunMoment, type: Type) =>
+  notesNewestFirst(moment).find((note): note is NoteOf<Type> => note.type === type);
+export const batchesSentForWrite = (moment: RunMoment) =>
   notesOfType(moment, 'batch-sent').filter(
     (note) => note.last >= (moment.write?.records[0] ?? Infinity),
   );
 
 /** True if a client is waiting for a reply. */
-export const isClientWaiting = ({ view }: QuestionMoment): boolean =>
+export const isClientWaiting = ({ view }: RunMoment): boolean =>
   view.clients.some(({ waitingSinceUs }) => waitingSinceUs !== null);
 
 /**
  * True if every commit that was acknowledged to a client is at or below the VDL and has not been
  * truncated.
  */
-export const areAllCommitsPreserved = (moment: QuestionMoment): boolean => {
+export const areAllCommitsPreserved = (moment: RunMoment): boolean => {
   const { vdl, ranges } = moment.view.volume;
   return notesNewestFirst(moment).every(
     (note) =>
@@ -78,18 +82,14 @@ export const areAllCommitsPreserved = (moment: QuestionMoment): boolean => {
   );
 };
 
-export const hostOfSegment = ({ view }: QuestionMoment, segment: string) =>
+export const hostOfSegment = ({ view }: RunMoment, segment: string) =>
   view.groups.flatMap(({ segments }) => segments).find(({ id }) => id === segment)?.host;
 
 /**
  * True if storage node `id` has served a page. `wasReconstructed` selects whether it had to apply
  * redo records to do so.
  */
-export const hasServedPage = (
-  moment: QuestionMoment,
-  id = '',
-  wasReconstructed: boolean,
-): boolean =>
+export const hasServedPage = (moment: RunMoment, id = '', wasReconstructed: boolean): boolean =>
   notesNewestFirst(moment).some(
     (note) =>
       note.type === 'page-base' &&
@@ -98,7 +98,7 @@ export const hasServedPage = (
   );
 
 /** True if the page on storage node `id`'s disk includes the user's latest change to a row. */
-export function hasUserRowOnDisk(moment: QuestionMoment, id = ''): boolean {
+export function hasUserRowOnDisk(moment: RunMoment, id = ''): boolean {
   const record = notesNewestFirst(moment)
     .flatMap((note) =>
       note.type === 'mtr-closed' && note.session === FIRST_CONSOLE_SESSION ? note.records : [],
@@ -111,7 +111,7 @@ export function hasUserRowOnDisk(moment: QuestionMoment, id = ''): boolean {
 }
 
 /** Returns the number of segments that can exchange messages with instance `id`. */
-export const countSegmentsReachableFrom = (moment: QuestionMoment, id: string): number =>
+export const countSegmentsReachableFrom = (moment: RunMoment, id: string): number =>
   memberSegments(moment).filter(({ host }) => {
     const cut = [
       ...(findNode(moment, id)?.cutFrom ?? []),
@@ -120,18 +120,18 @@ export const countSegmentsReachableFrom = (moment: QuestionMoment, id: string): 
     return isNodeAlive(moment, host) && !cut.includes(id) && !cut.includes(host);
   }).length;
 
-export const pendingReplacements = ({ group }: QuestionMoment) =>
+export const pendingReplacements = ({ group }: RunMoment) =>
   group.places.flatMap(({ replacement, segment }) =>
     replacement ? [{ ...replacement, old: segment.replace(/.*@/, '') }] : [],
   );
-export const areZoneHostsDown = (moment: QuestionMoment, az?: string): boolean =>
+export const areZoneHostsDown = (moment: RunMoment, az?: string): boolean =>
   moment.view.hosts.every((host) => host.az !== az || isNodeDown(moment, host.id));
-export const canClusterWrite = (moment: QuestionMoment): boolean =>
+export const canClusterWrite = (moment: RunMoment): boolean =>
   activeWriters(moment).length === 1 && countLiveSegments(moment) >= 4;
 
 /** Returns the number of member segments that have the latest write. */
-export const countSegmentsWithWrite = (moment: QuestionMoment): number =>
-  memberSegments(moment).filter(({ scl }) => scl >= (moment.write?.commitLsn ?? 0)).length;
+export const countSegmentsWithWrite = (moment: RunMoment): number =>
+  memberSegments(moment).filter(({ scl }) => scl >= (moment.write?.commitLsn ?? Infinity)).length;
 
 /** Returns the storage node and replica ids that appear in `text`. */
 export const extractNodeIds = (text = ''): readonly string[] => text.match(/\b[A-CR]\d\b/g) ?? [];

@@ -60,7 +60,10 @@ test('an embedded question plays without the app’s header, storage or history'
 });
 
 test('a host that controls a moment in a lesson gets the small player', async ({ page }) => {
-  await openHost(page, `<redo-scope src="${momentLink(3_000, [], { q: 'own' })}" style="height:720px"></redo-scope>`);
+  await openHost(
+    page,
+    `<redo-scope src="${momentLink(3_000, [], { q: 'own' })}" style="height:720px"></redo-scope>`,
+  );
   const frame = page.frameLocator('redo-scope iframe');
   await expect(frame.getByRole('button', { name: 'Skip to what happens next' })).toBeVisible();
   await killB1(page);
@@ -85,7 +88,7 @@ for (const display of ['block', 'none'])
     await expect(button(/^Step through a write/)).toBeInViewport({ ratio: 1 });
     await expect
       .poll(async () => (await button(/^(Kill|Restart) A1$/).boundingBox())?.height)
-      .toBeGreaterThanOrEqual(24);
+      .toBeGreaterThanOrEqual(14);
   });
 
 /** The parts of a slide deck that the documented example uses. A hidden slide stays in place, as in a fade. */

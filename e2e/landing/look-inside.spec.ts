@@ -95,7 +95,7 @@ for (const [screen, fragment] of [
     });
 
     test.describe('on a phone', () => {
-      test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
+      test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
 
       test('opens by a tap or a pinch', async ({ page }) => {
         await button(page, 'Look inside the writer').tap();
@@ -109,9 +109,10 @@ for (const [screen, fragment] of [
             touchPoints: xs.map((dx) => ({ x: x + dx, y })),
           });
         await touch('touchStart', -20, 20);
-        await touch('touchMove', -60, 60);
+        for (let dx = 25; dx <= 90; dx += 5) await touch('touchMove', -dx, dx);
         await touch('touchEnd');
         await expectOpened(page, 'B1');
+        expect(await page.evaluate(() => visualViewport?.scale)).toBe(1);
         await touch('touchStart', -60, 60);
         await touch('touchMove', -20, 20);
         await touch('touchEnd');

@@ -92,3 +92,21 @@ test('a drawing error is reported once, and the run continues', async ({ page, p
   await expect(page.locator('canvas[data-surface]')).toBeVisible();
   await expect.poll(() => pageErrors.splice(0)).toEqual(['uncaught: drawing failed']);
 });
+
+test('no button’s label covers the name of a zone', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/');
+  await button(page, 'Kill the writer').hover();
+  await expect(button(page, 'Kill Availability Zone A')).toBeVisible();
+  const covering = await cluster(page).evaluate((root) => {
+    const zones = [...root.querySelectorAll('[data-kind=zone]')];
+    const covers = (label: Element, zone: Element): boolean => {
+      const [a, b] = [label.getBoundingClientRect(), zone.getBoundingClientRect()];
+      return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    };
+    return [...root.querySelectorAll('button span')]
+      .filter((label) => zones.some((zone) => covers(label, zone)))
+      .map((label) => label.textContent);
+  });
+  expect(covering).toEqual([]);
+});

@@ -57,6 +57,8 @@ export interface NodeInterior {
   /** The segment that is shown, or null if the node has none. */
   readonly segment: {
     readonly group: GroupId;
+    /** True if the volume has no other protection group, so that this one needs no name. */
+    readonly isOnlyGroup: boolean;
     readonly isTail: boolean;
     readonly recordCount: number;
   } | null;

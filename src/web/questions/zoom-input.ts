@@ -81,13 +81,22 @@ export function listenForZoom(stage: HTMLElement, onZoom: ZoomHandler): () => vo
     if (direction !== 0) onZoom(direction, toLocalPoint(stage, event));
   });
   let startDistance = 0;
-  on('touchstart', ({ touches }) => {
-    startDistance = touches.length === 2 ? touchDistance([...touches]) : 0;
+  let isPinching = false;
+  const keepFromPage = (event: TouchEvent): void => {
+    if (isPinching && event.cancelable) event.preventDefault();
+  };
+  on('touchstart', (event) => {
+    // A pinch on text magnifies the page, and on a magnified page any pinch must be able to undo that.
+    const isForPage = isOverText(event) || (visualViewport?.scale ?? 1) > 1.01;
+    isPinching = event.touches.length === 2 && !isForPage;
+    startDistance = isPinching ? touchDistance([...event.touches]) : 0;
+    // The zoom step can remove the touched button, whose later events would not reach the stage.
+    keepFromPage(event);
   });
   on('touchmove', (event) => {
     const touches = [...event.touches];
+    keepFromPage(event);
     if (startDistance === 0 || touches.length !== 2) return;
-    event.preventDefault();
     const scale = touchDistance(touches) / startDistance;
     if (scale < PINCH_STEP_RATIO && scale > 1 / PINCH_STEP_RATIO) return;
     startDistance = 0;

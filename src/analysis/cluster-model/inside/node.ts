@@ -188,6 +188,7 @@ export function deriveNodeInterior(
     ...common,
     segment: {
       group: group.id,
+      isOnlyGroup: source.view.groups.length === 1,
       isTail: shown.kind === 'tail',
       recordCount: segment.log.length + segment.aboveGap.length,
     },

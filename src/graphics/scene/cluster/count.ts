@@ -234,17 +234,3 @@ export function drawQuorumRipple(
     pen.path('outline', 'light', hexagonPath(r), [x, y, 1 + 0.7 * easeCubicOut(progress)], stroke),
   );
 }
-
-/** Names the protection group that the count is for, above the writer's card. */
-export function drawGroupName(pen: Pen, group: number, card: Rect, label: Rect): void {
-  const face = font(13, 650);
-  const style = { face, fill: pen.colors.text, align: 'right' } as const;
-  if (card.y >= label.y + label.h - 1)
-    pen.text(
-      'group-name',
-      `group ${group}`,
-      label.x + label.w - 2,
-      baselineAt(center(label).y, face),
-      style,
-    );
-}

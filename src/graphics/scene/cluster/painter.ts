@@ -19,6 +19,7 @@ import type { ClusterDisplay, ClusterTarget, ClusterViewport } from './display.t
 import { drawEmphases } from './emphases.ts';
 import { layoutCluster, shapeOf } from './layout/layout.ts';
 import { magnifyRect } from './layout/magnify.ts';
+import { cropToGroup } from './layout/omit.ts';
 import type { ClusterLayout, ClusterShape } from './layout/types.ts';
 import { isSliding } from './log.ts';
 import { dropTargets } from './messages/drop-targets.ts';
@@ -29,7 +30,7 @@ import { PartCache } from './part-cache.ts';
 import { logParts, machineParts, markerPart, type Part } from './parts.ts';
 import { type InsideDrawer, prepare } from './prepare.ts';
 import { withValueBoxes } from './values/message.ts';
-import { drawBand } from './zones.ts';
+import { drawBand, groupNameBox } from './zones.ts';
 
 /** A larger area magnifies the picture. A lecture hall does so from a smaller size. */
 const DESIGN_SIZES = { usual: { w: 1_400, h: 620 }, hall: { w: 1_000, h: 400 } };
@@ -185,7 +186,7 @@ class LayoutPainter {
       const sized = withValueBoxes(pen, placed, layout);
       drawFlights(pen, sized, layout, display, isUncovered);
       const hasHint = hasControls && !!model.hasHeadStart && !display.isPlaying;
-      drawMessageTags(pen, sized, layout, display, hasHint);
+      drawMessageTags(pen, sized, layout, display, hasHint, groupNameBox(model, layout));
     }).flatMap((part) => this.#cache.draw(part));
     const { widthPx: width, heightPx: height } = this.#viewport;
     return {
@@ -216,8 +217,18 @@ class LayoutPainter {
 /** Without `inside`, the renderer draws only models in which no machine is opened. */
 export function createRenderer(measure: MeasureText, inside: InsideDrawer | null): ClusterRenderer {
   let painter: LayoutPainter | null = null;
+  let cropped: { whole: ClusterModel; viewport: ClusterViewport; model: ClusterModel } | undefined;
   return (whole, viewport, display) => {
-    const model = inside?.crop(whole, magnifyRect(viewport.area, 1 / scaleFor(viewport))) ?? whole;
+    // The painter caches by identity, so the same input must give the same cropped model.
+    if (cropped?.whole !== whole || cropped.viewport !== viewport) {
+      const area = magnifyRect(viewport.area, 1 / scaleFor(viewport));
+      const model =
+        whole.opened && inside
+          ? inside.crop(whole, whole.opened.id, area)
+          : cropToGroup(whole, area);
+      cropped = { whole, viewport, model };
+    }
+    const { model } = cropped;
     if (!painter?.fits(model, viewport, display))
       painter = new LayoutPainter(measure, inside, model, viewport, display);
     return painter.frame(model, display);

@@ -5,7 +5,7 @@ import type { Pen } from '../drawing/pen.ts';
 import { drawClient } from './client.ts';
 import type { Axis } from './columns/axis.ts';
 import { drawHeadings, drawLogHeadings, headingsOf } from './columns/headings.ts';
-import { drawCount, drawGroupName } from './count.ts';
+import { drawCount } from './count.ts';
 import type { ClusterDisplay } from './display.ts';
 import { drawInstanceCard } from './instance-card.ts';
 import { drawLanes } from './lanes.ts';
@@ -16,7 +16,13 @@ import { drawNote } from './machine.ts';
 import { drawNodeRow, drawSelection } from './node-row.ts';
 import { drawOmitted, drawService } from './services.ts';
 import { drawCopyLabel, drawWire, wiresOf } from './wires.ts';
-import { drawFoldedNodes, drawOverflowChip, drawZoneLabel } from './zones.ts';
+import {
+  drawFoldedNodes,
+  drawGroupName,
+  drawOverflowChip,
+  drawZoneLabel,
+  groupNameBox,
+} from './zones.ts';
 
 /** Something that is redrawn only when its `data` differs from the previous frame's. */
 export interface Part {
@@ -107,19 +113,10 @@ function zoneParts(
   });
 }
 
-function groupNamePart({ count, zones, writerId }: ClusterModel, layout: ClusterLayout): Part | [] {
-  const card = layout.instances.get(writerId ?? '')?.box;
-  const zone =
-    layout.zones[zones.findIndex(({ instances }) => instances.some(({ id }) => id === writerId))];
-  const group = count?.group ?? null;
-  if (group === null || !card || !zone) return [];
-  return part(
-    'group',
-    group,
-    (pen) => drawGroupName(pen, group, card, zone.label),
-    false,
-    'group name',
-  );
+function groupNamePart(model: ClusterModel, layout: ClusterLayout): Part | [] {
+  const [group, box] = [model.count?.group, groupNameBox(model, layout)];
+  if (group == null || !box) return [];
+  return part('group', group, (pen) => drawGroupName(pen, group, box), false, 'group name');
 }
 
 export function machineParts(
@@ -132,7 +129,9 @@ export function machineParts(
   const countBox = writer?.count;
   const headings = headingsOf(model);
   return [
-    part('headings', headings, (pen) => drawHeadings(pen, headings, layout)),
+    layout.hasHeadings
+      ? part('headings', headings, (pen) => drawHeadings(pen, headings, layout))
+      : [],
     wiresOf(model).map((wire) =>
       part(`wire:${wire.from}-${wire.to}`, wire, (pen) => drawWire(pen, wire, layout)),
     ),
@@ -151,6 +150,7 @@ export function machineParts(
 }
 
 export function logParts(model: ClusterModel, layout: ClusterLayout, axis: Axis): readonly Part[] {
+  if (!layout.hasHeadings) return [];
   const { zones, log, copies } = model;
   const headings = headingsOf(model);
   const rows = zones.flatMap(({ nodes }) =>

@@ -11,7 +11,7 @@ import { clusterBoxes, clusterTargets } from './targets.ts';
 
 /** The code that draws an opened machine. It is passed in, so that the first screen can load it later. */
 export interface InsideDrawer {
-  crop(model: ClusterModel, area: Rect): ClusterModel;
+  crop(model: ClusterModel, openedId: string, area: Rect): ClusterModel;
   layout(model: ClusterModel, frame: InteriorFrame): InteriorDrawing;
 }
 

@@ -1,11 +1,11 @@
 /** Draws what frames the machines: the zones' bands and labels. */
-import type { ZoneModel } from '../../../analysis/cluster-model/model.ts';
+import type { ClusterModel, ZoneModel } from '../../../analysis/cluster-model/model.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
-import { center, right } from '../drawing/geometry.ts';
+import { bottom, center, contains, rect, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { ZonePlace } from './layout/types.ts';
+import type { ClusterLayout, ZonePlace } from './layout/types.ts';
 import { baselineAt, DASH, fitText, font } from './marks.ts';
 
 export function drawBand(pen: Pen, { band }: ZonePlace, isDown: boolean): void {
@@ -17,6 +17,7 @@ export function drawBand(pen: Pen, { band }: ZonePlace, isDown: boolean): void {
 
 /** A wider label spells out "Availability Zone", and still ends before the writer's hexagon. */
 const LONG_LABEL_PX = 270;
+const GROUP_NAME_PX = 144;
 
 const labelFace = ({ w }: Rect) => font(w >= LONG_LABEL_PX ? 14 : 13);
 
@@ -49,6 +50,32 @@ export function drawZoneLabel(
   const spacePx = label.w >= LONG_LABEL_PX ? 80 : right(label) - power.x - 12;
   const style = { face: font(12, 600), fill };
   pen.text('state', fitText(pen, [failure.label], style.face, spacePx), power.x + 12, y, style);
+}
+
+/** Returns the space for the counted protection group's name, in the line of the writer's zone label. */
+export function groupNameBox(
+  { count: counted }: ClusterModel,
+  { instances, writerId, zones, nodeX }: ClusterLayout,
+): Rect | null {
+  const writer = instances.get(writerId ?? '');
+  if (!writer || counted?.group == null) return null;
+  const { box, count } = writer;
+  const zone = zones.find(({ band }) => contains(band, center(box)));
+  if (!zone || box.y < bottom(zone.label) - 1) return null;
+  // The tip of a large hexagon reaches into this line. The name then extends over the wires' column.
+  const minX = count && count.y < box.y ? center(count).x + 30 : zonePowerPoint(zone).x + 14;
+  const x = Math.max(minX, right(zone.label) - GROUP_NAME_PX);
+  return rect(x, center(zone.label).y - 8, Math.min(GROUP_NAME_PX, nodeX - 36 - x), 16);
+}
+
+export function drawGroupName(pen: Pen, group: number, box: Rect): void {
+  const face = font(13, 650);
+  const wordings = ['protection group', 'group', 'PG'].map((name) => `${name} ${group}`);
+  const text = fitText(pen, wordings, face, box.w);
+  pen.text('group-name', text, box.x, baselineAt(center(box).y, face), {
+    face,
+    fill: pen.colors.text,
+  });
 }
 
 export function drawFoldedNodes(

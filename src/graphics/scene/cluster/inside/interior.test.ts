@@ -198,10 +198,10 @@ describe('an opened storage node', () => {
 
   it('counts the records of all its segments, and those in view', () => {
     const { texts } = draw(RunSource.fromStart('busy').to(1_841).source(), B1);
-    expect(texts).toContain('segments of PG 0, 2: 6 records');
+    expect(texts).toContain('protection groups 0, 2: 6 records');
     const later = draw(home().to(14_000).source(), B1);
     const count = later.items.filter(({ id }) => /^record-|^logged-row$/.test(id)).length;
-    expect(later.texts).toContain(`segment of PG 0: the latest ${count} of 15 records`);
+    expect(later.texts).toContain(`redo log: the latest ${count} of 15 records`);
   });
 
   it('shows that it still has the records that have left the view while it is down', () => {

@@ -64,15 +64,21 @@ export function layoutNode(node: NodeInterior, frame: InteriorFrame, log: LogMod
   /** Scales a length between the smallest body and a tall one. */
   const grow = (min: number, max: number) =>
     Math.round(min + (max - min) * clamp((body.h - 110) / 180, 0, 1));
-  const memory = { ...body, h: grow(26, 50) };
-  const diskY = bottom(memory) + grow(4, 8);
+  // In the smallest body, each line gives up some height, so that one page still fits.
+  const squeezePx = body.h < 110 ? 3 : 0;
+  const memory = { ...body, h: grow(26, 50) - squeezePx };
+  const diskY = bottom(memory) + grow(4, 8) - squeezePx / 3;
   const disk = rect(body.x, diskY, body.w, bottom(body) - diskY);
   const isWide = body.w >= 480;
   const startX = body.x + (isWide ? 112 : 78);
   const maxX = right(body) - (isWide ? Math.min(186, Math.floor(body.w * 0.27) + 18) : 122);
   const { xs, word } = placeLog(node, log, frame, { x: startX + 10, w: maxX - startX - 10 });
   const endX = maxX + 18;
-  const [headH, logH, labelH] = [grow(21, 28), grow(18, 36), grow(18, 24)];
+  const [headH, logH, labelH] = [
+    grow(21, 28) - squeezePx,
+    grow(18, 36) - squeezePx,
+    grow(18, 24) - squeezePx,
+  ];
   const [headY, logY] = [diskY + headH / 2 + 1, diskY + headH + logH / 2];
   const lanesY = diskY + headH + logH + labelH;
   const footerH = body.h >= 210 ? 26 : 0;

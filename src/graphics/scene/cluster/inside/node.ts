@@ -209,9 +209,10 @@ function drawSegments({ pen, labels, node, row, log, xs, disk, footerY }: Drawin
   if (footerY === null || !segment) return;
   const groups = row.segments.map(({ group }) => group);
   const hasOthers = groups.length > 1;
-  const names = hasOthers
-    ? [`segments of PG ${groups.join(', ')}`, formatCount(groups.length, 'segment')]
-    : [`segment of PG ${segment.group}`, `PG ${segment.group}`];
+  const named = `${hasOthers ? 'groups' : 'group'} ${groups.join(', ')}`;
+  const names = segment.isOnlyGroup
+    ? ['redo log']
+    : [`protection ${named}`, named, formatCount(groups.length, 'segment')];
   const { shown, earlier } = countInView(node, row, xs);
   const all = formatCount(recordCount, 'record');
   const isPart = log.lsnsPerColumn === 1 && shown > 0 && shown < recordCount;
@@ -220,7 +221,7 @@ function drawSegments({ pen, labels, node, row, log, xs, disk, footerY }: Drawin
   labels.put(wordings, disk.x + 10, footerY, { face: SMALL_FONT, within: disk });
   if (!hasOthers || segment.isTail) return;
   const style = { face: SMALL_FONT, fill: pen.colors.faint, align: 'right' } as const;
-  labels.put([`pages of PG ${segment.group}`], right(disk) - 10, footerY, style);
+  labels.put([`pages of group ${segment.group}`], right(disk) - 10, footerY, style);
 }
 
 function drawNode(drawing: Drawing, frame: InteriorFrame): void {

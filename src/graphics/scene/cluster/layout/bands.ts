@@ -7,25 +7,28 @@ export const rowCount = ({ nodes, hasFolded }: ZoneShape): number =>
   nodes.length + Number(hasFolded);
 
 /** The height to which the other rows shrink while a machine is open. */
-export const thinRowPx = ({ bands }: Frame): number => clamp(Math.round(bands.h / 22), 16, 28);
+export const thinRowPx = ({ bands, isTight }: Frame): number =>
+  isTight ? 14 : clamp(Math.round(bands.h / 22), 16, 28);
 
 /** The zone with an opened machine gets at least this share of the bands' total height. */
 const MIN_OPENED_SHARE = 0.52;
 
-function bandHeights({ zones, openedId, writerId }: ClusterShape, frame: Frame, totalPx: number) {
+function bandHeights({ zones, openedId }: ClusterShape, frame: Frame, totalPx: number) {
   const opened = zones.find(({ nodes, instances }) =>
     [...nodes, ...instances].includes(openedId ?? ''),
   );
   if (!opened) {
     const weights = zones.map((zone) => {
-      const cards = zone.instances.length + Number(zone.instances.includes(writerId ?? ''));
+      // The writer takes the space of two cards. Every zone has it, so that a promotion moves no row.
+      const cards = zone.instances.length + 1;
       return 2 + Math.max(2, rowCount(zone), Math.min(4, cards));
     });
     return weights.map((weight) => (totalPx * weight) / sum(weights));
   }
   const thinPx = thinRowPx(frame);
+  const [gapPx, padPx] = frame.isTight ? [2, 2] : [3, 7];
   const needs = zones.map((zone) =>
-    zone === opened ? 0 : Math.max(2, rowCount(zone)) * (thinPx + 3) + 7,
+    zone === opened ? 0 : Math.max(2, rowCount(zone)) * (thinPx + gapPx) + padPx,
   );
   const shrink = Math.min(1, (totalPx * (1 - MIN_OPENED_SHARE)) / sum(needs));
   return needs.map((need) => (need || (totalPx - sum(needs) * shrink) / shrink) * shrink);

@@ -7,6 +7,7 @@ const NARROW_PX = 740;
 const ROOMY_HEIGHT_PX = 500;
 /** A lower picture needs the height for its rows more than for the followed write's label. */
 const VALUE_LABELS_HEIGHT_PX = 300;
+const TIGHT_HEIGHT_PX = { narrow: 400, wide: 350 };
 
 /** Returns the widths of the instances and of the wires. An opened machine takes from both. */
 function columnWidths({ zones, openedId, hasValues }: ClusterShape, w: number, isNarrow: boolean) {
@@ -21,19 +22,45 @@ function columnWidths({ zones, openedId, hasValues }: ClusterShape, w: number, i
   return [isInstance ? clamp(w * 0.42, 280, 520) : clamp(w * 0.21, 170, 290), w * 0.1];
 }
 
+function densityOf(shape: ClusterShape, area: Rect, isNarrow: boolean) {
+  const roomyPx = shape.hasValues ? VALUE_LABELS_HEIGHT_PX : isNarrow ? Infinity : ROOMY_HEIGHT_PX;
+  const isTight = shape.openedId !== null && area.h < TIGHT_HEIGHT_PX[isNarrow ? 'narrow' : 'wide'];
+  const hasHeadings =
+    !isTight || shape.zones.flatMap(({ nodes, instances }) => [...nodes, ...instances]).length > 1;
+  const hasUpperLine = shape.hasSpans || (area.h >= roomyPx && !isTight);
+  return { isTight, hasHeadings, hasUpperLine };
+}
+
 export function layoutFrame(shape: ClusterShape, area: Rect): Frame {
   const isNarrow = area.w < NARROW_PX;
-  const roomyPx = shape.hasValues ? VALUE_LABELS_HEIGHT_PX : isNarrow ? Infinity : ROOMY_HEIGHT_PX;
-  const hasUpperLine = shape.hasSpans || area.h >= roomyPx;
-  const headPx = (isNarrow ? 26 : 22) + (hasUpperLine ? 14 : 0);
+  const { isTight, hasHeadings, hasUpperLine } = densityOf(shape, area, isNarrow);
+  const [headPx, footPx] = hasHeadings
+    ? [(isNarrow ? 26 : 22) + (hasUpperLine ? 14 : 0), 28]
+    : [0, 22];
   const clientPx = isNarrow || !shape.hasClient ? 0 : clamp(Math.round(area.w * 0.09), 84, 124);
-  const bands = rect(area.x + clientPx, area.y + headPx, area.w - clientPx, area.h - headPx - 28);
+  const bands = rect(
+    area.x + clientPx,
+    area.y + headPx,
+    area.w - clientPx,
+    area.h - headPx - footPx,
+  );
   const instanceX = bands.x + (isNarrow ? 11 : 14);
   const [instanceW = 0, wireW = 0] = columnWidths(shape, bands.w, isNarrow).map(Math.round);
   const nodeX = instanceX + instanceW + wireW;
   // The right margin is the lane for traffic between storage nodes.
   const nodeW = right(bands) - nodeX - (isNarrow ? 10 : 22);
-  return { isNarrow, hasUpperLine, area, bands, instanceX, instanceW, nodeX, nodeW };
+  return {
+    isNarrow,
+    hasUpperLine,
+    isTight,
+    hasHeadings,
+    area,
+    bands,
+    instanceX,
+    instanceW,
+    nodeX,
+    nodeW,
+  };
 }
 
 /** Places the services below the bands: S3 under the pages, and the others under the instances. */
@@ -43,7 +70,10 @@ export function layoutServices(
 ): ReadonlyMap<string, Rect> {
   const { bands, nodeX, isNarrow } = frame;
   const y = bottom(bands) + 4;
-  const w = Math.min(330, (nodeX - bands.x) / (hasRestoredVolume ? 2 : 1) - 8);
+  const w = Math.min(
+    330,
+    (frame.hasHeadings ? nodeX - bands.x : bands.w / 2) / (hasRestoredVolume ? 2 : 1) - 8,
+  );
   const storeW = isNarrow ? 48 : 112;
   return new Map([
     ['control', rect(bands.x, y, w, 24)],

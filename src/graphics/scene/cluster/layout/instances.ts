@@ -131,6 +131,23 @@ function gridCells(count: number, area: Rect): readonly Rect[] {
 }
 
 /**
+ * Places a zone's only instance. Its size does not depend on its role, so that a promotion moves
+ * nothing. Only the redo stream to a third instance needs a lane beside the card.
+ */
+export function placeLoneInstance(
+  id: string,
+  area: Rect,
+  shape: ClusterShape,
+  frame: Frame,
+): InstancePlace {
+  const hasLane =
+    id !== shape.writerId && shape.zones.flatMap(({ instances }) => instances).length > 2;
+  const w = area.w - (hasLane ? streamLanePx(frame) : 0);
+  const h = Math.floor(clamp(area.h, MIN_CHIP.h, MAX_WRITER_PX));
+  return placeCard(id, { ...area, w, h }, shape, frame, true);
+}
+
+/**
  * Places a zone's instances in `area`. An opened instance, or else the writer, comes first and is
  * the largest. `openedBox` is the place of an opened instance that takes a phone's whole width.
  */

@@ -9,7 +9,7 @@ import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, clamp, rect } from '../../drawing/geometry.ts';
 import { layoutBands, rowCount, thinRowPx } from './bands.ts';
 import { layoutFrame, layoutServices } from './frame.ts';
-import { layoutInstances } from './instances.ts';
+import { layoutInstances, placeLoneInstance } from './instances.ts';
 import { layoutColumns, layoutRows, placeNode, stackedRowPx } from './nodes.ts';
 import type { ClusterLayout, ClusterShape, Frame, ZoneShape } from './types.ts';
 import { withValuePage } from './value-page.ts';
@@ -48,9 +48,13 @@ export const shapeOf = (model: ClusterModel): ClusterShape => ({
 });
 
 /** Divides the left part of a band between the zone's label and its instances. */
-function splitColumn({ y, h }: Rect, { instanceX: x, instanceW: w }: Frame, hasInstances: boolean) {
-  const pad = h < 100 ? 4 : 9;
-  const labelPx = Math.min(h, clamp(Math.round(h * 0.22), 20, 30));
+function splitColumn(
+  { y, h }: Rect,
+  { instanceX: x, instanceW: w, isTight }: Frame,
+  hasInstances: boolean,
+) {
+  const pad = h < 100 || isTight ? 4 : 9;
+  const labelPx = Math.min(h, isTight ? 20 : clamp(Math.round(h * 0.22), 20, 30));
   if (h >= STACKED_LABEL_BAND_PX || !hasInstances)
     return { label: rect(x, y + 1, w, labelPx), area: rect(x, y + labelPx, w, h - labelPx - pad) };
   return {
@@ -76,7 +80,11 @@ function layoutZone(zone: ZoneShape, band: Rect, shape: ClusterShape, frame: Fra
     area = rect(x, rowsBand.y + 5, w, rowsBand.h - 10);
   }
   const rows = layoutRows(zone, rowsBand, frame, openedId, headPx);
-  const { places, overflow } = layoutInstances(zone.instances, area, shape, frame, openedBox);
+  const [first, second] = zone.instances;
+  const { places, overflow } =
+    first && !second && first !== openedId
+      ? { places: [placeLoneInstance(first, area, shape, frame)], overflow: null }
+      : layoutInstances(zone.instances, area, shape, frame, openedBox);
   const folded = (zone.hasFolded && rows.at(-1)) || null;
   const nodes = zone.nodes.flatMap((id, k) => (rows[k] ? { id, box: rows[k] } : []));
   return {

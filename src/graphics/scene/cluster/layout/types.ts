@@ -36,6 +36,10 @@ export interface Frame {
   readonly isNarrow: boolean;
   /** True if there is a second line of labels above the zones. */
   readonly hasUpperLine: boolean;
+  /** True if an opened machine needs the height, so that the other rows and the margins are minimal. */
+  readonly isTight: boolean;
+  /** False if the opened machine is the only one, so that there are no columns to name. */
+  readonly hasHeadings: boolean;
   readonly area: Rect;
   /** The bounds of the three bands together. */
   readonly bands: Rect;

@@ -90,11 +90,13 @@ export function drawMessageTags(
   layout: ClusterLayout,
   display: ClusterDisplay,
   hasHint: boolean,
+  groupName: Rect | null,
 ): void {
   if (flights.length === 0) return;
   const area = insetRect(layout.bands, 2);
   const taken = [
     ...obstaclesOf(layout),
+    ...(groupName ? [groupName] : []),
     ...flights.map(({ x, y, valueBox }) => valueBox ?? rect(x - 9, y - 9, 18, 18)),
   ];
   const labeled = new Set<string>();

@@ -3,7 +3,7 @@
 import type { PageValue } from '../../../../analysis/cluster-model/value-model.ts';
 import type { FlightView } from '../../../../sim/aurora/view/view.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
-import { clamp, overlaps, rect, right } from '../../drawing/geometry.ts';
+import { bottom, clamp, overlaps, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { streamLanePx } from '../layout/instances.ts';
 import type { ClusterLayout } from '../layout/types.ts';
@@ -19,18 +19,35 @@ interface Message extends Point {
 const barPx = ({ flight }: Message, { isNarrow }: ClusterLayout): number =>
   flight.kind === 'redo' && flight.count > 2 && !isNarrow ? 7 : 0;
 
+/** On a phone, an opened machine lies across the wires, so a message waits above or below it. */
+function clearOfOpened(box: Rect, { nodes, instances }: ClusterLayout): Rect {
+  const card = [...nodes.values(), ...instances.values()].find(({ isOpen }) => isOpen)?.box;
+  if (!card || !overlaps(card, box)) return box;
+  return { ...box, y: box.y < card.y ? card.y - box.h : bottom(card) };
+}
+
+/** The width of a zone's name and power icon on a phone. */
+const NARROW_ZONE_LABEL_PX = 58;
+
+/** Returns the left and right limits within which a message covers no machine's labels. */
+function spanOf({ flight: { kind } }: Message, layout: ClusterLayout): readonly [number, number] {
+  const { instanceX, instanceW, nodeX, isNarrow, bands, instances } = layout;
+  const columnEnd = instanceX + instanceW;
+  if (kind === 'redo' || kind === 'page') return [columnEnd - 4, nodeX + 4];
+  // Between two cards, the redo stream leaves a phone's narrow column of wires to the other messages.
+  if (isNarrow && instances.size === 2) return [instanceX + NARROW_ZONE_LABEL_PX, columnEnd - 5];
+  return [columnEnd - streamLanePx(layout) + (isNarrow ? -4 : 12), right(bands)];
+}
+
 function boxOf(pen: Pen, message: Message, { value }: PageValue, layout: ClusterLayout): Rect {
-  const { instanceX, instanceW, nodeX, isNarrow, bands } = layout;
+  const { isNarrow } = layout;
   const { kind } = message.flight;
-  const isToStorage = kind === 'redo' || kind === 'page';
-  // A message waits at either end of the wires, so that it never covers a machine's labels.
-  const [left, end] = isToStorage
-    ? [instanceX + instanceW - 4, nodeX + 4]
-    : [instanceX + instanceW - streamLanePx(layout) + (isNarrow ? -4 : 12), right(bands)];
+  const [left, end] = spanOf(message, layout);
   const wordPx = recordWidth(pen, value, isNarrow ? 12 : 14) + (kind === 'page' ? 8 : 0);
   const w = Math.min(wordPx + 2 * barPx(message, layout), end - left, 120);
   const h = (isNarrow ? 17 : 20) + (kind === 'page' ? 16 : 0);
-  return rect(clamp(message.x - w / 2, left, end - w), message.y - h / 2, w, h);
+  const box = rect(clamp(message.x - w / 2, left, end - w), message.y - h / 2, w, h);
+  return isNarrow ? clearOfOpened(box, layout) : box;
 }
 
 /** Gives each message that carries a value its bounds. Of two that would overlap, one stays small. */

@@ -30,6 +30,7 @@ interface Snapshot {
   readonly route: PageRoute;
   readonly screen: Screen;
   readonly showsCourse: boolean;
+  readonly showsStepper: boolean;
   readonly run: Run;
 }
 
@@ -115,14 +116,20 @@ export class AddressBarSync {
   #isFollowingPage = (): boolean => this.#opening === null && !this.#isSuspended;
 
   /** True if the current entry shows a run outside the stepper and outside a tour. */
-  #isLive = (): boolean => this.#latest.route.kind === 'run' && this.#latest.route.step === null;
+  #isLive = (): boolean => this.#latest.route.kind === 'run' && !this.#latest.showsStepper;
 
   #isStepping = (): boolean => this.#deps.stepSelection.getState() !== null;
 
   #snapshot(): Snapshot {
-    const { currentRoute, store, player } = this.#deps;
+    const { currentRoute, store, player, stepper } = this.#deps;
     const { screen, course } = store.getState();
-    return { route: currentRoute(), screen, showsCourse: course !== null, run: player.run() };
+    return {
+      route: currentRoute(),
+      screen,
+      showsCourse: course !== null,
+      showsStepper: this.#isStepping() || stepper.isSeeking(),
+      run: player.run(),
+    };
   }
 
   #followNavigation(): void {

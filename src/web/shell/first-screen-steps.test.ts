@@ -45,6 +45,13 @@ it('Back leaves the stepper for the live cluster, and Forward returns to the ste
   expect(address.fragments).toHaveLength(2);
 });
 
+it('another run in the stepper adds only one history entry', async () => {
+  const { app, address } = await firstVisit();
+  await app.playing.stepper.forward();
+  await app.playing.stepper.replaceRun({ ...app.player.run(), seed: 99 });
+  expect(address.fragments).toHaveLength(3);
+});
+
 it('Back leaves a stepper that started before the router', async () => {
   const { playing } = (await firstVisit()).app;
   await playing.stepper.forward();

@@ -122,8 +122,14 @@ export class QuestionGuide {
     if (asked && this.isAtStart()) return asked.leadIn ?? [];
     const caption = this.#deps.runner.caption();
     if (!asked || !caption) return (asked ?? caption)?.leadIn ?? [];
-    const { leadIn = [], headline, detail, more, step } = caption;
-    const text = { headline, detail, ...(more && { more }), ...(step && { step }) };
+    const { leadIn = [], id, claim, headline, detail, more, step } = caption;
+    const text = {
+      ...(id && claim && { id, claim }),
+      headline,
+      detail,
+      ...(more && { more }),
+      ...(step && { step }),
+    };
     return [...leadIn, text, ...(asked.leadIn ?? [])];
   }
 

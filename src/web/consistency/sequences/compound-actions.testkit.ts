@@ -44,9 +44,9 @@ export async function killWaitAndUndo(session: Session, choice: number): Promise
   await session.press('Undo');
 }
 
-/** Skips some of a chapter's steps, and plays the next one to its end. */
-export async function showChapterSteps(session: Session, skipped: number): Promise<void> {
-  for (let k = 0; k <= 2 * skipped; k++) {
+/** Plays some of a chapter's steps. */
+export async function showChapterSteps(session: Session, extraSteps: number): Promise<void> {
+  for (let k = 0; k <= 2 * extraSteps; k++) {
     await session.press(SUGGESTED_ACTION);
     await play(session);
   }

@@ -111,7 +111,7 @@ test('a tour on a slide takes the keys without a click, and gives them back', as
   await openHost(
     page,
     `<style>section { display: block; position: fixed; inset: 0 } [hidden] { opacity: 0; z-index: -1 }</style>
-    <section></section><section><redo-scope src="${tourFragment(TOUR)}" style="height:640px"></redo-scope></section><section></section><section></section>
+    <section></section><section><redo-scope src="${tourFragment(TOUR)}" style="height:680px"></redo-scope></section><section></section><section></section>
     <script>${DECK}${example}</script>`,
   );
   const frame = page.frameLocator('redo-scope iframe');
@@ -151,4 +151,27 @@ test('the Embed tab embeds the lesson on screen, and lists a tour’s other mome
     /#q=practice-vdl&amp;seed=7" style="height:860px">/,
   );
   await expectAccessible(page);
+});
+
+test('a tour’s code fits a slide, and gives a phone more height', async ({ page }) => {
+  const moments = [{ link: '#q=zone', caption: 'Count the nodes that are left.' }];
+  await page.goto(`/${tourFragment({ title: 'Zones', moments })}`);
+  await openShareTab(page, 'Embed');
+  await openHost(page, await page.getByLabel('Embed code', { exact: true }).inputValue());
+  const frame = page.frameLocator('redo-scope iframe');
+  for (const size of [
+    { width: 960, height: 700 },
+    { width: 416, height: 900 },
+  ]) {
+    await page.setViewportSize(size);
+    await expect(page.locator('redo-scope')).toBeInViewport({ ratio: 1 });
+    await expect
+      .poll(() => frame.locator('html').evaluate((html) => html.scrollHeight - innerHeight))
+      .toBe(0);
+    await expect
+      .poll(
+        async () => (await frame.getByRole('button', { name: 'Kill A1' }).boundingBox())?.height,
+      )
+      .toBeGreaterThanOrEqual(24);
+  }
 });

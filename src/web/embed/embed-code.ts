@@ -12,8 +12,16 @@ export interface EmbedCodeOptions {
 const RUN_HEIGHT_PX = 480;
 /** A lesson has a longer caption than a run, with choices below it. This also fits a 400 px width. */
 export const LESSON_HEIGHT_PX = 720;
-/** Adds space for a tour's bar, a practice problem's answers or an incident's fixes. */
+/** Adds space for a practice problem's answers, an incident's fixes or, on a phone, a tour's bar. */
 export const TALL_LESSON_HEIGHT_PX = 860;
+/** A tour with lessons fits a slide of 960 × 700, the default of reveal.js. */
+export const TOUR_HEIGHT_PX = 680;
+
+/** An inline style has no media queries, so `clamp` makes a tour taller in a window under 720 px wide. */
+const heightStyle = (heightPx: number): string =>
+  heightPx === TOUR_HEIGHT_PX
+    ? `height:clamp(${heightPx}px, ${heightPx + 3 * 720}px - 300vw, ${TALL_LESSON_HEIGHT_PX}px)`
+    : `height:${heightPx}px`;
 
 /**
  * Returns the options that differ from the defaults, as name-value pairs for URL parameters or HTML
@@ -44,7 +52,7 @@ export const iframeUrl = (link: string, options: EmbedCodeOptions): string =>
   ].join('&');
 
 export const iframeEmbedCode = (link: string, options: EmbedCodeOptions): string =>
-  `<iframe ${formatAttribute('src', iframeUrl(link, options))} title="Redoscope" width="100%" height="${options.heightPx ?? RUN_HEIGHT_PX}" frameborder="0" loading="lazy"></iframe>`;
+  `<iframe ${formatAttribute('src', iframeUrl(link, options))} title="Redoscope" width="100%" height="${options.heightPx ?? RUN_HEIGHT_PX}"${options.heightPx ? ` style="${heightStyle(options.heightPx)}"` : ''} frameborder="0" loading="lazy"></iframe>`;
 
 /**
  * Returns the HTML that embeds a run with the `<redo-scope>` element. The element's script is
@@ -53,7 +61,7 @@ export const iframeEmbedCode = (link: string, options: EmbedCodeOptions): string
 export function customElementEmbedCode(link: string, options: EmbedCodeOptions): string {
   const script = new URL('redo-scope.js', link.replace(/#.*/s, '')).href;
   const attributes = [['src', stripLandingParam(link)] as const, ...nonDefaultParams(options)];
-  if (options.heightPx) attributes.push(['style', `height:${options.heightPx}px`]);
+  if (options.heightPx) attributes.push(['style', heightStyle(options.heightPx)]);
   const all = attributes.map(([name, value]) => formatAttribute(name, value)).join(' ');
   return `<script async ${formatAttribute('src', script)}></script> <redo-scope ${all}></redo-scope>`;
 }

@@ -174,10 +174,12 @@ export class LandingPage {
   /** Recomputes the layout, aligns the DOM overlays with the picture, and repaints. */
   #applyLayout(): void {
     this.#layout = this.#computeLayout();
-    const { isNarrow, isShort, captionY } = this.#layout;
+    const { isNarrow, isShort, captionX, captionY } = this.#layout;
     this.root.toggleAttribute('data-narrow', isNarrow);
     this.root.toggleAttribute('data-short', isShort);
-    this.#captionBox.root.style.insetBlockStart = `${captionY}px`;
+    this.root.toggleAttribute('data-sideways', captionX !== null);
+    this.#captionBox.root.style.cssText =
+      captionX === null ? `top:${captionY}px` : `left:${captionX}px`;
     this.host.setVisibleRange(Math.floor(this.#layout.viewport.area.y), captionY);
     const isTouch = TOUCH_MEDIA_QUERY.matches;
     this.#presenter.setOptions({ group: this.#group, isNarrow, isTouch });
@@ -274,7 +276,8 @@ export class LandingPage {
   snapshot(theme: Theme): Scene | null {
     const scene = this.host.snapshot(theme);
     // Crop off the caption area.
-    return scene && { ...scene, height: this.#layout.captionY };
+    const { captionX, captionY } = this.#layout;
+    return scene && { ...scene, width: captionX ?? scene.width, height: captionY };
   }
 
   /** Returns the items drawn in the last frame, from back to front. */

@@ -98,7 +98,7 @@ export function useQuestionPicture(
   const below = useAppState(({ lesson }) => (lesson === 'lose' ? 'bottom' : 'below'));
   const layout = useMemo(() => {
     const { widthPx = 0, heightPx = 0 } = picture?.viewport ?? {};
-    // A sideways picture has only half of its container's width.
+    // A sideways picture has only part of its container's width.
     const fullWidthPx = picture?.host.drawing.parentElement?.clientWidth ?? 0;
     const isSideways =
       !isPresenting && fullWidthPx >= LANDSCAPE.minWidthPx && heightPx < LANDSCAPE.maxHeightPx;

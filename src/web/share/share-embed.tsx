@@ -10,6 +10,7 @@ import {
   iframeUrl,
   LESSON_HEIGHT_PX,
   TALL_LESSON_HEIGHT_PX,
+  TOUR_HEIGHT_PX,
 } from '../embed/embed-code.ts';
 import {
   hasEmbeddableLesson,
@@ -60,7 +61,7 @@ function TourEmbed({ tour, link }: SharedTour) {
   const hasLesson = useMemo(() => hasEmbeddableLesson(tour), [tour]);
   if (!link.ok) return <p>{link.problem}</p>;
   return (
-    <EmbedForm link={link.value} heightPx={hasLesson ? TALL_LESSON_HEIGHT_PX : undefined}>
+    <EmbedForm link={link.value} heightPx={hasLesson ? TOUR_HEIGHT_PX : undefined}>
       {unsupported.length > 0 ? (
         <div className={styles['note']}>
           <p id="unsupported-moments">

@@ -63,7 +63,7 @@ function narrowSegmentsPx({ segmentCount, hasSegmentPages }: ClusterShape, nodeW
 }
 
 function narrowMargins(shape: ClusterShape, nodeW: number) {
-  const hasPage = shape.hasValues && shape.disk === 'pages' && nodeW >= 230;
+  const hasPage = shape.hasValues && shape.disk === 'pages' && nodeW >= 220;
   const after =
     NARROW_MAGNIFIER_PX + (hasPage ? VALUE_PAGE_PX.narrow + 8 : narrowSegmentsPx(shape, nodeW));
   return [nodeW - after < 234 ? NARROW_NAME_PX : 112, after];

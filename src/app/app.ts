@@ -14,7 +14,6 @@ import { DEFAULT_RUN, PRESETS } from '../scenario/presets.ts';
 import { dismissStaleUndo } from './browser/dismiss-stale-undo.ts';
 import { focusStatusGroup } from './browser/group-focus.ts';
 import { openInspectorOnSelect } from './browser/inspect-selected.ts';
-import { keepWord } from './browser/keep-word.ts';
 import { openWorkbenchWhenNeeded } from './browser/needs-workbench.ts';
 import { resetOpenedWithScenario } from './browser/reset-opened.ts';
 import { hideStaleDescription } from './browser/scenario-description.ts';
@@ -50,6 +49,7 @@ import { type AppStore, createAppStore } from './store/app-store.ts';
 import { createSettingsStorage, type KeyValueStorage } from './store/storage.ts';
 import { TourDraft } from './tours/tour-draft.ts';
 import { frontEndOf } from './url/fragment.ts';
+import { keepWord } from './url/keep-word.ts';
 import { LinkSync } from './url/link-sync.ts';
 import type { UrlAdapter } from './url/session-history.ts';
 

@@ -78,7 +78,7 @@ describe('Forward in a tour', () => {
     const questions = Array.from({ length: 12 }, (_, i) => `#q=${i + 1}`);
     const tour = await openTour([...questions, QUORUM_PROBLEM]);
     for (const link of questions)
-      expect(await tour.reachVerdict(), link).toMatch(/right|possible|wrong/);
+      expect(['right', 'possible', 'wrong'], link).toContain(await tour.reachVerdict());
   });
 });
 

@@ -1,10 +1,10 @@
 import { isReturnToPage, whenIdleAfterPaint } from '../../app/browser/browser.ts';
 import { onDroppedFiles } from '../../app/browser/dropped-files.ts';
-import { keepWord } from '../../app/browser/keep-word.ts';
 import { isSaveDataOn } from '../../app/browser/save-data.ts';
 import { nextTask } from '../../app/clock/next-task.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { restoreDraft, saveDraftOnUnload } from '../../app/url/first-screen-draft.ts';
+import { keepWord } from '../../app/url/keep-word.ts';
 import type { HeaderActions } from '../frame/header.ts';
 import { createLandingPlayer, type LandingApp, mountLandingPage } from '../landing/start.ts';
 import { showLoadFailure } from './load-failure.ts';

@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { cleanWord, DEFAULT_WORD } from '../../text/word.ts';
-import type { UrlAdapter } from '../url/session-history.ts';
+import type { UrlAdapter } from './session-history.ts';
 
 const WORD_KEY = 'redoscope:word';
 

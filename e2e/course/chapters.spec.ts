@@ -3,6 +3,7 @@ import { CHAPTERS } from '../../src/lessons/chapters/chapters.ts';
 import { proseToPlainText } from '../../src/lessons/glossary/prose.ts';
 import { courseLink, openLesson } from '../course-page.ts';
 import { expect, expectAccessible, FAST_PLAYBACK, FIRST_VISIT, test } from '../fixtures.ts';
+import { headerPlace, questionsButton } from '../landing/question-page.ts';
 import { evaluateWhenSettled, openPage } from '../page-api.ts';
 import { selectBySearch } from '../workbench-page.ts';
 
@@ -67,10 +68,10 @@ test('a step keeps its place behind All tools, and offers a restart in another r
 test('the last chapter can be continued after a reload', async ({ page }) => {
   await openPage(page);
   await openLesson(page, CHAPTER.title);
-  await expect(button(page, CHAPTER.title)).toBeVisible();
+  await expect(headerPlace(page)).toContainText(CHAPTER.title);
   await openPage(page);
   await selectBySearch(page, 'Continue the last chapter');
-  await expect(button(page, CHAPTER.title)).toBeVisible();
+  await expect(headerPlace(page)).toContainText(CHAPTER.title);
 });
 
 test('if the chapters fail to load, an error is shown and a second try works', async ({
@@ -79,7 +80,7 @@ test('if the chapters fail to load, an error is shown and a second try works', a
 }) => {
   await page.route('**/assets/chapters-*.js', (route) => route.abort());
   await openPage(page, '#q=writer');
-  const open = button(page, /What if the writer crashes/);
+  const open = questionsButton(page);
   await open.click();
   await expect(page.getByText(/could not be loaded/).first()).toBeVisible();
   await page.unroute('**/assets/chapters-*.js');
@@ -111,12 +112,12 @@ test.describe('on a phone', () => {
 
   test('Page Down reads a chapter to its end, and returns to its question', async ({ page }) => {
     await openPage(page, '#ch=s04');
-    const title = button(page, 'Inside a storage node');
+    const title = headerPlace(page).getByText('Inside a storage node');
     await expect(title).toBeVisible();
     for (let presses = 0; presses < 30 && (await title.count()) > 0; presses++) {
       await expect(page.locator('#playback button').last()).toBeInViewport({ ratio: 1 });
       await stepForward(page);
     }
-    await expect(button(page, /Where do pages come from/)).toBeVisible();
+    await expect(headerPlace(page)).toContainText('Where do pages come from?');
   });
 });

@@ -52,6 +52,7 @@ export function readScreen(suggestedAction: string): Screen {
   all('main [role=img]')[0]?.dispatchEvent(new PointerEvent('pointermove', { bubbles: true }));
 
   const practice = all('[data-practice]')[0]?.dataset['practice'];
+  const suggested = 'main:not([data-practice]) + * [data-answered], [data-is=action]';
   const controlName = (control: HTMLElement): string => {
     if (control.matches('[aria-label=Course] [aria-expanded]'))
       return `Lessons of ${control.closest('li')?.querySelector('a')?.textContent}`;
@@ -59,15 +60,8 @@ export function readScreen(suggestedAction: string): Screen {
       control.matches('[data-stepping] *') && /^Re(start|connect) /.test(nameOf(control));
     if (control.matches('[data-practice] form *')) return `Answer: ${nameOf(control)}`;
     if (control.matches('[data-is=choice]')) return `Predict: ${nameOf(control)}`;
-    if (control.matches('#main-button[data-answered=true]')) return 'Next';
-    if (
-      control.matches('[data-stepping] #main-button') &&
-      nameOf(control) === 'Start the questions'
-    )
-      return 'Next';
-    const isSuggested =
-      !practice && control.matches('#main-button[data-answered], [data-is=action]');
-    return isRemedy || isSuggested ? suggestedAction : nameOf(control);
+    if (control.matches('[data-answered=true]')) return 'Next';
+    return isRemedy || control.matches(suggested) ? suggestedAction : nameOf(control);
   };
   const controls = all('button, a[href], select', all(':modal')[0]).filter(
     (control) => !control.matches(':disabled, [aria-disabled=true], [data-term], [data-skip]'),

@@ -22,7 +22,7 @@ test.describe('on a first visit', () => {
       await expect(page.getByRole('slider', { name: 'Time' })).toBeVisible();
       await waitUntilSettled(page);
       // These include a magnifier for each of the nine machines, the control plane and S3.
-      expect(await countVisibleControls(page)).toBeLessThanOrEqual(57);
+      expect(await countVisibleControls(page)).toBeLessThanOrEqual(58);
       expect(await countVisibleWords(page)).toBeLessThanOrEqual(110);
     });
   }

@@ -103,11 +103,12 @@ export class PictureHost<S extends HitTarget> {
     };
     document.fonts.addEventListener('loadingdone', onFontsLoaded, { signal });
     listenForMessageClicks(container, this.drawing, this.#buttons, this.#aim, signal);
-    this.drawing.addEventListener('click', ({ offsetX, offsetY, detail }) => {
+    this.drawing.addEventListener('click', (click) => {
+      const { offsetX, offsetY } = click;
       const { k, x, y } = this.#camera;
       const target =
         this.#picture && hitTargetAt(this.#picture, (offsetX - x) / k, (offsetY - y) / k);
-      if (target) this.#buttons.activate(target, detail);
+      if (target) this.#buttons.activate(target, click);
     });
   }
 
@@ -186,17 +187,21 @@ export class PictureHost<S extends HitTarget> {
     this.#aim.onFrame(messageTargets, isMoving);
     const messages = (!isMoving && messageTargets?.()) || [];
     this.#buttons.show(messages.length > 0 ? [...hitTargets, ...messages] : hitTargets);
-    const [before, now] = [this.hitTargets(), hitTargets];
-    const hasOpenedOrClosed =
-      before !== now && findCloseTarget(before)?.id !== findCloseTarget(now)?.id;
-    if (before !== now && findZoomOutTarget(before)?.name !== findZoomOutTarget(now)?.name)
-      setText(this.#announcer, picture.openedDescription?.() ?? '');
-    if (hasOpenedOrClosed && (!this.#isStale || this.#transition.isRunning))
-      this.animateFrom(this.shownScene());
+    if (hitTargets !== this.hitTargets()) this.#followOpened(picture);
     this.#picture = picture;
     // A transition paints in its own frames.
     if (this.#transition.isRunning) this.#isStale = true;
     else this.#paintCanvas();
+  }
+
+  /** Announces a machine or a page that `picture` opens, and animates a machine's opening or closing. */
+  #followOpened({ hitTargets: now, openedDescription }: Picture<S>): void {
+    const before = this.hitTargets();
+    if (findZoomOutTarget(before)?.name !== findZoomOutTarget(now)?.name)
+      setText(this.#announcer, openedDescription?.() ?? '');
+    const hasOpenedOrClosed = findCloseTarget(before)?.id !== findCloseTarget(now)?.id;
+    if (hasOpenedOrClosed && (!this.#isStale || this.#transition.isRunning))
+      this.animateFrom(this.shownScene());
   }
 
   #paintCanvas(): void {

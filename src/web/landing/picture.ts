@@ -27,12 +27,12 @@ export function createScreenPicture(measure: MeasureText) {
     const details = loadedDetails();
     renderAll ??= details?.createClusterRenderer(measure);
     const picture = (renderAll ?? renderOutside)(model, viewport, display);
-    const { scene, dirty, description, hitTargets, messageTargets, boxes } = picture;
+    const { hitTargets, boxes } = picture;
     if (cached?.from !== hitTargets) {
       const records = steps && details ? details.latestRecordTargets(model, picture) : [];
       cached = { from: hitTargets, targets: [...hitTargets, ...records] };
     }
     const countBox = (model.count?.unit !== 'replies' && boxes['group']) || null;
-    return { scene, dirty, description, hitTargets: cached.targets, messageTargets, countBox };
+    return { ...picture, hitTargets: cached.targets, countBox };
   };
 }

@@ -71,7 +71,7 @@ const historyCommands = ({ player, store, stepper }: CommandContext): readonly C
     id: 'redo',
     group: 'Fault',
     title: () => 'Redo',
-    keys: ['Ctrl+Shift+Z'],
+    keys: ['Ctrl+Shift+Z', 'Ctrl+Y'],
     enabled: () => player.canRedo() || 'There is nothing to redo.',
     run: () => {
       const wasPaused = isPausedOrWaiting(player);

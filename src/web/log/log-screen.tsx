@@ -18,7 +18,6 @@ import { OwnLogBar } from './log-bar.tsx';
 import { LogPicture } from './log-picture.tsx';
 import { LogTools } from './log-tools.tsx';
 import { useTableInput } from './use-table-input.ts';
-import { useUndoKeys } from './use-undo-keys.ts';
 
 export function LogScreen() {
   const { lessons } = usePage();
@@ -37,7 +36,6 @@ function Editor({ editor }: { readonly editor: LogEditor }) {
   const input = useTableInput(editor, !isLesson);
   const heading = useRef<HTMLHeadingElement>(null);
   const frame = useFocusFallback<HTMLDivElement>(heading);
-  useUndoKeys(editor);
   const { headline, detail, remark } = content.caption;
   const notes = [remark, input.noteOn(state.log)].filter((each) => each);
   return (

@@ -20,12 +20,12 @@ const dialogContextOf = (dialog: DialogName): FocusContext =>
   dialog === 'help' || dialog === 'about' ? 'read-only dialog' : 'menu or dialog';
 
 /** Listens for key presses and runs the matching command from the command registry. */
-export function listenForShortcuts({
-  store,
-  commands,
-}: Pick<AppServices, 'store' | 'commands'>): void {
+export function listenForShortcuts(
+  { store, commands }: Pick<AppServices, 'store' | 'commands'>,
+  isActive = (): boolean => true,
+): void {
   window.addEventListener('keydown', (event) => {
-    if (event.defaultPrevented) return;
+    if (event.defaultPrevented || !isActive()) return;
     const { settings, dialog, course } = store.getState();
     const { singleKeys } = settings;
     const pageFocus = course === null ? focusContextOf(event.target) : 'read-only dialog';

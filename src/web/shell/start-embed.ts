@@ -24,6 +24,7 @@ import { loadDetails } from '../landing/details/load-details.ts';
 import type { LandingPage } from '../landing/landing-page.ts';
 import { listenForTourKeys } from '../tours/tour-keys.ts';
 import { EmbeddedApp } from './embedded-app.tsx';
+import { listenForShortcuts } from './keyboard-shortcuts.ts';
 import { mountApp } from './mount.tsx';
 import { createPageServices } from './page.ts';
 import { loadScreen, moduleOf } from './screen-modules.ts';
@@ -95,6 +96,9 @@ function listenForInput(page: ShellServices, isTour: boolean): void {
       () => 'embed',
       (direction) => stepAlone(page, direction),
     );
+  // Of the app's commands, an embed has only Undo and Redo, for the edits of a log.
+  const commands = page.commands.filter(({ id }) => id === 'undo' || id === 'redo');
+  listenForShortcuts({ store: page.store, commands }, () => lessons.log.editor() !== null);
   const isWithin = ({ target }: Event, selector: string) =>
     target instanceof Element ? target.closest(selector) : null;
   addEventListener('keydown', (event) => {

@@ -65,6 +65,14 @@ test('a table can be pasted, dropped or typed, and a bad one changes nothing', a
   await page.keyboard.press('Escape');
   await button(page, 'Type a log').click();
   await expect(page.getByRole('textbox', { name: 'Table' })).toHaveValue(bad);
+  const isPasted = await page.getByRole('textbox', { name: 'Table' }).evaluate((box) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', '1 x x x x x x\n'.repeat(70_000));
+    const event = new Event('paste', { bubbles: true, cancelable: true });
+    return box.dispatchEvent(Object.assign(event, { clipboardData }));
+  });
+  expect(isPasted).toBe(false);
+  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('100 kB');
   await page.getByRole('textbox', { name: 'Table' }).fill(TABLE);
   await button(page, 'Use this log').click();
   await expect(points).toHaveText(TABLE_POINTS);
@@ -77,6 +85,10 @@ test('a table can be pasted, dropped or typed, and a bad one changes nothing', a
 test('a table that is pasted on the first screen opens as a log', async ({ page }) => {
   await openPage(page, '');
   await send(page, 'paste', TABLE);
+  await expect(page.locator('#points')).toHaveText(TABLE_POINTS);
+  await button(page, 'Swap the marks').press('Enter');
+  await expect(page.locator('#table-summary')).toContainText('“.” is held');
+  await page.keyboard.press('Enter');
   await expect(page.locator('#points')).toHaveText(TABLE_POINTS);
 });
 
@@ -110,4 +122,13 @@ test('an embedded log can be edited', async ({ page }) => {
   await expect(frame.locator('#points')).toHaveText('VCL 1007 · VDL 1000');
   await frame.getByRole('button', { name: '1007 ends a mini-transaction' }).click();
   await expect(frame.locator('#headline')).toHaveText('The log is durable up to 1007.');
+  const modifier = process.platform === 'darwin' ? 'metaKey' : 'ctrlKey';
+  // These are Ctrl+Z on the Russian layout, and Ctrl+Y on the Greek one.
+  for (const [key, code, vdl] of [
+    ['я', 'KeyZ', 1000],
+    ['υ', 'KeyY', 1007],
+  ]) {
+    await frame.locator('body').dispatchEvent('keydown', { key, code, [modifier]: true });
+    await expect(frame.locator('#points')).toHaveText(`VCL 1007 · VDL ${vdl}`);
+  }
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { err, ok } from '../../sim/engine/result.ts';
-import { NODES } from './edited-log.ts';
 import { randomCases } from './random-log.testkit.ts';
+import { read, summaryOf } from './table/read.testkit.ts';
 import { formatTable, MAX_TABLE_BYTES, parseTable } from './table.ts';
 
 const TABLE = `LSN  group  A1 A2 B1 B2 C1 C2  end
@@ -15,23 +15,6 @@ const ROWS = TABLE.trim()
   .split('\n')
   .map((line) => [...line.split(/ +/), ''].slice(0, 9));
 const HEADER = 'LSN A1 A2 B1 B2 C1 C2';
-
-/** Returns the records in one line, or the problem. */
-function read(text: string): string {
-  const result = parseTable(text);
-  if (!result.ok) return result.problem;
-  const { records, groupNumbers } = result.value.log;
-  const lines = records.map(({ lsn, group, holders, isEnd }) => {
-    const cells = NODES.map((node) => (holders.includes(node) ? 'x' : '.')).join('');
-    return `${lsn} ${groupNumbers[group]} ${cells}${isEnd ? ' end' : ''}`;
-  });
-  return lines.join(' / ');
-}
-
-function noticeOf(text: string): string | null {
-  const result = parseTable(text);
-  return result.ok ? result.value.notice : result.problem;
-}
 
 const join = (rows: readonly (readonly string[])[], separator: string): string =>
   rows.map((row) => row.join(separator)).join('\n');
@@ -158,9 +141,12 @@ describe('parseTable', () => {
     ['spaced labels', TABLE.replace(/^(\d+) +/gm, 'lsn $1 PG ')],
     ['the word end', NO_HEADER.replaceAll('yes', 'END')],
     ['cells without spaces', RECORDS.replaceAll(' / ', '\n')],
-  ])('reads a table with %s', (_, text) => {
+  ])('reads a table with %s', (name, text) => {
     expect(read(text)).toBe(RECORDS);
-    expect(noticeOf(text)).toBeNull();
+    const hasOtherText = /title|row of zones|comments|first column|Excel|row numbers|notes/.test(
+      name,
+    );
+    expect(summaryOf(text).includes('Skipped')).toBe(hasOtherText);
   });
 
   it.each([
@@ -192,16 +178,17 @@ describe('parseTable', () => {
 
   it.each([
     ['LSN copies\n1 4', /placed on the first nodes.*SCLs.*counting copies.*recovery/],
-    ['1 × × × × . .', /^“×” was read as yes, and “\.” as no\.$/],
-    ['1 x ✓ x x . .', /^Both “x” and “✓” were read as yes\.$/],
-    [`${HEADER} end\n1 x x x x . .`, /^No record ends a mini-transaction\.$/],
-    ['My log\n1 x x x x . .', /^Line 1 was read as a title/],
+    ['1 × × × × . .', /“×” is held, and “\.” is missing\./],
+    ['1 x ✓ x x . .', /“x” and “✓” are held/],
+    [`${HEADER} end\n1 x x x x . .`, /No record ends a mini-transaction\.$/],
+    ['My log\n1 x x x x . .', /Skipped line 1 \(“My log”\)/],
+    ['2 x x x x . .\n1 x x x x . .', /Sorted by LSN/],
   ])('says how it read %j', (text, notice) => {
-    expect(noticeOf(text)).toMatch(notice);
+    expect(summaryOf(text)).toMatch(notice);
   });
 
   it.each([
-    [TABLE.replace('503', '502'), 'Line 4: LSNs must increase, but 502 follows 502.'],
+    [TABLE.replace('503', '502'), 'Line 4: LSN 502 is already on line 3.'],
     [`\n# a\n${TABLE.replace('503', '5O3')}`, 'Line 6: “5O3” is not an LSN.'],
     [NO_HEADER.replace('501', 'S01'), 'Line 1: “S01” is not an LSN.'],
     [TABLE.replace('501', '#REF!'), 'Line 2: “#REF!” is not an LSN.'],
@@ -214,7 +201,7 @@ describe('parseTable', () => {
     [TABLE.replace('.', '?'), 'Line 3: The cell for A1 is “?”.'],
     [TABLE.replace('yes', 'T1'), 'Line 3: The cell for end is “T1”.'],
     [TABLE.replace('.  .\n', '.\n'), 'Line 4: This row has 7 values.'],
-    [`${TABLE}What is the VDL?`, 'Line 6: A record needs an LSN.'],
+    [TABLE.replace('504', 'What is the VDL?\n504'), 'Line 5: A record needs an LSN.'],
     ['501 oops\n502 x x x x x x', 'Line 1: This row has 2 values.'],
     ['501 x x x x x x\n502 x x x x x', 'Line 2: This row has 6 values.'],
     ['501,x,x,x,x,x', 'Line 1: This row has 6 values.'],
@@ -232,15 +219,15 @@ describe('parseTable', () => {
     ],
     ['id;end;u;v;w;p;q;r\n501;x;x;x;x;.;.;x', 'Line 1: The column “id” is not known.'],
     ['501 4 1', 'Line 1: It is unclear whether the second column is the group.'],
-    [
-      '1 ✓ ✓ ✓ ✓ ✓ ✓\n2 ✓ ✓ ✓ ✓ x x',
-      'Line 2: The table also has “✓”, so “x” could mean yes or no.',
-    ],
-    ['1 x x x x ✗ ✗', 'Line 1: The table also has “x”, so “✗” could mean yes or no.'],
-    ['1,✗,✗,,,,', 'Line 1: The table has no check marks, so “✗” could mean yes or no.'],
-    ['1 ○ ○ ○ ○ × ×', 'Line 1: The table has no check marks, so “×” could mean yes or no.'],
+    ['1,✓,✓,✓,✓,✓,\n2,✓,✓,✓,✓,x,x', 'Line 2: Beside “✓” and a blank, “x” could mean yes or no.'],
+    ['1 x x x x ✗ ✗', 'Line 1: Beside “✗”, “x” could mean yes or no.'],
+    ['1,✗,✗,,,,', 'Line 1: Beside a blank, “✗” could mean yes or no.'],
+    ['1 ○ ○ ○ ○ × ×', 'Line 1: Beside “○”, “×” could mean yes or no.'],
     [withHeader('LSN group A1 A2 B1 B2 C1 end'), 'Line 1: The header lacks C2.'],
-    [withHeader('LSN group A1 A2 B1 B2 C1 C2 MTR'), 'Line 1: The column “MTR” is not known.'],
+    [
+      withHeader('LSN group A1 A2 B1 B2 C1 C2 MTR'),
+      'Line 2: MTR must name each record’s mini-transaction',
+    ],
     [withHeader('LSN group A1 A1 B1 B2 C1 C2 end'), 'Line 1: The column “A1” repeats'],
     [
       `${HEADER} copies\n1 x . x . x . 4`,
@@ -248,7 +235,7 @@ describe('parseTable', () => {
     ],
     ['LSN copies\n1 7', 'Line 2: The number of copies is “7”.'],
     ['501,"x,x,x,x,x,x', 'Line 1: A quote (") does not enclose a whole cell.'],
-    ['LSN 501 502\nA1 x x\nA2 x .\nB1 x .', 'Line 2: This table has a row for each node.'],
+    ['LSN 501 502\nA1 x x\nA2 x .\nB1 x .', 'Line 2: A protection group has six nodes'],
     ['PK\u0003\u0004\0\0', 'Line 1: This is not plain text.'],
     ['', 'The table has no records.'],
     [HEADER, 'The table has no records.'],
@@ -261,8 +248,11 @@ describe('parseTable', () => {
     const rows = (length: number) =>
       Array.from({ length }, (_, i) => `${i} x x x x . .`).join('\n');
     expect(parseTable(rows(32)).ok).toBe(true);
+    expect(read(rows(33))).toBe(
+      'Line 33: A log can have at most 32 records, and this table has 33.',
+    );
     expect(read(rows(5000))).toBe(
-      'Line 33: A log can have at most 32 records, and this table has 5,000 rows.',
+      'A log can have at most 32 records, and this text has 5,000 lines.',
     );
   });
 

@@ -1,61 +1,101 @@
 /**
- * A log as a table of text, with one row per record: its LSN, an optional group, six cells and an
- * optional `end`. The parser accepts what people type or copy, and refuses what has two readings.
+ * Converts between a log and a table of text. The parser accepts what people type or copy, refuses
+ * what has two readings, and reports everything that it skips. It works in three stages:
+ *
+ * 1. It takes the legend, the lists of CPLs and the groups' headings out of the text.
+ * 2. The reader for the layout (`node-rows`, `node-lists` or `record-rows`) finds each record's cells.
+ * 3. `records` interprets the cells of all the tables together.
  */
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { formatNumber } from '../../text/format.ts';
 import { type EditedLog, MAX_RECORDS, NODES } from './edited-log.ts';
-import { splitSections } from './table/header.ts';
-import { type Line, splitLines, withoutTrailingComment } from './table/lines.ts';
+import { extractCpls } from './table/ends.ts';
+import { DEFAULT_GROUP_NUMBER, EMPTY_GROUPS, extractHeadings } from './table/groups.ts';
+import { extractLegend } from './table/legend.ts';
+import { isComment, type Line, splitLines } from './table/lines.ts';
+import { readNodeLists } from './table/node-lists.ts';
+import { readNodeRows } from './table/node-rows.ts';
 import { TableError } from './table/problem.ts';
-import { DEFAULT_GROUP_NUMBER, readLog } from './table/records.ts';
-import { readGrid } from './table/rows.ts';
-import type { Cell } from './table/values.ts';
+import { readRecordRows, showsRecordRows } from './table/record-rows.ts';
+import { readLog } from './table/records.ts';
+import { describeSkipped, refuseStrayRow, refuseUnreadHeading } from './table/skipped.ts';
+import { describeLayout, describeNodes } from './table/summary.ts';
+import type { WrittenTable } from './table/written-table.ts';
 
 export const MAX_TABLE_BYTES = 100_000;
+export const TOO_LARGE = `The table is larger than the limit of ${MAX_TABLE_BYTES / 1000} kB.`;
 
-/** No row can show a group that has no records, so a comment that starts like this lists them. */
-const EMPTY_GROUPS = '# Groups without records:';
+/** Makes a long text that is no table fail quickly. */
+const MAX_LINES = 500;
 
-interface ParsedTable {
+export interface ParsedTable {
   readonly log: EditedLog;
-  /** What the table left open, and how it was read. */
-  readonly notice: string | null;
+  /** How the table was understood, and what was skipped. */
+  readonly summary: string;
+  /** True if only marks say which nodes hold a record, so that they could mean the opposite. */
+  readonly canSwap: boolean;
 }
 
-/** A problem starts with its line, such as "Line 4: ", unless it concerns the whole text. */
-export function parseTable(text: string): Result<ParsedTable> {
-  if (text.length > MAX_TABLE_BYTES || new TextEncoder().encode(text).length > MAX_TABLE_BYTES)
-    return err(`The table is larger than the limit of ${MAX_TABLE_BYTES / 1000} kB.`);
+export const isTooLarge = (text: string): boolean =>
+  text.length > MAX_TABLE_BYTES || new TextEncoder().encode(text).length > MAX_TABLE_BYTES;
+
+/**
+ * `isSwapped` exchanges the marks for held and missing. A problem starts with its line, such as
+ * "Line 4: ", unless it concerns the whole text.
+ */
+export function parseTable(text: string, { isSwapped = false } = {}): Result<ParsedTable> {
+  if (isTooLarge(text)) return err(TOO_LARGE);
   try {
-    return parseLines(splitLines(text));
+    return parseLines(splitLines(text), isSwapped);
   } catch (error) {
     if (error instanceof TableError) return err(error.message);
     throw error;
   }
 }
 
-function parseLines(lines: readonly Line[]): Result<ParsedTable> {
-  const { header, titles, rows } = splitSections(lines);
-  if (rows.length === 0)
-    return err('The table has no records. Write one per line, such as “501 x x x x . .”.');
-  const grid = readGrid(header, rows.slice(0, MAX_RECORDS).map(withoutTrailingComment));
-  const { log, notices } = readLog(grid, header !== null, lines.flatMap(listedEmptyGroups));
-  const excess = rows[MAX_RECORDS];
-  if (excess)
-    throw new TableError(
-      excess.number,
-      `A log can have at most ${MAX_RECORDS} records, and this table has ${formatNumber(rows.length)} rows.`,
-    );
-  const title = titles.at(-1);
-  const skipped = title ? `Line ${title.number} was read as a title, not as a header.` : null;
-  const sentences = new Set([...notices, skipped].filter((notice) => notice !== null));
-  return ok({ log, notice: [...sentences].join(' ') || null });
+function readTables(lines: readonly Line[]): readonly WrittenTable[] {
+  const content = lines.filter((line) => !isComment(line));
+  return (
+    readNodeRows(content) ??
+    (content.some(showsRecordRows) ? null : readNodeLists(content)) ??
+    readRecordRows(lines)
+  );
 }
 
-function listedEmptyGroups({ number, text }: Line): readonly Cell[] {
-  const listed = text.startsWith(EMPTY_GROUPS) ? text.match(/\d+/g) : null;
-  return (listed ?? []).map((digits) => ({ line: number, text: digits }));
+function parseLines(all: readonly Line[], isSwapped: boolean): Result<ParsedTable> {
+  if (all.length > MAX_LINES)
+    return err(
+      `A log can have at most ${MAX_RECORDS} records, and this text has ${formatNumber(all.length)} lines.`,
+    );
+  const { legend, lines: withoutLegend } = extractLegend(all);
+  const { cpls, lines: withoutCpls } = extractCpls(withoutLegend);
+  const { headings, emptyGroups, lines } = extractHeadings(withoutCpls);
+  const tables = readTables(lines);
+  const [first] = tables;
+  const records = tables.flatMap((table) => table.records);
+  if (!first || records.length === 0)
+    return err('The table has no records. Write one per line, such as “501 x x x x . .”.');
+  const rows = tables.flatMap((table) => table.lines);
+  const used = new Set([
+    ...rows.map(({ number }) => number),
+    ...records.map(({ group, heading }) => (group ?? heading)?.line),
+  ]);
+  const skipped = [...lines, ...headings]
+    .filter(({ number }) => !used.has(number))
+    .sort((a, b) => a.number - b.number);
+  refuseStrayRow(tables, skipped);
+  refuseUnreadHeading(tables, skipped);
+  const context = { legend, cpls, emptyGroups, rows, skipped };
+  const { log, marks, notices } = readLog(records, context, isSwapped);
+  const hasMarks = first.layout !== 'a list per node';
+  const sentences = new Set([
+    describeLayout(log, first, hasMarks ? marks : ''),
+    ...tables.map(describeNodes),
+    ...notices,
+    describeSkipped(tables, skipped),
+  ]);
+  const summary = [...sentences].filter(Boolean).join(' ');
+  return ok({ log, summary, canSwap: hasMarks && !records.some(({ copies }) => copies) });
 }
 
 export function formatTable({ records, groupNumbers }: EditedLog): string {

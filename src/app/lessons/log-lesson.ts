@@ -73,11 +73,11 @@ export class LogLesson implements Lesson {
     };
   }
 
-  /** Opens the reader's own log with another screen's data. */
-  async edit(state: LogState): Promise<void> {
+  /** Opens the reader's own log, with another screen's data or as they left it. */
+  async edit(state?: LogState): Promise<void> {
     const { questions, store } = this.#deps;
     if ((await store.getState().load(questions.load('log'))) === undefined) return;
-    this.#editors?.log.open(state);
+    if (state) this.#editors?.log.open(state);
     await questions.start('log', null, true);
   }
 

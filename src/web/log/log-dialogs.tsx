@@ -1,11 +1,20 @@
-import { type FormEvent, type PropsWithChildren, useId, useLayoutEffect, useRef } from 'react';
+import {
+  type FormEvent,
+  type PropsWithChildren,
+  type SyntheticEvent,
+  useId,
+  useLayoutEffect,
+  useRef,
+} from 'react';
 import { MAX_GROUPS, MAX_RECORDS } from '../../analysis/edited-log/edited-log.ts';
 import { EXAMPLES } from '../../analysis/edited-log/examples.ts';
+import { isTooLarge, TOO_LARGE } from '../../analysis/edited-log/table.ts';
 import type { LogEditor } from '../../app/log/log-editor.ts';
 import { buttonClass } from '../frame/button-class.ts';
 import { Icon } from '../screen/icon.tsx';
 import styles from './log.module.css';
-import type { Draft, TableInput } from './use-table-input.ts';
+import type { Draft } from './table-store.ts';
+import type { TableInput } from './use-table-input.ts';
 
 /** The browser's own dialog, because an embed has none of the app's. */
 function Modal({
@@ -44,14 +53,19 @@ export function TableDialog({
     event.preventDefault();
     input.take(draft.text);
   };
+  const refuseOversize = (event: SyntheticEvent, data: DataTransfer): void => {
+    if (!isTooLarge(data.getData('text'))) return;
+    event.preventDefault();
+    input.refuse(TOO_LARGE);
+  };
   return (
     <Modal title="Type or paste a log" onClose={input.close}>
       <form onSubmit={submit}>
         <p id={helpId}>
-          Give each record a row: its LSN, its group if there are several, and <code>x</code> or{' '}
-          <code>.</code> for each of the six nodes. A <code>copies</code> column can replace those
-          six. Without an <code>end</code> column, every record ends a mini-transaction.{' '}
-          {`The limits are ${MAX_RECORDS} records and ${MAX_GROUPS} groups.`}
+          Give each record or each node a row, with <code>x</code> for held and <code>.</code> for
+          missing. Or list each node’s records, as in <code>A1: 501-504</code>. Without{' '}
+          <code>end</code> or a line such as <code>CPLs: 502, 504</code>, every record ends a
+          mini-transaction. {`The limits are ${MAX_RECORDS} records and ${MAX_GROUPS} groups.`}
         </p>
         <textarea
           aria-label="Table"
@@ -63,6 +77,8 @@ export function TableDialog({
           autoCorrect="off"
           spellCheck={false}
           value={draft.text}
+          onPaste={(event) => refuseOversize(event, event.clipboardData)}
+          onDrop={(event) => refuseOversize(event, event.dataTransfer)}
           onChange={({ target }) => input.type(target.value)}
         />
         <p id={problemId} role="alert">

@@ -17,6 +17,7 @@ import styles from './log.module.css';
 import { OwnLogBar } from './log-bar.tsx';
 import { LogPicture } from './log-picture.tsx';
 import { LogTools } from './log-tools.tsx';
+import { TableSummary } from './table-summary.tsx';
 import { useTableInput } from './use-table-input.ts';
 
 export function LogScreen() {
@@ -73,6 +74,7 @@ function Editor({ editor }: { readonly editor: LogEditor }) {
                 {note}
               </p>
             ))}
+            {isLesson ? null : <TableSummary editor={editor} log={state.log} />}
           </div>
           {isLesson && editor.progress() === 'finished' ? <Sequels /> : null}
         </section>

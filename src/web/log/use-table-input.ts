@@ -1,17 +1,12 @@
-import { useEffect, useEffectEvent, useState } from 'react';
+import { useEffect, useEffectEvent } from 'react';
+import { useStore } from 'zustand';
 import type { EditedLog } from '../../analysis/edited-log/edited-log.ts';
 import { DEFAULT_EXAMPLE, EXAMPLES } from '../../analysis/edited-log/examples.ts';
-import { formatTable, MAX_TABLE_BYTES, parseTable } from '../../analysis/edited-log/table.ts';
+import { MAX_TABLE_BYTES, TOO_LARGE } from '../../analysis/edited-log/table.ts';
 import type { LogEditor } from '../../app/log/log-editor.ts';
 import { decodeFileText } from '../../scenario/files/file-text.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
-import { usePage } from '../kit/hooks/page.ts';
-
-/** The text in the dialog, and why it was refused. */
-export interface Draft {
-  readonly text: string;
-  readonly problem: string;
-}
+import { type Draft, showDraft, tableStore, takeTable } from './table-store.ts';
 
 export interface TableInput {
   /** Null while the dialog is closed. */
@@ -21,17 +16,14 @@ export interface TableInput {
   type(text: string): void;
   /** Shows the table as the log. If it is refused, the dialog shows its text and the reason. */
   take(text: string): void;
-  /** Says where a log comes from, or what its table left undecided. */
+  /** Shows a problem in the dialog, and leaves its text as it is. */
+  refuse(problem: string): void;
+  /** Says where an example comes from. */
   noteOn(log: EditedLog): string | undefined;
 }
 
 /** The app opens these itself: scenarios, tours, traces and SQL dumps. */
 const APP_FILE = /\.(jsonl?|sql|html?)$/i;
-
-async function readTable(file: File): Promise<string | null> {
-  if (file.size > MAX_TABLE_BYTES) return null;
-  return decodeFileText(new Uint8Array(await file.arrayBuffer())).text;
-}
 
 /** Takes the text and the files that are pasted or dropped anywhere but in a field or a dialog of the app. */
 function useDropAndPaste(isOn: boolean, take: (input: string | File) => void): void {
@@ -59,42 +51,27 @@ function useDropAndPaste(isOn: boolean, take: (input: string | File) => void): v
 }
 
 export function useTableInput(editor: LogEditor, isOn: boolean): TableInput {
-  const { toast } = usePage().store.getState();
-  const [isOpen, setOpen] = useState(false);
-  /** The text stays after the dialog closes, for as long as the log is the one it was typed over. */
-  const [typed, setTyped] = useState<(Draft & { readonly over: EditedLog }) | null>(null);
-  const [taken, setTaken] = useState<{ readonly log: EditedLog; readonly notice: string | null }>();
-  const { log } = editor.state();
-  const take = (text: string): void => {
-    const table = parseTable(text);
-    setOpen(!table.ok);
-    setTyped(table.ok ? null : { text, problem: table.problem, over: editor.state().log });
-    if (!table.ok) return;
-    setTaken(table.value);
-    editor.replace(table.value.log);
-  };
-  const takeFile = async (file: File): Promise<void> => {
-    const text = await readTable(file);
-    if (text !== null) take(text);
-    else
-      toast(`“${file.name}” is too large. A table has at most ${MAX_TABLE_BYTES / 1000} kB.`, {
-        tone: 'problem',
-      });
-  };
+  const state = useStore(tableStore);
+  const take = (text: string): void => takeTable(editor, text);
+  const refuse = (problem: string): void => showDraft(editor, { problem });
   useDropAndPaste(isOn, (input) => {
     if (typeof input === 'string') take(input);
+    else if (input.size > MAX_TABLE_BYTES) refuse(TOO_LARGE);
     else
-      takeFile(input).catch(() => toast(`“${input.name}” could not be read.`, { tone: 'problem' }));
+      input.arrayBuffer().then(
+        (bytes) => take(decodeFileText(new Uint8Array(bytes)).text),
+        () => refuse(`“${input.name}” could not be read.`),
+      );
   });
-  const draft = () => (typed?.over === log ? typed : { text: formatTable(log), problem: '' });
   return {
-    draft: isOpen ? draft() : null,
-    open: () => setOpen(true),
-    close: () => setOpen(false),
-    type: (text) => setTyped({ ...draft(), text, over: log }),
+    // A link or the browser's Back can replace the log under an open dialog.
+    draft: state.isOpen && state.typed?.over === editor.state().log ? state.typed : null,
+    open: () => showDraft(editor, {}),
+    close: () => tableStore.setState({ isOpen: false }),
+    type: (text) => showDraft(editor, { text }),
     take,
+    refuse,
     noteOn: (shown) =>
-      (deepEqual(shown, taken?.log) && taken?.notice) ||
       EXAMPLES.find((each) => each !== DEFAULT_EXAMPLE && deepEqual(each.log, shown))?.note,
   };
 }

@@ -102,7 +102,7 @@ export function startApp(root: HTMLElement, landing?: LandingApp): AppHandle {
 function openPastedLog({ clipboardData, target }: ClipboardEvent, app: AppServices): void {
   const text = clipboardData?.getData('text') ?? '';
   const isTyping = target instanceof Element && target.closest('input, textarea');
-  if (isTyping || !/^\W{0,9}LSN\b.*[\r\n]/im.test(text)) return;
+  if (isTyping || !/[\r\n]/.test(text)) return;
   import('../log/open-table.ts')
     .then(({ openTable }) => openTable(app, text))
     .catch(showLoadFailure);

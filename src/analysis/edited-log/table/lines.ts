@@ -2,11 +2,14 @@
 import { splitRecords } from '../../../sql/import/csv/records.ts';
 import { toHalfWidth } from '../../../text/half-width.ts';
 import { TableError } from './problem.ts';
+import type { Cell } from './values.ts';
 
 export interface Line {
   /** Counted from 1. */
   readonly number: number;
   readonly text: string;
+  /** The number of the protection group whose heading is above the line. */
+  readonly heading?: Cell | undefined;
 }
 
 /** A word and the range of character positions that it covers in its line. */
@@ -21,7 +24,7 @@ const SEPARATORS = ['|', '\t', ';', ','] as const;
 
 export type Separator = (typeof SEPARATORS)[number];
 
-const toSpaces = (text: string): string => ' '.repeat(text.length);
+export const toSpaces = (text: string): string => ' '.repeat(text.length);
 
 /** Visible characters keep their positions, because a table may be aligned with spaces. */
 const normalize = (text: string): string =>
@@ -68,9 +71,13 @@ export const uncomment = ({ number, text }: Line): Line => ({
 });
 
 /** A comment after a row starts with a space, so that a note such as `#3` in a cell stays there. */
+const TRAILING_COMMENT = /(?<=[^\s|,;] +)(#(?<!node #)|\/\/|<-|←|(\(|→ *|-> *)?SCL *[=: ] *\d).*/i;
+
+export const trailingComment = ({ text }: Line): string => TRAILING_COMMENT.exec(text)?.[0] ?? '';
+
 export const withoutTrailingComment = ({ number, text }: Line): Line => ({
   number,
-  text: text.replace(/(?<=[^\s|,;] +)(#|\/\/).*/, ''),
+  text: text.replace(TRAILING_COMMENT, ''),
 });
 
 /** Returns null for a line that is separated by spaces. The comma in 1,007 does not separate. */
@@ -101,4 +108,19 @@ export function splitWords(text: string, phrases: RegExp): readonly Word[] {
     start: index,
     end: index + word.length,
   }));
+}
+
+/** Returns a row's cells by position, or null unless each word is under a column of its own. */
+export function alignUnder(
+  columns: readonly Word[],
+  words: readonly Word[],
+): readonly string[] | null {
+  const cells: string[] = [];
+  for (const { text, start, end } of words) {
+    const overlaps = (column: Word): boolean => start < column.end && column.start < end;
+    const index = columns.findIndex(overlaps);
+    if (index < cells.length || index !== columns.findLastIndex(overlaps)) return null;
+    cells.push(...Array<string>(index - cells.length).fill(''), text);
+  }
+  return cells;
 }

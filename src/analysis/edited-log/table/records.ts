@@ -1,131 +1,97 @@
 /** Turns a table's cells into a log. */
-import { formatList } from '../../../text/format.ts';
-import { type EditedLog, MAX_GROUPS, NODES, type NodeName } from '../edited-log.ts';
+import { formatNumber } from '../../../text/format.ts';
+import { type EditedLog, MAX_RECORDS, NODES, type NodeName } from '../edited-log.ts';
+import { type EndSources, readEnds } from './ends.ts';
+import { readGroups } from './groups.ts';
+import { describeMarks, keyOf, type Meanings, readNodeMarks } from './marks.ts';
 import { quote, TableError } from './problem.ts';
-import { cellOf, type Grid, type Row } from './rows.ts';
-import {
-  type Cell,
-  isEndWord,
-  isMark,
-  MAX_LSN_DIGITS,
-  type MarkReading,
-  parseCopies,
-  parseGroup,
-  parseLsn,
-  readMarks,
-} from './values.ts';
-
-/** The number of the only protection group of a table that has no group column. */
-export const DEFAULT_GROUP_NUMBER = 0;
+import { type Cell, parseCopies, readLsn } from './values.ts';
+import type { WrittenRecord } from './written-table.ts';
 
 const COPIES_NOTICE =
   'The table does not say which nodes hold the copies, so they are placed on the first nodes. Another placement can change the SCLs, whether counting SCLs agrees with counting copies, and what recovery keeps.';
 
+/** What the text around the cells says about them. */
+interface Context extends EndSources {
+  readonly legend: Meanings;
+  readonly emptyGroups: readonly Cell[];
+}
+
 interface ReadLog {
   readonly log: EditedLog;
+  /** Says what each mark means. It is empty if there are none. */
+  readonly marks: string;
   readonly notices: readonly (string | null)[];
 }
 
-/** `emptyGroups` declares protection groups that have no records. */
-export function readLog(grid: Grid, hasHeader: boolean, emptyGroups: readonly Cell[]): ReadLog {
-  const { columns, rows } = grid;
-  const lsns = readLsns(grid);
-  const groupCells = rows.map((row) => ({
-    line: row.line,
-    text: columns.includes('group') ? cellOf(grid, row, 'group') : `${DEFAULT_GROUP_NUMBER}`,
-  }));
-  const numbers = readGroupNumbers([...groupCells, ...emptyGroups]);
+export function readLog(
+  written: readonly WrittenRecord[],
+  context: Context,
+  isSwapped: boolean,
+): ReadLog {
+  const sorted = sortByLsn(written);
+  const numbers = readGroups(sorted, context.emptyGroups);
   const groupNumbers = [...new Set(numbers)].sort((a, b) => a - b);
-  const marks = readMarks(
-    rows.flatMap((row) => NODES.map((node) => ({ line: row.line, text: cellOf(grid, row, node) }))),
-  );
-  const endCells = rows.map((row) => ({ line: row.line, text: cellOf(grid, row, 'end') }));
-  const ends = readMarks(endCells, marks);
-  const hasEnd = hasHeader ? columns.includes('end') : endCells.some(({ text }) => text !== '');
-  const records = rows.map((row, index) => ({
-    lsn: lsns[index] ?? 0,
+  const cells = written.flatMap((record) => NODES.flatMap((node) => record[node] ?? []));
+  const unswapped = readNodeMarks(cells, context.legend);
+  const meanings = new Map([...unswapped].map(([mark, isHeld]) => [mark, isHeld !== isSwapped]));
+  const holders = sorted.map((record) => readHolders(record, meanings));
+  const ends = readEnds(sorted, context, unswapped);
+  const records = sorted.map(({ lsn }, index) => ({
+    lsn: readLsn(lsn),
     group: groupNumbers.indexOf(numbers[index] ?? 0),
-    holders: readHolders(grid, row, marks),
-    isEnd: !hasEnd || readEnd(grid, row, ends),
+    holders: holders[index] ?? [],
+    isEnd: ends.isEnd[index] ?? true,
   }));
   const notices = [
-    columns.includes('A1') ? null : COPIES_NOTICE,
-    marks.notice,
+    // A mistyped LSN moves its record, so the user should know.
+    sorted.every((record, index) => record === written[index]) ? null : 'Sorted by LSN.',
     ends.notice,
-    records.some(({ isEnd }) => isEnd) ? null : 'No record ends a mini-transaction.',
+    written.every(({ A1 }) => A1) ? null : COPIES_NOTICE,
   ];
-  return { log: { records, groupNumbers }, notices };
+  const marks = describeMarks(cells, meanings, ['held', 'missing']);
+  return { log: { records, groupNumbers }, marks, notices };
 }
 
-function readLsns(grid: Grid): readonly number[] {
-  let previous = -1;
-  return grid.rows.map((row) => {
-    const text = cellOf(grid, row, 'lsn');
-    const lsn = parseLsn(text);
-    if (lsn === undefined) {
-      const found = text === '' ? 'The LSN is missing' : `${quote(text)} is not an LSN`;
-      throw new TableError(row.line, `${found}. Write a whole number, such as 1007.`);
-    }
-    if (lsn >= 10 ** MAX_LSN_DIGITS)
-      throw new TableError(row.line, `An LSN can have at most ${MAX_LSN_DIGITS} digits.`);
-    if (lsn <= previous)
+function sortByLsn(records: readonly WrittenRecord[]): readonly WrittenRecord[] {
+  const lineOf = new Map<number, number>();
+  for (const { lsn: cell } of records) {
+    if (lineOf.size === MAX_RECORDS)
       throw new TableError(
-        row.line,
-        `LSNs must increase, but ${lsn} follows ${previous}. Check this row and the one above.`,
+        cell.line,
+        `A log can have at most ${MAX_RECORDS} records, and this table has ${formatNumber(records.length)}.`,
       );
-    previous = lsn;
-    return lsn;
-  });
-}
-
-function readGroupNumbers(cells: readonly Cell[]): readonly number[] {
-  const seen = new Set<number>();
-  return cells.map(({ line, text }) => {
-    const number = parseGroup(text);
-    if (number === undefined) {
-      const found = text === '' ? 'The group is missing' : `${quote(text)} is not a group`;
-      throw new TableError(line, `${found}. Write a number from 0 to 99, such as 1 or PG1.`);
-    }
-    if (seen.size === MAX_GROUPS && !seen.has(number))
+    const lsn = readLsn(cell);
+    if (lineOf.has(lsn))
       throw new TableError(
-        line,
-        `A log can have at most ${MAX_GROUPS} protection groups, and this one already has ${formatList([...seen].map(String))}.`,
+        cell.line,
+        `LSN ${lsn} is already on line ${lineOf.get(lsn)}. Each record has its own LSN and one group.`,
       );
-    seen.add(number);
-    return number;
-  });
+    lineOf.set(lsn, cell.line);
+  }
+  return records.toSorted((a, b) => readLsn(a.lsn) - readLsn(b.lsn));
 }
 
-function readHolders(grid: Grid, row: Row, marks: MarkReading): readonly NodeName[] {
+function readHolders(record: WrittenRecord, meanings: Meanings): readonly NodeName[] {
   const holders = NODES.filter((node) => {
-    const text = cellOf(grid, row, node);
-    if (isMark(text)) return marks.isYes(text);
+    const cell = record[node];
+    if (!cell || meanings.has(keyOf(cell))) return cell && meanings.get(keyOf(cell));
     throw new TableError(
-      row.line,
-      `The cell for ${node} is ${quote(text)}. Write x if the node holds the record, or a dot if not.`,
+      cell.line,
+      `The cell for ${node} is ${quote(cell.text)}. Write x if the node holds the record, or a dot if not.`,
     );
   });
-  if (!grid.columns.includes('copies')) return holders;
-  const text = cellOf(grid, row, 'copies');
+  if (!record.copies) return holders;
+  const { line, text } = record.copies;
   const copies = parseCopies(text);
   if (copies === undefined) {
     const found = text === '' ? 'is missing' : `is ${quote(text)}`;
-    throw new TableError(row.line, `The number of copies ${found}. Write a number from 0 to 6.`);
+    throw new TableError(line, `The number of copies ${found}. Write a number from 0 to 6.`);
   }
-  if (!grid.columns.includes('A1')) return NODES.slice(0, copies);
+  if (!record.A1) return NODES.slice(0, copies);
   if (copies === holders.length) return holders;
   throw new TableError(
-    row.line,
+    line,
     `The number of copies is ${copies}, but the cells show ${holders.length}.`,
-  );
-}
-
-function readEnd(grid: Grid, row: Row, ends: MarkReading): boolean {
-  const text = cellOf(grid, row, 'end');
-  if (isEndWord(text)) return true;
-  if (isMark(text)) return ends.isYes(text);
-  throw new TableError(
-    row.line,
-    `The cell for end is ${quote(text)}. Write yes if the record ends a mini-transaction, or nothing.`,
   );
 }

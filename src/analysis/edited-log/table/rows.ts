@@ -1,35 +1,33 @@
 /** Puts each value of a table's rows in its column. */
 import { formatCount } from '../../../text/format.ts';
 import { NODES } from '../edited-log.ts';
-import type { Column, Header } from './header.ts';
-import { inferColumns } from './layout.ts';
+import type { Header } from './header.ts';
+import { inferColumns } from './headerless.ts';
 import {
+  alignUnder,
   findSeparator,
   type Line,
   type Separator,
   splitCells,
   splitWords,
-  type Word,
 } from './lines.ts';
+import { type Column, isSkipped } from './names.ts';
 import { quote, TableError } from './problem.ts';
 import { isEndWord, isExplicitNo, isMark } from './values.ts';
 
-export interface Row {
+interface Row {
   readonly line: number;
   /** One for each column, except that a row may end early. */
   readonly cells: readonly string[];
 }
 
-export interface Grid {
+interface Grid {
   readonly columns: readonly Column[];
   readonly rows: readonly Row[];
 }
 
-const PHRASES = /(?:lsn|record|pg|group):? (?=\d)|\d of (?=6)|\d (?=cop(?:y|ies))/;
+export const CELL_PHRASES = /(?:lsn|record|pg|group):? (?=\d)|\d of (?=6)|\d (?=cop(?:y|ies))/;
 const PACKED_CELLS = /^[x.01✓✔✗✘-]{6}$/i;
-
-export const cellOf = ({ columns }: Grid, { cells }: Row, column: Column): string =>
-  cells[columns.indexOf(column)] ?? '';
 
 const isNode = (column: Column | undefined): boolean => NODES.some((node) => node === column);
 
@@ -59,12 +57,12 @@ function findTableSeparator(header: Header | null, lines: readonly Line[]): Sepa
   const separator = candidates.map(findSeparator).find(Boolean);
   if (!separator) return null;
   const isUndivided = (cell: string, index: number): boolean =>
-    header?.columns[index] !== 'note' && hasSeveralValues(cell);
+    !isSkipped(header?.columns[index]) && hasSeveralValues(cell);
   return lines.some((line) => splitCells(line, separator).some(isUndivided)) ? null : separator;
 }
 
 const hasSeveralValues = (text: string): boolean =>
-  splitWords(text, PHRASES)
+  splitWords(text, CELL_PHRASES)
     .slice(1)
     .some((word) => isMark(word.text));
 
@@ -85,25 +83,13 @@ function withInferredColumns(written: readonly Row[]): Grid {
   return { columns: inferColumns(cells, rows[0]?.line ?? 1), rows };
 }
 
-/** Returns a row's cells by position, or null unless each word is under a column of its own. */
-function alignUnder(columns: readonly Word[], words: readonly Word[]): readonly string[] | null {
-  const cells: string[] = [];
-  for (const { text, start, end } of words) {
-    const overlaps = (column: Word): boolean => start < column.end && column.start < end;
-    const index = columns.findIndex(overlaps);
-    if (index < cells.length || index !== columns.findLastIndex(overlaps)) return null;
-    cells.push(...Array<string>(index - cells.length).fill(''), text);
-  }
-  return cells;
-}
-
 /**
  * Spaces cannot show a blank cell, so a row with fewer words than columns is read by position if it
  * lines up with the header. Otherwise it is read in order, and may omit only the last columns.
  */
 function splitAtSpaces(header: Header | null, lines: readonly Line[]): Grid {
   const split = lines.map((line) => {
-    const words = splitWords(line.text, PHRASES);
+    const words = splitWords(line.text, CELL_PHRASES);
     const canAlign = header?.words && !`${header.line.text}${line.text}`.includes('\t');
     const aligned = canAlign ? alignUnder(header.words, words) : null;
     const cells = aligned ?? words.map(({ text }) => text);
@@ -111,7 +97,9 @@ function splitAtSpaces(header: Header | null, lines: readonly Line[]): Grid {
   });
   const grid = header ? { columns: header.columns, rows: split } : withInferredColumns(split);
   const { columns } = grid;
-  const minLength = columns.findLastIndex((column) => column !== 'end' && column !== 'note') + 1;
+  const minLength =
+    columns.findLastIndex((column) => column !== 'end' && column !== 'mtr' && !isSkipped(column)) +
+    1;
   const fullest = split.reduce((best, row) => (row.words.length > best.words.length ? row : best));
   const hasBlanks = split.some(({ cells }) => cells.some((cell, i) => !cell && isNode(columns[i])));
   for (const [index, { words, isAligned }] of split.entries()) {

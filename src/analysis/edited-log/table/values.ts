@@ -6,23 +6,27 @@ export interface Cell {
   readonly text: string;
 }
 
-/** An `x` usually means yes and a cross usually means no, but the other marks can change that. */
-type Mark = 'yes' | 'check' | 'x' | 'cross' | 'no' | 'circle' | 'blank';
+/** What an `x`, a cross, a circle or an `o` means depends on the table's other marks. */
+export type Mark = 'yes' | 'check' | 'x' | 'cross' | 'no' | 'circle' | 'o' | 'blank';
 
 const MARKS: readonly (readonly [Mark, RegExp])[] = [
   ['blank', /^$/],
   ['x', /^[xх]$/i],
-  ['yes', /^(1(\.0+)?|y|yes|t|true|[+*●■◆])$/i],
+  ['yes', /^(1(\.0+)?|y|yes|t|true|ok|ack|[+*●■◆█])$/i],
   ['check', /^[✓✔✅☑√🗸]$/u],
   ['cross', /^[✗✘✕✖×❌❎☒⨯]$/u],
   ['no', /^(0(\.0+)?|n|no|f|false|-{1,3}|[._·☐□⬜])$/i],
-  ['circle', /^○$/],
+  ['circle', /^[○◯〇⭕]$/],
+  ['o', /^o$/i],
 ];
 
-const markOf = (text: string): Mark | undefined =>
+export const markOf = (text: string): Mark | undefined =>
   MARKS.find(([, pattern]) => pattern.test(text))?.[0];
 
 export const isMark = (text: string): boolean => markOf(text) !== undefined;
+
+/** A legend can make a mark of any one character. */
+export const isMarkLike = (text: string): boolean => isMark(text) || /^\D$/u.test(text);
 
 export const isExplicitNo = (text: string): boolean =>
   ['no', 'cross', 'circle'].includes(markOf(text) ?? '');
@@ -30,43 +34,11 @@ export const isExplicitNo = (text: string): boolean =>
 /** True for a word that can only be in the `end` column. */
 export const isEndWord = (text: string): boolean => /^(end|cpl|commit)$/i.test(text);
 
-export interface MarkReading {
-  readonly isYes: (text: string) => boolean;
-  /** Says how a mark with two meanings was read. */
-  readonly notice: string | null;
-}
-
-/**
- * Decides what the marks in `cells` mean, and throws if they could mean two things. `fallback`
- * decides the crosses if the cells have nothing to contrast them with.
- */
-export function readMarks(cells: readonly Cell[], fallback?: MarkReading): MarkReading {
-  const find = (...marks: readonly Mark[]): Cell | undefined =>
-    cells.find(({ text }) => marks.some((mark) => mark === markOf(text)));
-  const isYes = (text: string): boolean => ['yes', 'check', 'x'].includes(markOf(text) ?? '');
-  const [x, check, cross, no] = [find('x'), find('check'), find('cross'), find('no')];
-  if (x && cross) throw ambiguous(cross, `The table also has ${quote(x.text)}`);
-  if (x && check) {
-    if (!no) throw ambiguous(x, `The table also has ${quote(check.text)}`);
-    return { isYes, notice: `Both ${quote(x.text)} and ${quote(check.text)} were read as yes.` };
-  }
-  if (!cross || find('yes', 'check')) return { isYes, notice: null };
-  if (fallback?.isYes(cross.text)) return fallback;
-  if (!no || find('circle')) throw ambiguous(cross, 'The table has no check marks');
-  return {
-    isYes: (text) => markOf(text) === 'cross',
-    notice: `${quote(cross.text)} was read as yes, and ${quote(no.text)} as no.`,
-  };
-}
-
-const ambiguous = ({ line, text }: Cell, reason: string): TableError =>
-  new TableError(
-    line,
-    `${reason}, so ${quote(text)} could mean yes or no. Write x for yes and a dot for no.`,
-  );
+export const isValue = (word: string): boolean =>
+  isMark(word) || isEndWord(word) || parseLsn(word) !== undefined;
 
 /** A JavaScript number is exact up to this many digits. */
-export const MAX_LSN_DIGITS = 15;
+const MAX_LSN_DIGITS = 15;
 
 /** Returns the digits of a whole number. It rejects `1.000`, which could mean one or a thousand. */
 function digitsOf(text: string): string | undefined {
@@ -77,6 +49,17 @@ function digitsOf(text: string): string | undefined {
 export function parseLsn(text: string): number | undefined {
   const digits = digitsOf(text.replace(/^(lsn|record)[\s:=#]*|[:.)]$/gi, ''));
   return digits === undefined ? undefined : Number(digits);
+}
+
+export function readLsn({ line, text }: Cell): number {
+  const lsn = parseLsn(text);
+  if (lsn === undefined) {
+    const found = text === '' ? 'The LSN is missing' : `${quote(text)} is not an LSN`;
+    throw new TableError(line, `${found}. Write a whole number, such as 1007.`);
+  }
+  if (lsn >= 10 ** MAX_LSN_DIGITS)
+    throw new TableError(line, `An LSN can have at most ${MAX_LSN_DIGITS} digits.`);
+  return lsn;
 }
 
 /**

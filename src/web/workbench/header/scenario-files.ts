@@ -18,7 +18,10 @@ import {
 } from '../../../sql/import/file-format.ts';
 import { LINK_COLUMN_HEADER } from '../../share/export/table-formats.ts';
 
-type FileOpenContext = Pick<AppServices, 'player' | 'store' | 'frames' | 'questions' | 'links'>;
+type FileOpenContext = Pick<
+  AppServices,
+  'player' | 'store' | 'frames' | 'questions' | 'links' | 'lessons'
+>;
 
 const AWS_OUTPUT_PATTERN = /DB(?:Cluster|Instance)|"aws_rds_cluster/i;
 
@@ -28,7 +31,7 @@ const isForDrill = (name: string, text: string): boolean =>
   (nameOtherFormat(text) !== null && guessTableFormat(name, text) === null);
 
 /**
- * Opens a scenario file, a tour or an exported run, or imports tables from SQL or delimited text. The
+ * Opens a scenario file, a tour, an exported run or a log, or imports tables from SQL or delimited text. The
  * AWS CLI's output goes to the failover drill, which is the only reader of several files. Shows an
  * error toast if the first file cannot be opened, or if the others are ignored.
  */
@@ -62,7 +65,12 @@ export async function openUserFiles(page: FileOpenContext, files: readonly File[
   if (parsed.ok) return openRun(page, file.name, parsed.value, adjusted);
   const format = guessTableFormat(file.name, text);
   if (format) return importTableFile(page, file, format, { text, adjusted });
-  toast(parsed.problem, { tone: 'problem' });
+  if (!(await openLog(page, text, false))) toast(parsed.problem, { tone: 'problem' });
+}
+
+async function openLog(page: FileOpenContext, text: string, canImport: boolean): Promise<boolean> {
+  const { openTable } = await import('../../log/open-table.ts');
+  return openTable(page, text, { canImport });
 }
 
 function openTour(
@@ -127,6 +135,7 @@ async function importTableFile(
       .toast('This file is too large to import (the limit is 4 MB).', { tone: 'problem' });
     return;
   }
+  if (format === 'csv' && (await openLog(page, decoded.text, true))) return;
   const { importTables } = await import('../sql-console/import-tables.ts');
   await importTables(page, {
     name: file.name,

@@ -1,6 +1,6 @@
 /** Decides what the columns of a table without a header hold. */
 import { NODES } from '../edited-log.ts';
-import type { Column } from './header.ts';
+import type { Column } from './names.ts';
 import { TableError } from './problem.ts';
 import { isEndWord, parseCopies, parseGroup } from './values.ts';
 

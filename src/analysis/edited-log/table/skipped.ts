@@ -1,0 +1,70 @@
+/** Reports the text that has no effect on the log, and refuses it if it was probably meant to have one. */
+import { formatList } from '../../../text/format.ts';
+import { isComment, type Line, trailingComment } from './lines.ts';
+import { splitLabel } from './names.ts';
+import { quote, TableError } from './problem.ts';
+import { isMark, parseLsn } from './values.ts';
+import type { WrittenTable } from './written-table.ts';
+
+/** Throws for a node's row that belongs to no table, and for the rest of a row that was wrapped. */
+export function refuseStrayRow(tables: readonly WrittenTable[], skipped: readonly Line[]): void {
+  const hasOnlyValues = (text: string) =>
+    text.match(/[^\s,;|"-]+/g)?.every((word) => isMark(word) || parseLsn(word) !== undefined);
+  const isStray = ({ number, text }: Line, { nodeNames, lines, layout }: WrittenTable) => {
+    const { label, rest } = splitLabel(text);
+    if (layout === 'a row per record' || /^\s*\d+-\d+-\d/.test(text)) return false;
+    if (nodeNames.includes(label)) return hasOnlyValues(rest);
+    return lines.some((line) => line.number < number) && hasOnlyValues(text);
+  };
+  const stray = skipped.find((line) => tables.some((table) => isStray(line, table)));
+  if (stray)
+    throw new TableError(
+      stray.number,
+      'This looks like part of the log, but fits no table. Write each node on one line, or start a comment with #.',
+    );
+}
+
+/** Throws if a title divides two tables that would become one group. */
+export function refuseUnreadHeading(
+  tables: readonly WrittenTable[],
+  skipped: readonly Line[],
+): void {
+  const isTitle = (line: Line) => !isComment(line) || /^\s*##|\b(pg|group)/i.test(line.text);
+  for (const [index, { lines, records }] of tables.entries()) {
+    const above = tables[index - 1];
+    if (!above || records[0]?.group || records[0]?.heading !== above.records[0]?.heading) continue;
+    const isBetween = ({ number }: Line) =>
+      above.lines.every((line) => line.number < number) &&
+      lines.every((line) => line.number > number);
+    const title = skipped.filter(isBetween).findLast(isTitle);
+    if (title)
+      throw new TableError(
+        title.number,
+        `It is unclear whether ${quote(title.text.trim())} starts another group. Remove it, or put a heading such as “PG 1” above each table.`,
+      );
+  }
+}
+
+const MAX_LISTED = 4;
+
+function formatShortList(noun: string, items: readonly string[]): string {
+  const more = items.length - MAX_LISTED;
+  const listed = more > 1 ? [...items.slice(0, MAX_LISTED), `${more} more`] : items;
+  return `${noun}${items.length > 1 ? 's' : ''} ${formatList(listed)}`;
+}
+
+export function describeSkipped(
+  tables: readonly WrittenTable[],
+  skipped: readonly Line[],
+): string | null {
+  const columns = [...new Set(tables.flatMap(({ skippedColumns }) => skippedColumns))];
+  const commented = tables.flatMap(({ lines }) => lines.filter(trailingComment));
+  const nameLine = ({ number, text }: Line): string =>
+    skipped.length > 2 ? `${number}` : `${number} (${quote(text.replace(/^\s+|[\s,;]+$/g, ''))})`;
+  const parts = Object.entries({
+    line: skipped.map(nameLine),
+    'the column': columns.map((name) => (name ? quote(name) : 'without a name')),
+    'the comment on line': commented.map(({ number }) => `${number}`),
+  }).flatMap(([noun, items]) => (items.length > 0 ? formatShortList(noun, items) : []));
+  return parts.length > 0 ? `Skipped ${parts.join(', and ')}.` : null;
+}

@@ -220,6 +220,7 @@ const layers: Readonly<Record<string, Layer>> = {
       'd3-array',
       'd3-dsv',
       'fflate',
+      'valibot',
     ],
     lazy: ['mediabunny'],
   },
@@ -234,6 +235,9 @@ const layers: Readonly<Record<string, Layer>> = {
       ...tools,
       ...belowScreens,
     ],
+  },
+  'web/standalone-app': {
+    imports: ['web/shell', 'web/share', 'web/standalone', ...belowWeb],
   },
   'web/reference': {
     imports: [

@@ -52,10 +52,15 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'lessons/questions/incident/load-incident.ts',
     'lessons/questions/incident/drill-question.ts',
   ],
-  // What Share and printing need on any screen, without the rest of the workbench.
+  // What Share needs on any screen, without the rest of the workbench.
   tools: [
     ...['web/kit/dialog.tsx', 'web/kit/tabs.tsx'],
-    ...['web/workbench/print/print-sheet.tsx', 'app/tracing/find-record.ts'],
+    ...[
+      'web/share/export/export-caption.ts',
+      'web/share/export/legend.ts',
+      'graphics/render/svg-painter.ts',
+      'app/tracing/find-record.ts',
+    ],
   ],
   workbench: ['web/workbench/workbench-screen.tsx'],
 };

@@ -10,6 +10,9 @@ export const ELEMENT_SCRIPT_FILE = 'redo-scope.js';
 /** The self-contained page into which the Share dialog embeds a run. */
 export const STANDALONE_PAGE_FILE = 'standalone.html';
 
+/** The same page with the whole app, for lessons, tours and the workbench. */
+export const STANDALONE_APP_FILE = 'standalone-app.html';
+
 /**
  * The link preview image for chat apps, captured by `scripts/screenshots/preview.ts`. The app
  * itself never loads it.

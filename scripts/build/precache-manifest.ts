@@ -5,6 +5,7 @@ import {
   ELEMENT_SCRIPT_FILE,
   PREVIEW_IMAGE_FILE,
   SERVICE_WORKER_FILE,
+  STANDALONE_APP_FILE,
   STANDALONE_PAGE_FILE,
 } from './file-names.ts';
 import { fillPlaceholder } from './fill-placeholder.ts';
@@ -15,6 +16,8 @@ import { fillPlaceholder } from './fill-placeholder.ts';
  */
 const isNonLatinFont = (name: string): boolean =>
   /-(cyrillic|greek|vietnamese|latin-ext)/.test(name);
+
+const TEMPLATES = [STANDALONE_PAGE_FILE, STANDALONE_APP_FILE];
 
 const urlOf = (name: string): string => (name === 'index.html' ? './' : name);
 
@@ -41,7 +44,7 @@ export const precacheManifestPlugin: Plugin = {
     for (const file of built) {
       if (file.fileName.startsWith('.') || isNonLatinFont(file.fileName)) continue;
       hash.update(file.fileName).update(file.type === 'chunk' ? file.code : file.source);
-      if (file.fileName === STANDALONE_PAGE_FILE) continue;
+      if (TEMPLATES.includes(file.fileName)) continue;
       manifest.push([urlOf(file.fileName), !file.fileName.endsWith('.html')]);
     }
     for (const name of readdirSync('public').filter((each) => each !== PREVIEW_IMAGE_FILE)) {
@@ -49,8 +52,8 @@ export const precacheManifestPlugin: Plugin = {
       manifest.push([name, false]);
     }
     const version = hash.digest('hex').slice(0, 16);
-    // The app requests the standalone page with its own version hash as the query string.
-    manifest.push([`${STANDALONE_PAGE_FILE}?${version}`, true]);
+    // The app requests a saved page's template with its own version hash as the query string.
+    manifest.push(...TEMPLATES.map((name) => [`${name}?${version}`, true] as const));
     const codeWithManifest = fillPlaceholder(worker.code, '__PRECACHE__', JSON.stringify(manifest));
     worker.code = fillPlaceholder(codeWithManifest, '__VERSION__', JSON.stringify(version));
     page.source = fillPlaceholder(String(page.source), '__VERSION__', version);

@@ -1,17 +1,56 @@
 import { readFileSync } from 'node:fs';
-import { build, type Plugin } from 'vite';
+import { resolve } from 'node:path';
+import react from '@vitejs/plugin-react';
+import { build, type InlineConfig, mergeConfig, type Plugin } from 'vite';
 import { BROWSER_TARGETS } from './browsers.ts';
 import { cspHash } from './csp-hash.ts';
-import { SERVICE_WORKER_FILE, STANDALONE_PAGE_FILE } from './file-names.ts';
+import { SERVICE_WORKER_FILE, STANDALONE_APP_FILE, STANDALONE_PAGE_FILE } from './file-names.ts';
 import { fillPlaceholder } from './fill-placeholder.ts';
+import { translatableReactPlugin } from './translatable-react.ts';
+
+interface Template {
+  readonly fileName: string;
+  readonly config: InlineConfig;
+  /** Returns the Content Security Policy's directives for everything but scripts. */
+  otherSources(style: string): string;
+}
+
+const SMALL_PLAYER: Template = {
+  fileName: STANDALONE_PAGE_FILE,
+  config: { build: { rolldownOptions: { input: 'src/web/standalone/main.ts' } } },
+  otherSources: (style) => `style-src ${cspHash(style)}; img-src data:`,
+};
+
+const WHOLE_APP: Template = {
+  fileName: STANDALONE_APP_FILE,
+  config: {
+    plugins: [react(), translatableReactPlugin],
+    resolve: { alias: { './spawn-worker.ts': resolve('src/web/standalone-app/spawn-worker.ts') } },
+    build: {
+      cssCodeSplit: false,
+      rolldownOptions: {
+        input: 'src/web/standalone-app/main.ts',
+        // A saved page does not offer videos.
+        external: ['mediabunny'],
+        // The script must also run as a classic worker.
+        output: { format: 'iife', strict: true },
+        transform: { define: { 'import.meta': '{}' } },
+      },
+    },
+  },
+  // Dialogs add style sheets of their own.
+  otherSources: () => "style-src 'unsafe-inline'; img-src data: blob:; worker-src blob:",
+};
+
+const TEMPLATES = [SMALL_PLAYER, WHOLE_APP];
 
 /**
  * Bundles the self-contained HTML page into which the Share dialog and the CLI embed a run. The
  * page includes its own copy of the engine, so later engine changes cannot affect its replay. It
  * uses system fonts, because embedding the app's fonts would make the page 25% larger.
  */
-async function buildStandalonePage(): Promise<string> {
-  const bundled = await build({
+async function buildStandalonePage({ config, otherSources }: Template): Promise<string> {
+  const common: InlineConfig = {
     configFile: false,
     publicDir: false,
     logLevel: 'warn',
@@ -19,9 +58,12 @@ async function buildStandalonePage(): Promise<string> {
       write: false,
       modulePreload: false,
       target: BROWSER_TARGETS,
-      rolldownOptions: { input: 'src/web/standalone/main.ts', output: { codeSplitting: false } },
+      rolldownOptions: { output: { codeSplitting: false } },
+      reportCompressedSize: false,
+      chunkSizeWarningLimit: Infinity,
     },
-  });
+  };
+  const bundled = await build(mergeConfig(common, config));
   if (!('output' in bundled))
     throw new Error('the standalone page did not produce a single bundle');
   const [{ code }, styles, ...others] = bundled.output;
@@ -42,7 +84,7 @@ async function buildStandalonePage(): Promise<string> {
   const icon = readFileSync('public/favicon.svg', 'base64');
   const parts = {
     __SCRIPT_HASH__: cspHash(script),
-    __STYLE_HASH__: cspHash(style),
+    __OTHER_SOURCES__: otherSources(style),
     __ICON__: icon,
     '/* style */': style,
     '/* script */': script,
@@ -56,17 +98,19 @@ async function buildStandalonePage(): Promise<string> {
 export const standalonePagePlugin: Plugin = {
   name: 'standalone-page',
   configureServer: ({ middlewares }) => {
-    middlewares.use(`/${STANDALONE_PAGE_FILE}`, (_, response, next) => {
-      buildStandalonePage().then((page) => response.end(page), next);
-    });
+    for (const template of TEMPLATES)
+      middlewares.use(`/${template.fileName}`, (_, response, next) => {
+        buildStandalonePage(template).then((page) => response.end(page), next);
+      });
   },
   async generateBundle(_, bundle) {
     // Builds for Node emit no HTML pages.
     if (!(SERVICE_WORKER_FILE in bundle)) return;
-    this.emitFile({
-      type: 'asset',
-      fileName: STANDALONE_PAGE_FILE,
-      source: await buildStandalonePage(),
-    });
+    await Promise.all(
+      TEMPLATES.map(async (template) => {
+        const source = await buildStandalonePage(template);
+        this.emitFile({ type: 'asset', fileName: template.fileName, source });
+      }),
+    );
   },
 };

@@ -175,7 +175,7 @@ const createChecker = (
 
 /** Practice and an edited log open like a question, so loading that question also loads their code. */
 function createLessons(
-  deps: ConstructorParameters<typeof QuestionController>[0] & Pick<PlayerHandle, 'stepper'>,
+  deps: ConstructorParameters<typeof QuestionController>[0] & Pick<PlayerHandle, 'stepper' | 'recordSelection'>,
 ) {
   const loadScreen: LoadScreen = async (name, hasLesson) => {
     await Promise.all([
@@ -199,8 +199,8 @@ export function createApp(
 ): AppServices {
   const { target, version, loadScreen, storage, addressBar: address } = platform;
   const store = createWiredStore(platform, playing.player);
-  const { player, frames, stats, stepSelection, stepper, word } = playing;
-  const core = { player, store, frames, stepSelection, stepper, word };
+  const { player, frames, stats, stepSelection, stepper, recordSelection, word } = playing;
+  const core = { player, store, frames, stepSelection, stepper, recordSelection, word };
   const announcements = new AnnouncementBus();
   const { announce } = announcements;
   const reducedMotion = (): boolean => isMotionReduced(store, platform);

@@ -1,9 +1,7 @@
 import type { ThreadProvider, WorkerThread } from '../../analysis/experiments/experiment.ts';
 import { isSaveDataOn } from '../browser/save-data.ts';
 import type { ReplayWorker } from '../replay/replay-thread.ts';
-
-const spawnWorker = (): Worker =>
-  new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
+import { spawnWorker } from './spawn-worker.ts';
 
 /**
  * Returns null if the browser's Save-Data setting is on, because the worker would download a second

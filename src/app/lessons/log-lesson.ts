@@ -19,6 +19,7 @@ const LINK_KEYS = ['log', 'log2', 'log3', 'log4'];
 export class LogLesson implements Lesson {
   readonly #deps: LessonDeps;
   readonly #listeners = new Set<() => void>();
+  #onAnswer = (_editor: LogEditor): void => {};
   #editors: Readonly<Record<LogScreenName, LogEditor>> | null = null;
 
   constructor(deps: LessonDeps) {
@@ -29,7 +30,8 @@ export class LogLesson implements Lesson {
   async load(): Promise<void> {
     const { LogEditor } = await import('../log/log-editor.ts');
     const onChange = (): void => this.#followEdit();
-    this.#editors ??= { log: new LogEditor('log', onChange), vdl: new LogEditor('vdl', onChange) };
+    const log: LogEditor = new LogEditor('log', onChange, () => this.#onAnswer(log));
+    this.#editors ??= { log, vdl: new LogEditor('vdl', onChange) };
   }
 
   #followEdit(): void {
@@ -42,6 +44,13 @@ export class LogLesson implements Lesson {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   };
+
+  /** Sets the listener for answers that are given on screen. A link's answer does not call it. */
+  onAnswer(listener: (editor: LogEditor) => void): void {
+    this.#onAnswer = listener;
+  }
+
+  ownEditor = (): LogEditor | null => this.#editors?.log ?? null;
 
   /** Returns the editor on screen, or null on any other screen. */
   editor = (): LogEditor | null => {

@@ -1,5 +1,6 @@
 import type { EditedLog, Segment } from '../../analysis/edited-log/edited-log.ts';
 import { toggleCopy } from '../../analysis/edited-log/edits.ts';
+import { logContent } from '../../lessons/log/log-content.ts';
 import {
   type AskedPoint,
   answerChoices,
@@ -17,14 +18,16 @@ import { formatLogAddress, initialLog, parseLogAddress } from './log-address.ts'
 export class LogEditor {
   readonly #name: LogScreenName;
   readonly #onChange: () => void;
+  readonly #onAnswer: () => void;
   #state: LogState;
   #past: readonly LogState[] = [];
   #future: readonly LogState[] = [];
 
-  constructor(name: LogScreenName, onChange: () => void) {
+  constructor(name: LogScreenName, onChange: () => void, onAnswer = (): void => {}) {
     const step = name === 'vdl' ? 1 : 0;
     this.#name = name;
     this.#onChange = onChange;
+    this.#onAnswer = onAnswer;
     this.#state = { ...plainState(initialLog(step)), step };
   }
 
@@ -75,8 +78,26 @@ export class LogEditor {
   /** Answers with the choice at `index`. Returns false if no such choice is on offer. */
   choose(index: number): boolean {
     const answer = this.progress() === 'asking' ? answerChoices(this.#state.log)[index] : undefined;
-    if (answer !== undefined) this.#change({ answer });
-    return answer !== undefined;
+    if (answer === undefined) return false;
+    this.#change({ answer });
+    this.#onAnswer();
+    return true;
+  }
+
+  /** True if the editor shows the problem that an address poses, with or without an answer. */
+  poses(address: string): boolean {
+    const posed = this.parse(address);
+    return (
+      posed.ok &&
+      formatLogAddress(posed.value) === formatLogAddress({ ...this.#state, answer: null })
+    );
+  }
+
+  /** Grades an answer to the problem that an address poses, as the screen would. */
+  accepts(address: string, answer: string): boolean {
+    const state = this.parse(`${address}&answer=${answer}`);
+    const verdict = state.ok ? logContent(state.value).verdict : null;
+    return verdict !== null && verdict.kind !== 'wrong';
   }
 
   canUndo = (): boolean => this.#past.length > 0;

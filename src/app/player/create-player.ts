@@ -15,6 +15,7 @@ import { FrameStats, withFrameStats } from '../clock/frame-stats.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { type TimelineFactory, toRunTimeline } from '../run/run-timeline.ts';
 import { LazyStepper } from '../stepping/lazy-stepper.ts';
+import { RecordSelection } from '../stepping/record-selection.ts';
 import { createStepSelection, type StepSelection } from '../stepping/step-selection.ts';
 import { type PlayerDeps, TimelinePlayer } from './player.ts';
 
@@ -34,6 +35,7 @@ export interface PlayerHandle {
   readonly frames: FrameScheduler;
   readonly stats: FrameStats;
   readonly stepSelection: StepSelection;
+  readonly recordSelection: RecordSelection;
   /** The word that the reader's next write stores. It has passed through `cleanWord`. */
   readonly word: StoreApi<string>;
   readonly stepper: LazyStepper;
@@ -98,6 +100,7 @@ export function createPlayer(
     frames,
     stats,
     stepSelection,
+    recordSelection: new RecordSelection(player),
     stepper: new LazyStepper(player, stepSelection, word),
     reducedMotion: () => hooks.reducedMotion(),
     setHooks: (newHooks) => {

@@ -1,5 +1,7 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
+import { computeAnswers } from '../../analysis/edited-log/answers.ts';
+import { answerChoices } from '../../lessons/log/log-state.ts';
 import { PAGE_URL, TRANSFORMS } from '../../scenario/links/forwarding.testkit.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';
 import { createTestApp, type TestApp } from '../app.testkit.ts';
@@ -152,4 +154,35 @@ it('gives each student their own problems for the same task', async () => {
   expect(answersOf(test)).toEqual([null, null, null]);
   test.app.links.homework.setSeed('1234 5678');
   expect(answersOf(await test.reload())).toEqual([null, answer, null]);
+});
+
+describe('an edited log in a tour', () => {
+  const log = { link: '#q=log&example=two-groups&ask=vdl', caption: '' };
+  const tour = { title: 'Mixed', moments: [log, ...tourOf('vdl&seed=7').moments] };
+  const editorOf = ({ app }: TestApp) => app.lessons.log.editor()!;
+
+  it.each([true, false])(
+    'is handed in and graded with the other problems (right: %s)',
+    async (isRight) => {
+      const student = await open(tour);
+      const { log: edited } = editorOf(student).state();
+      const answer = isRight ? `${computeAnswers(edited).byScls.vdl}` : 'none';
+      editorOf(student).choose(answerChoices(edited).indexOf(answer));
+      await answerAt(student, 1);
+      await go(student, 0);
+      expect(student.app.links.homework.problemOnScreen()?.answer).toBe(answer);
+      const teacher = await open(HOMEWORK);
+      await follow(teacher, student.app.links.answersLink()!);
+      expect(verdictsOf(teacher)).toEqual([isRight, true]);
+      expect(editorOf(teacher).state().answer).toBe(answer);
+    },
+  );
+
+  it('stores no answer to a changed problem, and none from a link', async () => {
+    const student = await open(tour);
+    editorOf(student).ask('VCL');
+    editorOf(student).choose(0);
+    await follow(student, `${log.link}&answer=none`);
+    expect(answersOf(student)).toEqual([null, null]);
+  });
 });

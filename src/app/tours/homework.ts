@@ -1,5 +1,5 @@
 /**
- * Keeps the reader's answers to a tour's practice problems in local storage, and grades a student's.
+ * Keeps the reader's answers to a tour's problems in local storage, and grades a student's.
  * Only an answer that is given on screen is stored, so no link can change the reader's own.
  */
 import { createStore } from 'zustand/vanilla';
@@ -7,7 +7,8 @@ import { isSoundAnswer } from '../../lessons/practice/problem.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';
 import { checksum } from '../../scenario/tours/tour-link.ts';
 import { nextTask } from '../clock/next-task.ts';
-import type { Attempt, PracticeController } from '../practice/practice-controller.ts';
+import type { LogEditor } from '../log/log-editor.ts';
+import type { PracticeController } from '../practice/practice-controller.ts';
 import { randomSeed, type Seed } from '../practice/seed.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
 import type { KeyValueStorage } from '../store/storage.ts';
@@ -16,17 +17,27 @@ import { type HomeworkProblem, listProblems, problemLink } from './homework-prob
 import { type Edit, StoredValue } from './stored-value.ts';
 import type { TourPlace, TourPlayer } from './tour-player.ts';
 
+/** What homework needs from the screen of the reader's own log. */
+export interface LogProblems {
+  /** Returns null until the screen's code has loaded. */
+  ownEditor(): LogEditor | null;
+  /** Returns the editor on screen. */
+  editor(): LogEditor | null;
+  onAnswer(listener: (editor: LogEditor) => void): void;
+}
+
 interface HomeworkDeps {
+  readonly lessons: { readonly log: LogProblems };
   readonly practice: PracticeController;
   readonly questions: QuestionController;
   readonly storage: () => KeyValueStorage | null;
 }
 
-export interface AnsweredProblem extends HomeworkProblem {
+export type AnsweredProblem = HomeworkProblem & {
   readonly answer: string | null;
   /** Answers are graded only when a student's link is opened. Otherwise this is false. */
   readonly isRight: boolean;
-}
+};
 
 export interface HomeworkStatus {
   /** Each problem once, even if several moments show it. */
@@ -43,7 +54,7 @@ export interface HomeworkStatus {
 const EMPTY_SHEET: AnswerSheet = { seed: null, answers: {} };
 
 export class Homework {
-  /** Null unless the open tour has practice problems. */
+  /** Null unless the open tour has practice problems or edited logs that ask a question. */
   readonly state = createStore<HomeworkStatus | null>(() => null);
   readonly #tours: TourPlayer;
   readonly #deps: HomeworkDeps;
@@ -57,7 +68,15 @@ export class Homework {
     this.#tours = tours;
     this.#deps = deps;
     tours.state.subscribe(this.refresh);
-    deps.practice.onAnswer((attempt) => this.#record(attempt));
+    deps.practice.onAnswer((attempt) =>
+      this.#record(({ link }) => link === problemLink(attempt.name, attempt), attempt.answer),
+    );
+    deps.lessons.log.onAnswer((editor) =>
+      this.#record(
+        (each) => each.name === 'log' && editor.poses(each.address),
+        editor.state().answer,
+      ),
+    );
   }
 
   /** Reads the stored answers, which another tab may have changed. */
@@ -71,22 +90,32 @@ export class Homework {
 
   /** Simulates each problem that a submission answers. Resolves to false if the code did not load. */
   async grade(place: TourPlace): Promise<boolean> {
-    const { practice, questions } = this.#deps;
-    for (const { name, address, link, answer } of this.#statusOf(place)?.problems ?? []) {
+    for (const problem of this.#statusOf(place)?.problems ?? []) {
+      const { name, link, answer } = problem;
       if (answer === null || this.#verdicts.has(`${link} ${answer}`)) continue;
-      if ((await questions.load(name)) === undefined) return false;
-      const attempt = practice.resolve(name, { ...address, answer });
-      const isRight = attempt.ok && isSoundAnswer(attempt.value.problem, attempt.value.answer);
-      this.#verdicts.set(`${link} ${answer}`, isRight);
+      if ((await this.#deps.questions.load(name)) === undefined) return false;
+      this.#verdicts.set(`${link} ${answer}`, this.#isRight(problem, answer));
       await nextTask();
     }
     return true;
+  }
+
+  #isRight({ name, address }: HomeworkProblem, answer: string): boolean {
+    const { practice, lessons } = this.#deps;
+    if (name === 'log') return lessons.log.ownEditor()?.accepts(address, answer) ?? false;
+    const attempt = practice.resolve(name, { ...address, answer });
+    return attempt.ok && isSoundAnswer(attempt.value.problem, attempt.value.answer);
   }
 
   /** Returns the current moment's problem if it is on screen, outside “Show me”, with the sheet's answer. */
   problemOnScreen(): AnsweredProblem | undefined {
     const attempt = this.#deps.practice.current();
     const current = this.state.getState()?.current;
+    const editor = this.#deps.lessons.log.editor();
+    if (current?.name === 'log')
+      return editor?.poses(current.address) && editor.state().answer === current.answer
+        ? current
+        : undefined;
     const isShown = attempt?.step === 0 && problemLink(attempt.name, attempt) === current?.link;
     return isShown && attempt.answer === current.answer ? current : undefined;
   }
@@ -106,15 +135,13 @@ export class Homework {
 
   #reopen = (): void => this.#tours.go(this.#tours.state.getState()?.index ?? 0);
 
-  #record(attempt: Attempt): void {
-    const link = problemLink(attempt.name, attempt);
-    const problem = this.state.getState()?.problems.find((each) => each.link === link);
-    const { answer } = attempt;
-    if (!problem || answer === null) return;
-    this.#edit(({ seed, answers }) => ({
-      seed: seed ?? (problem.isPersonal ? this.#provisionalSeed : null),
-      answers: { ...answers, [link]: answer },
-    }));
+  #record(isAnswered: (problem: HomeworkProblem) => boolean, answer: string | null): void {
+    if (answer === null) return;
+    for (const { link, isPersonal } of this.state.getState()?.problems.filter(isAnswered) ?? [])
+      this.#edit(({ seed, answers }) => ({
+        seed: seed ?? (isPersonal ? this.#provisionalSeed : null),
+        answers: { ...answers, [link]: answer },
+      }));
   }
 
   #edit(edit: Edit<AnswerSheet>): void {

@@ -1,9 +1,11 @@
+import { isSavedPage, publicSiteUrl } from '../browser/site.ts';
 import { withoutFragment } from './fragment.ts';
 import type { UrlAdapter } from './session-history.ts';
 
 export const browserUrl: UrlAdapter = {
   href: () => location.href,
   base: () => withoutFragment(location.href),
+  shareBase: () => publicSiteUrl() ?? (isSavedPage() ? '' : browserUrl.base()),
   state: () => history.state ?? {},
   isReloaded: () =>
     (performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]).some(

@@ -21,13 +21,12 @@ export interface LinkOptions {
   readonly needsRun?: boolean;
 }
 
+export type ScreenRoute = Extract<Route, { kind: 'run' | 'lesson' }>;
+
 const DEFAULT_INCLUDES: LinkIncludeFlags = { view: true, rate: true, theme: false };
 
 /** Returns the route that reproduces the page. A practice problem or an edited log has a short one, unless it needs extras. */
-export function currentRoute(
-  deps: RouteDeps,
-  options: LinkOptions,
-): Extract<Route, { kind: 'run' | 'lesson' }> {
+export function currentRoute(deps: RouteDeps, options: LinkOptions): ScreenRoute {
   const route = currentRunRoute(deps, options);
   if (options.needsRun || route.title || route.course) return route;
   const log = deps.lessons.log.editor()?.address();
@@ -41,7 +40,7 @@ export function currentRoute(
 
 /** Returns the long form, which contains the run. */
 export function currentRunRoute(
-  { player, store, stepSelection, lessons }: RouteDeps,
+  { player, store, stepSelection, recordSelection, lessons }: RouteDeps,
   { title, start = 'paused', include = DEFAULT_INCLUDES }: LinkOptions,
 ): RunRoute {
   const state = store.getState();
@@ -57,6 +56,7 @@ export function currentRunRoute(
     step: stepSelection.getState(),
     ui: {
       ...(include.view && { ...linkUiFromState(state), ...lessons.linkKeys() }),
+      ...(include.view && screen.kind === 'first' && recordSelection.linkUi()),
       ...(include.rate && { rate: player.rateUs() }),
       ...(include.theme && { theme: state.settings.theme }),
     },

@@ -7,14 +7,15 @@
  * browser's history current through a `UrlAdapter`.
  */
 import { MAX_SHAREABLE_LINK_LENGTH } from '../../scenario/links/link.ts';
+import { reachOf } from '../../scenario/links/reach.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';
 import { packTour } from '../../scenario/tours/tour-link.ts';
 import type { Result } from '../../sim/engine/result.ts';
 import type { Homework } from '../tours/homework.ts';
 import type { TourPlayer } from '../tours/tour-player.ts';
-import type { LinkOptions } from './current-route.ts';
+import { currentRoute, type LinkOptions, type ScreenRoute } from './current-route.ts';
 import { Router, type RouterDeps } from './router.ts';
-import { createTourRoute, formatPageRoute, validateTour } from './tour-route.ts';
+import { createTourRoute, formatPageRoute, type PageRoute, validateTour } from './tour-route.ts';
 
 export type { LinkIncludeFlags } from './current-route.ts';
 
@@ -59,7 +60,7 @@ export class LinkSync {
       const body = packTour(each);
       const fragment =
         body && formatPageRoute({ kind: 'tour', tour: each, body, index, submission });
-      return fragment && this.#deps.address.base() + fragment;
+      return fragment && this.linkTo(fragment);
     };
     const whole = linkTo(tour, problems[0]?.index ?? 0);
     if (whole && whole.length <= MAX_SHAREABLE_LINK_LENGTH) return whole;
@@ -76,6 +77,9 @@ export class LinkSync {
     if (valid.ok) this.#router.openRoute(createTourRoute(valid.value, index, this.#deps.address));
     return valid;
   }
+
+  /** Opens a route in a new history entry. */
+  openRoute = (route: PageRoute): void => this.#router.openRoute(route);
 
   /** Ends the tour and stays on its screen. Back returns to the tour. */
   leaveTour(): void {
@@ -97,7 +101,20 @@ export class LinkSync {
    * Returns a link to the current screen, run and position, paused by default.
    */
   currentLink(options: LinkOptions = {}): string {
-    return this.#deps.address.base() + this.#router.currentFragment(options);
+    return this.linkTo(this.#router.currentFragment(options));
+  }
+
+  /** Describes what is on screen. Every output starts from this route. */
+  currentRoute = (options: LinkOptions = {}): ScreenRoute => currentRoute(this.#deps, options);
+
+  /** Returns the link to share for a fragment. It points to the published site, if there is one. */
+  linkTo = (fragment: string): string => this.#deps.address.shareBase() + fragment;
+
+  #confirmCopy(): void {
+    const isLocal = reachOf(this.linkTo('')) === 'computer';
+    this.#deps.store
+      .getState()
+      .toast(isLocal ? 'Link copied. It opens only on this computer.' : 'Link copied');
   }
 
   /** True if the whole run fits in a link. */
@@ -108,8 +125,8 @@ export class LinkSync {
   /** Copies the link for a fragment and shows a toast with the result. */
   async copyFragment(fragment: string): Promise<void> {
     const { address, store } = this.#deps;
-    const link = address.base() + fragment;
-    if (await address.copyToClipboard(link)) store.getState().toast('Link copied');
+    const link = this.linkTo(fragment);
+    if (await address.copyToClipboard(link)) this.#confirmCopy();
     else
       store.getState().toast('The link could not be copied.', { tone: 'problem', details: [link] });
   }
@@ -121,7 +138,7 @@ export class LinkSync {
   async copyLinkOrOpenShare(): Promise<void> {
     const { address, store } = this.#deps;
     if (this.fitsInLink() && (await address.copyToClipboard(this.currentLink())))
-      store.getState().toast('Link copied');
+      this.#confirmCopy();
     else store.getState().openDialog('share');
   }
 }

@@ -40,6 +40,7 @@ export class MemoryTab implements UrlAdapter {
   }
 
   base = (): string => 'https://example.test/';
+  shareBase = (): string => this.base();
   href = (): string => this.base() + this.hash;
   state = (): EntryState => this.#entries[this.index]?.state ?? {};
   isReloaded = (): boolean => this.#isReloaded;

@@ -5,6 +5,7 @@
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { PracticeController } from '../practice/practice-controller.ts';
 import { isLessonScreen, type LessonScreen } from '../store/navigation/screen.ts';
+import type { LogProblems } from '../tours/homework.ts';
 import type { Route, RunRoute } from './route.ts';
 import { type ShowRunDeps, showRun } from './show-run.ts';
 
@@ -21,8 +22,7 @@ export interface RouteDeps extends ShowRunDeps {
   readonly lessons: {
     open(route: LessonRoute): ShowRoute | Promise<ShowRoute>;
     linkKeys(): LinkUiSettings;
-    readonly log: {
-      editor(): { address(): string } | null;
+    readonly log: LogProblems & {
       subscribe(listener: () => void): () => void;
     };
   };

@@ -17,10 +17,12 @@ function withReadersPrediction(route: Route, { store, questions }: RouteDeps): R
   return { ...route, ui };
 }
 
-const withProblem = (route: Route, problem: AnsweredProblem | undefined): Route =>
-  route.kind === 'lesson' && problem
-    ? { ...route, practice: { ...problem.address, answer: problem.answer } }
-    : route;
+function withProblem(route: Route, problem: AnsweredProblem | undefined): Route {
+  if (route.kind !== 'lesson' || !problem) return route;
+  const { name, address, answer } = problem;
+  if (name !== 'log') return { ...route, practice: { ...address, answer } };
+  return answer === null ? route : { ...route, log: `${address}&answer=${answer}` };
+}
 
 /** Like `loadRoute`, for a moment of a tour. The caption and the screen change together. */
 export async function loadTourRoute(

@@ -65,7 +65,7 @@ export class Router {
   /** Resolves when the screen that the URL names is open. */
   start(): Promise<void> {
     const { player, store, stepSelection, stepper, questions, practice, lessons } = this.#deps;
-    const screens = [store, questions, practice, lessons.log];
+    const screens = [store, questions, practice, lessons.log, this.#deps.recordSelection.state];
     for (const source of screens) source.subscribe(this.tours.refresh);
     for (const source of [this.tours.state, player, stepSelection, stepper, ...screens])
       source.subscribe(this.addressBar.update);

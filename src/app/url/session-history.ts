@@ -15,6 +15,8 @@ export interface UrlAdapter {
   href(): string;
   /** Returns the URL without its fragment. */
   base(): string;
+  /** Returns the URL that shared links start with. It is empty in a saved page that names no site. */
+  shareBase(): string;
   state(): EntryState;
   /** True if a reload has loaded this page. */
   isReloaded(): boolean;

@@ -6,6 +6,7 @@ import { showScenarioDescription } from '../browser/scenario-description.ts';
 import type { GuideState } from '../questions/guide/guide-state.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import type { RecordSelection } from '../stepping/record-selection.ts';
 import type { StepSelection } from '../stepping/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
 import { isLessonScreen } from '../store/navigation/screen.ts';
@@ -15,6 +16,7 @@ import type { RunRoute } from './route.ts';
 export interface ShowRunDeps {
   readonly player: RunPlayer;
   readonly stepSelection: StepSelection;
+  readonly recordSelection: RecordSelection;
   readonly store: AppStore;
   readonly questions: QuestionController;
 }
@@ -62,6 +64,7 @@ export function showRun(
     state.select(null);
     questions.resume(screen, question, sliderSteps, guide);
     applyLinkUi(route, deps);
+    deps.recordSelection.restore(route);
     state.setFleet(fleet.options);
     stepSelection.setState(opensRun && isLessonScreen(screen) ? route.step : null);
   });

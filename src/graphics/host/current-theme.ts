@@ -4,6 +4,7 @@ import {
   type PaletteName,
   type Theme,
 } from '../scene/theme/palettes.ts';
+import { isPrinting, watchPrinting } from './printing.ts';
 
 const PREFERS_DARK = matchMedia('(prefers-color-scheme: dark)');
 
@@ -19,7 +20,7 @@ export function currentTheme(): Theme {
   const { theme, palette } = document.documentElement.dataset;
   const dark = theme === 'system' || theme === undefined ? prefersDark() : theme === 'dark';
   const name = PALETTE_NAMES.find((each): each is PaletteName => each === palette) ?? 'aurora';
-  return composeTheme(dark ? 'dark' : 'light', name);
+  return composeTheme(dark && !isPrinting() ? 'dark' : 'light', name);
 }
 
 /** Calls `onChange` whenever the theme may have changed, until `signal` is aborted. */
@@ -28,6 +29,7 @@ export function watchTheme(onChange: () => void, signal: AbortSignal): void {
   observer.observe(document.documentElement, {
     attributeFilter: ['data-theme', 'data-palette', 'data-prefers-dark'],
   });
+  watchPrinting(onChange, signal);
   PREFERS_DARK.addEventListener('change', onChange, { signal });
   signal.addEventListener('abort', () => observer.disconnect());
 }

@@ -26,8 +26,12 @@ import { listenForMessageClicks } from './message-clicks.ts';
 import { findCloseTarget, findZoomOutTarget } from './opening-targets.ts';
 import styles from './picture.module.css';
 import { watchPixelRatio } from './pixel-ratio.ts';
+import { isPrinting } from './printing.ts';
 import { createRenderErrorAlert } from './render-error.ts';
 import { SceneTransition } from './scene-transition.ts';
+
+/** About 300 dots per inch. */
+const PRINT_PIXEL_RATIO = 3;
 
 /** Builds the picture of one simulated instant for a viewport. */
 export type DrawPicture<S extends HitTarget> = (viewport: Viewport) => Picture<S>;
@@ -214,7 +218,11 @@ export class PictureHost<S extends HitTarget> {
       const canvasHeightPx = Math.min(heightPx, bottom) - top;
       surface.canvas.style.insetBlockStart = `${top}px`;
       surface.canvas.style.blockSize = canvasHeightPx < heightPx ? `${canvasHeightPx}px` : '100%';
-      surface.resize(widthPx, canvasHeightPx, this.#cssScale);
+      surface.resize(
+        widthPx,
+        canvasHeightPx,
+        isPrinting() ? PRINT_PIXEL_RATIO / devicePixelRatio : this.#cssScale,
+      );
     }
     const scene = this.#transition.sceneToward(picture.scene);
     surface.paint(scene, this.#isStale ? undefined : picture.dirty);

@@ -31,7 +31,7 @@ import { type RawIntervention, validateRun } from '../validate-run.ts';
 import { validateWithSchema } from '../validation.ts';
 import { parseLenientJson } from './lenient-json.ts';
 import { parseTraceHeader } from './parse-trace-header.ts';
-import { embedScenarioInHtml, extractScenarioFromHtml } from './run-page.ts';
+import { embedScenarioInHtml, extractScenarioFromHtml, extractScreenFromHtml } from './run-page.ts';
 import { namesTourFormat } from './tour-file.ts';
 
 /** The value of a scenario file's `format` field. */
@@ -65,6 +65,9 @@ export interface ParsedScenarioFile extends SavedViewState {
 
 const NO_RUN_MESSAGE =
   'This HTML file contains no run. Only HTML files saved by Redoscope can be opened.';
+
+const SCREEN_IS_NO_RUN_MESSAGE =
+  'This saved page shows a tour or a screen that has no run. Open it in a browser.';
 
 const anyRecordSchema = v.record(v.string(), v.unknown());
 
@@ -128,6 +131,7 @@ export function parseScenarioFile(input: string): Result<ParsedScenarioFile> {
   const isHtml = input.trimStart().startsWith('<');
   const text = isHtml ? extractScenarioFromHtml(input) : input.replace(/^\ufeff/, '');
   if (!namesScenarioFormat(text) && namesTourFormat(text)) return err(TOUR_IS_NO_RUN_MESSAGE);
+  if (isHtml && text === '' && extractScreenFromHtml(input)) return err(SCREEN_IS_NO_RUN_MESSAGE);
   const exported = namesScenarioFormat(text) ? null : parseExportedRun(input);
   if (exported) return exported;
   if (isHtml && text === '') return err(NO_RUN_MESSAGE);

@@ -1,6 +1,8 @@
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
+import { parseOpened } from '../../app/store/opened-text.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
+import type { RunRoute } from '../../app/url/route.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { LandingPage } from '../landing/landing-page.ts';
 import styles from './embed.module.css';
@@ -47,4 +49,12 @@ export function createEmbedStage(
   stage.root.classList.add(styles['embedded'] ?? '');
   stage.root.dataset['show'] = show;
   return stage;
+}
+
+/** Shows a link's protection group, opened machine and selected record. Its run must be open. */
+export function showLinkView(link: RunRoute, stage: LandingPage, handle: PlayerHandle): void {
+  const { pg, open } = link.ui;
+  const group = typeof pg === 'number' ? pg : null;
+  stage.setDisplayOptions({ isPresenting: false, group, opened: parseOpened(open) });
+  handle.recordSelection.restore(link);
 }

@@ -1,6 +1,5 @@
 /** Follows a tour of plain runs on the small player. A moment on any other screen links to the full app. */
 import type { PlayerHandle } from '../../app/player/create-player.ts';
-import { parseOpened } from '../../app/store/opened-text.ts';
 import { type TourPlace, TourPlayer } from '../../app/tours/tour-player.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { formatPageRoute, momentRouteOf } from '../../app/url/tour-route.ts';
@@ -9,6 +8,7 @@ import { TourBar } from '../tours/tour-bar.ts';
 import { listenForTourKeys } from '../tours/tour-keys.ts';
 import { createNeedsAppNotice } from './embed-chrome.ts';
 import { rateOf, smallPlayerRoute } from './embed-route.ts';
+import { showLinkView } from './embed-stage.ts';
 
 const playableRoute = (place: TourPlace) => smallPlayerRoute(momentRouteOf(place));
 
@@ -27,9 +27,14 @@ export function followEmbeddedTour(
   });
   const appLink = (): string => {
     const isExploring = tours.state.getState()?.phase === 'exploring';
+    const { record: _, ...ui } = route?.ui ?? {};
     const own =
       route && isExploring
-        ? { ...route, ...snapshot(), ui: { ...route.ui, ...stage.opened.linkUi } }
+        ? {
+            ...route,
+            ...snapshot(),
+            ui: { ...ui, ...stage.opened.linkUi, ...handle.recordSelection.linkUi() },
+          }
         : undefined;
     return browserUrl.base() + formatPageRoute({ ...place, kind: 'tour', own });
   };
@@ -45,10 +50,11 @@ export function followEmbeddedTour(
       return;
     }
     player.setRate(rateOf(route));
-    stage.opened.show(parseOpened(route.ui['open']));
-    if (isRunOpen) return;
-    player.open(route.run, route.at ?? undefined);
-    stepSelection.setState(route.step);
+    if (!isRunOpen) {
+      player.open(route.run, route.at ?? undefined);
+      stepSelection.setState(route.step);
+    }
+    showLinkView(route, stage, handle);
   };
   const open = (next: TourPlace): void => {
     [place, route] = [next, playableRoute(next)];

@@ -16,7 +16,6 @@ import {
   type PlayerHandle,
 } from '../../app/player/create-player.ts';
 import { needsManualRecovery } from '../../app/selectors/manual-recovery.ts';
-import { parseOpened } from '../../app/store/opened-text.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { formatRoute, type RunRoute } from '../../app/url/route.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
@@ -32,7 +31,7 @@ import { forwardKeysToParent, releaseKeysWhenHidden } from './embed-keys.ts';
 import { EmbedNotifier } from './embed-notifier.ts';
 import { type EmbedParams, parseEmbedParams } from './embed-params.ts';
 import { type EmbeddedLesson, type EmbeddedRun, parseEmbedLink, rateOf } from './embed-route.ts';
-import { createEmbedStage, reportSelections } from './embed-stage.ts';
+import { createEmbedStage, reportSelections, showLinkView } from './embed-stage.ts';
 import { followEmbeddedTour } from './embed-tour.ts';
 import { emitEmbedEvent, listenForEmbedRequests } from './parent-messaging.ts';
 import { onceVisible, pauseWhenOffscreen } from './visibility.ts';
@@ -77,7 +76,8 @@ function mountStage(
   let opened: OpenedChoice | undefined;
   let currentLink = (): string => {
     const step = playerHandle.stepSelection.getState();
-    const ui = { ...link.ui, ...opened?.linkUi };
+    const { record: _, ...linkUi } = link.ui;
+    const ui = { ...linkUi, ...opened?.linkUi, ...playerHandle.recordSelection.linkUi() };
     return (
       browserUrl.base() +
       formatRoute({ ...link, step, ui, run: player.run(), at: player.position() })
@@ -86,7 +86,7 @@ function mountStage(
   const header = createEmbedHeader(problems, () => currentLink());
   const stage = createEmbedStage(playerHandle, header, params.show, reportSelections());
   opened = stage.opened;
-  opened.show(parseOpened(link.ui['open']));
+  showLinkView(link, stage, playerHandle);
   stage.show(true);
   const headline = stage.root.querySelector('#headline') as Node;
   if (tour) currentLink = followEmbeddedTour(tour, playerHandle, stage);

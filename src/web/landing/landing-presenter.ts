@@ -65,6 +65,8 @@ export interface PresenterOptions {
   readonly group: GroupId | null;
   readonly isNarrow: boolean;
   readonly isTouch: boolean;
+  /** True in a video, which shows playback although it seeks a paused player to each frame. */
+  readonly showsPlayback?: boolean;
 }
 
 export class LandingPresenter {
@@ -79,8 +81,7 @@ export class LandingPresenter {
   /** The inputs from which `#screen` was computed. */
   #inputs: readonly unknown[] = [];
   /** A reply to a click. It replaces the caption until the run moves on. */
-  #notice: { readonly caption: Caption; readonly lsn: Lsn | null; readonly view: unknown } | null =
-    null;
+  #notice: { readonly caption: Caption; readonly view: unknown } | null = null;
 
   /** `onChange` is called whenever `screen` may return something new. */
   constructor(handle: PlayerHandle, onChange: () => void = () => {}) {
@@ -90,6 +91,7 @@ export class LandingPresenter {
     this.opened = new OpenedChoice(onChange);
     handle.player.subscribe(onChange);
     handle.stepper.subscribe(onChange);
+    handle.recordSelection.state.subscribe(onChange);
   }
 
   setOptions(options: Partial<PresenterOptions>): void {
@@ -112,7 +114,7 @@ export class LandingPresenter {
           this.#handle.player.pause();
           this.#handle.stepper.stop();
           this.opened.choose(undefined);
-          this.#showNotice(NOT_LOADED_CAPTION, null);
+          this.#showNotice(NOT_LOADED_CAPTION);
           return false;
         },
       )
@@ -130,6 +132,8 @@ export class LandingPresenter {
     return false;
   }
 
+  #isPlaying = (): boolean => this.#options.showsPlayback || this.#handle.player.isPlaying();
+
   /** Returns the same object until something on the screen changes. */
   screen(): LandingScreen {
     const { player, stepper, stepSelection } = this.#handle;
@@ -140,7 +144,7 @@ export class LandingPresenter {
     const step = stepper.moment();
     const details = loadedDetails();
     const isAnimating = player.state() === 'stepping';
-    const lsnsPerColumn = this.#logScale(view, player.rateUs(), player.isPlaying());
+    const lsnsPerColumn = this.#logScale(view, player.rateUs(), this.#isPlaying());
     const inputs = [
       view,
       details,
@@ -152,6 +156,7 @@ export class LandingPresenter {
       player.isPlaying(),
       player.fault(),
       this.#notice,
+      this.#handle.recordSelection.current(),
       this.#options,
     ];
     if (previous && inputs.every((input, k) => input === this.#inputs[k])) return previous;
@@ -175,7 +180,7 @@ export class LandingPresenter {
   #captionFor({ caption, isQuiet }: ScreenContent, model: LandingScreen['model']): Caption {
     const { player } = this.#handle;
     if (!isQuiet || this.#notice || player.fault()) return caption;
-    return loadedDetails()?.openedCaption(model, !player.isPlaying()) ?? caption;
+    return loadedDetails()?.openedCaption(model, !this.#isPlaying()) ?? caption;
   }
 
   #clusterScreen(): ScreenContent {
@@ -210,15 +215,18 @@ export class LandingPresenter {
       };
       return { ...screen, caption, link: null };
     }
-    if (!this.#notice) return screen;
-    const { caption, lsn } = this.#notice;
+    if (this.#notice) return { ...screen, caption: this.#notice.caption, link: null };
+    const [record, details] = [this.#handle.recordSelection.current(), loadedDetails()];
+    if (!record || !details) return screen;
+    const { targetId, lsn } = record;
+    const caption = details.describeRecordOrigin(targetId, lsn, screen.moment);
     const marker = { id: 'selected', tone: 'redo', isDashed: true } as const;
-    const markers = lsn === null ? [] : [{ ...marker, lsn, wordings: [`LSN ${lsn}`] }];
-    return { ...screen, caption, link: null, options: { ...screen.options, markers } };
+    const options = { ...screen.options, markers: [{ ...marker, lsn, wordings: [`LSN ${lsn}`] }] };
+    return { ...screen, caption, link: null, options, isQuiet: false };
   }
 
-  #showNotice(caption: Caption, lsn: Lsn | null): void {
-    this.#notice = { caption, lsn, view: this.#handle.player.view() };
+  #showNotice(caption: Caption): void {
+    this.#notice = { caption, view: this.#handle.player.view() };
     this.#onChange();
   }
 
@@ -228,15 +236,15 @@ export class LandingPresenter {
     // A machine that the user has closed stays closed only for the current step, so that a later
     // read can open one again.
     if (this.opened.value === null) this.opened.choose(undefined);
-    if (!(await this.#handle.stepper.forward())) this.#showNotice(NO_WRITE_CAPTION, null);
+    if (!(await this.#handle.stepper.forward())) this.#showNotice(NO_WRITE_CAPTION);
   }
 
   async showRead(): Promise<void> {
     if (!loadedDetails() && !(await this.#loadDetails())) return;
     this.opened.choose(undefined);
     if (!runningReplicas(this.#handle.player.view()).some(isNodeReachable))
-      this.#showNotice(NO_REPLICA_CAPTION, null);
-    else if (!(await this.#handle.stepper.followRead())) this.#showNotice(NO_READ_CAPTION, null);
+      this.#showNotice(NO_REPLICA_CAPTION);
+    else if (!(await this.#handle.stepper.followRead())) this.#showNotice(NO_READ_CAPTION);
   }
 
   back(): Promise<void> {
@@ -288,7 +296,7 @@ export class LandingPresenter {
   }
 
   showRecordOrigin(targetId: string, lsn: Lsn): void {
-    const caption = loadedDetails()?.describeRecordOrigin(targetId, lsn, this.screen().moment);
-    if (caption) this.#showNotice(caption, lsn);
+    this.#notice = null;
+    this.#handle.recordSelection.select(targetId, lsn);
   }
 }

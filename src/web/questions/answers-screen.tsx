@@ -1,5 +1,6 @@
 import { NARROW_WIDTH_PX } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { MAIN_QUESTIONS, QUESTIONS_IN_READING_ORDER } from '../../lessons/course/order.ts';
+import { reachOf } from '../../scenario/links/reach.ts';
 import { spellNumber } from '../../text/format.ts';
 import { QuestionGlyph } from '../course/question-glyph.tsx';
 import { useAppState, useCommand, usePage } from '../kit/hooks/page.ts';
@@ -52,21 +53,18 @@ export function AnswersScreen() {
     previous: () => false,
   });
   useScreenExport(() => ({ says: TITLE }));
-  const address = `${location.host}${location.pathname}#q=1`;
   return (
     <ScreenFrame
       className={`${questionStyles['page']} ${styles['answers']}`}
       data-projector={isPresenting || undefined}
+      data-own-print
       data-narrow={isNarrow || undefined}
       place={lessonPlace('answers')}
     >
       <ScreenMain>
         <div className={styles['head']}>
           <h2 id="headline">{TITLE}</h2>
-          <p>
-            Try it yourself<b>{address}</b>
-          </p>
-          <QrCode text={`${location.protocol}//${address}`} />
+          <SiteAddress />
         </div>
         <p className={styles['progress']}>{describeProgress(finishedCount)}</p>
         <ol>
@@ -102,5 +100,20 @@ export function AnswersScreen() {
         model={{ ...NO_STEPS, leadsOn, mainLabel: leadsOn ? 'Go deeper' : 'Show the rest' }}
       />
     </ScreenFrame>
+  );
+}
+
+/** Tells the reader of a printout where to find the app, unless no other device can reach it. */
+function SiteAddress() {
+  const link = usePage().links.linkTo('#q=1');
+  if (reachOf(link) === 'computer') return null;
+  const { host, pathname, hash } = new URL(link);
+  return (
+    <>
+      <p>
+        Try it yourself<b>{host + pathname + hash}</b>
+      </p>
+      <QrCode text={link} />
+    </>
   );
 }

@@ -12,7 +12,7 @@ interface ScreenContent {
   displayList?(): readonly DisplayItem[];
 }
 
-/** Offers the screen's headline and picture to Share, to printing and to the console API. */
+/** Offers the screen's headline and picture to Share and to the console API. */
 export function useScreenExport(getContent: () => ScreenContent): void {
   const { api, viewExports } = usePage();
   // Share reads the content while it renders, which `useEffectEvent` does not allow.
@@ -26,7 +26,7 @@ export function useScreenExport(getContent: () => ScreenContent): void {
     api.setReady();
     return viewExports.register({
       view: 'cluster',
-      snapshot: ({ theme }) => content().snapshot?.(theme) ?? null,
+      snapshot: (theme) => content().snapshot?.(theme) ?? null,
       isReady: () => true,
       overrides: { caption: () => content().says, marks: LEGEND_GLYPHS },
     });

@@ -1,13 +1,18 @@
 import { Check, Copy, QrCode, Share2 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { reachOf } from '../../scenario/links/reach.ts';
 import { Button } from '../kit/button.tsx';
 import { useAppState } from '../kit/hooks/page.ts';
 import { CopyField, useClipboard } from './clipboard.tsx';
 import { LinkQrCode, useQrCodeShortcut } from './link-qr-code.tsx';
+import { LocalLinkNotice } from './local-link-notice.tsx';
+import type { PageSubject } from './outputs/saved-screen.ts';
 import styles from './share.module.css';
 
 interface LinkActionsProps {
   readonly link: string;
+  /** The same content as a web page, which is offered if the link is not public. */
+  readonly subject: PageSubject;
   readonly title: string;
   readonly description: string;
   /** True if the link is short enough to type from the screen. */
@@ -18,10 +23,11 @@ interface LinkActionsProps {
 
 /** A link, with the ways to pass it on. */
 export function LinkActions(props: LinkActionsProps) {
-  const { link, title, description, isShort, moreButtons, children } = props;
+  const { link, subject, title, description, isShort, moreButtons, children } = props;
   const clipboard = useClipboard();
   const [showsQrCode, setShowsQrCode] = useState(false);
-  const toggleQrCode = (): void => setShowsQrCode(!showsQrCode);
+  const reachesOthers = reachOf(link) !== 'computer';
+  const toggleQrCode = (): void => setShowsQrCode(reachesOthers && !showsQrCode);
   useQrCodeShortcut(toggleQrCode);
   const isCopied = clipboard.lastCopy?.succeeded && clipboard.lastCopy.text === link;
   return (
@@ -38,14 +44,24 @@ export function LinkActions(props: LinkActionsProps) {
         >
           {isCopied ? 'Copied' : 'Copy link'}
         </Button>
-        <Button icon={QrCode} title="QR code (S)" aria-pressed={showsQrCode} onClick={toggleQrCode}>
-          QR code
-        </Button>
-        <NativeShareButton title={title} link={link} />
+        {reachesOthers ? (
+          <>
+            <Button
+              icon={QrCode}
+              title="QR code (S)"
+              aria-pressed={showsQrCode}
+              onClick={toggleQrCode}
+            >
+              QR code
+            </Button>
+            <NativeShareButton title={title} link={link} />
+          </>
+        ) : null}
         {showsQrCode ? null : moreButtons}
       </div>
+      {showsQrCode ? null : <LocalLinkNotice link={link} subject={subject} />}
       {showsQrCode ? null : children}
-      <OfflineNotice />
+      {reachesOthers ? <OfflineNotice /> : null}
     </div>
   );
 }

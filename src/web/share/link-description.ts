@@ -17,17 +17,27 @@ import { formatList } from '../../text/format.ts';
  */
 export type LinkStart = 'screen' | 'paused' | 'playing' | 'beginning';
 
-type LinkSource = Pick<AppServices, 'player' | 'playing' | 'questions' | 'practice' | 'store'>;
+type LinkSource = Pick<
+  AppServices,
+  'links' | 'player' | 'playing' | 'questions' | 'practice' | 'store'
+>;
 
 /** A longer list would not fit on one or two lines. */
 const MAX_NAMED_NODES = 6;
 
 const isStepping = ({ playing }: LinkSource): boolean => playing.stepSelection.getState() !== null;
 
+function isUntouched(app: LinkSource): boolean {
+  const route = app.links.currentRoute();
+  const hasDetail =
+    route.kind === 'run' && ['open', 'zoom', 'checked'].some((key) => key in route.ui);
+  return app.questions.isAtOpening() && !isStepping(app) && !hasDetail;
+}
+
 /** Prefers the short link, unless it would lose the user's changes, position or current step. */
 export const defaultLinkStart = (app: LinkSource): LinkStart =>
   app.questions.shortUrlHash() &&
-  (app.store.getState().course !== null || (app.questions.isAtOpening() && !isStepping(app))) &&
+  (app.store.getState().course !== null || isUntouched(app)) &&
   !app.store.getState().linkTitle
     ? 'screen'
     : 'paused';
@@ -42,7 +52,7 @@ export const downNodeNames = (view: ClusterView): readonly string[] =>
 /** Describes what the short link opens. */
 export function describeScreen({ store }: LinkSource): string {
   const { lesson, course } = store.getState();
-  if (course !== null) return 'the course, without your progress';
+  if (course !== null) return 'the course';
   if (isIncidentName(lesson)) return 'this incident from its start';
   if (isStepName(lesson))
     return `this ${lessonKindOf(lesson) === 'puzzle' ? 'puzzle' : 'step'} from its start`;
@@ -65,7 +75,7 @@ export function describeLink(app: LinkSource, start: LinkStart): string {
   if (isSimpleView && isLogScreen(lesson)) return 'This link opens this log, as you see it now.';
   if (isSimpleView && lesson === 'drill') {
     const subject = player.run().interventions.length === 0 ? 'report' : 'drill';
-    return `This link opens this ${subject}, without your identifiers.`;
+    return `This link opens this ${subject}.`;
   }
   if (start === 'beginning') return 'This link opens this run from the beginning.';
   return describeMoment(app, start);

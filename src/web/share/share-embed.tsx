@@ -1,7 +1,5 @@
 import { type ReactNode, useMemo, useState } from 'react';
-import { withoutFragment } from '../../app/url/fragment.ts';
-import { formatRoute, parseRoute, type Route } from '../../app/url/route.ts';
-import { findPublicBaseUrl } from '../../scenario/files/run-page.ts';
+import { fragmentOf, withoutFragment } from '../../app/url/fragment.ts';
 import { isPartialLink } from '../../scenario/links/link.ts';
 import {
   customElementEmbedCode,
@@ -12,15 +10,13 @@ import {
   TALL_LESSON_HEIGHT_PX,
   TOUR_HEIGHT_PX,
 } from '../embed/embed-code.ts';
-import {
-  hasEmbeddableLesson,
-  isEmbeddableLesson,
-  unsupportedMoments,
-} from '../embed/embed-support.ts';
+import { hasEmbeddableLesson, unsupportedMoments } from '../embed/embed-support.ts';
 import { Button } from '../kit/button.tsx';
 import { useAppState, usePage, useRunSummary } from '../kit/hooks/page.ts';
 import { CopyField, useClipboard } from './clipboard.tsx';
 import { DisclosureRow, SelectRow } from './form-rows.tsx';
+import { describeReach } from './local-link-notice.tsx';
+import { embedLinks } from './outputs/embed-links.ts';
 import styles from './share.module.css';
 import { LinkTooLargeNotice, type ShareLinkTabProps } from './share-link.tsx';
 import type { SharedTour } from './tour/share-subject.tsx';
@@ -78,17 +74,6 @@ function TourEmbed({ tour, link }: SharedTour) {
   );
 }
 
-/** Returns the fragment that opens a route's lesson from its start, or null if it has none. */
-function lessonStartOf(route: Route): string | null {
-  if (route.kind === 'lesson' && route.practice)
-    return formatRoute({ ...route, practice: { ...route.practice, answer: null, step: 0 } });
-  if (route.kind === 'lesson' && route.screen.lesson === 'log')
-    return formatRoute(route).replace(/&answer=[^&]*/, '');
-  if (route.kind === 'invalid' || route.screen.kind === 'workbench') return null;
-  const start: Route = { kind: 'lesson', screen: route.screen, isPresenting: false };
-  return isEmbeddableLesson(start) ? formatRoute(start) : null;
-}
-
 function ScreenEmbed() {
   const { links } = usePage();
   const isTall = useAppState(({ screen }) => ['practice', 'log', 'incident'].includes(screen.kind));
@@ -96,17 +81,10 @@ function ScreenEmbed() {
   // A step or a seek can end after the panel opens, and the code must follow it.
   useRunSummary((summary) => summary.position);
   const [chosen, choose] = useState<(typeof LESSON_PARTS)[number][0]>('start');
-  const moment = links.currentLink({ title: '' });
-  const route = parseRoute(moment);
-  const start = route && lessonStartOf(route);
-  const linkOf = {
-    start: start && withoutFragment(moment) + start,
-    moment: route && isEmbeddableLesson(route) ? moment : null,
-    run: links.currentLink({ include: { view: false, rate: true, theme: false } }),
-  };
+  const linkOf = embedLinks(links);
   const parts = LESSON_PARTS.filter(([name]) => linkOf[name]);
   const part = linkOf[chosen] ? chosen : (parts[0]?.[0] ?? 'run');
-  const link = linkOf[part] || linkOf.run;
+  const link = linkOf[part] ?? '';
   const choice = parts.length > 1 && (
     <SelectRow label="Shows" options={parts} selected={part} onChange={choose} />
   );
@@ -140,7 +118,9 @@ function EmbedForm({ link, isRun, heightPx, children }: EmbedFormProps) {
   const options = isRun ? chosen : { ...DEFAULT_OPTIONS, theme: chosen.theme, heightPx };
   const [kind, setKind] = useState<keyof typeof SNIPPET_BUILDERS>('element');
   const clipboard = useClipboard();
-  const frameUrl = iframeUrl(link, options);
+  // The page may frame only its own site.
+  const frameUrl = iframeUrl(withoutFragment(location.href) + fragmentOf(link), options);
+  const reach = describeReach(link);
   const copy = (snippetKind: keyof typeof SNIPPET_BUILDERS): void => {
     setKind(snippetKind);
     void clipboard.copy(SNIPPET_BUILDERS[snippetKind](link, options));
@@ -185,10 +165,9 @@ function EmbedForm({ link, isRun, heightPx, children }: EmbedFormProps) {
         </Button>
         <Button onClick={() => copy('frame')}>{buttonLabel('frame', 'Copy as iframe')}</Button>
       </div>
-      {findPublicBaseUrl(location.href) === null ? (
+      {reach ? (
         <p className={styles['note']}>
-          Only this computer can reach {location.host}. To embed this for others, open it on a
-          public Redoscope site first.
+          {reach} To embed it for others, paste it into a public Redoscope site first.
         </p>
       ) : null}
     </>

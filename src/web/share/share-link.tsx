@@ -54,6 +54,7 @@ export function ShareLinkTab({ isExpanded, onExpand, shared }: ShareLinkTabProps
   return (
     <LinkActions
       link={link}
+      subject="screen"
       title={extras.title.trim()}
       description={describeLink(page, start)}
       isShort={start === 'screen'}
@@ -111,6 +112,7 @@ function TourLink({ tour, link, children }: SharedTour & { readonly children: Re
   return (
     <LinkActions
       link={link.value}
+      subject={{ tour }}
       title={tour.title}
       description={description}
       moreButtons={buttons}

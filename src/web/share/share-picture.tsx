@@ -11,6 +11,7 @@ import { downloadBlob, downloadText, exportFileName } from './export/download.ts
 import { currentExportCaption } from './export/export-caption.ts';
 import { captureCurrentPicture, type ExportedPicture } from './export/picture.ts';
 import { CheckboxGroupRow, DisclosureRow, SelectRow } from './form-rows.tsx';
+import { showsRun } from './outputs/coverage.ts';
 import styles from './share.module.css';
 
 const SCOPE_OPTIONS = [
@@ -40,7 +41,9 @@ export function SharePictureTab() {
   const sizes = SCALES.map((each) => [each, sizeText(picture, each)] as const);
   return (
     <>
-      <SelectRow label="Export" options={SCOPE_OPTIONS} selected={all} onChange={setAll} />
+      {showsRun(page.links.currentRoute()) ? (
+        <SelectRow label="Export" options={SCOPE_OPTIONS} selected={all} onChange={setAll} />
+      ) : null}
       {all || picture ? (
         <>
           <SelectRow label="Size" options={sizes} selected={scale} onChange={setScale} />
@@ -75,7 +78,12 @@ interface PictureExportProps {
 }
 
 /** Returns the file name for an image, which includes the scenario ID and the simulated time. */
-const pictureFileName = ({ player }: PageServices, suffix: string, extension: string): string => {
+const pictureFileName = (
+  { player, links }: PageServices,
+  suffix: string,
+  extension: string,
+): string => {
+  if (links.currentRoute().screen.kind === 'log') return `${exportFileName('log')}.${extension}`;
   const moment = formatClockTime(player.position().timeUs);
   return `${exportFileName(player.run().scenario.id, suffix, moment)}.${extension}`;
 };

@@ -1,11 +1,13 @@
 import { useEffect, useState } from 'react';
 import { PLAYBACK_RATES } from '../../app/player/playback.ts';
 import { composeTheme, isDarkTheme } from '../../graphics/scene/theme/palettes.ts';
+import { ok } from '../../sim/engine/result.ts';
 import { formatRateDuration } from '../kit/format.ts';
 import { type PageServices, useAppState, usePage } from '../kit/hooks/page.ts';
 import { useTheme } from '../kit/hooks/use-theme.ts';
 import { CheckboxGroupRow, DisclosureRow, SelectRow, TextInputRow } from './form-rows.tsx';
 import styles from './share.module.css';
+import { currentVideoSteps, currentViewOptions } from './video/screen-video.ts';
 import { suggestVideoTimeRange } from './video/time-range.ts';
 import { VideoExporter } from './video/video-exporter.ts';
 import {
@@ -22,6 +24,11 @@ const SIZES = VIDEO_SIZES.map((frameSize) => {
   const { width, height } = outputPixelSize(frameSize);
   return [frameSize, `${width} × ${height}`] as const;
 });
+
+const SUBJECTS = [
+  [true, 'each step, with its caption'],
+  [false, 'a time range, without the steps'],
+] as const;
 
 const CAPTIONS_OPTION = ['words', 'captions'] as const;
 
@@ -50,7 +57,10 @@ export function ShareVideoTab() {
     const { player } = page;
     if (exporter.progress()) return;
     exporter
-      .withPlayer(player.run(), (offscreenPlayer) => suggestVideoTimeRange(player, offscreenPlayer))
+      .withPlayer(player.run(), async (offscreen) => {
+        exporter.lastSteps = await currentVideoSteps(page.links.currentRoute(), offscreen);
+        return suggestVideoTimeRange(player, offscreen.player);
+      })
       .then(
         ({ fromUs, toUs }) =>
           setRangeInput({
@@ -78,7 +88,10 @@ function VideoOptionsForm({ page, exporter, initialRange }: VideoOptionsFormProp
   const [include, setInclude] = useState({ words: true, light: false });
   const screenTheme = useTheme();
   const palette = useAppState((state) => state.settings.palette);
-  const range = parseTimeRangeInput(rangeInput);
+  const steps = exporter.lastSteps;
+  const [isStepped, setStepped] = useState(steps.length > 0);
+  const [fromUs = 0, toUs = 0] = [steps[0]?.at.timeUs, steps.at(-1)?.at.timeUs];
+  const range = isStepped ? ok({ fromUs, toUs, steps }) : parseTimeRangeInput(rangeInput);
   const set = (change: Partial<TimeRangeInput>): void =>
     setRangeInput({ ...rangeInput, ...change });
   useEffect(() => {
@@ -98,17 +111,24 @@ function VideoOptionsForm({ page, exporter, initialRange }: VideoOptionsFormProp
       : null;
   return (
     <>
-      <TextInputRow label="From" value={rangeInput.from} onChange={(from) => set({ from })} />
-      <TextInputRow label="To" value={rangeInput.to} onChange={(to) => set({ to })} />
-      <SelectRow
-        label="Simulated time per second"
-        options={[...new Set([...PLAYBACK_RATES, initialRange.rateUs])].map((rate) => [
-          rate,
-          formatRateDuration(rate),
-        ])}
-        selected={rangeInput.rateUs}
-        onChange={(rateUs) => set({ rateUs })}
-      />
+      {steps.length > 0 ? (
+        <SelectRow label="Shows" options={SUBJECTS} selected={isStepped} onChange={setStepped} />
+      ) : null}
+      {isStepped ? null : (
+        <>
+          <TextInputRow label="From" value={rangeInput.from} onChange={(from) => set({ from })} />
+          <TextInputRow label="To" value={rangeInput.to} onChange={(to) => set({ to })} />
+          <SelectRow
+            label="Simulated time per second"
+            options={[...new Set([...PLAYBACK_RATES, initialRange.rateUs])].map((rate) => [
+              rate,
+              formatRateDuration(rate),
+            ])}
+            selected={rangeInput.rateUs}
+            onChange={(rateUs) => set({ rateUs })}
+          />
+        </>
+      )}
       <SelectRow label="Size" options={SIZES} selected={size} onChange={setFrameSize} />
       <CheckboxGroupRow
         label="Include"
@@ -132,27 +152,4 @@ function VideoOptionsForm({ page, exporter, initialRange }: VideoOptionsFormProp
       )}
     </>
   );
-}
-
-/**
- * Returns the video options that match the screen: the landing page, or the Cluster view with its
- * current selection.
- */
-function currentViewOptions({
-  store,
-}: PageServices): Pick<VideoSpec, 'isSimpleView' | 'displayOptions'> {
-  const { isSimpleView, selection, followedTxn, focusPinned, focusGroup, settings } =
-    store.getState();
-  const { opened = null } = store.getState();
-  const { labels } = settings;
-  return {
-    isSimpleView,
-    displayOptions: {
-      selection,
-      followedTxn,
-      opened,
-      labels,
-      focusGroup: focusPinned ? focusGroup : null,
-    },
-  };
 }

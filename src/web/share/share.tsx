@@ -8,6 +8,8 @@
 import { X } from 'lucide-react';
 import { Activity, type ComponentType, useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
+import type { AppServices } from '../../app/app.ts';
+import { isSavedPage } from '../../app/browser/site.ts';
 import { pauseTemporarily } from '../../app/run/pause-temporarily.ts';
 import type { ShareTab } from '../../app/store/ui-state.ts';
 import { IconButton } from '../kit/button.tsx';
@@ -15,6 +17,7 @@ import { DialogClose, DialogFrame, DialogTitle } from '../kit/dialog.tsx';
 import { usePage } from '../kit/hooks/page.ts';
 import { lazyComponent } from '../kit/lazy-component.tsx';
 import { TabList, tabPanelProps } from '../kit/tabs.tsx';
+import { coverageOf, holdsTours, type Output } from './outputs/coverage.ts';
 import { PresentButton } from './present-button.tsx';
 import styles from './share.module.css';
 import { ShareDataTab } from './share-data.tsx';
@@ -28,7 +31,7 @@ import { SubjectChoice, useShareSubject } from './tour/share-subject.tsx';
 import { TourEditor } from './tour/tour-editor.tsx';
 
 interface FormatTab {
-  readonly id: ShareTab;
+  readonly id: Output;
   readonly title: string;
   readonly Panel: ComponentType<ShareLinkTabProps>;
 }
@@ -46,11 +49,46 @@ const TABS: readonly FormatTab[] = [
   { id: 'page', title: 'Web page', Panel: ShareWebPageTab },
 ];
 
-/** Shares the run as a link, an image, data, a video, an embed or a standalone web page. */
+/** A saved page has neither the video encoder nor a site for an embed's preview. */
+const NEEDS_SITE: readonly Output[] = ['video', 'embed'];
+
+function offeredTabs({ links, tourDraft }: AppServices): readonly FormatTab[] {
+  const route = links.currentRoute();
+  const hasTour =
+    links.tours.state.getState() !== null || tourDraft.state.getState().draft.moments.length > 0;
+  return TABS.filter(({ id }) => !(isSavedPage() && NEEDS_SITE.includes(id))).filter(
+    ({ id }) => coverageOf(id, route).kind !== 'not offered' || (hasTour && holdsTours(id)),
+  );
+}
+
+/** Shows an output's form, below a note on what the output leaves out. */
+function OutputForm({ id, Panel, ...props }: ShareLinkTabProps & Omit<FormatTab, 'title'>) {
+  const { links } = usePage();
+  const isInTour = links.tours.state.getState() !== null;
+  const coverage =
+    props.shared && holdsTours(id) ? null : coverageOf(id, links.currentRoute(), isInTour);
+  if (coverage?.kind === 'not offered')
+    return <p>This screen can be shared only as a link or a web page.</p>;
+  return (
+    <>
+      {coverage?.kind === 'partial' ? (
+        <p role="note" className={styles['note']}>
+          {coverage.note}
+        </p>
+      ) : null}
+      <Panel {...props} />
+    </>
+  );
+}
+
+/** Shares the screen as a link, an image, data, a video, an embed or a standalone web page. */
 export function ShareDialog() {
-  const { player, store } = usePage();
+  const page = usePage();
+  const { player, store } = page;
+  const tabs = offeredTabs(page);
   const { shareTab } = store.getState();
-  const [tab, setTab] = useState(TABS.find(({ id }) => id === shareTab)?.id ?? 'link');
+  const [tab, setTab] = useState<ShareTab>(tabs.find(({ id }) => id === shareTab)?.id ?? 'link');
+  const missing = TABS.find((each) => each.id === shareTab && !tabs.includes(each));
   const subject = useShareSubject(tab === 'link');
   const tourToCopy = shareTab === 'tour' && subject.othersTour;
   const [visited, setVisited] = useState<ReadonlySet<ShareTab>>(new Set([tab]));
@@ -82,23 +120,37 @@ export function ShareDialog() {
         </DialogClose>
       </div>
       {isExpanded ? (
-        <TabList label="What to share" group="share" tabs={TABS} selected={tab} onSelect={select} />
+        <TabList label="What to share" group="share" tabs={tabs} selected={tab} onSelect={select} />
+      ) : null}
+      {missing ? (
+        <p
+          role="note"
+          className={styles['note']}
+        >{`${missing.title} is not available for this screen.`}</p>
       ) : null}
       {tourToCopy ? <CopyQuestion tour={tourToCopy} actionsClassName={styles['actions']} /> : null}
-      {TABS.filter(({ id }) => visited.has(id) && !tourToCopy).map(({ id, Panel }) => (
-        // Keep visited tabs mounted so that they retain their settings.
-        <Activity key={id} mode={tab === id ? 'visible' : 'hidden'}>
-          <div {...(isExpanded && tabPanelProps('share', id))}>
-            {id === 'link' || id === 'embed' ? <SubjectChoice {...subject} /> : null}
-            {id === 'link' && subject.selected === 'answers' ? (
-              <AnswersLink />
-            ) : (
-              <Panel isExpanded={isExpanded} onExpand={expand} shared={subject.shared} />
-            )}
-            {id === 'link' && subject.selected !== 'answers' ? <TourEditor /> : null}
-          </div>
-        </Activity>
-      ))}
+      {tabs
+        .filter(({ id }) => visited.has(id) && !tourToCopy)
+        .map(({ id, Panel }) => (
+          // Keep visited tabs mounted so that they retain their settings.
+          <Activity key={id} mode={tab === id ? 'visible' : 'hidden'}>
+            <div {...(isExpanded && tabPanelProps('share', id))}>
+              {holdsTours(id) ? <SubjectChoice {...subject} /> : null}
+              {id === 'link' && subject.selected === 'answers' ? (
+                <AnswersLink />
+              ) : (
+                <OutputForm
+                  id={id}
+                  Panel={Panel}
+                  isExpanded={isExpanded}
+                  onExpand={expand}
+                  shared={subject.shared}
+                />
+              )}
+              {id === 'link' && subject.selected !== 'answers' ? <TourEditor /> : null}
+            </div>
+          </Activity>
+        ))}
     </DialogFrame>
   );
 }

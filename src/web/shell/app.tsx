@@ -9,7 +9,6 @@ import { previewPlacementOf } from '../workbench/action-preview/use-action-previ
 import { ActiveDialog } from '../workbench/dialogs/dialogs.tsx';
 import { ScenarioDescription } from '../workbench/header/scenario-description.tsx';
 import { useInlineUndoToast } from '../workbench/hooks/use-inline-undo-toast.ts';
-import { resolvePrintSheetReady } from '../workbench/print/sheet-ready.ts';
 import { ActionMenu } from '../workbench/stage/action-menu-loader.tsx';
 import { CourseLayer } from './course-layer.tsx';
 import { showLoadFailure } from './load-failure.ts';
@@ -49,7 +48,7 @@ export function App() {
       <Toasts inlineToast={inlineToast} />
       <LiveRegions />
       {idle ? (
-        <ErrorBoundary fallback={null} onError={() => resolvePrintSheetReady(false)}>
+        <ErrorBoundary fallback={null}>
           <IdleTasks />
         </ErrorBoundary>
       ) : null}

@@ -1,23 +1,23 @@
 import { useEffect } from 'react';
 import { isSaveDataOn } from '../../app/browser/save-data.ts';
+import { isSavedPage } from '../../app/browser/site.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import {
   registerServiceWorker,
   watchConnection,
   watchForNewBuild,
 } from '../offline/service-worker.ts';
-import { PrintSheet } from '../workbench/print/print-sheet.tsx';
 import { loadScreen } from './screen-modules.ts';
 
 /**
- * Starts the work that can wait until the page is idle: the print sheet, offline support, update
+ * Starts the work that can wait until the page is idle: offline support, update
  * checks and prefetching the workbench.
  */
 export function IdleTasks() {
   const { store } = usePage();
   useEffect(() => {
     // Skip the service worker in development, where it would serve stale code.
-    if (import.meta.env.PROD) void registerServiceWorker(store);
+    if (import.meta.env.PROD && !isSavedPage()) void registerServiceWorker(store);
     return watchConnection(store);
   }, [store]);
   useEffect(() => watchForNewBuild(store), [store]);
@@ -25,5 +25,5 @@ export function IdleTasks() {
     // A failure is reported when the user opens the workbench.
     if (!isSaveDataOn() && navigator.onLine) loadScreen('workbench').catch(() => {});
   }, []);
-  return <PrintSheet />;
+  return null;
 }

@@ -1,6 +1,7 @@
 import { StrictMode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
+import { flushPrintUpdatesWith } from '../../graphics/host/printing.ts';
 import { PageContext } from '../kit/hooks/page.ts';
 import { LandingPageContext } from '../questions/landing-context.ts';
 import { App } from './app.tsx';
@@ -8,6 +9,7 @@ import type { ShellServices } from './services.ts';
 
 /** Renders synchronously, so that the caller can replace what was on screen without a gap. */
 export function mountApp(root: HTMLElement, page: ShellServices, Root = App): void {
+  flushPrintUpdatesWith(flushSync);
   flushSync(() =>
     createRoot(root).render(
       <StrictMode>

@@ -25,17 +25,15 @@ import { focusAdjacentRegion, focusedEntity, focusWhenMounted } from '../kit/reg
 import type { LandingApp } from '../landing/start.ts';
 import { reloadPage } from '../offline/reload-page.ts';
 import { listenForTypeAhead } from '../workbench/dialogs/palette/type-ahead.ts';
-import { printSheetReady } from '../workbench/print/sheet-ready.ts';
 import { createFirstScreenSteps } from './first-screen-steps.ts';
 import { listenForShortcuts } from './keyboard-shortcuts.ts';
 import { listenForLessonKeys } from './lesson-keys.ts';
 import { showLoadFailure } from './load-failure.ts';
 import { listenForLongPresses } from './long-presses.ts';
 import { createPageServices, showPage } from './page.ts';
+import { listenForPastedLinks } from './pasted-links.ts';
 import { loadScreen, moduleOf } from './screen-modules.ts';
 import { followTours } from './tour.ts';
-
-const PRINT_UNAVAILABLE_TEXT = 'Printing could not be loaded. Reload the page to print.';
 
 /** The run to show when the URL specifies none: a single protection group with its six segments. */
 const INITIAL_RUN: Run = {
@@ -44,7 +42,7 @@ const INITIAL_RUN: Run = {
 };
 
 /** The operations that the app offers to the code that loaded it. */
-export interface AppHandle extends HeaderActions {
+export interface AppHandle extends HeaderActions, Pick<AppServices, 'store'> {
   openFiles(files: readonly File[]): Promise<void>;
 }
 
@@ -64,7 +62,7 @@ export function startApp(root: HTMLElement, landing?: LandingApp): AppHandle {
         focusWhenMounted('events-filter');
       },
     },
-    page: { print: () => void printPage(app), reload: () => void reloadPage() },
+    page: { print: () => print(), reload: () => void reloadPage() },
     loadScreen: (name, hasLesson) => loadScreen(moduleOf(lessonScreen(name), hasLesson)),
     spawnWorker: browserReplayWorker(),
     target: window,
@@ -85,6 +83,8 @@ export function startApp(root: HTMLElement, landing?: LandingApp): AppHandle {
   listenForShortcuts(app);
   listenForTypeAhead(app);
   listenForLongPresses();
+  listenForPastedLinks(app);
+  addEventListener('beforeprint', () => app.player.pause(), { capture: true });
   addEventListener('paste', (event) => redirectAwsOutput(event, app));
   addEventListener('paste', (event) => openPastedLog(event, app));
   addEventListener('storage', app.store.getState().reloadProgress);
@@ -95,7 +95,7 @@ export function startApp(root: HTMLElement, landing?: LandingApp): AppHandle {
   followTours(page);
   listenForLessonKeys(app);
   started.then(() => showPage(root, page, landing?.stage)).catch(showLoadFailure);
-  return { ...page.headerActions, openFiles: page.openFiles };
+  return { ...page.headerActions, openFiles: page.openFiles, store: app.store };
 }
 
 /** Opens a table of redo records that is pasted outside a text field as the reader's own log. */
@@ -114,15 +114,6 @@ function redirectAwsOutput(event: ClipboardEvent, { questions }: AppServices): v
   if (!/"DB(Clusters|Instances)": ?\[/.test(text)) return;
   event.preventDefault();
   void import('../drill/inbox.ts').then(({ sendToDrill }) => sendToDrill(questions, [text]));
-}
-
-/**
- * Prints the page once the print sheet is mounted. The sheet reacts to the browser's print events
- * itself.
- */
-async function printPage({ store }: AppServices): Promise<void> {
-  if (await printSheetReady) print();
-  else store.getState().toast(PRINT_UNAVAILABLE_TEXT, { tone: 'problem' });
 }
 
 /**

@@ -14,6 +14,7 @@ import {
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import shared from '../frame/button.module.css';
 import styles from './tour-bar.module.css';
+import { watchPrinting } from '../../graphics/host/printing.ts';
 
 /** A longer caption is set in smaller type, so that it covers about the same area. */
 const SHORT_CAPTION_LENGTH = 110;
@@ -90,6 +91,7 @@ export class TourBar {
     );
     // Resizing the screen from within the observer's callback would be reported as a loop.
     new ResizeObserver(() => requestAnimationFrame(() => this.#reserveSpace())).observe(this.root);
+    watchPrinting(() => this.#reserveSpace());
     host.tours.state.subscribe(this.render);
     host.player.subscribe(() => this.#replacesControls && this.#renderPlayback());
   }

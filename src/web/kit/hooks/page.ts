@@ -20,7 +20,7 @@ export interface PageServices extends AppServices {
   readonly createEmbedHeader?: () => HTMLElement;
   /** Opens runs, tours, tables or the AWS CLI's output. */
   openFiles(files: readonly File[]): Promise<void>;
-  /** Gives exports and printing access to the current view's content. */
+  /** Gives exports access to the current view's content. */
   readonly viewExports: ViewExportRegistry;
 }
 

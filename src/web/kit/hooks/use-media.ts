@@ -1,5 +1,6 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import { watchPixelRatio } from '../../../graphics/host/pixel-ratio.ts';
+import { watchPrinting } from '../../../graphics/host/printing.ts';
 
 /** Caches each `MediaQueryList`, because React reads the query on every render. */
 const queryListCache = new Map<string, MediaQueryList>();
@@ -14,9 +15,10 @@ function getQueryList(query: string): MediaQueryList {
 export function useMediaQuery(query: string): boolean {
   const subscribe = useCallback(
     (onChange: () => void) => {
-      const list = getQueryList(query);
-      list.addEventListener('change', onChange);
-      return () => list.removeEventListener('change', onChange);
+      const listeners = new AbortController();
+      getQueryList(query).addEventListener('change', onChange, { signal: listeners.signal });
+      watchPrinting(onChange, listeners.signal);
+      return () => listeners.abort();
     },
     [query],
   );

@@ -1,5 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import { prefersDark, watchTheme } from '../../../graphics/host/current-theme.ts';
+import { isPrinting } from '../../../graphics/host/printing.ts';
 import { composeTheme, type Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { useAppState } from './page.ts';
 
@@ -13,5 +14,7 @@ function subscribe(onChange: () => void): () => void {
 export function useTheme(): Theme {
   const { theme, palette } = useAppState((state) => state.settings);
   const system = useSyncExternalStore(subscribe, prefersDark) ? 'dark' : 'light';
+  const isOnPaper = useSyncExternalStore(subscribe, isPrinting);
+  if (isOnPaper) return composeTheme('light', palette);
   return composeTheme(theme === 'system' ? system : theme, palette);
 }

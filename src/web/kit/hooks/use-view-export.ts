@@ -16,7 +16,7 @@ export function useViewExport(
     () =>
       viewExports.register({
         view: store.getState().tab,
-        snapshot: (options) => latest.current.snapshot(options),
+        snapshot: (theme) => latest.current.snapshot(theme),
         isReady: () => latest.current.isReady(),
       }),
     [viewExports, store],

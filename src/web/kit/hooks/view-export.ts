@@ -2,20 +2,13 @@ import type { ViewTab } from '../../../app/store/views.ts';
 import type { Scene } from '../../../graphics/scene/drawing/display-list.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import type { Run } from '../../../scenario/run.ts';
-import type { ElementSize } from './use-element-size.ts';
-
-export interface SnapshotOptions {
-  readonly theme: Theme;
-  /** The size in CSS pixels. Null captures the view as it appears on screen, at the same size. */
-  readonly size: ElementSize | null;
-}
 
 /**
  * Redraws the current view as a scene, or returns null if there is nothing to draw. The view must
  * do this itself: the result depends on its local state, such as scroll position, and a copy of the
  * canvas could not provide vector output or another theme.
  */
-export type SceneSnapshotFn = (options: SnapshotOptions) => Scene | null;
+export type SceneSnapshotFn = (theme: Theme) => Scene | null;
 
 /** The interface through which a view supplies its content for export. */
 export interface ViewExportSource {
@@ -45,7 +38,7 @@ export interface LabConclusion {
 }
 
 /**
- * Tracks the view on screen so that exports and printing can capture it. Only one view is
+ * Tracks the view on screen so that exports can capture it. Only one view is
  * registered at a time.
  */
 export class ViewExportRegistry {
@@ -80,7 +73,7 @@ export class ViewExportRegistry {
   }
 
   /** Returns the current view as a scene, or null if it has no image to export. */
-  snapshot(options: SnapshotOptions): Scene | null {
-    return this.#source?.snapshot(options) ?? null;
+  snapshot(theme: Theme): Scene | null {
+    return this.#source?.snapshot(theme) ?? null;
   }
 }

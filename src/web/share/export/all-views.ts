@@ -83,7 +83,7 @@ async function waitForView(
 ): Promise<void> {
   const startMs = frames.now();
   const hasPicture = (): boolean =>
-    viewExports.isReady(view) && viewExports.snapshot({ theme, size: null }) !== null;
+    viewExports.isReady(view) && viewExports.snapshot(theme) !== null;
   while (!hasPicture()) {
     const waitedMs = frames.now() - startMs;
     const isLoading = viewExports.isRegistered(view) && !viewExports.isReady(view);

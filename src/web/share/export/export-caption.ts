@@ -5,8 +5,8 @@ import type { PageServices } from '../../kit/hooks/page.ts';
 
 interface ExportCaption {
   readonly tab: ViewTab;
-  readonly viewTitle: string;
-  readonly timeLabel: string;
+  /** A short name for the image, as its alternative text. */
+  readonly label: string;
   readonly title: string;
   /** A sentence that explains the view. */
   readonly caption: string;
@@ -15,16 +15,20 @@ interface ExportCaption {
 }
 
 /**
- * Returns the title, caption and details that accompany the current view in an exported image or a
- * printout.
+ * Returns the title, caption and details that accompany the current view in an exported image.
  */
 export function currentExportCaption({
   player,
-  store,
+  links,
   viewExports,
-}: Pick<PageServices, 'player' | 'store' | 'viewExports'>): ExportCaption {
-  const state = store.getState();
-  const tab = state.isSimpleView ? 'cluster' : state.tab;
+}: Pick<PageServices, 'player' | 'links' | 'viewExports'>): ExportCaption {
+  const { screen } = links.currentRoute();
+  const tab = screen.kind === 'workbench' ? screen.view : 'cluster';
+  if (screen.kind === 'log') {
+    const title = 'A redo log on six storage nodes';
+    const caption = viewExports.overrides?.caption() ?? '';
+    return { tab, label: title, title, caption, facts: ['An edited log'] };
+  }
   const { title: viewTitle = '', description = '' } = VIEW_TABS.find(({ id }) => id === tab) ?? {};
   const { scenario, seed, interventions } = player.run();
   const timeLabel = formatClockTime(player.position().timeUs);
@@ -32,8 +36,7 @@ export function currentExportCaption({
   const scenarioLabel = `scenario “${scenario.title}”`;
   return {
     tab,
-    viewTitle,
-    timeLabel,
+    label: `${viewTitle} view, ${timeLabel}`,
     caption: verdict?.summary ?? viewExports.overrides?.caption() ?? description,
     title: `${scenario.title}: ${viewTitle}`,
     facts: verdict

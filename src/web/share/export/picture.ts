@@ -42,9 +42,9 @@ export function captureCurrentPicture(
   page: PageServices,
   { theme, transparent, link }: PictureExportOptions,
 ): ExportedPicture | null {
-  const scene = page.viewExports.snapshot({ theme, size: null });
+  const scene = page.viewExports.snapshot(theme);
   if (!scene) return null;
-  const { tab, viewTitle, timeLabel, title, caption, facts } = currentExportCaption(page);
+  const { tab, label, title, caption, facts } = currentExportCaption(page);
   const annotations = {
     title,
     caption,
@@ -60,7 +60,7 @@ export function captureCurrentPicture(
   );
   const description = `${caption} ${facts.join(', ')}.`;
   return {
-    title: `${viewTitle} view, ${timeLabel}`,
+    title: label,
     width: figure.width,
     height: figure.height,
     svg: () => renderFigureSvg(figure, { title, description, source: link }),

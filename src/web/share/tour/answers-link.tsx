@@ -1,4 +1,5 @@
 import { useStore } from 'zustand';
+import { fragmentOf } from '../../../app/url/fragment.ts';
 import { formatCount } from '../../../text/format.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 import { LinkActions } from '../link-actions.tsx';
@@ -15,6 +16,7 @@ export function AnswersLink() {
   return (
     <LinkActions
       link={link}
+      subject={{ link: fragmentOf(link) }}
       title="My answers"
       description={`This link opens your answers to ${count}, and checks them again.${seed}`}
       moreButtons={null}

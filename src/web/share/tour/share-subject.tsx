@@ -2,7 +2,7 @@
 import { useEffect, useId, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { toTour } from '../../../app/tours/tour-draft.ts';
-import { withoutFragment } from '../../../app/url/fragment.ts';
+import type { LinkSync } from '../../../app/url/link-sync.ts';
 import { serializeTourFile } from '../../../scenario/files/tour-file.ts';
 import { MAX_SHAREABLE_LINK_LENGTH } from '../../../scenario/links/link.ts';
 import { findLimitProblem, type Tour } from '../../../scenario/tours/tour.ts';
@@ -29,11 +29,11 @@ export interface SharedTour {
   readonly link: Result<string>;
 }
 
-function createTourLink(tour: Tour): Result<string> {
+function createTourLink(tour: Tour, links: LinkSync): Result<string> {
   const problem = findLimitProblem(tour);
   if (problem) return err(problem);
   const body = packTour(tour);
-  const link = body && withoutFragment(location.href) + formatTourFragment({ body, index: 0 });
+  const link = body && links.linkTo(formatTourFragment({ body, index: 0 }));
   return link && link.length <= MAX_SHAREABLE_LINK_LENGTH ? ok(link) : err(TOO_LONG_MESSAGE);
 }
 
@@ -69,14 +69,14 @@ export function useShareSubject(offersAnswers: boolean) {
   });
   useEffect(() => tourDraft.state.subscribe(() => choose('draft')), [tourDraft]);
   const tour = tours[chosen];
-  const shared = useMemo(() => tour && { tour, link: createTourLink(tour) }, [tour]);
+  const shared = useMemo(() => tour && { tour, link: createTourLink(tour, links) }, [tour, links]);
   const offered = (['answers', 'open', 'draft'] as const).filter((each) => tours[each]);
   const selected: Subject = tours[chosen] ? chosen : 'moment';
   return { shared, othersTour: tours.open, offered, selected, choose };
 }
 
 export function SubjectChoice({ offered, selected, choose }: ReturnType<typeof useShareSubject>) {
-  // The Link and Embed tabs stay mounted together, so each needs a radio group of its own.
+  // The tabs stay mounted together, so each needs a radio group of its own.
   const name = useId();
   if (offered.length === 0) return null;
   return (

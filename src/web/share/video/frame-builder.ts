@@ -17,9 +17,13 @@ export interface VideoFrameContent {
 
 /**
  * Builds the frame for the player's current position. `shownUs` is the simulated time, and `timeS`
- * is the time in the video.
+ * is the time in the video. `isPlaying` is false while the video rests on a step.
  */
-export type VideoFrameBuilder = (shownUs: number, timeS: number) => VideoFrameContent;
+export type VideoFrameBuilder = (
+  shownUs: number,
+  timeS: number,
+  isPlaying: boolean,
+) => VideoFrameContent;
 
 /** The options shared by all frame builders. */
 export interface FrameBuilderOptions {

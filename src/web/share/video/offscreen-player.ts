@@ -1,8 +1,12 @@
 import type { FrameScheduler } from '../../../app/clock/frame-scheduler.ts';
 import { nextTask } from '../../../app/clock/next-task.ts';
-import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../../app/player/create-player.ts';
-import type { RunPlayer } from '../../../app/run/run-player.ts';
+import {
+  createPlayer,
+  DEFAULT_PLAYER_HOOKS,
+  type PlayerHandle,
+} from '../../../app/player/create-player.ts';
 import type { Run } from '../../../scenario/run.ts';
+import { LandingPresenter } from '../../landing/landing-presenter.ts';
 
 /**
  * A scheduler that never requests animation frames. An offscreen player is not displayed, and moves
@@ -25,10 +29,17 @@ const offscreenScheduler: FrameScheduler = {
   onVisibilityChange: () => () => {},
 };
 
+export interface OffscreenPlayer extends PlayerHandle {
+  /** Derives the first screen's picture and caption, as it does on screen. */
+  readonly presenter: LandingPresenter;
+}
+
 /**
  * Creates a second player for the run, so that exporting does not move the on-screen player.
  * Recording the screen instead would drop frames on a slow machine and block use of the page. Views
  * rendered by React components cannot be exported this way.
  */
-export const createOffscreenPlayer = (run: Run): RunPlayer =>
-  createPlayer(offscreenScheduler, run, DEFAULT_PLAYER_HOOKS).player;
+export function createOffscreenPlayer(run: Run): OffscreenPlayer {
+  const handle = createPlayer(offscreenScheduler, run, DEFAULT_PLAYER_HOOKS);
+  return { ...handle, presenter: new LandingPresenter(handle) };
+}

@@ -10,10 +10,10 @@ function playersAt(id: string, atMs: number) {
   const scenario = PRESETS.find((preset) => preset.id === id);
   if (!scenario) throw new Error(`unknown preset: ${id}`);
   const run: Run = { scenario, seed: 41, interventions: [] };
-  const player = createOffscreenPlayer(run);
+  const player = createOffscreenPlayer(run).player;
   player.setRate(millis(1));
   player.seek(endOfInstant(millis(atMs)));
-  return { player, offscreen: createOffscreenPlayer(run) };
+  return { player, offscreen: createOffscreenPlayer(run).player };
 }
 
 it('suggests the write in progress, from before its statement to after its commit', async () => {

@@ -7,15 +7,16 @@
  * slow machine produces the same video.
  */
 import { nextTask } from '../../../app/clock/next-task.ts';
-import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { createCanvasSurface } from '../../../graphics/render/surface.ts';
 import type { Run } from '../../../scenario/run.ts';
+import { loadDetails } from '../../landing/details/load-details.ts';
 import type { CaptionCue } from './captions.ts';
 import type { VideoFormat } from './encoding.ts';
-import { createOffscreenPlayer } from './offscreen-player.ts';
+import { createOffscreenPlayer, type OffscreenPlayer } from './offscreen-player.ts';
 import { startRecording, type VideoMetadata, type VideoRecording } from './recording.ts';
 import type { TimeRangeInput } from './video-options.ts';
 import { VideoRenderer, type VideoSpec, videoFrameCount } from './video-renderer.ts';
+import type { VideoStep } from './video-steps.ts';
 
 /** The progress of an export. `remainingMs` is null until there is an estimate. */
 export interface VideoExportProgress {
@@ -36,9 +37,11 @@ export class VideoExporter {
   readonly #surface = createCanvasSurface(this.previewElement);
   /** The time range that the user entered most recently. */
   lastRangeInput: TimeRangeInput | null = null;
+  /** The steps of the screen on which the user last opened the form. */
+  lastSteps: readonly VideoStep[] = [];
   readonly #listeners = new Set<() => void>();
   #run: Run | null = null;
-  #player: RunPlayer | null = null;
+  #player: OffscreenPlayer | null = null;
   #progress: VideoExportProgress | null = null;
   #abortController = new AbortController();
   /** Interrupts the seek for a preview frame that is no longer needed. */
@@ -59,7 +62,7 @@ export class VideoExporter {
     return canvas;
   }
 
-  #createRenderer(player: RunPlayer, spec: VideoSpec): VideoRenderer {
+  #createRenderer(player: OffscreenPlayer, spec: VideoSpec): VideoRenderer {
     const { width, height, scale } = spec.size;
     this.previewElement.style.setProperty('--ratio', String(width / height));
     this.#surface.resize(width, height, scale / devicePixelRatio);
@@ -75,8 +78,8 @@ export class VideoExporter {
    * Runs `work` with an offscreen player for the run, after all previously queued work has
    * finished.
    */
-  withPlayer<T>(run: Run, work: (player: RunPlayer) => Promise<T>): Promise<T> {
-    const next = this.#queue.then(() => {
+  withPlayer<T>(run: Run, work: (player: OffscreenPlayer) => Promise<T>): Promise<T> {
+    const next = this.#queue.then(loadDetails).then(() => {
       const player = run === this.#run ? this.#player : null;
       this.#run = run;
       this.#player = player ?? createOffscreenPlayer(run);
@@ -89,10 +92,10 @@ export class VideoExporter {
   /** Renders the first frame to the canvas. A later preview or export cancels it. */
   preview(run: Run, spec: VideoSpec, isCurrent: () => boolean): Promise<void> {
     this.#cancelPreview();
-    return this.withPlayer(run, async (player) => {
+    return this.withPlayer(run, async (offscreen) => {
       if (!isCurrent()) return;
-      this.#cancelPreview = () => player.pause();
-      await this.#createRenderer(player, spec).renderFrame(0);
+      this.#cancelPreview = () => offscreen.player.pause();
+      await this.#createRenderer(offscreen, spec).renderFrame(0);
       this.#cancelPreview = () => {};
     });
   }
@@ -117,9 +120,9 @@ export class VideoExporter {
     const { signal } = this.#abortController;
     this.#cancelPreview();
     this.#setProgress({ completedCount: 0, totalCount: videoFrameCount(spec), remainingMs: null });
-    return this.withPlayer(run, async (player) => {
-      this.#cancelExport = () => player.pause();
-      const renderer = this.#createRenderer(player, spec);
+    return this.withPlayer(run, async (offscreen) => {
+      this.#cancelExport = () => offscreen.player.pause();
+      const renderer = this.#createRenderer(offscreen, spec);
       const recording = await startRecording(this.#canvas, format, metadata, signal);
       try {
         await this.#encodeFrames(renderer, recording, videoFrameCount(spec));

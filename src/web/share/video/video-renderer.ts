@@ -1,5 +1,4 @@
 import { nextTask } from '../../../app/clock/next-task.ts';
-import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { CanvasSurface } from '../../../graphics/render/surface.ts';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
 import { wrapText } from '../../../graphics/scene/drawing/export-figure.ts';
@@ -8,12 +7,15 @@ import { canvasFonts } from '../../../graphics/scene/theme/fonts.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
-import { endOfInstant, type Micros } from '../../../sim/engine/time.ts';
+import { comparePositions, endOfInstant, type Micros } from '../../../sim/engine/time.ts';
 import type { ElementSize } from '../../kit/hooks/use-element-size.ts';
+import type { OpenedValue } from '../../landing/opened-choice.ts';
 import { type CaptionCue, CaptionTrack } from './captions.ts';
 import { createClusterFrameBuilder, type WorkbenchDisplayOptions } from './cluster-frames.ts';
 import type { VideoFrameBuilder, VideoFrameContent } from './frame-builder.ts';
 import { createLandingFrameBuilder } from './landing-frames.ts';
+import type { OffscreenPlayer } from './offscreen-player.ts';
+import { STEP_DURATION_S, stepFrameAt, type VideoStep } from './video-steps.ts';
 
 export const FRAMES_PER_SECOND = 60;
 /** The line height, as a multiple of the font size. */
@@ -29,22 +31,37 @@ export interface VideoSpec {
   readonly fromUs: Micros;
   readonly toUs: Micros;
   readonly rateUs: Micros;
+  /** If this is not empty, the video goes through these steps instead of playing the time range. */
+  readonly steps?: readonly VideoStep[];
   readonly size: VideoSize;
   readonly theme: Theme;
   /** True to draw the captions into the frames. */
   readonly burnInCaptions: boolean;
   /** True for the landing page's picture of six segments; false for the full cluster diagram. */
   readonly isSimpleView: boolean;
-  readonly displayOptions: WorkbenchDisplayOptions;
+  readonly displayOptions: Omit<WorkbenchDisplayOptions, 'opened'> & {
+    readonly opened: OpenedValue;
+  };
 }
 
-export const videoDurationS = ({
-  fromUs,
-  toUs,
-  rateUs,
-}: Pick<VideoSpec, 'fromUs' | 'toUs' | 'rateUs'>) => (toUs - fromUs) / rateUs;
+type VideoTiming = Pick<VideoSpec, 'fromUs' | 'toUs' | 'rateUs' | 'steps'>;
 
-export const videoFrameCount = (spec: Pick<VideoSpec, 'fromUs' | 'toUs' | 'rateUs'>): number =>
+export const videoDurationS = ({ fromUs, toUs, rateUs, steps }: VideoTiming): number =>
+  steps?.length ? steps.length * STEP_DURATION_S : (toUs - fromUs) / rateUs;
+
+function frameAt({ fromUs, rateUs, steps }: VideoTiming, timeS: number) {
+  if (steps?.length) return stepFrameAt(steps, timeS);
+  const shownUs = fromUs + timeS * rateUs;
+  return {
+    at: endOfInstant(Math.floor(shownUs)),
+    shownUs,
+    isPlaying: true,
+    selection: null,
+    headline: null,
+  };
+}
+
+export const videoFrameCount = (spec: VideoTiming): number =>
   Math.max(1, Math.round(videoDurationS(spec) * FRAMES_PER_SECOND));
 
 /**
@@ -52,22 +69,33 @@ export const videoFrameCount = (spec: Pick<VideoSpec, 'fromUs' | 'toUs' | 'rateU
  * machine.
  */
 export class VideoRenderer {
-  readonly #player: RunPlayer;
+  readonly #offscreen: OffscreenPlayer;
   readonly #spec: VideoSpec;
   readonly #buildFrame: VideoFrameBuilder;
   readonly #captions = new CaptionTrack();
-  readonly #surface: CanvasSurface;
+  readonly #surface: Pick<CanvasSurface, 'measure' | 'paint'>;
 
-  constructor(player: RunPlayer, spec: VideoSpec, surface: CanvasSurface) {
-    this.#player = player;
+  constructor(
+    offscreen: OffscreenPlayer,
+    spec: VideoSpec,
+    surface: Pick<CanvasSurface, 'measure' | 'paint'>,
+  ) {
+    this.#offscreen = offscreen;
     this.#spec = spec;
     this.#surface = surface;
     const { size, theme, rateUs, isSimpleView, displayOptions } = spec;
     const options = { size, theme, rateUs, measure: surface.measure };
-    const { focusGroup } = displayOptions;
+    const { focusGroup, opened } = displayOptions;
+    const { player, presenter } = offscreen;
+    player.setRate(rateUs);
+    presenter.setOptions({
+      group: focusGroup === 'all' ? null : focusGroup,
+      showsPlayback: !spec.steps?.length,
+    });
+    presenter.opened.show(opened);
     this.#buildFrame = isSimpleView
-      ? createLandingFrameBuilder(player, focusGroup === 'all' ? null : focusGroup, options)
-      : createClusterFrameBuilder(player, displayOptions, options);
+      ? createLandingFrameBuilder(offscreen, options)
+      : createClusterFrameBuilder(player, { ...displayOptions, opened: opened ?? null }, options);
   }
 
   /** Paints the given frame on the canvas. Frames must be rendered in order. */
@@ -96,13 +124,15 @@ export class VideoRenderer {
 
   async #seekToFrame(frame: number) {
     const timeS = frame / FRAMES_PER_SECOND;
-    const shownUs = this.#spec.fromUs + timeS * this.#spec.rateUs;
-    this.#player.seek(endOfInstant(Math.floor(shownUs)));
-    await this.#player.settled();
-    const fault = this.#player.fault();
+    const { player, stepSelection } = this.#offscreen;
+    const { at, shownUs, isPlaying, selection, headline } = frameAt(this.#spec, timeS);
+    if (comparePositions(at, player.position()) !== 0) player.seek(at);
+    await player.settled();
+    const fault = player.fault();
     if (fault) throw fault;
-    const content = this.#buildFrame(shownUs, timeS);
-    return { content, caption: this.#captions.textAt(timeS, content.caption), shownUs };
+    stepSelection.setState(selection);
+    const content = this.#buildFrame(shownUs, timeS, isPlaying);
+    return { content, caption: this.#captions.textAt(timeS, headline ?? content.caption), shownUs };
   }
 
   /** Returns the display items for the caption and the clock below the picture. */

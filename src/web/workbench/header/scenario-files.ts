@@ -2,6 +2,7 @@ import { nameOtherFormat } from '../../../analysis/operations/drill/import/other
 import type { AppServices } from '../../../app/app.ts';
 import { showScenarioDescription } from '../../../app/browser/scenario-description.ts';
 import { FIRST_SCREEN } from '../../../app/store/navigation/screen.ts';
+import { browserUrl } from '../../../app/url/browser-url.ts';
 import { notifyAdjustedSettings } from '../../../app/url/show-run.ts';
 import {
   type ParsedScenarioFile,
@@ -17,6 +18,7 @@ import {
   type TableFileFormat,
 } from '../../../sql/import/file-format.ts';
 import { LINK_COLUMN_HEADER } from '../../share/export/table-formats.ts';
+import { readSavedPage } from '../../share/outputs/saved-screen.ts';
 
 type FileOpenContext = Pick<
   AppServices,
@@ -54,6 +56,7 @@ export async function openUserFiles(page: FileOpenContext, files: readonly File[
     reportIgnoredFiles();
     return importTableFile(page, file, namedFormat, { text, adjusted });
   }
+  if (openSavedScreen(page, file.name, text)) return reportIgnoredFiles();
   const parsed = parseScenarioFile(text);
   if (!parsed.ok && (namesTourFormat(text) || findLinkInText(text).startsWith('#tour='))) {
     reportIgnoredFiles();
@@ -71,6 +74,19 @@ export async function openUserFiles(page: FileOpenContext, files: readonly File[
 async function openLog(page: FileOpenContext, text: string, canImport: boolean): Promise<boolean> {
   const { openTable } = await import('../../log/open-table.ts');
   return openTable(page, text, { canImport });
+}
+
+/** Returns false unless the text is a saved web page that names its screen. */
+function openSavedScreen({ links, store }: FileOpenContext, name: string, text: string): boolean {
+  const saved = readSavedPage(text, browserUrl);
+  if (!saved) return false;
+  const { toast, openDialog } = store.getState();
+  if (saved.ok) {
+    openDialog(null);
+    links.openRoute(saved.value.route);
+    toast(`Opened ${name}`);
+  } else toast(saved.problem, { tone: 'problem' });
+  return true;
 }
 
 function openTour(

@@ -21,7 +21,6 @@ import type {
   EntityRef,
   HitTarget,
   Picture,
-  PictureSize,
   Viewport,
 } from '../../../graphics/scene/drawing/picture.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
@@ -172,7 +171,8 @@ export class ClusterPainter {
   }
 
   /** Builds a scene of the current state, without its controls and without painting it. */
-  snapshot(theme: Theme, size: PictureSize = this.host.viewport): Scene | null {
+  snapshot(theme: Theme): Scene | null {
+    const size = this.host.viewport;
     if (size.widthPx < 1 || size.heightPx < 1) return null;
     const render = createClusterRenderer(this.host.viewport.measure);
     const viewport = clusterViewportIn({ ...size, isReadOnly: true }, TOP_PX);

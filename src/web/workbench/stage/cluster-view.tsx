@@ -31,10 +31,7 @@ export function ClusterDiagram() {
   useMachineZoom(element, grid);
   useMessageClicks(element, painter);
   const isContextLost = useCanvasContextLost(element);
-  useViewExport(({ theme, size }) => {
-    const requested = size ? { widthPx: size.width, heightPx: size.height } : undefined;
-    return painter?.snapshot(theme, requested) ?? null;
-  });
+  useViewExport((theme) => painter?.snapshot(theme) ?? null);
   const killMode = useAppState((state) => state.killMode);
   const hasKilled = useRunSummary(({ interventions }) =>
     interventions.some(({ act }) => act.op === 'crash' || act.op === 'crash-zone'),

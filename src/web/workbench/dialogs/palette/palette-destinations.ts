@@ -1,3 +1,4 @@
+import { openStaticPage } from '../../../../app/browser/site.ts';
 import { CHAPTERS } from '../../../../lessons/chapters/chapters.ts';
 import { APPENDIX_TITLES, PUZZLES_CHAPTER } from '../../../../lessons/course/contents.ts';
 import { COURSE_TITLE } from '../../../../lessons/course/outline.ts';
@@ -75,7 +76,7 @@ const CHAPTER_DESTINATIONS: readonly PaletteDestination[] = [
     category: 'course',
     description: 'Definitions of the terms that Redoscope uses, with their sources.',
     keywords: ['words', 'terms', 'acronyms', 'definitions'],
-    open: () => location.assign('./glossary.html'),
+    open: ({ store }) => openStaticPage(store, './glossary.html'),
   },
 ];
 
@@ -165,7 +166,7 @@ const COURSE_DESTINATIONS: readonly PaletteDestination[] = [
     name: APPENDIX_TITLES.read,
     category: 'course',
     keywords: ['misconceptions', 'myths'],
-    open: () => location.assign('./papers.html#misconceptions'),
+    open: ({ store }) => openStaticPage(store, './papers.html#misconceptions'),
   },
 ];
 

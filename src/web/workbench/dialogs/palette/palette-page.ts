@@ -114,7 +114,10 @@ const fileEntries = (page: PageContext): readonly PaletteEntry[] => [
     name: 'Save as a web page',
     category: 'share',
     keywords: ['html', 'offline', 'web page'],
-    onSelect: () => void saveStandalonePage(page),
+    onSelect: () => {
+      const tour = page.links.tours.state.getState()?.tour;
+      void saveStandalonePage(page, tour && { tour });
+    },
   },
   {
     id: 'page embed',

@@ -1,3 +1,5 @@
+import type { AppServices } from '../../../../app/app.ts';
+import { openStaticPage } from '../../../../app/browser/site.ts';
 import type { LinkSync } from '../../../../app/url/link-sync.ts';
 import { RELATED_SYSTEM_COMPARISONS } from '../../../../lessons/papers/comparisons.ts';
 import { PAPER_GUIDE, type PaperGuideRow } from '../../../../lessons/papers/guide.ts';
@@ -102,7 +104,7 @@ function claimEntry(row: PaperGuideRow, links: LinkSync): PaletteEntry {
  * Entries for the guide to the papers: the guide itself, the run for each claim, and the
  * comparisons with other systems.
  */
-export const paperGuideEntries = (links: LinkSync): readonly PaletteEntry[] => [
+export const paperGuideEntries = ({ links, store }: Pick<AppServices, 'links' | 'store'>): readonly PaletteEntry[] => [
   {
     id: 'paper guide',
     name: 'Guide to the papers',
@@ -112,7 +114,7 @@ export const paperGuideEntries = (links: LinkSync): readonly PaletteEntry[] => [
       ...['paper', 'papers', 'SIGMOD', 'Verbitski', 'sources', 'references', 'recap', 'TPC-C'],
       ...Object.values(PAPERS).map(({ title }) => `Amazon Aurora: ${title}`),
     ],
-    onSelect: () => location.assign('papers.html'),
+    onSelect: () => openStaticPage(store, 'papers.html'),
   },
   {
     id: 'paper not simulated',
@@ -120,7 +122,7 @@ export const paperGuideEntries = (links: LinkSync): readonly PaletteEntry[] => [
     category: 'guide to the papers',
     keywords: OTHER_SECTION_TITLES,
     weight: CLAIM_WEIGHT,
-    onSelect: () => location.assign('papers.html'),
+    onSelect: () => openStaticPage(store, 'papers.html'),
   },
   ...PAPER_GUIDE.map((row) => claimEntry(row, links)),
   ...RELATED_SYSTEM_COMPARISONS.map(({ id, title }) => ({
@@ -130,6 +132,6 @@ export const paperGuideEntries = (links: LinkSync): readonly PaletteEntry[] => [
     description: 'Opens a short comparison. Redoscope simulates only Aurora.',
     // A sentence names one system, without the rest of the title.
     keywords: [title, ...title.split(/ or | replication$| ?[()]|^Aurora /).filter(Boolean)],
-    onSelect: () => location.assign(`papers.html#${id}`),
+    onSelect: () => openStaticPage(store, `papers.html#${id}`),
   })),
 ];

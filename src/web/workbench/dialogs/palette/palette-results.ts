@@ -138,7 +138,7 @@ export function allPaletteEntries(
       onSelect: () => perform(action),
     })),
     ...destinationEntries(page, STORY_AND_GLOSSARY_DESTINATIONS),
-    ...paperGuideEntries(page.links),
+    ...paperGuideEntries(page),
     ...player.scenarios().map(({ id, title, says: description }) => ({
       id: `scenario ${id}`,
       name: title,

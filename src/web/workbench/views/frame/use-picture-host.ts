@@ -20,7 +20,7 @@ export interface ViewDrawingProps<P extends Picture> {
   readonly label: string;
   /** Draws the current state, applying the camera transform if the view can be zoomed. */
   draw(viewport: Viewport, transform: CameraTransform): P;
-  /** Draws the picture for print and export, if that shows more than the on-screen version. */
+  /** Draws the picture for export, if that shows more than the on-screen version. */
   print?(viewport: Viewport): Picture;
   /**
    * Returns true once the view's data has caught up with the run's position. If omitted, the view
@@ -113,15 +113,10 @@ export function usePictureHost<P extends Picture>(
     },
   });
   useViewExport(
-    ({ theme, size }) => {
+    (theme) => {
       if (!hosted.host || !hosted.picture) return null;
       const { draw, print = draw } = latest.current;
-      const screenViewport = { ...hosted.host.viewport, theme };
-      if (!size) return print(screenViewport, hosted.transform).scene;
-      return print(
-        { ...screenViewport, widthPx: size.width, heightPx: size.height },
-        IDENTITY_TRANSFORM,
-      ).scene;
+      return print({ ...hosted.host.viewport, theme }, hosted.transform).scene;
     },
     () => latest.current.isReady?.() ?? true,
   );

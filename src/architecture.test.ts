@@ -237,7 +237,7 @@ const layers: Readonly<Record<string, Layer>> = {
     ],
   },
   'web/standalone-app': {
-    imports: ['web/shell', 'web/share', 'web/standalone', ...belowWeb],
+    imports: ['web/shell', 'web/share', 'web/standalone', 'web/workbench', ...belowWeb],
   },
   'web/reference': {
     imports: [

@@ -15,6 +15,7 @@ interface Template {
   otherSources(style: string): string;
 }
 
+/** Uses system fonts, to stay small. */
 const SMALL_PLAYER: Template = {
   fileName: STANDALONE_PAGE_FILE,
   config: { build: { rolldownOptions: { input: 'src/web/standalone/main.ts' } } },
@@ -28,6 +29,7 @@ const WHOLE_APP: Template = {
     resolve: { alias: { './spawn-worker.ts': resolve('src/web/standalone-app/spawn-worker.ts') } },
     build: {
       cssCodeSplit: false,
+      assetsInlineLimit: () => true,
       rolldownOptions: {
         input: 'src/web/standalone-app/main.ts',
         // A saved page does not offer videos.
@@ -39,15 +41,15 @@ const WHOLE_APP: Template = {
     },
   },
   // Dialogs add style sheets of their own.
-  otherSources: () => "style-src 'unsafe-inline'; img-src data: blob:; worker-src blob:",
+  otherSources: () =>
+    "style-src 'unsafe-inline'; img-src data: blob:; font-src data:; worker-src blob:",
 };
 
 const TEMPLATES = [SMALL_PLAYER, WHOLE_APP];
 
 /**
  * Bundles the self-contained HTML page into which the Share dialog and the CLI embed a run. The
- * page includes its own copy of the engine, so later engine changes cannot affect its replay. It
- * uses system fonts, because embedding the app's fonts would make the page 25% larger.
+ * page includes its own copy of the engine, so later engine changes cannot affect its replay.
  */
 async function buildStandalonePage({ config, otherSources }: Template): Promise<string> {
   const common: InlineConfig = {

@@ -175,7 +175,8 @@ const createChecker = (
 
 /** Practice and an edited log open like a question, so loading that question also loads their code. */
 function createLessons(
-  deps: ConstructorParameters<typeof QuestionController>[0] & Pick<PlayerHandle, 'stepper' | 'recordSelection'>,
+  deps: ConstructorParameters<typeof QuestionController>[0] &
+    Pick<PlayerHandle, 'stepper' | 'recordSelection'>,
 ) {
   const loadScreen: LoadScreen = async (name, hasLesson) => {
     await Promise.all([

@@ -2,6 +2,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import { type LessonName, PUZZLE_PREFIX } from '../../lessons/questions/names.ts';
 import type { Question, QuestionAction } from '../../lessons/questions/question.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import { formatPosition, parsePosition } from '../../scenario/position.ts';
 import type { Run } from '../../scenario/run.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { cleanWord } from '../../text/word.ts';
@@ -121,7 +122,24 @@ export class QuestionLesson implements Lesson {
     const guide = guideStateOf(route, question);
     const { word } = route.ui;
     if (typeof word === 'string') this.#deps.word.setState(cleanWord(word));
-    showRun(route, this.#deps, { question, sliderSteps, guide, afterSeek });
+    showRun(route, this.#deps, {
+      question,
+      sliderSteps,
+      guide,
+      afterSeek: () => {
+        afterSeek?.();
+        this.#repeatLookahead(route, question);
+      },
+    });
+  }
+
+  #repeatLookahead({ ui }: RunRoute, question: Question | null): void {
+    const { questions } = this.#deps;
+    const from = parsePosition(`${ui['checked']}`);
+    const lookahead = question?.lookahead;
+    if (!lookahead || !from.ok || questions.question !== question) return;
+    const moment = { ...questions.moment(), position: from.value };
+    void questions.runAction({ label: 'Check', looksAhead: () => lookahead.start(moment) });
   }
 
   leave(): void {
@@ -201,7 +219,9 @@ export class QuestionLesson implements Lesson {
     const { sliderSteps } = store.getState();
     const zoom = questions.zoom.name;
     const word = unwrittenWord(this.#deps, questions.unzoomedQuestion);
+    const checked = questions.question?.lookahead?.shownFrom(questions.moment());
     return {
+      ...(checked && { checked: formatPosition(checked) }),
       ...(word !== null && { word }),
       ...(sliderSteps.length > 0 && { set: sliderSteps.join() }),
       ...(zoom !== null && { zoom }),

@@ -212,6 +212,11 @@ export class PictureHost<S extends HitTarget> {
     const picture = this.#picture;
     if (!picture) return;
     const { widthPx, heightPx } = this.viewport;
+    // Chrome prints a canvas by replaying its commands, without those that cleared the previous picture.
+    if (this.#isStale && isPrinting()) {
+      this.#surface?.destroy();
+      this.#surface = null;
+    }
     const surface = this.#ensureSurface();
     if (this.#isStale) {
       const { top, bottom } = this.#visible;

@@ -3,8 +3,11 @@
  * (see `print.css`) and the light theme. The browser prints without running resize observers or
  * animation frames, so everything that depends on a size or the theme is updated from here.
  */
+
 /** Fits on Letter and on A4. */
 const SHEET_HEIGHT_PX = 960;
+/** A taller screen shrinks to one sheet down to this scale, and otherwise takes several. */
+const MIN_ZOOM = 0.7;
 /** One update can resize other elements, as when a caption wraps and its picture shrinks. */
 const LAYOUT_PASSES = 3;
 
@@ -36,11 +39,16 @@ function hiddenHeightPx(): number {
   return Math.max(0, ...scrollers.map((each) => each.scrollHeight - each.clientHeight));
 }
 
+function resizeSheet(heightPx: number): void {
+  const zoom = SHEET_HEIGHT_PX / heightPx;
+  root.style.setProperty('--sheet-height', `${heightPx}px`);
+  root.style.setProperty('--sheet-zoom', `${zoom < MIN_ZOOM ? 1 : zoom}`);
+  relayout();
+}
+
 function fitSheet(): void {
-  root.style.setProperty('--sheet-height', `${SHEET_HEIGHT_PX}px`);
-  relayout();
-  root.style.setProperty('--sheet-height', `${SHEET_HEIGHT_PX + hiddenHeightPx()}px`);
-  relayout();
+  resizeSheet(SHEET_HEIGHT_PX);
+  resizeSheet(SHEET_HEIGHT_PX + hiddenHeightPx());
 }
 
 addEventListener('beforeprint', () => {

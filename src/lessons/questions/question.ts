@@ -280,6 +280,12 @@ export interface Question {
   pauseAfter?(act: Act): PauseCondition | null | undefined;
   /** Returns the reader's word if `run` has written it. */
   wordIn?(run: Run): string | undefined;
+  /** Lets a link hold the result of a `looksAhead` action, as the position from which to repeat it. */
+  readonly lookahead?: {
+    /** Returns null unless the caption shows a result that the run so far does not. */
+    shownFrom(moment: QuestionMoment): Position | null;
+    start(moment: QuestionMoment): Generator<void, Position | null, void>;
+  };
   /** False if the question cannot show `run`. Without this method, it can show any run. */
   owns?(run: Run): boolean;
   /** Returns the caption for `moment`, or null to fall back to the generic cluster caption. */

@@ -11,10 +11,10 @@ import {
   type DomIconName,
   setText,
 } from '../../graphics/host/dom.ts';
+import { watchPrinting } from '../../graphics/host/printing.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import shared from '../frame/button.module.css';
 import styles from './tour-bar.module.css';
-import { watchPrinting } from '../../graphics/host/printing.ts';
 
 /** A longer caption is set in smaller type, so that it covers about the same area. */
 const SHORT_CAPTION_LENGTH = 110;

@@ -35,6 +35,7 @@ class Check {
   readonly #puzzle: Puzzle;
   #latest: {
     readonly run: Run;
+    readonly position: Position;
     readonly hintCount: number;
     verdict: PuzzleVerdict | 'running';
   } | null = null;
@@ -45,11 +46,17 @@ class Check {
 
   *start(moment: QuestionMoment): Generator<void, Position | null, void> {
     const { run, position } = moment;
-    const started = { run, hintCount: hintCountOf(this.#puzzle, moment) };
+    const started = { run, position, hintCount: hintCountOf(this.#puzzle, moment) };
     this.#latest = { ...started, verdict: 'running' };
     const verdict = yield* judgePuzzleRun(this.#puzzle, run, lookaheadPosition(run, position));
     this.#latest = { ...started, verdict };
     return verdict.is === 'solved' ? verdict.at : null;
+  }
+
+  shownFrom(moment: QuestionMoment): Position | null {
+    const result = this.resultAt(moment);
+    const isUnsolved = result === 'running' || (result !== null && result.is !== 'solved');
+    return isUnsolved ? (this.#latest?.position ?? null) : null;
   }
 
   /** Returns null once the reader has made another move, asked for a hint, or gone back from the goal. */
@@ -158,6 +165,7 @@ export function findPuzzleQuestion(name: StepName): Question | null {
     steps: ['Goal', 'Moves', 'Result'],
     chapter: { id, title, step: name, steps: [{ name, title }] },
     opening: () => ({ ...puzzle.opening, rateUs: RATE_US }),
+    lookahead: check,
     pauseAfter: pauseAfterClick,
     caption: (moment) => puzzleCaption(puzzle, name, check, moment),
     createRenderer: (measure) => createPuzzleRenderer(puzzle, measure),

@@ -104,7 +104,10 @@ function claimEntry(row: PaperGuideRow, links: LinkSync): PaletteEntry {
  * Entries for the guide to the papers: the guide itself, the run for each claim, and the
  * comparisons with other systems.
  */
-export const paperGuideEntries = ({ links, store }: Pick<AppServices, 'links' | 'store'>): readonly PaletteEntry[] => [
+export const paperGuideEntries = ({
+  links,
+  store,
+}: Pick<AppServices, 'links' | 'store'>): readonly PaletteEntry[] => [
   {
     id: 'paper guide',
     name: 'Guide to the papers',

@@ -8,3 +8,12 @@ export async function openShareTab(page: Page, name: string): Promise<void> {
   await shareDialog(page).getByRole('button', { name: 'More options' }).click();
   await shareDialog(page).getByRole('tab', { name }).click();
 }
+
+export const PUBLIC_SITE = 'https://redoscope.example/path/';
+
+/** Runs in the page. Adds the tag that a build with `PAGE_URL` has, so that links are public. */
+export function namePublicSite(url: string): void {
+  const meta = Object.assign(document.createElement('meta'), { content: url });
+  meta.setAttribute('property', 'og:url');
+  document.head.append(meta);
+}

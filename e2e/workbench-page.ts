@@ -67,17 +67,22 @@ export async function waitForViewReady(page: Page): Promise<void> {
 }
 
 /**
- * Waits for the modules that load when the page is idle. They handle printing and detect newer
+ * Waits for the modules that load when the page is idle. They detect newer
  * builds.
  */
 export async function waitForIdleModules(page: Page): Promise<void> {
-  const isPrintable = () => {
-    dispatchEvent(new Event('beforeprint'));
-    const exists = document.querySelector('article[aria-label="Printed sheet"]') !== null;
-    dispatchEvent(new Event('afterprint'));
-    return exists;
+  const checksForNewBuild = () => {
+    const { fetch } = window;
+    let isChecking = false;
+    window.fetch = async () => {
+      isChecking = true;
+      return new Response();
+    };
+    dispatchEvent(new Event('vite:preloadError'));
+    window.fetch = fetch;
+    return isChecking;
   };
-  await expect.poll(() => page.evaluate(isPrintable)).toBe(true);
+  await expect.poll(() => page.evaluate(checksForNewBuild)).toBe(true);
 }
 
 /** Expands a collapsed section in a view's panel. */

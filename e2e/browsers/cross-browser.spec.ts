@@ -1,12 +1,15 @@
 import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { pathToFileURL } from 'node:url';
 import { ALL_FORMATS, BufferSource, Input } from 'mediabunny';
 import { VIEW_TABS, type ViewTab } from '../../src/app/store/views.ts';
 import { open } from '../../src/node/package/redoscope.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { expect } from '../fixtures.ts';
+import { namePublicSite, PUBLIC_SITE } from '../share-panel.ts';
 import { type BrowserUser, expectPoll } from './browser-user.ts';
 import { test } from './fixtures.ts';
 import { ENTER_KEY } from './tab.ts';
@@ -88,6 +91,7 @@ test('a shared link reproduces the same state in the browser and in Node', async
   await visitor.open(site.url);
   await visitor.click('Kill B1');
   await visitor.expectText('#headline', FIVE_NODES_CAPTION);
+  await visitor.tab.evaluate(namePublicSite, PUBLIC_SITE);
   await visitor.click('Share');
   await visitor.click('Copy link');
   await visitor.expectText('[role=dialog] [role=status]', 'Copied.');
@@ -101,7 +105,9 @@ test('a shared link reproduces the same state in the browser and in Node', async
   });
   expect(qrCodeSize).toBeGreaterThan(300);
   const link = await visitor.evaluate(
-    () => document.querySelector<HTMLInputElement>('input[aria-label=Link]')!.value,
+    () =>
+      location.origin +
+      new URL(document.querySelector<HTMLInputElement>('input[aria-label=Link]')!.value).hash,
   );
   const readFingerprint = () =>
     visitor.evaluate(() => [window.redoscope!.hash(), window.redoscope!.position()]);
@@ -201,4 +207,16 @@ test('a click on a record changes the editable log', async ({ visitor, site }) =
   await visitor.click('A2 has 502');
   await visitor.expectText('#headline', 'The log is durable up to 502.');
   expect(await countCanvasColors(visitor)).toBeGreaterThan(50);
+});
+
+test('a lesson that is saved as a web page continues from disk', async ({ visitor, site }) => {
+  await visitor.open(`${site.url}#q=vdl&step=2`);
+  const headline = await visitor.textOf('#headline');
+  await visitor.click('Share');
+  const path = test.info().outputPath('lesson.html');
+  writeFileSync(path, await visitor.download('Save as a web page', /vdl\.html$/));
+  await visitor.open(pathToFileURL(path).href);
+  await visitor.expectText('#headline', headline);
+  await visitor.click(await visitor.textOf('#main-button'));
+  await expectPoll(() => visitor.textOf('#headline')).not.toBe(headline);
 });

@@ -15,7 +15,7 @@ import {
   seek,
   waitUntilSettled,
 } from '../page-api.ts';
-import { openShareTab, shareDialog } from '../share-panel.ts';
+import { namePublicSite, openShareTab, PUBLIC_SITE, shareDialog } from '../share-panel.ts';
 import { clusterButton, openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
 
 const viewTab = (page: Page, name: string) =>
@@ -332,6 +332,7 @@ test('a shared link opens paused in another browser, with the same time, view an
 
 test('pressing S in the Share dialog toggles the QR code', async ({ page }) => {
   await openWarmedUpRun(page);
+  await page.evaluate(namePublicSite, PUBLIC_SITE);
   await page.keyboard.press('s');
   const code = shareDialog(page).getByRole('img', { name: 'QR code of the link' });
   await expect(shareDialog(page).getByRole('button', { name: 'Copy link' })).toBeFocused();

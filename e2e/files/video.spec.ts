@@ -82,12 +82,16 @@ const frameDistance = (a: readonly number[], b: readonly number[]): number => {
   return differences.slice(0, 40).reduce((sum, each) => sum + each, 0) / 40;
 };
 
-for (const [kind, extension] of [
-  ['H.264', 'mp4'],
-  ['only royalty-free codecs', 'webm'],
-] as const) {
+/** Some builds of Chromium have no H.264 encoder. */
+const supportsH264 = (page: Page): Promise<boolean> =>
+  page.evaluate(async () => {
+    const config = { codec: 'avc1.64001f', width: 1280, height: 720 };
+    return (await VideoEncoder.isConfigSupported(config)).supported === true;
+  });
+
+for (const kind of ['the browser’s codecs', 'only royalty-free codecs']) {
   test(`exports a one-second video whose frames match the run, with ${kind}`, async ({ page }) => {
-    if (extension === 'webm') {
+    if (kind === 'only royalty-free codecs') {
       await page.addInitScript(() => {
         const { isConfigSupported } = VideoEncoder;
         VideoEncoder.isConfigSupported = async (config) =>
@@ -97,6 +101,7 @@ for (const [kind, extension] of [
       });
     }
     await openWarmedUpRun(page, { id: 'first-write' });
+    const extension = (await supportsH264(page)) ? 'mp4' : 'webm';
     const before = await readFingerprint(page);
     await openVideo(page);
     for (const row of [/^Include/, /^Preview/])
@@ -209,7 +214,8 @@ test('Safari uses the H.264 profile that does not stall its encoder', async ({ p
   await setTimeRange(page, '2 ms', '2.1 ms');
   await downloadFile(page, /^Create video/);
   // The prefix 4240 identifies the Constrained Baseline profile.
-  await expect(page.locator('body')).toHaveAttribute('data-codec', /^avc1\.4240/);
+  const codec = (await supportsH264(page)) ? /^avc1\.4240/ : /^(vp|av01)/;
+  await expect(page.locator('body')).toHaveAttribute('data-codec', codec);
 });
 
 /** Stubs `VideoEncoder` so that it produces no output. `fault` selects how it fails. */

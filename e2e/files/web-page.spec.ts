@@ -2,11 +2,12 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
+import { momentLink, tourFragment } from '../../src/app/tours/tour.testkit.ts';
 import { DEFAULT_LINK, encodeLink } from '../../src/scenario/links/link.ts';
 import { findPreset } from '../../src/scenario/presets.ts';
 import { expect, expectAccessibleInBothThemes, test } from '../fixtures.ts';
 import { evaluateWhenSettled, openPage, openRun, readFingerprint, seek } from '../page-api.ts';
-import { openShareTab } from '../share-panel.ts';
+import { namePublicSite, openShareTab, PUBLIC_SITE, shareDialog } from '../share-panel.ts';
 import { selectBySearch } from '../workbench-page.ts';
 
 const AT_US = 12_850;
@@ -31,7 +32,7 @@ async function openOffline(
   page.on('console', (message) => pageErrors.push(message.text()));
   page.on('pageerror', (error) => pageErrors.push(error.message));
   page.on('request', (request) => {
-    if (!/^(file|data):/.test(request.url())) pageErrors.push(request.url());
+    if (!/^(file|data|blob):/.test(request.url())) pageErrors.push(request.url());
   });
   await page.goto(pathToFileURL(path).href);
   return { page, pageErrors };
@@ -54,6 +55,7 @@ async function saveWebPage(page: Page): Promise<string> {
   await seek(page, AT_US);
   await openShareTab(page, 'Web page');
   const dialog = page.getByRole('dialog', { name: 'Share' });
+  await dialog.getByLabel('Shows').selectOption('only the run, in a smaller file');
   const saving = page.waitForEvent('download');
   await dialog.getByRole('button', { name: 'Save web page' }).click();
   const saved = await saving;
@@ -221,4 +223,100 @@ test('a saved page links back to its original URL, and works by touch in a sandb
   await expect(frame.getByRole('link')).toHaveCount(0);
   expect(framed.pageErrors).toEqual([]);
   await framed.page.context().close();
+});
+
+/** Saves the page that Share offers beside a link that others cannot open. */
+async function saveFromNotice(page: Page): Promise<string> {
+  const saving = page.waitForEvent('download');
+  await shareDialog(page).getByRole('button', { name: 'Save as a web page' }).click();
+  const path = test.info().outputPath((await saving).suggestedFilename());
+  await (await saving).saveAs(path);
+  return path;
+}
+
+test('on a local address, homework goes out and comes back as saved pages', async ({
+  page,
+  browser,
+}) => {
+  const links = [
+    '#q=log&example=two-groups&ask=vdl',
+    '#q=lose',
+    momentLink(3_600, [], { open: 'B1' }),
+  ];
+  const moments = links.map((link, i) => ({ link, caption: `Task ${i + 1}` }));
+  await openPage(page, tourFragment({ title: TITLE, moments }));
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await expect(shareDialog(page)).toContainText('Only this computer can open this link.');
+  await expect(page.getByRole('button', { name: 'QR code' })).toHaveCount(0);
+  const path = await saveFromNotice(page);
+  expect(readFileSync(path).length).toBeLessThan(4_100_000);
+
+  const { page: student, pageErrors } = await openOffline(browser, path, {
+    reducedMotion: 'reduce',
+  });
+  await expect(student.locator('#tour')).toContainText('Task 1');
+  await student.getByRole('form', { name: 'Your answer' }).getByRole('button').first().click();
+  for (const caption of ['Task 2', 'Task 3']) {
+    await student.locator('#tour').getByRole('button', { name: /^Next/ }).click();
+    await expect(student.locator('#tour')).toContainText(caption);
+  }
+  await expect(student.getByRole('button', { name: 'Close B1' })).toBeVisible();
+  await student.getByRole('button', { name: 'Share my answers' }).click();
+  // The link must not reveal the file's path.
+  await expect(student.getByRole('textbox', { name: 'Link' })).toHaveValue(/^#tour=/);
+  const teacher = await openOffline(browser, await saveFromNotice(student));
+  await expect(teacher.page.locator('#tour')).toContainText('Shared answers: 0 of 1 right');
+  expect([...pageErrors, ...teacher.pageErrors]).toEqual([]);
+  for (const each of [student, teacher.page]) await each.context().close();
+});
+
+test('a saved lesson plays in a sandboxed frame, and opens in the app again', async ({
+  page,
+  browser,
+}) => {
+  await openPage(page, '#q=vdl&step=2');
+  const headline = (await page.locator('#headline').textContent())!;
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const path = await saveFromNotice(page);
+  const hostPath = test.info().outputPath('around.html');
+  writeFileSync(
+    hostPath,
+    '<iframe sandbox="allow-scripts" src="redoscope-vdl.html" width="900" height="700">',
+  );
+  const framed = await openOffline(browser, hostPath);
+  const frame = framed.page.frameLocator('iframe');
+  await expect(frame.locator('#headline')).toHaveText(headline);
+  await frame.getByRole('button', { name: 'All questions' }).click();
+  await frame.getByRole('link', { name: 'Glossary' }).click();
+  await expect(frame.getByText(/^A saved page does not include/).first()).toBeVisible();
+  expect(framed.pageErrors).toEqual([]);
+  await framed.page.context().close();
+
+  await page.goto('/#q=incidents');
+  await expect(page.locator('#headline')).not.toHaveText(headline);
+  await openShareTab(page, 'Web page');
+  await expect(shareDialog(page).getByRole('tab')).toHaveText(['Link', 'Web page']);
+  const choosing = page.waitForEvent('filechooser');
+  await page.getByRole('button', { name: 'Open a file' }).click();
+  await (await choosing).setFiles(path);
+  await expect(page.locator('#headline')).toHaveText(headline);
+});
+
+test('another computer’s link opens when it is pasted, and is shared at the public site', async ({
+  page,
+}) => {
+  await openPage(page, '#q=log');
+  await page.evaluate(namePublicSite, PUBLIC_SITE);
+  await page.evaluate(() => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text', 'http://laptop.example:4173/#q=vdl&step=2');
+    document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+  });
+  await expect(page).toHaveURL('/#q=vdl&step=2');
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(
+    `${PUBLIC_SITE}#q=vdl&step=2`,
+  );
+  await expect(page.getByRole('button', { name: 'QR code' })).toBeVisible();
+  await expect(shareDialog(page)).not.toContainText('Only this computer');
 });

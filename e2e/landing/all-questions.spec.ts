@@ -7,6 +7,7 @@ import {
   FIRST_VISIT,
   test,
 } from '../fixtures.ts';
+import { namePublicSite, PUBLIC_SITE } from '../share-panel.ts';
 import { actionButton, answerQuestion, questionsButton } from './question-page.ts';
 
 test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK });
@@ -16,6 +17,8 @@ test('the answer sheet has a Print button and prints on one page', async ({ page
     window.print = () => Object.assign(window, { printed: true });
   });
   await page.emulateMedia({ colorScheme: 'dark' });
+  await page.goto('/#q=1');
+  await page.evaluate(namePublicSite, PUBLIC_SITE);
   await page.goto('/#q=answers');
   const print = page.getByRole('button', { name: 'Print' });
   await expect(page.getByRole('listitem')).toHaveCount(QUESTIONS.length);
@@ -28,9 +31,7 @@ test('the answer sheet has a Print button and prints on one page', async ({ page
   }
   await page.emulateMedia({ media: 'print' });
   await expect(page.getByText('Fold here to quiz yourself.')).toBeVisible();
-  await expect(
-    page.getByText(new URL('/#q=1', page.url()).href.slice('http://'.length)),
-  ).toBeVisible();
+  await expect(page.getByText('redoscope.example/path/#q=1')).toBeVisible();
   await expect(print).toBeHidden();
   await expect(page.getByRole('listitem').getByRole('heading')).toHaveCount(QUESTIONS.length);
 });

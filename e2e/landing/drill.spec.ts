@@ -131,7 +131,8 @@ test('identifiers appear in the report, and nowhere else', async ({ page, contex
     const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
     return file.suggestedFilename() + (await readFile(await file.path(), 'latin1'));
   };
-  await expect(dialog).toContainText('This link opens this report, without your identifiers.');
+  await expect(dialog).toContainText('This link opens this report.');
+  await expect(dialog).toContainText('Your cluster’s identifiers are left out.');
   await dialog.getByRole('button', { name: 'More options' }).click();
   await dialog.getByRole('tab', { name: 'Picture' }).click();
   const svg = await download('SVG');

@@ -10,7 +10,7 @@ import {
   test,
 } from '../fixtures.ts';
 import { readStateWhilePlaying, waitUntilSettled } from '../page-api.ts';
-import { openShareTab } from '../share-panel.ts';
+import { namePublicSite, openShareTab, PUBLIC_SITE } from '../share-panel.ts';
 import { countControls, headerPlace, questionsButton } from './question-page.ts';
 
 test.use(FIRST_VISIT);
@@ -472,6 +472,7 @@ test.describe('on a phone', () => {
     });
     await page.goto('/');
     await nodeButton(page, 'A1').tap();
+    await page.evaluate(namePublicSite, PUBLIC_SITE);
     await page.getByRole('button', { name: 'Share' }).tap();
     await page.getByRole('button', { name: 'Send to…' }).tap();
     await expect(page).toHaveTitle(/#v1\..*simple=1$/);

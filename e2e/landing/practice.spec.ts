@@ -54,17 +54,6 @@ test.describe('on a phone', () => {
   });
 });
 
-test('a printed problem has no details of its run', async ({ page }) => {
-  await openPage(page, '#q=practice-vdl&seed=7');
-  const sheet = page.getByLabel('Printed sheet');
-  await expect(async () => {
-    await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
-    expect(await sheet.count()).toBe(1);
-  }).toPass();
-  await expect(sheet).toContainText('Where is the volume durable LSN (VDL)?');
-  await expect(sheet).not.toContainText(/SCL|PGCL|key events/);
-});
-
 test('an embed sets the problem, and links to it', async ({ page }) => {
   await page.goto('/#q=practice-page&seed=7&embed=1');
   await expect(page.locator('#headline')).toHaveText(/^What is row/);

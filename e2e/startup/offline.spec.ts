@@ -7,6 +7,7 @@ import type { Page } from '@playwright/test';
 import { exampleTourFragment } from '../../scripts/example-tour.ts';
 import { expect, test } from '../fixtures.ts';
 import { openPage, readState, seek } from '../page-api.ts';
+import { namePublicSite, PUBLIC_SITE } from '../share-panel.ts';
 
 // Use a new context per test, so that one test's service worker cache cannot serve the next.
 test.use({ serviceWorkers: 'allow' });
@@ -61,6 +62,7 @@ test('after the first load, every view and the Share dialog work offline', async
     await page.getByRole('button', { name: 'Run 1,000 seeds' }).click();
     await expect(page.getByText(/^\d+ of 1,000 seeds, about/)).toBeVisible();
   }
+  await page.evaluate(namePublicSite, PUBLIC_SITE);
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Share' });
   // The offline notice appears only in the Share dialog.

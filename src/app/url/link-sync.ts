@@ -6,8 +6,9 @@
  * page, and `open-route.ts` shows one. `Router` connects them to `AddressBarSync`, which keeps the
  * browser's history current through a `UrlAdapter`.
  */
+
+import { reachOf } from '../../scenario/files/reach.ts';
 import { MAX_SHAREABLE_LINK_LENGTH } from '../../scenario/links/link.ts';
-import { reachOf } from '../../scenario/links/reach.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';
 import { packTour } from '../../scenario/tours/tour-link.ts';
 import type { Result } from '../../sim/engine/result.ts';

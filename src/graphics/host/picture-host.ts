@@ -208,29 +208,30 @@ export class PictureHost<S extends HitTarget> {
       this.animateFrom(this.shownScene());
   }
 
+  #discardSurface(): void {
+    this.#surface?.destroy();
+    this.#surface = null;
+  }
+
+  #fitCanvas(): void {
+    // Chrome prints a canvas by replaying its commands, except those that cleared an earlier picture.
+    if (isPrinting()) this.#discardSurface();
+    const surface = this.#ensureSurface();
+    const { widthPx, heightPx } = this.viewport;
+    const { top, bottom } = this.#visible;
+    const canvasHeightPx = Math.min(heightPx, bottom) - top;
+    surface.canvas.style.insetBlockStart = `${top}px`;
+    surface.canvas.style.blockSize = canvasHeightPx < heightPx ? `${canvasHeightPx}px` : '100%';
+    const scale = isPrinting() ? PRINT_PIXEL_RATIO / devicePixelRatio : this.#cssScale;
+    surface.resize(widthPx, canvasHeightPx, scale);
+  }
+
   #paintCanvas(): void {
     const picture = this.#picture;
     if (!picture) return;
-    const { widthPx, heightPx } = this.viewport;
-    // Chrome prints a canvas by replaying its commands, without those that cleared the previous picture.
-    if (this.#isStale && isPrinting()) {
-      this.#surface?.destroy();
-      this.#surface = null;
-    }
-    const surface = this.#ensureSurface();
-    if (this.#isStale) {
-      const { top, bottom } = this.#visible;
-      const canvasHeightPx = Math.min(heightPx, bottom) - top;
-      surface.canvas.style.insetBlockStart = `${top}px`;
-      surface.canvas.style.blockSize = canvasHeightPx < heightPx ? `${canvasHeightPx}px` : '100%';
-      surface.resize(
-        widthPx,
-        canvasHeightPx,
-        isPrinting() ? PRINT_PIXEL_RATIO / devicePixelRatio : this.#cssScale,
-      );
-    }
+    if (this.#isStale) this.#fitCanvas();
     const scene = this.#transition.sceneToward(picture.scene);
-    surface.paint(scene, this.#isStale ? undefined : picture.dirty);
+    this.#ensureSurface().paint(scene, this.#isStale ? undefined : picture.dirty);
     this.#isStale = this.#transition.isRunning;
   }
 
@@ -270,8 +271,7 @@ export class PictureHost<S extends HitTarget> {
 
   #showError(error: unknown): void {
     // A failed paint can leave the canvas in any state, so discard the surface.
-    this.#surface?.destroy();
-    this.#surface = null;
+    this.#discardSurface();
     this.#isStale = true;
     this.#transition.stop();
     if (this.#errorAlert) return;

@@ -1,4 +1,4 @@
-import { reachOf } from '../links/reach.ts';
+import { reachOf } from './reach.ts';
 
 /**
  * Matches the script tag that holds a scenario file in a standalone page. The tag is empty in the

@@ -1,6 +1,6 @@
 import { NARROW_WIDTH_PX } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { MAIN_QUESTIONS, QUESTIONS_IN_READING_ORDER } from '../../lessons/course/order.ts';
-import { reachOf } from '../../scenario/links/reach.ts';
+import { reachOf } from '../../scenario/files/reach.ts';
 import { spellNumber } from '../../text/format.ts';
 import { QuestionGlyph } from '../course/question-glyph.tsx';
 import { useAppState, useCommand, usePage } from '../kit/hooks/page.ts';

@@ -1,6 +1,6 @@
 import { Check, Copy, QrCode, Share2 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { reachOf } from '../../scenario/links/reach.ts';
+import { reachOf } from '../../scenario/files/reach.ts';
 import { Button } from '../kit/button.tsx';
 import { useAppState } from '../kit/hooks/page.ts';
 import { CopyField, useClipboard } from './clipboard.tsx';

@@ -1,5 +1,5 @@
 import { Download } from 'lucide-react';
-import { reachOf } from '../../scenario/links/reach.ts';
+import { reachOf } from '../../scenario/files/reach.ts';
 import { Button } from '../kit/button.tsx';
 import { usePage } from '../kit/hooks/page.ts';
 import { saveStandalonePage } from './export/save-page.ts';

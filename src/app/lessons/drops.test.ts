@@ -1,3 +1,4 @@
+import { latestDropCaption } from '../../lessons/stepping/latest-drop.ts';
 import { expect, it } from 'vitest';
 import { isDropAct } from '../../sim/aurora/intervention.ts';
 import { dropActFor } from '../../status/components/droppable.ts';
@@ -18,20 +19,20 @@ async function dropRedo(reader: Reader, count: number): Promise<void> {
 }
 
 it('reports a drop before the prediction at once, and takes it back with Previous step', async () => {
-  const reader = await openLesson('#ch=s02');
+  const reader = await openLesson('#ch=s04');
   const before = reader.caption();
   await dropRedo(reader, 1);
-  expect(reader.caption().detail).toMatch(/^The redo to \w+ is lost\. /);
+  expect(reader.caption().detail).toContain(latestDropCaption(reader.app.player.run().interventions, reader.app.player.view())?.headline);
   await reader.move(-1);
   expect([dropsOf(reader), reader.caption()]).toEqual([[], before]);
 });
 
 it('answers a chapter’s prediction after every message in flight is dropped', async () => {
-  const reader = await openLesson('#ch=s02');
+  const reader = await openLesson('#ch=s08');
   const { lessons, questions } = reader.app;
   for (const act of droppable(reader)) await reader.press(() => questions.guide.act(act));
   await reader.move(1);
-  await reader.press(() => lessons.choose(2));
+  await reader.press(() => lessons.choose(1));
   expect(reader.caption().isAnswered).toBe(true);
   expect(questions.guide.step().verdict).toMatchObject({
     kind: 'right',

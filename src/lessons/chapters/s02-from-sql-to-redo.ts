@@ -7,16 +7,18 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
   title: 'Anatomy of a write',
   minutes: 2,
   question: 'How are the changes of one statement grouped, numbered, and committed?',
-  opening: openingAfterActs(idleClusterOpening(), [insertOrder(7, 'tea')], 0.8),
+  // The commit record exists, and the batch has not left yet.
+  opening: openingAfterActs(idleClusterOpening(), [insertOrder(7, 'tea')], 0.28),
   corrections: ['11', '20'],
   steps: [
     {
       id: 'change',
-      title: 'A row becomes redo records',
+      title: 'Redo records',
       intro: {
         headline: 'One INSERT has produced three [[redo records|redo record]] in the [[writer]].',
         detail:
           'One adds the row, one records how to roll it back, and one commits. They travel to storage together, in a [[batch]].',
+claim: { batchesSent: 0, showsInside: true },
         more: 'The INSERT changed two [[pages|page]] in the writer’s memory: the page that receives the row, and an undo page. Each change, and then the commit, produced a record. A batch goes to the six segments of one [[protection group|PG]].',
       },
       view: 'cluster',
@@ -24,6 +26,7 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
       picture: { opened: { id: 'W' }, follows: 'write', hide: ['count', 'durable line'] },
       prediction: {
         question: 'When does the writer send a batch?',
+claim: { batchesSent: 0 },
         choices: [
           {
             text: 'When it is full',
@@ -42,8 +45,8 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
           },
         ],
       },
-      action: { label: 'Deliver the batch' },
-      until: { noted: { type: 'persisted' } },
+      action: { label: 'Send the batch' },
+      until: { noted: { type: 'persisted' }, times: 5 },
       outcome: {
         headline: 'The batch left with only {records} small records.',
         detail:
@@ -57,7 +60,7 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
     },
     {
       id: 'number',
-      title: 'One order for the whole log',
+      title: 'Log order',
       intro: {
         headline: 'Every record gets the next [[log sequence number (LSN)|LSN]].',
         detail:
@@ -86,7 +89,7 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
     },
     {
       id: 'durable',
-      title: 'The commit waits for the log',
+      title: 'The commit',
       intro: {
         headline: 'The last record, LSN 1003, is the [[commit record]].',
         detail:

@@ -13,7 +13,7 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
   steps: [
     {
       id: 'another-group',
-      title: 'Another row of the same table',
+      title: 'Another row',
       intro: {
         headline: 'One row of the orders table went to these six nodes.',
         detail:

@@ -74,7 +74,7 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
     },
     {
       id: 'pace',
-      title: 'Commit latency under load',
+      title: 'Under load',
       intro: {
         headline: 'One commit is a small sample. Time 200 of them.',
         detail:
@@ -210,7 +210,7 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
     },
     {
       id: 'together',
-      title: 'One VDL for all',
+      title: 'The VDL',
       intro: {
         headline: 'Both commits are waiting for a fourth copy in PG 1.',
         detail:

@@ -100,7 +100,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
     },
     {
       id: 'gossip',
-      title: 'Gossip fills the gap',
+      title: 'Filling the gap',
       intro: {
         headline: 'The writer will not resend what C3 missed.',
         detail:
@@ -163,7 +163,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
     },
     {
       id: 'back',
-      title: 'The node catches up',
+      title: 'The node returns',
       intro: {
         headline: 'A restarted node cannot know what it missed.',
         detail: 'So it sends its [[SCL]] to a peer, and asks for every later record.',

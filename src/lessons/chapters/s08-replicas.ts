@@ -35,7 +35,7 @@ export const REPLICAS_CHAPTER: Chapter = {
       intro: {
         headline: 'The writer has committed order 7.',
         detail:
-          'It also sent the redo records to both [[read replicas|replica]], in its [[redo stream|log stream]]. At this instant, another client queries R1.',
+          'It also sent the redo records to both [[read replicas|replica]], in its [[redo stream|log stream]]. Suppose that a client queries R1 at this instant.',
         more: 'Replicas read the same [[volume]] as the [[writer]], but never write to it. Commits never wait for the redo stream (SIGMOD 2017, §4.2.4).',
       },
       view: 'cluster',
@@ -69,6 +69,7 @@ export const REPLICAS_CHAPTER: Chapter = {
         headline: 'R1 found {rows} rows, because it runs slightly behind.',
         detail:
           'It has the row only now, after two notices from the writer: the records are durable, and the transaction has committed.',
+claim: { valueRead: null, showsText: ['get order 7', 'read no row'] },
         more: 'A replica answers from its [[read view|read point]], a consistent snapshot from slightly in the past. So a committed write is not immediately visible there (SIGMOD 2018, §3.4). An application that must see its own writes should read from the writer.',
       },
       placeholders: { rows: { of: R1_REPLIED, field: 'rows', as: 'number' } },
@@ -111,7 +112,7 @@ export const REPLICAS_CHAPTER: Chapter = {
     },
     {
       id: 'private',
-      title: 'A page that is not cached',
+      title: 'An uncached page',
       intro: {
         headline: 'R1 has not cached the page that holds order 2000.',
         detail:
@@ -140,9 +141,9 @@ export const REPLICAS_CHAPTER: Chapter = {
     },
     {
       id: 'from-storage',
-      title: 'Other pages come from storage',
+      title: 'Read that page',
       intro: {
-        headline: 'Now a query on R1 needs that page.',
+        headline: 'The next query on R1 will need that page.',
         detail: 'R1 did not keep the redo record. Where does it get the updated row?',
       },
       view: 'cluster',
@@ -160,6 +161,7 @@ export const REPLICAS_CHAPTER: Chapter = {
         headline: 'R1 read the page from one segment, as the writer does.',
         detail:
           'It asked for the page as of its own [[read point]], LSN {point}. Every uncached page comes from the shared volume.',
+claim: { valueRead: 'pot', showsText: ['get order 2000', 'read “pot”'] },
         more: 'The [[segment]] was {segment}. Replicas receive no acks, so in Redoscope they try the nearest segment, which refuses if it is behind. Aurora’s method is not published.',
       },
       placeholders: {

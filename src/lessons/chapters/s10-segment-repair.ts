@@ -31,7 +31,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
   steps: [
     {
       id: 'suspect',
-      title: 'Detecting the failure',
+      title: 'Detection',
       intro: {
         headline: 'Node B2 is destroyed, but no repair has started.',
         detail:
@@ -69,7 +69,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
     },
     {
       id: 'both',
-      title: 'A write during the repair',
+      title: 'A write meanwhile',
       intro: {
         headline: 'The group now has two member lists: old and new.',
         detail:
@@ -124,7 +124,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
     },
     {
       id: 'filled',
-      title: 'Filling the new segment',
+      title: 'The new segment',
       intro: {
         headline: 'B3 fills its segment from a peer: this is [[hydration]].',
         detail:
@@ -157,7 +157,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
     },
     {
       id: 'again',
-      title: 'A node that only crashes',
+      title: 'A brief crash',
       intro: {
         headline: 'This time, a node will crash but keep its disk.',
         detail:

@@ -59,7 +59,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
   steps: [
     {
       id: 'open',
-      title: 'An uncommitted transaction',
+      title: 'An open transaction',
       intro: {
         headline: 'A transaction has updated a row, but has not committed.',
         detail:
@@ -169,7 +169,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
     },
     {
       id: 'ask',
-      title: 'Fence, then query the segments',
+      title: 'Recovery starts',
       intro: {
         headline: '[[Crash recovery|recovery]] first raises the epoch, then queries the segments.',
         detail:
@@ -207,7 +207,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
     },
     {
       id: 'cut',
-      title: 'Truncate the log',
+      title: 'The end of the log',
       intro: {
         headline: 'Recovery annuls the log’s end with a [[truncation range|truncated]].',
         detail:
@@ -245,7 +245,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
     },
     {
       id: 'undo',
-      title: 'The unfinished transaction',
+      title: 'After recovery',
       intro: {
         headline: 'The open transaction’s first update survived, but can never commit.',
         detail:

@@ -27,7 +27,7 @@ export const FAILOVER_CHAPTER: Chapter = {
   steps: [
     {
       id: 'crash',
-      title: 'The writer stops responding',
+      title: 'The writer fails',
       intro: {
         headline: 'The writer has crashed, and its heartbeats have stopped.',
         detail:
@@ -62,7 +62,7 @@ export const FAILOVER_CHAPTER: Chapter = {
     },
     {
       id: 'recover',
-      title: 'R1 recovers the volume',
+      title: 'Recovery',
       intro: {
         headline: 'R1 now runs [[crash recovery|recovery]], as a restarted writer would.',
         detail: 'Its [[buffer cache]] holds only the pages that its clients have read so far.',
@@ -150,7 +150,7 @@ export const FAILOVER_CHAPTER: Chapter = {
     },
     {
       id: 'zombie',
-      title: 'What if the old writer is alive?',
+      title: 'The old writer',
       intro: {
         headline: 'In this new run, the old writer is still running.',
         detail:

@@ -74,7 +74,7 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
     },
     {
       id: 'commit',
-      title: 'The old writer takes a write',
+      title: 'A late write',
       intro: {
         headline: 'The old writer’s clients are still connected.',
         detail:

@@ -59,7 +59,7 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
   steps: [
     {
       id: 'write',
-      title: 'Four segments have the row',
+      title: 'A commit',
       intro: {
         headline: 'A partition cuts B2, C1, and spare node C3 off.',
         detail:
@@ -147,7 +147,7 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
     },
     {
       id: 'miss',
-      title: 'A read quorum without the row',
+      title: 'Recovery',
       intro: {
         headline: 'Next, the writer and the row’s four nodes will lose power.',
         detail:
@@ -173,7 +173,7 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
     },
     {
       id: 'wait',
-      title: 'Wait instead',
+      title: 'The correct rule',
       intro: {
         headline: 'Now the same failures happen under the safe rule.',
         detail:
@@ -210,7 +210,7 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
     },
     {
       id: 'kept',
-      title: 'One of the four is enough',
+      title: 'A segment returns',
       intro: {
         headline: 'A1 is one of the four nodes that have the row.',
         detail: 'Its reply would complete a [[read quorum]]: three of the old six.',

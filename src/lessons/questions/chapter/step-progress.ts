@@ -85,11 +85,12 @@ export class StepProgress {
 
   /** True if the step's outcome and everything that it claims hold at this moment. */
   isDone(moment: QuestionMoment): boolean {
-    const { until, claims } = this.#step;
+    const { until, claims, showsResult } = this.#step;
     // Tests check the scripted end, so the caption need not wait for the invariant checker.
     if (this.followsScript(moment) && this.pendingActs(moment).length === 0) {
       const order = comparePositions(moment.position, this.#range.end.at);
       if (order <= 0) return order === 0 || !until;
+if (showsResult && moment.position.timeUs <= this.#range.end.at.timeUs + EXTRA_TIME_US) return true;
     }
     const holds = (condition: StepCondition): boolean =>
       evaluateCondition(condition, this.watch(moment), moment.view, moment.violatedInvariants());

@@ -45,14 +45,14 @@ function captionTextOf(
 function createPrediction(
   name: StepName,
   step: ChapterStep,
-  { question, choices }: PredictionQuiz,
+  { question, choices, claim = {} }: PredictionQuiz,
   { end }: StepRange,
   progress: StepProgress,
 ): Prediction {
   const plain = (text = ''): string => proseToPlainText(text, NO_FIGURES);
   return {
     leadIn: [captionTextOf(`${name}.intro`, step.intro)],
-    prompt: { id: `${name}.prompt`, headline: plain(question), detail: '', claim: {} },
+    prompt: { id: `${name}.prompt`, headline: plain(question), detail: '', claim },
     choices: choices.map(({ text }) => plain(text)),
     explanations: choices.map(({ feedback }) => plain(feedback)),
     plannedActs: end.run.interventions

@@ -100,17 +100,20 @@ it('undoes a step’s acts on the way back, but not those that set it up', async
   expect([player.undo(), linked.app.player.undo()]).toEqual([false, false]);
 });
 
-it.each(['s04.gossip', 's04.back-up', 's04.scrub'])('pauses at the midpoint of %s, going forward and back, and in a link', async (name) => {
-  const reader = await openLesson(`#ch=${name}`);
-  await reader.move(1);
-  expect(reader.caption().id).toBe(`${name}.midpoint`);
-  const linked = await openLesson(reader.app.links.currentLink());
-  expect(linked.caption().id).toBe(`${name}.midpoint`);
-  await reader.move(1);
-  expect(reader.caption().isAnswered).toBe(true);
-  await reader.move(-1);
-  expect(reader.caption().id).toBe(`${name}.midpoint`);
-});
+it.each(['s04.gossip', 's04.back-up', 's04.scrub'])(
+  'pauses at the midpoint of %s, going forward and back, and in a link',
+  async (name) => {
+    const reader = await openLesson(`#ch=${name}`);
+    await reader.move(1);
+    expect(reader.caption().id).toBe(`${name}.midpoint`);
+    const linked = await openLesson(reader.app.links.currentLink());
+    expect(linked.caption().id).toBe(`${name}.midpoint`);
+    await reader.move(1);
+    expect(reader.caption().isAnswered).toBe(true);
+    await reader.move(-1);
+    expect(reader.caption().id).toBe(`${name}.midpoint`);
+  },
+);
 
 it.each(['A3', 'C1'])('reaches the outcome of s00 after the reader kills %s', async (target) => {
   const reader = await openLesson('#ch=s00');

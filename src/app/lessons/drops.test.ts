@@ -1,5 +1,5 @@
-import { latestDropCaption } from '../../lessons/stepping/latest-drop.ts';
 import { expect, it } from 'vitest';
+import { latestDropCaption } from '../../lessons/stepping/latest-drop.ts';
 import { isDropAct } from '../../sim/aurora/intervention.ts';
 import { dropActFor } from '../../status/components/droppable.ts';
 import { openLesson } from './lesson.testkit.ts';
@@ -22,7 +22,9 @@ it('reports a drop before the prediction at once, and takes it back with Previou
   const reader = await openLesson('#ch=s04');
   const before = reader.caption();
   await dropRedo(reader, 1);
-  expect(reader.caption().detail).toContain(latestDropCaption(reader.app.player.run().interventions, reader.app.player.view())?.headline);
+  expect(reader.caption().detail).toContain(
+    latestDropCaption(reader.app.player.run().interventions, reader.app.player.view())?.headline,
+  );
   await reader.move(-1);
   expect([dropsOf(reader), reader.caption()]).toEqual([[], before]);
 });

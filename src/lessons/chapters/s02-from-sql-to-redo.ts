@@ -18,7 +18,7 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
         headline: 'One INSERT has produced three [[redo records|redo record]] in the [[writer]].',
         detail:
           'One adds the row, one records how to roll it back, and one commits. They travel to storage together, in a [[batch]].',
-claim: { batchesSent: 0, showsInside: true },
+        claim: { batchesSent: 0, showsInside: true },
         more: 'The INSERT changed two [[pages|page]] in the writer’s memory: the page that receives the row, and an undo page. Each change, and then the commit, produced a record. A batch goes to the six segments of one [[protection group|PG]].',
       },
       view: 'cluster',
@@ -26,7 +26,7 @@ claim: { batchesSent: 0, showsInside: true },
       picture: { opened: { id: 'W' }, follows: 'write', hide: ['count', 'durable line'] },
       prediction: {
         question: 'When does the writer send a batch?',
-claim: { batchesSent: 0 },
+        claim: { batchesSent: 0 },
         choices: [
           {
             text: 'When it is full',

@@ -69,7 +69,7 @@ export const REPLICAS_CHAPTER: Chapter = {
         headline: 'R1 found {rows} rows, because it runs slightly behind.',
         detail:
           'It has the row only now, after two notices from the writer: the records are durable, and the transaction has committed.',
-claim: { valueRead: null, showsText: ['get order 7', 'read no row'] },
+        claim: { valueRead: null, showsText: ['get order 7', 'read no row'] },
         more: 'A replica answers from its [[read view|read point]], a consistent snapshot from slightly in the past. So a committed write is not immediately visible there (SIGMOD 2018, §3.4). An application that must see its own writes should read from the writer.',
       },
       placeholders: { rows: { of: R1_REPLIED, field: 'rows', as: 'number' } },
@@ -161,7 +161,7 @@ claim: { valueRead: null, showsText: ['get order 7', 'read no row'] },
         headline: 'R1 read the page from one segment, as the writer does.',
         detail:
           'It asked for the page as of its own [[read point]], LSN {point}. Every uncached page comes from the shared volume.',
-claim: { valueRead: 'pot', showsText: ['get order 2000', 'read “pot”'] },
+        claim: { valueRead: 'pot', showsText: ['get order 2000', 'read “pot”'] },
         more: 'The [[segment]] was {segment}. Replicas receive no acks, so in Redoscope they try the nearest segment, which refuses if it is behind. Aurora’s method is not published.',
       },
       placeholders: {

@@ -123,12 +123,12 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
         acts: [sqlAct(userSessionId(1), 'cluster', selectOrder(2100))],
       },
       until: { violated: 'I18' },
-showsResult: true,
+      showsResult: true,
       outcome: {
         headline: 'The misprinted rule evicted page 6, with its “tea”.',
         detail:
           'Storage cannot serve that change yet. This violates an [[invariant]], a rule that must hold after every event.',
-claim: { readRows: 1, isClientWaiting: false, showsText: ['get order 2100'] },
+        claim: { readRows: 1, isClientWaiting: false, showsText: ['get order 2100'] },
         more: 'The checker reports invariant I18: an evicted page must have no changes above the VDL.',
       },
       claims: [
@@ -153,12 +153,12 @@ claim: { readRows: 1, isClientWaiting: false, showsText: ['get order 2100'] },
         acts: [sqlAct(userSessionId(1), 'cluster', selectOrder(1000))],
       },
       until: { violated: 'I21' },
-showsResult: true,
+      showsResult: true,
       outcome: {
         headline: 'Page 6 came back without “tea”: the update has vanished.',
         detail:
           'Under the misprinted rule, a transaction reads the old value instead of its own write.',
-claim: { valueRead: 'book', showsText: ['read “book”'] },
+        claim: { valueRead: 'book', showsText: ['read “book”'] },
         more: 'The checker reports two more violations: the writer’s cache is missing a record that the writer issued (invariant I19), and a query returned the wrong result (I21).',
       },
       claims: [{ violated: 'I19' }, { noted: { type: 'page-admitted', page: UPDATED_PAGE } }],
@@ -190,12 +190,12 @@ claim: { valueRead: 'book', showsText: ['read “book”'] },
         ],
       },
       until: { noted: { type: 'replied' }, times: 5 },
-showsResult: true,
+      showsResult: true,
       outcome: {
         headline: 'Page 6 stayed cached, and the order still says “tea”.',
         detail:
           'The writer evicted a page whose changes were all durable. No invariant was violated.',
-claim: { valueRead: 'tea', showsText: ['read “tea”'] },
+        claim: { valueRead: 'tea', showsText: ['read “tea”'] },
         more: 'The paper gives two reasons for its rule: the changes must be durable, and later reads must see them. Both require “at or below”, as does the 2018 paper (§3.1), so the printed inequality must be a typo.',
       },
       claims: [

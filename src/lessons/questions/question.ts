@@ -119,11 +119,7 @@ export type QuestionInput =
       actionFor(input: string): QuestionAction;
     };
 
-export interface CaptionText extends Partial<Caption> {
-  /** One sentence, shown in large type. */
-  readonly headline: string;
-  /** One line of explanation, shown below the headline. */
-  readonly detail: string;
+export interface CaptionText extends Caption {
   /** Paragraphs of further detail and sources, shown on request. */
   readonly more?: readonly string[];
   /** The entry of `Question.steps` that the bar marks. A lead-in defaults to its caption's. */

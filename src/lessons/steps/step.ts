@@ -29,8 +29,8 @@ type EntityKey = `${'node' | 'instance' | 'segment' | 'group' | 'zone'}:${string
  */
 export interface PredictionQuiz {
   readonly question: string;
-/** What the question takes for granted. */
-readonly claim?: Claim;
+  /** What the question takes for granted. */
+  readonly claim?: Claim;
   readonly choices: readonly {
     readonly text: string;
     readonly feedback: string;

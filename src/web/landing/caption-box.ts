@@ -52,13 +52,14 @@ export class CaptionBox {
     return getText(this.#headline);
   }
 
-  render({ headline, detail, prompt = '' }: Caption, links: readonly CaptionLink[]): void {
+  render({ id, headline, detail, prompt = '' }: Caption, links: readonly CaptionLink[]): void {
     this.#links = links;
-    const key = [headline, detail, prompt, ...links.map(([label]) => label)].join('|');
+    const key = [id, headline, detail, prompt, ...links.map(([label]) => label)].join('|');
     if (key === this.#renderedKey) return;
     this.#renderedKey = key;
     const focused = this.root.querySelector(':focus');
     const markedTerms = new Set<CaptionTerm>();
+    this.#headline.dataset['caption'] = id;
     setText(this.#headline, headline, markGlossaryTerms(headline, markedTerms));
     setText(this.#detail, detail, markGlossaryTerms(detail, markedTerms));
     setText(this.#prompt, prompt, prompt ? [createIcon('power'), prompt] : []);

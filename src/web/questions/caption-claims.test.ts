@@ -7,7 +7,7 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { findPictureMismatches } from './caption-claims/picture.testkit.ts';
 import { findRunMismatches } from './caption-claims/run-checks.testkit.ts';
-import { isCaptionTrue } from './caption-claims.testkit.ts';
+import { findUnclaimedFigures } from './caption-claims/words.testkit.ts';
 import { fallbackCaption } from './fallback-caption.ts';
 import { LESSON_NAMES } from './steps/reader.testkit.ts';
 
@@ -53,15 +53,14 @@ function expectCaptionHolds(
   const caption = questionCaption ?? fallbackCaption(moment);
   const failureContext = `“${caption.headline} ${caption.detail}” after ${appliedActions.join(', ')} (${player.position().timeUs} µs)`;
   const texts = [...(caption.leadIn ?? []), caption];
-  for (const text of texts)
-    if (text.claim)
-      expect
-        .soft(findRunMismatches(text.claim, moment), `${text.id} with ${failureContext}`)
-        .toEqual([]);
-    else
-      expect
-        .soft(isCaptionTrue(text, moment), `“${text.headline}” with ${failureContext}`)
-        .toBe(true);
+  for (const text of texts) {
+    const problems = [
+      ...findRunMismatches(text.claim, moment),
+      ...findUnclaimedFigures(text).map((figure) => `${figure} is not in the claim`),
+      ...(Object.keys(text.claim).length === 0 ? ['claims nothing'] : []),
+    ];
+    expect.soft(problems, `${text.id}: ${problems.join('; ')} in ${failureContext}`).toEqual([]);
+  }
   const display = displayOf(player);
   const draw = questions.question?.createRenderer(estimateTextWidth);
   if (!draw) throw new Error('no question is open');
@@ -71,7 +70,10 @@ function expectCaptionHolds(
       return findPictureMismatches(text, questionCaption !== null, picture, moment);
     });
     expect
-      .soft(mismatches, `${failureContext} at ${viewport.widthPx} px: ${mismatches.join('; ')}`)
+      .soft(
+        mismatches,
+        `${caption.id}: ${mismatches.join('; ')} in ${failureContext} at ${viewport.widthPx} px`,
+      )
       .toEqual([]);
   }
 }

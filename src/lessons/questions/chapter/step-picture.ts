@@ -27,7 +27,8 @@ export function playedStepPicture(
   const picture = stepPicture(step, moment.view);
   if (!step.showsResult) return picture;
   const select = findRead(moment, startUs, () => true);
-const hide = picture.hide ?? [];
-if (select) return { ...picture, hide: hide.filter((part) => part !== 'values'), select, write: null };
-return step.prediction ? { ...picture, hide: [...hide, 'values'] } : picture;
+  const hide = picture.hide ?? [];
+  if (select)
+    return { ...picture, hide: hide.filter((part) => part !== 'values'), select, write: null };
+  return step.prediction ? { ...picture, hide: [...hide, 'values'] } : picture;
 }

@@ -90,7 +90,8 @@ export class StepProgress {
     if (this.followsScript(moment) && this.pendingActs(moment).length === 0) {
       const order = comparePositions(moment.position, this.#range.end.at);
       if (order <= 0) return order === 0 || !until;
-if (showsResult && moment.position.timeUs <= this.#range.end.at.timeUs + EXTRA_TIME_US) return true;
+      if (showsResult && moment.position.timeUs <= this.#range.end.at.timeUs + EXTRA_TIME_US)
+        return true;
     }
     const holds = (condition: StepCondition): boolean =>
       evaluateCondition(condition, this.watch(moment), moment.view, moment.violatedInvariants());

@@ -1,7 +1,6 @@
 import { SQL_INPUT_PX } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { currentWriter } from '../../../status/components/nodes.ts';
-import type { Caption } from '../../../text/caption.ts';
 import { spellCount } from '../../../text/format.ts';
 import { createQuestionRenderer } from '../cluster-renderer.ts';
 import type { Question, QuestionCaption, QuestionMoment, QuestionOpening } from '../question.ts';
@@ -29,10 +28,7 @@ const opening = (): QuestionOpening => {
  * Returns a caption that explains what the cluster is waiting for. If the cluster is healthy, the
  * caption says so and shows `idleDetail`.
  */
-export function clusterCaption(
-  moment: QuestionMoment,
-  idleDetail: string,
-): QuestionCaption & Caption {
+export function clusterCaption(moment: QuestionMoment, idleDetail: string): QuestionCaption {
   const writer = currentWriter(moment.view)?.id;
   const writerName = writer === 'W' ? 'The writer' : writer;
   const headline = `${writerName} and all ${spellCount(moment.group.copies, 'storage node')} are up.`;

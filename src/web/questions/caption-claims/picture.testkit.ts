@@ -15,14 +15,8 @@ import type {
 } from '../../../lessons/questions/question.ts';
 import type { PictureFacts } from '../../../text/caption.ts';
 import { type Checks, counts, equals, findFalseFacts, forEach } from './checks.testkit.ts';
-import {
-  extractNodeIds,
-  findNode,
-  isNodeDown,
-  isNodeStarting,
-  lastNoteOfType,
-  parseCount,
-} from './run-facts.testkit.ts';
+import { findNode, isNodeDown, isNodeStarting, lastNoteOfType } from './run-facts.testkit.ts';
+import { extractNodeIds } from './words.testkit.ts';
 
 interface RenderedPicture {
   readonly moment: QuestionMoment;
@@ -109,147 +103,6 @@ const PICTURE_CHECKS: Checks<PictureFacts, RenderedPicture> = {
 };
 
 /**
- * Claims that captions make about their pictures. Each pattern is matched against the headline and
- * the detail line joined together.
- */
-const PICTURE_CLAIMS: readonly (readonly [
-  RegExp,
-  (picture: RenderedPicture, match: RegExpMatchArray) => boolean,
-])[] = [
-  [/^You update one row|^Your UPDATE/, (d) => !d.texts.some((text) => /ack/.test(text))],
-  [
-    /^The row changes in the writer|page stays in the writer|through a queue in its memory/,
-    (d) => countItems(d, /^inside\./) > 0,
-  ],
-  [/^Four acks make a write quorum|^Committed\./, showsDurableCount],
-  [
-    /^(\w+) (?:storage )?nodes? left|(\d) of 6 segments/,
-    ({ centerLabel = '', moment: { group } }, [, a, b]) => {
-      // The ack of a node that has just been killed still counts.
-      const kept = group.segments.filter(
-        ({ state, ackedScl }) => state === 'down' && ackedScl >= (group.meter?.lsn ?? 0),
-      );
-      const count = parseCount(centerLabel);
-      return !(count - kept.length > parseCount(a ?? b) && count <= 6);
-    },
-  ],
-
-  [/has a log sequence number/, (d) => countItems(d, /^axis\.lsn-\d+$/) > 0],
-  [/“(.+)” is only in a redo record/, (d, [, text]) => hasText(d, new RegExp(`→ ${text}$`))],
-  [
-    /the row now says “(.+)”/,
-    (d, [, text = '']) => findText(d.items, /^inside\.stored-1000$/)?.endsWith(text) ?? false,
-  ],
-  [
-    /from its page cache\..*applied no redo records/,
-    (d) => hasText(d, /cache hit$/) && countItems(d, /^inside\.(?:ribbon|base)/) === 0,
-  ],
-  [/carries its segment complete LSN/, (d) => showsLabels(d, `SCL ${d.moment.write?.commitLsn}`)],
-  [
-    /\(VDL\) advances to (\d+)/,
-    (d, [, lsn]) => d.texts.some((text) => text.endsWith(`VDL ${lsn}`)),
-  ],
-
-  [
-    /old page and (\w+) newer redo record/,
-    (d, [, n]) => countItems(d, RECORD_ID_PATTERN) === parseCount(n),
-  ],
-  [
-    /^\w+ has an old page.*Both are on its disk/,
-    (d) => showsLabels(d, 'on disk') && countItems(d, /^inside\.stored$/) === 1,
-  ],
-  [
-    /It applied (\w+) records? to (?:(\w+) rows? of )?the old page/,
-    (d, [, records, rows = records]) =>
-      countItems(d, RECORD_ID_PATTERN) === parseCount(records) &&
-      countItems(d, HIGHLIGHTED_ROW_ID_PATTERN) === parseCount(rows),
-  ],
-  [
-    /latest version of this page/,
-    (d) =>
-      countItems(d, HIGHLIGHTED_ROW_ID_PATTERN) === countItems(d, RECORD_ID_PATTERN) ||
-      countItems(d, HIGHLIGHTED_ROW_ID_PATTERN) > 0,
-  ],
-
-  [
-    /replica lag is ([\d.]+ ms)/,
-    (d, [, lag]) => d.texts.some((text) => text.endsWith(`lag: ${lag}`)),
-  ],
-  [
-    /^Replica lag grows/,
-    (d) => showsReadPoint(d) && d.texts.some((text) => text.includes('lag: ')),
-  ],
-
-  [/(\d+), the new VCL/, (d, [, lsn]) => showsLabels(d, `new VCL: ${lsn}`)],
-  [/no commit is lost/, showsRecomputedVdl],
-  [/(\d+), the new VDL/, (d, [, lsn]) => recomputedVdlOf(d) === lsn],
-  [
-    /(\w+) (?:replies reach|segments? ha\w+ replied)/,
-    (d, [, n]) => d.centerLabel === String(parseCount(n)),
-  ],
-  [/names a read point, (\d+)/, (d, [, lsn]) => showsLabels(d, `read point ${lsn}`)],
-  [
-    /records are annulled/,
-    (d) =>
-      d.items.some(
-        (item) =>
-          /\.lsn-\d+$/.test(item.id) &&
-          'fill' in item &&
-          item.fill === sceneColors('light').failText,
-      ),
-  ],
-  [
-    /raised the epoch to (\d+)/,
-    ({ texts }, [, epoch]) => texts.some((text) => text.endsWith(`epoch ${epoch}`)),
-  ],
-
-  [
-    /writes stop(?!, but this one stays)|Writes wait for one more|Writes are blocked: the write quorum/,
-    (d) => !showsDurableCount(d),
-  ],
-
-  [/^Six segments with the same 10 GB/, (d) => countItems(d, /^wire:\w+-[ABC]\d\.wire$/) === 6],
-  [
-    /(\w+) is copying the segment from (\w+)/,
-    (d, [, to, from]) =>
-      countItems(d, new RegExp(`^(?:wire:${from}-${to}\\.wire|${to}\\.copied)$`)) === 2,
-  ],
-  [
-    /^(\w+) copied .* newest redo records from (\w+) by gossip/,
-    (d, [, to, from]) =>
-      hasText(d, /gossip$/) && countItems(d, new RegExp(`^wire:${from}-${to}\\.wire$`)) === 1,
-  ],
-
-  [
-    /^(\d+) protection groups hold/,
-    (d, [, n]) => countItems(d, /^group:\d+\.(?:outline|all)$/) === parseCount(n) - 1,
-  ],
-  [/^Aurora adds a protection group/, (d) => countItems(d, /^group:\d+\.(?:outline|all)$/) === 1],
-
-  [
-    /^On page\s(\d+), in protection group (\d+)/,
-    (d, [, page, id]) => hasText(d, new RegExp(`page ${page}, PG ${id}$`)),
-  ],
-
-  [
-    /^With three copies, data is lost once in (.+? years)/,
-    ({ texts }, [, years = '']) => texts.join(' ').includes(years),
-  ],
-  [
-    /instead of (\d+) sequential hops/,
-    (d, [, n]) => countItems(d, /^(?:redo|binlog) [a-z ]+\.way$/) === parseCount(n),
-  ],
-  [
-    /Aurora takes ([\d.]+ ms) and MySQL ([\d.]+ ms)/,
-    (d, [, a = '', b = '']) => showsLabels(d, a, b),
-  ],
-
-  [/this row is committed|^This commit had to wait/, (d) => hasText(d, /^committed/)],
-  [/^A committed row was lost/, (d) => hasText(d, /row:? lost$/)],
-  [/^The committed row survived/, (d) => hasText(d, /row:? found$/)],
-];
-
-/**
  * Returns the nodes and instances that are drawn in the wrong state. Each must be hatched if and
  * only if it is down; one that is restarting may be either.
  */
@@ -297,14 +150,9 @@ export function findPictureMismatches(
     centerLabel: findText(items, /(?:^|\.)count$/),
   };
   const caption = `${headline} ${detail}`;
-  const failed = PICTURE_CLAIMS.filter(([pattern, holds]) => {
-    const match = caption.match(pattern);
-    return !claim && match && !holds(picture, match);
-  });
   const missing = isQuestionCaption ? extractNodeIds(caption).filter((id) => !(id in boxes)) : [];
   return [
-    ...failed.map(([pattern]) => `contradicts ${pattern}: ${picture.texts.join(' | ')}`),
-    ...findFalseFacts(PICTURE_CHECKS, claim ?? {}, picture).map(
+    ...findFalseFacts(PICTURE_CHECKS, claim, picture).map(
       (fact) => `contradicts ${fact} in ${picture.texts.join(' | ')}`,
     ),
     ...missing.map((id) => `does not draw ${id}`),

@@ -14,21 +14,8 @@ export type RunMoment = Pick<
 > &
   Partial<Pick<QuestionMoment, 'sliderSteps'>>;
 
-type CaptionMatch = RegExpMatchArray;
-type ClaimCheck = (moment: QuestionMoment, found: CaptionMatch) => boolean;
-
-/** A pattern for a caption, and what must hold when it matches. */
-export type CaptionClaim = readonly [RegExp, ClaimCheck];
-
-const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
-export const parseCount = (word = ''): number =>
-  /^\d/.test(word) ? Number(word.replace(/,/g, '')) : NUMBER_WORDS.indexOf(word.toLowerCase());
-
-/** Returns the id of the instance that a caption names, mapping "The writer" to W. */
-export const parseInstanceId = (name = ''): string => (name === 'The writer' ? 'W' : name);
-
 export const findNode = ({ view }: RunMoment, id = '') =>
-  [...view.hosts, ...view.instances].find((each) => each.id === (id === 'writer' ? 'W' : id));
+  [...view.hosts, ...view.instances].find((each) => each.id === id);
 export const isNodeDown = (moment: RunMoment, id?: string): boolean =>
   ['down', 'lost'].includes(findNode(moment, id)?.state ?? '');
 export const isNodeStarting = (moment: RunMoment, id?: string): boolean =>
@@ -85,18 +72,6 @@ export const areAllCommitsPreserved = (moment: RunMoment): boolean => {
 export const hostOfSegment = ({ view }: RunMoment, segment: string) =>
   view.groups.flatMap(({ segments }) => segments).find(({ id }) => id === segment)?.host;
 
-/**
- * True if storage node `id` has served a page. `wasReconstructed` selects whether it had to apply
- * redo records to do so.
- */
-export const hasServedPage = (moment: RunMoment, id = '', wasReconstructed: boolean): boolean =>
-  notesNewestFirst(moment).some(
-    (note) =>
-      note.type === 'page-base' &&
-      hostOfSegment(moment, note.segment) === id &&
-      note.records.length > 0 === wasReconstructed,
-  );
-
 /** True if the page on storage node `id`'s disk includes the user's latest change to a row. */
 export function hasUserRowOnDisk(moment: RunMoment, id = ''): boolean {
   const record = notesNewestFirst(moment)
@@ -126,12 +101,7 @@ export const pendingReplacements = ({ group }: RunMoment) =>
   );
 export const areZoneHostsDown = (moment: RunMoment, az?: string): boolean =>
   moment.view.hosts.every((host) => host.az !== az || isNodeDown(moment, host.id));
-export const canClusterWrite = (moment: RunMoment): boolean =>
-  activeWriters(moment).length === 1 && countLiveSegments(moment) >= 4;
 
 /** Returns the number of member segments that have the latest write. */
 export const countSegmentsWithWrite = (moment: RunMoment): number =>
   memberSegments(moment).filter(({ scl }) => scl >= (moment.write?.commitLsn ?? Infinity)).length;
-
-/** Returns the storage node and replica ids that appear in `text`. */
-export const extractNodeIds = (text = ''): readonly string[] => text.match(/\b[A-CR]\d\b/g) ?? [];

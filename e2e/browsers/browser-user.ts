@@ -109,6 +109,8 @@ export class BrowserUser {
   expectText = (selector: string, text: string | RegExp): Promise<void> =>
     expectPoll(() => this.textOf(selector)).toMatch(text);
 
+  expectCaption = (id: string): Promise<void> => this.expectText(`[data-caption="${id}"]`, /\w/);
+
   textOf = (selector: string): Promise<string> =>
     this.tab.evaluate(
       (all) => [...document.querySelectorAll(all)].map(({ textContent }) => textContent).join('\n'),

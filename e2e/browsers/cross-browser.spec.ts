@@ -14,8 +14,8 @@ import { type BrowserUser, expectPoll } from './browser-user.ts';
 import { test } from './fixtures.ts';
 import { ENTER_KEY } from './tab.ts';
 
-const HEALTHY_CAPTION = 'Aurora sends each redo record to six storage nodes.';
-const FIVE_NODES_CAPTION = 'Five nodes left: writes continue.';
+const HEALTHY_CAPTION = 'cluster.healthy';
+const FIVE_NODES_CAPTION = 'cluster.nodes-down';
 
 /**
  * Returns a link that opens the workbench at `view`. The lab is set to a small experiment so that
@@ -45,16 +45,16 @@ test('writes continue with five nodes, stop with three, and resume when a node r
   site,
 }) => {
   await visitor.open(site.url);
-  await visitor.expectText('#headline', HEALTHY_CAPTION);
+  await visitor.expectCaption(HEALTHY_CAPTION);
   expect(await countCanvasColors(visitor)).toBeGreaterThan(50);
   for (const [action, caption] of [
     ['Kill A1', FIVE_NODES_CAPTION],
-    ['Kill B1', 'Four nodes left: just enough for a write quorum.'],
-    ['Kill C1', 'Three nodes left: writes stop.'],
-    ['Restart B1', 'B1 is back: writes continue.'],
+    ['Kill B1', 'cluster.bare-quorum'],
+    ['Kill C1', 'cluster.writes-stop'],
+    ['Restart B1', 'cluster.node-back'],
   ] as const) {
     await visitor.click(action);
-    await visitor.expectText('#headline', caption);
+    await visitor.expectCaption(caption);
   }
   await visitor.click('All tools');
   await visitor.expectText('[aria-label=Views] [aria-selected=true]', 'Cluster');
@@ -64,7 +64,8 @@ test('a tap kills a node on a narrow screen', async ({ visitor, site }) => {
   await visitor.tab.resize(500, 844);
   await visitor.open(site.url);
   await visitor.tap('Kill A1');
-  await expectPoll(() => visitor.textOf('#headline, [role=menu]')).toBe(FIVE_NODES_CAPTION);
+  await visitor.expectCaption(FIVE_NODES_CAPTION);
+  await expectPoll(() => visitor.textOf('[role=menu]')).toBe('');
 });
 
 test('a question can be completed and leads to the next question', async ({ visitor, site }) => {
@@ -90,7 +91,7 @@ test('a shared link reproduces the same state in the browser and in Node', async
 }) => {
   await visitor.open(site.url);
   await visitor.click('Kill B1');
-  await visitor.expectText('#headline', FIVE_NODES_CAPTION);
+  await visitor.expectCaption(FIVE_NODES_CAPTION);
   await visitor.tab.evaluate(namePublicSite, PUBLIC_SITE);
   await visitor.click('Share');
   await visitor.click('Copy link');
@@ -115,7 +116,7 @@ test('a shared link reproduces the same state in the browser and in Node', async
   await visitor.click('Close');
   await expectPoll(() => visitor.count('[role=dialog] input')).toBe(0);
   await visitor.open(link);
-  await visitor.expectText('#headline', FIVE_NODES_CAPTION);
+  await visitor.expectCaption(FIVE_NODES_CAPTION);
   expect(await readFingerprint()).toEqual(shared);
   const inNode = open(link);
   expect([inNode.hash(), inNode.position()]).toEqual(shared);
@@ -194,9 +195,9 @@ test('a run embedded in a cross-origin article responds to both scripts and clic
     await visitor.tab.switchToFrame(
       () => document.querySelector('redo-scope')!.shadowRoot!.querySelector('iframe')!,
     );
-    await visitor.expectText('#headline', FIVE_NODES_CAPTION);
+    await visitor.expectCaption(FIVE_NODES_CAPTION);
     await visitor.click('Kill A1');
-    await visitor.expectText('#headline', 'Four nodes left: just enough for a write quorum.');
+    await visitor.expectCaption('cluster.bare-quorum');
   } finally {
     host.close();
   }

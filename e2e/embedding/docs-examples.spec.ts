@@ -39,5 +39,5 @@ test('the embedding examples show a run and control it', async ({ page, baseURL 
   for (const code of examples('js').filter((each) => !each.includes('Reveal')))
     await runExample(page, code);
   for (const caption of captions)
-    await expect(caption).toHaveText('Five nodes left: writes continue.');
+    await expect(caption).toHaveAttribute('data-caption', 'cluster.nodes-down');
 });

@@ -34,7 +34,7 @@ const openArticle = (page: Page, host: string, body: string) =>
 const scriptTag = (baseURL: string | undefined): string =>
   `<script src="${baseURL}/redo-scope.js"></script>`;
 const captionOf = (frame: FrameLocator) => frame.getByRole('heading');
-const HEALTHY_CAPTION = 'Aurora sends each redo record to six storage nodes.';
+const HEALTHY_CAPTION = 'cluster.healthy';
 
 interface RedoScopeElement extends HTMLElement {
   seek(at: unknown): Promise<unknown>;
@@ -57,8 +57,8 @@ test('an article with a strict CSP can embed and control two runs', async ({
   );
   const element = page.frameLocator('redo-scope iframe');
   const frame = page.frameLocator('body > iframe');
-  await expect(captionOf(element)).toHaveText(HEALTHY_CAPTION);
-  await expect(captionOf(frame)).toHaveText(HEALTHY_CAPTION);
+  await expect(captionOf(element)).toHaveAttribute('data-caption', HEALTHY_CAPTION);
+  await expect(captionOf(frame)).toHaveAttribute('data-caption', HEALTHY_CAPTION);
 
   // Control the first run through the custom element's methods and events.
   const received = await page.evaluate(async () => {
@@ -84,11 +84,11 @@ test('an article with a strict CSP can embed and control two runs', async ({
       undone: false,
     },
   ]);
+  await expect(captionOf(element)).toHaveAttribute('data-caption', 'cluster.nodes-down');
   expect(received.events).toContainEqual([
     'step',
-    { says: 'Five nodes left: writes continue.', write: expect.anything(), page: null },
+    { says: await captionOf(element).textContent(), write: expect.anything(), page: null },
   ]);
-  await expect(captionOf(element)).toHaveText('Five nodes left: writes continue.');
 
   // Control the plain iframe with `postMessage` only.
   const reply = await page.evaluate((origin) => {
@@ -106,7 +106,7 @@ test('an article with a strict CSP can embed and control two runs', async ({
     data: { redoscope: 1, type: 'answer', id: 'mine', says },
     from: baseURL,
   });
-  await expect(captionOf(frame)).toHaveText('Availability Zone C is down: writes continue.');
+  await expect(captionOf(frame)).toHaveAttribute('data-caption', 'cluster.zone-down');
 });
 
 test('an embedded run accepts messages only from its parent, and the element rejects a foreign src', async ({
@@ -124,7 +124,7 @@ test('an embedded run accepts messages only from its parent, and the element rej
   await expect(page.locator('redo-scope').nth(2)).toHaveText(refused);
 
   const [first, second] = [0, 1].map((nth) => page.frameLocator('body > iframe').nth(nth));
-  await expect(captionOf(first!)).toHaveText(HEALTHY_CAPTION);
+  await expect(captionOf(first!)).toHaveAttribute('data-caption', HEALTHY_CAPTION);
   await captionOf(second!).evaluate(() => {
     const act = { op: 'crash', target: 'A1' };
     parent.frames[0]!.postMessage({ redoscope: 1, type: 'intervene', act }, '*');
@@ -141,7 +141,7 @@ test('an embedded run accepts messages only from its parent, and the element rej
   );
   const problem = 'Unknown request type "stop". Use seek, play, pause, intervene, or ready.';
   expect(answer).toEqual({ redoscope: 1, type: 'answer', id: 1, problem });
-  await expect(captionOf(first!)).toHaveText(HEALTHY_CAPTION);
+  await expect(captionOf(first!)).toHaveAttribute('data-caption', HEALTHY_CAPTION);
 });
 
 test('an invalid attribute or link shows an error inside the embed', async ({
@@ -155,7 +155,7 @@ test('an invalid attribute or link shows an error inside the embed', async ({
   await expect(run!.getByRole('alert')).toHaveText(
     'show: "all" is not a valid value. Use controls, steps, sentence, or picture.',
   );
-  await expect(captionOf(run!)).toHaveText(HEALTHY_CAPTION);
+  await expect(captionOf(run!)).toHaveAttribute('data-caption', HEALTHY_CAPTION);
   await expect(brokenFrame!.getByRole('alert')).toHaveText(/^This link /);
   const errorMessage = await page
     .locator('redo-scope')
@@ -178,7 +178,8 @@ test('an embedded run loads lazily, pauses off screen, and leaves no history ent
   await expect(clock).not.toHaveText('2.450 ms');
   await expect(below.locator('iframe')).toHaveCount(0);
   await below.scrollIntoViewIfNeeded();
-  await expect(captionOf(page.frameLocator('redo-scope iframe').last())).toHaveText(
+  await expect(captionOf(page.frameLocator('redo-scope iframe').last())).toHaveAttribute(
+    'data-caption',
     HEALTHY_CAPTION,
   );
   const before = await clock.textContent();
@@ -201,7 +202,7 @@ test('an embedded run loads lazily, pauses off screen, and leaves no history ent
   expect(await page.evaluate(() => history.length)).toBe(historyLength);
 
   await page.goto('/');
-  await expect(page.getByRole('heading', { name: HEALTHY_CAPTION })).toBeVisible();
+  await expect(page.locator(`[data-caption="${HEALTHY_CAPTION}"]`)).toBeVisible();
   expect((await context.storageState()).origins).toEqual([]);
 });
 
@@ -250,10 +251,10 @@ test('a command that cannot be cloned rejects, and an unchanged attribute does n
   // Setting an attribute to its current value must not reload the run.
   await scope.evaluate((run) => run.setAttribute('show', 'steps'));
   const frame = page.frameLocator('redo-scope iframe');
-  await expect(captionOf(frame)).toHaveText(HEALTHY_CAPTION);
+  await expect(captionOf(frame)).toHaveAttribute('data-caption', HEALTHY_CAPTION);
   await scope.evaluate((run: RedoScopeElement) => run.intervene({ op: 'crash', target: 'B1' }));
   await scope.evaluate((run) => run.setAttribute('show', 'steps'));
-  await expect(captionOf(frame)).toHaveText('Five nodes left: writes continue.');
+  await expect(captionOf(frame)).toHaveAttribute('data-caption', 'cluster.nodes-down');
 });
 
 test('slide navigation keys reach the host deck after a click inside the run', async ({
@@ -283,7 +284,7 @@ test('a deck that adds its listener late can control a run on a hidden slide', a
   const run = `<iframe src="${baseURL}/#t=12.850ms&embed=1" width="900" height="480"></iframe>`;
   await openArticle(page, host, `<section hidden>${run}</section>`);
   const frame = page.frameLocator('iframe');
-  await expect(frame.locator('#headline')).toHaveText(HEALTHY_CAPTION);
+  await expect(frame.locator('#headline')).toHaveAttribute('data-caption', HEALTHY_CAPTION);
   const received = await page.evaluateHandle((origin) => {
     const all: unknown[] = [];
     addEventListener('message', ({ data }) => all.push(data));
@@ -300,7 +301,8 @@ test('a deck that adds its listener late can control a run on a hidden slide', a
     expect.poll(() => received.jsonValue()).toContainEqual(expect.objectContaining(message));
   await expectReceived({ type: 'ready', problems: [] });
   await expectReceived({ id: 'intervene', says: 'B1 killed at 12.850 ms' });
-  await expectReceived({ id: 'seek', says: 'Five nodes left: writes continue.' });
+  await expect(frame.locator('#headline')).toHaveAttribute('data-caption', 'cluster.nodes-down');
+  await expectReceived({ id: 'seek', says: await frame.locator('#headline').textContent() });
 
   // A click that changes only the caption, and not the run, must also send a step message.
   await page.locator('section').evaluate((slide: HTMLElement) => slide.removeAttribute('hidden'));

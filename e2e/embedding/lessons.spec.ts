@@ -67,7 +67,7 @@ test('a host that controls a moment in a lesson gets the small player', async ({
   const frame = page.frameLocator('redo-scope iframe');
   await expect(frame.getByRole('button', { name: 'Skip to what happens next' })).toBeVisible();
   await killB1(page);
-  await expect(frame.getByRole('heading')).toHaveText('Five nodes left: writes continue.');
+  await expect(frame.getByRole('heading')).toHaveAttribute('data-caption', 'cluster.nodes-down');
 });
 
 /** Share gave this moment of a question a height of 480 px, before embeds played lessons. */

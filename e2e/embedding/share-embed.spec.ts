@@ -13,7 +13,7 @@ test('embed code can be configured by keyboard, previewed and copied', async ({
   await page.getByText('Preview').click();
   const preview = page.frameLocator('iframe[title=Preview]');
   const caption = preview.getByRole('heading');
-  await expect(caption).toHaveText('Five nodes left: writes continue.');
+  await expect(caption).toHaveAttribute('data-caption', 'cluster.nodes-down');
   await expectAccessible(page);
 
   await page.getByLabel('Below the picture').focus();
@@ -33,11 +33,11 @@ test('embed code can be configured by keyboard, previewed and copied', async ({
   const url = /src="([^"]+)"/.exec(frame)?.[1]?.replaceAll('&amp;', '&') ?? '';
   await page.goto('about:blank');
   await page.goto(url);
-  await expect(page.getByRole('heading')).toHaveText('Five nodes left: writes continue.');
+  await expect(page.getByRole('heading')).toHaveAttribute('data-caption', 'cluster.nodes-down');
   await expectAccessible(page);
   const openLink = page.getByRole('link', { name: 'Open in Redoscope' });
   const [appPage] = await Promise.all([context.waitForEvent('page'), openLink.click()]);
-  await expect(appPage.locator('#headline')).toHaveText('Five nodes left: writes continue.');
+  await expect(appPage.locator('#headline')).toHaveAttribute('data-caption', 'cluster.nodes-down');
   await expect(appPage.getByRole('button', { name: 'All tools' })).toBeVisible();
   await appPage.close();
 });

@@ -71,7 +71,7 @@ test('a typed word triggers no shortcut, and stays text in a link, an SVG and a 
   browser,
 }) => {
   const word = `k 1<b>'&\\é`;
-  const firstStep = `“${word}” is only in the writer’s memory.`;
+  const quoted = `“${word}”`;
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, '#q=1');
   const field = page.getByLabel('Your word');
@@ -80,11 +80,14 @@ test('a typed word triggers no shortcut, and stays text in a link, an SVG and a 
   await expect(field).toHaveValue(word);
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await page.keyboard.press('Enter');
-  await expect(page.locator('#headline')).toHaveText(firstStep);
+  await expect(page.locator('#headline')).toHaveAttribute('data-caption', 'step.in-memory');
+  await expect(page.locator('#headline')).toContainText(quoted);
   await expect(page.getByRole('button', { name: 'Next step' })).toBeFocused();
   await page.reload();
-  await expect(page.locator('#headline')).toHaveText(firstStep);
+  await expect(page.locator('#headline')).toHaveAttribute('data-caption', 'step.in-memory');
+  await expect(page.locator('#headline')).toContainText(quoted);
 
+  const firstStep = (await page.locator('#headline').textContent())!;
   const download = async (tab: 'Picture' | 'Web page', name: string): Promise<string> => {
     await openShareTab(page, tab);
     const saving = page.waitForEvent('download');
@@ -102,7 +105,8 @@ test('a typed word triggers no shortcut, and stays text in a link, an SVG and a 
     reducedMotion: 'reduce',
   });
   const headline = saved.page.locator('#headline');
-  await expect(headline).toHaveText(firstStep);
+  await expect(headline).toHaveAttribute('data-caption', 'step.in-memory');
+  await expect(headline).toContainText(quoted);
   const steps = (count: number) => Array<string>(count).fill('Next step');
   for (const name of [
     ...steps(4),
@@ -115,7 +119,8 @@ test('a typed word triggers no shortcut, and stays text in a link, an SVG and a 
     await saved.page.getByRole('button', { name }).click();
     await expect(headline).not.toHaveText(before);
   }
-  await expect(headline).toHaveText(`You read “${word}”. The commit survived.`);
+  await expect(headline).toContainText(quoted);
+  await expect(headline).toHaveAttribute('data-caption', 'result.survived');
   await saved.page.getByRole('button', { name: 'Back to live' }).click();
   await expect(saved.page.getByLabel('Your word')).toHaveValue(word);
   expect(saved.pageErrors).toEqual([]);
@@ -131,8 +136,9 @@ test('a run saved as a web page plays from disk and can be reopened in the app',
   const link = await page.evaluate(() => window.redoscope!.url());
   expect(runHtmlCommand(link)).toBe(readFileSync(path, 'utf8'));
   const standalone = await openOffline(browser, path);
-  await expect(standalone.page.locator('#headline')).toHaveText(
-    'Five nodes left: writes continue.',
+  await expect(standalone.page.locator('#headline')).toHaveAttribute(
+    'data-caption',
+    'cluster.nodes-down',
   );
   await expect(standalone.page).toHaveTitle(`${TITLE}: Redoscope`);
   expect(await readFingerprint(standalone.page)).toEqual(await readFingerprint(page));
@@ -143,8 +149,9 @@ test('a run saved as a web page plays from disk and can be reopened in the app',
 
   await nodeButton(standalone.page, 'C1').focus();
   await standalone.page.keyboard.press('Enter');
-  await expect(standalone.page.locator('#headline')).toHaveText(
-    'Four nodes left: just enough for a write quorum.',
+  await expect(standalone.page.locator('#headline')).toHaveAttribute(
+    'data-caption',
+    'cluster.bare-quorum',
   );
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'C1' }));
   for (const each of [page, standalone.page]) await seek(each, 60_000);
@@ -218,7 +225,7 @@ test('a saved page links back to its original URL, and works by touch in a sandb
   const framed = await openOffline(browser, hostPath, { hasTouch: true, isMobile: true });
   const frame = framed.page.frameLocator('iframe');
   await frame.getByRole('button', { name: 'Kill A1' }).tap();
-  await expect(frame.locator('#headline')).toHaveText('Five nodes left: writes continue.');
+  await expect(frame.locator('#headline')).toHaveAttribute('data-caption', 'cluster.nodes-down');
   // A sandboxed frame cannot open other pages, so the link is hidden.
   await expect(frame.getByRole('link')).toHaveCount(0);
   expect(framed.pageErrors).toEqual([]);

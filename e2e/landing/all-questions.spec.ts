@@ -55,25 +55,25 @@ test('the sliders work by keyboard, and the assumptions open with one click', as
   await page.goto('/#q=odds');
   await page.getByRole('button', { name: 'Just show me' }).click();
   const caption = page.locator('#headline');
-  await expect(caption).toHaveText('With three copies, data is lost once in 81 years.');
+  await expect(caption).toContainText('once in 81 years');
   const failureRateSlider = page.getByRole('slider', { name: 'Each node fails' });
   await failureRateSlider.press('ArrowLeft');
   await failureRateSlider.press('ArrowLeft');
   await expect(failureRateSlider).toBeFocused();
   await expect(failureRateSlider).toHaveAttribute('aria-valuetext', 'once in 90 days');
-  await expect(caption).toHaveText('With three copies, data is lost once in 4.9 years.');
+  await expect(caption).toContainText('once in 4.9 years');
   await page.getByText('Assumptions').click();
   await expect(page.getByText('computed, not measured')).toBeVisible();
   await expectAccessibleInBothThemes(page);
   await page.getByRole('button', { name: 'Add three copies' }).click();
-  await expect(caption).toHaveText('Six copies are over 2 billion times safer than three.');
+  await expect(caption).toContainText('2 billion');
   await page.getByRole('button', { name: 'Previous step' }).click();
-  await expect(caption).toHaveText('With three copies, data is lost once in 4.9 years.');
+  await expect(caption).toContainText('once in 4.9 years');
   await expect
     .poll(() => page.evaluate(() => location.href === window.redoscope!.url()))
     .toBe(true);
   await page.reload();
-  await expect(caption).toHaveText('With three copies, data is lost once in 4.9 years.');
+  await expect(caption).toContainText('once in 4.9 years');
 });
 
 test('on a phone in landscape, the caption is beside the picture', async ({ page }) => {

@@ -19,13 +19,13 @@ const caption = (page: Page) => page.locator('#headline');
 const nodeButton = (page: Page, name: string) =>
   page.getByRole('button', { name: new RegExp(`^(Kill|Restart|Reconnect) ${name}$`) });
 
-const FIRST_STEP = '“hello” is only in the writer’s memory.';
+const FIRST_STEP = 'step.in-memory';
 
 test('the first screen labels its picture and stays within 12 controls and 165 words', async ({
   page,
 }) => {
   await page.goto('/');
-  await expect(caption(page)).toHaveText('Aurora sends each redo record to six storage nodes.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.healthy');
   await expect(page.getByText('How Amazon Aurora stores your data', { exact: true })).toBeVisible();
   await expect(page.locator('[data-term]')).toHaveCount(2);
   await page.evaluate(() => window.redoscope!.ready);
@@ -87,7 +87,7 @@ test('a click on the first picture works before the rest of the app has loaded',
   });
   await page.goto('/', { waitUntil: 'commit' });
   await nodeButton(page, 'A1').click();
-  await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.nodes-down');
   await page.getByRole('button', { name: 'Look inside B1' }).click();
   release();
   await page.evaluate(() => window.redoscope!.ready);
@@ -102,19 +102,19 @@ test('with the mouse, writes continue with five nodes, stop with three, and resu
 }) => {
   await page.goto('/');
   await nodeButton(page, 'A1').click();
-  await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.nodes-down');
   await nodeButton(page, 'B1').click();
-  await expect(caption(page)).toHaveText('Four nodes left: just enough for a write quorum.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.bare-quorum');
   await nodeButton(page, 'C1').click();
-  await expect(caption(page)).toHaveText('Three nodes left: writes stop.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.writes-stop');
   await speedUpPlayback(page);
   await nodeButton(page, 'B1').click();
-  await expect(caption(page)).toHaveText('B1 is back: writes continue.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.node-back');
   await nodeButton(page, 'A1').click();
   await nodeButton(page, 'C1').click();
-  await expect(caption(page)).toHaveText('All six nodes are up again.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.all-back');
   await page.getByRole('button', { name: 'Step through a write' }).click();
-  await expect(caption(page)).toHaveText(FIRST_STEP);
+  await expect(caption(page)).toHaveAttribute('data-caption', FIRST_STEP);
 });
 
 test('a published link without a run keeps the run that it had', async ({ page }) => {
@@ -133,9 +133,9 @@ test('killing a node while paused takes effect immediately', async ({ page }) =>
   await page.goto('/');
   await page.getByRole('button', { name: 'Pause' }).click();
   await nodeButton(page, 'A1').click();
-  await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.nodes-down');
   await page.getByRole('button', { name: 'Undo' }).click();
-  await expect(caption(page)).toHaveText('Aurora sends each redo record to six storage nodes.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.healthy');
 });
 
 test('nodes can be killed by keyboard, and Ctrl+Z undoes a kill', async ({ page }) => {
@@ -147,7 +147,7 @@ test('nodes can be killed by keyboard, and Ctrl+Z undoes a kill', async ({ page 
     await expect(nodeButton(page, name)).toHaveAccessibleName(`Restart ${name}`);
     await expect(nodeButton(page, name)).toBeFocused();
   }
-  await expect(caption(page)).toHaveText(/^Three nodes left: writes stop/);
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.writes-stop');
   await page.keyboard.press('Control+z');
   await expect(nodeButton(page, 'C2')).toHaveAccessibleName('Kill C2');
 });
@@ -156,25 +156,15 @@ test('an AZ and the writer can be killed by clicking their labels', async ({ pag
   await page.goto('/');
   await nodeButton(page, 'A1').hover();
   await page.getByRole('button', { name: 'Kill Availability Zone C' }).click();
-  await expect(caption(page)).toHaveText('Availability Zone C is down: writes continue.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.zone-down');
   await page.getByRole('button', { name: 'Kill the writer' }).click();
-  await expect(caption(page)).toHaveText('The writer is down. Storage still has the data.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.writer-away');
   await speedUpPlayback(page);
-  await expectEventually(caption(page)).toHaveText(/R1 is now the writer|Zone C is down/);
+  await expectEventually(caption(page)).toHaveAttribute('data-caption', /promoted|zone-down/);
 });
 
-const WRITE_STAGES = [
-  FIRST_STEP,
-  'Only the change leaves the writer.',
-  /writes the records to disk, then acknowledges\.$/,
-  'Four acks: the write is durable.',
-  /^“hello” is committed/,
-];
-const PAGE_READ_STAGES = [
-  /^Read replica R1 needs page/,
-  /finds an older version/,
-  /reconstructs the page from its redo log/,
-];
+const WRITE_STAGES = [FIRST_STEP, 'step.sent', 'step.stored', 'step.quorum', 'step.committed'];
+const PAGE_READ_STAGES = ['read.request', 'read.old-version', 'read.reconstructed'];
 
 test('steps forward and back through the five stages of a write, then reconstructs a page from the log', async ({
   page,
@@ -190,7 +180,7 @@ test('steps forward and back through the five stages of a write, then reconstruc
   const { x } = (await step.boundingBox())!;
   for (const expected of WRITE_STAGES) {
     await step.click();
-    await expect(caption(page)).toHaveText(expected);
+    await expect(caption(page)).toHaveAttribute('data-caption', expected);
   }
   // The button must not move, so that repeated clicks in the same place keep stepping forward.
   expect((await step.boundingBox())!.x).toBe(x);
@@ -199,17 +189,17 @@ test('steps forward and back through the five stages of a write, then reconstruc
   const back = page.getByRole('button', { name: 'Previous step' });
   for (const expected of WRITE_STAGES.slice(0, -1).reverse()) {
     await back.click();
-    await expect(caption(page)).toHaveText(expected);
+    await expect(caption(page)).toHaveAttribute('data-caption', expected);
   }
   for (const expected of [...WRITE_STAGES.slice(1), ...PAGE_READ_STAGES]) {
     await step.click();
-    await expect(caption(page)).toHaveText(expected);
+    await expect(caption(page)).toHaveAttribute('data-caption', expected);
   }
   await page
     .getByRole('button', { name: /^Show which redo record wrote row/ })
     .first()
     .click();
-  await expect(caption(page)).toHaveText(/^Redo record \d+ wrote this row\.$/);
+  await expect(caption(page)).toHaveAttribute('data-caption', 'origin.row');
   await expect(page.getByText(/^UPDATE shop\.orders/)).toBeVisible();
 });
 
@@ -219,9 +209,9 @@ test('K resumes playback after a step, and Undo moves the focus to the caption',
   await page.goto('/');
   await page.evaluate(() => window.redoscope!.ready);
   await page.getByRole('button', { name: 'Step through a write' }).click();
-  await expect(caption(page)).toHaveText(FIRST_STEP);
+  await expect(caption(page)).toHaveAttribute('data-caption', FIRST_STEP);
   await page.keyboard.press('k');
-  await expect(caption(page)).toHaveText('Aurora sends each redo record to six storage nodes.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.healthy');
   await nodeButton(page, 'A1').click();
   await page.getByRole('button', { name: 'Undo' }).focus();
   await page.keyboard.press('Enter');
@@ -235,14 +225,14 @@ test('changing the write quorum shows the same simulated time under the new quor
   await page.goto('/');
   await nodeButton(page, 'A1').click();
   await nodeButton(page, 'B1').click();
-  await expect(caption(page)).toHaveText('Four nodes left: just enough for a write quorum.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.bare-quorum');
   const quorumSelect = page.getByLabel('Write quorum', { exact: true });
   await quorumSelect.selectOption('6 of 6');
-  await expect(caption(page)).toHaveText(/^Four nodes left: writes stop/);
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.writes-stop');
   await quorumSelect.selectOption('3 of 6');
-  await expect(caption(page)).toHaveText('Four nodes left: writes continue.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.nodes-down');
   await quorumSelect.selectOption('4 of 6 (Aurora)');
-  await expect(caption(page)).toHaveText('Four nodes left: just enough for a write quorum.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.bare-quorum');
 });
 
 test('Share shows a link beside the picture, and the link opens the same state', async ({
@@ -253,7 +243,7 @@ test('Share shows a link beside the picture, and the link opens the same state',
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('/');
   await nodeButton(page, 'B2').click();
-  await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.nodes-down');
   await page.getByRole('button', { name: 'Share' }).click();
   const card = page.getByRole('dialog', { name: 'Share' });
   await card.getByRole('button', { name: 'Copy link' }).click();
@@ -302,7 +292,7 @@ test('switching to All tools and back keeps the position in the run, and the cho
 test('stepping and the questions are still offered once writes stop', async ({ page }) => {
   await page.goto('/');
   for (const name of ['A1', 'B1', 'C1']) await nodeButton(page, name).click();
-  await expect(caption(page)).toHaveText('Three nodes left: writes stop.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.writes-stop');
   await expect(page.getByText('A read quorum (3 of 6)')).toBeVisible();
   await page.evaluate(() => window.redoscope!.ready);
   await expect
@@ -315,7 +305,7 @@ test('stepping and the questions are still offered once writes stop', async ({ p
   await questionsButton(page).click();
   await page.getByRole('link', { name: 'What does a write send?' }).click();
   await expect(headerPlace(page)).toContainText('What does a write send?');
-  await expect(caption(page)).not.toHaveText(/nodes left/);
+  await expect(caption(page)).not.toHaveAttribute('data-caption', /^cluster/);
 });
 
 test('after a pause between two events, the slider announces the time on the clock', async ({
@@ -367,7 +357,7 @@ test('an exported picture of the landing page includes its caption', async ({ pa
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'SVG' }).click();
   const picture = readFileSync(await (await saved).path(), 'utf8');
-  expect(picture).toContain('Five nodes left: writes continue.');
+  expect(picture).toContain(await caption(page).textContent());
   expect(picture).toContain('down');
 });
 
@@ -380,7 +370,7 @@ test('presentation mode shows the landing page in larger type', async ({ page })
   await page.keyboard.press('Enter');
   await expect.poll(heightPx).toBeGreaterThan(before * 1.2);
   await nodeButton(page, 'A1').click();
-  await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.nodes-down');
   await page.getByRole('button', { name: 'All tools' }).click();
   await page.getByRole('button', { name: 'Simple view', exact: true }).click();
   await expect.poll(heightPx).toBe(before);
@@ -403,9 +393,9 @@ test('an AZ can be partitioned and reconnected from its menu', async ({ page }) 
     await page.getByRole('menuitem', { name }).click();
   };
   await choose(/^Partition Availability Zone C/);
-  await expect(caption(page)).toHaveText('Availability Zone C is partitioned: writes continue.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.partitioned');
   await choose(/^Reconnect Availability Zone C/);
-  await expect(caption(page)).toHaveText('All six nodes are up again.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.all-back');
 });
 
 test('has no accessibility violations, initially or while stepping', async ({ page }) => {
@@ -413,7 +403,7 @@ test('has no accessibility violations, initially or while stepping', async ({ pa
   await page.evaluate(() => window.redoscope!.ready);
   await expectAccessibleInBothThemes(page);
   await page.getByRole('button', { name: 'Step through a write' }).click();
-  await expect(caption(page)).toHaveText(FIRST_STEP);
+  await expect(caption(page)).toHaveAttribute('data-caption', FIRST_STEP);
   await expectAccessibleInBothThemes(page);
 });
 
@@ -421,9 +411,9 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   for (const [name, part, expectedCaption] of [
-    ['the writer', 'W.name', 'The writer is down. Storage still has the data.'],
-    ['the replica', 'R1.name', 'Read replica R1 is down: writes continue.'],
-    ['Availability Zone C', 'zone:C.name', 'Availability Zone C is down: writes continue.'],
+    ['the writer', 'W.name', 'cluster.writer-away'],
+    ['the replica', 'R1.name', 'cluster.replica-away'],
+    ['Availability Zone C', 'zone:C.name', 'cluster.zone-down'],
   ] as const) {
     test(`the first tap on ${name} kills it`, async ({ page }) => {
       await page.goto('/');
@@ -437,7 +427,7 @@ test.describe('on a phone', () => {
         return items.find((item) => item.id === id)!;
       }, part);
       await page.touchscreen.tap(x + 4, y - 4);
-      await expect(page.locator('#headline')).toHaveText(expectedCaption);
+      await expect(page.locator('#headline')).toHaveAttribute('data-caption', expectedCaption);
     });
   }
 
@@ -446,14 +436,14 @@ test.describe('on a phone', () => {
   }) => {
     await page.goto('/');
     await page.getByRole('button', { name: 'Step through a write' }).tap();
-    await expect(caption(page)).toHaveText(FIRST_STEP);
+    await expect(caption(page)).toHaveAttribute('data-caption', FIRST_STEP);
     await page.getByRole('button', { name: 'Back to live' }).tap();
     for (const name of ['A1', 'B1', 'C1']) await nodeButton(page, name).tap();
-    await expect(caption(page)).toHaveText('Three nodes left: writes stop.');
+    await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.writes-stop');
     await speedUpPlayback(page);
     await expect(page.getByText('Tap a failed node to restart it.')).toBeVisible();
     await nodeButton(page, 'C1').tap();
-    await expect(caption(page)).toHaveText('C1 is back: writes continue.');
+    await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.node-back');
     for (const control of await page.locator('button:visible, select:visible').all()) {
       const box = await control.boundingBox();
       expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(24);
@@ -487,7 +477,7 @@ test('after the last step, the course’s logo returns to the running cluster, a
   const stepToCommit = async () => {
     for (const expected of WRITE_STAGES) {
       await page.getByRole('button', { name: /^(Step through a write|Next step)$/ }).click();
-      await expect(caption(page)).toHaveText(expected);
+      await expect(caption(page)).toHaveAttribute('data-caption', expected);
     }
   };
   await stepToCommit();
@@ -499,7 +489,7 @@ test('after the last step, the course’s logo returns to the running cluster, a
   await expect(page.getByText('Click any node to kill it.')).toBeVisible();
   await stepToCommit();
   await nodeButton(page, 'A1').click();
-  await expect(caption(page)).toHaveText('A1 is down: this write stays committed.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'step.stays-durable');
 });
 
 // Creating the first formatter loads locale data, which would delay the first picture by about 10%.

@@ -70,7 +70,9 @@ for (const [screen, fragment] of [
       await turnWheel(page, 120, () => expect(closeButton(page)).toHaveCount(0, soon));
       await expectNothingKilled(page);
       const headline = page.locator('#headline');
-      await turnWheel(page, 120, () => expect(headline).toHaveText(/^This volume has/, soon));
+      await turnWheel(page, 120, () =>
+        expect(headline).toHaveAttribute('data-caption', 'zoom.volume', soon),
+      );
     });
 
     test('opens the focused node and a page by keyboard, and keeps the focus', async ({ page }) => {

@@ -21,14 +21,14 @@ test('the first screen leads to losing a commit, and Back returns to the attempt
   for (const node of ['A2', 'B2', 'C2']) await checkbox(page, `${node} replies`).check();
   await button(page, 'Crash the writer').click();
   await button(page, 'Read the row').click();
-  await expect(questionCaption(page)).toHaveText('You lost a committed write.');
+  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'lose.lost');
   const countEntries = () => page.evaluate(() => history.length);
   const entryCount = await countEntries();
   await button(page, 'Try again').click();
   await expect(checkbox(page, 'A1 gets')).not.toBeChecked();
   await expect.poll(countEntries).toBe(entryCount + 1);
   await page.goBack();
-  await expect(questionCaption(page)).toHaveText('You lost a committed write.');
+  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'lose.lost');
 });
 
 test('the keyboard checks nodes, and a reload keeps them', async ({ page }) => {

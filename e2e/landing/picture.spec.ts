@@ -30,7 +30,7 @@ test('arrow keys move the focus between nodes, and browser shortcuts are ignored
   }
   await page.keyboard.press('Space');
   await expect(button(page, 'Restart C2')).toBeFocused();
-  await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.nodes-down');
 });
 
 test('the accessible description of the picture gives the status of each node', async ({
@@ -77,7 +77,7 @@ test('a drawing error is reported once, and the run continues', async ({ page, p
   await name('Fail drawing');
   await expect(note).toBeVisible();
   await button(page, 'Kill A1').click();
-  await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.nodes-down');
   await expect.poll(() => pageErrors.splice(0)).toEqual(['uncaught: drawing failed']);
   // The picture tries to draw again when the run advances.
   await name('Redoscope');

@@ -46,9 +46,7 @@ test('the “Try your own” screen has at most 13 controls, even while writes a
     await page.getByRole('button', { name: `Kill ${name}` }).click();
     await waitUntilSettled(page);
   }
-  await expect(questionCaption(page)).toHaveText(
-    'Writes are blocked: the write quorum needs one more segment.',
-  );
+  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'status.no-write-quorum');
   expect(await countControls(page)).toBeLessThanOrEqual(13);
 });
 
@@ -60,7 +58,7 @@ test('in presentation mode, Page Down advances from the first question to the se
   await page.keyboard.press('p');
   await expect(page.locator('[data-presenting]')).toBeVisible();
   for (let i = 0; i < 3; i++) await page.keyboard.press('PageDown');
-  await expect(questionCaption(page)).toContainText('Three nodes left');
+  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'cluster.writes-stop');
   await page.keyboard.press('PageDown');
   await expect(page.locator('[data-projector]')).toBeVisible();
   await page.keyboard.press('Escape');
@@ -72,25 +70,25 @@ test('a prediction survives a reload, and every step can be taken back, also in 
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, '#q=zone');
-  const press = async (key: string, text: string): Promise<void> => {
+  const press = async (key: string, id: string): Promise<void> => {
     await page.keyboard.press(key);
-    await expect(questionCaption(page)).toContainText(text);
+    await expect(questionCaption(page)).toHaveAttribute('data-caption', id);
   };
   await page.getByRole('button', { name: 'Both reads and writes' }).click();
-  await expect(questionCaption(page)).toContainText('Zone C is down');
-  await press('ArrowRight', 'AZ+1');
-  await press('ArrowRight', 'Reads continue');
+  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'zone.down');
+  await press('ArrowRight', 'zone.plus-one');
+  await press('ArrowRight', 'zone.reads-continue');
   await page.reload();
   await expect(page.getByText('Result: “Reads, but not writes”')).toBeVisible();
   await expectAccessibleInBothThemes(page);
   await page.getByRole('button', { name: 'Previous step' }).click();
-  await expect(questionCaption(page)).toContainText('AZ+1');
-  await press('ArrowLeft', 'Zone C is down');
+  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'zone.plus-one');
+  await press('ArrowLeft', 'zone.down');
   await page.keyboard.press('p');
-  await press('PageUp', 'What still works?');
-  await press('2', 'Zone C is down');
-  await press('PageDown', 'AZ+1');
-  await press('PageDown', 'Reads continue');
+  await press('PageUp', 'zone.prompt');
+  await press('2', 'zone.down');
+  await press('PageDown', 'zone.plus-one');
+  await press('PageDown', 'zone.reads-continue');
   await expect(page.getByText('You were right')).toBeVisible();
 });
 

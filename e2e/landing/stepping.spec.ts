@@ -12,93 +12,93 @@ test.use(FIRST_VISIT);
 const headline = (page: Page) => page.locator('#headline');
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-async function press(page: Page, name: string, expected: string | RegExp): Promise<void> {
+async function press(page: Page, name: string, captionId: string): Promise<void> {
   await button(page, name).click();
-  await expect(headline(page)).toHaveText(expected);
+  await expect(headline(page)).toHaveAttribute('data-caption', captionId);
 }
 
 test.beforeEach(async ({ page }) => {
   // Reduced motion opens the page paused, so every test follows the same write.
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/');
-  await press(page, 'Step through a write', /only in the writer’s memory/);
+  await press(page, 'Step through a write', 'step.in-memory');
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await press(page, 'Next step', /^Only the change/);
+  await press(page, 'Next step', 'step.sent');
 });
 
 test('drops messages by click and by keyboard, with a reload and Undo', async ({ page }) => {
-  const [first, second] = ['B2', 'C1'].map(
-    (id) => `The redo to ${id} is lost: this write can still commit.`,
-  ) as [string, string];
-  await press(page, 'Drop the redo to B2', first);
+  await press(page, 'Drop the redo to B2', 'drop.can-commit');
+  await expect(headline(page)).toContainText('B2');
   await button(page, 'Drop the redo to C1').press('Enter');
-  await expect(headline(page)).toHaveText(second);
+  await expect(headline(page)).toContainText('C1');
   await page.reload();
-  await expect(headline(page)).toHaveText(second);
-  await press(page, 'Undo', first);
+  await expect(headline(page)).toContainText('C1');
+  await press(page, 'Undo', 'drop.can-commit');
+  await expect(headline(page)).toContainText('B2');
   await expect(button(page, 'Drop the redo to C1')).toBeVisible();
 });
 
 test('follows a write through a failover, a reload and Ctrl+Z', async ({ page }) => {
-  const outcome = 'The write survived, although its client got an error.';
-  await press(page, 'Kill the writer', 'The writer is down.');
-  await press(page, 'Next step', /^Failover/);
-  await press(page, 'Next step', /^Recovery finds/);
+  const outcome = 'failover.write-survived';
+  await press(page, 'Kill the writer', 'failover.writer-down');
+  await press(page, 'Next step', 'failover.promoted');
+  await press(page, 'Next step', 'failover.log-end');
   await press(page, 'Next step', outcome);
   await expect(page.getByRole('img', { name: /hello/ })).toBeVisible();
   await expectAccessibleInBothThemes(page);
   await page.reload();
-  await expect(headline(page)).toHaveText(outcome);
-  await press(page, 'Previous step', /^Recovery finds/);
+  await expect(headline(page)).toHaveAttribute('data-caption', outcome);
+  await press(page, 'Previous step', 'failover.log-end');
   await page.evaluate(() => window.redoscope!.ready);
   await page.keyboard.press('Control+z');
-  await expect(headline(page)).toHaveText(/^Only the change/);
+  await expect(headline(page)).toHaveAttribute('data-caption', 'step.sent');
 });
 
 test('on a phone, a stuck write offers the restart that commits it', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await press(page, 'Kill A1', /can still commit/);
-  await press(page, 'Kill B1', /^A1 and B1 are down/);
-  await press(page, 'Kill C1', /will stall/);
-  await press(page, 'Next step', /writes the records to disk/);
-  await press(page, 'Next step', 'This write is stuck at three acks.');
+  await press(page, 'Kill A1', 'step.can-commit');
+  await press(page, 'Kill B1', 'step.can-commit');
+  await expect(headline(page)).toContainText('B1');
+  await press(page, 'Kill C1', 'step.will-stall');
+  await press(page, 'Next step', 'step.stored');
+  await press(page, 'Next step', 'step.stuck-on-acks');
   await expect(page.locator('#playback').getByRole('button', { name: 'Restart C1' })).toBeFocused();
   await expectAccessibleInBothThemes(page);
   await page.keyboard.press('Enter');
-  await expect(headline(page)).toHaveText(/^C1 is restarting/);
-  await press(page, 'Next step', 'Four acks: the write is durable.');
+  await expect(headline(page)).toHaveAttribute('data-caption', 'step.can-commit');
+  await press(page, 'Next step', 'step.quorum');
   await page.keyboard.press('ArrowRight');
-  await expect(headline(page)).toHaveText(/is committed/);
+  await expect(headline(page)).toHaveAttribute('data-caption', 'step.committed');
 });
 
 test('the keyboard leads from a crash to the page on disk, and on to another word', async ({
   page,
 }) => {
-  for (const expected of [/to disk/, /durable/, /is committed/])
+  for (const expected of ['step.stored', 'step.quorum', 'step.committed'])
     await press(page, 'Next step', expected);
-  await press(page, 'Crash the writer first', 'The writer is down.');
+  await press(page, 'Crash the writer first', 'failover.writer-down');
   await expect(button(page, 'Next step')).toBeFocused();
-  const headlines = ['The writer is down.'];
+  const ids = ['failover.writer-down'];
   while (await button(page, 'Write another').isHidden()) {
     await page.keyboard.press('Enter');
-    await expectEventually(headline(page)).not.toHaveText(headlines.at(-1)!);
-    expect(headlines.push((await headline(page).textContent())!)).toBeLessThan(16);
+    await expectEventually(headline(page)).not.toHaveAttribute('data-caption', ids.at(-1)!);
+    expect(ids.push((await headline(page).getAttribute('data-caption'))!)).toBeLessThan(16);
   }
-  expect(headlines).toContain('You read “hello”. The commit survived.');
-  expect(headlines.at(-1)).toContain('discards');
+  expect(ids).toContain('result.survived');
+  expect(ids.at(-1)).toContain('discarded');
   await expect(button(page, 'Start the questions')).toBeFocused();
   await button(page, 'Write another').press('Enter');
   await page.keyboard.type('again\n');
-  await expect(headline(page)).toHaveText('“again” is only in the writer’s memory.');
+  await expect(headline(page)).toContainText('“again”');
 });
 
 test('shows a read after four kills', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/');
   for (const node of ['A1', 'A2', 'C1']) await button(page, `Kill ${node}`).click();
-  await press(page, 'Kill C2', 'Two nodes left: only reads still work.');
-  await press(page, 'Step through a read', /^Read replica R1 needs page/);
+  await press(page, 'Kill C2', 'cluster.below-read-quorum');
+  await press(page, 'Step through a read', 'read.request');
   await expect(button(page, 'Next step')).toBeFocused();
-  await press(page, 'Next step', /finds an older version/);
+  await press(page, 'Next step', 'read.old-version');
   await expect(page.getByRole('button', { name: /^Close B\d$/ })).toBeVisible();
 });

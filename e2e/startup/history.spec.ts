@@ -93,19 +93,19 @@ test.describe('on a first visit', () => {
     await page.getByRole('button', { name: 'All tools' }).click();
     await page.getByRole('button', { name: 'Simple view' }).waitFor();
     await page.goBack();
-    await expect(headline).toHaveText(/^Five nodes left/);
+    await expect(headline).toHaveAttribute('data-caption', 'cluster.nodes-down');
     await page.goForward();
     await page.getByRole('link', { name: 'Redoscope home' }).click();
     for (const name of [/^Home$/, /^Redoscope/]) {
       await page.getByRole('link', { name: 'Incidents' }).click();
       await expect(headline).toHaveText(/What’s wrong/);
       await page.getByRole('link', { name }).click();
-      await expect(headline).toHaveText(/six storage nodes/);
+      await expect(headline).toHaveAttribute('data-caption', 'cluster.healthy');
     }
     await page.goto('./#q=zone');
-    await expect(headline).not.toHaveText(/each redo record/);
+    await expect(headline).not.toHaveAttribute('data-caption', 'cluster.healthy');
     await page.getByRole('link', { name: /^Redoscope/ }).click();
-    await expect(headline).toHaveText(/each redo record/);
+    await expect(headline).toHaveAttribute('data-caption', 'cluster.healthy');
   });
 
   test('Page Down starts the stepper, and Back and Escape leave it', async ({ page }) => {

@@ -31,7 +31,7 @@ async function uncachedScripts(page: Page): Promise<readonly string[]> {
 
 async function killNode(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Kill A1' }).click();
-  await expect(page.locator('#headline')).toHaveText('Five nodes left: writes continue.');
+  await expect(page.locator('#headline')).toHaveAttribute('data-caption', 'cluster.nodes-down');
 }
 
 test.beforeEach(async ({ page }) => {

@@ -57,7 +57,7 @@ export interface ClusterFacts {
   notDown: Ids;
   /** These storage nodes are restarting, and no others. */
   restartingNodes: Ids;
-  unreachableNodes: Count;
+  storageNodes: Count;
   zoneDown: string;
   /** The members of the shown protection group whose nodes are up. */
   liveSegments: Count;
@@ -204,7 +204,6 @@ export interface PictureFacts {
   showsCount: Count;
   /** The hexagon counts no more acks than this from nodes that are up. */
   showsLiveAcksUpTo: number;
-  showsLsnAxis: boolean;
   /** The redo records in the opened node. */
   showsRecords: Count;
   showsChangedRows: Count;

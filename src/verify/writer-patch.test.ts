@@ -32,14 +32,14 @@ function createCheckedCluster(config: ClusterConfig, ...acts: readonly Intervent
     view,
     problems: () => replies.flatMap(({ problem }) => problem ?? []),
     states: () => cluster.notesOf('writer-patch').map(({ state }) => state),
-    headlineAt: (ms: number) =>
-      cluster.runTo(ms) && describeClusterStatus(view(), FAST_DETECTION)?.headline,
+    statusAt: (ms: number) =>
+      cluster.runTo(ms) && describeClusterStatus(view(), FAST_DETECTION)?.id,
   };
 }
 
 describe('patching the writer', () => {
   it('waits for the open transaction, preserves the session, and then runs the held statements', () => {
-    const { cluster, replies, problems, states, headlineAt } = createCheckedCluster(
+    const { cluster, replies, problems, states, statusAt } = createCheckedCluster(
       IDLE_CONFIG,
       actAt(
         1,
@@ -53,10 +53,10 @@ describe('patching the writer', () => {
       actAt(90, sqlAct(101, [commit])),
       actAt(120, sqlAct(101, [selectOrders(7)])),
     );
-    expect(headlineAt(80)).toBe('The patch is waiting until no transaction is open.');
-    expect(headlineAt(150)).toBe('The writer is restarting for its patch.');
+    expect(statusAt(80)).toBe('status.patch-waiting');
+    expect(statusAt(150)).toBe('status.patching');
     expect(replies).toHaveLength(4);
-    expect(headlineAt(600)).toBe('The writer is patched.');
+    expect(statusAt(600)).toBe('status.patched');
     expect(states()).toEqual(['waiting', 'restarting', 'done']);
     expect(replies[4]?.result).toMatchObject({ rows: [[7, 'bell']] });
     expect(get(cluster.writer.db.sessions, 101)?.isolation).toBe('read-committed');
@@ -73,7 +73,7 @@ describe('patching the writer', () => {
       createCheckedCluster(config, actAt(50, PATCH), stop),
       createCheckedCluster(config, stop),
     ];
-    expect(patched.headlineAt(400)).toBe(plain.headlineAt(400));
+    expect(patched.statusAt(400)).toBe(plain.statusAt(400));
     expect(patched.cluster.notesOf('writer-patch').at(-1)).toMatchObject({
       state: 'done',
       held: 4,
@@ -83,16 +83,16 @@ describe('patching the writer', () => {
   });
 
   it('reports a timeout if a transaction stays open, causes no errors, and can be retried', () => {
-    const { problems, states, headlineAt } = createCheckedCluster(
+    const { problems, states, statusAt } = createCheckedCluster(
       IDLE_CONFIG,
       actAt(1, sqlAct(101, [begin, selectOrders(7)])),
       actAt(20, PATCH),
       actAt(5_100, sqlAct(101, [commit])),
       actAt(6_200, PATCH),
     );
-    expect(headlineAt(5_050)).toBe('The patch timed out waiting for open transactions.');
-    expect(headlineAt(6_100)).toBeUndefined();
-    expect(headlineAt(6_400)).toBe('The writer is patched.');
+    expect(statusAt(5_050)).toBe('status.patch-timed-out');
+    expect(statusAt(6_100)).toBeUndefined();
+    expect(statusAt(6_400)).toBe('status.patched');
     expect([states(), problems()]).toEqual([['waiting', 'given up', 'restarting', 'done'], []]);
   });
 

@@ -50,7 +50,7 @@ async function open(link = '#q=lose', reducedMotion = true) {
 it.each([true, false])('four of six cannot be beaten (reduced motion: %s)', async (isReduced) => {
   const game = await open('#q=lose', isReduced);
   await game.attempt('A1 A2 B1 B2', 'B2 C1 C2');
-  expect(game.headline()).toBe('B2 has the write, so recovery finds it.');
+  expect(game.caption()).toMatchObject({ id: 'lose.found', claim: { storedOn: ['B2'] } });
   expect(game.caption().detail).toMatch(
     /every commit takes three nodes, and reopening for writes takes four/,
   );
@@ -59,7 +59,7 @@ it.each([true, false])('four of six cannot be beaten (reduced motion: %s)', asyn
   ]);
   expect(game.picture().hitTargets).toEqual([]);
   await game.click('Read the row');
-  expect(game.headline()).toBe('The committed row is still there.');
+  expect(game.caption().id).toBe('lose.kept');
   expect(game.app.player.view().groups[0]?.healthy).toBe(6);
 });
 
@@ -67,10 +67,10 @@ it('three of six can, and a link to the result retraces the attempt', async () =
   const game = await open();
   await game.click('Try a write quorum of three');
   await game.attempt('A1 B1 C1', 'A2 B2 C2');
-  expect(game.headline()).toMatch(/recovery misses the write/);
+  expect(game.caption().id).toBe('lose.missed');
   expect(game.picture().description).not.toContain('in both');
   await game.click('Read the row');
-  expect(game.headline()).toBe('You lost a committed write.');
+  expect(game.caption().id).toBe('lose.lost');
   expect(game.app.player.view().groups[0]?.healthy).toBe(6);
 
   const friend = await game.reload();
@@ -79,11 +79,11 @@ it('three of six can, and a link to the result retraces the attempt', async () =
     detail: game.caption().detail,
   });
   await friend.move(-1);
-  expect(friend.headline()).toMatch(/recovery misses the write/);
+  expect(friend.caption().id).toBe('lose.missed');
   await friend.move(-1);
   expect(friend.checked()).toEqual(['A2', 'B2', 'C2']);
   await friend.move(-1);
-  expect(friend.headline()).toBe('Can you lose it with a write quorum of three?');
+  expect(friend.caption().id).toBe('lose.choose-3');
   expect(friend.checked()).toEqual(['A1', 'B1', 'C1']);
   expect(friend.app.questions.guide.canGoBack()).toBe(false);
 });
@@ -93,7 +93,7 @@ it('too few nodes commit nothing, and Try again starts afresh', async () => {
   game.check('A1 B2 C2');
   expect((await game.reload()).checked()).toEqual(['A1', 'B2', 'C2']);
   await game.click('Send the write to three nodes');
-  expect(game.headline()).toBe('With three nodes, the write does not commit.');
+  expect(game.caption()).toMatchObject({ id: 'lose.uncommitted', claim: { segmentsWithWrite: 3 } });
   await game.click('Try again');
   expect(game.checked()).toEqual([]);
   expect(game.app.questions.shortUrlHash()).toBe('#q=lose');
@@ -102,15 +102,18 @@ it('too few nodes commit nothing, and Try again starts afresh', async () => {
 it('too few replies decide nothing until the other nodes restart', async () => {
   const game = await open();
   await game.attempt('A1 A2 B1 B2', 'C1 C2');
-  expect(game.headline()).toBe('With two replies, recovery cannot decide.');
+  expect(game.caption()).toMatchObject({ id: 'lose.undecided', claim: { liveSegments: 2 } });
   await game.click('Restart the other nodes');
-  expect(game.headline()).toMatch(/the write, so recovery finds it/);
+  expect(game.caption().id).toBe('lose.found');
 });
 
 it('names every node of a larger overlap', async () => {
   const game = await open();
   await game.attempt('A1 A2 B1 B2 C1', 'B1 B2 C1 C2');
-  expect(game.headline()).toBe('B1, B2, and C1 have the write, so recovery finds it.');
+  expect(game.caption()).toMatchObject({
+    id: 'lose.found',
+    claim: { storedOn: ['B1', 'B2', 'C1'] },
+  });
   expect(game.caption().detail).toMatch(/^Any five of six nodes overlap any four/);
 });
 
@@ -119,7 +122,7 @@ it('Forward alone makes the best attempt, as in a tour', async () => {
   for (let k = 0; k < 3; k++) await game.move(1);
   expect(game.caption().id).toBe('lose.kept');
   await game.finish();
-  expect(game.headline()).toBe('You lost a committed write.');
+  expect(game.caption().id).toBe('lose.lost');
 });
 
 it('writes the word from the first screen, and a link carries it', async () => {
@@ -141,9 +144,9 @@ it('writes the word from the first screen, and a link carries it', async () => {
 });
 
 it.each(RELEASED)(
-  'a released link keeps its run and its verdict: $headline',
+  'a released link keeps its run and its verdict: $id',
   async ({ link, ...expected }) => {
     const game = await open(link);
-    expect({ headline: game.headline(), hash: game.app.player.hash() }).toEqual(expected);
+    expect({ id: game.caption().id, hash: game.app.player.hash() }).toEqual(expected);
   },
 );

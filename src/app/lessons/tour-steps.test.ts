@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
+import { QUESTIONS } from '../../lessons/questions/table.ts';
 import { tourFragment } from '../tours/tour.testkit.ts';
 import { openLesson } from './lesson.testkit.ts';
 import { stepLesson } from './tour-steps.ts';
@@ -74,8 +75,8 @@ describe('Forward in a tour', () => {
     expect(await finishMoment(read, 0)).toEqual(['s04.receive', 'finished']);
   });
 
-  it('reaches the verdicts of all twelve questions', { timeout: 120_000 }, async () => {
-    const questions = Array.from({ length: 12 }, (_, i) => `#q=${i + 1}`);
+  it('reaches the verdicts of all questions', { timeout: 120_000 }, async () => {
+    const questions = QUESTIONS.map((_, i) => `#q=${i + 1}`);
     const tour = await openTour([...questions, QUORUM_PROBLEM]);
     for (const link of questions)
       expect(['right', 'possible', 'wrong'], link).toContain(await tour.reachVerdict());

@@ -7,7 +7,7 @@ it('adds three copies, and removes them on undo', async () => {
   expect(openingDurationMs).toBe(0);
   expect(caption()).toMatchObject({
     id: 'odds.three',
-    claim: { showsText: ['once in 81 years'] },
+    claim: { showsText: ['81 years'] },
     action: { label: 'Add three copies' },
   });
   expect(await runAction()).toBe(0);
@@ -21,7 +21,7 @@ it('adds three copies, and removes them on undo', async () => {
   expect(caption().isAnswered).toBeUndefined();
   // Set the node failure rate to once a month.
   questions.setSlider(0, 0);
-  expect(caption()).toMatchObject({ id: 'odds.three', claim: { showsText: ['1.8 times a year'] } });
+  expect(caption()).toMatchObject({ id: 'odds.three', claim: { showsText: ['1.8 a year'] } });
 });
 
 it('shows a short, well-formed headline for every slider position', async () => {

@@ -23,7 +23,7 @@ it('after a reload, cannot undo the setup of the question’s second run', async
   await runToResult();
   await runToResult();
   const { player, caption } = await reload();
-  expect(caption().headline).toBe('This commit had to wait for four acks.');
+  expect(caption().id).toBe('three.waited');
   expect(player.canUndo()).toBe(false);
 });
 

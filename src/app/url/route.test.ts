@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { QUESTIONS } from '../../lessons/questions/table.ts';
 import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
 import { formatRoute, parseRoute } from './route.ts';
 
@@ -9,9 +10,12 @@ it.each(['#q=writer', '#q=writer&hall', '#ch=s05.count', '#ch=s05', '#v1.z.broke
   },
 );
 
-it.each(['#v1.z.abc&ch=s05.count', '#ch=<b>', '#q=13'])('rejects %s', (fragment) => {
-  expect(parseRoute(fragment)?.kind).toBe('invalid');
-});
+it.each(['#v1.z.abc&ch=s05.count', '#ch=<b>', `#q=${QUESTIONS.length + 1}`])(
+  'rejects %s',
+  (fragment) => {
+    expect(parseRoute(fragment)?.kind).toBe('invalid');
+  },
+);
 
 it.each([
   [{}, '', { kind: 'workbench', view: 'cluster' }],

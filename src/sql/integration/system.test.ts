@@ -191,8 +191,9 @@ describe('ALTER SYSTEM SIMULATE', () => {
     expect(replyTimesMs[1]).toBeLessThan(50);
     expect(failing.map(({ scl }) => scl < view.volume.vdl)).toEqual([true, true]);
     expect(describeClusterStatus(view, testConfig().detection)).toMatchObject({
-      headline: 'Writes continue. A query injected a disk failure.',
-      detail: '4 of 6 segments are available. The fault ends within 1 s.',
+      id: 'status.injected-fault',
+      claim: { injectedFault: 'disk-failure' },
+      detail: expect.stringMatching(/4 of 6.* 1 s/),
     });
     const after = viewAt(cluster, 4_000);
     expect(describeClusterStatus(after, testConfig().detection)).toBeNull();
@@ -274,8 +275,8 @@ describe('ALTER SYSTEM SIMULATE', () => {
       const commitsAt = (ms: number) => viewAt(cluster, ms).counters.commits;
       expect(commitsAt(1_000)).toBe(commitsAt(1_500));
       expect(describeClusterStatus(viewAt(cluster, 1_500), testConfig().detection)).toMatchObject({
-        headline: 'Writes are waiting for undo space.',
-        detail: expect.stringContaining('R1 is not responding'),
+        id: 'status.undo-full',
+        claim: { unreachable: ['R1'] },
         blocksWrites: true,
       });
       expect(commitsAt(3_500)).toBeLessThan(commitsAt(4_000));

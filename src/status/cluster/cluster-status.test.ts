@@ -26,33 +26,37 @@ describe('the cluster status', () => {
     expect(cluster.status()).toBeNull();
     cluster.act([{ op: 'crash-zone', az: 'C' }]);
     expect(cluster.status()).toMatchObject({
-      headline: 'Writes continue with four segments.',
+      id: 'status.degraded',
+      claim: { liveSegments: 4 },
       blocksWrites: false,
       action: { label: 'Restart AZ C' },
     });
     cluster.act([{ op: 'crash', target: 'B1' }]);
     expect(cluster.status()).toMatchObject({
-      headline: 'Writes are blocked: the write quorum needs one more segment.',
+      id: 'status.no-write-quorum',
+      claim: { missingSegments: 1 },
       blocksWrites: true,
       isWaiting: false,
       action: { label: 'Restart B1', target: 'B1' },
     });
     cluster.act([{ op: 'crash', target: 'W' }]);
     expect(cluster.status()).toMatchObject({
-      headline: 'No writer: R1 will be promoted.',
+      id: 'status.failover-pending',
+      claim: { notDown: ['R1'] },
       isWaiting: true,
       action: { label: 'Restart B1' },
     });
     cluster.advance(millis(9_000));
     expect(cluster.status()).toMatchObject({
-      headline: 'R1 needs a fourth segment to reopen for writes.',
+      id: 'status.cannot-reopen',
+      claim: { starting: ['R1'], missingSegments: 1 },
       blocksWrites: true,
       isWaiting: false,
       action: { label: 'Restart B1', target: 'B1' },
     });
     cluster.act([{ op: 'restore', target: 'B1' }]);
     cluster.advance(millis(2_000));
-    expect(cluster.status()).toMatchObject({ headline: 'Writes continue with four segments.' });
+    expect(cluster.status()).toMatchObject({ id: 'status.degraded', claim: { liveSegments: 4 } });
     expect(cluster.commitsOrReportsBlock()).toBe(true);
   });
 
@@ -69,12 +73,12 @@ describe('the cluster status', () => {
     cluster.act([{ op: 'restore-zone', az: 'B' }]);
     cluster.advance(millis(60));
     expect(cluster.status()).toMatchObject({
-      headline: expect.stringMatching(/^Writes are blocked: .* catching up\.$/),
+      id: 'status.catching-up',
       blocksWrites: true,
       isWaiting: true,
     });
     cluster.advance(millis(600));
-    expect(cluster.status()).toMatchObject({ headline: 'Writes continue with four segments.' });
+    expect(cluster.status()).toMatchObject({ id: 'status.degraded', claim: { liveSegments: 4 } });
   });
 
   it.each(REGRESSION_SEEDS)(

@@ -16,7 +16,7 @@ function statusWithUndo(entries: number, isAtLimit: boolean) {
 it('reports undo growth only when it reaches the limit', () => {
   expect(statusWithUndo(500, false)).toBeNull();
   expect(statusWithUndo(992, true)).toMatchObject({
-    headline: 'Writes fail: undo has reached its size limit.',
+    id: 'status.undo-limit',
     blocksWrites: true,
   });
 });

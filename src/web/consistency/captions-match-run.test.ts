@@ -40,7 +40,7 @@ describe('the stepper', () => {
   it('offers to restart the zone in which the new writer was being created', async () => {
     const screen = await afterClicks('. R1 W . A');
     expect(findInstanceView(screen.player.view(), 'W2')?.state).toBe('down');
-    expect(screen.seen().headline).toBe('This write is stuck without a writer.');
+    expect(screen.seen()).toMatchObject({ id: 'failover.stuck', claim: { hasWriter: false } });
     expect(screen.seen().steps?.label).toBe('Restart AZ A');
     await screen.press(4);
     expect(screen.outcome()).toBe('lost');

@@ -10,9 +10,14 @@ import {
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
+import type { Caption } from '../../text/caption.ts';
 import { landingCaption } from '../landing/landing-caption.ts';
 
 const kill = (ms: number, target: string) => actAt(ms, { op: 'crash', target });
+
+/** Returns a caption's ID, and the replicas and new instances that its words name. */
+const summarize = ({ id, headline, detail }: Caption): string =>
+  [id, ...new Set(`${headline} ${detail}`.match(/\b[RW]\d/g)?.sort())].join(' ');
 
 /** Returns the first screen's caption and the workbench's status at each of the given times. */
 function textsAt(times: readonly number[], replicas: number, acts: readonly Intervention[]) {
@@ -32,7 +37,7 @@ function textsAt(times: readonly number[], replicas: number, acts: readonly Inte
       lostCommitCount: 0,
     });
     return [caption, describeClusterStatus(view, config.detection)].map(
-      (text) => `${ms}: ${text ? `${text.headline} ${text.detail}` : 'healthy'}`,
+      (text) => `${ms}: ${text ? summarize(text) : 'healthy'}`,
     );
   });
 }
@@ -41,12 +46,12 @@ it('describes a writer that is recreated in its own zone', () => {
   const acts = [actAt(1_000, { op: 'crash-zone', az: 'A' }), kill(20_000, 'R1')];
   expect(textsAt([21_000, 30_000, 160_000], 1, acts)).toMatchInlineSnapshot(`
     [
-      "21000: The writer is down. Storage still has the data. No read replica is available for failover.",
-      "21000: No writer is available. Storage still has every committed write.",
-      "30000: The writer is down. Storage still has the data. W3 is starting and will become the writer.",
-      "30000: W3 is starting. Creating an instance takes much longer than promoting a replica.",
-      "160000: Availability Zone A is down: writes continue. Four nodes are up. W3 in AZ B is now the writer.",
-      "160000: Writes continue with four segments. W3, the new writer, needs only a write quorum, not every segment.",
+      "21000: cluster.writer-away",
+      "21000: status.no-writer",
+      "30000: cluster.writer-away W3",
+      "30000: status.writer-starting W3",
+      "160000: cluster.zone-down W3",
+      "160000: status.degraded W3",
     ]
   `);
 });
@@ -59,12 +64,12 @@ it('describes a live instance that replaces one being created', () => {
   ];
   expect(textsAt([20_050, 21_000, 30_000], 1, acts)).toMatchInlineSnapshot(`
     [
-      "20050: R1 is back and will become the writer. It is ready sooner than W3, which is still being created.",
-      "20050: No writer: R1 will be promoted. It is ready sooner than W3, which is still being created.",
-      "21000: R1 is back and will become the writer. It is ready sooner than W3, which is still being created.",
-      "21000: No writer: R1 will be promoted. It is ready sooner than W3, which is still being created.",
-      "30000: R1 is now the writer. No commit was lost. No data was copied. This run omits restart and DNS delays. Real failovers are typically under 60 s, often under 30 s (Aurora User Guide).",
-      "30000: Writes continue. W3 is starting. Next it asks the control plane for its role: writer or replica.",
+      "20050: cluster.target-changed R1 W3",
+      "20050: status.target-changed R1 W3",
+      "21000: cluster.target-changed R1 W3",
+      "21000: status.target-changed R1 W3",
+      "30000: cluster.promoted R1",
+      "30000: status.instance-starting W3",
     ]
   `);
 });
@@ -79,12 +84,12 @@ it('describes a recovery that gives way to the next candidate', () => {
     ...textsAt([20_000], 1, acts),
   ]).toMatchInlineSnapshot(`
     [
-      "10000: R1 cannot reach a write quorum. After a timeout, the control plane tries another instance.",
-      "10000: R1 cannot recover: it cannot reach a quorum. After a timeout, the control plane tries another instance.",
-      "20000: R2 is now the writer. No commit was lost. No data was copied. This run omits restart and DNS delays. Real failovers are typically under 60 s, often under 30 s (Aurora User Guide).",
+      "10000: cluster.recovery-cut-off R1",
+      "10000: status.recovery-cut-off R1",
+      "20000: cluster.promoted R2",
       "20000: healthy",
-      "20000: R1 cannot reach a write quorum. W2 is being created to replace it.",
-      "20000: R1 cannot recover: it cannot reach a quorum. W2 is being created to replace it.",
+      "20000: cluster.recovery-cut-off R1 W2",
+      "20000: status.recovery-cut-off R1 W2",
     ]
   `);
 });

@@ -55,7 +55,7 @@ describe.each([8, 9] as const)(
   (engine) => {
     it('is lost for the caption, the stepper, the inspector and the checker', () => {
       const { player, seen } = loseCommit(engine, 12_000);
-      expect(seen().headline).toMatch(/a committed write is lost/);
+      expect(seen().id).toBe('cluster.commit-lost');
 
       const events = player.events();
       const start = events.findIndex(startWrite);

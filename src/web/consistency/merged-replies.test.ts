@@ -92,7 +92,7 @@ describe('merging the replies', () => {
     // Recovery needs gossip to reopen the volume. The gaps are still there when the segments reply.
     await screen.presenter.act({ op: 'partition', from: NODES, to: NODES, on: false });
     await screen.press();
-    expect(screen.seen().headline).toBe('Recovery finds where the log ends.');
+    expect(screen.seen().id).toBe('failover.log-end');
     expect(screen.seen().detail).toContain(rule);
   });
 

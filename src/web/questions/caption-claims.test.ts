@@ -65,7 +65,9 @@ function expectCaptionHolds(
   const draw = questions.question?.createRenderer(estimateTextWidth);
   if (!draw) throw new Error('no question is open');
   for (const viewport of VIEWPORTS) {
-    const mismatches = texts.flatMap((text, leadInIndex) => {
+    const mismatches = texts.flatMap((text, index) => {
+      // A caption that playback only passes through has no lead-ins of its own to show.
+      const leadInIndex = texts.length === 1 && player.state() !== 'paused' ? Infinity : index;
       const picture = draw({ ...moment, leadInIndex }, viewport, display);
       return findPictureMismatches(text, questionCaption !== null, picture, moment);
     });

@@ -124,7 +124,8 @@ export class QuestionGuide {
     if (!asked || !caption) return (asked ?? caption)?.leadIn ?? [];
     const { leadIn = [], id, claim, headline, detail, more, step } = caption;
     const text = {
-      ...(id && claim && { id, claim }),
+      id,
+      claim,
       headline,
       detail,
       ...(more && { more }),

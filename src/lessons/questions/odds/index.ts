@@ -10,6 +10,7 @@
 import {
   formatApproximate,
   formatFrequency,
+  formatShortFrequency,
 } from '../../../graphics/scene/experiments/quorum-text.ts';
 import {
   createOddsRenderer,
@@ -83,15 +84,15 @@ function caption(moment: QuestionMoment): QuestionCaption {
     assumptions: describeAssumptions(sliderSteps),
   };
   if (!hasSixCopies(moment)) {
-    const frequency = formatFrequency(annualLossRatesFor(sliderSteps).three);
+    const { three } = annualLossRatesFor(sliderSteps);
     const terabytes = Number(quorumParamsFromSliders(sliderSteps).groups) * GROUP_TB;
     return {
       ...common,
       id: 'odds.three',
       step: 'Three copies',
-      headline: `With three copies, data is lost ${frequency}.`,
+      headline: `With three copies, data is lost ${formatFrequency(three)}.`,
       detail: `For a ${formatNumber(terabytes)} TB volume, at these failure rates:`,
-      claim: { copies: 3, showsText: [frequency] },
+      claim: { copies: 3, showsText: [formatShortFrequency({ perYear: three })] },
       action: { label: 'Add three copies', opensRun: openingWithQuorum('4/6') },
     };
   }
@@ -102,7 +103,7 @@ function caption(moment: QuestionMoment): QuestionCaption {
     step: 'Six copies',
     headline: `Six copies are over ${formatApproximate(safetyFactor)} times safer than three.`,
     detail: `Assuming independent failures and repair in ${formatRiskSetting('repair', quorumParamsFromSliders(sliderSteps).repair)}.`,
-    claim: { copies: 6, safetyFactor },
+    claim: { copies: 6, safetyFactor, showsText: ['3 copies'] },
     isAnswered: true,
   };
 }

@@ -68,7 +68,7 @@ export function recipientsText(
   return {
     id: 'row.recipients',
     step: 'Your row',
-    claim: { recipients: view.hosts.length - idleCount },
+    claim: { recipients: view.hosts.length - idleCount, storageNodes: view.hosts.length },
     headline: `${subject} goes to ${count} of the ${view.hosts.length} storage nodes.`,
     detail: sentences.filter(Boolean).join(' '),
   };

@@ -186,6 +186,7 @@ function writeStageCaption(write: WriteLifecycle, moment: QuestionMoment): Quest
         id: 'write.durable',
         step: 'Commit',
         claim: {
+          writeQuorum: 4,
           vdlReached: write.commitLsn ?? 0,
           showsDurable: true,
           showsText: [`VDL ${write.commitLsn}`],

@@ -70,7 +70,6 @@ const PICTURE_CHECKS: Checks<PictureFacts, RenderedPicture> = {
     const count = Number(centerLabel);
     return !(count - kept.length > max && count <= 6);
   },
-  showsLsnAxis: equals((d) => countItems(d, /^axis\.lsn-\d+$/) > 0),
   showsRecords: counts((d) => countItems(d, RECORD_ID_PATTERN)),
   showsChangedRows: counts((d) => countItems(d, HIGHLIGHTED_ROW_ID_PATTERN)),
   showsStoredPage: equals((d) => showsLabels(d, 'on disk') && hasItem(d, 'inside.stored')),

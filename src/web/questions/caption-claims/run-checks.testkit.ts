@@ -68,7 +68,7 @@ const CLUSTER_CHECKS: Checks<ClusterFacts, RunMoment> = {
   notDown: forEach((m, id) => !!findNode(m, id) && !isNodeDown(m, id)),
   restartingNodes: (m, ids) =>
     m.view.hosts.flatMap(({ id }) => (isNodeStarting(m, id) ? id : [])).join() === ids.join(),
-  unreachableNodes: counts((m) => m.view.hosts.filter(({ id }) => !isNodeAlive(m, id)).length),
+  storageNodes: counts((m) => m.view.hosts.length),
   zoneDown: areZoneHostsDown,
   liveSegments: counts(countLiveSegments),
   reaches: (m, { instance, segments }) =>

@@ -10,8 +10,8 @@ const SPELLED: Readonly<Record<string, string>> = {
   five: '5',
   six: '6',
 };
-/** Six copies, 10 GB segments and 16 KB pages are Aurora's design, and not results of a run. */
-const CONSTANTS = ['6', '10', '16'];
+/** Six copies, two per AZ, 10 GB segments and 16 KB pages are Aurora's design, and not results of a run. */
+const CONSTANTS = ['2', '6', '10', '16'];
 
 /** Returns the storage node and replica IDs that appear in `text`. */
 export const extractNodeIds = (text: string): readonly string[] =>

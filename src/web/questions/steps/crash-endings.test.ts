@@ -3,7 +3,7 @@ import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-mode
 import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { findPictureMismatches } from '../caption-claims/picture.testkit.ts';
-import { isCaptionTrue } from '../caption-claims.testkit.ts';
+import { findRunMismatches } from '../caption-claims/run-checks.testkit.ts';
 import { Reader } from './reader.testkit.ts';
 import RELEASED_LINKS from './writer-links.json' with { type: 'json' };
 
@@ -28,7 +28,7 @@ function nodesWithAnnulledRecords({ app }: Reader): readonly string[] {
 
 function expectCaptionHolds({ app: { questions }, step, text }: Reader): void {
   const moment = questions.moment();
-  expect(isCaptionTrue(step, moment), text).toBe(true);
+  expect(findRunMismatches(step.claim, moment), text).toEqual([]);
   const draw = questions.question!.createRenderer(estimateTextWidth);
   const display = { theme: 'light', shownUs: 0, rateUs: 1, reducedMotion: true } as const;
   for (const viewport of [createQuestionViewport(1_280, 720), createQuestionViewport(390, 844)]) {

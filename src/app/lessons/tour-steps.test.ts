@@ -10,7 +10,7 @@ const MAX_PRESSES = 400;
 /** Opens a tour, and operates it as a remote does. */
 async function openTour(links: readonly string[], suffix = '&hall', reducedMotion = true) {
   const tour = { title: '', moments: links.map((link) => ({ link, caption: '' })) };
-  const { app, press } = await openLesson(tourFragment(tour) + suffix, reducedMotion);
+  const { app, press, verdicts } = await openLesson(tourFragment(tour) + suffix, reducedMotion);
   const { tours } = app.links;
   const move = async (direction: 1 | -1): Promise<void> => {
     await press(() => stepLesson(app, direction) || tours.step(direction));
@@ -33,11 +33,9 @@ async function openTour(links: readonly string[], suffix = '&hall', reducedMotio
   };
   /** Answers the moment's question, and returns the first verdict that appears. */
   const reachVerdict = async (): Promise<string | undefined> => {
-    let verdict: string | undefined;
-    await finishMoment(() => {
-      verdict ??= app.questions.guide.step().verdict?.kind;
-    }, 0);
-    return verdict;
+    const earlier = verdicts.length;
+    await finishMoment(index, 0);
+    return verdicts[earlier]?.kind;
   };
   return { app, press, move, index, finishMoment, reachVerdict };
 }

@@ -31,11 +31,11 @@ import { QuestionGuide } from './guide/question-guide.ts';
 import { recordFinished, recordVerdict } from './guide/record-progress.ts';
 import { type LoadScreen, QuestionLoader } from './opening/question-loader.ts';
 import { QuestionOpener } from './opening/question-opener.ts';
+import { QuestionZoom } from './opening/question-zoom.ts';
 import { shortFragment } from './opening/short-fragment.ts';
 import { QuestionActions } from './runner/question-actions.ts';
 import { QuestionMoments } from './runner/question-moments.ts';
 import { QuestionPlayback } from './runner/question-playback.ts';
-import { QuestionZoom } from './runner/question-zoom.ts';
 import { UserWriteSteps } from './runner/user-write-steps.ts';
 
 interface QuestionControllerDeps {

@@ -6,8 +6,8 @@ import {
 } from '../../../lessons/questions/zoom/zoom-level.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
 import type { AppStore } from '../../store/app-store.ts';
-import type { QuestionLoader } from '../opening/question-loader.ts';
-import type { QuestionMoments } from './question-moments.ts';
+import type { QuestionMoments } from '../runner/question-moments.ts';
+import type { QuestionLoader } from './question-loader.ts';
 
 interface QuestionZoomDeps {
   readonly player: RunPlayer;

@@ -66,12 +66,12 @@ export function createQuestionRenderer(
     }
     if (placed?.outer !== outer)
       placed = { outer, viewport: clusterViewportIn(outer, outer.top + insetPx, outer.captionY) };
-    const { scene, dirty, hitTargets, messageTargets, boxes, description } = render(
+    const { description, ...picture } = render(
       shown.model,
       placed.viewport,
       display,
     );
     const labeled = `${description}${shown.labels}`;
-    return { scene, dirty, hitTargets, messageTargets, boxes, description: labeled };
+    return { ...picture, description: labeled };
   };
 }

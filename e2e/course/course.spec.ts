@@ -19,14 +19,14 @@ test('the course works by keyboard, and Close restores the question and the focu
   page,
 }) => {
   await page.goto('/#q=writer');
-  const title = button(page, /What if the writer crashes/);
-  await title.press('Enter');
+  const opener = button(page, /^Questions$/);
+  await opener.press('Enter');
   await expect(courseLink(page, 'Continue')).toBeFocused();
   await expect(courseLink(page, 'What if the writer crashes?')).toHaveAttribute(
     'aria-current',
     'step',
   );
-  await expect(title).toBeHidden();
+  await expect(opener).toBeHidden();
   for (const key of ['ArrowLeft', 'ArrowLeft', 'Enter']) await page.keyboard.press(key);
   await expect(courseLink(page, 'Crash recovery')).toHaveAttribute('href', '#ch=s11');
   await expectAccessibleInBothThemes(page);
@@ -39,7 +39,7 @@ test('the course works by keyboard, and Close restores the question and the focu
   await page.keyboard.press('ArrowRight');
   expect(await link()).toBe(before);
   await page.keyboard.press('Escape');
-  await expect(title).toBeFocused();
+  await expect(opener).toBeFocused();
 });
 
 test('Close returns to the workbench with its undo history and unsent SQL', async ({ page }) => {

@@ -7,6 +7,7 @@ import { expect, FIRST_VISIT, test } from '../fixtures.ts';
 import { waitUntilSettled } from '../page-api.ts';
 import {
   actionButton,
+  answerQuestion,
   expectWithinQuestionBudget,
   headerPlace,
   questionCaption,
@@ -87,11 +88,11 @@ test('by keyboard, the questions teach all 16 terms and the nine exam answers wi
     await expectWithinQuestionBudget(page, captions.at(-1));
   };
   const finishLesson = async (): Promise<void> => {
-    await readQuestion();
-    while ((await actionButton(page).getAttribute('data-answered')) !== 'true') {
-      await click(actionButton(page));
+    await answerQuestion(page, async () => {
       await readQuestion();
-    }
+      await click(actionButton(page));
+    });
+    await readQuestion();
   };
   const buttonNamed = (name: string): Locator => page.getByRole('button', { name, exact: true });
 

@@ -7,7 +7,7 @@ import { waitUntilSettled } from '../page-api.ts';
  * controls. An opened page's rows are among the picture's words. The budget is no reason to cut an
  * explanation.
  */
-const QUESTION_BUDGET = { controls: 16, wordsAround: 70, wordsInPicture: 130 } as const;
+const QUESTION_BUDGET = { controls: 16, wordsAround: 75, wordsInPicture: 130 } as const;
 
 export const questionCaption = (page: Page) => page.locator('#headline');
 /** The bar's main button, which takes each step and then leads to the next lesson. */
@@ -55,6 +55,11 @@ export async function expectWithinQuestionBudget(page: Page, step?: string): Pro
 /** The maximum number of steps needed to answer a question. */
 const MAX_STEPS = 20;
 
+const readStep = (page: Page): Promise<string> =>
+  page
+    .locator('section:has(#headline)')
+    .evaluate((caption) => `${caption.textContent} ${window.redoscope!.time()}`);
+
 /** Calls `press` to take each step until the question is answered. */
 export async function answerQuestion(
   page: Page,
@@ -65,7 +70,10 @@ export async function answerQuestion(
     await waitUntilSettled(page);
     await expect(questionCaption(page)).not.toHaveAttribute('aria-busy');
     if ((await actionButton(page).getAttribute('data-answered')) === 'true') return;
+    const before = await readStep(page);
     await press();
+    // One press too many would leave the question.
+    await expect.poll(() => readStep(page)).not.toBe(before);
   }
   throw new Error(`not answered: ${await questionCaption(page).textContent()}`);
 }

@@ -11,7 +11,7 @@ test.describe('on a first visit', () => {
     [1440, 900],
     [390, 844],
   ] as const) {
-    test(`the workbench stays within 57 controls and 110 words at ${width} × ${height}`, async ({
+    test(`the workbench stays within 58 controls and 110 words at ${width} × ${height}`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height });

@@ -60,7 +60,10 @@ async function waitForOpening(page: Page, id: string): Promise<void> {
 }
 
 /** Earlier releases have a question's action in its caption. */
-const BUTTON_SELECTORS = { Question: '[data-is=action], #main-button[data-answered=false]', Incident: '[data-fix]' };
+const BUTTON_SELECTORS = {
+  Question: '[data-is=action], #main-button[data-answered=false]',
+  Incident: '[data-fix]',
+};
 type LessonKind = keyof typeof BUTTON_SELECTORS;
 
 /** Opens a lesson, waits for its opening to end, and plays its actions with a slow CPU. */

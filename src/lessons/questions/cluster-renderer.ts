@@ -66,11 +66,7 @@ export function createQuestionRenderer(
     }
     if (placed?.outer !== outer)
       placed = { outer, viewport: clusterViewportIn(outer, outer.top + insetPx, outer.captionY) };
-    const { description, ...picture } = render(
-      shown.model,
-      placed.viewport,
-      display,
-    );
+    const { description, ...picture } = render(shown.model, placed.viewport, display);
     const labeled = `${description}${shown.labels}`;
     return { ...picture, description: labeled };
   };

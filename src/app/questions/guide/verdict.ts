@@ -84,7 +84,7 @@ function compare(
   if (predicted === depends?.choice)
     return { kind: 'right', text: `You were right: “${predicted}”. This time: ${result}` };
   return depends?.results.includes(predicted)
-    ? { kind: 'possible', text: `“${predicted}” can happen too. This time: ${result}` }
+    ? { kind: 'possible', text: `This time: ${result} With other timing, you would be right.` }
     : { kind: 'wrong', text: `You predicted “${predicted}”. Result: ${result}` };
 }
 

@@ -104,8 +104,8 @@ function summaryOf({ traffic, diskName, logName, isRevealed }: Panel): string {
   const disks = formatCount(traffic.length, diskName);
   if (!isRevealed) return disks;
   const pageCount = pagesIn(writes).length;
-  const pages = pageCount > 0 ? ` and ${formatCount(pageCount, 'page')}` : '';
-  return `${disks} each get ${formatCount(logBytesIn(writes), 'byte')} of ${logName}${pages}`;
+  const pages = pageCount > 0 ? `${formatCount(pageCount, 'page')} and ` : '';
+  return `${disks} each get ${pages}${formatCount(logBytesIn(writes), 'byte')} of ${logName}`;
 }
 
 function drawCentered(
@@ -189,7 +189,11 @@ function drawPanel(pen: Pen, panel: Panel, layout: Layout, word: string): void {
         fill,
         align: 'right',
       });
-    else pen.text('total', total, left, box.y + 92, { face: font(48, 700), fill });
+    else {
+      const totalPx = 12 + pen.text('total', total, left, box.y + 92, { face: font(48, 700), fill });
+      const style = { face: font(16), fill: colors.muted, maxWidth: box.w - totalPx - 2 * padPx };
+      pen.text('purpose', `sent to write ${quoteWord(word)}`, left + totalPx, box.y + 92, style);
+    }
     const face = font(isCompact ? 12 : 16);
     const wordings = [summaryOf(panel), formatCount(traffic.length, panel.diskName)];
     const y = baselineAt(box.y + box.h - footerPx / 2, face);

@@ -14,7 +14,7 @@ export const prediction: Prediction = {
     claim: {},
     headline: 'R1 needs this page. What does storage send back?',
     detail:
-      'The read replica has not cached it. Storage has an old version of the page, and newer redo records.',
+      'The replica has not cached it, and storage has not saved a new version yet. It has the old page, and newer redo records.',
   },
   choices: Object.values(CHOICES),
   plannedActs: restartActs('R1'),

@@ -114,7 +114,7 @@ export const followUp: FollowUp = {
     id: 'quorum.follow-up',
     step: 'Read',
     claim: {},
-    headline: 'With only two nodes left, can R1 still read your row?',
+    headline: 'Can R1 read your row once only two nodes are left?',
     detail:
       'Two are less than a read quorum. The row’s page is not in R1’s memory, so it must come from storage.',
   },

@@ -24,9 +24,10 @@ import { chooseFailurePicture, opening } from './failure-run.ts';
 const RATE_US = 700;
 const FAILS_NEXT: Note = { wordings: ['fails next', 'next'], tone: 'fail' };
 
+/** With this seed, no other write is under way when the word commits. */
 export function wordOpening(): QuestionOpening {
   const { run, ...start } = opening();
-  return { ...start, run: createWordRun(run.scenario.config) };
+  return { ...start, run: createWordRun(run.scenario.config, [], 6) };
 }
 
 function killAndSend(victims: readonly string[], verb: string, statement: Act): QuestionAction {

@@ -83,15 +83,15 @@ const releasedOpening = (): QuestionOpening => ({
 });
 
 /**
- * The replica has cached the reader's row, so the picture can show its value there. Under a heavier
- * load, it would fall so far behind that it restarts before the read.
+ * The replica has cached the reader's row, so the picture can show its value there. With this seed,
+ * the slow replica still has the old value when its reply reaches the client.
  */
 function opening(): QuestionOpening {
   const { run, ...start } = releasedOpening();
-  const workload = { ...run.scenario.config.workload, perSecond: 800, readPermille: 0 };
+  const workload = { ...run.scenario.config.workload, perSecond: 1_200, readPermille: 0 };
   return {
     ...start,
-    run: createWordRun({ ...run.scenario.config, workload, cachePages: WHOLE_CACHE_PAGES }),
+    run: createWordRun({ ...run.scenario.config, workload, cachePages: WHOLE_CACHE_PAGES }, [], 18),
   };
 }
 

@@ -5,18 +5,19 @@ import { findWordWrite } from '../main-path/word-requests.ts';
 import type { QuestionMoment } from '../question.ts';
 import { formatUsAsMs, HIGH_LAG_US, replicaLagHistory, replicaLagUs } from './lag-history.ts';
 import { latestRead } from './word-steps.ts';
+import { isWordRun } from '../main-path/word-run.ts';
 
 /** At this scale, the read point of a slow replica is still within the logs. */
-const LSNS_PER_COLUMN = 10;
+const lsnsPerColumn = ({ run }: QuestionMoment): number => (isWordRun(run) ? 3 : 10);
 
 /** Labels the replica with its lag, and marks its read point in the logs that it shares. */
 export function chooseReplicaLagPicture(moment: QuestionMoment): ClusterChoice {
   const history = replicaLagHistory(moment);
   const base: ClusterChoice = {
     show: ['axis', 'replica wires'],
-    hide: ['acks'],
+    hide: ['acks', 'count'],
     // An opened machine shows single records.
-    ...(!moment.opened && { lsnsPerColumn: LSNS_PER_COLUMN }),
+    ...(!moment.opened && { lsnsPerColumn: lsnsPerColumn(moment) }),
   };
   if (!history || !isNodeReachable(history.replica)) return base;
   const { id, readPoint } = history.replica;

@@ -42,7 +42,7 @@ function resultText(moment: QuestionMoment, id: string, value: string): CaptionT
         claim,
         headline: `${id} returns the old value, ${quoteWord(value)}.`,
         detail:
-          'When the query arrived, its read point was still before your commit. Sharing storage does not remove replica lag.',
+          'The query ran at a read point before your commit. Sharing storage does not remove replica lag.',
       };
 }
 

@@ -50,11 +50,11 @@ export const prediction: Prediction = {
     {
       id: 'row.groups',
       claim: { groups: 4, copies: 6 },
-      headline: 'A larger database is split into protection groups.',
+      headline: 'A larger database is split into protection groups (PGs).',
       detail:
         'Each group is a range of pages, kept in six copies called segments. Here, four groups are spread over 12 storage nodes.',
       more: [
-        'A real protection group (PG) holds 10 GB. These hold ten pages each, so that a small table spans several.',
+        'A real protection group holds 10 GB. These hold ten pages each, so that a small table spans several.',
       ],
     },
   ],
@@ -62,7 +62,7 @@ export const prediction: Prediction = {
     id: 'row.prompt',
     claim: {},
     headline: 'Six nodes hold your row. What are the other six sent?',
-    detail: 'You update the row again. Does its redo go to all 12 storage nodes?',
+    detail: 'You update the row. Does its redo go to all 12 storage nodes?',
   },
 };
 

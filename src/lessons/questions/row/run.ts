@@ -29,7 +29,7 @@ const RUN = createWordRun(
           name: BLOG.database,
           tables: tables.map(({ create, rows }) => ({
             create: { ...create, name: BLOG },
-            rows: rows.slice(0, 18).map(([, item = null], k) => [k + 1, item]),
+            rows: rows.slice(1, 19).map(([, item = null], k) => [k + 1, item]),
           })),
         },
       ],

@@ -147,7 +147,7 @@ const committedText = (
   headline: `${quoteWord(wordAt(moment))} is committed, but no page on disk has it.`,
   detail: `The hexagon counts acks. ${capitalize(spellNumber(writeQuorum))} of ${spellNumber(copies)} are a write quorum, which makes the log durable up to the green line.`,
   more: [
-    'The log is enough, because the old page plus the record gives the new page. Only the writer and the read replica change the page at once, in their buffer caches.',
+    'The log is enough, because the old page plus the record gives the new page. The writer has the changed page in memory, in its buffer cache.',
   ],
 });
 
@@ -217,8 +217,8 @@ const MAX_PAGE_WAIT_US = seconds(5);
 function storedRowCaption(row: StoredRow, { view, group }: QuestionMoment): QuestionCaption {
   const { host, segment, text, isOnPage, isDiscarded, isTextOnPage, sinceCommitUs } = row;
   const result = isTextOnPage
-    ? `so the row now says ${quoteWord(text)}`
-    : 'along with later changes to the row';
+    ? `and says ${quoteWord(text)}`
+    : 'and has later changes to the row';
   if (isOnPage)
     return {
       id: 'write.page-saved',
@@ -228,7 +228,7 @@ function storedRowCaption(row: StoredRow, { view, group }: QuestionMoment): Ques
         ...(isTextOnPage && { showsStoredValue: text }),
       },
       headline: `Later, ${host} saves a new version of the page.`,
-      detail: `In the background, it applied the log up to log sequence number (LSN) ${row.pageLsn}, ${result}.${isDiscarded ? ' It then discarded the old records.' : ''}`,
+      detail: `In the background, each node applies its records${isDiscarded ? ' and discards them' : ''}. This page has reached log sequence number (LSN) ${row.pageLsn}, ${result}.`,
       more: [
         'Every redo record has an LSN, which gives its place in the log. No commit waits for a page to be saved.',
       ],

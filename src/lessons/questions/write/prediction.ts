@@ -30,7 +30,7 @@ export const prediction: Prediction = {
   prompt: {
     id: 'write.prompt',
     claim: {},
-    headline: 'You change one word. What does Aurora send to storage?',
+    headline: 'You update one row. What does Aurora send to storage?',
     detail:
       'MySQL sends its logs and two whole 16 KB pages, twice: the row’s page, and an undo page with the old value.',
   },
@@ -81,12 +81,12 @@ export const followUp: FollowUp = {
       claim: { hasWriter: true },
       headline: 'Instances run your SQL. Storage nodes keep the data.',
       detail:
-        'The writer makes every change, and a read replica only reads. Each Availability Zone (AZ) is a separate data center.',
+        'The writer makes every change, and a read replica only reads. Each gray band is one Availability Zone (AZ).',
     },
   ],
   prompt: {
     ...releasedFollowUp.prompt,
     detail:
-      'The writer has changed it in memory. The records are on their way, and a redo stream copies them to the replica.',
+      'The writer has changed it in memory, and sent the records. It also sends them to the replica, as a redo stream.',
   },
 };

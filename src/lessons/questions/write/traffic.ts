@@ -95,8 +95,9 @@ export function trafficText(moment: QuestionMoment): CaptionText {
     claim: { bytesSent: totalBytes(aurora) / aurora.length, showsText: [small, large] },
     headline: `Aurora sends only redo records: ${small}, not ${large}.`,
     detail:
-      'A redo record describes one change to one page. The network is the bottleneck, so Aurora never writes pages over it.',
+      'Each describes one change to one page. That makes six copies affordable, in three separate data centers called Availability Zones.',
     more: [
+'In the cloud, the network between a database and its storage is the bottleneck (SIGMOD 2017, section 1).',
       'Both figures come from simulating your UPDATE alone. They count what the disks receive, and the picture draws it to scale.',
       'MySQL commits after writing its redo log and its binlog. Later, it writes each changed page twice, to guard against a torn page.',
       'Under load, many changes share one page write, so the gap is smaller. AWS measured 7.7 times fewer I/Os per transaction at the writer (SIGMOD 2017, Table 1).',

@@ -45,7 +45,7 @@ function endingText(
     headline: `${subject} is lost, but was never confirmed.`,
     detail:
       hosts.length > 0
-        ? `Recovery annulled the write’s records on ${formatList(hosts)}.`
+        ? `Recovery kept every commit, and annulled this write on ${formatList(hosts)}.`
         : 'Its commit record reached no disk, so recovery could not keep it.',
   };
 }

@@ -15,6 +15,7 @@ import {
 } from './recovery-progress.ts';
 import { isGossipBlocked } from './uneven-logs.ts';
 
+const RECOVERING: Note = { wordings: ['recovering'], tone: 'warn' };
 const OWN_MARKERS = ['services', 'durable line'] as const;
 
 /** Names the highest reply, and contrasts the VCL with the fourth highest SCL if that is lower. */
@@ -80,7 +81,8 @@ function withExplainedDetails(
   choice: ClusterChoice,
 ): ClusterChoice {
   const hide = [...OWN_MARKERS, 'mtrs', 'epochs'] as const;
-  if (findRecoveringInstance(moment.view)) return { ...choice, hide };
+  const recovering = findRecoveringInstance(moment.view);
+  if (recovering) return { ...choice, hide, notes: { ...choice.notes, [recovering.id]: RECOVERING } };
   if (!points)
     return { ...choice, ...withoutWarnings(moment), hide: ['services', 'recovery details'] };
   const select = findWordRead(moment);

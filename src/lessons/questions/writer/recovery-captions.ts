@@ -31,13 +31,13 @@ export const UNTIL_VOLUME_OPENS: PauseCondition = {
 function pollingCaption(id: string, progress: RecoveryProgress): QuestionCaption {
   const { readQuorum, writeQuorum, hasReadQuorum } = progress;
   const replies = progress.replies.length;
-  const count = `${capitalize(spellCount(replies, 'segment has', 'segments have'))} replied with a segment complete LSN (SCL): the end of their unbroken log.`;
+  const count = `${capitalize(spellCount(replies, 'segment has', 'segments have'))} replied with a segment complete LSN (SCL), marked by a triangle.`;
   return {
     id: 'writer.polling',
     step: 'Recovery',
     claim: { recovering: id, showsCount: replies },
     headline: `${capitalize(nodeDisplayName(id))} asks the storage nodes where the log ends.`,
-    detail: `${count} Finding every commit takes ${spellNumber(readQuorum)}, a read quorum.`,
+    detail: `${count} Recovery needs ${spellNumber(readQuorum)} replies, a read quorum.`,
     more: [
       `Reopening the volume for writes takes ${spellNumber(writeQuorum)} nodes, a write quorum.`,
     ],
@@ -56,9 +56,10 @@ function whyHighest(progress: RecoveryProgress, vcl: Lsn): string {
   const fourth = replies[writeQuorum - 1];
   const mayBeDurable =
     replies.filter(({ scl }) => scl === vcl).length + silent.length >= writeQuorum;
+  const isCut = progress.hostsWith(({ last }) => last > vcl).length > 0;
   return fourth && fourth.scl < vcl && mayBeDurable
     ? `The fourth highest, ${fourth.scl}, could lose a commit: the silent ${formatList(silent.map(({ host }) => host))} may have ${vcl} too.`
-    : 'A commit may be on just one of the nodes that reply.';
+    : `Any one of them may hold a commit${isCut ? ', but the crossed-out records are in none' : ''}.`;
 }
 
 function highestSclText(progress: RecoveryProgress, vcl: Lsn): CaptionText {

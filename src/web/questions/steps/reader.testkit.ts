@@ -15,8 +15,14 @@ export class Reader {
   /** The captions that appeared and were replaced again without a press. */
   readonly vanished: string[] = [];
 
+  /** The ID of each caption at which the reader has stopped, in order. */
+  readonly ids: (string | undefined)[] = [];
+  /** A verdict is on screen for one step only. */
+  lastVerdict: Reader['step']['verdict'];
+
   constructor(app: Reader['app']) {
     this.app = app;
+this.#record();
   }
 
   static async open(name: LessonName, reducedMotion = true, link = ''): Promise<Reader> {
@@ -31,6 +37,12 @@ export class Reader {
     const { headline, detail } = this.step;
     return `${headline} ${detail}`;
   }
+
+  #record(): void {
+ const { id, verdict } = this.step;
+ this.ids.push(id);
+ this.lastVerdict = verdict ?? this.lastVerdict;
+}
 
   async #press(press: () => Promise<void>): Promise<void> {
     const { player, questions, frames } = this.app;
@@ -47,6 +59,7 @@ export class Reader {
     frames.advance(1_000);
     for (const stop of stops) stop();
     this.vanished.push(...seen.slice(1, -1));
+this.#record();
   }
 
   next = () => this.#press(() => this.app.questions.guide.next(this.step.action));

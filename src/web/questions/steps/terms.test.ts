@@ -5,10 +5,11 @@ import { glossaryTermsUsedIn } from '../../../lessons/glossary/auto-terms.ts';
 import { GLOSSARY, type GlossaryEntry } from '../../../lessons/glossary/glossary.ts';
 import { parseProse } from '../../../lessons/glossary/prose.ts';
 import { lessonScreenOf } from '../../../lessons/questions/names.ts';
-import { QUESTIONS } from '../../../lessons/questions/table.ts';
+import { QUESTIONS_IN_READING_ORDER } from '../../../lessons/course/order.ts';
 import type { ChapterStep, StepText } from '../../../lessons/steps/step.ts';
 import { openFirstScreen } from '../../landing/stepping.testkit.ts';
 import { Reader } from './reader.testkit.ts';
+import { walkMainPath } from './main-path.testkit.ts';
 
 const MAX_NEW_TERMS = 2;
 const WRITE_STEP_COUNT = 5;
@@ -79,7 +80,7 @@ it('introduces at most two terms on a screen, and spells out each abbreviation f
   const problems = [...mainPath.read('first screen', [opening])];
   problems.push(...new Vocabulary(mainPath).read('first screen', writeSteps));
   let withChapters = new Vocabulary();
-  for (const { name, chapters } of QUESTIONS) {
+  for (const { name, chapters } of QUESTIONS_IN_READING_ORDER) {
     const reader = await Reader.open(lessonScreenOf(name));
     problems.push(...mainPath.read(name, await reader.readToEnd()));
     withChapters = new Vocabulary(withChapters, mainPath);
@@ -90,4 +91,15 @@ it('introduces at most two terms on a screen, and spells out each abbreviation f
     }
   }
   expect(problems).toEqual([]);
+});
+
+it('labels the main path’s pictures only with terms that a caption has introduced', async () => {
+  const [opening = ''] = await readFirstScreen();
+  const known = new Set(glossaryTermsUsedIn(opening));
+  const early = (await walkMainPath()).flatMap((screen) => {
+    for (const term of glossaryTermsUsedIn(textOf(screen))) known.add(term);
+    const drawn = glossaryTermsUsedIn(screen.labels.join(' '));
+    return drawn.filter((term) => !known.has(term)).map((term) => `${screen.id}: ${term}`);
+  });
+  expect(early).toEqual([]);
 });

@@ -80,7 +80,7 @@ function diskWidthPx({ disk, hasValues }: ClusterShape, nodeW: number): number {
 function margins(shape: ClusterShape, { isNarrow, nodeW }: Frame, isStacked: boolean) {
   const { disk, segmentCount, hasSegmentPages } = shape;
   const segmentsPx = Math.min(
-    segmentCount * (hasSegmentPages ? PAGED_SEGMENT_PX : 42),
+    segmentCount * (hasSegmentPages ? PAGED_SEGMENT_PX : segmentCount > 2 || isNarrow ? 42 : 62),
     nodeW * (isNarrow ? 0.58 : 0.44),
     isNarrow ? Infinity : nodeW - 240,
   );

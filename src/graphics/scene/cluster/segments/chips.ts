@@ -10,7 +10,7 @@ import { drawSegmentPages } from './database-pages.ts';
 
 const CHIP_PX = 46;
 /** “PG” can be read as “page”, so a name of this width says “group”. */
-const SPELLED_NAME_PX = 54;
+const SPELLED_NAME_PX = 50;
 /** A chip of this width still holds one digit. */
 const MIN_CHIP_PX = 13;
 const MIN_PREFIXED_CHIP_PX = 32;

@@ -19,7 +19,7 @@ it('asks after the caption of its moment, and judges the choice from the run', a
   const lesson = await openFollowUp();
   const { lessons } = lesson.app;
   await lesson.move(-1);
-  expect(lesson.caption().headline).toContain('too few for recovery');
+  expect(lesson.caption().id).toBe('quorum.read-quorum');
   expect(verdictOf(lesson)?.text).toContain('The third');
   await lesson.move(1);
   expect(lessons.progress()).toBe('asking');
@@ -47,10 +47,10 @@ it('is not asked by a link without its key', async () => {
   const lesson = await openLesson(
     `${encodeLink({ ...content, ui: { q: 'quorum', choice: 1 } })}&simple=1`,
   );
-  expect(lesson.caption().action?.label).toBe('Read all rows');
+  expect(lesson.caption().action?.label).toBe('Kill C1');
   await lesson.move(1);
   await lesson.move(-1);
-  expect(lesson.caption().action?.label).toBe('Read all rows');
+  expect(lesson.caption().action?.label).toBe('Kill C1');
 });
 
 it('question 6 asks what a restart does to the waiting write', async () => {

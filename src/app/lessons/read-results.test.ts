@@ -8,7 +8,7 @@ const VIEWPORTS = [createQuestionViewport(1_280, 720), createQuestionViewport(39
 const DISPLAY = { theme: 'light', shownUs: 0, rateUs: 1, reducedMotion: true } as const;
 
 it.each([
-  ['#q=page', '“kettle”'],
+  ['#q=page', '“hello”'],
   ['#ch=s07.rebuild', '“pot”'],
   ['#ch=s07.behind', '“jar”'],
   ['#ch=s08.at-once', 'no row'],

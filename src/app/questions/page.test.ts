@@ -5,37 +5,40 @@ import type { QuestionMoment } from '../../lessons/questions/question.ts';
 import { segmentPageView } from '../../sim/aurora/view/view-segment-contents.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
+import { releasedLink } from './released/links.testkit.ts';
 
 const hostOf = ({ group }: QuestionMoment, segment: string): string | undefined =>
   group.segments.find(({ id }) => id === segment)?.host;
 
-const RECONSTRUCTED_HEADLINE = 'B1 reconstructed this page from its redo log.';
-
 it('reconstructs a page from one segment’s log when a replica reads a row on it', async () => {
   const { caption, runToResult, openingDurationMs, questions } = await openTestQuestion('page');
   expect(openingDurationMs).toBeLessThan(5_000);
-  expect(caption().headline).toBe('B1 has an old page and three newer redo records.');
-  expect(caption().action?.label).toBe('Read row 1970 on R1');
+  expect(caption().id).toBe('page.old');
+  expect(caption().action?.label).toBe('Read row 2000 on R1');
   const ms = await runToResult();
   expect(ms).toBeLessThan(5_000);
   expect(ms).toBeGreaterThan(2_000);
-  expect(caption().headline).toBe(RECONSTRUCTED_HEADLINE);
+  expect(caption().id).toBe('page.reconstructed');
   expect(caption().isAnswered).toBeFalsy();
   expect(questions.moment().page).toMatchObject({ segment: '0/c', recordCount: 3 });
 
   expect(await runToResult()).toBeLessThan(5_000);
-  expect(caption().headline).toBe('R1 no longer has this page, but B1 does.');
+  expect(caption().id).toBe('page.cache-lost');
   expect(await runToResult()).toBeLessThan(5_000);
   expect(caption()).toMatchObject({
-    headline: 'B1 served this page from its page cache.',
+    id: 'page.cache-hit',
     isAnswered: true,
   });
   const answers = [...questions.moment().eventsNewestFirst()].flatMap(({ notes }) =>
     notes.filter(({ type }) => type === 'page-answered'),
   );
   expect(answers[0]).toMatchObject({ segment: '0/c', hit: true, applied: 0 });
+});
 
-  // Other pages of the segment also have new redo records.
+it('offers the other changed pages of a released link’s run', async () => {
+  const { caption, runToResult } = await openTestQuestion('page', false, releasedLink('page'));
+  for (let k = 0; k < 3; k++) await runToResult();
+  expect(caption().id).toBe('page.cache-hit');
   let pages = 0;
   for (; caption().action && pages < 20; pages++) {
     expect(await runToResult()).toBeLessThan(5_000);
@@ -51,21 +54,25 @@ it('continues after the preferred storage node and the replica fail', async () =
   await questions.act({ op: 'crash', target: 'B1' });
   playUntilPaused();
   expect(caption()).toMatchObject({
-    headline: 'B1 is down. Its log and pages are still on disk.',
-    detail: 'Five other storage nodes can reconstruct the same page from the same redo records.',
+    id: 'page.node-down',
+    claim: { down: ['B1'], liveSegments: { min: 5 } },
   });
   expect(await runToResult()).toBeLessThan(5_000);
-  expect(caption().headline).toBe('B2 reconstructed this page from its redo log.');
+  expect(caption().claim?.served).toEqual({ node: 'B2', appliedRedo: true });
   await questions.act({ op: 'crash', target: 'R1' });
   playUntilPaused();
-  expect(caption().headline).toBe('R1 is down. It held only cached pages.');
+  expect(caption().id).toBe('page.replica-down');
   expect(await runToResult()).toBeLessThan(5_000);
   expect(caption().action?.label).toBe('Read the row again');
   expect(headline).not.toBe(caption().headline);
 });
 
 it.each([1, 2, 3, 4, 5, 6])('shows accurate captions with seed %i', async (seed) => {
-  const { caption, playUntilPaused, player, questions } = await openTestQuestion('page');
+  const { caption, playUntilPaused, player, questions } = await openTestQuestion(
+    'page',
+    false,
+    releasedLink('page'),
+  );
   player.open({ ...player.run(), seed }, { timeUs: 50_000, n: 0 });
   await player.settled();
   questions.resume({ kind: 'question', lesson: 'page' }, questions.question);
@@ -84,11 +91,7 @@ it.each([1, 2, 3, 4, 5, 6])('shows accurate captions with seed %i', async (seed)
     if (base?.type !== 'page-base') throw new Error('no segment served the page');
     const host = hostOf(questions.moment(), base.segment);
     const isBuilt = base.records.length > 0;
-    expect(caption().headline).toBe(
-      isBuilt
-        ? `${host} reconstructed this page from its redo log.`
-        : `${host} already had the latest version of this page.`,
-    );
+    expect(caption().claim?.served).toEqual({ node: host, appliedRedo: isBuilt });
     expect(Boolean(caption().isAnswered)).toBe(pages > 0 || !isBuilt);
     if (!isBuilt) continue;
     const { page } = base;

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { findWordWrite } from '../../lessons/questions/main-path/word-requests.ts';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { findInstanceView } from '../../status/components/nodes.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
+import { releasedLink } from './released/links.testkit.ts';
 
 type TestQuestion = Awaited<ReturnType<typeof openTestQuestion>>;
 
@@ -30,14 +32,14 @@ describe('the replica lag question', () => {
   it('pauses within five seconds, before showing its answer', async () => {
     const { openingDurationMs, caption } = await openTestQuestion('reader');
     expect(openingDurationMs).toBeLessThan(5_000);
-    expect(caption().headline).toBe('Read replica R1 shares the writer’s storage.');
+    expect(caption().id).toBe('reader.ready');
     expect(caption().isAnswered).toBeUndefined();
   });
 
   it.each([114, 1, 2, 3])(
-    'shows that writes do not wait for a slow replica (seed %i)',
+    'shows that writes do not wait for a slow replica under heavy load (seed %i)',
     async (seed) => {
-      const question = await openTestQuestion('reader');
+      const question = await openTestQuestion('reader', false, releasedLink('reader'));
       const { player, caption, runAction } = question;
       player.open({ ...player.run(), seed }, player.position());
       expect(replicaLagUs(question)).toBeLessThan(1_500);
@@ -45,7 +47,7 @@ describe('the replica lag question', () => {
 
       expect(await runAction()).toBeLessThan(5_000);
       expect(caption()).toMatchObject({
-        headline: 'Replica lag grows, and the writer does not wait.',
+        id: 'reader.lagging',
         isAnswered: true,
       });
       expect(replicaLagUs(question)).toBeGreaterThan(1_500);
@@ -53,15 +55,30 @@ describe('the replica lag question', () => {
       const before = medianWaitUs(commits.filter(({ timeUs }) => timeUs <= slowedUs));
       const since = medianWaitUs(commits.filter(({ timeUs }) => timeUs > slowedUs));
       expect(since).toBeLessThan(1.3 * before);
-      expect(caption().detail).toContain(`Commits still take ${(since / 1_000).toFixed(1)} ms.`);
+      expect(caption().detail).toContain(`${(since / 1_000).toFixed(1)} ms`);
 
       expect(await runAction()).toBeLessThan(5_000);
       // A message sent while the replica was slow may still be in flight.
-      if (caption().headline === 'R1 is catching up.') await runAction();
-      expect(caption().headline).toMatch(/^R1 has caught up: replica lag is [01]\.\d ms\.$/);
+      if (caption().id === 'reader.catching-up') await runAction();
+      expect(caption().id).toBe('reader.caught-up');
       expect(replicaLagUs(question)).toBeLessThan(1_500);
     },
   );
+
+  it('lags, and is still behind the reader’s commit when the stale row reaches the client', async () => {
+    const question = await openTestQuestion('reader');
+    const { caption, runAction, player, questions } = question;
+    await runAction();
+    expect(replicaLagUs(question)).toBeGreaterThan(3_000);
+    await runAction();
+    await runAction();
+    expect(caption().id).toBe('reader.stale');
+    expect(findInstanceView(player.view(), 'R1')?.readPoint).toBeLessThan(
+      findWordWrite(questions.moment())!.commitLsn!,
+    );
+    await runAction();
+    expect(replicaLagUs(question)).toBeLessThan(1_500);
+  });
 
   it('keeps writing while a replica is down, and the replica catches up after a restart', async () => {
     const question = await openTestQuestion('reader');
@@ -69,10 +86,10 @@ describe('the replica lag question', () => {
     const written = commitsOf(question).length;
     await questions.act({ op: 'crash', target: 'R1' });
     playUntilPaused();
-    expect(caption().headline).toBe('R1 is down. Writes continue.');
+    expect(caption().id).toBe('reader.down');
     expect(commitsOf(question).length).toBeGreaterThan(written);
     expect(await runAction()).toBeLessThan(5_000);
-    expect(caption().headline).toMatch(/^R1 has caught up: replica lag is [01]\.\d ms\.$/);
+    expect(caption().id).toBe('reader.caught-up');
     expect(replicaLagUs(question)).toBeLessThan(1_500);
   });
 

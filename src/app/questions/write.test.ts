@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { totalBytes } from '../../graphics/scene/lesson-diagrams/write-traffic.ts';
+import { simulateTraffic } from '../../lessons/questions/write/traffic.ts';
 import { currentWriter } from '../../status/components/nodes.ts';
 import { openLesson } from '../lessons/lesson.testkit.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
@@ -21,17 +23,17 @@ const sentSince = ({ player }: TestQuestion, timeUs: number) =>
     event && event.timeUs >= timeUs ? event.notes.filter(({ type }) => type === 'batch-sent') : [],
   );
 
-const COMMITTED = 'Committed. A write sends redo records, never pages.';
+const COMMITTED = 'write.committed';
 
-/** Takes the suggested actions up to the answer, and returns the headlines on the way. */
-async function headlinesUntilAnswer({ caption, runAction }: TestQuestion): Promise<string[]> {
-  const headlines: string[] = [];
+/** Takes the suggested actions up to the answer, and returns the captions' IDs on the way. */
+async function idsUntilAnswer({ caption, runAction }: TestQuestion): Promise<string[]> {
+  const ids: string[] = [];
   while (!caption().isAnswered) {
-    expect(headlines.length).toBeLessThan(12);
+    expect(ids.length).toBeLessThan(12);
     await runAction();
-    headlines.push(caption().headline);
+    ids.push(caption().id ?? '');
   }
-  return headlines;
+  return ids;
 }
 
 it.each(SEEDS)('sends redo records, but no pages, to six segments, with seed %i', async (seed) => {
@@ -39,45 +41,49 @@ it.each(SEEDS)('sends redo records, but no pages, to six segments, with seed %i'
   const { caption, runAction, player, questions, openingDurationMs } = question;
   expect(openingDurationMs).toBe(0);
   const { timeUs } = player.position();
-  expect(caption()).toMatchObject({ action: { label: 'Update a row' } });
+  expect(caption()).toMatchObject({ id: 'write.ready' });
   expect(caption().isAnswered).toBeUndefined();
 
   expect(await runAction()).toBeLessThan(5_000);
-  expect(caption().headline).toBe('The row changes in the writer’s memory.');
-  expect(await runAction()).toBeLessThan(5_000);
-  expect(caption().headline).toBe('The writer sends redo records to all six storage nodes.');
+  expect(caption().id).toBe('write.traffic');
   const fromWriter = player.view().flights.filter(({ from, to }) => from === 'W' && to !== 'R1');
   expect(fromWriter.map(({ kind }) => kind)).toEqual(Array(6).fill('redo'));
   const bytes = sentSince(question, timeUs).reduce(
     (sum, note) => sum + (note.type === 'batch-sent' ? note.bytes : 0),
     0,
   );
+  expect(caption().claim?.bytesSent).toBe(bytes);
 
   expect(await runAction()).toBeLessThan(5_000);
-  const host = /^(\w+) writes the records to disk/.exec(caption().headline)?.[1];
+  const host = caption().claim?.storedOn?.[0];
   const { group, write } = questions.moment();
   const holder = group.segments.find((segment) => segment.host === host);
   expect(holder?.scl).toBe(write?.commitLsn);
 
   expect(await runAction()).toBeLessThan(5_000);
-  expect(caption()).toMatchObject({
-    headline: 'Four acks make a write quorum: the write is durable.',
-  });
-  expect(questions.moment().group.meter).toMatchObject({ acked: 4, durable: true });
+  expect(caption().id).toBe('write.only-in-log');
+  expect(questions.moment().group.meter?.durable).toBe(true);
 
   expect(await runAction()).toBeLessThan(5_000);
   expect(caption()).toMatchObject({
-    headline: 'Committed. A write sends redo records, never pages.',
-  });
-  expect(caption().detail).toContain(`each storage node ${bytes} bytes instead of a 16 KB page`);
-
-  await runAction();
-  expect(caption().headline).toBe(`The page on ${host}’s disk has not changed yet.`);
-  expect(await runAction()).toBeLessThan(5_000);
-  expect(caption()).toMatchObject({
-    headline: `Later, ${host} saves a new version of the page.`,
+    claim: { rowOnDisk: { node: host, isSaved: true } },
     isAnswered: true,
   });
+  // The write's three records are the only ones that the picture can show as discarded.
+  const collected = player
+    .events()
+    .flatMap(({ notes }) => notes.filter(({ type }) => type === 'collected'));
+  expect(collected.at(-1)).toMatchObject({ records: 3, floor: write?.commitLsn });
+});
+
+it('compares the traffic that the sizes of the blocks and records add up to', () => {
+  const { mysql, aurora } = simulateTraffic('hello');
+  // Redo, binlog and checkpoint take a sector each. The row's page and the undo page are written twice.
+  expect(mysql.map((disk) => totalBytes([disk]))).toEqual(Array(4).fill(3 * 512 + 2 * 2 * 16_384));
+  expect(aurora.map((disk) => disk.map(({ kind }) => kind))).toEqual(
+    Array(6).fill(['log', 'log', 'log']),
+  );
+  expect(totalBytes(simulateTraffic('hello!').aurora) - totalBytes(aurora)).toBe(6);
 });
 
 it('reports how many nodes are up, and blocks a write without a quorum', async () => {
@@ -88,22 +94,20 @@ it('reports how many nodes are up, and blocks a write without a quorum', async (
     expect(playUntilPaused()).toBeLessThan(5_000);
   };
   await kill('A1');
-  expect(caption().headline).toBe('5 of 6 storage nodes are up.');
+  expect(caption().claim?.liveSegments).toBe(5);
   await kill('A2');
-  await runAction();
   await runAction();
   await kill('B1');
   expect(questions.moment().group.meter?.durable).toBe(false);
   while (caption().action?.label === 'Next step') await runAction();
   expect(caption().headline).toBe('This write is stuck at three acks.');
-  expect(await headlinesUntilAnswer(question)).toEqual(
-    expect.arrayContaining([COMMITTED, expect.stringMatching(/has not changed yet/)]),
+  expect(await idsUntilAnswer(question)).toEqual(
+    expect.arrayContaining([COMMITTED, 'write.page-old']),
   );
 });
 
 it('follows the write through a failover, and Undo returns to the kill', async () => {
   const { caption, runAction, questions } = await openTestQuestion('write');
-  await runAction();
   await runAction();
   const before = caption().headline;
   await questions.act({ op: 'crash', target: 'W' });
@@ -120,7 +124,7 @@ it('sends the write to the promoted replica after a failover', async () => {
   await questions.act({ op: 'crash', target: 'W' });
   playUntilPaused();
   expect(currentWriter(player.view())?.id).toBe('R1');
-  expect(await headlinesUntilAnswer(question)).toContain(COMMITTED);
+  expect(await idsUntilAnswer(question)).toContain(COMMITTED);
 });
 
 /** Release 0.1.0 made links like this one, to a run on which question 2 worked out a VDL. */
@@ -131,7 +135,7 @@ it('opens a published link to the run with gaps, and leads on to the lesson', as
   const { app, caption, press } = await openLesson(GAPS_LINK);
   const { vcl, vdl } = app.player.view().volume;
   expect(vcl).toBeGreaterThan(vdl);
-  expect(caption().headline).toBe(`The VCL is ${vcl}, and the VDL is ${vdl}.`);
+  expect(caption().id).toBe('write.gaps');
   await press(() => app.questions.runAction(caption().action!));
   expect(app.store.getState().lesson).toBe('vdl');
 });

@@ -4,6 +4,7 @@ import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { updateRowAction } from '../../lessons/questions/write-acts.ts';
 import { currentWriter } from '../../status/components/nodes.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
+import { releasedLink } from './released/links.testkit.ts';
 
 /** Opens the question, and kills the writer in the picture. Four segments still get the write. */
 async function openWithWriterDown(reducedMotion = false) {
@@ -19,36 +20,27 @@ it('loses no commit when the writer crashes, and continues on the promoted repli
   expect(openingDurationMs).toBeLessThan(5_000);
   expect(caption().action?.label).toBe('Kill A1 and A2');
   expect(await runToResult()).toBeLessThan(6_000);
-  expect(caption().headline).toBe('Recovery keeps the log up to LSN 1009.');
-  expect(caption().leadIn?.[0]?.detail).toBe(
-    'Together, 4 replies reach 1009, the new VCL (volume complete LSN). The fourth highest, 1006, could lose a commit: the silent A1 and A2 may have 1009 too.',
-  );
+  expect(caption().id).toBe('writer.kept');
+  expect(caption().leadIn?.[0]?.claim).toMatchObject({ recoveredVcl: 1009, showsCount: 4 });
+  expect(caption().leadIn?.[0]?.detail).toMatch(/1006.*A1 and A2/);
   expect(player.view().groups[0]?.segments.map(({ scl }) => scl)).toEqual([
     1009, 1009, 1009, 1006, 1009, 1006,
   ]);
   expect(caption().isAnswered).toBeUndefined();
   expect(await runToResult()).toBeLessThan(5_000);
   expect(currentWriter(player.view())?.id).toBe('R1');
+  expect(caption()).toMatchObject({ id: 'writer.opened', claim: { epoch: 2 } });
+  expect(caption().more?.join()).toMatch(/7 seconds.*60 s/);
+  await runToResult();
   expect(caption()).toMatchObject({
-    headline: 'The write survived, but was never confirmed.',
-    leadIn: [
-      {
-        headline: 'R1 opens the volume without replaying the log.',
-        detail: expect.stringContaining('raised the epoch to 2'),
-      },
-      {
-        headline: 'Failover: R1 is promoted, and no commit is lost.',
-        detail: expect.stringContaining(
-          'Writes paused for 7 seconds, omitting restart and DNS delays. Real failovers are typically under 60 s, often under 30 s',
-        ),
-      },
-    ],
+    id: 'writer.survived',
+    claim: { valueRead: 'hello' },
     isAnswered: true,
   });
   expect(questions.moment().lostCommitCount).toBe(0);
   await questions.runAction({ label: '', ...updateRowAction('R1', player.run()) });
   playUntilPaused();
-  expect(caption().headline).toBe('R1 now writes to the same storage nodes.');
+  expect(caption().id).toBe('writer.next-write');
 });
 
 it('kills only the clicked node, although the suggested action kills two', async () => {
@@ -77,7 +69,7 @@ it('lets the user act while the previous action is still playing', async () => {
   frames.advance(100);
   expect(player.rateUs()).not.toBe(rateUs);
   expect(playUntilPaused()).toBeLessThan(6_000);
-  expect(caption().leadIn?.[0]?.headline).toBe('The writer has recovered, and no commit is lost.');
+  expect(caption().id).toBe('writer.recovered');
 });
 
 it('describes the logs after the user’s own kills, and again from the link', async () => {
@@ -87,12 +79,10 @@ it('describes the logs after the user’s own kills, and again from the link', a
   player.intervene({ op: 'restore', target: 'W' });
   player.stepTo(({ notes }) => notes.some(({ type }) => type === 'recovery-points'));
   await player.settled();
-  expect(caption().leadIn?.[0]?.detail).toContain(
-    'Together, 5 replies reach 1009, the new VCL (volume complete LSN).',
-  );
+  expect(caption().leadIn?.[0]?.claim).toMatchObject({ recoveredVcl: 1009, showsCount: 5 });
   expect((await reload()).caption().detail).toBe(caption().detail);
   await runToResult();
-  expect(caption().leadIn?.[0]?.headline).toBe('The writer has recovered, and no commit is lost.');
+  expect(caption().id).toBe('writer.recovered');
 });
 
 it('returns to the moment before the crash on Undo', async () => {
@@ -113,7 +103,7 @@ it('marks what each rule of recovery is about', async () => {
   const labels = [0, 1].map((leadInIndex) =>
     draw({ ...questions.moment(), leadInIndex }, createQuestionViewport(390, 844), display)
       .scene.actors.flatMap((item) => (item.kind === 'text' ? item.text : []))
-      .filter((text) => /4th|new V|commit/.test(text)),
+      .filter((text) => /4th|new V|commit record/.test(text)),
   );
   expect(labels).toEqual([
     ['new VCL: 1009', '4th highest: 1006'],
@@ -122,12 +112,11 @@ it('marks what each rule of recovery is about', async () => {
 });
 
 it('explains an older link’s run, whose logs are level, without blaming the fourth highest', async () => {
-  const { player, reload } = await openTestQuestion('writer', true);
+  const { player, reload } = await openTestQuestion('writer', true, releasedLink('writer'));
   player.open({ ...player.run(), interventions: [] }, player.position());
   await player.settled();
   const { caption, runToResult } = await reload();
   await runToResult();
-  expect(caption().leadIn?.[0]?.detail).toMatch(
-    /^Together, 6 replies reach 1009.* just one of the nodes that reply/,
-  );
+  expect(caption().leadIn?.[0]?.claim).toMatchObject({ recoveredVcl: 1009, showsCount: 6 });
+  expect(caption().leadIn?.[0]?.detail).not.toContain('fourth');
 });

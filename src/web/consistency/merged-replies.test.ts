@@ -4,6 +4,7 @@ import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.t
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
 import { LogHistory } from '../../analysis/history/log-history.ts';
 import { openTestQuestion } from '../../app/questions/question-controller.testkit.ts';
+import { releasedLink } from '../../app/questions/released/links.testkit.ts';
 import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';
 import { testViewport } from '../../graphics/scene/texts.testkit.ts';
 import { parseScenarioFile } from '../../scenario/files/file.ts';
@@ -97,7 +98,11 @@ describe('merging the replies', () => {
   });
 
   it('is named by question 5 when the reader’s kills make it keep more', async () => {
-    const { questions, caption, playUntilPaused, runAction } = await openTestQuestion('writer');
+    const { questions, caption, playUntilPaused, runAction } = await openTestQuestion(
+      'writer',
+      false,
+      releasedLink('writer'),
+    );
     const click = async (op: 'crash' | 'restore', ...targets: string[]) => {
       for (const target of targets) await questions.act({ op, target });
       playUntilPaused();

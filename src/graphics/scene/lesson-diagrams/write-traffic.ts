@@ -190,7 +190,8 @@ function drawPanel(pen: Pen, panel: Panel, layout: Layout, word: string): void {
         align: 'right',
       });
     else {
-      const totalPx = 12 + pen.text('total', total, left, box.y + 92, { face: font(48, 700), fill });
+      const totalPx =
+        12 + pen.text('total', total, left, box.y + 92, { face: font(48, 700), fill });
       const style = { face: font(16), fill: colors.muted, maxWidth: box.w - totalPx - 2 * padPx };
       pen.text('purpose', `sent to write ${quoteWord(word)}`, left + totalPx, box.y + 92, style);
     }

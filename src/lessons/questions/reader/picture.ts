@@ -2,10 +2,10 @@ import type { LogMarker } from '../../../analysis/cluster-model/model.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
 import type { ClusterChoice } from '../cluster-renderer.ts';
 import { findWordWrite } from '../main-path/word-requests.ts';
+import { isWordRun } from '../main-path/word-run.ts';
 import type { QuestionMoment } from '../question.ts';
 import { formatUsAsMs, HIGH_LAG_US, replicaLagHistory, replicaLagUs } from './lag-history.ts';
 import { latestRead } from './word-steps.ts';
-import { isWordRun } from '../main-path/word-run.ts';
 
 /** At this scale, the read point of a slow replica is still within the logs. */
 const lsnsPerColumn = ({ run }: QuestionMoment): number => (isWordRun(run) ? 3 : 10);

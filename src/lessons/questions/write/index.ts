@@ -216,9 +216,7 @@ const MAX_PAGE_WAIT_US = seconds(5);
 /** The caption for the row's page on a node's disk, before and after the node changes it. */
 function storedRowCaption(row: StoredRow, { view, group }: QuestionMoment): QuestionCaption {
   const { host, segment, text, isOnPage, isDiscarded, isTextOnPage, sinceCommitUs } = row;
-  const result = isTextOnPage
-    ? `and says ${quoteWord(text)}`
-    : 'and has later changes to the row';
+  const result = isTextOnPage ? `and says ${quoteWord(text)}` : 'and has later changes to the row';
   if (isOnPage)
     return {
       id: 'write.page-saved',

@@ -63,7 +63,12 @@ function chooseWritePicture(moment: QuestionMoment): ClusterChoice {
   const row = findStoredRow(moment);
   if (row && moment.group.writesOk) {
     const opened = { id: row.host, page: row.page, row: row.key };
-    return { follows: 'write', write: row.write, opened, hide: ['count', 'durable line', 'services'] };
+    return {
+      follows: 'write',
+      write: row.write,
+      opened,
+      hide: ['count', 'durable line', 'services'],
+    };
   }
   if (latestUserWrite(moment) || moment.view.groups.length > 1) return {};
   // The logs would answer the prediction, and another session's write would be taken for the user's.

@@ -30,7 +30,7 @@ export const prediction: Prediction = {
   prompt: {
     id: 'write.prompt',
     claim: {},
-    headline: 'You update one row. What does Aurora send to storage?',
+    headline: 'You update one row. What does Aurora’s writer send?',
     detail:
       'MySQL sends its logs and two whole 16 KB pages, twice: the row’s page, and an undo page with the old value.',
   },

@@ -97,7 +97,7 @@ export function trafficText(moment: QuestionMoment): CaptionText {
     detail:
       'Each describes one change to one page. That makes six copies affordable, in three separate data centers called Availability Zones.',
     more: [
-'In the cloud, the network between a database and its storage is the bottleneck (SIGMOD 2017, section 1).',
+      'In the cloud, the network between a database and its storage is the bottleneck (SIGMOD 2017, section 1).',
       'Both figures come from simulating your UPDATE alone. They count what the disks receive, and the picture draws it to scale.',
       'MySQL commits after writing its redo log and its binlog. Later, it writes each changed page twice, to guard against a torn page.',
       'Under load, many changes share one page write, so the gap is smaller. AWS measured 7.7 times fewer I/Os per transaction at the writer (SIGMOD 2017, Table 1).',

@@ -82,7 +82,8 @@ function withExplainedDetails(
 ): ClusterChoice {
   const hide = [...OWN_MARKERS, 'mtrs', 'epochs'] as const;
   const recovering = findRecoveringInstance(moment.view);
-  if (recovering) return { ...choice, hide, notes: { ...choice.notes, [recovering.id]: RECOVERING } };
+  if (recovering)
+    return { ...choice, hide, notes: { ...choice.notes, [recovering.id]: RECOVERING } };
   if (!points)
     return { ...choice, ...withoutWarnings(moment), hide: ['services', 'recovery details'] };
   const select = findWordRead(moment);

@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { openTestQuestion } from '../../../app/questions/question-controller.testkit.ts';
+import { releasedLink } from '../../../app/questions/released/links.testkit.ts';
 import { encloses } from '../../../graphics/scene/drawing/geometry.ts';
 import { withOutlines } from '../../../graphics/scene/lesson-diagrams/outlines.ts';
 import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
@@ -58,7 +59,7 @@ it.each(QUESTIONS.slice(1))('labels the hexagon’s number in $name', async ({ n
 
 describe('question 2', () => {
   it('keeps the page inside the writer while the redo records travel', async () => {
-    const question = await openTestQuestion('write', true);
+    const question = await openTestQuestion('write', true, releasedLink('write'));
     await actUntil(question, ({ writeStep }) => writeStep?.request.stages.length === 2);
     for (const { scene, boxes } of pictures(question)) {
       const row = sceneItems(scene).find(
@@ -95,10 +96,12 @@ it('question 7 shows the writer committing to both sets during the repair', asyn
   expect(sceneTexts(pictures(question)[0]!.scene).join()).toMatch(/old.*new/);
 });
 
-describe('question 9', () => {
+describe('a released link to question 9', () => {
   it('shows all 42 segments, and highlights none before the insert', async () => {
     const { redo } = sceneColors('light');
-    const [large, laptop, , , phone] = pictures(await openTestQuestion('row', true));
+    const [large, laptop, , , phone] = pictures(
+      await openTestQuestion('row', true, releasedLink('row')),
+    );
     for (const picture of [large, laptop, phone]) {
       const chips = sceneItems(picture!.scene).filter(({ id }) =>
         /segment-\d\/\w(?:@\w+)?$/.test(id),
@@ -109,7 +112,7 @@ describe('question 9', () => {
   });
 
   it('shows the word on its page in the writer', async () => {
-    const question = await openTestQuestion('row', true);
+    const question = await openTestQuestion('row', true, releasedLink('row'));
     await question.runAction();
     const [large, laptop, , , phone] = pictures(question);
     for (const picture of [large, laptop, phone])
@@ -117,12 +120,14 @@ describe('question 9', () => {
   });
 
   it('wires only the six nodes of the row’s group, out of twelve', async () => {
-    const question = await openTestQuestion('row', true);
+    const question = await openTestQuestion('row', true, releasedLink('row'));
     await actUntil(question, ({ view }) => view.hosts.length === 12);
-    expect(question.caption().detail).toMatch(/^They hold PG\s3, .* the other six nothing\.$/);
+    expect(question.caption().id).toBe('row.recipients');
     const members = question.player.view().groups[3]!.segments.map(({ host }) => host);
     for (const { scene, description } of pictures(question)) {
-      expect(description).toMatch(/A2: sent nothing\. A3: has your row.*page \d+, PG 3\.$/);
+      expect(description).toMatch(
+        /A2: sent nothing\. A3: has the row.*page \d+, protection group 3\.$/,
+      );
       const wired = sceneItems(scene).flatMap(
         ({ id }) => /^wire:W-([ABC]\d)\./.exec(id)?.[1] ?? [],
       );
@@ -132,7 +137,7 @@ describe('question 9', () => {
   });
 
   it('is legible at every step, and ends with both databases changed in one segment', async () => {
-    const question = await openTestQuestion('row', true);
+    const question = await openTestQuestion('row', true, releasedLink('row'));
     await actUntil(question, ({ view }) => view.hosts.length === 12);
     await actUntil(question, () => {
       for (const { scene } of pictures(question)) expect(findIllegibleTexts(scene)).toEqual([]);

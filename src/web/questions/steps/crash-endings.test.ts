@@ -12,9 +12,7 @@ const [TWO, FOUR, COMMIT] = [
   'Crash at four copies',
   'Crash after the commit',
 ];
-const LOST = 'The write is lost, but was never confirmed.';
-const SURVIVED = 'The write survived, but was never confirmed.';
-const COMMITTED = 'The write committed, and it is still there.';
+const [LOST, SURVIVED, COMMITTED] = ['writer.lost', 'writer.survived', 'writer.committed'];
 
 const optionLabels = ({ step }: Reader) => step.options?.map(({ label }) => label);
 
@@ -49,13 +47,14 @@ it.each([
   const cuts: (readonly string[])[] = [];
   while (!reader.step.isAnswered) {
     expectCaptionHolds(reader);
-    if (/cuts the log/.test(reader.text)) cuts.push(nodesWithAnnulledRecords(reader));
+    expect(reader.step.verdict).toBeFalsy();
+    if (reader.step.id === 'writer.cut') cuts.push(nodesWithAnnulledRecords(reader));
     await reader.next();
   }
   expectCaptionHolds(reader);
   expect(cuts).toEqual(annulledOn.length > 0 ? [annulledOn] : []);
   expect(nodesWithAnnulledRecords(reader)).toEqual(annulledOn);
-  expect(reader.step.headline).toBe(ending);
+  expect(reader.step.id).toBe(ending);
   expect(reader.step.verdict?.text).toMatch(
     /^You were right: “It depends”\. This time: “[\w ]+”\.$/,
   );
@@ -65,26 +64,26 @@ it('plays each remaining ending with one press, and keeps count in the link', as
   const reader = await Reader.open('writer', false);
   await reader.choose(1);
   await reader.readToEnd();
-  expect(reader.text).toMatch(/on A1 and A2\. Two endings remain\.$/);
+  expect(reader.step.claim?.valueRead).toBe('book');
   expect(optionLabels(reader)).toEqual(['Seen: lost', FOUR, COMMIT]);
   await reader.takeOption(COMMIT);
-  expect(reader.step.headline).toBe(COMMITTED);
+  expect(reader.step.id).toBe(COMMITTED);
   await reader.back();
-  expect(reader.step.headline).toBe(LOST);
+  expect(reader.step.id).toBe(LOST);
   await reader.takeOption(COMMIT);
   const friend = await reader.reload();
-  expect(friend.text).toMatch(/^The write committed.* One ending remains\.$/);
+  expect(friend.step).toMatchObject({ id: COMMITTED, claim: { valueRead: 'hello' } });
   expect(optionLabels(friend)).toEqual(['Seen: lost', FOUR, 'Seen: committed']);
   await friend.takeOption(FOUR);
-  expect(friend.text).toMatch(/^The write survived.* all three endings\.$/);
+  expect(friend.step).toMatchObject({ id: SURVIVED, claim: { valueRead: 'hello' } });
   await friend.takeOption('Seen: lost');
-  expect(friend.step.headline).toBe(LOST);
+  expect(friend.step.id).toBe(LOST);
   expect(nodesWithAnnulledRecords(friend)).toEqual(['A1', 'A2']);
   expect([...reader.vanished, ...friend.vanished]).toEqual([]);
 });
 
 it.each([
-  [0, 'possible', '“It survives” can happen too. This time: “It is lost”.'],
+  [0, 'possible', 'This time: “It is lost”. With other timing, you would be right.'],
   [1, 'right', 'You were right: “It is lost”.'],
   [2, 'wrong', 'You predicted “Half of it is applied”. Result: “It is lost”.'],
 ])('judges choice %i as %s when the write is lost', async (choice, kind, text) => {
@@ -99,26 +98,28 @@ it('keeps a write with two copies if the reader spares its nodes', async () => {
   await reader.choose(3);
   await reader.takeOption(TWO);
   await reader.act('crash', 'C2');
-  expect((await reader.readToEnd()).join()).not.toMatch(/cuts the log|annulled/);
-  expect(reader.step.headline).toBe(SURVIVED);
+  await reader.readToEnd();
+  expect(reader.ids).not.toContain('writer.cut');
+  expect(reader.step.id).toBe(SURVIVED);
   expect(optionLabels(reader)).toEqual([TWO, 'Seen: survived', COMMIT]);
 });
 
 describe('a released link, made after predicting “It is lost”', () => {
   it.each([
-    ['beforeKills', /^The last write reached four segments/],
-    ['cut', /^Recovery keeps the log up to LSN 1009\..*No disk has a later record/],
-    ['commitRecord', /A transaction survives if its commit record is kept\.$/],
-    ['promoted', /^Failover: R1 is promoted, and no commit is lost\./],
-    ['nextWrite', /^R1 now writes to the same storage nodes\./],
-  ] as const)('opens at %s, and leads to the end and back', async (step, text) => {
+    ['beforeKills', 'writer.reached'],
+    ['cut', 'writer.kept'],
+    ['commitRecord', 'writer.kept'],
+    ['promoted', 'writer.promoted'],
+    ['nextWrite', 'writer.next-write'],
+  ] as const)('opens at %s, and leads to the end and back', async (step, id) => {
     const reader = await Reader.open('writer', true, RELEASED_LINKS[step]);
-    expect(reader.text).toMatch(text);
+    expect(reader.step.id).toBe(id);
     await reader.readToEnd();
-    expect(reader.step.verdict).toEqual({
+    expect(reader.lastVerdict).toEqual({
       kind: 'possible',
-      text: '“It is lost” can happen too. This time: “It survives”.',
+      text: 'This time: “It survives”. With other timing, you would be right.',
     });
-    expect((await reader.readBack())[0]).toContain('What happens to it?');
+    await reader.readBack();
+    expect(reader.step.id).toBe('writer.prompt');
   });
 });

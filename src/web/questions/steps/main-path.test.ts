@@ -20,7 +20,10 @@ it('takes at most 39 screens before the ending, and repeats none', () => {
 });
 
 it.each([
-  ['whether a write goes to memory or to disk', ['write.stored', 'write.page-saved', 'page.reconstructed']],
+  [
+    'whether a write goes to memory or to disk',
+    ['write.stored', 'write.page-saved', 'page.reconstructed'],
+  ],
   ['whether redo goes to every node', ['row.recipients']],
   ['where several databases are stored', ['row.databases']],
 ])('answers %s within 20 screens', (_, ids) => {
@@ -35,7 +38,9 @@ it('keeps each caption short, and true of its run and its picture', () => {
 });
 
 it('changes the picture at every screen that offers no choice of actions', () => {
-  const unchanged = screens.filter(({ labels, options }, k) => !options && labels[0] === screens[k - 1]?.labels[0]);
+  const unchanged = screens.filter(
+    ({ labels, options }, k) => !options && labels[0] === screens[k - 1]?.labels[0],
+  );
   expect(idsOf(unchanged)).toEqual([]);
 });
 
@@ -69,5 +74,7 @@ it('shows no page read before the prediction about quorums', () => {
 it.each(['book', 'WWWWWWWW’🦋'])('takes the same steps with the word “%s”', async (word) => {
   const others = await walkMainPath(word);
   expect(idsOf(others)).toEqual(idsOf(screens));
-  expect(others.flatMap(({ mismatches }) => mismatches.filter((text) => text.startsWith('illegible')))).toEqual([]);
+  expect(
+    others.flatMap(({ mismatches }) => mismatches.filter((text) => text.startsWith('illegible'))),
+  ).toEqual([]);
 });

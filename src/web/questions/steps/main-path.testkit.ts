@@ -1,3 +1,4 @@
+import { vi } from 'vitest';
 import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
 import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
@@ -5,14 +6,22 @@ import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
 import { DEFAULT_WORD } from '../../../text/word.ts';
 import { findPictureMismatches } from '../caption-claims/picture.testkit.ts';
 import { findRunMismatches } from '../caption-claims/run-checks.testkit.ts';
-import { vi } from 'vitest';
 
-const VIEWPORTS = [createQuestionViewport(1_440, 900), createQuestionViewport(1_280, 720), createQuestionViewport(390, 844)];
+const VIEWPORTS = [
+  createQuestionViewport(1_440, 900),
+  createQuestionViewport(1_280, 720),
+  createQuestionViewport(390, 844),
+];
 const MAX_SCREENS = 60;
 
 function readScreen({ app, caption }: Awaited<ReturnType<typeof openLesson>>) {
   const [moment, text] = [app.questions.moment(), caption()];
-  const display = { theme: 'light', shownUs: app.player.shownUs(), rateUs: 1, reducedMotion: true } as const;
+  const display = {
+    theme: 'light',
+    shownUs: app.player.shownUs(),
+    rateUs: 1,
+    reducedMotion: true,
+  } as const;
   const draw = app.questions.question!.createRenderer(estimateTextWidth);
   const pictures = VIEWPORTS.map((viewport) => draw(moment, viewport, display));
   return {
@@ -32,7 +41,7 @@ function readScreen({ app, caption }: Awaited<ReturnType<typeof openLesson>>) {
 export async function walkMainPath(word = DEFAULT_WORD) {
   const lesson = await openLesson('#q=write');
   const { app } = lesson;
-  app.word.setState(word);
+  app.playing.word.setState(word);
   app.questions.refresh();
   const screens: ReturnType<typeof readScreen>[] = [];
   while (app.store.getState().lesson !== 'answers' && screens.length < MAX_SCREENS) {

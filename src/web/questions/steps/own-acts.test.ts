@@ -11,16 +11,16 @@ it.each([
   await reader.choose(1);
   await reader.act(op, target);
   await reader.readToEnd();
-  expect(reader.step.verdict?.text).toBe(
+  expect(reader.lastVerdict?.text).toBe(
     `You were right: “The third”. This run includes your own ${acts}.`,
   );
 });
 
 it.each([
-  ['quorum', ['A1', 'B1', 'C1'], [/That is the write quorum/, /Any three overlap any four/]],
-  ['quorum', ['A1', 'B1', 'C1', 'C2'], [/That is the write quorum/, /Any three overlap any four/]],
+  ['quorum', ['A1', 'B1', 'C1'], ['quorum.writes-stop', 'quorum.read-quorum']],
+  ['quorum', ['A1', 'B1', 'C1', 'C2'], ['quorum.writes-stop', 'quorum.read-quorum']],
   ['zone', ['B1', 'B2'], [/designed to lose an AZ plus one/]],
-  ['writer', ['W'], [/Failover starts after/]],
+  ['writer', ['W'], ['writer.down']],
   ['repair', ['A2'], [/It may only be slow/]],
 ] as const)('%s: killing %j before choosing skips no explanation', async (name, nodes, rules) => {
   const reader = await Reader.open(name);

@@ -17,9 +17,9 @@ it.each(LESSON_NAMES)('%s: no caption vanishes, and each can be stepped back to'
 
 it('keeps the reader’s place among the explanations of one moment', async () => {
   const reader = await Reader.open('writer');
-  for (let k = 0; k < 5; k++) await reader.next();
+  for (let k = 0; k < 4; k++) await reader.next();
   const { text } = reader;
-  expect(text).toContain('starts from the highest SCL');
+  expect(reader.step.id).toBe('writer.highest-scl');
   expect((await reader.reload()).text).toBe(text);
   await reader.app.questions.open('zone');
   await reader.app.questions.open('writer');

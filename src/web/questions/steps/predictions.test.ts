@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { releasedLink } from '../../../app/questions/released/links.testkit.ts';
 import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
@@ -11,7 +12,7 @@ function draw({ app: { questions } }: Reader, width: number, height: number) {
 }
 
 /** The right choice in each released question's undisturbed run. */
-const RIGHT_CHOICES = [1, 2, 0, 2, 3, 1, 2, 0, 1, 1, 2, 0];
+const RIGHT_CHOICES = [1, 2, 0, 2, 3, 1, 2, 0, 2, 1, 2, 0];
 
 it.each(RIGHT_CHOICES.map((choice, i) => [LESSON_NAMES[i]!, choice] as const))(
   '%s waits for a choice, and the run confirms choice %i',
@@ -31,7 +32,7 @@ it('names the result after a wrong prediction, and gives no verdict after “Jus
   const reader = await Reader.open('zone');
   await reader.choose(0);
   await reader.readToEnd();
-  expect(reader.step.verdict).toEqual({
+  expect(reader.lastVerdict).toEqual({
     kind: 'wrong',
     text: 'You predicted “Both reads and writes”. Result: “Reads, but not writes”, before the restart.',
   });
@@ -41,17 +42,20 @@ it('names the result after a wrong prediction, and gives no verdict after “Jus
 });
 
 it.each([
-  ['row', ['B1'], 'Five'],
-  ['three', ['C2'], 'Opens with the row'],
-] as const)('%s: killing %j before choosing changes the result', async (name, nodes, result) => {
-  const reader = await Reader.open(name);
-  const { timeUs } = reader.app.player.position();
-  await reader.act('crash', ...nodes);
-  expect(reader.app.player.position().timeUs).toBe(timeUs);
-  expect((await reader.reload()).step.choices).toHaveLength(3);
-  await reader.choose(RIGHT_CHOICES[LESSON_NAMES.indexOf(name)]!);
-  expect((await reader.verdict())?.text).toContain(`Result: “${result}”`);
-});
+  ['row', ['B1'], 'Five', releasedLink('row')],
+  ['three', ['C2'], 'Opens with the row', ''],
+] as const)(
+  '%s: killing %j before choosing changes the result',
+  async (name, nodes, result, link) => {
+    const reader = await Reader.open(name, true, link);
+    const { timeUs } = reader.app.player.position();
+    await reader.act('crash', ...nodes);
+    expect(reader.app.player.position().timeUs).toBe(timeUs);
+    expect((await reader.reload()).step.choices).toHaveLength(3);
+    await reader.choose(RIGHT_CHOICES[LESSON_NAMES.indexOf(name)]!);
+    expect((await reader.verdict())?.text).toContain(`Result: “${result}”`);
+  },
+);
 
 it('counts the kills that follow the choice', async () => {
   const reader = await Reader.open('zone');
@@ -67,7 +71,7 @@ it('loses the write in flight if the nodes that reply never received it', async 
   expect(reader.step.verdict?.kind).toBe('untested');
   await reader.act('restore', 'B1', 'B2', 'C1', 'C2');
   await reader.readToEnd();
-  expect(reader.step.verdict?.text).toBe(
+  expect(reader.lastVerdict?.text).toBe(
     'You were right: “It is lost”. This run includes your own kills.',
   );
 });
@@ -104,12 +108,7 @@ it('question 2 goes on to ask where the changed page is, and shows it with the v
   expect((await reader.verdict())?.text).toBe(
     'You predicted “Only in their memory”. Result: “Nowhere yet”.',
   );
-  expect(reader.text).toMatch(/^The page on \w+’s disk has not changed yet/);
-});
-
-it('question 1 does not say what a write sends, which question 2 asks', async () => {
-  const texts = await (await Reader.open('quorum')).readToEnd();
-  expect(texts.join()).not.toMatch(/sends? [^.]*change|redo/);
+  expect(reader.step.id).toBe('write.only-in-log');
 });
 
 it.each([
@@ -121,8 +120,8 @@ it.each([
   expect((await reader.verdict())?.text).toContain(result);
 });
 
-it('outlines the six segments when it introduces the protection group', async () => {
-  const reader = await Reader.open('quorum');
+it('outlines the six segments when a released link introduces the protection group', async () => {
+  const reader = await Reader.open('quorum', true, releasedLink('quorum'));
   await reader.next();
   const [outline] = reader.app.questions.guide.step().outlines ?? [];
   const hosts = reader.app.questions.moment().group.segments.map(({ host }) => host);

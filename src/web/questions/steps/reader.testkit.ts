@@ -22,7 +22,7 @@ export class Reader {
 
   constructor(app: Reader['app']) {
     this.app = app;
-this.#record();
+    this.#record();
   }
 
   static async open(name: LessonName, reducedMotion = true, link = ''): Promise<Reader> {
@@ -39,10 +39,10 @@ this.#record();
   }
 
   #record(): void {
- const { id, verdict } = this.step;
- this.ids.push(id);
- this.lastVerdict = verdict ?? this.lastVerdict;
-}
+    const { id, verdict } = this.step;
+    this.ids.push(id);
+    this.lastVerdict = verdict ?? this.lastVerdict;
+  }
 
   async #press(press: () => Promise<void>): Promise<void> {
     const { player, questions, frames } = this.app;
@@ -59,7 +59,7 @@ this.#record();
     frames.advance(1_000);
     for (const stop of stops) stop();
     this.vanished.push(...seen.slice(1, -1));
-this.#record();
+    this.#record();
   }
 
   next = () => this.#press(() => this.app.questions.guide.next(this.step.action));

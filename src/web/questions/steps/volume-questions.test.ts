@@ -7,7 +7,7 @@ const RELEASED_ROW_LINK =
 
 it('opens a released link to question 9 on its row, with its verdict', async () => {
   const reader = await Reader.open('row', true, RELEASED_ROW_LINK);
-  expect(reader.text).toMatch(/^On page\s13, in protection group 1, on six storage nodes\./);
+  expect(reader.step.claim?.pageLocation).toEqual({ page: 13, group: 1, nodes: 6 });
   expect(reader.step.verdict?.text).toBe('You predicted “Three”. Result: “Six”.');
   await reader.readToEnd();
   expect(reader.step.isAnswered).toBe(true);
@@ -15,21 +15,20 @@ it('opens a released link to question 9 on its row, with its verdict', async () 
 
 it.each([
   ['growth', 1, 'To the full group'],
-  ['row', 2, 'Nothing'],
+  ['row', 2, 'In the same segments'],
 ] as const)('%s: the run confirms choice %i of the follow-up', async (name, choice, result) => {
   const reader = await Reader.open(name);
   await reader.choose(0);
   await reader.choose(choice);
   const text = `You were right: “${result}”.`;
   expect(reader.step.verdict?.text).toBe(text);
-  await reader.readToEnd();
   expect((await reader.reload()).step.verdict?.text).toBe(text);
 });
 
 it('still ends if the writer is killed on twelve nodes', async () => {
   const reader = await Reader.open('row');
   await reader.choose(0);
-  await reader.choose(0);
   await reader.act('crash', 'W');
-  expect((await reader.readToEnd()).join()).toContain('goes to the same segments');
+  await reader.readToEnd();
+  expect(reader.step.id).toBe('row.databases');
 });

@@ -1,7 +1,7 @@
 /** Release 1.0 made these links, one at each screen, always after choosing the second answer. */
 import { expect, it } from 'vitest';
-import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
-import SCREENS from './released-links.json' with { type: 'json' };
+import { openLesson } from '../../lessons/lesson.testkit.ts';
+import SCREENS from './links.json' with { type: 'json' };
 
 it.each(SCREENS)('link %# keeps its run, its caption $id and its verdict', async (screen) => {
   const { app, caption } = await openLesson(screen.link);
@@ -13,7 +13,9 @@ it.each(SCREENS)('link %# keeps its run, its caption $id and its verdict', async
   if (screen.result) expect(verdict?.text).toContain(screen.result);
 });
 
-const FIRST_SCREENS = SCREENS.filter(({ id }, k) => id.split('.')[0] !== SCREENS[k - 1]?.id.split('.')[0]);
+const FIRST_SCREENS = SCREENS.filter(
+  ({ id }, k) => id.split('.')[0] !== SCREENS[k - 1]?.id.split('.')[0],
+);
 
 it.each(FIRST_SCREENS)('a link to $id leads on to the answer', async ({ link }) => {
   const { finish, caption, verdicts } = await openLesson(link);

@@ -92,6 +92,7 @@ const questionRenderers = [
     'loss-odds/odds-picture.ts',
     'question-viewport.ts',
     'volume-picture.ts',
+    'write-traffic.ts',
   ].map((file) => `lesson-diagrams/${file}`),
 ].map((file) => `graphics/scene/${file}`);
 

@@ -36,15 +36,15 @@ const KEY_TERMS: readonly CaptionTerm[] = [
  * it.
  */
 const EXAM_ANSWERS = {
-  'failures before writes stop': /Three nodes left: writes stop/,
-  'failures before reads and recovery stop': /Three copies are a read quorum, so recovery/,
-  'what a write sends': /A write sends redo records, never pages/,
-  'how a page is reconstructed': /reconstructed this page from its redo log/,
-  'what a replica does': /applies the writer’s redo records to its cache/,
-  'what a writer crash costs': /no commit is lost\. Writes paused for \d+ seconds/,
-  'how a group is repaired': /copied the 10 GB segment from/,
-  'how a volume grows': /adds a protection group for every 10 GB/,
-  'why it beats mirrored MySQL': /One parallel round trip instead of 12 sequential hops/,
+  'failures before writes stop': 'quorum.writes-stop',
+  'failures before reads and recovery stop': 'zone.plus-one',
+  'what a write sends': 'write.traffic',
+  'how a page is reconstructed': 'page.reconstructed',
+  'what a replica does': 'reader.prompt',
+  'what a writer crash costs': 'writer.promoted',
+  'how a group is repaired': 'repair.copied',
+  'how a volume grows': 'growth.size',
+  'why it beats mirrored MySQL': 'mysql.result',
 };
 
 /** Ends the test if a question never reaches its answer. */
@@ -58,6 +58,7 @@ test('by keyboard, the questions teach all 16 terms and the nine exam answers wi
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const seenTerms = new Set<string>();
   const captions: string[] = [];
+  const ids: (string | null)[] = [];
   let clicks = 0;
 
   /**
@@ -69,6 +70,7 @@ test('by keyboard, the questions teach all 16 terms and the nine exam answers wi
     await expect(questionCaption(page)).not.toHaveAttribute('aria-busy');
     const caption = questionCaption(page).locator('..');
     captions.push((await caption.locator('> *').allTextContents()).join(' '));
+    ids.push(await questionCaption(page).getAttribute('data-caption'));
     const marked = await caption
       .locator('[data-term]:visible')
       .evaluateAll((all) => all.map((term) => term.getAttribute('data-term')));
@@ -118,6 +120,6 @@ test('by keyboard, the questions teach all 16 terms and the nine exam answers wi
 
   expect([...seenTerms].toSorted()).toEqual(KEY_TERMS.toSorted());
   for (const [question, answer] of Object.entries(EXAM_ANSWERS))
-    expect.soft(captions.join('\n'), question).toMatch(answer);
+    expect.soft(ids, question).toContain(answer);
   test.info().annotations.push({ type: 'clicks', description: String(clicks) });
 });

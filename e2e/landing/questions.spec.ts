@@ -117,13 +117,13 @@ test('the writer’s crash has three endings, and the focus moves to one that re
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   await button('It depends').press('Enter');
   await button('Crash after the commit').press('Enter');
-  await expect(questionCaption(page)).toContainText('The writer is down');
+  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'writer.reached');
   await answerQuestion(page, () => actionButton(page).press('Enter'));
-  await expect(questionCaption(page)).toContainText('The write committed');
+  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'writer.committed');
   await expect(button('Crash at two copies')).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(questionCaption(page)).toContainText('The write is lost');
+  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'writer.lost');
   await expect(button('Crash at four copies')).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.getByText('You have seen all three endings.')).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Seen:/ })).toHaveCount(3);
 });

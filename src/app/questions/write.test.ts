@@ -31,7 +31,7 @@ async function idsUntilAnswer({ caption, runAction }: TestQuestion): Promise<str
   while (!caption().isAnswered) {
     expect(ids.length).toBeLessThan(12);
     await runAction();
-    ids.push(caption().id ?? '');
+    ids.push(caption().id);
   }
   return ids;
 }
@@ -100,7 +100,7 @@ it('reports how many nodes are up, and blocks a write without a quorum', async (
   await kill('B1');
   expect(questions.moment().group.meter?.durable).toBe(false);
   while (caption().action?.label === 'Next step') await runAction();
-  expect(caption().headline).toBe('This write is stuck at three acks.');
+  expect(caption().id).toBe('step.stuck-on-acks');
   expect(await idsUntilAnswer(question)).toEqual(
     expect.arrayContaining([COMMITTED, 'write.page-old']),
   );
@@ -111,9 +111,9 @@ it('follows the write through a failover, and Undo returns to the kill', async (
   await runAction();
   const before = caption().headline;
   await questions.act({ op: 'crash', target: 'W' });
-  expect(caption().headline).toBe('The writer is down.');
+  expect(caption().id).toBe('failover.writer-down');
   for (let k = 0; k < 3; k++) await runAction();
-  expect(caption().headline).toBe('The write survived, although its client got an error.');
+  expect(caption().id).toBe('failover.write-survived');
   questions.undo();
   expect(caption().headline).toBe(before);
 });

@@ -29,8 +29,8 @@ it('loses no commit when the writer crashes, and continues on the promoted repli
   expect(caption().isAnswered).toBeUndefined();
   expect(await runToResult()).toBeLessThan(5_000);
   expect(currentWriter(player.view())?.id).toBe('R1');
-  expect(caption()).toMatchObject({ id: 'writer.opened', claim: { epoch: 2 } });
-  expect(caption().more?.join()).toMatch(/7 seconds.*60 s/);
+  expect(caption()).toMatchObject({ id: 'writer.promoted', leadIn: [{ claim: { epoch: 2 } }] });
+  expect(caption().detail).toMatch(/7 seconds.*60 s/);
   await runToResult();
   expect(caption()).toMatchObject({
     id: 'writer.survived',

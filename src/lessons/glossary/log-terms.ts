@@ -45,7 +45,7 @@ export const LOG_TERMS = {
     definition:
       'The segment complete LSN (SCL) is the log sequence number up to which one segment (a storage node’s copy of the data) has received every redo record, with no gaps. Each ack reports it to the writer.',
     source: citeSigmod2018('2.3'),
-    demoLink: '#q=write',
+    demoLink: '#q=vdl',
   },
   PGCL: {
     term: 'Protection group complete LSN',
@@ -61,7 +61,7 @@ export const LOG_TERMS = {
     definition:
       'The volume complete LSN (VCL) is the log sequence number up to which every redo record has reached its write quorum: with one protection group, the fourth highest segment complete LSN (SCL). Crash recovery instead starts from the highest SCL among the replies.',
     source: citeSigmod2017('4.1'),
-    demoLink: '#q=write',
+    demoLink: '#q=vdl',
   },
   VDL: {
     term: 'Volume durable LSN',
@@ -69,7 +69,7 @@ export const LOG_TERMS = {
     definition:
       'The volume durable LSN (VDL) is the last end of a mini-transaction (an atomic group of records) at or below the volume complete LSN (VCL), up to which four segments have every record. A commit returns once the VDL reaches its commit record.',
     source: citeSigmod2017('4.1'),
-    demoLink: '#q=write',
+    demoLink: '#q=vdl',
   },
   LAL: {
     term: 'LSN allocation limit',

@@ -7,7 +7,7 @@
 import { describe, expect, it } from 'vitest';
 import { adjacentLesson } from '../../lessons/course/order.ts';
 import { loadQuestion } from '../../lessons/questions/load.ts';
-import { type LessonName } from '../../lessons/questions/names.ts';
+import type { LessonName } from '../../lessons/questions/names.ts';
 import { BASE_CONFIG } from '../../scenario/demonstrations/base-config.ts';
 import { PRESETS } from '../../scenario/presets.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
@@ -25,8 +25,12 @@ const EXHAUSTIVE_US = millis(Number(process.env['COMMIT_STALLS_MS'] ?? 0));
 
 const configs = new Map(PRESETS.map(({ id, config }) => [id, config]));
 for (let name: LessonName | null = 'copies'; name !== null; name = adjacentLesson(name, 1)) {
-  const opening = (await loadQuestion(name))?.opening();
-  if (opening) configs.set(`question ${name}`, opening.run.scenario.config);
+  const question = await loadQuestion(name);
+  const run = question?.opening()?.run;
+  if (!run) continue;
+  configs.set(`question ${name}`, run.scenario.config);
+  const released = question?.editionFor?.({ ...run, interventions: [] })?.opening();
+  if (released) configs.set(`released question ${name}`, released.run.scenario.config);
 }
 
 function configOf(id: string): ClusterConfig {
@@ -108,8 +112,8 @@ describe('commits do not stall after a single fault', () => {
 describe.each([
   ['one-group', 'crash zone C', 2_500],
   ['one-group', 'long read on W', 500],
-  ['question reader', 'no fault', 250],
-  ['question reader', 'isolate R1', 250],
+  ['released question reader', 'no fault', 250],
+  ['released question reader', 'isolate R1', 250],
   ['tiny-cache', 'isolate R1', 500],
 ])('%s with %s', (id, name, ms) => {
   it.each([

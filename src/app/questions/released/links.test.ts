@@ -21,5 +21,5 @@ it.each(FIRST_SCREENS)('a link to $id leads on to the answer', async ({ link }) 
   const { finish, caption, verdicts } = await openLesson(link);
   await finish(1);
   expect(caption().isAnswered).toBe(true);
-  expect(verdicts.at(-1)?.kind).toMatch(/right|wrong/);
+  expect(verdicts.at(-1)?.kind).toMatch(/right|possible|wrong/);
 });

@@ -1,6 +1,5 @@
 /** Draws what each disk receives for one write, on mirrored MySQL and on Aurora. Area stands for bytes. */
 import { sum } from 'd3-array';
-import { PAGE_BYTES } from '../../../sim/database/pages/page.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import { quoteWord } from '../../../text/word.ts';
 import { baselineAt, fitText, font, pageOutline } from '../cluster/marks.ts';
@@ -21,6 +20,7 @@ export type Traffic = readonly (readonly DiskWrite[])[];
 
 export interface TrafficData {
   readonly word: string;
+  readonly pageBytes: number;
   readonly mysql: Traffic;
   readonly aurora: Traffic;
   /** False while the reader predicts what Aurora sends. */
@@ -40,6 +40,7 @@ interface Layout {
   readonly panels: readonly Panel[];
   /** The side of the square that stands for a page. */
   readonly pagePx: number;
+  readonly pageBytes: number;
   readonly isCompact: boolean;
 }
 
@@ -92,7 +93,7 @@ function layoutPanels(
       box: boxAt(1),
     },
   ];
-  return { panels, pagePx, isCompact };
+  return { panels, pagePx, pageBytes: data.pageBytes, isCompact };
 }
 
 const pagesIn = (writes: readonly DiskWrite[]) => writes.filter(({ kind }) => kind !== 'log');
@@ -139,7 +140,7 @@ function drawDisk(
   const { logPx } = sizesOf(isCompact);
   const { x } = center(box);
   const pages = pagesIn(writes);
-  const sidePx = pagePx * Math.sqrt(logBytesIn(writes) / PAGE_BYTES);
+  const sidePx = pagePx * Math.sqrt(logBytesIn(writes) / layout.pageBytes);
   const log = rect(x - sidePx / 2, box.y + (logPx - sidePx) / 2, sidePx, sidePx);
   pen.rect('log', 'mark', log, 1, { fill: colors.redo, stroke: colors.redoStroke, width: 1 });
   const labelPx = clamp(Math.round(pagePx / 4), 12, 16);

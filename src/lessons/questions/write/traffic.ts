@@ -54,6 +54,7 @@ export function simulateTraffic(word: string): Omit<TrafficData, 'isRevealed'> {
   const run = createWordRun({ maxGroups: 1 }, [actAt(1, writeWordAct(ORDER_ID, word, 'W'))]);
   return {
     word,
+    pageBytes: PAGE_BYTES,
     mysql: trafficOf(createMysqlTimeline(run), ({ envelope: { message } }) =>
       message.type === 'WRITE_BLOCK' || message.type === 'MIRROR_BLOCK'
         ? blockWrites(message.block)

@@ -108,6 +108,7 @@ function promotedTexts(
       claim: { writer: id, epoch, showsText: [`epoch ${epoch}`] },
       headline: `${id} opens the volume without replaying the log.`,
       detail: `Storage nodes apply redo themselves. ${id} raised the volume’s epoch to ${epoch}, so they reject the old writer’s lower number: that is fencing.`,
+      more: ['Before it opened the volume, it brought a write quorum up to date.'],
     },
     {
       id: 'writer.promoted',
@@ -140,17 +141,12 @@ function openedCaption(
   const isPromoted = writer.id.startsWith('R') && writer.id !== progress.oldWriter;
   const [opened, promoted] = promotedTexts(writer, moment);
   if (awaitsReadBack(moment)) {
-    const more = [
-      'It first brought a write quorum up to date.',
-      promoted.detail,
-      ...(promoted.more ?? []),
-    ];
     const action = {
       label: 'Read your row',
       acts: [readWordAct(writer.id)],
       until: untilResult(1_000),
     };
-    return { ...(isPromoted ? { ...opened, more } : recovered), action };
+    return { ...(isPromoted ? { ...promoted, leadIn: [opened] } : recovered), action };
   }
   if (isWordRun(moment.run) || isReplay(moment.run)) return ending;
   return { ...ending, leadIn: isPromoted ? [opened, promoted] : [recovered] };

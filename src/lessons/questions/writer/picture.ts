@@ -87,9 +87,12 @@ function withExplainedDetails(
   if (!points)
     return { ...choice, ...withoutWarnings(moment), hide: ['services', 'recovery details'] };
   const select = findWordRead(moment);
-  return select && !awaitsReadBack(moment)
-    ? { ...choice, follows: 'read', select, hide: [...hide, 'count'] }
-    : { ...choice, hide: ['services', 'mtrs'] };
+  if (select && !awaitsReadBack(moment))
+    return { ...choice, follows: 'read', select, hide: [...hide, 'count'] };
+  // After the lead-in about the epoch, the picture shows the cluster back at work.
+  return moment.leadInIndex === 0
+    ? { ...choice, hide: ['services', 'mtrs'] }
+    : { ...choice, hide: ['services', 'mtrs', 'scls', 'count'] };
 }
 
 export function chooseFailoverPicture(moment: QuestionMoment): ClusterChoice {

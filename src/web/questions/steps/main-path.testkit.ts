@@ -31,7 +31,7 @@ function readScreen({ app, caption }: Awaited<ReturnType<typeof openLesson>>) {
     /** The picture's text at each screen size. */
     labels: pictures.map(({ scene }) => sceneTexts(scene).join(' ')),
     mismatches: [
-      ...findRunMismatches(text.claim ?? {}, moment),
+      ...findRunMismatches(text.claim, moment),
       ...pictures.flatMap((picture) => findPictureMismatches(text, true, picture, moment)),
     ],
   };

@@ -19,15 +19,15 @@ it.each([
 it.each([
   ['quorum', ['A1', 'B1', 'C1'], ['quorum.writes-stop', 'quorum.read-quorum']],
   ['quorum', ['A1', 'B1', 'C1', 'C2'], ['quorum.writes-stop', 'quorum.read-quorum']],
-  ['zone', ['B1', 'B2'], [/designed to lose an AZ plus one/]],
-  ['writer', ['W'], ['writer.down']],
-  ['repair', ['A2'], [/It may only be slow/]],
+  ['zone', ['B1', 'B2'], ['zone.beyond-design']],
+  ['writer', ['W'], ['writer.reached']],
+  ['repair', ['A2'], ['repair.unresponsive']],
 ] as const)('%s: killing %j before choosing skips no explanation', async (name, nodes, rules) => {
   const reader = await Reader.open(name);
   await reader.act('crash', ...nodes);
   await reader.choose(1);
-  const texts = await reader.readToEnd();
-  for (const rule of rules) expect(texts.filter((text) => rule.test(text))).toHaveLength(1);
+  await reader.readToEnd();
+  for (const rule of rules) expect(reader.ids.filter((id) => id === rule)).toHaveLength(1);
 });
 
 // The picture of the odds has nothing to kill.
@@ -49,24 +49,31 @@ it('the verdict mentions the reader’s own dropped message', async () => {
   for (let k = 0; k < 4 && !findDrop(); k++) await reader.next();
   await questions.guide.act(findDrop()!);
   expect(reader.text).toContain('The redo to A1 is lost');
-  expect(reader.step.verdict?.text).toContain('This run includes your own dropped messages.');
   expect((await reader.reload()).text).toBe(reader.text);
   await reader.back();
-  expect(player.run().interventions.map(({ act }) => act.op)).toEqual(['sql']);
+  expect(player.run().interventions.map(({ act }) => act.op)).toEqual(['reserve-row', 'sql']);
+  await reader.choose(0);
+  await questions.guide.act(findDrop()!);
+  expect((await reader.verdict())?.text).toContain('This run includes your own dropped messages.');
 });
 
 it.each([
   ['zone', 'Reads, but not writes'],
   ['reader', 'They are about as fast as before'],
-] as const)('%s: dates the result “%s” once a restart has ended it', async (name, result) => {
-  const reader = await Reader.open(name);
-  await reader.act('crash', 'A1');
-  await reader.choose(0);
-  expect((await reader.verdict())?.text).toContain(`“${result}”. This run includes your own kills`);
-  await reader.act('restore', 'A1');
-  expect(reader.step.verdict?.text).toContain(`“${result}”, before the restart.`);
-  expect((await reader.reload()).step.verdict).toEqual(reader.step.verdict);
-});
+] as const)(
+  '%s: no longer states the result “%s” once a restart has ended it',
+  async (name, result) => {
+    const reader = await Reader.open(name);
+    await reader.act('crash', 'A1');
+    await reader.choose(0);
+    expect((await reader.verdict())?.text).toContain(
+      `“${result}”. This run includes your own kills`,
+    );
+    await reader.act('restore', 'A1');
+    expect(reader.step.verdict).toBeFalsy();
+    expect((await reader.reload()).step.verdict).toEqual(reader.step.verdict);
+  },
+);
 
 it.each([[['A2']], [['A1', 'A2']], [['B1']]])(
   'does not blame the slow replica for the kill of %j',

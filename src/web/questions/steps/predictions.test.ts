@@ -34,7 +34,7 @@ it('names the result after a wrong prediction, and gives no verdict after “Jus
   await reader.readToEnd();
   expect(reader.lastVerdict).toEqual({
     kind: 'wrong',
-    text: 'You predicted “Both reads and writes”. Result: “Reads, but not writes”, before the restart.',
+    text: 'You predicted “Both reads and writes”. Result: “Reads, but not writes”.',
   });
   await reader.readBack();
   await reader.readToEnd();

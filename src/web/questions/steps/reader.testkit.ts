@@ -16,7 +16,7 @@ export class Reader {
   readonly vanished: string[] = [];
 
   /** The ID of each caption at which the reader has stopped, in order. */
-  readonly ids: (string | undefined)[] = [];
+  readonly ids: string[] = [];
   /** A verdict is on screen for one step only. */
   lastVerdict: Reader['step']['verdict'];
 

@@ -76,11 +76,17 @@ function diskWidthPx({ disk, hasValues }: ClusterShape, nodeW: number): number {
   return 14 + (nodeW < 520 ? VALUE_PAGE_PX.narrow : VALUE_PAGE_PX.wide + OLD_LABEL_PX);
 }
 
+/** Two segments have space to spell out “group”. */
+function segmentPx({ segmentCount, hasSegmentPages }: ClusterShape, isNarrow: boolean): number {
+  if (hasSegmentPages) return PAGED_SEGMENT_PX;
+  return segmentCount > 2 || isNarrow ? 42 : 62;
+}
+
 /** Returns the width left of the logs, for names, and right of them, for pages and the magnifier. */
 function margins(shape: ClusterShape, { isNarrow, nodeW }: Frame, isStacked: boolean) {
-  const { disk, segmentCount, hasSegmentPages } = shape;
+  const { disk, segmentCount } = shape;
   const segmentsPx = Math.min(
-    segmentCount * (hasSegmentPages ? PAGED_SEGMENT_PX : segmentCount > 2 || isNarrow ? 42 : 62),
+    segmentCount * segmentPx(shape, isNarrow),
     nodeW * (isNarrow ? 0.58 : 0.44),
     isNarrow ? Infinity : nodeW - 240,
   );

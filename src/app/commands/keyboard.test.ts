@@ -143,10 +143,11 @@ describe('the keyboard', () => {
     expect(commandIdFor(press('@', { code: 'KeyQ', ...altGraph }))).toBeNull();
   });
 
-  it('uses Command instead of Control on Apple systems', async () => {
+  it('uses Command on Apple systems, where Control only undoes and redoes', async () => {
     const apple = { ...DEFAULT_OPTIONS, isApple: true };
     expect(commandIdFor(press('z', { metaKey: true }), 'stage', apple)).toBe('undo');
-    expect(commandIdFor(press('z', ctrl), 'stage', apple)).toBeNull();
+    expect(commandIdFor(press('z', ctrl), 'stage', apple)).toBe('undo');
+    expect(commandIdFor(press('k', ctrl), 'stage', apple)).toBeNull();
   });
 
   it('ignores browser shortcuts and function keys', async () => {

@@ -106,7 +106,8 @@ function typesSymbolWithAlt(press: KeyPress, isApple: boolean): boolean {
 export function shortcutsForKey(press: KeyPress, isApple: boolean): readonly string[] {
   const { key, ctrlKey, metaKey, altKey, altGraph } = press;
   if (altKey || altGraph) return typesSymbolWithAlt(press, isApple) ? [key] : [];
-  if (isApple ? ctrlKey : metaKey) return [];
+  // Undo and redo take Control on a Mac too, as they do in released embeds of a log.
+  if (isApple ? ctrlKey && !/^[yz]$/i.test(key) : metaKey) return [];
   const prefix = ctrlKey || metaKey ? 'Ctrl+' : '';
   return [typedShortcut(press), physicalShortcut(press)].flatMap((name) =>
     name ? [prefix + name] : [],

@@ -6,6 +6,8 @@ import { takeTable } from './table-store.ts';
 
 /** Other data can have the shape of a log, so the text must also use one of these names. */
 const LOG_NAMES = /\b(LSNs?|[ABC][12]|SN\d+|(node|segment)s?\d*)\b/i;
+/** A SQL table may well have a column named node or segment, so those do not stop an import. */
+const ONLY_LOG_NAMES = /\bLSNs?\b|\bA1\b.*\bC2\b/is;
 const LSN_HEADER = /^\W{0,9}LSN\b.*[\r\n]/im;
 /** The start of each layout, which identifies a log even if it has a mistake further down. */
 const LOG_STARTS = [
@@ -24,7 +26,7 @@ export async function openTable(
   { canImport = false } = {},
 ): Promise<boolean> {
   const start = text.slice(0, MAX_TABLE_BYTES);
-  if (!LOG_NAMES.test(start)) return false;
+  if (!(canImport ? ONLY_LOG_NAMES : LOG_NAMES).test(start)) return false;
   const table = parseTable(text);
   if (!table.ok && (isTooLarge(text) || !LOG_STARTS.some((pattern) => pattern.test(text)))) {
     if (canImport || !LSN_HEADER.test(start)) return false;

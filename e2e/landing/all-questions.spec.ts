@@ -1,4 +1,4 @@
-import { QUESTIONS } from '../../src/lessons/questions/table.ts';
+import { MAIN_PATH, QUESTIONS } from '../../src/lessons/questions/table.ts';
 import { courseLink } from '../course-page.ts';
 import {
   expect,
@@ -21,7 +21,7 @@ test('the answer sheet has a Print button and prints on one page', async ({ page
   await page.evaluate(namePublicSite, PUBLIC_SITE);
   await page.goto('/#q=answers');
   const print = page.getByRole('button', { name: 'Print' });
-  await expect(page.getByRole('listitem')).toHaveCount(QUESTIONS.length);
+  await expect(page.getByRole('listitem')).toHaveCount(MAIN_PATH.length);
   await expectAccessibleInBothThemes(page);
   await print.click();
   await expect.poll(() => page.evaluate(() => 'printed' in window)).toBe(true);

@@ -54,8 +54,10 @@ function focusScreen(module: ScreenModule, before: ScreenModule, focused: Elemen
   if (document.activeElement?.closest('[role=dialog]:not(#course)')) return;
   if (module === 'workbench') focusWhenMounted('show-simple');
   else if (before === 'workbench' && module !== 'chapter') focusWhenMounted(ALL_TOOLS_BUTTON_ID);
-  else if (!focused?.isConnected)
-    document.querySelector<HTMLElement>('[data-initial-focus], #playback')?.focus();
+  else if (!focused?.isConnected) {
+    const initial = document.querySelector<HTMLElement>('[data-initial-focus]');
+    (initial ?? document.getElementById('playback'))?.focus();
+  }
 }
 
 /** Moves the focus to a new screen, because the control that opened it has been unmounted. */

@@ -52,13 +52,14 @@ export function createQuestionViewport(
   const narrow = widthPx < NARROW_WIDTH_PX;
   const isShort = heightPx < SHORT_HEIGHT_PX;
   const design = narrow ? PHONE_DESIGN : WIDE_DESIGN;
-  const top = placement === 'projector' || placement === 'none' ? 12 : narrow || isShort ? 56 : 72;
+  const headerPx = narrow || isShort ? 56 : 72;
+  const top = { below: headerPx, bottom: headerPx, projector: 12, beside: 48, none: 12 }[placement];
   const defaultCaptionPx = narrow ? 320 : isShort ? 220 : 236;
   const captionPx = {
     below: defaultCaptionPx,
     bottom: narrow ? 276 : defaultCaptionPx,
     projector: PRESENTATION_CAPTION_RATIO * heightPx,
-    beside: 56,
+    beside: 52,
     none: 0,
   }[placement];
   const captionY = Math.max(top + 120, heightPx - captionPx);

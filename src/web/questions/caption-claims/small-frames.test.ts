@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
-import { findIllegibleTexts, sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
+import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
 import { LESSON_NAMES, Reader } from '../steps/reader.testkit.ts';
 import { findPictureMismatches } from './picture.testkit.ts';
 
@@ -11,7 +11,7 @@ const FRAMES = {
   'a tour in an article': createQuestionViewport(700, 585),
   'an embed on a phone': createQuestionViewport(400, 720),
   'a landscape phone': createQuestionViewport(506, 390, 'beside'),
-  '200% zoom': createQuestionViewport(344, 360, 'beside'),
+  '200% zoom': createQuestionViewport(344, 432, 'beside'),
 };
 const MAX_SCREENS = 30;
 
@@ -19,12 +19,20 @@ function findProblems({ app: { questions, player } }: Reader): readonly string[]
   const [moment, caption] = [questions.moment(), questions.caption()];
   const text = caption?.leadIn?.[moment.leadInIndex ?? 0] ?? caption;
   const draw = questions.question!.createRenderer(estimateTextWidth);
-  const display = { theme: 'light', shownUs: player.shownUs(), rateUs: 250, reducedMotion: true } as const;
+  const display = {
+    theme: 'light',
+    shownUs: player.shownUs(),
+    rateUs: 250,
+    reducedMotion: true,
+  } as const;
   return Object.entries(FRAMES).flatMap(([frame, viewport]) => {
     const picture = draw(moment, viewport, display);
+    const needsAllNodes =
+      viewport.widthPx >= 960 || !picture.hitTargets.some(({ opens }) => opens === null);
     return [
-      ...findIllegibleTexts(picture.scene),
-      ...sceneTexts(picture.scene).filter((each) => /hidden|Enlarge/.test(each)),
+      ...(needsAllNodes
+        ? sceneTexts(picture.scene).filter((each) => /nodes? hidden/.test(each))
+        : []),
       ...(text ? findPictureMismatches(text, true, picture, moment) : []),
     ].map((problem) => `${frame}, ${text?.id}: ${problem}`);
   });

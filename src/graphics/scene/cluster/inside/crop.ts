@@ -7,6 +7,8 @@ import { isFollowedNode, keepNodes, withOmittedNote } from '../layout/omit.ts';
 /** The height of a card with room for every detail, and of one with room for the essentials. */
 const ROOMY_CARD_PX = 230;
 const MIN_CARD_PX = 128;
+/** An opened page needs more, to show the rows that its records change. */
+const MIN_PAGE_CARD_PX = 160;
 
 function keepZoneOf(model: ClusterModel, id: string): ClusterModel {
   const { client } = model;
@@ -37,8 +39,10 @@ export function cropToOpened(model: ClusterModel, id: string, area: Rect): Clust
   const row = keepNodes(zone, (node) => node.id === id);
   const hasOthers = ({ zones }: ClusterModel) =>
     zones.flatMap(({ nodes, instances }) => [...nodes, ...instances]).length > 1;
+  const interior = model.opened?.interior;
+  const minPx = interior?.kind === 'node' && interior.page ? MIN_PAGE_CARD_PX : MIN_CARD_PX;
   const fitting = [group, zone, row]
     .filter(hasOthers)
-    .find((candidate) => cardPx(candidate) >= MIN_CARD_PX);
+    .find((candidate) => cardPx(candidate) >= minPx);
   return withOmittedNote(model, fitting ?? keepOnly(row, id), `while ${id} is open`);
 }

@@ -86,7 +86,7 @@ export function drawBinlogBracket(
   const y = axisY + maxDepthPx + labelFontPx * 1.3;
   const face = createCanvasFont('ui', labelFontPx, 600);
   if (narrow) {
-    const names = '6 hops for the redo log, 6 for the binlog';
+    const names = '6 hops for redo, 6 for the binlog';
     pen.text('names', names, startX, y, {
       face: createCanvasFont('ui', 13, 500),
       fill: colors.redoText,

@@ -11,7 +11,7 @@ const FRAMES = {
   'a tour in an article': createQuestionViewport(700, 585),
   'an embed on a phone': createQuestionViewport(400, 720),
   'a landscape phone': createQuestionViewport(506, 390, 'beside'),
-  '200% zoom': createQuestionViewport(344, 432, 'beside'),
+  '200% zoom': createQuestionViewport(384, 432, 'beside'),
 };
 const MAX_SCREENS = 30;
 

@@ -25,6 +25,8 @@ import {
  * no node names.
  */
 const MAX_HEXAGON_RADIUS_PX = 83;
+/** A smaller hexagon has no space for its number of copies. */
+const MIN_HEXAGON_RADIUS_PX = 41;
 const LANDMARKS: readonly (readonly [years: number, name: string])[] = [
   [1, '1 year'],
   [4_500, 'first pyramids'],
@@ -71,7 +73,7 @@ function layoutOdds({ three, six, hasTicks }: OddsData, viewport: QuestionViewpo
   const { narrow, scale, toScreen, widthPx } = viewport;
   const [from, decade, y, top] = narrow ? [34, 31.5, 372, 216] : [150, 112, 508, 286];
   const x = scaleLog([1, 10], [toScreen(from, 0).x, toScreen(from + decade, 0).x]);
-  const r = Math.min(MAX_HEXAGON_RADIUS_PX, (narrow ? 52 : 100) * scale);
+  const r = clamp((narrow ? 52 : 100) * scale, MIN_HEXAGON_RADIUS_PX, MAX_HEXAGON_RADIUS_PX);
   const createMarker = (name: string, slots: string, perYear: number): RiskMarker => {
     // An expected time that is off the scale is pinned just beyond the last landmark.
     const axisX = x(Math.min(1 / perYear, 1.4 * MAX_REPORTED_YEARS));

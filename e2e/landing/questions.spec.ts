@@ -109,7 +109,7 @@ test('on a phone, a long caption’s links stay clear of the bar', async ({ page
   expect(bar.y - links.y - links.height).toBeGreaterThanOrEqual(8);
 });
 
-test('the writer’s crash has three endings, and the focus moves to one that remains', async ({
+test('the writer’s crash has three endings, and the focus returns to the main button', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -120,10 +120,9 @@ test('the writer’s crash has three endings, and the focus moves to one that re
   await expect(questionCaption(page)).toHaveAttribute('data-caption', 'writer.reached');
   await answerQuestion(page, () => actionButton(page).press('Enter'));
   await expect(questionCaption(page)).toHaveAttribute('data-caption', 'writer.committed');
-  await expect(button('Crash at two copies')).toBeFocused();
-  await page.keyboard.press('Enter');
+  await button('Crash at two copies').press('Enter');
   await expect(questionCaption(page)).toHaveAttribute('data-caption', 'writer.lost');
-  await expect(button('Crash at four copies')).toBeFocused();
-  await page.keyboard.press('Enter');
+  await expect(actionButton(page)).toBeFocused();
+  await button('Crash at four copies').press('Enter');
   await expect(page.getByRole('button', { name: /^Seen:/ })).toHaveCount(3);
 });

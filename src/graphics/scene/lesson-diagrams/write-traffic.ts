@@ -55,7 +55,7 @@ const sizesOf = (isCompact: boolean) => (isCompact ? SIZES.compact : SIZES.full)
 export const totalBytes = (traffic: Traffic): number => sum(traffic.flat(), ({ bytes }) => bytes);
 
 export const formatTraffic = (traffic: Traffic): string =>
-  `${formatNumber(totalBytes(traffic) / 1_024, { maximumFractionDigits: 1 })} KB`;
+  `${formatNumber(totalBytes(traffic) / 1_024, { maximumFractionDigits: 1 })}\u00a0KB`;
 
 function layoutPanels(
   data: TrafficData,

@@ -373,7 +373,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 
 /** Opens the focused segment's node to the page, and dims the machines that have no part in the read. */
 function choosePicture(moment: QuestionMoment): ClusterChoice {
-  const { focus, lastRead } = getPageQuestionState(moment);
+  const { focus, lastRead, repeatableQuery } = getPageQuestionState(moment);
   const { page, requesterId } = focus;
   const id = moment.group.segments.find((segment) => segment.id === focus.segment)?.host;
   if (!id) return {};
@@ -383,14 +383,22 @@ function choosePicture(moment: QuestionMoment): ClusterChoice {
     tone: 'page',
   } as const;
   const replica = findInstanceView(moment.view, requesterId);
-  const isBeforeRead = !lastRead || (replica && hasLostPage(replica, lastRead));
-  return {
-    opened: { id, page, ...(isWordRun(moment.run) && { row: String(ORDER_ID) }) },
+  const followed = {
     follows: 'read',
     page: lastRead,
     highlight: [id, requesterId],
     hide: ['count', 'durable line', 'services'],
-    notes: isBeforeRead ? { [requesterId]: lacksPage } : {},
+  } as const;
+  const isOnlyInNode = repeatableQuery && lastRead && replica && hasLostPage(replica, lastRead);
+  if (isOnlyInNode) {
+    // On a phone, an opened node would leave no space for the replica's empty cache.
+    const cached = { wordings: [`cached page ${page}`, 'cached it'], tone: 'page' } as const;
+    return { ...followed, notes: { [requesterId]: lacksPage, [id]: cached } };
+  }
+  return {
+    opened: { id, page, ...(isWordRun(moment.run) && { row: String(ORDER_ID) }) },
+    ...followed,
+    notes: lastRead ? {} : { [requesterId]: lacksPage },
   };
 }
 

@@ -163,15 +163,13 @@ function stoppedCaption(
       action: readWord || readAllRowsAction(writer),
     };
   const value = hasJustSent(moment, 'select') && valueRead(moment);
-  const result = value
-    ? `sent the page, and your query returns ${quoteWord(value)}`
-    : 'sent a page';
+  const result = value ? `sent the page with ${quoteWord(value)}` : 'sent a page';
   return {
     id: 'quorum.one-segment',
     step: 'Read',
     claim: { served: { node: host }, ...(value && { valueRead: value }) },
     headline: 'A normal read needs only one up-to-date segment.',
-    detail: `${host} ${result}. A running instance tracks which segments have every commit, so only recovery needs a read quorum.`,
+    detail: `${host} ${result}. Instances track which segments have every commit, so only recovery needs a read quorum.`,
     isAnswered: true,
   };
 }

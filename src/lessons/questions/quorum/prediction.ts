@@ -114,9 +114,9 @@ export const followUp: FollowUp = {
     id: 'quorum.follow-up',
     step: 'Read',
     claim: {},
-    headline: 'Can R1 read your row once only two nodes are left?',
+    headline: 'With two nodes left, could the replica read your row?',
     detail:
-      'Two are less than a read quorum. The row’s page is not in R1’s memory, so it must come from storage.',
+      'It discarded your record, because it has not cached that page. The page must come from storage.',
   },
   isDue: (moment) =>
     canReadWord(moment) && groupQuorumStatus(moment.view, moment.group, null).reachable > 1,

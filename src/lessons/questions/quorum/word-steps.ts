@@ -78,7 +78,7 @@ function showReadQuorum(moment: QuestionMoment, readQuorum: number): ClusterChoi
     follows: 'write',
     write: findWordWrite(moment),
     countsNodes: true,
-    hide: ['messages'],
+    hide: ['messages', 'durable line'],
   } as const;
   if (moment.leadInIndex !== 1) {
     const victims = victimsLeaving(moment, readQuorum - 1);

@@ -24,7 +24,7 @@ export const show = ['all segments'] as const;
 /** Follows no group, because a highlight or a count would single one out. */
 export const wholeVolume = ({ view }: QuestionMoment): ClusterChoice => ({
   show,
-  hide: ['followed group', 'count', 'durable line', 'services', 'acks', 'wires'],
+  hide: ['followed group', 'count', 'durable line', 'services', 'messages', 'wires'],
   highlight: [...view.hosts, ...view.instances].map(({ id }) => id),
 });
 

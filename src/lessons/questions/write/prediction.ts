@@ -81,7 +81,7 @@ export const followUp: FollowUp = {
       claim: { hasWriter: true },
       headline: 'Instances run your SQL. Storage nodes keep the data.',
       detail:
-        'The writer makes every change, and a read replica only reads. Each gray band is one Availability Zone (AZ).',
+        'The writer makes every change, and a read replica only reads. Each band is one Availability Zone (AZ).',
     },
   ],
   prompt: {

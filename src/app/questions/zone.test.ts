@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { openLesson } from '../lessons/lesson.testkit.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
 /**
@@ -84,3 +85,14 @@ it('shows a page in flight with reduced motion', async () => {
   expect(page?.sentUs).toBeLessThan(timeUs);
   expect(page?.dueUs).toBeGreaterThan(timeUs);
 });
+
+it.each(['A1 B1', 'B1 B2', 'A1 A2 B1 B2'])(
+  'ends once writes resume, after the reader has killed %s',
+  async (targets) => {
+    const reader = await openLesson('#q=zone');
+    for (const target of targets.split(' '))
+      await reader.press(() => reader.app.questions.guide.act({ op: 'crash', target }));
+    await reader.finish();
+    expect(reader.app.questions.moment().group.writesOk).toBe(true);
+  },
+);

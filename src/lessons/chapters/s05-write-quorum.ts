@@ -210,7 +210,7 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
     },
     {
       id: 'together',
-      title: 'The VDL',
+      title: 'Across groups',
       intro: {
         headline: 'Both commits are waiting for a fourth copy in PG 1.',
         detail:

@@ -18,6 +18,7 @@ import {
 } from '../../../status/components/nodes.ts';
 import { laggingSegments } from '../../../status/components/segment-lag.ts';
 import { downZoneIds } from '../../../status/components/zones.ts';
+import type { Clause } from '../../../text/caption.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { RESTART_TIMING } from '../outcome.ts';
 import { untilWriteStage } from '../pause-conditions.ts';
@@ -111,10 +112,10 @@ function writeQuorumLostCaption(
   };
 }
 
-/** The caption for when a node has restarted and the write quorum is restored. */
+/** The caption for when a node or an AZ has restarted and the write quorum is restored. */
 function nodeRestartedCaption(
   { write, lostCommitCount }: QuestionMoment,
-  host: string,
+  { text: name, claim }: Clause,
   sinceUs: Micros,
 ): QuestionCaption {
   const responseStage = write?.stages[4];
@@ -123,9 +124,9 @@ function nodeRestartedCaption(
     return {
       id: 'zone.node-back',
       step: 'A restart',
-      headline: `${host} is back, and writes continue.`,
+      headline: `${name} is back, and writes continue.`,
       detail,
-      claim: { up: [host], canWrite: true },
+      claim: { ...claim, canWrite: true },
       isAnswered: true,
     };
   }
@@ -133,11 +134,26 @@ function nodeRestartedCaption(
   return {
     id: 'zone.write-commits',
     step: 'A restart',
-    headline: `${host} is back, and the write commits.`,
+    headline: `${name} is back, and the write commits.`,
     detail: lostCommitCount === 0 ? `${waitText} Nothing was lost.` : waitText,
-    claim: { up: [host], isCommitted: true, keepsCommits: lostCommitCount === 0 },
+    claim: { ...claim, isCommitted: true, keepsCommits: lostCommitCount === 0 },
     isAnswered: true,
   };
+}
+
+function latestRestartCaption(moment: QuestionMoment): QuestionCaption | null {
+  const last = pastInterventions(moment).at(-1);
+  if (!last) return null;
+  const { act, at } = last;
+  if (act.op === 'restore')
+    return nodeRestartedCaption(
+      moment,
+      { text: act.target, claim: { up: [act.target] } },
+      at.timeUs,
+    );
+  if (act.op !== 'restore-zone') return null;
+  const up = moment.view.hosts.filter(({ az }) => az === act.az).map(({ id }) => id);
+  return nodeRestartedCaption(moment, { text: `AZ ${act.az}`, claim: { up } }, at.timeUs);
 }
 
 /** The caption for when an Availability Zone is down but a write quorum remains. */
@@ -146,9 +162,6 @@ function zoneDownCaption(
   { reachable, writeQuorum }: GroupQuorumStatus,
   zone: string,
 ): QuestionCaption {
-  const last = pastInterventions(moment).at(-1);
-  if (last?.act.op === 'restore')
-    return nodeRestartedCaption(moment, last.act.target, last.at.timeUs);
   const { view, group } = moment;
   const alive = group.segments.filter(({ host }) => {
     const node = findHostView(view, host);
@@ -183,6 +196,10 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
     return null;
   if (reachable < writeQuorum) return writeQuorumLostCaption(moment, status, writer.id);
   const [zone] = downZoneIds(view);
+  // A restart after the read ends the question, even if it has brought the whole AZ back.
+  const hasRead = pastInterventions(moment).some(({ act }) => act.op === 'sql');
+  const restarted = (zone || hasRead) && latestRestartCaption(moment);
+  if (restarted) return restarted;
   if (zone) return zoneDownCaption(moment, status, zone);
   return {
     id: reachable === copies ? 'zone.intro' : 'zone.nodes-up',

@@ -27,20 +27,22 @@ it('keeps the reader’s place among the explanations of one moment', async () =
 });
 
 it.each([
-  ['next', /^Availability Zone C is down/],
-  ['back', /What still works/],
-] as const)('moves exactly one step on “%s” during playback', async (press, text) => {
+  ['next', 'zone.down'],
+  ['back', 'zone.prompt'],
+] as const)('moves exactly one step on “%s” during playback', async (press, id) => {
   const reader = await Reader.open('zone', false);
   await reader.app.questions.guide.choose(0);
   reader.app.frames.advance(200);
   expect(reader.step.action?.label).toBe('Skip ahead');
   await reader[press]();
-  expect(reader.text).toMatch(text);
+  expect(reader.step.id).toBe(id);
 });
 
 it('describes the race with a slow disk in its own words', async () => {
-  const texts = await (await Reader.open('mysql')).readToEnd();
-  expect(texts.at(-2)).toContain('slow disk');
+  const reader = await Reader.open('mysql');
+  await reader.readToEnd();
+  await reader.back();
+  expect(reader.step).toMatchObject({ id: 'mysql.aurora-first', claim: { hasSlowNode: true } });
 });
 
 it('undoes the reader’s own kill on the way back', async () => {
@@ -68,6 +70,7 @@ it.each([{}, { choice: 9, leadIn: -1, trail: 'x,1.,99999999.1' }])(
     const reader = await Reader.open('zone', true, `${link}&simple=1`);
     expect(reader.text).toBe(sender.text);
     expect(reader.step.verdict).toBeFalsy();
-    expect((await reader.readBack())[0]).toContain('What still works?');
+    await reader.readBack();
+    expect(reader.step.id).toBe('zone.prompt');
   },
 );

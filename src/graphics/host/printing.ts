@@ -5,7 +5,7 @@
  */
 
 /** Fits on Letter and on A4. */
-const SHEET_HEIGHT_PX = 960;
+const [SHEET_WIDTH_PX, SHEET_HEIGHT_PX] = [716, 960];
 /** A taller screen shrinks to one sheet down to this scale, and otherwise takes several. */
 const MIN_ZOOM = 0.7;
 /** One update can resize other elements, as when a caption wraps and its picture shrinks. */
@@ -32,23 +32,29 @@ function relayout(): void {
 }
 
 /** Returns how much of the screen's main content could be reached only by scrolling. */
-function hiddenHeightPx(): number {
-  const scrollers = [...document.querySelectorAll(':has(> main), main, main *, #course *')].filter(
-    (each) => each.scrollHeight > each.clientHeight && getComputedStyle(each).overflowY === 'auto',
-  );
-  return Math.max(0, ...scrollers.map((each) => each.scrollHeight - each.clientHeight));
+function hiddenSize(): { readonly widthPx: number; readonly heightPx: number } {
+  let [widthPx, heightPx] = [0, 0];
+  for (const each of document.querySelectorAll(':has(> main), main, main *, #course *')) {
+    const { overflowX, overflowY } = getComputedStyle(each);
+    if (overflowX === 'auto') widthPx = Math.max(widthPx, each.scrollWidth - each.clientWidth);
+    if (overflowY === 'auto') heightPx = Math.max(heightPx, each.scrollHeight - each.clientHeight);
+  }
+  return { widthPx, heightPx };
 }
 
-function resizeSheet(heightPx: number): void {
-  const zoom = SHEET_HEIGHT_PX / heightPx;
+function resizeSheet(widthPx: number, heightPx: number): void {
+  const toFitHeight = SHEET_HEIGHT_PX / heightPx;
+  const zoom = Math.min(SHEET_WIDTH_PX / widthPx, toFitHeight < MIN_ZOOM ? 1 : toFitHeight);
+  root.style.setProperty('--sheet-width', `${SHEET_WIDTH_PX / zoom}px`);
   root.style.setProperty('--sheet-height', `${heightPx}px`);
-  root.style.setProperty('--sheet-zoom', `${zoom < MIN_ZOOM ? 1 : zoom}`);
+  root.style.setProperty('--sheet-zoom', `${zoom}`);
   relayout();
 }
 
 function fitSheet(): void {
-  resizeSheet(SHEET_HEIGHT_PX);
-  resizeSheet(SHEET_HEIGHT_PX + hiddenHeightPx());
+  resizeSheet(SHEET_WIDTH_PX, SHEET_HEIGHT_PX);
+  const { widthPx, heightPx } = hiddenSize();
+  resizeSheet(SHEET_WIDTH_PX + widthPx, SHEET_HEIGHT_PX + heightPx);
 }
 
 addEventListener('beforeprint', () => {

@@ -5,7 +5,7 @@ import type { Lsn } from '../../sim/database/ids.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
-export interface SelectedRecord {
+interface SelectedRecord {
   /** The hit target that was clicked, such as a node's log or a row of a page. */
   readonly targetId: string;
   readonly lsn: Lsn;

@@ -1,5 +1,5 @@
 /** Who can open a URL: anyone, devices on the same private network, or only this computer. */
-export type Reach = 'public' | 'network' | 'computer';
+type Reach = 'public' | 'network' | 'computer';
 
 const LOOPBACK_HOST = /^((.+\.)?localhost\.?|127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/;
 const PRIVATE_IPV4 = /^(10|192\.168|169\.254|172\.(1[6-9]|2\d|3[01]))\.[\d.]+$/;

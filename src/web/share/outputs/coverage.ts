@@ -9,7 +9,7 @@ import { unsupportedRoute } from '../../embed/embed-support.ts';
 
 export type Output = Exclude<ShareTab, 'tour' | 'answers'>;
 
-export type Coverage =
+type Coverage =
   | { readonly kind: 'same' | 'not offered' }
   | { readonly kind: 'partial'; readonly note: string };
 

@@ -96,7 +96,7 @@ function ClockButton() {
   return (
     <TimeToolsMenu
       trigger={
-        <button type="button" className={styles['clock']} aria-label="Time tools">
+        <button data-printed type="button" className={styles['clock']} aria-label="Time tools">
           <span>
             <ClockDigits />
             <SimulatedBadge />

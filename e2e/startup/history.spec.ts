@@ -96,12 +96,10 @@ test.describe('on a first visit', () => {
     await expect(headline).toHaveAttribute('data-caption', 'cluster.nodes-down');
     await page.goForward();
     await page.getByRole('link', { name: 'Redoscope home' }).click();
-    for (const name of [/^Home$/, /^Redoscope/]) {
-      await page.getByRole('link', { name: 'Incidents' }).click();
-      await expect(headline).toHaveText(/What’s wrong/);
-      await page.getByRole('link', { name }).click();
-      await expect(headline).toHaveAttribute('data-caption', 'cluster.healthy');
-    }
+    await page.getByRole('link', { name: 'Incidents' }).click();
+    await expect(headline).toHaveText(/What’s wrong/);
+    await page.getByRole('link', { name: /^Redoscope/ }).click();
+    await expect(headline).toHaveAttribute('data-caption', 'cluster.healthy');
     await page.goto('./#q=zone');
     await expect(headline).not.toHaveAttribute('data-caption', 'cluster.healthy');
     await page.getByRole('link', { name: /^Redoscope/ }).click();

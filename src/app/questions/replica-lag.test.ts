@@ -83,11 +83,11 @@ describe('the replica lag question', () => {
   it('keeps writing while a replica is down, and the replica catches up after a restart', async () => {
     const question = await openTestQuestion('reader');
     const { questions, caption, runAction, playUntilPaused } = question;
-    const written = commitsOf(question).length;
+    const written = question.player.view().counters.commits;
     await questions.act({ op: 'crash', target: 'R1' });
     playUntilPaused();
     expect(caption().id).toBe('reader.down');
-    expect(commitsOf(question).length).toBeGreaterThan(written);
+    expect(question.player.view().counters.commits).toBeGreaterThan(written);
     expect(await runAction()).toBeLessThan(5_000);
     expect(caption().id).toBe('reader.caught-up');
     expect(replicaLagUs(question)).toBeLessThan(1_500);

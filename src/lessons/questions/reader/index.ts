@@ -24,7 +24,6 @@ import {
   mainPathQuestion,
   WHOLE_CACHE_PAGES,
 } from '../main-path/word-run.ts';
-import { untilCommits } from '../pause-conditions.ts';
 import type {
   PauseCondition,
   Question,
@@ -268,11 +267,6 @@ export const question: Question = mainPathQuestion(
     steps: ['Predict', 'Slow down', 'Write', 'Read', 'Catch up'],
     prediction: { ...prediction, test: () => slowDownAction('R1') },
     opening,
-    // The caption says that writes continue, so playback waits for a commit.
-    pauseAfter: (act) =>
-      act.op === 'crash' && act.target === 'R1'
-        ? { ...untilCommits(1, millis(9)), rateUs: FAST_RATE_US }
-        : undefined,
     caption,
     createRenderer: (measure) => createQuestionRenderer(measure, chooseReplicaLagPicture),
   },

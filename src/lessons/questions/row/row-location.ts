@@ -74,7 +74,7 @@ export const pastRowWrites = (moment: QuestionMoment): readonly RowWrite[] =>
   });
 
 /** Returns null unless the row's page has the written word. */
-export function locateWrite(moment: QuestionMoment, write: RowWrite): WrittenRow | null {
+function locateWrite(moment: QuestionMoment, write: RowWrite): WrittenRow | null {
   const found = locateKey(moment, write.database, write.key);
   if (!found || findRowInLeaf(found.leaf, write.key)?.values[1] !== write.word) return null;
   const holders = found.group.segments.filter(({ scl, host }) => {

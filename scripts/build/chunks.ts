@@ -59,6 +59,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
       'web/share/export/export-caption.ts',
       'web/share/export/legend.ts',
       'graphics/render/svg-painter.ts',
+      'graphics/scene/drawing/legend.ts',
       'app/tracing/find-record.ts',
     ],
   ],

@@ -54,7 +54,7 @@ for (const [device, viewport, hasTouch] of [
       if (!hasTouch) await page.emulateMedia({ reducedMotion: 'no-preference' });
       for (const [index, { question }] of MAIN_QUESTIONS.entries()) {
         await press();
-        await expect(headerPlace(page)).toHaveText(`Question ${index + 1} of 6 ${question}`);
+        await expect(headerPlace(page)).toHaveText(`Part ${index + 1} of 6 ${question}`);
         await answerQuestion(page, press);
         await expect(page.locator('#playback li').last()).toHaveAttribute('aria-current', 'step');
       }

@@ -45,7 +45,12 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'web/notices/link-problem.tsx',
   ],
   // What the questions, the incidents and the workbench share.
-  diagrams: ['lessons/questions', 'graphics/scene/lesson-diagrams', 'scenario/cost/usage.ts'],
+  diagrams: [
+    'lessons/questions',
+    'graphics/scene/lesson-diagrams',
+    'scenario/cost/usage.ts',
+    'analysis/history/fleet/page-owners.ts',
+  ],
   questions: ['web/questions/question-screen.tsx'],
   incidents: [
     'web/incidents/incident-screen.tsx',

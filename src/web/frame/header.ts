@@ -30,7 +30,7 @@ export interface HeaderActions {
 /** The element ID of the button that opens the workbench. */
 export const ALL_TOOLS_BUTTON_ID = 'all-tools';
 
-/** Where the reader is, such as “Question 2 of 6” and that question. */
+/** Where the reader is, such as “Part 2 of 6” and its question. */
 export interface Place {
   readonly section?: string;
   readonly title: string;

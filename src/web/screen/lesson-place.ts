@@ -13,7 +13,8 @@ export function lessonPlace(name: LessonName, title = questionScreenTitle(name))
   const row = questionRowOf(name);
   const number = row ? MAIN_QUESTIONS.indexOf(row) + 1 : 0;
   return {
-    section: number > 0 ? `Question ${number} of ${MAIN_QUESTIONS.length}` : 'Go deeper',
+    // “Question 2” would contradict the number by which a link names the question.
+    section: number > 0 ? `Part ${number} of ${MAIN_QUESTIONS.length}` : 'Go deeper',
     title,
   };
 }

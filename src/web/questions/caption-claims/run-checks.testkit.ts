@@ -45,6 +45,7 @@ import {
   notesOfType,
   pendingReplacements,
   type RunMoment,
+  wasAnnulled,
 } from './run-facts.testkit.ts';
 
 /** Reads the quorum sizes from the scenario, whereas captions read them from the group. */
@@ -113,11 +114,6 @@ const hasWrite = (m: RunMoment, id: string): boolean =>
   memberSegments(m).some(({ host, scl }) => host === id && scl >= commitLsn(m));
 const wasConfirmed = (m: RunMoment, lsn: number): boolean =>
   notesOfType(m, 'commit-returned').some((note) => note.lsn === lsn);
-/** With an unsafe quorum, the recovered VDL can pass over records that recovery did not find. */
-const wasAnnulled = ({ view: { volume } }: RunMoment, lsn: number): boolean =>
-  volume.ranges.some(
-    ({ above, upTo }, i) => Math.max(...(volume.groupTails?.[i] ?? [above])) < lsn && lsn <= upTo,
-  );
 
 const writtenRecords = (m: RunMoment) =>
   notesOfType(m, 'mtr-closed')

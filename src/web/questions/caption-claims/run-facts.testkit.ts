@@ -56,18 +56,20 @@ export const batchesSentForWrite = (moment: RunMoment) =>
 export const isClientWaiting = ({ view }: RunMoment): boolean =>
   view.clients.some(({ waitingSinceUs }) => waitingSinceUs !== null);
 
+/** With an unsafe quorum, the recovered VDL can pass over records that recovery did not find. */
+export const wasAnnulled = ({ view: { volume } }: RunMoment, lsn: number): boolean =>
+  volume.ranges.some(
+    ({ above, upTo }, i) => Math.max(...(volume.groupTails?.[i] ?? [above])) < lsn && lsn <= upTo,
+  );
+
 /**
  * True if every commit that was acknowledged to a client is at or below the VDL and has not been
  * truncated.
  */
-export const areAllCommitsPreserved = (moment: RunMoment): boolean => {
-  const { vdl, ranges } = moment.view.volume;
-  return notesNewestFirst(moment).every(
-    (note) =>
-      note.type !== 'commit-returned' ||
-      (note.lsn <= vdl && !ranges.some(({ above, upTo }) => note.lsn > above && note.lsn <= upTo)),
+export const areAllCommitsPreserved = (moment: RunMoment): boolean =>
+  notesOfType(moment, 'commit-returned').every(
+    ({ lsn }) => lsn <= moment.view.volume.vdl && !wasAnnulled(moment, lsn),
   );
-};
 
 export const hostOfSegment = ({ view }: RunMoment, segment: string) =>
   view.groups.flatMap(({ segments }) => segments).find(({ id }) => id === segment)?.host;

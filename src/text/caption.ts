@@ -32,7 +32,7 @@ export type Count = number | { readonly min?: number; readonly max?: number };
 /** IDs of storage nodes or instances, such as `A1` and `W`. */
 type Ids = readonly string[];
 
-export interface Transfer {
+interface Transfer {
   readonly from: string;
   readonly to: string;
 }

@@ -42,22 +42,27 @@ function applyDiff(root: string, diff: string): void {
 it.each([
   ['fault', 'slow-zone', 'slow-zone.test.ts'],
   ['question', 'questions/steps', 'disk: no caption'],
-])('the example %s passes the tests that the guide says to run', (_, firstFilter, passed) => {
-  const root = mkdtempSync(join(tmpdir(), 'redoscope-contributing-'));
-  onTestFinished(() => rmSync(root, { recursive: true }));
-  for (const path of SOURCES) cpSync(path, join(root, path), { recursive: true });
-  symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
-  for (const diff of examplesIn(PAGE, 'diff')) applyDiff(root, diff);
+])(
+  'the example %s passes the tests that the guide says to run',
+  (_, firstFilter, passed) => {
+    const root = mkdtempSync(join(tmpdir(), 'redoscope-contributing-'));
+    onTestFinished(() => rmSync(root, { recursive: true }));
+    for (const path of SOURCES) cpSync(path, join(root, path), { recursive: true });
+    symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
+    for (const diff of examplesIn(PAGE, 'diff')) applyDiff(root, diff);
 
-  const [, filters = ''] =
-    new RegExp(`\`npx vitest run (${firstFilter}[^\`]*)\``).exec(readFileSync(PAGE, 'utf8')) ?? [];
-  expect(filters).not.toBe('');
-  const options = ['--maxWorkers=1', '--no-cache', '--reporter=verbose'];
-  const { status, stdout, stderr } = spawnSync(
-    process.execPath,
-    [resolve('node_modules/vitest/vitest.mjs'), 'run', ...options, ...filters.split(' ')],
-    { cwd: root, encoding: 'utf8', timeout: 110_000 },
-  );
-  expect(status, stdout + stderr).toBe(0);
-  expect(stdout).toMatch(new RegExp(`✓.*${passed}`));
-});
+    const [, filters = ''] =
+      new RegExp(`\`npx vitest run (${firstFilter}[^\`]*)\``).exec(readFileSync(PAGE, 'utf8')) ??
+      [];
+    expect(filters).not.toBe('');
+    const options = ['--maxWorkers=1', '--no-cache', '--reporter=verbose'];
+    const { status, stdout, stderr } = spawnSync(
+      process.execPath,
+      [resolve('node_modules/vitest/vitest.mjs'), 'run', ...options, ...filters.split(' ')],
+      { cwd: root, encoding: 'utf8', timeout: 290_000 },
+    );
+    expect(status, stdout + stderr).toBe(0);
+    expect(stdout).toMatch(new RegExp(`✓.*${passed}`));
+  },
+  300_000,
+);

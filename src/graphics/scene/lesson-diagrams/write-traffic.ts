@@ -45,6 +45,8 @@ interface Layout {
 }
 
 const GAP_PX = 4;
+const NOTE_PX = 20;
+const NOTE = 'One simulated write. Under load, the gap is smaller.';
 /** The heights of a panel's title, of a disk's strip for logs, and of the line below the disks. */
 const SIZES = {
   compact: { padPx: 8, titlePx: 32, logPx: 18, footerPx: 26 },
@@ -61,7 +63,7 @@ function layoutPanels(
   data: TrafficData,
   { widthPx, top, captionY, narrow }: QuestionViewport,
 ): Layout {
-  const heightPx = captionY - top - 16;
+  const heightPx = captionY - top - 16 - NOTE_PX;
   const w = narrow ? widthPx - 16 : Math.min(760, widthPx / 2 - 32);
   const maxH = narrow ? heightPx / 2 - GAP_PX : heightPx;
   const isCompact = narrow || maxH < 300 || w < 440;
@@ -216,12 +218,21 @@ function drawPanel(pen: Pen, panel: Panel, layout: Layout, word: string): void {
     });
 }
 
+function drawNote(pen: Pen, { panels: [first, last], isCompact }: Layout): void {
+  if (!first || !last) return;
+  const { x, y, w, h } = last.box;
+  const box = rect(first.box.x, y + h + GAP_PX, x + w - first.box.x, NOTE_PX);
+  pen.withOwner('note', 1, () =>
+    drawCentered(pen, 'text', NOTE, box, isCompact ? 12 : 14, pen.colors.muted),
+  );
+}
+
 function describeTraffic({ word }: TrafficData, { panels }: Layout): string {
   const sentences = panels.map(
     (panel) =>
       `${panel.name}: ${summaryOf(panel)}, ${panel.isRevealed ? `${formatTraffic(panel.traffic)} in all` : 'each with a question mark'}.`,
   );
-  return `What two databases send to storage to write ${quoteWord(word)}, drawn to scale. ${sentences.join(' ')}`;
+  return `What two databases send to storage to write ${quoteWord(word)}, drawn to scale. ${sentences.join(' ')} ${NOTE}`;
 }
 
 export const createTrafficRenderer = (measure: MeasureText): DiagramRenderer<TrafficData> =>
@@ -229,6 +240,7 @@ export const createTrafficRenderer = (measure: MeasureText): DiagramRenderer<Tra
     layout: layoutPanels,
     drawActors(pen, layout, { word }) {
       for (const panel of layout.panels) drawPanel(pen, panel, layout, word);
+      drawNote(pen, layout);
     },
     drawFront: () => {},
     boxes: () => ({}),

@@ -13,7 +13,7 @@ import { BLOG, SHOP } from './run.ts';
 const MAX_QUOTED_LENGTH = 12;
 const HAS_ROW: Note = { wordings: ['has the row', 'has it', 'row'], tone: 'ack' };
 const SENT_NOTHING: Note = {
-  wordings: ['sent nothing', 'nothing'],
+  wordings: ['got nothing', 'nothing'],
   tone: 'plain',
   isNeverDim: true,
 };

@@ -126,7 +126,7 @@ describe('a released link to question 9', () => {
     const members = question.player.view().groups[3]!.segments.map(({ host }) => host);
     for (const { scene, description } of pictures(question)) {
       expect(description).toMatch(
-        /A2: sent nothing\. A3: has the row.*page \d+, protection group 3\.$/,
+        /A2: got nothing\. A3: has the row.*page \d+, protection group 3\.$/,
       );
       const wired = sceneItems(scene).flatMap(
         ({ id }) => /^wire:W-([ABC]\d)\./.exec(id)?.[1] ?? [],

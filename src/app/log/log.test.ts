@@ -129,7 +129,7 @@ it.each([1, 7, 18])('opens recovery problem %i with its own solution', async (se
   });
 });
 
-it('teaches the VDL between questions 8 and 9, in seven presses', async () => {
+it('teaches the VDL after the volume’s growth, in seven presses', async () => {
   const { app, move } = await openLesson('#q=vdl');
   expect([app.questions.adjacent(-1), app.questions.adjacent(1)]).toEqual(['growth', 'mysql']);
   for (let press = 0; press < 7; press++) {
@@ -138,5 +138,5 @@ it('teaches the VDL between questions 8 and 9, in seven presses', async () => {
   }
   expect(app.store.getState().settings.seen).toEqual(['vdl']);
   await move(1);
-  expect(app.store.getState().lesson).toBe('row');
+  expect(app.store.getState().lesson).toBe('mysql');
 });

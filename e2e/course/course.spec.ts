@@ -93,5 +93,5 @@ test('the course leads to the reference pages, which lead back to a chapter', as
   await page.goBack();
   await courseLink(page, 'Glossary').click();
   await page.getByRole('link', { name: 'Show me: Backlink' }).press('Enter');
-  await expect(button(page, 'Inside a storage node')).toBeVisible();
+  await expect(page.locator('#header')).toContainText('Inside a storage node');
 });

@@ -45,7 +45,7 @@ test('the transcript lists all chapters, and a chapter link opens its first step
   for (const { title } of CHAPTERS)
     await expect(contents.getByRole('link', { name: title, exact: true }).first()).toBeVisible();
   await page.getByRole('link', { name: 'Run “When a write commits” yourself' }).click();
-  await expect(page.getByRole('button', { name: 'When a write commits' })).toBeVisible();
+  await expect(page.locator('#header')).toContainText('When a write commits');
   await openCourse(page);
   await courseLink(page, 'Read it as an article').click();
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();

@@ -263,3 +263,10 @@ describe('parseTable', () => {
     expect(parseTable('✓'.repeat(MAX_TABLE_BYTES / 2))).toEqual(tooLarge);
   });
 });
+
+it('names a star on an LSN as the cause', () => {
+  const rows = [1, 2, 3, 4, 5, 6].map((node) => `node ${node} x x`);
+  expect(parseTable(['10 20*', ...rows].join('\n'))).toMatchObject({
+    problem: expect.stringContaining('star'),
+  });
+});

@@ -48,10 +48,16 @@ export function parseTable(text: string, { isSwapped = false } = {}): Result<Par
   try {
     return parseLines(splitLines(text), isSwapped);
   } catch (error) {
-    if (error instanceof TableError) return err(error.message);
+    if (error instanceof TableError) return err(describeStars(text) ?? error.message);
     throw error;
   }
 }
+
+/** A star could mean a commit, a mini-transaction's end or a footnote, so it is not guessed. */
+const describeStars = (text: string): string | null =>
+  /(?:^|[\s,;|])\d{2,}\*(?!\*)/.test(text)
+    ? 'An LSN cannot have a star. To mark where mini-transactions end, add a line such as “CPLs: 20, 40”.'
+    : null;
 
 function readTables(lines: readonly Line[]): readonly WrittenTable[] {
   const content = lines.filter((line) => !isComment(line));

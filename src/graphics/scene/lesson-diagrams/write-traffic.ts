@@ -168,7 +168,8 @@ function drawDisk(
       pen.poly('tint', 'chip', outline, { fill: colors.pageStroke }, true),
     );
     pen.poly(`page-${k}`, 'chip', outline, { stroke: colors.pageStroke, width: 1.5 }, true);
-    const [text, fill] = kind === 'row page' ? [word, colors.redoText] : ['undo', colors.muted];
+    const rowText = fitText(pen, [word, 'row'], font(labelPx, 600), pagePx - 2);
+    const [text, fill] = kind === 'row page' ? [rowText, colors.redoText] : ['undo', colors.muted];
     drawCentered(pen, `label-${k}`, text, page, labelPx, fill);
   });
 }

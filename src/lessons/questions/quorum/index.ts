@@ -102,8 +102,8 @@ function quorumTexts({
       id: 'quorum.writes-stop',
       step: 'Kill more',
       claim: { liveSegments: reachable, showsLiveAcksUpTo: reachable, showsDurable: false },
-      headline: `${capitalize(spellCount(reachable, 'node'))} left: writes stop${reachable >= readQuorum ? ', but the data survives' : ''}.`,
-      detail: `A commit needs acks from ${write} of the ${all} segments. That is the write quorum.`,
+      headline: `${capitalize(spellCount(reachable, 'node'))} left: new writes stop.`,
+      detail: `The next write waits, because a commit needs acks from ${write} of the ${all} segments: a write quorum.`,
     },
     {
       id: 'quorum.read-quorum',

@@ -1,10 +1,12 @@
 import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
+import { millis } from '../../../sim/engine/time.ts';
 import {
   currentWriter,
   isNodeReachable,
   isNodeRestarting,
 } from '../../../status/components/nodes.ts';
+import { untilWriteStage } from '../pause-conditions.ts';
 import {
   commitsWithin,
   isSelectAct,
@@ -27,9 +29,12 @@ export const prediction: Prediction = {
   },
   choices: ['The first', 'The third', 'The fourth'],
   test: ({ view, group, write }) => {
-    // If the reader's own kills have already broken the write quorum, a write has to stall first.
-    const { reachable, writeQuorum } = groupQuorumStatus(view, group, write);
-    return reachable < writeQuorum ? { label: 'Continue', until: untilOneAckShort() } : undefined;
+    // After the reader's own kills, a write has to commit or stall before the caption says so.
+    const { reachable, writeQuorum, copies } = groupQuorumStatus(view, group, write);
+    if (reachable === copies) return undefined;
+    const until =
+      reachable < writeQuorum ? untilOneAckShort() : untilWriteStage('answered', null, millis(10));
+    return { label: 'Continue', until };
   },
   plannedActs: KILL_ORDER.map((target) => ({ op: 'crash', target })),
   observe(notes, moment) {

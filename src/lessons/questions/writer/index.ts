@@ -114,7 +114,7 @@ function promotedTexts(
       id: 'writer.promoted',
       step: 'Failover',
       claim: { writer: id, keepsCommits: true, showsRecoveredVdl: true },
-      headline: `Failover: ${id} is promoted, and no commit is lost.`,
+      headline: `Failover: ${id} is promoted. No confirmed write is lost.`,
       detail: `${pauseText}${PUBLISHED_FAILOVER_TEXT}`,
       more: [
         `This run times only failure detection and recovery, which replays no log. On AWS, the promoted replica also restarts, and clients wait for DNS to change. The incidents and the failover drill simulate both. A real failover is ${PUBLISHED_FAILOVER.range} (${PUBLISHED_FAILOVER.title}).`,
@@ -133,7 +133,7 @@ function openedCaption(
     id: 'writer.recovered',
     step: 'Failover',
     claim: { writer: writer.id, keepsCommits: true, showsRecoveredVdl: true },
-    headline: `${capitalize(nodeDisplayName(writer.id))} has recovered, and no commit is lost.`,
+    headline: `${capitalize(nodeDisplayName(writer.id))} has recovered. No confirmed write is lost.`,
     detail: `It kept every record up to LSN ${progress.points?.vdl}, the new VDL. It replays no log.`,
   };
   const ending = endingCaption(progress, moment);

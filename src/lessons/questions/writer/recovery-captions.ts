@@ -36,7 +36,7 @@ function pollingCaption(id: string, progress: RecoveryProgress): QuestionCaption
     id: 'writer.polling',
     step: 'Recovery',
     claim: { recovering: id, showsCount: replies },
-    headline: `${capitalize(nodeDisplayName(id))} asks the storage nodes where the log ends.`,
+    headline: `${capitalize(nodeDisplayName(id))} starts recovery, and asks where the log ends.`,
     detail: `${count} Recovery needs ${spellNumber(readQuorum)} replies, a read quorum.`,
     more: [
       `Reopening the volume for writes takes ${spellNumber(writeQuorum)} nodes, a write quorum.`,
@@ -57,9 +57,12 @@ function whyHighest(progress: RecoveryProgress, vcl: Lsn): string {
   const mayBeDurable =
     replies.filter(({ scl }) => scl === vcl).length + silent.length >= writeQuorum;
   const isCut = progress.hostsWith(({ last }) => last > vcl).length > 0;
+  const plainReason = isCut
+    ? 'The crossed-out records come later, and were never confirmed.'
+    : 'A confirmed write may be in only one reply.';
   return fourth && fourth.scl < vcl && mayBeDurable
     ? `The fourth highest, ${fourth.scl}, could lose a commit: the silent ${formatList(silent.map(({ host }) => host))} may have ${vcl} too.`
-    : `Any one of them may hold a commit${isCut ? ', but the crossed-out records are in none' : ''}.`;
+    : plainReason;
 }
 
 function highestSclText(progress: RecoveryProgress, vcl: Lsn): CaptionText {

@@ -105,3 +105,16 @@ it('does not say that Aurora does without the slow disk when the reader’s kill
   expect((await reader.readToEnd()).join()).not.toContain('without that disk');
   expect(reader.step.verdict?.kind).toBe('right');
 });
+
+it.each([[['B1']], [['A1', 'C2']]])(
+  'quorum: shows a commit after the kill of %j',
+  async (nodes) => {
+    const reader = await Reader.open('quorum');
+    await reader.act('crash', ...nodes);
+    const countCommits = () => reader.app.player.view().counters.commits;
+    const before = countCommits();
+    await reader.choose(1);
+    expect(reader.step.id).toBe('quorum.writing');
+    expect(countCommits()).toBeGreaterThan(before);
+  },
+);

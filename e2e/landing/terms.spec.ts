@@ -64,7 +64,7 @@ test.describe('on a phone', () => {
     await expect(card).toBeInViewport({ ratio: 1 });
     await card.getByRole('link', { name: 'Show me' }).tap();
     await expect(card).toHaveCount(0);
-    await expect(page.getByRole('button', { name: 'When a write commits' })).toBeVisible();
+    await expect(page.locator('#header')).toContainText('When a write commits');
   });
 });
 

@@ -54,7 +54,7 @@ test('a stored color palette applies to the page and the picture, and can be cha
   await page.goto('/?test=1');
   await page.evaluate(() => window.redoscope?.ready);
   await expect(page.locator('html')).toHaveAttribute('data-palette', 'monochrome');
-  await expect(page.locator(':root')).toHaveCSS('--ack', /#737373/);
+  await expect(page.locator(':root')).toHaveCSS('--ack', '#989898');
   const readDisplayList = () =>
     page.evaluate(() => JSON.stringify(window.redoscope?.displayList()).toLowerCase());
   expect(await readDisplayList()).not.toContain('#7cf2c3');

@@ -30,6 +30,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['app/url/tour-route.ts', 'app/tours/tour-player.ts', 'web/tours'],
     'app/console/console-api.ts',
     'app/run/current-engine.ts',
+    'app/store/opened-text.ts',
     'app/selectors/background-checker.ts',
     'scenario/preset-run.ts',
     'web/frame/terms/term-popover.ts',

@@ -80,7 +80,8 @@ it.each(Object.keys(SCREENS))(
     address.forward();
     expect(await observe(page)).toEqual(second);
     expect(await observe(await page.reload())).toEqual(second);
-    expect(address.fragments).toHaveLength(2);
+    // The first screen, the stepper and this screen each have an entry.
+    expect(address.fragments).toHaveLength(3);
   },
 );
 

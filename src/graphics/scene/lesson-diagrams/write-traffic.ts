@@ -46,7 +46,7 @@ interface Layout {
 
 const GAP_PX = 4;
 const NOTE_PX = 20;
-const NOTE = 'One simulated write. Under load, the gap is smaller.';
+const NOTE = 'One simulated write. Under load, they differ less.';
 /** The heights of a panel's title, of a disk's strip for logs, and of the line below the disks. */
 const SIZES = {
   compact: { padPx: 8, titlePx: 32, logPx: 18, footerPx: 26 },

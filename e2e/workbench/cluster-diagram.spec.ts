@@ -105,7 +105,10 @@ test('a group’s button follows that group, and the folded row leads to Fleet',
   await expect
     .poll(readPicture)
     .toContainEqual(
-      expect.objectContaining({ id: expect.stringContaining('group-name'), text: 'PG 2' }),
+      expect.objectContaining({
+        id: expect.stringContaining('group-name'),
+        text: 'protection group 2',
+      }),
     );
   await clusterButton(page, /^Show all storage nodes of AZ B/).click();
   await expect(page.getByRole('tab', { name: 'Fleet' })).toHaveAttribute('aria-selected', 'true');

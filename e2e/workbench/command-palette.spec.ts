@@ -99,7 +99,7 @@ test('everyday search terms find commands, views, chapters and the simple view',
   const allTools = page.getByRole('button', { name: 'All tools' });
   await expect(allTools).toBeVisible();
   await choose('quorum', /^When a write commits/);
-  await expect(page.getByRole('button', { name: 'When a write commits' })).toBeVisible();
+  await expect(page.locator('#header')).toContainText('When a write commits');
   await expect(allTools).toBeVisible();
   await choose('a lagging replica', /^A lagging replica/);
   await expect(page.getByRole('button', { name: 'A lagging replica' })).toBeVisible();

@@ -52,7 +52,7 @@ interface PictureHostHandlers<S extends HitTarget> extends HitTargetHandlers<S> 
 export class PictureHost<S extends HitTarget> {
   readonly drawing = createElement('div', styles['drawing']);
   readonly #buttons: HitTargetButtons<S>;
-  readonly #announcer = Object.assign(createElement('p', 'visually-hidden'), {
+  readonly #announcer = Object.assign(createElement('div', 'visually-hidden'), {
     ariaLive: 'polite',
   });
   readonly #aim = new MessageAim<S>();

@@ -36,6 +36,7 @@ function createCheckedPlayback({ player, questions, frames }: TestQuestion) {
         ...each,
         dirty: null,
         messageTargets: each.messageTargets?.(),
+        openedDescription: each.openedDescription?.(),
       }));
       expect(actual).toEqual(expected);
       pictures.push(picture);

@@ -40,11 +40,17 @@ function findHandler(key: string, isOwned: boolean, app: Services): Handler {
   return key.startsWith('Page') ? pageKeyHandler(key, app) : arrowHandler(key, isOwned, app);
 }
 
+/** True if the page continues in the key's direction, as it does in a zoomed window. */
+function canScroll(key: string): boolean {
+  const { scrollTop, scrollHeight, clientHeight } = document.documentElement;
+  return (key === 'PageUp' ? scrollTop : scrollHeight - clientHeight - scrollTop) > 1;
+}
+
 /** Page Down and Page Up press the step bar's buttons. On a screen without steps, they scroll. */
 function pageKeyHandler(key: string, { store, lessons }: Services): Handler {
   const { kind } = store.getState().screen;
   const bar = lessons.bar();
-  if (!bar && kind !== 'first' && kind !== 'incident') return undefined;
+  if (canScroll(key) || (!bar && kind !== 'first' && kind !== 'incident')) return undefined;
   // A key that a student presses in order to scroll must not give a problem away.
   if (kind === 'practice' && bar?.reveals) return undefined;
   return () => lessons.move(key === 'PageUp' ? -1 : 1);

@@ -1,10 +1,10 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { openRun } from '../page-api.ts';
+import { openPage, openRun } from '../page-api.ts';
 import { captionRegion, clusterButton } from '../workbench-page.ts';
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('/');
+  await openPage(page);
 });
 
 test('the diagram is a single tab stop, navigated with arrow keys', async ({ page }) => {
@@ -102,14 +102,12 @@ test('a group’s button follows that group, and the folded row leads to Fleet',
   await group.click();
   await expect(group).toHaveAttribute('aria-pressed', 'true');
   const readPicture = () => page.evaluate(() => window.redoscope!.displayList());
-  await expect
-    .poll(readPicture)
-    .toContainEqual(
-      expect.objectContaining({
-        id: expect.stringContaining('group-name'),
-        text: 'protection group 2',
-      }),
-    );
+  await expect.poll(readPicture).toContainEqual(
+    expect.objectContaining({
+      id: expect.stringContaining('group-name'),
+      text: 'protection group 2',
+    }),
+  );
   await clusterButton(page, /^Show all storage nodes of AZ B/).click();
   await expect(page.getByRole('tab', { name: 'Fleet' })).toHaveAttribute('aria-selected', 'true');
 });

@@ -102,7 +102,7 @@ test('everyday search terms find commands, views, chapters and the simple view',
   await expect(page.locator('#header')).toContainText('When a write commits');
   await expect(allTools).toBeVisible();
   await choose('a lagging replica', /^A lagging replica/);
-  await expect(page.getByRole('button', { name: 'A lagging replica' })).toBeVisible();
+  await expect(page.locator('#header')).toContainText('A lagging replica');
 });
 
 test('a highlighted fault previews its effect without changing the run', async ({ page }) => {

@@ -42,7 +42,8 @@ function findHandler(key: string, isOwned: boolean, app: Services): Handler {
 
 /** True if the page continues in the key's direction, as it does in a zoomed window. */
 function canScroll(key: string): boolean {
-  const { scrollTop, scrollHeight, clientHeight } = document.documentElement;
+  const { scrollTop, scrollHeight, clientHeight } =
+    document.activeElement?.closest('[data-scrolls]') ?? document.documentElement;
   return (key === 'PageUp' ? scrollTop : scrollHeight - clientHeight - scrollTop) > 1;
 }
 

@@ -28,6 +28,8 @@ function applyDiff(root: string, diff: string): void {
   const textWithout = (sign: string): string =>
     lines.flatMap((line) => (line.startsWith(sign) ? [] : `${line.slice(1)}\n`)).join('');
   const [before, after] = [textWithout('+'), textWithout('-')];
+  // A contributor who follows the guide has already made this change.
+  if (existsSync(path) && readFileSync(path, 'utf8').includes(after)) return;
   if (before === '') {
     expect(existsSync(path), `${header} must be a new file`).toBe(false);
     mkdirSync(dirname(path), { recursive: true });

@@ -19,12 +19,18 @@ const EXCLUDED = [
   'figure [role=img] > svg',
 ];
 
+const CONFIG = {
+  allowedOrigins: ['<unsafe_all_origins>'],
+  // axe takes a route such as `#q=answers` for a skip link once it has scrolled out of view.
+  rules: [{ id: 'skip-link', selector: 'a[href^="#"]:not([href*="="])' }],
+};
+
 /** Loads axe once per document. `@axe-core/playwright` would load it twice for every check. */
 async function loadAxe(page: Page): Promise<void> {
   for (const frame of page.frames()) {
     // A lazy frame has no document until it is scrolled into view.
     if (frame.url() === '' || (await frame.evaluate(() => 'axe' in window))) continue;
-    await frame.evaluate(`${AXE_SOURCE};axe.configure({allowedOrigins:['<unsafe_all_origins>']})`);
+    await frame.evaluate(`${AXE_SOURCE};axe.configure(${JSON.stringify(CONFIG)})`);
   }
 }
 

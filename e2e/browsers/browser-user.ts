@@ -137,9 +137,12 @@ export class BrowserUser {
     await this.click(button);
     const files = () => readdirSync(this.#downloadDir);
     const path = () => join(this.#downloadDir, files().find((each) => name.test(each)) ?? '');
-    // Both browsers first create an empty file and later replace it with the complete download.
+    // Both browsers first create an empty file.
     const stat = () => statSync(path(), { throwIfNoEntry: false });
     await expectPoll(() => stat()?.isFile() && stat()?.size).toBeTruthy();
+    // WebKit writes a large file in pieces.
+    if (path().endsWith('.html'))
+      await expectPoll(() => readFileSync(path(), 'utf8').slice(-20)).toContain('</html>');
     const bytes = readFileSync(path());
     rmSync(path());
     return bytes;

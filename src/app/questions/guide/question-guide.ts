@@ -238,9 +238,17 @@ export class QuestionGuide {
     return own.length > 0 && own.every(({ act }) => isDropAct(act)) && !action?.opensLesson;
   }
 
+  /**
+   * True while the run is still seeking to the step on screen. A press must wait for that, because
+   * the step's action is computed from its position.
+   */
+  #isCatchingUp = (): boolean =>
+    this.isGuiding() && !this.#held && this.#deps.player.state() === 'seeking';
+
   /** Records a prediction, or null for none, and starts the run that tests it. */
-  choose(choice: number | null): Promise<void> {
+  async choose(choice: number | null): Promise<void> {
     const { runner, player } = this.#deps;
+    if (this.#isCatchingUp() && !((await player.settled()) && this.#asked())) return;
     const caption = runner.caption();
     const asked = this.#asked();
     if (asked) this.#ownChoices.set(asked, choice);
@@ -269,7 +277,9 @@ export class QuestionGuide {
 
   /** Takes the next step with the action on screen. During playback, skips to where it will pause. */
   async next(action: QuestionAction | undefined): Promise<void> {
-    const { runner, playback } = this.#deps;
+    const { runner, playback, player } = this.#deps;
+    if (this.#isCatchingUp() && action?.label === this.mainAction()?.label)
+      return (await player.settled()) ? this.next(this.mainAction()) : undefined;
     if (!this.isGuiding() || action?.opensLesson || action?.startsOver)
       return action && runner.runAction(action);
     if (this.#held) return this.#move({}, () => playback.finish());

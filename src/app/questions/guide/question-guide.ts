@@ -247,8 +247,12 @@ export class QuestionGuide {
 
   /** Records a prediction, or null for none, and starts the run that tests it. */
   async choose(choice: number | null): Promise<void> {
+    if (this.#isCatchingUp() && !((await this.#deps.player.settled()) && this.#asked())) return;
+    await this.#testChoice(choice);
+  }
+
+  #testChoice(choice: number | null): Promise<void> {
     const { runner, player } = this.#deps;
-    if (this.#isCatchingUp() && !((await player.settled()) && this.#asked())) return;
     const caption = runner.caption();
     const asked = this.#asked();
     if (asked) this.#ownChoices.set(asked, choice);

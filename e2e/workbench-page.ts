@@ -132,15 +132,12 @@ export async function selectBySearch(page: Page, name: string): Promise<void> {
   await expect(field).toBeHidden();
 }
 
-/**
- * Expands the inspector's volume details, which include the current protection group's write
- * quorum. Returns the inspector.
- */
+/** Expands the inspector's volume details. Returns the inspector. */
 export async function expandVolumeDetails(page: Page): Promise<Locator> {
   const panel = page.getByRole('complementary', { name: 'Inspector' });
-  const quorum = panel.getByRole('group', { name: /^Write quorum of PG/ });
-  if (!(await quorum.isVisible())) await panel.getByText('More', { exact: true }).click();
-  await expect(quorum).toBeVisible();
+  const epoch = panel.getByRole('button', { name: /^Volume epoch/ });
+  if (!(await epoch.isVisible())) await panel.getByText('More', { exact: true }).click();
+  await expect(epoch).toBeVisible();
   return panel;
 }
 

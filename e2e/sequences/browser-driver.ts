@@ -76,8 +76,6 @@ export class BrowserDriver implements Driver {
   async press(name: string): Promise<void> {
     await this.#page.evaluate((key) => window.controlsByName.get(key)!.focus(), name);
     await this.#page.keyboard.press('Enter');
-    // A focused Kill button would replace the workbench's caption with a preview.
-    await this.#page.evaluate((key) => window.controlsByName.get(key)!.blur(), name);
     await this.#settle();
   }
 

@@ -1,7 +1,6 @@
 import { expect, test } from '../fixtures.ts';
 import { holdTimers } from '../hold-timers.ts';
-import { openPage, seek, waitUntilSettled } from '../page-api.ts';
-import { expandVolumeDetails } from '../workbench-page.ts';
+import { openPage, waitUntilSettled } from '../page-api.ts';
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -28,26 +27,6 @@ test('a lost canvas context shows a notice, and the canvas is redrawn when it is
       return pixels?.some((value) => value > 0);
     });
   await expect.poll(painted).toBe(true);
-});
-
-test('segment states remain distinguishable in forced colors mode', async ({ page }) => {
-  await page.emulateMedia({ forcedColors: 'active' });
-  await openPage(page);
-  await seek(page, 1_120);
-  const slotStyles = (await expandVolumeDetails(page))
-    .getByRole('group', { name: 'Write quorum of PG 0' })
-    .getByRole('listitem')
-    .evaluateAll((slots) =>
-      slots.map((slot) => {
-        const { backgroundColor, borderStyle, borderWidth, borderColor } = getComputedStyle(slot);
-        return [backgroundColor, borderStyle, borderWidth, borderColor].join(' ');
-      }),
-    );
-  // At this moment, two segments have acknowledged the write, two have stored it, and two have not
-  // received it yet.
-  const [a1, a2, b1, b2, c1, c2] = await slotStyles;
-  expect([a1, b1, c1]).toEqual([a2, b2, c2]);
-  expect(new Set([a1, b1, c1]).size).toBe(3);
 });
 
 for (const failure of ['denies access', 'is unavailable'] as const) {

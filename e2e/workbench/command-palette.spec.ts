@@ -105,7 +105,7 @@ test('everyday search terms find commands, views, chapters and the simple view',
   await expect(page.locator('#header')).toContainText('A lagging replica');
 });
 
-test('a highlighted fault previews its effect without changing the run', async ({ page }) => {
+test('a highlighted fault changes the run only when it is chosen', async ({ page }) => {
   const hash = () => evaluateWhenSettled(page, () => window.redoscope!.hash());
   const before = await hash();
   await typeInPalette(page, 'Control+k', 'kill b2');
@@ -114,31 +114,13 @@ test('a highlighted fault previews its effect without changing the run', async (
     'aria-selected',
     'true',
   );
-  const preview = dialog.getByRole('status', { name: 'Predicted effect' });
-  await expect(preview).toHaveText(/would have 5 of 6 segments: writes would continue/);
-  await expect(dialog).toContainText('This is a preview');
   await expectAccessible(page);
   await dialog.getByRole('combobox').fill('replace b2');
   await expect(dialog.getByRole('option', { name: 'Replace B2 (repair)' })).toBeVisible();
-  await expect(preview).not.toHaveText(/5 of 6 segments: writes would continue/);
-  await expect(preview).not.toBeEmpty();
-  await dialog.getByRole('combobox').fill('keyboard shortcuts');
-  await expect(preview).toBeEmpty();
   expect(await hash()).toBe(before);
   await dialog.getByRole('combobox').fill('kill b2');
   await page.keyboard.press('Enter');
   await expect(page.getByText(/^B2 killed at/).first()).toBeVisible();
-});
-
-test('a command for the selected node also previews its effect', async ({ page }) => {
-  await page
-    .getByRole('grid', { name: 'Cluster' })
-    .getByRole('button', { name: /^Storage node B2/ })
-    .focus();
-  await page.keyboard.press('Enter');
-  await typeInPalette(page, 'Control+k', 'slow b2');
-  const preview = page.getByRole('status', { name: 'Predicted effect' });
-  await expect(preview).toHaveText(/Writes would continue/);
 });
 
 test('Search keeps its top result in view, shows which keyword matched, and opens the view for a table in the papers', async ({

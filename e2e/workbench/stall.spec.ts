@@ -19,7 +19,4 @@ test('a stalled run pauses with a message, and the page stays usable', async ({ 
   await card.getByRole('button', { name: 'Step back' }).click();
   await expect(card).toHaveCount(0);
   expect((await readFingerprint(page)).position.timeUs).toBeLessThan(position.timeUs);
-  // A preview simulates ahead, and so runs into the same stall.
-  await page.getByRole('button', { name: 'Kill Availability Zone C' }).hover();
-  await expect(page.getByText(/^No preview is available/).first()).toBeVisible();
 });

@@ -125,7 +125,6 @@ const CONTROL_PATHS: readonly (readonly [
       ...[/^Volume complete LSN/, /^Volume durable LSN/, /^Volume epoch/, /^Geometry epoch/].map(
         (name) => ['button', name] as const,
       ),
-      ['group', /^Write quorum of PG/],
     ],
   ],
   [

@@ -52,7 +52,7 @@ test('at 400% zoom, the workbench keeps its regions apart and scrolls', async ({
 });
 
 for (const size of [ZOOMED, { width: 1280, height: 640 }]) {
-  test(`at ${size.width} × ${size.height}, an action’s preview hides no menu item`, async ({
+  test(`at ${size.width} × ${size.height}, the focused menu item is never covered`, async ({
     page,
   }) => {
     await page.setViewportSize(size);
@@ -65,7 +65,6 @@ for (const size of [ZOOMED, { width: 1280, height: 640 }]) {
       return !item.contains(document.elementFromPoint(x + width / 2, y + height / 2));
     };
     await items.first().focus();
-    await expect(page.locator('#action-preview')).toBeInViewport({ ratio: 0.95 });
     expect(await items.nth(1).evaluate(isCovered)).toBe(false);
     for (const item of (await items.all()).slice(1, 7)) {
       await page.keyboard.press('ArrowDown');

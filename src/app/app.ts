@@ -27,7 +27,6 @@ import {
   installConsoleApi,
 } from './console/console-api.ts';
 import { holdPlaybackUnderCourse } from './course/hold-playback.ts';
-import { ActPreviewer } from './feeds/act-previewer.ts';
 import { type AnnouncerInput, initialAnnouncerState, nextAnnouncement } from './feeds/announcer.ts';
 import { createFilterPredicate, isEmptyFilter } from './feeds/filter-match.ts';
 import { createPausePredicate } from './feeds/pause-on.ts';
@@ -81,8 +80,6 @@ export interface AppServices {
   readonly links: LinkSync;
   readonly tourDraft: TourDraft;
   readonly sqlRunner: SqlRunner;
-  /** Previews the effect of an action before the user applies it. */
-  readonly actionPreview: ActPreviewer;
   readonly lessons: LessonPlayer;
   readonly questions: QuestionController;
   readonly practice: PracticeController;
@@ -215,7 +212,6 @@ export function createApp(
   const lessons = createLessons({ ...core, loadScreen, reducedMotion, checkerVerdict: verdict });
   const links = new LinkSync({ ...core, ...lessons, reducedMotion, address, storage });
   const sqlRunner = new SqlRunner({ player, store, parse: platform.parse ?? parseSqlLazily });
-  const actionPreview = new ActPreviewer({ ...core, announce });
   playing.setHooks({
     scenarios: () => PRESETS,
     reducedMotion,
@@ -250,7 +246,6 @@ export function createApp(
     links,
     tourDraft: new TourDraft(storage),
     sqlRunner,
-    actionPreview,
     ...lessons,
     replayThread,
     timelineFeed,

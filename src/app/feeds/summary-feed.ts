@@ -4,8 +4,8 @@
  * `SummaryFeed` copies a throttled `PlayerSummary` into the store for React to render. It gets the
  * event list from `event-narrator.ts` and `filter-match.ts`, and the status line from
  * `current-status.ts`. The other files in this folder produce screen reader announcements
- * (`announcer.ts`), action previews (`act-previewer.ts`), breakpoints (`pause-on.ts`), and SQL
- * console results (`sql-outcome-tracker.ts`).
+ * (`announcer.ts`), breakpoints (`pause-on.ts`), and SQL console results
+ * (`sql-outcome-tracker.ts`).
  */
 
 import { narrateEvent } from '../../sim/aurora/narration/narrate.ts';

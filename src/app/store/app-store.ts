@@ -8,7 +8,6 @@
  */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { type ActionPreviewSlice, actionPreviewSlice } from './action-preview.ts';
 import { type ConnectionSlice, connectionSlice } from './connection.ts';
 import { type EventFilterSlice, eventFilterSlice } from './event-filter.ts';
 import { type NavigationSlice, navigationSlice } from './navigation/navigation-slice.ts';
@@ -27,7 +26,6 @@ export type AppState = NavigationSlice &
   SqlSlice &
   ConnectionSlice &
   EventFilterSlice &
-  ActionPreviewSlice &
   SummarySlice;
 
 export type AppStore = StoreApi<AppState>;
@@ -41,13 +39,11 @@ export function createAppStore(storage: SettingsStorage): AppStore {
     ...sqlSlice(set, get),
     ...connectionSlice(set, get),
     ...eventFilterSlice(set, get),
-    ...actionPreviewSlice(set, get),
     ...summarySlice(set, get),
   }));
 }
 
 export type { EntityKind, EntityRef } from '../../graphics/scene/drawing/picture.ts';
-export type { ActionPreviewState } from './action-preview.ts';
 export type { EventFilter, FilterChip, PauseReason } from './event-filter.ts';
 export type {
   ResultTable,

@@ -5,7 +5,6 @@ import { useIdle } from '../kit/hooks/use-idle.ts';
 import { lazyComponent } from '../kit/lazy-component.tsx';
 import { LiveRegions } from '../notices/live-regions.tsx';
 import { Toasts } from '../notices/toasts.tsx';
-import { previewPlacementOf } from '../workbench/action-preview/use-action-preview.ts';
 import { ActiveDialog } from '../workbench/dialogs/dialogs.tsx';
 import { ScenarioDescription } from '../workbench/header/scenario-description.tsx';
 import { useInlineUndoToast } from '../workbench/hooks/use-inline-undo-toast.ts';
@@ -15,9 +14,6 @@ import { showLoadFailure } from './load-failure.ts';
 import { ActiveScreen } from './screens.tsx';
 
 const IdleTasks = lazyComponent(async () => (await import('./idle-tasks.tsx')).IdleTasks);
-const PreviewPopover = lazyComponent(
-  async () => (await import('../workbench/action-preview/preview-popover.tsx')).PreviewPopover,
-);
 
 /** The open screen, and what every screen can show on top of it. */
 export function App() {
@@ -42,9 +38,6 @@ export function App() {
       ) : null}
       <CourseLayer />
       <ActiveDialog />
-      <ErrorBoundary fallback={null}>
-        <PreviewPopoverHost />
-      </ErrorBoundary>
       <Toasts inlineToast={inlineToast} />
       <LiveRegions />
       {idle ? (
@@ -54,15 +47,4 @@ export function App() {
       ) : null}
     </>
   );
-}
-
-/**
- * Shows the action preview popover for controls that have no inline place for the preview. The
- * popover is optional, so `App` ignores a failure to load it.
- */
-function PreviewPopoverHost() {
-  const isRequested = useAppState(
-    ({ preview }) => preview !== null && previewPlacementOf(preview.controlId) === 'beside',
-  );
-  return isRequested ? <PreviewPopover /> : null;
 }

@@ -22,7 +22,6 @@ const selectAction = (kind: EntityRef['kind'], id: string | number, name: string
   effect: { select: { kind, id: String(id) } },
 });
 
-/** A small card has no space for its own magnifier. */
 const openAction = (id: string): MenuAction => ({
   id: 'open',
   group: 'Inspect',
@@ -60,9 +59,6 @@ const PRIORITY_ACTION_IDS: Readonly<Partial<Record<EntityRef['kind'], readonly s
   segment: ['crash', 'replace', 'corrupt'],
 };
 
-/** The number of actions that the inspector shows directly. The rest are in a menu. */
-export const INLINE_ACTION_COUNT = 3;
-
 /** Returns the actions for an entity, with the most commonly used first. */
 export function menuActionsFor(view: ClusterView, entity: EntityRef): readonly MenuAction[] {
   const all = unsortedActionsFor(view, entity);
@@ -71,6 +67,10 @@ export function menuActionsFor(view: ClusterView, entity: EntityRef): readonly M
   );
   return [...first, ...all.filter((action) => !first.includes(action))];
 }
+
+/** True for the actions that have buttons in the inspector. The rest are in its menu. */
+export const isQuickAction = ({ id }: MenuAction, index: number): boolean =>
+  index < 3 || id === 'open';
 
 function unsortedActionsFor(view: ClusterView, { kind, id }: EntityRef): readonly MenuAction[] {
   switch (kind) {
@@ -145,6 +145,7 @@ function segmentActions(view: ClusterView, id: string): readonly MenuAction[] {
   return [
     selectAction('node', segment.host, `node ${segment.host}`),
     selectAction('group', segment.group, `PG ${segment.group}`),
+    openAction(segment.host),
     ...directActions,
     ...actionsForKinds(view, segment.host, 'node')
       .filter(

@@ -1,49 +1,28 @@
 /**
  * The caption bar describes the state of the cluster in a headline and a second line, and offers a
- * suggested action. The text comes from the run summary, unless the current view, an action preview
- * or kill mode overrides it. `violation-indicator.tsx` adds a badge when the run violates an
+ * suggested action. The text comes from the run summary, unless the current view or kill mode
+ * overrides it. `violation-indicator.tsx` adds a badge when the run violates an
  * invariant, and `violations-card.tsx` shows the details.
  */
 import { useEffect, useState } from 'react';
-import type { ActionPreviewState, Toast } from '../../../app/store/app-store.ts';
+import type { Toast } from '../../../app/store/app-store.ts';
 import { VIEW_TABS } from '../../../app/store/views.ts';
 import { Button } from '../../kit/button.tsx';
 import { useAppState, useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { TermText } from '../../kit/term-text.tsx';
 import { useToastAutoDismiss } from '../../notices/toast.tsx';
-import { PREVIEW_ELEMENT_ID, previewPlacementOf } from '../action-preview/use-action-preview.ts';
 import { useInlineUndoToast } from '../hooks/use-inline-undo-toast.ts';
 import { useKillMode } from '../hooks/use-kill-mode.ts';
 import { useSuggestedAction } from '../hooks/use-suggested-action.ts';
 import styles from './caption-bar.module.css';
 import { ViolationIndicator } from './violation-indicator.tsx';
 
-/**
- * The caption below the diagram. Shows the action preview while there is one, and otherwise the
- * cluster status.
- */
+/** The caption below the diagram. */
 export function CaptionBar() {
-  const preview = useAppState((state) => state.preview);
-  const previewResult =
-    preview && previewPlacementOf(preview.controlId) === 'stage' ? preview.result : null;
   return (
     <div className={styles['bar']}>
-      {previewResult ? <PreviewCaption preview={previewResult} /> : <StatusCaption />}
+      <StatusCaption />
       <ViolationIndicator />
-    </div>
-  );
-}
-
-function PreviewCaption({
-  preview,
-}: {
-  readonly preview: NonNullable<ActionPreviewState['result']>;
-}) {
-  const [first, ...rest] = preview.sentences;
-  return (
-    <div id={PREVIEW_ELEMENT_ID} className={styles['caption']}>
-      <p className={styles['headline']}>{first ?? 'Previewing the outcome…'}</p>
-      <p className={styles['detail']}>{rest.join(' ')}</p>
     </div>
   );
 }

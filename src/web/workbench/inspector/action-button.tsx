@@ -1,6 +1,4 @@
 import { Button } from '../../kit/button.tsx';
-import { previewableAct } from '../action-preview/previewable-act.ts';
-import { useActionPreview } from '../action-preview/use-action-preview.ts';
 import type { MenuAction } from '../actions/power-action.ts';
 import { useRunMenuAction } from '../hooks/use-run-action.ts';
 
@@ -14,25 +12,19 @@ interface ActionButtonProps {
   readonly kind?: (typeof BUTTON_KIND_BY_GROUP)[keyof typeof BUTTON_KIND_BY_GROUP];
 }
 
-/**
- * A button that performs a menu action. On hover or focus it previews the action's effect, or shows
- * a tooltip if there is no preview.
- */
+/** A button that performs a menu action. */
 export function ActionButton({ action, kind = 'plain' }: ActionButtonProps) {
   const perform = useRunMenuAction();
-  const act = previewableAct(action);
-  const previewProps = useActionPreview(act);
   const { disabledReason, description, label, shortLabel = label, keys } = action;
   return (
     <Button
       kind={kind}
       shortcut={keys}
-      title={act ? undefined : (disabledReason ?? description ?? label)}
+      title={disabledReason ?? description ?? label}
       // Give screen readers the full label, which also names the target.
       aria-label={label.startsWith(shortLabel) ? label : undefined}
       aria-disabled={disabledReason !== undefined}
       onClick={() => perform(action)}
-      {...previewProps}
     >
       {shortLabel}
     </Button>

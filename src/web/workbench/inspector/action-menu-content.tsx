@@ -2,11 +2,7 @@ import { DropdownMenu } from 'radix-ui';
 import { Fragment } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import { useAppState, useClusterView, useCommand, usePage } from '../../kit/hooks/page.ts';
-import { useMediaQuery } from '../../kit/hooks/use-media.ts';
 import styles from '../../kit/menu/menu.module.css';
-import { MenuPreview } from '../action-preview/menu-preview.tsx';
-import { previewableAct } from '../action-preview/previewable-act.ts';
-import { type PreviewPlacement, useActionPreview } from '../action-preview/use-action-preview.ts';
 import { menuActionsFor } from '../actions/actions.ts';
 import type { MenuAction, MenuActionGroup } from '../actions/power-action.ts';
 import { useOpenPanel } from '../hooks/use-panel.ts';
@@ -25,21 +21,17 @@ const MENU_SECTIONS: readonly (readonly MenuActionGroup[])[] = [
 
 interface ActionMenuContentProps extends DropdownMenu.DropdownMenuContentProps {
   readonly subject: EntityRef;
-  /** The number of leading actions to omit, because they already have buttons beside the menu. */
-  readonly skipCount?: number;
+  /** Selects the actions that already have buttons beside the menu. */
+  omit?(action: MenuAction, index: number): boolean;
 }
 
 /** The content of an open action menu. It must be inside a `DropdownMenu.Root`. */
-export function ActionMenuContent({ subject, skipCount = 0, ...rest }: ActionMenuContentProps) {
+export function ActionMenuContent({ subject, omit, ...rest }: ActionMenuContentProps) {
   const { store } = usePage();
   const view = useClusterView();
   const perform = useRunMenuAction();
-  // The preview footer needs hover. On touch devices, each item shows its description below its
-  // label instead. A short window shows the preview beside the menu, if it is wide enough for both.
-  const hasFooter = useMediaQuery('(hover: hover) and ((height >= 800px) or (width < 1000px))');
   if (!view) return null;
-  const actions = menuActionsFor(view, subject).slice(skipCount);
-  const previewPlacement = hasFooter ? 'menu' : 'beside';
+  const actions = menuActionsFor(view, subject).filter((action, i) => !omit?.(action, i));
   const onChoose = (action: MenuAction): void => {
     store.getState().select(subject);
     perform(action);
@@ -60,7 +52,7 @@ export function ActionMenuContent({ subject, skipCount = 0, ...rest }: ActionMen
           return sectionActions.length === 0 ? null : (
             <Fragment key={kinds.join()}>
               {sectionActions.map((action) => (
-                <ActionMenuItem key={action.id} {...{ action, previewPlacement, onChoose }} />
+                <ActionMenuItem key={action.id} {...{ action, onChoose }} />
               ))}
               <DropdownMenu.Separator className={styles['separator']} />
             </Fragment>
@@ -69,15 +61,9 @@ export function ActionMenuContent({ subject, skipCount = 0, ...rest }: ActionMen
         {actions
           .filter(({ group }) => group === 'Inspect')
           .map((action) => (
-            <ActionMenuItem key={action.id} {...{ action, previewPlacement, onChoose }} />
+            <ActionMenuItem key={action.id} {...{ action, onChoose }} />
           ))}
         <InspectMenuItems subject={subject} />
-        {hasFooter ? (
-          <MenuPreview
-            defaultAction={actions.find((action) => previewableAct(action) !== null)}
-            actions={actions}
-          />
-        ) : null}
       </DropdownMenu.Content>
     </DropdownMenu.Portal>
   );
@@ -128,20 +114,17 @@ function InspectMenuItems({ subject }: { readonly subject: EntityRef }) {
 
 interface ActionMenuItemProps {
   readonly action: MenuAction;
-  /** Where to show the preview of the action's effect. */
-  readonly previewPlacement: PreviewPlacement;
   onChoose(action: MenuAction): void;
 }
 
 /** One action in the menu. A disabled action stays focusable and shows why it is disabled. */
-function ActionMenuItem({ action, previewPlacement, onChoose }: ActionMenuItemProps) {
+function ActionMenuItem({ action, onChoose }: ActionMenuItemProps) {
   const { label, keys, disabledReason, description } = action;
-  const previewHandlers = useActionPreview(previewableAct(action), previewPlacement);
   return (
     <DropdownMenu.Item
       className={styles['item']}
+      title={description}
       aria-disabled={disabledReason !== undefined}
-      {...previewHandlers}
       onSelect={(event) => {
         if (disabledReason) event.preventDefault();
         else onChoose(action);

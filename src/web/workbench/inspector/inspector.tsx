@@ -3,9 +3,8 @@
  * nothing is selected.
  *
  * `selection-inspector.tsx` shows the entity's header, quick actions and key figures, followed by
- * the Details, Statechart, Log and Network tabs. The subfolders provide the content: `facts` builds
- * the labeled values, `chart` draws statecharts, `log` draws segment logs, and `quorum` shows write
- * quorum progress.
+ * the Details, Statechart and Network tabs. `facts` builds the labeled values, and `chart` draws
+ * statecharts. “Look inside” opens a machine in the picture, which shows its log and pages.
  */
 import { useAppState, useClusterView } from '../../kit/hooks/page.ts';
 import styles from './inspector.module.css';

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { Button } from '../../kit/button.tsx';
-import { INLINE_ACTION_COUNT, menuActionsFor } from '../actions/actions.ts';
+import { isQuickAction, menuActionsFor } from '../actions/actions.ts';
 import { ActionButton, BUTTON_KIND_BY_GROUP } from './action-button.tsx';
 import { ActionMenuContent } from './action-menu-content.tsx';
 import styles from './inspector.module.css';
@@ -22,7 +22,7 @@ interface QuickActionsProps {
 /** Buttons for the most common actions on the selection, plus a button that opens the full menu. */
 export function QuickActions({ view, selection }: QuickActionsProps) {
   const [isOpen, setOpen] = useState(false);
-  const actions = menuActionsFor(view, selection).slice(0, INLINE_ACTION_COUNT);
+  const actions = menuActionsFor(view, selection).filter(isQuickAction);
   // Emphasize only one button, preferably a repair. If every button were red, the color would not
   // work as a warning.
   const emphasized = actions.find(({ group }) => group === 'Heal') ?? actions[0];
@@ -48,12 +48,7 @@ export function QuickActions({ view, selection }: QuickActionsProps) {
           <Button shortcut="M">More</Button>
         </DropdownMenu.Trigger>
         {isOpen ? (
-          <ActionMenuContent
-            subject={selection}
-            skipCount={INLINE_ACTION_COUNT}
-            align="end"
-            sideOffset={8}
-          />
+          <ActionMenuContent subject={selection} omit={isQuickAction} align="end" sideOffset={8} />
         ) : null}
       </DropdownMenu.Root>
     </div>

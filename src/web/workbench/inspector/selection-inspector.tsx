@@ -1,10 +1,9 @@
 import { X } from 'lucide-react';
 import { type PropsWithChildren, useEffect, useRef, useState } from 'react';
-import { findSegment, findSegments } from '../../../app/selectors/segments.ts';
+import { findSegment } from '../../../app/selectors/segments.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
-import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
-import { findHostView } from '../../../status/components/nodes.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { StatusBadge } from '../../kit/glyphs/status-badge.tsx';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
@@ -18,11 +17,9 @@ import { entityKeyFacts } from './facts/key-facts.ts';
 import { KeyFigures } from './facts/key-figures.tsx';
 import { lastDiskWriteLatencyUs } from './facts/last-write.ts';
 import styles from './inspector.module.css';
-import { SegmentLogRuler } from './log/segment-log-ruler.tsx';
 import { RecordDropButtons } from './network-tab.tsx';
 import { PageSchemaVersion } from './page-schema.tsx';
 import { QuickActions } from './quick-actions.tsx';
-import { QuorumMeter } from './quorum/quorum-meter.tsx';
 import { RestoreForm } from './restore-form.tsx';
 import { type InspectorTabName, InspectorTabs } from './tabs.tsx';
 import { VolumeSummary } from './volume-summary.tsx';
@@ -106,15 +103,12 @@ interface EntityOverviewProps extends SelectionProps {
 
 function EntityOverview({ view, selection, facts }: EntityOverviewProps) {
   const { player } = usePage();
-  const focus = useAppState((state) => state.focusGroup);
-  const segment = selectedSegment(view, selection, focus);
-  const diskUs = segment ? lastDiskWriteLatencyUs(player, segment.host) : null;
+  const host = selection.kind === 'node' ? selection.id : findSegment(view, selection.id)?.host;
+  const diskUs = host ? lastDiskWriteLatencyUs(player, host) : null;
   const disk =
     diskUs === null ? [] : [{ label: 'Last disk write time', value: formatShortDuration(diskUs) }];
-  const showsGroup = selection.kind === 'node' && segmentsOnHost(view, selection.id).length > 1;
   return (
     <>
-      {segment ? <SegmentLogRuler {...{ view, segment, showsGroup }} /> : null}
       <QuickActions view={view} selection={selection} />
       <div className={styles['explanation']}>
         <EntityExplanation {...{ view, selection, facts }} />
@@ -128,13 +122,8 @@ function EntityOverview({ view, selection, facts }: EntityOverviewProps) {
   );
 }
 
-/**
- * Shows a quorum meter, a transaction timeline, a record's origin or a text description, depending
- * on the entity's kind.
- */
+/** Shows a transaction's timeline, a record's origin, or any other entity's description. */
 function EntityExplanation({ view, selection: { kind, id }, facts }: EntityOverviewProps) {
-  const group = view.groups[Number(id)];
-  if (kind === 'group' && group) return <QuorumMeter view={view} group={group} />;
   if (kind === 'transaction') return <TransactionTimeline txn={Number(id)} />;
   if (kind === 'record') return <RedoRecordOrigin lsn={Number(id)} />;
   return (
@@ -147,22 +136,4 @@ function EntityExplanation({ view, selection: { kind, id }, facts }: EntityOverv
       {id === 'S3' && view.store ? <RestoreForm store={view.store} /> : null}
     </>
   );
-}
-
-const segmentsOnHost = (view: ClusterView, host: string): readonly SegmentView[] =>
-  findSegments(view, findHostView(view, host)?.segments ?? []);
-
-/**
- * Returns the segment whose log to show. For a node with several segments, prefers the one in the
- * focused protection group.
- */
-function selectedSegment(
-  view: ClusterView,
-  { kind, id }: EntityRef,
-  focus: number | 'all',
-): SegmentView | undefined {
-  if (kind === 'segment') return findSegment(view, id);
-  if (kind !== 'node') return undefined;
-  const segments = segmentsOnHost(view, id);
-  return segments.find(({ group }) => group === focus) ?? segments[0];
 }

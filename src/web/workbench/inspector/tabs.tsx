@@ -6,10 +6,9 @@ import { ChartTab } from './chart/chart-tab.tsx';
 import type { EntityDetails } from './facts/fact.ts';
 import { FactList } from './facts/fact-list.tsx';
 import styles from './inspector.module.css';
-import { LogTab } from './log/log-tab.tsx';
 import { NetworkTab } from './network-tab.tsx';
 
-const TABS = ['Details', 'Statechart', 'Log', 'Network'] as const;
+const TABS = ['Details', 'Statechart', 'Network'] as const;
 export type InspectorTabName = (typeof TABS)[number];
 
 /** The kinds of entity that have their own state machine. */
@@ -59,7 +58,6 @@ export function InspectorTabs({ view, selection, facts, tab, onSelect }: Inspect
           {open === 'Statechart' ? (
             <ChartTab view={view} selection={selection} name={facts.name} />
           ) : null}
-          {open === 'Log' ? <LogTab view={view} selection={selection} /> : null}
           {open === 'Network' ? <NetworkTab view={view} selection={selection} /> : null}
         </div>
       ) : null}

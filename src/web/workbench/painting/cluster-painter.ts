@@ -43,7 +43,7 @@ export interface PaintedFrame {
 
 const TOP_PX = 4;
 const TOUCH_FOOTER_PX = 16;
-/** `OverlayGrid` provides the buttons, with their action previews. */
+/** `OverlayGrid` provides the buttons. */
 const NO_TARGETS: readonly HitTarget[] = [];
 const noop = (): void => {};
 

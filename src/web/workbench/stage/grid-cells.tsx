@@ -7,8 +7,6 @@ import { isDeepEqual } from '../../../graphics/scene/drawing/same-items.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { APPLICATION_ID } from '../../../sim/database/statements/connections.ts';
 import { useAppState, useClusterValue, usePage } from '../../kit/hooks/page.ts';
-import { previewableAct } from '../action-preview/previewable-act.ts';
-import { type PreviewPlacement, useActionPreview } from '../action-preview/use-action-preview.ts';
 import { type MenuAction, powerMenuAction } from '../actions/power-action.ts';
 import { useRunMenuAction } from '../hooks/use-run-action.ts';
 import { highlightKeysOf } from './accessible-names.ts';
@@ -42,8 +40,6 @@ interface EntityCellProps {
   readonly isApplication: boolean;
   /** True for a protection group that cannot accept writes. */
   readonly isBlocked: boolean;
-  /** Where to show the preview of the action's effect. */
-  readonly previewPlacement: PreviewPlacement;
 }
 
 /**
@@ -51,7 +47,7 @@ interface EntityCellProps {
  * summary, or when another button moves.
  */
 export const EntityCell = memo(function Cell(props: EntityCellProps) {
-  const { target, name, isTabStop, isApplication, isBlocked, previewPlacement } = props;
+  const { target, name, isTabStop, isApplication, isBlocked } = props;
   const { store } = usePage();
   const perform = useRunMenuAction();
   const subject: EntityRef = isApplication ? { kind: 'client', id: APPLICATION_ID } : target.entity;
@@ -69,10 +65,6 @@ export const EntityCell = memo(function Cell(props: EntityCellProps) {
   // Killing a segment kills the storage node that hosts it.
   const killAction = usePowerAction(
     killMode && killable ? (view) => findSegment(view, subject.id)?.host ?? subject.id : null,
-  );
-  const { onPointerEnter, onPointerLeave, ...previewHandlers } = useActionPreview(
-    killAction && previewableAct(killAction),
-    previewPlacement,
   );
   const groupProps = {
     'aria-pressed': isPinned,
@@ -106,20 +98,11 @@ export const EntityCell = memo(function Cell(props: EntityCellProps) {
         onDoubleClick={() => {
           if (!killMode && !isGroup) store.getState().zoomable?.zoomTo?.(subject);
         }}
-        {...previewHandlers}
-        onPointerEnter={(event) => {
-          setHover(subject);
-          onPointerEnter(event);
-        }}
-        onPointerLeave={(event) => {
-          setHover(null);
-          onPointerLeave(event);
-        }}
+        onPointerEnter={() => setHover(subject)}
+        onPointerLeave={() => setHover(null)}
         {...(isGroup && groupProps)}
       />
-      {target.powerButton ? (
-        <PowerButton id={target.id} box={target.powerButton} previewPlacement={previewPlacement} />
-      ) : null}
+      {target.powerButton ? <PowerButton id={target.id} box={target.powerButton} /> : null}
       {target.openButton ? <OpenButton id={target.id} box={target.openButton} /> : null}
     </div>
   );
@@ -130,14 +113,9 @@ interface IconButtonProps {
   readonly box: Rect;
 }
 
-function PowerButton({
-  id,
-  box,
-  previewPlacement,
-}: IconButtonProps & Pick<EntityCellProps, 'previewPlacement'>) {
+function PowerButton({ id, box }: IconButtonProps) {
   const perform = useRunMenuAction();
   const action = usePowerAction(() => id);
-  const previewHandlers = useActionPreview(action && previewableAct(action), previewPlacement);
   if (!action) return null;
   return (
     <button
@@ -146,9 +124,8 @@ function PowerButton({
       className={styles['power']}
       style={positionStyle(box)}
       aria-label={action.label}
-      title={action.disabledReason}
+      title={action.disabledReason ?? action.label}
       aria-disabled={action.disabledReason !== undefined}
-      {...previewHandlers}
       onClick={() => perform(action)}
     />
   );

@@ -1,8 +1,5 @@
 import { type FocusEvent, type KeyboardEvent, useRef, useState } from 'react';
 import { groupStatusText } from '../../../status/components/groups.ts';
-import { useAppState } from '../../kit/hooks/page.ts';
-import { useMediaQuery } from '../../kit/hooks/use-media.ts';
-import type { PreviewPlacement } from '../action-preview/use-action-preview.ts';
 import { useThrottledSummary } from '../hooks/use-throttled-summary.ts';
 import { entityAccessibleName } from './accessible-names.ts';
 import { EntityCell, PictureCell } from './grid-cells.tsx';
@@ -17,7 +14,6 @@ import styles from './overlay-grid.module.css';
  */
 export function OverlayGrid({ rows }: Grid) {
   const { view } = useThrottledSummary(1_000);
-  const previewPlacement = usePreviewPlacement();
   const [current, setCurrent] = useState('');
   const grid = useRef<HTMLDivElement>(null);
   if (!view) return null;
@@ -68,7 +64,6 @@ export function OverlayGrid({ rows }: Grid) {
                 isTabStop={target.id === tabStopId}
                 isApplication={target.entity.kind === 'client' && view.application !== undefined}
                 isBlocked={target.entity.kind === 'group' && isBlocked(target.id)}
-                previewPlacement={previewPlacement}
               />
             ),
           )}
@@ -76,14 +71,4 @@ export function OverlayGrid({ rows }: Grid) {
       ))}
     </div>
   );
-}
-
-/**
- * Returns where to show action previews: normally in the caption bar, but beside the control if the
- * window is short and kill mode is off.
- */
-function usePreviewPlacement(): PreviewPlacement {
-  const killMode = useAppState((state) => state.killMode);
-  const isShortWindow = useMediaQuery('(max-height: 639px)');
-  return isShortWindow && !killMode ? 'beside' : 'stage';
 }

@@ -5,17 +5,17 @@
  * Each result is a `PaletteEntry`. `palette-results.ts` collects the entries from their sources,
  * `palette-score.ts` scores them against the query, and `palette-entries.ts` ranks them.
  * `palette-order.ts` adds the entries that explain a pasted sentence or error message.
- * `palette-preview.tsx` shows what the highlighted entry would do.
  */
-import { Command as Menu } from 'cmdk';
+
+import { Command as Menu, useCommandState } from 'cmdk';
 import { Search } from 'lucide-react';
 import { useState } from 'react';
 import { toHalfWidth } from '../../../../text/half-width.ts';
 import { DialogClose, DialogFrame, DialogTitle } from '../../../kit/dialog.tsx';
 import styles from './palette.module.css';
 import { usePaletteActions } from './palette-actions.ts';
+import type { PaletteEntry } from './palette-entries.ts';
 import { PaletteItem } from './palette-item.tsx';
-import { PalettePreview } from './palette-preview.tsx';
 import { useSearchResults } from './palette-results.ts';
 import { typedAhead } from './type-ahead.ts';
 
@@ -55,8 +55,16 @@ export function PaletteDialog() {
             <PaletteItem key={entry.id} entry={entry} />
           ))}
         </Menu.List>
-        <PalettePreview entries={entries} actions={actions} />
+        <PaletteFooter entries={entries} />
       </Menu>
     </DialogFrame>
   );
+}
+
+/** Describes the highlighted entry, or says why it is disabled. */
+function PaletteFooter({ entries }: { readonly entries: readonly PaletteEntry[] }) {
+  const entryId = useCommandState(({ value }) => value);
+  const entry = entries.find(({ id }) => id === entryId);
+  const hint = entry?.disabledReason ?? entry?.description;
+  return hint ? <p className={styles['footer']}>{hint}</p> : null;
 }

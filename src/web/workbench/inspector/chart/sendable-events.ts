@@ -1,6 +1,5 @@
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import type { ActorId } from '../../../../sim/engine/effect.ts';
-import { previewableAct } from '../../action-preview/previewable-act.ts';
 import type { MenuAction } from '../../actions/power-action.ts';
 
 /**
@@ -30,9 +29,9 @@ export const findSendableEvents = (
   });
 
 function findDeliveredEvent(player: RunPlayer, actor: ActorId, action: MenuAction): string | null {
-  const act = previewableAct(action);
-  if (act === null) return null;
-  const fork = player.fork(act);
+  const { group, disabledReason, effect } = action;
+  if (disabledReason || group === 'Workload' || !('act' in effect) || !effect.act) return null;
+  const fork = player.fork(effect.act);
   const { timeUs } = fork.position;
   for (let i = 0; i < MAX_DRY_RUN_EVENTS && fork.nextUs() === timeUs; i++) {
     const envelope = fork.step()?.envelope;

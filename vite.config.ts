@@ -98,18 +98,29 @@ export default defineConfig(({ isSsrBuild }) => ({
   preview: { host: '127.0.0.1', port: Number(process.env['PORT'] ?? 4173) },
   test: {
     environment: 'node',
-    // A test file belongs to the fast project unless it is listed in slow-tests.txt. Without
-    // --project, both projects run.
+    // A `.test.ts` file belongs to the fast project unless it is listed in slow-tests.txt. A
+    // `.test.tsx` file renders components. Without --project, all projects run.
     projects: [
       {
         extends: true,
         test: {
           name: 'fast',
-          include: ['{src,scripts}/**/*.test.{ts,tsx}'],
+          include: ['{src,scripts}/**/*.test.ts'],
           exclude: slowUnitTests,
         },
       },
       { extends: true, test: { name: 'slow', include: slowUnitTests } },
+      {
+        extends: true,
+        test: {
+          name: 'components',
+          include: ['src/**/*.test.tsx'],
+          environment: 'jsdom',
+          setupFiles: ['./src/web/testing/setup.testkit.ts'],
+          // The first hook that renders a screen also compiles its code.
+          hookTimeout: 120_000,
+        },
+      },
     ],
     setupFiles: ['./scripts/test/property-seed.ts'],
     // Property tests run many cases and must not time out on a busy machine.

@@ -48,6 +48,13 @@ export interface AppHandle extends HeaderActions, Pick<AppServices, 'store'> {
 
 /** Starts the app. If the first screen is already showing, its run continues. */
 export function startApp(root: HTMLElement, landing?: LandingApp): AppHandle {
+  const { page, started } = startServices(landing);
+  started.then(() => showPage(root, page, landing?.stage)).catch(showLoadFailure);
+  return { ...page.headerActions, openFiles: page.openFiles, store: page.store };
+}
+
+/** Creates the services and connects them to the window. `started` resolves once the link is open. */
+export function startServices(landing?: LandingApp, overrides?: Partial<Platform>) {
   const platform: Platform = {
     frames: browserFrameScheduler,
     addressBar: browserUrl,
@@ -67,12 +74,13 @@ export function startApp(root: HTMLElement, landing?: LandingApp): AppHandle {
     spawnWorker: browserReplayWorker(),
     target: window,
     version: APP_VERSION,
+    ...overrides,
   };
   const app = createApp(
     platform,
     landing?.playerHandle ?? createPlayer(browserFrameScheduler, INITIAL_RUN, DEFAULT_PLAYER_HOOKS),
   );
-  const isSimpleView = landing !== undefined || frontEndOf(browserUrl.href()) === 'simple';
+  const isSimpleView = landing !== undefined || frontEndOf(platform.addressBar.href()) === 'simple';
   // `setSimpleView` ends stepping, as any change of screen does. Here it only tells the store which
   // screen is already showing, so the step is restored afterward.
   const step = app.playing.stepSelection.getState();
@@ -94,8 +102,7 @@ export function startApp(root: HTMLElement, landing?: LandingApp): AppHandle {
   // A tour's keys take precedence over those of its lessons.
   followTours(page);
   listenForLessonKeys(app);
-  started.then(() => showPage(root, page, landing?.stage)).catch(showLoadFailure);
-  return { ...page.headerActions, openFiles: page.openFiles, store: app.store };
+  return { page, started };
 }
 
 /** Opens a table of redo records that is pasted outside a text field as the reader's own log. */

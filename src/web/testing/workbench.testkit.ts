@@ -1,0 +1,128 @@
+/** Operates the workbench in a component test. `e2e/workbench-page.ts` does so in a browser. */
+import { type ByRoleMatcher, screen, within } from '@testing-library/react';
+import { expect } from 'vitest';
+import type { Position } from '../../sim/engine/time.ts';
+import {
+  currentPage,
+  type PageOptions,
+  renderPage,
+  runFramesUntil,
+  settle,
+  settled,
+  user,
+} from './render.testkit.tsx';
+
+type Name = string | RegExp;
+
+/** Returns the only element with this role and accessible name. A string must match in full. */
+export const get = (role: ByRoleMatcher, name?: Name, parent = document.body): HTMLElement =>
+  within(parent).getByRole(role, name === undefined ? {} : { name });
+
+export const getAll = (role: ByRoleMatcher, name?: Name, parent = document.body): HTMLElement[] =>
+  within(parent).queryAllByRole(role, name === undefined ? {} : { name });
+
+export const click = (role: ByRoleMatcher, name?: Name, parent?: HTMLElement): Promise<void> =>
+  user.click(get(role, name, parent));
+
+/** Replaces a field's text in one edit, which renders once instead of once per key. */
+export async function fill(field: HTMLElement, text: string): Promise<void> {
+  await user.clear(field);
+  if (text !== '') await user.paste(text);
+}
+
+export async function focus(element: HTMLElement): Promise<void> {
+  element.focus();
+  await settle();
+}
+
+/** Presses each key in turn. Keys are named as in Playwright: `x`, `Enter` or `Control+k`. */
+export async function press(...keys: readonly string[]): Promise<void> {
+  for (const combination of keys) {
+    const modifiers = combination.split(/\+(?=.)/);
+    const key = modifiers.pop()!;
+    const typed = key.length > 1 ? `{${key}}` : key.replace(/[{[]/, '$&$&');
+    await user.keyboard(modifiers.reduce((rest, held) => `{${held}>}${rest}{/${held}}`, typed));
+  }
+}
+
+export const readView = () => currentPage().player.view();
+export const readCommitCount = (): number => readView().counters.commits;
+export const seek = (timeUs: number): Promise<void> => settled(currentPage().api.api.seek(timeUs));
+export const advanceMs = (ms: number): Promise<void> =>
+  seek(currentPage().api.api.time() + ms * 1_000);
+
+/** Commits do not overlap, and seconds of simulated time are quick to compute. */
+const LIGHT_LOAD = { id: 'first-write', config: { workload: { perSecond: 20 } } };
+
+/** Renders a run, by default a lightly loaded cluster, and advances it by 500 ms. */
+export async function renderWarmedUpRun(options: PageOptions = {}) {
+  const page = await renderPage({ run: LIGHT_LOAD, ...options });
+  await advanceMs(500);
+  return page;
+}
+
+export const captionRegion = (): HTMLElement => get('region', 'Caption');
+
+/** Returns the cluster picture's buttons whose labels, a component and its status, match. */
+export const clusterButtons = (name: RegExp): HTMLElement[] =>
+  [...screen.getByRole('main').querySelectorAll<HTMLElement>('button[aria-label]')].filter(
+    ({ ariaLabel }) => name.test(ariaLabel!),
+  );
+
+export function clusterButton(name: RegExp): HTMLElement {
+  const buttons = clusterButtons(name);
+  expect(buttons.length, `buttons named ${name}`).toBe(1);
+  return buttons[0]!;
+}
+
+/** Focuses a component of the cluster picture, and presses keys. */
+export async function pressOn(target: RegExp, ...keys: readonly string[]): Promise<void> {
+  await focus(clusterButton(target));
+  await press(...keys);
+}
+
+export async function chooseMenuItem(target: RegExp, item: Name): Promise<void> {
+  await pressOn(target, 'm');
+  await click('menuitem', item);
+}
+
+export async function openPanel(name: 'Inspect' | 'SQL' | 'Events'): Promise<void> {
+  const tab = get('tab', name, get('tablist', 'Panels'));
+  if (tab.ariaSelected !== 'true') await user.click(tab);
+}
+
+export async function search(text: string, key = 'Control+k'): Promise<void> {
+  await press(key);
+  await fill(get('combobox', 'Commands and places'), text);
+}
+
+/** Chooses the top result of Search. */
+export async function selectBySearch(text: string): Promise<void> {
+  await search(text);
+  await press('Enter');
+}
+
+/** Asserts that the Events panel, filtered by `query`, lists these sentences in this order. */
+export async function expectEventsListed(
+  query: string,
+  sentences: readonly RegExp[],
+): Promise<void> {
+  await openPanel('Events');
+  await fill(get('searchbox', 'Filter events'), query);
+  let rows = [...get('group', 'Event list').querySelectorAll('li')].map((row) => row.textContent);
+  for (const sentence of sentences) {
+    expect(rows).toContainEqual(expect.stringMatching(sentence));
+    rows = rows.slice(rows.findIndex((row) => sentence.test(row)) + 1);
+  }
+}
+
+/** Lets the invariant checker catch up with the run, and asserts that it reports no violation. */
+export async function expectInvariantsHold(): Promise<void> {
+  const { api, player } = currentPage();
+  await runFramesUntil(() => {
+    const { upTo } = (api.api.state() as { checker: { upTo: Position } }).checker;
+    return upTo.timeUs === player.edge().timeUs && upTo.n === player.edge().n;
+  }, 100);
+  expect(api.api.violations()).toEqual([]);
+  expect(document.body).not.toHaveTextContent(/invariants? violated/);
+}

@@ -32,7 +32,7 @@ function absentMark(context: Context, segment: SegmentView, lsn: Lsn, vdl: Lsn):
   const isOnItsWay = view.flights.some(
     (flight) => flight.to === segment.id && flight.kind === 'redo' && covers(flight, lsn),
   );
-  // A write that waits for its quorum is not durable, but a restarted segment has missed it too.
+  // A restarted segment has missed every record that a peer stores, even one above `vdl`.
   const wasMissed =
     isCatchingUp(context, segment.id) && segmentsStoring(view, context.group, lsn).length > 0;
   return (lsn <= vdl || wasMissed) && !isOnItsWay && host && isNodeReachable(host)
@@ -41,8 +41,9 @@ function absentMark(context: Context, segment: SegmentView, lsn: Lsn, vdl: Lsn):
 }
 
 /**
- * Once a segment has truncated a range, its SCL passes over it, so only the events show what it
- * held. A batch that spans a whole range holds none of that range's records.
+ * Returns `truncated` if the segment stored this annulled record before it truncated its log. `scl`
+ * cannot tell, because it skips annulled LSNs, so this searches the `stored` notes. A note whose
+ * `last` is not annulled is from after the recovery, and only spans the annulled range.
  */
 function truncatedMark(
   { view, history }: Context,
@@ -55,7 +56,7 @@ function truncatedMark(
   return wasStored ? 'truncated' : 'none';
 }
 
-/** True for a record of the write, or one that the followed recovery has made durable. */
+/** True if `lsn` is in `write.records` or, when a recovery is followed, above `oldWriter.vdl`. */
 function isFollowed({ options: { follows }, write, attempt, request }: Context, lsn: Lsn): boolean {
   if (follows === 'recovery' && lsn > (attempt()?.oldWriter.vdl ?? lsn)) return true;
   const isOtherRead = (follows === 'read' || request.read !== null) && !request.change;

@@ -24,7 +24,7 @@ export interface Note {
   readonly tone: Tone;
   /** Drawn in place of the text if no wording fits. */
   readonly icon?: ComponentStatus['icon'];
-  /** Keeps the note legible on a dimmed machine, because it explains `isDim`. */
+  /** Draws the note at full opacity even if its machine has `isDim`, whose reason it gives. */
   readonly isNeverDim?: true;
 }
 
@@ -35,13 +35,13 @@ export interface ClusterModel {
   readonly row?: RowModel | null;
   /** The instance that has the volume open or is recovering it. The wires to storage start there. */
   readonly writerId: string | null;
-  /** An instance that keeps its own card when there are too many. */
+  /** The instance that always gets a card, even if its zone's `instances` do not all fit. */
   readonly pinnedId: string | null;
   /** Null while there is no running writer to do the counting. */
   readonly count: QuorumCount | null;
   readonly client: ClientModel | null;
   readonly services: readonly ServiceModel[];
-  /** Says which machines are left out, in the place of the control plane. */
+  /** A label that counts the machines missing from `zones`. It replaces the control plane's label. */
   readonly omitted?: Wordings;
   readonly flights: readonly FlightView[];
   /**
@@ -80,7 +80,7 @@ export interface MachineModel {
   /** An `unreachable` machine is running or starting, but exchanges no messages. */
   readonly health: 'up' | 'unreachable' | 'down';
   readonly note: Note | null;
-  /** True if the machine has no part in what is being followed. */
+  /** Fades the machine, because the followed write, read or recovery does not involve it. */
   readonly isDim: boolean;
   /** What its power control does, or null if it has none. */
   readonly action: ClickAction | null;
@@ -228,7 +228,7 @@ export interface LogMarker {
   readonly wordings: Wordings;
   readonly tone: Tone;
   readonly isDashed?: boolean;
-  /** Tints the column of `lsn` instead, with its number and its mini-transaction's end. */
+  /** Draws no line, but tints the column of `lsn`, including its axis label and `spans` bracket. */
   readonly isFrame?: boolean;
   /** Where the line stood before, and when it moved. */
   readonly moved?: { readonly fromLsn: Lsn; readonly atUs: Micros };

@@ -5,7 +5,7 @@ export interface ClusterShape {
   readonly zones: readonly ZoneShape[];
   readonly writerId: string | null;
   readonly openedId: string | null;
-  /** Set only if a zone may have too many instances to show them all. */
+  /** `ClusterModel.pinnedId`, or null if every instance fits, so that it cannot affect the layout. */
   readonly pinnedId: string | null;
   readonly hasClient: boolean;
   /** True if there must be space for the followed row's values. */
@@ -19,7 +19,7 @@ export interface ClusterShape {
   readonly hasSpans: boolean;
   /** The number of columns that must all be shown, or null to show as many as fit. */
   readonly columnCount: number | null;
-  /** True if the logs are the whole subject, so that they take the space of the pages and the magnifier. */
+  /** True if a node's row has no `disk` and no `magnifier`, and its log takes their space. */
   readonly isLogOnly: boolean;
 }
 
@@ -38,7 +38,7 @@ export interface Frame {
   readonly hasUpperLine: boolean;
   /** True if an opened machine needs the height, so that the other rows and the margins are minimal. */
   readonly isTight: boolean;
-  /** False if the opened machine is the only one, so that there are no columns to name. */
+  /** False if only the machine `openedId` is drawn, which needs no column headings. */
   readonly hasHeadings: boolean;
   readonly area: Rect;
   /** The bounds of the three bands together. */
@@ -54,7 +54,7 @@ export interface ZonePlace {
   readonly band: Rect;
   /** The zone's name and power icon. */
   readonly label: Rect;
-  /** The row of the storage nodes that have none of their own. */
+  /** The one row that stands for all the storage nodes in `ZoneModel.folded`. */
   readonly folded: Rect | null;
   /** The chip that counts the instances that do not fit. */
   readonly overflow: { readonly box: Rect; readonly ids: readonly string[] } | null;

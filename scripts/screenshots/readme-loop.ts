@@ -1,5 +1,5 @@
 /**
- * Records the README's animation: the first screen steps through a write, the writer is killed, and
+ * Records the README's animation: a word is typed and written, the writer is killed, and
  * the word is read back. The page runs on a fake clock, so a slow computer drops no frames.
  */
 
@@ -9,6 +9,8 @@ import { Encoder } from 'modern-gif';
 import { PNG } from 'pngjs';
 
 const VIEWPORT = { width: 1_080, height: 700 };
+const WORD = 'hello';
+const KEY_PRESS_MS = 200;
 const FRAME_MS = 70;
 /** How long the animation stays on a step, so that its headline can be read. */
 const HOLD_MS = 1_300;
@@ -53,8 +55,8 @@ async function recordStepsUntil(page: Page, frames: Frame[], headline: RegExp): 
   throw new Error(`No step had a headline that matches ${headline}.`);
 }
 
-/** Opens the stepper at the start of a write, and then stops the page's clock. */
-async function openStepper(page: Page, url: string): Promise<void> {
+/** Records the typing of the word, opens the stepper, and then stops the page's clock. */
+async function writeWord(page: Page, url: string, frames: Frame[]): Promise<void> {
   await page.clock.install();
   await page.goto(url);
   await page.waitForFunction(() => window.redoscope?.ready.then(() => true));
@@ -63,6 +65,12 @@ async function openStepper(page: Page, url: string): Promise<void> {
     await window.redoscope?.seek(10_700);
     await document.fonts.ready;
   });
+  await page.getByRole('textbox').clear();
+  for (const letter of WORD) {
+    await page.keyboard.type(letter);
+    await captureFrame(page, frames, KEY_PRESS_MS);
+  }
+  await captureFrame(page, frames, HOLD_MS);
   await page.getByRole('button', { name: 'Step through a write' }).click();
   await page.locator('#headline', { hasText: 'memory' }).waitFor();
   await page.mouse.move(0, 0);
@@ -79,7 +87,7 @@ async function encodeGif(frames: readonly Frame[]): Promise<Buffer> {
 export async function recordReadmeLoop(browser: Browser, url: string, path: string): Promise<void> {
   const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
   const frames: Frame[] = [];
-  await openStepper(page, url);
+  await writeWord(page, url, frames);
   await recordUntilPaused(page, frames);
   await recordStepsUntil(page, frames, /commit/);
   await page.evaluate(() => window.redoscope?.intervene({ op: 'crash', target: 'W' }));

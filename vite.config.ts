@@ -2,7 +2,7 @@ import react from '@vitejs/plugin-react';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { BROWSER_TARGETS } from './scripts/build/browsers.ts';
-import { CHUNK_GROUPS } from './scripts/build/chunks.ts';
+import { CHUNK_GROUPS, EAGER_CHUNKS } from './scripts/build/chunks.ts';
 import { eagerCompilePlugin } from './scripts/build/eager-compile.ts';
 import { elementIifePlugin } from './scripts/build/element-iife.ts';
 import { ELEMENT_SCRIPT_FILE, SERVICE_WORKER_FILE } from './scripts/build/file-names.ts';
@@ -73,7 +73,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     linkPreviewPlugin,
     firstRequestsPlugin,
     // Other chunks run little of their code at startup, so compiling all of it would waste memory.
-    eagerCompilePlugin(['player']),
+    eagerCompilePlugin(EAGER_CHUNKS),
     standalonePagePlugin,
     elementIifePlugin,
     precacheManifestPlugin,

@@ -15,14 +15,26 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
       (name) => `web/frame/${name}.module.css`,
     ),
     ...['web/landing/landing.module.css', 'graphics/host/picture.module.css'],
+    // `links` would otherwise hold up `app` with a request for 2 kB of styles.
+    ...['web/frame/seek-progress-banner.module.css', 'web/tours/tour-bar.module.css'],
     // `route` shares these with the simulator, and must not wait for it.
     ...['sim/engine/assert.ts', 'sim/engine/result.ts'],
     // `route` shares this with the small player, which must not need `route`.
     'lessons/questions/names.ts',
   ],
   route: ['web/shell/prefetch.ts'],
+  database: ['sim/database/advance.ts', 'sim/engine/kernel/kernel.ts'],
   simulator: ['scenario/open.ts'],
+  picture: ['graphics/scene/cluster/painter.ts', 'analysis/cluster-model/outside.ts'],
   player: ['web/shell/start-first-screen.ts'],
+  // What lessons share with `details`: opened machines, and following a request.
+  inside: [
+    ...['graphics/scene/cluster/cluster-picture.ts', 'analysis/cluster-model/cluster-model.ts'],
+    ...['app/stepping/request-follower.ts', 'app/stepping/request-kinds.ts'],
+    'lessons/stepping/word-acts.ts',
+    'lessons/questions/uncached-rows.ts',
+    'app/selectors/uncached-row.ts',
+  ],
   // What the small player loads when the user first steps or opens a machine.
   details: ['web/landing/details/details.ts', 'app/stepping/stepper.ts'],
   // What embeds share with the app.
@@ -36,7 +48,12 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'web/frame/terms/term-popover.ts',
     'web/frame/seek-progress-banner.ts',
   ],
-  app: ['web/shell/start.ts', 'app/run/pause-temporarily.ts'],
+  app: [
+    ...['web/shell/start.ts', 'app/run/pause-temporarily.ts'],
+    // With these, a question can simulate its opening before `shell` has arrived.
+    ...['lessons/questions/main-path', 'lessons/questions/prediction'],
+    'lessons/questions/cluster-renderer.ts',
+  ],
   shell: [
     'web/shell/mount.tsx',
     'web/screen',
@@ -44,6 +61,8 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     '../node_modules/lucide-react/dist/esm/icons',
     'web/questions/first-screen.tsx',
     'web/notices/link-problem.tsx',
+    // Most links lead to a question, whose screen takes less time than a request of its own.
+    'web/questions/question-screen.tsx',
   ],
   // What the questions, the incidents and the workbench share.
   diagrams: [
@@ -52,7 +71,6 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'scenario/cost/usage.ts',
     'analysis/history/fleet/page-owners.ts',
   ],
-  questions: ['web/questions/question-screen.tsx'],
   incidents: [
     'web/incidents/incident-screen.tsx',
     'lessons/questions/incident/load-incident.ts',
@@ -72,8 +90,14 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   workbench: ['web/workbench/workbench-screen.tsx'],
 };
 
-/** Every route needs these chunks. There are two so that two threads can compile them. */
-export const COMMON_CHUNKS = ['simulator', 'player'];
+/**
+ * Most of these chunks' code runs before the first picture. They are small, so that they arrive
+ * early and are compiled while the simulator is still downloading.
+ */
+export const EAGER_CHUNKS = ['database', 'picture', 'player'];
+
+/** Every route needs these chunks. */
+export const COMMON_CHUNKS = [...EAGER_CHUNKS, 'simulator'];
 
 export const CHUNK_GROUPS = Object.entries(CHUNKS).map(([name, paths]) => {
   const missing = paths.find((path) => !existsSync(`src/${path}`));

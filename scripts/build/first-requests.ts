@@ -28,7 +28,7 @@ if (location.hash)
     const inlined = html.replace(/<script\s+src="\.\/theme\.js">/, () => `<script>${script}`);
     return {
       html: fillPlaceholder(inlined, "script-src 'self'", `script-src 'self' ${cspHash(script)}`),
-      tags: [...COMMON_CHUNKS, 'rolldown-runtime'].map((name) => ({
+      tags: ['rolldown-runtime', ...COMMON_CHUNKS].map((name) => ({
         tag: 'link',
         attrs: preload(name),
         injectTo: 'head',

@@ -14,10 +14,12 @@ export function prefetchRoute(url: string): void {
   // The first screen is drawn without React, whose download would delay it.
   if (module === 'first' && !showsCourse) return;
   void Promise.allSettled([
+    // The simulator and the picture arrive first. This runs their modules without waiting for the rest.
+    import('./start-first-screen.ts'),
+    isLessonScreen(screen) && prefetchQuestion(screen.lesson, hasRun),
     import('./mount.tsx'),
     loadScreen(module),
     showsCourse && loadScreen('course'),
-    isLessonScreen(screen) && prefetchQuestion(screen.lesson, hasRun),
     module === 'practice' && import('../../lessons/practice/problems.ts'),
     module === 'log' && import('../../app/log/log-editor.ts'),
     isZoomed && import('../../lessons/questions/zoom/zoom-question.ts'),

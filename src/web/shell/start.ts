@@ -55,6 +55,7 @@ export function startApp(root: HTMLElement, landing?: LandingApp): AppHandle {
 
 /** Creates the services and connects them to the window. `started` resolves once the link is open. */
 export function startServices(landing?: LandingApp, overrides?: Partial<Platform>) {
+  let isStarting = landing === undefined;
   const platform: Platform = {
     frames: browserFrameScheduler,
     addressBar: browserUrl,
@@ -70,7 +71,12 @@ export function startServices(landing?: LandingApp, overrides?: Partial<Platform
       },
     },
     page: { print: () => print(), reload: () => void reloadPage() },
-    loadScreen: (name, hasLesson) => loadScreen(moduleOf(lessonScreen(name), hasLesson)),
+    loadScreen: async (name, hasLesson) => {
+      const module = moduleOf(lessonScreen(name), hasLesson);
+      // The poster stays until `showPage` has loaded the screen, so a link's question can be
+      // simulated while React downloads.
+      if (!(isStarting && module === 'question')) await loadScreen(module);
+    },
     spawnWorker: browserReplayWorker(),
     target: window,
     version: APP_VERSION,
@@ -96,7 +102,9 @@ export function startServices(landing?: LandingApp, overrides?: Partial<Platform
   addEventListener('paste', (event) => redirectAwsOutput(event, app));
   addEventListener('paste', (event) => openPastedLog(event, app));
   addEventListener('storage', app.store.getState().reloadProgress);
-  const started = app.start();
+  const started = app.start().finally(() => {
+    isStarting = false;
+  });
   const page = createPageServices(app, started, landing?.stage);
   app.lessons.firstScreenSteps = createFirstScreenSteps(app, page.landingPage);
   // A tour's keys take precedence over those of its lessons.

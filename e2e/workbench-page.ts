@@ -53,7 +53,7 @@ export async function openPanel(page: Page, name: 'Inspect' | 'SQL' | 'Events'):
  * status.
  */
 export const clusterButton = (page: Page, name: RegExp) =>
-  page.getByRole('grid', { name: 'Cluster' }).getByRole('button', { name });
+  page.getByRole('toolbar', { name: 'Cluster' }).getByRole('button', { name });
 
 /** Locates the caption below the diagram, including its action button. */
 export const captionRegion = (page: Page) => page.getByRole('region', { name: 'Caption' });

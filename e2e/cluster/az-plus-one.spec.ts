@@ -49,7 +49,9 @@ test('with an AZ still down, repair rebuilds a fourth segment from the remaining
   await selectAndPressKey(page, /^Availability Zone C, up/, 'x');
   await chooseMenuItem(page, /^Storage node B1, healthy/, /^Destroy B1/);
   const blockedCaption = captionRegion(page).getByText(/^Writes are blocked/);
-  await expect(clusterButton(page, /^PG \d, writes blocked$/).first()).toBeVisible();
+  await page.keyboard.press('Escape');
+  const groups = page.getByRole('combobox', { name: 'Protection group' });
+  await expect(groups).toContainText('writes blocked');
   await advanceMs(page, 2_000);
   await expect(blockedCaption).toBeVisible();
   await expect(captionRegion(page)).toContainText(/Repair is rebuilding a segment: \d+% copied\./);
@@ -64,7 +66,7 @@ test('with an AZ still down, repair rebuilds a fourth segment from the remaining
 
   await advanceMs(page, 12_000);
   await expect(blockedCaption).toBeHidden();
-  await expect(clusterButton(page, /writes blocked/)).toHaveCount(0);
+  await expect(groups).not.toContainText('writes blocked');
   await expect(clusterButton(page, /^Availability Zone C, down/)).toBeVisible();
   const repaired = await readState(page);
   expect(repaired.groups.every(({ healthy, writesOk }) => writesOk && healthy === 4)).toBe(true);

@@ -45,7 +45,7 @@ test('replicas, the writer and AZs each have a menu with their own actions', asy
     [/^Writer/, /^Fail over/],
     [/^Availability Zone C/, /^Exclude AZ C from the quorum/],
   ] as const;
-  const grid = page.getByRole('grid', { name: 'Cluster' });
+  const grid = page.getByRole('toolbar', { name: 'Cluster' });
   for (const [target, item] of cases) {
     const button = grid.getByRole('button', { name: target });
     await button.focus();

@@ -1,8 +1,7 @@
 /**
- * The test page for `picture-host.spec.ts`: a picture with two hit targets and a zoomable camera.
+ * The test page for `picture-host.spec.ts`: a picture with two hit targets.
  */
 import { PictureHost } from '../../src/graphics/host/picture-host.ts';
-import { createCamera } from '../../src/graphics/render/camera.ts';
 import type { HitTarget, Viewport } from '../../src/graphics/scene/drawing/picture.ts';
 
 const LEFT: HitTarget = {
@@ -31,5 +30,3 @@ const host = new PictureHost(container, {
   openMenu: ({ kind, id }) => reportInTitle(`menu of ${kind} ${id}`),
 });
 host.show(picture);
-const camera = createCamera(container, (transform) => host.setCamera(transform));
-addEventListener('dblclick', () => camera.zoomIn());

@@ -68,6 +68,6 @@ test('the skip link moves the focus without changing the run', async ({ page }) 
   await page.keyboard.press('Tab');
   await expect(page.getByRole('link', { name: 'Skip to main view' })).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.locator('#stage [role=grid] :focus')).toHaveCount(1);
+  await expect(page.locator('#stage [role=toolbar] :focus')).toHaveCount(1);
   expect(await page.evaluate(() => window.redoscope!.hash())).toBe(hash);
 });

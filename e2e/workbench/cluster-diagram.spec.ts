@@ -8,15 +8,15 @@ test.beforeEach(async ({ page }) => {
 });
 
 test('the diagram is a single tab stop, navigated with arrow keys', async ({ page }) => {
-  const grid = page.getByRole('grid', { name: 'Cluster' });
-  await expect(grid.locator('[tabindex="0"]')).toHaveCount(1);
-  await grid.getByRole('button', { name: /^Storage node A1/ }).focus();
+  const diagram = page.getByRole('toolbar', { name: 'Cluster' });
+  await expect(diagram.locator('[tabindex="0"]')).toHaveCount(1);
+  await diagram.getByRole('button', { name: /^Storage node A1/ }).focus();
   await page.keyboard.press('ArrowDown');
-  await expect(grid.getByRole('button', { name: /^Storage node A2/ })).toBeFocused();
+  await expect(diagram.getByRole('button', { name: /^Storage node A2/ })).toBeFocused();
   await page.keyboard.press('End');
-  await expect(grid.getByRole('button', { name: /^Storage node C2/ })).toBeFocused();
+  await expect(diagram.getByRole('button', { name: /^Storage node C2/ })).toBeFocused();
   await page.keyboard.press('Control+Home');
-  await expect(grid.getByRole('button', { name: /^Clients/ })).toBeFocused();
+  await expect(diagram.getByRole('button', { name: /^Clients/ })).toBeFocused();
 });
 
 test('Enter selects the focused component, and Escape clears the selection', async ({ page }) => {
@@ -96,11 +96,9 @@ test('a machine opens by its own button, stays live, and can be killed while ope
   await expect(clusterButton(page, /^Look inside B1$/)).toBeVisible();
 });
 
-test('a group’s button follows that group, and the folded row leads to Fleet', async ({ page }) => {
+test('the picture follows a chosen group, and the folded row leads to Fleet', async ({ page }) => {
   await openRun(page, { id: 'quiet', config: { hostsPerZone: 6 } });
-  const group = clusterButton(page, /^PG 2,/);
-  await group.click();
-  await expect(group).toHaveAttribute('aria-pressed', 'true');
+  await page.getByRole('combobox', { name: 'Protection group' }).selectOption('PG 2');
   const readPicture = () => page.evaluate(() => window.redoscope!.displayList());
   await expect.poll(readPicture).toContainEqual(
     expect.objectContaining({

@@ -19,7 +19,7 @@ for (const [width, height] of VIEWPORT_SIZES) {
         await expect(button).toBeInViewport({ ratio: 1 });
       }
       await expect(captionRegion(page)).toBeInViewport({ ratio: 1 });
-      await expect(page.getByRole('grid', { name: 'Cluster' })).toBeInViewport();
+      await expect(page.getByRole('toolbar', { name: 'Cluster' })).toBeInViewport();
     }
   });
 }
@@ -39,7 +39,7 @@ test('on a phone, the diagram gets most of the screen', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   await waitUntilSettled(page);
-  const drawing = page.getByRole('grid', { name: 'Cluster' });
+  const drawing = page.getByRole('toolbar', { name: 'Cluster' });
   const { width, height } = (await drawing.boundingBox())!;
   expect(width).toBe(390);
   expect(height).toBeGreaterThan(480);
@@ -64,7 +64,7 @@ for (const [width, height] of [
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openPage(page);
     const nodes = page
-      .getByRole('grid', { name: 'Cluster' })
+      .getByRole('toolbar', { name: 'Cluster' })
       .getByRole('button', { name: /^(Writer|Replica|Storage node)/ });
     await expect(nodes).toHaveCount(9);
     await waitUntilSettled(page);
@@ -127,7 +127,7 @@ for (const [width, height] of [
       id: 'first-write',
       config: { workload: { perSecond: 20 }, groups: 4 },
     });
-    const drawing = page.getByRole('grid', { name: 'Cluster' });
+    const drawing = page.getByRole('toolbar', { name: 'Cluster' });
     const before = await drawing.boundingBox();
     await page.evaluate(async () => {
       await window.redoscope!.intervene({ op: 'crash-zone', az: 'C' });

@@ -112,8 +112,8 @@ test('the wheel opens the machine under the pointer, and closes it', async ({ pa
   }).toPass();
   // A one-finger drag scrolls the page.
   const touch = await page
-    .getByRole('grid', { name: 'Cluster' })
-    .evaluate((grid) => getComputedStyle(grid.parentElement!).touchAction);
+    .getByRole('toolbar', { name: 'Cluster' })
+    .evaluate((diagram) => getComputedStyle(diagram).touchAction);
   expect(touch).toBe('pan-x pan-y');
 });
 
@@ -136,7 +136,7 @@ test('the zoom keys open and close the selected machine', async ({ page }) => {
   // With nothing selected or focused, zooming in opens the writer.
   await node.blur();
   await pressKeys(page, 'Escape', '+');
-  await expect(closeButton(page, 'W')).toBeVisible();
+  await expect(closeButton(page, 'the writer')).toBeVisible();
 });
 
 test('kill mode shows a prompt, kills on click, and exits on Escape', async ({ page }) => {
@@ -151,8 +151,8 @@ test('kill mode shows a prompt, kills on click, and exits on Escape', async ({ p
   await page.keyboard.press('x');
   await expect(page.getByRole('tab', { name: 'Cluster' })).toHaveAttribute('aria-selected', 'true');
   await expect(killPrompt).toBeVisible();
-  await clusterButton(page, /^Storage node B2, healthy/).click({ position: { x: 20, y: 8 } });
-  await expect(clusterButton(page, /^Storage node B2, down/)).toBeVisible();
+  await clusterButton(page, /^Kill B2/).click({ position: { x: 20, y: 8 } });
+  await expect(clusterButton(page, /^Restart B2/)).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(killPrompt).toBeHidden();
   await clusterButton(page, /^Storage node A1, healthy/).click({ position: { x: 20, y: 8 } });

@@ -19,34 +19,21 @@ async function recordAnnouncements(page: Page): Promise<() => Promise<readonly s
     page.evaluate(() => (window as unknown as { announcements: readonly string[] }).announcements);
 }
 
-test('the accessible grid gives the name, status and contents of each component', async ({
-  page,
-}) => {
+test('the diagram gives the name, status and contents of each component', async ({ page }) => {
   await openWarmedUpRun(page, { id: 'one-group', config: { workload: { perSecond: 20 } } });
   await selectAndPressKey(page, /^Storage node C1/, 'x');
-  await expect(page.getByRole('grid', { name: 'Cluster' })).toMatchAriaSnapshot(`
-    - grid "Cluster":
-      - row:
-        - gridcell:
-          - button /^Clients. \\d+ connections?, \\d+ commits? completed$/
-      - row:
-        - gridcell:
-          - button "Availability Zone A, up"
-          - button "Kill Availability Zone A"
-        - gridcell:
-          - button /^Writer, healthy, VDL \\d+/
-        - gridcell:
-          - button /^Storage node A1/
-          - button "Kill A1"
-          - button "Look inside A1"
-      - row:
-        - gridcell:
-          - button "Availability Zone B, up"
-        - gridcell:
-          - button /^Replica R1, healthy, read point \\d+/
-      - row:
-        - gridcell:
-          - button /^Availability Zone C, partly down/
+  await expect(page.getByRole('toolbar', { name: 'Cluster' })).toMatchAriaSnapshot(`
+    - toolbar "Cluster":
+      - button /^Clients. \\d+ connections?, \\d+ commits? completed$/
+      - button "Availability Zone A, up"
+      - button "Kill Availability Zone A"
+      - button /^Writer, healthy, VDL \\d+/
+      - button /^Storage node A1/
+      - button "Kill A1"
+      - button "Look inside A1"
+      - button "Availability Zone B, up"
+      - button /^Replica R1, healthy, read point \\d+/
+      - button /^Availability Zone C, partly down/
   `);
   for (const name of [
     /^Storage node A1, healthy, holds PG 0 slot a$/,

@@ -18,7 +18,7 @@ test.describe('on a first visit', () => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await openPage(page);
       await page.getByRole('button', { name: 'All tools' }).click();
-      await expect(page.getByRole('grid', { name: 'Cluster' })).toBeVisible();
+      await expect(page.getByRole('toolbar', { name: 'Cluster' })).toBeVisible();
       await expect(page.getByRole('slider', { name: 'Time' })).toBeVisible();
       await waitUntilSettled(page);
       // These include a magnifier for each of the nine machines, the control plane and S3.

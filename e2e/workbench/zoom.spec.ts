@@ -104,7 +104,7 @@ test('paused canvases follow the pixel ratio', async ({ openInNewContext }) => {
   };
   await expectRatio(2, 1);
   await page.getByRole('button', { name: 'All tools' }).click();
-  await expect(page.getByRole('grid', { name: 'Cluster' })).toBeVisible();
+  await expect(page.getByRole('toolbar', { name: 'Cluster' })).toBeVisible();
   // The diagram and the timeline each have a canvas.
   for (const ratio of [2, 4, 1]) await expectRatio(ratio, 2);
 });

@@ -19,7 +19,7 @@ export interface HitTargetHandlers<S extends HitTarget> {
  * voice control and screen readers.
  */
 export class HitTargetButtons<S extends HitTarget> {
-  readonly root = createElement('div', styles['buttons']);
+  readonly root = createElement('div', undefined);
   readonly #handlers: HitTargetHandlers<S>;
   readonly #buttons = new Map<string, HTMLButtonElement>();
   /** Shows why the clicked target is disabled. */
@@ -65,6 +65,8 @@ export class HitTargetButtons<S extends HitTarget> {
     return this.#targets.find(({ id }) => this.#buttons.get(id) === target);
   }
 
+  buttonOf = ({ id }: S): HTMLButtonElement | undefined => this.#buttons.get(id);
+
   /** Moves the focus to the nearest button in the arrow key's direction. */
   #moveFocus(event: KeyboardEvent): void {
     const { key, target, altKey, ctrlKey, metaKey, shiftKey } = event;
@@ -75,7 +77,7 @@ export class HitTargetButtons<S extends HitTarget> {
     const boxOf = (hitTarget: S) => insetRect(hitTarget, 2, 0);
     const focusable = this.#targets.filter(({ isPointerOnly }) => !isPointerOnly);
     const next = findNearestInDirection(focusable, boxOf(from), key, boxOf);
-    if (next) this.#buttons.get(next.id)?.focus();
+    if (next) this.buttonOf(next)?.focus();
   }
 
   activate(hitTarget: S & ClusterTarget, click: MouseEvent): void {

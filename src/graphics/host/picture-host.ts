@@ -8,7 +8,6 @@
  * `SceneTransition` animates a machine that opens or closes. The other files provide theme
  * detection, the error alert, glossary markup and small DOM helpers.
  */
-import type { CameraTransform } from '../render/camera.ts';
 import { type CanvasSurface, createCanvasSurface } from '../render/surface.ts';
 import type { DisplayItem, Scene } from '../scene/drawing/display-list.ts';
 import {
@@ -51,7 +50,7 @@ interface PictureHostHandlers<S extends HitTarget> extends HitTargetHandlers<S> 
  */
 export class PictureHost<S extends HitTarget> {
   readonly drawing = createElement('div', styles['drawing']);
-  readonly #buttons: HitTargetButtons<S>;
+  readonly buttons: HitTargetButtons<S>;
   readonly #announcer = Object.assign(createElement('div', 'visually-hidden'), {
     ariaLive: 'polite',
   });
@@ -61,7 +60,6 @@ export class PictureHost<S extends HitTarget> {
   readonly #resizeObserver: ResizeObserver;
   #surface: CanvasSurface | null = null;
   #cssScale = 1;
-  #camera: CameraTransform = { k: 1, x: 0, y: 0 };
   #draw: DrawPicture<S> | null = null;
   #picture: Picture<S> | null = null;
   /**
@@ -85,8 +83,8 @@ export class PictureHost<S extends HitTarget> {
   constructor(container: HTMLElement, handlers: PictureHostHandlers<S>) {
     this.#allowsMotion = () => handlers.reducedMotion?.() === false;
     this.#isMoving = () => handlers.isMoving?.() ?? false;
-    this.#buttons = new HitTargetButtons(container, handlers);
-    container.append(this.drawing, this.#buttons.root, this.#announcer);
+    this.buttons = new HitTargetButtons(container, handlers);
+    container.append(this.drawing, this.buttons.root, this.#announcer);
     this.drawing.role = 'img';
     this.#syncViewport();
     const syncViewport = (): void => {
@@ -106,19 +104,11 @@ export class PictureHost<S extends HitTarget> {
       invalidate();
     };
     document.fonts.addEventListener('loadingdone', onFontsLoaded, { signal });
-    listenForMessageClicks(container, this.drawing, this.#buttons, this.#aim, signal);
+    listenForMessageClicks(container, this.drawing, this.buttons, this.#aim, signal);
     this.drawing.addEventListener('click', (click) => {
-      const { offsetX, offsetY } = click;
-      const { k, x, y } = this.#camera;
-      const target =
-        this.#picture && hitTargetAt(this.#picture, (offsetX - x) / k, (offsetY - y) / k);
-      if (target) this.#buttons.activate(target, click);
+      const target = this.#picture && hitTargetAt(this.#picture, click.offsetX, click.offsetY);
+      if (target) this.buttons.activate(target, click);
     });
-  }
-
-  /** The canvas surface, or null before the first paint. */
-  get surface(): CanvasSurface | null {
-    return this.#surface;
   }
 
   /** Removes the host's elements and listeners. */
@@ -127,7 +117,7 @@ export class PictureHost<S extends HitTarget> {
     this.#transition.stop();
     this.#resizeObserver.disconnect();
     this.#surface?.destroy();
-    for (const part of [this.drawing, this.#buttons.root, this.#announcer, this.#errorAlert])
+    for (const part of [this.drawing, this.buttons.root, this.#announcer, this.#errorAlert])
       part?.remove();
   }
 
@@ -159,10 +149,7 @@ export class PictureHost<S extends HitTarget> {
    * drawing error.
    */
   #ensureSurface(): CanvasSurface {
-    if (!this.#surface) {
-      this.#surface = createCanvasSurface(this.drawing);
-      this.#applyCamera();
-    }
+    this.#surface ??= createCanvasSurface(this.drawing);
     return this.#surface;
   }
 
@@ -190,7 +177,7 @@ export class PictureHost<S extends HitTarget> {
     const isMoving = this.#isMoving();
     this.#aim.onFrame(messageTargets, isMoving);
     const messages = (!isMoving && messageTargets?.()) || [];
-    this.#buttons.show(messages.length > 0 ? [...hitTargets, ...messages] : hitTargets);
+    this.buttons.show(messages.length > 0 ? [...hitTargets, ...messages] : hitTargets);
     if (hitTargets !== this.hitTargets()) this.#followOpened(picture);
     this.#picture = picture;
     // A transition paints in its own frames.
@@ -223,7 +210,7 @@ export class PictureHost<S extends HitTarget> {
     surface.canvas.style.insetBlockStart = `${top}px`;
     surface.canvas.style.blockSize = canvasHeightPx < heightPx ? `${canvasHeightPx}px` : '100%';
     const scale = isPrinting() ? PRINT_PIXEL_RATIO / devicePixelRatio : this.#cssScale;
-    surface.resize(widthPx, canvasHeightPx, scale);
+    surface.resize(widthPx, canvasHeightPx, scale, top);
   }
 
   #paintCanvas(): void {
@@ -248,16 +235,14 @@ export class PictureHost<S extends HitTarget> {
 
   hitTargets = (): readonly S[] => this.#picture?.hitTargets ?? [];
 
-  focusedTarget = (): S | undefined => this.#buttons.targetOf(document.activeElement);
+  focusedTarget = (): S | undefined => this.buttons.targetOf(document.activeElement);
 
   /**
    * Limits the canvas to the part that the picture uses. Without a GPU, the browser copies the
    * whole canvas on every frame.
    */
   setVisibleRange(top: number, bottom: number): void {
-    const hasMoved = top !== this.#visible.top;
     this.#visible = { top, bottom };
-    if (hasMoved) this.#applyCamera();
     this.#isStale = true;
   }
 
@@ -278,17 +263,6 @@ export class PictureHost<S extends HitTarget> {
     reportError(error);
     this.#errorAlert = createRenderErrorAlert(() => this.#draw && this.show(this.#draw));
     this.drawing.after(this.#errorAlert);
-  }
-
-  #applyCamera(): void {
-    this.#surface?.setCamera({ ...this.#camera, y: this.#camera.y - this.#visible.top });
-  }
-
-  /** Applies a camera transform to both the canvas and the buttons. */
-  setCamera(transform: CameraTransform): void {
-    this.#camera = transform;
-    this.#applyCamera();
-    this.#buttons.root.style.transform = `translate(${transform.x}px,${transform.y}px) scale(${transform.k})`;
   }
 
   /** Rebuilds the most recent scene in the given theme. Returns null if nothing has been shown. */

@@ -20,16 +20,11 @@ export function createCanvasBuffer<Canvas extends HTMLCanvasElement | OffscreenC
   return { canvas, context };
 }
 
-/** Resizes the canvas, which clears it. Returns false and does nothing if the size is unchanged. */
-export function resizeCanvasBuffer(
-  { canvas }: CanvasBuffer,
-  width: number,
-  height: number,
-): boolean {
-  if (canvas.width === width && canvas.height === height) return false;
+/** Resizes the canvas, which clears it. Does nothing if the size is unchanged. */
+export function resizeCanvasBuffer({ canvas }: CanvasBuffer, width: number, height: number): void {
+  if (canvas.width === width && canvas.height === height) return;
   canvas.width = width;
   canvas.height = height;
-  return true;
 }
 
 /** Copies a rectangle of pixels from one buffer to the same place in another. */
@@ -135,17 +130,6 @@ export class LayerCompositor {
     context.beginPath();
     context.rect(x, y, w, h);
     context.clip();
-  }
-
-  /**
-   * Paints the scene on another canvas. Repainting costs a tenth as much as copying the visible
-   * canvas.
-   */
-  paintTo(scene: Scene, canvas: HTMLCanvasElement): void {
-    const buffer = createCanvasBuffer(canvas);
-    this.#paintBackground(buffer, scene);
-    this.#paintItems(buffer, scene.actors);
-    this.#paintItems(buffer, scene.front);
   }
 
   #paintItems({ context }: CanvasBuffer, items: readonly DisplayItem[]): void {

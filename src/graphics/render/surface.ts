@@ -7,7 +7,6 @@
  * same display lists as files, and `camera.ts` adds pan and zoom.
  */
 import type { DirtyLayers, Scene } from '../scene/drawing/display-list.ts';
-import type { CameraTransform } from './camera.ts';
 import {
   type CanvasBuffer,
   createCanvasBuffer,
@@ -25,14 +24,11 @@ export interface CanvasSurface {
    */
   paint(scene: Scene, dirty?: DirtyLayers): void;
   /**
-   * Sets the size in CSS pixels, and repaints if the size or the device pixel ratio changed.
-   * `cssScale` is the factor by which CSS scales the canvas on the page.
+   * Sets the size in CSS pixels. The caller must then paint all layers.
+   * `cssScale` is the factor by which CSS scales the canvas on the page, and `top` is the scene's
+   * y coordinate at the top of the canvas.
    */
-  resize(widthPx: number, heightPx: number, cssScale?: number): void;
-  /** Sets the camera transform and repaints. */
-  setCamera(transform: CameraTransform): void;
-  /** Paints the current scene on another canvas. */
-  paintTo(canvas: HTMLCanvasElement): void;
+  resize(widthPx: number, heightPx: number, cssScale: number, top?: number): void;
   /** Returns the width of a text in a CSS font, in pixels. */
   measure(text: string, font: string): number;
   /** Clears the cached text widths and repaints. Call it after a font loads. */
@@ -72,13 +68,9 @@ export function createCanvasSurface(container: HTMLElement): CanvasSurface {
   const layers = new LayerCompositor(screen);
   const { measure, clearCache } = createTextMeasurer();
   const listeners = new AbortController();
-  let camera: CameraTransform = { k: 1, x: 0, y: 0 };
-  let pixelRatio = 1;
   let lastScene: Scene | null = null;
 
   const repaint = (): void => {
-    const { k, x, y } = camera;
-    layers.transform = { k: pixelRatio * k, x: pixelRatio * x, y: pixelRatio * y };
     if (lastScene) layers.paint(lastScene, ALL_DIRTY);
   };
   layers.onContextRestored(repaint, listeners.signal);
@@ -89,20 +81,13 @@ export function createCanvasSurface(container: HTMLElement): CanvasSurface {
       lastScene = scene;
       layers.paint(scene, dirty);
     },
-    paintTo(canvas) {
-      if (lastScene) layers.paintTo(lastScene, canvas);
-    },
     measure,
-    resize(widthPx, heightPx, cssScale = 1) {
-      const previousRatio = pixelRatio;
-      pixelRatio = Math.min(maxPixelRatio(), (window.devicePixelRatio || 1) * cssScale);
+    resize(widthPx, heightPx, cssScale, top = 0) {
+      const pixelRatio = Math.min(maxPixelRatio(), (window.devicePixelRatio || 1) * cssScale);
       const width = Math.max(1, Math.round(widthPx * pixelRatio));
       const height = Math.max(1, Math.round(heightPx * pixelRatio));
-      if (resizeCanvasBuffer(screen, width, height) || pixelRatio !== previousRatio) repaint();
-    },
-    setCamera(transform) {
-      camera = transform;
-      repaint();
+      layers.transform = { k: pixelRatio, x: 0, y: -pixelRatio * top };
+      resizeCanvasBuffer(screen, width, height);
     },
     fontsChanged() {
       clearCache();

@@ -1,8 +1,9 @@
 /**
- * The zoom of the first screen and the questions. It opens and closes a machine or a page in place.
+ * The zoom of every cluster picture. It opens and closes a machine or a page in place.
  * With nothing to open or close, it moves between a protection group and the volume.
  */
 import type { AppServices } from '../../app/app.ts';
+import type { Zoomable } from '../../app/store/ui-state.ts';
 import {
   findZoomInTarget,
   findZoomOutTarget,
@@ -14,11 +15,15 @@ import type { Point } from '../../graphics/scene/drawing/display-list.ts';
 import { hitTargetAt } from '../../graphics/scene/drawing/picture.ts';
 import { listenForZoom } from './zoom-input.ts';
 
-/** Connects the gestures on `stage`, and the zoom keys. Returns a function that disconnects them. */
+/**
+ * Connects the gestures on `stage`, and the zoom keys. Returns a function that disconnects them. A
+ * picture that has its `ownKeys` stays on the cluster.
+ */
 export function connectZoom(
   { store, questions }: Pick<AppServices, 'store' | 'questions'>,
   stage: HTMLElement,
   host: Pick<PictureHost<ClusterTarget>, 'hitTargets' | 'focusedTarget'>,
+  ownKeys?: Partial<Zoomable>,
 ): () => void {
   const { setOpened, setZoomable } = store.getState();
   const follow = (target: ClusterTarget | undefined): boolean => {
@@ -28,7 +33,7 @@ export function connectZoom(
   const close = (): boolean => follow(findZoomOutTarget(host.hitTargets()));
   // A chapter's text describes the cluster, so the picture must stay on it.
   const canChangeLevel = (): boolean =>
-    !(questions.question?.chapter || questions.question?.hasFixedZoom);
+    !(ownKeys || questions.question?.chapter || questions.question?.hasFixedZoom);
   const zoomIn = (at: Point | null): void => {
     const [targets, focused] = [host.hitTargets(), host.focusedTarget()];
     if (targets.some(isMagnifier)) follow(findZoomInTarget(targets, at, focused));
@@ -47,6 +52,7 @@ export function connectZoom(
     zoomOut,
     fit: () => void questions.runAction({ label: '', resetsZoom: true }),
     close,
+    ...ownKeys,
   };
   setZoomable(keys);
   const stopGestures = listenForZoom(stage, (direction, at) =>

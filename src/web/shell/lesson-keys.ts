@@ -14,7 +14,8 @@ const DIALOGS = 'dialog, [role=dialog], [role=menu], [data-own-keys]';
 const ownersOf = (key: string): string =>
   key === ' ' || key === 'Enter' ? `${DIALOGS}, #presenter` : DIALOGS;
 /** The controls that have their own use for the arrow keys and the digits. */
-const KEY_OWNERS = 'input, textarea, select, [role=group], [role=grid], [data-lesson-view]';
+const KEY_OWNERS =
+  'input, textarea, select, [role=group], [role=grid], [role=toolbar], [data-lesson-view]';
 
 /** The digits choose an answer, and 0 is the tenth. */
 function digitHandler(key: string, { lessons, questions, practice }: Services): Handler {

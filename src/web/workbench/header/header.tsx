@@ -53,7 +53,7 @@ function SkipLink({ region }: { readonly region: 'stage' | 'playback' }) {
   const skip = (event: MouseEvent): void => {
     event.preventDefault();
     const element = document.getElementById(region);
-    (element?.querySelector<HTMLElement>('[role=grid] [tabindex="0"]') ?? element)?.focus();
+    (element?.querySelector<HTMLElement>('[role=toolbar] [tabindex="0"]') ?? element)?.focus();
   };
   return (
     <a className={styles['skip']} href={`#${region}`} onClick={skip}>

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { ProtectionGroupSelect } from '../views/frame/group-select.tsx';
 import { KeyFigures } from './facts/key-figures.tsx';
 import { volumeSummaryFacts } from './facts/volume-facts.ts';
 import styles from './inspector.module.css';
@@ -12,6 +13,7 @@ export function VolumeSummary({ view }: { readonly view: ClusterView }) {
     <div className={styles['inspector']}>
       <h2 className={styles['name']}>Cluster volume</h2>
       <KeyFigures facts={volumeSummaryFacts(view)} />
+      <ProtectionGroupSelect />
       <details
         className={styles['more']}
         onToggle={({ currentTarget }) => setOpen(currentTarget.open)}

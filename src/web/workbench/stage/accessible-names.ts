@@ -7,33 +7,21 @@ import type {
   SegmentView,
 } from '../../../sim/aurora/view/view.ts';
 import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
-import { groupStatusText } from '../../../status/components/groups.ts';
 import { findHostView, findInstanceView, nodeStatus } from '../../../status/components/nodes.ts';
 import { nodeStatusWithSegments, segmentStatus } from '../../../status/components/segments.ts';
 import { serviceStatus } from '../../../status/components/services.ts';
 import { findZoneView, zoneStatus } from '../../../status/components/zones.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
-import type { EntityTarget } from './grid-targets.ts';
 
-/**
- * Returns the keys that highlight a hit target (a clickable region of the diagram): one for its
- * entity and one for each segment it represents.
- */
-export const highlightKeysOf = ({
-  entity: { kind, id },
-  segments = [],
-}: EntityTarget): readonly string[] => [
-  `${kind}:${id}`,
-  ...segments.map((segmentId) => `segment:${segmentId}`),
-];
+/** Returns `entityAccessibleName` for one view, with each name computed once. */
+export function createEntityNamer(view: ClusterView): (entity: EntityRef) => string {
+  const names: Record<string, string> = {};
+  return (entity) => (names[entity.id] ??= entityAccessibleName(view, entity));
+}
 
 /** Returns an entity's name and status as text for screen readers. */
 export function entityAccessibleName(view: ClusterView, { kind, id }: EntityRef): string {
   switch (kind) {
-    case 'group': {
-      const group = view.groups[Number(id)];
-      return `PG ${id}, ${group ? groupStatusText(view, group) : 'not created yet'}`;
-    }
     case 'client':
       if (view.application) return view.application.problem ?? 'The application is running.';
       return `Clients: ${formatCount(view.clients.length, 'connection')}, ${formatCount(view.counters.commits, 'commit')} completed`;

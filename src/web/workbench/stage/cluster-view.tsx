@@ -1,18 +1,23 @@
-import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import type { ClusterChoices } from '../../../app/frames/frame-reader.ts';
-import type { AppState } from '../../../app/store/app-store.ts';
-import type { PictureSize } from '../../../graphics/scene/drawing/picture.ts';
-import { isDeepEqual } from '../../../graphics/scene/drawing/same-items.ts';
-import { useAppState, usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import {
+  type RefObject,
+  type SyntheticEvent,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
+import { performActWithToast } from '../../../app/commands/acts.ts';
+import { FrameReader } from '../../../app/frames/frame-reader.ts';
+import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
+import { type PageServices, useAppState, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { useMediaQuery } from '../../kit/hooks/use-media.ts';
 import { useReducedMotion } from '../../kit/hooks/use-reduced-motion.ts';
 import { useViewExport } from '../../kit/hooks/use-view-export.ts';
-import { ClusterPainter } from '../painting/cluster-painter.ts';
+import { usePictureHost } from '../../screen/use-picture-host.ts';
+import { startPainting } from './cluster-painter.ts';
 import styles from './cluster-view.module.css';
-import { type Grid, placeGrid } from './grid-targets.ts';
-import { OverlayGrid } from './overlay-grid.tsx';
-import { useMachineZoom } from './use-machine-zoom.ts';
-import { useMessageClicks } from './use-message-clicks.ts';
+import { connectMachineZoom } from './machine-zoom.ts';
+import { moveFocus, updateToolbar } from './toolbar.ts';
 
 /**
  * Below this height the diagram is unreadable and is hidden. This happens when a panel is pulled up
@@ -20,35 +25,38 @@ import { useMessageClicks } from './use-message-clicks.ts';
  */
 const MIN_HEIGHT_PX = 96;
 
-/**
- * The cluster diagram and its overlay buttons. `ClusterPainter` follows the player and the store by
- * itself, and React renders only when a button has moved.
- */
+/** The cluster diagram. It is painted outside React, so playback does not render this component. */
 export function ClusterDiagram() {
-  const { api } = usePage();
+  const { store } = usePage();
   const element = useRef<HTMLDivElement>(null);
-  const { painter, viewport, grid } = useClusterPainter(element);
-  useMachineZoom(element, grid);
-  useMessageClicks(element, painter);
+  const { host, viewport } = useClusterPicture(element) ?? {};
   const isContextLost = useCanvasContextLost(element);
-  useViewExport((theme) => painter?.snapshot(theme) ?? null);
   const killMode = useAppState((state) => state.killMode);
   const hasKilled = useRunSummary(({ interventions }) =>
     interventions.some(({ act }) => act.op === 'crash' || act.op === 'crash-zone'),
   );
-  useLayoutEffect(() => {
-    if (!painter) return;
-    api.setDisplayList(() => painter.displayList());
-    api.setReady();
-  }, [painter, api]);
+  const entityOf = ({ target }: SyntheticEvent) => host?.buttons.targetOf(target)?.entity ?? null;
+  const { setHover } = store.getState();
   return (
     <div
       ref={element}
+      role="toolbar"
+      aria-label="Cluster"
       className={styles['viewport']}
       data-slim={(viewport && viewport.heightPx < MIN_HEIGHT_PX) || undefined}
       data-kill={killMode ? (hasKilled ? 'active' : 'prompt') : undefined}
+      data-keys="stage"
+      onPointerOver={(event) => setHover(entityOf(event))}
+      onPointerOut={() => setHover(null)}
+      onDoubleClick={(event) => {
+        const entity = entityOf(event);
+        if (entity && !killMode) store.getState().zoomable?.zoomTo?.(entity);
+      }}
+      onFocus={() => host && updateToolbar(host, store.getState().selection)}
+      onKeyDownCapture={({ nativeEvent }) => host && moveFocus(host, nativeEvent)}
+      // Space toggles playback, so prevent it from also activating the focused button.
+      onKeyUp={(event) => event.key === ' ' && event.preventDefault()}
     >
-      {grid ? <OverlayGrid {...grid} /> : null}
       {isContextLost ? (
         <p role="alert" className={styles['context-lost']}>
           The browser temporarily cleared the diagram. It will be redrawn automatically, and its
@@ -59,51 +67,42 @@ export function ClusterDiagram() {
   );
 }
 
-function choicesOf(state: AppState): ClusterChoices {
-  const { selection, hover, focusGroup, followedTxn, opened = null, settings, summary } = state;
-  const [{ labels }, { awaited }] = [settings, summary.status];
-  return { selection, hover, focusGroup, followedTxn, opened, labels, awaited };
+function activate({ player, store }: PageServices, target: ClusterTarget): void {
+  const { action, leadsTo, opens, lsn, entity } = target;
+  const { setTab, setOpened, select } = store.getState();
+  if (action?.act) performActWithToast(player, store, action.act);
+  else if (leadsTo) setTab(leadsTo);
+  else if (opens !== undefined) setOpened(opens);
+  else if (lsn !== undefined) select({ kind: 'record', id: String(lsn) });
+  else if (entity) select(entity);
 }
 
-function useClusterPainter(element: RefObject<HTMLElement | null>) {
-  const { player, store } = usePage();
-  const [painter, setPainter] = useState<ClusterPainter | null>(null);
-  const [viewport, setViewport] = useState<PictureSize | null>(null);
-  const [grid, setGrid] = useState<Grid | null>(null);
+function useClusterPicture(element: RefObject<HTMLElement | null>) {
+  const page = usePage();
+  const picture = usePictureHost<ClusterTarget>(element, (target) => activate(page, target));
+  const [reader] = useState(() => new FrameReader(page.player));
+  const painter = useRef<ReturnType<typeof startPainting>>(null);
   const reducedMotion = useReducedMotion();
   const moreContrast = useMediaQuery('(prefers-contrast: more)');
   const isTouch = useMediaQuery('(pointer: coarse)');
   useLayoutEffect(() => {
-    if (!element.current) return;
-    const instance = new ClusterPainter(element.current, player);
-    instance.onResize = () => setViewport(instance.host.viewport);
-    instance.onResize();
-    setPainter(instance);
-    return () => instance.destroy();
-  }, [element, player]);
+    if (!picture?.viewport.widthPx || !picture.viewport.heightPx) return;
+    const preferences = { reducedMotion, moreContrast, isTouch };
+    painter.current = startPainting(page, picture.host, reader, preferences);
+    return painter.current.stop;
+  }, [page, picture, reader, reducedMotion, moreContrast, isTouch]);
+  const host = picture?.host;
   useLayoutEffect(() => {
-    if (!painter) return;
-    let placed: Grid | null = null;
-    painter.onFrame = (frame) => {
-      const next = placeGrid(frame, isTouch);
-      if (isDeepEqual(placed, next)) return;
-      placed = next;
-      setGrid(next);
-    };
-    let choices: ClusterChoices | null = null;
-    const update = (): void => {
-      const next = choicesOf(store.getState());
-      if (isDeepEqual(choices, next)) return;
-      choices = next;
-      painter.setOptions({ ...next, reducedMotion, moreContrast, isTouch });
-    };
-    update();
-    return store.subscribe((now, before) => {
-      if (now.summary !== before.summary) painter.hasNewCaption = true;
-      update();
-    });
-  }, [painter, store, reducedMotion, moreContrast, isTouch]);
-  return { painter, viewport, grid };
+    if (!host || !element.current) return;
+    // The toolbar names the buttons as a whole, and their names describe the picture.
+    host.drawing.ariaHidden = 'true';
+    Object.assign(host.buttons.root, { role: null, ariaLabel: null });
+    page.api.setDisplayList(() => painter.current?.displayList() ?? []);
+    page.api.setReady();
+    return connectMachineZoom(page, element.current, host);
+  }, [page, host, element]);
+  useViewExport((theme) => painter.current?.snapshot(theme) ?? null);
+  return picture;
 }
 
 /**

@@ -1,9 +1,8 @@
 /**
  * The stage is the workbench's main area. It shows the cluster diagram or one of the other views of
- * the run (see `../views`). The diagram (`cluster-view.tsx`) is a canvas, so `overlay-grid.tsx`
- * places accessible buttons over it, named by `accessible-names.ts` and navigated by
- * `grid-navigation.ts`. The stage also hosts an entity's action menu, the legend, and the progress
- * bar of a followed transaction.
+ * the run (see `../views`). The diagram (`cluster-view.tsx`) is a canvas with accessible buttons,
+ * which `entity-targets.ts` places, `accessible-names.ts` names and `toolbar.ts` navigates. The
+ * stage also hosts an entity's action menu, the legend, and the progress of a followed transaction.
  */
 import { memo } from 'react';
 import { isClusterDiagramVisible } from '../../../app/store/ui-state.ts';

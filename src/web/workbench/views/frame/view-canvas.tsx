@@ -1,7 +1,7 @@
 /**
  * The shared frame for views that draw on a canvas. A view supplies a `draw` function that returns
  * a `Picture`: a scene plus its hit targets (the regions that can be hovered or clicked).
- * `use-picture-host.ts` paints the picture, skipping layers that `dirty-layers.ts` finds unchanged.
+ * `use-view-picture.ts` paints the picture, skipping layers that `dirty-layers.ts` finds unchanged.
  * `ViewCanvas` adds hover, keyboard and pan handling (`gestures.ts`), and a readout that describes
  * the current target. `panel.tsx` and `publish-caption.ts` place a view's controls and caption
  * elsewhere on the page.
@@ -24,7 +24,7 @@ import {
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../../kit/modifiers.ts';
 import { useHorizontalPanZoom, usePointerDownOutside } from './gestures.ts';
-import { type HostedPicture, usePictureHost, type ViewDrawingProps } from './use-picture-host.ts';
+import { type HostedPicture, useViewPicture, type ViewDrawingProps } from './use-view-picture.ts';
 import styles from './view-canvas.module.css';
 
 interface ViewCanvasProps<P extends Picture> extends ViewDrawingProps<P> {
@@ -55,7 +55,7 @@ const READOUT_HEIGHT_PX = 96;
 export function ViewCanvas<P extends Picture>(props: ViewCanvasProps<P>) {
   const { store } = usePage();
   const frame = useRef<HTMLDivElement>(null);
-  const hosted = usePictureHost(frame, props);
+  const hosted = useViewPicture(frame, props);
   const [hovered, setHovered] = useState<HitTarget | null>(null);
   // A touched element stays hovered, so clear the hover when a different picture is shown.
   const [label, setLabel] = useState(props.label);

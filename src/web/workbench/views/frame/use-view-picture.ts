@@ -1,5 +1,5 @@
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
-import { PictureHost } from '../../../../graphics/host/picture-host.ts';
+import type { PictureHost } from '../../../../graphics/host/picture-host.ts';
 import type { Camera, CameraTransform } from '../../../../graphics/render/camera.ts';
 import {
   type HitTarget,
@@ -10,6 +10,7 @@ import {
 } from '../../../../graphics/scene/drawing/picture.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
 import { useViewExport } from '../../../kit/hooks/use-view-export.ts';
+import { usePictureHost } from '../../../screen/use-picture-host.ts';
 import { IDENTITY_TRANSFORM, useCamera } from '../../hooks/use-camera.ts';
 import { useApplyAct } from '../../hooks/use-run-action.ts';
 import { findDirtyLayers } from './dirty-layers.ts';
@@ -55,7 +56,7 @@ export interface HostedPicture<P extends Picture> {
  * Displays a view's picture in a `PictureHost`. Redraws when its revision or viewport changes, and
  * on every React render.
  */
-export function usePictureHost<P extends Picture>(
+export function useViewPicture<P extends Picture>(
   frame: RefObject<HTMLElement | null>,
   drawing: ViewDrawingProps<P>,
 ): HostedPicture<P> {
@@ -69,26 +70,18 @@ export function usePictureHost<P extends Picture>(
     transform: IDENTITY_TRANSFORM,
     onRedraw() {},
   });
-  const [size, setSize] = useState<PictureSize | null>(null);
+  const shown = usePictureHost(frame, (hitTarget) => {
+    if (hitTarget.action?.act) intervene(hitTarget.action.act);
+    else if (!drawing.onClick?.(hitTarget) && hitTarget.entity)
+      store.getState().select(hitTarget.entity);
+  });
+  const size = shown?.viewport ?? null;
   useLayoutEffect(() => {
-    if (!frame.current) return;
-    const host: PictureHost<HitTarget> = new PictureHost(frame.current, {
-      // The host replaces its viewport object on every change, so this always triggers a render.
-      onInvalidate: () => setSize(host.viewport),
-      openMenu: (subject) => store.getState().openMenu(subject),
-      activate: (hitTarget) => {
-        if (hitTarget.action?.act) intervene(hitTarget.action.act);
-        else if (!latest.current.onClick?.(hitTarget) && hitTarget.entity)
-          store.getState().select(hitTarget.entity);
-      },
-    });
-    hosted.host = host;
-    setSize(host.viewport);
+    hosted.host = shown?.host ?? null;
     return () => {
-      host.destroy();
       hosted.host = null;
     };
-  }, [frame, hosted, store, intervene]);
+  }, [hosted, shown]);
   useLayoutEffect(() => {
     if (!size) return;
     let revision = drawing.revision?.();

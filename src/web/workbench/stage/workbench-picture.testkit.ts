@@ -18,7 +18,7 @@ export function drawWorkbench(
   source: ClusterSource,
   { options, size = { widthPx: 1_088, heightPx: 692 }, display }: DrawOptions = {},
 ) {
-  const { view, group } = source;
+  const { view } = source;
   const model = deriveWorkbenchModel(source, options);
   const picture = createClusterRenderer(estimateTextWidth)(model, clusterViewportIn(size), {
     theme: 'light',
@@ -32,8 +32,6 @@ export function drawWorkbench(
   return {
     model,
     picture,
-    groupId: group.id,
-    groupCount: view.groups.length,
     ids: items.map(({ id }) => id),
     texts: sceneTexts(picture.scene),
     /** Returns the line under a machine's name, or a service's label. */

@@ -3,10 +3,11 @@ import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
 import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
 import { createTestApp } from '../../../app/app.testkit.ts';
 import { type ClusterChoices, FrameReader, NO_CHOICES } from '../../../app/frames/frame-reader.ts';
+import { hitTargetAt } from '../../../graphics/scene/drawing/picture.ts';
 import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
 import { findPresetRun, type PositionedRun } from '../../../scenario/preset-run.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
-import { messageEntityAt } from './message-at.ts';
+import { messageContentTargets } from './entity-targets.ts';
 import { drawWorkbench } from './workbench-picture.testkit.ts';
 
 const PAUSED = { isPlaying: false, rateUs: 500, nowMs: 0 };
@@ -114,11 +115,12 @@ it('derives the model once per view, and a few times a second under load', async
 
 it('finds the record of a message near a point, and none elsewhere', () => {
   const run = RunSource.preset('quiet').act({ op: 'write', count: 1 }).until('batch-sent');
-  const { messages } = drawWorkbench(run.after(100).source()).picture;
-  const { x, y, flight } = messages.find((each) => each.flight.kind === 'redo')!;
-  expect(messageEntityAt(messages, { x: x + 2, y })).toEqual({
+  const { picture } = drawWorkbench(run.after(100).source());
+  const hitTargets = messageContentTargets(picture);
+  const { x, y, flight } = picture.messages.find((each) => each.flight.kind === 'redo')!;
+  expect(hitTargetAt({ hitTargets }, x + 2, y)?.entity).toEqual({
     kind: 'record',
     id: String(flight.last),
   });
-  expect(messageEntityAt(messages, { x: 0, y: 0 })).toBeNull();
+  expect(hitTargetAt({ hitTargets }, 0, 0)).toBeNull();
 });

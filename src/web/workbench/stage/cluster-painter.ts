@@ -1,0 +1,135 @@
+/**
+ * Paints the workbench's cluster diagram outside React, so that playback renders no component.
+ * `FrameReader` reads the model from the player, the cluster renderer turns it into a scene, and a
+ * `PictureHost` draws that.
+ */
+import type { AppServices } from '../../../app/app.ts';
+import type { ClusterChoices, FrameReader } from '../../../app/frames/frame-reader.ts';
+import type { AppState } from '../../../app/store/app-store.ts';
+import type { PictureHost } from '../../../graphics/host/picture-host.ts';
+import {
+  type ClusterPicture,
+  createClusterRenderer,
+} from '../../../graphics/scene/cluster/cluster-picture.ts';
+import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
+import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
+import type { Picture } from '../../../graphics/scene/drawing/picture.ts';
+import { areSameInputs, isDeepEqual } from '../../../graphics/scene/drawing/same-items.ts';
+import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
+import { APPLICATION_ID } from '../../../sim/database/statements/connections.ts';
+import { createEntityNamer } from './accessible-names.ts';
+import { entityTargets, messageContentTargets } from './entity-targets.ts';
+import { updateToolbar } from './toolbar.ts';
+
+interface Preferences {
+  readonly reducedMotion: boolean;
+  readonly moreContrast: boolean;
+  readonly isTouch: boolean;
+}
+
+const TOP_PX = 4;
+/** The services' buttons need more space on a touch screen. */
+const TOUCH_FOOTER_PX = 16;
+const TARGET_PX = { mouse: 24, touch: 44 };
+/** Screen readers repeat a focused button's name when it changes, so playback renames it rarely. */
+const RENAME_INTERVAL_MS = 1_000;
+
+function choicesOf(state: AppState): ClusterChoices & Pick<AppState, 'killMode'> {
+  const { selection, hover, focusGroup, followedTxn, opened = null, killMode } = state;
+  const [{ labels }, { awaited }] = [state.settings, state.summary.status];
+  return { selection, hover, focusGroup, followedTxn, opened, labels, awaited, killMode };
+}
+
+/** Paints at once, and then follows the player and the store in the host's current viewport. */
+export function startPainting(
+  { player, store }: Pick<AppServices, 'player' | 'store'>,
+  host: PictureHost<ClusterTarget>,
+  reader: FrameReader,
+  { isTouch, ...preferences }: Preferences,
+) {
+  const { theme, measure, ...size } = host.viewport;
+  const viewport = clusterViewportIn(size, TOP_PX, size.heightPx - (isTouch ? TOUCH_FOOTER_PX : 0));
+  const minPx = TARGET_PX[isTouch ? 'touch' : 'mouse'];
+  const render = createClusterRenderer(measure);
+  let choices = choicesOf(store.getState());
+  let hasNewCaption = false;
+  let names = { key: [] as readonly unknown[], nameOf: createEntityNamer(player.view()) };
+  let targetsKey: readonly unknown[] = [];
+  let frameRequest = 0;
+
+  function read(shown: ClusterChoices) {
+    const playback = { isPlaying: player.state() === 'playing', rateUs: player.rateUs() };
+    const content = reader.read(shown, { ...playback, nowMs: performance.now(), hasNewCaption });
+    hasNewCaption = false;
+    const frame = { ...playback, ...preferences, theme, shownUs: player.shownUs() };
+    return { ...content, display: { ...content.display, ...frame } };
+  }
+
+  /** Returns the same list for as long as it is current, so that the host leaves its buttons alone. */
+  function targetsOf(picture: ClusterPicture, { view, model, display }: ReturnType<typeof read>) {
+    const period = Math.floor(performance.now() / RENAME_INTERVAL_MS);
+    const key = [player.run(), picture.layout, display.isPlaying ? period : view];
+    if (!areSameInputs(key, names.key)) names = { key, nameOf: createEntityNamer(view) };
+    const [{ killMode }, { nameOf }] = [choices, names];
+    const shown = host.hitTargets();
+    if (areSameInputs(targetsKey, [model, nameOf])) return shown;
+    targetsKey = [model, nameOf];
+    const clientId = view.application ? APPLICATION_ID : 'clients';
+    const next = entityTargets({ picture, model, minPx, killMode, clientId, nameOf });
+    return isDeepEqual(next, shown) ? shown : next;
+  }
+
+  function draw(): Picture<ClusterTarget> {
+    const frame = read(choices);
+    const picture = render(frame.model, viewport, frame.display);
+    const hitTargets = targetsOf(picture, frame);
+    const { killMode } = choices;
+    // Spreading the picture would compute its description, which the buttons' names replace.
+    const { scene, dirty } = picture;
+    const messageTargets = killMode ? picture.messageTargets : () => messageContentTargets(picture);
+    const openedDescription = () => picture.openedDescription?.();
+    return { scene, dirty, hitTargets, messageTargets, openedDescription };
+  }
+
+  function paint(): void {
+    cancelAnimationFrame(frameRequest);
+    frameRequest = 0;
+    const before = host.hitTargets();
+    host.show(draw);
+    if (host.hitTargets() !== before) updateToolbar(host, choices.selection);
+  }
+
+  /** While paused, changes are coalesced into one paint per animation frame. */
+  function schedulePaint(): void {
+    frameRequest ||= requestAnimationFrame(paint);
+  }
+
+  paint();
+  const stopPlayer = player.subscribe(() => (player.isPlaying() ? paint() : schedulePaint()));
+  const stopStore = store.subscribe((now, before) => {
+    hasNewCaption ||= now.summary !== before.summary;
+    if (now.selection !== before.selection) updateToolbar(host, now.selection);
+    if (isDeepEqual(choices, choicesOf(now))) return;
+    choices = choicesOf(now);
+    // The next key or click must find the new buttons.
+    if (now.opened !== before.opened || now.killMode !== before.killMode) paint();
+    else if (player.state() !== 'playing') schedulePaint();
+  });
+  return {
+    /** Builds a scene of the current state, without its controls and without painting it. */
+    snapshot(theme: Theme) {
+      const { model, display } = read({ ...choices, hover: null });
+      const readOnly = clusterViewportIn({ ...size, isReadOnly: true }, TOP_PX);
+      return createClusterRenderer(measure)(model, readOnly, { ...display, theme }).scene;
+    },
+    displayList() {
+      if (frameRequest !== 0) paint();
+      return host.displayList();
+    },
+    stop(): void {
+      stopPlayer();
+      stopStore();
+      cancelAnimationFrame(frameRequest);
+    },
+  };
+}

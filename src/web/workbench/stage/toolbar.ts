@@ -1,0 +1,70 @@
+/** The diagram has dozens of buttons, so they form a toolbar: one tab stop, with arrow keys inside. */
+
+import { isMagnifier } from '../../../graphics/host/opening-targets.ts';
+import type { PictureHost } from '../../../graphics/host/picture-host.ts';
+import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
+import type { EntityRef } from '../../../graphics/scene/drawing/picture.ts';
+import { isDeepEqual } from '../../../graphics/scene/drawing/same-items.ts';
+import {
+  isArrowKey,
+  findNearestInDirection as nearest,
+} from '../../../graphics/scene/drawing/spatial-navigation.ts';
+
+/** The arrow keys skip power icons and magnifiers, whose actions have keys of their own. */
+export const isKeyStop = (target: ClusterTarget): boolean =>
+  !isMagnifier(target) && !(target.action && !target.entity);
+
+/**
+ * Returns the target that a navigation key moves focus to. Arrow keys move to the nearest target in
+ * that direction, and up and down prefer one of the same kind. Home and End move to the first and
+ * last of that kind, or with Ctrl to the ends of the list.
+ */
+export function nextTargetForKey(
+  targets: readonly ClusterTarget[],
+  from: ClusterTarget,
+  key: string,
+  ctrl: boolean,
+): ClusterTarget | undefined {
+  const sameKind = targets.filter(({ entity }) => entity?.kind === from.entity?.kind);
+  if (isArrowKey(key)) {
+    const nearestOf = (candidates: readonly ClusterTarget[]) =>
+      nearest(candidates, from, key, (target) => target);
+    const isVertical = key === 'ArrowUp' || key === 'ArrowDown';
+    return (isVertical ? nearestOf(sameKind) : undefined) ?? nearestOf(targets);
+  }
+  const candidates = ctrl ? targets : sameKind;
+  if (key === 'Home') return candidates[0];
+  return key === 'End' ? candidates.at(-1) : undefined;
+}
+
+export function moveFocus(host: PictureHost<ClusterTarget>, event: KeyboardEvent): void {
+  const from = host.focusedTarget();
+  // Leave Alt+arrow and Meta+arrow to the browser's history navigation.
+  if (!from || event.altKey || event.metaKey) return;
+  const next = nextTargetForKey(
+    host.hitTargets().filter(isKeyStop),
+    from,
+    event.key,
+    event.ctrlKey,
+  );
+  if (!next) return;
+  event.preventDefault();
+  event.stopPropagation();
+  host.buttons.buttonOf(next)?.focus();
+}
+
+/** Marks the selected button, and makes the one that last had the focus the only tab stop. */
+export function updateToolbar(host: PictureHost<ClusterTarget>, selection: EntityRef | null): void {
+  const stops = host.hitTargets().filter(isKeyStop);
+  const focused = host.focusedTarget();
+  const tabStop =
+    stops.find((target) => target === focused) ??
+    stops.find((target) => host.buttons.buttonOf(target)?.matches('[tabindex="0"]')) ??
+    stops[0];
+  for (const target of host.hitTargets()) {
+    const button = host.buttons.buttonOf(target);
+    if (!button) continue;
+    button.tabIndex = target === tabStop ? 0 : -1;
+    button.ariaCurrent = selection && isDeepEqual(selection, target.entity) ? 'true' : null;
+  }
+}

@@ -101,7 +101,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
         ['R1, replica', /^R1/],
       ] as const) {
         await select(page, query, heading);
-        await expect(fact(page, 'Buffer cache')).toBeVisible();
+        await expect(fact(page, 'Cached pages')).toBeVisible();
       }
     },
   ],

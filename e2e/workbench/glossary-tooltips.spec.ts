@@ -39,11 +39,9 @@ test('focusing a term shows its definition, and Escape closes only the tooltip',
   await expect(inspector.getByRole('heading', { name: 'B2' })).toBeVisible();
 });
 
-test('the About dialog lists the terms and links to the reference pages', async ({ page }) => {
+test('the About dialog links to the reference pages', async ({ page }) => {
   await selectBySearch(page, 'About Redoscope');
   const about = page.getByRole('dialog', { name: 'About Redoscope' });
-  await expect(about.getByText('Mini-transaction', { exact: false }).first()).toBeVisible();
-  await expect(about.getByText('Truncation range').first()).toBeVisible();
   for (const [name, href] of [
     ['glossary', './glossary.html'],
     ['guide to the papers', './papers.html'],

@@ -5,7 +5,7 @@ import { advanceMs, clusterButton, openWarmedUpRun, selectBySearch } from '../wo
 const chartTab = (page: import('@playwright/test').Page) =>
   page.getByRole('tab', { name: 'Statechart' });
 
-test('a storage node’s statechart highlights the current state and offers the events that a user can send', async ({
+test('a storage node’s statechart highlights the current state and follows the user’s actions', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -17,17 +17,10 @@ test('a storage node’s statechart highlights the current state and offers the 
   await expect(state(/^up \(current state\): kill leads to down;/)).toBeVisible();
   await expect(state(/^normal \(current state\): slow down leads to slow/)).toBeVisible();
   await expectAccessible(page);
-  const actions = page.getByRole('group', { name: 'Events you can send' });
-  await expect(actions.getByRole('button')).toHaveText([
-    /^kill/,
-    /^slow down/,
-    /^partition/,
-    /^destroy/,
-  ]);
-  await actions.getByRole('button', { name: /^kill/ }).click();
+  await page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: /^Kill/ }).click();
   await expect(state(/^down \(current state\): restart leads to restarting/)).toBeVisible();
   await expect(page.getByText(/^Last eventkill from the user at .*: up → down$/)).toBeVisible();
-  await expect(actions.getByRole('button')).toHaveText([/^restart/, /^destroy/]);
+  await expect(page.getByText(/^Accepted events.*restart/)).toBeVisible();
   expect((await readState(page)).hosts.find(({ id }) => id === 'B2')?.state).toBe('down');
   // Seeking to before the crash shows the earlier state again.
   await page.evaluate(() => window.redoscope!.seek(100_000));

@@ -1,4 +1,3 @@
-import type { Act } from '../../sim/aurora/intervention.ts';
 import type { LessonPlayer } from '../lessons/lesson-player.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -35,11 +34,6 @@ export interface Command {
   enabled(): true | string;
   /** For a toggle command, returns true if the toggle is on. */
   isPressed?(): boolean;
-  /**
-   * Returns the act that the command would currently apply to the run, or null if there is none.
-   * Omitted for commands that never change the run.
-   */
-  act?(): Act | null;
   /** Runs the command. If the command is disabled, shows the reason in a toast instead. */
   run(): void | Promise<void>;
 }

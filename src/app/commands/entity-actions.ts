@@ -25,7 +25,6 @@ export const entityActionCommands = (
       title: () => action().title,
       enabled: () => action().reason ?? true,
       isPressed: () => action().on,
-      act: () => action().act,
       run: () => {
         const { act } = action();
         if (act) performActWithToast(player, store, act);

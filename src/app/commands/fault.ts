@@ -26,7 +26,6 @@ export function faultCommands(context: CommandContext): readonly Command[] {
     title: () => resolveCommand().title(),
     enabled: () => resolveCommand().enabled(),
     isPressed: () => resolveCommand().isPressed?.() ?? false,
-    act: () => resolveCommand().act?.() ?? null,
     run: () => resolveCommand().run(),
   };
   return [

@@ -96,7 +96,6 @@ export const pageReconstructionCommand = ({ player, store }: CommandContext): Co
   title: () => 'Watch a page being reconstructed',
   keys: [],
   enabled: () => checkUncachedPage(player),
-  act: () => findRowUncachedOnReplica(player)?.readAct ?? null,
   run: async () => {
     const row = findRowUncachedOnReplica(player);
     if (!row) return;

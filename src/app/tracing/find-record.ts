@@ -7,10 +7,8 @@ import type { SlicedTask } from '../clock/sliced-task.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { type EventComparator, findEvent } from './find-event.ts';
 
-const notesOf = ({ notes }: AuroraEvent): readonly AuroraNote[] => notes;
-
 const recordsIn = (event: AuroraEvent): readonly LogRecord[] =>
-  notesOf(event).flatMap((note) => (note.type === 'mtr-closed' ? note.records : []));
+  event.notes.flatMap((note) => (note.type === 'mtr-closed' ? note.records : []));
 
 /**
  * Returns 0 if `numbers` contains the target, null if it is empty, and otherwise the first number
@@ -35,7 +33,7 @@ const txnsStartedBy = (note: AuroraNote): readonly TxnId[] => {
 export const txnStartComparator =
   (txn: TxnId): EventComparator =>
   (event) =>
-    compareToTarget(notesOf(event).flatMap(txnsStartedBy), txn);
+    compareToTarget(event.notes.flatMap(txnsStartedBy), txn);
 
 /**
  * Returns a comparator that finds the event in which the writer created the record with this LSN.

@@ -5,7 +5,7 @@ import { runToCompletion } from '../clock/sliced-task.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { LogRecordReader } from './find-record.ts';
 import { TransactionReader } from './transaction-reader.ts';
-import type { TransactionTrace } from './transaction-trace.ts';
+import { TRACE_STAGES, type TransactionTrace } from './transaction-trace.ts';
 
 function traceOf(player: RunPlayer, txn: number): TransactionTrace {
   const lookup = runToCompletion(new TransactionReader(player, txn).read());
@@ -24,24 +24,13 @@ describe('TransactionReader', () => {
     const { app, frames } = await createTestApp();
     frames.advance(12_000);
     const [first] = acknowledgedCommits(app.player);
-    const { stages, acks: segmentAcks } = traceOf(app.player, first!.txn);
-    expect(stages.map(({ kind, done }) => [kind, done])).toEqual([
-      ['statement', true],
-      ['records', true],
-      ['sent', true],
-      ['stored', true],
-      ['acknowledged', true],
-      ['durable', true],
-      ['returned', true],
-      ['replicas', true],
-      ['stragglers', true],
-    ]);
-    const times = stages.map(({ doneAt }) => doneAt!.timeUs);
+    const { doneAt, acks } = traceOf(app.player, first!.txn);
+    expect(Object.keys(doneAt).toSorted()).toEqual(TRACE_STAGES.toSorted());
+    const times = TRACE_STAGES.map((kind) => doneAt[kind]!.timeUs);
     expect(times.slice(0, 3)).toEqual(times.slice(0, 3).toSorted((a, b) => a - b));
     expect(times.slice(3, 7)).toEqual(times.slice(3, 7).toSorted((a, b) => a - b));
-    const acks = stages[4]!.points.map(({ segment }) => segment?.split('/')[0]);
-    expect(acks.filter((group) => group === acks.at(-1))).toHaveLength(4);
-    const last = segmentAcks.filter(({ segment }) => segment.startsWith(`${acks.at(-1)}/`));
+    const group = acks.findLast(({ completesQuorum }) => completesQuorum)!.segment.split('/')[0];
+    const last = acks.filter(({ segment }) => segment.startsWith(`${group}/`));
     expect(last.map(({ completesQuorum }) => completesQuorum)).toEqual([
       false,
       false,
@@ -65,7 +54,7 @@ describe('TransactionReader', () => {
     const count = app.player.count();
     const recomputed = traceOf(app.player, first!.txn);
     expect(recomputed.records).toEqual(original.records);
-    expect(recomputed.stages.slice(0, 7)).toEqual(original.stages.slice(0, 7));
+    expect(recomputed.doneAt).toMatchObject(original.doneAt);
     expect(app.player.count()).toBe(count);
     const { lsn } = original.records[0]!;
     expect(runToCompletion(new LogRecordReader(app.player, lsn).read())).toMatchObject({

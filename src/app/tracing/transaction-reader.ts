@@ -1,6 +1,5 @@
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { comparisonOptionsFor } from '../../sim/aurora/settings/instance-settings.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
 import { bootstrapVolume } from '../../sim/database/volume.ts';
@@ -116,12 +115,10 @@ export class TransactionReader {
   }
 }
 
-const notesOf = ({ notes }: AuroraEvent): readonly AuroraNote[] => notes;
-
 const sessionIn = (event: AuroraEvent, txn: TxnId): number | null =>
-  notesOf(event).flatMap((note) =>
+  event.notes.flatMap((note) =>
     note.type === 'transaction-begun' && note.txn === txn ? [note.session] : [],
   )[0] ?? null;
 
 const isStatementOfSession = (event: AuroraEvent, session: number | null): boolean =>
-  notesOf(event).some((note) => note.type === 'statement' && note.session === session);
+  event.notes.some((note) => note.type === 'statement' && note.session === session);

@@ -4,7 +4,7 @@
  *
  * This file defines the result, `TransactionTrace`. `TransactionReader` locates the transaction in
  * the run with the binary search in `find-event.ts` and the comparators in `find-record.ts`. It
- * then passes the events to a `TransactionTracer`, which assigns their notes to stages.
+ * then passes the events to a `TransactionTracer`, which records when each stage completes.
  */
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { HostId, SegmentId } from '../../sim/aurora/volume/topology.ts';
@@ -12,35 +12,7 @@ import type { SessionId, TxnId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Position } from '../../sim/engine/time.ts';
 
-/** The stages of the write path, in order. */
-export type TraceStageKind =
-  | 'statement'
-  | 'records'
-  | 'sent'
-  | 'stored'
-  | 'acknowledged'
-  | 'durable'
-  | 'returned'
-  | 'replicas'
-  | 'stragglers';
-
-/** One event within a stage of the trace. */
-export interface TracePoint {
-  /** The instance, storage node or client at which the event occurred. */
-  readonly actor: ActorId;
-  readonly segment: SegmentId | null;
-  readonly at: Position;
-  readonly text: string;
-}
-
-export interface TraceStage {
-  readonly kind: TraceStageKind;
-  readonly title: string;
-  readonly done: boolean;
-  /** The position at which the stage completed, or null if it has not. */
-  readonly doneAt: Position | null;
-  readonly points: readonly TracePoint[];
-}
+export type TraceStageKind = keyof typeof TRACE_STAGE_TITLES;
 
 /**
  * An acknowledgment that a segment has all of the transaction's records for its protection group.
@@ -72,13 +44,14 @@ export interface TransactionTrace {
   readonly txn: TxnId;
   /** The session that ran the transaction, or null for records written without SQL. */
   readonly session: SessionId | null;
+  /** The text of each statement, oldest first. */
+  readonly statements: readonly string[];
   /** The transaction's redo records, oldest first. */
   readonly records: readonly LogRecord[];
   /** The segment acks, in the order in which the writer received them. */
   readonly acks: readonly SegmentAck[];
-  readonly stages: readonly TraceStage[];
-  /** The first incomplete stage, which the UI highlights. Null if none is pending. */
-  readonly currentStage: TraceStageKind | null;
+  /** The position at which each stage completed. An incomplete stage has no entry. */
+  readonly doneAt: Readonly<Partial<Record<TraceStageKind, Position>>>;
   readonly failure: TransactionFailure | null;
 }
 
@@ -86,11 +59,11 @@ export interface TransactionTrace {
 export interface TraceTarget {
   readonly txn: TxnId;
   readonly replicas: readonly ActorId[];
-  hostOf(segment: SegmentId): HostId;
   isWriteQuorum(group: GroupId, segments: readonly SegmentId[]): boolean;
 }
 
-export const TRACE_STAGE_TITLES: Readonly<Record<TraceStageKind, string>> = {
+/** The stages of the write path, in order. */
+export const TRACE_STAGE_TITLES = {
   statement: 'The statement arrives',
   records: 'The writer generates redo records',
   sent: 'The writer sends them to storage',
@@ -101,3 +74,5 @@ export const TRACE_STAGE_TITLES: Readonly<Record<TraceStageKind, string>> = {
   replicas: 'Replicas see the change',
   stragglers: 'The remaining segments catch up',
 };
+
+export const TRACE_STAGES = Object.keys(TRACE_STAGE_TITLES) as readonly TraceStageKind[];

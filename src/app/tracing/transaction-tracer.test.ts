@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
-import { SLOTS, type Slot, segmentId } from '../../sim/aurora/volume/topology.ts';
+import { type Slot, segmentId } from '../../sim/aurora/volume/topology.ts';
 import type { TraceTarget, TransactionTrace } from './transaction-trace.ts';
 import { TransactionTracer } from './transaction-tracer.ts';
 
@@ -18,7 +18,6 @@ const target: TraceTarget = {
   txn: 17,
   replicas: ['R1'],
   isWriteQuorum: (_, segments) => segments.length >= 4,
-  hostOf: (segment) => HOSTS[SLOTS.find((slot) => segment.endsWith(slot)) ?? 'a'],
 };
 
 const record = (lsn: number, group = 0): LogRecord => ({ lsn, group }) as LogRecord;
@@ -88,8 +87,6 @@ function traceNotes(...notes: readonly AuroraNote[]): TransactionTrace {
 }
 
 const WRITE = [begun, mtrClosed(17, record(1_040), record(1_041), record(1_042)), queued] as const;
-const stageOf = (trace: TransactionTrace, kind: string) =>
-  trace.stages.find((stage) => stage.kind === kind)!;
 
 describe('TransactionTracer', () => {
   it('starts with the statement that began the transaction', () => {
@@ -97,12 +94,8 @@ describe('TransactionTracer', () => {
     const other: AuroraNote = { type: 'statement', instance: 'W', session: 4, text: 'SELECT 1' };
     const own: AuroraNote = { type: 'statement', instance: 'W', session: 3, text };
     const trace = traceNotes(own, other, begun);
-    expect(stageOf(trace, 'statement')).toMatchObject({
-      done: true,
-      doneAt: { timeUs: 3, n: 1 },
-      points: [{ text }],
-    });
-    expect(trace.currentStage).toBe('records');
+    expect(trace.statements).toEqual([text]);
+    expect(trace.doneAt).toEqual({ statement: { timeUs: 3, n: 1 } });
   });
 
   it('counts acks and completes the stage on the fourth', () => {
@@ -113,24 +106,22 @@ describe('TransactionTracer', () => {
       acked('b', 2),
       acked('e', 3),
     );
-    expect(stageOf(three, 'acknowledged').done).toBe(false);
+    expect(three.doneAt.acknowledged).toBeUndefined();
     const four = traceNotes(
       ...WRITE,
       sent(1_040, 1_042),
       ...[acked('a', 1), acked('b', 2), acked('e', 3), acked('d', 4), quorum],
     );
-    expect(stageOf(four, 'acknowledged')).toMatchObject({
-      doneAt: { timeUs: 9, n: 1 },
-      points: [1, 2, 3, 4].map((k) => ({ text: `ack ${k} of 6` })),
-    });
+    expect(four.doneAt.acknowledged).toEqual({ timeUs: 9, n: 1 });
+    expect(four.acks.map(({ host }) => host)).toEqual(['A1', 'A2', 'C1', 'B2']);
   });
 
   it('ignores an ack whose SCL is below the last record', () => {
     const trace = traceNotes(...WRITE, acked('a', 1, 1_041));
-    expect(stageOf(trace, 'acknowledged').points).toEqual([]);
+    expect(trace.acks).toEqual([]);
   });
 
-  it('lists segments that catch up after the quorum as stragglers, including by gossip', () => {
+  it('waits for the segments that catch up after the quorum, including by gossip', () => {
     const gossip: AuroraNote = {
       type: 'gossip-filled',
       segment: '0/f',
@@ -148,34 +139,17 @@ describe('TransactionTracer', () => {
       ...[acked('a', 1), acked('b', 2), acked('c', 3), acked('d', 4), quorum],
       ...[persisted('e'), acked('e', 5), gossip],
     );
-    expect(stageOf(trace, 'stored').points.map(({ actor }) => actor)).toEqual([
-      'A1',
-      'A2',
-      'B1',
-      'B2',
-    ]);
-    expect(stageOf(trace, 'stragglers')).toMatchObject({
-      done: true,
-      points: [
-        { actor: 'C1', text: 'on disk' },
-        { actor: 'C1', text: 'ack 5 of 6' },
-        { actor: 'C2', text: 'from A1 by gossip' },
-      ],
-    });
+    expect(trace.doneAt).toMatchObject({ stored: { timeUs: 7 }, stragglers: { timeUs: 15 } });
   });
 
   it('marks the write durable only when the VDL reaches the commit record', () => {
     const trace = traceNotes(...WRITE, vdl(1_041), vdl(1_042), vdl(1_050));
-    expect(stageOf(trace, 'durable')).toMatchObject({
-      doneAt: { timeUs: 5, n: 1 },
-      points: [{ text: 'durable up to LSN 1042' }],
-    });
+    expect(trace.doneAt.durable).toEqual({ timeUs: 5, n: 1 });
   });
 
-  it('reports the commit latency and when every replica sees the commit', () => {
+  it('reports when the commit returns and when every replica sees the commit', () => {
     const trace = traceNotes(...WRITE, vdl(1_042), returned, readView(1_041), readView(1_042));
-    expect(stageOf(trace, 'returned').points).toMatchObject([{ text: 'after 3.400 ms' }]);
-    expect(stageOf(trace, 'replicas').doneAt).toEqual({ timeUs: 7, n: 1 });
+    expect(trace.doneAt).toMatchObject({ returned: { timeUs: 5 }, replicas: { timeUs: 7 } });
   });
 
   it('resets the progress of a protection group that gets another record', () => {
@@ -189,16 +163,16 @@ describe('TransactionTracer', () => {
       more,
       { ...queued, lsn: 1_045 },
     );
-    expect(stageOf(trace, 'acknowledged').points).toEqual([]);
-    expect(stageOf(trace, 'stored').points).toEqual([]);
-    expect(stageOf(trace, 'sent').done).toBe(false);
+    expect(trace.acks).toEqual([]);
+    expect(trace.doneAt.stored).toBeUndefined();
+    expect(trace.doneAt.sent).toBeUndefined();
   });
 
   it('waits for every protection group that the transaction writes to', () => {
     const both = [begun, mtrClosed(17, record(1_041, 1), record(1_042)), queued] as const;
-    expect(stageOf(traceNotes(...both, sent(1_042, 1_042)), 'sent').done).toBe(false);
+    expect(traceNotes(...both, sent(1_042, 1_042)).doneAt.sent).toBeUndefined();
     const all = traceNotes(...both, sent(1_042, 1_042), sent(1_041, 1_041, 1));
-    expect(stageOf(all, 'sent').done).toBe(true);
+    expect(all.doneAt.sent).toBeDefined();
   });
 
   it('ignores other transactions', () => {
@@ -207,7 +181,7 @@ describe('TransactionTracer', () => {
       sent(1_040, 1_040),
       persisted('a', 1_040),
     );
-    expect(trace.stages.flatMap(({ points }) => points)).toEqual([]);
+    expect([trace.records, trace.doneAt]).toEqual([[], {}]);
   });
 
   it('reports how a transaction ended without an acknowledged commit', () => {

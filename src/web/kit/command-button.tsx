@@ -1,6 +1,6 @@
 import type { LucideIcon } from 'lucide-react';
 import { IconButton } from './button.tsx';
-import { useAppState, useCommand } from './hooks/page.ts';
+import { useCommandState } from './hooks/use-command-state.ts';
 
 interface CommandButtonProps {
   readonly id: string;
@@ -9,20 +9,15 @@ interface CommandButtonProps {
 
 /** An icon button for a registered command, which supplies its label, shortcut and state. */
 export function CommandButton({ id, icon }: CommandButtonProps) {
-  const command = useCommand(id);
-  // These values depend on the run and the settings. Reading them through the store re-renders the
-  // button when they change.
-  const enabled = useAppState(() => command.enabled() === true);
-  const title = useAppState(() => command.title());
-  const pressed = useAppState(() => command.isPressed?.());
+  const { title, keys, isPressed, disabledReason, run } = useCommandState(id);
   return (
     <IconButton
       icon={icon}
       label={title}
-      shortcut={command.keys[0]}
-      aria-pressed={pressed}
-      aria-disabled={!enabled}
-      onClick={() => void command.run()}
+      shortcut={keys}
+      aria-pressed={isPressed}
+      aria-disabled={disabledReason !== undefined}
+      onClick={run}
     />
   );
 }

@@ -62,12 +62,10 @@ function expectTracerToAgree({ player, write, outcome }: FirstScreen): void {
   const tracer = new TransactionTracer(createTraceTarget(player, write().txn ?? 0));
   for (const event of player.events(LANDING_START_POSITION, player.position()))
     tracer.onEvent(event);
-  const { failure, stages } = tracer.result();
+  const { failure, doneAt } = tracer.result();
   expect(failure ?? 'committed').toBe(outcome());
-  const doneAt = (name: string) => stages.find(({ kind }) => kind === name)?.doneAt ?? undefined;
-  for (const name of ['acknowledged', 'durable']) expect(doneAt(name)).toEqual(write().stages[3]);
-  if (write().isDurable)
-    expect(doneAt('stored')?.timeUs).toBeLessThan(doneAt('durable')?.timeUs ?? 0);
+  for (const at of [doneAt.acknowledged, doneAt.durable]) expect(at).toEqual(write().stages[3]);
+  if (write().isDurable) expect(doneAt.stored?.timeUs).toBeLessThan(doneAt.durable?.timeUs ?? 0);
 }
 
 async function openAtStep(step: number, run = createLandingRun()): Promise<FirstScreen> {

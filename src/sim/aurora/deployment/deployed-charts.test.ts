@@ -9,7 +9,6 @@ import { actorSpecFor } from '../aurora.ts';
 import { buildCluster } from '../cluster/cluster.ts';
 import { selectOrders } from '../integration/faults.testkit.ts';
 import { idleConfig } from '../integration/test-cluster.testkit.ts';
-import { sendersOfEvent } from '../view/chart-senders.ts';
 import { deployedCluster, spec } from './deployment.testkit.ts';
 
 const deployed = deployedCluster([spec('A'), spec('B')]).kernel.network.cluster;
@@ -80,6 +79,5 @@ describe('the state charts of a deployment', () => {
     );
     expect(compiled).toMatchObject({ accepted: true, state: next });
     expect(compiled).toEqual(interpreted);
-    expect(sendersOfEvent(machine.id, type)).not.toEqual([]);
   });
 });

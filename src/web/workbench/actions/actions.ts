@@ -72,6 +72,10 @@ export function menuActionsFor(view: ClusterView, entity: EntityRef): readonly M
 export const isQuickAction = ({ id }: MenuAction, index: number): boolean =>
   index < 3 || id === 'open';
 
+/** True for the kinds of entity that have their own state machine. */
+export const hasStatechart = ({ kind }: EntityRef): boolean =>
+  ['node', 'instance', 'segment', 'client', 'service'].includes(kind);
+
 function unsortedActionsFor(view: ClusterView, { kind, id }: EntityRef): readonly MenuAction[] {
   switch (kind) {
     case 'node': {

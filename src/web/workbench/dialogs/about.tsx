@@ -1,4 +1,3 @@
-import { GLOSSARY, type GlossaryEntry } from '../../../lessons/glossary/glossary.ts';
 import { Dialog } from '../../kit/dialog.tsx';
 import styles from './about.module.css';
 import { ReferenceLinks } from './reference-links.tsx';
@@ -15,10 +14,8 @@ const SIMPLIFICATIONS: readonly string[] = [
   'Only a small subset of MySQL’s SQL is supported: one table per statement, with no joins.',
 ];
 
-const GLOSSARY_ENTRIES: readonly GlossaryEntry[] = Object.values(GLOSSARY);
-
 /**
- * The About dialog. Describes Redoscope, lists its simplifications and terms, and states that it is
+ * The About dialog. Describes Redoscope, lists its simplifications, and states that it is
  * not affiliated with AWS.
  */
 export function AboutDialog() {
@@ -48,20 +45,6 @@ export function AboutDialog() {
             <li key={each}>{each}</li>
           ))}
         </ul>
-      </section>
-      <section className={styles['terms']}>
-        <h3>Terms</h3>
-        <dl>
-          {GLOSSARY_ENTRIES.map(({ term, acronym, definition }) => (
-            <div key={term}>
-              <dt>
-                {term}
-                {acronym ? <abbr> {acronym}</abbr> : null}
-              </dt>
-              <dd>{definition}</dd>
-            </div>
-          ))}
-        </dl>
       </section>
       <p className={styles['notice']}>
         Redoscope is not affiliated with, endorsed by, or reviewed by Amazon Web Services. “Amazon

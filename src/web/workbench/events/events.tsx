@@ -5,7 +5,8 @@
  */
 
 import { Button } from '../../kit/button.tsx';
-import { useAppState, useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import { useAppState, usePage, useRunSummary } from '../../kit/hooks/page.ts';
+import { useCommandState } from '../../kit/hooks/use-command-state.ts';
 import { EventFilterBar } from './event-filter-bar.tsx';
 import { EventList } from './event-list.tsx';
 import styles from './events.module.css';
@@ -27,13 +28,10 @@ export function EventsPanel() {
  * already on.
  */
 function CommandButton({ id }: { readonly id: string }) {
-  const command = useCommand(id);
-  // Re-render when the run changes, because `isPressed` depends on it.
-  useRunSummary((summary) => summary);
-  if (command.isPressed?.()) return null;
-  return (
-    <Button shortcut={command.keys[0]} onClick={() => void command.run()}>
-      {command.title()}
+  const { title, keys, isPressed, run } = useCommandState(id);
+  return isPressed ? null : (
+    <Button shortcut={keys} onClick={run}>
+      {title}
     </Button>
   );
 }

@@ -3,8 +3,8 @@ import type { ReactElement } from 'react';
 import { isViewTab, VIEW_TABS } from '../../../app/store/views.ts';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { useMediaQuery } from '../../kit/hooks/use-media.ts';
-import styles from '../../kit/menu/menu.module.css';
 import { Menu } from '../../kit/menu/menu.tsx';
+import { MenuItem, MenuRadioItem, MenuSeparator } from '../../kit/menu/menu-items.tsx';
 
 /** The menu of views. On a phone it also has an item that opens the scenario list. */
 export function ViewsMenu({ trigger }: { readonly trigger: ReactElement }) {
@@ -19,23 +19,20 @@ export function ViewsMenu({ trigger }: { readonly trigger: ReactElement }) {
         onValueChange={(view) => isViewTab(view) && setTab(view)}
       >
         {VIEW_TABS.map(({ id, title }, i) => (
-          <DropdownMenu.RadioItem key={id} value={id} className={styles['item']}>
+          <MenuRadioItem key={id} value={id} keys={String(i + 1)}>
             {title}
-            <span className={styles['keys']} translate="no" aria-hidden="true">
-              {i + 1}
-            </span>
-          </DropdownMenu.RadioItem>
+          </MenuRadioItem>
         ))}
       </DropdownMenu.RadioGroup>
       {isPhone ? (
         <>
-          <DropdownMenu.Separator className={styles['separator']} />
-          <DropdownMenu.Item className={styles['item']} onSelect={() => openDialog('scenarios')}>
+          <MenuSeparator />
+          <MenuItem onSelect={() => openDialog('scenarios')}>
             <span>
               Scenario
               <small>{player.run().scenario.title}</small>
             </span>
-          </DropdownMenu.Item>
+          </MenuItem>
         </>
       ) : null}
     </Menu>

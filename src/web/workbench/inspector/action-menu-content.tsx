@@ -3,11 +3,11 @@ import { Fragment } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import { useAppState, useClusterView, useCommand, usePage } from '../../kit/hooks/page.ts';
 import styles from '../../kit/menu/menu.module.css';
-import { menuActionsFor } from '../actions/actions.ts';
+import { MenuItem, MenuSeparator } from '../../kit/menu/menu-items.tsx';
+import { hasStatechart, menuActionsFor } from '../actions/actions.ts';
 import type { MenuAction, MenuActionGroup } from '../actions/power-action.ts';
 import { useOpenPanel } from '../hooks/use-panel.ts';
 import { useRunMenuAction } from '../hooks/use-run-action.ts';
-import { entityDetails } from './facts/entity-details.ts';
 
 /**
  * The action groups in each section of the menu. Faults and their repairs share a section, so that
@@ -54,7 +54,7 @@ export function ActionMenuContent({ subject, omit, ...rest }: ActionMenuContentP
               {sectionActions.map((action) => (
                 <ActionMenuItem key={action.id} {...{ action, onChoose }} />
               ))}
-              <DropdownMenu.Separator className={styles['separator']} />
+              <MenuSeparator />
             </Fragment>
           );
         })}
@@ -72,7 +72,6 @@ export function ActionMenuContent({ subject, omit, ...rest }: ActionMenuContentP
 /** Menu items that inspect the entity, show its statechart, or copy a link to it. */
 function InspectMenuItems({ subject }: { readonly subject: EntityRef }) {
   const { store } = usePage();
-  const view = useClusterView();
   const copyLink = useCommand('copy-link');
   const panel = useOpenPanel();
   const isSelected = useAppState(
@@ -86,17 +85,13 @@ function InspectMenuItems({ subject }: { readonly subject: EntityRef }) {
   return (
     <>
       {isSelected && panel === 'inspect' ? null : (
-        <DropdownMenu.Item className={styles['item']} onSelect={() => inspect(select)}>
-          Show in the Inspect panel
-        </DropdownMenu.Item>
+        <MenuItem onSelect={() => inspect(select)}>Show in the Inspect panel</MenuItem>
       )}
-      {view && entityDetails(view, subject)?.statePath ? (
-        <DropdownMenu.Item className={styles['item']} onSelect={() => inspect(requestChart)}>
-          Show statechart
-        </DropdownMenu.Item>
+      {hasStatechart(subject) ? (
+        <MenuItem onSelect={() => inspect(requestChart)}>Show statechart</MenuItem>
       ) : null}
-      <DropdownMenu.Item
-        className={styles['item']}
+      <MenuItem
+        keys={copyLink.keys[0]}
         onSelect={() => {
           // Select the entity first so that the link includes it.
           select(subject);
@@ -104,10 +99,7 @@ function InspectMenuItems({ subject }: { readonly subject: EntityRef }) {
         }}
       >
         {copyLink.title()}
-        <span className={styles['keys']} translate="no" aria-hidden="true">
-          {copyLink.keys[0]}
-        </span>
-      </DropdownMenu.Item>
+      </MenuItem>
     </>
   );
 }
@@ -121,8 +113,8 @@ interface ActionMenuItemProps {
 function ActionMenuItem({ action, onChoose }: ActionMenuItemProps) {
   const { label, keys, disabledReason, description } = action;
   return (
-    <DropdownMenu.Item
-      className={styles['item']}
+    <MenuItem
+      keys={keys}
       title={description}
       aria-disabled={disabledReason !== undefined}
       onSelect={(event) => {
@@ -137,11 +129,6 @@ function ActionMenuItem({ action, onChoose }: ActionMenuItemProps) {
           <small className={styles['description']}>{description}</small>
         ) : null}
       </span>
-      {keys ? (
-        <span className={styles['keys']} translate="no" aria-hidden="true">
-          {keys}
-        </span>
-      ) : null}
-    </DropdownMenu.Item>
+    </MenuItem>
   );
 }

@@ -6,6 +6,7 @@ import { formatCount } from '../../../text/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { EventGlyph } from '../../kit/glyphs/event-glyph.tsx';
 import { useApplyAct } from '../hooks/use-run-action.ts';
+import tableStyles from './facts/fact-list.module.css';
 import styles from './network-tab.module.css';
 
 /** The maximum number of messages to list. The caption shows the total. */
@@ -37,44 +38,19 @@ function involvesEntity(flight: FlightView, { kind, id }: EntityRef, view: Clust
   }
 }
 
-const GLYPHS: Readonly<Record<FlightView['kind'], string>> = {
-  query: 'sql',
-  reply: 'commit',
-  redo: 'redo',
-  ack: 'ack',
-  stream: 'stream',
-  feedback: 'setting',
-  'page-request': 'page-request',
-  page: 'page',
-  refusal: 'fail',
-  gossip: 'gossip',
-  'gossip-fill': 'gossip',
-  recovery: 'recovery',
-  'recovery-answer': 'recovery-answer',
-  hydration: 'hydration',
-  backup: 'backup',
-  heartbeat: 'heartbeat',
-  order: 'order',
-};
-
-const KIND_LABELS: Readonly<Record<FlightView['kind'], string>> = {
-  query: 'query',
-  reply: 'reply',
-  redo: 'redo',
-  ack: 'ack',
-  stream: 'redo stream',
-  feedback: 'replica status',
-  'page-request': 'page request',
-  page: 'page',
-  refusal: 'rejection',
-  gossip: 'gossip',
-  'gossip-fill': 'gossip reply',
-  recovery: 'recovery request',
-  'recovery-answer': 'recovery reply',
-  hydration: 'segment copy',
-  backup: 'backup',
-  heartbeat: 'heartbeat',
-  order: 'control message',
+/** The glyph and the label of each kind of message. Both default to the name of the kind. */
+const KINDS: Partial<Record<FlightView['kind'], { glyph?: string; label?: string }>> = {
+  query: { glyph: 'sql' },
+  reply: { glyph: 'commit' },
+  stream: { label: 'redo stream' },
+  feedback: { glyph: 'setting', label: 'replica status' },
+  'page-request': { label: 'page request' },
+  refusal: { glyph: 'fail', label: 'rejection' },
+  'gossip-fill': { glyph: 'gossip', label: 'gossip reply' },
+  recovery: { label: 'recovery request' },
+  'recovery-answer': { label: 'recovery reply' },
+  hydration: { label: 'segment copy' },
+  order: { label: 'control message' },
 };
 
 function describeContents({ first, last, page }: FlightView): string {
@@ -141,7 +117,7 @@ export function RecordDropButtons({
 export function NetworkTab(props: { readonly view: ClusterView; readonly selection: EntityRef }) {
   const flights = props.view.flights.filter((f) => involvesEntity(f, props.selection, props.view));
   return (
-    <table className={styles['network']}>
+    <table className={tableStyles['table']}>
       <caption>{formatCount(flights.length, 'message')} in flight</caption>
       <thead>
         <tr>
@@ -156,7 +132,8 @@ export function NetworkTab(props: { readonly view: ClusterView; readonly selecti
           <tr key={flight.id}>
             <td>
               <span className={styles['kind']}>
-                <EventGlyph name={GLYPHS[flight.kind]} /> {KIND_LABELS[flight.kind]}
+                <EventGlyph name={KINDS[flight.kind]?.glyph ?? flight.kind} />{' '}
+                {KINDS[flight.kind]?.label ?? flight.kind}
               </span>
             </td>
             <td>

@@ -13,13 +13,12 @@ import { RedoRecordOrigin } from '../lineage/redo-record-origin.tsx';
 import { TransactionTimeline } from '../lineage/transaction-timeline.tsx';
 import { entityDetails } from './facts/entity-details.ts';
 import type { EntityDetails } from './facts/fact.ts';
-import { entityKeyFacts } from './facts/key-facts.ts';
 import { KeyFigures } from './facts/key-figures.tsx';
-import { lastDiskWriteLatencyUs } from './facts/last-write.ts';
 import styles from './inspector.module.css';
 import { RecordDropButtons } from './network-tab.tsx';
 import { PageSchemaVersion } from './page-schema.tsx';
 import { QuickActions } from './quick-actions.tsx';
+import { lastDiskWriteLatencyUs } from './recent-events.ts';
 import { RestoreForm } from './restore-form.tsx';
 import { type InspectorTabName, InspectorTabs } from './tabs.tsx';
 import { VolumeSummary } from './volume-summary.tsx';
@@ -114,7 +113,7 @@ function EntityOverview({ view, selection, facts }: EntityOverviewProps) {
         <EntityExplanation {...{ view, selection, facts }} />
       </div>
       {selection.kind === 'page' ? <PageSchemaVersion page={Number(selection.id)} /> : null}
-      <KeyFigures facts={[...disk, ...entityKeyFacts(view, selection)]} />
+      <KeyFigures facts={[...disk, ...(facts.keyFacts ?? [])]} />
       {selection.kind === 'record' ? (
         <RecordDropButtons view={view} lsn={Number(selection.id)} />
       ) : null}
@@ -128,7 +127,7 @@ function EntityExplanation({ view, selection: { kind, id }, facts }: EntityOverv
   if (kind === 'record') return <RedoRecordOrigin lsn={Number(id)} />;
   return (
     <>
-      {facts.description === '' ? null : (
+      {facts.description && (
         <p className={styles['description']}>
           <TermText text={facts.description} precedingText={facts.kind ?? ''} />
         </p>

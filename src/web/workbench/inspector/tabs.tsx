@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { TabList, tabPanelProps } from '../../kit/tabs.tsx';
+import { hasStatechart } from '../actions/actions.ts';
 import { ChartTab } from './chart/chart-tab.tsx';
 import type { EntityDetails } from './facts/fact.ts';
 import { FactList } from './facts/fact-list.tsx';
@@ -10,11 +11,6 @@ import { NetworkTab } from './network-tab.tsx';
 
 const TABS = ['Details', 'Statechart', 'Network'] as const;
 export type InspectorTabName = (typeof TABS)[number];
-
-/** The kinds of entity that have their own state machine. */
-const ACTOR_KINDS: ReadonlySet<EntityRef['kind']> = new Set([
-  ...(['node', 'instance', 'segment', 'client', 'service'] as const),
-]);
 
 interface InspectorTabsProps {
   readonly view: ClusterView;
@@ -28,9 +24,8 @@ interface InspectorTabsProps {
 export function InspectorTabs({ view, selection, facts, tab, onSelect }: InspectorTabsProps) {
   const top = useRef<HTMLDivElement>(null);
   const names = TABS.filter((name) => {
-    if (name === 'Statechart') return ACTOR_KINDS.has(selection.kind);
-    // A transaction has no Details tab, because its timeline above already shows everything.
-    return name !== 'Details' || selection.kind !== 'transaction';
+    if (name === 'Statechart') return hasStatechart(selection);
+    return name !== 'Details' || facts.facts || facts.tables;
   });
   const open = names.find((name) => name === tab) ?? null;
   useEffect(() => {
@@ -54,10 +49,8 @@ export function InspectorTabs({ view, selection, facts, tab, onSelect }: Inspect
           {...tabPanelProps('inspector', open)}
           tabIndex={0}
         >
-          {open === 'Details' ? <FactList facts={facts} /> : null}
-          {open === 'Statechart' ? (
-            <ChartTab view={view} selection={selection} name={facts.name} />
-          ) : null}
+          {open === 'Details' ? <FactList {...facts} /> : null}
+          {open === 'Statechart' ? <ChartTab selection={selection} name={facts.name} /> : null}
           {open === 'Network' ? <NetworkTab view={view} selection={selection} /> : null}
         </div>
       ) : null}

@@ -1,7 +1,7 @@
 import { noViolationsText } from '../../../app/selectors/verdict-text.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { useRunSummary } from '../../kit/hooks/page.ts';
-import { FactDefinitionList } from './facts/fact-list.tsx';
+import { FactList } from './facts/fact-list.tsx';
 import { volumeDetailFacts } from './facts/volume-facts.ts';
 import styles from './inspector.module.css';
 
@@ -11,7 +11,7 @@ export function VolumeDetails({ view }: { readonly view: ClusterView }) {
   const { invariantCount, violations } = verdict;
   return (
     <div className={styles['expanded']}>
-      <FactDefinitionList facts={volumeDetailFacts(view)} />
+      <FactList facts={volumeDetailFacts(view)} />
       {invariantCount > 0 ? (
         <p>
           {violations.length === 0

@@ -37,28 +37,23 @@ export function TransactionTimeline({ txn }: { readonly txn: TxnId }) {
         </p>
       );
     case 'found':
-      return <TimelineStages lifecycle={lookup.trace} />;
+      return <TimelineStages trace={lookup.trace} />;
   }
 }
 
-function TimelineStages({ lifecycle }: { readonly lifecycle: TransactionTrace }) {
-  const { txn, session, records, acks, stages, failure } = lifecycle;
+function TimelineStages({ trace }: { readonly trace: TransactionTrace }) {
+  const { txn, session, records, acks, statements, doneAt, failure } = trace;
   const groups = [...new Set(records.map(({ group }) => group))];
-  const startUs = stages[0]?.doneAt?.timeUs ?? null;
-  const [statement] = stages;
+  const startUs = doneAt.statement?.timeUs ?? null;
   return (
     <StepList label={`Timeline of transaction ${txn}`}>
-      <TimelineStage kind="statement" lifecycle={lifecycle}>
-        {statement?.points.map(({ text, at }) => (
-          <code translate="no" key={`${at.timeUs} ${at.n}`}>
-            {text}
-          </code>
-        ))}
+      <TimelineStage kind="statement" trace={trace}>
+        <code translate="no">{statements.join('; ')}</code>
       </TimelineStage>
-      <TimelineStage kind="records" lifecycle={lifecycle}>
+      <TimelineStage kind="records" trace={trace}>
         <RedoRecordTable records={records} />
       </TimelineStage>
-      <TimelineStage kind="acknowledged" lifecycle={lifecycle}>
+      <TimelineStage kind="acknowledged" trace={trace}>
         {groups.map((group) => (
           <GroupAcks
             key={group}
@@ -68,11 +63,11 @@ function TimelineStages({ lifecycle }: { readonly lifecycle: TransactionTrace })
           />
         ))}
       </TimelineStage>
-      <TimelineStage kind="durable" lifecycle={lifecycle} />
-      <TimelineStage kind="returned" lifecycle={lifecycle}>
+      <TimelineStage kind="durable" trace={trace} />
+      <TimelineStage kind="returned" trace={trace}>
         {session === null ? null : <p>to {clientOfSession(session)}</p>}
       </TimelineStage>
-      <TimelineStage kind="replicas" lifecycle={lifecycle} />
+      <TimelineStage kind="replicas" trace={trace} />
       {failure ? <StepListItem title={FAILURE_LABELS[failure]} failed /> : null}
     </StepList>
   );
@@ -80,17 +75,17 @@ function TimelineStages({ lifecycle }: { readonly lifecycle: TransactionTrace })
 
 interface TimelineStageProps {
   readonly kind: TraceStageKind;
-  readonly lifecycle: TransactionTrace;
+  readonly trace: TransactionTrace;
   readonly children?: ReactNode;
 }
 
 /**
  * Renders one stage of the timeline. Stages that a failed transaction never reached are omitted.
  */
-function TimelineStage({ kind, lifecycle: { stages, failure }, children }: TimelineStageProps) {
-  const at = stages.find((stage) => stage.kind === kind)?.doneAt ?? null;
+function TimelineStage({ kind, trace: { doneAt, failure }, children }: TimelineStageProps) {
+  const at = doneAt[kind] ?? null;
   if (at === null && failure !== null) return null;
-  const sinceUs = kind === 'statement' ? null : (stages[0]?.doneAt?.timeUs ?? null);
+  const sinceUs = kind === 'statement' ? null : (doneAt.statement?.timeUs ?? null);
   return (
     <StepListItem
       title={TRACE_STAGE_TITLES[kind]}

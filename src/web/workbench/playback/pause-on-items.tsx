@@ -1,10 +1,9 @@
-import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { PAUSE_REASON_LABELS } from '../../../app/commands/time.ts';
 import { PAUSE_REASONS } from '../../../app/store/event-filter.ts';
 import { capitalize } from '../../../text/format.ts';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
-import styles from '../../kit/menu/menu.module.css';
+import { MenuItem, MenuLabel } from '../../kit/menu/menu-items.tsx';
 
 /** Focuses the first checkbox, because this group replaces the menu item that had focus. */
 const focusFirst = (group: HTMLElement | null): void =>
@@ -19,22 +18,15 @@ export function PauseOnItems() {
   const pauseOn = useAppState((state) => state.pauseOn);
   return (
     <DropdownMenu.Group ref={focusFirst}>
-      <DropdownMenu.Label className={styles['label']}>Pause on</DropdownMenu.Label>
+      <MenuLabel>Pause on</MenuLabel>
       {PAUSE_REASONS.map((reason) => (
-        <DropdownMenu.CheckboxItem
+        <MenuItem
           key={reason}
-          className={styles['item']}
           checked={pauseOn.includes(reason)}
-          onSelect={(event) => {
-            event.preventDefault();
-            store.getState().togglePauseOn(reason);
-          }}
+          onSelect={() => store.getState().togglePauseOn(reason)}
         >
           {capitalize(PAUSE_REASON_LABELS[reason])}
-          <DropdownMenu.ItemIndicator className={styles['check']}>
-            <Check aria-hidden="true" />
-          </DropdownMenu.ItemIndicator>
-        </DropdownMenu.CheckboxItem>
+        </MenuItem>
       ))}
     </DropdownMenu.Group>
   );

@@ -1,12 +1,15 @@
-import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import type { ReactElement } from 'react';
 import { PLAYBACK_RATES } from '../../../app/player/playback.ts';
 import { formatRateDuration } from '../../kit/format.ts';
 import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
-import styles from '../../kit/menu/menu.module.css';
 import { Menu } from '../../kit/menu/menu.tsx';
-import { CommandToggleItems } from './toggle-items.tsx';
+import {
+  CommandItem,
+  MenuLabel,
+  MenuRadioItem,
+  MenuSeparator,
+} from '../../kit/menu/menu-items.tsx';
 
 /** The menu for choosing the playback rate, in simulated time per wall-clock second. */
 export function SpeedMenu({ trigger }: { readonly trigger: ReactElement }) {
@@ -16,31 +19,21 @@ export function SpeedMenu({ trigger }: { readonly trigger: ReactElement }) {
   const keys = { [PLAYBACK_RATES[0] ?? 0]: '<', [PLAYBACK_RATES.at(-1) ?? 0]: '>' };
   return (
     <Menu trigger={trigger} region="playback">
-      <DropdownMenu.Label className={styles['label']}>Simulated time per second</DropdownMenu.Label>
+      <MenuLabel>Simulated time per second</MenuLabel>
       <DropdownMenu.RadioGroup
         value={String(rateUs)}
         onValueChange={(rate) => player.setRate(Number(rate))}
       >
         {PLAYBACK_RATES.map((rate) => (
-          <DropdownMenu.RadioItem key={rate} value={String(rate)} className={styles['item']}>
+          <MenuRadioItem key={rate} value={String(rate)} keys={keys[rate]}>
             {formatRateDuration(rate)}
-            <DropdownMenu.ItemIndicator className={styles['check']}>
-              <Check aria-hidden="true" />
-            </DropdownMenu.ItemIndicator>
-            {rate === rateUs ? null : (
-              <span className={styles['keys']} translate="no" aria-hidden="true">
-                {keys[rate]}
-              </span>
-            )}
-          </DropdownMenu.RadioItem>
+          </MenuRadioItem>
         ))}
       </DropdownMenu.RadioGroup>
-      <DropdownMenu.Separator className={styles['separator']} />
-      <CommandToggleItems ids={['guided-pace']} />
+      <MenuSeparator />
+      <CommandItem id="guided-pace" isToggle />
       {slowBy < 1.5 ? null : (
-        <DropdownMenu.Label className={styles['label']}>
-          Running {Math.round(slowBy)}× slower than selected
-        </DropdownMenu.Label>
+        <MenuLabel>Running {Math.round(slowBy)}× slower than selected</MenuLabel>
       )}
     </Menu>
   );

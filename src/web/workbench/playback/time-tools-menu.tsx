@@ -1,11 +1,8 @@
 import { ChevronRight } from 'lucide-react';
-import { DropdownMenu } from 'radix-ui';
 import { type ReactElement, useState } from 'react';
-import { useCommand } from '../../kit/hooks/page.ts';
-import styles from '../../kit/menu/menu.module.css';
 import { Menu } from '../../kit/menu/menu.tsx';
+import { CommandItem, MenuItem, MenuSeparator } from '../../kit/menu/menu-items.tsx';
 import { PauseOnItems } from './pause-on-items.tsx';
-import { CommandToggleItems } from './toggle-items.tsx';
 
 const STEP_COMMANDS = [
   'step-back',
@@ -37,43 +34,14 @@ function TimeToolItems() {
       {STEP_COMMANDS.map((id) => (
         <CommandItem key={id} id={id} keepsOpen />
       ))}
-      <DropdownMenu.Separator className={styles['separator']} />
-      <DropdownMenu.Item
-        className={styles['item']}
-        onSelect={(event) => {
-          event.preventDefault();
-          setShowsPauseOn(true);
-        }}
-      >
+      <MenuSeparator />
+      <MenuItem keepsOpen onSelect={() => setShowsPauseOn(true)}>
         Pause on…
         <ChevronRight aria-hidden="true" />
-      </DropdownMenu.Item>
-      <CommandToggleItems ids={['loop', 'beats-scale']} />
+      </MenuItem>
+      <CommandItem id="loop" isToggle />
+      <CommandItem id="beats-scale" isToggle />
       <CommandItem id="history" />
     </>
-  );
-}
-
-function CommandItem({
-  id,
-  keepsOpen = false,
-}: {
-  readonly id: string;
-  readonly keepsOpen?: boolean;
-}) {
-  const command = useCommand(id);
-  return (
-    <DropdownMenu.Item
-      className={styles['item']}
-      onSelect={(event) => {
-        if (keepsOpen) event.preventDefault();
-        void command.run();
-      }}
-    >
-      {command.title()}
-      <span className={styles['keys']} translate="no" aria-hidden="true">
-        {command.keys[0]}
-      </span>
-    </DropdownMenu.Item>
   );
 }

@@ -1,12 +1,18 @@
-import { Check } from 'lucide-react';
+import { Ellipsis } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
-import type { ReactElement } from 'react';
 import { currentWorkload } from '../../../app/run/workload.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import { formatNumber } from '../../../text/format.ts';
-import { useAppState, useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
-import styles from '../../kit/menu/menu.module.css';
+import { IconButton } from '../../kit/button.tsx';
+import { useAppState, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { Menu } from '../../kit/menu/menu.tsx';
+import {
+  CommandItem,
+  MenuItem,
+  MenuLabel,
+  MenuRadioItem,
+  MenuSeparator,
+} from '../../kit/menu/menu-items.tsx';
 import { useApplyAct } from '../hooks/use-run-action.ts';
 
 /** The workload rates offered in the menu, in transactions per second. */
@@ -19,46 +25,24 @@ const MAX_SESSIONS = 4;
  * The menu for sending a read or a burst of writes, setting the workload rate, and opening another
  * session.
  */
-export function LoadOptionsMenu({ trigger }: { readonly trigger: ReactElement }) {
+export function LoadOptionsMenu() {
   const { store } = usePage();
   const canOpen = useAppState(({ sessions }) => sessions.length < MAX_SESSIONS);
   return (
-    <Menu trigger={trigger} region="panel">
+    <Menu trigger={<IconButton label="Load and session options" icon={Ellipsis} />} region="panel">
       <CommandItem id="read" />
       <CommandItem id="burst" />
-      <DropdownMenu.Separator className={styles['separator']} />
+      <MenuSeparator />
       <WorkloadRateItems />
       {canOpen ? (
         <>
-          <DropdownMenu.Separator className={styles['separator']} />
-          <DropdownMenu.Item
-            className={styles['item']}
-            onSelect={() => store.getState().openSession(CLUSTER_ENDPOINT)}
-          >
+          <MenuSeparator />
+          <MenuItem onSelect={() => store.getState().openSession(CLUSTER_ENDPOINT)}>
             Open another session
-          </DropdownMenu.Item>
+          </MenuItem>
         </>
       ) : null}
     </Menu>
-  );
-}
-
-function CommandItem({ id }: { readonly id: string }) {
-  const command = useCommand(id);
-  useRunSummary((summary) => summary.view);
-  const enabled = command.enabled();
-  return (
-    <DropdownMenu.Item
-      className={styles['item']}
-      title={enabled === true ? undefined : enabled}
-      aria-disabled={enabled !== true}
-      onSelect={() => void command.run()}
-    >
-      {command.title()}
-      <span className={styles['keys']} translate="no" aria-hidden="true">
-        {command.keys[0]}
-      </span>
-    </DropdownMenu.Item>
   );
 }
 
@@ -77,14 +61,11 @@ function WorkloadRateItems() {
         intervene({ op: 'workload', workload: { ...workload, perSecond: Number(rate) } })
       }
     >
-      <DropdownMenu.Label className={styles['label']}>Steady load</DropdownMenu.Label>
+      <MenuLabel>Steady load</MenuLabel>
       {options.map((rate) => (
-        <DropdownMenu.RadioItem key={rate} value={String(rate)} className={styles['item']}>
+        <MenuRadioItem key={rate} value={String(rate)}>
           {formatNumber(rate)} transactions per second
-          <DropdownMenu.ItemIndicator className={styles['check']}>
-            <Check aria-hidden="true" />
-          </DropdownMenu.ItemIndicator>
-        </DropdownMenu.RadioItem>
+        </MenuRadioItem>
       ))}
     </DropdownMenu.RadioGroup>
   );

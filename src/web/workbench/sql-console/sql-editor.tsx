@@ -4,14 +4,17 @@ import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { nodeStatus } from '../../../status/components/nodes.ts';
 import { Button } from '../../kit/button.tsx';
 import { useClusterView, usePage } from '../../kit/hooks/page.ts';
+import { useCommandState } from '../../kit/hooks/use-command-state.ts';
 import { SqlForm } from '../../screen/sql-form.tsx';
-import { LoadOptionsButton, SingleWriteButton, SteadyLoadToggle } from './load-buttons.tsx';
+import { LoadOptionsMenu } from './load-menu.tsx';
 import styles from './sql-console.module.css';
 
 const EXAMPLE = 'SELECT * FROM orders\nWHERE id = 1010';
 
 export function SqlEditor({ session }: { readonly session: SqlSession }) {
   const { store } = usePage();
+  const write = useCommandState('write');
+  const load = useCommandState('workload');
   return (
     <SqlForm
       className={styles['editor']}
@@ -23,7 +26,7 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
       toolbar={
         <div className={styles['toolbar']}>
           <EndpointSelect session={session} />
-          <LoadOptionsButton />
+          <LoadOptionsMenu />
         </div>
       }
     >
@@ -31,8 +34,22 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
         <Button kind="primary" isSubmit>
           Run
         </Button>
-        <SingleWriteButton />
-        <SteadyLoadToggle />
+        <Button
+          shortcut={write.keys}
+          title={write.disabledReason ?? write.title}
+          aria-disabled={write.disabledReason !== undefined}
+          onClick={write.run}
+        >
+          Write
+        </Button>
+        <Button
+          shortcut={load.keys}
+          title={load.title}
+          aria-pressed={load.isPressed}
+          onClick={load.run}
+        >
+          Steady load
+        </Button>
       </div>
     </SqlForm>
   );

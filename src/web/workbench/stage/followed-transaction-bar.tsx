@@ -2,12 +2,13 @@ import { Check, X } from 'lucide-react';
 import {
   FAILURE_LABELS,
   TRACE_STAGE_TITLES,
-  type TraceStage,
+  TRACE_STAGES,
   type TraceStageKind,
 } from '../../../app/tracing/transaction-trace.ts';
 import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
+import type { Position } from '../../../sim/engine/time.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
 import { useTransactionHistory } from '../hooks/use-transaction.ts';
@@ -26,20 +27,6 @@ const SHORT_STAGE_LABELS: Readonly<Record<TraceStageKind, string>> = {
   stragglers: 'Last acks',
 };
 
-const EMPTY_PROGRESS = {
-  stages: (Object.keys(TRACE_STAGE_TITLES) as readonly TraceStageKind[]).map(
-    (kind): TraceStage => ({
-      kind,
-      title: TRACE_STAGE_TITLES[kind],
-      done: false,
-      doneAt: null,
-      points: [],
-    }),
-  ),
-  currentStage: null,
-  failure: null,
-};
-
 /**
  * Shows the progress of the followed transaction through the stages of a write, with the time at
  * which each stage completed.
@@ -47,9 +34,10 @@ const EMPTY_PROGRESS = {
 export function FollowedTransactionBar({ txn }: { readonly txn: TxnId }) {
   const { store } = usePage();
   const lookup = useTransactionHistory(txn);
-  const { stages, currentStage, failure } =
-    lookup?.kind === 'found' ? lookup.trace : EMPTY_PROGRESS;
-  const startUs = stages.find(({ doneAt }) => doneAt !== null)?.doneAt?.timeUs ?? null;
+  const { doneAt, failure } = lookup?.kind === 'found' ? lookup.trace : {};
+  const stages = TRACE_STAGES.filter((kind) => doneAt?.[kind] || !failure);
+  const currentStage = doneAt && stages.find((kind) => !doneAt[kind]);
+  const startUs = doneAt?.statement?.timeUs ?? null;
   return (
     <section className={styles['strip']} aria-label={`Following transaction ${txn}`}>
       <p className={styles['title']}>
@@ -62,16 +50,15 @@ export function FollowedTransactionBar({ txn }: { readonly txn: TxnId }) {
         </button>
       </p>
       <ol className={styles['stages']} tabIndex={0}>
-        {stages
-          .filter(({ done }) => done || !failure)
-          .map((stage) => (
-            <StageButton
-              key={stage.kind}
-              stage={stage}
-              isCurrent={stage.kind === currentStage}
-              startUs={startUs}
-            />
-          ))}
+        {stages.map((kind) => (
+          <StageButton
+            key={kind}
+            kind={kind}
+            doneAt={doneAt?.[kind] ?? null}
+            isCurrent={kind === currentStage}
+            startUs={startUs}
+          />
+        ))}
         {failure ? (
           <li className={styles['outcome']} aria-current="step">
             {FAILURE_LABELS[failure]}
@@ -88,33 +75,29 @@ export function FollowedTransactionBar({ txn }: { readonly txn: TxnId }) {
 }
 
 interface StageButtonProps {
-  readonly stage: TraceStage;
+  readonly kind: TraceStageKind;
+  readonly doneAt: Position | null;
   readonly isCurrent: boolean;
   readonly startUs: number | null;
 }
 
-function StageButton({
-  stage: { kind, title, done, doneAt, points },
-  isCurrent,
-  startUs,
-}: StageButtonProps) {
+function StageButton({ kind, doneAt, isCurrent, startUs }: StageButtonProps) {
   const { player } = usePage();
-  const last = points.at(-1);
+  const title = TRACE_STAGE_TITLES[kind];
   const clock = doneAt ? formatStageTime(doneAt.timeUs, startUs) : isCurrent ? 'now' : '';
-  const detail = last ? `${title}. ${last.actor}: ${last.text}` : title;
   return (
     <li
       className={styles['stage']}
-      data-done={done || undefined}
+      data-done={doneAt !== null || undefined}
       aria-current={isCurrent ? 'step' : undefined}
     >
       <button
         type="button"
-        title={doneAt ? `${detail}. Go to ${formatClockTime(doneAt.timeUs)}` : detail}
+        title={doneAt ? `${title}. Go to ${formatClockTime(doneAt.timeUs)}` : title}
         aria-disabled={doneAt === null}
         onClick={() => doneAt && player.seek(doneAt)}
       >
-        <i aria-hidden="true">{done ? <Check /> : null}</i>
+        <i aria-hidden="true">{doneAt ? <Check /> : null}</i>
         <span className={styles['name']} aria-hidden="true">
           {SHORT_STAGE_LABELS[kind]}
         </span>

@@ -115,7 +115,7 @@ function StateHeader({ box: { name, hiddenCount, initial } }: { readonly box: St
   return (
     <span className={styles['head']} style={{ blockSize: STATE_HEADER_HEIGHT_PX }}>
       <i className={styles['dot']} data-initial={initial || undefined} />
-      <span className={styles['name']}>{name}</span>
+      <span>{name}</span>
       {hiddenCount > 0 ? <small className={styles['folded']}>{hiddenCount} inside</small> : null}
     </span>
   );

@@ -1,14 +1,13 @@
 import { Minus, Plus, Scan } from 'lucide-react';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { flushSync } from 'react-dom';
-import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { listenForZoomSteps, type ZoomStep } from '../../../../graphics/render/zoom-gestures.ts';
-import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { IconButton } from '../../../kit/button.tsx';
 import { Dialog } from '../../../kit/dialog.tsx';
 import { useAppState, useClusterView } from '../../../kit/hooks/page.ts';
 import { entityDetails } from '../facts/entity-details.ts';
 import styles from './chart-tab.module.css';
+import type { ChartTabProps } from './chart-tab.tsx';
 import { ChartDiagram } from './diagram.tsx';
 import { useActorChart } from './use-chart.ts';
 
@@ -21,20 +20,14 @@ export function FullChartDialog() {
   const view = useClusterView();
   const selection = useAppState((state) => state.selection);
   if (!view || !selection) return null;
-  return <FullChartContent view={view} selection={selection} />;
+  const name = entityDetails(view, selection)?.name ?? selection.id;
+  return <FullChartContent selection={selection} name={name} />;
 }
 
-function FullChartContent({
-  view,
-  selection,
-}: {
-  readonly view: ClusterView;
-  readonly selection: EntityRef;
-}) {
+function FullChartContent({ selection, name }: ChartTabProps) {
   const { chart, last } = useActorChart(selection);
   const [zoom, setZoom] = useState(1);
   const [pane, setPane] = useState<HTMLDivElement | null>(null);
-  const name = entityDetails(view, selection)?.name ?? selection.id;
   const zoomBy = (factor: number): void =>
     setZoom((old) => Math.min(MAX_ZOOM, Math.max(MIN_ZOOM, old * factor)));
   usePaneGestures(pane, zoomBy);

@@ -1,7 +1,6 @@
 import { stateLabel } from '../../../../graphics/scene/chart/state-label.ts';
 import { actorDisplayName } from '../../../../sim/aurora/narration/actor-name.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
-import type { EventSender } from '../../../../sim/aurora/view/chart-senders.ts';
 import {
   type ChartState,
   type ChartView,
@@ -9,33 +8,16 @@ import {
 } from '../../../../sim/aurora/view/view-chart.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { messageDisplayName } from '../../../../text/message-names.ts';
-import type { LastActorEvent } from './last-event.ts';
-
-/** The heading for each kind of event sender, in display order. */
-export const SENDER_LABELS: Readonly<Record<EventSender, string>> = {
-  user: 'The user',
-  timer: 'Its own timers',
-  self: 'Itself',
-  segment: 'Segments',
-  instance: 'Instances',
-  node: 'Its storage node',
-  client: 'Clients',
-  control: 'The control plane',
-  application: 'The workload',
-  dns: 'DNS',
-  network: 'The network',
-  store: 'The object store',
-  restored: 'The restored volume',
-};
+import type { LastActorEvent } from './use-chart.ts';
 
 const stateName = (path: string): string => stateLabel(path.slice(path.lastIndexOf('.') + 1));
 
-/**
- * Returns one path of active states per parallel region, from the outermost state to the innermost.
- */
-export function activePathsByRegion({ active }: ChartView): readonly (readonly string[])[] {
-  const innermost = active.filter((path) => !active.some((other) => other.startsWith(`${path}.`)));
-  return innermost.map((path) => path.split('.').map(stateLabel));
+/** Lists the events that the active states accept. */
+export function describeAcceptedEvents({ chart, active }: ChartView): string {
+  const names = flattenChartStates(chart)
+    .filter(({ path }) => active.includes(path))
+    .flatMap(({ transitions }) => transitions.map(({ event }) => messageDisplayName(event)));
+  return [...new Set(names)].join(', ') || 'none';
 }
 
 /** Describes a state: its name, whether it is active, and its outgoing transitions. */

@@ -1,20 +1,53 @@
 import type { EntityRef } from '../../../../app/store/app-store.ts';
+import type { TakenTransition } from '../../../../graphics/scene/chart/tree.ts';
+import type { AuroraEvent } from '../../../../sim/aurora/aurora-event.ts';
 import { machineStateOf } from '../../../../sim/aurora/view/view-actors.ts';
-import { type ChartView, chartView } from '../../../../sim/aurora/view/view-chart.ts';
+import {
+  type ChartView,
+  chartView,
+  flattenChartStates,
+} from '../../../../sim/aurora/view/view-chart.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
-import { findLastActorEvent, type LastActorEvent } from './last-event.ts';
+import { recentEvents } from '../recent-events.ts';
 
-interface ActorChartState {
-  readonly chart: ChartView;
-  readonly last: LastActorEvent | null;
+/**
+ * The last event that an actor received, and the transition it caused. `transition` is null if the
+ * state did not change.
+ */
+export interface LastActorEvent {
+  readonly simEvent: AuroraEvent;
+  readonly transition: TakenTransition | null;
 }
 
 /**
- * Returns the selected actor's statechart with its active states at the playhead, and its last
- * event.
+ * Returns the selected actor's statechart with its active states at the playhead. `last` is the last
+ * event that the actor accepted, or null if there is none among the recent events.
  */
-export function useActorChart({ id }: EntityRef): ActorChartState {
+export function useActorChart({ id }: EntityRef) {
   const { player } = usePage();
   const chart = chartView(player.inspect((world) => machineStateOf(world, id)));
-  return { chart, last: findLastActorEvent(player, id, chart) };
+  for (const event of recentEvents(player))
+    if (event.envelope.to === id && event.accepted)
+      return { chart, last: inferTransition(event, chart) };
+  return { chart, last: null };
+}
+
+/**
+ * Infers which transition an event caused, by looking for a transition on that event type from an
+ * inactive state to an active state.
+ */
+function inferTransition(simEvent: AuroraEvent, { chart, active }: ChartView): LastActorEvent {
+  const { type } = simEvent.envelope;
+  const isHandledInPlace = flattenChartStates(chart).some(
+    ({ path, transitions }) =>
+      active.includes(path) && transitions.some(({ event, to }) => event === type && to === null),
+  );
+  for (const { path, transitions } of isHandledInPlace ? [] : flattenChartStates(chart)) {
+    const transition = transitions.find(
+      ({ event, to }) => event === type && to !== null && active.includes(to),
+    );
+    if (transition?.to != null && !active.includes(path))
+      return { simEvent, transition: { from: path, to: transition.to } };
+  }
+  return { simEvent, transition: null };
 }

@@ -1,16 +1,7 @@
 import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import type { ApplicationView } from '../../../../sim/aurora/view/application-view.ts';
 import { formatNumber } from '../../../../text/format.ts';
-import type { EntityDetails, FactTable, InspectorFact } from './fact.ts';
-
-export const applicationKeyFacts = ({
-  endedRequests: { succeeded, failed, stale },
-  waitingRequests,
-}: ApplicationView): readonly InspectorFact[] => [
-  { label: 'Requests succeeded', value: formatNumber(succeeded) },
-  { label: 'Failed or stale', value: formatNumber(failed + stale) },
-  { label: 'Waiting for a connection', value: formatNumber(waitingRequests) },
-];
+import type { EntityDetails, FactTable } from './fact.ts';
 
 const dnsTable = ({ dns }: ApplicationView): FactTable => ({
   caption: 'DNS records',
@@ -19,15 +10,16 @@ const dnsTable = ({ dns }: ApplicationView): FactTable => ({
 });
 
 export function applicationDetails(application: ApplicationView): EntityDetails {
-  const { chart, connections } = application;
+  const { connections, endedRequests, waitingRequests } = application;
   const targets = new Set(connections.flatMap(({ instance }) => instance ?? []));
   return {
-    kind: null,
     name: 'Application',
-    location: '',
     description: `Its pooled connections lead to ${[...targets].join(', ') || 'no instance'}.`,
-    statePath: chart,
-    facts: [],
+    keyFacts: [
+      { label: 'Requests succeeded', value: formatNumber(endedRequests.succeeded) },
+      { label: 'Failed or stale', value: formatNumber(endedRequests.failed + endedRequests.stale) },
+      { label: 'Waiting for a connection', value: formatNumber(waitingRequests) },
+    ],
     tables: [
       {
         caption: 'Connections',
@@ -46,11 +38,7 @@ export function applicationDetails(application: ApplicationView): EntityDetails 
 }
 
 export const dnsDetails = (application: ApplicationView): EntityDetails => ({
-  kind: null,
   name: 'DNS',
-  location: '',
   description: `DNS follows a failover after a delay, and its answers are cached for ${formatShortDuration(application.dnsTtlUs)}.`,
-  statePath: null,
-  facts: [],
   tables: [dnsTable(application)],
 });

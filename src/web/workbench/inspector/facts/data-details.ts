@@ -1,5 +1,13 @@
-import { type RecordState, recordState } from '../../../../sim/aurora/view/record-state.ts';
-import type { ClusterView, GroupView, TransactionView } from '../../../../sim/aurora/view/view.ts';
+import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
+import { groupOfPage } from '../../../../lessons/questions/latest-page.ts';
+import {
+  isRecordAnnulled,
+  isRecordDurable,
+  type RecordState,
+  recordState,
+  segmentsStoring,
+} from '../../../../sim/aurora/view/record-state.ts';
+import type { ClusterView, GroupView } from '../../../../sim/aurora/view/view.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { formatLsn } from '../../../kit/format.ts';
 import type { EntityDetails } from './fact.ts';
@@ -7,82 +15,54 @@ import type { EntityDetails } from './fact.ts';
 export function clientDetails(view: ClusterView, id: string): EntityDetails | null {
   const client = view.clients.find((each) => each.id === id);
   if (!client) return null;
+  const waitUs = client.waitingSinceUs === null ? null : view.timeUs - client.waitingSinceUs;
   return {
     kind: client.kind === 'console' ? 'Console session' : 'Application connection',
     name: client.id,
-    location: '',
-    description: '',
-    statePath: client.chart,
-    facts: [
+    keyFacts: [
       {
         label: 'Connected to',
         value: client.endpoint === view.endpoint.writer ? 'the writer' : client.endpoint,
       },
+      { label: 'Current wait', value: waitUs === null ? 'none' : formatShortDuration(waitUs) },
       { label: 'Queued requests', value: formatNumber(client.queued) },
     ],
-    tables: [],
   };
 }
-
-/** Returns only a transaction's name and state. `TransactionTimeline` shows the rest. */
-export function transactionDetails(view: ClusterView, txn: number): EntityDetails {
-  const open = view.transactions.find((each) => each.txn === txn);
-  return {
-    kind: null,
-    name: `Transaction ${txn}`,
-    location: '',
-    description: open ? describeOpenTransaction(open) : '',
-    statePath: null,
-    facts: [],
-    tables: [],
-  };
-}
-
-const describeOpenTransaction = ({ state, commitLsn }: TransactionView): string =>
-  state === 'active'
-    ? 'This transaction is active and has not requested a commit.'
-    : `The commit is waiting for the VDL to reach ${formatLsn(commitLsn ?? 0)}.`;
 
 export function recordDetails(view: ClusterView, lsn: number): EntityDetails {
-  const group = findGroupOfRecord(view, lsn);
+  // Segment views list only recent records, so the group of an older record is unknown here.
+  // `RedoRecordOrigin` shows it instead.
+  const group = view.groups.find(
+    ({ segments, tail }) => tail === lsn || segments.some(({ recent }) => recent.includes(lsn)),
+  );
+  const holders = group && `${segmentsStoring(view, group, lsn).length} of ${group.copies}`;
+  const notDurable = isRecordAnnulled(view, lsn, group?.id) ? 'no, annulled' : 'not yet';
+  const isDurable = isRecordDurable(view, lsn, group?.id);
   return {
     kind: 'Redo record',
     name: `LSN ${lsn}`,
     location: group ? `PG ${group.id}` : '',
-    description: '',
-    statePath: null,
+    keyFacts: [
+      { label: 'Durable', term: 'VDL', value: isDurable ? 'yes' : notDurable },
+      ...(holders ? [{ label: 'Segments that have it', value: holders }] : []),
+    ],
     facts: [
-      // Segment views list only recent records, so the group of an older record is unknown here.
-      // `RedoRecordOrigin` shows it instead.
-      ...(group
-        ? [{ label: 'Protection group', term: 'PG', value: `PG ${group.id}` } as const]
-        : []),
       { label: 'Volume durable LSN (VDL)', term: 'VDL', value: formatLsn(view.volume.vdl) },
       { label: 'Volume complete LSN (VCL)', term: 'VCL', value: formatLsn(view.volume.vcl) },
     ],
-    tables: group
-      ? [
-          {
-            caption: 'Segments',
-            columns: ['Slot', 'Node', 'Stored', 'Acked'],
-            rows: group.segments.map((segment) => {
-              const state = recordState(view, segment, lsn);
-              return [segment.slot, segment.host, storedText(state), state.isAcked ? 'yes' : 'no'];
-            }),
-          },
-        ]
-      : [],
+    tables: group ? [recordTable(view, group, lsn)] : [],
   };
 }
 
-/** Returns the protection group of a redo record, or undefined if the record is not recent. */
-export const findGroupOfRecord = ({ groups }: ClusterView, lsn: number): GroupView | undefined =>
-  groups.find(
-    ({ segments, tail }) => tail === lsn || segments.some(({ recent }) => recent.includes(lsn)),
-  );
-
-export const findGroupOfPage = ({ groups }: ClusterView, page: number): GroupView | undefined =>
-  groups.find(({ firstPage, lastPage }) => firstPage <= page && page <= lastPage);
+const recordTable = (view: ClusterView, { segments }: GroupView, lsn: number) => ({
+  caption: 'Segments',
+  columns: ['Slot', 'Node', 'Stored', 'Acked'],
+  rows: segments.map((segment) => {
+    const state = recordState(view, segment, lsn);
+    return [segment.slot, segment.host, storedText(state), state.isAcked ? 'yes' : 'no'];
+  }),
+});
 
 function storedText({ isStored, isAnnulled, isBeyondGap }: RecordState): string {
   if (!isStored) return 'no';
@@ -91,34 +71,39 @@ function storedText({ isStored, isAnnulled, isBeyondGap }: RecordState): string 
 }
 
 export function pageDetails(view: ClusterView, page: number): EntityDetails {
-  const group = findGroupOfPage(view, page);
-  const caches = view.instances.flatMap(({ id, cache }) => {
-    const entry = cache.find((each) => each.page === page);
-    return entry ? [[id, formatLsn(entry.lsn), entry.durable ? 'yes' : 'no']] : [];
-  });
-  const stored = (group?.segments ?? []).flatMap(({ host, slot, pages }) => {
-    const entry = pages.find((each) => each.page === page);
-    return entry ? [[`${host} · ${slot}`, formatLsn(entry.lsn), formatNumber(entry.chain)]] : [];
-  });
+  const group = groupOfPage({ view }, page);
+  const cached = view.instances.flatMap(({ id, cache }) =>
+    cache.filter((each) => each.page === page).map((each) => ({ ...each, id })),
+  );
+  const stored = (group?.segments ?? []).flatMap(({ host, slot, pages }) =>
+    pages.filter((each) => each.page === page).map((each) => ({ ...each, host, slot })),
+  );
+  const instances = cached.map(({ id }) => id).join(', ');
+  const hosts = stored.map(({ host }) => host).join(' ');
+  const newestLsn = Math.max(0, ...cached.map(({ lsn }) => lsn));
   return {
-    kind: null,
     name: `Page ${page}`,
     location: group ? `PG ${group.id}` : '',
     description: group ? '' : 'This page is not part of the volume.',
-    statePath: null,
-    facts: [
-      {
-        label: 'Instances caching this page',
-        term: 'buffer cache',
-        value: formatNumber(caches.length),
-      },
+    keyFacts: [
+      { label: 'Cached on', term: 'buffer cache', value: instances || 'none' },
+      { label: 'Page LSN', term: 'page version', value: formatLsn(newestLsn) },
+      { label: 'Materialized on', term: 'coalescing', value: hosts || 'none' },
     ],
     tables: [
-      { caption: 'Cached versions', columns: ['Instance', 'Page LSN', 'Durable'], rows: caches },
+      {
+        caption: 'Cached versions',
+        columns: ['Instance', 'Page LSN', 'Durable'],
+        rows: cached.map(({ id, lsn, durable }) => [id, formatLsn(lsn), durable ? 'yes' : 'no']),
+      },
       {
         caption: 'Materialized versions',
         columns: ['Segment', 'Page LSN', 'Pending redo'],
-        rows: stored,
+        rows: stored.map(({ host, slot, lsn, chain }) => [
+          `${host} · ${slot}`,
+          formatLsn(lsn),
+          formatNumber(chain),
+        ]),
       },
     ],
   };

@@ -2,8 +2,8 @@
  * Derives the inspector's content from a `ClusterView`, as plain data.
  *
  * `entityDetails` returns the full `EntityDetails` of an entity, using the builder for its kind in
- * this folder. `key-facts.ts` picks the few facts that are always visible, and `volume-facts.ts`
- * covers the volume as a whole. `FactList` and `KeyFigures` render the results.
+ * this folder. `volume-facts.ts` covers the volume as a whole. `FactList` and `KeyFigures` render
+ * the results.
  */
 import type { GroupPages } from '../../../../analysis/history/fleet/page-owners.ts';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
@@ -11,11 +11,16 @@ import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { DNS_ID } from '../../../../sim/aurora/volume/topology.ts';
 import { APPLICATION_ID } from '../../../../sim/database/statements/connections.ts';
 import { applicationDetails, dnsDetails } from './application-details.ts';
-import { clientDetails, pageDetails, recordDetails, transactionDetails } from './data-details.ts';
+import { clientDetails, pageDetails, recordDetails } from './data-details.ts';
 import type { EntityDetails } from './fact.ts';
-import { instanceDetails, storageNodeDetails } from './node-details.ts';
+import { instanceDetails } from './instance-details.ts';
 import { serviceDetails } from './service-details.ts';
-import { groupDetails, segmentDetails, zoneDetails } from './storage-details.ts';
+import {
+  groupDetails,
+  segmentDetails,
+  storageNodeDetails,
+  zoneDetails,
+} from './storage-details.ts';
 
 /**
  * Returns the details of the selection, or null if it does not exist in this view. If `pages` is
@@ -48,7 +53,8 @@ export function entityDetails(
     case 'record':
       return recordDetails(view, Number(id));
     case 'transaction':
-      return transactionDetails(view, Number(id));
+      // `TransactionTimeline` shows the rest.
+      return { name: `Transaction ${id}` };
     case 'page':
       return pageDetails(view, Number(id));
   }

@@ -1,44 +1,31 @@
+import { Term } from '../../../kit/term.tsx';
 import type { EntityDetails, FactTable, InspectorFact } from './fact.ts';
-import { FactLabel } from './fact-label.tsx';
 import styles from './fact-list.module.css';
 
-/** Shows an entity's state path, its facts as label-value pairs, and its tables. */
-export function FactList({
-  facts: { statePath, facts, tables },
-}: {
-  readonly facts: EntityDetails;
-}) {
+/** Shows the facts and tables of the Details tab. */
+export function FactList({ facts = [], tables = [] }: Pick<EntityDetails, 'facts' | 'tables'>) {
   return (
     <div className={styles['stack']}>
-      {statePath ? <ChartPath path={statePath} /> : null}
-      <FactDefinitionList facts={facts} />
-      {tables.map((table) => (
-        <SmallTable key={table.caption} table={table} />
-      ))}
+      <FactDefinitionList facts={facts.filter((fact) => !!fact)} className={styles['facts']} />
+      {tables.map((table) => table && <SmallTable key={table.caption} table={table} />)}
     </div>
   );
 }
 
-/** Shows the active statechart path, outermost state first. */
-function ChartPath({ path }: { readonly path: string }) {
-  return (
-    <ol className={styles['chart']} aria-label="Current state">
-      {path.split(/[.›]/).map((step) => (
-        <li key={step}>{step.trim()}</li>
-      ))}
-    </ol>
-  );
+interface FactDefinitionListProps {
+  readonly facts: readonly InspectorFact[];
+  readonly className: string | undefined;
 }
 
-export function FactDefinitionList({ facts }: { readonly facts: readonly InspectorFact[] }) {
+/** Lists facts as label-value pairs. A label opens its glossary entry if it has one. */
+export function FactDefinitionList({ facts, className }: FactDefinitionListProps) {
+  if (facts.length === 0) return null;
   return (
-    <dl className={styles['facts']}>
-      {facts.map((fact) => (
-        <div key={fact.label}>
-          <dt>
-            <FactLabel {...fact} />
-          </dt>
-          <dd>{fact.value}</dd>
+    <dl className={className}>
+      {facts.map(({ label, term, value }) => (
+        <div key={label}>
+          <dt>{term ? <Term name={term}>{label}</Term> : label}</dt>
+          <dd>{value}</dd>
         </div>
       ))}
     </dl>

@@ -9,6 +9,9 @@ export interface InspectorFact {
   readonly value: string;
 }
 
+/** A fact, or a falsy value where the fact does not apply. */
+export type OptionalFact = InspectorFact | false | null | undefined;
+
 /** A small table in the inspector, such as the segments that store a redo record. */
 export interface FactTable {
   readonly caption: string;
@@ -18,17 +21,17 @@ export interface FactTable {
 
 /** The inspector's content for one entity at one point in time. */
 export interface EntityDetails {
-  /** The entity's type, for display. Null if the name already includes it, as in "Page 24". */
-  readonly kind: string | null;
+  /** The entity's type, for display. Absent if the name already includes it, as in "Page 24". */
+  readonly kind?: string | undefined;
   readonly name: string;
-  /** The location shown next to the name, such as an AZ. Empty if there is none. */
-  readonly location: string;
+  /** The location shown next to the name, such as an AZ. */
+  readonly location?: string;
   /** The entity's health, if it has a status. */
   readonly status?: ComponentStatus;
-  /** One or two sentences of explanation. Empty if the facts are enough. */
-  readonly description: string;
-  /** The active statechart path, or null if the entity has no statechart. */
-  readonly statePath: string | null;
-  readonly facts: readonly InspectorFact[];
-  readonly tables: readonly FactTable[];
+  /** One or two sentences of explanation, if the facts are not enough. */
+  readonly description?: string;
+  /** The few facts that are always visible. The Details tab adds `facts` and `tables`. */
+  readonly keyFacts?: readonly InspectorFact[];
+  readonly facts?: readonly OptionalFact[];
+  readonly tables?: readonly (FactTable | false | null)[];
 }

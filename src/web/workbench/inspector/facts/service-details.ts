@@ -4,7 +4,7 @@ import { countIssuedLsns } from '../../../../status/components/issued-lsns.ts';
 import { isControlPlaneUp, serviceStatus } from '../../../../status/components/services.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { formatLsn } from '../../../kit/format.ts';
-import type { EntityDetails, FactTable, InspectorFact } from './fact.ts';
+import type { EntityDetails, FactTable } from './fact.ts';
 
 /** Returns the details of a service: the control plane, the object store or a restored volume. */
 export function serviceDetails(view: ClusterView, id: string): EntityDetails | null {
@@ -20,16 +20,18 @@ export function serviceDetails(view: ClusterView, id: string): EntityDetails | n
 
 function controlPlaneDetails(view: ClusterView): EntityDetails {
   const { control, volume, endpoint } = view;
+  const { failover, growing, patching, withoutZone } = control;
   return {
-    kind: null,
     name: 'Control plane',
-    location: '',
     description: isControlPlaneUp(view)
       ? 'The control plane tracks epochs and group membership, monitors instances, and replaces failed segments.'
       : 'Reads and writes do not need the control plane, but failover, repair, and volume growth have to wait for it.',
-    statePath: control.chart,
-    facts: [
+    keyFacts: [
       { label: 'Volume epoch', term: 'epoch', value: formatNumber(volume.epoch) },
+      { label: 'Suspected failures', value: control.suspects.join(', ') || 'none' },
+      { label: 'Failover', term: 'failover', value: failover?.phase ?? 'none' },
+    ],
+    facts: [
       {
         label: 'Geometry epoch',
         term: 'geometry epoch',
@@ -37,32 +39,16 @@ function controlPlaneDetails(view: ClusterView): EntityDetails {
       },
       { label: 'Quorum model', value: volume.model },
       { label: 'Cluster endpoint points to', term: 'endpoint', value: endpoint.writer },
-      { label: 'Suspected failures', value: control.suspects.join(', ') || 'none' },
-      ...activeOperationFacts(view),
+      failover && {
+        label: 'Old and new writer',
+        value: `${failover.from} → ${failover.target ?? 'not chosen yet'}`,
+      },
+      growing && { label: 'Adding', value: `PG ${growing.group}, geometry epoch ${growing.epoch}` },
+      patching.length > 0 && { label: 'Patching', value: patching.join(', ') },
+      withoutZone && { label: 'Removed from quorums', value: `AZ ${withoutZone}` },
     ],
     tables: [repairTable(view)],
   };
-}
-
-/** Returns facts for the control plane's operations in progress. */
-function activeOperationFacts({ control }: ClusterView): readonly InspectorFact[] {
-  const { failover, growing, patching, withoutZone } = control;
-  return [
-    ...(failover
-      ? [
-          { label: 'Failover', term: 'failover' as const, value: failover.phase },
-          {
-            label: 'Old and new writer',
-            value: `${failover.from} → ${failover.target ?? 'not chosen yet'}`,
-          },
-        ]
-      : []),
-    ...(growing
-      ? [{ label: 'Adding', value: `PG ${growing.group}, geometry epoch ${growing.epoch}` }]
-      : []),
-    ...(patching.length > 0 ? [{ label: 'Patching', value: patching.join(', ') }] : []),
-    ...(withoutZone ? [{ label: 'Removed from quorums', value: `AZ ${withoutZone}` }] : []),
-  ];
 }
 
 const repairTable = ({ groups }: ClusterView): FactTable => ({
@@ -82,38 +68,35 @@ function objectStoreDetails({ store, volume }: ClusterView): EntityDetails | nul
   return {
     kind: 'Object store',
     name: 'S3',
-    location: '',
     description:
       'Storage nodes continuously back up redo records and pages here. Instances are not involved.',
-    statePath: null,
-    facts: [
+    keyFacts: [
       { label: 'Backed up to LSN', term: 'backup', value: formatLsn(store.backedUpTo) },
-      { label: 'Volume durable LSN (VDL)', term: 'VDL', value: formatLsn(volume.vdl) },
       {
         label: 'Records not backed up',
         value: formatNumber(countIssuedLsns(volume.ranges, store.backedUpTo, volume.vdl)),
       },
+    ],
+    facts: [
+      { label: 'Volume durable LSN (VDL)', term: 'VDL', value: formatLsn(volume.vdl) },
       {
         label: 'Latest restorable time',
         term: 'PITR',
         value: formatClockTime(store.restorableToUs),
       },
     ],
-    tables: [],
   };
 }
 
 function restoredVolumeDetails({ restored }: ClusterView): EntityDetails | null {
   if (!restored) return null;
-  const { state: statePath, asOfUs, vdl, percent } = restored;
+  const { asOfUs, vdl, percent } = restored;
   return {
     kind: 'Restored volume',
     name: 'restored',
-    location: '',
     description:
       'This is a new volume, restored from the backup. You can query it once the restore finishes. The original volume is unaffected.',
-    statePath,
-    facts: [
+    keyFacts: [
       { label: 'Restore point', term: 'PITR', value: formatClockTime(asOfUs) },
       {
         label: 'Durable LSN (VDL)',
@@ -122,6 +105,5 @@ function restoredVolumeDetails({ restored }: ClusterView): EntityDetails | null 
       },
       { label: 'Progress', value: `${percent}%` },
     ],
-    tables: [],
   };
 }

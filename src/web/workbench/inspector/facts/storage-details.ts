@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { GroupPages } from '../../../../analysis/history/fleet/page-owners.ts';
 import {
   findSegment,
@@ -7,7 +8,7 @@ import {
 import type { ClusterView, GroupView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import type { QuorumSlotView } from '../../../../sim/aurora/volume/control-views.ts';
 import { groupStatusText } from '../../../../status/components/groups.ts';
-import { findHostView, isDownOrDestroyed } from '../../../../status/components/nodes.ts';
+import { findHostView, isDownOrDestroyed, isUp } from '../../../../status/components/nodes.ts';
 import {
   nodeStatusWithSegments,
   type SegmentStatus,
@@ -16,7 +17,59 @@ import {
 import { findZoneView, hostsInZone, zoneStatus } from '../../../../status/components/zones.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import { formatLsn } from '../../../kit/format.ts';
-import type { EntityDetails, FactTable, InspectorFact } from './fact.ts';
+import type { EntityDetails, FactTable, InspectorFact, OptionalFact } from './fact.ts';
+import { truncationFact } from './volume-facts.ts';
+
+export function storageNodeDetails(view: ClusterView, id: string): EntityDetails | null {
+  const host = findHostView(view, id);
+  if (!host) return null;
+  const segments = findSegments(view, host.segments);
+  return {
+    kind: 'Storage node',
+    name: host.id,
+    location: `AZ ${host.az}, ${groupsText(segments)}`,
+    status: nodeStatusWithSegments(view, host),
+    keyFacts: [
+      { label: 'Disk queue depth', value: formatNumber(host.diskQueue) },
+      ...logFacts(segments),
+    ],
+    facts: [
+      { label: 'Disk', value: host.slow ? '10× slower' : 'normal' },
+      { label: 'Network', value: host.isolated ? 'partitioned' : 'connected' },
+      {
+        label: 'Next incoming message',
+        value: host.dropNext ? 'will be dropped' : 'will be delivered',
+      },
+      host.cutFrom.length > 0 && { label: 'Cannot reach', value: host.cutFrom.join(', ') },
+    ],
+    tables: [
+      {
+        caption: 'Segments on this node',
+        columns: ['Segment', 'SCL', 'Gaps', 'State'],
+        rows: segments.map((segment) => [
+          `PG ${segment.group} · ${segment.slot}`,
+          formatLsn(segment.scl),
+          segment.ahead.length > 0 ? formatNumber(segment.ahead.length) : 'none',
+          segmentStatusText(view, segment),
+        ]),
+      },
+    ],
+  };
+}
+
+const groupsText = ([first, ...more]: readonly SegmentView[]): string => {
+  if (!first) return 'no segments';
+  return more.length === 0 ? `PG ${first.group}` : formatCount(more.length + 1, 'segment');
+};
+
+function logFacts(segments: readonly SegmentView[]): readonly InspectorFact[] {
+  const gaps = sum(segments, ({ ahead }) => ahead.length);
+  const pending = sum(segments, ({ pages }) => pages.filter(({ chain }) => chain > 0).length);
+  return [
+    { label: 'Gaps in log', term: 'gap', value: gaps > 0 ? formatNumber(gaps) : 'none' },
+    { label: 'Pages with pending redo', term: 'coalescing', value: formatNumber(pending) },
+  ];
+}
 
 export function groupDetails(
   view: ClusterView,
@@ -31,10 +84,11 @@ export function groupDetails(
     name: `PG ${id}`,
     location: `pages ${group.firstPage}–${group.lastPage}`,
     description: `${group.healthy} of ${group.copies} segments up: ${groupStatusText(view, group)}.`,
-    statePath: null,
-    facts: [
+    keyFacts: [
       { label: 'Complete LSN (PGCL)', term: 'PGCL', value: formatLsn(group.pgcl) },
       { label: 'Latest LSN', term: 'LSN', value: formatLsn(group.tail) },
+    ],
+    facts: [
       { label: 'Write quorum', term: 'write quorum', value: group.writeText },
       { label: 'Read quorum (for recovery)', term: 'read quorum', value: group.readText },
       { label: 'Writes', value: group.writesOk ? 'possible' : 'blocked: no write quorum' },
@@ -48,10 +102,10 @@ export function groupDetails(
         term: 'membership epoch',
         value: formatNumber(group.membershipEpoch),
       },
-      ...group.places.flatMap(replacementFact),
+      ...group.places.map(replacementFact),
       { label: 'Pages', value: `${group.firstPage}–${group.lastPage} (representing 10 GB)` },
     ],
-    tables: [segmentsTable(view, group), ...(pages ? [ownersTable(pages)] : [])],
+    tables: [segmentsTable(view, group), pages && ownersTable(pages)],
   };
 }
 
@@ -110,18 +164,14 @@ function formatPageRanges(pages: readonly number[]): string {
 /**
  * Returns a fact with the progress of the segment that is replacing this member, if there is one.
  */
-const replacementFact = ({ member, replacement }: QuorumSlotView): readonly InspectorFact[] =>
-  replacement
-    ? [
-        {
-          label: `Replacing segment ${member} with ${replacement.member}`,
-          term: 'hydration',
-          value: replacement.hydrated
-            ? `fully copied to ${replacement.host}`
-            : `${replacement.percent}% copied to ${replacement.host}`,
-        },
-      ]
-    : [];
+const replacementFact = ({ member, replacement }: QuorumSlotView): OptionalFact =>
+  replacement && {
+    label: `Replacing segment ${member} with ${replacement.member}`,
+    term: 'hydration',
+    value: replacement.hydrated
+      ? `fully copied to ${replacement.host}`
+      : `${replacement.percent}% copied to ${replacement.host}`,
+  };
 
 const STORAGE_STEP_LABELS = [
   'Receive redo records',
@@ -143,18 +193,23 @@ export function segmentDetails(view: ClusterView, id: string): EntityDetails | n
     location: `AZ ${segment.az}`,
     status: segmentStatus(view, segment),
     description: describeSegment(view, segment),
-    statePath: segment.chart,
+    keyFacts: [
+      ...logFacts([segment]),
+      {
+        label: 'Redo records in log',
+        term: 'redo record',
+        value: formatNumber(segment.hotRecords),
+      },
+    ],
     facts: [
       { label: 'Segment complete LSN (SCL)', term: 'SCL', value: formatLsn(segment.scl) },
       { label: 'Slot in protection group', value: segment.slot },
       { label: 'Highest LSN stored', value: formatLsn(segment.highest) },
-      { label: 'Gaps in log', term: 'gap', value: gapsText(segment) },
       {
         label: 'SCL acked to the writer',
         term: 'acknowledgement',
         value: formatLsn(segment.ackedScl),
       },
-      { label: 'Redo records in log', value: formatNumber(segment.hotRecords) },
       { label: 'Garbage collected to LSN', value: formatLsn(segment.floor) },
       { label: 'Min read point (PGMRPL)', term: 'PGMRPL', value: formatLsn(segment.pgmrpl) },
       { label: 'Backed up to LSN', term: 'backup', value: formatLsn(segment.backedUpTo) },
@@ -174,11 +229,7 @@ export function segmentDetails(view: ClusterView, id: string): EntityDetails | n
         term: 'geometry epoch',
         value: formatNumber(segment.epochs.geometry),
       },
-      ...segment.ranges.map(({ epoch, above, upTo }) => ({
-        label: `LSNs truncated in epoch ${epoch}`,
-        term: 'truncated' as const,
-        value: `(${above}, ${upTo}]`,
-      })),
+      ...segment.ranges.map(truncationFact),
       ...segment.damage.map(({ page, state }) => ({
         label: `Corruption in page ${page}`,
         term: 'scrub' as const,
@@ -222,12 +273,6 @@ function describeSegment(view: ClusterView, segment: SegmentView): string {
   return `Redo records after LSN ${formatLsn(segment.scl)} are missing. Gossip will fetch them from peers.`;
 }
 
-function gapsText({ ahead, scl }: SegmentView): string {
-  const [first] = ahead;
-  if (!first) return 'none';
-  return `${formatCount(ahead.length, 'gap')}, starting after ${formatLsn(scl)}`;
-}
-
 /** The statuses of segments that cannot serve reads because they are unavailable or incomplete. */
 const UNREADABLE_STATUSES: readonly SegmentStatus['name'][] = [
   'replaced',
@@ -262,17 +307,18 @@ export function zoneDetails(view: ClusterView, az: string): EntityDetails | null
     view,
     hosts.flatMap((host) => host.segments),
   );
+  const upCount = hosts.filter(isUp).length;
   const instances = view.instances.filter((each) => each.az === az);
   return {
     kind: 'Availability Zone',
     name: `AZ ${az}`,
-    location: '',
     status: zoneStatus(view, zone),
-    description: '',
-    statePath: null,
-    facts: [
-      { label: 'Instances', value: instances.map(({ id }) => id).join(', ') || 'none' },
+    keyFacts: [
+      { label: 'Storage nodes up', term: 'node', value: `${upCount} of ${hosts.length}` },
       { label: 'Segments', term: 'segment', value: formatNumber(segments.length) },
+      { label: 'Instances', value: instances.map(({ id }) => id).join(', ') || 'none' },
+    ],
+    facts: [
       { label: 'Volume data in this AZ', value: completenessText(view, az) },
       { label: 'Segments down', value: formatNumber(segments.filter(isDownOrDestroyed).length) },
     ],

@@ -57,6 +57,12 @@ export const latestLsnFact = (view: ClusterView): InspectorFact => ({
   value: formatVolumeLsn(view, ({ allocated, vdl }) => Math.max(allocated, vdl)),
 });
 
+export const truncationFact = (range: ClusterView['volume']['ranges'][number]): InspectorFact => ({
+  label: `LSNs truncated in epoch ${range.epoch}`,
+  term: 'truncated',
+  value: `(${range.above}, ${range.upTo}]`,
+});
+
 /** Returns the six facts that summarize the volume. */
 export function volumeSummaryFacts(view: ClusterView): readonly InspectorFact[] {
   const { counters, groups } = view;

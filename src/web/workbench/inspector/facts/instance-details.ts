@@ -1,63 +1,14 @@
-import { findSegments, segmentStatusText } from '../../../../app/selectors/segments.ts';
 import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import { capacityOfSize } from '../../../../sim/aurora/settings/instance-size.ts';
-import type { ClusterView, InstanceView, SegmentView } from '../../../../sim/aurora/view/view.ts';
-import type { RecoveryPhase } from '../../../../sim/aurora/volume/control-views.ts';
+import type { ClusterView, InstanceView } from '../../../../sim/aurora/view/view.ts';
+import type { RecoveryPhase, RecoveryView } from '../../../../sim/aurora/volume/control-views.ts';
 import { INITIAL_WRITER_ID } from '../../../../sim/aurora/volume/topology.ts';
 import { countIssuedLsns } from '../../../../status/components/issued-lsns.ts';
-import {
-  findHostView,
-  findInstanceView,
-  isUp,
-  nodeStatus,
-} from '../../../../status/components/nodes.ts';
-import { nodeStatusWithSegments } from '../../../../status/components/segments.ts';
+import { findInstanceView, isUp, nodeStatus } from '../../../../status/components/nodes.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import { formatLsn } from '../../../kit/format.ts';
-import type { EntityDetails, InspectorFact } from './fact.ts';
-
-export function storageNodeDetails(view: ClusterView, id: string): EntityDetails | null {
-  const host = findHostView(view, id);
-  if (!host) return null;
-  const segments = findSegments(view, host.segments);
-  return {
-    kind: 'Storage node',
-    name: host.id,
-    location: `AZ ${host.az}, ${groupsText(segments)}`,
-    status: nodeStatusWithSegments(view, host),
-    description: '',
-    statePath: host.chart,
-    facts: [
-      { label: 'Disk queue depth', value: formatNumber(host.diskQueue) },
-      { label: 'Disk', value: host.slow ? '10× slower' : 'normal' },
-      { label: 'Network', value: host.isolated ? 'partitioned' : 'connected' },
-      {
-        label: 'Next incoming message',
-        value: host.dropNext ? 'will be dropped' : 'will be delivered',
-      },
-      ...(host.cutFrom.length > 0
-        ? [{ label: 'Cannot reach', value: host.cutFrom.join(', ') }]
-        : []),
-    ],
-    tables: [
-      {
-        caption: 'Segments on this node',
-        columns: ['Segment', 'SCL', 'Gaps', 'State'],
-        rows: segments.map((segment) => [
-          `PG ${segment.group} · ${segment.slot}`,
-          formatLsn(segment.scl),
-          segment.ahead.length > 0 ? formatNumber(segment.ahead.length) : 'none',
-          segmentStatusText(view, segment),
-        ]),
-      },
-    ],
-  };
-}
-
-const groupsText = ([first, ...more]: readonly SegmentView[]): string => {
-  if (!first) return 'no segments';
-  return more.length === 0 ? `PG ${first.group}` : formatCount(more.length + 1, 'segment');
-};
+import type { EntityDetails, InspectorFact, OptionalFact } from './fact.ts';
+import { durableLsnFact, latestLsnFact, truncationFact } from './volume-facts.ts';
 
 const ROLE_LABELS: Readonly<Record<InstanceView['role'], string>> = {
   writer: 'Writer',
@@ -71,28 +22,44 @@ export function instanceDetails(view: ClusterView, id: string): EntityDetails | 
   // Show an instance that is restarting for a patch as the writer, not as a replica, even though it
   // does not have the volume open while it claims its next epoch.
   const role = instance.patching ? 'writer' : instance.role;
-  const writer = role !== 'replica';
+  const { recovery, waitingCommits, sessions } = instance;
   const isFirstWriter = role === 'writer' && id === INITIAL_WRITER_ID;
   return {
-    kind: isFirstWriter ? null : ROLE_LABELS[role],
+    kind: isFirstWriter ? undefined : ROLE_LABELS[role],
     name: isFirstWriter ? 'Writer' : id,
     location: `AZ ${instance.az}${instance.size ? `, tier ${instance.tier}, ${instance.size}` : ''}`,
     status: nodeStatus(instance),
     description: describeInstance(instance),
-    statePath: instance.chart,
+    keyFacts: recovery ? recoveryKeyFacts(recovery) : instanceKeyFacts(view, instance),
     facts: [
       ...deploymentFacts(instance),
       ...recoveryFacts(instance),
-      ...(writer ? writerFacts(view, instance) : replicaFacts(instance)),
+      ...(role === 'replica' ? replicaFacts(instance) : writerFacts(view, instance)),
     ],
     tables: [
-      ...recoveryRepliesTable(instance),
+      recovery && recoveryRepliesTable(recovery),
       cacheTable(instance),
-      ...(role === 'writer' ? [driverTable(view)] : []),
-      ...waitingCommitsTable(instance),
-      ...sessionsTable(instance),
+      role === 'writer' && driverTable(view),
+      waitingCommits.length > 0 && waitingCommitsTable(instance),
+      sessions.length > 0 && sessionsTable(instance),
     ],
   };
+}
+
+function instanceKeyFacts(view: ClusterView, instance: InstanceView): readonly InspectorFact[] {
+  const { role, lagUs, readPoint, waitingCommits } = instance;
+  if (role === 'replica')
+    return [
+      { label: 'Replica lag', term: 'replica lag', value: formatShortDuration(lagUs) },
+      { label: 'Read point LSN', term: 'read point', value: formatLsn(readPoint) },
+      cachedPagesFact(instance),
+    ];
+  return [
+    durableLsnFact(view),
+    latestLsnFact(view),
+    { label: 'Commits waiting', term: 'commit queue', value: formatNumber(waitingCommits.length) },
+    cachedPagesFact(instance),
+  ];
 }
 
 function describeInstance(instance: InstanceView): string {
@@ -131,42 +98,34 @@ function deploymentFacts({ size, tier }: InstanceView): readonly InspectorFact[]
   ];
 }
 
-function recoveryFacts({ recovery }: InstanceView): readonly InspectorFact[] {
-  if (!recovery) return [];
-  const { epoch, vcl, vdl, range } = recovery;
-  const formatOptionalLsn = (lsn: number | null): string =>
-    lsn === null ? 'not known yet' : formatLsn(lsn);
+function recoveryKeyFacts({ epoch, groups, vcl }: RecoveryView): readonly InspectorFact[] {
+  const replies = groups.map(({ answered, needed }) => `${answered.length} of ${needed}`);
   return [
-    { label: 'Recovery epoch', term: 'recovery', value: formatNumber(epoch) },
-    { label: 'Recovered VCL', term: 'VCL', value: formatOptionalLsn(vcl) },
-    { label: 'Recovered VDL', term: 'VDL', value: formatOptionalLsn(vdl) },
-    ...(range
-      ? [
-          {
-            label: 'LSNs to truncate',
-            term: 'truncated' as const,
-            value: `(${range.above}, ${range.upTo}]`,
-          },
-        ]
-      : []),
+    { label: 'New epoch', term: 'epoch', value: formatNumber(epoch) },
+    { label: 'Read quorum replies', term: 'read quorum', value: replies.join(', ') || 'none yet' },
+    { label: 'Complete LSN (VCL)', term: 'VCL', value: formatLsn(vcl ?? 0) },
   ];
 }
 
-const recoveryRepliesTable = ({ recovery }: InstanceView) =>
-  recovery
-    ? [
-        {
-          caption: 'Replies from segments',
-          columns: ['PG', 'Replies', 'Needed', 'Quorum met'],
-          rows: recovery.groups.map(({ id, answered, needed, complete }) => [
-            String(id),
-            String(answered.length),
-            String(needed),
-            complete ? 'yes' : 'not yet',
-          ]),
-        },
-      ]
-    : [];
+function recoveryFacts({ recovery }: InstanceView): readonly OptionalFact[] {
+  if (!recovery) return [];
+  const { vdl, range } = recovery;
+  return [
+    { label: 'Recovered VDL', term: 'VDL', value: vdl === null ? 'not known yet' : formatLsn(vdl) },
+    range && { ...truncationFact(range), label: 'LSNs to truncate' },
+  ];
+}
+
+const recoveryRepliesTable = ({ groups }: RecoveryView) => ({
+  caption: 'Replies from segments',
+  columns: ['PG', 'Replies', 'Needed', 'Quorum met'],
+  rows: groups.map(({ id, answered, needed, complete }) => [
+    String(id),
+    String(answered.length),
+    String(needed),
+    complete ? 'yes' : 'not yet',
+  ]),
+});
 
 /**
  * Returns a table of the storage nodes that the writer sends redo records to, by page range. No
@@ -182,11 +141,10 @@ const driverTable = ({ groups }: ClusterView) => ({
   ]),
 });
 
-function writerFacts(view: ClusterView, instance: InstanceView): readonly InspectorFact[] {
-  const { volume } = view;
+function writerFacts({ volume }: ClusterView, instance: InstanceView): readonly OptionalFact[] {
+  const { epoch, undoLeft, undoOverflow } = instance;
   return [
     { label: 'Next LSN', term: 'LSN', value: String(volume.allocated + 1) },
-    { label: 'Volume durable LSN (VDL)', term: 'VDL', value: formatLsn(volume.vdl) },
     { label: 'Volume complete LSN (VCL)', term: 'VCL', value: formatLsn(volume.vcl) },
     {
       label: 'Records not yet durable',
@@ -197,44 +155,25 @@ function writerFacts(view: ClusterView, instance: InstanceView): readonly Inspec
       term: 'LAL',
       value: formatLsn(volume.allocationLimit),
     },
-    { label: 'Volume epoch', term: 'epoch', value: formatNumber(instance.epoch) },
-    ...(instance.undoLeft > 0
-      ? [
-          {
-            label: 'Transactions to roll back',
-            term: 'undo' as const,
-            value: formatNumber(instance.undoLeft),
-          },
-        ]
-      : []),
+    { label: 'Volume epoch', term: 'epoch', value: formatNumber(epoch) },
+    undoLeft > 0 && {
+      label: 'Transactions to roll back',
+      term: 'undo',
+      value: formatNumber(undoLeft),
+    },
     { label: 'Min read point (PGMRPL)', term: 'PGMRPL', value: formatLsn(volume.pgmrpl) },
-    ...(instance.undoOverflow
-      ? [
-          {
-            label: 'Undo overflow entries',
-            value: formatNumber(instance.undoOverflow.entries),
-          },
-        ]
-      : []),
-    ...volume.ranges.map(({ epoch, above, upTo }) => ({
-      label: `LSNs truncated in epoch ${epoch}`,
-      term: 'truncated' as const,
-      value: `(${above}, ${upTo}]`,
-    })),
-    { label: 'Buffer cache', term: 'buffer cache', value: cacheText(instance) },
+    undoOverflow && { label: 'Undo overflow entries', value: formatNumber(undoOverflow.entries) },
+    ...volume.ranges.map(truncationFact),
   ];
 }
 
 function replicaFacts(instance: InstanceView): readonly InspectorFact[] {
   return [
-    { label: 'Read point LSN', term: 'read point', value: formatLsn(instance.readPoint) },
     { label: 'Oldest read view LSN', value: formatLsn(instance.oldestReadView) },
     { label: 'Highest LSN received', value: formatLsn(instance.highestReceived) },
-    { label: 'Replica lag', term: 'replica lag', value: formatShortDuration(instance.lagUs) },
     ...statusFacts(instance.status),
     { label: 'Records applied to cache', value: formatNumber(instance.applied) },
     { label: 'Records skipped (page not cached)', value: formatNumber(instance.skipped) },
-    { label: 'Buffer cache', term: 'buffer cache', value: cacheText(instance) },
     { label: 'Cache hit rate', value: hitRateText(instance) },
   ];
 }
@@ -255,8 +194,11 @@ function statusFacts(status: InstanceView['status']): readonly InspectorFact[] {
   ];
 }
 
-const cacheText = ({ cache, cacheCapacity }: InstanceView): string =>
-  `${formatNumber(cache.length)} of ${formatCount(cacheCapacity, 'page')}`;
+const cachedPagesFact = ({ cache, cacheCapacity }: InstanceView): InspectorFact => ({
+  label: 'Cached pages',
+  term: 'buffer cache',
+  value: `${cache.length} of ${cacheCapacity}`,
+});
 
 function hitRateText({ hits, misses }: InstanceView): string {
   const all = hits + misses;
@@ -278,28 +220,18 @@ const cacheTable = (instance: InstanceView) => ({
     ]),
 });
 
-const waitingCommitsTable = ({ waitingCommits }: InstanceView) =>
-  waitingCommits.length === 0
-    ? []
-    : [
-        {
-          caption: 'Commits waiting',
-          columns: ['Transaction', 'Commit LSN'],
-          rows: waitingCommits.map(({ txn, lsn }) => [String(txn), formatLsn(lsn)]),
-        },
-      ];
+const waitingCommitsTable = ({ waitingCommits }: InstanceView) => ({
+  caption: 'Commits waiting',
+  columns: ['Transaction', 'Commit LSN'],
+  rows: waitingCommits.map(({ txn, lsn }) => [String(txn), formatLsn(lsn)]),
+});
 
-const sessionsTable = ({ sessions: open }: InstanceView) =>
-  open.length === 0
-    ? []
-    : [
-        {
-          caption: 'Sessions',
-          columns: ['Session', 'State', 'Transaction'],
-          rows: open.map(({ session, state, txn }) => [
-            String(session),
-            state,
-            txn === null ? '–' : String(txn),
-          ]),
-        },
-      ];
+const sessionsTable = ({ sessions }: InstanceView) => ({
+  caption: 'Sessions',
+  columns: ['Session', 'State', 'Transaction'],
+  rows: sessions.map(({ session, state, txn }) => [
+    String(session),
+    state,
+    txn === null ? '–' : String(txn),
+  ]),
+});

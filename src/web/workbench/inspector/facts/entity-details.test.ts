@@ -7,7 +7,7 @@ import { buildClusterView } from '../../../../sim/aurora/view/cluster-view.ts';
 import { endOfInstant, millis } from '../../../../sim/engine/time.ts';
 import { menuActionsFor } from '../../actions/actions.ts';
 import { recordDetails } from './data-details.ts';
-import { entityKeyFacts } from './key-facts.ts';
+import { entityDetails } from './entity-details.ts';
 import { volumeSummaryFacts } from './volume-facts.ts';
 
 const view = allStatesView();
@@ -25,11 +25,17 @@ const ENTITIES: readonly (readonly [kind: EntityRef['kind'], id: string])[] = [
 ];
 
 it.each(ENTITIES)('a %s (%s) has one to four distinct key facts with valid values', (kind, id) => {
-  const facts = entityKeyFacts(view, { kind, id });
+  const facts = entityDetails(view, { kind, id })?.keyFacts ?? [];
   expect(facts.length).toBeGreaterThan(0);
   expect(facts.length).toBeLessThanOrEqual(4);
   expect(new Set(facts.map(({ label }) => label)).size).toBe(facts.length);
   for (const { value } of facts) expect(value).not.toMatch(/^$|NaN|undefined/);
+});
+
+it.each(ENTITIES)('the details of a %s (%s) repeat none of its key facts', (kind, id) => {
+  const { keyFacts = [], facts = [] } = entityDetails(view, { kind, id }) ?? {};
+  const labels = [...keyFacts, ...facts].flatMap((fact) => (fact ? fact.label : []));
+  expect(labels).toEqual([...new Set(labels)]);
 });
 
 it('the volume summary shows a long client wait instead of replica lag', () => {
@@ -78,10 +84,10 @@ function inspectRecord(preset: string, atMs: number, lsn: number) {
   assert(opened);
   const timeline = createTimeline(opened.run);
   timeline.seek(endOfInstant(millis(atMs)));
-  const shown = buildClusterView(timeline.kernel);
+  const { keyFacts = [], tables = [] } = recordDetails(buildClusterView(timeline.kernel), lsn);
   return {
-    facts: entityKeyFacts(shown, { kind: 'record', id: String(lsn) }).map(({ value }) => value),
-    rows: recordDetails(shown, lsn).tables.flatMap(({ rows }) => rows),
+    facts: keyFacts.map(({ value }) => value),
+    rows: tables.flatMap((table) => (table ? table.rows : [])),
   };
 }
 

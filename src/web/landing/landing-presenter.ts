@@ -21,7 +21,7 @@ import { loadDetails, loadedDetails } from './details/load-details.ts';
 import { pacedHealingPhase } from './healing/healing-pace.ts';
 import { type Caption, landingCaption } from './landing-caption.ts';
 import { hasFailure, type LandingScreen, type ScreenContent } from './landing-screen.ts';
-import { deriveLandingState, livePictureOptions } from './landing-state.ts';
+import { deriveLandingState, type LandingState, livePictureOptions } from './landing-state.ts';
 import { OpenedChoice } from './opened-choice.ts';
 
 const NO_WRITE_CAPTION: Caption = {
@@ -76,6 +76,7 @@ export class LandingPresenter {
   readonly #onChange: () => void;
   #options: PresenterOptions = { group: null, isNarrow: false, isTouch: false };
   readonly #logScale = createLogScale();
+  #derived: { readonly group: GroupId | null; readonly state: LandingState } | null = null;
   #loading: Promise<boolean> | null = null;
   #screen: LandingScreen | null = null;
   /** The inputs from which `#screen` was computed. */
@@ -101,8 +102,16 @@ export class LandingPresenter {
   /** Paces restarts and failovers. Other screens share the player, so a hidden page turns this off. */
   setPacing(isOn: boolean): void {
     const { player } = this.#handle;
-    const state = () => deriveLandingState(player, this.#tracker, this.#options.group);
-    player.paceBy(isOn ? () => pacedHealingPhase(player, state()) : null);
+    player.paceBy(isOn ? () => pacedHealingPhase(player, this.#state()) : null);
+  }
+
+  /** The pacer and the picture both need the state after each event, so it is derived once. */
+  #state(): LandingState {
+    const { player } = this.#handle;
+    const { group } = this.#options;
+    if (this.#derived?.state.view !== player.view() || this.#derived.group !== group)
+      this.#derived = { group, state: deriveLandingState(player, this.#tracker, group) };
+    return this.#derived.state;
   }
 
   /** Resolves to false, after saying so in the caption, if the code could not be loaded. */
@@ -185,8 +194,8 @@ export class LandingPresenter {
 
   #clusterScreen(): ScreenContent {
     const { player } = this.#handle;
-    const { group, isTouch } = this.#options;
-    const state = deriveLandingState(player, this.#tracker, group);
+    const { isTouch } = this.#options;
+    const state = this.#state();
     const interventions = interventionsUpTo(player.run(), player.position());
     const lostCommitCount = this.#tracker.lostCommitCount();
     const dropped = latestDropCaption(interventions, state.view);

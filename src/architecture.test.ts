@@ -120,8 +120,8 @@ const layers: Readonly<Record<string, Layer>> = {
     types: ['sim/database', 'analysis/cluster-model'],
   },
   'analysis/history': {
-    imports: ['status/components', 'sim/aurora', 'sim/database'],
-    types: ['sim/mysql', 'sim/engine'],
+    imports: ['status/cluster', 'status/components', 'sim/aurora', 'sim/database', 'sim/engine'],
+    types: ['sim/mysql'],
   },
   'analysis/cluster-model': {
     imports: ['analysis/history', 'scenario', 'status/components', ...model, 'd3-array'],

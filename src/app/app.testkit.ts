@@ -2,7 +2,7 @@ import { createHomeRun, HOME_START_POSITION } from '../scenario/home-run.ts';
 import { LANDING_SIM_US_PER_SECOND } from '../scenario/landing-run.ts';
 import { type AppServices, createApp } from './app.ts';
 import type { ConsoleApi } from './console/console-api.ts';
-import { createPlayer, DEFAULT_PLAYER_HOOKS } from './player/create-player.ts';
+import { createPlayer } from './player/create-player.ts';
 import { FakeFrames } from './player/player.testkit.ts';
 import type { ParseSql } from './replies/sql-runner.ts';
 import { loadStepper } from './stepping/lazy-stepper.ts';
@@ -49,9 +49,7 @@ export async function createTestApp(options: TestAppOptions = {}): Promise<TestA
   const { hash, address: addressBar = new MemoryTab(hash), isSimpleView = false } = options;
   const { reducedMotion = false, parse, beforeStart } = options;
   const frames = new FakeFrames();
-  const landing = isSimpleView
-    ? createPlayer(frames, createHomeRun(), DEFAULT_PLAYER_HOOKS)
-    : undefined;
+  const landing = isSimpleView ? createPlayer(frames, createHomeRun()) : undefined;
   const focused: string[] = [];
   const announcements: string[] = [];
   const storedItems = addressBar.localStorage;

@@ -10,7 +10,8 @@
 
 import { isLogScreen, isOperationsScreen, isPracticeName } from '../lessons/questions/names.ts';
 import { describeActWithTime } from '../scenario/acts/acts.ts';
-import { DEFAULT_RUN, PRESETS } from '../scenario/presets.ts';
+import { DEFAULT_RUN } from '../scenario/presets.ts';
+import { needsManualRecovery } from '../status/cluster/classify.ts';
 import { dismissStaleUndo } from './browser/dismiss-stale-undo.ts';
 import { focusStatusGroup } from './browser/group-focus.ts';
 import { openInspectorOnSelect } from './browser/inspect-selected.ts';
@@ -32,17 +33,15 @@ import { createFilterPredicate, isEmptyFilter } from './feeds/filter-match.ts';
 import { createPausePredicate } from './feeds/pause-on.ts';
 import { SummaryFeed } from './feeds/summary-feed.ts';
 import { LessonPlayer } from './lessons/lesson-player.ts';
-import { createPlayer, DEFAULT_PLAYER_HOOKS, type PlayerHandle } from './player/create-player.ts';
+import { createPlayer, type PlayerHandle } from './player/create-player.ts';
 import { PracticeController } from './practice/practice-controller.ts';
 import type { LoadScreen } from './questions/opening/question-loader.ts';
 import { QuestionController } from './questions/question-controller.ts';
 import { ReplayThread, type ReplayWorker } from './replay/replay-thread.ts';
 import { type ParseSql, SqlRunner } from './replies/sql-runner.ts';
-import type { Grain } from './run/player-interface.ts';
-import type { RunPlayer } from './run/run-player.ts';
+import type { Grain, RunPlayer } from './run/run-player.ts';
 import { BackgroundChecker } from './selectors/background-checker.ts';
-import { needsManualRecovery } from './selectors/manual-recovery.ts';
-import { TimelineDataFeed } from './selectors/timeline-data-feed.ts';
+import { TimelineDataReader } from './selectors/timeline-data-reader.ts';
 import type { CheckerVerdict } from './selectors/verdict.ts';
 import { type AppStore, createAppStore } from './store/app-store.ts';
 import { createSettingsStorage, type KeyValueStorage } from './store/storage.ts';
@@ -86,7 +85,7 @@ export interface AppServices {
   readonly replayThread: ReplayThread;
   readonly api: ConsoleApiHandle;
   /** Supplies the data needed to render the timeline. */
-  readonly timelineFeed: TimelineDataFeed;
+  readonly timelineFeed: TimelineDataReader;
   /** Subscribes a display of the time to playback. Returns a function that unsubscribes. */
   onClockTick(listener: () => void): () => void;
   /**
@@ -193,7 +192,7 @@ function createLessons(
  */
 export function createApp(
   platform: Platform,
-  playing = createPlayer(platform.frames, DEFAULT_RUN, DEFAULT_PLAYER_HOOKS),
+  playing = createPlayer(platform.frames, DEFAULT_RUN),
 ): AppServices {
   const { target, version, loadScreen, storage, addressBar: address } = platform;
   const store = createWiredStore(platform, playing.player);
@@ -202,7 +201,7 @@ export function createApp(
   const announcements = new AnnouncementBus();
   const { announce } = announcements;
   const reducedMotion = (): boolean => isMotionReduced(store, platform);
-  const timelineFeed: TimelineDataFeed = new TimelineDataFeed(player);
+  const timelineFeed = new TimelineDataReader(player);
   const checker: BackgroundChecker = createChecker(core, () => {
     feed.refresh();
     if (store.getState().screen.kind === 'chapter') lessons.questions.refresh();
@@ -213,7 +212,6 @@ export function createApp(
   const links = new LinkSync({ ...core, ...lessons, reducedMotion, address, storage });
   const sqlRunner = new SqlRunner({ player, store, parse: platform.parse ?? parseSqlLazily });
   playing.setHooks({
-    scenarios: () => PRESETS,
     reducedMotion,
     pausePredicate: () => buildPausePredicate(player, store, feed),
     skipsIdleTime: () => !lessons.questions.isMultiPhasePlayback() && isGuided(store, player),

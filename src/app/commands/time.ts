@@ -2,8 +2,7 @@ import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { DEFAULT_PLAYBACK_RATE, nextPlaybackRate } from '../player/playback.ts';
 import { isAwaitingReply } from '../replies/blocked-reason.ts';
-import type { Grain, StepDirection } from '../run/player-interface.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { Grain, RunPlayer, StepDirection } from '../run/run-player.ts';
 import { skipToEvent } from '../run/skip.ts';
 import { isStatusChangeOrConsoleReply } from '../run/skip-target.ts';
 import { currentWorkload } from '../run/workload.ts';
@@ -170,7 +169,7 @@ const jumpCommands = (player: RunPlayer): readonly Command[] => [
     keys: ['L'],
     timelineKeys: ['End'],
     enabled: alwaysEnabled,
-    run: () => player.seekEdge(),
+    run: () => player.seek(player.edge()),
   },
 ];
 

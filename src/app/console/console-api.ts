@@ -11,8 +11,7 @@ import type { Run } from '../../scenario/run.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import type { FrameReport, FrameStats } from '../clock/frame-stats.ts';
 import { nextTask } from '../clock/next-task.ts';
-import type { Grain, PlayerState } from '../run/player-interface.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { Grain, PlayerState, RunPlayer } from '../run/run-player.ts';
 import type { CheckerVerdict } from '../selectors/verdict.ts';
 import type { LinkSync } from '../url/link-sync.ts';
 import {

@@ -4,7 +4,7 @@ import type { WorkloadConfig } from '../../sim/database/workload.ts';
 import { findLeastHealthyGroup, groupStatusText } from '../../status/components/groups.ts';
 import { isActiveWriter } from '../../status/components/nodes.ts';
 import { formatCount, formatList } from '../../text/format.ts';
-import type { PlayerState } from '../run/player-interface.ts';
+import type { PlayerState } from '../run/run-player.ts';
 import {
   describeReplicaLag,
   downComponentNames,

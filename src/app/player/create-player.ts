@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { changesPageOwnership } from '../../analysis/history/fleet/page-allocation.ts';
+import { AvailabilityHistory } from '../../analysis/history/timeline/availability-history.ts';
 import { createTimeline } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
@@ -42,7 +43,7 @@ export interface PlayerHandle {
   /** True if views should show still frames instead of animating. */
   reducedMotion(): boolean;
   /** Replaces the hooks. The app calls this once its other services exist. */
-  setHooks(newHooks: PlayerHooks): void;
+  setHooks(newHooks: Partial<PlayerHooks>): void;
 }
 
 /**
@@ -50,7 +51,6 @@ export interface PlayerHandle {
  * a generic description.
  */
 export const DEFAULT_PLAYER_HOOKS: PlayerHooks = {
-  scenarios: () => [],
   pausePredicate: () => null,
   reducedMotion: () => false,
   skipsIdleTime: () => false,
@@ -59,39 +59,37 @@ export const DEFAULT_PLAYER_HOOKS: PlayerHooks = {
   onNothingAhead: () => {},
 };
 
+const eventClassifier: PlayerDeps['eventClassifier'] = {
+  isKeyEvent: (event) => keyEventKindOf(event) !== null,
+  isCommit: isCommitEvent,
+};
+
 const isLandmark = (event: AuroraEvent): boolean =>
   changesClusterStatus(event) || changesPageOwnership(event);
 
-const openAuroraTimeline: TimelineFactory = (run) =>
-  toRunTimeline(createTimeline(run, isLandmark), buildClusterView);
+const openAuroraTimeline: TimelineFactory = (run) => {
+  const timeline = createTimeline(run, isLandmark);
+  const availability = new AvailabilityHistory(timeline.kernel);
+  timeline.onNewEvent = (event) => availability.observe(event);
+  return toRunTimeline(timeline, buildClusterView, availability);
+};
 
 /** Creates a player for the run, backed by the Aurora simulation. */
 export function createPlayer(
   browserFrames: FrameScheduler,
   run: Run,
-  initialHooks: PlayerHooks,
+  hooks: Partial<PlayerHooks> = {},
 ): PlayerHandle {
-  let hooks = initialHooks;
   const stats = new FrameStats();
   const frames = withFrameStats(browserFrames, stats, () => player.state() === 'paused');
-  const player: TimelinePlayer = new TimelinePlayer(
-    {
-      open: openAuroraTimeline,
-      frames,
-      eventClassifier: {
-        isKeyEvent: (event) => keyEventKindOf(event) !== null,
-        isCommit: isCommitEvent,
-      },
-      scenarios: () => hooks.scenarios(),
-      pausePredicate: () => hooks.pausePredicate(),
-      reducedMotion: () => hooks.reducedMotion(),
-      skipsIdleTime: () => hooks.skipsIdleTime(),
-      onSliceComputed: () => hooks.onSliceComputed(),
-      describeAct: (...args) => hooks.describeAct(...args),
-      onNothingAhead: (grain) => hooks.onNothingAhead(grain),
-    },
-    run,
-  );
+  const deps = {
+    ...DEFAULT_PLAYER_HOOKS,
+    ...hooks,
+    open: openAuroraTimeline,
+    frames,
+    eventClassifier,
+  };
+  const player: TimelinePlayer = new TimelinePlayer(deps, run);
   const stepSelection = createStepSelection();
   const word = createStore<string>(() => DEFAULT_WORD);
   return {
@@ -102,9 +100,7 @@ export function createPlayer(
     stepSelection,
     recordSelection: new RecordSelection(player),
     stepper: new LazyStepper(player, stepSelection, word),
-    reducedMotion: () => hooks.reducedMotion(),
-    setHooks: (newHooks) => {
-      hooks = newHooks;
-    },
+    reducedMotion: () => deps.reducedMotion(),
+    setHooks: (newHooks) => Object.assign(deps, newHooks),
   };
 }

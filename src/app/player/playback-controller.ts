@@ -2,8 +2,13 @@ import type { Run } from '../../scenario/run.ts';
 import { endOfInstant, type Micros, type Position } from '../../sim/engine/time.ts';
 import type { SlicedTask } from '../clock/sliced-task.ts';
 import { type LoopRange, PlaybackBounds } from '../run/playback-bounds.ts';
-import type { Grain } from '../run/player-interface.ts';
-import type { PacedPhase, PhaseSource, SkippedRange, WaitCondition } from '../run/run-player.ts';
+import type {
+  Grain,
+  PacedPhase,
+  PhaseSource,
+  SkippedRange,
+  WaitCondition,
+} from '../run/run-player.ts';
 import { IdleTimer, idleSkipThresholds } from './guided-pace.ts';
 import { PhasePacer } from './phase-pacer.ts';
 import { DEFAULT_PLAYBACK_RATE, STILL_FRAME_MS, simulatedUsPerFrame } from './playback.ts';
@@ -16,13 +21,20 @@ import type { EventClassifier } from './step-target.ts';
  */
 const MAX_KEY_EVENT_RATE_US = 5_000;
 
+export interface PlaybackHooks {
+  readonly eventClassifier: EventClassifier;
+  /** Returns a predicate for the events that should pause playback, or null if no breakpoint is set. */
+  pausePredicate(): StopPredicate;
+  /** True if playback should skip idle time between key events. */
+  skipsIdleTime(): boolean;
+  /** Called when a forward step finds no upcoming event of the requested kind. */
+  onNothingAhead(grain: Grain): void;
+}
+
 interface PlaybackDeps {
   readonly playhead: Playhead;
-  readonly eventClassifier: EventClassifier;
+  readonly hooks: PlaybackHooks;
   run(): Run;
-  pausePredicate(): StopPredicate;
-  skipsIdleTime(): boolean;
-  onNothingAhead(grain: Grain): void;
   /** Pauses playback at the current position. */
   pause(): void;
 }
@@ -158,7 +170,7 @@ export class PlaybackController {
   }
 
   #advanceBy(wantedUs: number): SlicedTask | null {
-    const { playhead, skipsIdleTime, pause } = this.#deps;
+    const { playhead, hooks, pause } = this.#deps;
     const remainingUs = this.#limitUs() - playhead.shownUs;
     const spanUs = Math.min(wantedUs, remainingUs);
     if (!playhead.advanceBy(spanUs, this.#frameStopPredicate()) || this.replayPosition() !== null) {
@@ -167,7 +179,8 @@ export class PlaybackController {
     }
     if (this.#expireWaits()) return null;
     const from = this.#loopRestartPosition();
-    if (from === null) return this.#idleTimer.fireIfDue(skipsIdleTime) ? this.#skipIdle() : null;
+    if (from === null)
+      return this.#idleTimer.fireIfDue(hooks.skipsIdleTime) ? this.#skipIdle() : null;
     this.#idleTimer.reset();
     this.restartPhase();
     return playhead.seek(from);
@@ -216,7 +229,7 @@ export class PlaybackController {
   }
 
   *#advanceStillToKeyEvent(): SlicedTask {
-    const { playhead, onNothingAhead, pause } = this.#deps;
+    const { playhead, hooks, pause } = this.#deps;
     const limitUs = this.#limitUs();
     const found = yield* playhead.startStep('beat', this.#rateUs);
     if (limitUs < (found ? playhead.targetUs : Number.POSITIVE_INFINITY)) {
@@ -224,7 +237,7 @@ export class PlaybackController {
       if (this.replayPosition() !== null) pause();
       return;
     }
-    if (!found) onNothingAhead('beat');
+    if (!found) hooks.onNothingAhead('beat');
     const keepPlaying = found && (yield* playhead.finishStepOrStop(this.#pausePredicate()));
     if (!keepPlaying) pause();
   }
@@ -263,7 +276,7 @@ export class PlaybackController {
    * met.
    */
   #pausePredicate(): StopPredicate {
-    const shouldStop = this.#deps.pausePredicate();
+    const shouldStop = this.#deps.hooks.pausePredicate();
     if (!this.isWaiting) return shouldStop;
     return (event) => {
       this.#waitConditions = this.#waitConditions.filter((condition) => !condition.matches(event));
@@ -276,11 +289,10 @@ export class PlaybackController {
    * resets the idle timer on each key event.
    */
   #frameStopPredicate(): StopPredicate {
-    const { skipsIdleTime, eventClassifier } = this.#deps;
     const shouldStop = this.#pausePredicate();
-    if (!skipsIdleTime()) return shouldStop;
+    if (!this.#deps.hooks.skipsIdleTime()) return shouldStop;
     return (event) => {
-      if (eventClassifier.isKeyEvent(event)) this.#idleTimer.reset();
+      if (this.#deps.hooks.eventClassifier.isKeyEvent(event)) this.#idleTimer.reset();
       return shouldStop?.(event) ?? false;
     };
   }

@@ -171,7 +171,9 @@ export const toyClusterView = (timeUs: number, events: number): ClusterView => (
 /** Opens a timeline that runs the toy model. */
 export const openToyTimeline: TimelineFactory = (run) => {
   const timeline = new Timeline(toyModel, run.seed, run.interventions);
-  return toRunTimeline(timeline, ({ position, count }) => toyClusterView(position.timeUs, count));
+  return toRunTimeline(timeline, ({ position, count }) => toyClusterView(position.timeUs, count), {
+    upTo: () => [],
+  });
 };
 
 const scenario = { id: 'toy', title: 'Toy', says: 'Ticks.', lengthUs: 100_000 } as Scenario;
@@ -193,7 +195,6 @@ export function createToyPlayer(overrides: Partial<PlayerDeps> = {}): {
         isKeyEvent: (event) => noteTypes(event).some((n) => n !== 'received'),
         isCommit: (event) => noteTypes(event).includes('commit-returned'),
       },
-      scenarios: () => [scenario],
       pausePredicate: () => null,
       reducedMotion: () => false,
       onNothingAhead: () => {},

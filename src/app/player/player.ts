@@ -9,7 +9,7 @@
  */
 import { createActor } from 'xstate';
 import { whyActIsNoOp } from '../../scenario/acts/preconditions.ts';
-import { MAX_INTERVENTIONS, type Run, type Scenario } from '../../scenario/run.ts';
+import { MAX_INTERVENTIONS, type Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
@@ -19,7 +19,6 @@ import { endOfInstant, type Micros, type Position, START_POSITION } from '../../
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { type SlicedTask, TimeSlice } from '../clock/sliced-task.ts';
 import type { LoopRange } from '../run/playback-bounds.ts';
-import type { Grain, PlayerState, StepDirection } from '../run/player-interface.ts';
 import {
   type ActContext,
   appendActs,
@@ -38,43 +37,36 @@ import {
   undoLabels,
 } from '../run/run-history.ts';
 import type {
+  Grain,
   PhaseSource,
+  PlayerState,
   RunBranch,
   RunPlayer,
   SeekProgress,
   SkippedRange,
+  StepDirection,
   WaitCondition,
 } from '../run/run-player.ts';
 import type { RunFork, TimelineFactory } from '../run/run-timeline.ts';
 import { ChangeNotifier } from './change-notifier.ts';
 import { FrameLoop, type TickKind } from './frame-loop.ts';
-import { PlaybackController } from './playback-controller.ts';
+import { PlaybackController, type PlaybackHooks } from './playback-controller.ts';
 import { playerMachine } from './player-machine.ts';
 import { Playhead } from './playhead.ts';
-import type { EventClassifier, StepGoal } from './step-target.ts';
+import type { StepGoal } from './step-target.ts';
 import { TaskRunner } from './task-runner.ts';
 
 /** The minimum interval between progress notifications during a long seek. */
 const SEEK_PROGRESS_INTERVAL_MS = 250;
 
-export interface PlayerDeps {
+export interface PlayerDeps extends PlaybackHooks {
   readonly open: TimelineFactory;
   readonly frames: FrameScheduler;
-  readonly eventClassifier: EventClassifier;
-  scenarios(): readonly Scenario[];
-  /**
-   * Returns a predicate for the events that should pause playback, or null if no breakpoint is set.
-   */
-  pausePredicate(): ((event: AuroraEvent) => boolean) | null;
   reducedMotion(): boolean;
-  /** True if playback should skip idle time between key events. */
-  skipsIdleTime(): boolean;
   /** Called after each time slice of a seek or step. */
   onSliceComputed(): void;
   /** Describes an act for the user. `writer` is the instance that was the writer at `atUs`. */
   describeAct(act: Act, atUs: Micros, writer: ActorId): string;
-  /** Called when a forward step finds no upcoming event of the requested kind. */
-  onNothingAhead(grain: Grain): void;
 }
 
 /** Plays a run. This class is the sole owner of the frame loop and of the run's undo history. */
@@ -104,7 +96,7 @@ export class TimelinePlayer implements RunPlayer {
     this.#slice = new TimeSlice(() => deps.frames.now());
     this.#playhead = new Playhead(deps.open, deps.eventClassifier, this.#slice, run);
     this.#playback = new PlaybackController({
-      ...deps,
+      hooks: deps,
       playhead: this.#playhead,
       run: this.run,
       pause: () => this.#chart.send({ type: 'PAUSE' }),
@@ -138,7 +130,7 @@ export class TimelinePlayer implements RunPlayer {
   count = (): number => this.#playhead.timeline.count;
   hash = (): string => this.#playhead.timeline.hash();
   fault = (): Error | null => this.#fault;
-  scenarios = (): readonly Scenario[] => this.#deps.scenarios();
+  availability = () => this.#playhead.timeline.availability.upTo(this.#playhead.edgeCount);
   branches = (): readonly RunBranch[] => this.#history.branches;
   canUndo = (): boolean => canUndoHistory(this.#history);
   canRedo = (): boolean => redoHistory(this.#history) !== null;
@@ -232,10 +224,6 @@ export class TimelinePlayer implements RunPlayer {
     this.#jump(() =>
       this.#playhead.seekUntil(toUs, breakpoint || predicate ? shouldStop : null, !!predicate),
     );
-  }
-
-  seekEdge(): void {
-    this.seek(this.edge());
   }
 
   step(grain: Grain, direction: StepDirection): void {
@@ -495,7 +483,7 @@ export class TimelinePlayer implements RunPlayer {
     } catch (error) {
       this.#fault = error instanceof Error ? error : new Error(String(error));
       this.#cancelTask();
-      this.#playhead.syncAfterFault();
+      this.#playhead.syncShownTime();
       this.#chart.send({ type: 'PAUSE' });
     }
     this.#frameLoop.schedule(this.#nextTickKind());

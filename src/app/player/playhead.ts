@@ -12,7 +12,7 @@ import {
   START_POSITION,
 } from '../../sim/engine/time.ts';
 import { EVENTS_PER_CLOCK_CHECK, type SlicedTask, type TimeSlice } from '../clock/sliced-task.ts';
-import type { Grain } from '../run/player-interface.ts';
+import type { Grain } from '../run/run-player.ts';
 import type { RunTimeline, TimelineFactory } from '../run/run-timeline.ts';
 import { SlowdownMeter, stepAnimationMs } from './playback.ts';
 import {
@@ -172,18 +172,18 @@ export class Playhead {
   openRun(run: Run): void {
     this.#timeline = this.#openTimeline(run);
     this.#resetCaches();
-    this.#syncShownTime();
+    this.syncShownTime();
   }
 
   *seek(to: Position): SlicedTask {
-    this.#clearStepAndSeek();
+    this.cancel();
     this.#timeline.restoreKeyframe(to);
     yield* this.#advanceInSlices(to);
   }
 
   /** Replaces the timeline's interventions with those of `run` and replays to `at`. */
   *replayWithRun(run: Run, at: Position): SlicedTask {
-    this.#clearStepAndSeek();
+    this.cancel();
     const shownUs = this.#shownUs;
     this.#timeline.setInterventions(run.interventions);
     this.#resetCaches();
@@ -201,11 +201,11 @@ export class Playhead {
     while (!this.#timeline.advanceTo(to, EVENTS_PER_CLOCK_CHECK)) {
       if (!this.#slice.isExpired()) continue;
       this.#seekRange = { fromUs, toUs: to.timeUs, to };
-      this.#syncShownTime();
+      this.syncShownTime();
       yield;
     }
     this.#seekRange = null;
-    this.#syncShownTime();
+    this.syncShownTime();
   }
 
   /**
@@ -250,18 +250,18 @@ export class Playhead {
    * true if an event matched. In a search, `toUs` is only a limit, so no range is reported.
    */
   *seekUntil(toUs: number, shouldStop: StopPredicate, isSearch = false): SlicedTask<boolean> {
-    this.#clearStepAndSeek();
+    this.cancel();
     this.#origins = [];
     const fromUs = this.#shownUs;
     let outcome = this.#advanceTo(toUs, shouldStop);
     while (outcome === 'late') {
       this.#seekRange = isSearch ? null : { fromUs, toUs };
-      this.#syncShownTime();
+      this.syncShownTime();
       yield;
       outcome = this.#advanceTo(toUs, shouldStop);
     }
     this.#seekRange = null;
-    this.#syncShownTime();
+    this.syncShownTime();
     return outcome === 'stopped';
   }
 
@@ -270,7 +270,7 @@ export class Playhead {
    * matching event ahead.
    */
   *startStep(goal: StepGoal, rateUs: number, minDurationMs = 0): SlicedTask<boolean> {
-    this.#clearStepAndSeek();
+    this.cancel();
     const target = yield* this.findNext(goal);
     if (target === null) return false;
     const fromUs = this.#shownUs;
@@ -311,7 +311,7 @@ export class Playhead {
     if (this.#stepAnimation === null) return;
     this.#timeline.seek(this.#stepAnimation.target);
     this.#stepAnimation = null;
-    this.#syncShownTime();
+    this.syncShownTime();
   }
 
   /**
@@ -327,7 +327,7 @@ export class Playhead {
     this.#stepAnimation = null;
     for (let steps = 1; comparePositions(this.#timeline.position, animation.target) < 0; steps++) {
       const event = this.#timeline.stepForward();
-      this.#syncShownTime();
+      this.syncShownTime();
       if (event === null) break;
       if (shouldStop(event)) return false;
       if (steps % EVENTS_PER_CLOCK_CHECK === 0 && this.#slice.isExpired()) yield;
@@ -337,17 +337,13 @@ export class Playhead {
 
   /** Abandons the step or seek in progress and stays at the position reached so far. */
   cancel(): void {
-    this.#clearStepAndSeek();
-  }
-
-  /** Resets the displayed time to the position that the run reached before an error. */
-  syncAfterFault(): void {
-    this.#syncShownTime();
+    this.#stepAnimation = null;
+    this.#seekRange = null;
   }
 
   /** Steps back by one event, or to the previous key event or commit, depending on `grain`. */
   *stepBack(grain: Grain): SlicedTask {
-    this.#clearStepAndSeek();
+    this.cancel();
     if (grain === 'event') {
       yield* this.#stepBackOneEvent();
       return;
@@ -380,17 +376,12 @@ export class Playhead {
       this.#timeline.stepForward();
       if (this.#timeline.count % EVENTS_PER_CLOCK_CHECK > 0 || !this.#slice.isExpired()) continue;
       this.#seekRange = range;
-      this.#syncShownTime();
+      this.syncShownTime();
       yield;
     }
     this.#seekRange = null;
     this.#origins = origins;
-    this.#syncShownTime();
-  }
-
-  #clearStepAndSeek(): void {
-    this.#stepAnimation = null;
-    this.#seekRange = null;
+    this.syncShownTime();
   }
 
   #advanceTo(toUs: number, shouldStop: StopPredicate): 'arrived' | 'late' | 'stopped' {
@@ -420,7 +411,7 @@ export class Playhead {
   }
 
   /** Sets the displayed time to the time of the current position. */
-  #syncShownTime(): void {
+  syncShownTime(): void {
     this.#shownUs = this.#timeline.position.timeUs;
     this.#updateEdge();
   }

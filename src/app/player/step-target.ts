@@ -1,3 +1,4 @@
+import { positionOf } from '../../analysis/history/step.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import { EVENTS_PER_CLOCK_CHECK, type SlicedTask, type TimeSlice } from '../clock/sliced-task.ts';
@@ -21,8 +22,6 @@ export type StepGoal = Grain | ((event: AuroraEvent) => boolean);
  * be useful.
  */
 const MAX_LOOKAHEAD_EVENTS = 20_000;
-
-const positionOf = ({ timeUs, n }: AuroraEvent): Position => ({ timeUs, n });
 
 const goalPredicate = (
   classifier: EventClassifier,

@@ -1,17 +1,11 @@
 import type { ClientView, ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import { clientOfSession, sessionOfClient } from '../../sim/database/statements/connections.ts';
+import { classifyWriter, needsManualRecovery } from '../../status/cluster/classify.ts';
 import { findLeastHealthyGroup } from '../../status/components/groups.ts';
-import {
-  currentWriter,
-  findInstanceView,
-  isActiveWriter,
-  isComingOnline,
-  isNodeReachable,
-} from '../../status/components/nodes.ts';
+import { currentWriter, findInstanceView, isNodeReachable } from '../../status/components/nodes.ts';
 import { canGroupServeReads } from '../../status/components/segment-lag.ts';
 import { segmentAvailabilityText } from '../selectors/cluster-text.ts';
-import { needsManualRecovery } from '../selectors/manual-recovery.ts';
 import { type SqlSession, sessionNumber } from '../store/sql-sessions.ts';
 
 /** True if the client has a statement in progress or queued. */
@@ -21,13 +15,10 @@ export const isAwaitingReply = ({ waitingSinceUs, queued }: ClientView): boolean
 /** True if the session uses the cluster endpoint and is not connected to an active writer. */
 export function isLookingForWriter(session: SqlSession, view: ClusterView): boolean {
   const client = view.clients.find(({ id }) => id === clientOfSession(session.id));
-  const writer = currentWriter(view);
+  const { state, instance: writer } = classifyWriter(view);
   // A session has no client until its first statement, which goes straight to the current writer.
   const isEndpointCurrent = client === undefined || client.endpoint === writer?.id;
-  return (
-    session.endpoint === CLUSTER_ENDPOINT &&
-    !(writer && isActiveWriter(writer) && isEndpointCurrent)
-  );
+  return session.endpoint === CLUSTER_ENDPOINT && !(state === 'writing' && isEndpointCurrent);
 }
 
 /**
@@ -74,12 +65,9 @@ function writeBlockedReason(instance: InstanceView | undefined, view: ClusterVie
   if (worst && needsManualRecovery(view))
     return `${segmentAvailabilityText(worst)}, too few for a write quorum. Restart or reconnect a storage node, then resume playback.`;
   // A client that is still connected to the old writer reconnects to the new one automatically.
-  if (view.instances.some(isActiveWriter)) return null;
-  const writer = currentWriter(view);
-  if (writer && isComingOnline(writer)) return null;
-  if (!instance || !isNodeReachable(instance))
-    return 'The writer is not responding. Restart or reconnect it, or resume playback to wait for a failover.';
-  return null;
+  if (classifyWriter(view).state !== 'unavailable' || (instance && isNodeReachable(instance)))
+    return null;
+  return 'The writer is not responding. Restart or reconnect it, or resume playback to wait for a failover.';
 }
 
 /**

@@ -1,37 +1,21 @@
 import { beforeEach, expect, it } from 'vitest';
 import { createMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
-import { createTimeline } from '../../scenario/open.ts';
-import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
-import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
+import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { buildBaselineView } from '../../sim/mysql/view.ts';
+import { createPlayer } from '../player/create-player.ts';
 import { FakeFrames } from '../player/player.testkit.ts';
-import { TimelinePlayer } from '../player/player.ts';
 import { MirroredMysqlRun } from './mysql-run.ts';
-import { toRunTimeline } from './run-timeline.ts';
+import type { RunPlayer } from './run-player.ts';
 
 let frames: FakeFrames;
-let player: TimelinePlayer;
+let player: RunPlayer;
 let mirrored: MirroredMysqlRun;
 let notifications = 0;
 
 beforeEach(() => {
   frames = new FakeFrames();
-  player = new TimelinePlayer(
-    {
-      open: (run) => toRunTimeline(createTimeline(run), buildClusterView),
-      frames,
-      scenarios: () => PRESETS,
-      eventClassifier: { isKeyEvent: () => false, isCommit: () => false },
-      pausePredicate: () => null,
-      reducedMotion: () => false,
-      onNothingAhead: () => {},
-      skipsIdleTime: () => false,
-      onSliceComputed: () => {},
-      describeAct: () => '',
-    },
-    DEFAULT_RUN,
-  );
+  player = createPlayer(frames, DEFAULT_RUN).player;
   mirrored = new MirroredMysqlRun({ player, frames });
   notifications = 0;
 });

@@ -1,3 +1,13 @@
+/**
+ * Defines how the page controls a run. A run is a scenario, a seed and a list of interventions; the
+ * simulation is deterministic, so seeking, undo and branching all work by replaying it.
+ *
+ * `TimelinePlayer` implements `RunPlayer` on top of a `RunTimeline`. `run-history.ts` holds the undo
+ * stack and branches, `playback-bounds.ts` handles loops and scripted endings, and `mysql-run.ts`
+ * mirrors the run on MySQL.
+ */
+
+import type { AvailabilityChange } from '../../analysis/history/timeline/availability-history.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
@@ -6,7 +16,6 @@ import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { LoopRange } from './playback-bounds.ts';
-import type { Player } from './player-interface.ts';
 import type { RunFork } from './run-timeline.ts';
 
 /** A run that was saved when the user intervened in its past. The user can switch back to it. */
@@ -57,13 +66,79 @@ export interface PacedPhase {
 /** Returns the phase at the player's position, or null to play at the user's rate. */
 export type PhaseSource = () => PacedPhase | null;
 
-/** Extends `Player` with the operations that only the page's own UI needs. */
-export interface RunPlayer extends Player {
+/** How far one step moves: to the adjacent event, key event (`beat`) or commit. */
+export type Grain = 'event' | 'beat' | 'commit';
+export type StepDirection = 1 | -1;
+
+/** The current state of the player's state machine. */
+export type PlayerState = 'paused' | 'playing' | 'stepping' | 'seeking';
+
+/**
+ * Owns the page's run: simulated time, playback and interventions. Both React and the console API
+ * use it. The player renders nothing; renderers read `view()` in their own animation frames.
+ */
+export interface RunPlayer {
+  run(): Run;
+  position(): Position;
   /**
-   * Like `Player.open`. The first `lockedActs` acts are part of the run's setup and cannot be
-   * undone.
+   * The displayed time. While playing or stepping, it can lie between two events, but it never
+   * passes the next event.
+   */
+  shownUs(): number;
+  /** The furthest position computed so far. */
+  edge(): Position;
+  state(): PlayerState;
+  /** The playback rate, in simulated microseconds per wall-clock second. */
+  rateUs(): number;
+  /**
+   * Returns the cluster state at the current position as plain data. Returns the same object until
+   * an event changes the state.
+   */
+  view(): ClusterView;
+  /**
+   * Returns computed events from `from` to `to` inclusive, oldest first. The default is every
+   * cached event.
+   */
+  events(from?: Position, to?: Position): readonly AuroraEvent[];
+  /** The number of events up to the current position. */
+  count(): number;
+  hash(): string;
+  /**
+   * Opens a run at position `at`. If `endUs` is given, playback stops at that time, and playing
+   * again restarts from `at`. The end time no longer applies once the user changes the run. The
+   * first `lockedActs` acts are part of the run's setup and cannot be undone.
+   *
+   * A nearby position is reached synchronously. A distant one is computed over several frames in
+   * the `seeking` state, and any later command cancels that seek. The same applies to `seek`,
+   * `step` and edits to the run; `settled` resolves when the work ends.
    */
   open(run: Run, at?: Position, endUs?: Micros | null, lockedActs?: number): void;
+  seek(to: Position): void;
+  step(grain: Grain, direction: StepDirection): void;
+  play(): void;
+  pause(): void;
+  setRate(rateUs: number): void;
+  /**
+   * Applies an act at the current position and recomputes later events. Returns a description of
+   * the act, or the reason it was rejected.
+   */
+  intervene(act: Act): string;
+  /**
+   * Undoes the last intervention without changing the current time; `redo` reapplies it. Both
+   * return false if there is nothing to do.
+   */
+  undo(times?: number): boolean;
+  redo(times?: number): boolean;
+  canUndo(): boolean;
+  canRedo(): boolean;
+  /**
+   * Calls the listener after every change of state, position or run, at most once per animation
+   * frame during playback. Returns a function that unsubscribes.
+   */
+  subscribe(listener: () => void): () => void;
+  /** Returns each change of the volume's availability, up to the furthest position computed. */
+  availability(): readonly AvailabilityChange[];
+
   /** Paces free playback by phases, until it is called with null. */
   paceBy(source: PhaseSource | null): void;
   /** Prevents the first `lockedActs` acts from being undone. */
@@ -121,8 +196,6 @@ export interface RunPlayer extends Player {
    * `predicate`.
    */
   seekUntil(toUs: Micros, predicate?: (event: AuroraEvent) => boolean): void;
-  /** Seeks to the furthest position computed. */
-  seekEdge(): void;
   /**
    * The idle range that guided pace mode skipped most recently, or null if it has skipped none
    * since playback started.
@@ -143,9 +216,6 @@ export interface RunPlayer extends Player {
   undoLabels(): readonly string[];
   /** Labels for the available redo steps, next first. */
   redoLabels(): readonly string[];
-  /** Undoes up to `times` changes in one operation. `redo` takes the same argument. */
-  undo(times?: number): boolean;
-  redo(times?: number): boolean;
   /** The position at which the step or seek in progress will end, or else the current position. */
   destination(): Position;
   /** The progress of the current multi-frame seek, or null if there is none. */

@@ -1,3 +1,4 @@
+import type { AvailabilityHistory } from '../../analysis/history/timeline/availability-history.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent, AuroraSystem } from '../../sim/aurora/aurora-event.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
@@ -22,6 +23,7 @@ export interface RunTimeline extends Omit<Timeline<AuroraSystem>, 'kernel'> {
    * valid only while earlier interventions stay unchanged.
    */
   checkpoint(): () => void;
+  readonly availability: Pick<AvailabilityHistory, 'upTo'>;
   view(): ClusterView;
   /** Calls `read` with the current simulation state, for data that `view()` does not expose. */
   inspect<T>(read: (world: World) => T): T;
@@ -38,9 +40,11 @@ export type TimelineFactory = (run: Run) => RunTimeline;
 export function toRunTimeline(
   timeline: Timeline<AuroraSystem>,
   view: (world: World) => ClusterView,
+  availability: RunTimeline['availability'],
 ): RunTimeline {
   const { kernel } = timeline;
   return Object.assign(timeline, {
+    availability,
     checkpoint: () => {
       const snapshot = kernel.save();
       return () => kernel.restore(snapshot);

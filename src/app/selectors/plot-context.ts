@@ -1,18 +1,29 @@
+import type { AvailabilityChange } from '../../analysis/history/timeline/availability-history.ts';
 import type { PlotContext } from '../../graphics/scene/metrics/plots.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
+import { endOfInstant } from '../../sim/engine/time.ts';
 import { findLeastHealthyGroup } from '../../status/components/groups.ts';
 
 /**
  * Returns the current values that the charts need: the quorum sizes of the least healthy protection
- * group, and the pending commits.
+ * group and its health so far, and the pending commits.
  */
-export function plotContextOf(view: ClusterView | null, nowUs: number): PlotContext {
+export function plotContextOf(
+  view: ClusterView | null,
+  nowUs: number,
+  availability: readonly AvailabilityChange[] = [],
+): PlotContext {
   const worst = view && findLeastHealthyGroup(view);
   const quorums = {
     write: worst ? minQuorumSize(worst.write) : 0,
     read: worst ? minQuorumSize(worst.read) : 0,
   };
   const pendingCommits = view?.instances.flatMap(({ waitingCommits }) => waitingCommits) ?? [];
-  return { nowUs, quorums, pendingCommits };
+  const segmentHealth = availability.flatMap(({ worst, fromUs }, i) => {
+    const before = availability[i - 1]?.worst;
+    const isSame = before?.healthy === worst?.healthy && before?.copies === worst?.copies;
+    return worst && !isSame ? { ...worst, at: endOfInstant(fromUs) } : [];
+  });
+  return { nowUs, quorums, pendingCommits, segmentHealth };
 }

@@ -32,7 +32,7 @@ it('keeps the data before a fork and rereads the rest', async () => {
   player.intervene({ op: 'crash', target: 'B2' });
   player.seek(positionAt(millis(60)));
   const incremental = summarize(timelineFeed.data()!);
-  expect(incremental).toEqual(summarize(new TimelineDataReader().readToEdge(player)));
+  expect(incremental).toEqual(summarize(new TimelineDataReader(player).data()));
   expect(incremental.levels.at(-1)).toMatch(/blocked available$/);
   expect(incremental.incidents).toContainEqual({
     kind: 'machine',
@@ -43,6 +43,7 @@ it('keeps the data before a fork and rereads the rest', async () => {
 
   player.undo(2);
   expect(summarize(timelineFeed.data()!).incidents).toEqual([]);
+  expect(summarize(timelineFeed.data()).levels).toEqual(['0 available available']);
 });
 
 it('reads a long seek as it progresses, and reports a gap for events it missed', async () => {
@@ -58,8 +59,8 @@ it('reads a long seek as it progresses, and reports a gap for events it missed',
   expect(summarize(app.timelineFeed.data()!).gaps).toEqual([]);
   expect(summarize(app.timelineFeed.data()!).commits.length).toBeGreaterThan(500);
 
-  const lateReader = new TimelineDataReader();
-  const { gaps, incidents } = lateReader.readToEdge(player);
+  const lateReader = new TimelineDataReader(player);
+  const { gaps, incidents } = lateReader.data();
   expect(gaps).toEqual([{ fromUs: 0, toUs: 2_000_000 }]);
   expect(incidents.map(({ id, fromUs }) => [id, fromUs])).toEqual([['B2', 2_000_000]]);
 
@@ -69,5 +70,5 @@ it('reads a long seek as it progresses, and reports a gap for events it missed',
   while (player.seekProgress()) frames.advance(16);
   player.intervene({ op: 'crash-zone', az: 'C' });
   player.seek(positionAt(1_010_000));
-  expect(summarize(lateReader.readToEdge(player)).levels.at(-1)).toMatch(/blocked available$/);
+  expect(summarize(lateReader.data()).levels.at(-1)).toMatch(/blocked available$/);
 });

@@ -9,6 +9,7 @@ import {
   type Position,
   START_POSITION,
 } from '../../sim/engine/time.ts';
+import { hasSameScenarioAndSeed, positionOfDivergence } from '../run/run-history.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
 /**
@@ -16,13 +17,8 @@ import type { RunPlayer } from '../run/run-player.ts';
  * of the first differing intervention, or infinity if there is none.
  */
 export function divergenceTimeUs(one: Run, other: Run): Micros {
-  if (one.scenario !== other.scenario || one.seed !== other.seed) return 0;
-  const firstDifference = one.interventions.findIndex((act, i) => act !== other.interventions[i]);
-  const index = firstDifference < 0 ? one.interventions.length : firstDifference;
-  const positions = [one.interventions[index]?.at, other.interventions[index]?.at].flatMap(
-    (p) => p ?? [],
-  );
-  return positions.toSorted(comparePositions)[0]?.timeUs ?? Number.POSITIVE_INFINITY;
+  if (!hasSameScenarioAndSeed(one, other)) return 0;
+  return positionOfDivergence(one, other)?.timeUs ?? Number.POSITIVE_INFINITY;
 }
 
 /**
@@ -38,21 +34,28 @@ const rewindTargetUs = (fromUs: Micros, { gaps }: TimelineData): Micros =>
  * change is kept.
  */
 export class TimelineDataReader {
+  readonly #player: RunPlayer;
   #run: Run | null = null;
   #upTo: Position = START_POSITION;
   /** The number of the last event read, or 0 if it is unknown. */
   #count = 0;
   #history: TimelineHistory | null = null;
 
+  constructor(player: RunPlayer) {
+    this.#player = player;
+  }
+
   /**
    * Returns the timeline data up to the furthest position computed. Events that were evicted before
    * being read become a gap.
    */
-  readToEdge(player: RunPlayer): TimelineData {
+  data(): TimelineData {
+    const player = this.#player;
     const run = player.run();
     const history = this.#historyOf(run);
     this.#run = run;
     this.#readNewEvents(player, history);
+    history.availability = player.availability();
     return history;
   }
 

@@ -4,8 +4,7 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import type { SuggestedAction } from '../../status/cluster/suggested-actions.ts';
 import type { LoopRange } from '../run/playback-bounds.ts';
-import type { PlayerState } from '../run/player-interface.ts';
-import type { RunBranch, SkippedRange } from '../run/run-player.ts';
+import type { PlayerState, RunBranch, SkippedRange } from '../run/run-player.ts';
 import { type CheckerVerdict, EMPTY_VERDICT } from '../selectors/verdict.ts';
 import type { SliceCreator } from './slice.ts';
 

@@ -4,7 +4,6 @@ import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
 import { LogHistory } from '../../analysis/history/log-history.ts';
 import { interventionAt, recordRun } from '../../analysis/history/messages/recorded-run.testkit.ts';
 import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.ts';
-import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { describeFleet } from './fleet/fleet-text.ts';
 import { renderLogPicture } from './log/log-picture.ts';
 import { lateAcksPlot } from './metrics/late-acks.ts';
@@ -130,7 +129,7 @@ describe('the caption of each view matches the run, for 60 seeds', () => {
 
   it('Metrics: reports the maximum commit latency', () => {
     const checked = RUNS.filter(({ events, history, view: { timeUs } }) => {
-      const metrics = new MetricsHistory(DEFAULT_RUN.scenario.config);
+      const metrics = new MetricsHistory();
       for (const event of events) metrics.read(event);
       const all = computeTimeRange(metrics, { nowUs: timeUs, edgeUs: timeUs }, 'all');
       const { summary } = lateAcksPlot(metrics, all, timeUs, []);

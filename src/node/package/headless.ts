@@ -1,5 +1,5 @@
 import type { FrameScheduler } from '../../app/clock/frame-scheduler.ts';
-import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/create-player.ts';
+import { createPlayer } from '../../app/player/create-player.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import type { Run } from '../../scenario/run.ts';
@@ -20,7 +20,6 @@ const FROZEN_FRAME_CLOCK: FrameScheduler = {
 /** Creates the same player that the web app uses, without a UI. */
 export const createHeadlessPlayer = (run: Run): RunPlayer =>
   createPlayer(FROZEN_FRAME_CLOCK, run, {
-    ...DEFAULT_PLAYER_HOOKS,
     reducedMotion: () => true,
     describeAct: describeActWithTime,
   }).player;

@@ -21,8 +21,8 @@ import {
 } from '../../app/console/console-runs.ts';
 import { queryEvents } from '../../app/console/query-events.ts';
 import { EventNarrator } from '../../app/feeds/event-narrator.ts';
-import type { Grain } from '../../app/run/player-interface.ts';
 import { interventionLimitMessage } from '../../app/run/run-history.ts';
+import type { Grain } from '../../app/run/run-player.ts';
 import { decodeFileText } from '../../scenario/files/file-text.ts';
 import { isRecord } from '../../scenario/json-values.ts';
 import { encodeLink } from '../../scenario/links/link.ts';

@@ -78,6 +78,8 @@ const REPLAY_KEYFRAME_SPACING = 48;
 
 /** A run that supports playing, stepping in both directions, seeking and forking. */
 export class Timeline<S extends SystemTypes> {
+  /** Called with each event beyond the edge, while `kernel` is in the state that follows it. */
+  onNewEvent: ((event: SimEvent<S>) => void) | null = null;
   readonly #kernel: Kernel<S>;
   readonly #retention: RetentionPolicy;
   readonly #recentEvents = Array.from<SimEvent<S> | undefined>({ length: RECENT_EVENT_COUNT });
@@ -166,6 +168,7 @@ export class Timeline<S extends SystemTypes> {
       if (event.count <= INITIAL_CACHED_EVENTS) this.#eventCache.set(event);
       if (this.#isLandmark(event)) this.#landmarks.push(event);
       this.#moveEdgeToKernel(event);
+      this.onNewEvent?.(event);
     }
     return event;
   }

@@ -1,11 +1,5 @@
 import * as v from 'valibot';
 import { assert, describe, expect, it } from 'vitest';
-import {
-  computeAvailability,
-  initialVolumeStatus,
-  volumeStatusAfterEvent,
-} from '../../analysis/history/timeline/volume-status.ts';
-import { needsManualRecovery } from '../../app/selectors/manual-recovery.ts';
 import { toMysqlAct } from '../../scenario/comparison/counterpart.ts';
 import { statementSchema } from '../../scenario/statements/statement-schema.ts';
 import type { TestCluster } from '../../sim/aurora/integration/test-cluster.testkit.ts';
@@ -13,6 +7,12 @@ import { testConfig } from '../../sim/aurora/integration/test-cluster.testkit.ts
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
+import {
+  computeAvailability,
+  initialVolumeStatus,
+  needsManualRecovery,
+  volumeStatusAfterEvent,
+} from '../../status/cluster/classify.ts';
 import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
 import { parseSql } from '../parse-sql.ts';
 import { createScriptedCluster } from './cluster.testkit.ts';

@@ -1,15 +1,23 @@
 /**
  * Classifies the state of the writer and of storage. The workbench's status line
- * (`describeClusterStatus`) and the landing page's captions both start from these states, and each
- * adds its own detail and wording. This file is part of the initial bundle, so it contains no
- * display text.
+ * (`describeClusterStatus`), the landing page's captions, the timeline and the SQL console all start
+ * from these states, and each adds its own detail and wording. This file is part of the initial
+ * bundle, so it contains no display text.
  */
-import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
+import type {
+  ClusterView,
+  GroupView,
+  InstanceView,
+  SegmentView,
+} from '../../sim/aurora/view/view.ts';
+import { findLeastHealthyGroup } from '../components/groups.ts';
 import {
   currentWriter,
+  findHostView,
   findRecoveringInstance,
   isActiveWriter,
   isNodeRestarting,
+  isUp,
 } from '../components/nodes.ts';
 
 /** `instance` is the writer or, during recovery, the instance that is about to become the writer. */
@@ -50,4 +58,66 @@ export function classifyStorage(
   if (view.hosts.some(isNodeRestarting)) return 'restarting';
   if (!hasQuorum) return 'no-quorum';
   return group.healthy < group.copies ? 'degraded' : 'healthy';
+}
+
+/**
+ * True if writes are blocked until the user restarts or reconnects a storage node, so skipping
+ * ahead in time would not help. False while a node is restarting or a simulated fault is active,
+ * because both end on their own.
+ */
+export const needsManualRecovery = ({ hosts, groups, simulated }: ClusterView): boolean =>
+  groups.some(({ writesOk }) => !writesOk) && !hosts.some(isNodeRestarting) && !simulated;
+
+/**
+ * The availability of reads or writes:
+ * - `available`: they can proceed.
+ * - `blocked`: they are blocked until a failed component recovers.
+ * - `lost`: for writes, a group has no read quorum, so the durable point cannot be determined. For
+ *   reads, a group has no reachable full segment.
+ */
+export type AvailabilityLevel = 'available' | 'blocked' | 'lost';
+
+/** The availability of the whole volume, which is that of its least available group. */
+export interface VolumeAvailability {
+  readonly writes: AvailabilityLevel;
+  readonly reads: AvailabilityLevel;
+  /** The least healthy protection group. */
+  readonly worst: {
+    readonly group: number;
+    readonly healthy: number;
+    readonly copies: number;
+  } | null;
+  /** What blocks writes apart from the health of the segments, or null if nothing does. */
+  readonly stallReason: 'no writer' | 'too few acks' | null;
+}
+
+function levelOf(isLost: boolean, isBlocked: boolean): AvailabilityLevel {
+  if (isLost) return 'lost';
+  return isBlocked ? 'blocked' : 'available';
+}
+
+/** `lacksAcks` is true if the writer has reported a lost write quorum, which a view does not show. */
+export function classifyAvailability(view: ClusterView, lacksAcks: boolean): VolumeAvailability {
+  const { groups, instances } = view;
+  const worst = findLeastHealthyGroup(view);
+  const isPartitioned = groups.some(({ writesOk, health }) => writesOk && health === 'writes wait');
+  const ackStall = lacksAcks || isPartitioned ? 'too few acks' : null;
+  const stallReason = classifyWriter(view).state === 'writing' ? ackStall : 'no writer';
+  const servesPages = ({ kind, state, simulated, host }: SegmentView): boolean =>
+    kind === 'full' &&
+    !['down', 'absent', 'retired'].includes(state) &&
+    simulated !== 'disk-failure' &&
+    !findHostView(view, host)?.isolated;
+  return {
+    writes: levelOf(
+      worst?.health === 'data at risk',
+      stallReason !== null || groups.some(({ writesOk }) => !writesOk),
+    ),
+    reads: levelOf(
+      !groups.every(({ segments }) => segments.some(servesPages)),
+      !instances.some(isUp),
+    ),
+    worst: worst && { group: worst.id, healthy: worst.healthy, copies: worst.copies },
+    stallReason,
+  };
 }

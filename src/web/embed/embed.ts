@@ -10,16 +10,12 @@
  */
 
 import { browserFrameScheduler } from '../../app/browser/browser.ts';
-import {
-  createPlayer,
-  DEFAULT_PLAYER_HOOKS,
-  type PlayerHandle,
-} from '../../app/player/create-player.ts';
-import { needsManualRecovery } from '../../app/selectors/manual-recovery.ts';
+import { createPlayer, type PlayerHandle } from '../../app/player/create-player.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { formatRoute, type RunRoute } from '../../app/url/route.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
+import { needsManualRecovery } from '../../status/cluster/classify.ts';
 import { mountSeekProgressBanner } from '../frame/seek-progress-banner.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { loadDetails } from '../landing/details/load-details.ts';
@@ -49,7 +45,6 @@ function startPlayback(
 ): PlayerHandle {
   const { run, at, step } = link;
   const playerHandle: PlayerHandle = createPlayer(pauseWhenOffscreen(browserFrameScheduler), run, {
-    ...DEFAULT_PLAYER_HOOKS,
     reducedMotion,
     skipsIdleTime: () => !needsManualRecovery(playerHandle.player.view()),
     describeAct: describeActWithTime,

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { nextTask } from '../../app/clock/next-task.ts';
-import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/create-player.ts';
+import { createPlayer } from '../../app/player/create-player.ts';
 import { FakeFrames } from '../../app/player/player.testkit.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { createLandingRun, LANDING_START_POSITION } from '../../scenario/landing-run.ts';
@@ -29,7 +29,6 @@ async function setUpEmbed() {
   vi.spyOn(performance, 'now').mockReturnValue(1_000);
   const frames = new FakeFrames();
   const { player } = createPlayer(frames, createLandingRun(), {
-    ...DEFAULT_PLAYER_HOOKS,
     describeAct: describeActWithTime,
   });
   player.seek(LANDING_START_POSITION);

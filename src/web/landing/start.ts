@@ -4,9 +4,9 @@ import {
   DEFAULT_PLAYER_HOOKS,
   type PlayerHandle,
 } from '../../app/player/create-player.ts';
-import { needsManualRecovery } from '../../app/selectors/manual-recovery.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
 import { LANDING_SIM_US_PER_SECOND } from '../../scenario/landing-run.ts';
+import { needsManualRecovery } from '../../status/cluster/classify.ts';
 import type { HeaderActions } from '../frame/header.ts';
 import { LandingPage } from './landing-page.ts';
 import { createPageShell } from './page-shell.ts';
@@ -28,7 +28,6 @@ export function createLandingPlayer(
   at = HOME_START_POSITION,
 ): PlayerHandle {
   const playerHandle: PlayerHandle = createPlayer(browserFrameScheduler, run, {
-    ...DEFAULT_PLAYER_HOOKS,
     describeAct,
     reducedMotion,
     skipsIdleTime: () => !needsManualRecovery(playerHandle.player.view()),

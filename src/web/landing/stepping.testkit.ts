@@ -1,10 +1,6 @@
 import { expect } from 'vitest';
 import { writeOutcome } from '../../analysis/history/write-lifecycle.ts';
-import {
-  createPlayer,
-  DEFAULT_PLAYER_HOOKS,
-  type PlayerHandle,
-} from '../../app/player/create-player.ts';
+import { createPlayer, type PlayerHandle } from '../../app/player/create-player.ts';
 import { FakeFrames } from '../../app/player/player.testkit.ts';
 import { writeOf } from '../../lessons/stepping/step-moment.ts';
 import { clickActionFor } from '../../scenario/acts/click-action.ts';
@@ -39,7 +35,6 @@ export function openFirstScreen(
 ) {
   const frames = new FakeFrames();
   const handle = createPlayer(frames, run, {
-    ...DEFAULT_PLAYER_HOOKS,
     reducedMotion: () => reducedMotion,
   });
   const { player, stepper } = handle;

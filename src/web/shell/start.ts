@@ -12,7 +12,7 @@ import {
 } from '../../app/browser/browser.ts';
 import { APP_VERSION } from '../../app/console/version.ts';
 import { browserReplayWorker } from '../../app/experiments/threads.ts';
-import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/create-player.ts';
+import { createPlayer } from '../../app/player/create-player.ts';
 import { lessonScreen } from '../../app/store/navigation/screen.ts';
 import type { UserSettings } from '../../app/store/storage.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
@@ -84,7 +84,7 @@ export function startServices(landing?: LandingApp, overrides?: Partial<Platform
   };
   const app = createApp(
     platform,
-    landing?.playerHandle ?? createPlayer(browserFrameScheduler, INITIAL_RUN, DEFAULT_PLAYER_HOOKS),
+    landing?.playerHandle ?? createPlayer(browserFrameScheduler, INITIAL_RUN),
   );
   const isSimpleView = landing !== undefined || frontEndOf(platform.addressBar.href()) === 'simple';
   // `setSimpleView` ends stepping, as any change of screen does. Here it only tells the store which

@@ -1,6 +1,6 @@
 /** Steps through a question with the app's own player, as a reader who makes no prediction. */
 import type { FrameScheduler } from '../../app/clock/frame-scheduler.ts';
-import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/create-player.ts';
+import { createPlayer } from '../../app/player/create-player.ts';
 import { actionOf, type GuideStep } from '../../app/questions/guide/guide-step.ts';
 import { QuestionController } from '../../app/questions/question-controller.ts';
 import { EMPTY_VERDICT } from '../../app/selectors/verdict.ts';
@@ -37,7 +37,7 @@ export async function* readQuestion(name: LessonName): AsyncGenerator<QuestionSc
   if (!question) throw new Error(`There is no question “${name}”.`);
   const reducedMotion = (): boolean => true;
   const questions = new QuestionController({
-    ...createPlayer(STOPPED_CLOCK, createHomeRun(), { ...DEFAULT_PLAYER_HOOKS, reducedMotion }),
+    ...createPlayer(STOPPED_CLOCK, createHomeRun(), { reducedMotion }),
     store: createAppStore(createSettingsStorage(() => null)),
     checkerVerdict: () => EMPTY_VERDICT,
     reducedMotion,

@@ -31,7 +31,7 @@ class StepRecorder {
 
   constructor(world: World, step: ChapterStep) {
     this.#world = world;
-    this.metrics = new MetricsHistory(world.network.cluster.config);
+    this.metrics = new MetricsHistory();
     this.#reader = step.view === 'metrics' ? this.metrics : null;
     this.#checker = stepNeedsChecker(step) ? createCheckerObserver(world) : null;
   }

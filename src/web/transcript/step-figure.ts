@@ -62,12 +62,11 @@ function buildClusterFigure(
 }
 
 function buildMetricsFigure(
-  { step, view, end, recorder }: RecordedStep,
+  { step, view, recorder }: RecordedStep,
   viewport: Viewport,
 ): FigurePicture {
   const { metrics } = recorder;
   const nowUs = view.timeUs;
-  metrics.syncWithView(view, end.at);
   const range = computeTimeRange(metrics, { nowUs, edgeUs: nowUs }, 'auto');
   const plots = buildMetricsPlots(metrics, range, plotContextOf(view, nowUs));
   const charts = chartIdsFor(step);

@@ -4,12 +4,12 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { LostCommitCounter } from '../../history/commits/lost-commit-counter.ts';
 import {
   computeAvailability,
   initialVolumeStatus,
   volumeStatusAfterEvent,
-} from '../../history/timeline/volume-status.ts';
+} from '../../../status/cluster/classify.ts';
+import { LostCommitCounter } from '../../history/commits/lost-commit-counter.ts';
 import { type CommitLatency, commitDeadlineUs, type RunOutcome, UptimeTracker } from './outcome.ts';
 
 /**

@@ -11,20 +11,14 @@ const { config } = DEFAULT_RUN.scenario;
 
 /**
  * Simulates the default run until `untilMs`, and returns its metrics and the final cluster view.
- * Calls `onInstant` after the last event of each simulated instant.
  */
-function simulateUntil(
-  untilMs: number,
-  interventions: readonly Intervention[] = [],
-  onInstant?: (history: MetricsHistory, world: Parameters<typeof buildClusterView>[0]) => void,
-) {
+function simulateUntil(untilMs: number, interventions: readonly Intervention[] = []) {
   const world = new Kernel(createAuroraModel(config), 1, interventions);
-  const history = new MetricsHistory(config);
+  const history = new MetricsHistory();
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs)) {
     const event = world.step();
     if (event === null) break;
     history.read(event);
-    if (world.nextUs() !== event.timeUs) onInstant?.(history, world);
   }
   return { history, view: buildClusterView(world) };
 }
@@ -105,44 +99,5 @@ describe('LSN progress', () => {
       allocated: view.volume.allocated,
       vdl: view.volume.vdl,
     });
-  });
-});
-
-describe('the healthy segment count of the worst group', () => {
-  const faults: readonly (readonly [string, readonly Intervention[]])[] = [
-    ['nothing', []],
-    ['a host', [act(20, { op: 'crash', target: 'B2' }), act(300, { op: 'restore', target: 'B2' })]],
-    ['a zone', [act(20, { op: 'crash-zone', az: 'C' }), act(300, { op: 'restore-zone', az: 'C' })]],
-    ['the connection to a host', [act(20, { op: 'isolate', target: 'A1', on: true })]],
-  ];
-  it.each(faults)('matches the cluster view when %s is lost', (_, interventions) => {
-    let instantCount = 0;
-    simulateUntil(600, interventions, (history, world) => {
-      if (instantCount++ % 20 > 0 || history.segmentHealth.length === 0) return;
-      const worst = Math.min(...buildClusterView(world).groups.map(({ healthy }) => healthy));
-      expect(history.segmentHealth.at(-1)?.healthy).toBe(worst);
-    });
-  });
-
-  it('is taken from the cluster view when the history starts mid-run', () => {
-    const world = new Kernel(createAuroraModel(config), 1, [
-      act(20, { op: 'crash', target: 'B2' }),
-    ]);
-    const history = new MetricsHistory(config);
-    while ((world.nextUs() ?? 0) <= millis(100)) {
-      const event = world.step()!;
-      if (event.timeUs > millis(50)) history.read(event);
-    }
-    expect(history.fromUs).toBeGreaterThan(millis(50));
-    history.syncWithView(buildClusterView(world), world.position);
-    expect(history.segmentHealth.map(({ healthy }) => healthy)).toEqual([5]);
-    expect(history.segmentHealth[0]!.at).toEqual(world.position);
-  });
-
-  it('recovers when a lost segment is rebuilt on another node', () => {
-    const { history, view } = simulateUntil(14_000, [act(20, { op: 'lose', target: 'B2' })]);
-    expect(Math.min(...view.groups.map(({ healthy }) => healthy))).toBe(6);
-    const counts = history.segmentHealth.map(({ healthy }) => healthy);
-    expect(counts).toEqual([6, 5, 6]);
   });
 });

@@ -1,12 +1,10 @@
 /**
  * The time series behind the Metrics view. `MetricsHistory` reads the events of one run and
- * combines its commits, its LSN progress (`lsn-history.ts`) and its segment health
- * (`segment-health-history.ts`). For statistics over many seeds, `latency-histograms.ts` collects
+ * combines its commits and its LSN progress (`lsn-history.ts`).
+ * For statistics over many seeds, `latency-histograms.ts` collects
  * mergeable histograms (`histogram.ts`), and `latency-summary.ts` converts them to percentiles.
  */
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
-import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
-import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 import {
   type AckedCommit,
@@ -18,7 +16,6 @@ import {
   type LsnProgressSample,
   type ReplicaLagSample,
 } from './lsn-history.ts';
-import { SegmentHealthHistory, type SegmentHealthSample } from './segment-health-history.ts';
 
 /** The time series from which the metrics charts are drawn. */
 export interface RunMetrics {
@@ -31,7 +28,6 @@ export interface RunMetrics {
   readonly commits: readonly AckedCommit[];
   readonly lsnProgress: readonly LsnProgressSample[];
   readonly lags: readonly ReplicaLagSample[];
-  readonly segmentHealth: readonly SegmentHealthSample[];
   readonly sent: MessageTraffic;
 }
 
@@ -42,13 +38,7 @@ export interface RunMetrics {
 export class MetricsHistory implements RunMetrics {
   readonly #commits = new AckedCommitHistory();
   readonly #lsnProgress = new LsnProgressHistory();
-  readonly #segmentHealth: SegmentHealthHistory;
   #fromUs: Micros | null = null;
-  #startedMidRun = false;
-
-  constructor(config: ClusterConfig) {
-    this.#segmentHealth = new SegmentHealthHistory(config);
-  }
 
   get fromUs(): Micros {
     return Math.max(this.#fromUs ?? 0, this.#commits.fromUs, this.#lsnProgress.fromUs);
@@ -62,32 +52,15 @@ export class MetricsHistory implements RunMetrics {
   get lags(): readonly ReplicaLagSample[] {
     return this.#lsnProgress.lags;
   }
-  get segmentHealth(): readonly SegmentHealthSample[] {
-    return this.#segmentHealth.samples;
-  }
   get sent(): MessageTraffic {
     return this.#commits.sent;
   }
 
   read(event: AuroraEvent): void {
     const { count, timeUs, n, notes } = event;
-    this.#startedMidRun ||= this.#fromUs === null && count > 1;
     this.#fromUs ??= count > 1 ? timeUs : 0;
     const at: Position = { timeUs, n };
     this.#commits.read(event);
-    for (const note of notes) {
-      this.#lsnProgress.read(note, at);
-      this.#segmentHealth.read(note, at);
-    }
-  }
-
-  /**
-   * If the history started mid-run, initializes the segment health from `view`, which must be the
-   * state after the last event read. Later calls do nothing.
-   */
-  syncWithView(view: ClusterView, at: Position): void {
-    if (!this.#startedMidRun) return;
-    this.#startedMidRun = false;
-    this.#segmentHealth.syncWithView(view, at);
+    for (const note of notes) this.#lsnProgress.read(note, at);
   }
 }

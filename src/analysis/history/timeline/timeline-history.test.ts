@@ -8,14 +8,9 @@ import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
+import { AvailabilityHistory, availabilityOf } from './availability-history.ts';
 import { DownsampledTimestamps } from './downsampled-times.ts';
 import { TimelineHistory } from './timeline-history.ts';
-import {
-  computeAvailability,
-  initialVolumeStatus,
-  volumeStatusAfterEvent,
-  volumeStatusFromView,
-} from './volume-status.ts';
 
 const CONFIG = { ...IDLE_CONFIG, ...FAST_FAILURE_DETECTION };
 
@@ -28,30 +23,24 @@ const script = (...acts: readonly (readonly [ms: number, act: Act])[]): readonly
 function* simulate(
   interventions: readonly Intervention[],
   untilMs: number,
-): Generator<[AuroraEvent, () => ClusterView]> {
+): Generator<[AuroraEvent, () => ClusterView, AvailabilityHistory]> {
   const world = new Kernel(createAuroraModel(CONFIG), 1, interventions);
+  const availability = new AvailabilityHistory(world);
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs)) {
     const event = world.step();
     if (event === null) return;
-    yield [event, () => buildClusterView(world)];
+    availability.observe(event);
+    yield [event, () => buildClusterView(world), availability];
   }
 }
 
 function buildHistory(interventions: readonly Intervention[], untilMs: number): TimelineHistory {
   const history = new TimelineHistory(CONFIG);
-  for (const [event] of simulate(interventions, untilMs)) history.read(event);
+  for (const [event, , availability] of simulate(interventions, untilMs)) {
+    history.read(event);
+    history.availability = availability.upTo(event.count);
+  }
   return history;
-}
-
-/**
- * Returns the write availability and the lowest healthy segment count of any group, as reported by
- * the view.
- */
-function availabilityInView({ groups }: ClusterView): readonly [string, number] {
-  const readable = groups.every(({ readsOk }) => readsOk);
-  const writable = groups.every(({ writesOk }) => writesOk);
-  const waiting = readable ? 'blocked' : 'lost';
-  return [writable ? 'available' : waiting, Math.min(...groups.map(({ healthy }) => healthy))];
 }
 
 const ZONE_AND_NODE_FAILURES = script(
@@ -64,18 +53,20 @@ const ZONE_AND_NODE_FAILURES = script(
 );
 
 describe('availability', () => {
-  it('matches the quorum state in the cluster view after each event', () => {
-    let status = initialVolumeStatus(CONFIG);
-    let checkCount = 0;
-    for (const [event, view] of simulate(ZONE_AND_NODE_FAILURES, 3_000)) {
-      const before = status;
-      status = volumeStatusAfterEvent(status, event, CONFIG);
-      if (status === before) continue;
-      checkCount++;
-      const { worst, writes } = computeAvailability({ ...status, stuck: new Set() }, CONFIG);
-      expect([writes, worst?.healthy ?? 6]).toEqual(availabilityInView(view()));
+  it.each([
+    ['a zone and two nodes fail', ZONE_AND_NODE_FAILURES],
+    ['a node is partitioned', script([20, { op: 'isolate', target: 'A1', on: true }])],
+    ['the writer is partitioned', script([20, { op: 'isolate', target: 'W', on: true }])],
+    ['a node is destroyed', script([20, { op: 'lose', target: 'B2' }])],
+  ])('misses no change when %s', (_, interventions) => {
+    const world = new Kernel(createAuroraModel(CONFIG), 1, interventions);
+    const history = new AvailabilityHistory(world);
+    while (world.position.timeUs < millis(2_000)) {
+      history.observe(world.step()!);
+      if (world.count % 10 === 0 && world.nextUs() !== world.position.timeUs)
+        expect(history.upTo(world.count).at(-1)).toMatchObject(availabilityOf(world));
     }
-    expect(checkCount).toBeGreaterThan(10);
+    expect(history.upTo(world.count).length).toBeGreaterThan(1);
   });
 
   it('reports writes as available, blocked, lost, blocked and available again as a zone and two nodes fail and recover', () => {
@@ -100,19 +91,10 @@ describe('availability', () => {
     expect(new Set(reads)).toEqual(new Set(['available']));
   });
 
-  it('can be computed from a cluster view, even after a repair', () => {
-    const lost = script([20, { op: 'lose', target: 'B2' }]);
-    let status = initialVolumeStatus(CONFIG);
-    let end: ClusterView | null = null;
-    for (const [event, view] of simulate(lost, 4_000)) {
-      status = volumeStatusAfterEvent(status, event, CONFIG);
-      if (event.timeUs > millis(3_990)) end ??= view();
-    }
-    const fromView = computeAvailability(volumeStatusFromView(end!, CONFIG), CONFIG);
-    expect(fromView.writes).toBe('available');
-    expect(computeAvailability(status, CONFIG)).toEqual(fromView);
-    const reconfigured = [...status.memberships.values()].filter(({ epoch }) => epoch > 1);
-    expect(reconfigured.length).toBeGreaterThan(0);
+  it('counts six segments again once a lost one is rebuilt on another node', () => {
+    const { availability } = buildHistory(script([20, { op: 'lose', target: 'B2' }]), 14_000);
+    const counts = availability.map(({ worst }) => worst?.healthy);
+    expect(counts.filter((count, i) => count !== counts[i - 1])).toEqual([6, 5, 6]);
   });
 });
 
@@ -122,7 +104,6 @@ describe('discarded events', () => {
     const shorter = buildHistory(ZONE_AND_NODE_FAILURES, 9.999);
     history.truncateFrom(millis(10));
     expect(history.incidents).toEqual(shorter.incidents);
-    expect(history.availability).toEqual(shorter.availability);
     expect(history.commits.times).toEqual(shorter.commits.times);
     expect(history.keyEvents.times).toEqual(shorter.keyEvents.times);
     expect(history.keyEvents.count).toBeGreaterThan(3);
@@ -135,7 +116,6 @@ describe('discarded events', () => {
     for (const [event] of events) if (event.timeUs < gap.fromUs) history.read(event);
     history.skipGap(gap, events.at(-1)![1]());
     expect(history.gaps).toEqual([gap]);
-    expect(history.availability.map(({ writes }) => writes)).toEqual(['available', 'lost']);
     const down = history.incidents.map(({ id }) => id);
     expect(down).toEqual(expect.arrayContaining(['A1', 'B2', 'C1', 'C']));
   });

@@ -4,8 +4,8 @@
  *
  * `TimelineHistory` reads the run's events in order and keeps a summary of bounded size.
  * `downsampled-times.ts` stores the timestamps of commits and key events, and `spans.ts` stores
- * outages, recoveries, and failovers. `volume-status.ts` tracks which segments are reachable and
- * derives read and write availability from the quorums.
+ * outages, recoveries, and failovers. Availability needs the cluster's state, so
+ * `availability-history.ts` records it while the run is simulated.
  */
 
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
@@ -16,17 +16,9 @@ import type { InstancePlacement } from '../../../sim/aurora/volume/topology.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { isDownOrDestroyed, isUp, type WithNodeState } from '../../../status/components/nodes.ts';
 import { isZoneDown } from '../../../status/components/zones.ts';
+import type { AvailabilityChange } from './availability-history.ts';
 import { DownsampledTimestamps } from './downsampled-times.ts';
 import { SpanTracker, type TimeSpan } from './spans.ts';
-import {
-  computeAvailability,
-  initialVolumeStatus,
-  type VolumeAvailability,
-  type VolumeStatus,
-  type VolumeTopologyConfig,
-  volumeStatusAfterEvent,
-  volumeStatusFromView,
-} from './volume-status.ts';
 
 /**
  * A `machine` or `zone` incident is an outage. A `recovery` or `failover` incident is an operation
@@ -36,11 +28,6 @@ export type IncidentKind = 'machine' | 'zone' | 'recovery' | 'failover';
 /** The interval of an outage, a recovery, or a failover. */
 export type IncidentSpan = TimeSpan<IncidentKind>;
 
-/** The volume's availability from `fromUs` until the next change. */
-export interface AvailabilityChange extends VolumeAvailability {
-  readonly fromUs: Micros;
-}
-
 /** Marks the time at which a writer opened the volume with a new epoch. */
 export interface VolumeEpochMarker {
   readonly epoch: number;
@@ -48,7 +35,7 @@ export interface VolumeEpochMarker {
   readonly writer: string;
 }
 
-/** An interval for which there is no timeline data, because its events or entries were evicted. */
+/** An interval for which there is no timeline data, because its events were evicted. */
 export interface HistoryGap {
   readonly fromUs: Micros;
   readonly toUs: Micros;
@@ -67,15 +54,8 @@ export interface TimelineData {
   readonly placement?: InstancePlacement;
 }
 
-/**
- * The maximum number of availability changes, and of epochs, to keep. Both are rare, and the oldest
- * are dropped first.
- */
-const MAX_ENTRIES = 2_000;
-
-interface StatusChange extends AvailabilityChange {
-  readonly status: VolumeStatus;
-}
+/** The maximum number of epochs to keep. The oldest are dropped first. */
+const MAX_EPOCHS = 2_000;
 
 /**
  * Builds the timeline data incrementally from a run's events. When the user forks the run at an
@@ -84,29 +64,21 @@ interface StatusChange extends AvailabilityChange {
 export class TimelineHistory implements TimelineData {
   readonly commits = new DownsampledTimestamps();
   readonly keyEvents = new DownsampledTimestamps();
+  readonly placement: InstancePlacement;
+  availability: readonly AvailabilityChange[] = [];
   readonly #spans = new SpanTracker<IncidentKind>();
-  readonly #topology: VolumeTopologyConfig;
-  #changes: StatusChange[];
   #epochs: VolumeEpochMarker[] = [];
   #gaps: HistoryGap[] = [];
 
-  constructor(topology: VolumeTopologyConfig) {
-    this.#topology = topology;
-    const status = initialVolumeStatus(topology);
-    this.#changes = [{ fromUs: 0, status, ...computeAvailability(status, topology) }];
+  constructor(placement: InstancePlacement) {
+    this.placement = placement;
   }
 
   get incidents(): readonly IncidentSpan[] {
     return this.#spans.all;
   }
-  get availability(): readonly AvailabilityChange[] {
-    return this.#changes;
-  }
   get epochs(): readonly VolumeEpochMarker[] {
     return this.#epochs;
-  }
-  get placement(): InstancePlacement {
-    return this.#topology;
   }
   get gaps(): readonly HistoryGap[] {
     return this.#gaps;
@@ -116,7 +88,6 @@ export class TimelineHistory implements TimelineData {
     const { timeUs, notes } = event;
     if (keyEventKindOf(event) !== null) this.keyEvents.add(timeUs);
     for (const note of notes) this.#onNote(note, timeUs);
-    this.#updateStatus(event);
   }
 
   /**
@@ -125,9 +96,7 @@ export class TimelineHistory implements TimelineData {
    */
   skipGap(gap: HistoryGap, after: ClusterView): void {
     this.#gaps = [...this.#gaps, gap];
-    const status = volumeStatusFromView(after, this.#topology);
     const { toUs: fromUs } = gap;
-    this.#changes.push({ fromUs, status, ...computeAvailability(status, this.#topology) });
     for (const node of [...after.hosts, ...after.instances]) this.#trackNode(node.id, node, fromUs);
     for (const { az } of after.zones) this.#trackZone(az, isZoneDown(after, az), fromUs);
   }
@@ -138,31 +107,6 @@ export class TimelineHistory implements TimelineData {
     this.#spans.truncateFrom(fromUs);
     this.#epochs = this.#epochs.filter(({ atUs }) => atUs < fromUs);
     this.#gaps = this.#gaps.filter((gap) => gap.fromUs < fromUs);
-    const retained = this.#changes.filter((change) => change.fromUs < fromUs);
-    // Always keep the first entry, because every run starts with the same status.
-    this.#changes = retained.length > 0 ? retained : this.#changes.slice(0, 1);
-  }
-
-  #updateStatus(event: AuroraEvent): void {
-    const last = this.#changes.at(-1);
-    if (last === undefined) return;
-    const status = volumeStatusAfterEvent(last.status, event, this.#topology);
-    if (status === last.status) return;
-    const fromUs = event.timeUs;
-    const change = { fromUs, status, ...computeAvailability(status, this.#topology) };
-    // Merge changes that occur in the same microsecond into one entry.
-    if (last.fromUs === fromUs && this.#changes.length > 1) this.#changes.pop();
-    this.#changes.push(change);
-    if (this.#changes.length > MAX_ENTRIES) this.#evictOldest();
-  }
-
-  #evictOldest(): void {
-    const [first] = this.#changes;
-    const rest = this.#changes.slice(-MAX_ENTRIES / 2);
-    const toUs = rest[0]?.fromUs;
-    if (first === undefined || toUs === undefined) return;
-    this.#changes = [first, ...rest];
-    this.#gaps = [{ fromUs: 0, toUs }, ...this.#gaps.filter((gap) => gap.toUs > toUs)];
   }
 
   #onNote(note: AuroraNote, timeUs: Micros): void {
@@ -207,7 +151,7 @@ export class TimelineHistory implements TimelineData {
         this.#epochs = [
           ...this.#epochs,
           { epoch: note.epoch, atUs: timeUs, writer: note.instance },
-        ].slice(-MAX_ENTRIES);
+        ].slice(-MAX_EPOCHS);
         break;
       case 'failover':
         this.#trackFailover(note, timeUs);

@@ -34,13 +34,18 @@ describe('the display list of the metrics charts', () => {
   beforeAll(() => {
     const { config } = DEFAULT_RUN.scenario;
     const kernel = new Kernel(createAuroraModel(config), 1, []);
-    const history = new MetricsHistory(config);
+    const history = new MetricsHistory();
     while ((kernel.nextUs() ?? Number.POSITIVE_INFINITY) <= UNTIL_US) {
       const event = kernel.step();
       if (event) history.read(event);
     }
     const range = computeTimeRange(history, { nowUs: UNTIL_US, edgeUs: UNTIL_US }, 'all');
-    const context = { nowUs: UNTIL_US, quorums: { write: 4, read: 3 }, pendingCommits: [] };
+    const context = {
+      nowUs: UNTIL_US,
+      quorums: { write: 4, read: 3 },
+      pendingCommits: [],
+      segmentHealth: [{ at: { timeUs: 0, n: 0 }, group: 0, healthy: 6, copies: 6 }],
+    };
     plots = buildMetricsPlots(history, range, context);
     chartData = { plots, range, nowUs: UNTIL_US };
     draw = (widthPx, heightPx) =>

@@ -15,7 +15,7 @@ const UNTIL_US = millis(400);
 
 function recordMetrics(interventions: readonly Intervention[] = []): MetricsHistory {
   const kernel = new Kernel(createAuroraModel(config), 1, interventions);
-  const history = new MetricsHistory(config);
+  const history = new MetricsHistory();
   while ((kernel.nextUs() ?? Number.POSITIVE_INFINITY) <= UNTIL_US) {
     const event = kernel.step();
     if (event) history.read(event);
@@ -27,6 +27,7 @@ const plotContext: PlotContext = {
   nowUs: UNTIL_US,
   quorums: { write: 4, read: 3 },
   pendingCommits: [],
+  segmentHealth: [{ at: { timeUs: 0, n: 0 }, group: 0, healthy: 6, copies: 6 }],
 };
 const times = { nowUs: UNTIL_US, edgeUs: UNTIL_US };
 
@@ -126,6 +127,10 @@ describe('the charts of a run with crashed nodes', () => {
     const [, latency, , , , copies] = buildMetricsPlots(history, range, {
       ...plotContext,
       pendingCommits,
+      segmentHealth: [
+        ...plotContext.segmentHealth,
+        { at: { timeUs: millis(300), n: 0 }, group: 0, healthy: 3, copies: 6 },
+      ],
     });
     expect(latency!.summary).toBe('1 commit is waiting, the oldest for 90.0 ms');
     expect(copies!.summary).toMatch(

@@ -5,7 +5,7 @@ import { commitLatencyPlot, type PendingCommit } from './latency.ts';
 import { lsnProgressPlot } from './lsn-progress.ts';
 import type { Plot } from './plot.ts';
 import { quorumLatencyPlot } from './quorum-latency.ts';
-import { type QuorumSizes, segmentHealthPlot } from './segment-health.ts';
+import { type QuorumSizes, type SegmentHealthSample, segmentHealthPlot } from './segment-health.ts';
 import type { TimeRange } from './time-range.ts';
 import { trafficPlot } from './traffic.ts';
 
@@ -13,6 +13,7 @@ import { trafficPlot } from './traffic.ts';
 export interface PlotContext {
   readonly nowUs: number;
   readonly quorums: QuorumSizes;
+  readonly segmentHealth: readonly SegmentHealthSample[];
   readonly pendingCommits: readonly PendingCommit[];
 }
 
@@ -23,13 +24,13 @@ export interface PlotContext {
 export const buildMetricsPlots = (
   metrics: RunMetrics,
   range: TimeRange,
-  { nowUs, quorums, pendingCommits }: PlotContext,
+  { nowUs, quorums, pendingCommits, segmentHealth }: PlotContext,
 ): readonly Plot[] => [
   lateAcksPlot(metrics, range, nowUs, pendingCommits),
   commitLatencyPlot(metrics, range, nowUs, pendingCommits),
   quorumLatencyPlot(metrics, range, nowUs),
   lsnProgressPlot(metrics, range, nowUs),
   replicaLagPlot(metrics, range, nowUs),
-  segmentHealthPlot(metrics, range, nowUs, quorums),
+  segmentHealthPlot(segmentHealth, range, nowUs, quorums),
   trafficPlot(metrics, range, nowUs),
 ];

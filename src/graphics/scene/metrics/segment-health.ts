@@ -1,5 +1,5 @@
-import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
-import type { SegmentHealthSample } from '../../../analysis/history/metrics/segment-health-history.ts';
+import type { LsnProgressSample } from '../../../analysis/history/metrics/lsn-history.ts';
+import type { AvailabilityChange } from '../../../analysis/history/timeline/availability-history.ts';
 import type { Plot, TimeValuePoint } from './plot.ts';
 import { samplesInRange, type TimeRange } from './time-range.ts';
 
@@ -9,14 +9,18 @@ export interface QuorumSizes {
   readonly read: number;
 }
 
+/** The least healthy protection group, from `at` until the next sample. */
+export type SegmentHealthSample = NonNullable<AvailabilityChange['worst']> &
+  Pick<LsnProgressSample, 'at'>;
+
 /** Plots the number of healthy segments in the protection group that has the fewest. */
 export function segmentHealthPlot(
-  metrics: RunMetrics,
+  samples: readonly SegmentHealthSample[],
   range: TimeRange,
   nowUs: number,
   { write, read }: QuorumSizes,
 ): Plot {
-  const inRange = samplesInRange(metrics.segmentHealth, range);
+  const inRange = samplesInRange(samples, range);
   const current = inRange.findLast(({ at }) => at.timeUs <= nowUs) ?? inRange[0];
   const maxSegments = Math.max(6, ...inRange.map(({ copies }) => copies));
   const changes = inRange.map(

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_PLAYER_HOOKS } from '../../../app/player/create-player.ts';
-import { needsManualRecovery } from '../../../app/selectors/manual-recovery.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { LANDING_SIM_US_PER_SECOND } from '../../../scenario/landing-run.ts';
+import { needsManualRecovery } from '../../../status/cluster/classify.ts';
 import type { LandingScreen } from '../landing-screen.ts';
 import { layoutPage } from '../page-layout.ts';
 import { pictureOf } from '../picture.testkit.ts';
@@ -15,7 +14,6 @@ async function play(script: readonly (string | number)[], reducedMotion = false)
   const screen = openFirstScreen(createHomeRun(), HOME_START_POSITION);
   const { player, presenter, frames } = screen;
   screen.setHooks({
-    ...DEFAULT_PLAYER_HOOKS,
     reducedMotion: () => reducedMotion,
     skipsIdleTime: () => !needsManualRecovery(player.view()),
   });

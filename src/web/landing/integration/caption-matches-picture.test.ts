@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../../app/player/create-player.ts';
+import { createPlayer } from '../../../app/player/create-player.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
@@ -156,7 +156,6 @@ function openRun(seed: number, config: Partial<ClusterConfig> = {}) {
     interventions: [],
   };
   const handle = createPlayer(new FakeFrames(), run, {
-    ...DEFAULT_PLAYER_HOOKS,
     reducedMotion: () => true,
   });
   const { player } = handle;

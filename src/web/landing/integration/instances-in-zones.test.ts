@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
 import type { ClusterSource } from '../../../analysis/cluster-model/options.ts';
-import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../../app/player/create-player.ts';
+import { createPlayer } from '../../../app/player/create-player.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
@@ -35,7 +35,7 @@ function momentAt(ms: number, acts: readonly Act[] = [], settings: Partial<Clust
     scenario: { ...scenario, config: { ...scenario.config, detection, ...settings } },
     interventions: acts.map((act, k) => ({ at: { timeUs: 2_400 + k, n: 0 }, act })),
   };
-  const { player } = createPlayer(new FakeFrames(), run, DEFAULT_PLAYER_HOOKS);
+  const { player } = createPlayer(new FakeFrames(), run);
   player.seek({ timeUs: millis(ms), n: 0 });
   return deriveLandingState(player, new LifecycleTracker(player));
 }

@@ -33,7 +33,7 @@ const COLUMNS: ExportedTable['columns'] = [
  */
 export function buildCommitsTable(player: RunPlayer, link: string): ExportedTable {
   const { scenario, seed } = player.run();
-  const reader = new IncrementalRunReader(() => new MetricsHistory(scenario.config));
+  const reader = new IncrementalRunReader(() => new MetricsHistory());
   const { commits, fromUs } = reader.readToPlayhead(player);
   const until = formatClockTime(player.position().timeUs);
   const since = fromUs > 0 ? `from ${formatClockTime(fromUs)}` : 'from the beginning';

@@ -1,10 +1,6 @@
 import type { FrameScheduler } from '../../../app/clock/frame-scheduler.ts';
 import { nextTask } from '../../../app/clock/next-task.ts';
-import {
-  createPlayer,
-  DEFAULT_PLAYER_HOOKS,
-  type PlayerHandle,
-} from '../../../app/player/create-player.ts';
+import { createPlayer, type PlayerHandle } from '../../../app/player/create-player.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { LandingPresenter } from '../../landing/landing-presenter.ts';
 
@@ -40,6 +36,6 @@ export interface OffscreenPlayer extends PlayerHandle {
  * rendered by React components cannot be exported this way.
  */
 export function createOffscreenPlayer(run: Run): OffscreenPlayer {
-  const handle = createPlayer(offscreenScheduler, run, DEFAULT_PLAYER_HOOKS);
+  const handle = createPlayer(offscreenScheduler, run);
   return { ...handle, presenter: new LandingPresenter(handle) };
 }

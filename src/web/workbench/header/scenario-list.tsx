@@ -2,6 +2,7 @@ import { Command as Menu } from 'cmdk';
 import { useState } from 'react';
 import { openScenario } from '../../../app/browser/open-scenario.ts';
 import { groupByTopic } from '../../../scenario/demonstrations/topics.ts';
+import { PRESETS } from '../../../scenario/presets.ts';
 import { formatCount } from '../../../text/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
@@ -16,15 +17,14 @@ export function ScenarioList({ close }: { close(): void }) {
   const { player, store } = usePage();
   const current = useRunSummary((summary) => summary.scenarioId);
   const [query, setQuery] = useState('');
-  const presets = player.scenarios();
-  const groups = groupByTopic(presets);
+  const groups = groupByTopic(PRESETS);
   // Scrolling to a settings preset, such as the default one, would hide all the topics.
   const isInLastGroup = groups.at(-1)?.scenarios.some(({ id }) => id === current);
   const choose = (id: string): void => {
     openScenario(player, store, id);
     close();
   };
-  const itemsOf = (scenarios: typeof presets) =>
+  const itemsOf = (scenarios: typeof PRESETS) =>
     scenarios.map(({ id, title, says }) => (
       <Menu.Item
         key={id}
@@ -44,14 +44,14 @@ export function ScenarioList({ close }: { close(): void }) {
         <Menu.Input
           value={query}
           onValueChange={setQuery}
-          placeholder={`Search ${formatCount(presets.length, 'scenario')}`}
+          placeholder={`Search ${formatCount(PRESETS.length, 'scenario')}`}
           className={styles['search']}
         />
         <Menu.List className={styles['list']}>
           <Menu.Empty className={styles['empty']}>No scenarios match.</Menu.Empty>
           {/* Search results form one list, so that the best match comes first. */}
           {query
-            ? itemsOf(presets)
+            ? itemsOf(PRESETS)
             : groups.map(({ topic, scenarios }) => (
                 <Menu.Group key={topic} heading={topic} className={styles['group']}>
                   {itemsOf(scenarios)}

@@ -1,7 +1,7 @@
 import type { TimelineData } from '../../../analysis/history/timeline/timeline-history.ts';
-import type { AvailabilityLevel } from '../../../analysis/history/timeline/volume-status.ts';
 import type { ThemeColors } from '../../../graphics/scene/theme/tokens.ts';
 import { isFault } from '../../../scenario/acts/acts.ts';
+import type { AvailabilityLevel } from '../../../status/cluster/classify.ts';
 import type { ElementSize } from '../../kit/hooks/use-element-size.ts';
 import type { TimeScale } from './timeline-scale.ts';
 import type { TimelineState } from './timeline-state.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { VolumeAvailability } from '../../../analysis/history/timeline/volume-status.ts';
+import type { VolumeAvailability } from '../../../status/cluster/classify.ts';
 import { describeAvailability } from './timeline-text.ts';
 
 const available: VolumeAvailability = {

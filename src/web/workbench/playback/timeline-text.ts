@@ -1,11 +1,11 @@
+import type { AvailabilityChange } from '../../../analysis/history/timeline/availability-history.ts';
 import type {
-  AvailabilityChange,
   IncidentSpan,
   TimelineData,
 } from '../../../analysis/history/timeline/timeline-history.ts';
-import type { VolumeAvailability } from '../../../analysis/history/timeline/volume-status.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { isInstanceId, zoneOfHost, zoneOfInstance } from '../../../sim/aurora/volume/topology.ts';
+import type { VolumeAvailability } from '../../../status/cluster/classify.ts';
 
 /**
  * Returns a short description of the volume's availability for the timeline. Empty if reads and
@@ -18,7 +18,9 @@ export function describeAvailability({
   stallReason,
 }: VolumeAvailability): string {
   const segmentsText =
-    worst && `PG ${worst.group} has ${worst.healthy} of ${worst.copies} segments`;
+    worst && worst.healthy < worst.copies
+      ? `PG ${worst.group} has ${worst.healthy} of ${worst.copies} segments`
+      : null;
   if (reads === 'lost')
     return `reads and writes unavailable: ${segmentsText ?? 'no segment responds'}`;
   if (writes === 'lost')

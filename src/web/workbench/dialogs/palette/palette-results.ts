@@ -7,6 +7,7 @@ import {
 import type { CheckerVerdict } from '../../../../app/selectors/verdict.ts';
 import { noViolationsText } from '../../../../app/selectors/verdict-text.ts';
 import type { EntityRef, EventListRow, PlayerSummary } from '../../../../app/store/app-store.ts';
+import { PRESETS } from '../../../../scenario/presets.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { DNS_ID } from '../../../../sim/aurora/volume/topology.ts';
@@ -139,7 +140,7 @@ export function allPaletteEntries(
     })),
     ...destinationEntries(page, STORY_AND_GLOSSARY_DESTINATIONS),
     ...paperGuideEntries(page),
-    ...player.scenarios().map(({ id, title, says: description }) => ({
+    ...PRESETS.map(({ id, title, says: description }) => ({
       id: `scenario ${id}`,
       name: title,
       category: 'scenario',

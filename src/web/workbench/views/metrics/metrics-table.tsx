@@ -49,7 +49,7 @@ export function MetricsTable() {
       ...lsnCells(frontier),
       ...replicas.map((id) => frontier?.readPoints.get(id) ?? '–'),
       ...replicas.map((id) => formatLag(metrics, id, timeUs)),
-      sampleAt(metrics.segmentHealth, timeUs)?.healthy ?? '–',
+      sampleAt(present.segmentHealth, timeUs)?.healthy ?? '–',
       formatThreeDigits(messageCount(cost)),
       formatByteSize(cost.bytes),
     ];

@@ -10,7 +10,6 @@ import {
   type TimeRange,
   type TimeRangeLength,
 } from '../../../../graphics/scene/metrics/time-range.ts';
-import { comparePositions } from '../../../../sim/engine/time.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
 import { useThrottledSummary } from '../../hooks/use-throttled-summary.ts';
 import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
@@ -22,8 +21,7 @@ import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
 const CHART_REFRESH_MS = 500;
 
 export const METRICS_HISTORY: ViewHistory<MetricsHistory> = {
-  createReader: () =>
-    new IncrementalRunReader(({ scenario }) => new MetricsHistory(scenario.config)),
+  createReader: () => new IncrementalRunReader(() => new MetricsHistory()),
   read: 'readToEdge',
 };
 
@@ -41,13 +39,11 @@ export function useMetrics(span: TimeRangeLength): MetricsSnapshot {
   const { shownUs: nowUs, edge, view, count: eventCount } = useThrottledSummary(CHART_REFRESH_MS);
   const getMetrics = useViewHistory(METRICS_HISTORY);
   const metrics = getMetrics();
-  if (comparePositions(player.position(), player.edge()) >= 0)
-    metrics.syncWithView(player.view(), player.position());
   const times = { nowUs, edgeUs: Math.max(edge.timeUs, nowUs) };
   return {
     eventCount,
     metrics,
     range: computeTimeRange(metrics, times, span),
-    present: plotContextOf(view, nowUs),
+    present: plotContextOf(view, nowUs, player.availability()),
   };
 }

@@ -11,6 +11,7 @@
 import { isLogScreen, isOperationsScreen, isPracticeName } from '../lessons/questions/names.ts';
 import { describeActWithTime } from '../scenario/acts/acts.ts';
 import { DEFAULT_RUN } from '../scenario/presets.ts';
+import { Emitter } from '../sim/engine/emitter.ts';
 import { needsManualRecovery } from '../status/cluster/classify.ts';
 import { dismissStaleUndo } from './browser/dismiss-stale-undo.ts';
 import { focusStatusGroup } from './browser/group-focus.ts';
@@ -113,18 +114,6 @@ const NOTHING_PENDING_MESSAGES: Readonly<Record<Grain, string>> = {
   commit: 'No commit is pending. Send a write first.',
 };
 
-/** Passes screen reader announcements from their producers to the components that render them. */
-class AnnouncementBus {
-  readonly #listeners = new Set<(sentence: string) => void>();
-  readonly announce = (sentence: string): void => {
-    for (const listener of this.#listeners) listener(sentence);
-  };
-  readonly subscribe = (listener: (sentence: string) => void): (() => void) => {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  };
-}
-
 /** True if playback should skip idle time between key events. */
 function isGuided(store: AppStore, player: RunPlayer): boolean {
   const { settings, isSimpleView, screen } = store.getState();
@@ -198,8 +187,8 @@ export function createApp(
   const store = createWiredStore(platform, playing.player);
   const { player, frames, stats, stepSelection, stepper, recordSelection, word } = playing;
   const core = { player, store, frames, stepSelection, stepper, recordSelection, word };
-  const announcements = new AnnouncementBus();
-  const { announce } = announcements;
+  const announcements = new Emitter<string>();
+  const announce = announcements.emit;
   const reducedMotion = (): boolean => isMotionReduced(store, platform);
   const timelineFeed = new TimelineDataReader(player);
   const checker: BackgroundChecker = createChecker(core, () => {

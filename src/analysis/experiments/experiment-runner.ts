@@ -1,4 +1,5 @@
 import type { StallReport } from '../../scenario/links/stall-link.ts';
+import { Emitter } from '../../sim/engine/emitter.ts';
 import {
   type BatchRequest,
   type Experiment,
@@ -85,7 +86,8 @@ export function runExperiment<Setup, Batch, Result>(
 export class ExperimentRunner<Setup, Batch, Result> {
   readonly #experiment: Experiment<Setup, Batch, Result>;
   readonly #threads: ThreadProvider;
-  readonly #listeners = new Set<() => void>();
+  readonly #changes = new Emitter();
+  readonly subscribe = this.#changes.subscribe;
   #state: ExperimentState<Setup, Result> = INITIAL_STATE;
   #workers: WorkerThread[] = [];
 
@@ -95,11 +97,6 @@ export class ExperimentRunner<Setup, Batch, Result> {
   }
 
   readonly state = (): ExperimentState<Setup, Result> => this.#state;
-
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  };
 
   /**
    * Starts the experiment, canceling any that is in progress. Reuses the previous result if the
@@ -242,6 +239,6 @@ export class ExperimentRunner<Setup, Batch, Result> {
 
   #setState(state: ExperimentState<Setup, Result>): void {
     this.#state = state;
-    for (const listener of this.#listeners) listener();
+    this.#changes.emit();
   }
 }

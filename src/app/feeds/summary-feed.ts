@@ -10,6 +10,7 @@
 
 import { narrateEvent } from '../../sim/aurora/narration/narrate.ts';
 import type { NarrationLine } from '../../sim/aurora/narration/narration-line.ts';
+import { Emitter } from '../../sim/engine/emitter.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { describeEngineFault } from '../player/engine-fault-text.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -53,8 +54,11 @@ export interface SummaryFeedDeps {
  */
 export class SummaryFeed {
   readonly #deps: SummaryFeedDeps;
-  readonly #listeners = new Set<() => void>();
-  readonly #tickListeners = new Set<() => void>();
+  readonly #refreshes = new Emitter();
+  readonly #ticks = new Emitter();
+  readonly onRefresh = this.#refreshes.subscribe;
+  /** For displays of the time. It fires after each refresh, and ten times a second during playback. */
+  readonly onTick = this.#ticks.subscribe;
   readonly #selectStatus: ReturnType<typeof createStatusSelector>;
   #narrator: EventNarrator;
   #scenario: unknown;
@@ -96,23 +100,9 @@ export class SummaryFeed {
     return this.#narrator;
   }
 
-  /** Registers a listener to call after each refresh. */
-  onRefresh(listener: () => void): void {
-    this.#listeners.add(listener);
-  }
-
-  /**
-   * Registers a listener for displays of the time. It is called after each refresh, and ten times a
-   * second in between while the run is playing. Returns a function that unsubscribes.
-   */
-  readonly onTick = (listener: () => void): (() => void) => {
-    this.#tickListeners.add(listener);
-    return () => this.#tickListeners.delete(listener);
-  };
-
   #tick(nowMs: number): void {
     this.#lastTickMs = nowMs;
-    for (const listener of this.#tickListeners) listener();
+    this.#ticks.emit();
   }
 
   refresh(): void {
@@ -125,7 +115,7 @@ export class SummaryFeed {
       this.#narrator = new EventNarrator(narrateEvent, player);
     }
     store.getState().setSummary(this.#buildSummary());
-    for (const listener of this.#listeners) listener();
+    this.#refreshes.emit();
     this.#tick(this.#lastRefreshMs);
   }
 

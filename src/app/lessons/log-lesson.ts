@@ -3,6 +3,7 @@ import { isLogScreen, type LogScreenName } from '../../lessons/questions/names.t
 import { type LinkUiSettings, MAX_UI_VALUE_LENGTH } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
 import { assert } from '../../sim/engine/assert.ts';
+import { Emitter } from '../../sim/engine/emitter.ts';
 import type { LogEditor } from '../log/log-editor.ts';
 import { LANDING_OPENING } from '../questions/runner/question-openings.ts';
 import { isLessonScreen } from '../store/navigation/screen.ts';
@@ -18,8 +19,11 @@ const LINK_KEYS = ['log', 'log2', 'log3', 'log4'];
 /** The reader's own log, and the lesson on the VDL. Each keeps its log while another screen is open. */
 export class LogLesson implements Lesson {
   readonly #deps: LessonDeps;
-  readonly #listeners = new Set<() => void>();
-  #onAnswer = (_editor: LogEditor): void => {};
+  readonly #changes = new Emitter();
+  readonly subscribe = this.#changes.subscribe;
+  readonly #answers = new Emitter<LogEditor>();
+  /** Reports each answer that the reader gives on screen, but not one that comes from a link. */
+  readonly onAnswer = this.#answers.subscribe;
   #editors: Readonly<Record<LogScreenName, LogEditor>> | null = null;
 
   constructor(deps: LessonDeps) {
@@ -30,24 +34,14 @@ export class LogLesson implements Lesson {
   async load(): Promise<void> {
     const { LogEditor } = await import('../log/log-editor.ts');
     const onChange = (): void => this.#followEdit();
-    const log: LogEditor = new LogEditor('log', onChange, () => this.#onAnswer(log));
+    const log: LogEditor = new LogEditor('log', onChange, () => this.#answers.emit(log));
     this.#editors ??= { log, vdl: new LogEditor('vdl', onChange) };
   }
 
   #followEdit(): void {
     const { lesson, markQuestionSeen } = this.#deps.store.getState();
     if (lesson === 'vdl' && this.editor()?.progress() === 'finished') markQuestionSeen(lesson);
-    for (const listener of this.#listeners) listener();
-  }
-
-  subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  };
-
-  /** Sets the listener for answers that are given on screen. A link's answer does not call it. */
-  onAnswer(listener: (editor: LogEditor) => void): void {
-    this.#onAnswer = listener;
+    this.#changes.emit();
   }
 
   ownEditor = (): LogEditor | null => this.#editors?.log ?? null;

@@ -1,21 +1,19 @@
+import { Emitter } from '../../sim/engine/emitter.ts';
+
 /**
  * Notifies subscribers when the player changes. Changes made inside `batch` produce a single
  * notification.
  */
 export class ChangeNotifier {
-  readonly #listeners = new Set<() => void>();
+  readonly #changes = new Emitter();
+  readonly subscribe = this.#changes.subscribe;
   /** The nesting depth of `batch` calls. Notifications are deferred while it is above zero. */
   #batchDepth = 0;
   #isPending = false;
 
-  subscribe(listener: () => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  }
-
   notify(): void {
     this.#isPending = this.#batchDepth > 0;
-    if (!this.#isPending) for (const listener of this.#listeners) listener();
+    if (!this.#isPending) this.#changes.emit();
   }
 
   batch(work: () => void): void {

@@ -14,6 +14,7 @@ import {
 import { quoteValue } from '../../scenario/quote.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { assert } from '../../sim/engine/assert.ts';
+import { Emitter } from '../../sim/engine/emitter.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 import { formatList } from '../../text/format.ts';
@@ -53,8 +54,11 @@ const STEP_SECONDS = 4;
  */
 export class PracticeController {
   readonly #deps: PracticeDeps;
-  readonly #listeners = new Set<() => void>();
-  readonly #answerListeners = new Set<(attempt: Attempt) => void>();
+  readonly #changes = new Emitter();
+  readonly subscribe = this.#changes.subscribe;
+  readonly #answers = new Emitter<Attempt>();
+  /** Reports each answer that the reader gives on screen, but not one that comes from a link. */
+  readonly onAnswer = this.#answers.subscribe;
   /** The last attempt of each kind, so that the reader can look up a rule and return. */
   readonly #attempts = new Map<PracticeName, Attempt>();
   /** The question that each kind was opened from. Several questions can share a kind. */
@@ -80,18 +84,6 @@ export class PracticeController {
   /** Returns the attempt on screen, or null on any other screen. */
   current = (): Attempt | null =>
     this.#current?.name === this.#screenName() ? this.#current : null;
-
-  subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  };
-
-  /**
-   * Reports each answer that the reader gives on screen, but not an answer that comes from a link.
-   */
-  onAnswer(listener: (attempt: Attempt) => void): void {
-    this.#answerListeners.add(listener);
-  }
 
   /** Sets the problem that an address names, or a random one, and checks the address against it. */
   resolve(name: PracticeName, address: PracticeAddress): Result<Attempt> {
@@ -136,7 +128,7 @@ export class PracticeController {
     const attempt = this.current();
     if (!attempt || attempt.answer !== null || attempt.step > 0) return;
     this.#show({ ...attempt, answer });
-    for (const listener of this.#answerListeners) listener({ ...attempt, answer });
+    this.#answers.emit({ ...attempt, answer });
     if (isSoundAnswer(attempt.problem, answer))
       this.#deps.store.getState().markQuestionSeen(attempt.name);
   }
@@ -229,7 +221,7 @@ export class PracticeController {
       else player.open(run, endOfInstant(startUs), null, run.interventions.length);
       this.#current = attempt;
     });
-    for (const listener of this.#listeners) listener();
+    this.#changes.emit();
     if (startUs < toUs) void this.#play(attempt, idleFromUs ?? toUs, toUs);
   }
 

@@ -19,6 +19,7 @@ import type {
   QuestionMoment,
 } from '../../lessons/questions/question.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
+import { Emitter } from '../../sim/engine/emitter.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { skipToEvent } from '../run/skip.ts';
@@ -56,7 +57,9 @@ export class QuestionController {
   readonly #moments: QuestionMoments;
   readonly #playback: QuestionPlayback;
   readonly #actions: QuestionActions;
-  readonly #listeners = new Set<() => void>();
+  readonly #changes = new Emitter();
+  /** Registers a listener for changes to the active question, its sliders, or the zoom level. */
+  readonly subscribe = this.#changes.subscribe;
   readonly #loader: QuestionLoader;
   readonly #opener: QuestionOpener;
   readonly zoom: QuestionZoom;
@@ -82,7 +85,7 @@ export class QuestionController {
     });
     this.#loader = new QuestionLoader(deps);
     const parts = { ...shared, loader: this.#loader, moments: this.#moments };
-    this.zoom = new QuestionZoom({ ...parts, onChange: () => this.#notify() });
+    this.zoom = new QuestionZoom({ ...parts, onChange: () => this.#changes.emit() });
     this.#opener = new QuestionOpener({
       ...parts,
       guide: this.guide,
@@ -111,12 +114,6 @@ export class QuestionController {
     this.#unzoomedQuestion = question;
   }
 
-  /** Registers a listener for changes to the active question, its sliders, or the zoom level. */
-  subscribe(listener: () => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  }
-
   open: QuestionOpener['open'] = (...args) => this.#opener.open(...args);
   start: QuestionOpener['start'] = (...args) => this.#opener.start(...args);
   show: QuestionOpener['show'] = (name) => this.#opener.show(name);
@@ -141,10 +138,6 @@ export class QuestionController {
 
   markFinished = (): void => recordFinished(this.#deps.store);
 
-  #notify(): void {
-    for (const listener of this.#listeners) listener();
-  }
-
   moment = (): QuestionMoment => this.#moments.moment();
 
   /** Undoes the user's last action. Returns false if there is none. */
@@ -167,7 +160,7 @@ export class QuestionController {
   /** Recomputes the caption and the picture after a change that did not come from the player. */
   refresh(): void {
     this.#moments.invalidate();
-    this.#notify();
+    this.#changes.emit();
   }
 
   /** Runs an action suggested by the question, then plays until its result is visible. */
@@ -183,7 +176,7 @@ export class QuestionController {
     if (action.resetsZoom) {
       this.zoom.clear();
       this.#deps.store.getState().setOpened(undefined);
-      this.#notify();
+      this.#changes.emit();
     }
     return this.#actions.run(action);
   }

@@ -5,6 +5,7 @@ import {
   mysqlInterventions,
 } from '../../scenario/comparison/mirrored.ts';
 import type { Run } from '../../scenario/run.ts';
+import { Emitter } from '../../sim/engine/emitter.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import { type BaselineView, buildBaselineView } from '../../sim/mysql/view.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
@@ -29,7 +30,7 @@ interface MysqlRunDeps {
  */
 export class MirroredMysqlRun {
   readonly #deps: MysqlRunDeps;
-  readonly #listeners = new Set<() => void>();
+  readonly #changes = new Emitter();
   #run: Run | null = null;
   #timeline: MysqlTimeline | null = null;
   #commits = new MysqlCommitHistory();
@@ -38,7 +39,7 @@ export class MirroredMysqlRun {
   #view: BaselineView | null = null;
   #isCaughtUp = false;
   #cancelTimer: (() => void) | null = null;
-  #unsubscribe: (() => void) | null = null;
+  #subscriptions: (() => void)[] = [];
 
   constructor(deps: MysqlRunDeps) {
     this.#deps = deps;
@@ -73,25 +74,18 @@ export class MirroredMysqlRun {
    * subscriber starts the simulation.
    */
   readonly subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener);
-    if (this.#unsubscribe === null) {
-      const { player, frames } = this.#deps;
-      const unsubscribers = [
-        player.subscribe(() => this.#catchUp()),
-        frames.onVisibilityChange(() => this.#catchUp()),
-      ];
-      this.#unsubscribe = () => {
-        for (const unsubscribe of unsubscribers) unsubscribe();
-      };
-      this.#catchUp();
+    const { player, frames } = this.#deps;
+    const unsubscribe = this.#changes.subscribe(listener);
+    if (this.#subscriptions.length === 0) {
+      const catchUp = (): void => this.#catchUp();
+      this.#subscriptions = [player.subscribe(catchUp), frames.onVisibilityChange(catchUp)];
+      catchUp();
     }
     return () => {
-      this.#listeners.delete(listener);
-      if (this.#listeners.size > 0) return;
+      unsubscribe();
+      if (this.#changes.hasListeners) return;
       this.#cancelTimer?.();
-      this.#cancelTimer = null;
-      this.#unsubscribe?.();
-      this.#unsubscribe = null;
+      for (const stop of this.#subscriptions.splice(0)) stop();
     };
   };
 
@@ -115,7 +109,7 @@ export class MirroredMysqlRun {
     if (!arrived && !playing) this.#cancelTimer = frames.after(0, () => this.#catchUp());
     this.#view = null;
     this.#version++;
-    for (const listener of this.#listeners) listener();
+    this.#changes.emit();
   }
 
   /**

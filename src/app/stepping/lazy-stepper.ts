@@ -1,6 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
+import { Emitter } from '../../sim/engine/emitter.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { StepSelection } from './step-selection.ts';
 import type { Stepper } from './stepper.ts';
@@ -19,26 +20,23 @@ export class LazyStepper {
   readonly #player: RunPlayer;
   readonly #selection: StepSelection;
   readonly #word: StoreApi<string>;
-  readonly #listeners: (() => void)[] = [];
+  readonly #changes = new Emitter();
+  readonly subscribe = this.#changes.subscribe;
   #stepper: Stepper | null = null;
 
   constructor(player: RunPlayer, selection: StepSelection, word: StoreApi<string>) {
     this.#word = word;
     this.#player = player;
     this.#selection = selection;
-    if (!this.loaded) selection.subscribe(() => this.#stepper || this.#notify());
+    if (!this.loaded) selection.subscribe(() => this.#stepper || this.#changes.emit());
   }
 
   /** The stepper, or null until its code has loaded. */
   get loaded(): Stepper | null {
     if (this.#stepper || !LoadedStepper) return this.#stepper;
     this.#stepper = new LoadedStepper(this.#player, this.#selection, this.#word);
-    this.#stepper.subscribe(() => this.#notify());
+    this.#stepper.subscribe(() => this.#changes.emit());
     return this.#stepper;
-  }
-
-  #notify(): void {
-    for (const listener of this.#listeners) listener();
   }
 
   async #run<T>(command: (stepper: Stepper) => Promise<T>): Promise<T> {
@@ -47,7 +45,6 @@ export class LazyStepper {
     return this.#run(command);
   }
 
-  subscribe = (listener: () => void): void => void this.#listeners.push(listener);
   stop = (): void => this.#selection.setState(null);
   isActive = (): boolean => this.loaded?.isActive() ?? this.#selection.getState() !== null;
   isSeeking = (): boolean => this.loaded?.isSeeking() ?? false;

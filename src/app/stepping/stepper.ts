@@ -11,6 +11,7 @@ import { findStepRemedy, type Remedy } from '../../lessons/stepping/remedy.ts';
 import { type AnyMoment, isWriteMoment, writeOf } from '../../lessons/stepping/step-moment.ts';
 import type { Run } from '../../scenario/run.ts';
 import { type Act, type Intervention, isDropAct } from '../../sim/aurora/intervention.ts';
+import { Emitter } from '../../sim/engine/emitter.ts';
 import { comparePositions, seconds } from '../../sim/engine/time.ts';
 import { hasSameScenarioAndSeed, positionOfDivergence } from '../run/run-history.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -48,7 +49,9 @@ export class Stepper {
   readonly #player: RunPlayer;
   readonly #selection: StepSelection;
   readonly #word: StoreApi<string>;
-  readonly #listeners = new Set<() => void>();
+  readonly #changes = new Emitter();
+  /** Calls the listener when the followed request changes or a command ends. */
+  readonly subscribe = this.#changes.subscribe;
   #follower: Follower | null = null;
   /** Commands run one after another, because each may need several seeks. */
   #queue: Promise<unknown> = Promise.resolve();
@@ -65,20 +68,11 @@ export class Stepper {
       const written = this.#follower && wordInRun(player.run());
       if (written && written !== lastWritten) word.setState(written);
       lastWritten = written ?? lastWritten;
-      this.#notify();
+      this.#changes.emit();
     };
     followSelection();
     selection.subscribe(followSelection);
     player.subscribe(() => this.#stopIfLeft());
-  }
-
-  /** Calls the listener when the followed request changes or a command ends. */
-  subscribe(listener: () => void): void {
-    this.#listeners.add(listener);
-  }
-
-  #notify(): void {
-    for (const listener of this.#listeners) listener();
   }
 
   #requests = (): readonly RequestRef[] => parseRequests(this.#selection.getState());
@@ -139,7 +133,7 @@ export class Stepper {
       } finally {
         this.#pendingCount--;
         this.#stopIfLeft();
-        this.#notify();
+        this.#changes.emit();
       }
     };
     this.#pendingCount++;

@@ -1,4 +1,5 @@
 import type { FrameScheduler } from '../../app/clock/frame-scheduler.ts';
+import { Emitter } from '../../sim/engine/emitter.ts';
 
 /** Calls `listener` with the initial state, and whenever the embed enters or leaves the viewport. */
 export function onVisibilityChange(listener: (isVisible: boolean) => void): void {
@@ -12,12 +13,12 @@ export function onVisibilityChange(listener: (isVisible: boolean) => void): void
  * tab and stops rendering.
  */
 export function pauseWhenOffscreen(frames: FrameScheduler): FrameScheduler {
-  const listeners = new Set<() => void>();
+  const changes = new Emitter();
   let isVisible = false;
   onVisibilityChange((isIntersecting) => {
     if (isIntersecting === isVisible) return;
     isVisible = isIntersecting;
-    for (const listener of listeners) listener();
+    changes.emit();
   });
   return {
     now: () => frames.now(),
@@ -26,10 +27,10 @@ export function pauseWhenOffscreen(frames: FrameScheduler): FrameScheduler {
     after: (ms, callback) => frames.after(ms, callback),
     isVisible: () => isVisible && frames.isVisible(),
     onVisibilityChange: (listener) => {
-      listeners.add(listener);
+      const stopListening = changes.subscribe(listener);
       const unsubscribe = frames.onVisibilityChange(listener);
       return () => {
-        listeners.delete(listener);
+        stopListening();
         unsubscribe();
       };
     },

@@ -1,4 +1,5 @@
 import { type ComponentType, useSyncExternalStore } from 'react';
+import { Emitter } from '../../sim/engine/emitter.ts';
 
 type LazyComponent<P> = ComponentType<P> & {
   /** Loads the code ahead of time, so that the first render needs no fallback. Never rejects. */
@@ -20,13 +21,13 @@ export function lazyComponent<P extends object>(
   let current = Fallback;
   let request: Promise<void> | null = null;
   let failed = false;
-  const listeners = new Set<() => void>();
+  const changes = new Emitter();
   const setComponent = (component: ComponentType<P>): void => {
     current = component;
-    for (const listener of listeners) listener();
+    changes.emit();
   };
   const onLoadError = (error: unknown): void => {
-    if (listeners.size === 0) {
+    if (!changes.hasListeners) {
       request = null;
       return;
     }
@@ -41,11 +42,11 @@ export function lazyComponent<P extends object>(
     return request;
   };
   const subscribe = (listener: () => void): (() => void) => {
-    listeners.add(listener);
+    const stopListening = changes.subscribe(listener);
     void preload();
     return () => {
-      listeners.delete(listener);
-      if (!failed || listeners.size > 0) return;
+      stopListening();
+      if (!failed || changes.hasListeners) return;
       // Reset so that the next mount retries the load, in case the network is back.
       current = Fallback;
       request = null;

@@ -6,6 +6,8 @@
  * `encoding.ts`, while `EncoderWatchdog` detects stalls. Frames depend only on simulated time, so a
  * slow machine produces the same video.
  */
+
+import { createStore } from 'zustand/vanilla';
 import { nextTask } from '../../../app/clock/next-task.ts';
 import { createCanvasSurface } from '../../../graphics/render/surface.ts';
 import type { Run } from '../../../scenario/run.ts';
@@ -39,10 +41,9 @@ export class VideoExporter {
   lastRangeInput: TimeRangeInput | null = null;
   /** The steps of the screen on which the user last opened the form. */
   lastSteps: readonly VideoStep[] = [];
-  readonly #listeners = new Set<() => void>();
   #run: Run | null = null;
   #player: OffscreenPlayer | null = null;
-  #progress: VideoExportProgress | null = null;
+  readonly #progress = createStore<VideoExportProgress | null>(() => null);
   #abortController = new AbortController();
   /** Interrupts the seek for a preview frame that is no longer needed. */
   #cancelPreview = (): void => {};
@@ -50,11 +51,8 @@ export class VideoExporter {
   /** Serializes access to the offscreen player. */
   #queue: Promise<unknown> = Promise.resolve();
 
-  readonly progress = (): VideoExportProgress | null => this.#progress;
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  };
+  readonly progress = this.#progress.getState;
+  readonly subscribe = this.#progress.subscribe;
 
   get #canvas(): HTMLCanvasElement {
     const canvas = this.previewElement.querySelector('canvas');
@@ -67,11 +65,6 @@ export class VideoExporter {
     this.previewElement.style.setProperty('--ratio', String(width / height));
     this.#surface.resize(width, height, scale / devicePixelRatio);
     return new VideoRenderer(player, spec, this.#surface);
-  }
-
-  #setProgress(progress: VideoExportProgress | null): void {
-    this.#progress = progress;
-    for (const listener of this.#listeners) listener();
   }
 
   /**
@@ -119,7 +112,11 @@ export class VideoExporter {
     this.#abortController = new AbortController();
     const { signal } = this.#abortController;
     this.#cancelPreview();
-    this.#setProgress({ completedCount: 0, totalCount: videoFrameCount(spec), remainingMs: null });
+    this.#progress.setState({
+      completedCount: 0,
+      totalCount: videoFrameCount(spec),
+      remainingMs: null,
+    });
     return this.withPlayer(run, async (offscreen) => {
       this.#cancelExport = () => offscreen.player.pause();
       const renderer = this.#createRenderer(offscreen, spec);
@@ -134,7 +131,7 @@ export class VideoExporter {
       }
     }).finally(() => {
       this.#cancelExport = () => {};
-      this.#setProgress(null);
+      this.#progress.setState(null);
     });
   }
 
@@ -150,7 +147,7 @@ export class VideoExporter {
       this.#abortController.signal.throwIfAborted();
       const nowMs = performance.now();
       if (nowMs - notifiedMs > PROGRESS_INTERVAL_MS) {
-        this.#setProgress({
+        this.#progress.setState({
           completedCount,
           totalCount,
           remainingMs: ((nowMs - startMs) / completedCount) * (totalCount - completedCount),

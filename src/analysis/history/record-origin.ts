@@ -6,10 +6,8 @@ import type { Lsn, SessionId } from '../../sim/database/ids.ts';
 /** Where a segment got a record from: the writer, or a peer segment through gossip. */
 export type RecordSource = { readonly from: 'writer' } | { readonly from: SegmentId };
 
-const notesOf = ({ notes }: AuroraEvent): readonly AuroraNote[] => notes;
-
 const sessionThatLogged = (event: AuroraEvent, lsn: Lsn): SessionId | null =>
-  notesOf(event).flatMap((note) =>
+  event.notes.flatMap((note) =>
     note.type === 'mtr-closed' && note.records.some((record) => record.lsn === lsn)
       ? [note.session]
       : [],
@@ -54,7 +52,7 @@ export function findRecordSource(
   lsn: Lsn,
 ): RecordSource | null {
   for (const event of events) {
-    const [source] = notesOf(event).flatMap((note) => recordSourcesIn(note, segment, lsn));
+    const [source] = event.notes.flatMap((note) => recordSourcesIn(note, segment, lsn));
     if (source) return source;
   }
   return null;

@@ -1,11 +1,13 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
-import type { ClusterView, HostView, InstanceView } from '../../sim/aurora/view/view.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { AZS, type Az } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
+import { findNodeOrInstance } from '../../status/components/nodes.ts';
 import { isPausedOrWaiting, playUntilReply } from '../replies/play-until-reply.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import { findSegment } from '../selectors/segments.ts';
 import type { AppStore, EntityRef } from '../store/app-store.ts';
 
 /**
@@ -20,19 +22,12 @@ export function selectedNodeOrInstance(
     case 'node':
     case 'instance':
       return selection.id;
-    case 'segment': {
-      const segments = view.groups.flatMap((group) => group.segments);
-      return segments.find((segment) => segment.id === selection.id)?.host ?? null;
-    }
+    case 'segment':
+      return findSegment(view, selection.id)?.host ?? null;
     default:
       return null;
   }
 }
-
-const findHost = (view: ClusterView, id: ActorId | null): HostView | undefined =>
-  view.hosts.find((host) => host.id === id);
-const findInstance = (view: ClusterView, id: ActorId | null): InstanceView | undefined =>
-  view.instances.find((instance) => instance.id === id);
 
 /**
  * Returns the selected Availability Zone, or the zone that contains the selected item. Returns null
@@ -41,7 +36,7 @@ const findInstance = (view: ClusterView, id: ActorId | null): InstanceView | und
 export function selectedZone(selection: EntityRef | null, view: ClusterView): Az | null {
   if (selection?.kind === 'zone') return AZS.find((az) => az === selection.id) ?? null;
   const actorId = selectedNodeOrInstance(selection, view);
-  return findHost(view, actorId)?.az ?? findInstance(view, actorId)?.az ?? null;
+  return findNodeOrInstance(view, actorId)?.az ?? null;
 }
 
 /**

@@ -1,18 +1,14 @@
 import { PALETTE_NAMES, paletteTitles } from '../../graphics/scene/theme/palettes.ts';
-import { alwaysEnabled } from './always-enabled.ts';
-import type { Command, CommandContext } from './command.ts';
-
-const THEMES = ['system', 'light', 'dark'] as const;
+import { THEMES } from '../store/storage.ts';
+import type { CommandContext, CommandSpec } from './command.ts';
 
 /** Returns the commands that change the theme, the message labels, and the color palette. */
-export function appearanceCommands({ store }: CommandContext): readonly Command[] {
+export function appearanceCommands({ store }: CommandContext): readonly CommandSpec[] {
   return [
     {
       id: 'theme',
       group: 'Page',
       title: () => `Theme: ${store.getState().settings.theme}`,
-      keys: [],
-      enabled: alwaysEnabled,
       run: () => {
         const { updateSettings, settings } = store.getState();
         const next = THEMES[(THEMES.indexOf(settings.theme) + 1) % THEMES.length] ?? 'system';
@@ -26,8 +22,6 @@ export function appearanceCommands({ store }: CommandContext): readonly Command[
         store.getState().settings.labels === 'few'
           ? 'Show more message labels'
           : 'Show fewer message labels',
-      keys: [],
-      enabled: alwaysEnabled,
       isPressed: () => store.getState().settings.labels === 'few',
       run: () => {
         const { updateSettings, settings } = store.getState();
@@ -35,12 +29,10 @@ export function appearanceCommands({ store }: CommandContext): readonly Command[
       },
     },
     ...PALETTE_NAMES.map(
-      (palette): Command => ({
+      (palette): CommandSpec => ({
         id: `colours-${palette}`,
         group: 'Page',
         title: () => `Colors: ${paletteTitles[palette]}`,
-        keys: [],
-        enabled: alwaysEnabled,
         isPressed: () => store.getState().settings.palette === palette,
         run: () => store.getState().updateSettings({ palette }),
       }),

@@ -38,6 +38,9 @@ export interface Command {
   run(): void | Promise<void>;
 }
 
+/** Defines a command. By default, it has no shortcut and is always enabled. */
+export type CommandSpec = Omit<Command, 'keys' | 'enabled'> & Partial<Command>;
+
 /** Operations that the UI provides to commands, which have no access to the DOM. */
 export interface CommandShell {
   /** Moves keyboard focus to the next (1) or previous (-1) region of the page. */

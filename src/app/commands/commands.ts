@@ -38,7 +38,7 @@ export function createCommands(
     ...generalCommands(context),
     toggleSimpleViewCommand(context),
     ...appearanceCommands(context),
-  ];
+  ].map((spec): Command => ({ keys: [], enabled: () => true, ...spec }));
   return all.map((command) =>
     withEnabledCheck(adaptToPractice(adaptToLog(command, context), practice), context.store),
   );

@@ -3,28 +3,27 @@ import { undoAndReturn } from '../run/undo-and-return.ts';
 import type { AppState } from '../store/app-store.ts';
 import { isClickToKillActive } from '../store/ui-state.ts';
 import { flushImmediateEvents } from './acts.ts';
-import { alwaysEnabled } from './always-enabled.ts';
-import type { Command, CommandContext } from './command.ts';
+import type { CommandContext, CommandSpec } from './command.ts';
 import { entityActionCommands } from './entity-actions.ts';
 
 /**
  * Returns the commands that inject and clear faults, along with undo, redo, and branch switching.
  */
-export function faultCommands(context: CommandContext): readonly Command[] {
+export function faultCommands(context: CommandContext): readonly CommandSpec[] {
   const actionCommands = entityActionCommands(context, 'Fault');
   const killMode = killModeCommand(context);
   /**
    * Picks the command for the X key: it kills or restarts the selected node, instance, or zone.
    * With no selection, it toggles kill mode.
    */
-  const resolveCommand = (): Command => {
+  const resolveCommand = (): CommandSpec => {
     const { selection } = context.store.getState();
     const id = selection?.kind === 'zone' ? 'crash-zone' : 'crash';
     return (selection && actionCommands.find((command) => command.id === id)) ?? killMode;
   };
-  const crash: Partial<Command> = {
+  const crash: Partial<CommandSpec> = {
     title: () => resolveCommand().title(),
-    enabled: () => resolveCommand().enabled(),
+    enabled: () => resolveCommand().enabled?.() ?? true,
     isPressed: () => resolveCommand().isPressed?.() ?? false,
     run: () => resolveCommand().run(),
   };
@@ -37,20 +36,18 @@ export function faultCommands(context: CommandContext): readonly Command[] {
   ];
 }
 
-const killModeCommand = ({ store }: CommandContext): Command => ({
+const killModeCommand = ({ store }: CommandContext): CommandSpec => ({
   id: 'kill-mode',
   group: 'Fault',
   title: () =>
     isClickToKillActive(store.getState()) ? 'Exit kill mode' : 'Kill mode: click a node to kill it',
-  keys: [],
-  enabled: alwaysEnabled,
   isPressed: () => isClickToKillActive(store.getState()),
   run: () => store.getState().setKillMode(!isClickToKillActive(store.getState())),
 });
 
 const isOnFirstScreen = ({ screen }: AppState): boolean => screen.kind === 'first';
 
-const historyCommands = ({ player, store, stepper }: CommandContext): readonly Command[] => [
+const historyCommands = ({ player, store, stepper }: CommandContext): readonly CommandSpec[] => [
   {
     id: 'undo',
     group: 'Fault',
@@ -86,7 +83,6 @@ const historyCommands = ({ player, store, stepper }: CommandContext): readonly C
     id: 'switch-back',
     group: 'Fault',
     title: () => 'Switch back to the previous branch',
-    keys: [],
     enabled: () => player.branches().length > 0 || 'This run has no other branch.',
     run: () => {
       const [branch] = player.branches();

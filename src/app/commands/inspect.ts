@@ -2,8 +2,7 @@ import type { TxnId } from '../../sim/database/ids.ts';
 import type { AppState, EntityRef } from '../store/app-store.ts';
 import { isClickToKillActive, isClusterDiagramVisible } from '../store/ui-state.ts';
 import { VIEW_TABS } from '../store/views.ts';
-import { alwaysEnabled } from './always-enabled.ts';
-import type { Command, CommandContext } from './command.ts';
+import type { CommandContext, CommandSpec } from './command.ts';
 import { panelCommands } from './panels.ts';
 import { zoomCommands } from './zoom.ts';
 
@@ -13,16 +12,15 @@ const GROUP_KEYS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
  * Returns the commands that control what is displayed: views, zoom, selection, protection groups,
  * and panels.
  */
-export function inspectCommands(context: CommandContext): readonly Command[] {
+export function inspectCommands(context: CommandContext): readonly CommandSpec[] {
   const { store } = context;
   return [
     ...VIEW_TABS.map(
-      (view, i): Command => ({
+      (view, i): CommandSpec => ({
         id: `view-${view.id}`,
         group: 'Inspect',
         title: () => `${view.title} view`,
         keys: [`${i + 1}`],
-        enabled: alwaysEnabled,
         isPressed: () => store.getState().tab === view.id,
         run: () => store.getState().setTab(view.id),
       }),
@@ -33,7 +31,6 @@ export function inspectCommands(context: CommandContext): readonly Command[] {
       title: () =>
         store.getState().asTable ? 'Show the view as a diagram' : 'Show the view as a table',
       keys: ['Shift+T'],
-      enabled: alwaysEnabled,
       isPressed: () => store.getState().asTable,
       run: () => store.getState().setAsTable(!store.getState().asTable),
     },
@@ -41,8 +38,6 @@ export function inspectCommands(context: CommandContext): readonly Command[] {
       id: 'legend',
       group: 'Inspect',
       title: () => (store.getState().legend ? 'Hide the legend' : 'Show the legend'),
-      keys: [],
-      enabled: alwaysEnabled,
       isPressed: () => store.getState().legend,
       run: () => store.getState().setLegend(!store.getState().legend),
     },
@@ -50,8 +45,6 @@ export function inspectCommands(context: CommandContext): readonly Command[] {
       id: 'bill',
       group: 'Inspect',
       title: () => 'Show estimated cost',
-      keys: [],
-      enabled: alwaysEnabled,
       run: () => {
         store.getState().setTab('metrics');
         store.getState().setBillOpen(true);
@@ -66,7 +59,7 @@ export function inspectCommands(context: CommandContext): readonly Command[] {
   ];
 }
 
-function focusGroupCommand({ player, store }: CommandContext, digit: number): Command {
+function focusGroupCommand({ player, store }: CommandContext, digit: number): CommandSpec {
   const group = digit - 1;
   return {
     id: `focus-group-${group}`,
@@ -81,7 +74,7 @@ function focusGroupCommand({ player, store }: CommandContext, digit: number): Co
 }
 
 /** Opens the action menu for the focused item, or for the selection if no item has focus. */
-function menuCommand({ shell, store }: CommandContext): Command {
+function menuCommand({ shell, store }: CommandContext): CommandSpec {
   const subject = (): EntityRef | null => shell.focusedEntity() ?? store.getState().selection;
   return {
     id: 'menu',
@@ -99,7 +92,7 @@ function menuCommand({ shell, store }: CommandContext): Command {
  * Toggles following a single write through the cluster. It follows the selected transaction, or the
  * latest one if none is selected.
  */
-function followWriteCommand({ store }: CommandContext): Command {
+function followWriteCommand({ store }: CommandContext): CommandSpec {
   const txnToFollow = (): TxnId | null => {
     const { selection, summary } = store.getState();
     if (selection?.kind === 'transaction') return Number(selection.id);
@@ -113,7 +106,6 @@ function followWriteCommand({ store }: CommandContext): Command {
     group: 'Inspect',
     title: () =>
       store.getState().followedTxn === null ? 'Follow one write' : 'Stop following the write',
-    keys: [],
     enabled: () =>
       store.getState().followedTxn !== null ||
       txnToFollow() !== null ||
@@ -129,12 +121,11 @@ function followWriteCommand({ store }: CommandContext): Command {
  * opened page or machine, followed write, selection. In the simple view, the last layer is the
  * stepper or the lesson, unless a tour is showing it.
  */
-const escapeCommand = (context: CommandContext): Command => ({
+const escapeCommand = (context: CommandContext): CommandSpec => ({
   id: 'escape',
   group: 'Inspect',
   title: () => 'Close, exit kill mode, or clear the selection',
   keys: ['Escape'],
-  enabled: alwaysEnabled,
   run: () => {
     const state = context.store.getState();
     if (state.menu) state.openMenu(null);

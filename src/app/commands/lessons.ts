@@ -1,9 +1,12 @@
 import { formatStepRef, parseStepRef } from '../../lessons/steps/step-ref.ts';
-import { alwaysEnabled } from './always-enabled.ts';
-import type { Command, CommandContext } from './command.ts';
+import type { CommandContext, CommandSpec } from './command.ts';
 
 /** Returns the commands that open a chapter, step through it and present a lesson. */
-export function lessonCommands({ store, lessons, questions }: CommandContext): readonly Command[] {
+export function lessonCommands({
+  store,
+  lessons,
+  questions,
+}: CommandContext): readonly CommandSpec[] {
   const lastStep = () => parseStepRef(store.getState().settings.story.last);
   const requireChapter = (): true | string =>
     store.getState().screen.kind === 'chapter' || 'Open a chapter first.';
@@ -13,15 +16,12 @@ export function lessonCommands({ store, lessons, questions }: CommandContext): r
       group: 'Lessons',
       title: () => (lastStep() ? 'Continue the last chapter' : 'Start the first chapter'),
       keywords: ['story'],
-      keys: [],
-      enabled: alwaysEnabled,
       run: () => questions.open(formatStepRef(lastStep() ?? { chapter: 's00', step: '' })),
     },
     {
       id: 'chapter-next',
       group: 'Lessons',
       title: () => 'Next step of the chapter',
-      keys: [],
       // This is not a global shortcut, because scrollable widgets need the key.
       stageKeys: ['PageDown'],
       enabled: requireChapter,
@@ -31,7 +31,6 @@ export function lessonCommands({ store, lessons, questions }: CommandContext): r
       id: 'chapter-back',
       group: 'Lessons',
       title: () => 'Previous step of the chapter',
-      keys: [],
       stageKeys: ['PageUp'],
       enabled: requireChapter,
       run: () => lessons.move(-1),
@@ -44,7 +43,6 @@ export function lessonCommands({ store, lessons, questions }: CommandContext): r
           ? 'Exit presentation mode'
           : 'Presentation mode: large text, and keys for a remote',
       keys: ['P'],
-      enabled: alwaysEnabled,
       isPressed: () => store.getState().presenting,
       run: () => {
         const { presenting, setPresenting, setSimpleView } = store.getState();

@@ -6,7 +6,7 @@ import type { RunPlayer } from '../run/run-player.ts';
 import { findRowUncachedOnReplica } from '../selectors/uncached-row.ts';
 import { isClusterDiagramVisible } from '../store/ui-state.ts';
 import { performActWithToast } from './acts.ts';
-import type { Command, CommandContext } from './command.ts';
+import type { CommandContext, CommandSpec } from './command.ts';
 
 type PageNote = Extract<AuroraNote, { readonly type: `page-${string}` }>;
 type PageRequestedNote = Extract<AuroraNote, { readonly type: 'page-requested' }>;
@@ -90,11 +90,10 @@ async function playPageReconstruction(player: RunPlayer): Promise<void> {
 /**
  * Reads a row that is not in a replica's cache, to show how a storage node reconstructs the page.
  */
-export const pageReconstructionCommand = ({ player, store }: CommandContext): Command => ({
+export const pageReconstructionCommand = ({ player, store }: CommandContext): CommandSpec => ({
   id: 'page-from-log',
   group: 'Workload',
   title: () => 'Watch a page being reconstructed',
-  keys: [],
   enabled: () => checkUncachedPage(player),
   run: async () => {
     const row = findRowUncachedOnReplica(player);

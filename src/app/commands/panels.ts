@@ -1,7 +1,6 @@
 import { activePanel } from '../store/settings.ts';
 import type { PanelName } from '../store/storage.ts';
-import { alwaysEnabled } from './always-enabled.ts';
-import type { Command, CommandContext } from './command.ts';
+import type { CommandContext, CommandSpec } from './command.ts';
 
 const PANEL_TITLES: Readonly<Record<PanelName, readonly [title: string, ...others: string[]]>> = {
   inspect: ['Inspect', 'inspector', 'details', 'properties'],
@@ -13,7 +12,7 @@ const PANEL_TITLES: Readonly<Record<PanelName, readonly [title: string, ...other
  * Returns a command to open each side panel, and a toggle that closes the open panel or reopens the
  * last one.
  */
-export function panelCommands({ store }: CommandContext): readonly Command[] {
+export function panelCommands({ store }: CommandContext): readonly CommandSpec[] {
   let last: PanelName = 'inspect';
   const currentPanel = (): PanelName | null => activePanel(store.getState());
   return [
@@ -22,7 +21,6 @@ export function panelCommands({ store }: CommandContext): readonly Command[] {
       group: 'Page',
       title: () => (currentPanel() ? 'Close the panel' : 'Open the panel'),
       keys: ['T'],
-      enabled: alwaysEnabled,
       isPressed: () => currentPanel() !== null,
       run: () => {
         const panel = currentPanel();
@@ -30,15 +28,13 @@ export function panelCommands({ store }: CommandContext): readonly Command[] {
         store.getState().openPanel(panel ? null : last);
       },
     },
-    ...Object.entries(PANEL_TITLES).map(([name, [title, ...keywords]]): Command => {
+    ...Object.entries(PANEL_TITLES).map(([name, [title, ...keywords]]): CommandSpec => {
       const panel = name as PanelName;
       return {
         id: `panel-${name}`,
         group: 'Page',
         title: () => `Open the ${title} panel`,
         keywords,
-        keys: [],
-        enabled: alwaysEnabled,
         isPressed: () => currentPanel() === panel,
         run: () => store.getState().openPanel(panel),
       };

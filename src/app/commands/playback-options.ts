@@ -1,13 +1,12 @@
 import type { LoopRange } from '../run/playback-bounds.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
-import { alwaysEnabled } from './always-enabled.ts';
-import type { Command, CommandContext } from './command.ts';
+import type { CommandContext, CommandSpec } from './command.ts';
 
 /**
  * Returns the commands for skipping idle time, the timeline scale, looping, and the run history.
  */
-export function playbackOptionCommands({ player, store }: CommandContext): readonly Command[] {
+export function playbackOptionCommands({ player, store }: CommandContext): readonly CommandSpec[] {
   return [
     skipIdleCommand(store),
     timeScaleCommand(store),
@@ -17,36 +16,30 @@ export function playbackOptionCommands({ player, store }: CommandContext): reado
       group: 'Time',
       title: () => 'Run history',
       keywords: ['history of this run'],
-      keys: [],
-      enabled: alwaysEnabled,
       run: () => store.getState().openDialog('history'),
     },
   ];
 }
 
-function skipIdleCommand(store: AppStore): Command {
+function skipIdleCommand(store: AppStore): CommandSpec {
   const isGuided = (): boolean => store.getState().settings.pace === 'guided';
   return {
     id: 'guided-pace',
     group: 'Time',
     title: () => 'Skip idle time',
     keywords: ['guided pace'],
-    keys: [],
-    enabled: alwaysEnabled,
     isPressed: isGuided,
     run: () => store.getState().updateSettings({ pace: isGuided() ? 'steady' : 'guided' }),
   };
 }
 
-function timeScaleCommand(store: AppStore): Command {
+function timeScaleCommand(store: AppStore): CommandSpec {
   const isScaledByKeyEvents = (): boolean => store.getState().settings.timeScale === 'beats';
   return {
     id: 'beats-scale',
     group: 'Time',
     title: () => 'Scale the timeline by key events',
     keywords: ['timeline in beats'],
-    keys: [],
-    enabled: alwaysEnabled,
     isPressed: isScaledByKeyEvents,
     run: () =>
       store.getState().updateSettings({ timeScale: isScaledByKeyEvents() ? 'time' : 'beats' }),
@@ -69,7 +62,7 @@ function loopAround(shownUs: number, edgeUs: number): LoopRange {
   return { fromUs: Math.max(0, toUs - 2 * halfWidthUs), toUs };
 }
 
-function loopCommands(player: RunPlayer): readonly Command[] {
+function loopCommands(player: RunPlayer): readonly CommandSpec[] {
   const currentLoop = (): LoopRange =>
     player.loop() ?? loopAround(player.shownUs(), player.edge().timeUs);
   return [
@@ -78,8 +71,6 @@ function loopCommands(player: RunPlayer): readonly Command[] {
       group: 'Time',
       title: () => (player.loop() ? 'Stop looping' : 'Loop around this moment'),
       keywords: ['repeat'],
-      keys: [],
-      enabled: alwaysEnabled,
       isPressed: () => player.loop() !== null,
       run: () => player.setLoop(player.loop() ? null : currentLoop()),
     },
@@ -87,15 +78,12 @@ function loopCommands(player: RunPlayer): readonly Command[] {
       id: 'loop-from',
       group: 'Time',
       title: () => 'Set loop start here',
-      keys: [],
-      enabled: alwaysEnabled,
       run: () => player.setLoop(withLoopStart(player.shownUs(), currentLoop())),
     },
     {
       id: 'loop-to',
       group: 'Time',
       title: () => 'Set loop end here',
-      keys: [],
       enabled: () => player.shownUs() > 0 || 'Already at the start of the run.',
       run: () => player.setLoop(withLoopEnd(player.shownUs(), currentLoop())),
     },

@@ -1,16 +1,13 @@
-import { alwaysEnabled } from './always-enabled.ts';
-import type { Command, CommandContext } from './command.ts';
+import type { CommandContext, CommandSpec } from './command.ts';
 
 /**
  * Toggles between the landing page ("simple view") and the workbench, and saves the choice for the
  * next visit.
  */
-export const toggleSimpleViewCommand = ({ store }: CommandContext): Command => ({
+export const toggleSimpleViewCommand = ({ store }: CommandContext): CommandSpec => ({
   id: 'simple',
   group: 'Page',
   title: () => (store.getState().isSimpleView ? 'Show all tools' : 'Show the simple view'),
-  keys: [],
-  enabled: alwaysEnabled,
   run: () => {
     const { updateSettings, setPresenting, setSimpleView } = store.getState();
     const simple = !store.getState().isSimpleView;

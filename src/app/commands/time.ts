@@ -2,17 +2,16 @@ import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { DEFAULT_PLAYBACK_RATE, nextPlaybackRate } from '../player/playback.ts';
 import { isAwaitingReply } from '../replies/blocked-reason.ts';
-import type { Grain, RunPlayer, StepDirection } from '../run/run-player.ts';
+import type { RunPlayer } from '../run/run-player.ts';
 import { skipToEvent } from '../run/skip.ts';
 import { isStatusChangeOrConsoleReply } from '../run/skip-target.ts';
 import { currentWorkload } from '../run/workload.ts';
 import type { AppStore } from '../store/app-store.ts';
 import { PAUSE_REASONS, type PauseReason } from '../store/event-filter.ts';
-import { alwaysEnabled } from './always-enabled.ts';
-import type { Command, CommandContext } from './command.ts';
+import type { CommandContext, CommandSpec } from './command.ts';
 
 /** Returns the commands for play, pause, stepping, seeking, speed, and breakpoints. */
-export function timeCommands({ player, store }: CommandContext): readonly Command[] {
+export function timeCommands({ player, store }: CommandContext): readonly CommandSpec[] {
   return [
     {
       id: 'play',
@@ -24,7 +23,6 @@ export function timeCommands({ player, store }: CommandContext): readonly Comman
       keys: ['K'],
       stageKeys: ['Space'],
       timelineKeys: ['Space'],
-      enabled: alwaysEnabled,
       run: () => (player.state() === 'paused' ? player.play() : player.pause()),
     },
     skipCommand(player, store),
@@ -46,7 +44,7 @@ const hasControlMessageInFlight = (player: RunPlayer): boolean =>
  * Skips to the event that ends the current wait, such as a failover step or a SQL reply. If there
  * is no wait, skips to the next commit.
  */
-const skipCommand = (player: RunPlayer, store: AppStore): Command => ({
+const skipCommand = (player: RunPlayer, store: AppStore): CommandSpec => ({
   id: 'skip',
   group: 'Time',
   title: () => 'Skip to what happens next',
@@ -80,86 +78,53 @@ const skipCommand = (player: RunPlayer, store: AppStore): Command => ({
   },
 });
 
-interface StepSpec {
-  readonly id: string;
-  readonly title: string;
-  readonly key: string;
-  readonly timelineKey: string;
-  readonly grain: Grain;
-  readonly direction: StepDirection;
-}
-
-const STEPS: readonly StepSpec[] = [
+/** Each pair has the value for a step forward, and then the one for a step back. */
+const STEPS = [
   {
-    id: 'step',
-    title: 'Next event',
-    key: '.',
-    timelineKey: 'ArrowRight',
     grain: 'event',
-    direction: 1,
+    noun: 'event',
+    ids: ['step', 'step-back'],
+    keys: ['.', ','],
+    timelineKeys: ['ArrowRight', 'ArrowLeft'],
   },
   {
-    id: 'step-back',
-    title: 'Previous event',
-    key: ',',
-    timelineKey: 'ArrowLeft',
-    grain: 'event',
-    direction: -1,
-  },
-  {
-    id: 'next-beat',
-    title: 'Next key event',
-    key: ']',
-    timelineKey: 'Shift+ArrowRight',
     grain: 'beat',
-    direction: 1,
+    noun: 'key event',
+    ids: ['next-beat', 'previous-beat'],
+    keys: [']', '['],
+    timelineKeys: ['Shift+ArrowRight', 'Shift+ArrowLeft'],
   },
   {
-    id: 'previous-beat',
-    title: 'Previous key event',
-    key: '[',
-    timelineKey: 'Shift+ArrowLeft',
-    grain: 'beat',
-    direction: -1,
-  },
-  {
-    id: 'next-commit',
-    title: 'Next commit',
-    key: '}',
-    timelineKey: 'PageUp',
     grain: 'commit',
-    direction: 1,
+    noun: 'commit',
+    ids: ['next-commit', 'previous-commit'],
+    keys: ['}', '{'],
+    timelineKeys: ['PageUp', 'PageDown'],
   },
-  {
-    id: 'previous-commit',
-    title: 'Previous commit',
-    key: '{',
-    timelineKey: 'PageDown',
-    grain: 'commit',
-    direction: -1,
-  },
-];
+] as const;
 
-const stepCommands = (player: RunPlayer): readonly Command[] =>
-  STEPS.map(({ id, title, key, timelineKey, grain, direction }) => ({
-    id,
-    group: 'Time',
-    title: () => title,
-    keys: [key],
-    timelineKeys: [timelineKey],
-    repeats: true,
-    enabled: () => direction === 1 || player.count() > 0 || 'Already at the start of the run.',
-    run: () => player.step(grain, direction),
-  }));
+const stepCommands = (player: RunPlayer): readonly CommandSpec[] =>
+  STEPS.flatMap(({ grain, noun, ids, keys, timelineKeys }) =>
+    ([0, 1] as const).map(
+      (back): CommandSpec => ({
+        id: ids[back],
+        group: 'Time',
+        title: () => `${back ? 'Previous' : 'Next'} ${noun}`,
+        keys: [keys[back]],
+        timelineKeys: [timelineKeys[back]],
+        repeats: true,
+        enabled: () => !back || player.count() > 0 || 'Already at the start of the run.',
+        run: () => player.step(grain, back ? -1 : 1),
+      }),
+    ),
+  );
 
-const jumpCommands = (player: RunPlayer): readonly Command[] => [
+const jumpCommands = (player: RunPlayer): readonly CommandSpec[] => [
   {
     id: 'start',
     group: 'Time',
     title: () => 'Go to the start of the run',
-    keys: [],
     timelineKeys: ['Home'],
-    enabled: alwaysEnabled,
     run: () => player.seek(START_POSITION),
   },
   {
@@ -168,12 +133,11 @@ const jumpCommands = (player: RunPlayer): readonly Command[] => [
     title: () => 'Go to the latest event',
     keys: ['L'],
     timelineKeys: ['End'],
-    enabled: alwaysEnabled,
     run: () => player.seek(player.edge()),
   },
 ];
 
-const speedCommands = (player: RunPlayer): readonly Command[] => [
+const speedCommands = (player: RunPlayer): readonly CommandSpec[] => [
   {
     id: 'faster',
     group: 'Time',
@@ -199,7 +163,6 @@ const speedCommands = (player: RunPlayer): readonly Command[] => [
     group: 'Time',
     title: () => 'Default speed',
     keys: ['\\'],
-    enabled: alwaysEnabled,
     run: () => player.setRate(DEFAULT_PLAYBACK_RATE),
   },
 ];
@@ -215,13 +178,11 @@ export const PAUSE_REASON_LABELS: Readonly<Record<PauseReason, string>> = {
 };
 
 /** Returns a toggle command for each breakpoint, with IDs such as `pause-on-fourth-ack`. */
-const pauseOnCommands = (store: AppStore): readonly Command[] =>
+const pauseOnCommands = (store: AppStore): readonly CommandSpec[] =>
   PAUSE_REASONS.map((reason) => ({
     id: `pause-on-${reason.replace(' ', '-')}`,
     group: 'Time',
     title: () => `Pause on ${PAUSE_REASON_LABELS[reason]}`,
-    keys: [],
-    enabled: alwaysEnabled,
     isPressed: () => store.getState().pauseOn.includes(reason),
     run: () => store.getState().togglePauseOn(reason),
   }));

@@ -1,10 +1,10 @@
 import { currentWorkload } from '../run/workload.ts';
 import { performActWithToast } from './acts.ts';
-import type { Command, CommandContext } from './command.ts';
+import type { CommandContext, CommandSpec } from './command.ts';
 import { entityActionCommands } from './entity-actions.ts';
 
 /** Returns the commands that send reads and writes and that toggle the steady workload. */
-export function workloadCommands(context: CommandContext): readonly Command[] {
+export function workloadCommands(context: CommandContext): readonly CommandSpec[] {
   const { player, store } = context;
   return [
     ...entityActionCommands(context, 'Workload'),
@@ -14,7 +14,6 @@ export function workloadCommands(context: CommandContext): readonly Command[] {
       title: () =>
         currentWorkload(player).on ? 'Stop the steady workload' : 'Start a steady workload',
       keys: ['U'],
-      enabled: () => true,
       isPressed: () => currentWorkload(player).on,
       run: () => {
         const workload = currentWorkload(player);

@@ -16,8 +16,6 @@ export interface PauseContext {
 const areWritesBlocked = (view: ClusterView): boolean =>
   view.groups.some(({ writesOk }) => !writesOk);
 
-const notesOf = ({ notes }: AuroraEvent): readonly AuroraNote[] => notes;
-
 /**
  * True for the notes that can change how many segments are available. Other events do not need a
  * quorum check.
@@ -49,7 +47,7 @@ export function createPausePredicate(
   if (reasons.length === 0) return null;
   let wasBlocked = reasons.includes('quorum lost') && areWritesBlocked(context.view());
   const losesQuorum = (event: AuroraEvent): boolean => {
-    if (!notesOf(event).some(changesHealth)) return false;
+    if (!event.notes.some(changesHealth)) return false;
     const isBlocked = areWritesBlocked(context.view());
     const lost = isBlocked && !wasBlocked;
     wasBlocked = isBlocked;
@@ -58,15 +56,15 @@ export function createPausePredicate(
   const matchesReason = (reason: PauseReason, event: AuroraEvent): boolean => {
     switch (reason) {
       case 'fourth ack':
-        return notesOf(event).some((note) => note.type === 'acked' && note.copies === note.needed);
+        return event.notes.some((note) => note.type === 'acked' && note.copies === note.needed);
       case 'commit':
         return isCommitEvent(event);
       case 'quorum lost':
         return losesQuorum(event);
       case 'gap':
-        return notesOf(event).some(({ type }) => type === 'gap-found');
+        return event.notes.some(({ type }) => type === 'gap-found');
       case 'failure':
-        return event.envelope.lost !== null || notesOf(event).some(isFailure);
+        return event.envelope.lost !== null || event.notes.some(isFailure);
       case 'filter':
         return context.passesFilter(event);
       default:

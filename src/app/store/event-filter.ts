@@ -11,15 +11,15 @@ export interface EventFilter {
 }
 
 /** The kinds of event on which the user can choose to pause playback automatically. */
-export type PauseReason = 'fourth ack' | 'commit' | 'quorum lost' | 'gap' | 'failure' | 'filter';
-export const PAUSE_REASONS: readonly PauseReason[] = [
+export const PAUSE_REASONS = [
   'fourth ack',
   'commit',
   'quorum lost',
   'gap',
   'failure',
   'filter',
-];
+] as const;
+export type PauseReason = (typeof PAUSE_REASONS)[number];
 
 export interface EventFilterSlice {
   readonly filter: EventFilter;

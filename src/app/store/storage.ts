@@ -21,7 +21,7 @@ interface PanelSettings {
   readonly size: number;
 }
 
-const THEMES = ['system', 'light', 'dark'] as const;
+export const THEMES = ['system', 'light', 'dark'] as const;
 const MOTIONS = ['system', 'full', 'reduced'] as const;
 const VERBOSITIES = ['milestones', 'off', 'every step'] as const;
 const PACES: readonly [PaceMode, ...PaceMode[]] = ['steady', 'guided'];

@@ -1,2 +1,0 @@
-/** The `enabled` function for commands that are always available. */
-export const alwaysEnabled = (): true => true;

@@ -1,6 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
-import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
 import { DEFAULT_LINK, decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { createCheckerObserver } from '../../web/transcript/checker-observer.ts';
 import { evaluateCondition } from '../conditions/watch.ts';
@@ -13,9 +11,6 @@ import type { ChapterStep } from '../steps/step.ts';
 import { stepRangeOf } from '../steps/step-range.ts';
 import { formatStepRef } from '../steps/step-ref.ts';
 import { CHAPTERS } from './chapters.ts';
-
-/** Which machines get a row depends only on the view, so any run can supply the rest. */
-const IDLE_SOURCE = RunSource.preset('quiet').source();
 
 /** Returns each text of a step with the number of words that fit a phone's screen. */
 function limitedTexts({ intro, midpoint, outcome, action, prediction }: ChapterStep) {
@@ -97,24 +92,9 @@ describe.each(SIMULATED_CHAPTERS.map((each) => [each.chapter.id, each] as const)
       },
     );
 
-    const clusterViewSteps = walked.filter(({ step }) => step.view === 'cluster');
-    it.each(clusterViewSteps.map((one) => [one.step.id, one] as const))(
-      '%s focuses only on entities in the cluster view',
-      (_id, { step, view }) => {
-        const group = view.groups[0]!;
-        const { zones } = deriveClusterModel({ ...IDLE_SOURCE, view, group });
-        const availableKeys = [
-          ...view.groups.map(({ id }) => `group:${id}`),
-          ...zones.flatMap(({ az, instances, nodes }) => [
-            `zone:${az}`,
-            ...instances.map(({ id }) => `instance:${id}`),
-            ...nodes.map(({ id }) => `node:${id}`),
-            ...nodes.flatMap(({ segments }) => segments.map(({ id }) => `segment:${id}`)),
-          ]),
-        ];
-        expect(step.focus.filter((key) => !availableKeys.includes(key))).toEqual([]);
-      },
-    );
+    it('follows only protection groups that exist', () => {
+      for (const { step, view } of walked) expect(step.group ?? 0).toBeLessThan(view.groups.length);
+    });
 
     it.each(chapter.steps.map((step) => [step.id, step] as const))(
       '%s meets the length and style rules',

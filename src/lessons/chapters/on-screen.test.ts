@@ -21,7 +21,7 @@ const STEPS = CHAPTERS.flatMap(({ id, steps }) =>
 it.each(STEPS)('%s mentions only parts of the UI that are visible', (_, step) => {
   const text = stepTexts(step).join(' ');
   const notVisible = UI_REFERENCES.filter(
-    ([pattern, requiredView]) => pattern.test(text) && requiredView !== step.view,
+    ([pattern, requiredView]) => pattern.test(text) && requiredView !== (step.view ?? 'cluster'),
   );
   expect(notVisible.map(([pattern]) => pattern.exec(text)?.[0])).toEqual([]);
 });

@@ -25,8 +25,6 @@ export const KILL_A_NODE_CHAPTER: Chapter = {
           'Its data is split into four [[protection groups (PGs)|PG]], each on six of the nodes. Kill any node: which groups are affected?',
         more: 'The nodes are spread over three [[Availability Zones (AZs)|AZ]], each with its own power and network. An application is writing rows. Each change is sent as a [[redo record]] to the six nodes of one group.',
       },
-      view: 'cluster',
-      focus: ['node:B2'],
       picture: { show: ['all segments'], highlight: ALL_MACHINES },
       action: { label: 'Kill node B2', acts: [{ op: 'crash', target: 'B2' }] },
       until: {

@@ -19,8 +19,7 @@ export const TWO_TIERS_CHAPTER: Chapter = {
           'The instances handle SQL, transactions, and locks. The [[storage nodes|node]] keep the data.',
         more: 'Only the [[writer]] can change data. The two [[read replicas|replica]], R1 and R2, serve read-only queries. Data is divided into fixed-size [[pages|page]].',
       },
-      view: 'cluster',
-      focus: ['instance:W', 'group:1'],
+      group: 1,
       picture: { opened: { id: 'W' }, hide: ['count', 'durable line', 'messages'] },
       action: { label: 'Look inside the writer' },
       outcome: {
@@ -42,8 +41,7 @@ export const TWO_TIERS_CHAPTER: Chapter = {
           'Each node here holds two pieces of it, called [[segments|segment]]. A segment is up to 10 GB of pages, plus their log.',
         more: 'Storage nodes are purpose-built servers with local disks, and each also holds segments of other clusters’ volumes. Aurora does not use EBS, the AWS network block store (SIGMOD 2017). Citations of SIGMOD 2017 and SIGMOD 2018 refer to the two papers that Aurora’s designers presented at that conference.',
       },
-      view: 'cluster',
-      focus: ['group:0'],
+      group: 0,
       picture: {
         show: ['all segments'],
         hide: ['count', 'durable line', 'messages', 'logs', 'client'],

@@ -21,8 +21,7 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
         claim: { batchesSent: 0, showsInside: true },
         more: 'The INSERT changed two [[pages|page]] in the writer’s memory: the page that receives the row, and an undo page. Each change, and then the commit, produced a record. A batch goes to the six segments of one [[protection group|PG]].',
       },
-      view: 'cluster',
-      focus: ['instance:W', 'group:1'],
+      group: 1,
       picture: { opened: { id: 'W' }, follows: 'write', hide: ['count', 'durable line'] },
       prediction: {
         question: 'When does the writer send a batch?',
@@ -67,8 +66,7 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
           'Each column of the logs is one LSN. A single writer assigns them all, so the whole volume has one order.',
         more: 'The order does not depend on a record’s page, table, or protection group. In Redoscope an LSN counts records; in MySQL’s InnoDB it counts bytes of log.',
       },
-      view: 'cluster',
-      focus: ['group:1'],
+      group: 1,
       picture: {
         follows: 'write',
         show: ['axis', 'mtrs', 'all columns'],
@@ -95,8 +93,7 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
         detail:
           'The client waits until the log is durable up to that record: stored on four of the six segments.',
       },
-      view: 'cluster',
-      focus: ['group:1'],
+      group: 1,
       picture: { follows: 'write', show: ['axis', 'all columns'] },
       action: { label: 'Wait for the commit' },
       until: { noted: { type: 'commit-returned' } },

@@ -19,8 +19,6 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
         detail:
           'They hold [[protection group (PG)|PG]] 1, one of four. Now write a row at the other end of the same table.',
       },
-      view: 'cluster',
-      focus: ['group:0', 'group:1'],
       picture: { follows: 'write', show: ['all segments'], hide: ['durable line', 'client'] },
       prediction: {
         question: 'Which nodes receive the second row’s redo records?',
@@ -77,8 +75,6 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
         detail:
           'Write two rows, one in PG 0 and one in PG 1. Each group receives only its own records, and the groups never communicate.',
       },
-      view: 'cluster',
-      focus: ['group:0', 'group:1'],
       picture: { show: ['all segments', 'all columns'], hide: ['client'], highlight: ALL_MACHINES },
       action: {
         label: 'Write both rows',

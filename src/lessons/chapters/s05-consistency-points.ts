@@ -40,8 +40,7 @@ export const CONSISTENCY_POINT_STEPS: readonly ChapterStep[] = [
         'This new cluster loses messages. A triangle marks each segment’s [[segment complete LSN (SCL)|SCL]]: its last record before a missing one.',
       more: 'Each row is one node’s log, and each column is one LSN. A cross marks a record that the segment missed. Every ack reports the segment’s SCL to the writer.',
     },
-    view: 'cluster',
-    focus: ['group:0'],
+    group: 0,
     picture: {
       show: ['all columns', 'segments'],
       hide: ['mtrs', 'vcl', 'durable line', 'count', 'messages', 'other groups'],
@@ -69,8 +68,6 @@ export const CONSISTENCY_POINT_STEPS: readonly ChapterStep[] = [
         'The PGCL is 1003 in PG 0 and 1006 in PG 1. The VCL stops before the first record above its own group’s PGCL: 1005.',
       more: 'The volume is the database’s whole storage. The writer reads its log in LSN order, across all groups. Nothing is lost in PG 1, so will another record there move the VCL?',
     },
-    view: 'cluster',
-    focus: ['group:0', 'group:1'],
     picture: {
       show: ['all columns', 'segments'],
       hide: ['count', 'messages'],
@@ -100,8 +97,6 @@ export const CONSISTENCY_POINT_STEPS: readonly ChapterStep[] = [
         'The restarted writer has forgotten every ack, so [[crash recovery|recovery]] asks the segments for their SCLs. Will it find the same VDL, 1003?',
       more: 'Finding every commit takes only three segments of each group, a [[read quorum]]. Reopening for writes takes four.',
     },
-    view: 'cluster',
-    focus: ['group:0', 'group:1'],
     picture: {
       show: ['all columns', 'segments'],
       hide: ['epochs', 'messages'],

@@ -31,8 +31,7 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
         detail:
           'The writer sent one row’s changes, as [[redo records|redo record]], to six [[segments|segment]]. Each sends an ack once they are on its disk.',
       },
-      view: 'cluster',
-      focus: ['group:1'],
+      group: 1,
       picture: { follows: 'write' },
       prediction: {
         question: 'AZ A has acked twice. Which other acks are needed?',
@@ -81,7 +80,6 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
           'Each green bar in the chart is the latency of one commit. The application will now write 400 times per second.',
       },
       view: 'metrics',
-      focus: ['instance:W'],
       action: { label: 'Start the workload', acts: [steadyLoadAct(400)] },
       until: { noted: COMMIT_RETURNED, times: 200 },
       outcome: {
@@ -109,7 +107,6 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
         more: 'Both its disk and its network slow down.',
       },
       view: 'metrics',
-      focus: ['node:C1'],
       action: {
         label: 'Slow down node C1',
         acts: [{ op: 'slow', target: 'C1', on: true }],
@@ -144,8 +141,7 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
         detail:
           'This is a new, idle cluster. The network will lose the next message to A4, B4, and C4.',
       },
-      view: 'cluster',
-      focus: ['group:1'],
+      group: 1,
       picture: { show: ['segments', 'axis', 'all columns'] },
       opening: idleClusterOpening(NO_FAILURE_DETECTION),
       action: {
@@ -179,8 +175,7 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
           'No messages are lost there, so it will get its acks. Will this second commit return?',
         more: 'A third client reads a row at the same time, to check whether the writer is blocked.',
       },
-      view: 'cluster',
-      focus: ['group:0'],
+      group: 0,
       picture: { show: ['segments', 'axis', 'all columns'], highlight: ALL_MACHINES },
       action: {
         label: 'Write to PG 0',
@@ -216,8 +211,7 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
         detail:
           'Its segments fetch missing records from each other, which is called [[gossip]]. Watch the [[VDL]].',
       },
-      view: 'cluster',
-      focus: ['instance:W', 'group:1'],
+      group: 1,
       picture: { show: ['segments', 'axis', 'all columns'], highlight: ALL_MACHINES },
       action: { label: 'Let the nodes gossip' },
       until: { noted: COMMIT_RETURNED, times: 2 },

@@ -28,8 +28,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
         detail:
           'The other five [[segments|segment]] get the row’s [[redo records|redo record]]. Does the commit wait for C3? Does C3 notice?',
       },
-      view: 'cluster',
-      focus: ['node:C3', 'group:1'],
+      group: 1,
       picture: { show: ['axis', 'all columns'] },
       action: { label: 'Wait for the commit' },
       until: {
@@ -56,8 +55,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
         detail:
           'Each record has a [[backlink|previous record]] to its group’s previous one. C3’s ack will report how complete its log is: its [[segment complete LSN (SCL)|SCL]].',
       },
-      view: 'cluster',
-      focus: ['segment:1/e'],
+      group: 1,
       picture: LOGS_PICTURE,
       prediction: {
         question: 'C3 gets only the second row’s records. What is its SCL?',
@@ -107,8 +105,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
           'Instead, segments [[gossip]]: each reports its [[SCL]] to a peer, and the one that is ahead sends the missing records.',
         more: 'The writer resends only records that have not reached a write quorum.',
       },
-      view: 'cluster',
-      focus: ['segment:1/e'],
+      group: 1,
       picture: LOGS_PICTURE,
       action: { label: 'Let the nodes gossip' },
       until: { noted: GOSSIP_FILLED },
@@ -138,8 +135,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
         headline: 'What if C3 misses more than one message?',
         detail: 'Kill it, then write two more rows while it is down.',
       },
-      view: 'cluster',
-      focus: ['segment:1/e'],
+      group: 1,
       picture: { ...LOGS_PICTURE, hide: ['client'] },
       action: {
         label: 'Kill C3 and write',
@@ -168,8 +164,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
         headline: 'A restarted node cannot know what it missed.',
         detail: 'So it sends its [[SCL]] to a peer, and asks for every later record.',
       },
-      view: 'cluster',
-      focus: ['segment:1/e'],
+      group: 1,
       picture: LOGS_PICTURE,
       action: {
         label: 'Restart C3',
@@ -207,7 +202,6 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
           'The application will write 400 times per second. Each green bar in the chart is the latency of one commit. Will they grow?',
       },
       view: 'metrics',
-      focus: ['instance:W'],
       action: {
         label: 'Start losing messages',
         acts: [{ op: 'loss', ppm: 20_000 }, steadyLoadAct(400)],

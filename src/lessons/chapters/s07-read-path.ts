@@ -45,8 +45,7 @@ export const READ_PATH_CHAPTER: Chapter = {
           'A query needed order 2000, whose page was not in the [[buffer cache]]: a [[cache miss|miss]]. Now change that row.',
         more: 'A cache miss costs a round trip to one segment. Only cache hits return immediately (SIGMOD 2017, §4.2.3).',
       },
-      view: 'cluster',
-      focus: ['instance:W', 'segment:1/a'],
+      group: 1,
       picture: { opened: { id: 'W', page: UNCACHED_PAGE }, hide: ['durable line', 'client'] },
       action: {
         label: 'Update order 2000 twice',
@@ -74,8 +73,7 @@ export const READ_PATH_CHAPTER: Chapter = {
         detail:
           'Page 25 has changed, so a traditional database would have to write it to disk before dropping it. Push it out with other reads.',
       },
-      view: 'cluster',
-      focus: ['instance:W', 'group:1'],
+      group: 1,
       picture: { opened: { id: 'W' }, show: ['axis'], hide: ['client'] },
       action: {
         label: 'Read many other rows',
@@ -108,8 +106,7 @@ export const READ_PATH_CHAPTER: Chapter = {
         detail:
           'The writer will ask for the page as of an LSN, its [[read point]]. That is the [[VDL]] at the time of the read.',
       },
-      view: 'cluster',
-      focus: ['segment:1/a'],
+      group: 1,
       picture: {
         opened: { id: 'A3', page: UNCACHED_PAGE },
         follows: 'read',
@@ -149,8 +146,7 @@ export const READ_PATH_CHAPTER: Chapter = {
         detail:
           'They are nearest to the writer, in its own Availability Zone (AZ). Before they catch up, the writer evicts the page and needs it again.',
       },
-      view: 'cluster',
-      focus: ['segment:1/a', 'segment:1/b'],
+      group: 1,
       picture: { show: ['axis', 'scls'], follows: 'read' },
       opening: OPENING,
       prediction: {

@@ -38,8 +38,7 @@ export const REPLICAS_CHAPTER: Chapter = {
           'It also sent the redo records to both [[read replicas|replica]], in its [[redo stream|log stream]]. Suppose that a client queries R1 at this instant.',
         more: 'Replicas read the same [[volume]] as the [[writer]], but never write to it. Commits never wait for the redo stream (SIGMOD 2017, §4.2.4).',
       },
-      view: 'cluster',
-      focus: ['instance:R1', 'group:1'],
+      group: 1,
       picture: { show: ['replica wires'] },
       prediction: {
         question: 'What does R1 return for order 7?',
@@ -85,8 +84,7 @@ export const REPLICAS_CHAPTER: Chapter = {
         detail:
           'How long after the writer will R1 show the next row? That delay is the [[replica lag]].',
       },
-      view: 'cluster',
-      focus: ['instance:R1', 'group:1'],
+      group: 1,
       picture: { opened: { id: 'R1' } },
       action: { label: 'Write another row', acts: [insertOrder(8, 'pot')] },
       until: {
@@ -118,8 +116,7 @@ export const REPLICAS_CHAPTER: Chapter = {
         detail:
           'Its [[buffer cache]] has room for only a few pages. What does it do with a redo record for any other page?',
       },
-      view: 'cluster',
-      focus: ['instance:W', 'instance:R1', 'group:1'],
+      group: 1,
       picture: { opened: { id: 'R1' } },
       action: { label: 'Update order 2000', acts: [updateOrder(2000, 'pot')] },
       until: {
@@ -146,8 +143,7 @@ export const REPLICAS_CHAPTER: Chapter = {
         headline: 'The next query on R1 will need that page.',
         detail: 'R1 did not keep the redo record. Where does it get the updated row?',
       },
-      view: 'cluster',
-      focus: ['instance:R1', 'group:1'],
+      group: 1,
       picture: { follows: 'read', show: ['replica wires'] },
       action: {
         label: 'Read order 2000 from R1',

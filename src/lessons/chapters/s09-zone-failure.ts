@@ -27,7 +27,6 @@ export const ZONE_FAILURE_CHAPTER: Chapter = {
           'Each hexagon is one [[protection group (PG)|PG]], and its six sectors name the nodes with its [[segments|segment]]. Did some groups lose more than others?',
       },
       view: 'fleet',
-      focus: ['group:0', 'group:1', 'group:2', 'group:3'],
       action: { label: 'Compare the groups' },
       outcome: {
         headline: 'Every group lost two segments and keeps four.',
@@ -54,7 +53,7 @@ export const ZONE_FAILURE_CHAPTER: Chapter = {
           'Losing an AZ plus one more node is called [[AZ+1]]. A client will then update a row in PG 0.',
       },
       view: 'fleet',
-      focus: ['node:B2', 'group:0'],
+      group: 0,
       prediction: {
         question: 'Without B2, which protection groups lose their write quorum?',
         choices: [

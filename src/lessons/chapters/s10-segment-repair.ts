@@ -38,8 +38,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
           'A silent node may come back. How does the cluster notice that this [[segment]] is gone?',
         more: 'A segment becomes suspect when the writer stops getting its acks, or when a monitoring agent cannot reach its node (SIGMOD 2018, §4.1).',
       },
-      view: 'cluster',
-      focus: ['node:B2', 'group:0'],
+      group: 0,
       picture: PICTURE_BEFORE_PREDICTION,
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')] },
       until: {
@@ -75,8 +74,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         detail:
           'The old six include B2, which may still come back. The new six include B3, which is still empty.',
       },
-      view: 'cluster',
-      focus: ['group:0'],
+      group: 0,
       picture: ({ volume }) =>
         volume.allocated > FIRST_COMMIT_LSN ? REPAIR_PICTURE : PICTURE_BEFORE_PREDICTION,
       prediction: {
@@ -130,8 +128,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         detail:
           'It copies up to 10 GB of pages, then the redo records written in the meantime. When is the old member list dropped?',
       },
-      view: 'cluster',
-      focus: ['node:B3', 'group:0'],
+      group: 0,
       picture: REPAIR_PICTURE,
       action: { label: 'Finish the copy' },
       until: {
@@ -163,8 +160,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         detail:
           'Everything that C2 has acknowledged will still be there. Is its segment replaced anyway?',
       },
-      view: 'cluster',
-      focus: ['node:C2', 'group:0'],
+      group: 0,
       picture: REPAIR_PICTURE,
       action: {
         label: 'Kill C2 and write',
@@ -199,8 +195,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         detail:
           'C2 lacks only the latest records, which it can get by [[gossip]]. Which segment is kept, the old or the new?',
       },
-      view: 'cluster',
-      focus: ['node:C2', 'group:0'],
+      group: 0,
       action: {
         label: 'Restart C2',
         acts: [{ op: 'restore', target: 'C2' }],

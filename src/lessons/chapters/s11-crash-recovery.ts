@@ -65,8 +65,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
         detail:
           'The writer sent its [[redo records|redo record]] to [[protection group (PG)|PG]] 0 anyway. Can they become durable without a commit?',
       },
-      view: 'cluster',
-      focus: ['instance:W', 'group:0'],
+      group: 0,
       picture: LOGS_PICTURE,
       action: { label: 'Wait for the acks' },
       until: { all: [{ noted: { type: 'vdl' } }, { check: 'open transactions', atLeast: 1 }] },
@@ -92,8 +91,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
         detail:
           'The open transaction will update another row there. Then a second client will insert a row in PG 1, whose nodes are still reachable.',
       },
-      view: 'cluster',
-      focus: ['group:1'],
+      group: 1,
       picture: gapPicture,
       prediction: {
         question: 'If the writer crashes after both writes, which records survive?',
@@ -150,8 +148,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
         detail: 'A crash also erases its cache, its locks, and the VDL that it computed from acks.',
         more: 'The writer loses its commit queue and two LSNs. One is the [[volume complete LSN (VCL)|VCL]], up to which every record in every protection group has reached a write quorum. The other is the [[VDL]]: the end of the last whole [[mini-transaction|MTR]] at or below the VCL.',
       },
-      view: 'cluster',
-      focus: ['instance:W', 'group:1'],
+      group: 1,
       picture: gapPicture,
       action: { label: 'Kill the writer', acts: [{ op: 'crash', target: 'W' }] },
       until: { check: 'instance', id: 'W', is: 'down' },
@@ -176,8 +173,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
           'Every request carries the [[epoch]], a number. A segment that replies rejects older epochs from then on, which locks out any old writer.',
         more: 'Locking out an old writer that may still be running is called [[fencing]]. The restarted writer asks the segments of every protection group which records they have.',
       },
-      view: 'cluster',
-      focus: ['instance:W', 'group:1'],
+      group: 1,
       picture: RECOVERY_PICTURE,
       action: {
         label: 'Reconnect and restart',
@@ -214,8 +210,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
           'The range covers every LSN above the VDL that the old writer could have used. Segments store it, and ignore records that arrive late.',
         more: 'The range ends at the old writer’s [[LSN allocation limit|LAL]]. Redoscope also copies the surviving records to four segments in every group. Then the writer opens the volume. A traditional database would replay its redo log at this point.',
       },
-      view: 'cluster',
-      focus: ['instance:W', 'group:1'],
+      group: 1,
       picture: RECOVERY_PICTURE,
       action: { label: 'Finish the recovery' },
       until: {
@@ -251,8 +246,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
         detail:
           'The writer must roll it back, which is called [[undo recovery|undo]]. Does a new client have to wait for that?',
       },
-      view: 'cluster',
-      focus: ['instance:W', 'group:0'],
+      group: 0,
       picture: LOGS_PICTURE,
       action: { label: 'Write one row', acts: [insertOrder(7, 'milk')] },
       until: { all: [{ noted: { type: 'commit-returned' } }, { check: 'undone', instance: 'W' }] },

@@ -34,8 +34,6 @@ export const FAILOVER_CHAPTER: Chapter = {
           'The [[control plane]], the service that monitors the instances, waits to be sure. Then it promotes a [[read replica|replica]].',
         more: 'Here the [[writer]] sends one heartbeat per second. Promoting a replica is called [[failover]]. AWS picks the one with the best [[promotion tier|tier]]; Redoscope picks the lowest-numbered one.',
       },
-      view: 'cluster',
-      focus: ['instance:W', 'instance:R1'],
       picture: { show: ['services'], hide: ['logs', 'durable line'] },
       action: { label: 'Wait for the timeout' },
       until: { noted: { type: 'failover', step: 'promoting' } },
@@ -68,8 +66,6 @@ export const FAILOVER_CHAPTER: Chapter = {
         detail: 'Its [[buffer cache]] holds only the pages that its clients have read so far.',
         more: 'R1 raises the [[epoch]], queries a [[read quorum]] (3 of 6 segments) in every protection group, and computes the [[volume durable LSN (VDL)|VDL]]. Then it truncates the log above the VDL and opens the volume.',
       },
-      view: 'cluster',
-      focus: ['instance:R1'],
       picture: { opened: { id: 'R1' } },
       prediction: {
         question: 'What must be copied before R1 can accept writes?',
@@ -126,8 +122,6 @@ export const FAILOVER_CHAPTER: Chapter = {
         detail:
           'The name must now point to R1. Clients may cache the old address for several seconds.',
       },
-      view: 'cluster',
-      focus: ['instance:R1'],
       picture: { show: ['services'] },
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')] },
       until: {
@@ -157,8 +151,7 @@ export const FAILOVER_CHAPTER: Chapter = {
           'A partition hid it from the control plane, so R1 was promoted. It can still reach storage, and acts as the writer: a [[zombie]].',
         more: 'The partition also separates it from the replicas, but one client is still connected to it.',
       },
-      view: 'cluster',
-      focus: ['instance:W', 'instance:R1', 'group:1'],
+      group: 1,
       picture: (view) => ({
         show: ['epochs'],
         hide: ['logs', 'durable line', 'services'],

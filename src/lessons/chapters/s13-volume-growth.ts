@@ -44,7 +44,6 @@ export const VOLUME_GROWTH_CHAPTER: Chapter = {
         more: 'A [[volume]] is made up of 10 GB protection groups, each stored on six nodes, two per Availability Zone.',
       },
       view: 'fleet',
-      focus: ['group:0', 'group:1'],
       prediction: {
         question: 'Where do the new database’s pages go?',
         choices: [
@@ -98,8 +97,7 @@ export const VOLUME_GROWTH_CHAPTER: Chapter = {
         detail:
           'It picks six storage nodes, two per Availability Zone. Normally a full volume triggers this; here you do. Does any data move?',
       },
-      view: 'cluster',
-      focus: ['group:2'],
+      group: 2,
       picture: { show: ['all segments', 'services'], hide: ['logs', 'count', 'durable line'] },
       action: { label: 'Add a protection group', acts: [{ op: 'grow' }] },
       until: { noted: { type: 'geometry-learnt' } },

@@ -21,7 +21,6 @@ export const MYSQL_COMPARISON_CHAPTER: Chapter = {
         more: 'Both logs pass through a chain of four disks, so one slow disk delays every commit (SIGMOD 2017, §3.1). MySQL writes each page twice so that a crash cannot tear both copies. Aurora writes to its six segments in parallel.',
       },
       view: 'compare',
-      focus: ['instance:W'],
       action: {
         label: 'Start the workload',
         acts: [{ op: 'workload', workload: steadyWorkload(100) }],
@@ -46,7 +45,6 @@ export const MYSQL_COMPARISON_CHAPTER: Chapter = {
           'Aurora will lose a replica and two of its six segments. MySQL will lose its standby and the standby’s two disks.',
       },
       view: 'compare',
-      focus: ['zone:B'],
       prediction: {
         question: 'Which system keeps committing without a pause?',
         choices: [

@@ -65,8 +65,7 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
           'Three of six [[segments|segment]] are down, so no write can become durable. A transaction will update two orders anyway.',
         more: 'The writer changes their pages in its [[buffer cache]], sends the [[redo records|redo record]], and waits. A checker examines every event of the run, and reports any rule that is violated.',
       },
-      view: 'cluster',
-      focus: ['instance:W', 'group:0'],
+      group: 0,
       picture: WRITER_OPENED,
       action: {
         label: 'Update two orders',
@@ -94,8 +93,6 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
           'As printed, the paper allows that if the LSN of the page’s last change is “greater than or equal to the [[VDL]]”.',
         more: 'The rule is in SIGMOD 2017, §4.2.3, which calls that LSN the page LSN. In this run, the writer follows it literally. The writer never writes pages, so it ought to evict only a page that storage can reconstruct.',
       },
-      view: 'cluster',
-      focus: ['instance:W'],
       picture: WRITER_OPENED,
       prediction: {
         question: 'Under the printed rule, which page is evicted first?',
@@ -145,8 +142,7 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
         detail:
           'Page 6 is no longer cached, so a [[segment]] must reconstruct it as of the [[VDL]]. What will the transaction see?',
       },
-      view: 'cluster',
-      focus: ['instance:W', 'group:0'],
+      group: 0,
       picture: WRITER_OPENED,
       action: {
         label: 'Read order 1000',
@@ -173,8 +169,6 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
         detail:
           'A page may be evicted only if its last change is at or below the [[VDL]]. Any later read then sees that change.',
       },
-      view: 'cluster',
-      focus: ['instance:W'],
       picture: WRITER_OPENED,
       opening: fullCacheOpening([]),
       action: {

@@ -62,8 +62,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
           'In [[protection group (PG)|PG]] 2, nodes A2 and B2 never receive LSN 1003. B1 and C1 never receive 1005.',
         more: 'Figure 3 of SIGMOD 2018 shows which [[segments|segment]] have which records, and this run reproduces its gaps. The figure counts each record separately: four [[acks|acknowledgement]] make it durable. PG 2 has LSNs 1001, 1003, and 1005, which are 100, 102, and 104 in the figure.',
       },
-      view: 'cluster',
-      focus: ['group:2'],
+      group: 2,
       // The writer's hexagon counts SCLs, which this run's commits ignore.
       picture: { ...FIGURE_PICTURE, hide: [...FIGURE_PICTURE.hide, 'count'] },
       prediction: {
@@ -118,8 +117,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
           'The restarted writer must find the log’s end: [[crash recovery|recovery]]. Here it takes the highest [[segment complete LSN (SCL)|SCL]] of the remaining three.',
         more: 'Three segments of PG 2 should be enough to find every commit. But in this run, commits count individual records, while recovery counts only gap-free logs. Are the two rules compatible?',
       },
-      view: 'cluster',
-      focus: ['group:2', 'node:B2'],
+      group: 2,
       picture: FIGURE_PICTURE,
       action: {
         label: 'Kill all four, then recover',
@@ -150,8 +148,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
           'The paper’s text counts only gap-free logs: four [[SCLs|SCL]] must reach a record. Will the commit at 1005 return?',
         more: 'The text defines the [[PGCL]] as the highest LSN that the SCLs of four segments have reached (SIGMOD 2018, §2.3). This run has the same records and gaps as before.',
       },
-      view: 'cluster',
-      focus: ['group:2'],
+      group: 2,
       picture: FIGURE_PICTURE,
       opening: figure3Opening([], 0.8),
       action: { label: 'Repeat the writes' },
@@ -185,8 +182,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
           'Any three segments include one of the four complete ones. So their highest [[SCL]] is never below an acknowledged commit.',
         more: 'Redoscope’s recovery also merges the individual records that the three segments hold, which can only preserve more of the log.',
       },
-      view: 'cluster',
-      focus: ['group:2'],
+      group: 2,
       picture: FIGURE_PICTURE,
       action: {
         label: 'Kill all four, then recover',

@@ -55,8 +55,6 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
           'In this run, R1 asks the [[segments|segment]] where the log ends first. It raises the [[epoch]], which locks out the old writer, last.',
         more: 'Redoscope normally raises the epoch first. The 2018 paper (§2.4) describes another order: ask the segments how far the log is complete, truncate the rest, and only then raise the epoch. [[Replica|replica]] R1 is slowed down, so that you can act between those steps.',
       },
-      view: 'cluster',
-      focus: ['instance:R1', 'instance:W'],
       picture: epochsPicture,
       action: { label: 'Query the segments' },
       until: { noted: { type: 'recovery', phase: 'truncating' } },
@@ -80,8 +78,7 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         detail:
           'The old writer has not been notified of the promotion, and one of its clients is about to insert a row.',
       },
-      view: 'cluster',
-      focus: ['instance:W', 'group:0'],
+      group: 0,
       picture: epochsPicture,
       prediction: {
         question: 'What happens to a row written on the old writer now?',
@@ -130,8 +127,7 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         detail:
           'It records the [[truncation range|truncated]], the LSNs to discard. Only then does it send the segments the new epoch.',
       },
-      view: 'cluster',
-      focus: ['instance:R1', 'group:0'],
+      group: 0,
       picture: epochsPicture,
       action: { label: 'Continue the recovery' },
       until: { violated: 'I13' },
@@ -154,8 +150,7 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
           'R1 raises the [[epoch]] first, and includes it in its query. Each segment adopts it as it replies.',
         more: 'This is the order that Redoscope normally uses. A segment rejects all older epochs from then on.',
       },
-      view: 'cluster',
-      focus: ['instance:R1', 'group:0'],
+      group: 0,
       picture: epochsPicture,
       opening: slowReplicaOpening([]),
       action: {
@@ -183,8 +178,7 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         detail:
           'It needs a [[write quorum]] of four. Any four segments overlap the [[read quorum]] that replied to R1. Will it get four acks?',
       },
-      view: 'cluster',
-      focus: ['instance:W', 'group:0'],
+      group: 0,
       picture: epochsPicture,
       action: { label: 'Write on the old writer', acts: [insertOrder(7, 'tea')] },
       until: { noted: { type: 'fenced', instance: 'W' } },

@@ -66,8 +66,7 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
           'A row is on its way to the other four [[segments|segment]], which are still a [[write quorum]].',
         more: 'The writer can reach nodes A1, A2, B1, and C2. This run also counts a replacement segment too early, which will matter once a repair starts.',
       },
-      view: 'cluster',
-      focus: ['group:0', 'node:B2', 'node:C1'],
+      group: 0,
       picture: REPAIR_PICTURE,
       action: { label: 'Wait for the acks' },
       until: { noted: { type: 'commit-returned' } },
@@ -96,8 +95,7 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
           'During the change, the paper’s [[read quorum]] is three of the old six or three of the new six. This run takes that literally.',
         more: 'The segment on C2 is marked suspect. The paper gives this [[quorum set]] for reads in SIGMOD 2018, §4.1. Taken literally, it lets the new segment count immediately.',
       },
-      view: 'cluster',
-      focus: ['node:C3', 'node:C2', 'group:0'],
+      group: 0,
       picture: ({ hosts }) => ({
         ...REPAIR_PICTURE,
         copies: hosts.some(({ segments }) => segments.includes(NEW_SEGMENT))
@@ -153,8 +151,6 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
         detail:
           'The partition will end, and the writer will restart. Only B2, C1, and C3 can reply: three of the new six.',
       },
-      view: 'cluster',
-      focus: ['node:B2', 'node:C1', 'node:C3'],
       picture: REPAIR_PICTURE,
       action: { label: 'Kill the writer’s side', acts: crashWriterSideAndRecover },
       until: { violated: 'I13' },
@@ -180,8 +176,6 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
           'C3 counts only after [[hydration]], once it has everything that was durable when it joined. The writer is restarting.',
         more: 'The row has been written, the replacement has started, and the power has failed. Next, [[crash recovery|recovery]] queries the segments. This is the rule that Redoscope normally uses.',
       },
-      view: 'cluster',
-      focus: ['node:B2', 'node:C1', 'node:C3'],
       picture: { ...REPAIR_PICTURE, notes: { C3: { wordings: ['not counted'], tone: 'warn' } } },
       opening: partitionedOpening(
         [],
@@ -215,8 +209,6 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
         headline: 'A1 is one of the four nodes that have the row.',
         detail: 'Its reply would complete a [[read quorum]]: three of the old six.',
       },
-      view: 'cluster',
-      focus: ['node:A1', 'node:C3'],
       picture: REPAIR_PICTURE,
       action: {
         label: 'Restart A1',

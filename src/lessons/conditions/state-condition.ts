@@ -1,5 +1,6 @@
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { Micros } from '../../sim/engine/time.ts';
+import { findInstanceView } from '../../status/components/nodes.ts';
 import type { StateCondition } from './condition.ts';
 
 /**
@@ -19,31 +20,31 @@ export function evaluateStateCondition(condition: StateCondition, view: ClusterV
     case 'open transactions':
       return countOpenTransactions(view) >= condition.atLeast;
     case 'writes':
-      return findGroup(view, condition.group)?.writesOk === (condition.are === 'possible');
+      return view.groups[condition.group]?.writesOk === (condition.are === 'possible');
     case 'reads':
-      return findGroup(view, condition.group)?.readsOk === (condition.are === 'possible');
+      return view.groups[condition.group]?.readsOk === (condition.are === 'possible');
     case 'healthy':
-      return findGroup(view, condition.group)?.healthy === condition.copies;
+      return view.groups[condition.group]?.healthy === condition.copies;
     case 'undone':
-      return findInstance(view, condition.instance)?.undoLeft === 0;
+      return findInstanceView(view, condition.instance)?.undoLeft === 0;
     case 'failover':
       return (view.control.failover !== null) === condition.inProgress;
     case 'write sets':
-      return countWriteSets(findGroup(view, condition.group)) === condition.count;
+      return countWriteSets(view.groups[condition.group]) === condition.count;
     case 'gap':
       return segmentHasGap(view, condition.segment) === condition.open;
     case 'node':
       return nodeHasState(view, condition.id, condition.is);
     case 'instance':
-      return instanceHasRoleOrState(findInstance(view, condition.id), condition.is);
+      return instanceHasRoleOrState(findInstanceView(view, condition.id), condition.is);
     case 'cached':
-      return isCached(findInstance(view, condition.instance), condition.page) === condition.is;
+      return isCached(findInstanceView(view, condition.instance), condition.page) === condition.is;
     case 'lag':
-      return (findInstance(view, condition.instance)?.lagUs ?? 0) >= condition.atLeastUs;
+      return (findInstanceView(view, condition.instance)?.lagUs ?? 0) >= condition.atLeastUs;
     case 'spread':
       return isEvenlySpread(view, condition.copies);
     case 'caught-up':
-      return findInstance(view, condition.instance)?.readPoint === view.volume.vdl;
+      return findInstanceView(view, condition.instance)?.readPoint === view.volume.vdl;
     case 'waiting':
       return countWaitingCommits(view) >= condition.atLeast;
     case 'commit-waiting':
@@ -75,12 +76,6 @@ function isSegmentComplete(view: ClusterView, id: string): boolean {
   if (group === undefined || segment === undefined || segment.state !== 'complete') return false;
   return group.segments.every(({ highest }) => segment.scl >= highest);
 }
-
-const findGroup = (view: ClusterView, id: number): GroupView | undefined =>
-  view.groups.find((group) => group.id === id);
-
-const findInstance = (view: ClusterView, id: string): InstanceView | undefined =>
-  view.instances.find((instance) => instance.id === id);
 
 const isEvenlySpread = ({ groups, zones }: ClusterView, copies: number): boolean =>
   groups.every(({ segments }) =>

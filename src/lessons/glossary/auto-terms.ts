@@ -71,7 +71,7 @@ function markTerms(text: string, seen: Set<string>): readonly ProseToken[] {
     if (seen.has(term)) continue;
     seen.add(term);
     if (start > copiedEnd) pieces.push({ kind: 'text', text: text.slice(copiedEnd, start) });
-    pieces.push({ kind: 'term', text: text.slice(start, end), term, automatic: true });
+    pieces.push({ kind: 'term', text: text.slice(start, end), term });
     copiedEnd = end;
   }
   return copiedEnd < text.length

@@ -3,7 +3,7 @@
  *
  * Entries are grouped by topic in the log, storage, instance, operations and measurement term files.
  * Lesson text marks a term as [[term]] or [[label|term]], which `prose.ts` parses, and `auto-terms.ts`
- * marks the terms that the author left unmarked. `term-introduction.ts` and `chapter-terms.ts` find
+ * marks the terms that the author left unmarked. `term-introduction.ts` finds
  * where a chapter introduces each term.
  */
 import { INSTANCE_TERMS } from './instance-terms.ts';

@@ -4,13 +4,7 @@
  */
 export type ProseToken =
   | { readonly kind: 'text'; readonly text: string }
-  | {
-      readonly kind: 'term';
-      readonly text: string;
-      readonly term: string;
-      /** True if `parseProseWithAutoTerms` marked the term, rather than the author. */
-      readonly automatic?: true;
-    }
+  | { readonly kind: 'term'; readonly text: string; readonly term: string }
   | { readonly kind: 'figure'; readonly name: string };
 
 const MARKUP_PATTERN = /\[\[([^\]|]+)(?:\|([^\]]+))?\]\]|\{([a-zA-Z]+)\}/g;

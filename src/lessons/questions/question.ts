@@ -32,7 +32,7 @@ import type { Caption } from '../../text/caption.ts';
 import type { TextPiece } from '../../text/terms.ts';
 import type { TermKey } from '../glossary/glossary.ts';
 import type { WriteMoment } from '../stepping/step-moment.ts';
-import type { ChapterStep } from '../steps/step.ts';
+import type { StepView } from '../steps/step.ts';
 import type { StepName } from '../steps/step-ref.ts';
 import type { LessonName } from './names.ts';
 
@@ -242,7 +242,7 @@ export interface ChapterPlace {
 
 /** A workbench view that takes the place of the cluster picture. */
 interface QuestionView {
-  readonly tab: ChapterStep['view'];
+  readonly tab: StepView;
   readonly group: number | null;
 }
 

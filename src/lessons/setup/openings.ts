@@ -30,20 +30,16 @@ export const idleClusterOpening = (
 });
 
 /** Opens a cluster 20 ms into a steady stream of small writes, some of which are in flight. */
-export const busyClusterOpening = (seed = 1): PositionedRun => ({
-  run: {
-    scenario: {
-      id: 'first-write',
-      title: 'First write',
-      says: '',
-      config: BASE_CONFIG,
-      lengthUs: 1_000_000,
-    },
-    seed,
-    interventions: [],
-  },
-  at: { timeUs: millis(20), n: 0 },
-});
+export function busyClusterOpening(): PositionedRun {
+  const { run } = idleClusterOpening();
+  const scenario = {
+    ...run.scenario,
+    id: 'first-write',
+    title: 'First write',
+    config: BASE_CONFIG,
+  };
+  return { run: { ...run, scenario }, at: { timeUs: millis(20), n: 0 } };
+}
 
 /**
  * Applies `acts` at an opening's position, and returns a new opening `ms` milliseconds into the
@@ -66,9 +62,8 @@ export function openingWithTimedActs(
   overrides: Partial<ClusterConfig>,
   acts: TimedActs,
   atMs: number,
-  seed = 1,
 ): PositionedRun {
-  const { run } = idleClusterOpening(overrides, seed);
+  const { run } = idleClusterOpening(overrides);
   const interventions = acts.map(([ms, act]) => ({
     at: endOfInstant(Math.round(millis(ms))),
     act,

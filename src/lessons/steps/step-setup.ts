@@ -2,23 +2,12 @@ import { deepEqual } from '../../scenario/json-values.ts';
 import type { Run } from '../../scenario/run.ts';
 import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import type { ChapterStep } from './step.ts';
 import type { StepRange } from './step-range.ts';
 
 /** The approximate real time in which a step should play, regardless of its simulated duration. */
 const TARGET_STEP_SECONDS = 8;
 /** The slowest playback rate for a step. It is slow enough to follow a single write. */
 const MIN_SIM_US_PER_SECOND = 300;
-
-/** Returns the protection group that a step highlights, or null unless there is exactly one. */
-export function focusedGroupOfStep({ focus }: ChapterStep): number | null {
-  const groups = new Set(
-    focus.flatMap((target) => /^(?:group:|segment:)(\d+)/.exec(target)?.[1] ?? []),
-  );
-  if (groups.size > 1) return null;
-  const [group] = groups;
-  return group === undefined ? null : Number(group);
-}
 
 /**
  * True if two runs have the same seed and cluster settings. The settings are compared by value

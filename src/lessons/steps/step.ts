@@ -14,14 +14,8 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Claim } from '../../text/caption.ts';
 import type { NotePattern, StepCondition } from '../conditions/condition.ts';
 
-/** The workbench views that a step can display. */
-type StepView = 'cluster' | 'fleet' | 'metrics' | 'compare';
-
-/**
- * Identifies an entity in the cluster picture, in the format used by links: `node:B2`, `group:0`,
- * `instance:R1`.
- */
-type EntityKey = `${'node' | 'instance' | 'segment' | 'group' | 'zone'}:${string}`;
+/** The workbench views that a step can display in place of the cluster picture. */
+export type StepView = 'fleet' | 'metrics' | 'compare';
 
 /**
  * A multiple-choice question with one correct choice. The feedback for a wrong choice explains why
@@ -81,9 +75,9 @@ export interface ChapterStep {
   readonly title: string;
   /** The text shown before the action. */
   readonly intro: StepText;
-  readonly view: StepView;
-  /** The entities that the step is about. The picture follows their protection group. */
-  readonly focus: readonly EntityKey[];
+  readonly view?: StepView;
+  /** The protection group that the picture follows. The default is the one that the status is about. */
+  readonly group?: number;
   /** What the cluster picture opens, labels, highlights or hides. It may depend on the moment shown. */
   readonly picture?: ClusterOptions | ((view: ClusterView) => ClusterOptions);
   /** Where the step starts. Defaults to where the previous step ended. */

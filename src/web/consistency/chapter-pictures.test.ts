@@ -3,7 +3,6 @@ import { createTestApp } from '../../app/app.testkit.ts';
 import { FrameReader, NO_CHOICES } from '../../app/frames/frame-reader.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import { simulateChapter } from '../../lessons/steps/simulate-chapter.ts';
-import { focusedGroupOfStep } from '../../lessons/steps/step-setup.ts';
 import { findPresetRun } from '../../scenario/preset-run.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 
@@ -34,8 +33,8 @@ it.each(['s03', 's04', 's05'])('in %s, the picture counts the headline’s acks'
   const { player, store, readCounts } = await createWorkbench();
   const counts = [];
   for (const { step, end } of simulateChapter(CHAPTERS.find((each) => each.id === id)!)) {
-    if (step.view !== 'cluster') continue;
-    store.getState().setFocusGroup(focusedGroupOfStep(step));
+    if (step.view) continue;
+    store.getState().setFocusGroup(step.group ?? null);
     player.open(end.run, end.at);
     await player.settled();
     counts.push(...readCounts(false, 0));

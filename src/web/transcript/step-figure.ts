@@ -10,7 +10,6 @@ import { buildMetricsPlots } from '../../graphics/scene/metrics/plots.ts';
 import { computeTimeRange } from '../../graphics/scene/metrics/time-range.ts';
 import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
 import { playedStepPicture, stepPicture } from '../../lessons/questions/chapter/step-picture.ts';
-import type { ChapterStep } from '../../lessons/steps/step.ts';
 import { troubledGroupId } from '../../status/cluster/status-group.ts';
 import { FIGURE_WIDTH_PX, type FigurePicture } from './figure.ts';
 import { estimateTextWidth } from './font-metrics.ts';
@@ -61,31 +60,19 @@ function buildClusterFigure(
   return createClusterRenderer(measure)(model, viewport, display);
 }
 
-function buildMetricsFigure(
-  { step, view, recorder }: RecordedStep,
-  viewport: Viewport,
-): FigurePicture {
+function buildMetricsFigure({ view, recorder }: RecordedStep, viewport: Viewport): FigurePicture {
   const { metrics } = recorder;
   const nowUs = view.timeUs;
   const range = computeTimeRange(metrics, { nowUs, edgeUs: nowUs }, 'auto');
   const plots = buildMetricsPlots(metrics, range, plotContextOf(view, nowUs));
-  const charts = chartIdsFor(step);
-  const chartData = { plots: plots.filter(({ id }) => charts.includes(id)), range, nowUs };
+  const chartData = { plots: plots.filter(({ id }) => id === 'latency'), range, nowUs };
   const description = chartData.plots.map(({ summary }) => `${summary}.`).join(' ');
   return { ...renderChartGrid(chartData, viewport), description };
 }
 
-/**
- * Returns the charts to include in a step's figure: latency, plus replica lag if the step focuses
- * on a replica. There is no room for all charts.
- */
-const chartIdsFor = ({ focus }: ChapterStep): readonly string[] =>
-  focus.some((target) => target.startsWith('instance:R')) ? ['latency', 'lag'] : ['latency'];
-
 /** Returns the protection group that the step highlights, the one in trouble, or the last written. */
 function focusGroupOf({ step, view }: RecordedStep): number {
-  const groupTarget = step.focus.find((target) => target.startsWith('group:'));
-  if (groupTarget) return Number(groupTarget.slice('group:'.length));
+  if (step.group !== undefined) return step.group;
   const newest = Math.max(...view.groups.map(({ tail }) => tail));
   return troubledGroupId(view) ?? view.groups.find(({ tail }) => tail === newest)?.id ?? 0;
 }

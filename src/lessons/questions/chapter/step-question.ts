@@ -8,7 +8,7 @@ import { resolvePlaceholders } from '../../steps/placeholders.ts';
 import type { Chapter, ChapterStep, PredictionQuiz, StepText } from '../../steps/step.ts';
 import { type StepRange, stepRangeOf } from '../../steps/step-range.ts';
 import { formatStepRef, type StepName } from '../../steps/step-ref.ts';
-import { brokenRuleWarning, focusedGroupOfStep, stepPlaybackRate } from '../../steps/step-setup.ts';
+import { brokenRuleWarning, stepPlaybackRate } from '../../steps/step-setup.ts';
 import { createQuestionRenderer } from '../cluster-renderer.ts';
 import { isCrashAct, isRestartAct } from '../prediction/observations.ts';
 import type {
@@ -154,9 +154,7 @@ export function createStepQuestion(chapter: Chapter, index: number): Question {
     ...(prediction && {
       prediction: createPrediction(place.step, step, prediction, range, progress),
     }),
-    ...(view !== 'cluster' && {
-      view: { tab: view, group: focusedGroupOfStep(step) },
-    }),
+    ...(view && { view: { tab: view, group: step.group ?? null } }),
     isGuided: true,
     warning: brokenRuleWarning,
     opening: () => ({ ...range.start, rateUs: stepPlaybackRate(range) }),

@@ -169,6 +169,7 @@ const layers: Readonly<Record<string, Layer>> = {
   'lessons/incidents': { imports: ['analysis/operations', 'scenario', ...model, 'd3-array'] },
   'lessons/practice': {
     imports: [
+      'lessons/stepping',
       'lessons/questions',
       'analysis/cluster-model',
       'analysis/edited-log',

@@ -1,9 +1,8 @@
-import { reconstructLatestPage } from '../../lessons/questions/latest-page.ts';
+import { latestPages } from '../../analysis/history/row/latest-page.ts';
 import { getCurrentWriter } from '../../sim/aurora/view/view-actors.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import { CATALOG_PAGE } from '../../sim/database/pages/layout.ts';
 import { catalogBodyOf, type Page } from '../../sim/database/pages/page.ts';
-import { peekPage } from '../../sim/database/pages/page-cache.ts';
 import {
   type ExplainScan,
   startExplainScan,
@@ -25,9 +24,8 @@ export function listPagesVisited(
 ): readonly VisitedPage[] {
   if (statement.kind !== 'select' && statement.kind !== 'update') return [];
   return player.inspect((world) => {
-    const { cache, sessions } = getCurrentWriter(world).context.db;
-    const getPage = (pageNo: number): Page | undefined =>
-      peekPage(cache, pageNo) ?? reconstructLatestPage({ view: player.view() }, world, pageNo);
+    const { sessions } = getCurrentWriter(world).context.db;
+    const getPage = latestPages(player.view(), world);
     const catalog = getPage(CATALOG_PAGE);
     if (!catalog) return [];
     const started = startExplainScan(

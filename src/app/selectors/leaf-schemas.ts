@@ -1,10 +1,9 @@
-import { reconstructLatestPage } from '../../lessons/questions/latest-page.ts';
+import { latestPages } from '../../analysis/history/row/latest-page.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { getCurrentWriter, type World } from '../../sim/aurora/view/view-actors.ts';
+import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { PageNo } from '../../sim/database/ids.ts';
 import { CATALOG_PAGE } from '../../sim/database/pages/layout.ts';
 import { catalogBodyOf, type LeafBody } from '../../sim/database/pages/page.ts';
-import { peekPage } from '../../sim/database/pages/page-cache.ts';
 import type { GetPage } from '../../sim/database/reads/read-view.ts';
 import { schemaVersionOf } from '../../sim/database/statements/schema.ts';
 import type { Table } from '../../sim/database/statements/table.ts';
@@ -27,9 +26,7 @@ export interface LeafSchemaVersion {
  * writer's buffer cache, or else from storage.
  */
 export function leafSchemaVersions(view: ClusterView, kernel: World): readonly LeafSchemaVersion[] {
-  const { cache } = getCurrentWriter(kernel).context.db;
-  const getPage: GetPage = (pageNo) =>
-    peekPage(cache, pageNo) ?? reconstructLatestPage({ view }, kernel, pageNo);
+  const getPage = latestPages(view, kernel);
   const catalog = getPage(CATALOG_PAGE);
   if (catalog === undefined) return [];
   const tables = catalogBodyOf(catalog).databases.flatMap((database) => database.tables);

@@ -4,11 +4,10 @@ import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
-import { printStatement } from '../../sim/database/statements/print-statement.ts';
-import type { Statement } from '../../sim/database/statements/statement.ts';
 import { assert } from '../../sim/engine/assert.ts';
 import { finalizeHash, randomAt, randomIntBelow } from '../../sim/engine/random/keyed-random.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
+import { readOrderAct, writeWordAct } from '../stepping/word-acts.ts';
 
 /** Longer than the slowest possible write takes to be stored and acknowledged. */
 export const SETTLE_US: Micros = 25_000;
@@ -95,22 +94,9 @@ export const writeRecords = (count: number): Act => ({
 export const startLog = (script: Script): Period =>
   script.add([BLOCK_GOSSIP, writeRecords(script.integer(1, 90))], SETTLE_US);
 
-const sqlAct = (endpoint: string, session: number, statement: Statement): Act => ({
-  op: 'sql',
-  session: FIRST_CONSOLE_SESSION + session,
-  endpoint,
-  statements: [statement],
-  text: printStatement(statement),
+export const updateRow = (id: number, value: string): Act => writeWordAct(id, value, 'W');
+
+export const readRowOnReplica = (id: number): Act => ({
+  ...readOrderAct(id, 'R1'),
+  session: FIRST_CONSOLE_SESSION + 1,
 });
-
-const orderRow = (id: number) =>
-  ({
-    table: { database: 'shop', table: 'orders' },
-    where: [{ column: 'id', is: '=', value: id }],
-  }) as const;
-
-export const updateRow = (id: number, value: string): Act =>
-  sqlAct('W', 0, { kind: 'update', ...orderRow(id), set: [{ column: 'item', value }] });
-
-export const readRowOnReplica = (id: number): Act =>
-  sqlAct('R1', 1, { kind: 'select', ...orderRow(id), columns: 'all', limit: null });

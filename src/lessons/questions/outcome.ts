@@ -1,4 +1,5 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { findFailoverTarget, isFailoverPending } from '../../status/cluster/failover-target.ts';
@@ -7,7 +8,7 @@ import {
   findRecoveringInstance,
   isNodeReachable,
 } from '../../status/components/nodes.ts';
-import { isVolumeOpenedEvent, UNTIL_NEW_WRITER, untilCommits } from './pause-conditions.ts';
+import { UNTIL_NEW_WRITER, untilCommits, untilNote, untilNotes } from './pause-conditions.ts';
 import type { PauseCondition } from './question.ts';
 
 /**
@@ -22,18 +23,9 @@ export const RESTART_TIMING = { timeoutUs: millis(500), rateUs: 100_000 } as con
  * for each of the AZ's segments.
  */
 function untilRestarted(count: number): PauseCondition {
-  let remaining = count;
-  return {
-    matches: ({ notes }) => {
-      remaining -= notes.filter(
-        (note) =>
-          note.type === 'volume-opened' ||
-          (note.type === 'segment-state' && note.state === 'complete'),
-      ).length;
-      return remaining <= 0;
-    },
-    ...RESTART_TIMING,
-  };
+  const isRecovered = (note: AuroraNote): boolean =>
+    note.type === 'volume-opened' || (note.type === 'segment-state' && note.state === 'complete');
+  return { ...untilNotes(count, isRecovered, RESTART_TIMING.timeoutUs), ...RESTART_TIMING };
 }
 
 /**
@@ -54,11 +46,7 @@ function triggersFailover(view: ClusterView, act: Act): boolean {
 
 const UNTIL_FAILOVER_DONE: PauseCondition = {
   ...UNTIL_NEW_WRITER,
-  next: {
-    matches: isVolumeOpenedEvent,
-    timeoutUs: millis(60),
-    rateUs: millis(1),
-  },
+  next: { ...untilNote('volume-opened', millis(60)), rateUs: millis(1) },
 };
 
 /**

@@ -8,17 +8,29 @@ import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { type Micros, seconds } from '../../sim/engine/time.ts';
 import type { PauseCondition } from './question.ts';
 
-/** Pauses after `count` commits have been acknowledged to clients. */
-export function untilCommits(count: number, timeoutUs: Micros): PauseCondition {
+/** Pauses once `count` notes have passed the test. */
+export function untilNotes(
+  count: number,
+  test: (note: AuroraNote) => boolean,
+  timeoutUs: Micros,
+): PauseCondition {
   let remaining = count;
   return {
     matches: ({ notes }) => {
-      remaining -= notes.filter(({ type }) => type === 'commit-returned').length;
+      remaining -= notes.filter(test).length;
       return remaining <= 0;
     },
     timeoutUs,
   };
 }
+
+/** Pauses after `count` commits have been acknowledged to clients. */
+export const untilCommits = (count: number, timeoutUs: Micros): PauseCondition =>
+  untilNotes(count, ({ type }) => type === 'commit-returned', timeoutUs);
+
+/** True for the reply that gives a recovering writer its read quorum. */
+export const isReadQuorumEvent: PauseCondition['matches'] = ({ notes }) =>
+  notes.some((note) => note.type === 'recovery-answered' && note.hasReadQuorum);
 
 /** Pauses after clients have received `count` replies, which is a little after the last commit. */
 export function untilReplies(count: number, timeoutUs: Micros): PauseCondition {
@@ -41,9 +53,6 @@ export const UNTIL_NEW_WRITER: PauseCondition = {
   timeoutUs: seconds(30),
   rateUs: seconds(3.2),
 };
-
-export const isVolumeOpenedEvent: PauseCondition['matches'] = ({ notes }) =>
-  notes.some(({ type }) => type === 'volume-opened');
 
 /**
  * Pauses once the latest write has reached `stage`. `initial` is the write in progress, or null to

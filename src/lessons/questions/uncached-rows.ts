@@ -3,10 +3,9 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { InstanceView } from '../../sim/aurora/view/view.ts';
 import type { PageNo } from '../../sim/database/ids.ts';
-import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
-import { printStatement } from '../../sim/database/statements/print-statement.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
+import { type SqlAct, statementAct } from '../stepping/word-acts.ts';
 
 /** The maximum number of past events to search for updated rows. */
 const MAX_LOOKBACK_EVENTS = 5_000;
@@ -59,14 +58,7 @@ export function* findUncachedRows(
 export function selectAct(
   { table, where }: Pick<UpdateStatement, 'table' | 'where'>,
   replica: ActorId,
-): Act {
+): SqlAct {
   const statement = { kind: 'select', table, columns: 'all', where, limit: null } as const;
-  const text = printStatement(statement);
-  return {
-    op: 'sql',
-    session: FIRST_CONSOLE_SESSION,
-    endpoint: replica,
-    statements: [statement],
-    text,
-  };
+  return statementAct(statement, replica);
 }

@@ -1,3 +1,4 @@
+import { reconstructLatestPage } from '../../analysis/history/row/latest-page.ts';
 import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
 import type { GroupAppearance } from '../../graphics/scene/lesson-diagrams/volume.ts';
 import {
@@ -11,7 +12,6 @@ import {
 } from '../../sim/aurora/settings/volume-limits.ts';
 import { countFreePages } from '../../sim/database/pages/layout.ts';
 import { rendererFor } from './diagram-renderer.ts';
-import { reconstructLatestPage } from './latest-page.ts';
 import type { QuestionMoment, QuestionRenderer } from './question.ts';
 
 const latestLimit = VOLUME_SIZE_LIMITS.at(-1);

@@ -11,7 +11,7 @@ import type { PauseCondition } from './question.ts';
 
 /** The primary key of a row that exists in the questions' sample `orders` table. */
 const SAMPLE_ROW_ID = 1_000;
-const ORDERS_TABLE = { database: 'shop', table: 'orders' } as const;
+export const ORDERS_TABLE = { database: 'shop', table: 'orders' } as const;
 
 const consoleSqlAct = (endpoint: ActorId, ...statements: readonly Statement[]): Act => ({
   op: 'sql',

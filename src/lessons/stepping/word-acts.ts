@@ -25,7 +25,7 @@ const orderRow = (id: number) =>
 
 export type SqlAct = Extract<Act, { readonly op: 'sql' }>;
 
-const statementAct = (statement: Statement, endpoint: ActorId): SqlAct => ({
+export const statementAct = (statement: Statement, endpoint: ActorId): SqlAct => ({
   op: 'sql',
   session: FIRST_CONSOLE_SESSION,
   endpoint,

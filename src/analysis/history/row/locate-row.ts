@@ -1,32 +1,18 @@
 /** Finds the row that a statement names, before the statement has reached its page. */
-import { materializePage } from '../../../sim/aurora/storage/rebuild-page.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { getCurrentWriter, getSegment, type World } from '../../../sim/aurora/view/view-actors.ts';
-import type { PageNo } from '../../../sim/database/ids.ts';
+import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import { CATALOG_PAGE } from '../../../sim/database/pages/layout.ts';
-import type { Page } from '../../../sim/database/pages/page.ts';
-import { peekPage } from '../../../sim/database/pages/page-cache.ts';
 import { findColumnIndex, findTable } from '../../../sim/database/reads/catalog-lookup.ts';
 import { descendToLeaf } from '../../../sim/database/reads/tree.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { isSameName, type Table } from '../../../sim/database/statements/table.ts';
+import { latestPages } from './latest-page.ts';
 import type { RowAddress } from './row-value.ts';
 
 type RowStatement = Extract<Statement, { kind: 'select' | 'insert' | 'update' | 'delete' }>;
 
 export const isRowStatement = (statement: Statement): statement is RowStatement =>
   ['select', 'insert', 'update', 'delete'].includes(statement.kind);
-
-function newestPage(world: World, { groups }: ClusterView, no: PageNo): Page | undefined {
-  const cached = peekPage(getCurrentWriter(world).context.db.cache, no);
-  if (cached) return cached;
-  const group = groups.find(({ firstPage, lastPage }) => firstPage <= no && no <= lastPage);
-  const full = group?.segments.filter(({ kind }) => kind === 'full') ?? [];
-  const [best] = full.sort((a, b) => b.scl - a.scl);
-  if (!best) return undefined;
-  const segment = getSegment(world, best.id).context;
-  return materializePage(segment, no - segment.firstPage, segment.scl) ?? undefined;
-}
 
 function namedKey(statement: RowStatement, { key, columns }: Table): unknown {
   if (statement.kind === 'insert') return statement.columns ? null : statement.rows[0]?.[key];
@@ -48,7 +34,7 @@ export function locateRow(
   view: ClusterView,
   statement: Statement,
 ): RowAddress | null {
-  const getPage = (no: PageNo) => newestPage(world, view, no);
+  const getPage = latestPages(view, world);
   const catalog = getPage(CATALOG_PAGE)?.body;
   if (catalog?.kind !== 'catalogue' || !isRowStatement(statement)) return null;
   const table = findTable(catalog, statement.table, null);

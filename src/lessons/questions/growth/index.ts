@@ -1,5 +1,3 @@
-import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
-import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { engineHasRule } from '../../../sim/aurora/settings/engine-version.ts';
 import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
 import { millis, START_POSITION, seconds } from '../../../sim/engine/time.ts';
@@ -15,6 +13,7 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
+import { sixCopiesRun } from '../six-copies-run.ts';
 import { CURRENT_VOLUME_LIMIT, createVolumeRenderer } from '../volume-picture.ts';
 import { bulkInsertAct, updateRowAction } from '../write-acts.ts';
 import { canWrite, isQueryPending } from '../write-readiness.ts';
@@ -44,20 +43,15 @@ const initialVolume = {
 
 /** Opens an idle cluster with a single, completely full protection group. */
 const opening = (): QuestionOpening => ({
-  run: {
-    scenario: {
-      ...SIX_COPIES_PRESET,
-      config: {
-        ...SIX_COPIES_PRESET.config,
-        pagesPerGroup: PAGES_PER_GROUP,
-        maxGroups: CURRENT_VOLUME_LIMIT.groups,
-        volume: initialVolume,
-        workload: { ...SIX_COPIES_PRESET.config.workload, on: false },
-      },
+  run: sixCopiesRun(
+    {
+      pagesPerGroup: PAGES_PER_GROUP,
+      maxGroups: CURRENT_VOLUME_LIMIT.groups,
+      volume: initialVolume,
+      workload: { on: false },
     },
-    seed: 1,
-    interventions: [],
-  },
+    1,
+  ),
   at: START_POSITION,
   rateUs: 1_800,
 });
@@ -79,9 +73,6 @@ function insertRowsAction(
   const until = rateUs === undefined ? untilCommitted : { ...untilCommitted, rateUs };
   return { acts: [bulkInsertAct(writer, firstId, statements, rows)], until };
 }
-
-const isGroupCreatedEvent = ({ notes }: AuroraEvent): boolean =>
-  notes.some(({ type }) => type === 'group-founded');
 
 /** Returns the caption shown while a write is in progress. */
 function growingCaption(moment: QuestionMoment): QuestionCaption {
@@ -115,12 +106,7 @@ function growingCaption(moment: QuestionMoment): QuestionCaption {
       action: {
         label: `Restart ${downHost.id}`,
         acts: [{ op: 'restore', target: downHost.id }],
-        until: {
-          matches: isGroupCreatedEvent,
-          timeoutUs: seconds(10),
-          rateUs: seconds(1),
-          lingerUs: 1_000,
-        },
+        until: { ...untilNote('group-founded', seconds(10)), rateUs: seconds(1), lingerUs: 1_000 },
       },
     };
   }

@@ -1,8 +1,8 @@
+import { reconstructLatestPage } from '../../../analysis/history/row/latest-page.ts';
 import type { PageUse } from '../../../graphics/scene/lesson-diagrams/group-pages.ts';
 import type { VolumeData } from '../../../graphics/scene/lesson-diagrams/volume-picture.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import { initialSpaceBitmap, pageIndexesInBitmap } from '../../../sim/database/pages/layout.ts';
-import { reconstructLatestPage } from '../latest-page.ts';
 import type { QuestionMoment } from '../question.ts';
 import { committedUpdate } from './update.ts';
 

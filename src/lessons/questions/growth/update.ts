@@ -1,4 +1,6 @@
 /** The update of an old row, which shows that a full protection group still receives redo. */
+
+import { rowChangeOf } from '../../../analysis/history/row/row-change.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import { pastInterventions } from '../prediction/observations.ts';
 import type { QuestionMoment } from '../question.ts';
@@ -25,10 +27,5 @@ export function committedUpdate(
   const { write } = moment;
   if (!write?.isConfirmed || !write.text.startsWith('UPDATE') || write.groups.length === 0)
     return null;
-  const [start] = write.stages;
-  const page = (start ? moment.eventsBetween(start, write.stages[1] ?? start) : [])
-    .flatMap(({ notes }) => notes)
-    .flatMap((note) => (note.type === 'mtr-closed' ? note.records : []))
-    .find(({ delta }) => delta.kind === 'put-row')?.page;
-  return { page, groups: write.groups.map(({ id }) => id) };
+  return { page: rowChangeOf(write)?.page, groups: write.groups.map(({ id }) => id) };
 }

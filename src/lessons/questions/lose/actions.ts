@@ -2,7 +2,7 @@ import { millis, seconds } from '../../../sim/engine/time.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
 import { spellCount, spellNumber } from '../../../text/format.ts';
 import { DEFAULT_WORD } from '../../../text/word.ts';
-import { untilNote } from '../pause-conditions.ts';
+import { isReadQuorumEvent, untilNote } from '../pause-conditions.ts';
 import type { PauseCondition, QuestionAction, QuestionMoment } from '../question.ts';
 import {
   crashActs,
@@ -33,8 +33,7 @@ export const UNTIL_DECIDED: PauseCondition = {
 
 /** Shows the replies slowly, and then hurries through recovery's wait for more. */
 const UNTIL_POLLED: PauseCondition = {
-  matches: ({ notes }) =>
-    notes.some((note) => note.type === 'recovery-answered' && note.hasReadQuorum),
+  matches: isReadQuorumEvent,
   timeoutUs: millis(5),
   rateUs: millis(1.8),
   next: UNTIL_DECIDED,

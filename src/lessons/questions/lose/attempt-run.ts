@@ -5,11 +5,11 @@ import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
-import { printStatement } from '../../../sim/database/statements/print-statement.ts';
-import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import type { QuestionOpening } from '../question.ts';
-import { bulkInsertAct, consoleInsertOrdersAct } from '../write-acts.ts';
+import { sixCopiesRun } from '../six-copies-run.ts';
+import { selectAct } from '../uncached-rows.ts';
+import { bulkInsertAct, consoleInsertOrdersAct, ORDERS_TABLE } from '../write-acts.ts';
 
 export const NODES: readonly string[] = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 export const NEW_WRITER = 'R1';
@@ -29,22 +29,18 @@ export const nodesExcept = (nodes: readonly string[]): readonly string[] =>
 export function openingWithQuorum(writeQuorum: WriteQuorum): QuestionOpening {
   const { config } = SIX_COPIES_PRESET;
   return {
-    run: {
-      scenario: {
-        ...SIX_COPIES_PRESET,
-        config: {
-          ...config,
-          mutations: writeQuorum === 3 ? ['three-writes'] : [],
-          // The insert must not wait for a page from a node that it cannot reach.
-          cachePages: config.pagesPerGroup + 1,
-          // The read would otherwise wait for seconds until the client finds the new writer.
-          detection: { ...config.detection, endpointUs: millis(10) },
-          workload: { ...config.workload, on: false },
-        },
+    run: sixCopiesRun(
+      {
+        mutations: writeQuorum === 3 ? ['three-writes'] : [],
+        // The insert must not wait for a page from a node that it cannot reach.
+        cachePages: config.pagesPerGroup + 1,
+        // The read would otherwise wait for seconds until the client finds the new writer.
+        detection: { ...config.detection, endpointUs: millis(10) },
+        workload: { on: false },
       },
-      seed: 114,
-      interventions: [{ at: endOfInstant(millis(1)), act: bulkInsertAct('W', ROW_ID - 3, 3, 1) }],
-    },
+      114,
+      [{ at: endOfInstant(millis(1)), act: bulkInsertAct('W', ROW_ID - 3, 3, 1) }],
+    ),
     at: endOfInstant(millis(12)),
     rateUs: 1_400,
   };
@@ -87,25 +83,16 @@ export const crashActs = (nodes: readonly string[]): readonly Act[] => [
 export const restartActs = (nodes: readonly string[]): readonly Act[] =>
   nodes.map((target) => ({ op: 'restore', target }));
 
-const SELECT_ROW: Statement = {
-  kind: 'select',
-  table: { database: 'shop', table: 'orders' },
-  columns: 'all',
-  where: [{ column: 'id', is: '=', value: ROW_ID }],
-  limit: null,
-};
+const SELECT_ROW = selectAct(
+  { table: ORDERS_TABLE, where: [{ column: 'id', is: '=', value: ROW_ID }] },
+  CLUSTER_ENDPOINT,
+);
 
-export const SELECT_TEXT = printStatement(SELECT_ROW).replace(/;$/, '');
+export const SELECT_TEXT = SELECT_ROW.text.replace(/;$/, '');
 
 /** Repairs every fault in storage and reads the row. The client retries until the volume is open. */
 export const readActs = (downNodes: readonly string[]): readonly Act[] => [
   ...restartActs(downNodes),
   { op: 'partition', from: NODES, to: ['W', ...NODES], on: false },
-  {
-    op: 'sql',
-    session: READ_SESSION,
-    endpoint: CLUSTER_ENDPOINT,
-    statements: [SELECT_ROW],
-    text: printStatement(SELECT_ROW),
-  },
+  { ...SELECT_ROW, session: READ_SESSION },
 ];

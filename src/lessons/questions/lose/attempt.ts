@@ -14,6 +14,7 @@ import {
 } from '../../../analysis/history/write-lifecycle.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
+import { memoize } from '../../../sim/aurora/view/memoize.ts';
 import { isKeptByRecovery } from '../../../sim/aurora/view/record-state.ts';
 import { isDownOrDestroyed, isNodeReachable } from '../../../status/components/nodes.ts';
 import type { QuestionMoment } from '../question.ts';
@@ -148,11 +149,5 @@ function computeStatus(moment: QuestionMoment): AttemptStatus {
   };
 }
 
-const statuses = new WeakMap<QuestionMoment, AttemptStatus>();
-
 /** The caption and the picture share one reading of each moment. */
-export function attemptStatus(moment: QuestionMoment): AttemptStatus {
-  const status = statuses.get(moment) ?? computeStatus(moment);
-  statuses.set(moment, status);
-  return status;
-}
+export const attemptStatus = memoize(computeStatus);

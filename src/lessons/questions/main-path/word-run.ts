@@ -3,13 +3,13 @@
  * and earlier hold runs without that row, and open the edition of the question that they were made in.
  */
 import type { Run } from '../../../scenario/run.ts';
-import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { cleanWord, DEFAULT_WORD } from '../../../text/word.ts';
 import { wordOfAct } from '../../stepping/word-acts.ts';
 import type { Question, QuestionMoment } from '../question.ts';
+import { sixCopiesRun } from '../six-copies-run.ts';
 
 export const ORDER_ID = 2_000;
 const INITIAL_ITEM = 'book';
@@ -24,13 +24,8 @@ export function createWordRun(
   interventions: readonly Intervention[] = [],
   seed = 114,
 ): Run {
-  const { config } = SIX_COPIES_PRESET;
-  const workload = { ...config.workload, on: false };
-  return {
-    scenario: { ...SIX_COPIES_PRESET, config: { ...config, workload, ...change } },
-    seed,
-    interventions: [actAt(0, { op: 'reserve-row', id: ORDER_ID }), ...interventions],
-  };
+  const reserve = actAt(0, { op: 'reserve-row', id: ORDER_ID });
+  return sixCopiesRun({ workload: { on: false }, ...change }, seed, [reserve, ...interventions]);
 }
 
 export const isWordRun = ({ interventions }: Run): boolean =>

@@ -10,7 +10,6 @@
 import type { CommitRace } from '../../../graphics/scene/lesson-diagrams/commit-race/race.ts';
 import { createRaceRenderer } from '../../../graphics/scene/lesson-diagrams/commit-race/race-picture.ts';
 import { PUBLISHED_IO_RESULTS } from '../../../scenario/comparison/compare.ts';
-import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
@@ -22,6 +21,7 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
+import { sixCopiesRun } from '../six-copies-run.ts';
 import { updateRowAction } from '../write-acts.ts';
 import { prediction } from './prediction.ts';
 import { currentCommitRace, latestSqlIntervention } from './race.ts';
@@ -37,23 +37,10 @@ const SLOW_NODE_ID = 'B1';
 
 /** Opens a cluster with a read-only background workload, so the only writes are the user's. */
 const opening = (): QuestionOpening => ({
-  run: {
-    scenario: {
-      ...SIX_COPIES_PRESET,
-      config: {
-        ...SIX_COPIES_PRESET.config,
-        maxGroups: 1,
-        workload: {
-          ...SIX_COPIES_PRESET.config.workload,
-          perSecond: 1_000,
-          readPermille: 1_000,
-          skewPermille: 0,
-        },
-      },
-    },
-    seed: 97,
-    interventions: [],
-  },
+  run: sixCopiesRun(
+    { maxGroups: 1, workload: { perSecond: 1_000, readPermille: 1_000, skewPermille: 0 } },
+    97,
+  ),
   at: { timeUs: 5_000, n: 0 },
   rateUs: RATE_US,
 });

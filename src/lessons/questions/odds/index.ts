@@ -16,11 +16,11 @@ import {
   createOddsRenderer,
   type OddsData,
 } from '../../../graphics/scene/lesson-diagrams/loss-odds/odds-picture.ts';
-import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { START_POSITION } from '../../../sim/engine/time.ts';
 import { formatNumber } from '../../../text/format.ts';
 import { rendererFor } from '../diagram-renderer.ts';
 import type { Question, QuestionCaption, QuestionMoment, QuestionOpening } from '../question.ts';
+import { sixCopiesRun } from '../six-copies-run.ts';
 import { prediction } from './prediction.ts';
 import {
   annualLossRatesFor,
@@ -44,11 +44,7 @@ const GROUP_TB = 0.01;
  * number of copies. This question's numbers are computed, not simulated.
  */
 const openingWithQuorum = (quorumModel: '2/3' | '4/6'): QuestionOpening => ({
-  run: {
-    scenario: { ...SIX_COPIES_PRESET, config: { ...SIX_COPIES_PRESET.config, quorumModel } },
-    seed: 1,
-    interventions: [],
-  },
+  run: sixCopiesRun({ quorumModel }, 1),
   at: START_POSITION,
   rateUs: 1_000,
 });

@@ -1,28 +1,20 @@
 import { SQL_INPUT_PX } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
-import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { currentWriter } from '../../../status/components/nodes.ts';
 import { spellCount } from '../../../text/format.ts';
 import { createQuestionRenderer } from '../cluster-renderer.ts';
 import type { Question, QuestionCaption, QuestionMoment, QuestionOpening } from '../question.ts';
+import { sixCopiesRun } from '../six-copies-run.ts';
 import { clusterStatusCaption } from '../status-caption.ts';
 
 /**
  * Opens a cluster with two replicas and no background workload, so all activity comes from the
  * user.
  */
-const opening = (): QuestionOpening => {
-  const { config } = SIX_COPIES_PRESET;
-  const workload = { ...config.workload, on: false };
-  return {
-    run: {
-      scenario: { ...SIX_COPIES_PRESET, config: { ...config, replicas: 2, workload } },
-      seed: 114,
-      interventions: [],
-    },
-    at: { timeUs: 1_000, n: 0 },
-    rateUs: 500,
-  };
-};
+const opening = (): QuestionOpening => ({
+  run: sixCopiesRun({ replicas: 2, workload: { on: false } }),
+  at: { timeUs: 1_000, n: 0 },
+  rateUs: 500,
+});
 
 /**
  * Returns a caption that explains what the cluster is waiting for. If the cluster is healthy, the

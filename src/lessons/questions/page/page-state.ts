@@ -6,6 +6,7 @@ import {
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
+import { memoize } from '../../../sim/aurora/view/memoize.ts';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { getSegment } from '../../../sim/aurora/view/view-actors.ts';
 import {
@@ -51,14 +52,8 @@ export interface PageQuestionState {
   readonly page: SegmentPageView | null;
 }
 
-const stateCache = new WeakMap<QuestionMoment, PageQuestionState>();
-
 /** Returns the question's state for `moment`, computing it only once per moment. */
-export function getPageQuestionState(moment: QuestionMoment): PageQuestionState {
-  const state = stateCache.get(moment) ?? computeState(moment);
-  stateCache.set(moment, state);
-  return state;
-}
+export const getPageQuestionState = memoize(computeState);
 
 function computeState(moment: QuestionMoment): PageQuestionState {
   const lastRead = findLastRead(moment);

@@ -1,7 +1,7 @@
-import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { writeWordAct } from '../../stepping/word-acts.ts';
 import { actAt, createWordRun, ORDER_ID, wordFor } from '../main-path/word-run.ts';
 import type { Question, QuestionOpening } from '../question.ts';
+import { sixCopiesRun } from '../six-copies-run.ts';
 
 const START = { at: { timeUs: 45_000, n: 0 }, rateUs: 300 };
 
@@ -16,8 +16,5 @@ export const opening: Question['opening'] = (run, word) => {
 };
 
 export function releasedOpening(): QuestionOpening {
-  const { config } = SIX_COPIES_PRESET;
-  const workload = { ...config.workload, skewPermille: 0 };
-  const scenario = { ...SIX_COPIES_PRESET, config: { ...config, workload } };
-  return { ...START, run: { scenario, seed: 340, interventions: [] } };
+  return { ...START, run: sixCopiesRun({ workload: { skewPermille: 0 } }, 340) };
 }

@@ -1,10 +1,6 @@
 /** The run and the actions with which questions 1 and 6 test what survives failed nodes. */
 
 import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
-import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
-import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
-import { printStatement } from '../../../sim/database/statements/print-statement.ts';
-import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
@@ -19,22 +15,17 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
+import { sixCopiesRun } from '../six-copies-run.ts';
+import { selectAct } from '../uncached-rows.ts';
+import { ORDERS_TABLE } from '../write-acts.ts';
 
 /** Long enough for a read to be retried on other nodes. */
 export const READ_TIMEOUT_US = millis(6);
 const RATE_US = 700;
-const { config } = SIX_COPIES_PRESET;
 
 /** Opens a run with back-to-back writes, so that the effect of a fault is visible immediately. */
 export const opening = (): QuestionOpening => ({
-  run: {
-    scenario: {
-      ...SIX_COPIES_PRESET,
-      config: { ...config, workload: { ...config.workload, perSecond: 700 } },
-    },
-    seed: 114,
-    interventions: [],
-  },
+  run: sixCopiesRun({ workload: { perSecond: 700 } }),
   at: { timeUs: 2_530, n: 0 },
   rateUs: RATE_US,
 });
@@ -58,17 +49,9 @@ export function untilOneAckShort(): PauseCondition {
  * cache, so a storage node has to serve a page.
  */
 export function readAllRowsAction(endpoint: string): QuestionAction {
-  const statement: Statement = {
-    kind: 'select',
-    table: { database: 'shop', table: 'orders' },
-    columns: 'all',
-    where: [],
-    limit: null,
-  };
-  const text = printStatement(statement);
   return {
     label: 'Read all rows',
-    acts: [{ op: 'sql', session: FIRST_CONSOLE_SESSION, endpoint, statements: [statement], text }],
+    acts: [selectAct({ table: ORDERS_TABLE, where: [] }, endpoint)],
     until: {
       matches: ({ notes }) => notes.some(({ type }) => type === 'page-answered'),
       lingerUs: 60,

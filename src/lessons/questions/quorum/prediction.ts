@@ -6,6 +6,7 @@ import {
   isNodeReachable,
   isNodeRestarting,
 } from '../../../status/components/nodes.ts';
+import { spellOrdinal } from '../../../status/components/ordinals.ts';
 import { untilWriteStage } from '../pause-conditions.ts';
 import {
   commitsWithin,
@@ -17,8 +18,6 @@ import type { FollowUp, Prediction } from '../question.ts';
 import { failurePeriods, KILL_ORDER } from './failure-periods.ts';
 import { untilOneAckShort } from './failure-run.ts';
 import { canReadWord } from './word-steps.ts';
-
-const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth'];
 
 export const prediction: Prediction = {
   prompt: {
@@ -47,7 +46,7 @@ export const prediction: Prediction = {
     // While a quorum is left, a lack of commits means only that the next kill came too soon.
     if (tolerated < group.copies - minQuorumSize(group.write)) return null;
     return periods.some(({ down }) => down.length === tolerated + 1)
-      ? `The ${ORDINALS[tolerated]}`
+      ? `The ${spellOrdinal(tolerated + 1)}`
       : null;
   },
 };

@@ -7,8 +7,8 @@
  */
 
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../../scenario/published.ts';
-import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
+import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import {
   currentWriter,
@@ -24,6 +24,7 @@ import {
   mainPathQuestion,
   WHOLE_CACHE_PAGES,
 } from '../main-path/word-run.ts';
+import { untilNotes } from '../pause-conditions.ts';
 import type {
   PauseCondition,
   Question,
@@ -32,6 +33,7 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
+import { sixCopiesRun } from '../six-copies-run.ts';
 import {
   type CommitSample,
   formatUsAsMs,
@@ -59,24 +61,11 @@ const LOW_LAG_US = 1_000;
  * buffer cache.
  */
 const releasedOpening = (): QuestionOpening => ({
-  run: {
-    scenario: {
-      ...SIX_COPIES_PRESET,
-      config: {
-        ...SIX_COPIES_PRESET.config,
-        connections: 12,
-        cachePages: 16,
-        workload: {
-          ...SIX_COPIES_PRESET.config.workload,
-          perSecond: 3_000,
-          readPermille: 300,
-          skewPermille: 0,
-        },
-      },
-    },
-    seed: 114,
-    interventions: [],
-  },
+  run: sixCopiesRun({
+    connections: 12,
+    cachePages: 16,
+    workload: { perSecond: 3_000, readPermille: 300, skewPermille: 0 },
+  }),
   at: { timeUs: 5_000, n: 0 },
   rateUs: RATE_US,
   until: { matches: () => false, timeoutUs: 1_800 },
@@ -104,18 +93,9 @@ const untilReplicaAdvances = (
   matchesLag: (lagUs: number) => boolean,
   times: number,
 ): PauseCondition => {
-  let remaining = times;
-  return {
-    matches: ({ notes }) => {
-      const advances = notes.filter(
-        (note) => note.type === 'read-view' && note.replica === id && matchesLag(note.lagUs),
-      );
-      remaining -= advances.length;
-      return remaining <= 0;
-    },
-    timeoutUs: millis(9),
-    rateUs: FAST_RATE_US,
-  };
+  const isAdvance = (note: AuroraNote): boolean =>
+    note.type === 'read-view' && note.replica === id && matchesLag(note.lagUs);
+  return { ...untilNotes(times, isAdvance, millis(9)), rateUs: FAST_RATE_US };
 };
 
 const slowDownAction = (id: string): QuestionAction => ({
@@ -227,6 +207,11 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
     return lag.isAnswered && isWordRun(moment.run) ? withWordSteps(moment, replica, lag) : lag;
   }
   if (isUp(replica)) return null;
+  const until = {
+    ...untilReplicaAdvances(replica.id, () => true, 3),
+    timeoutUs: millis(300),
+    rateUs: millis(40),
+  };
   if (isDownOrDestroyed(replica)) {
     return {
       id: 'reader.down',
@@ -236,11 +221,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
       action: {
         label: `Restart ${replica.id}`,
         acts: [{ op: 'restore', target: replica.id }],
-        until: {
-          ...untilReplicaAdvances(replica.id, () => true, 3),
-          timeoutUs: millis(300),
-          rateUs: millis(40),
-        },
+        until,
       },
       isAnswered: true,
     };
@@ -250,14 +231,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
     claim: { starting: [replica.id] },
     headline: `${replica.id} is restarting.`,
     detail: 'No data has to be copied, because it shares the writer’s storage.',
-    action: {
-      label: 'Continue',
-      until: {
-        ...untilReplicaAdvances(replica.id, () => true, 3),
-        timeoutUs: millis(300),
-        rateUs: millis(40),
-      },
-    },
+    action: { label: 'Continue', until },
     isAnswered: true,
   };
 }

@@ -7,7 +7,6 @@
  * `picture.ts` labels them. This file defines the run and the captions.
  */
 
-import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { HostView } from '../../../sim/aurora/view/view.ts';
@@ -31,6 +30,7 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
+import { sixCopiesRun } from '../six-copies-run.ts';
 import {
   type ActiveRepair,
   activeRepairsOf,
@@ -56,25 +56,12 @@ const RATE_US = seconds(2.4);
  */
 const PAUSE_AT_COPY_PART = 10;
 
-const { config } = SIX_COPIES_PRESET;
-
 /**
  * Opens a cluster with a spare node in each AZ. The workload is light, because a repair spans
  * several simulated seconds.
  */
 const opening = (): QuestionOpening => ({
-  run: {
-    scenario: {
-      ...SIX_COPIES_PRESET,
-      config: {
-        ...config,
-        hostsPerZone: 3,
-        workload: { ...config.workload, perSecond: 20 },
-      },
-    },
-    seed: 114,
-    interventions: [],
-  },
+  run: sixCopiesRun({ hostsPerZone: 3, workload: { perSecond: 20 } }),
   at: { timeUs: 60_000, n: 0 },
   rateUs: RATE_US,
 });

@@ -1,4 +1,5 @@
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
+import { memoize } from '../../../sim/aurora/view/memoize.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
@@ -79,16 +80,13 @@ export const newestReplacementSegment = ({ group }: QuestionMoment) =>
     .toSorted((a, b) => (a.member < b.member ? -1 : 1))
     .at(-1);
 
-const repairCache = new WeakMap<QuestionMoment, CompletedRepair | null>();
-
 /**
  * Returns the most recent completed repair. Returns null if there is none, if the group does not
  * have exactly six healthy segments, or if the repair's events have been discarded.
  */
-export function lastCompletedRepair(moment: QuestionMoment): CompletedRepair | null {
+export const lastCompletedRepair = memoize((moment: QuestionMoment): CompletedRepair | null => {
   const { segments, healthy, copies } = moment.group;
   const newest = newestReplacementSegment(moment);
   if (!newest || segments.length > copies || healthy < copies) return null;
-  if (!repairCache.has(moment)) repairCache.set(moment, readCompletedRepair(newest, moment));
-  return repairCache.get(moment) ?? null;
-}
+  return readCompletedRepair(newest, moment);
+});

@@ -1,4 +1,4 @@
-import { groupOfPage } from '../latest-page.ts';
+import { groupOfPage } from '../../../analysis/history/row/latest-page.ts';
 import { notesOfType } from '../prediction/observations.ts';
 import type { FollowUp, Prediction, QuestionMoment, TimedNote } from '../question.ts';
 import { canWrite, isQueryPending } from '../write-readiness.ts';

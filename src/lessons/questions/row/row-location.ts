@@ -1,15 +1,14 @@
 /** Finds rows by searching the B+trees as the writer sees them. */
+
+import { groupOfPage, latestPages } from '../../../analysis/history/row/latest-page.ts';
 import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
-import { getCurrentWriter } from '../../../sim/aurora/view/view-actors.ts';
 import { CATALOG_PAGE } from '../../../sim/database/pages/layout.ts';
 import { catalogBodyOf } from '../../../sim/database/pages/page.ts';
-import { peekPage } from '../../../sim/database/pages/page-cache.ts';
 import type { GetPage } from '../../../sim/database/reads/read-view.ts';
 import { descendToLeaf, findRowInLeaf, type LeafPage } from '../../../sim/database/reads/tree.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { findHostView, isDownOrDestroyed } from '../../../status/components/nodes.ts';
-import { groupOfPage, reconstructLatestPage } from '../latest-page.ts';
 import { pastInterventions } from '../prediction/observations.ts';
 import type { QuestionMoment } from '../question.ts';
 
@@ -33,10 +32,7 @@ export interface WrittenRow extends RowWrite, KeyLocation {
 
 /** Calls `read` with a function that returns the latest version of a page. */
 export const readPages = <T>(moment: QuestionMoment, read: (getPage: GetPage) => T): T =>
-  moment.inspect((world) => {
-    const { cache } = getCurrentWriter(world).context.db;
-    return read((no) => peekPage(cache, no) ?? reconstructLatestPage(moment, world, no));
-  });
+  moment.inspect((world) => read(latestPages(moment.view, world)));
 
 /** Searches the first table of a database, whether or not it has a row with this key. */
 export const locateKey = (

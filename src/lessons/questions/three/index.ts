@@ -7,10 +7,10 @@
  * This file defines the run and its captions. `picture.ts` labels the nodes that have the row.
  */
 
-import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
 import { FAILOVER_DELAY_TEXT, isFailoverPending } from '../../../status/cluster/failover-target.ts';
+import { instanceDisplayName } from '../../../status/cluster/suggested-actions.ts';
 import {
   currentWriter,
   findRecoveringInstance,
@@ -18,8 +18,12 @@ import {
 } from '../../../status/components/nodes.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { createQuestionRenderer } from '../cluster-renderer.ts';
-import { nodeDisplayName } from '../describe-nodes.ts';
-import { isVolumeOpenedEvent, UNTIL_NEW_WRITER, untilWriteStage } from '../pause-conditions.ts';
+import {
+  isReadQuorumEvent,
+  UNTIL_NEW_WRITER,
+  untilNote,
+  untilWriteStage,
+} from '../pause-conditions.ts';
 import type {
   PauseCondition,
   Question,
@@ -28,6 +32,7 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
+import { sixCopiesRun } from '../six-copies-run.ts';
 import { consoleInsertOrdersAct } from '../write-acts.ts';
 import {
   isNetworkPartitioned,
@@ -51,8 +56,6 @@ const PARTITION_AT_US = millis(1);
 const INSERT_AT_US = millis(2);
 const RECONNECT_AT_US = millis(4);
 
-const { config } = SIX_COPIES_PRESET;
-
 const partitionActs = (on: boolean): readonly Act[] => {
   const [from, to] = PARTITION_SIDES;
   return [
@@ -70,22 +73,15 @@ const interventionsAt = (timeUs: number, acts: readonly Act[]): readonly Interve
  * partition.
  */
 const openingWithQuorum = (writeQuorum: 3 | 4): QuestionOpening => ({
-  run: {
-    scenario: {
-      ...SIX_COPIES_PRESET,
-      config: {
-        ...config,
-        mutations: writeQuorum === 3 ? ['three-writes'] : [],
-        workload: { ...config.workload, on: false },
-      },
-    },
-    seed: 114,
-    interventions: [
+  run: sixCopiesRun(
+    { mutations: writeQuorum === 3 ? ['three-writes'] : [], workload: { on: false } },
+    114,
+    [
       ...interventionsAt(PARTITION_AT_US, partitionActs(true)),
       ...interventionsAt(INSERT_AT_US, [consoleInsertOrdersAct('W', 7, ['tea'])]),
       ...(writeQuorum === 3 ? [] : interventionsAt(RECONNECT_AT_US, partitionActs(false))),
     ],
-  },
+  ),
   at: endOfInstant(INSERT_AT_US),
   rateUs: RATE_US,
   until: untilWriteStage(writeQuorum === 3 ? 'answered' : 'stored', null, seconds(1)),
@@ -96,8 +92,7 @@ const killWriter: Omit<QuestionAction, 'until'> = {
   acts: [{ op: 'crash', target: 'W' }],
 };
 const untilVolumeOpens: PauseCondition = {
-  matches: isVolumeOpenedEvent,
-  timeoutUs: millis(120),
+  ...untilNote('volume-opened', millis(120)),
   rateUs: millis(60),
 };
 /**
@@ -107,8 +102,7 @@ const untilVolumeOpens: PauseCondition = {
 const untilReadQuorum: PauseCondition = {
   ...UNTIL_NEW_WRITER,
   next: {
-    matches: ({ notes }) =>
-      notes.some((note) => note.type === 'recovery-answered' && note.hasReadQuorum),
+    matches: isReadQuorumEvent,
     timeoutUs: millis(3),
     rateUs: millis(1.2),
   },
@@ -217,7 +211,7 @@ function runCaption(moment: QuestionMoment): QuestionCaption | null {
   const recovering = findRecoveringInstance(view);
   if (recovering)
     return reachabilityCaption(
-      capitalize(nodeDisplayName(recovering.id)),
+      capitalize(instanceDisplayName(recovering.id)),
       recovering.id,
       moment,
       untilVolumeOpens,

@@ -14,7 +14,6 @@ import {
   type WriteLifecycle,
   writeOutcome,
 } from '../../../analysis/history/write-lifecycle.ts';
-import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { currentWriter, isNodeReachable } from '../../../status/components/nodes.ts';
 import { capitalize, formatCount, spellCount, spellNumber } from '../../../text/format.ts';
@@ -41,6 +40,7 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
+import { sixCopiesRun } from '../six-copies-run.ts';
 import { updateRowAction } from '../write-acts.ts';
 import { gapsCaption, isGapsRun } from './gaps-run.ts';
 import { createRenderer } from './picture.ts';
@@ -51,7 +51,6 @@ import { latestUserWrite } from './user-write.ts';
 
 /** Simulated microseconds per second of playback. This is slow enough to follow each message. */
 const RATE_US = 250;
-const { config } = SIX_COPIES_PRESET;
 
 const opening = (): QuestionOpening => ({
   run: createWordRun({ cachePages: WHOLE_CACHE_PAGES }),
@@ -60,18 +59,7 @@ const opening = (): QuestionOpening => ({
 });
 
 const releasedOpening = (): QuestionOpening => ({
-  run: {
-    scenario: {
-      ...SIX_COPIES_PRESET,
-      config: {
-        ...config,
-        cachePages: WHOLE_CACHE_PAGES,
-        workload: { ...config.workload, perSecond: 10 },
-      },
-    },
-    seed: 114,
-    interventions: [],
-  },
+  run: sixCopiesRun({ cachePages: WHOLE_CACHE_PAGES, workload: { perSecond: 10 } }),
   at: { timeUs: 2_600, n: 0 },
   rateUs: RATE_US,
 });

@@ -8,6 +8,7 @@ import {
 } from '../../../analysis/history/write-lifecycle.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
+import { memoize } from '../../../sim/aurora/view/memoize.ts';
 import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
@@ -91,10 +92,5 @@ function computeStoredRow(moment: QuestionMoment): StoredRow | null {
   };
 }
 
-const cache = new WeakMap<QuestionMoment, StoredRow | null>();
-
 /** Returns null unless the user's latest write has committed, and a running node has its record. */
-export function findStoredRow(moment: QuestionMoment): StoredRow | null {
-  if (!cache.has(moment)) cache.set(moment, computeStoredRow(moment));
-  return cache.get(moment) ?? null;
-}
+export const findStoredRow = memoize(computeStoredRow);

@@ -1,7 +1,6 @@
 /** The question's run, and the three moments at which the reader can crash its writer. */
 import { deepEqual } from '../../../scenario/json-values.ts';
 import type { Run } from '../../../scenario/run.ts';
-import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant, type Micros, millis } from '../../../sim/engine/time.ts';
 import { writeWordAct } from '../../stepping/word-acts.ts';
@@ -14,13 +13,14 @@ import {
   WHOLE_CACHE_PAGES,
   wordFor,
 } from '../main-path/word-run.ts';
-import { UNTIL_APPLIED } from '../pause-conditions.ts';
+import { UNTIL_APPLIED, untilNote } from '../pause-conditions.ts';
 import type {
   PauseCondition,
   QuestionAction,
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
+import { sixCopiesRun } from '../six-copies-run.ts';
 import { UNTIL_READ_QUORUM, UNTIL_VOLUME_OPENS } from './recovery-captions.ts';
 import { dropNextBatches, SETUP_ACTS, unblockGossip } from './uneven-logs.ts';
 
@@ -54,15 +54,10 @@ const wordRun = (word: string): Run =>
 /** Returns the run before the reader's first act. A released link keeps its engine. */
 function initialRun(run: Run): Run {
   if (isWordRun(run)) return wordRun(wordFor(run));
-  const config = { ...RELEASED_RUN.scenario.config, engine: run.scenario.config.engine };
-  return { ...RELEASED_RUN, scenario: { ...RELEASED_RUN.scenario, config } };
+  return sixCopiesRun({ replicas: 2, engine: run.scenario.config.engine }, 114, SETUP);
 }
 
-const RELEASED_RUN: Run = {
-  scenario: { ...SIX_COPIES_PRESET, config: { ...SIX_COPIES_PRESET.config, replicas: 2 } },
-  seed: 114,
-  interventions: SETUP,
-};
+const RELEASED_RUN = sixCopiesRun({ replicas: 2 }, 114, SETUP);
 
 export const opening = (run?: Run, word?: string): QuestionOpening =>
   openingOf(wordRun(wordFor(run, word)));
@@ -74,10 +69,7 @@ const openingOf = (run: Run): QuestionOpening => ({
   run,
   at: { timeUs: 4_200, n: 0 },
   rateUs: RATE_US,
-  until: {
-    matches: ({ notes }) => notes.some(({ type }) => type === 'persisted'),
-    timeoutUs: millis(4),
-  },
+  until: untilNote('persisted', millis(4)),
 });
 
 interface CrashMoment {

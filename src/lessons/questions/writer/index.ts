@@ -11,6 +11,7 @@
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import { FAILOVER_DELAY_TEXT, isFailoverPending } from '../../../status/cluster/failover-target.ts';
+import { instanceDisplayName } from '../../../status/cluster/suggested-actions.ts';
 import {
   currentWriter,
   findRecoveringInstance,
@@ -27,7 +28,6 @@ import {
 import { capitalize, formatCount, formatList, plural, spellNumber } from '../../../text/format.ts';
 import { quoteWord } from '../../../text/word.ts';
 import { createQuestionRenderer } from '../cluster-renderer.ts';
-import { nodeDisplayName } from '../describe-nodes.ts';
 import { readWordAct, untilResult } from '../main-path/word-requests.ts';
 import { isWordRun, mainPathQuestion, wordAt } from '../main-path/word-run.ts';
 import type { CaptionText, Question, QuestionCaption, QuestionMoment } from '../question.ts';
@@ -133,7 +133,7 @@ function openedCaption(
     id: 'writer.recovered',
     step: 'Failover',
     claim: { writer: writer.id, keepsCommits: true, showsRecoveredVdl: true },
-    headline: `${capitalize(nodeDisplayName(writer.id))} has recovered. No confirmed write is lost.`,
+    headline: `${capitalize(instanceDisplayName(writer.id))} has recovered. No confirmed write is lost.`,
     detail: `It kept every record up to LSN ${progress.points?.vdl}, the new VDL. It replays no log.`,
   };
   const ending = endingCaption(progress, moment);

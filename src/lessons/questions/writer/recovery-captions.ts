@@ -4,10 +4,10 @@ import type { Run } from '../../../scenario/run.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
+import { instanceDisplayName } from '../../../status/cluster/suggested-actions.ts';
 import { describeMergedReplies } from '../../../status/components/recovery-merge.ts';
 import { capitalize, formatList, spellCount, spellNumber } from '../../../text/format.ts';
-import { nodeDisplayName } from '../describe-nodes.ts';
-import { untilNote } from '../pause-conditions.ts';
+import { isReadQuorumEvent, untilNote } from '../pause-conditions.ts';
 import type { CaptionText, PauseCondition, QuestionCaption } from '../question.ts';
 import type { RecoveryProgress } from './recovery-progress.ts';
 import { unblockGossip } from './uneven-logs.ts';
@@ -16,8 +16,7 @@ import { unblockGossip } from './uneven-logs.ts';
 const RATE_US = millis(30);
 
 export const UNTIL_READ_QUORUM: PauseCondition = {
-  matches: ({ notes }) =>
-    notes.some((note) => note.type === 'recovery-answered' && note.hasReadQuorum),
+  matches: isReadQuorumEvent,
   timeoutUs: seconds(30),
   // Detecting the crash takes seconds, which are not skipped as idle while a segment is behind.
   rateUs: seconds(3),
@@ -36,7 +35,7 @@ function pollingCaption(id: string, progress: RecoveryProgress): QuestionCaption
     id: 'writer.polling',
     step: 'Recovery',
     claim: { recovering: id, showsCount: replies },
-    headline: `${capitalize(nodeDisplayName(id))} starts recovery, and asks where the log ends.`,
+    headline: `${capitalize(instanceDisplayName(id))} starts recovery, and asks where the log ends.`,
     detail: `${count} Recovery needs ${spellNumber(readQuorum)} replies, a read quorum.`,
     more: [
       `Reopening the volume for writes takes ${spellNumber(writeQuorum)} nodes, a write quorum.`,

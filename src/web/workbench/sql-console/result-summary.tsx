@@ -1,7 +1,7 @@
 import { useState } from 'react';
+import { groupOfPage } from '../../../analysis/history/row/latest-page.ts';
 import type { SqlHistoryEntry, SqlOutcome } from '../../../app/store/app-store.ts';
 import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
-import { groupOfPage } from '../../../lessons/questions/latest-page.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volume/topology.ts';
 import { formatCount, plural } from '../../../text/format.ts';

@@ -1,9 +1,9 @@
 /** The question's two idle clusters. Their tables span several small protection groups. */
 import type { Run } from '../../../../scenario/run.ts';
-import { SIX_COPIES_PRESET } from '../../../../scenario/six-copies.ts';
 import { DEFAULT_VOLUME, type VolumeSpec } from '../../../../sim/database/volume.ts';
 import { START_POSITION } from '../../../../sim/engine/time.ts';
 import type { QuestionOpening } from '../../question.ts';
+import { sixCopiesRun } from '../../six-copies-run.ts';
 import { BLOG, SHOP, type WordTable } from '../run.ts';
 import { INITIAL_ROW_WORDS, primaryKeyForWord } from './word-keys.ts';
 
@@ -21,24 +21,18 @@ const databaseOf = (name: WordTable, words: readonly string[]) => ({
 });
 
 function openingWith(hostsPerZone: number, groups: number, volume: VolumeSpec): QuestionOpening {
-  const { config } = SIX_COPIES_PRESET;
   return {
-    run: {
-      scenario: {
-        ...SIX_COPIES_PRESET,
-        config: {
-          ...config,
-          hostsPerZone,
-          groups,
-          pagesPerGroup: PAGES_PER_GROUP,
-          cachePages: 2 * groups * PAGES_PER_GROUP,
-          volume,
-          workload: { ...config.workload, on: false },
-        },
+    run: sixCopiesRun(
+      {
+        hostsPerZone,
+        groups,
+        pagesPerGroup: PAGES_PER_GROUP,
+        cachePages: 2 * groups * PAGES_PER_GROUP,
+        volume,
+        workload: { on: false },
       },
-      seed: 1,
-      interventions: [],
-    },
+      1,
+    ),
     at: START_POSITION,
     rateUs: 500,
   };

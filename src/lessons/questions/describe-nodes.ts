@@ -1,1 +1,0 @@
-export const nodeDisplayName = (id: string): string => (id === 'W' ? 'the writer' : id);

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { assert, describe, expect, it } from 'vitest';
+import { AvailabilityHistory } from '../../analysis/history/timeline/availability-history.ts';
 import { toMysqlAct } from '../../scenario/comparison/counterpart.ts';
 import { statementSchema } from '../../scenario/statements/statement-schema.ts';
 import type { TestCluster } from '../../sim/aurora/integration/test-cluster.testkit.ts';
@@ -7,12 +8,7 @@ import { testConfig } from '../../sim/aurora/integration/test-cluster.testkit.ts
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
-import {
-  computeAvailability,
-  initialVolumeStatus,
-  needsManualRecovery,
-  volumeStatusAfterEvent,
-} from '../../status/cluster/classify.ts';
+import { needsManualRecovery } from '../../status/cluster/classify.ts';
 import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
 import { parseSql } from '../parse-sql.ts';
 import { createScriptedCluster } from './cluster.testkit.ts';
@@ -205,20 +201,19 @@ describe('ALTER SYSTEM SIMULATE', () => {
     const { cluster, replyTimesMs } = await createScriptedCluster([
       [1, `${simulate(all, 2)}; ${simulate(all)}; ${ADD}`],
     ]);
-    let status = initialVolumeStatus(testConfig());
-    cluster.watch((event) => {
-      status = volumeStatusAfterEvent(status, event, testConfig());
-    });
+    const history = new AvailabilityHistory(cluster.kernel);
+    cluster.watch((event) => history.observe(event));
+    const availability = () => history.upTo(cluster.kernel.count).at(-1)!;
     expect(describeClusterStatus(viewAt(cluster, 1_500), testConfig().detection)?.headline).toMatch(
       /^Writes are blocked/,
     );
     expect(needsManualRecovery(viewAt(cluster, 1_500))).toBe(false);
-    expect(computeAvailability(status, testConfig()).worst?.healthy).toBe(0);
+    expect(availability().worst?.healthy).toBe(0);
     cluster.runTo(5_000);
     expect(replyTimesMs[2]).toBeGreaterThan(2_000);
-    expect(computeAvailability(status, testConfig())).toMatchObject({
+    expect(availability()).toMatchObject({
       writes: 'available',
-      worst: null,
+      worst: { healthy: 6 },
     });
   });
 

@@ -4,12 +4,8 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import {
-  computeAvailability,
-  initialVolumeStatus,
-  volumeStatusAfterEvent,
-} from '../../../status/cluster/classify.ts';
 import { LostCommitCounter } from '../../history/commits/lost-commit-counter.ts';
+import { AvailabilityHistory } from '../../history/timeline/availability-history.ts';
 import { type CommitLatency, commitDeadlineUs, type RunOutcome, UptimeTracker } from './outcome.ts';
 
 /**
@@ -18,24 +14,22 @@ import { type CommitLatency, commitDeadlineUs, type RunOutcome, UptimeTracker } 
  */
 export function measureAuroraOutcome(run: Run, untilUs: Micros): RunOutcome {
   const world = createWorld(run);
-  const { config } = run.scenario;
   const clients = new ClientCommitTracker(untilUs);
   const lostCommits = new LostCommitCounter();
   const writable = new UptimeTracker(untilUs);
   const readable = new UptimeTracker(untilUs);
-  let status = initialVolumeStatus(config);
+  const availability = new AvailabilityHistory(world);
   for (let nextUs = world.nextUs(); nextUs !== null; nextUs = world.nextUs()) {
     if (nextUs > untilUs && (clients.isDrained || nextUs > commitDeadlineUs(untilUs))) break;
     const event = world.step();
     if (event === null) break;
     clients.read(event);
     lostCommits.read(event);
-    const after = volumeStatusAfterEvent(status, event, config);
-    if (after === status) continue;
-    status = after;
-    const { writes } = computeAvailability(status, config);
-    writable.set(writes === 'available', event.timeUs);
-    readable.set(writes !== 'lost', event.timeUs);
+    availability.observe(event);
+  }
+  for (const { writes, fromUs } of availability.upTo(world.count)) {
+    writable.set(writes === 'available', fromUs);
+    readable.set(writes !== 'lost', fromUs);
   }
   return {
     commits: clients.commits(),

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { openScenario } from '../../../app/browser/open-scenario.ts';
 import { groupByTopic } from '../../../scenario/demonstrations/topics.ts';
 import { PRESETS } from '../../../scenario/presets.ts';
+import type { Scenario } from '../../../scenario/run.ts';
 import { formatCount } from '../../../text/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
@@ -24,7 +25,7 @@ export function ScenarioList({ close }: { close(): void }) {
     openScenario(player, store, id);
     close();
   };
-  const itemsOf = (scenarios: typeof PRESETS) =>
+  const itemsOf = (scenarios: readonly Scenario[]) =>
     scenarios.map(({ id, title, says }) => (
       <Menu.Item
         key={id}

@@ -1,6 +1,7 @@
 /**
- * Reduces an act to the operations that rules restrict. Most acts are one operation. An SQL act is
- * one for each fault that it injects, and a client's reads and writes are none.
+ * A `PuzzleRule` counts `Operation`s rather than acts, so that a fault injected with SQL cannot evade
+ * it. `operationsOf` returns one for each fault injection query in a `sql` act, none for a `read` or
+ * `write` act, and one for any other act.
  */
 import { describeAct } from '../../scenario/acts/acts.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -16,13 +17,16 @@ import { capitalize } from '../../text/format.ts';
 
 export interface Operation {
   readonly op: Act['op'] | FaultInjection['is'];
-  /** A network partition targets every component on either side. */
+  /** The act's `target` or, for a partition, every ID in its `from` and `to`. It may be empty. */
   readonly targets: readonly string[];
   /** What the user did, such as "B2 killed". */
   readonly description: string;
 }
 
-/** Selects operations by name and, optionally, by the kind of target. */
+/**
+ * Matches an operation whose `op` is in `ops`. If `targetKind` is set, at least one of its
+ * `targets` must also be of that kind.
+ */
 export interface OperationFilter {
   readonly ops: readonly Operation['op'][];
   readonly targetKind?: keyof typeof TARGET_KINDS;

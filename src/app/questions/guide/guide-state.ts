@@ -6,30 +6,45 @@ import { type Position, START_POSITION } from '../../../sim/engine/time.ts';
 /** A step that the reader has left, and can return to. */
 export interface PastStep {
   readonly at: Position;
-  /** True if the question was still asking for a prediction. */
+  /** True if `GuideState.choice` was `'asking'` at this step, so returning to it asks again. */
   readonly isAsking: boolean;
-  /** The named step that the bar marked. No later step marks an earlier one. */
+  /** The index in `Question.steps` that the step bar showed. It never decreases along `trail`. */
   readonly index: number;
-  /** Set if the next step opened another run. A link holds one run, so this one is then `unknown`. */
+  /**
+   * The run that `at` refers to, set only if the next step opened a different run. A link stores
+   * only the current run, so a step parsed from a link has `'unknown'` here.
+   */
   readonly leftRun?: Run | 'unknown';
 }
 
 export interface GuideState {
-  /** The index of the predicted choice, or null if the reader made none. `asking` marks the start. */
+  /**
+   * The reader's answer, as an index into `Question.prediction.choices`. It is `'asking'` until
+   * the reader leaves the question's first step, and null if they left it without answering.
+   */
   readonly choice: number | 'asking' | null;
   /**
-   * The index of the choice in the follow-up. It is `asking` from the first choice until the second.
-   * Null if there is no follow-up to ask.
+   * The reader's answer, as an index into `Question.followUp.choices`. It is `'asking'` from when
+   * `choice` is set until the reader answers or skips the follow-up, and null if none will be
+   * asked.
    */
   readonly followUp: number | 'asking' | 'skipped' | null;
-  /** The index of the lead-in on screen. Null, or an index past the last, shows the caption itself. */
+  /**
+   * Which of the caption's or prediction's `leadIn` texts is on screen. If it is null or past the
+   * last text, the caption or prompt itself is shown.
+   */
   readonly leadIn: number | null;
-  /** The position to which `leadIn` applies. Null while the player is on its way to a step. */
+  /**
+   * The playhead's position when `leadIn` was set, or null during a move between steps. Unless
+   * `choice` is `'asking'`, `leadIn` is ignored at any other position.
+   */
   readonly leadInAt: Position | null;
+  /** The steps that Previous can return to, oldest first. */
   readonly trail: readonly PastStep[];
   /**
-   * For the prediction and the follow-up, the screen that showed its verdict, once the reader has moved
-   * on from it. No other screen repeats that verdict.
+   * Where the verdicts on `choice` and on `followUp` were shown, each as `timeUs.n.leadIn`. An
+   * entry is empty until the reader steps past that verdict, which from then on appears only
+   * there.
    */
   readonly judgedAt: readonly [string, string];
 }
@@ -93,7 +108,10 @@ function parseJudgedAt(value: unknown): GuideState['judgedAt'] {
   return [first, followUp];
 }
 
-/** A link without these keys shows its moment's caption, and asks nothing. */
+/**
+ * A link without these keys gives a null `choice` and `leadIn`, so it opens on a caption, not a
+ * prompt.
+ */
 export const guideStateFromLink = (
   { choice, followUp, leadIn, trail, judged }: LinkUiSettings,
   leadInAt: Position,

@@ -10,42 +10,26 @@ import { createActor, waitFor } from 'xstate';
 import type {
   FollowUp,
   Prediction,
-  Question,
   QuestionAction,
   QuestionCaption,
-  QuestionMoment,
 } from '../../../lessons/questions/question.ts';
 import { latestDropCaption } from '../../../lessons/stepping/latest-drop.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
-import type { RunPlayer } from '../../run/run-player.ts';
 import { undoAndReturn } from '../../run/undo-and-return.ts';
-import type { QuestionActions } from '../runner/question-actions.ts';
 import { countPresetInterventions } from '../runner/question-openings.ts';
-import type { QuestionPlayback } from '../runner/question-playback.ts';
 import { guideMachine } from './guide-machine.ts';
 import { type GuideState, type PastStep, START_STATE } from './guide-state.ts';
 import { actionOf, type GuideStep } from './guide-step.ts';
+import { type RewindDeps, reopen, replayFirstRun, rewindTo } from './rewind.ts';
 import { isFollowUpDue, judge, type Verdict } from './verdict.ts';
 
-interface QuestionGuideDeps {
-  readonly player: RunPlayer;
-  readonly playback: QuestionPlayback;
-  readonly actions: QuestionActions;
-  readonly runner: {
-    moment(): QuestionMoment;
-    caption(): QuestionCaption | null;
-    runAction(action: QuestionAction): Promise<void>;
-    refresh(): void;
-  };
-  question(): Question | null;
+interface QuestionGuideDeps extends RewindDeps {
   /** Called once for each prediction that the reader made here, when the run has decided it. */
   onVerdict(prediction: Prediction, verdict: Verdict): void;
 }
 
 const NEXT_STEP: QuestionAction = { label: 'Next step' };
-/** More actions than any question suggests in one run. */
-const MAX_REPLAYED_ACTIONS = 20;
 
 export class QuestionGuide {
   readonly #deps: QuestionGuideDeps;
@@ -316,7 +300,7 @@ export class QuestionGuide {
     const { choice, followUp } = isAsking ? START_STATE : this.#state;
     const returnToStep = () => {
       player.pause();
-      return step ? this.#returnTo(step) : undoAndReturn(player) || this.#reopen();
+      return step ? this.#returnTo(step) : undoAndReturn(player) || reopen(this.#deps);
     };
     await this.#move(
       { choice, followUp, leadIn: null, trail: trail.slice(0, -1) },
@@ -395,46 +379,8 @@ export class QuestionGuide {
   }
 
   async #returnTo({ at, leftRun }: PastStep): Promise<void> {
-    const { player, actions, question } = this.#deps;
-    if (leftRun === 'unknown') return this.#replayFirstRun();
-    if (leftRun) {
-      const rateUs = question()?.opening(leftRun)?.rateUs ?? player.rateUs();
-      return actions.openRun({ run: leftRun, at, rateUs }, question());
-    }
-    const hasLaterAct = () =>
-      player
-        .run()
-        .interventions.slice(countPresetInterventions(player.run(), question()))
-        .some((each) => comparePositions(each.at, at) >= 0);
-    player.batch(() => {
-      // Undo replays the run up to the playhead, so it is cheaper after the seek.
-      player.seek(at);
-      while (hasLaterAct() && player.canUndo()) player.undo();
-      player.seek(at);
-    });
-  }
-
-  async #reopen(): Promise<void> {
-    const { actions, playback, question } = this.#deps;
-    const opening = question()?.opening(undefined, this.#deps.runner.moment().word);
-    if (!opening) return;
-    actions.openRun(opening, question());
-    await playback.playOpening(opening.until, true);
-  }
-
-  /** Rebuilds the run that preceded a link's run, by taking the suggested actions again. */
-  async #replayFirstRun(): Promise<void> {
-    const { runner, playback, player } = this.#deps;
-    await this.#reopen();
-    const trail = [{ at: player.position(), isAsking: true, index: 0 }];
-    for (let count = 0; count < MAX_REPLAYED_ACTIONS && this.#held; count++) {
-      const { action, inputs } = runner.caption() ?? {};
-      if (!action || action.opensRun) break;
-      // As in `choose`, an opening caption with inputs is a step of its own.
-      if (count > 0 || inputs) trail.push({ at: player.position(), isAsking: false, index: 0 });
-      await runner.runAction(action);
-      await playback.finish();
-    }
+    if (leftRun !== 'unknown') return rewindTo(this.#deps, at, leftRun);
+    const trail = await replayFirstRun(this.#deps, () => this.#held !== null);
     this.#actor.send({ type: 'EXTEND_TRAIL', trail });
   }
 }

@@ -20,10 +20,12 @@ import type { StepRange } from '../../steps/step-range.ts';
 import { hasSameSeedAndConfig, stepDurationUs } from '../../steps/step-setup.ts';
 import type { PauseCondition, QuestionMoment } from '../question.ts';
 
-/** After the reader's own acts, a step may take twice as long as scripted, and this much more. */
+/**
+ * The margin that `#deadlineUs` adds, and the time that a `showsResult` step waits for its reply.
+ */
 const EXTRA_TIME_US = 5_000;
 
-/** The player numbers the acts within one microsecond, so only their times are compared. */
+/** Omits `at.n`, because the player may give an act a different `n` than the script does. */
 const timedActsOf = ({ interventions }: Run) =>
   interventions.map(({ at, act }) => [at.timeUs, act]);
 
@@ -33,8 +35,9 @@ const hasSameActs = (a: Run, b: Run): boolean =>
 export class StepProgress {
   readonly #step: ChapterStep;
   readonly #range: StepRange;
-  /** The number of acts that precede the step. */
+  /** The number of `run.interventions` that are applied before `#range.start.at`. */
   readonly #setupCount: number;
+  /** The last result of `watch`, which covers the events of `run` up to `to`. */
   #read: { readonly run: Run; readonly to: Position; readonly watch: PatternWatch } | null = null;
 
   constructor(step: ChapterStep, range: StepRange) {
@@ -43,7 +46,11 @@ export class StepProgress {
     this.#setupCount = interventionsUpTo(range.start.run, range.start.at).length;
   }
 
-  /** False for another cluster, such as that of an earlier release's link, or a time before the step. */
+  /**
+   * True if `run` has the seed, the settings and at least as many acts as the step's setup, and
+   * `position` is not before `#range.start`. A link from an earlier release may have other
+   * settings.
+   */
   isInStep({ run, position }: QuestionMoment): boolean {
     const { start } = this.#range;
     return (
@@ -53,11 +60,15 @@ export class StepProgress {
     );
   }
 
-  /** True if the run has no acts but those that set the step up and, once it has begun, its own. */
+  /** True if `run.interventions` equal those of `#range.start` or of `#range.end`. */
   followsScript = ({ run }: QuestionMoment): boolean =>
     [this.#range.start, this.#range.end].some((each) => hasSameActs(each.run, run));
 
-  /** Returns the step's acts that are still to apply. An act of the reader's stands in for one of its kind. */
+  /**
+   * Returns the `step.action.acts` that `run` does not contain yet. Each act after the setup
+   * accounts for one of them: an equal one or, failing that, one with the same `op`. A reader who
+   * kills B1 instead of B2 has therefore done the step's kill.
+   */
   pendingActs({ run }: QuestionMoment): readonly Act[] {
     const isUnstarted = hasSameActs(run, this.#range.start.run);
     const applied = isUnstarted
@@ -71,7 +82,7 @@ export class StepProgress {
     return (this.#step.action.acts ?? []).filter(isUnapplied);
   }
 
-  /** Returns the notes since the step began that its condition, claims and placeholders refer to. */
+  /** Matches the step's note patterns against the events from `#range.start.at` to `position`. */
   watch({ run, position, eventsBetween }: QuestionMoment): PatternWatch {
     const last = this.#read;
     const continues = last?.run === run && comparePositions(last.to, position) <= 0;
@@ -83,7 +94,7 @@ export class StepProgress {
     return watch;
   }
 
-  /** True if the step's outcome and everything that it claims hold at this moment. */
+  /** True if `step.until` and all of `step.claims` hold at this moment. */
   isDone(moment: QuestionMoment): boolean {
     const { until, claims, showsResult } = this.#step;
     // Tests check the scripted end, so the caption need not wait for the invariant checker.
@@ -121,7 +132,10 @@ export class StepProgress {
     };
   }
 
-  /** Returns the time by which the step must have reached its outcome. */
+  /**
+   * Returns the time by which `step.until` must hold. A run that the reader has changed gets twice
+   * the scripted duration, counted from its last act.
+   */
   #deadlineUs(moment: QuestionMoment): Micros {
     const { start, end } = this.#range;
     if (this.followsScript(moment)) return end.at.timeUs;

@@ -20,7 +20,6 @@ export interface RecoveryAttempt {
   readonly oldWriter: WriterState;
   readonly replies: NoteOf<'recovery-answered'>[];
   points: NoteOf<'recovery-points'> | null;
-  opened: NoteOf<'volume-opened'> | null;
 }
 
 export interface RecoveryHistory {
@@ -83,18 +82,11 @@ function applyRecoveryNote(history: RecoveryHistory, note: AuroraNote): void {
   const { attempt, writer: oldWriter } = history;
   if (!('instance' in note)) return;
   if (note.type === 'recovery' && note.phase === 'claiming')
-    history.attempt = {
-      instance: note.instance,
-      oldWriter,
-      replies: [],
-      points: null,
-      opened: null,
-    };
+    history.attempt = { instance: note.instance, oldWriter, replies: [], points: null };
   if (note.type === 'volume-opened') history.writer = { id: note.instance, vdl: note.vdl };
   if (!attempt || attempt.instance !== note.instance) return;
   if (note.type === 'recovery-answered') attempt.replies.push(note);
   if (note.type === 'recovery-points') attempt.points = note;
-  if (note.type === 'volume-opened') attempt.opened = note;
 }
 
 function applyNote(history: RecoveryHistory, note: AuroraNote, event: AuroraEvent): void {

@@ -1,4 +1,5 @@
 import { deepEqual } from '../../scenario/json-values.ts';
+import { isPartialLink } from '../../scenario/links/link.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -9,6 +10,7 @@ import type { Screen } from '../store/navigation/screen.ts';
 import { HOME_FRAGMENT } from './fragment.ts';
 import { type HistoryEntry, SessionHistory, type UrlAdapter } from './session-history.ts';
 import type { PageRoute } from './tour-route.ts';
+import { formatPageRoute } from './tour-route.ts';
 import { WriteBudget } from './write-budget.ts';
 
 interface AddressBarDeps {
@@ -19,8 +21,6 @@ interface AddressBarDeps {
   readonly frames: FrameScheduler;
   readonly address: UrlAdapter;
   currentRoute(): PageRoute;
-  formatRoute(route: PageRoute): string;
-  isPartialLink(fragment: string): boolean;
   /** Shows an entry that the user has navigated to. */
   openEntry(entry: HistoryEntry): Promise<void> | undefined;
 }
@@ -139,7 +139,7 @@ export class AddressBarSync {
   }
 
   #leave(): void {
-    if (this.#opening === null) this.#history.leave(this.#deps.formatRoute(this.#latest.route));
+    if (this.#opening === null) this.#history.leave(formatPageRoute(this.#latest.route));
   }
 
   async #enter(): Promise<void> {
@@ -236,11 +236,11 @@ export class AddressBarSync {
   /** Accounts for one write. Returns the fragment, and the run if the fragment holds only part of it. */
   #encodeLatest(): [fragment: string, run: Run | undefined] {
     const { route, run } = this.#latest;
-    const fragment = this.#deps.formatRoute(route);
+    const fragment = formatPageRoute(route);
     this.#budget.spend();
     this.#written = this.#latest;
-    const ownFragment = route.kind === 'tour' && route.own && this.#deps.formatRoute(route.own);
-    this.#isPartial = route.kind !== 'invalid' && this.#deps.isPartialLink(ownFragment || fragment);
+    const ownFragment = route.kind === 'tour' && route.own && formatPageRoute(route.own);
+    this.#isPartial = route.kind !== 'invalid' && isPartialLink(ownFragment || fragment);
     return [fragment, this.#isPartial ? run : undefined];
   }
 }

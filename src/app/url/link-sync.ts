@@ -12,43 +12,19 @@ import { MAX_SHAREABLE_LINK_LENGTH } from '../../scenario/links/link.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';
 import { packTour } from '../../scenario/tours/tour-link.ts';
 import type { Result } from '../../sim/engine/result.ts';
-import type { Homework } from '../tours/homework.ts';
-import type { TourPlayer } from '../tours/tour-player.ts';
 import { currentRoute, type LinkOptions, type ScreenRoute } from './current-route.ts';
 import { Router, type RouterDeps } from './router.ts';
-import { createTourRoute, formatPageRoute, type PageRoute, validateTour } from './tour-route.ts';
+import { createTourRoute, formatPageRoute, validateTour } from './tour-route.ts';
 
 export type { LinkIncludeFlags } from './current-route.ts';
 
-/** Opens, creates and copies links. */
-export class LinkSync {
+/** A router that also creates and copies links. */
+export class LinkSync extends Router {
   readonly #deps: RouterDeps;
-  readonly #router: Router;
 
   constructor(deps: RouterDeps) {
+    super(deps);
     this.#deps = deps;
-    this.#router = new Router(deps);
-  }
-
-  /** Opens the link in the URL, if any, and starts syncing the address bar. */
-  start(): Promise<void> {
-    return this.#router.start();
-  }
-
-  /**
-   * Opens a fragment or a full URL in a new history entry. If it is invalid, shows the problem and
-   * returns false. A fragment that is not the app's, such as "#top", is ignored.
-   */
-  open(text: string): boolean {
-    return this.#router.open(text);
-  }
-
-  get tours(): TourPlayer {
-    return this.#router.tours;
-  }
-
-  get homework(): Homework {
-    return this.#router.homework;
   }
 
   /** Returns a link to the open tour with all of the reader's answers, or null if it poses no problem. */
@@ -75,34 +51,26 @@ export class LinkSync {
   /** Opens a tour from a file or from the editor. An invalid one changes nothing. */
   openTour(tour: Tour, index = 0): Result<Tour> {
     const valid = validateTour(tour);
-    if (valid.ok) this.#router.openRoute(createTourRoute(valid.value, index, this.#deps.address));
+    if (valid.ok) this.openRoute(createTourRoute(valid.value, index, this.#deps.address));
     return valid;
   }
 
-  /** Opens a route in a new history entry. */
-  openRoute = (route: PageRoute): void => this.#router.openRoute(route);
-
   /** Ends the tour and stays on its screen. Back returns to the tour. */
   leaveTour(): void {
-    this.#router.addressBar.requestEntry();
+    this.addressBar.requestEntry();
     this.tours.close();
-  }
-
-  /** Resolves when the last link or history entry has opened. Its seek may still be running. */
-  async settled(): Promise<void> {
-    await this.#router.loading;
   }
 
   /** Suspends URL updates while the caller cycles through views. Returns a function that resumes them. */
   suspendUrlUpdates(): () => void {
-    return this.#router.addressBar.suspend();
+    return this.addressBar.suspend();
   }
 
   /**
    * Returns a link to the current screen, run and position, paused by default.
    */
   currentLink(options: LinkOptions = {}): string {
-    return this.linkTo(this.#router.currentFragment(options));
+    return this.linkTo(this.currentFragment(options));
   }
 
   /** Describes what is on screen. Every output starts from this route. */
@@ -116,11 +84,6 @@ export class LinkSync {
     this.#deps.store
       .getState()
       .toast(isLocal ? 'Link copied. It opens only on this computer.' : 'Link copied');
-  }
-
-  /** True if the whole run fits in a link. */
-  fitsInLink(): boolean {
-    return this.#router.fitsInLink();
   }
 
   /** Copies the link for a fragment and shows a toast with the result. */

@@ -16,7 +16,7 @@ import { loadRoute, type RouteDeps, type ShowRoute } from './open-route.ts';
 import { loadTourRoute } from './open-tour.ts';
 import { formatRoute, parseRoute, type Route } from './route.ts';
 import type { HistoryEntry, UrlAdapter } from './session-history.ts';
-import { formatPageRoute, type PageRoute, parseTourRoute } from './tour-route.ts';
+import { type PageRoute, parseTourRoute } from './tour-route.ts';
 
 export interface RouterDeps extends RouteDeps {
   readonly stepper: LazyStepper;
@@ -39,8 +39,7 @@ export class Router {
   readonly addressBar: AddressBarSync;
   readonly tours: TourPlayer;
   readonly homework: Homework;
-  /** Resolves when the most recently requested route is shown or superseded. */
-  loading: Promise<void> | undefined;
+  #loading: Promise<void> | undefined;
   readonly #deps: RouterDeps;
   #isFirstEntry = true;
 
@@ -56,8 +55,6 @@ export class Router {
     this.addressBar = new AddressBarSync({
       ...deps,
       currentRoute: () => this.#addressBarRoute(),
-      formatRoute: formatPageRoute,
-      isPartialLink,
       openEntry: (entry) => this.#openEntry(entry),
     });
   }
@@ -79,12 +76,18 @@ export class Router {
     return this.addressBar.start();
   }
 
+  /** Resolves when the last route is shown or superseded. Its seek may still be running. */
+  settled = async (): Promise<void> => await this.#loading;
+
   currentFragment = (options: LinkOptions): string =>
     formatRoute(currentRoute(this.#deps, options));
 
   fitsInLink = (): boolean => !isPartialLink(this.currentFragment({}));
 
-  /** Opens a link in a new history entry. Returns false if it is invalid. */
+  /**
+   * Opens a fragment or a full URL in a new history entry. If it is invalid, shows the problem and
+   * returns false. A fragment that is not the app's, such as "#top", is ignored.
+   */
   open(text: string): boolean {
     const route = this.#parse(text);
     // An open tour stays open when the reader follows a link, so that they can return to it. Only
@@ -166,7 +169,7 @@ export class Router {
       if (endsTour) this.tours.close();
       showRoute();
     };
-    this.loading = loaded instanceof Promise ? load(loaded).then(show) : show(loaded);
-    return this.loading;
+    this.#loading = loaded instanceof Promise ? load(loaded).then(show) : show(loaded);
+    return this.#loading;
   }
 }

@@ -2,7 +2,6 @@ import { formatDuration, formatLsnRange } from '../../../sim/aurora/narration/fo
 import { SEGMENT_STATE_LABELS } from '../../../sim/aurora/narration/topics/storage.ts';
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import { parseSegmentId } from '../../../sim/aurora/volume/topology.ts';
-import type { ActorId } from '../../../sim/engine/effect.ts';
 import { isUp } from '../../../status/components/nodes.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { ActorLocalEvent } from './message.ts';
@@ -42,74 +41,56 @@ const NODE_STATES: Readonly<Record<NoteOf<'node'>['state'], string>> = {
 };
 
 /**
- * Describes a note as an event local to one actor. Returns null if the note is already visible as a
+ * Describes a note as an event local to one actor, by default the one that emitted the note.
+ * Returns null if the note is already visible as a
  * message, or is not worth showing.
  */
-export function describeNoteAsLocalEvent(
-  note: AuroraNote,
-  actor: ActorId,
-): LocalEventDescription | null {
+export function describeNoteAsLocalEvent(note: AuroraNote): LocalEventDescription | null {
   return (
     describeStorageNote(note) ??
     describeWriteNote(note) ??
     describeReadNote(note) ??
     describeRecoveryNote(note) ??
-    describeFaultNote(note, actor)
+    describeFaultNote(note)
   );
 }
 
 function describeStorageNote(note: AuroraNote): LocalEventDescription | null {
   switch (note.type) {
     case 'persisted': {
-      const { segment, first, last } = note;
-      return {
-        action: 'persist',
-        actor: segment,
-        lsn: last,
-        text: `persists ${formatLsnRange(first, last)}`,
-      };
+      const { first, last } = note;
+      return { action: 'persist', lsn: last, text: `persists ${formatLsnRange(first, last)}` };
     }
     case 'gap-found': {
-      const { segment, after, before } = note;
+      const { after, before } = note;
       const text = `finds a gap between LSNs ${after} and ${before}`;
-      return { action: 'gap', actor: segment, lsn: before, text };
+      return { action: 'gap', lsn: before, text };
     }
     case 'gossip-filled': {
-      const { segment, peer, first, last, byBlocks } = note;
+      const { peer, first, last, byBlocks } = note;
       const payload = byBlocks ? `pages as of LSN ${last}` : formatLsnRange(first, last);
       const text = `receives ${payload} from segment ${parseSegmentId(peer).member.toUpperCase()} by gossip`;
-      return { action: 'fill', actor: segment, lsn: last, text };
+      return { action: 'fill', lsn: last, text };
     }
     case 'coalesced': {
-      const { segment, page, to, records } = note;
+      const { page, to, records } = note;
       const text = `coalesces ${formatCount(records, 'redo record')} into page ${page}, up to LSN ${to}`;
-      return { action: 'coalesce', actor: segment, lsn: to, page, text };
+      return { action: 'coalesce', lsn: to, page, text };
     }
     case 'collected': {
-      const { segment, floor } = note;
-      return {
-        action: 'collect',
-        actor: segment,
-        lsn: floor,
-        text: `garbage-collects its log up to LSN ${floor}`,
-      };
+      const { floor } = note;
+      return { action: 'collect', lsn: floor, text: `garbage-collects its log up to LSN ${floor}` };
     }
     case 'truncated': {
-      const { segment, above, dropped } = note;
+      const { above, dropped } = note;
       const text = `truncates its log after LSN ${above}, discarding ${formatCount(dropped, 'record')}`;
-      return { action: 'truncate', actor: segment, lsn: above, text };
+      return { action: 'truncate', lsn: above, text };
     }
     case 'epoch-adopted':
-      return { action: 'new epoch', actor: note.segment, text: `adopts volume epoch ${note.to}` };
+      return { action: 'new epoch', text: `adopts volume epoch ${note.to}` };
     case 'block-bad': {
-      const { segment, page, lsn } = note;
-      return {
-        action: 'bad block',
-        actor: segment,
-        page,
-        lsn,
-        text: `finds page ${page} corrupted`,
-      };
+      const { page, lsn } = note;
+      return { action: 'bad block', page, lsn, text: `finds page ${page} corrupted` };
     }
     default:
       return null;
@@ -151,51 +132,28 @@ function describeWriteNote(note: AuroraNote): LocalEventDescription | null {
 function describeReadNote(note: AuroraNote): LocalEventDescription | null {
   switch (note.type) {
     case 'record-applied': {
-      const { segment, page, lsn } = note;
-      return {
-        action: 'replay',
-        actor: segment,
-        lsn,
-        page,
-        text: `applies LSN ${lsn} to page ${page}`,
-      };
+      const { page, lsn } = note;
+      return { action: 'replay', lsn, page, text: `applies LSN ${lsn} to page ${page}` };
     }
     case 'replica-applied': {
-      const { replica, page, lsn } = note;
+      const { page, lsn } = note;
       const text = `applies LSN ${lsn} to its cached page ${page}`;
-      return { action: 'apply', actor: replica, lsn, page, text };
+      return { action: 'apply', lsn, page, text };
     }
     case 'replica-skipped': {
-      const { replica, page, lsn } = note;
-      return {
-        action: 'skip',
-        actor: replica,
-        lsn,
-        page,
-        text: `skips LSN ${lsn}: page ${page} is not cached`,
-      };
+      const { page, lsn } = note;
+      return { action: 'skip', lsn, page, text: `skips LSN ${lsn}: page ${page} is not cached` };
     }
     case 'read-view':
-      return {
-        action: 'read view',
-        actor: note.replica,
-        lsn: note.to,
-        text: `reads as of LSN ${note.to}`,
-      };
+      return { action: 'read view', lsn: note.to, text: `reads as of LSN ${note.to}` };
     case 'read-admitted': {
       const { waitedUs, vdl: lsn } = note;
       const text = `delayed a read by ${formatDuration(waitedUs)}`;
       return waitedUs > 0 ? { action: 'read held', lsn, waitedUs, text } : null;
     }
     case 'page-admitted': {
-      const { instance, page, lsn } = note;
-      return {
-        action: 'page in',
-        actor: instance,
-        lsn,
-        page,
-        text: `caches page ${page} as of LSN ${lsn}`,
-      };
+      const { page, lsn } = note;
+      return { action: 'page in', lsn, page, text: `caches page ${page} as of LSN ${lsn}` };
     }
     default:
       return null;
@@ -206,21 +164,17 @@ function describeRecoveryNote(note: AuroraNote): LocalEventDescription | null {
   switch (note.type) {
     case 'recovery': {
       const step = RECOVERY_STEPS[note.phase];
-      return { action: 'recover', actor: note.instance, step, text: `is recovering: ${step}` };
+      return { action: 'recover', step, text: `is recovering: ${step}` };
     }
     case 'recovery-points': {
-      const { instance, vdl, annulled } = note;
+      const { vdl, annulled } = note;
       const text = `finds the VDL at ${vdl} and truncates ${formatCount(annulled, 'record')}`;
-      return { action: 'recover', actor: instance, lsn: vdl, step: `VDL ${vdl}`, text };
+      return { action: 'recover', lsn: vdl, step: `VDL ${vdl}`, text };
     }
     case 'volume-opened':
-      return {
-        action: 'open',
-        actor: note.instance,
-        text: `opens the volume in epoch ${note.epoch}`,
-      };
+      return { action: 'open', text: `opens the volume in epoch ${note.epoch}` };
     case 'fenced':
-      return { action: 'fenced', actor: note.instance, text: `is fenced by epoch ${note.known}` };
+      return { action: 'fenced', text: `is fenced by epoch ${note.known}` };
     case 'failover': {
       const to = note.to === null ? '' : ` to ${note.to}`;
       const step = FAILOVER_STEPS[note.step];
@@ -244,7 +198,7 @@ function describeRecoveryNote(note: AuroraNote): LocalEventDescription | null {
 
 const HEALTHY_NODE_STATES: readonly string[] = ['up', 'normal speed', 'connected'];
 
-function describeFaultNote(note: AuroraNote, actor: ActorId): LocalEventDescription | null {
+function describeFaultNote(note: AuroraNote): LocalEventDescription | null {
   switch (note.type) {
     case 'node':
       return {
@@ -270,7 +224,7 @@ function describeFaultNote(note: AuroraNote, actor: ActorId): LocalEventDescript
         text: 'is repaired, and counts toward the read quorum',
       };
     case 'control':
-      return { action: note.state, actor, text: `is ${note.state}` };
+      return { action: note.state, text: `is ${note.state}` };
     default:
       return null;
   }

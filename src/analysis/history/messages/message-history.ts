@@ -19,6 +19,7 @@ import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { isDownOrDestroyed, isUp, type WithNodeState } from '../../../status/components/nodes.ts';
 import { type CommitLifecycle, CommitLifecycleTracker } from '../commits/commit-tracker.ts';
+import { SpanTracker } from '../timeline/spans.ts';
 import { type CausalCone, causalConeOfEvent, causalConeOfMessage } from './causal-cone.ts';
 import { networkDistance } from './distance.ts';
 import { describeNoteAsLocalEvent } from './local-events.ts';
@@ -30,7 +31,6 @@ type MutableMessage = { -readonly [K in keyof SentMessage]: SentMessage[K] };
 /** Limits on the number of entries retained. The oldest are evicted first. */
 const MAX_MESSAGES = 3_000;
 const MAX_EVENTS = 6_000;
-const MAX_OUTAGES = 200;
 const MAX_RECORDS = 4_000;
 const MAX_ACTIVE_PERIODS = 2_000;
 /** A list is trimmed in bulk once it exceeds its limit by this factor. */
@@ -54,7 +54,7 @@ export interface ActivePeriod {
 export class MessageHistory {
   #messages: MutableMessage[] = [];
   #events: ActorLocalEvent[] = [];
-  #outages: NodeOutage[] = [];
+  readonly #outages = new SpanTracker<'down'>();
   #activePeriods: ActivePeriod[] = [];
   #count = 0;
   /** The longest transit time of any message so far. */
@@ -87,7 +87,7 @@ export class MessageHistory {
     return this.#commits.all;
   }
   get outages(): readonly NodeOutage[] {
-    return this.#outages;
+    return this.#outages.all;
   }
   /**
    * The periods with a local event or a message in flight, ignoring heartbeats. They are disjoint
@@ -231,7 +231,7 @@ export class MessageHistory {
     if (note.type === 'node') this.#trackOutage(note.host, note, atUs);
     if (note.type === 'instance') this.#trackOutage(note.instance, note, atUs);
     if (note.type === 'volume-opened') this.#trackOutage(note.instance, { state: 'up' }, atUs);
-    const description = describeNoteAsLocalEvent(note, actor);
+    const description = describeNoteAsLocalEvent(note);
     if (description === null) return;
     this.#markActive(atUs, atUs);
     this.#events.push({ id, n, atUs, actor, lsn: null, page: null, ...description });
@@ -254,12 +254,7 @@ export class MessageHistory {
   }
 
   #trackOutage(id: ActorId, node: WithNodeState, atUs: Micros): void {
-    const openIndex = this.#outages.findIndex((each) => each.id === id && each.toUs === null);
-    const outage = this.#outages[openIndex];
-    if (isDownOrDestroyed(node) && outage === undefined)
-      this.#outages.push({ id, fromUs: atUs, toUs: null });
-    if (isUp(node) && outage !== undefined) this.#outages[openIndex] = { ...outage, toUs: atUs };
-    if (this.#outages.length > TRIM_FACTOR * MAX_OUTAGES)
-      this.#outages = this.#outages.slice(-MAX_OUTAGES);
+    if (isDownOrDestroyed(node)) this.#outages.begin('down', id, atUs);
+    if (isUp(node)) this.#outages.end('down', id, atUs);
   }
 }

@@ -1,45 +1,28 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 
-/** The protocol patterns that the user can search for in the space-time diagram. */
-export const MESSAGE_PATTERNS = [
-  'Quorum write',
-  'Gap repair',
-  'Page read',
-  'Recovery',
-  'Failover',
-] as const;
-export type MessagePattern = (typeof MESSAGE_PATTERNS)[number];
+/** The patterns that the user can search for in the space-time diagram, and the note that ends each. */
+const END_NOTES = {
+  'Quorum write': 'commit-returned',
+  'Gap repair': 'gossip-filled',
+  'Page read': 'page-admitted',
+  Recovery: 'volume-opened',
+  Failover: 'failover',
+} as const;
 
-type PatternEndNote = NoteOf<
-  'commit-returned' | 'gossip-filled' | 'page-admitted' | 'volume-opened' | 'failover'
->;
+export type MessagePattern = keyof typeof END_NOTES;
+export const MESSAGE_PATTERNS = Object.keys(END_NOTES) as readonly MessagePattern[];
+
+type PatternEndNote = NoteOf<(typeof END_NOTES)[MessagePattern]>;
 
 /** Returns the event's note that completes `pattern`, or null if it has none. */
 export function findPatternEndNote(
   pattern: MessagePattern,
   { notes }: AuroraEvent,
 ): PatternEndNote | null {
-  for (const note of notes) {
-    const endNote = matchPatternEnd(pattern, note);
-    if (endNote !== null) return endNote;
-  }
-  return null;
-}
-
-function matchPatternEnd(pattern: MessagePattern, note: AuroraNote): PatternEndNote | null {
-  switch (pattern) {
-    case 'Quorum write':
-      return note.type === 'commit-returned' ? note : null;
-    case 'Gap repair':
-      return note.type === 'gossip-filled' ? note : null;
-    case 'Page read':
-      return note.type === 'page-admitted' ? note : null;
-    case 'Recovery':
-      return note.type === 'volume-opened' ? note : null;
-    case 'Failover':
-      return note.type === 'failover' && note.step === 'reconnecting' ? note : null;
-  }
+  const isEnd = (note: AuroraNote): note is PatternEndNote =>
+    note.type === END_NOTES[pattern] && (note.type !== 'failover' || note.step === 'reconnecting');
+  return notes.find(isEnd) ?? null;
 }
 
 /** Access by sequence number to the events of a run that are still cached. */

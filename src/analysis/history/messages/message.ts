@@ -2,6 +2,7 @@ import type { FlightView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn, PageNo } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
+import type { TimeSpan } from '../timeline/spans.ts';
 
 /**
  * The class of network path between a sender and a receiver, which determines the typical delay.
@@ -74,9 +75,4 @@ export interface ActorLocalEvent {
 }
 
 /** A period during which a host or an instance was down. */
-export interface NodeOutage {
-  readonly id: ActorId;
-  readonly fromUs: Micros;
-  /** Null if the outage is ongoing. */
-  readonly toUs: Micros | null;
-}
+export type NodeOutage = Omit<TimeSpan, 'kind'>;

@@ -122,6 +122,7 @@ const layers: Readonly<Record<string, Layer>> = {
   'analysis/history': {
     imports: ['status/cluster', 'status/components', 'sim/aurora', 'sim/database', 'sim/engine'],
     types: ['sim/mysql'],
+    files: ['scenario/json-values.ts'],
   },
   'analysis/cluster-model': {
     imports: ['analysis/history', 'scenario', 'status/components', ...model, 'd3-array'],

@@ -2,7 +2,7 @@ import { positionOf } from '../../analysis/history/step.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import { EVENTS_PER_CLOCK_CHECK, type SlicedTask, type TimeSlice } from '../clock/sliced-task.ts';
-import type { Grain } from '../run/player-interface.ts';
+import type { Grain } from '../run/run-player.ts';
 import type { RunTimeline } from '../run/run-timeline.ts';
 
 /** Identifies the events at which a step by key event or by commit ends. */

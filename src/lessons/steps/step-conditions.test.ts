@@ -23,8 +23,6 @@ function simulateSingleStep(
     id: 'one',
     title: '',
     intro: { headline: '', detail: '' },
-    view: 'cluster',
-    focus: [],
     outcome: { headline: '', detail: '' },
     claims: [],
     presenterNotes: '',

@@ -1,5 +1,5 @@
+import { groupOfPage } from '../../../../analysis/history/row/latest-page.ts';
 import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
-import { groupOfPage } from '../../../../lessons/questions/latest-page.ts';
 import {
   isRecordAnnulled,
   isRecordDurable,

@@ -64,6 +64,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     // Most links lead to a question, whose screen takes less time than a request of its own.
     'web/questions/question-screen.tsx',
   ],
+  narration: ['sim/aurora/narration/narrate.ts'],
   // What the questions, the incidents and the workbench share.
   diagrams: [
     'lessons/questions',

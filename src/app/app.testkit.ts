@@ -83,9 +83,10 @@ export async function createTestApp(options: TestAppOptions = {}): Promise<TestA
   app.onAnnouncement((sentence) => announcements.push(sentence));
   beforeStart?.(app);
   await app.start();
-  // The app loads this module in the background. Wait for it, so that the import cannot outlive the
+  // The app loads these modules in the background. Wait for them, so that no import can outlive the
   // test.
   await import('./replay/threaded-checker.ts');
+  await import('../sim/aurora/narration/narrate.ts');
   const reload = (): Promise<TestApp> => {
     addressBar.unload();
     return createTestApp({ address: addressBar, reducedMotion, ...(parse && { parse }) });

@@ -247,6 +247,10 @@ export function createApp(
       autoplayUnlessLinked(platform.addressBar, { player, store, reducedMotion });
       keepWord(address, word);
       await links.start();
+      // Only the workbench shows the events' sentences. Elsewhere, they serve Search and screen
+      // readers, so the first picture does not wait for them.
+      if (store.getState().isSimpleView) void api.api.ready.then(() => feed.loadNarration());
+      else await feed.loadNarration();
       // If the link requires a long seek, the UI stays usable during it, but the console API's
       // `ready` waits until it ends.
       void player.settled().then(resolveLoaded);

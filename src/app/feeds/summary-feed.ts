@@ -8,7 +8,6 @@
  * (`sql-outcome-tracker.ts`).
  */
 
-import { narrateEvent } from '../../sim/aurora/narration/narrate.ts';
 import type { NarrationLine } from '../../sim/aurora/narration/narration-line.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
@@ -18,7 +17,7 @@ import { currentWorkload } from '../run/workload.ts';
 import type { CheckerVerdict } from '../selectors/verdict.ts';
 import type { AppState, AppStore, EngineFault, PlayerSummary } from '../store/app-store.ts';
 import { createStatusSelector } from './current-status.ts';
-import { EventNarrator, type NarrationWindow } from './event-narrator.ts';
+import { EventNarrator, type NarrateEvent, type NarrationWindow } from './event-narrator.ts';
 import { createFilterPredicate } from './filter-match.ts';
 
 /** The minimum interval between summary refreshes during playback. */
@@ -60,6 +59,8 @@ export class SummaryFeed {
   /** For displays of the time. It fires after each refresh, and ten times a second during playback. */
   readonly onTick = this.#ticks.subscribe;
   readonly #selectStatus: ReturnType<typeof createStatusSelector>;
+  /** Events have no rows until `loadNarration` has resolved. */
+  #narrate: NarrateEvent = () => [];
   #narrator: EventNarrator;
   #scenario: unknown;
   #matchesFilter: (line: NarrationLine) => boolean;
@@ -73,7 +74,7 @@ export class SummaryFeed {
     this.#selectStatus = createStatusSelector(deps.player);
     const { scenario } = deps.player.run();
     this.#scenario = scenario;
-    this.#narrator = new EventNarrator(narrateEvent, deps.player);
+    this.#narrator = new EventNarrator(this.#narrate, deps.player);
     this.#matchesFilter = this.#createFilter();
     deps.player.subscribe(() => this.#onPlayerChange());
     deps.store.subscribe((now, before) => {
@@ -96,6 +97,12 @@ export class SummaryFeed {
     return createFilterPredicate(filter, { selection, followedTxn, placement });
   }
 
+  async loadNarration(): Promise<void> {
+    this.#narrate = (await import('../../sim/aurora/narration/narrate.ts')).narrateEvent;
+    this.#narrator = new EventNarrator(this.#narrate, this.#deps.player);
+    this.refresh();
+  }
+
   get narrator(): EventNarrator {
     return this.#narrator;
   }
@@ -112,7 +119,7 @@ export class SummaryFeed {
     if (scenario !== this.#scenario) {
       this.#scenario = scenario;
       this.#matchesFilter = this.#createFilter();
-      this.#narrator = new EventNarrator(narrateEvent, player);
+      this.#narrator = new EventNarrator(this.#narrate, player);
     }
     store.getState().setSummary(this.#buildSummary());
     this.#refreshes.emit();

@@ -20,6 +20,7 @@ export function prefetchRoute(url: string): void {
     import('./mount.tsx'),
     loadScreen(module),
     showsCourse && loadScreen('course'),
+    module === 'workbench' && import('../../sim/aurora/narration/narrate.ts'),
     module === 'practice' && import('../../lessons/practice/problems.ts'),
     module === 'log' && import('../../app/log/log-editor.ts'),
     isZoomed && import('../../lessons/questions/zoom/zoom-question.ts'),

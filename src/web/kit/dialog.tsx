@@ -19,12 +19,17 @@ interface FrameProps {
 /** The dialog's title, which is also its accessible name. */
 export const DialogTitle = Radix.Title;
 
+/** A menu item is gone by the time its dialog closes, so the menu's button stands in for it. */
+function findOpener(): Element | null {
+  const buttonId = document.activeElement?.closest('[role=menu]')?.getAttribute('aria-labelledby');
+  return buttonId ? document.getElementById(buttonId) : document.activeElement;
+}
+
 /** An unstyled modal dialog. On close, it returns focus to the element that opened it. */
 export function DialogFrame({ className, overlayClassName, returnFocusId, children }: FrameProps) {
   const { store } = usePage();
-  // Capture the opener before the dialog takes focus. If the opener is a menu item, it will be
-  // unmounted by the time the dialog closes.
-  const [opener] = useState(() => document.activeElement);
+  // Capture the opener before the dialog takes focus.
+  const [opener] = useState(findOpener);
   const restoreFocus = (event: Event): void => {
     event.preventDefault();
     // Leave focus alone if an action in the dialog has already moved it.

@@ -27,20 +27,6 @@ export async function advanceMs(page: Page, ms: number): Promise<void> {
   );
 }
 
-/**
- * Advances in 10 ms steps until a writer has opened the volume and the cluster endpoint points to
- * it.
- */
-export async function advanceUntilWriterReady(page: Page): Promise<void> {
-  await page.evaluate(async () => {
-    const { position, seek, state } = window.redoscope!;
-    const isEndpointMoving = () =>
-      (state() as { readonly endpoint: { readonly moving: boolean } }).endpoint.moving;
-    for (let step = 0; step < 500 && isEndpointMoving(); step++)
-      await seek(position().timeUs + 10_000);
-  });
-}
-
 /** Opens a side panel unless it is already open. */
 export async function openPanel(page: Page, name: 'Inspect' | 'SQL' | 'Events'): Promise<void> {
   const tab = page.getByRole('tablist', { name: 'Panels' }).getByRole('tab', { name });

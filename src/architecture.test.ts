@@ -270,6 +270,8 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   // Contains only tests, which check that all screens report the same status.
   'web/consistency': { imports: [] },
+  // Contains only the testkits of the component tests.
+  'web/testing': { imports: [] },
   // The service worker runs in its own thread and must be a single file.
   'sw.ts': { imports: [] },
   // The custom element is loaded on its own in third-party pages.

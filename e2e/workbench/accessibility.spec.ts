@@ -3,13 +3,16 @@ import { expect, expectAccessible, expectAccessibleInBothThemes, test } from '..
 import { advanceUs, evaluateWhenSettled, openPage } from '../page-api.ts';
 import { runSql, sqlResult } from '../sql.ts';
 import { VIEWPORT_SIZES } from '../viewport-sizes.ts';
-import { openPanel, selectBySearch } from '../workbench-page.ts';
+import { captionRegion, openPanel, selectBySearch } from '../workbench-page.ts';
 
 /**
  * The viewport widths at which both themes are checked. Colors do not depend on size, so the two
  * most different layouts are enough.
  */
 const BOTH_THEME_WIDTHS: readonly number[] = [1440, 390];
+const SHORT_LAYOUT_WIDTH = 720;
+/** The other sizes repeat the markup of those three layouts, so only these rules can differ. */
+const LAYOUT_RULES = ['scrollable-region-focusable', 'button-name', 'link-name', 'label'];
 
 const STATEMENT = "INSERT INTO orders VALUES (123, 'book')";
 
@@ -80,19 +83,29 @@ const findTinyText = (page: Page): Promise<readonly string[]> =>
     return found;
   });
 
-/**
- * Asserts that the page has no horizontal overflow, no text below 13 px and no accessibility
- * violations.
- */
-async function expectUsable(page: Page, width: number): Promise<void> {
+async function expectNoOverflow(page: Page): Promise<void> {
   const overflowPx = await evaluateWhenSettled(
     page,
     () => document.documentElement.scrollWidth - innerWidth,
   );
   expect(overflowPx).toBeLessThanOrEqual(0);
+}
+
+async function expectControlsInView(page: Page): Promise<void> {
+  for (const name of ['Play', 'Step', 'Share'])
+    await expect(page.getByRole('button', { name, exact: true })).toBeInViewport({ ratio: 1 });
+}
+
+/**
+ * Asserts that the page has no horizontal overflow, no text below 13 px and no accessibility
+ * violations.
+ */
+async function expectUsable(page: Page, width: number): Promise<void> {
+  await expectNoOverflow(page);
   expect(await findTinyText(page)).toEqual([]);
   if (BOTH_THEME_WIDTHS.includes(width)) await expectAccessibleInBothThemes(page);
-  else await expectAccessible(page);
+  else if (width === SHORT_LAYOUT_WIDTH) await expectAccessible(page);
+  else await expectAccessible(page, ...LAYOUT_RULES);
 }
 
 for (const [width, height] of VIEWPORT_SIZES) {
@@ -101,13 +114,14 @@ for (const [width, height] of VIEWPORT_SIZES) {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openPage(page);
+    await expectNoOverflow(page);
+    await expectControlsInView(page);
+    await expect(captionRegion(page)).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('toolbar', { name: 'Cluster' })).toBeInViewport();
     for (const [name, reach] of STATES) {
       await test.step(name, async () => {
         await reach(page);
-        for (const control of ['Play', 'Step', 'Share']) {
-          const button = page.getByRole('button', { name: control, exact: true });
-          await expect(button).toBeInViewport({ ratio: 1 });
-        }
+        await expectControlsInView(page);
         await expectUsable(page, width);
       });
     }

@@ -29,23 +29,6 @@ test('a lost canvas context shows a notice, and the canvas is redrawn when it is
   await expect.poll(painted).toBe(true);
 });
 
-for (const failure of ['denies access', 'is unavailable'] as const) {
-  test(`the link can be copied manually when the clipboard ${failure}`, async ({ page }) => {
-    await openPage(page);
-    await page.evaluate((missing) => {
-      const writeText = () => Promise.reject(new Error('not allowed'));
-      const value = missing ? undefined : { writeText };
-      Object.defineProperty(navigator, 'clipboard', { configurable: true, value });
-    }, failure === 'is unavailable');
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('c');
-    const dialog = page.getByRole('dialog', { name: 'Share' });
-    await dialog.getByRole('button', { name: 'Copy link' }).click();
-    await expect(dialog.getByText(/Press Ctrl\+C to copy the selected text/)).toBeVisible();
-    await expect(dialog.getByRole('textbox', { name: 'Link' })).toBeFocused();
-  });
-}
-
 test.describe('on a touch screen', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
 

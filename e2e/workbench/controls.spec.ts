@@ -1,29 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
-import { advanceMs, openWarmedUpRun, selectBySearch, waitForViewReady } from '../workbench-page.ts';
-
-test('Down Arrow opens each menu the first time, and the arrow keys select tabs', async ({
-  page,
-}) => {
-  await openWarmedUpRun(page);
-  await selectBySearch(page, 'B2');
-  for (const name of [/^Speed: /, /^Time tools$/, /^More$/]) {
-    const trigger = page.getByRole('button', { name });
-    await trigger.press('ArrowDown');
-    await expect(page.locator('[role^=menuitem]').first()).toBeFocused();
-    await page.keyboard.press('Escape');
-    await expect(trigger).toBeFocused();
-  }
-  const tabs = page.getByRole('tablist', { name: /^About/ });
-  const selected = tabs.getByRole('tab', { selected: true });
-  await tabs.focus();
-  await expect(tabs.getByRole('tab').first()).toBeFocused();
-  await expect(selected).toHaveCount(0);
-  await page.keyboard.press('End');
-  await expect(selected).toHaveText('Network');
-  await page.keyboard.press('Enter');
-  await expect(selected).toHaveCount(0);
-});
+import { advanceMs, openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
 
 async function openLog(page: Page): Promise<Locator> {
   await openWarmedUpRun(page);
@@ -92,15 +69,4 @@ test.describe('on a touch screen', () => {
     await swipe((progress) => [{ x: 160, y: 220 - 100 * progress }]);
     await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
   });
-});
-
-test('all four arrow keys move through the experiments of the Lab', async ({ page }) => {
-  await openWarmedUpRun(page);
-  await page.getByRole('tab', { name: 'Lab' }).click();
-  const tabs = page.getByRole('tablist', { name: 'Experiments' }).getByRole('tab');
-  await tabs.first().click();
-  for (const [key, index] of Object.entries({ Right: 1, Down: 2, Left: 1, Up: 0 })) {
-    await page.keyboard.press(`Arrow${key}`);
-    await expect(tabs.nth(index)).toHaveAttribute('aria-selected', 'true');
-  }
 });

@@ -1,33 +1,17 @@
 import { expect, test } from '../fixtures.ts';
 import { evaluateWhenSettled, openPage, waitUntilSettled } from '../page-api.ts';
-import { VIEWPORT_SIZES } from '../viewport-sizes.ts';
-import { advanceMs, captionRegion, openPanel, openWarmedUpRun } from '../workbench-page.ts';
-
-for (const [width, height] of VIEWPORT_SIZES) {
-  test(`nothing overflows, and the diagram, caption, Play and Share are visible at ${width}×${height}`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width, height });
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await openPage(page);
-    for (const colorScheme of ['light', 'dark'] as const) {
-      await page.emulateMedia({ colorScheme });
-      const scroll = await evaluateWhenSettled(page, () => document.documentElement.scrollWidth);
-      expect(scroll).toBeLessThanOrEqual(width);
-      for (const name of ['Play', 'Share']) {
-        const button = page.getByRole('button', { name, exact: true });
-        await expect(button).toBeInViewport({ ratio: 1 });
-      }
-      await expect(captionRegion(page)).toBeInViewport({ ratio: 1 });
-      await expect(page.getByRole('toolbar', { name: 'Cluster' })).toBeInViewport();
-    }
-  });
-}
+import {
+  advanceMs,
+  captionRegion,
+  openPanel,
+  openWarmedUpRun,
+  waitForIdleModules,
+} from '../workbench-page.ts';
 
 test('on a phone, selecting a node shows its actions', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('/');
+  await openPage(page);
   await page.getByRole('button', { name: /^Storage node B2/ }).click({ position: { x: 8, y: 8 } });
   await expect(page.getByRole('tab', { name: 'Inspect' })).toHaveAttribute('aria-selected', 'true');
   const actions = page.getByRole('group', { name: 'Actions' });
@@ -84,22 +68,22 @@ for (const [width, height] of [
   });
 }
 
-for (const [width, height] of [
-  [844, 390],
-  [667, 375],
-  [720, 450],
-] as const) {
-  test(`a warning is fully visible and does not overlap its button, ${width}×${height}`, async ({
-    page,
-  }) => {
+test('in short viewports, a warning is fully visible and does not overlap its button', async ({
+  page,
+}) => {
+  await openWarmedUpRun(page);
+  await page.evaluate(async () => {
+    for (const target of ['A1', 'B1', 'C1'])
+      await window.redoscope!.intervene({ op: 'crash', target });
+  });
+  await advanceMs(page, 200);
+  const restore = captionRegion(page).getByRole('button', { name: 'Restart A1' });
+  for (const [width, height] of [
+    [844, 390],
+    [667, 375],
+    [720, 450],
+  ] as const) {
     await page.setViewportSize({ width, height });
-    await openWarmedUpRun(page);
-    await page.evaluate(async () => {
-      for (const target of ['A1', 'B1', 'C1'])
-        await window.redoscope!.intervene({ op: 'crash', target });
-    });
-    await advanceMs(page, 200);
-    const restore = captionRegion(page).getByRole('button', { name: 'Restart A1' });
     await expect(restore).toBeVisible();
     await waitUntilSettled(page);
     const buttonBox = await restore.boundingBox();
@@ -111,8 +95,8 @@ for (const [width, height] of [
     expect(line!.x + line!.width).toBeLessThanOrEqual(buttonBox!.x);
     // A trial click fails if another element covers the button.
     await restore.click({ trial: true });
-  });
-}
+  }
+});
 
 for (const [width, height] of [
   [1440, 900],
@@ -128,6 +112,7 @@ for (const [width, height] of [
       config: { workload: { perSecond: 20 }, groups: 4 },
     });
     const drawing = page.getByRole('toolbar', { name: 'Cluster' });
+    await waitUntilSettled(page);
     const before = await drawing.boundingBox();
     await page.evaluate(async () => {
       await window.redoscope!.intervene({ op: 'crash-zone', az: 'C' });
@@ -183,7 +168,8 @@ test.describe('with a cold cache', () => {
     await openPage(page);
     await expect(page.getByRole('slider', { name: 'Time' })).toBeVisible();
     // Wait for the content that loads after the first picture.
-    await page.waitForTimeout(1_500);
+    await waitForIdleModules(page);
+    await page.evaluate(() => document.fonts.ready);
     const shift = await page.evaluate(
       () => (window as unknown as { readonly seen: { readonly shift: number } }).seen.shift,
     );

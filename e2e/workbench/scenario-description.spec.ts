@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test';
-import { serializeScenarioFile } from '../../src/scenario/files/file.ts';
-import { DEFAULT_RUN, findPreset } from '../../src/scenario/presets.ts';
+import { findPreset } from '../../src/scenario/presets.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openPage } from '../page-api.ts';
 import { selectBySearch } from '../workbench-page.ts';
@@ -37,18 +36,4 @@ test('a scenario from the menu or Search is described above the picture', async 
   await page.setViewportSize({ width: 390, height: 844 });
   await selectBySearch(page, rough.title);
   await expectDescribed(page, rough.says);
-});
-
-test('a file’s own description is shown as plain text', async ({ page }) => {
-  const says = 'Homework 3: <b>kill</b> two nodes. <img src="x">';
-  const file = serializeScenarioFile(
-    { ...DEFAULT_RUN, scenario: { ...DEFAULT_RUN.scenario, says } },
-    '',
-  );
-  const choosing = page.waitForEvent('filechooser');
-  await selectBySearch(page, 'Open a scenario file');
-  const buffer = Buffer.from(file);
-  await (await choosing).setFiles({ name: 'homework.json', mimeType: 'application/json', buffer });
-  await expectDescribed(page, says);
-  await expect(description(page).locator('b, img')).toHaveCount(0);
 });

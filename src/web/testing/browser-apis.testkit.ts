@@ -99,6 +99,13 @@ Object.assign(HTMLCanvasElement.prototype, {
     return createCanvasContext(this);
   },
 });
+const { select } = HTMLInputElement.prototype;
+Object.assign(HTMLInputElement.prototype, {
+  select(this: HTMLInputElement) {
+    this.focus();
+    select.call(this);
+  },
+});
 Object.assign(HTMLDialogElement.prototype, {
   showModal(this: HTMLDialogElement) {
     this.open = true;

@@ -6,6 +6,7 @@ export interface Device {
 }
 
 export const DESKTOP: Device = { width: 1440, height: 900, reducedMotion: true };
+export const PHONE: Device = { ...DESKTOP, width: 390, height: 844 };
 
 let device = DESKTOP;
 

@@ -6,7 +6,7 @@
  * and no layout, so sizes, scrolling, pixels and axe belong in `e2e`.
  */
 import { setImmediate } from 'node:timers/promises';
-import { act, cleanup, configure, render } from '@testing-library/react';
+import { act, cleanup, configure, getConfig, render } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import type { ReactNode } from 'react';
 import { vi } from 'vitest';
@@ -91,7 +91,12 @@ export async function passTime(ms: number): Promise<void> {
   await settle();
 }
 
+const dispatchInAct = getConfig().eventWrapper;
+
 configure({
+  // An effect that moves the focus makes `user` dispatch events, and `act` cannot nest in an effect.
+  eventWrapper: (dispatch) =>
+    Reflect.get(globalThis, 'IS_REACT_ACT_ENVIRONMENT') ? dispatch() : dispatchInAct(dispatch),
   asyncWrapper: async (action) => {
     const result = await action();
     await settle();

@@ -1,6 +1,7 @@
 /** Operates the workbench in a component test. `e2e/workbench-page.ts` does so in a browser. */
-import { type ByRoleMatcher, screen, within } from '@testing-library/react';
-import { expect } from 'vitest';
+import { File } from 'node:buffer';
+import { act, type ByRoleMatcher, fireEvent, screen, within } from '@testing-library/react';
+import { expect, vi } from 'vitest';
 import type { Position } from '../../sim/engine/time.ts';
 import {
   currentPage,
@@ -23,6 +24,13 @@ export const getAll = (role: ByRoleMatcher, name?: Name, parent = document.body)
 
 export const click = (role: ByRoleMatcher, name?: Name, parent?: HTMLElement): Promise<void> =>
   user.click(get(role, name, parent));
+
+export const textsOf = (elements: readonly Element[]): string[] =>
+  elements.map(({ textContent }) => textContent);
+
+/** Returns the first alert that contains `text`, or null. */
+export const alertWith = (text: string): HTMLElement | null =>
+  getAll('alert').find(({ textContent }) => textContent.includes(text)) ?? null;
 
 /** Replaces a field's text in one edit, which renders once instead of once per key. */
 export async function fill(field: HTMLElement, text: string): Promise<void> {
@@ -51,6 +59,19 @@ export const seek = (timeUs: number): Promise<void> => settled(currentPage().api
 export const advanceMs = (ms: number): Promise<void> =>
   seek(currentPage().api.api.time() + ms * 1_000);
 
+export const intervene = (action: object): Promise<string> =>
+  settled(currentPage().api.api.intervene(action));
+
+/** Returns what must be equal for two runs to be at the same moment. */
+export function readFingerprint() {
+  const { player } = currentPage();
+  return { hash: player.hash(), position: player.position() };
+}
+
+/** Opens the link to the current moment in a new tab, as another user would. */
+export const reopenLink = (options: PageOptions = {}) =>
+  renderPage({ hash: new URL(currentPage().api.api.url()).hash, ...options });
+
 /** Commits do not overlap, and seconds of simulated time are quick to compute. */
 const LIGHT_LOAD = { id: 'first-write', config: { workload: { perSecond: 20 } } };
 
@@ -62,6 +83,7 @@ export async function renderWarmedUpRun(options: PageOptions = {}) {
 }
 
 export const captionRegion = (): HTMLElement => get('region', 'Caption');
+export const inspector = (): HTMLElement => get('complementary', 'Inspector');
 
 /** Returns the cluster picture's buttons whose labels, a component and its status, match. */
 export const clusterButtons = (name: RegExp): HTMLElement[] =>
@@ -91,9 +113,13 @@ export async function openPanel(name: 'Inspect' | 'SQL' | 'Events'): Promise<voi
   if (tab.ariaSelected !== 'true') await user.click(tab);
 }
 
-export async function search(text: string, key = 'Control+k'): Promise<void> {
-  await press(key);
-  await fill(get('combobox', 'Commands and places'), text);
+/** Opens Search and types before it has rendered, which saves rendering its full list. */
+export async function search(text: string): Promise<void> {
+  act(() => {
+    fireEvent.keyDown(document.activeElement!, { key: 'k', ctrlKey: true });
+    for (const key of text) fireEvent.keyDown(document.body, { key });
+  });
+  await settle();
 }
 
 /** Chooses the top result of Search. */
@@ -102,13 +128,25 @@ export async function selectBySearch(text: string): Promise<void> {
   await press('Enter');
 }
 
+/** Opens the file chooser through Search, and chooses a file with this content. */
+export async function openScenarioFile(content: string): Promise<void> {
+  const showChooser = vi.spyOn(HTMLInputElement.prototype, 'click');
+  await selectBySearch('Open a scenario file');
+  // jsdom's own files cannot be read with `text()`.
+  const files = [new File([content], 'scenario.json', { type: 'application/json' })];
+  fireEvent.change(showChooser.mock.contexts[0] as HTMLInputElement, { target: { files } });
+  await settle();
+}
+
 /** Asserts that the Events panel, filtered by `query`, lists these sentences in this order. */
 export async function expectEventsListed(
   query: string,
   sentences: readonly RegExp[],
 ): Promise<void> {
+  // Filtering first saves rendering the whole list.
+  currentPage().store.getState().setFilter({ text: query });
   await openPanel('Events');
-  await fill(get('searchbox', 'Filter events'), query);
+  await settle();
   let rows = [...get('group', 'Event list').querySelectorAll('li')].map((row) => row.textContent);
   for (const sentence of sentences) {
     expect(rows).toContainEqual(expect.stringMatching(sentence));
@@ -125,4 +163,10 @@ export async function expectInvariantsHold(): Promise<void> {
   }, 100);
   expect(api.api.violations()).toEqual([]);
   expect(document.body).not.toHaveTextContent(/invariants? violated/);
+}
+
+export async function expectCommitsContinue(): Promise<void> {
+  const before = readCommitCount();
+  await advanceMs(500);
+  expect(readCommitCount()).toBeGreaterThan(before);
 }

@@ -1,0 +1,137 @@
+import { screen } from '@testing-library/react';
+import { expect, it } from 'vitest';
+import { renderPage, user } from '../../testing/render.testkit.tsx';
+import { get, getAll, seek } from '../../testing/workbench.testkit.ts';
+
+type Control = readonly [role: string, name: string | RegExp];
+
+/** The workbench's controls, grouped by the sequence of clicks that reveals them. */
+const CONTROL_PATHS: readonly (readonly [
+  clicks: readonly Control[],
+  controls: readonly Control[],
+])[] = [
+  [
+    [],
+    [
+      ...['Cluster', 'Log', 'Space-time', 'Fleet', 'Metrics', 'Compare', 'Lab'].map(
+        (name) => ['tab', name] as const,
+      ),
+      ...['Simple view', 'Share', 'Play', 'Step', 'Skip to what happens next'].map(
+        (name) => ['button', name] as const,
+      ),
+      ['slider', 'Time'],
+    ],
+  ],
+  [
+    [['button', /^Scenario: /]],
+    [
+      ['option', 'Disk latency spikes'],
+      ['textbox', 'Seed'],
+      ['button', /^Settings/],
+    ],
+  ],
+  [
+    [['button', 'Search']],
+    [
+      ...[/^Show the legend/, /^Show the view as a table/, /^Follow one write/].map(
+        (name) => ['option', name] as const,
+      ),
+      ...[/\d+ invariants hold/, /^Keyboard shortcuts/, /^Settings/, /^Dark theme/, /^Print/].map(
+        (name) => ['option', name] as const,
+      ),
+      ...[/^Open a scenario file/, /^Save this run as a file/, /^About/].map(
+        (name) => ['option', name] as const,
+      ),
+    ],
+  ],
+  [
+    [['tab', 'SQL']],
+    [
+      ...[/^Read one order/, /^Add an order/, /^Update the order/, /^Start a transaction/].map(
+        (name) => ['button', name] as const,
+      ),
+      ['textbox', 'SQL'],
+      ['combobox', 'Send to'],
+      ...['Run', /^Write\b/, /^Steady/].map((name) => ['button', name] as const),
+    ],
+  ],
+  [
+    [
+      ['tab', 'SQL'],
+      ['button', 'Load and session options'],
+    ],
+    [
+      ['menuitem', /^Read/],
+      ['menuitem', /^Write 20/],
+      ['menuitem', 'Open another session'],
+      ['menuitemradio', '100 transactions per second'],
+    ],
+  ],
+  [
+    [['tab', 'Events']],
+    [
+      ['searchbox', 'Filter events'],
+      ['button', /^Why: /],
+    ],
+  ],
+  [
+    [
+      ['tab', 'Events'],
+      ['searchbox', 'Filter events'],
+    ],
+    [
+      'Key events',
+      'All events',
+      'Trace',
+      'Selection',
+      'Transaction',
+      'Failures',
+      'Reads',
+      'Changes',
+    ].map((name) => ['button', name] as const),
+  ],
+  [
+    [
+      ['tab', 'Inspect'],
+      ['group', 'More'],
+    ],
+    [
+      ...[/^Volume complete LSN/, /^Volume durable LSN/, /^Volume epoch/, /^Geometry epoch/].map(
+        (name) => ['button', name] as const,
+      ),
+    ],
+  ],
+  [
+    [['button', 'Time tools']],
+    [
+      ...[/^Previous event/, /^Next event/, /^Previous key event/, /^Next key event/].map(
+        (name) => ['menuitem', name] as const,
+      ),
+      ...[/^Next commit/, /^Go to the latest event/, /^Pause on/, /^Run history/].map(
+        (name) => ['menuitem', name] as const,
+      ),
+      ['menuitemcheckbox', /^Loop around/],
+      ['menuitemcheckbox', /^Scale the timeline/],
+    ],
+  ],
+  [
+    [['button', /^Speed: /]],
+    [
+      ['menuitemradio', '50 ms'],
+      ['menuitemcheckbox', /^Skip idle time/],
+    ],
+  ],
+];
+
+for (const [clicks, controls] of CONTROL_PATHS) {
+  const path = clicks.map(([, name]) => String(name)).join(', then ') || 'no clicks';
+  it(`controls are at most two clicks away: after ${path}`, async () => {
+    expect(clicks.length).toBeLessThanOrEqual(2);
+    await renderPage();
+    await seek(5_000);
+    for (const [role, name] of clicks)
+      await user.click(name === 'More' ? screen.getByText(name) : get(role, name));
+    for (const [role, name] of controls)
+      expect(getAll(role, name)[0], `${role} ${name}`).toBeVisible();
+  });
+}

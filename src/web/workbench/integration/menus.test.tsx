@@ -1,0 +1,50 @@
+import { beforeEach, expect, it } from 'vitest';
+import { renderPage, user } from '../../testing/render.testkit.tsx';
+import {
+  captionRegion,
+  click,
+  clusterButton,
+  get,
+  getAll,
+  inspector,
+  press,
+  pressOn,
+  selectBySearch,
+} from '../../testing/workbench.testkit.ts';
+
+beforeEach(() => renderPage());
+
+it('Fail over is disabled while the control plane is down and enabled after it restarts', async () => {
+  await selectBySearch('Control plane');
+  const action = (name: RegExp) => get('button', name, get('group', 'Actions'));
+  await user.click(action(/^Kill/));
+  expect(clusterButton(/^Control plane, down/)).toBeVisible();
+  expect(action(/^Fail over/)).toHaveAttribute('aria-disabled', 'true');
+  await user.click(action(/^Restart/));
+  expect(action(/^Fail over/)).toHaveAttribute('aria-disabled', 'false');
+});
+
+it('a node menu explains its less obvious actions, and Destroy can be undone', async () => {
+  await user.click(clusterButton(/^Storage node B2/));
+  await click('button', /^More/, inspector());
+  expect(get('menuitem', /^Replace B2/)).toHaveTextContent('from its peers, while writes continue');
+  expect(get('menuitem', /^Patch B2/)).toBeVisible();
+  await click('menuitem', /^Destroy B2/);
+  expect(captionRegion()).toHaveTextContent('B2 destroyed at');
+  await press('Control+z');
+  expect(clusterButton(/^Storage node B2/)).toHaveAccessibleName(/healthy/);
+});
+
+it('replicas, the writer and AZs each have a menu with their own actions', async () => {
+  for (const [target, item] of [
+    [/^Replica R1/, /^Promote R1 to writer/],
+    [/^Writer/, /^Fail over/],
+    [/^Availability Zone C/, /^Exclude AZ C from the quorum/],
+  ] as const) {
+    await pressOn(target, 'Enter', 'm');
+    expect(get('menuitem', item)).toBeVisible();
+    await press('Escape');
+    expect(getAll('menu')).toHaveLength(0);
+    expect(clusterButton(target)).toHaveFocus();
+  }
+});

@@ -1,0 +1,52 @@
+import { beforeEach, expect, it } from 'vitest';
+import {
+  advanceMs,
+  captionRegion,
+  chooseMenuItem,
+  clusterButton,
+  expectInvariantsHold,
+  fill,
+  get,
+  press,
+  readCommitCount,
+  readView,
+  renderWarmedUpRun,
+  selectBySearch,
+} from '../../testing/workbench.testkit.ts';
+
+beforeEach(async () => {
+  await renderWarmedUpRun();
+  await advanceMs(3_000);
+  await selectBySearch('Object store');
+});
+
+it('a backup is restored to a separate volume while the original keeps committing', async () => {
+  await chooseMenuItem(/^Object store/, /^Restore to the latest restorable time/);
+  const { store } = readView();
+  await advanceMs(100);
+  expect(clusterButton(/^Restored volume, restoring/)).toBeVisible();
+  expect(readView().restored!.asOfUs).toBeLessThanOrEqual(store!.restorableToUs);
+  const before = readCommitCount();
+  await advanceMs(11_000);
+  expect(clusterButton(/^Restored volume, available/)).toBeVisible();
+  expect(readCommitCount()).toBeGreaterThan(before);
+  expect(readView().restored!.vdl).toBeLessThan(readView().volume.vdl);
+  await expectInvariantsHold();
+});
+
+it('a volume can be restored to a chosen point in time', async () => {
+  const form = get('form', 'Restore to a point in time');
+  const time = get('textbox', 'Restore point (ms)', form);
+  await fill(time, '99999');
+  expect(form).toHaveTextContent('Later times are not backed up yet');
+  expect(get('button', 'Restore', form)).toHaveAttribute('aria-disabled', 'true');
+  await fill(time, '1234.5');
+  expect(form).toHaveTextContent('with the data as of 1.234 s');
+  await press('Enter');
+  expect(captionRegion()).toHaveTextContent('Restore to 1.234 s started at');
+  await advanceMs(100);
+  // The restore point is the last commit before the requested time.
+  const { asOfUs } = readView().restored!;
+  expect(asOfUs).toBeLessThanOrEqual(1_234_500);
+  expect(asOfUs).toBeGreaterThan(1_000_000);
+});

@@ -1,0 +1,192 @@
+import { fireEvent, within } from '@testing-library/react';
+import { expect, it } from 'vitest';
+import { PHONE } from '../../testing/media.testkit.ts';
+import {
+  renderPage,
+  runFramesUntil,
+  settle,
+  settled,
+  user,
+} from '../../testing/render.testkit.tsx';
+import { lastResult, runSql, sqlInput, submitSql } from '../../testing/sql.testkit.ts';
+import {
+  click,
+  fill,
+  focus,
+  get,
+  getAll,
+  openPanel,
+  press,
+  readFingerprint,
+  readView,
+  renderWarmedUpRun,
+  reopenLink,
+  seek,
+  textsOf,
+} from '../../testing/workbench.testkit.ts';
+import { SidePanels } from '../layout/panels.tsx';
+
+const INSERT = "INSERT INTO orders VALUES (123, 'book')";
+const SELECT = 'SELECT * FROM orders WHERE id = 123';
+
+const INVALID_SQL: readonly (readonly [label: string, sql: string, message: RegExp])[] = [
+  ['broken SQL', 'INSERT INTO orders VALUES (1,, 2', /Syntax error near .* at line 1, column \d+/],
+  ['a truncated statement', 'SELECT * FROM', /ends unexpectedly|Syntax error/],
+  ['text that is not SQL', 'please add a book', /is not a known statement: use /],
+  [
+    'an unsupported statement',
+    'GRANT ALL ON orders TO me',
+    /GRANT is not supported in Redoscope: /,
+  ],
+  ['only a comment', '-- nothing', /No SQL statement found/],
+  ['an oversized statement', `SELECT '${'x'.repeat(4_000)}'`, /the limit is 4,000\)\. Split it/],
+];
+
+const renderConsole = () => renderPage({ ui: <SidePanels />, run: 'quiet' });
+
+it('a query waits, shows its result in a table, and is kept in the input history', async () => {
+  const { api } = await renderConsole();
+  const query = 'SELECT * FROM orders WHERE id = 1010';
+  await openPanel('SQL');
+  await fill(sqlInput(), query);
+  // Unlike `press`, this returns before the SQL parser has loaded.
+  fireEvent.keyDown(sqlInput(), { key: 'Enter' });
+  expect(lastResult()).toHaveTextContent('waiting for a response');
+  await settle();
+  expect(api.run().interventions).toHaveLength(1);
+  await seek(20_000);
+  expect(get('columnheader', 'item')).toBeVisible();
+  expect(lastResult()).toHaveTextContent(/1 row in .*, from the writer’s buffer cache\./);
+  await press('ArrowUp');
+  expect(sqlInput()).toHaveValue(query);
+});
+
+it('an inserted row can be read from the writer and later from a lagging replica', async () => {
+  const { api } = await renderPage({ ui: <SidePanels />, reducedMotion: false });
+  await settled(api.play(5_000));
+  const playSql = async (statement: string, key?: string): Promise<HTMLElement> => {
+    const result = await submitSql(statement, key);
+    await runFramesUntil(() => !result.textContent.includes('waiting'), 100);
+    return result;
+  };
+  expect(await playSql(INSERT)).toHaveTextContent('1 row inserted.');
+  expect(sqlInput()).toHaveValue('');
+  expect(await playSql(SELECT, 'Control+Enter')).toHaveTextContent(
+    /1 row.*from the writer’s buffer cache/,
+  );
+  expect(get('row', /123 book/, lastResult())).toBeVisible();
+
+  await user.selectOptions(get('combobox', 'Send to'), 'R1');
+  expect(await playSql(SELECT)).toHaveTextContent('from R1’s buffer cache');
+  expect(get('row', /123 book/, lastResult())).toBeVisible();
+  expect(readView().instances.find(({ id }) => id === 'R1')!.lagUs).toBeGreaterThan(0);
+});
+
+it('a missing trailing value takes its default', async () => {
+  await renderConsole();
+  expect(await runSql('INSERT INTO orders VALUES (123)')).toHaveTextContent('1 row inserted.');
+  expect(get('row', /123 NULL/, await runSql(SELECT))).toBeVisible();
+});
+
+it('a statement is saved in the link, which reproduces its effect in another tab', async () => {
+  await renderConsole();
+  await runSql(INSERT);
+  const moment = readFingerprint();
+  await reopenLink({ ui: <SidePanels /> });
+  expect(readFingerprint()).toEqual(moment);
+  expect(get('row', /123 book/, await runSql(SELECT))).toBeVisible();
+});
+
+it('a statement entered while paused stays pending and can be undone', async () => {
+  const { app, api } = await renderPage({ ui: <SidePanels />, run: 'quiet', reducedMotion: false });
+  // At this speed, the statement stays pending for the whole test.
+  app.player.setRate(100);
+  expect(await submitSql(INSERT)).toHaveTextContent('waiting for a response');
+  expect(api.run().interventions).toHaveLength(1);
+  await focus(get('button', 'Run'));
+  await press('Control+z');
+  expect(lastResult()).toHaveTextContent('This statement was undone');
+  const after = readFingerprint();
+  await settled(api.open('quiet'));
+  await settled(api.seek(after.position));
+  expect(readFingerprint()).toEqual(after);
+});
+
+it('SQL that cannot be parsed shows an error and stays in the input for editing', async () => {
+  await renderConsole();
+  for (const [label, sql, message] of INVALID_SQL) {
+    expect(await submitSql(sql), label).toHaveTextContent(message);
+    expect(sqlInput(), label).toHaveValue(sql);
+  }
+  expect(await runSql(INSERT)).toHaveTextContent('1 row inserted.');
+});
+
+it('an invalid statement is kept in the input history', async () => {
+  await renderConsole();
+  expect(await submitSql('SELEKT everything')).toHaveTextContent(/is not a known statement.*\./);
+  await user.clear(sqlInput());
+  await press('ArrowUp');
+  expect(sqlInput()).toHaveValue('SELEKT everything');
+});
+
+it('a statement that fails shows an error, and the up arrow recalls it', async () => {
+  await renderConsole();
+  expect(await runSql('SELECT * FROM parcels')).toHaveTextContent(
+    /Table parcels does not exist .* orders/,
+  );
+  await runSql(INSERT);
+  expect(await runSql(INSERT)).toHaveTextContent('already has a row with id 123');
+  await press('ArrowUp');
+  expect(sqlInput()).toHaveValue(INSERT);
+  expect(await runSql(SELECT)).toHaveTextContent('1 row');
+});
+
+it('on a phone, Skip ahead jumps to the result of a blocked statement', async () => {
+  await renderWarmedUpRun({ ui: <SidePanels />, run: 'one-group', ...PHONE });
+  await runSql('ALTER SYSTEM SIMULATE 100 PERCENT DISK FAILURE FOR INTERVAL 1 SECOND');
+  const result = await submitSql(INSERT);
+  const canSkip = () => getAll('button', 'Skip ahead', result).length > 0;
+  await runFramesUntil(canSkip, 100);
+  for (let i = 0; i < 10 && canSkip(); i++) await click('button', 'Skip ahead', result);
+  expect(result).toHaveTextContent('1 row inserted');
+});
+
+it('each session has its own target instance', async () => {
+  await renderConsole();
+  await openPanel('SQL');
+  await click('button', 'Load and session options');
+  await click('menuitem', 'Open another session');
+  expect(get('tab', 'Session 2')).toHaveAttribute('aria-selected', 'true');
+  await user.selectOptions(get('combobox', 'Send to'), 'R1');
+  await click('tab', 'Session 1');
+  expect(get('combobox', 'Send to')).toHaveValue('cluster');
+});
+
+it('a result row links to its page, its segments and the transaction that wrote it', async () => {
+  const { api } = await renderConsole();
+  await runSql(INSERT);
+  await click('button', /^The row is on page \d+, in protection group \d/, await runSql(SELECT));
+  const location = () => get('list', /^Row location/);
+  const leaf = getAll('button', /^Page \d+$/, location()).at(-1)!;
+  const pageNo = Number(leaf.textContent.replace('Page ', ''));
+  const group = readView().groups.find(
+    ({ firstPage, lastPage }) => firstPage <= pageNo && pageNo <= lastPage,
+  )!;
+  for (const { host } of group.segments) expect(get('button', host, location())).toBeVisible();
+  // Showing a row's location must not send another statement to the cluster.
+  expect(api.run().interventions).toHaveLength(2);
+
+  await focus(leaf);
+  await press('Enter');
+  expect(get('heading', `Page ${pageNo}`)).toBeVisible();
+  // The result is still expanded after switching panels and back.
+  await openPanel('SQL');
+  await click('button', /^transaction \d+$/, location());
+  const timeline = get('list', /^Timeline of transaction/);
+  expect(timeline).toHaveTextContent(INSERT);
+  const steps = textsOf(within(timeline).getAllByRole('listitem'));
+  expect(steps.filter((step) => /^[ABC]\d/.test(step))).toHaveLength(6);
+  expect(getAll('img', /completes the write quorum/, timeline)).toHaveLength(1);
+  await click('button', `page ${pageNo}`, timeline);
+  expect(get('heading', `Page ${pageNo}`)).toBeVisible();
+});

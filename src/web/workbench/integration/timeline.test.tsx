@@ -1,0 +1,130 @@
+import { expect, it } from 'vitest';
+import { renderPage, runFramesUntil, settled, user } from '../../testing/render.testkit.tsx';
+import {
+  click,
+  clusterButton,
+  focus,
+  get,
+  getAll,
+  press,
+  pressOn,
+  readFingerprint,
+  readView,
+  seek,
+} from '../../testing/workbench.testkit.ts';
+import { PlaybackBar } from '../playback/playback.tsx';
+
+const WRITING = { scenario: 'first-write', seed: 7, interventions: [] };
+
+const timeline = () => get('slider', 'Time');
+
+/** Returns the pointer's place at a fraction of the timeline's width. */
+function pointAt(fraction: number) {
+  const target = timeline();
+  target.getBoundingClientRect = () => new DOMRect(0, 0, target.clientWidth, 24);
+  return { target, coords: { clientX: target.clientWidth * fraction, clientY: 12 } };
+}
+
+async function chooseTimeTool(role: string, name: RegExp): Promise<void> {
+  await click('button', 'Time tools');
+  await click(role, name);
+}
+
+it('is a slider with an accessible value', async () => {
+  await renderPage({ ui: <PlaybackBar /> });
+  await focus(timeline());
+  await press('ArrowRight');
+  expect(timeline().ariaValueText).toContain('milliseconds');
+  await press('Home');
+  expect(timeline().ariaValueNow).toBe('0');
+});
+
+it('shows the event at the time under the pointer', async () => {
+  await renderPage({ ui: <PlaybackBar /> });
+  await seek(10_000);
+  await seek(1_150);
+  await user.pointer(pointAt(1_100 / 20_000));
+  expect(timeline()).toHaveTextContent(/1\.\d{3} ms.*acks LSN 1003/);
+});
+
+it('branches at an intervention in the past, and the previous branch can be restored', async () => {
+  const { api } = await renderPage({ run: WRITING });
+  await seek(16_000);
+  const former = readFingerprint();
+  await seek(6_000);
+  await pressOn(/^Storage node B2/, 'Enter', 'x');
+  expect(document.body).toHaveTextContent(
+    'This starts a new branch. The previous one is kept in the run history.',
+  );
+  await user.pointer(pointAt(0.6));
+  expect(timeline()).toHaveTextContent('Other branch: Without “B2 killed');
+
+  await click('button', 'Switch back');
+  expect(readView().hosts.every(({ state }) => state === 'up')).toBe(true);
+  await settled(api.seek(former.position));
+  expect(readFingerprint()).toEqual(former);
+
+  // Once its code has loaded, the dialog opens while the menu item still has the focus.
+  await chooseTimeTool('menuitem', /^Run history/);
+  await press('Escape');
+  await chooseTimeTool('menuitem', /^Run history/);
+  await focus(get('button', /^Switch to: B2 killed/, get('dialog', 'Run history')));
+  await press('Enter');
+  expect(getAll('dialog')).toHaveLength(0);
+  expect(document.activeElement).toHaveAccessibleName('Time tools');
+  expect(clusterButton(/^Storage node B2, down/)).toBeVisible();
+  await chooseTimeTool('menuitem', /^Run history/);
+  await click('button', /^B2 down/, get('dialog', 'Run history'));
+  expect(api.position().timeUs).toBeLessThan(7_000);
+});
+
+it('shows write availability and failed components, and remembers its scale', async () => {
+  const interventions = [
+    { at: { timeUs: 4_000, n: 0 }, act: { op: 'crash-zone', az: 'C' } },
+    { at: { timeUs: 8_000, n: 0 }, act: { op: 'crash', target: 'B2' } },
+  ];
+  const { api, tab } = await renderPage({
+    ui: <PlaybackBar />,
+    run: { ...WRITING, interventions },
+  });
+  await seek(18_000);
+  expect(timeline().ariaValueText).toMatch(/writes blocked: PG \d has 3 of 6 segments$/);
+  await user.pointer(pointAt(0.3));
+  expect(timeline()).toHaveTextContent(/writes continue: PG \d has 4 of 6 segments/);
+  expect(timeline()).toHaveTextContent('Availability Zone C down');
+  await user.pointer(pointAt(0.6));
+  expect(timeline()).toHaveTextContent(/writes blocked: PG \d has 3 of 6 segments/);
+  expect(timeline()).toHaveTextContent('B2 down');
+
+  await chooseTimeTool('menuitemcheckbox', /^Scale the timeline/);
+  expect(get('menuitemcheckbox', /^Scale the timeline/)).toBeChecked();
+  await press('Escape');
+  await user.pointer({ ...pointAt(0.2), keys: '[MouseLeft]' });
+  expect(api.position().timeUs).toBeGreaterThan(0);
+  expect(api.position().timeUs).toBeLessThan(18_000);
+  tab.unload();
+  await renderPage({ ui: <PlaybackBar />, tab });
+  await click('button', 'Time tools');
+  expect(get('menuitemcheckbox', /^Scale the timeline/)).toBeChecked();
+});
+
+it('loops between two handles that can be moved by keyboard', async () => {
+  const { api } = await renderPage({ ui: <PlaybackBar />, run: WRITING, reducedMotion: false });
+  await seek(10_000);
+  await chooseTimeTool('menuitemcheckbox', /^Loop around/);
+  await press('Escape');
+  const [from, to] = [get('slider', 'Loop start'), get('slider', 'Loop end')];
+  const before = Number(from.ariaValueNow);
+  await focus(from);
+  await press('ArrowLeft');
+  expect(Number(from.ariaValueNow)).toBeLessThan(before);
+  await press('k');
+  await runFramesUntil(() => api.position().timeUs < 9_000, 100);
+  expect(api.position().timeUs).toBeGreaterThanOrEqual(Number(from.ariaValueNow));
+  expect(api.position().timeUs).toBeLessThanOrEqual(Number(to.ariaValueNow));
+  await press('k');
+  await focus(to);
+  await press('Delete');
+  expect(from).not.toBeInTheDocument();
+  expect(timeline()).toHaveFocus();
+});

@@ -12,18 +12,10 @@
  * This test parses the sources itself because import-lint plugins do not support the TypeScript
  * compiler in use, and report success on files that they cannot read.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync,readFileSync } from 'node:fs';
 import { posix } from 'node:path';
-import { describe, expect, it } from 'vitest';
-import {
-  globalsUsedBy,
-  identifierName,
-  importOf,
-  importsOf,
-  type ModuleImport,
-  parseSource,
-  type SyntaxNode,
-} from './syntax.testkit.ts';
+import { describe,expect,it } from 'vitest';
+import { globalsUsedBy,identifierName,importOf,importsOf,type ModuleImport,parseSource,type SyntaxNode } from './syntax.testkit.ts';
 
 interface Layer {
   /**
@@ -102,7 +94,12 @@ const layers: Readonly<Record<string, Layer>> = {
   'sim/engine': { imports: ['xstate'] },
   'sim/database': { imports: ['sim/engine'] },
   'sim/aurora': { imports: ['sim/database', 'sim/engine', 'xstate'] },
-  'sim/mysql': { imports: ['sim/database', 'sim/engine', 'xstate'] },
+  // MySQL shares Aurora's load generator, so that the two systems get the same transactions.
+  'sim/mysql': {
+    imports: ['sim/database', 'sim/engine', 'xstate'],
+    types: ['sim/aurora'],
+    files: ['sim/aurora/client/load-generator.ts'],
+  },
   verify: { imports: model },
   // The single source of component status (nodes, segments, instances) for all screens.
   'status/components': { imports: [], types: ['sim/aurora'] },
@@ -131,7 +128,9 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['sim/aurora', 'sim/database', 'sim/engine'],
     files: ['sql/import/csv/records.ts'],
   },
-  'analysis/experiments': { imports: ['scenario', 'analysis/history', 'verify', ...model] },
+  'analysis/experiments': {
+    imports: ['scenario', 'analysis/history', 'verify', ...model, 'd3-array'],
+  },
   'analysis/operations': {
     imports: ['scenario', 'analysis/history', 'verify', ...model, 'valibot'],
   },
@@ -256,14 +255,12 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['app', 'scenario', 'verify', 'sim/aurora', 'sim/engine', 'node:', 'vite'],
   },
   'node/cli': {
-    imports: [
-      'analysis/experiments',
+imports: ['analysis/experiments',
       'analysis/operations',
       'lessons',
       'scenario',
       'status/cluster',
-      'verify',
-      ...model,
+      'verify', ...model, 'd3-array',
       'node:',
       '@commander-js/extra-typings',
     ],

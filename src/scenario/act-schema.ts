@@ -7,18 +7,17 @@ import { actFieldSpecs } from './acts/acts.ts';
 import { workloadSchema } from './config-schema.ts';
 import { instanceSizeSchema } from './deployment-schema.ts';
 import { statementSchema } from './statements/statement-schema.ts';
+import { integerBetween } from './statements/value-schema.ts';
 
 const nameSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(16));
-const integerSchema = (min: number, max: number) =>
-  v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
 
 const FIELD_SCHEMAS = {
   zone: v.picklist(AZS),
-  'optional tier': v.exactOptional(integerSchema(0, MAX_TIER)),
+  'optional tier': v.exactOptional(integerBetween(0, MAX_TIER)),
   'optional size': v.exactOptional(instanceSizeSchema),
   boolean: v.boolean(),
   names: v.pipe(v.array(nameSchema), v.minLength(1), v.maxLength(64)),
-  groups: v.pipe(v.array(integerSchema(0, 1_000_000)), v.minLength(1), v.maxLength(500)),
+  groups: v.pipe(v.array(integerBetween(0, 1_000_000)), v.minLength(1), v.maxLength(500)),
   reason: v.picklist(['suspected', 'hot']),
   statements: v.pipe(v.array(statementSchema), v.maxLength(50)),
   text: v.pipe(v.string(), v.maxLength(10_000)),
@@ -27,7 +26,7 @@ const FIELD_SCHEMAS = {
 
 function fieldSchema(field: ActFieldSpec): v.GenericSchema {
   if (typeof field === 'string') return FIELD_SCHEMAS[field];
-  if ('min' in field) return integerSchema(field.min, field.max);
+  if ('min' in field) return integerBetween(field.min, field.max);
   return field.includes('nullable') ? v.nullable(nameSchema) : nameSchema;
 }
 

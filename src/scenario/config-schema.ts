@@ -12,7 +12,7 @@ import type { VolumeSpec } from '../sim/database/volume.ts';
 import type { WorkloadConfig } from '../sim/database/workload.ts';
 import { applicationSchema, deploymentSchema } from './deployment-schema.ts';
 import { createTableSchema } from './statements/definition-schema.ts';
-import { identifierSchema, rowSchema } from './statements/value-schema.ts';
+import { boundedArray, identifierSchema, rowSchema } from './statements/value-schema.ts';
 import { clampedInteger } from './validation.ts';
 
 const ppm = clampedInteger(0, 1_000_000);
@@ -25,9 +25,6 @@ export const workloadSchema = v.strictObject({
   skewPermille: clampedInteger(0, 1_000),
   statementsPerTransaction: clampedInteger(1, 20),
 }) satisfies v.GenericSchema<unknown, WorkloadConfig>;
-
-const boundedArray = <T>(item: v.GenericSchema<unknown, T>, max: number) =>
-  v.pipe(v.array(item), v.maxLength(max));
 
 const tableSchema = v.strictObject({
   create: createTableSchema satisfies v.GenericSchema<unknown, CreateTable>,
@@ -51,43 +48,33 @@ const detectionSchema = v.strictObject({
   endpointUs: clampedInteger(1_000, 600_000_000),
 }) satisfies v.GenericSchema<unknown, FailureDetectionConfig>;
 
+const defaults = DEFAULT_CLUSTER_TUNING;
+
 /** Settings that older files lack. Each defaults to the behavior that those files assumed. */
 const FIELDS_SINCE_ENGINE_2 = {
-  duplicatePpm: v.optional(ppm, DEFAULT_CLUSTER_TUNING.duplicatePpm),
-  latencyPermille: v.optional(clampedInteger(1, 100_000), DEFAULT_CLUSTER_TUNING.latencyPermille),
+  duplicatePpm: v.optional(ppm, defaults.duplicatePpm),
+  latencyPermille: v.optional(clampedInteger(1, 100_000), defaults.latencyPermille),
   quorumModel: v.optional(
     v.picklist(['4/6', '3/4', '2/3', '6/6', 'full-tail']),
-    DEFAULT_CLUSTER_TUNING.quorumModel,
+    defaults.quorumModel,
   ),
-  detection: v.optional(detectionSchema, DEFAULT_CLUSTER_TUNING.detection),
-  maxGroups: v.optional(clampedInteger(1, 26_215), DEFAULT_CLUSTER_TUNING.maxGroups),
-  segmentBytes: v.optional(
-    clampedInteger(1_000, 1_000_000_000_000),
-    DEFAULT_CLUSTER_TUNING.segmentBytes,
-  ),
-  copyMbps: v.optional(clampedInteger(1, 1_000_000), DEFAULT_CLUSTER_TUNING.copyMbps),
-  backupEveryUs: v.optional(micros, DEFAULT_CLUSTER_TUNING.backupEveryUs),
-  scrubEveryUs: v.optional(micros, DEFAULT_CLUSTER_TUNING.scrubEveryUs),
-  replicaBehindUs: v.optional(
-    clampedInteger(1_000, 86_400_000_000),
-    DEFAULT_CLUSTER_TUNING.replicaBehindUs,
-  ),
+  detection: v.optional(detectionSchema, defaults.detection),
+  maxGroups: v.optional(clampedInteger(1, 26_215), defaults.maxGroups),
+  segmentBytes: v.optional(clampedInteger(1_000, 1_000_000_000_000), defaults.segmentBytes),
+  copyMbps: v.optional(clampedInteger(1, 1_000_000), defaults.copyMbps),
+  backupEveryUs: v.optional(micros, defaults.backupEveryUs),
+  scrubEveryUs: v.optional(micros, defaults.scrubEveryUs),
+  replicaBehindUs: v.optional(clampedInteger(1_000, 86_400_000_000), defaults.replicaBehindUs),
   mutations: v.optional(
     boundedArray(v.picklist(PROTOCOL_MUTATIONS.map(({ id }) => id)), PROTOCOL_MUTATIONS.length),
-    DEFAULT_CLUSTER_TUNING.mutations,
+    defaults.mutations,
   ),
 };
 
 export const FIELDS_SINCE_ENGINE_5 = {
-  repairRoundUs: v.optional(
-    clampedInteger(2_000, 10_000_000),
-    DEFAULT_CLUSTER_TUNING.repairRoundUs,
-  ),
-  vcpus: v.optional(clampedInteger(1, 128), DEFAULT_CLUSTER_TUNING.vcpus),
-  undoEntries: v.optional(
-    clampedInteger(DEFAULT_CLUSTER_TUNING.undoEntries, 1_024),
-    DEFAULT_CLUSTER_TUNING.undoEntries,
-  ),
+  repairRoundUs: v.optional(clampedInteger(2_000, 10_000_000), defaults.repairRoundUs),
+  vcpus: v.optional(clampedInteger(1, 128), defaults.vcpus),
+  undoEntries: v.optional(clampedInteger(defaults.undoEntries, 1_024), defaults.undoEntries),
 };
 
 /**

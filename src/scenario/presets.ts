@@ -12,118 +12,96 @@ import { SIX_COPIES_PRESET } from './six-copies.ts';
  * title and description may be reworded.
  */
 
-const metadata = (id: string, title: string, says: string) => ({ id, title, says });
+/** A scenario that lists only the settings in which it differs from `BASE_CONFIG`. */
+interface PresetSpec extends Pick<Scenario, 'id' | 'title' | 'says'> {
+  readonly config: Partial<ClusterConfig>;
+  readonly lengthUs?: number;
+}
 
-const definePreset = (
-  { id, title, says }: ReturnType<typeof metadata>,
-  changes: Partial<ClusterConfig>,
-  lengthUs: number = seconds(1),
-): Scenario => ({ id, title, says, config: { ...BASE_CONFIG, ...changes }, lengthUs });
+function definePreset({ config, lengthUs = seconds(1), ...text }: PresetSpec): Scenario {
+  return { ...text, config: { ...BASE_CONFIG, ...config }, lengthUs };
+}
 
 export const PRESETS: readonly [Scenario, ...Scenario[]] = [
-  definePreset(
-    metadata(
-      'first-write',
-      'First write',
-      'Small transactions run one after another. Each redo record is sent to six segments, and the transaction commits once four of them acknowledge it.',
-    ),
-    {},
-  ),
-  definePreset(
-    metadata(
-      'quiet',
-      'Quiet',
-      'The cluster has no load. Send a write, run a query, or kill a storage node to see what happens.',
-    ),
-    IDLE_CONFIG,
-  ),
-  definePreset(
-    metadata(
-      'busy',
-      'Busy',
-      'Clients run 2,000 transactions per second. Watch the writer batch redo records while many commits wait at once.',
-    ),
-    { connections: 16, workload: { ...LIGHT_WORKLOAD, perSecond: 2_000 } },
-  ),
-  definePreset(
-    metadata(
-      'rough-day',
-      'Disk latency spikes',
-      '1% of disk operations take 20 ms longer, and a few messages are lost. Commit latency barely changes, because a write quorum needs only the fastest 4 of 6 acks.',
-    ),
-    { lossPpm: 100, tailPpm: 10_000, tailUs: millis(20) },
-    seconds(2),
-  ),
-  definePreset(
-    metadata(
-      'lossy',
-      'Lossy network',
-      'The network drops 2% of messages. Watch segments detect gaps in their logs and fill them by gossip.',
-    ),
-    { lossPpm: 20_000 },
-    seconds(2),
-  ),
-  definePreset(
-    metadata(
-      'tiny-cache',
-      'Tiny buffer cache',
-      'The buffer cache holds only 16 pages, so reads often miss. Watch storage nodes reconstruct the missing pages from redo records.',
-    ),
-    {
+  definePreset({
+    id: 'first-write',
+    title: 'First write',
+    says: 'Small transactions run one after another. Each redo record is sent to six segments, and the transaction commits once four of them acknowledge it.',
+    config: {},
+  }),
+  definePreset({
+    id: 'quiet',
+    title: 'Quiet',
+    says: 'The cluster has no load. Send a write, run a query, or kill a storage node to see what happens.',
+    config: IDLE_CONFIG,
+  }),
+  definePreset({
+    id: 'busy',
+    title: 'Busy',
+    says: 'Clients run 2,000 transactions per second. Watch the writer batch redo records while many commits wait at once.',
+    config: { connections: 16, workload: { ...LIGHT_WORKLOAD, perSecond: 2_000 } },
+  }),
+  definePreset({
+    id: 'rough-day',
+    title: 'Disk latency spikes',
+    says: '1% of disk operations take 20 ms longer, and a few messages are lost. Commit latency barely changes, because a write quorum needs only the fastest 4 of 6 acks.',
+    config: { lossPpm: 100, tailPpm: 10_000, tailUs: millis(20) },
+    lengthUs: seconds(2),
+  }),
+  definePreset({
+    id: 'lossy',
+    title: 'Lossy network',
+    says: 'The network drops 2% of messages. Watch segments detect gaps in their logs and fill them by gossip.',
+    config: { lossPpm: 20_000 },
+    lengthUs: seconds(2),
+  }),
+  definePreset({
+    id: 'tiny-cache',
+    title: 'Tiny buffer cache',
+    says: 'The buffer cache holds only 16 pages, so reads often miss. Watch storage nodes reconstruct the missing pages from redo records.',
+    config: {
       cachePages: 16,
       builtPages: 2,
       workload: { ...LIGHT_WORKLOAD, readPermille: 700, skewPermille: 0 },
     },
-  ),
-  definePreset(
-    metadata(
-      'limit-20',
-      'LSN allocation limit of 20',
-      'The writer may run only 20 LSNs ahead of the durable LSN (VDL). Run an UPDATE of every row in shop.orders to see back-pressure stall the writer until storage catches up.',
-    ),
-    { allocationLimit: 20 },
-  ),
-  definePreset(
-    metadata(
-      'paper',
-      'LSN allocation limit of 10 million',
-      'The writer may run 10 million LSNs ahead of the durable LSN (VDL), as in the 2017 paper. Back-pressure almost never applies.',
-    ),
-    { allocationLimit: 10_000_000 },
-  ),
-  definePreset(
-    metadata(
-      'one-group',
-      'One protection group',
-      'The whole volume fits in one protection group, so every write goes to the same six segments.',
-    ),
-    { groups: 1, pagesPerGroup: 31, hostsPerZone: 2 },
-  ),
-  definePreset(
-    metadata(
-      'many-replicas',
-      'Fifteen read replicas',
-      'The cluster has 15 read replicas, the maximum in Aurora. Each receives the redo stream from the writer, and commits wait for none of them.',
-    ),
-    { replicas: 15, workload: { ...LIGHT_WORKLOAD, readPermille: 500 } },
-  ),
-  definePreset(
-    metadata(
-      'no-replicas',
-      'No read replicas',
-      'The writer is the only instance. Storage still keeps six copies of the data, but there is no read replica to promote in a failover.',
-    ),
-    {
+  }),
+  definePreset({
+    id: 'limit-20',
+    title: 'LSN allocation limit of 20',
+    says: 'The writer may run only 20 LSNs ahead of the durable LSN (VDL). Run an UPDATE of every row in shop.orders to see back-pressure stall the writer until storage catches up.',
+    config: { allocationLimit: 20 },
+  }),
+  definePreset({
+    id: 'paper',
+    title: 'LSN allocation limit of 10 million',
+    says: 'The writer may run 10 million LSNs ahead of the durable LSN (VDL), as in the 2017 paper. Back-pressure almost never applies.',
+    config: { allocationLimit: 10_000_000 },
+  }),
+  definePreset({
+    id: 'one-group',
+    title: 'One protection group',
+    says: 'The whole volume fits in one protection group, so every write goes to the same six segments.',
+    config: { groups: 1, pagesPerGroup: 31, hostsPerZone: 2 },
+  }),
+  definePreset({
+    id: 'many-replicas',
+    title: 'Fifteen read replicas',
+    says: 'The cluster has 15 read replicas, the maximum in Aurora. Each receives the redo stream from the writer, and commits wait for none of them.',
+    config: { replicas: 15, workload: { ...LIGHT_WORKLOAD, readPermille: 500 } },
+  }),
+  definePreset({
+    id: 'no-replicas',
+    title: 'No read replicas',
+    says: 'The writer is the only instance. Storage still keeps six copies of the data, but there is no read replica to promote in a failover.',
+    config: {
       replicas: 0,
     },
-  ),
-  definePreset(
-    metadata(
-      'latency-check',
-      'Commit latency baseline',
-      'Each transaction writes one redo record, 20 times per second, with no faults. Commit latency is then the time until the fourth ack.',
-    ),
-    {
+  }),
+  definePreset({
+    id: 'latency-check',
+    title: 'Commit latency baseline',
+    says: 'Each transaction writes one redo record, 20 times per second, with no faults. Commit latency is then the time until the fourth ack.',
+    config: {
       source: 'records',
       groups: 1,
       pagesPerGroup: 31,
@@ -132,8 +110,8 @@ export const PRESETS: readonly [Scenario, ...Scenario[]] = [
       connections: 1,
       workload: { ...LIGHT_WORKLOAD, perSecond: 20, readPermille: 0, skewPermille: 0 },
     },
-    seconds(60),
-  ),
+    lengthUs: seconds(60),
+  }),
   SIX_COPIES_PRESET,
   WRITES_AND_READS_PRESET,
   ...DEMONSTRATIONS.map((demonstration) => demonstration.scenario),

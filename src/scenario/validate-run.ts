@@ -27,7 +27,12 @@ import { applyDiff, deepDiff, isNestedTooDeeply, isRecord } from './json-values.
 import { findPreset, PRESETS } from './presets.ts';
 import { formatTruncatedList, quoteValue } from './quote.ts';
 import { MAX_INTERVENTIONS, type Run, type Scenario } from './run.ts';
-import { nestedTooDeeplyMessage, type Validated, validateWithSchema } from './validation.ts';
+import {
+  clampedInteger,
+  nestedTooDeeplyMessage,
+  type Validated,
+  validateWithSchema,
+} from './validation.ts';
 
 /**
  * An unvalidated run from a link or file, described as a preset plus its differences from that
@@ -62,10 +67,7 @@ const metadataSchema = v.strictObject({
   id: truncatedString(60),
   title: truncatedString(60),
   says: truncatedString(200),
-  lengthUs: v.pipe(
-    v.number(),
-    v.transform((input) => Math.min(Math.max(Math.round(input), 1), MAX_RUN_LENGTH_US)),
-  ),
+  lengthUs: clampedInteger(1, MAX_RUN_LENGTH_US),
 });
 
 /**

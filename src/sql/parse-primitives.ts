@@ -1,3 +1,4 @@
+import { MAX_IDENTIFIER_LENGTH, MAX_STRING_LENGTH } from '../scenario/statements/value-schema.ts';
 import type { Value } from '../sim/database/ids.ts';
 import type { TableName } from '../sim/database/statements/table.ts';
 import {
@@ -11,9 +12,6 @@ import {
 } from './ast.ts';
 import { evaluateConstant, isArithmetic, parseArithmetic } from './parse-arithmetic.ts';
 import { DEFAULT_PLACEHOLDER, NULL_SAFE_EQUAL_PLACEHOLDER } from './rewrite.ts';
-
-const MAX_IDENTIFIER_LENGTH = 64;
-const MAX_STRING_LENGTH = 2_000;
 
 export const DATE_LITERAL_TYPES = ['date', 'datetime', 'timestamp'];
 

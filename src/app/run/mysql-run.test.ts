@@ -1,8 +1,7 @@
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach,expect,it } from 'vitest';
 import { createMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
-import { endOfInstant, millis } from '../../sim/engine/time.ts';
-import { buildBaselineView } from '../../sim/mysql/view.ts';
+import { endOfInstant, millis, START_POSITION } from '../../sim/engine/time.ts';
 import { createPlayer } from '../player/create-player.ts';
 import { FakeFrames } from '../player/player.testkit.ts';
 import { MirroredMysqlRun } from './mysql-run.ts';
@@ -30,7 +29,8 @@ const seek = (ms: number): void => {
 function recomputedCommitCount(): number {
   const timeline = createMysqlTimeline(player.run());
   timeline.seek(endOfInstant(player.shownUs()));
-  return buildBaselineView(timeline.kernel).counters.commits;
+  const notes = timeline.eventsBetween(START_POSITION, timeline.position).flatMap((event) => event.notes);
+return notes.filter(({ type }) => type === 'commit-returned').length;
 }
 
 it('computes only while it has a subscriber', () => {
@@ -53,9 +53,7 @@ it('follows the player through forward and backward seeks', () => {
     seek(ms);
     expect(mirrored.isCaughtUp).toBe(true);
     expect(mirrored.timeUs).toBe(millis(ms));
-    expect(mirrored.view()?.counters).toEqual(
-      expect.objectContaining({ commits: commitsUntil(ms) }),
-    );
+    expect(commitsUntil(ms)).toBe(recomputedCommitCount());
   }
 });
 
@@ -72,7 +70,6 @@ it('keeps later commits after a backward seek', () => {
 
 const commitLabels = (): readonly string[] =>
   mirrored.commits.all.map(({ txn, returnedUs }) => `${txn} ${returnedUs}`);
-const stateOfB = () => mirrored.view()?.volumes.find(({ id }) => id === 'ebsB')?.state;
 
 it('forks when the run forks, and reverts on undo', () => {
   subscribe();
@@ -81,14 +78,20 @@ it('forks when the run forks, and reverts on undo', () => {
   seek(60);
   player.intervene({ op: 'slow', target: 'B1', on: true });
   seek(150);
-  expect(stateOfB()).toBe('slow');
   expect(commitLabels().length).toBeGreaterThan(0);
   expect(commitLabels().length).toBeLessThan(before.length);
-  expect(mirrored.view()?.counters.commits).toBe(recomputedCommitCount());
+  expect(commitsUntil(150)).toBe(recomputedCommitCount());
   player.undo();
   frames.advance(2_000);
-  expect(stateOfB()).toBe('up');
   expect(commitLabels()).toEqual(before);
+});
+
+it('reports that writes stop while a volume of the standby is down', () => {
+subscribe(); seek(60);
+player.intervene({ op: 'crash', target: 'B1' }); seek(100);
+expect(mirrored.view()).toEqual({ isStopped: true, isReadable: true });
+seek(30);
+expect(mirrored.view()).toEqual({ isStopped: false, isReadable: true });
 });
 
 it('restarts when a run with another seed is opened', () => {

@@ -7,7 +7,7 @@ import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { loadScenarioInput } from './input.ts';
-import type { CliCommand } from './program.ts';
+import type { CommandNamed } from './program.ts';
 import { simulateUntil } from './simulate-until.ts';
 
 /** The contents of an exported file, and any warnings to print to standard error. */
@@ -19,13 +19,11 @@ export interface ExportOutput {
 /**
  * Simulates a run and exports the events in a time range in the format of an external trace viewer.
  */
-export function executeExportCommand(
-  command: Extract<CliCommand, { readonly name: 'export' }>,
-): Result<ExportOutput> {
+export function executeExportCommand(command: CommandNamed<'export'>): Result<ExportOutput> {
   const { input, tool, seed, out } = command;
-  const loaded = loadScenarioInput(input);
+  const loaded = loadScenarioInput(input, seed);
   if (!loaded.ok) return loaded;
-  const run: Run = { ...loaded.value.run, seed: seed ?? loaded.value.run.seed };
+  const { run } = loaded.value;
   const fromUs = command.fromUs ?? 0;
   const toUs = command.toUs ?? run.scenario.lengthUs;
   if (toUs < fromUs) return err('The time range ends before it begins.');

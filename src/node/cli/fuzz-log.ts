@@ -2,6 +2,7 @@ import { existsSync, readFileSync, realpathSync, renameSync, writeFileSync } fro
 import { isRecord } from '../../scenario/json-values.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
+import type { FuzzTask } from '../../verify/fuzz/batch.ts';
 import { EMPTY_FUZZ_TOTALS, type FuzzTotals } from './fuzz-report.ts';
 
 /** The saved progress of a `fuzz` command. */
@@ -13,20 +14,11 @@ export interface FuzzProgress {
 
 interface FuzzLogContents extends FuzzProgress {
   readonly engine?: number;
-  readonly asked?: FuzzLogParams;
+  /** The options that the log was written with. Its totals are valid only for these. */
+  readonly asked?: FuzzTask;
 }
 
 const NO_PROGRESS: FuzzProgress = { totals: EMPTY_FUZZ_TOTALS, done: [] };
-
-/** The options that a log was written with. Its totals are valid only for these options. */
-interface FuzzLogParams {
-  readonly faults: string;
-  readonly mutations: readonly string[];
-  readonly shows?: readonly string[];
-  readonly engine?: number;
-  readonly from: number;
-  readonly to: number;
-}
 
 /**
  * Error codes for a full disk. After one of these, writing in place could replace a good log with a
@@ -40,14 +32,14 @@ const DISK_FULL_CODES = ['ENOSPC', 'EDQUOT'];
  */
 export class FuzzProgressLog {
   readonly #path: string;
-  readonly #params: FuzzLogParams;
+  readonly #params: FuzzTask;
   /**
    * The number of seeds per batch. A log can be resumed with a longer seed range only if its own
    * range was a whole number of batches.
    */
   readonly #batchSize: number;
 
-  constructor(path: string, params: FuzzLogParams, batchSize: number) {
+  constructor(path: string, params: FuzzTask, batchSize: number) {
     this.#path = existsSync(path) ? realpathSync(path) : path;
     this.#params = params;
     this.#batchSize = batchSize;

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { Experiment } from '../../analysis/experiments/experiment.ts';
 import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
 import {
@@ -41,8 +42,6 @@ export const EMPTY_FUZZ_TOTALS: FuzzTotals = {
   first: null,
   counts: {},
 };
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 /** Returns new totals that include `batch`. */
 export function addBatchToTotals(totals: FuzzTotals, batch: FuzzBatchResult): FuzzTotals {

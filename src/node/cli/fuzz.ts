@@ -1,7 +1,7 @@
 import { encodeFailureLink } from '../../analysis/experiments/broken-rule/failure-run.ts';
 import type { BatchRequest } from '../../analysis/experiments/experiment.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
-import { err, ok, type Result } from '../../sim/engine/result.ts';
+import { err, ok } from '../../sim/engine/result.ts';
 import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
 import { formatCount, formatNumber } from '../../text/format.ts';
 import {
@@ -25,39 +25,11 @@ import {
   uncoveredTransitions,
 } from './fuzz-report.ts';
 import { listenForStop } from './long-running/stop-listener.ts';
-import type { CliCommand } from './program.ts';
+import type { CommandNamed } from './program.ts';
 import { createShardedJob, type ShardedJob } from './shards/sharded-job.ts';
 import { childProcessThreads, runBatchesInParallel } from './shards/workers.ts';
 
-type FuzzCommand = Extract<CliCommand, { readonly name: 'fuzz' }>;
-
-/** The first failure, after shrinking. Its `url` opens the run at the violation. */
-interface FirstFailureReport {
-  readonly seed: number;
-  readonly invariant: string;
-  readonly atUs: number;
-  readonly url: string;
-  readonly says: string;
-  readonly faults: string;
-}
-
-/** The deterministic part of the fuzz report, which is identical on every machine. */
-interface FuzzSummary {
-  readonly runs: number;
-  readonly events: number;
-  readonly violations: number;
-  readonly first: FirstFailureReport | null;
-  /** The number of runs with at least 20 commits and a fault that had an effect. */
-  readonly full: number;
-  readonly commits: number;
-  readonly medianEvents: number;
-  /** The statechart transitions and refusal reasons that no run covered. */
-  readonly never: readonly string[];
-}
-
-interface FuzzReport extends FuzzSummary {
-  readonly wallMs: number;
-}
+type FuzzCommand = CommandNamed<'fuzz'>;
 
 /** The number of seeds sent to a worker at a time. A batch takes a few seconds. */
 const SEEDS_PER_BATCH = 40;
@@ -65,7 +37,7 @@ const SEEDS_PER_BATCH = 40;
 /**
  * Fuzzes a range of seeds in worker processes, until all seeds are done or the user presses Ctrl+C.
  */
-export async function executeFuzzCommand(command: FuzzCommand): Promise<Result<FuzzReport>> {
+export async function executeFuzzCommand(command: FuzzCommand) {
   const startMs = performance.now();
   const task = toFuzzTask(command);
   const log = command.log === null ? null : new FuzzProgressLog(command.log, task, SEEDS_PER_BATCH);
@@ -116,7 +88,7 @@ export function createFuzzJob(command: FuzzCommand, engine = ENGINE_VERSION): Sh
     ...(shows === undefined ? ['--faults', faults] : []),
     ...(command.engine === undefined ? [] : ['--engine', String(command.engine)]),
   ];
-  const report = (totals: FuzzTotals): FuzzSummary => summarizeTotals(setup, totals);
+  const report = (totals: FuzzTotals) => summarizeTotals(setup, totals);
   const remarks = (batch: FuzzBatchResult): readonly string[] => describeFailures(setup, batch);
   return createShardedJob(argv, { experiment: FUZZ_EXPERIMENT, setup, report, remarks });
 }
@@ -147,7 +119,8 @@ const describeFailures = (task: FuzzTask, { failed }: FuzzBatchResult): readonly
     return `${line}\n${encodeFailureLink({ schedule: scheduleForSeed(task, seed), violation })}`;
   });
 
-const summarizeTotals = (task: FuzzTask, totals: FuzzTotals): FuzzSummary => ({
+/** The part of the report that is identical on every machine. Its keys are public. */
+const summarizeTotals = (task: FuzzTask, totals: FuzzTotals) => ({
   runs: totals.runs,
   events: totals.events,
   violations: totals.violations,
@@ -170,7 +143,8 @@ function formatProgressLine(
   return `${formatCount(runs, 'run')}, ${formatCount(events, 'event')}, ${formatNumber(eventsPerSecond)} events/s, ${formatCount(violations, 'violation')}${firstFailureText}`;
 }
 
-function reportFirstFailure(task: FuzzTask, failed: FailedSeed): FirstFailureReport {
+/** Shrinks a failure. The report's `url` opens the run at the violation. */
+function reportFirstFailure(task: FuzzTask, failed: FailedSeed) {
   const failure =
     failed.violation.invariant === STATUS_VIOLATION_ID
       ? shrinkStatusFailure(task, failed, describeClusterStatus)

@@ -21,9 +21,18 @@ export interface ScenarioInput extends SavedViewState {
 
 /**
  * Loads a run from a command-line argument, which may be a preset name, a link, or the path of a
- * scenario file.
+ * scenario file. A `seed` replaces the run's own.
  */
-export function loadScenarioInput(source: string): Result<ScenarioInput> {
+export function loadScenarioInput(
+  source: string,
+  seed: number | null = null,
+): Result<ScenarioInput> {
+  const input = loadFromSource(source);
+  if (!input.ok || seed === null) return input;
+  return ok({ ...input.value, run: { ...input.value.run, seed } });
+}
+
+function loadFromSource(source: string): Result<ScenarioInput> {
   const opening = findPresetRun(source);
   if (opening !== undefined) {
     return ok({ ...opening, rateUs: null, page: null, lab: '', remarks: [] });

@@ -11,15 +11,12 @@ interface ListEntry {
   readonly says: string;
 }
 
+const toEntry = ({ id, title, says }: ListEntry): ListEntry => ({ id, title, says });
+
 /** Returns all presets, fault profiles, mutations and invariants. */
-export function executeListCommand(): Readonly<Record<string, readonly ListEntry[]>> {
-  const presets = PRESETS.map(({ id, title, says }) => ({ id, title, says }));
-  const mutations = PROTOCOL_MUTATIONS.map(({ id, title, says }) => ({ id, title, says }));
-  const faults = FAULT_PROFILES.map(({ id, title, says }) => ({ id, title, says }));
-  const invariants = [...INVARIANTS, ...LIVENESS_PROPERTIES].map(({ id, title, says }) => ({
-    id,
-    title,
-    says,
-  }));
-  return { presets, faults, mutations, invariants };
-}
+export const executeListCommand = () => ({
+  presets: PRESETS.map(toEntry),
+  faults: FAULT_PROFILES.map(toEntry),
+  mutations: PROTOCOL_MUTATIONS.map(toEntry),
+  invariants: [...INVARIANTS, ...LIVENESS_PROPERTIES].map(toEntry),
+});

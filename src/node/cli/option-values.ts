@@ -13,10 +13,12 @@ import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import type { FuzzTask } from '../../verify/fuzz/batch.ts';
 import { fuzzTargetForMutation } from '../../verify/fuzz/mutation-targets.ts';
 import { FAULT_PROFILES, findFaultProfile } from '../../verify/fuzz/profiles/profiles.ts';
+import type { ShardAssignment } from './shards/run-shard.ts';
+import { parseShard, SINGLE_SHARD } from './shards/shard.ts';
 
 export const MAX_SEED = 0xffff_ffff;
 
-/** An invalid command line. The message is shown to the user. */
+/** An invalid command line, or a command that cannot be carried out. The message is shown to the user. */
 export class UsageError extends Error {}
 
 export function throwUsageError(message: string): never {
@@ -27,14 +29,19 @@ export const valueOrThrow = <T>(result: Result<T>, prefix = ''): T =>
   result.ok ? result.value : throwUsageError(prefix + result.problem);
 
 const integerParser =
-  (flag: string, max: number) =>
+  (flag: string, max: number, min = 0) =>
   (text: string): number =>
-    /^\d+$/.test(text) && text.length <= String(max).length && Number(text) <= max
+    /^\d+$/.test(text) &&
+    text.length <= String(max).length &&
+    Number(text) >= min &&
+    Number(text) <= max
       ? Number(text)
-      : throwUsageError(`${flag} takes a whole number from 0 to ${max}, not "${text}".`);
+      : throwUsageError(`${flag} takes a whole number from ${min} to ${max}, not "${text}".`);
 
 export const parseSeed = integerParser('--seed', MAX_SEED);
 export const parsePort = integerParser('--port', 65_535);
+
+export const parseWorkerCount = integerParser('--workers', 1_024, 1);
 
 export const parseTxnId = (text: string): number =>
   /^\d{1,15}$/.test(text)
@@ -117,4 +124,23 @@ export function parseSequenceScope(options: {
   return throwUsageError(
     'Specify a transaction (--txn 9) or a time range (--from 10ms --to 20ms).',
   );
+}
+
+/** Returns the shard to run and its results file, or null to run the whole job and print a report. */
+export function parseShardAssignment(options: {
+  shard?: string;
+  results?: string;
+  log?: string;
+  table?: boolean;
+}): ShardAssignment | null {
+  const { results, log, table } = options;
+  if (results === undefined && options.shard === undefined) return null;
+  const shard =
+    options.shard === undefined ? SINGLE_SHARD : valueOrThrow(parseShard(options.shard));
+  if (!results) throwUsageError('Specify a results file, like --results 3.jsonl.');
+  if (log !== undefined || table)
+    throwUsageError(
+      '--log and --table cannot be combined with --results. Use join to get a report.',
+    );
+  return { shard, results };
 }

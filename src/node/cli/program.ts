@@ -2,13 +2,14 @@
 import { Command, type OptionValues } from '@commander-js/extra-typings';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import * as values from './option-values.ts';
-import { parseParallelOptions } from './shards/parallel-options.ts';
 import { WORKER_COMMAND } from './shards/workers.ts';
 
 /** A parsed and validated command line. An option that was not given is usually null. */
 export type CliCommand =
   | ReturnType<(typeof CLI_COMMANDS)[number]['read']>
   | { readonly name: 'help'; readonly topic: string | undefined };
+
+export type CommandNamed<Name> = Extract<CliCommand, { readonly name: Name }>;
 
 /**
  * Pairs a command with the function that converts its options and arguments into a `CliCommand`.
@@ -44,7 +45,11 @@ const OUT_OPTION = [
   'file to write (default: standard output)',
   values.filePathParser('--out'),
 ] as const;
-const WORKERS_OPTION = ['--workers <count>', 'worker processes (default: one per core)'] as const;
+const WORKERS_OPTION = [
+  '--workers <count>',
+  'worker processes (default: one per core)',
+  values.parseWorkerCount,
+] as const;
 const RESULTS_OPTION = [
   '--results <file>',
   'write raw results for "join" instead of a report, and exit with 0 even if there are violations',
@@ -178,8 +183,8 @@ export const CLI_COMMANDS = [
       .option(...RESULTS_OPTION)
       .option(...WORKERS_OPTION),
     'first-write --ask "rules?of=4/6,2/3&runs=20&ms=50"',
-    ({ ask = null, ...options }, input) => {
-      return { name: 'lab', input, ask, ...values.valueOrThrow(parseParallelOptions(options)) };
+    ({ ask = null, workers = null, ...options }, input) => {
+      return { name: 'lab', input, ask, workers, share: values.parseShardAssignment(options) };
     },
   ),
   defineCommand(
@@ -219,7 +224,8 @@ export const CLI_COMMANDS = [
       ...(engine !== ENGINE_VERSION && { engine }),
       log: options.log ?? null,
       table: options.table ?? false,
-      ...values.valueOrThrow(parseParallelOptions(options)),
+      workers: options.workers ?? null,
+      share: values.parseShardAssignment(options),
     }),
   ),
   defineCommand(

@@ -2,7 +2,7 @@ import { estimateMonthlyBill, type MonthlyCost } from '../../scenario/cost/bill.
 import { pricesWithOverrides } from '../../scenario/cost/prices.ts';
 import { billedVolumeBytes, UsageMeter } from '../../scenario/cost/usage.ts';
 import { createStallReport } from '../../scenario/links/stall-link.ts';
-import { createTimeline } from '../../scenario/open.ts';
+import { createWorld } from '../../scenario/open.ts';
 import { type Run, withEngine } from '../../scenario/run.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
@@ -11,18 +11,12 @@ import { ok, type Result } from '../../sim/engine/result.ts';
 import { StallError } from '../../sim/engine/stall.ts';
 import { InvariantChecker } from '../../verify/checker.ts';
 import type { Violation } from '../../verify/invariants/invariant.ts';
-import {
-  type OlderEngineFault,
-  OlderEngineFaultDetector,
-  olderEngineNotice,
-} from '../../verify/older-engine-faults.ts';
+import { OlderEngineFaultDetector, olderEngineNotice } from '../../verify/older-engine-faults.ts';
 import { stallToViolation } from '../../verify/stall-violation.ts';
 import { loadScenarioInput } from './input.ts';
 import { createProgressReporter } from './long-running/progress.ts';
-import type { CliCommand } from './program.ts';
+import type { CommandNamed } from './program.ts';
 import { openTraceFile, type TraceFileWriter } from './trace-file.ts';
-
-type RunCommand = Extract<CliCommand, { readonly name: 'run' }>;
 
 /** The JSON report that the `run` command prints. */
 export interface RunReport {
@@ -61,13 +55,11 @@ export interface RunCommandOutput {
 }
 
 /** Simulates a run from the start and returns its report. */
-export function executeRunCommand(command: RunCommand): Result<RunCommandOutput> {
-  const input = loadScenarioInput(command.input);
+export function executeRunCommand(command: CommandNamed<'run'>): Result<RunCommandOutput> {
+  const input = loadScenarioInput(command.input, command.seed);
   if (!input.ok) return input;
   const { run: inputRun } = input.value;
-  const versionedRun =
-    command.engine === undefined ? inputRun : withEngine(inputRun, command.engine);
-  const run: Run = { ...versionedRun, seed: command.seed ?? inputRun.seed };
+  const run = command.engine === undefined ? inputRun : withEngine(inputRun, command.engine);
   const untilUs = command.untilUs ?? run.scenario.lengthUs;
   const trace = command.trace === null ? ok(null) : openTraceFile(command.trace, run);
   if (!trace.ok) return trace;
@@ -88,57 +80,50 @@ function simulateRun(
   untilUs: number,
   trace: TraceFileWriter | null,
   engineOnly: boolean,
-): {
-  readonly report: RunReport;
-  readonly stall: StallError | null;
-  readonly fault: OlderEngineFault | null;
-} {
+) {
   const startMs = performance.now();
-  const timeline = createTimeline(run);
-  const checker = engineOnly ? null : new InvariantChecker(timeline.kernel);
+  const world = createWorld(run);
+  const checker = engineOnly ? null : new InvariantChecker(world);
   const faults = new OlderEngineFaultDetector();
   const usage = new UsageMeter();
   const reportProgress = createProgressReporter(() => untilUs);
   let messages = 0;
   let commits = 0;
   let stall: StallError | null = null;
-  for (;;) {
-    const nextUs = timeline.nextUs();
-    if (nextUs === null || nextUs > untilUs) break;
-    const event = stepOrStall(timeline);
-    if (event instanceof StallError) {
-      stall = event;
-      break;
+  try {
+    for (const event of world.runUntil(untilUs)) {
+      // Messages within one host are delivered instantly and never cross the network, so they are
+      // not counted.
+      messages += event.sent.filter(({ atUs, sentUs }) => atUs > sentUs).length;
+      commits += countCommits(event.notes);
+      usage.read(event);
+      trace?.add(event);
+      checker?.observe(event, world);
+      faults.observe(event, world);
+      reportProgress(event);
     }
-    if (event === null) break;
-    // Messages within one host are delivered instantly and never cross the network, so they are not
-    // counted.
-    messages += event.sent.filter(({ atUs, sentUs }) => atUs > sentUs).length;
-    commits += countCommits(event.notes);
-    usage.read(event);
-    trace?.add(event);
-    checker?.observe(event, timeline.kernel);
-    faults.observe(event, timeline.kernel);
-    reportProgress(event);
+  } catch (error) {
+    if (!(error instanceof StallError)) throw error;
+    stall = error;
   }
   checker?.runPeriodicChecks();
   const wallMs = performance.now() - startMs;
-  const { volume, groups, instances } = buildClusterView(timeline.kernel);
+  const { volume, groups, instances } = buildClusterView(world);
   const volumeBytes = billedVolumeBytes(usage, groups.length, run.scenario.config);
   const cluster = { usage, untilUs, volumeBytes, instances: instances.length };
   const { standard, optimized } = estimateMonthlyBill(cluster, pricesWithOverrides({})).total;
-  const stalls = stall === null ? [] : [stallToViolation(stall, timeline.count)];
-  const report = {
+  const stalls = stall === null ? [] : [stallToViolation(stall, world.count)];
+  const report: RunReport = {
     scenario: run.scenario.id,
     seed: run.seed,
     untilUs,
-    events: timeline.count,
+    events: world.count,
     messages,
     commits,
     vcl: volume.vcl,
     vdl: volume.vdl,
     volumeEpoch: volume.epoch,
-    hash: timeline.hash(),
+    hash: world.hash(),
     billed: {
       writeIos: usage.writeIos,
       readIos: usage.readIos,
@@ -146,18 +131,9 @@ function simulateRun(
     },
     violations: [...(checker?.violations ?? []), ...stalls],
     wallMs: Math.round(wallMs * 10) / 10,
-    eventsPerSecond: Math.round((timeline.count * 1_000) / Math.max(wallMs, 1)),
+    eventsPerSecond: Math.round((world.count * 1_000) / Math.max(wallMs, 1)),
   };
   return { report, stall, fault: faults.fault };
-}
-
-function stepOrStall(timeline: ReturnType<typeof createTimeline>) {
-  try {
-    return timeline.stepForward();
-  } catch (error) {
-    if (error instanceof StallError) return error;
-    throw error;
-  }
 }
 
 const countCommits = (notes: readonly AuroraNote[]): number =>

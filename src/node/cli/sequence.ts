@@ -5,13 +5,11 @@ import {
   type SequenceDiagramScope,
 } from '../../scenario/sequence/sequence.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import { ok, type Result } from '../../sim/engine/result.ts';
+import { ok } from '../../sim/engine/result.ts';
 import { endOfInstant, millis, type Position, START_POSITION } from '../../sim/engine/time.ts';
 import { loadScenarioInput } from './input.ts';
-import type { CliCommand } from './program.ts';
+import type { CommandNamed } from './program.ts';
 import { simulateUntil } from './simulate-until.ts';
-
-type SequenceCommand = Extract<CliCommand, { readonly name: 'sequence' }>;
 
 /**
  * How long to keep simulating after a commit, so that the diagram includes the gossip that fills a
@@ -19,25 +17,14 @@ type SequenceCommand = Extract<CliCommand, { readonly name: 'sequence' }>;
  */
 const GOSSIP_WINDOW_US = millis(200);
 
-/** The Mermaid diagram, and any warnings to print to standard error. */
-export interface SequenceCommandOutput {
-  readonly diagram: string;
-  readonly remarks: readonly string[];
-}
-
 /**
  * Simulates a run as far as needed, and returns a sequence diagram of a transaction or a time
  * range.
  */
-export function executeSequenceCommand({
-  input,
-  seed,
-  subject,
-}: SequenceCommand): Result<SequenceCommandOutput> {
-  const loaded = loadScenarioInput(input);
+export function executeSequenceCommand({ input, seed, subject }: CommandNamed<'sequence'>) {
+  const loaded = loadScenarioInput(input, seed);
   if (!loaded.ok) return loaded;
-  const { run: inputRun, remarks } = loaded.value;
-  const run: Run = { ...inputRun, seed: seed ?? inputRun.seed };
+  const { run, remarks } = loaded.value;
   const { events, at } = collectDiagramEvents(run, subject);
   const link = encodeLink({ run, at, play: false, title: '', ui: {} });
   const diagram = buildSequenceDiagram(events, run, link, subject);

@@ -8,6 +8,7 @@
  * across processes and machines.
  */
 import { StalledRunError } from '../../scenario/links/stall-link.ts';
+import type { Result } from '../../sim/engine/result.ts';
 import { parseCommandLine } from './arguments.ts';
 import { executeCompareCommand } from './compare.ts';
 import { jobFromArgv, jobFromCommand } from './create-job.ts';
@@ -17,13 +18,14 @@ import { executeExportCommand } from './export.ts';
 import { executeFuzzCommand } from './fuzz.ts';
 import { executeLabCommand } from './lab.ts';
 import { executeListCommand } from './list.ts';
+import { UsageError, valueOrThrow } from './option-values.ts';
 import { executeHtmlCommand } from './page/html.ts';
 import { executeOpenCommand } from './page/open.ts';
 import { type CliCommand, printHelp } from './program.ts';
 import { executeRunCommand } from './run.ts';
 import { executeSequenceCommand } from './sequence.ts';
 import { executeJoinCommand } from './shards/join.ts';
-import { runShard, type ShardAssignment } from './shards/run-shard.ts';
+import { runShard } from './shards/run-shard.ts';
 import { serveWorkerRequests } from './shards/workers.ts';
 
 const EXIT_OK = 0;
@@ -39,10 +41,10 @@ async function main(argv: readonly string[]): Promise<number> {
     return reportError(
       `Redoscope needs Node 20.19+ or 22.12+, but this is ${process.versions.node}.`,
     );
-  const command = parseCommandLine(argv);
   try {
-    return command.ok ? await dispatchCommand(command.value) : reportError(command.problem);
+    return await dispatchCommand(valueOrThrow(parseCommandLine(argv)));
   } catch (error) {
+    if (error instanceof UsageError) return reportError(error.message);
     if (error instanceof StalledRunError) {
       console.error(`${error.message}\n${error.link}`);
       return EXIT_VIOLATION;
@@ -55,7 +57,21 @@ async function main(argv: readonly string[]): Promise<number> {
   }
 }
 
-function dispatchCommand(command: CliCommand): number | Promise<number> {
+/** Prints a command's warnings and returns its output. Throws if the command failed. */
+function printRemarks<T extends { readonly remarks: readonly string[] }>(result: Result<T>): T {
+  const output = valueOrThrow(result);
+  for (const remark of output.remarks) console.error(remark);
+  return output;
+}
+
+const exitCodeFor = (violations: number): number => (violations > 0 ? EXIT_VIOLATION : EXIT_OK);
+
+async function dispatchCommand(command: CliCommand): Promise<number> {
+  if ('share' in command && command.share !== null) {
+    const job = valueOrThrow(jobFromCommand(command));
+    valueOrThrow(await runShard(job, command.share, command.workers));
+    return EXIT_OK;
+  }
   switch (command.name) {
     case 'help':
       printHelp(command.topic);
@@ -64,66 +80,49 @@ function dispatchCommand(command: CliCommand): number | Promise<number> {
       printJson(executeListCommand());
       return EXIT_OK;
     case 'open':
-      return handleOpen(command);
-    case 'compare': {
-      const result = executeCompareCommand(command);
-      if (!result.ok) return reportError(result.problem);
-      for (const remark of result.value.remarks) console.error(remark);
-      printJson(result.value.report);
+      console.log(valueOrThrow(await executeOpenCommand(command)));
       return EXIT_OK;
+    case 'compare':
+      printJson(printRemarks(executeCompareCommand(command)).report);
+      return EXIT_OK;
+    case 'drill': {
+      const report = valueOrThrow(await executeDrillCommand(command));
+      if (command.table) console.log(formatDrillTable(report));
+      else printJson(report);
+      return exitCodeFor(report.findings.length);
     }
-    case 'drill':
-      return handleDrill(command);
     case 'worker':
       serveWorkerRequests();
       return EXIT_OK;
     case 'lab':
-      return handleLab(command);
-    case 'fuzz':
-      return handleFuzz(command);
-    case 'join':
-      return handleJoin(command);
+      printJson(valueOrThrow(await executeLabCommand(command)));
+      return EXIT_OK;
+    case 'fuzz': {
+      const report = valueOrThrow(await executeFuzzCommand(command));
+      printJson(report);
+      return exitCodeFor(report.violations);
+    }
+    case 'join': {
+      const { report, isComplete } = printRemarks(
+        await executeJoinCommand(command.files, jobFromArgv),
+      );
+      printJson(report);
+      if ((report as { readonly violations?: number }).violations) return EXIT_VIOLATION;
+      return isComplete ? EXIT_OK : EXIT_ERROR;
+    }
     case 'sequence':
-      return handleSequence(command);
+      process.stdout.write(printRemarks(executeSequenceCommand(command)).diagram);
+      return EXIT_OK;
     case 'export':
       return printExport(executeExportCommand(command), command.out);
     case 'html':
       return printExport(executeHtmlCommand(command), command.out);
     case 'run': {
-      const result = executeRunCommand(command);
-      if (!result.ok) return reportError(result.problem);
-      for (const remark of result.value.remarks) console.error(remark);
-      printJson(result.value.report);
-      return result.value.report.violations.length > 0 ? EXIT_VIOLATION : EXIT_OK;
+      const { report } = printRemarks(executeRunCommand(command));
+      printJson(report);
+      return exitCodeFor(report.violations.length);
     }
   }
-}
-
-async function handleOpen(
-  command: Extract<CliCommand, { readonly name: 'open' }>,
-): Promise<number> {
-  const address = await executeOpenCommand(command);
-  if (!address.ok) return reportError(address.problem);
-  console.log(address.value);
-  return EXIT_OK;
-}
-
-async function handleDrill(
-  command: Extract<CliCommand, { readonly name: 'drill' }>,
-): Promise<number> {
-  const report = await executeDrillCommand(command);
-  if (!report.ok) return reportError(report.problem);
-  if (command.table) console.log(formatDrillTable(report.value));
-  else printJson(report.value);
-  return report.value.findings.length > 0 ? EXIT_VIOLATION : EXIT_OK;
-}
-
-function handleSequence(command: Extract<CliCommand, { readonly name: 'sequence' }>): number {
-  const result = executeSequenceCommand(command);
-  if (!result.ok) return reportError(result.problem);
-  for (const remark of result.value.remarks) console.error(remark);
-  process.stdout.write(result.value.diagram);
-  return EXIT_OK;
 }
 
 /**
@@ -131,53 +130,12 @@ function handleSequence(command: Extract<CliCommand, { readonly name: 'sequence'
  * written to `out`.
  */
 function printExport(result: ReturnType<typeof executeExportCommand>, out: string | null): number {
-  if (!result.ok) return reportError(result.problem);
-  const { file, remarks } = result.value;
-  for (const remark of remarks) console.error(remark);
+  const { file } = printRemarks(result);
   if (out !== null) return EXIT_OK;
   if (typeof file !== 'string' && process.stdout.isTTY)
     return reportError('The output is binary: write it to a file with --out.');
   process.stdout.write(file);
   return EXIT_OK;
-}
-
-async function handleLab(command: Extract<CliCommand, { readonly name: 'lab' }>): Promise<number> {
-  if (command.share !== null) return handleShard(command, command.share);
-  const result = await executeLabCommand(command);
-  if (!result.ok) return reportError(result.problem);
-  printJson(result.value);
-  return EXIT_OK;
-}
-
-async function handleFuzz(
-  command: Extract<CliCommand, { readonly name: 'fuzz' }>,
-): Promise<number> {
-  if (command.share !== null) return handleShard(command, command.share);
-  const report = await executeFuzzCommand(command);
-  if (!report.ok) return reportError(report.problem);
-  printJson(report.value);
-  return report.value.violations > 0 ? EXIT_VIOLATION : EXIT_OK;
-}
-
-type ShardableCommand = Extract<CliCommand, { readonly name: 'lab' | 'fuzz' }>;
-
-async function handleShard(command: ShardableCommand, target: ShardAssignment): Promise<number> {
-  const job = jobFromCommand(command);
-  if (!job.ok) return reportError(job.problem);
-  const result = await runShard(job.value, target, command.workers);
-  return result.ok ? EXIT_OK : reportError(result.problem);
-}
-
-async function handleJoin({
-  files,
-}: Extract<CliCommand, { readonly name: 'join' }>): Promise<number> {
-  const result = await executeJoinCommand(files, jobFromArgv);
-  if (!result.ok) return reportError(result.problem);
-  const { report, remarks, isComplete } = result.value;
-  for (const remark of remarks) console.error(remark);
-  printJson(report);
-  if ((report as { readonly violations?: number }).violations) return EXIT_VIOLATION;
-  return isComplete ? EXIT_OK : EXIT_ERROR;
 }
 
 /**

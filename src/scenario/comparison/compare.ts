@@ -8,12 +8,9 @@
  */
 import type { AuroraMessage } from '../../sim/aurora/aurora-event.ts';
 import { recordBytes } from '../../sim/aurora/volume/record-bytes.ts';
-import type { SystemTypes } from '../../sim/engine/model.ts';
-import type { SimEvent } from '../../sim/engine/sim-event.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import type { Timeline } from '../../sim/engine/timeline.ts';
 import type { BaselineNote } from '../../sim/mysql/notes.ts';
-import { createTimeline } from '../open.ts';
+import { createWorld } from '../open.ts';
 import type { Run } from '../run.ts';
 import { createMysqlTimeline } from './mirrored.ts';
 
@@ -109,28 +106,16 @@ export const compareWithMysql = (
   mysql: measureMysql(run, untilUs, onEvent),
 });
 
-function* stepUntil<S extends SystemTypes>(
-  timeline: Timeline<S>,
-  untilUs: Micros,
-  onEvent?: EventObserver,
-): Generator<SimEvent<S>> {
-  for (let at = timeline.nextUs(); at !== null && at <= untilUs; at = timeline.nextUs()) {
-    const event = timeline.stepForward();
-    if (event === null) return;
-    onEvent?.(event);
-    yield event;
-  }
-}
-
 /**
  * Measures Aurora. Each batch is sent to every segment of its protection group, and each send
  * counts as one I/O (SIGMOD'17 §3.2).
  */
 function measureAurora(run: Run, untilUs: Micros, onEvent?: EventObserver): SystemStats {
   const tally = newTally();
-  for (const { notes, sent } of stepUntil(createTimeline(run), untilUs, onEvent)) {
-    for (const { message } of sent) countMessage(tally, message);
-    for (const note of notes) {
+  for (const event of createWorld(run).runUntil(untilUs)) {
+    onEvent?.(event);
+    for (const { message } of event.sent) countMessage(tally, message);
+    for (const note of event.notes) {
       if (note.type === 'commit-returned') tally.commitsUs.push(note.waitedUs);
       if (note.type === 'volume-opened') tally.recoveryUs.push(note.tookUs);
     }
@@ -159,9 +144,10 @@ function countMessage(tally: Tally, message: AuroraMessage): void {
  */
 function measureMysql(run: Run, untilUs: Micros, onEvent?: EventObserver): SystemStats {
   const tally = newTally();
-  for (const { notes, sent } of stepUntil(createMysqlTimeline(run), untilUs, onEvent)) {
-    for (const { message } of sent) if (message.type === 'PAGE_READ') tally.reads++;
-    for (const note of notes) countNote(tally, note);
+  for (const event of createMysqlTimeline(run).kernel.runUntil(untilUs)) {
+    onEvent?.(event);
+    for (const { message } of event.sent) if (message.type === 'PAGE_READ') tally.reads++;
+    for (const note of event.notes) countNote(tally, note);
   }
   return summarizeTally(tally, 1, MYSQL_HOPS);
 }

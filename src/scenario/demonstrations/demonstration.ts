@@ -7,11 +7,18 @@
  * file's tests check that its runs show what their descriptions claim.
  */
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+import {
+  insertOrdersStatement,
+  ORDERS_TABLE,
+  selectAllOrdersStatement,
+  sqlAct,
+} from '../../sim/aurora/script-builders.ts';
 import { type ClusterConfig, DEFAULT_CLUSTER_TUNING } from '../../sim/aurora/settings/config.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
 import { endOfInstant, type Micros, millis, type Position } from '../../sim/engine/time.ts';
 import type { Scenario } from '../run.ts';
+import { LIGHT_WORKLOAD } from './base-config.ts';
 
 /**
  * A scenario with a fixed seed, scripted interventions and an opening position. Only the inputs are
@@ -29,6 +36,8 @@ export interface Demonstration {
   readonly opensAtResult?: true;
 }
 
+export type TimedActs = readonly (readonly [ms: number, act: Act])[];
+
 /**
  * The source of a demonstration. `config` returns the settings that differ from an idle cluster's.
  */
@@ -38,7 +47,7 @@ export interface DemonstrationScript {
   readonly says: string;
   readonly config?: (idleConfig: ClusterConfig) => Partial<ClusterConfig>;
   readonly seed?: number;
-  readonly acts: readonly (readonly [ms: number, act: Act])[];
+  readonly acts: TimedActs;
   /** The opening position, in simulated milliseconds. */
   readonly openAtMs: number;
   readonly opensAtResult?: true;
@@ -55,27 +64,19 @@ export function buildDemonstration(
   return {
     scenario: { id, title, says, config: { ...idleConfig, ...overrides }, lengthUs },
     seed,
-    interventions: acts.map(([ms, act]) => ({ at: endOfInstant(toWholeMicros(ms)), act })),
-    at: endOfInstant(toWholeMicros(openAtMs)),
+    interventions: acts.map(([ms, act]) => ({ at: endOfInstant(millis(ms)), act })),
+    at: endOfInstant(millis(openAtMs)),
     ...(script.opensAtResult && { opensAtResult: true }),
   };
 }
 
-/** Converts a script's time, which may have a fraction of a millisecond, to whole microseconds. */
-const toWholeMicros = (ms: number): Micros => Math.round(millis(ms));
-
 /** Returns the session ID of the user's nth connection, counting from 1. */
 export const userSessionId = (number: number): number => 100 + number;
 
-export const ORDERS_TABLE = { database: 'shop', table: 'orders' } as const;
+export { ORDERS_TABLE, selectAllOrdersStatement, sqlAct };
 
-export const insertOrderStatement = (id: number, item: string): Statement => ({
-  kind: 'insert',
-  table: ORDERS_TABLE,
-  columns: null,
-  rows: [[id, item]],
-  onDuplicate: [],
-});
+export const insertOrderStatement = (id: number, item: string): Statement =>
+  insertOrdersStatement([[id, item]]);
 
 export const updateOrderStatement = (id: number, item: string): Statement => ({
   kind: 'update',
@@ -84,36 +85,18 @@ export const updateOrderStatement = (id: number, item: string): Statement => ({
   where: [{ column: 'id', is: '=', value: id }],
 });
 
-export const selectAllOrdersStatement = (): Statement => ({
-  kind: 'select',
-  table: ORDERS_TABLE,
-  columns: 'all',
-  where: [],
-  limit: null,
-});
-
 export const BEGIN: Statement = { kind: 'begin' };
 export const COMMIT: Statement = { kind: 'commit' };
 
-/** Returns an act that runs statements in order on one session. */
-export const sqlAct = (
-  session: number,
-  endpoint: string,
-  ...statements: readonly Statement[]
-): Act => ({ op: 'sql', session, endpoint, statements, text: '' });
+/** Returns the acts that drop the next message to the segments in some slots of a group. */
+export const dropNextActs = (ms: number, group: number, slots: readonly string[]): TimedActs =>
+  slots.map((slot) => [ms, { op: 'drop-next', target: `${group}/${slot}` }]);
 
 /** Returns a steady workload of mostly writes and 10% reads. */
 export const steadyWorkload = (
   perSecond: number,
   overrides: Partial<WorkloadConfig> = {},
-): WorkloadConfig => ({
-  on: true,
-  perSecond,
-  readPermille: 100,
-  skewPermille: 200,
-  statementsPerTransaction: 1,
-  ...overrides,
-});
+): WorkloadConfig => ({ ...LIGHT_WORKLOAD, perSecond, ...overrides });
 
 /**
  * Detects failures ten times faster than the realistic defaults, so that the user does not have to

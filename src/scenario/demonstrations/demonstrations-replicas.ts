@@ -1,12 +1,16 @@
-import type { Act } from '../../sim/aurora/intervention.ts';
 import { seconds } from '../../sim/engine/time.ts';
-import { type DemonstrationScript, NO_FAILURE_DETECTION, steadyWorkload } from './demonstration.ts';
+import {
+  type DemonstrationScript,
+  NO_FAILURE_DETECTION,
+  steadyWorkload,
+  type TimedActs,
+} from './demonstration.ts';
 
 /**
  * Partitions the writer and R1 from each other, or reconnects them. Both can still reach storage
  * and their clients.
  */
-const partitionReplicaActs = (ms: number, on: boolean): readonly (readonly [number, Act])[] => [
+const partitionReplicaActs = (ms: number, on: boolean): TimedActs => [
   [ms, { op: 'partition', from: ['W'], to: ['R1'], on }],
   [ms, { op: 'partition', from: ['R1'], to: ['W'], on }],
 ];

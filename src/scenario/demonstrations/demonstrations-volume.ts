@@ -8,6 +8,7 @@ import {
   selectAllOrdersStatement,
   sqlAct,
   steadyWorkload,
+  type TimedActs,
   userSessionId,
 } from './demonstration.ts';
 
@@ -69,11 +70,13 @@ export const VOLUME_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
       volume: THREE_DATABASE_VOLUME,
       cachePages: 48,
     }),
-    acts: [20, 300, 600, 900].flatMap((ms, i): readonly (readonly [number, Act])[] => [
-      [ms, insertRowsAct(userSessionId(1), 'shop', 'orders', 5_000 + 100 * i)],
-      [ms, insertRowsAct(userSessionId(2), 'blog', 'posts', 5_000 + 100 * i)],
-      [ms, insertRowsAct(userSessionId(3), 'bank', 'accounts', 5_000 + 100 * i)],
-    ]),
+    acts: [20, 300, 600, 900].flatMap(
+      (ms, i): TimedActs => [
+        [ms, insertRowsAct(userSessionId(1), 'shop', 'orders', 5_000 + 100 * i)],
+        [ms, insertRowsAct(userSessionId(2), 'blog', 'posts', 5_000 + 100 * i)],
+        [ms, insertRowsAct(userSessionId(3), 'bank', 'accounts', 5_000 + 100 * i)],
+      ],
+    ),
     openAtMs: 20,
     lengthUs: seconds(3),
   },

@@ -1,10 +1,10 @@
-import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { seconds } from '../../sim/engine/time.ts';
 import {
   BEGIN,
   COMMIT,
   type DemonstrationScript,
+  dropNextActs,
   FAST_FAILURE_DETECTION,
   insertOrderStatement,
   NO_FAILURE_DETECTION,
@@ -41,10 +41,7 @@ export const INSTANCE_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
       ],
       // Drop a batch for all six segments of group 1. The resulting gap keeps later records in
       // other groups from becoming durable.
-      ...[...'abcdef'].map((slot): readonly [number, Act] => [
-        96,
-        { op: 'drop-next', target: `1/${slot}` },
-      ]),
+      ...dropNextActs(96, 1, [...'abcdef']),
       [96, sqlAct(userSessionId(2), 'cluster', insertOrderStatement(7, 'lost'))],
       [96.5, sqlAct(userSessionId(3), 'cluster', updateOrderStatement(2190, 'annulled'))],
       [98.5, { op: 'crash', target: 'W' }],

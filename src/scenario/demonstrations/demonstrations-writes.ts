@@ -1,17 +1,18 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
+import { insertOrdersStatement } from '../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
-import type { Statement } from '../../sim/database/statements/statement.ts';
 import { DEFAULT_KEYS } from '../../sim/database/volume.ts';
 import { seconds } from '../../sim/engine/time.ts';
 import {
   BEGIN,
   COMMIT,
   type DemonstrationScript,
+  dropNextActs,
   insertOrderStatement,
   NO_FAILURE_DETECTION,
-  ORDERS_TABLE,
   sqlAct,
   steadyWorkload,
+  type TimedActs,
   userSessionId,
 } from './demonstration.ts';
 
@@ -25,17 +26,9 @@ type DeliveryPattern = string;
  * Returns the acts that write one record to a protection group, and drop it for the segments marked
  * "." in `pattern`.
  */
-export function recordActs(
-  ms: number,
-  group: number,
-  pattern: DeliveryPattern,
-): readonly (readonly [number, Act])[] {
+export function recordActs(ms: number, group: number, pattern: DeliveryPattern): TimedActs {
   const lost = [...'abcdef'].filter((_, i) => pattern[i] === '.');
-  const drops = lost.map((slot): readonly [number, Act] => [
-    ms,
-    { op: 'drop-next', target: `${group}/${slot}` },
-  ]);
-  return [...drops, [ms, { op: 'records', groups: [group] }]];
+  return [...dropNextActs(ms, group, lost), [ms, { op: 'records', groups: [group] }]];
 }
 
 /**
@@ -86,13 +79,7 @@ export function multiPageWriteAct(round: number, session: number, item = 'tea'):
     return [first + step * ((Math.floor(fraction * count) + round) % count), item];
   });
   const onDuplicate = [{ column: 'item', value: item }];
-  const statement: Statement = {
-    kind: 'insert',
-    table: ORDERS_TABLE,
-    columns: null,
-    rows,
-    onDuplicate,
-  };
+  const statement = insertOrdersStatement(rows, onDuplicate);
   return sqlAct(userSessionId(session + 1), 'cluster', statement);
 }
 
@@ -106,6 +93,9 @@ const multiPageWrites = Array.from(
     ] as const;
   },
 );
+
+const isolateHalfActs = (ms: number, on: boolean): TimedActs =>
+  ['A1', 'B1', 'C1'].map((target) => [ms, { op: 'isolate', target, on }]);
 
 /** Demonstrations of the write path: how redo becomes durable, and which faults it tolerates. */
 export const WRITE_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
@@ -171,10 +161,7 @@ export const WRITE_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
     // The VDL starts at 1000 and the mini-transaction ends at 1100, as in the example in the 2017
     // paper.
     acts: [
-      ...[...'abc'].map((slot): readonly [number, Act] => [
-        10,
-        { op: 'drop-next', target: `1/${slot}` },
-      ]),
+      ...dropNextActs(10, 1, [...'abc']),
       [10, { op: 'records', groups: [...Array<number>(7).fill(0), ...Array<number>(93).fill(1)] }],
     ],
     openAtMs: 20,
@@ -185,10 +172,7 @@ export const WRITE_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
     id: 'slow-node',
     title: 'A slow storage node',
     says: 'Storage node B2 becomes ten times slower. Commit latency barely changes, because a write quorum needs only the fastest 4 of 6 acks.',
-    config: (idleConfig) => ({
-      ...NO_FAILURE_DETECTION,
-      workload: { ...idleConfig.workload, ...steadyWorkload(400) },
-    }),
+    config: () => ({ ...NO_FAILURE_DETECTION, workload: steadyWorkload(400) }),
     acts: [[100, { op: 'slow', target: 'B2', on: true }]],
     openAtMs: 100,
     lengthUs: seconds(1),
@@ -206,15 +190,9 @@ export const WRITE_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
       hostsPerZone: 2,
     }),
     acts: [
-      ...['A1', 'B1', 'C1'].map((target): readonly [number, Act] => [
-        10,
-        { op: 'isolate', target, on: true },
-      ]),
+      ...isolateHalfActs(10, true),
       [10, { op: 'workload', workload: steadyWorkload(400) }],
-      ...['A1', 'B1', 'C1'].map((target): readonly [number, Act] => [
-        400,
-        { op: 'isolate', target, on: false },
-      ]),
+      ...isolateHalfActs(400, false),
     ],
     openAtMs: 10,
     lengthUs: seconds(1),

@@ -5,19 +5,19 @@ import {
   TYPE_LIMITS,
 } from '../../sim/database/statements/column-type.ts';
 import {
+  boundedArray,
   identifierListSchema,
   identifierSchema,
+  integerBetween,
   integerSchema,
   literalSchema,
   MAX_COLUMNS,
+  optionalTrue,
   stringSchema,
   tableNameSchema,
 } from './value-schema.ts';
 
 const integerKinds = Object.keys(INTEGER_MAX_VALUES) as IntegerKind[];
-const integerBetween = (min: number, max: number) =>
-  v.pipe(integerSchema, v.minValue(min), v.maxValue(max));
-const optionalTrue = v.exactOptional(v.literal(true));
 
 const columnTypeSchema = v.variant('kind', [
   v.strictObject({ kind: v.picklist(integerKinds), unsigned: optionalTrue }),
@@ -48,9 +48,7 @@ const columnSchema = v.strictObject({
 });
 
 /** These limits exceed the warnings about any statement that the console accepts. */
-const warnings = v.exactOptional(
-  v.pipe(v.array(v.pipe(v.string(), v.maxLength(12_000))), v.maxLength(500)),
-);
+const warnings = v.exactOptional(boundedArray(v.pipe(v.string(), v.maxLength(12_000)), 500));
 
 export const createDatabaseSchema = v.strictObject({
   kind: v.literal('create-database'),

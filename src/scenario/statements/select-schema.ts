@@ -2,12 +2,14 @@ import * as v from 'valibot';
 import type { WhereCondition } from '../../sim/database/statements/select.ts';
 import {
   arithmeticSchema,
+  boundedArray,
   identifierSchema,
   integerSchema,
   literalSchema,
   MAX_COLUMNS,
   MAX_CONDITION_DEPTH,
   MAX_CONDITIONS,
+  optionalTrue,
   stringSchema,
   tableNameSchema,
 } from './value-schema.ts';
@@ -43,10 +45,7 @@ const conditionList = (condition: v.GenericSchema<unknown, WhereCondition>) =>
  */
 function conditionSchema(depth: number): v.GenericSchema<unknown, WhereCondition> {
   if (depth === 0) return v.variant('is', simpleConditions);
-  const alternatives = v.pipe(
-    v.array(conditionList(conditionSchema(depth - 1))),
-    v.maxLength(MAX_CONDITIONS),
-  );
+  const alternatives = boundedArray(conditionList(conditionSchema(depth - 1)), MAX_CONDITIONS);
   return v.variant('is', [
     ...simpleConditions,
     v.strictObject({ is: v.literal('any'), of: alternatives }),
@@ -57,7 +56,6 @@ function conditionSchema(depth: number): v.GenericSchema<unknown, WhereCondition
 const whereSchema = conditionList(conditionSchema(MAX_CONDITION_DEPTH));
 
 const aliasSchema = v.exactOptional(identifierSchema);
-const optionalTrue = v.exactOptional(v.literal(true));
 
 const outputColumnSchema = v.union([
   identifierSchema,
@@ -72,12 +70,11 @@ const outputColumnSchema = v.union([
   }),
 ]);
 
-const boundedArray = <T>(item: v.GenericSchema<unknown, T>) =>
-  v.pipe(v.array(item), v.maxLength(MAX_COLUMNS));
+const columnList = <T>(item: v.GenericSchema<unknown, T>) => boundedArray(item, MAX_COLUMNS);
 const rowCountSchema = v.pipe(integerSchema, v.minValue(0));
 
 const orderBySchema = v.exactOptional(
-  boundedArray(v.strictObject({ by: identifierSchema, descending: v.boolean() })),
+  columnList(v.strictObject({ by: identifierSchema, descending: v.boolean() })),
 );
 
 /** The fields that select the rows for an UPDATE or DELETE. */
@@ -98,13 +95,13 @@ export const valueColumnSchema = v.strictObject({
 
 export const selectWithoutTableSchema = v.strictObject({
   kind: v.literal('values'),
-  columns: boundedArray(valueColumnSchema),
+  columns: columnList(valueColumnSchema),
 });
 
 export const selectSchema = v.strictObject({
   kind: v.literal('select'),
   table: tableNameSchema,
-  columns: v.union([boundedArray(outputColumnSchema), v.picklist(['all', 'count'])]),
+  columns: v.union([columnList(outputColumnSchema), v.picklist(['all', 'count'])]),
   where: whereSchema,
   limit: v.nullable(rowCountSchema),
   offset: v.exactOptional(rowCountSchema),

@@ -29,10 +29,9 @@ import {
   MAX_COLUMNS,
   MAX_LOCK_WAIT_S,
   MAX_ROWS,
+  optionalTrue,
   tableNameSchema,
 } from './value-schema.ts';
-
-const optionalTrue = v.exactOptional(v.literal(true));
 
 const assignment = v.union([
   v.strictObject({ column: identifierSchema, value: inputValueSchema }),

@@ -12,7 +12,14 @@ import {
   type SystemQuery,
   type TimeUnit,
 } from '../../sim/database/statements/system-query.ts';
-import { identifierSchema, integerSchema, literalSchema, MAX_COLUMNS } from './value-schema.ts';
+import {
+  boundedArray,
+  identifierSchema,
+  integerSchema,
+  literalSchema,
+  MAX_COLUMNS,
+  optionalTrue,
+} from './value-schema.ts';
 
 /** The maximum nesting depth of the expressions and subqueries in a query of system tables. */
 export const MAX_SYSTEM_EXPRESSION_DEPTH = 12;
@@ -30,7 +37,6 @@ export function acceptsArgumentCount(name: OperationName, count: number): boolea
   return count >= min && count <= max && hasWholeBranches;
 }
 
-const optionalTrue = v.exactOptional(v.literal(true));
 const alias = v.exactOptional(identifierSchema);
 const rowCount = v.exactOptional(v.pipe(integerSchema, v.minValue(0)));
 
@@ -65,10 +71,7 @@ const querySchema = (expr: ExprSchema): v.GenericSchema<unknown, SystemQuery> =>
     ),
     where: v.exactOptional(expr),
     order: v.exactOptional(
-      v.pipe(
-        v.array(v.strictObject({ by: expr, descending: v.boolean() })),
-        v.maxLength(MAX_COLUMNS),
-      ),
+      boundedArray(v.strictObject({ by: expr, descending: v.boolean() }), MAX_COLUMNS),
     ),
     distinct: optionalTrue,
     limit: rowCount,

@@ -1,13 +1,17 @@
 import * as v from 'valibot';
 import { selectSchema, valueColumnSchema } from './select-schema.ts';
 import { systemQuerySchema, systemVariableSchema } from './system-query-schema.ts';
-import { identifierSchema, integerSchema, MAX_COLUMNS, stringSchema } from './value-schema.ts';
+import {
+  identifierSchema,
+  integerBetween,
+  integerSchema,
+  MAX_COLUMNS,
+  stringSchema,
+} from './value-schema.ts';
 
 export const MAX_FAULT_DURATION_S = 86_400;
 export const MAX_DISK_DELAY_MS = 600_000;
 
-const integerBetween = (min: number, max: number) =>
-  v.pipe(integerSchema, v.minValue(min), v.maxValue(max));
 const global = v.exactOptional(v.literal(true));
 const variable = v.strictObject({
   value: systemVariableSchema,

@@ -13,8 +13,12 @@ export const MAX_CONDITION_DEPTH = 5;
 /** The maximum nesting depth of an arithmetic expression. */
 export const MAX_EXPRESSION_DEPTH = 24;
 export const MAX_LOCK_WAIT_S = 1_073_741_824;
-const MAX_IDENTIFIER_LENGTH = 64;
-const MAX_STRING_LENGTH = 2_000;
+export const MAX_IDENTIFIER_LENGTH = 64;
+export const MAX_STRING_LENGTH = 2_000;
+
+export const boundedArray = <S extends v.GenericSchema>(item: S, maxLength: number) =>
+  v.pipe(v.array(item), v.maxLength(maxLength));
+export const optionalTrue = v.exactOptional(v.literal(true));
 
 /** The name of a database, table or column. */
 export const identifierSchema = v.pipe(
@@ -24,6 +28,8 @@ export const identifierSchema = v.pipe(
 );
 export const stringSchema = v.pipe(v.string(), v.maxLength(MAX_STRING_LENGTH));
 export const integerSchema = v.pipe(v.number(), v.safeInteger());
+export const integerBetween = (min: number, max: number) =>
+  v.pipe(integerSchema, v.minValue(min), v.maxValue(max));
 export const literalSchema = v.union([integerSchema, stringSchema, v.null()]);
 export const identifierListSchema = v.pipe(v.array(identifierSchema), v.maxLength(MAX_COLUMNS));
 export const tableNameSchema = v.strictObject({

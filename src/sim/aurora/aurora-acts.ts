@@ -1,6 +1,5 @@
-import { clientOfSession } from '../database/statements/connections.ts';
 import type { ActorId } from '../engine/effect.ts';
-import type { ExternalMessage, InterventionResult } from '../engine/model.ts';
+import { deliverMessage, type ExternalMessage, type InterventionResult } from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
 import { commandMessage } from './aurora-commands.ts';
 import type { AuroraSystem } from './aurora-event.ts';
@@ -13,20 +12,12 @@ import {
 } from './cluster/network.ts';
 import { POSSIBLE_INSTANCE_IDS } from './control/instance-specs.ts';
 import type { Act, DropAct } from './intervention.ts';
-import type {
-  ReadOnceMessage,
-  ReserveRowMessage,
-  SetWorkloadMessage,
-  SubmitStatementsMessage,
-  WriteBurstMessage,
-} from './messages/messages.ts';
 import type { HostLostMessage } from './messages/messages-membership.ts';
 import type { AuroraNote } from './notes/notes.ts';
 import { engineHasRule } from './settings/engine-version.ts';
 import {
   CONTROL_PLANE_ID,
   INITIAL_WRITER_ID,
-  LOAD_GENERATOR_ID,
   nextWriterId,
   REPLICA_IDS,
   recreatesInOwnZone,
@@ -54,12 +45,8 @@ function applyActDirectly(
   actorExists: (actor: ActorId) => boolean,
 ): InterventionResult<AuroraSystem> {
   switch (act.op) {
-    case 'crash':
-      return resultWithMessages(network, [{ to: act.target, message: signal('CRASH') }]);
     case 'restore':
-      return resultWithMessages(clearHostFaults(network, [act.target]), [
-        { to: act.target, message: signal('RESTORE') },
-      ]);
+      return deliverMessage(clearHostFaults(network, [act.target]), act.target, signal('RESTORE'));
     case 'crash-zone':
       return applyZonePower(network, act.az, 'CRASH', actorExists);
     case 'restore-zone':
@@ -73,9 +60,7 @@ function applyActDirectly(
       const next = act.on
         ? { ...network, isolated: withItem(network.isolated, act.target) }
         : reconnectHosts(network, [act.target]);
-      return resultWithMessages(next, [
-        { to: act.target, message: signal(act.on ? 'ISOLATE' : 'CONNECT') },
-      ]);
+      return deliverMessage(next, act.target, signal(act.on ? 'ISOLATE' : 'CONNECT'));
     }
     case 'isolate-zone':
       return applyZoneIsolation(network, act, actorExists);
@@ -92,19 +77,10 @@ function applyActDirectly(
       );
     case 'partition':
       return applyPartition(network, act);
-    case 'sql':
-    case 'write':
-    case 'read':
-    case 'workload':
-      return resultWithMessages(network, [workloadMessage(act, network.endpoint)]);
-    case 'reserve-row': {
-      const message: ReserveRowMessage = { type: 'RESERVE_ROW', id: act.id };
-      return resultWithMessages(network, [{ to: LOAD_GENERATOR_ID, message }]);
-    }
     case 'lose': {
       const lost: HostLostMessage = { type: 'HOST_LOST', host: act.target };
       return resultWithMessages(network, [
-        commandMessage(network, act),
+        { to: act.target, message: signal('LOSE') },
         { to: CONTROL_PLANE_ID, message: lost },
       ]);
     }
@@ -139,37 +115,6 @@ function applyZoneIsolation(
     on ? { ...network, isolated } : reconnectHosts(network, all),
     all.map((to) => ({ to, message })),
   );
-}
-
-type WorkloadAct = Extract<Act, { readonly op: 'sql' | 'write' | 'read' | 'workload' }>;
-
-/** Translates a workload act into a message to the load generator or to a client session. */
-function workloadMessage(act: WorkloadAct, writer: ActorId): ExternalMessage {
-  switch (act.op) {
-    case 'sql': {
-      const { endpoint, statements, text } = act;
-      const submit: SubmitStatementsMessage = {
-        type: 'SUBMIT',
-        endpoint,
-        writer,
-        statements,
-        text,
-      };
-      return { to: clientOfSession(act.session), message: submit };
-    }
-    case 'write': {
-      const burst: WriteBurstMessage = { type: 'BURST', count: act.count };
-      return { to: LOAD_GENERATOR_ID, message: burst };
-    }
-    case 'read': {
-      const read: ReadOnceMessage = { type: 'READ_ONCE', endpoint: act.target };
-      return { to: LOAD_GENERATOR_ID, message: read };
-    }
-    case 'workload': {
-      const set: SetWorkloadMessage = { type: 'SET_WORKLOAD', workload: act.workload };
-      return { to: LOAD_GENERATOR_ID, message: set };
-    }
-  }
 }
 
 /** Clears the hosts' slowness and isolation, so that a restored host is fully healthy. */

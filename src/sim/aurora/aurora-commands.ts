@@ -1,18 +1,11 @@
 import { undoPageOf } from '../database/pages/layout.ts';
+import { clientOfSession } from '../database/statements/connections.ts';
+import type { ActorId } from '../engine/effect.ts';
 import type { ExternalMessage } from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
+import type { AuroraMessage } from './aurora-event.ts';
 import type { NetworkState } from './cluster/network.ts';
 import type { Act } from './intervention.ts';
-import type {
-  CorruptPageMessage,
-  ExtendedZoneLossMessage,
-  PatchRequest,
-  PromoteRequest,
-  RawWriteMessage,
-  ReplaceSegmentsRequest,
-  RestoreVolumeRequest,
-} from './messages/messages.ts';
-import type { AddInstanceRequest } from './messages/recovery-messages.ts';
 import {
   CONTROL_PLANE_ID,
   isInstanceId,
@@ -24,8 +17,13 @@ type CommandAct = Extract<
   Act,
   {
     readonly op:
+      | 'crash'
+      | 'sql'
+      | 'write'
+      | 'read'
+      | 'workload'
+      | 'reserve-row'
       | 'control'
-      | 'lose'
       | 'corrupt'
       | 'promote'
       | 'add-instance'
@@ -40,55 +38,63 @@ type CommandAct = Extract<
   }
 >;
 
-/** Translates an operator command into a message to the control plane or to a single actor. */
-export function commandMessage({ cluster }: NetworkState, act: CommandAct): ExternalMessage {
+const messageTo = (to: ActorId, message: AuroraMessage): ExternalMessage => ({ to, message });
+
+/** Translates an act that leaves the network unchanged into a message to one actor. */
+export function commandMessage(network: NetworkState, act: CommandAct): ExternalMessage {
   switch (act.op) {
+    case 'crash':
+      return messageTo(act.target, signal('CRASH'));
+    case 'sql': {
+      const { session, endpoint, statements, text } = act;
+      const writer = network.endpoint;
+      return messageTo(clientOfSession(session), {
+        type: 'SUBMIT',
+        endpoint,
+        writer,
+        statements,
+        text,
+      });
+    }
+    case 'write':
+      return messageTo(LOAD_GENERATOR_ID, { type: 'BURST', count: act.count });
+    case 'read':
+      return messageTo(LOAD_GENERATOR_ID, { type: 'READ_ONCE', endpoint: act.target });
+    case 'workload':
+      return messageTo(LOAD_GENERATOR_ID, { type: 'SET_WORKLOAD', workload: act.workload });
+    case 'reserve-row':
+      return messageTo(LOAD_GENERATOR_ID, { type: 'RESERVE_ROW', id: act.id });
     case 'control':
-      return { to: CONTROL_PLANE_ID, message: signal(act.on ? 'CONTROL_UP' : 'CONTROL_DOWN') };
-    case 'lose':
-      return { to: act.target, message: signal('LOSE') };
-    case 'corrupt': {
-      const corrupt: CorruptPageMessage = { type: 'CORRUPT', page: act.page };
-      return { to: act.target, message: corrupt };
-    }
-    case 'promote': {
-      const promote: PromoteRequest = { type: 'PROMOTE', target: act.target };
-      return { to: CONTROL_PLANE_ID, message: promote };
-    }
-    case 'add-instance': {
-      const add: AddInstanceRequest = { ...act, type: 'ADD_INSTANCE' };
-      return { to: CONTROL_PLANE_ID, message: add };
-    }
+      return messageTo(CONTROL_PLANE_ID, act.on ? signal('CONTROL_UP') : signal('CONTROL_DOWN'));
+    case 'corrupt':
+      return messageTo(act.target, { type: 'CORRUPT', page: act.page });
+    case 'promote':
+      return messageTo(CONTROL_PLANE_ID, { type: 'PROMOTE', target: act.target });
+    case 'add-instance':
+      return messageTo(CONTROL_PLANE_ID, { ...act, type: 'ADD_INSTANCE' });
     case 'remove-instance':
-      return { to: CONTROL_PLANE_ID, message: { ...act, type: 'REMOVE_INSTANCE' } };
+      return messageTo(CONTROL_PLANE_ID, { ...act, type: 'REMOVE_INSTANCE' });
     case 'set-tier':
-      return { to: CONTROL_PLANE_ID, message: { ...act, type: 'SET_TIER' } };
-    case 'replace': {
-      const replace: ReplaceSegmentsRequest = {
+      return messageTo(CONTROL_PLANE_ID, { ...act, type: 'SET_TIER' });
+    case 'replace':
+      return messageTo(CONTROL_PLANE_ID, {
         type: 'REPLACE',
         target: act.target,
         reason: act.reason,
-      };
-      return { to: CONTROL_PLANE_ID, message: replace };
-    }
+      });
     case 'patch': {
-      const patch: PatchRequest = { type: 'PATCH', target: act.target };
-      return { to: isInstanceId(act.target) ? act.target : CONTROL_PLANE_ID, message: patch };
+      const { target } = act;
+      return messageTo(isInstanceId(target) ? target : CONTROL_PLANE_ID, { type: 'PATCH', target });
     }
-    case 'extended-loss': {
-      const loss: ExtendedZoneLossMessage = { type: 'EXTENDED_LOSS', az: act.az, on: act.on };
-      return { to: CONTROL_PLANE_ID, message: loss };
-    }
+    case 'extended-loss':
+      return messageTo(CONTROL_PLANE_ID, { type: 'EXTENDED_LOSS', az: act.az, on: act.on });
     case 'records': {
-      const pages = act.groups.map((group) => undoPageOf(cluster.config, group, 0));
-      const raw: RawWriteMessage = { type: 'RAW', pages };
-      return { to: LOAD_GENERATOR_ID, message: raw };
+      const pages = act.groups.map((group) => undoPageOf(network.cluster.config, group, 0));
+      return messageTo(LOAD_GENERATOR_ID, { type: 'RAW', pages });
     }
     case 'grow':
-      return { to: CONTROL_PLANE_ID, message: signal('GROW') };
-    case 'restore-volume': {
-      const restore: RestoreVolumeRequest = { type: 'RESTORE_VOLUME', toUs: act.toUs };
-      return { to: OBJECT_STORE_ID, message: restore };
-    }
+      return messageTo(CONTROL_PLANE_ID, signal('GROW'));
+    case 'restore-volume':
+      return messageTo(OBJECT_STORE_ID, { type: 'RESTORE_VOLUME', toUs: act.toUs });
   }
 }

@@ -5,12 +5,10 @@
  * Every instance, storage node, segment and client is an actor driven by an XState machine, as are
  * the control plane and the object store. Actors communicate only by messages, which the network
  * model in `cluster/` delays or drops. This file maps actor IDs to their machines and inputs.
- * `aurora-acts.ts` applies faults, `aurora-drops.ts` drops messages in flight,
- * `aurora-commands.ts` translates operator commands, and
- * `aurora-event.ts` defines the event types.
+ * `aurora-acts.ts` applies faults, `aurora-drops.ts` drops messages in flight, `aurora-commands.ts`
+ * translates commands and requests, and `aurora-event.ts` defines the event types.
  */
 
-import { isApplicationClient, sessionOfClient } from '../database/statements/connections.ts';
 import { packed } from '../engine/containers/arrays.ts';
 import type { ActorId } from '../engine/effect.ts';
 import type { ActorSpec, ExternalMessage, SystemModel } from '../engine/model.ts';
@@ -26,7 +24,7 @@ import { restoredVolumeMachine } from './backup/restored-chart.ts';
 import type { RestoredVolumeInput } from './backup/restored-volume.ts';
 import { clientMachine } from './client/client.ts';
 import type { ClientInput } from './client/client-connection.ts';
-import { type LoadGenerator, loadGeneratorMachine } from './client/load-generator.ts';
+import { loadGeneratorMachine, newLoadGenerator } from './client/load-generator.ts';
 import {
   buildCluster,
   type Cluster,
@@ -147,8 +145,10 @@ function standardActorSpec(cluster: Cluster, id: ActorId): ActorSpec {
     };
   }
   if (role === 'instance') return instanceActorSpec(cluster, id);
-  if (id === LOAD_GENERATOR_ID)
-    return { machine: loadGeneratorMachine, input: loadGeneratorInput(cluster) };
+  if (id === LOAD_GENERATOR_ID) {
+    const input = newLoadGenerator(cluster.config, INITIAL_WRITER_ID, cluster.replicas);
+    return { machine: loadGeneratorMachine, input };
+  }
   if (id === CONTROL_PLANE_ID) return { machine: controlMachine, input: controlInput(cluster) };
   if (id === OBJECT_STORE_ID)
     return { machine: objectStoreMachine, input: objectStoreInput(cluster) };
@@ -206,25 +206,6 @@ function controlInput({ config, replicas, firstLsn }: Cluster): ControlInput {
   return { instances, detection, repair, groups, settings };
 }
 
-function loadGeneratorInput({ config, replicas }: Cluster): LoadGenerator {
-  const { workload, source, connections } = config;
-  return {
-    workload: { ...workload, on: false },
-    source,
-    connections: Math.max(1, connections),
-    replicas,
-    writer: INITIAL_WRITER_ID,
-    count: 0,
-  };
-}
-
 function clientInput({ config: { detection, engine } }: Cluster, id: ActorId): ClientInput {
-  const replyTimeoutUs = detection.endpointUs;
-  return {
-    id,
-    session: sessionOfClient(id),
-    isApplication: isApplicationClient(id),
-    engine,
-    replyTimeoutUs,
-  };
+  return { id, engine, replyTimeoutUs: detection.endpointUs };
 }

@@ -79,6 +79,13 @@ export function forEachEntry<K extends Key, V>(
   forEachEntry(map.right, visit);
 }
 
+/** Returns the values in key order. Unlike `forEachEntry`, this allocates an array. */
+export function valuesOf<K extends Key, V>(map: SortedMap<K, V>): V[] {
+  const values: V[] = [];
+  forEachEntry(map, (_, value) => values.push(value));
+  return values;
+}
+
 function minNode<K extends Key, V>(node: Node<K, V>): Node<K, V> {
   let found = node;
   while (found.left !== null) found = found.left;

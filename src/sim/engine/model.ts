@@ -73,6 +73,13 @@ export interface InterventionResult<S extends SystemTypes> {
   readonly dropped?: { readonly orders: readonly number[]; readonly reason: string };
 }
 
+/** Returns the result of an intervention that delivers one message and logs nothing. */
+export const deliverMessage = <N>(network: N, to: ActorId, message: Message) => ({
+  network,
+  messages: [{ to, message }],
+  notes: [],
+});
+
 /**
  * Defines a simulated system for the kernel: its actors, and the behavior of the network between
  * them.

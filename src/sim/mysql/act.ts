@@ -1,7 +1,4 @@
-import type { SessionId } from '../database/ids.ts';
-import type { Statement } from '../database/statements/statement.ts';
-import type { WorkloadConfig } from '../database/workload.ts';
-import type { ActorId } from '../engine/effect.ts';
+import type { Act } from '../aurora/intervention.ts';
 import type { Position } from '../engine/time.ts';
 import type { Zone } from './topology.ts';
 
@@ -10,22 +7,12 @@ import type { Zone } from './topology.ts';
  * and replay them.
  */
 export type BaselineAct =
-  | { readonly op: 'crash'; readonly target: ActorId }
-  | { readonly op: 'restore'; readonly target: ActorId }
+  | Extract<Act, { readonly op: 'crash' | 'restore' | 'slow' | 'write' | 'workload' }>
   | { readonly op: 'crash-zone'; readonly az: Zone }
   | { readonly op: 'restore-zone'; readonly az: Zone }
-  | { readonly op: 'slow'; readonly target: ActorId; readonly on: boolean }
-  | {
-      readonly op: 'sql';
-      readonly session: SessionId;
-      readonly statements: readonly Statement[];
-      readonly text: string;
-    }
-  /** Runs `count` write transactions of the built-in workload. */
-  | { readonly op: 'write'; readonly count: number }
+  | Omit<Extract<Act, { readonly op: 'sql' }>, 'endpoint'>
   /** Runs one read of the built-in workload. */
-  | { readonly op: 'read' }
-  | { readonly op: 'workload'; readonly workload: WorkloadConfig };
+  | { readonly op: 'read' };
 
 export interface BaselineIntervention {
   readonly at: Position;

@@ -8,6 +8,8 @@
  * clients (`client.ts`) and the workload (`load-generator.ts`). `network.ts` supplies latencies,
  * and `view.ts` builds the state shown in the UI.
  */
+
+import { newLoadGenerator } from '../aurora/client/load-generator.ts';
 import { openDatabase } from '../database/database.ts';
 import type { PageNo } from '../database/ids.ts';
 import { CATALOG_PAGE, undoPageOf } from '../database/pages/layout.ts';
@@ -15,11 +17,11 @@ import { emptyPage, type Page } from '../database/pages/page.ts';
 import { clientOfSession, sessionOfClient } from '../database/statements/connections.ts';
 import { bootstrapVolume, type InitialVolume } from '../database/volume.ts';
 import type { ActorId } from '../engine/effect.ts';
-import type {
-  ActorSpec,
-  ExternalMessage,
-  InterventionResult,
-  SystemModel,
+import {
+  type ActorSpec,
+  deliverMessage,
+  type InterventionResult,
+  type SystemModel,
 } from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
 import type { BaselineAct } from './act.ts';
@@ -27,8 +29,8 @@ import type { BaselineSystem } from './baseline-event.ts';
 import { type BlockVolumeInput, blockVolumeMachine } from './block-volume.ts';
 import { emptyVolumeContents } from './blocks.ts';
 import { clientMachine, createMysqlClient } from './client.ts';
-import type { BaselineConfig } from './config.ts';
-import { type LoadGenerator, loadGeneratorMachine } from './load-generator.ts';
+import { type BaselineConfig, databaseOptions } from './config.ts';
+import { loadGeneratorMachine } from './load-generator.ts';
 import type {
   ReadOnceMessage,
   SetWorkloadMessage,
@@ -41,7 +43,7 @@ import {
   sampleWorkDurationUs,
   transmitMessage,
 } from './network.ts';
-import { createInstanceMemory, type MysqlInstance, ZERO_COUNTERS } from './server/mysql.ts';
+import { createInstanceMemory, type MysqlInstance } from './server/mysql.ts';
 import { activeInstanceMachine, standbyInstanceMachine } from './server/mysql-chart.ts';
 import {
   actorsInZone,
@@ -76,7 +78,7 @@ export function createBaselineModel(config: BaselineConfig): SystemModel<Baselin
 }
 
 /** Returns an actor's state machine and the input for its initial context. */
-export function baselineActorSpec({ config, boot }: BaselineSetup, id: ActorId): ActorSpec {
+function baselineActorSpec({ config, boot }: BaselineSetup, id: ActorId): ActorSpec {
   const { zone, role } = locateActor(id);
   if (zone !== null && role === 'volume')
     return { machine: blockVolumeMachine, input: initialVolumeInput(config, boot, zone, id) };
@@ -85,7 +87,7 @@ export function baselineActorSpec({ config, boot }: BaselineSetup, id: ActorId):
     return { machine, input: initialInstanceState(config, boot, zone) };
   }
   if (id === LOAD_GENERATOR_ID)
-    return { machine: loadGeneratorMachine, input: initialLoadGenerator(config) };
+    return { machine: loadGeneratorMachine, input: newLoadGenerator(config, INSTANCE_IDS.A, []) };
   return { machine: clientMachine, input: createMysqlClient(id, sessionOfClient(id)) };
 }
 
@@ -113,49 +115,19 @@ function initialInstanceState(
   boot: InitialVolume,
   zone: Zone,
 ): MysqlInstance {
-  const { groups, pagesPerGroup, cachePages, undoEntries, undoLimit, mysqlSemantics } = config;
-  const { logCapacity, flushEveryUs, flushBatchPages, failoverTimeoutUs, standbyTimeoutUs } =
-    config;
   const id = INSTANCE_IDS[zone];
   const lsn = boot.nextLsn - 1;
-  const options = {
-    groups,
-    pagesPerGroup,
-    cacheCapacityPages: cachePages,
-    undoEntries,
-    undoLimit,
-    mysqlSemantics,
-    innodbLocking: config.innodbLocking,
-  };
   const pages = initialCachePages(config, boot.pages);
-  const db = openDatabase(options, { nextTxn: boot.nextTxn, vdl: lsn, pages });
+  const db = openDatabase(databaseOptions(config), { nextTxn: boot.nextTxn, vdl: lsn, pages });
   return {
     ...createInstanceMemory(db, lsn),
-    setup: {
-      id,
-      peer: peerInstanceOf(id),
-      volume: VOLUME_IDS[zone],
-      groups,
-      pagesPerGroup,
-      cachePages,
-      undoEntries,
-      undoLimit,
-      mysqlSemantics,
-      innodbLocking: config.innodbLocking,
-      logCapacity,
-      flushEveryUs,
-      flushBatchPages,
-      failoverTimeoutUs,
-      standbyTimeoutUs,
-      binlog: config.source === 'sql',
-      firstDatabase: config.volume.databases[0]?.name ?? null,
-    },
+    setup: { id, peer: peerInstanceOf(id), volume: VOLUME_IDS[zone] },
+    config,
     role: zone === 'A' ? 'active' : 'standby',
     term: 1,
     standby: 'in sync',
     unconfirmed: [],
     nextIo: 1,
-    counters: ZERO_COUNTERS,
   };
 }
 
@@ -173,24 +145,13 @@ function initialCachePages(config: BaselineConfig, bootPages: readonly Page[]): 
   return [...first, ...ofKind('branch'), ...ofKind('leaf')].slice(0, config.cachePages);
 }
 
-function initialLoadGenerator({ workload, source, connections }: BaselineConfig): LoadGenerator {
-  return {
-    workload: { ...workload, on: false },
-    source,
-    connections: Math.max(1, connections),
-    count: 0,
-  };
-}
-
 /** Returns an act's immediate result: the new network state, and the messages and notes to emit. */
 function applyAct(network: BaselineNetwork, act: BaselineAct): InterventionResult<BaselineSystem> {
   switch (act.op) {
     case 'crash':
-      return reactionWithMessages(network, [{ to: act.target, message: signal('CRASH') }]);
+      return deliverMessage(network, act.target, signal('CRASH'));
     case 'restore':
-      return reactionWithMessages(clearSlowActors(network, [act.target]), [
-        { to: act.target, message: signal('RESTORE') },
-      ]);
+      return deliverMessage(clearSlowActors(network, [act.target]), act.target, signal('RESTORE'));
     case 'crash-zone':
     case 'restore-zone':
       return crashOrRestoreZone(network, act.az, act.op === 'crash-zone');
@@ -198,26 +159,24 @@ function applyAct(network: BaselineNetwork, act: BaselineAct): InterventionResul
       const others = network.slowActors.filter((id) => id !== act.target);
       const slowActors = act.on ? [...others, act.target] : others;
       const message = signal(act.on ? 'SLOW' : 'NORMAL');
-      return reactionWithMessages({ setup: network.setup, slowActors }, [
-        { to: act.target, message },
-      ]);
+      return deliverMessage({ setup: network.setup, slowActors }, act.target, message);
     }
     case 'sql': {
       const { session, statements, text } = act;
       const submit: SubmitStatementsMessage = { type: 'SUBMIT', statements, text };
-      return reactionWithMessages(network, [{ to: clientOfSession(session), message: submit }]);
+      return deliverMessage(network, clientOfSession(session), submit);
     }
     case 'write': {
       const burst: WriteBurstMessage = { type: 'BURST', count: act.count };
-      return reactionWithMessages(network, [{ to: LOAD_GENERATOR_ID, message: burst }]);
+      return deliverMessage(network, LOAD_GENERATOR_ID, burst);
     }
     case 'read': {
-      const read: ReadOnceMessage = { type: 'READ_ONCE' };
-      return reactionWithMessages(network, [{ to: LOAD_GENERATOR_ID, message: read }]);
+      const read: ReadOnceMessage = { type: 'READ_ONCE', endpoint: INSTANCE_IDS.A };
+      return deliverMessage(network, LOAD_GENERATOR_ID, read);
     }
     case 'workload': {
       const set: SetWorkloadMessage = { type: 'SET_WORKLOAD', workload: act.workload };
-      return reactionWithMessages(network, [{ to: LOAD_GENERATOR_ID, message: set }]);
+      return deliverMessage(network, LOAD_GENERATOR_ID, set);
     }
   }
 }
@@ -229,15 +188,6 @@ const clearSlowActors = (
 ): BaselineNetwork => ({
   setup,
   slowActors: slowActors.filter((id) => !restored.includes(id)),
-});
-
-const reactionWithMessages = (
-  network: BaselineNetwork,
-  messages: readonly ExternalMessage[],
-): InterventionResult<BaselineSystem> => ({
-  network,
-  messages,
-  notes: [],
 });
 
 /**

@@ -2,7 +2,7 @@ import type { Lsn, PageNo } from '../database/ids.ts';
 import type { RecordWithLsn } from '../database/pages/delta.ts';
 import { deltaBytes } from '../database/pages/describe-delta.ts';
 import { PAGE_BYTES, type Page } from '../database/pages/page.ts';
-import { forEachEntry, get, put, type SortedMap } from '../database/sorted-map.ts';
+import { forEachEntry, get, put, type SortedMap, valuesOf } from '../database/sorted-map.ts';
 import { AppendLog } from '../engine/containers/append-log.ts';
 
 /**
@@ -142,10 +142,4 @@ function mergeResyncCopy(copy: VolumeContents, local: VolumeContents): VolumeCon
 }
 
 /** Returns the number of distinct pages that have been written to the volume. */
-export function storedPageCount(store: VolumeContents): number {
-  let pages = 0;
-  forEachEntry(store.pages, () => {
-    pages++;
-  });
-  return pages;
-}
+export const storedPageCount = (store: VolumeContents): number => valuesOf(store.pages).length;

@@ -52,7 +52,8 @@ export const createMysqlClient = (id: ActorId, session: SessionId): MysqlClient 
   batchCount: 0,
 });
 
-function onSubmit(
+/** Queues statements without sending them. */
+function enqueue(
   client: MysqlClient,
   { message }: Delivery<SubmitStatementsMessage>,
 ): RuleResult<MysqlClient> {
@@ -61,9 +62,13 @@ function onSubmit(
   const batch = client.batchCount + 1;
   const { statements, text } = message;
   const queue = [...client.queue, ...toStatementBatch(statements, text, batch)];
-  const queued = { ...client, queue, batchCount: batch };
-  return client.current === null ? sendNextStatement(queued) : [queued, NO_EFFECTS];
+  return [{ ...client, queue, batchCount: batch }, NO_EFFECTS];
 }
+
+const onSubmit: typeof enqueue = (client, delivery) => {
+  const [queued] = enqueue(client, delivery);
+  return client.current === null ? sendNextStatement(queued) : [queued, NO_EFFECTS];
+};
 
 function sendNextStatement(client: MysqlClient): RuleResult<MysqlClient> {
   const [current = null, ...queue] = client.queue;
@@ -164,24 +169,9 @@ export const clientMachine = setup({
     },
     looking: {
       on: {
-        SUBMIT: { actions: ruleAction(enqueueWithoutSending) },
+        SUBMIT: { actions: ruleAction(enqueue) },
         TRY_AGAIN: { target: 'waiting', actions: ruleAction(sendNextStatement) },
       },
     },
   },
 });
-
-/** Queues statements without sending them, while the client is waiting to reconnect. */
-function enqueueWithoutSending(
-  client: MysqlClient,
-  delivery: Delivery<SubmitStatementsMessage>,
-): RuleResult<MysqlClient> {
-  const [queued] = onSubmit({ ...client, current: PLACEHOLDER_STATEMENT }, delivery);
-  return [{ ...queued, current: null }, NO_EFFECTS];
-}
-
-const PLACEHOLDER_STATEMENT: QueuedStatement = {
-  statement: { kind: 'commit' },
-  text: '',
-  batch: 0,
-};

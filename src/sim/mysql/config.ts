@@ -1,3 +1,4 @@
+import type { DatabaseOptions } from '../database/database.ts';
 import { PAGE_BYTES } from '../database/pages/page.ts';
 import type { ComparisonOptions } from '../database/statements/table.ts';
 import type { VolumeSpec } from '../database/volume.ts';
@@ -90,3 +91,8 @@ const MEAN_RECORD_BYTES = 86;
  */
 export const redoLogCapacityFor = (pagesPerGroup: number): number =>
   Math.round((REDO_LOG_BYTES * pagesPerGroup * PAGE_BYTES) / GROUP_BYTES / MEAN_RECORD_BYTES);
+
+export const databaseOptions = (config: BaselineConfig): DatabaseOptions => ({
+  ...config,
+  cacheCapacityPages: config.cachePages,
+});

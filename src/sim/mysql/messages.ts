@@ -2,7 +2,6 @@ import type { Lsn, PageNo, SessionId } from '../database/ids.ts';
 import type { RecordWithLsn } from '../database/pages/delta.ts';
 import type { Page } from '../database/pages/page.ts';
 import type { QueryResult, Statement } from '../database/statements/statement.ts';
-import type { WorkloadConfig } from '../database/workload.ts';
 import type { Micros } from '../engine/time.ts';
 import type { VolumeBlock, VolumeContents } from './blocks.ts';
 
@@ -110,19 +109,10 @@ export interface SubmitStatementsMessage {
   readonly statements: readonly Statement[];
   readonly text: string;
 }
-/** Requests a transaction that consists of a single redo record. */
-export interface RawWriteMessage {
-  readonly type: 'RAW';
-  readonly page: PageNo;
-}
-export interface SetWorkloadMessage {
-  readonly type: 'SET_WORKLOAD';
-  readonly workload: WorkloadConfig;
-}
-export interface WriteBurstMessage {
-  readonly type: 'BURST';
-  readonly count: number;
-}
-export interface ReadOnceMessage {
-  readonly type: 'READ_ONCE';
-}
+
+export type {
+  RawWriteMessage,
+  ReadOnceMessage,
+  SetWorkloadMessage,
+  WriteBurstMessage,
+} from '../aurora/messages/messages.ts';

@@ -28,9 +28,7 @@ export function measureLongestStall(
   const world = new Kernel(createAuroraModel(configWithLoad), seed, interventions, driver);
   const stopsAtGrowth = fault.acts.some(({ op }) => op === 'control');
   const meter = new CommitStallMeter();
-  while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= lengthUs) {
-    const event = world.step();
-    if (event === null) break;
+  for (const event of world.runUntil(lengthUs)) {
     meter.observe(event);
     if (stopsAtGrowth && event.notes.some(({ type }) => type === 'growth-asked'))
       return meter.longest(event.timeUs);

@@ -1,4 +1,5 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
+import { selectAllOrdersStatement } from '../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { initialMembership, writeQuorumOf } from '../../sim/aurora/volume/membership.ts';
 import { satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
@@ -27,13 +28,7 @@ export interface SingleFault {
   readonly silencedNodes: readonly ActorId[];
 }
 
-const COUNT_ORDERS: Statement = {
-  kind: 'select',
-  table: { database: 'shop', table: 'orders' },
-  columns: 'count',
-  where: [],
-  limit: null,
-};
+const COUNT_ORDERS: Statement = { ...selectAllOrdersStatement(), columns: 'count' };
 
 const faultAct = (op: 'crash' | 'lose' | 'slow' | 'isolate', target: ActorId): Act =>
   op === 'slow' || op === 'isolate' ? { op, target, on: true } : { op, target };

@@ -101,5 +101,4 @@ export function runFuzzBatch(task: FuzzTask, stopAtFirst = false): FuzzBatchResu
 export const shrinkFailedSeed = (
   task: Omit<FuzzTask, 'from' | 'to'>,
   { seed, violation }: FailedSeed,
-  maxRuns?: number,
-): FuzzFailure => shrinkFailure({ schedule: scheduleForSeed(task, seed), violation }, maxRuns);
+): FuzzFailure => shrinkFailure({ schedule: scheduleForSeed(task, seed), violation });

@@ -2,6 +2,7 @@ import type { AnyMachineSnapshot, AnyStateMachine, StateValue } from 'xstate';
 import { actorSpecFor } from '../../sim/aurora/aurora.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
+import { activeStatePaths } from '../../sim/engine/charts/chart.ts';
 import { startMachine } from '../../sim/engine/charts/driver.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 
@@ -166,17 +167,6 @@ function listTransitions(
     listTransitions(id, node, path === '' ? name : `${path}.${name}`),
   );
   return [...direct, ...inner];
-}
-
-/** Returns the paths of the active states, outermost first: `up`, `up.speed`, `up.speed.slow`. */
-function activeStatePaths(value: StateValue | undefined, path: string): readonly string[] {
-  if (value === undefined) return [];
-  const childPath = (name: string): string => (path === '' ? name : `${path}.${name}`);
-  if (typeof value === 'string') return [childPath(value)];
-  return Object.entries(value).flatMap(([name, inner]) => [
-    childPath(name),
-    ...activeStatePaths(inner, childPath(name)),
-  ]);
 }
 
 const matchesTransition = (

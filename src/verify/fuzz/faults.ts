@@ -1,4 +1,5 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
+import { partitionAct } from '../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import {
   AZS,
@@ -32,15 +33,19 @@ const randomSegment = (rng: SeededRng, { groups }: ClusterConfig): ActorId =>
 
 const randomToggle = (rng: SeededRng): boolean => rng.chancePermille(600);
 
+type ListTargets = (cluster: ClusterConfig) => readonly ActorId[];
+
 const onRandomTarget =
-  (
-    targets: (cluster: ClusterConfig) => readonly ActorId[],
-    act: (target: ActorId) => Act,
-  ): FaultGenerator =>
+  (targets: ListTargets, act: (target: ActorId, rng: SeededRng) => Act): FaultGenerator =>
   (rng, cluster) => {
     const target = rng.pick(targets(cluster));
-    return target === undefined ? [] : [act(target)];
+    return target === undefined ? [] : [act(target, rng)];
   };
+
+const allNodeIds: ListTargets = (cluster) => [
+  ...storageHostIds(cluster),
+  ...allInstanceIds(cluster),
+];
 
 const writerOnly = (): readonly ActorId[] => [INITIAL_WRITER_ID];
 const crash = (target: ActorId): Act => ({ op: 'crash', target });
@@ -68,24 +73,21 @@ export const setMessageDuplication: FaultGenerator = (rng) => [
   { op: 'duplicate', ppm: rng.pick([0, 20_000, 300_000]) },
 ];
 
-export const toggleSlowNode: FaultGenerator = (rng, cluster) => {
-  const target = rng.pick([...storageHostIds(cluster), ...allInstanceIds(cluster)]);
-  return target === undefined ? [] : [{ op: 'slow', target, on: randomToggle(rng) }];
-};
+export const toggleSlowNode = onRandomTarget(allNodeIds, (target, rng) => ({
+  op: 'slow',
+  target,
+  on: randomToggle(rng),
+}));
 
 export const dropNextMessage: FaultGenerator = (rng, cluster) => {
   const target = rng.chancePermille(500)
     ? randomSegment(rng, cluster)
-    : (rng.pick([...storageHostIds(cluster), ...allInstanceIds(cluster)]) ?? INITIAL_WRITER_ID);
+    : (rng.pick(allNodeIds(cluster)) ?? INITIAL_WRITER_ID);
   return [{ op: 'drop-next', target }];
 };
 
-export const toggleIsolation =
-  (targets: (cluster: ClusterConfig) => readonly ActorId[]): FaultGenerator =>
-  (rng, cluster) => {
-    const target = rng.pick(targets(cluster));
-    return target === undefined ? [] : [{ op: 'isolate', target, on: randomToggle(rng) }];
-  };
+export const toggleIsolation = (targets: ListTargets): FaultGenerator =>
+  onRandomTarget(targets, (target, rng) => ({ op: 'isolate', target, on: randomToggle(rng) }));
 
 export const crashZone: FaultGenerator = (rng) => [{ op: 'crash-zone', az: rng.pick(AZS) ?? 'B' }];
 export const restoreZone: FaultGenerator = (rng) => [
@@ -101,7 +103,7 @@ export const crashNonWriterZone: FaultGenerator = (rng) => [
  * Partitions one random set of storage nodes and instances from another, in one or both directions.
  */
 export const partitionNetwork: FaultGenerator = (rng, cluster) => {
-  const all = [...storageHostIds(cluster), ...allInstanceIds(cluster)];
+  const all = allNodeIds(cluster);
   const from = rng.sample(all, rng.between(1, 3));
   const to = rng.sample(
     all.filter((id) => !from.includes(id)),
@@ -140,8 +142,7 @@ export const healPartitions: FaultGenerator = (_, cluster) => [healPartitionsAct
 
 export const healPartitionsAct = (cluster: ClusterConfig): Act => {
   const all = [
-    ...storageHostIds(cluster),
-    ...allInstanceIds(cluster),
+    ...allNodeIds(cluster),
     CONTROL_PLANE_ID,
     OBJECT_STORE_ID,
     ...(cluster.application ? [APPLICATION_ID] : []),
@@ -159,12 +160,9 @@ export const partitionObjectStore: FaultGenerator = (rng, cluster) => {
 /**
  * Blocks or unblocks messages from the writer to one replica. The opposite direction is unaffected.
  */
-export const partitionReplicaFromWriter: FaultGenerator = (rng, cluster) => {
-  const target = rng.pick(replicaIds(cluster));
-  return target === undefined
-    ? []
-    : [{ op: 'partition', from: [INITIAL_WRITER_ID], to: [target], on: randomToggle(rng) }];
-};
+export const partitionReplicaFromWriter = onRandomTarget(replicaIds, (target, rng) =>
+  partitionAct([INITIAL_WRITER_ID], [target], randomToggle(rng)),
+);
 
 export const toggleControlPlane: FaultGenerator = (rng) => [
   { op: 'control', on: rng.chancePermille(400) },

@@ -1,7 +1,7 @@
-import { describe, expect, it } from 'vitest';
+import { describe,expect,it } from 'vitest';
 import { INVARIANTS } from '../invariants/catalog.ts';
 import { LIVENESS_PROPERTIES } from '../invariants/liveness.ts';
-import { runFuzzBatch, scheduleForSeed, shrinkFailedSeed } from './batch.ts';
+import { runFuzzBatch,scheduleForSeed,shrinkFailedSeed } from './batch.ts';
 import { FAULT_PROFILES } from './profiles/profiles.ts';
 import { runSchedule } from './run-schedule.ts';
 
@@ -34,7 +34,7 @@ describe('a fuzz schedule', () => {
 
 describe('the fault profiles', () => {
   it('cover every row of the fault matrix that has a guarantee', () => {
-    const rows = new Set(FAULT_PROFILES.flatMap((profile) => profile.matrixRows));
+    const rows = new Set(FAULT_PROFILES.flatMap((profile) => profile.matrixRows ?? []));
     const claimed = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 15].map((row) => `F${row}`);
     expect(claimed.filter((row) => !rows.has(row))).toEqual([]);
   });

@@ -8,6 +8,7 @@
  * reproduction.
  */
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+import { interventionAt } from '../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import {
@@ -115,8 +116,6 @@ function guaranteesAfter(
     ? { heals, ignoredInvariants }
     : { heals: false, ignoredInvariants: INVARIANTS_BROKEN_BY_DATA_LOSS };
 }
-
-const interventionAt = (timeUs: Micros, act: Act): Intervention => ({ at: { timeUs, n: 0 }, act });
 
 /** Drops one message early in the run, so that the schedule has at least one fault. */
 const initialMessageLoss = (rng: SeededRng): readonly Intervention[] => [

@@ -1,4 +1,5 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
+import { insertOrdersStatement } from '../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import {
   INITIAL_WRITER_ID,
@@ -28,14 +29,6 @@ const randomKey = (rng: SeededRng): number =>
 
 const whereId = (id: number) => [{ column: 'id', is: '=', value: id }] as const;
 
-function insertStatement(
-  rows: readonly (readonly (number | string)[])[],
-  item: string | null,
-): Statement {
-  const onDuplicate = item === null ? [] : [{ column: 'item', value: item }];
-  return { kind: 'insert', table, columns: null, rows, onDuplicate };
-}
-
 function randomSelect(rng: SeededRng): Statement {
   const from = randomKey(rng);
   const where = [
@@ -49,25 +42,24 @@ function randomSelect(rng: SeededRng): Statement {
 function randomStatement(rng: SeededRng): Statement {
   const item = rng.pick(ITEMS);
   const id = randomKey(rng);
+  const set = [{ column: 'item', value: item }];
   switch (rng.below(7)) {
     case 0:
-      return { kind: 'update', table, set: [{ column: 'item', value: item }], where: whereId(id) };
+      return { kind: 'update', table, set, where: whereId(id) };
     case 1:
       return { kind: 'delete', table, where: whereId(id) };
     case 2:
-      return insertStatement([[id, item]], null);
+      return insertOrdersStatement([[id, item]]);
     case 3: {
       // A multi-row insert splits pages, so that one MTR spans several protection groups.
       const first = 2_200 + rng.below(900);
-      return insertStatement(
-        Array.from({ length: 12 }, (_, i) => [first + i, item]),
-        item,
-      );
+      const rows = Array.from({ length: 12 }, (_, i) => [first + i, item]);
+      return insertOrdersStatement(rows, set);
     }
     case 4:
       return randomSelect(rng);
     default:
-      return insertStatement([[id, item]], item);
+      return insertOrdersStatement([[id, item]], set);
   }
 }
 

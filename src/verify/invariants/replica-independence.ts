@@ -47,9 +47,8 @@ function measureCommitTimes(
 ): ReadonlyMap<number, Micros> {
   const world = new Kernel(createAuroraModel(config), seed, interventions);
   const commits = new Map<number, Micros>();
-  while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) {
-    const event = world.step();
-    for (const note of event?.notes ?? [])
+  for (const event of world.runUntil(untilUs)) {
+    for (const note of event.notes)
       if (note.type === 'commit-returned') commits.set(note.lsn, world.position.timeUs);
   }
   return commits;

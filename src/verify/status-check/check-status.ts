@@ -103,9 +103,8 @@ export function findStatusViolations(
     describeStatus(buildClusterView(world), config.detection),
   );
   const fromUs = interventions.at(-1)?.at.timeUs ?? 0;
-  while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= endUs) {
-    const event = world.step();
-    const says = event && event.timeUs > fromUs ? monitor.observe(event) : null;
+  for (const event of world.runUntil(endUs)) {
+    const says = event.timeUs > fromUs ? monitor.observe(event) : null;
     if (says === null) continue;
     const title = 'The status matches what clients experience';
     const { position: at, count } = world;

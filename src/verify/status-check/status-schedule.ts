@@ -1,4 +1,5 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
+import { ORDERS_TABLE, sqlAct } from '../../sim/aurora/script-builders.ts';
 import { CLUSTER_ENDPOINT, INITIAL_WRITER_ID } from '../../sim/aurora/volume/topology.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
 import { millis } from '../../sim/engine/time.ts';
@@ -10,21 +11,12 @@ const OBSERVED_US = millis(1_500);
 const WRITES_PER_SECOND = 25;
 
 /** Leaves a transaction open that has locked every row that the workload updates. */
-const LOCK_ORDERS: Act = {
-  op: 'sql',
-  session: FIRST_CONSOLE_SESSION,
-  endpoint: CLUSTER_ENDPOINT,
-  statements: [
-    { kind: 'begin' },
-    {
-      kind: 'update',
-      table: { database: 'shop', table: 'orders' },
-      set: [{ column: 'item', value: 'x' }],
-      where: [],
-    },
-  ],
-  text: '',
-};
+const LOCK_ORDERS = sqlAct(
+  FIRST_CONSOLE_SESSION,
+  CLUSTER_ENDPOINT,
+  { kind: 'begin' },
+  { kind: 'update', table: ORDERS_TABLE, set: [{ column: 'item', value: 'x' }], where: [] },
+);
 
 /**
  * Derives the run in which the status is checked. A schedule heals its faults too soon to tell a

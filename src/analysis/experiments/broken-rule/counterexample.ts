@@ -132,11 +132,14 @@ function keyEventSteps(
 ): readonly CounterexampleStep[] {
   const inBroken = new Set(broken.keyEvents.map(({ sentence }) => sentence));
   const inControl = new Set(control.keyEvents.map(({ sentence }) => sentence));
-  const pick = (
-    keyEvents: readonly NarratedKeyEvent[],
-    side: RunVariant,
-  ): readonly CounterexampleStep[] =>
-    selectMostRelevant(keyEvents, evidence).map(({ at, sentence: says }) => ({
+  const sideOf = ({ sentence }: NarratedKeyEvent): RunVariant => {
+    if (!inBroken.has(sentence)) return 'whole';
+    return inControl.has(sentence) ? 'both' : 'broken';
+  };
+  return (['both', 'broken', 'whole'] as const).flatMap((side) => {
+    const { keyEvents } = side === 'whole' ? control : broken;
+    const candidates = keyEvents.filter((event) => sideOf(event) === side);
+    return selectMostRelevant(candidates, evidence).map(({ at, sentence: says }) => ({
       side,
       kind: 'event',
       at,
@@ -144,20 +147,7 @@ function keyEventSteps(
       flag: null,
       isFault: false,
     }));
-  return [
-    ...pick(
-      broken.keyEvents.filter(({ sentence }) => inControl.has(sentence)),
-      'both',
-    ),
-    ...pick(
-      broken.keyEvents.filter(({ sentence }) => !inControl.has(sentence)),
-      'broken',
-    ),
-    ...pick(
-      control.keyEvents.filter(({ sentence }) => !inBroken.has(sentence)),
-      'whole',
-    ),
-  ];
+  });
 }
 
 /**

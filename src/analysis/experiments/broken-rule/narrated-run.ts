@@ -3,16 +3,11 @@ import type { Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { narrateEvent } from '../../../sim/aurora/narration/narrate.ts';
 import type { NarrationLine } from '../../../sim/aurora/narration/narration-line.ts';
-import {
-  type HostId,
-  hostOfSegment,
-  INITIAL_WRITER_ID,
-  type SegmentId,
-} from '../../../sim/aurora/volume/topology.ts';
+import { type HostId,hostOfSegment,INITIAL_WRITER_ID,type SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import { groupOf } from '../../../sim/database/pages/layout.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
-import type { Micros, Position } from '../../../sim/engine/time.ts';
+import type { Micros,Position } from '../../../sim/engine/time.ts';
 
 /** The narration of a key event, such as a commit or a failover, with its position in the run. */
 export interface NarratedKeyEvent extends NarrationLine {
@@ -50,9 +45,7 @@ export function narrateRun(run: Run, untilUs: Micros): NarratedRun {
   const keyEvents: NarratedKeyEvent[] = [];
   const events: EventFingerprint[] = [];
   const writers = [{ fromUs: 0, id: INITIAL_WRITER_ID as ActorId }];
-  while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) {
-    const event = world.step();
-    if (event === null) break;
+  for (const event of world.runUntil(untilUs)) {
     const { timeUs, n } = event;
     events.push({ atUs: timeUs, fingerprint: fingerprintOf(event) });
     const sentences = narrateEvent(event, {
@@ -61,16 +54,10 @@ export function narrateRun(run: Run, untilUs: Micros): NarratedRun {
     });
     const major = sentences.filter(({ beat, minor }) => beat !== null && !minor);
     keyEvents.push(...major.map((each) => ({ ...each, at: { timeUs, n } })));
-    const newWriter = newWriterIn(event);
-    if (newWriter !== null) writers.push({ fromUs: timeUs, id: newWriter });
+    const opened = event.notes.find((note) => note.type === 'volume-opened');
+if (opened) writers.push({ fromUs: timeUs, id: opened.instance });
   }
   return { keyEvents, events, writers };
-}
-
-/** Returns the instance that opened the volume for writing in this event, or null if none did. */
-function newWriterIn({ notes }: AuroraEvent): ActorId | null {
-  const all = notes;
-  return all.find((note) => note.type === 'volume-opened')?.instance ?? null;
 }
 
 const fingerprintOf = ({ envelope, notes, sent }: AuroraEvent): string =>

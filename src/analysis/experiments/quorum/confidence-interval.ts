@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { QuorumRuleId } from '../rules/quorum-rule.ts';
 import { SAMPLE_COUNT, STUDENT_T_95 } from '../samples.ts';
 import { type MeanFailureTimes, toAnnualRates } from './failure-rates.ts';
@@ -44,11 +45,8 @@ export function lossRateConfidenceIntervals(
     const value = perYear(all);
     // Estimate the standard error by leaving out one sample at a time (jackknife).
     const estimates = leaveOneOut.map(perYear);
-    const mean = estimates.reduce((sum, estimate) => sum + estimate, 0) / SAMPLE_COUNT;
-    const squares = estimates.reduce(
-      (sum, estimate) => sum + (estimate - mean) * (estimate - mean),
-      0,
-    );
+    const mean = sum(estimates) / SAMPLE_COUNT;
+    const squares = sum(estimates, (estimate) => (estimate - mean) * (estimate - mean));
     const margin = STUDENT_T_95 * Math.sqrt((squares * (SAMPLE_COUNT - 1)) / SAMPLE_COUNT);
     return margin > value * MAX_RELATIVE_ERROR
       ? null

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { QuorumRuleId } from '../rules/quorum-rule.ts';
 import { type AnnualFailureRates, type MeanFailureTimes, toAnnualRates } from './failure-rates.ts';
 import {
@@ -62,7 +63,6 @@ function exposuresFromChain(
   rates: AnnualFailureRates,
   loss: LossKind,
 ): readonly GroupLossExposure[] {
-  const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
   const lossTransitions = transitions.filter(
     ({ from, to }) => !states[from]?.lost[loss] && states[to]?.lost[loss],
   );
@@ -70,7 +70,7 @@ function exposuresFromChain(
     const timeFraction = (isLost: boolean): number =>
       sum(
         stationary.filter(
-          (_share, i) => states[i]?.zonesDown === down && states[i]?.lost[loss] === isLost,
+          (_, i) => states[i]?.zonesDown === down && states[i]?.lost[loss] === isLost,
         ),
       );
     const lossesPerYear = (cause: keyof AnnualFailureRates): number =>

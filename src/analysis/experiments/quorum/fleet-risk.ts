@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { AnnualFailureRates } from './failure-rates.ts';
 import { stationaryDistribution, type TransitionRateMatrix } from './stationary.ts';
 
@@ -122,8 +123,6 @@ function zonesDownDistribution(
   return weights.map((each) => each / total);
 }
 
-const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
-
 const probabilityOfEither = (a: number, b: number): number => a + b * (1 - a);
 
 /**
@@ -150,7 +149,7 @@ const MAX_STEP_PROBABILITY = 1e-9;
  */
 export function lossProbabilityWithinYear(matrix: TransitionRateMatrix): number {
   const rows = matrix.map((row) => [...row]);
-  const maxRate = Math.max(...rows.map(sum));
+  const maxRate = Math.max(...rows.map((row) => sum(row)));
   let years = 1;
   let doublings = 0;
   for (; maxRate * years > MAX_STEP_PROBABILITY; years /= 2) doublings++;

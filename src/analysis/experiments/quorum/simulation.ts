@@ -1,3 +1,4 @@
+import type { Mutable } from '../../../sim/engine/mutable.ts';
 import { hashText, randomAt } from '../../../sim/engine/random/keyed-random.ts';
 import type { QuorumRuleId } from '../rules/quorum-rule.ts';
 import type { AnnualFailureRates } from './failure-rates.ts';
@@ -78,8 +79,6 @@ export function simulateGroupFailures(
  */
 const BIAS_THRESHOLD = 0.25;
 const BIASED_FAILURE_PROBABILITY = 0.5;
-
-type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /**
  * The zones and segments (as bitmasks) that can fail next, or those that can recover next, with

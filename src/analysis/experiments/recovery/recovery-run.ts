@@ -1,8 +1,10 @@
 import { toMysqlConfig } from '../../../scenario/comparison/counterpart.ts';
 import { mysqlInterventions } from '../../../scenario/comparison/mirrored.ts';
+import { LIGHT_WORKLOAD } from '../../../scenario/demonstrations/base-config.ts';
 import { createWorld } from '../../../scenario/open.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
+import { interventionAt } from '../../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import {
@@ -83,24 +85,15 @@ function createCrashRun(crash: CrashSetup): Run {
     connections: 16,
     // Large enough for the whole working set, because a full cache would force MySQL to checkpoint.
     cachePages: 256,
-    workload: {
-      on: true,
-      perSecond: WRITES_PER_SECOND,
-      readPermille: 0,
-      skewPermille: 0,
-      statementsPerTransaction: 1,
-    },
+    workload: { ...LIGHT_WORKLOAD, perSecond: WRITES_PER_SECOND, readPermille: 0, skewPermille: 0 },
   };
   const timeUs = crashTimeUs(crash);
   return {
     scenario: { ...scenario, config },
     seed,
     interventions: [
-      { at: { timeUs, n: 0 }, act: { op: 'crash', target: INITIAL_WRITER_ID } },
-      {
-        at: { timeUs: timeUs + DOWNTIME_US, n: 0 },
-        act: { op: 'restore', target: INITIAL_WRITER_ID },
-      },
+      interventionAt(timeUs, { op: 'crash', target: INITIAL_WRITER_ID }),
+      interventionAt(timeUs + DOWNTIME_US, { op: 'restore', target: INITIAL_WRITER_ID }),
     ],
   };
 }

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { histogramEntries, histogramValueCount } from '../../history/metrics/histogram.ts';
 import { STUDENT_T_95 } from '../samples.ts';
@@ -32,8 +33,6 @@ export interface RuleStatistics {
   readonly lost: number;
   readonly lossyRuns: number;
 }
-
-const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
 /** Returns the standard error of a sum, given each term's difference from its expected value. */
 const standardErrorOfSum = (differences: readonly number[]): number => {

@@ -7,7 +7,6 @@ import { withStallLink } from '../../../scenario/links/stall-link.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
-import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { StallError } from '../../../sim/engine/stall.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -81,7 +80,10 @@ function runSeeds({ run, slices }: MultiSeedSetup, from: number, to: number): Mu
     const collector = new LatencyCollector(slices, spread);
     const refusals = new RefusedActTracker();
     try {
-      runUntil(new Kernel(model, seed, acts), untilUs, [collector, refusals]);
+      for (const event of new Kernel(model, seed, acts).runUntil(untilUs)) {
+        collector.read(event);
+        refusals.read(event);
+      }
     } catch (error) {
       if (error instanceof StallError) throw withStallLink(error, { ...run, seed });
       broken++;
@@ -91,18 +93,6 @@ function runSeeds({ run, slices }: MultiSeedSetup, from: number, to: number): Mu
       refused.set(timeUs, (refused.get(timeUs) ?? 0) + 1);
   }
   return { spread, waiting, refused, broken };
-}
-
-function runUntil(
-  world: World,
-  untilUs: Micros,
-  observers: readonly { read(event: AuroraEvent): void }[],
-): void {
-  for (let next = world.nextUs(); next !== null && next <= untilUs; next = world.nextUs()) {
-    const event = world.step();
-    if (event === null) break;
-    for (const observer of observers) observer.read(event);
-  }
 }
 
 /**

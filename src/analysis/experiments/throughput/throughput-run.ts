@@ -2,6 +2,7 @@ import { IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { AuroraSystem } from '../../../sim/aurora/aurora-event.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
+import { interventionAt, sqlAct } from '../../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
@@ -62,18 +63,13 @@ function benchmarkStatement(load: ThroughputSetup['load'], n: number): Statement
  */
 function clientInterventions({ connections, load }: ThroughputSetup): readonly Intervention[] {
   const length = Math.ceil((2 * (WARM_UP_REPLIES + MEASURED_REPLIES)) / connections);
-  return Array.from({ length: connections }, (_, client) => ({
-    at: { timeUs: 0, n: 0 },
-    act: {
-      op: 'sql',
-      session: FIRST_CONSOLE_SESSION + client,
-      endpoint: INITIAL_WRITER_ID,
-      statements: Array.from({ length }, (_, i) =>
-        benchmarkStatement(load, i * connections + client),
-      ),
-      text: '',
-    },
-  }));
+  return Array.from({ length: connections }, (_, client) => {
+    const statements = Array.from({ length }, (_, i) =>
+      benchmarkStatement(load, i * connections + client),
+    );
+    const session = FIRST_CONSOLE_SESSION + client;
+    return interventionAt(0, sqlAct(session, INITIAL_WRITER_ID, ...statements));
+  });
 }
 
 /**

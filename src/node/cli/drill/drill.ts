@@ -9,11 +9,11 @@ import { readAwsOutput } from '../../../analysis/operations/drill/import/read-ou
 import { MAX_FILE_BYTES } from '../../../scenario/files/file-text.ts';
 import { formatTruncatedList } from '../../../scenario/quote.ts';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
-import type { CliCommand } from '../program.ts';
+import type { CommandNamed } from '../program.ts';
 import { createDrillReport, type DrillReport } from './report.ts';
 import { printable } from './table.ts';
 
-type DrillCommand = Extract<CliCommand, { readonly name: 'drill' }>;
+type DrillCommand = CommandNamed<'drill'>;
 
 const STANDARD_INPUT = '-';
 

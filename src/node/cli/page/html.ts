@@ -4,24 +4,18 @@ import { buildStandalonePage } from '../../../scenario/files/file.ts';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import { type ExportOutput, writeExportFile } from '../export.ts';
 import { loadScenarioInput } from '../input.ts';
-import type { CliCommand } from '../program.ts';
+import type { CommandNamed } from '../program.ts';
 import { findDistFolder } from './dist-folder.ts';
 
 /** Embeds a run in the standalone HTML player, in the same way as the web app's HTML export. */
-export function executeHtmlCommand(
-  command: Extract<CliCommand, { readonly name: 'html' }>,
-): Result<ExportOutput> {
+export function executeHtmlCommand(command: CommandNamed<'html'>): Result<ExportOutput> {
   const { input, seed, at, out } = command;
-  const loaded = loadScenarioInput(input);
+  const loaded = loadScenarioInput(input, seed);
   if (!loaded.ok) return loaded;
   const { run, remarks, ...viewState } = loaded.value;
   const template = readStandaloneTemplate();
   if (!template.ok) return template;
-  const seededRun = { ...run, seed: seed ?? run.seed };
-  const page = buildStandalonePage(template.value, seededRun, {
-    ...viewState,
-    at: at ?? viewState.at,
-  });
+  const page = buildStandalonePage(template.value, run, { ...viewState, at: at ?? viewState.at });
   if (!page.ok) return page;
   return writeExportFile({ file: page.value, remarks }, out);
 }

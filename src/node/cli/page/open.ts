@@ -3,10 +3,10 @@ import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
-import type { CliCommand } from '../program.ts';
+import type { CommandNamed } from '../program.ts';
 import { findDistFolder } from './dist-folder.ts';
 
-type OpenCommand = Extract<CliCommand, { readonly name: 'open' }>;
+type OpenCommand = CommandNamed<'open'>;
 
 /** The default port is fixed because browsers keep local storage per origin. */
 const DEFAULT_PORT = 4173;

@@ -37,7 +37,7 @@ export interface ShardedJob {
 export interface ExperimentSpec<Setup, Batch, Result> {
   readonly experiment: Experiment<Setup, Batch, Result>;
   readonly setup: Setup;
-  readonly report: (result: Result) => unknown;
+  report(result: Result): unknown;
   readonly remarks?: (batch: Batch) => readonly string[];
 }
 

@@ -1,21 +1,12 @@
-import { type ActorId, type Effect, NO_EFFECTS, send } from '../../engine/effect.ts';
+import { type ActorId,type Effect,NO_EFFECTS,send } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { ReadRefusedMessage } from '../messages/messages.ts';
-import type { MembershipMessage, MembershipRequest } from '../messages/messages-membership.ts';
+import type { MembershipMessage,MembershipRequest } from '../messages/messages-membership.ts';
 import type { ClusterConfig } from '../settings/config.ts';
-import { type Epochs, INITIAL_EPOCHS } from '../volume/epochs.ts';
-import { isNewerMembership, type Membership, membersOf } from '../volume/membership.ts';
-import type { InstancePlacement } from '../volume/topology.ts';
-import {
-  type Az,
-  type HostId,
-  hostOfSegment,
-  parseSegmentId,
-  type SegmentId,
-  zoneOfHost,
-  zoneOfInstance,
-} from '../volume/topology.ts';
-import type { ReadOverdueMessage } from './page-fetch.ts';
+import { type Epochs,INITIAL_EPOCHS } from '../volume/epochs.ts';
+import { isNewerMembership,type Membership,membersOf } from '../volume/membership.ts';
+import { type Az,type HostId,hostOfSegment,type InstancePlacement,parseSegmentId,type SegmentId,zoneOfHost,zoneOfInstance } from '../volume/topology.ts';
+import type { PendingPageRead,ReadOverdueMessage } from './page-fetch.ts';
 
 type PlacementSettings = Pick<ClusterConfig, 'hostsPerZone'> & InstancePlacement;
 
@@ -124,4 +115,20 @@ export function applyMembershipUpdate(
     : routing;
   const epochs = { ...next.epochs, geometry: Math.max(geometry, next.epochs.geometry) };
   return { ...next, epochs };
+}
+
+/**
+ * Returns the group's latency estimates after a read from `segment` has completed or timed out. An
+ * estimate is an exponentially weighted moving average, in which a new sample has a weight of 1/8.
+ */
+export function latenciesAfterRead(
+  { members, latencyUs }: GroupRouting,
+  read: PendingPageRead,
+  segment: SegmentId,
+  atUs: Micros,
+): readonly Micros[] {
+  const attempt = read.attempts.find((each) => each.segment === segment);
+  const index = members.indexOf(segment);
+  if (attempt === undefined || index < 0) return latencyUs;
+  return latencyUs.with(index, Math.floor((7 * (latencyUs[index] ?? 0) + atUs - attempt.atUs) / 8));
 }

@@ -9,8 +9,10 @@
  */
 
 import type { Lsn, PageNo, SessionId } from '../../database/ids.ts';
+import type { Page } from '../../database/pages/page.ts';
+import { cachedPages, type PageCache, peekPage } from '../../database/pages/page-cache.ts';
 import { mapped } from '../../engine/containers/arrays.ts';
-import { type ActorId, arm, type Effect, send } from '../../engine/effect.ts';
+import { type ActorId, arm, disarm, type Effect, send } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { ReadPageRequest } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
@@ -122,13 +124,6 @@ function readRequestEffects(
 }
 
 /**
- * Updates a latency estimate as an exponentially weighted moving average, giving the new sample a
- * weight of 1/8.
- */
-export const smoothLatency = (old: Micros, sample: Micros): Micros =>
-  Math.floor((7 * old + sample) / 8);
-
-/**
  * If the message is a read's overdue timer, returns the segments that have not responded, so that
  * the caller can raise their latency estimates. Returns an empty list for other messages and in
  * older engine versions.
@@ -142,6 +137,24 @@ export const timedOutSegments = (
     ? read.attempts.map(({ segment }) => segment)
     : [];
 
-/** Returns the time at which the read was sent to `segment`, or null if it was not. */
-export const readSentAtUs = (read: PendingPageRead, segment: SegmentId): Micros | null =>
-  read.attempts.find((each) => each.segment === segment)?.atUs ?? null;
+/** Returns the effects that cancel a completed read's timeout and log the page's admission. */
+export const pageReadDoneEffects = (
+  instance: ActorId,
+  { request, sinceUs }: PendingPageRead,
+  { no: page, lsn }: Page,
+  atUs: Micros,
+): Effect[] => [
+  disarm(`overdue #${request}`),
+  note({ type: 'page-admitted', instance, page, lsn, waitedUs: atUs - sinceUs }),
+];
+
+/** Returns a note for each page that was evicted between two states of a buffer cache. */
+export const evictedPageNotes = (
+  instance: ActorId,
+  before: PageCache,
+  after: PageCache,
+  vdl: Lsn,
+): readonly Effect[] =>
+  cachedPages(before)
+    .filter(({ no }) => peekPage(after, no) === undefined)
+    .map(({ no, lsn }) => note({ type: 'evicted', instance, page: no, lsn, vdl }));

@@ -1,5 +1,9 @@
 import type { SessionId } from '../../database/ids.ts';
-import type { QueuedStatement } from '../../database/statements/connections.ts';
+import {
+  isApplicationClient,
+  type QueuedStatement,
+  sessionOfClient,
+} from '../../database/statements/connections.ts';
 import { EMPTY } from '../../engine/containers/arrays.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
@@ -49,25 +53,13 @@ export interface Client {
   readonly replyTimeoutUs: Micros;
 }
 
-export interface ClientInput {
-  readonly id: ActorId;
-  readonly session: SessionId;
-  readonly isApplication: boolean;
-  readonly engine: EngineVersion;
-  readonly replyTimeoutUs: Micros;
-}
+export type ClientInput = Pick<Client, 'id' | 'engine' | 'replyTimeoutUs'>;
 
 /** Creates an unused connection. */
-export const newClient = ({
+export const newClient = ({ id, engine, replyTimeoutUs }: ClientInput): Client => ({
   id,
-  session,
-  isApplication,
-  engine,
-  replyTimeoutUs,
-}: ClientInput): Client => ({
-  id,
-  session,
-  isApplication,
+  session: sessionOfClient(id),
+  isApplication: isApplicationClient(id),
   engine,
   endpoint: INITIAL_WRITER_ID,
   writer: INITIAL_WRITER_ID,

@@ -51,26 +51,48 @@ export interface LoadGenerator {
   readonly reservedId?: number | undefined;
 }
 
+/** Returns a generator that is stopped until it receives `SET_WORKLOAD`. */
+export const newLoadGenerator = (
+  { workload, source, connections }: Pick<ClusterConfig, 'workload' | 'source' | 'connections'>,
+  writer: ActorId,
+  replicas: readonly ActorId[],
+): LoadGenerator => ({
+  workload: { ...workload, on: false },
+  source,
+  connections: Math.max(1, connections),
+  replicas,
+  writer,
+  count: 0,
+});
+
 /** The key passed to `deriveRandom` when choosing the replica for a read-only transaction. */
 const REPLICA_CHOICE_DRAW = 11;
 
 /** Starts, stops or reconfigures the workload. */
-function setWorkload(
+export function setWorkload(
   load: LoadGenerator,
-  { message }: Delivery<SetWorkloadMessage>,
+  { message: { workload } }: Delivery<SetWorkloadMessage>,
 ): RuleResult<LoadGenerator> {
-  const { workload } = message;
-  const { on, perSecond } = workload;
   const effects: Effect[] = [disarm('tick')];
-  if (on || load.workload.on !== on) effects.push(note({ type: 'workload', on, perSecond }));
-  if (on && perSecond > 0) effects.push(arm('tick', FIRST_TRANSACTION_DELAY_US, signal('TICK')));
+  if (workload.on && workload.perSecond > 0)
+    effects.push(arm('tick', FIRST_TRANSACTION_DELAY_US, signal('TICK')));
   // Only `workload` changes. A spread would give the object a new hidden class in V8.
   const { source, connections, replicas, writer, count, reservedId } = load;
   return [{ workload, source, connections, replicas, writer, count, reservedId }, effects];
 }
 
+const setWorkloadWithNote: typeof setWorkload = (load, delivery) => {
+  const [next, effects] = setWorkload(load, delivery);
+  const { on, perSecond } = next.workload;
+  if (!on && !load.workload.on) return [next, effects];
+  return [next, [...effects, note({ type: 'workload', on, perSecond })]];
+};
+
 /** Starts one transaction and schedules the next after a randomized delay. */
-function tick(load: LoadGenerator, { random }: SignalDelivery<'TICK'>): RuleResult<LoadGenerator> {
+export function tick(
+  load: LoadGenerator,
+  { random }: SignalDelivery<'TICK'>,
+): RuleResult<LoadGenerator> {
   const nextTick = arm('tick', nextTransactionDelay(load.workload), signal('TICK'));
   return [addToCount(load, 1), [nextTick, startTransaction(load, random)]];
 }
@@ -128,7 +150,7 @@ const pickReplica = (load: LoadGenerator, random: number): ActorId =>
   CLUSTER_ENDPOINT;
 
 /** Submits `count` write transactions at once, spread over the connections. */
-function burst(
+export function burst(
   load: LoadGenerator,
   { message, random }: Delivery<WriteBurstMessage>,
 ): RuleResult<LoadGenerator> {
@@ -139,7 +161,7 @@ function burst(
 }
 
 /** Submits a single-row read to the requested instance. */
-function readOnce(
+export function readOnce(
   load: LoadGenerator,
   { message, random }: Delivery<ReadOnceMessage>,
 ): RuleResult<LoadGenerator> {
@@ -195,7 +217,7 @@ export const loadGeneratorMachine = setup({
   states: {
     ready: {
       on: {
-        SET_WORKLOAD: { actions: ruleAction(setWorkload) },
+        SET_WORKLOAD: { actions: ruleAction(setWorkloadWithNote) },
         TICK: { actions: ruleAction(tick) },
         BURST: { actions: ruleAction(burst) },
         READ_ONCE: { actions: ruleAction(readOnce) },

@@ -1,21 +1,14 @@
 import { admitToCache } from '../../database/apply-mtr.ts';
-import { databaseWith, openDatabase } from '../../database/database.ts';
+import { databaseWith,openDatabase } from '../../database/database.ts';
 import type { PageNo } from '../../database/ids.ts';
-import { CATALOG_PAGE, groupOf } from '../../database/pages/layout.ts';
+import { CATALOG_PAGE,groupOf } from '../../database/pages/layout.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { peekPage } from '../../database/pages/page-cache.ts';
-import { listUndoPages, recoverOpenTransactions } from '../../database/recovery.ts';
+import { listUndoPages,recoverOpenTransactions } from '../../database/recovery.ts';
 import { scheduleSession } from '../../database/schedule-session.ts';
-import {
-  arm,
-  type Delivery,
-  disarm,
-  type Effect,
-  type RuleResult,
-  send,
-} from '../../engine/effect.ts';
+import { arm,type Delivery,disarm,type Effect,type RuleResult,send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
-import { type Signal, signal } from '../../engine/signal.ts';
+import { type Signal,signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { ReadPageResponse } from '../messages/messages.ts';
 import type { VolumeReadyMessage } from '../messages/recovery-messages.ts';
@@ -25,12 +18,13 @@ import { databaseOptionsFor } from '../settings/instance-settings.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import { newVolumePoints } from '../volume/points.ts';
 import { CONTROL_PLANE_ID } from '../volume/topology.ts';
-import { requireRecoveredPoints, requireRecoveryState } from '../writer/recovery.ts';
-import { cloneWriter, type ReplicaLink, type Writer } from '../writer/writer.ts';
-import { fetchPage, pageReadDoneEffects } from '../writer/writer-reads.ts';
+import { requireRecoveredPoints,requireRecoveryState } from '../writer/recovery.ts';
+import { cloneWriter,type ReplicaLink,type Writer } from '../writer/writer.ts';
+import { fetchPage } from '../writer/writer-reads.ts';
 import { streamToAllReplicas } from '../writer/writer-stream.ts';
-import { onVdlAdvanced, POINTS_UPDATE_DELAY_US } from '../writer/writer-wake.ts';
-import { catchUpCache, withoutAnnulledPages } from './recovery-cache.ts';
+import { onVdlAdvanced,POINTS_UPDATE_DELAY_US } from '../writer/writer-wake.ts';
+import { catchUpCache,withoutAnnulledPages } from './recovery-cache.ts';
+import { pageReadDoneEffects } from '../access/page-fetch.ts';
 
 /** How often the writer resends `VOLUME_READY` until the control plane responds. */
 const VOLUME_READY_RETRY_US = 500_000;
@@ -139,7 +133,7 @@ export function onRecoveryPageResponse(
   next.reads = writer.reads.filter(({ request }) => request !== read.request);
   next.db = admitToCache(writer.db, message.page, writer.volume.vdl);
   next.recovery = { ...recovery, pages: [...recovery.pages, message.page] };
-  const effects = pageReadDoneEffects(writer, read, { message, atUs });
+  const effects = pageReadDoneEffects(writer.id, read, message.page, atUs);
   continueReadingUndo(next, atUs, effects);
   return [next, effects];
 }

@@ -2,27 +2,21 @@ import type { PageNo, SessionId } from '../../database/ids.ts';
 import { applyDelta } from '../../database/pages/delta.ts';
 import { groupOf } from '../../database/pages/layout.ts';
 import type { Page } from '../../database/pages/page.ts';
-import {
-  cachedPages,
-  evictToFit,
-  peekPage,
-  putPage,
-  touchPages,
-} from '../../database/pages/page-cache.ts';
+import { evictToFit, peekPage, putPage, touchPages } from '../../database/pages/page-cache.ts';
 import { advanceRead, startReplicaRead } from '../../database/reads/read.ts';
 import { type RunSessionTimer, scheduleSessionAfter } from '../../database/schedule-session.ts';
 import { FIRST_CONSOLE_SESSION } from '../../database/statements/connections.ts';
 import { appended, EMPTY, mapped } from '../../engine/containers/arrays.ts';
-import { type Delivery, disarm, type Effect, type RuleResult } from '../../engine/effect.ts';
+import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
-import { refreshMembershipOnRefusal } from '../access/group-routing.ts';
+import { latenciesAfterRead, refreshMembershipOnRefusal } from '../access/group-routing.ts';
 import {
+  evictedPageNotes,
+  pageReadDoneEffects,
   type ReadCandidate,
   type ReadOverdueMessage,
-  readSentAtUs,
   sendPageRead,
-  smoothLatency,
   timedOutSegments,
 } from '../access/page-fetch.ts';
 import { reserveVcpu } from '../access/vcpus.ts';
@@ -38,7 +32,7 @@ import { engineHasRule } from '../settings/engine-version.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import { type Epochs, INITIAL_EPOCHS } from '../volume/epochs.ts';
 import { isFullSegment } from '../volume/membership.ts';
-import { parseSegmentId, type SegmentId } from '../volume/topology.ts';
+import type { SegmentId } from '../volume/topology.ts';
 import {
   cloneReplica,
   cloneReplicaSession,
@@ -298,16 +292,7 @@ export function onReplicaPageResponse(
     (image, { lsn, delta }) => (lsn > image.lsn ? applyDelta(image, image.no, lsn, delta) : image),
     message.page,
   );
-  const effects: Effect[] = [
-    disarm(`overdue #${read.request}`),
-    note({
-      type: 'page-admitted',
-      instance: replica.id,
-      page: page.no,
-      lsn: page.lsn,
-      waitedUs: atUs - read.sinceUs,
-    }),
-  ];
+  const effects = pageReadDoneEffects(replica.id, read, page, atUs);
   const updated = updateLatencyEstimate(replica, message.segment, read, atUs);
   updated.reads = replica.reads.filter(({ request }) => request !== read.request);
   let next = admitPage(updated, page, effects);
@@ -325,11 +310,7 @@ export function onReplicaPageResponse(
 function admitPage(replica: Replica, page: Page, effects: Effect[]): Replica {
   const evicted = evictToFit(replica.cache, 1, replica.vdl, []) ?? replica.cache;
   if (evicted !== replica.cache)
-    for (const { no, lsn } of cachedPages(replica.cache))
-      if (peekPage(evicted, no) === undefined)
-        effects.push(
-          note({ type: 'evicted', instance: replica.id, page: no, lsn, vdl: replica.vdl }),
-        );
+    effects.push(...evictedPageNotes(replica.id, replica.cache, evicted, replica.vdl));
   const next = cloneReplica(replica);
   next.cache = putPage(evicted, page);
   return next;
@@ -342,17 +323,10 @@ function updateLatencyEstimate(
   atUs: Micros,
 ): Mutable<Replica> {
   const next = cloneReplica(replica);
-  const sentUs = readSentAtUs(read, segment);
-  const { group: id } = parseSegmentId(segment);
-  const group = replica.groups.at(id);
-  const index = group?.members.indexOf(segment) ?? -1;
-  if (sentUs === null || group === undefined || index < 0) return next;
-  const latencyUs = group.latencyUs.with(
-    index,
-    smoothLatency(group.latencyUs[index] ?? 0, atUs - sentUs),
-  );
+  const group = replica.groups.at(read.group);
+  if (group === undefined) return next;
   const measured: Mutable<ReplicaGroup> = newReplicaGroup(group, group.tail);
-  measured.latencyUs = latencyUs;
-  next.groups = replica.groups.with(id, measured);
+  measured.latencyUs = latenciesAfterRead(group, read, segment, atUs);
+  next.groups = replica.groups.with(read.group, measured);
   return next;
 }

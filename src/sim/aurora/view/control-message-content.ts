@@ -1,48 +1,22 @@
 import type { AuroraMessage } from '../aurora-event.ts';
-import type { FlightView } from './view.ts';
+import type { TruncationRange } from '../volume/epochs.ts';
 
-type ControlMessageContent = Pick<FlightView, 'group' | 'label'>;
+const truncationLabel = ({ above, upTo }: TruncationRange): string =>
+  `truncate ${above + 1}–${upTo}`;
 
-const truncationLabel = ({
-  above,
-  upTo,
-}: {
-  readonly above: number;
-  readonly upTo: number;
-}): string => `truncate ${above + 1}–${upTo}`;
-
-/**
- * Returns the group and a short label for a recovery or control plane message, or null for any
- * other message.
- */
-export function controlMessageContent(message: AuroraMessage): ControlMessageContent | null {
+/** Returns a short label for a recovery or control plane message, or null for any other message. */
+export function controlMessageLabel(message: AuroraMessage): string | null {
   switch (message.type) {
-    case 'RECOVERY_READ': {
-      const { group, epochs } = message;
-      return { group, label: `epoch ${epochs.volume}` };
-    }
-    case 'RECOVERY_STATE': {
-      const { group, scl } = message;
-      return { group, label: `SCL ${scl}` };
-    }
+    case 'RECOVERY_READ':
+      return `epoch ${message.epochs.volume}`;
+    case 'RECOVERY_STATE':
+      return `SCL ${message.scl}`;
     case 'TRUNCATE': {
-      const { group, ranges } = message;
-      const range = ranges[ranges.length - 1];
-      return { group, label: range ? truncationLabel(range) : 'truncate' };
+      const range = message.ranges.at(-1);
+      return range ? truncationLabel(range) : 'truncate';
     }
-    case 'REFUSED': {
-      const { group, reason } = message;
-      return { group, label: reason.replaceAll('-', ' ') };
-    }
-    default: {
-      const label = controlMessageLabel(message);
-      return label === null ? null : { group: null, label };
-    }
-  }
-}
-
-function controlMessageLabel(message: AuroraMessage): string | null {
-  switch (message.type) {
+    case 'REFUSED':
+      return message.reason.replaceAll('-', ' ');
     case 'OPEN_VOLUME':
       return `request epoch ${message.expected + 1}`;
     case 'VOLUME_OPENED':

@@ -2,7 +2,7 @@ import type { AuroraMessage } from '../aurora-event.ts';
 import type { WriteAckMessage } from '../messages/messages.ts';
 import type { LogRecord } from '../volume/record.ts';
 import { parseSegmentId } from '../volume/topology.ts';
-import { controlMessageContent } from './control-message-content.ts';
+import { controlMessageLabel } from './control-message-content.ts';
 import type { FlightKind, FlightView } from './view.ts';
 
 const FLIGHT_KIND_BY_TYPE: Readonly<Record<string, FlightKind>> = {
@@ -90,10 +90,9 @@ const EMPTY_CONTENT: MessageContent = {
 /** Describes a message's payload from the message alone, without reading any actor's state. */
 export function messageContent(message: AuroraMessage, from: string): MessageContent {
   switch (message.type) {
-    case 'WRITE': {
-      const { group, records } = message;
-      return recordsContent(records, group);
-    }
+    case 'WRITE':
+    case 'STAGE':
+      return recordsContent(message.records, message.group);
     case 'STREAM':
       return recordsContent(message.records, null);
     case 'ACK':
@@ -128,18 +127,19 @@ export function messageContent(message: AuroraMessage, from: string): MessageCon
     }
     case 'READ_REFUSED':
       return { ...EMPTY_CONTENT, label: message.reason };
-    case 'STAGE': {
-      const { records, group } = message;
-      return recordsContent(records, group);
-    }
     case 'FETCH_BLOCK':
     case 'BLOCK': {
       const { page, lsn, segment } = message;
       const { group } = parseSegmentId(segment);
       return { ...EMPTY_CONTENT, group, page, last: lsn, label: `page ${page}` };
     }
+    case 'RECOVERY_READ':
+    case 'RECOVERY_STATE':
+    case 'TRUNCATE':
+    case 'REFUSED':
+      return { ...EMPTY_CONTENT, group: message.group, label: controlMessageLabel(message) ?? '' };
     default:
-      return { ...EMPTY_CONTENT, ...(controlMessageContent(message) ?? { label: from }) };
+      return { ...EMPTY_CONTENT, label: controlMessageLabel(message) ?? from };
   }
 }
 

@@ -37,7 +37,7 @@ export interface ActorState<C> {
   readonly state: string;
 }
 
-const initialStateCache = new WeakMap<Cluster, Map<ActorId, ActorState<unknown>>>();
+const initialStatesOf = memoize((_: Cluster) => new Map<ActorId, ActorState<unknown>>());
 
 /**
  * Returns an actor's state. Actors are created lazily, so this returns the initial state of an
@@ -47,11 +47,7 @@ export function getActorState(world: World, id: ActorId): ActorState<unknown> {
   const actor = world.actor(id);
   if (actor !== undefined) return toActorState(actor.snapshot.value, actor.context);
   const { cluster } = world.network;
-  let byActor = initialStateCache.get(cluster);
-  if (byActor === undefined) {
-    byActor = new Map();
-    initialStateCache.set(cluster, byActor);
-  }
+  const byActor = initialStatesOf(cluster);
   let initial = byActor.get(id);
   if (initial === undefined) {
     const { machine, input } = actorSpecFor(cluster, id);
@@ -133,7 +129,7 @@ export function getCurrentWriter(world: World): ActorState<Writer> {
   return newest ?? placeholderWriter(world);
 }
 
-const placeholderWriters = new WeakMap<Instance, Writer>();
+const writerIfPromoted = memoize((replica: Replica) => newRecoveringWriter(replica, replica.cache));
 
 /**
  * Returns a placeholder for periods in which there is no writer. It is the state that the most
@@ -142,12 +138,7 @@ const placeholderWriters = new WeakMap<Instance, Writer>();
 function placeholderWriter(world: World): ActorState<Writer> {
   const replicas = instanceIds(world).map((id) => getReplica(world, id));
   const newest = replicas.reduce((a, b) => (b.context.vdl > a.context.vdl ? b : a));
-  let writer = placeholderWriters.get(newest.context);
-  if (writer === undefined) {
-    writer = newRecoveringWriter(newest.context, newest.context.cache);
-    placeholderWriters.set(newest.context, writer);
-  }
-  return { context: writer, chart: newest.chart, state: newest.state };
+  return { context: writerIfPromoted(newest.context), chart: newest.chart, state: newest.state };
 }
 
 const isWriter = (found: ActorState<Instance>): found is ActorState<Writer> =>

@@ -1,11 +1,10 @@
 import { withDisplayKey } from '../../database/collation.ts';
 import { describeDelta } from '../../database/pages/describe-delta.ts';
-import type { Page } from '../../database/pages/page.ts';
 import type { PageCache } from '../../database/pages/page-cache.ts';
 import { oldestReadPoint } from '../../database/purge.ts';
 import { commitLsnOf } from '../../database/reads/commit-history.ts';
 import type { Session, SessionWait } from '../../database/session.ts';
-import { forEachEntry, get } from '../../database/sorted-map.ts';
+import { forEachEntry, get, valuesOf } from '../../database/sorted-map.ts';
 import { blockersOf } from '../../database/transactions/locks.ts';
 import { isAtUndoLimit } from '../../database/transactions/undo-space.ts';
 import type { ActorId } from '../../engine/effect.ts';
@@ -41,13 +40,9 @@ import {
 import { blockingLockView } from './view-locks.ts';
 import { pendingRollbackCount, recoveryView } from './view-recovery.ts';
 
-const pagesByRecency = memoize(({ pages }: PageCache) => {
-  const entries: { readonly page: Page; readonly used: number }[] = [];
-  forEachEntry(pages, (_, entry) => {
-    entries.push(entry);
-  });
-  return entries.sort((a, b) => b.used - a.used);
-});
+const pagesByRecency = memoize(({ pages }: PageCache) =>
+  valuesOf(pages).sort((a, b) => b.used - a.used),
+);
 
 /** Lists the pages in a buffer cache, most recently used first. */
 function cacheView(

@@ -1,4 +1,4 @@
-import { forEachEntry } from '../../database/sorted-map.ts';
+import { valuesOf } from '../../database/sorted-map.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import { recreationZoneOf } from '../control/control-state.ts';
 import { isAwaitingCreation } from '../control/failover/candidates.ts';
@@ -99,13 +99,8 @@ function respondersInPhase(
  * Counts the transactions that a crash interrupted and that have not been rolled back yet. Their
  * sessions have negative IDs.
  */
-export function pendingRollbackCount({ db }: Writer): number {
-  let count = 0;
-  forEachEntry(db.sessions, (session) => {
-    if (session < 0) count++;
-  });
-  return count;
-}
+export const pendingRollbackCount = ({ db }: Writer): number =>
+  valuesOf(db.sessions).filter(({ id }) => id < 0).length;
 
 type FailureDetectionView = Pick<
   ControlPlaneView,

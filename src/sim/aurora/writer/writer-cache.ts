@@ -1,10 +1,9 @@
 import { admitToCache } from '../../database/apply-mtr.ts';
 import type { Database } from '../../database/database.ts';
 import type { Page } from '../../database/pages/page.ts';
-import { cachedPages, peekPage } from '../../database/pages/page-cache.ts';
 import { type Effect, NO_EFFECTS } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
-import { note } from '../notes/note.ts';
+import { evictedPageNotes } from '../access/page-fetch.ts';
 import type { Writer } from './writer.ts';
 
 /**
@@ -16,7 +15,7 @@ export function admitPage(writer: Mutable<Writer>, page: Page, effects: Effect[]
   const { vdl } = writer.volume;
   const db = admitToCache(writer.db, page, vdl);
   if (db.cache.size === writer.db.cache.size)
-    effects.push(...notesForEvictedPages(writer.db, db, writer.id, vdl));
+    effects.push(...evictedPageNotes(writer.id, writer.db.cache, db.cache, vdl));
   writer.db = db;
 }
 
@@ -31,17 +30,6 @@ export function evictionNotes(
   vdl: number,
 ): readonly Effect[] {
   return after.cache.size < before.cache.size
-    ? notesForEvictedPages(before, after, instance, vdl)
+    ? evictedPageNotes(instance, before.cache, after.cache, vdl)
     : NO_EFFECTS;
-}
-
-function notesForEvictedPages(
-  before: Database,
-  after: Database,
-  instance: string,
-  vdl: number,
-): readonly Effect[] {
-  return cachedPages(before.cache)
-    .filter(({ no }) => peekPage(after.cache, no) === undefined)
-    .map(({ no, lsn }) => note({ type: 'evicted', instance, page: no, lsn, vdl }));
 }

@@ -2,21 +2,19 @@ import type { PageNo, SessionId } from '../../database/ids.ts';
 import { groupOf } from '../../database/pages/layout.ts';
 import { scheduleSession } from '../../database/schedule-session.ts';
 import { appended, EMPTY, mapped } from '../../engine/containers/arrays.ts';
-import { type Delivery, disarm, type Effect, type RuleResult } from '../../engine/effect.ts';
+import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
-import { refreshMembershipOnRefusal } from '../access/group-routing.ts';
+import { latenciesAfterRead, refreshMembershipOnRefusal } from '../access/group-routing.ts';
 import {
   type PendingPageRead,
+  pageReadDoneEffects,
   type ReadCandidate,
   type ReadOverdueMessage,
-  readSentAtUs,
   sendPageRead,
-  smoothLatency,
   timedOutSegments,
 } from '../access/page-fetch.ts';
 import type { ReadPageResponse, ReadRefusedMessage } from '../messages/messages.ts';
-import { note } from '../notes/note.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { INITIAL_EPOCHS } from '../volume/epochs.ts';
 import { isFullSegment } from '../volume/membership.ts';
@@ -122,25 +120,6 @@ export function retryPageRead(
   return [next, effects];
 }
 
-/**
- * Returns the effects that complete a page read: canceling its timeout and emitting a
- * `page-admitted` note.
- */
-export const pageReadDoneEffects = (
-  { id }: Writer,
-  { request, page, sinceUs }: PendingPageRead,
-  { message, atUs }: Pick<Delivery<ReadPageResponse>, 'message' | 'atUs'>,
-): Effect[] => [
-  disarm(`overdue #${request}`),
-  note({
-    type: 'page-admitted',
-    instance: id,
-    page,
-    lsn: message.page.lsn,
-    waitedUs: atUs - sinceUs,
-  }),
-];
-
 /** Adds a fetched page to the buffer cache and resumes the sessions that were waiting for it. */
 export function onPageResponse(
   writer: Writer,
@@ -150,7 +129,7 @@ export function onPageResponse(
   if (read === undefined) return [writer, []];
   const next = cloneWriter(writer);
   updateLatencyEstimate(next, message.segment, read, atUs);
-  const effects = pageReadDoneEffects(writer, read, { message, atUs });
+  const effects = pageReadDoneEffects(writer.id, read, message.page, atUs);
   next.reads = writer.reads.filter(({ request }) => request !== read.request);
   admitPage(next, message.page, effects);
   for (const session of read.sessions) effects.push(scheduleSession(session));
@@ -164,15 +143,9 @@ function updateLatencyEstimate(
   read: PendingPageRead,
   atUs: Micros,
 ): void {
-  const sentUs = readSentAtUs(read, segment);
-  const id = read.group;
-  const group = writer.groups.at(id);
-  const index = group?.members.indexOf(segment) ?? -1;
-  if (sentUs === null || group === undefined || index < 0) return;
+  const group = writer.groups.at(read.group);
+  if (group === undefined) return;
   const measured = cloneWriterGroup(group);
-  measured.latencyUs = group.latencyUs.with(
-    index,
-    smoothLatency(group.latencyUs[index] ?? 0, atUs - sentUs),
-  );
-  writer.groups = writer.groups.with(id, measured);
+  measured.latencyUs = latenciesAfterRead(group, read, segment, atUs);
+  writer.groups = writer.groups.with(read.group, measured);
 }

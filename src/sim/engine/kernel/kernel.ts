@@ -195,6 +195,15 @@ export class Kernel<S extends SystemTypes> {
     }
   }
 
+  /** Runs the events up to and including the time `untilUs`, and yields each one. */
+  *runUntil(untilUs: Micros): Generator<SimEvent<S>> {
+    while ((this.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) {
+      const event = this.step();
+      if (event === null) return;
+      yield event;
+    }
+  }
+
   #isDue({ at }: S['intervention'], envelope: QueuedEnvelope | null): boolean {
     if (envelope === null || at.timeUs < envelope.atUs) return true;
     if (at.timeUs > envelope.atUs) return false;

@@ -46,10 +46,9 @@ import {
   readmitStandby,
   receiveResyncCopy,
   replyToRoleRequest,
+  requestRole,
   resendPendingIo,
   resetFailoverTimer,
-  retryRoleRequest,
-  roleRequestEffects,
   sendResyncCopy,
   startResync,
   writeResyncCopy,
@@ -60,12 +59,6 @@ import {
   onStandbyTimeout,
   onStandbyWriteAck,
 } from './mysql-writes.ts';
-
-/** After a restart, starts asking the peer which role this instance should take. */
-const startRoleRequests = (mysql: MysqlInstance): RuleResult<MysqlInstance> => [
-  mysql,
-  roleRequestEffects(mysql),
-];
 
 /** Starts recovery as the active instance, because the peer was not promoted during the outage. */
 const resumeAsActive = (
@@ -137,7 +130,7 @@ const downState = chart.createStateConfig({
         target: 'recovering',
         actions: ruleAction(startRecovery),
       },
-      { target: 'starting', actions: ruleAction(startRoleRequests) },
+      { target: 'starting', actions: ruleAction(requestRole) },
     ],
   },
 });
@@ -219,7 +212,7 @@ const createInstanceMachine = (initial: 'open' | 'standing by') =>
       starting: {
         on: {
           QUERY: { actions: ruleAction(rejectQuery) },
-          SAY_HELLO: { actions: ruleAction(retryRoleRequest) },
+          SAY_HELLO: { actions: ruleAction(requestRole) },
           HELLO: { actions: ruleAction(replyToRoleRequest) },
           ROLE: [
             { guard: 'isActive', target: 'recovering', actions: ruleAction(resumeAsActive) },

@@ -1,9 +1,8 @@
-import { runnableSessions } from '../../database/advance.ts';
 import type { PageNo } from '../../database/ids.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { peekPage } from '../../database/pages/page-cache.ts';
 import { scheduleSession } from '../../database/schedule-session.ts';
-import { forEachEntry, remove } from '../../database/sorted-map.ts';
+import { forEachEntry, get, remove } from '../../database/sorted-map.ts';
 import { arm, type Effect } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
@@ -12,6 +11,7 @@ import { noteEffect } from '../notes.ts';
 import { type MysqlInstance, oldestUnflushedLsn } from './mysql.ts';
 import { writeBlock } from './mysql-io.ts';
 import { hasLogSpace, startGroupCommit } from './mysql-log.ts';
+import { wakeSessions } from './mysql-wake.ts';
 
 /** When redo log usage exceeds this share, dirty pages are flushed continuously, as in InnoDB. */
 const URGENT_LOG_USAGE_PERMILLE = 750;
@@ -25,27 +25,19 @@ export function scheduleFlush(mysql: Mutable<MysqlInstance>, effects: Effect[]):
   const urgent = isFlushUrgent(mysql);
   if (mysql.isFlushScheduled && !urgent) return;
   mysql.isFlushScheduled = true;
-  effects.push(arm('flush', urgent ? 0 : mysql.setup.flushEveryUs, signal('FLUSH')));
+  effects.push(arm('flush', urgent ? 0 : mysql.config.flushEveryUs, signal('FLUSH')));
 }
 
 function isFlushUrgent({
   nextLsn,
   checkpoint,
-  setup,
+  config,
   stalledSessions,
   db,
 }: MysqlInstance): boolean {
   if (stalledSessions.length > 0) return true;
-  if ((nextLsn - checkpoint) * 1_000 > setup.logCapacity * URGENT_LOG_USAGE_PERMILLE) return true;
-  return db.waiting.length > 0 && isWaitingForCacheSpace(db);
-}
-
-function isWaitingForCacheSpace({ sessions, waiting }: MysqlInstance['db']): boolean {
-  let found = false;
-  forEachEntry(sessions, (id, session) => {
-    found ||= waiting.includes(id) && session.waiting?.wait.reason === 'cache-full';
-  });
-  return found;
+  if ((nextLsn - checkpoint) * 1_000 > config.logCapacity * URGENT_LOG_USAGE_PERMILLE) return true;
+  return db.waiting.some((id) => get(db.sessions, id)?.waiting?.wait.reason === 'cache-full');
 }
 
 /**
@@ -76,7 +68,7 @@ export function startFlush(mysql: Mutable<MysqlInstance>, atUs: Micros, effects:
 
 const FLUSH_RETRY_US = 2_000;
 
-function selectPagesToFlush({ dirty, db, loggedLsn, setup }: MysqlInstance): readonly Page[] {
+function selectPagesToFlush({ dirty, db, loggedLsn, config }: MysqlInstance): readonly Page[] {
   const candidates: { readonly page: Page; readonly dirtyLsn: number }[] = [];
   forEachEntry(dirty, (no: PageNo, dirtyLsn) => {
     const page = peekPage(db.cache, no);
@@ -84,7 +76,7 @@ function selectPagesToFlush({ dirty, db, loggedLsn, setup }: MysqlInstance): rea
   });
   return candidates
     .toSorted((a, b) => a.dirtyLsn - b.dirtyLsn)
-    .slice(0, setup.flushBatchPages)
+    .slice(0, config.flushBatchPages)
     .map(({ page }) => page);
 }
 
@@ -98,11 +90,7 @@ export function writeFlushPages(
 ): void {
   const { flush } = mysql;
   if (flush === null) return;
-  mysql.flush = {
-    pages: flush.pages,
-    oldestLsn: flush.oldestLsn,
-    remainingWrites: flush.pages.length,
-  };
+  mysql.flush = { ...flush, remainingWrites: flush.pages.length };
   for (const page of flush.pages) writeBlock(mysql, { kind: 'page', page }, atUs, effects);
 }
 
@@ -113,16 +101,12 @@ export function writeFlushPages(
 export function completePageWrite(mysql: Mutable<MysqlInstance>): boolean {
   const { flush } = mysql;
   if (flush === null || flush.remainingWrites === null) return false;
-  if (flush.remainingWrites > 1) {
-    mysql.flush = {
-      pages: flush.pages,
-      oldestLsn: flush.oldestLsn,
-      remainingWrites: flush.remainingWrites - 1,
-    };
-    return false;
-  }
-  mysql.flush = null;
-  return true;
+  const remainingWrites = flush.remainingWrites - 1;
+  mysql.flush =
+    remainingWrites > 0
+      ? { pages: flush.pages, oldestLsn: flush.oldestLsn, remainingWrites }
+      : null;
+  return mysql.flush === null;
 }
 
 /**
@@ -151,8 +135,7 @@ export function onCheckpointWritten(
   if (lsn > mysql.checkpoint) {
     mysql.checkpoint = lsn;
   }
-  for (const session of runnableSessions(mysql.db, mysql.checkpoint))
-    effects.push(scheduleSession(session));
+  wakeSessions(mysql, effects);
   if (mysql.stalledSessions.length > 0 && hasLogSpace(mysql, 1)) {
     const records = mysql.nextLsn - 1 - mysql.checkpoint;
     effects.push(noteEffect({ type: 'log-free', records }));

@@ -1,4 +1,4 @@
-import { forEachEntry, get, put, remove } from '../../database/sorted-map.ts';
+import { forEachEntry, get, put, remove, valuesOf } from '../../database/sorted-map.ts';
 import { arm, disarm, type Effect, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
@@ -41,7 +41,6 @@ export function writeBlock(
   effects.push(
     noteEffect({ type: 'write-begun', instance, io: id, block: block.kind, bytes, ios }),
   );
-  countBlockWrite(mysql, block.kind, ios, bytes);
 }
 
 /** Returns an effect that sends a block to the instance's own volume. Also used for retries. */
@@ -52,22 +51,6 @@ export function sendBlockToVolume(
 ): Effect {
   const write: WriteBlockRequest = { type: 'WRITE_BLOCK', io, block };
   return send(setup.volume, write);
-}
-
-function countBlockWrite(
-  mysql: Mutable<MysqlInstance>,
-  kind: VolumeBlock['kind'],
-  ios: number,
-  bytes: number,
-): void {
-  const { commits, hits, misses, written } = mysql.counters;
-  const previous = written[kind] ?? { writes: 0, ios: 0, bytes: 0 };
-  const next = {
-    writes: previous.writes + 1,
-    ios: previous.ios + ios,
-    bytes: previous.bytes + bytes,
-  };
-  mysql.counters = { commits, hits, misses, written: { ...written, [kind]: next } };
 }
 
 /**
@@ -112,8 +95,8 @@ const STANDBY_TIMER = 'give up';
  * Starts or restarts the timeout after which the active instance continues without the standby.
  * Each ack from the standby restarts it.
  */
-const armStandbyTimeout = ({ setup }: MysqlInstance): Effect =>
-  arm(STANDBY_TIMER, setup.standbyTimeoutUs, signal('GIVE_UP'));
+const armStandbyTimeout = ({ config }: MysqlInstance): Effect =>
+  arm(STANDBY_TIMER, config.standbyTimeoutUs, signal('GIVE_UP'));
 
 /** True if any write is waiting for the standby's ack. */
 function hasPendingStandbyWrites({ pendingWrites }: MysqlInstance): boolean {
@@ -177,10 +160,7 @@ export function completeWritesWithoutStandby(
   atUs: Micros,
   effects: Effect[],
 ): readonly PendingBlockWrite[] {
-  const done: PendingBlockWrite[] = [];
-  forEachEntry(mysql.pendingWrites, (_, io) => {
-    if (io.local !== null) done.push(io);
-  });
+  const done = valuesOf(mysql.pendingWrites).filter(({ local }) => local !== null);
   for (const io of done) {
     mysql.pendingWrites = remove(mysql.pendingWrites, io.id);
     if (io.local !== null) noteWriteDone(io, localHops(io, io.local), atUs, effects);

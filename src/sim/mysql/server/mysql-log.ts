@@ -7,12 +7,7 @@ import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import { noteEffect } from '../notes.ts';
 import { sendResult } from '../reply.ts';
-import {
-  type CommitGroup,
-  incrementCounter,
-  type MysqlInstance,
-  type WaitingCommit,
-} from './mysql.ts';
+import type { CommitGroup, MysqlInstance, WaitingCommit } from './mysql.ts';
 import { writeBlock } from './mysql-io.ts';
 
 /**
@@ -51,9 +46,9 @@ function markDirty(mysql: Mutable<MysqlInstance>, page: PageNo, lsn: number): vo
  * beyond its capacity.
  */
 export const hasLogSpace = (
-  { nextLsn, checkpoint, setup }: MysqlInstance,
+  { nextLsn, checkpoint, config }: MysqlInstance,
   records: number,
-): boolean => nextLsn + records - 1 - checkpoint <= Math.max(records, setup.logCapacity);
+): boolean => nextLsn + records - 1 - checkpoint <= Math.max(records, config.logCapacity);
 
 /**
  * Adds a commit to the next commit group, and starts that group immediately if no other group is
@@ -130,7 +125,7 @@ export function advanceGroupCommit(
   if (group.phase === 'redo' && metadataFiles > 0) {
     mysql.group = { phase: 'metadata', lastLsn, commits, metadataFiles, binlogBytes };
     writeBlock(mysql, { kind: 'metadata', files: metadataFiles }, atUs, effects);
-  } else if (group.phase !== 'binlog' && mysql.setup.binlog && commits.length > 0) {
+  } else if (group.phase !== 'binlog' && mysql.config.source === 'sql' && commits.length > 0) {
     mysql.group = { phase: 'binlog', lastLsn, commits, metadataFiles, binlogBytes };
     const transactions = commits.length;
     writeBlock(mysql, { kind: 'binlog', transactions, bytes: binlogBytes }, atUs, effects);
@@ -153,6 +148,5 @@ function finishGroupCommit(
     );
     if (session !== null && result !== null) effects.push(sendResult(session, result));
   }
-  incrementCounter(mysql, 'commits', commits.length);
   if (mysql.commits.length > 0) startGroupCommit(mysql, atUs, effects);
 }

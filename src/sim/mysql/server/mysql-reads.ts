@@ -6,7 +6,7 @@ import { type Delivery, type Effect, type RuleResult, send } from '../../engine/
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
 import type { PageReadReply, VolumeReadRequest, VolumeReadTarget } from '../messages.ts';
-import { cloneInstance, incrementCounter, type MysqlInstance } from './mysql.ts';
+import { cloneInstance, type MysqlInstance } from './mysql.ts';
 import { scheduleFlush } from './mysql-flush.ts';
 import { wakeSessions } from './mysql-wake.ts';
 
@@ -30,7 +30,6 @@ export function fetchPage(
   if (pending === undefined) {
     mysql.pendingReads = [...mysql.pendingReads, { page, sessions: [session] }];
     effects.push(requestVolumeRead(mysql, { kind: 'page', page }));
-    incrementCounter(mysql, 'misses', 1);
     return;
   }
   const joined = { page, sessions: [...pending.sessions, session] };

@@ -5,7 +5,7 @@ import { CATALOG_PAGE } from '../../database/pages/layout.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { listUndoPages, recoverOpenTransactions } from '../../database/recovery.ts';
 import { scheduleSession } from '../../database/schedule-session.ts';
-import { forEachEntry, get, put } from '../../database/sorted-map.ts';
+import { forEachEntry, get, put, valuesOf } from '../../database/sorted-map.ts';
 import {
   arm,
   type Delivery,
@@ -17,6 +17,7 @@ import {
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
+import { databaseOptions } from '../config.ts';
 import type { LogReadReply, PageReadReply, QueryMessage, WriteBlockAck } from '../messages.ts';
 import { noteEffect } from '../notes.ts';
 import { sendError } from '../reply.ts';
@@ -58,19 +59,8 @@ export function crashInstance(mysql: MysqlInstance): RuleResult<MysqlInstance> {
 
 const sessionOf = ({ session }: WaitingCommit): WaitingCommit['session'] => session;
 
-const emptyDatabase = ({ setup }: MysqlInstance, lsn: number, pages: readonly Page[] = []) => {
-  const { groups, pagesPerGroup, cachePages, undoEntries, undoLimit, mysqlSemantics } = setup;
-  const options = {
-    groups,
-    pagesPerGroup,
-    cacheCapacityPages: cachePages,
-    undoEntries,
-    undoLimit,
-    mysqlSemantics,
-    innodbLocking: setup.innodbLocking,
-  };
-  return openDatabase(options, { nextTxn: lsn + 1, vdl: lsn, pages });
-};
+const emptyDatabase = ({ config }: MysqlInstance, lsn: number, pages: readonly Page[] = []) =>
+  openDatabase(databaseOptions(config), { nextTxn: lsn + 1, vdl: lsn, pages });
 
 /**
  * Rejects a query because this instance is not open, and directs the client to the other instance.
@@ -156,9 +146,9 @@ const nextReplayBatch = ({ records, appliedCount }: RecoveryState): readonly Rec
  * Returns the pages needed after replay to find the interrupted transactions: the catalog page if
  * it is not loaded yet, and otherwise the undo pages.
  */
-function requiredUndoPages({ setup }: MysqlInstance, { pages }: RecoveryState): readonly PageNo[] {
+function requiredUndoPages({ config }: MysqlInstance, { pages }: RecoveryState): readonly PageNo[] {
   const catalog = get(pages, CATALOG_PAGE);
-  return catalog === undefined ? [CATALOG_PAGE] : listUndoPages(setup, catalog);
+  return catalog === undefined ? [CATALOG_PAGE] : listUndoPages(config, catalog);
 }
 
 /** Stores a page read for replay, and continues once all pages of the batch have arrived. */
@@ -218,10 +208,7 @@ function writeBackReplayedPages(
   effects: Effect[],
 ): void {
   const changed = new Set(recovery.records.map(({ page }) => page));
-  const pages: Page[] = [];
-  forEachEntry(recovery.pages, (no, page) => {
-    if (changed.has(no)) pages.push(page);
-  });
+  const pages = valuesOf(recovery.pages).filter(({ no }) => changed.has(no));
   const lsn = lastLsn(recovery);
   if (pages.length === 0) {
     writeBlock(mysql, { kind: 'checkpoint', lsn }, atUs, effects);
@@ -266,10 +253,7 @@ export function finishRecovery(
   const effects: Effect[] = [];
   if (recovery === null) return [mysql, effects];
   const lsn = lastLsn(recovery);
-  const pages: Page[] = [];
-  forEachEntry(recovery.pages, (_, page) => {
-    pages.push(page);
-  });
+  const pages = valuesOf(recovery.pages);
   const catalog = pages.find(({ no }) => no === CATALOG_PAGE);
   const start = emptyDatabase(mysql, lsn, pages);
   const undo = pages.filter(({ body }) => body.kind === 'undo');

@@ -12,6 +12,7 @@ import { oldestReadPoint, purgeStep } from '../../database/purge.ts';
 import { type RunSessionTimer, scheduleSession } from '../../database/schedule-session.ts';
 import { get } from '../../database/sorted-map.ts';
 import type { StatementProgress } from '../../database/transactions/mini-transaction.ts';
+import { RAW_RECORDS_PAGE } from '../../database/workload.ts';
 import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
@@ -19,7 +20,7 @@ import type { Micros } from '../../engine/time.ts';
 import type { QueryMessage, RawWriteMessage } from '../messages.ts';
 import { noteEffect } from '../notes.ts';
 import { sendError, sendResult } from '../reply.ts';
-import { cloneInstance, incrementCounter, type MysqlInstance } from './mysql.ts';
+import { cloneInstance, type MysqlInstance } from './mysql.ts';
 import { scheduleFlush } from './mysql-flush.ts';
 import { appendToLogBuffer, enqueueCommit, hasLogSpace } from './mysql-log.ts';
 import { fetchPage } from './mysql-reads.ts';
@@ -38,7 +39,8 @@ export function startStatement(
   { message, atUs }: Delivery<QueryMessage>,
 ): RuleResult<MysqlInstance> {
   const { session, statement, text } = message;
-  const { id, firstDatabase } = mysql.setup;
+  const { id } = mysql.setup;
+  const firstDatabase = mysql.config.volume.databases[0]?.name;
   if (hasActiveStatement(mysql.db, session)) return [mysql, []];
   const hasSession = get(mysql.db.sessions, session) !== undefined;
   const db = hasSession ? mysql.db : openSession(mysql.db, session, firstDatabase);
@@ -75,7 +77,6 @@ function stepStatement(
 ): void {
   const { db: before, checkpoint, committedLsn } = mysql;
   const step = advanceStatement(before, session, { vdl: checkpoint, readable: committedLsn, atUs });
-  incrementCounter(mysql, 'hits', step.db.cache.uses - before.cache.uses);
   if (step.kind === 'mtr') {
     logMiniTransaction(mysql, step, session, effects);
     return;
@@ -115,7 +116,7 @@ function logMiniTransaction(
   effects: Effect[],
 ): void {
   if (!hasLogSpace(mysql, drafts.length)) {
-    const { logCapacity: limit } = mysql.setup;
+    const { logCapacity: limit } = mysql.config;
     const records = mysql.nextLsn - 1 - mysql.checkpoint;
     effects.push(noteEffect({ type: 'log-full', session, records, limit }));
     mysql.stalledSessions = [...mysql.stalledSessions.filter((id) => id !== session), session];
@@ -159,13 +160,14 @@ export function commitRawRecord(
 ): RuleResult<MysqlInstance> {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
-  if (peekPage(mysql.db.cache, message.page) === undefined) {
-    fetchPage(next, message.page, null, effects);
+  const [page = RAW_RECORDS_PAGE] = message.pages;
+  if (peekPage(mysql.db.cache, page) === undefined) {
+    fetchPage(next, page, null, effects);
     return [next, effects];
   }
   if (!hasLogSpace(mysql, 1)) return [mysql, []];
   const txn = mysql.nextLsn;
-  const draft = { page: message.page, kind: 'commit', txn, delta: { kind: 'touch' } } as const;
+  const draft = { page, kind: 'commit', txn, delta: { kind: 'touch' } } as const;
   const after = applyMtr(mysql.db, appendToLogBuffer(next, [draft]));
   // This transaction uses its LSN as its ID, so later transactions must get higher IDs.
   next.db = databaseWith(after, { nextTxn: Math.max(after.nextTxn, txn + 1) });

@@ -75,8 +75,8 @@ export const resetFailoverTimer = (mysql: MysqlInstance): RuleResult<MysqlInstan
   armFailoverTimer(mysql),
 ];
 
-const armFailoverTimer = ({ setup }: MysqlInstance): readonly Effect[] => [
-  arm('watch', setup.failoverTimeoutUs, signal('SILENCE')),
+const armFailoverTimer = ({ config }: MysqlInstance): readonly Effect[] => [
+  arm('watch', config.failoverTimeoutUs, signal('SILENCE')),
 ];
 
 /**
@@ -89,24 +89,19 @@ export const onHeartbeatDue = (mysql: MysqlInstance): RuleResult<MysqlInstance> 
 ];
 
 /** Returns the effects that send a heartbeat and schedule the next one. */
-export const heartbeatEffects = ({ setup }: MysqlInstance): readonly Effect[] => [
+export const heartbeatEffects = ({ setup, config }: MysqlInstance): readonly Effect[] => [
   send(setup.peer, signal('HEARTBEAT')),
-  arm('heartbeat', Math.ceil(setup.failoverTimeoutUs / HEARTBEATS_PER_TIMEOUT), signal('BEAT')),
+  arm('heartbeat', Math.ceil(config.failoverTimeoutUs / HEARTBEATS_PER_TIMEOUT), signal('BEAT')),
 ];
 
 /**
- * Resends the role request. A restarted instance must wait for a reply, because its peer may have
- * been promoted during the outage.
+ * Sends this instance's role and term to its peer, and schedules a retry. A restarted instance must
+ * wait for a reply, because its peer may have been promoted during the outage.
  */
-export const retryRoleRequest = (mysql: MysqlInstance): RuleResult<MysqlInstance> => [
-  mysql,
-  roleRequestEffects(mysql),
-];
-
-/** Returns the effects that send this instance's role and term to its peer and schedule a retry. */
-export function roleRequestEffects({ setup, role, term }: MysqlInstance): readonly Effect[] {
-  const hello: RoleRequest = { type: 'HELLO', role, term };
-  return [send(setup.peer, hello), arm('hello', ROLE_REQUEST_INTERVAL_US, signal('SAY_HELLO'))];
+export function requestRole(mysql: MysqlInstance): RuleResult<MysqlInstance> {
+  const hello: RoleRequest = { type: 'HELLO', role: mysql.role, term: mysql.term };
+  const retry = arm('hello', ROLE_REQUEST_INTERVAL_US, signal('SAY_HELLO'));
+  return [mysql, [send(mysql.setup.peer, hello), retry]];
 }
 
 /**

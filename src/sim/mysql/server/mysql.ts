@@ -17,7 +17,8 @@ import type { QueryResult } from '../../database/statements/statement.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { BlockKind, VolumeBlock } from '../blocks.ts';
+import type { VolumeBlock } from '../blocks.ts';
+import type { BaselineConfig } from '../config.ts';
 
 /** A mirrored block write that is in progress. */
 export interface PendingBlockWrite {
@@ -92,42 +93,11 @@ export interface RecoveryState {
   readonly pendingPages: readonly PageNo[];
 }
 
-interface IoCount {
-  readonly writes: number;
-  readonly ios: number;
-  readonly bytes: number;
-}
-
-export interface BaselineCounters {
-  readonly commits: number;
-  readonly hits: number;
-  readonly misses: number;
-  /**
-   * The active instance's writes to its own volume, by block kind. Copies to the mirrors and the
-   * standby are not counted.
-   */
-  readonly written: Readonly<Partial<Record<BlockKind, IoCount>>>;
-}
-
-/** The fixed configuration of an instance. */
+/** The IDs of an instance, of the other instance, and of its own volume. */
 interface MysqlSetup {
   readonly id: ActorId;
   readonly peer: ActorId;
   readonly volume: ActorId;
-  readonly groups: number;
-  readonly pagesPerGroup: number;
-  readonly cachePages: number;
-  readonly undoEntries: number;
-  readonly undoLimit: number;
-  readonly mysqlSemantics: boolean;
-  readonly innodbLocking: boolean;
-  readonly logCapacity: number;
-  readonly flushEveryUs: Micros;
-  readonly flushBatchPages: number;
-  readonly failoverTimeoutUs: Micros;
-  readonly standbyTimeoutUs: Micros;
-  readonly binlog: boolean;
-  readonly firstDatabase: string | null;
 }
 
 /**
@@ -136,6 +106,7 @@ interface MysqlSetup {
  */
 export interface MysqlInstance extends InstanceMemory {
   readonly setup: MysqlSetup;
+  readonly config: BaselineConfig;
   readonly role: 'active' | 'standby';
   /** Incremented at each failover. If both instances claim to be active, the higher term wins. */
   readonly term: number;
@@ -147,7 +118,6 @@ export interface MysqlInstance extends InstanceMemory {
    */
   readonly unconfirmed: readonly number[];
   readonly nextIo: number;
-  readonly counters: BaselineCounters;
 }
 
 /** The in-memory state of an instance, which is lost in a crash. */
@@ -208,12 +178,12 @@ export const createInstanceMemory = (db: Database, lsn: Lsn): InstanceMemory => 
 export function cloneInstance(mysql: MysqlInstance): Mutable<MysqlInstance> {
   return {
     setup: mysql.setup,
+    config: mysql.config,
     role: mysql.role,
     term: mysql.term,
     standby: mysql.standby,
     unconfirmed: mysql.unconfirmed,
     nextIo: mysql.nextIo,
-    counters: mysql.counters,
     db: mysql.db,
     nextLsn: mysql.nextLsn,
     logBuffer: mysql.logBuffer,
@@ -241,19 +211,6 @@ export const withInstanceMemory = (
   ...cloneInstance(mysql),
   ...memory,
 });
-
-export const ZERO_COUNTERS: BaselineCounters = { commits: 0, hits: 0, misses: 0, written: {} };
-
-export function incrementCounter(
-  mysql: Mutable<MysqlInstance>,
-  counter: 'commits' | 'hits' | 'misses',
-  amount: number,
-): void {
-  const { commits, hits, misses, written } = mysql.counters;
-  const counters: Mutable<BaselineCounters> = { commits, hits, misses, written };
-  counters[counter] += amount;
-  mysql.counters = counters;
-}
 
 /**
  * Returns the LSN of the oldest change that has not been flushed to its page, or `nextLsn` if there

@@ -1,4 +1,4 @@
-import type { Act } from '../../../sim/aurora/intervention.ts';
+import { sqlAct } from '../../../sim/aurora/script-builders.ts';
 import type { ApplicationConfig } from '../../../sim/aurora/settings/application-config.ts';
 import { DEFAULT_CLUSTER_TUNING } from '../../../sim/aurora/settings/config.ts';
 import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
@@ -66,14 +66,8 @@ function randomCluster(rng: SeededRng): ClusterOverrides {
 }
 
 /** Ends the transactions that background requests left open, whose locks would block the pool. */
-const CONSOLE_ROLLBACKS = [101, 102, 103, 104].map(
-  (session): Act => ({
-    op: 'sql',
-    session,
-    endpoint: INITIAL_WRITER_ID,
-    statements: [{ kind: 'rollback' }],
-    text: '',
-  }),
+const CONSOLE_ROLLBACKS = [101, 102, 103, 104].map((session) =>
+  sqlAct(session, INITIAL_WRITER_ID, { kind: 'rollback' }),
 );
 
 export const APPLICATION_PROFILE: FaultProfile = {

@@ -11,24 +11,10 @@ import {
 } from '../../../sim/aurora/volume/topology.ts';
 import type { ClusterOverrides } from '../cluster.ts';
 import type { SeededRng } from '../seeded-rng.ts';
-import type { FaultProfile } from './profile.ts';
-import { actsAtPermille, crashActs, type PermilleTimedActs } from './profile-helpers.ts';
+import type { FaultProfile, PermilleTimedActs } from './profile.ts';
+import { actsAtPermille, crashActs } from './profile-helpers.ts';
 
 const REPLICA = replicaId(0);
-
-/** The fixed length of a scripted run. At 200 ms, one unit of `atPermille` is 0.2 ms. */
-export const SCRIPT_LENGTH_MS = [200, 200] as const;
-
-/**
- * Defaults for a profile that runs only its own acts, with no added load, message loss or healing.
- */
-export const SCRIPT_ONLY_DEFAULTS = {
-  matrixRows: [],
-  faults: [],
-  faultCount: [0, 0],
-  scriptOnly: true,
-  heals: false,
-} as const;
 
 /**
  * Returns the settings of a cluster with one protection group, one replica as a failover target,
@@ -43,6 +29,19 @@ export const idleClusterOverrides = (rng: SeededRng): ClusterOverrides => ({
   steadyLoad: false,
   pgclRule: rng.pick(['scl', 'perRecord']),
 });
+
+/**
+ * Defaults for a profile that runs only its own acts, with no added load, message loss or healing.
+ */
+export const SCRIPT_ONLY_DEFAULTS = {
+  overrides: idleClusterOverrides,
+  // At 200 ms, one unit of `atPermille` is 0.2 ms.
+  lengthMs: [200, 200],
+  faults: [],
+  faultCount: [0, 0],
+  scriptOnly: true,
+  heals: false,
+} as const;
 
 export const writerPartitionActs = (hosts: readonly string[], on: boolean): readonly Act[] =>
   hosts.length === 0 ? [] : [{ op: 'partition', from: [INITIAL_WRITER_ID], to: hosts, on }];
@@ -166,8 +165,6 @@ export const DIVERGENCE_PROFILES: readonly FaultProfile[] = [
     id: 'copies-apart',
     title: 'A crash with diverged segments',
     says: 'Each write reaches only some segments, and gossip is blocked. Then the writer and some storage nodes crash.',
-    overrides: idleClusterOverrides,
-    lengthMs: SCRIPT_LENGTH_MS,
     script: divergenceScript(),
   },
   {
@@ -176,7 +173,6 @@ export const DIVERGENCE_PROFILES: readonly FaultProfile[] = [
     title: 'A crash with diverged full and tail segments',
     says: 'Three full and three tail segments diverge, and then the writer crashes.',
     overrides: (rng) => ({ ...idleClusterOverrides(rng), quorumModel: 'full-tail' }),
-    lengthMs: SCRIPT_LENGTH_MS,
     script: divergenceScript(),
   },
   {
@@ -185,7 +181,6 @@ export const DIVERGENCE_PROFILES: readonly FaultProfile[] = [
     title: 'One of two protection groups falls behind',
     says: 'The segments of one protection group diverge while a second, on separate storage nodes, receives every write. Then the writer crashes.',
     overrides: (rng) => ({ ...idleClusterOverrides(rng), groups: 2, hostsPerZone: 4 }),
-    lengthMs: SCRIPT_LENGTH_MS,
     script: divergenceScript(),
   },
   {
@@ -194,7 +189,6 @@ export const DIVERGENCE_PROFILES: readonly FaultProfile[] = [
     title: 'A crash after a diverged segment is replaced',
     says: 'Segments diverge, one of them is replaced, and then the writer crashes.',
     overrides: (rng) => ({ ...idleClusterOverrides(rng), hostsPerZone: 3 }),
-    lengthMs: SCRIPT_LENGTH_MS,
     script: divergenceScript(replaceMember),
   },
   {
@@ -202,8 +196,6 @@ export const DIVERGENCE_PROFILES: readonly FaultProfile[] = [
     id: 'zone-given-up',
     title: 'A crash with diverged segments and a 3 of 4 quorum',
     says: 'Segments diverge, an Availability Zone fails and the write quorum changes to 3 of 4, and then the writer crashes.',
-    overrides: idleClusterOverrides,
-    lengthMs: SCRIPT_LENGTH_MS,
     script: divergenceScript(loseZoneLongTerm),
   },
 ];

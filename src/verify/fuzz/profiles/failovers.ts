@@ -1,5 +1,6 @@
 /** Profiles in which a failover itself meets a fault that never heals. */
 import type { Act } from '../../../sim/aurora/intervention.ts';
+import { selectAllOrdersStatement, sqlAct } from '../../../sim/aurora/script-builders.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import * as f from '../faults.ts';
 import { APPLICATION_PROFILE } from './application.ts';
@@ -18,21 +19,8 @@ const cutFromStorage: f.FaultGenerator = (rng, cluster) => {
 /** Sessions that the background requests do not use, so that each opens a new connection. */
 const NEW_SESSIONS = [105, 106, 107];
 
-const readAtClusterEndpoint = (session: number): Act => ({
-  op: 'sql',
-  session,
-  endpoint: CLUSTER_ENDPOINT,
-  statements: [
-    {
-      kind: 'select',
-      table: { database: 'shop', table: 'orders' },
-      columns: 'all',
-      where: [],
-      limit: 1,
-    },
-  ],
-  text: '',
-});
+const readAtClusterEndpoint = (session: number): Act =>
+  sqlAct(session, CLUSTER_ENDPOINT, { ...selectAllOrdersStatement(), limit: 1 });
 
 export const FAILOVER_PROFILES: readonly FaultProfile[] = [
   {

@@ -1,4 +1,9 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
+import {
+  insertOrdersStatement,
+  selectAllOrdersStatement,
+  sqlAct,
+} from '../../../sim/aurora/script-builders.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import * as f from '../faults.ts';
@@ -14,11 +19,8 @@ const table = { database: 'shop', table: 'orders' } as const;
 const KEY_RANGE = [-3, -1] as const;
 
 const READ_ROWS: Statement = {
-  kind: 'select',
-  table,
-  columns: 'all',
+  ...selectAllOrdersStatement(),
   where: [{ column: 'id', is: '<', value: 0 }],
-  limit: null,
 };
 
 function randomWrite(rng: SeededRng): Statement {
@@ -26,13 +28,7 @@ function randomWrite(rng: SeededRng): Statement {
   if (rng.chancePermille(200))
     return { kind: 'delete', table, where: [{ column: 'id', is: '=', value: key }] };
   const rows = [[key, `knot ${rng.below(1_000)}`]];
-  return {
-    kind: 'insert',
-    table,
-    columns: null,
-    rows,
-    onDuplicate: rng.chancePermille(100) ? [] : 'replace',
-  };
+  return insertOrdersStatement(rows, rng.chancePermille(100) ? [] : 'replace');
 }
 
 /**
@@ -49,19 +45,14 @@ function forwardingSessionActs(rng: SeededRng, replicas: number): readonly Act[]
     ? { kind: 'begin', snapshot: true }
     : { kind: 'begin' };
   const end: Statement = { kind: rng.pick(['commit', 'commit', 'rollback', 'begin'] as const) };
-  const sqlAct = (...statements: Statement[]): Act => ({
-    op: 'sql',
-    session: 120 + sessionIndex,
-    endpoint: `R${1 + (sessionIndex % replicas)}`,
-    statements,
-    text: '',
-  });
+  const submit = (...statements: Statement[]): Act =>
+    sqlAct(120 + sessionIndex, `R${1 + (sessionIndex % replicas)}`, ...statements);
   return [
-    sqlAct(
+    submit(
       { kind: 'set-consistency', level },
       ...(rng.chancePermille(500) ? work : [begin, ...work, end, READ_ROWS]),
     ),
-    sqlAct({ kind: 'rollback' }),
+    submit({ kind: 'rollback' }),
   ];
 }
 
@@ -72,7 +63,6 @@ export const FORWARDING_PROFILE: FaultProfile = {
   id: 'forwarding',
   title: 'Write forwarding',
   says: 'Sessions write through read replicas and read back immediately, at every consistency level, while instances crash, are partitioned, and fail over.',
-  matrixRows: [],
   overrides: (rng) => ({
     source: 'sql',
     replicas: rng.between(1, 3),

@@ -1,4 +1,5 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
+import { sqlAct } from '../../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
@@ -11,18 +12,16 @@ import type { FaultProfile } from './profile.ts';
  * Sends one statement to a random instance. It uses dedicated session IDs, because other sessions
  * may be blocked on a row lock.
  */
-const statementActs = (
+export const statementActs = (
   rng: SeededRng,
   cluster: ClusterConfig,
   statement: Statement,
 ): readonly Act[] => [
-  {
-    op: 'sql',
-    session: rng.between(130, 139),
-    endpoint: rng.pick([INITIAL_WRITER_ID, ...f.allInstanceIds(cluster)]) ?? INITIAL_WRITER_ID,
-    statements: [statement],
-    text: '',
-  },
+  sqlAct(
+    rng.between(130, 139),
+    rng.pick([INITIAL_WRITER_ID, ...f.allInstanceIds(cluster)]),
+    statement,
+  ),
 ];
 
 function randomDisks(rng: SeededRng, cluster: ClusterConfig): DiskFaultTarget {
@@ -58,7 +57,6 @@ export const FAULT_INJECTION_PROFILE: FaultProfile = {
   id: 'injection',
   title: 'Fault injection queries',
   says: 'ALTER SYSTEM queries crash instances and fail disks and read replicas for a second, during segment repairs and failovers.',
-  matrixRows: [],
   overrides: (rng) => ({ source: 'sql', detectsFailures: rng.chancePermille(700) }),
   faults: [
     simulateFailureQuery,

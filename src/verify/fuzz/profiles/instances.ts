@@ -1,14 +1,9 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
+import { partitionAct } from '../../../sim/aurora/script-builders.ts';
 import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import * as f from '../faults.ts';
-import type { FaultProfile } from './profile.ts';
-import {
-  actsAtPermille,
-  crashActs,
-  failSegmentHosts,
-  NO_OVERRIDES,
-  type PermilleTimedActs,
-} from './profile-helpers.ts';
+import type { FaultProfile, PermilleTimedActs } from './profile.ts';
+import { actsAtPermille, crashActs, failSegmentHosts, NO_OVERRIDES } from './profile-helpers.ts';
 
 /** Profiles for failures of the writer and the replicas (rows F9 to F12 of the fault matrix). */
 export const INSTANCE_PROFILES: readonly FaultProfile[] = [
@@ -18,9 +13,7 @@ export const INSTANCE_PROFILES: readonly FaultProfile[] = [
     says: 'The writer and its successors crash, sometimes in the middle of crash recovery.',
     matrixRows: ['F9'],
     overrides: (rng) => ({ detectsFailures: rng.chancePermille(700) }),
-    script: (rng) => [
-      { atPermille: rng.between(150, 500), act: { op: 'crash', target: INITIAL_WRITER_ID } },
-    ],
+    script: (rng) => actsAtPermille(rng.between(150, 500), crashActs([INITIAL_WRITER_ID])),
     faults: [
       f.crashRandomInstance,
       f.crashRandomInstance,
@@ -49,7 +42,7 @@ export const INSTANCE_PROFILES: readonly FaultProfile[] = [
       const hosts = f.storageHostIds(cluster);
       return [
         ...actsAtPermille(first, crashActs(rng.sample(hosts, rng.below(3)))),
-        ...actsAtPermille(first, [{ op: 'crash', target: INITIAL_WRITER_ID }]),
+        ...actsAtPermille(first, crashActs([INITIAL_WRITER_ID])),
         ...actsAtPermille(first + rng.between(50, 300), [
           { op: 'restore', target: INITIAL_WRITER_ID },
         ]),
@@ -57,9 +50,7 @@ export const INSTANCE_PROFILES: readonly FaultProfile[] = [
           first + rng.between(300, 450),
           crashActs(rng.sample(hosts, rng.below(3))),
         ),
-        ...actsAtPermille(first + rng.between(300, 490), [
-          { op: 'crash', target: INITIAL_WRITER_ID },
-        ]),
+        ...actsAtPermille(first + rng.between(300, 490), crashActs([INITIAL_WRITER_ID])),
       ];
     },
     faults: [
@@ -97,12 +88,7 @@ export const INSTANCE_PROFILES: readonly FaultProfile[] = [
       const hosts = f.storageHostIds(cluster);
       const restoreActs = hosts.map((target): Act => ({ op: 'restore', target }));
       // Usually block gossip, which would otherwise fill the gaps before crash recovery starts.
-      const blockGossip: Act = {
-        op: 'partition',
-        from: hosts,
-        to: hosts,
-        on: rng.chancePermille(700),
-      };
+      const blockGossip = partitionAct(hosts, hosts, rng.chancePermille(700));
       return [
         { atPermille: 0, act: blockGossip },
         ...crashAt(first),

@@ -12,7 +12,6 @@ export const WRITER_PATCH_PROFILE: FaultProfile = {
   id: 'writer-patch',
   title: 'The writer is patched',
   says: 'The writer is patched under load, and may crash, be partitioned, or fail over during the patch.',
-  matrixRows: [],
   overrides: (rng) => ({
     detectsFailures: rng.chancePermille(700),
     perSecond: rng.pick([50, 200]),
@@ -23,14 +22,12 @@ export const WRITER_PATCH_PROFILE: FaultProfile = {
     { atPermille: rng.between(20, 300), act: { op: 'patch', target: INITIAL_WRITER_ID } },
   ],
   faults: [
-    ...[
-      patchWriter,
-      patchWriter,
-      f.crashRandomInstance,
-      f.restoreRandomInstance,
-      f.promoteReplica,
-      f.toggleControlPlane,
-    ],
+    patchWriter,
+    patchWriter,
+    f.crashRandomInstance,
+    f.restoreRandomInstance,
+    f.promoteReplica,
+    f.toggleControlPlane,
     ...[f.toggleIsolation(() => [INITIAL_WRITER_ID]), f.crashHost, f.setMessageLoss],
   ],
   faultCount: [0, 6],

@@ -44,22 +44,18 @@ export const addInstance: f.FaultGenerator = (rng) => [
 ];
 
 const TRANSIENT_FAULTS: readonly f.FaultGenerator[] = [
-  ...[
-    f.crashHost,
-    f.crashRandomInstance,
-    f.promoteReplica,
-    f.replaceSegment,
-    f.toggleControlPlane,
-    f.growVolume,
-  ],
-  ...[
-    f.setMessageLoss,
-    f.setMessageDuplication,
-    f.dropNextMessage,
-    f.toggleSlowNode,
-    f.partitionNetwork,
-    addInstance,
-  ],
+  f.crashHost,
+  f.crashRandomInstance,
+  f.promoteReplica,
+  f.replaceSegment,
+  f.toggleControlPlane,
+  f.growVolume,
+  f.setMessageLoss,
+  f.setMessageDuplication,
+  f.dropNextMessage,
+  f.toggleSlowNode,
+  f.partitionNetwork,
+  addInstance,
 ];
 
 /**

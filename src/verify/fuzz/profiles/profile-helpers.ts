@@ -4,9 +4,7 @@ import { AZS, initialHostOf, SLOTS, type Slot } from '../../../sim/aurora/volume
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import * as f from '../faults.ts';
 import type { SeededRng } from '../seeded-rng.ts';
-import type { FaultProfile } from './profile.ts';
-
-export type PermilleTimedActs = readonly { readonly atPermille: number; readonly act: Act }[];
+import type { FaultProfile, PermilleTimedActs } from './profile.ts';
 
 /** Returns the storage nodes that initially hold the given slots of a random protection group. */
 function hostsOfSlots(

@@ -18,6 +18,8 @@ export const INVARIANTS_BROKEN_BY_DATA_LOSS: readonly string[] = [
   ...RULES_REQUIRING_DURABILITY,
 ];
 
+export type PermilleTimedActs = readonly { readonly atPermille: number; readonly act: Act }[];
+
 /**
  * A class of fuzz schedules: the cluster settings, the faults to inject, and the guarantees that
  * must still hold.
@@ -29,7 +31,7 @@ export interface FaultProfile {
   /**
    * The rows of the fault matrix (see docs/verification.md) that this profile covers, such as `F9`.
    */
-  readonly matrixRows: readonly string[];
+  readonly matrixRows?: readonly string[];
   readonly overrides: (rng: SeededRng) => ClusterOverrides;
   /** The faults to pick from at random. Listing a fault more than once increases its weight. */
   readonly faults: readonly FaultGenerator[];
@@ -41,10 +43,7 @@ export interface FaultProfile {
    * Generates acts that every schedule includes. `atPermille` is an act's time, in thousandths of
    * the fault phase.
    */
-  readonly script?: (
-    rng: SeededRng,
-    cluster: ClusterConfig,
-  ) => readonly { readonly atPermille: number; readonly act: Act }[];
+  readonly script?: (rng: SeededRng, cluster: ClusterConfig) => PermilleTimedActs;
   /**
    * Generates faults that are never healed. If set, liveness property L6 is required instead of L1
    * to L5.

@@ -1,4 +1,5 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
+import { partitionAct } from '../../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import {
   CONTROL_PLANE_ID,
@@ -14,8 +15,8 @@ import type { ActorId } from '../../../sim/engine/effect.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import * as f from '../faults.ts';
 import type { SeededRng } from '../seeded-rng.ts';
-import type { FaultProfile } from './profile.ts';
-import { actsAtPermille, type PermilleTimedActs } from './profile-helpers.ts';
+import type { FaultProfile, PermilleTimedActs } from './profile.ts';
+import { actsAtPermille } from './profile-helpers.ts';
 
 const RARE_TIMINGS_PROFILE: FaultProfile = {
   id: 'odd-moments',
@@ -94,12 +95,10 @@ function oneWayPartitionScript(rng: SeededRng, { hostsPerZone }: ClusterConfig):
   const target = segmentId(0, slot);
   return [
     ...actsAtPermille(100, [
-      { op: 'partition', from: hosts, to: [CONTROL_PLANE_ID], on: true },
+      partitionAct(hosts, [CONTROL_PLANE_ID], true),
       { op: 'replace', target, reason: 'hot' },
     ]),
-    ...actsAtPermille(rng.between(700, 950), [
-      { op: 'partition', from: hosts, to: [CONTROL_PLANE_ID], on: false },
-    ]),
+    ...actsAtPermille(rng.between(700, 950), [partitionAct(hosts, [CONTROL_PLANE_ID], false)]),
   ];
 }
 

@@ -1,4 +1,5 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
+import { insertOrdersStatement, sqlAct } from '../../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
@@ -28,7 +29,7 @@ function replicaSessionActs(
   const replicas = f.replicaIds(cluster);
   const index = rng.below(3);
   const endpoint = replicas[index % replicas.length] ?? CLUSTER_ENDPOINT;
-  return [{ op: 'sql', session: 140 + index, endpoint, statements, text: '' }];
+  return [sqlAct(140 + index, endpoint, ...statements)];
 }
 
 const beginReading: f.FaultGenerator = (rng, cluster) =>
@@ -44,13 +45,7 @@ const beginForwarding: f.FaultGenerator = (rng, cluster) =>
     { kind: 'set-consistency', level: 'session' },
     { kind: 'begin' },
     SCAN,
-    {
-      kind: 'insert',
-      table,
-      columns: null,
-      rows: [[rng.below(9), 'knot']],
-      onDuplicate: 'replace',
-    },
+    insertOrdersStatement([[rng.below(9), 'knot']], 'replace'),
   ]);
 
 const continueTransaction: f.FaultGenerator = (rng, cluster) =>
@@ -63,16 +58,13 @@ const randomDdl: f.FaultGenerator = (rng) => {
   const statement: Statement = rng.chancePermille(800)
     ? { kind: 'alter-table', name: table, add: [column] }
     : { kind: 'truncate-table', name: table };
-  return [
-    { op: 'sql', session: 143, endpoint: CLUSTER_ENDPOINT, statements: [statement], text: '' },
-  ];
+  return [sqlAct(143, CLUSTER_ENDPOINT, statement)];
 };
 
 export const REPLICA_SESSIONS_PROFILE: FaultProfile = {
   id: 'replica-sessions',
   title: 'Transactions on replicas',
   says: 'Transactions on replicas read at both isolation levels and forward writes, while the writer runs DDL and instances fail.',
-  matrixRows: [],
   overrides: (rng) => ({ source: 'sql', detectsFailures: rng.chancePermille(300), perSecond: 100 }),
   lengthMs: [100, 300],
   faults: [

@@ -1,7 +1,6 @@
-import type { Act } from '../../../sim/aurora/intervention.ts';
+import { selectAllOrdersStatement, sqlAct } from '../../../sim/aurora/script-builders.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
-import type { ActorId } from '../../../sim/engine/effect.ts';
 import * as f from '../faults.ts';
 import type { SeededRng } from '../seeded-rng.ts';
 import type { FaultProfile } from './profile.ts';
@@ -11,21 +10,13 @@ const table = { database: 'shop', table: 'orders' };
 /** The list is short so that statements often refer to a column that already exists. */
 const COLUMNS = ['a', 'b', 'c', 'd'] as const;
 
-const sqlAct = (session: number, endpoint: ActorId, statements: readonly Statement[]): Act => ({
-  op: 'sql',
-  session,
-  endpoint,
-  statements,
-  text: '',
-});
-
 const addColumns: f.FaultGenerator = (rng) => {
   const add = Array.from({ length: rng.pick([1, 1, 2]) }, () => ({
     name: rng.pick(COLUMNS),
     type: { kind: 'int' } as const,
     ...rng.pick([{ notNull: false }, { notNull: true, default: rng.below(9) }]),
   }));
-  return [sqlAct(108, CLUSTER_ENDPOINT, [{ kind: 'alter-table', name: table, add }])];
+  return [sqlAct(108, CLUSTER_ENDPOINT, { kind: 'alter-table', name: table, add })];
 };
 
 function randomWrite(rng: SeededRng): Statement {
@@ -45,18 +36,20 @@ function randomWrite(rng: SeededRng): Statement {
   ]);
 }
 
-const SELECT_ALL: Statement = { kind: 'select', table, columns: 'all', where: [], limit: null };
+const SELECT_ALL = selectAllOrdersStatement();
 
 /** Runs a write transaction concurrently with an ALTER TABLE. */
 const writeDuringAlter: f.FaultGenerator = (rng, cluster) => [
-  sqlAct(rng.between(109, 110), CLUSTER_ENDPOINT, [
+  sqlAct(
+    rng.between(109, 110),
+    CLUSTER_ENDPOINT,
     { kind: 'begin' },
     randomWrite(rng),
     SELECT_ALL,
     randomWrite(rng),
     SELECT_ALL,
     { kind: rng.pick(['commit', 'rollback']) },
-  ]),
+  ),
   ...addColumns(rng, cluster),
 ];
 
@@ -66,18 +59,19 @@ const writeDuringAlter: f.FaultGenerator = (rng, cluster) => [
  */
 const readOnEveryInstance: f.FaultGenerator = (rng, cluster) =>
   [CLUSTER_ENDPOINT, ...f.replicaIds(cluster)].map((endpoint, i) =>
-    sqlAct(111 + i, endpoint, [
+    sqlAct(
+      111 + i,
+      endpoint,
       SELECT_ALL,
       { kind: rng.pick(['begin', 'begin', 'commit']) },
       SELECT_ALL,
-    ]),
+    ),
   );
 
 export const SCHEMA_CHANGE_PROFILE: FaultProfile = {
   id: 'schemas',
   title: 'Columns are added',
   says: 'ALTER TABLE adds columns to the workload’s table during open transactions, long reads, and crashes.',
-  matrixRows: [],
   overrides: (rng) => ({ source: 'sql', cachePages: rng.between(16, 60) }),
   faults: [
     addColumns,

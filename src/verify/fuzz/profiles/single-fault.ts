@@ -1,12 +1,13 @@
 import { millis } from '../../../sim/engine/time.ts';
 import { isProgressGuaranteed, listSingleFaults } from '../../commit-stalls/single-faults.ts';
+import { SCRIPT_ONLY_DEFAULTS } from './divergence.ts';
 import type { FaultProfile } from './profile.ts';
 
 export const SINGLE_FAULT_PROFILE: FaultProfile = {
+  ...SCRIPT_ONLY_DEFAULTS,
   id: 'single-fault',
   title: 'One fault that spares the writer',
   says: 'One storage node, read replica, or Availability Zone fails permanently, the control plane is down, or a read view stays open. Commits must not stall.',
-  matrixRows: [],
   overrides: (rng) => ({
     steadyLoad: true,
     // If slow disk operations were more frequent than this, the workload alone would saturate the
@@ -28,9 +29,5 @@ export const SINGLE_FAULT_PROFILE: FaultProfile = {
     const atPermille = rng.between(0, 200);
     return acts.map((act) => ({ atPermille, act }));
   },
-  faults: [],
-  faultCount: [0, 0],
-  scriptOnly: true,
-  heals: false,
   boundsCommitStalls: true,
 };

@@ -1,3 +1,4 @@
+import { sqlAct } from '../../../sim/aurora/script-builders.ts';
 import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import * as f from '../faults.ts';
@@ -50,20 +51,13 @@ const churnTables: f.FaultGenerator = (rng, cluster) => {
   const selects = statements.filter(({ kind }) => kind === 'select');
   const begin: Statement = { kind: 'begin' };
   return [
-    {
-      op: 'sql',
-      session: rng.between(108, 110),
-      endpoint: INITIAL_WRITER_ID,
-      statements: [...TABLE_NAMES.map(createTable), ...statements],
-      text: '',
-    },
-    {
-      op: 'sql',
-      session: rng.between(111, 112),
-      endpoint: readEndpoint,
-      statements: [begin, ...selects, ...selects],
-      text: '',
-    },
+    sqlAct(
+      rng.between(108, 110),
+      INITIAL_WRITER_ID,
+      ...TABLE_NAMES.map(createTable),
+      ...statements,
+    ),
+    sqlAct(rng.between(111, 112), readEndpoint, begin, ...selects, ...selects),
   ];
 };
 
@@ -71,7 +65,6 @@ export const TABLE_DDL_PROFILE: FaultProfile = {
   id: 'tables',
   title: 'Tables are dropped and recreated',
   says: 'Tables are dropped, truncated, and recreated under load, with writer crashes in between.',
-  matrixRows: [],
   overrides: (rng) => ({ source: 'sql', cachePages: rng.between(16, 60) }),
   faults: [
     churnTables,

@@ -1,4 +1,9 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
+import {
+  partitionAct,
+  selectAllOrdersStatement,
+  sqlAct,
+} from '../../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import {
   AZS,
@@ -9,7 +14,6 @@ import {
   SLOTS,
   segmentId,
 } from '../../../sim/aurora/volume/topology.ts';
-import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import * as f from '../faults.ts';
 import { randomRequest } from '../requests.ts';
@@ -17,12 +21,11 @@ import type { SeededRng } from '../seeded-rng.ts';
 import {
   DIVERGENCE_PROFILES,
   idleClusterOverrides,
-  SCRIPT_LENGTH_MS,
   SCRIPT_ONLY_DEFAULTS,
   writerPartitionActs,
 } from './divergence.ts';
-import type { FaultProfile } from './profile.ts';
-import { actsAtPermille, type PermilleTimedActs } from './profile-helpers.ts';
+import type { FaultProfile, PermilleTimedActs } from './profile.ts';
+import { actsAtPermille } from './profile-helpers.ts';
 
 /** Drops the next message to some segments, then writes. The fault needs no healing. */
 function dropOneMessageScript(rng: SeededRng): PermilleTimedActs {
@@ -39,9 +42,7 @@ function oldWriterScript(rng: SeededRng): PermilleTimedActs {
     actsAtPermille(rng.between(60, 320), [{ op: 'write', count: rng.between(1, 3) }]),
   );
   return [
-    ...actsAtPermille(rng.between(5, 20), [
-      { op: 'partition', from: [INITIAL_WRITER_ID], to: [CONTROL_PLANE_ID], on: true },
-    ]),
+    ...actsAtPermille(rng.between(5, 20), [partitionAct([INITIAL_WRITER_ID], [CONTROL_PLANE_ID])]),
     ...writes.flat(),
   ];
 }
@@ -56,36 +57,13 @@ function blackoutScript(rng: SeededRng): PermilleTimedActs {
   );
 }
 
-const OPEN_READ_STATEMENTS: readonly Statement[] = [
-  { kind: 'begin' },
-  {
-    kind: 'select',
-    table: { database: 'shop', table: 'orders' },
-    columns: 'all',
-    where: [],
-    limit: null,
-  },
-];
-
 /**
  * Generates up to two faults that delay garbage collection, each with a 50% chance: a read
  * transaction left open on a replica, and an unreachable object store.
  */
 function delayGcScript(rng: SeededRng, cluster: ClusterConfig): PermilleTimedActs {
-  const partitionStore: Act = {
-    op: 'partition',
-    from: f.storageHostIds(cluster),
-    to: [OBJECT_STORE_ID],
-    on: true,
-  };
-  const endpoint = replicaId(0);
-  const openRead: Act = {
-    op: 'sql',
-    session: 105,
-    endpoint,
-    statements: OPEN_READ_STATEMENTS,
-    text: '',
-  };
+  const partitionStore = partitionAct(f.storageHostIds(cluster), [OBJECT_STORE_ID]);
+  const openRead = sqlAct(105, replicaId(0), { kind: 'begin' }, selectAllOrdersStatement());
   return [partitionStore, openRead].flatMap((act) =>
     rng.chancePermille(500) ? actsAtPermille(rng.between(20, 600), [act]) : [],
   );
@@ -115,7 +93,6 @@ export const TARGETED_PROFILES: readonly FaultProfile[] = [
       groups: rng.between(1, 2),
       detectsFailures: false,
     }),
-    lengthMs: SCRIPT_LENGTH_MS,
     recoveryTimeoutUs: millis(2_000),
     heals: true,
     script: dropOneMessageScript,
@@ -125,8 +102,6 @@ export const TARGETED_PROFILES: readonly FaultProfile[] = [
     id: 'old-writer',
     title: 'Clients keep using an old writer',
     says: 'The control plane loses contact with the writer and fails over, while clients keep writing to the old one.',
-    overrides: idleClusterOverrides,
-    lengthMs: SCRIPT_LENGTH_MS,
     script: oldWriterScript,
   },
   {
@@ -140,7 +115,6 @@ export const TARGETED_PROFILES: readonly FaultProfile[] = [
       perSecond: 1_200,
       readPermille: 0,
     }),
-    lengthMs: SCRIPT_LENGTH_MS,
     script: blackoutScript,
   },
   {

@@ -1,4 +1,5 @@
 import type { Act } from '../../../../sim/aurora/intervention.ts';
+import { sqlAct } from '../../../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../../../sim/aurora/settings/config.ts';
 import { INITIAL_WRITER_ID, zoneOfInstance } from '../../../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../../../sim/engine/effect.ts';
@@ -61,24 +62,20 @@ export const crashWriterZone: Disruption = (_, { deployment }) => {
 
 export const alterSystemCrash: Disruption = (rng) => {
   const what = rng.pick(['instance', 'dispatcher', 'node'] as const);
-  const statements = [{ kind: 'system', does: 'crash', what } as const];
-  return {
-    start: [
-      { op: 'sql', session: ADMIN_SESSION, endpoint: INITIAL_WRITER_ID, statements, text: '' },
-    ],
-    end: [],
-  };
+  const crash = sqlAct(ADMIN_SESSION, INITIAL_WRITER_ID, { kind: 'system', does: 'crash', what });
+  return { start: [crash], end: [] };
 };
 
 /** Tries to kill one or two of the users' connections on every instance. */
 export const killConnections: Disruption = (rng, cluster) => {
   const victims = Array.from({ length: rng.between(1, 2) }, () => rng.between(101, 104));
-  const start = f.allInstanceIds(cluster).flatMap((endpoint, i) =>
-    victims.map((connection): Act => {
-      const statements = [{ kind: 'system', does: 'kill', connection } as const];
-      return { op: 'sql', session: FIRST_OPERATOR_SESSION + i, endpoint, statements, text: '' };
-    }),
-  );
+  const start = f
+    .allInstanceIds(cluster)
+    .flatMap((endpoint, i) =>
+      victims.map((connection) =>
+        sqlAct(FIRST_OPERATOR_SESSION + i, endpoint, { kind: 'system', does: 'kill', connection }),
+      ),
+    );
   return { start, end: [] };
 };
 

@@ -1,3 +1,4 @@
+import { selectAllOrdersStatement } from '../../../../sim/aurora/script-builders.ts';
 import type { Statement } from '../../../../sim/database/statements/statement.ts';
 import type { SeededRng } from '../../seeded-rng.ts';
 
@@ -11,11 +12,8 @@ const MAX_KEY = 6;
 
 /** Reads every row that the sessions write. */
 export const SELECT_ALL_SESSION_ROWS: Statement = {
-  kind: 'select',
-  table,
-  columns: 'all',
+  ...selectAllOrdersStatement(),
   where: [{ column: 'id', is: '<=', value: MAX_KEY }],
-  limit: null,
 };
 
 /** Generates a write with a nearly unique value, so that a read reveals which write it saw. */

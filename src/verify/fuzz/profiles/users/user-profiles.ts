@@ -7,6 +7,7 @@
  */
 
 import type { Act } from '../../../../sim/aurora/intervention.ts';
+import { sqlAct } from '../../../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../../../sim/aurora/settings/config.ts';
 import { CLUSTER_ENDPOINT, INITIAL_WRITER_ID } from '../../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../../sim/database/statements/statement.ts';
@@ -15,8 +16,8 @@ import { seconds } from '../../../../sim/engine/time.ts';
 import type { ClusterOverrides } from '../../cluster.ts';
 import * as f from '../../faults.ts';
 import type { SeededRng } from '../../seeded-rng.ts';
-import type { FaultProfile } from '../profile.ts';
-import { actsAtPermille, type PermilleTimedActs } from '../profile-helpers.ts';
+import type { FaultProfile, PermilleTimedActs } from '../profile.ts';
+import { actsAtPermille } from '../profile-helpers.ts';
 import * as d from './disruptions.ts';
 import {
   forwardingScript,
@@ -60,14 +61,6 @@ const forwardingUser: UserGenerator = (rng, cluster) => [
   rng.pick(f.replicaIds(cluster)) ?? INITIAL_WRITER_ID,
   forwardingScript(rng),
 ];
-
-const sqlAct = (session: number, endpoint: ActorId, statement: Statement): Act => ({
-  op: 'sql',
-  session,
-  endpoint,
-  statements: [statement],
-  text: '',
-});
 
 /**
  * Generates the acts of one user's session. Each statement is a separate act, so an error does not
@@ -129,13 +122,12 @@ function finalReads(cluster: ClusterConfig): PermilleTimedActs {
   return [...actsAtMs(FINAL_READS_MS, reads), ...actsAtMs(LENGTH_MS, reads.slice(0, 1))];
 }
 
-interface UserProfileSpec {
+interface UserProfileSpec extends Pick<FaultProfile, 'id' | 'title' | 'says' | 'overrides'> {
   readonly users: readonly [UserGenerator, ...UserGenerator[]];
   /** One of these faults occurs while transactions are open. */
   readonly firstFaults: readonly [d.Disruption, ...d.Disruption[]];
   /** In 40% of runs, one of these faults also occurs. */
   readonly secondFaults: readonly [d.Disruption, ...d.Disruption[]];
-  readonly overrides: (rng: SeededRng) => ClusterOverrides;
 }
 
 /** The smallest possible cluster, with no workload and infrequent backups and scrubbing. */
@@ -149,12 +141,14 @@ const QUIET_CLUSTER: ClusterOverrides = {
   scrubEveryUs: seconds(5),
 };
 
-const createUserProfile = (
-  text: Pick<FaultProfile, 'id' | 'title' | 'says'>,
-  { users, firstFaults, secondFaults, overrides }: UserProfileSpec,
-): FaultProfile => ({
+const createUserProfile = ({
+  users,
+  firstFaults,
+  secondFaults,
+  overrides,
+  ...text
+}: UserProfileSpec): FaultProfile => ({
   ...text,
-  matrixRows: [],
   overrides: (rng) => ({ ...QUIET_CLUSTER, ...overrides(rng) }),
   scriptOnly: true,
   lengthMs: [LENGTH_MS, LENGTH_MS],
@@ -190,81 +184,61 @@ const FORWARDING_FAULTS = [
 ] as const;
 
 export const USER_SESSION_PROFILES: readonly FaultProfile[] = [
-  createUserProfile(
-    {
-      id: 'user-failover',
-      title: 'Open transactions across a failover',
-      says: 'Sessions have transactions open while the writer is demoted, crashes, restarts, is partitioned, or loses its Availability Zone.',
-    },
-    {
-      users: [clusterEndpointUser, clusterEndpointUser, firstWriterUser, readingUser],
-      firstFaults: FAILOVERS,
-      secondFaults: [d.failOverToReplica, d.crashAndRestoreReplica, ...FAILOVERS],
-      overrides: (rng) => ({
-        replicas: rng.between(1, 2),
-        detectsFailures: rng.chancePermille(500),
-      }),
-    },
-  ),
-  createUserProfile(
-    {
-      id: 'user-forwarding',
-      title: 'Open transactions through a replica',
-      says: 'Sessions forward transactions at each consistency level while replies are lost and either instance fails.',
-    },
-    {
-      users: [forwardingUser, forwardingUser, clusterEndpointUser, readingUser],
-      firstFaults: FORWARDING_FAULTS,
-      secondFaults: FORWARDING_FAULTS,
-      overrides: (rng) => ({
-        replicas: rng.between(1, 2),
-        detectsFailures: rng.chancePermille(300),
-      }),
-    },
-  ),
-  createUserProfile(
-    {
-      id: 'user-patch',
-      title: 'Open transactions during a writer patch',
-      says: 'The writer is patched while sessions are in transactions, and sometimes fails before the patch is done.',
-    },
-    {
-      users: [clusterEndpointUser, firstWriterUser, forwardingUser, readingUser],
-      firstFaults: [d.patchWriter],
-      secondFaults: [d.patchWriter, ...FAILOVERS],
-      overrides: (rng) => ({
-        replicas: rng.between(0, 2),
-        detectsFailures: rng.chancePermille(400),
-      }),
-    },
-  ),
-  createUserProfile(
-    {
-      id: 'user-no-replicas',
-      title: 'Open transactions without replicas',
-      says: 'The only instance fails while sessions have transactions open, and restarts or is replaced by a new one.',
-    },
-    {
-      users: [clusterEndpointUser, clusterEndpointUser, firstWriterUser, readingUser],
-      firstFaults: WRITER_FAULTS,
-      secondFaults: [d.patchWriter, ...FAILOVERS],
-      overrides: (rng) => ({ replicas: 0, detectsFailures: rng.chancePermille(600) }),
-    },
-  ),
-  createUserProfile(
-    {
-      id: 'user-kill',
-      title: 'Open transactions that an operator kills',
-      says: 'An operator ends connections with mysql.rds_kill while they run statements, commit or forward writes, and instances fail.',
-    },
-    {
-      users: [clusterEndpointUser, firstWriterUser, forwardingUser, readingUser],
-      firstFaults: [d.killConnections],
-      secondFaults: [d.killConnections, d.killConnections, d.patchWriter, ...FORWARDING_FAULTS],
-      overrides: (rng) => ({
-        replicas: rng.between(1, 2),
-        detectsFailures: rng.chancePermille(300),
-      }),
-    },
-  ),
+  createUserProfile({
+    id: 'user-failover',
+    title: 'Open transactions across a failover',
+    says: 'Sessions have transactions open while the writer is demoted, crashes, restarts, is partitioned, or loses its Availability Zone.',
+    users: [clusterEndpointUser, clusterEndpointUser, firstWriterUser, readingUser],
+    firstFaults: FAILOVERS,
+    secondFaults: [d.failOverToReplica, d.crashAndRestoreReplica, ...FAILOVERS],
+    overrides: (rng) => ({
+      replicas: rng.between(1, 2),
+      detectsFailures: rng.chancePermille(500),
+    }),
+  }),
+  createUserProfile({
+    id: 'user-forwarding',
+    title: 'Open transactions through a replica',
+    says: 'Sessions forward transactions at each consistency level while replies are lost and either instance fails.',
+    users: [forwardingUser, forwardingUser, clusterEndpointUser, readingUser],
+    firstFaults: FORWARDING_FAULTS,
+    secondFaults: FORWARDING_FAULTS,
+    overrides: (rng) => ({
+      replicas: rng.between(1, 2),
+      detectsFailures: rng.chancePermille(300),
+    }),
+  }),
+  createUserProfile({
+    id: 'user-patch',
+    title: 'Open transactions during a writer patch',
+    says: 'The writer is patched while sessions are in transactions, and sometimes fails before the patch is done.',
+    users: [clusterEndpointUser, firstWriterUser, forwardingUser, readingUser],
+    firstFaults: [d.patchWriter],
+    secondFaults: [d.patchWriter, ...FAILOVERS],
+    overrides: (rng) => ({
+      replicas: rng.between(0, 2),
+      detectsFailures: rng.chancePermille(400),
+    }),
+  }),
+  createUserProfile({
+    id: 'user-no-replicas',
+    title: 'Open transactions without replicas',
+    says: 'The only instance fails while sessions have transactions open, and restarts or is replaced by a new one.',
+    users: [clusterEndpointUser, clusterEndpointUser, firstWriterUser, readingUser],
+    firstFaults: WRITER_FAULTS,
+    secondFaults: [d.patchWriter, ...FAILOVERS],
+    overrides: (rng) => ({ replicas: 0, detectsFailures: rng.chancePermille(600) }),
+  }),
+  createUserProfile({
+    id: 'user-kill',
+    title: 'Open transactions that an operator kills',
+    says: 'An operator ends connections with mysql.rds_kill while they run statements, commit or forward writes, and instances fail.',
+    users: [clusterEndpointUser, firstWriterUser, forwardingUser, readingUser],
+    firstFaults: [d.killConnections],
+    secondFaults: [d.killConnections, d.killConnections, d.patchWriter, ...FORWARDING_FAULTS],
+    overrides: (rng) => ({
+      replicas: rng.between(1, 2),
+      detectsFailures: rng.chancePermille(300),
+    }),
+  }),
 ];

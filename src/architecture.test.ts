@@ -12,10 +12,18 @@
  * This test parses the sources itself because import-lint plugins do not support the TypeScript
  * compiler in use, and report success on files that they cannot read.
  */
-import { readdirSync,readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
-import { describe,expect,it } from 'vitest';
-import { globalsUsedBy,identifierName,importOf,importsOf,type ModuleImport,parseSource,type SyntaxNode } from './syntax.testkit.ts';
+import { describe, expect, it } from 'vitest';
+import {
+  globalsUsedBy,
+  identifierName,
+  importOf,
+  importsOf,
+  type ModuleImport,
+  parseSource,
+  type SyntaxNode,
+} from './syntax.testkit.ts';
 
 interface Layer {
   /**
@@ -255,12 +263,15 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['app', 'scenario', 'verify', 'sim/aurora', 'sim/engine', 'node:', 'vite'],
   },
   'node/cli': {
-imports: ['analysis/experiments',
+    imports: [
+      'analysis/experiments',
       'analysis/operations',
       'lessons',
       'scenario',
       'status/cluster',
-      'verify', ...model, 'd3-array',
+      'verify',
+      ...model,
+      'd3-array',
       'node:',
       '@commander-js/extra-typings',
     ],

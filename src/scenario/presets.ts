@@ -1,3 +1,4 @@
+import { SIX_NODE_VOLUME } from '../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
 import { millis, seconds } from '../sim/engine/time.ts';
 import { BASE_CONFIG, IDLE_CONFIG, LIGHT_WORKLOAD } from './demonstrations/base-config.ts';
@@ -103,9 +104,7 @@ export const PRESETS: readonly [Scenario, ...Scenario[]] = [
     says: 'Each transaction writes one redo record, 20 times per second, with no faults. Commit latency is then the time until the fourth ack.',
     config: {
       source: 'records',
-      groups: 1,
-      pagesPerGroup: 31,
-      hostsPerZone: 2,
+      ...SIX_NODE_VOLUME,
       replicas: 0,
       connections: 1,
       workload: { ...LIGHT_WORKLOAD, perSecond: 20, readPermille: 0, skewPermille: 0 },

@@ -1,4 +1,4 @@
-import { beforeEach,expect,it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { createMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { endOfInstant, millis, START_POSITION } from '../../sim/engine/time.ts';
@@ -29,8 +29,10 @@ const seek = (ms: number): void => {
 function recomputedCommitCount(): number {
   const timeline = createMysqlTimeline(player.run());
   timeline.seek(endOfInstant(player.shownUs()));
-  const notes = timeline.eventsBetween(START_POSITION, timeline.position).flatMap((event) => event.notes);
-return notes.filter(({ type }) => type === 'commit-returned').length;
+  const notes = timeline
+    .eventsBetween(START_POSITION, timeline.position)
+    .flatMap((event) => event.notes);
+  return notes.filter(({ type }) => type === 'commit-returned').length;
 }
 
 it('computes only while it has a subscriber', () => {
@@ -87,11 +89,13 @@ it('forks when the run forks, and reverts on undo', () => {
 });
 
 it('reports that writes stop while a volume of the standby is down', () => {
-subscribe(); seek(60);
-player.intervene({ op: 'crash', target: 'B1' }); seek(100);
-expect(mirrored.view()).toEqual({ isStopped: true, isReadable: true });
-seek(30);
-expect(mirrored.view()).toEqual({ isStopped: false, isReadable: true });
+  subscribe();
+  seek(60);
+  player.intervene({ op: 'crash', target: 'B1' });
+  seek(100);
+  expect(mirrored.view()).toEqual({ isStopped: true, isReadable: true });
+  seek(30);
+  expect(mirrored.view()).toEqual({ isStopped: false, isReadable: true });
 });
 
 it('restarts when a run with another seed is opened', () => {

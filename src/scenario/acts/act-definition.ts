@@ -113,23 +113,24 @@ export type ActDefinitions = {
 export const notRunningReason = (view: ClusterView, node: NodeOrInstanceView): string =>
   `${currentDisplayName(view, node.id)} is ${nodeStatus(node).label}.`;
 
-export const enabledAction = (title: string, act: Act, on = false): Action => ({
-  title,
-  act,
-  on,
-  reason: null,
-});
+export const enabledAction = (title: string, act: Act, on = false): Action =>
+  createAction({ title, act, on });
 
-export const disabledAction = (title: string, reason: string, on = false): Action => ({
-  title,
+export const disabledAction = (title: string, reason: string, on = false): Action =>
+  createAction({ title, act: null, reason, on });
+
+/** Returns an action that is enabled unless `reason` says why it cannot be applied. */
+export const createAction = ({
+  act,
+  reason = null,
+  on = false,
+  ...text
+}: Partial<Action> & Pick<Action, 'title' | 'act'>): Action => ({
+  ...text,
+  act: reason === null ? act : null,
   reason,
   on,
-  act: null,
 });
-
-/** Disables an action with the given reason. Returns the action unchanged if the reason is null. */
-export const disableIfBlocked = (reason: string | null, action: Action): Action =>
-  reason === null ? action : { ...action, reason, act: null };
 
 /**
  * Returns the reason to disable an action that needs the control plane, or null if the control

@@ -6,8 +6,7 @@ import {
   type Action,
   type ActionProvider,
   controlPlaneDownReason,
-  disableIfBlocked,
-  enabledAction,
+  createAction,
 } from './act-definition.ts';
 import { currentDisplayName } from './current-name.ts';
 import { whyCannotRemoveInstance } from './preconditions.ts';
@@ -20,20 +19,16 @@ function findDeployedInstance(view: ClusterView, id: string): InstanceView | und
 
 function removeInstanceAction(view: ClusterView, id: string): Action | null {
   if (!findDeployedInstance(view, id)) return null;
-  return {
-    ...disableIfBlocked(
-      whyCannotRemoveInstance(view, id),
-      enabledAction(`Delete ${currentDisplayName(view, id)}`, {
-        op: 'remove-instance',
-        target: id,
-      }),
-    ),
+  return createAction({
+    title: `Delete ${currentDisplayName(view, id)}`,
+    act: { op: 'remove-instance', target: id },
+    reason: whyCannotRemoveInstance(view, id),
     shortTitle: 'Delete instance',
     description:
       id === view.endpoint.writer
         ? 'A failover promotes a replica first.'
         : 'Its connections drop. The data stays in the shared volume.',
-  };
+  });
 }
 
 const setTierProvider = (tier: number, meaning: string): ActionProvider => ({
@@ -44,14 +39,13 @@ const setTierProvider = (tier: number, meaning: string): ActionProvider => ({
     const instance = findDeployedInstance(view, id);
     if (!instance || instance.tier === tier) return null;
     const title = `Move ${currentDisplayName(view, id)} to promotion tier ${tier}`;
-    return {
-      ...disableIfBlocked(
-        controlPlaneDownReason(view),
-        enabledAction(title, { op: 'set-tier', target: id, tier }),
-      ),
+    return createAction({
+      title,
+      act: { op: 'set-tier', target: id, tier },
+      reason: controlPlaneDownReason(view),
       shortTitle: `Move to tier ${tier}`,
       description: `Tier ${tier} is ${meaning}. Changing a tier causes no failover.`,
-    };
+    });
   },
 });
 

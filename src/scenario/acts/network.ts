@@ -2,15 +2,20 @@ import { formatPpmAsPercent } from '../../sim/aurora/narration/format.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { CONTROL_PLANE_ID } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import { findNodeOrInstance, isDownOrDestroyed, isUp } from '../../status/components/nodes.ts';
+import {
+  findHostView,
+  findNodeOrInstance,
+  isDownOrDestroyed,
+  isUp,
+} from '../../status/components/nodes.ts';
 import { findZoneView, hostsInZone } from '../../status/components/zones.ts';
 import { formatList } from '../../text/format.ts';
 import {
   type ActDefinitions,
   type ActFieldSpec,
   type Action,
+  createAction,
   disabledAction,
-  enabledAction,
   NO_SELECTION_MESSAGE,
   NO_ZONE_SELECTED_MESSAGE,
   NODE_OR_INSTANCE,
@@ -26,21 +31,16 @@ export function dropNextAction(view: ClusterView, target: ActorId | null): Actio
   const title = 'Drop the next message';
   if (target === null) return disabledAction(title, NO_SELECTION_MESSAGE);
   const name = currentDisplayName(view, target);
-  const fullTitle = `${title} to ${name}`;
   const node = findNodeOrInstance(view, target);
-  const shortTitle = 'Drop a message';
-  if (node && isDownOrDestroyed(node))
-    return { ...disabledAction(fullTitle, notRunningReason(view, node)), shortTitle };
-  return node && 'dropNext' in node && node.dropNext
-    ? {
-        ...disabledAction(
-          fullTitle,
-          `The next message to ${name} is already marked to be dropped.`,
-          true,
-        ),
-        shortTitle,
-      }
-    : { ...enabledAction(fullTitle, { op: 'drop-next', target }), shortTitle };
+  const downReason = node && isDownOrDestroyed(node) ? notRunningReason(view, node) : null;
+  const on = !downReason && findHostView(view, target)?.dropNext === true;
+  return createAction({
+    title: `${title} to ${name}`,
+    act: { op: 'drop-next', target },
+    reason: on ? `The next message to ${name} is already marked to be dropped.` : downReason,
+    on,
+    shortTitle: 'Drop a message',
+  });
 }
 
 export function togglePartitionAction(view: ClusterView, target: ActorId | null): Action {
@@ -49,34 +49,30 @@ export function togglePartitionAction(view: ClusterView, target: ActorId | null)
   const { id, isolated } = node;
   if ('segments' in node && !isUp(node))
     return disabledAction('Partition', notRunningReason(view, node));
-  return {
-    ...enabledAction(
-      isolated ? `Reconnect ${id}` : `Partition ${id} from the network`,
-      { op: 'isolate', target: id, on: !isolated },
-      isolated,
-    ),
+  return createAction({
+    title: isolated ? `Reconnect ${id}` : `Partition ${id} from the network`,
+    act: { op: 'isolate', target: id, on: !isolated },
+    on: isolated,
     shortTitle: isolated ? 'Reconnect' : 'Partition',
     description: isolated
       ? 'It can send and receive messages again.'
       : 'It keeps running, but cannot send or receive messages.',
-  };
+  });
 }
 
 export function toggleZonePartitionAction(view: ClusterView, id: string | null): Action {
   const az = findZoneView(view, id)?.az;
   if (!az) return disabledAction('Partition an Availability Zone', NO_ZONE_SELECTED_MESSAGE);
   const isPartitioned = hostsInZone(view, az).every(({ isolated }) => isolated);
-  return {
-    ...enabledAction(
-      `${isPartitioned ? 'Reconnect' : 'Partition'} Availability Zone ${az}`,
-      { op: 'isolate-zone', az, on: !isPartitioned },
-      isPartitioned,
-    ),
+  return createAction({
+    title: `${isPartitioned ? 'Reconnect' : 'Partition'} Availability Zone ${az}`,
+    act: { op: 'isolate-zone', az, on: !isPartitioned },
+    on: isPartitioned,
     shortTitle: isPartitioned ? 'Reconnect' : 'Partition',
     description: isPartitioned
       ? 'Its nodes can reach the other AZs again, and catch up.'
       : 'Its nodes keep running and can reach each other, but not the other AZs.',
-  };
+  });
 }
 
 /**
@@ -87,19 +83,17 @@ function toggleControlPartitionAction({ instances }: ClusterView, id: ActorId): 
   const instance = instances.find((each) => each.id === id);
   if (!instance) return null;
   const isPartitioned = instance.cutFrom.includes(CONTROL_PLANE_ID);
-  return {
-    ...enabledAction(
-      isPartitioned
-        ? `Reconnect ${id} to the control plane`
-        : `Partition ${id} from the control plane`,
-      { op: 'partition', from: [instance.id], to: [CONTROL_PLANE_ID], on: !isPartitioned },
-      isPartitioned,
-    ),
+  return createAction({
+    title: isPartitioned
+      ? `Reconnect ${id} to the control plane`
+      : `Partition ${id} from the control plane`,
+    act: { op: 'partition', from: [instance.id], to: [CONTROL_PLANE_ID], on: !isPartitioned },
+    on: isPartitioned,
     shortTitle: isPartitioned ? 'Reconnect to control plane' : 'Partition from control plane',
     description: isPartitioned
       ? 'The control plane receives its heartbeats again.'
       : 'The control plane considers it down, although it can still reach its clients and storage.',
-  };
+  });
 }
 
 const RATE_PPM_FIELD: ActFieldSpec = { min: 0, max: 1_000_000 };

@@ -14,8 +14,8 @@ import {
   type ActDefinitions,
   type Action,
   controlPlaneDownReason,
+  createAction,
   disabledAction,
-  disableIfBlocked,
   enabledAction,
   NO_SELECTION_MESSAGE,
   NO_ZONE_SELECTED_MESSAGE,
@@ -62,17 +62,15 @@ export function toggleSlowAction(view: ClusterView, target: ActorId | null): Act
 
 function killOrRestartControlAction(view: ClusterView): Action {
   const up = isControlPlaneUp(view);
-  return {
-    ...enabledAction(
-      up ? 'Kill the control plane' : 'Restart the control plane',
-      { op: 'control', on: !up },
-      !up,
-    ),
+  return createAction({
+    title: up ? 'Kill the control plane' : 'Restart the control plane',
+    act: { op: 'control', on: !up },
+    on: !up,
     shortTitle: up ? 'Kill' : 'Restart',
     description: up
       ? 'Reads and writes continue, but failover, repair and volume growth wait until it restarts.'
       : 'Pending failovers, repairs and volume growth resume.',
-  };
+  });
 }
 
 /** True for a replica that has started during a failover, and so has no writer to attach to. */
@@ -80,17 +78,18 @@ const isWaitingForWriter = ({ instances, control }: ClusterView, id: ActorId): b
   control.failover !== null &&
   instances.some((each) => each.id === id && each.state === 'attaching');
 
-const promoteAction = (view: ClusterView, id: ActorId): Action => ({
-  ...disableIfBlocked(
-    runningReplicas(view).some((each) => each.id === id) || isWaitingForWriter(view, id)
-      ? controlPlaneDownReason(view)
-      : `${id} is not a running replica.`,
-    enabledAction(`Promote ${id} to writer`, { op: 'promote', target: id }),
-  ),
-  shortTitle: 'Promote',
-  description:
-    'The replica opens the volume in a new epoch and keeps its buffer cache. No data is copied.',
-});
+const promoteAction = (view: ClusterView, id: ActorId): Action =>
+  createAction({
+    title: `Promote ${id} to writer`,
+    act: { op: 'promote', target: id },
+    reason:
+      runningReplicas(view).some((each) => each.id === id) || isWaitingForWriter(view, id)
+        ? controlPlaneDownReason(view)
+        : `${id} is not a running replica.`,
+    shortTitle: 'Promote',
+    description:
+      'The replica opens the volume in a new epoch and keeps its buffer cache. No data is copied.',
+  });
 
 /**
  * Returns why a failover is impossible, or null. With no replica to promote, the control plane can
@@ -102,31 +101,30 @@ const whyCannotFailOver = (view: ClusterView): string | null =>
     ? 'No instance is available. Restart or reconnect the Availability Zone, or create an instance in another one.'
     : null;
 
-const failoverAction = (view: ClusterView): Action => ({
-  ...disableIfBlocked(
-    controlPlaneDownReason(view) ?? whyCannotFailOver(view),
-    enabledAction('Fail over', { op: 'promote', target: null }),
-  ),
-  shortTitle: 'Fail over',
-  description:
-    runningReplicas(view).length > 0
-      ? 'The first replica in the failover order opens the volume in a new epoch, which fences the old writer.'
-      : 'With no replica to promote, the control plane creates a new instance, which takes longer.',
-});
+const failoverAction = (view: ClusterView): Action =>
+  createAction({
+    title: 'Fail over',
+    act: { op: 'promote', target: null },
+    reason: controlPlaneDownReason(view) ?? whyCannotFailOver(view),
+    shortTitle: 'Fail over',
+    description:
+      runningReplicas(view).length > 0
+        ? 'The first replica in the failover order opens the volume in a new epoch, which fences the old writer.'
+        : 'With no replica to promote, the control plane creates a new instance, which takes longer.',
+  });
 
 function addInstanceAction(view: ClusterView, id: string): Action | null {
   const zone = findZoneView(view, id);
   if (!zone) return null;
   const { az } = zone;
-  return {
-    ...disableIfBlocked(
-      whyCannotAddInstance(view, az),
-      enabledAction(`Create an instance in Availability Zone ${az}`, { op: 'add-instance', az }),
-    ),
+  return createAction({
+    title: `Create an instance in Availability Zone ${az}`,
+    act: { op: 'add-instance', az },
+    reason: whyCannotAddInstance(view, az),
     shortTitle: 'Create instance',
     description:
       'This takes much longer than a failover. The instance starts as a replica, or as the writer if the cluster has none.',
-  };
+  });
 }
 
 const noCounterpartReason = ({ target }: { readonly target: ActorId }): string =>

@@ -1,15 +1,14 @@
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
-import { nodeStatus } from '../../status/components/nodes.ts';
 import {
   type ActDefinitions,
   type Action,
   controlPlaneDownReason,
+  createAction,
   disabledAction,
-  disableIfBlocked,
   enabledAction,
 } from './act-definition.ts';
-import { whyCannotGrow, whyCannotPatchInstance } from './preconditions.ts';
+import { whyActIsNoOp, whyCannotGrow, whyCannotPatchInstance } from './preconditions.ts';
 
 /** Returns the segment with this ID, or the first segment on the storage node with this ID. */
 const findSegment = ({ groups }: ClusterView, id: string): SegmentView | undefined =>
@@ -45,30 +44,25 @@ const noSegmentsReason = ({ hosts }: ClusterView, id: string): string | null =>
 function replaceAction(view: ClusterView, id: string): Action {
   const segment = view.groups.flatMap(({ segments }) => segments).find((each) => each.id === id);
   const title = segment ? `Replace this segment of PG ${segment.group}` : `Replace ${id} (repair)`;
-  return {
-    ...disableIfBlocked(
-      controlPlaneDownReason(view) ?? noSegmentsReason(view, id),
-      enabledAction(title, { op: 'replace', target: id, reason: 'suspected' }),
-    ),
+  return createAction({
+    title,
+    act: { op: 'replace', target: id, reason: 'suspected' },
+    reason: controlPlaneDownReason(view) ?? noSegmentsReason(view, id),
     shortTitle: 'Replace',
     description: segment
       ? 'A new segment joins the protection group. Both segments stay until the new one is complete or the old one returns.'
       : 'Each of its segments is rebuilt on another node from its peers, while writes continue.',
-  };
+  });
 }
 
-const moveOffHotDiskAction = (view: ClusterView, id: string): Action => ({
-  ...disableIfBlocked(
-    controlPlaneDownReason(view) ?? noSegmentsReason(view, id),
-    enabledAction(`Move segments off ${id} (hot disk)`, {
-      op: 'replace',
-      target: id,
-      reason: 'hot',
-    }),
-  ),
-  shortTitle: 'Move segments',
-  description: 'Relieves a busy disk, using the same reversible membership change as a repair.',
-});
+const moveOffHotDiskAction = (view: ClusterView, id: string): Action =>
+  createAction({
+    title: `Move segments off ${id} (hot disk)`,
+    act: { op: 'replace', target: id, reason: 'hot' },
+    reason: controlPlaneDownReason(view) ?? noSegmentsReason(view, id),
+    shortTitle: 'Move segments',
+    description: 'Relieves a busy disk, using the same reversible membership change as a repair.',
+  });
 
 function toggleZoneExclusionAction(view: ClusterView, id: string): Action | null {
   const az = view.zones.find((zone) => zone.az === id)?.az;
@@ -77,85 +71,76 @@ function toggleZoneExclusionAction(view: ClusterView, id: string): Action | null
   const isExcluded = withoutZone === az;
   const conflictReason =
     withoutZone !== null && !isExcluded ? `AZ ${withoutZone} is already excluded.` : null;
-  return {
-    ...disableIfBlocked(
-      controlPlaneDownReason(view) ?? conflictReason,
-      enabledAction(
-        isExcluded
-          ? `Include AZ ${az} in the quorum (4 of 6)`
-          : `Exclude AZ ${az} from the quorum (3 of 4)`,
-        {
-          op: 'extended-loss',
-          az,
-          on: !isExcluded,
-        },
-      ),
-    ),
+  return createAction({
+    title: isExcluded
+      ? `Include AZ ${az} in the quorum (4 of 6)`
+      : `Exclude AZ ${az} from the quorum (3 of 4)`,
+    act: { op: 'extended-loss', az, on: !isExcluded },
+    reason: controlPlaneDownReason(view) ?? conflictReason,
     shortTitle: isExcluded ? 'Include in quorum' : 'Exclude from quorum',
     description: isExcluded
       ? 'Its segments catch up, then the write quorum returns to 4 of 6.'
       : 'For a long outage: once the other four segments are up to date, the write quorum becomes 3 of 4.',
-  };
+  });
 }
 
 function patchNodeAction(view: ClusterView, id: string): Action | null {
   const host = view.hosts.find((each) => each.id === id);
   if (!host) return null;
-  return {
-    ...disableIfBlocked(
-      host.patching ? `${id} is already being patched.` : controlPlaneDownReason(view),
-      enabledAction(`Patch ${id}`, { op: 'patch', target: host.id }),
-    ),
+  return createAction({
+    title: `Patch ${id}`,
+    act: { op: 'patch', target: host.id },
+    reason: host.patching ? `${id} is already being patched.` : controlPlaneDownReason(view),
     shortTitle: 'Patch',
     description:
       'The node restarts with new software. Only one segment of a protection group is patched at a time.',
-  };
+  });
 }
 
-const patchZoneAction = (view: ClusterView, id: string): Action => ({
-  ...disableIfBlocked(
-    view.control.patching.length > 0
-      ? 'A patch is already in progress.'
-      : controlPlaneDownReason(view),
-    enabledAction(`Patch AZ ${id}, node by node`, { op: 'patch', target: id }),
-  ),
-  shortTitle: 'Patch AZ',
-  description: 'Its storage nodes restart with new software, one at a time.',
-});
+const patchZoneAction = (view: ClusterView, id: string): Action =>
+  createAction({
+    title: `Patch AZ ${id}, node by node`,
+    act: { op: 'patch', target: id },
+    reason:
+      view.control.patching.length > 0
+        ? 'A patch is already in progress.'
+        : controlPlaneDownReason(view),
+    shortTitle: 'Patch AZ',
+    description: 'Its storage nodes restart with new software, one at a time.',
+  });
 
-const patchWriterAction = (view: ClusterView, id: string): Action => ({
-  ...disableIfBlocked(
-    whyCannotPatchInstance(view, id) ?? controlPlaneDownReason(view),
-    enabledAction('Patch the writer (zero downtime)', { op: 'patch', target: id }),
-  ),
-  shortTitle: 'Patch',
-  description:
-    'The writer restarts when no transaction is open. Its sessions stay connected, but writes forwarded by replicas fail meanwhile.',
-});
+const patchWriterAction = (view: ClusterView, id: string): Action =>
+  createAction({
+    title: 'Patch the writer (zero downtime)',
+    act: { op: 'patch', target: id },
+    reason: whyCannotPatchInstance(view, id) ?? controlPlaneDownReason(view),
+    shortTitle: 'Patch',
+    description:
+      'The writer restarts when no transaction is open. Its sessions stay connected, but writes forwarded by replicas fail meanwhile.',
+  });
 
-function destroyNodeAction({ hosts }: ClusterView, id: string): Action | null {
-  const host = hosts.find((each) => each.id === id);
+function destroyNodeAction(view: ClusterView, id: string): Action | null {
+  const host = view.hosts.find((each) => each.id === id);
   if (!host) return null;
-  return {
-    ...disableIfBlocked(
-      nodeStatus(host).name === 'lost' ? `${id} is already destroyed.` : null,
-      enabledAction(`Destroy ${id}`, { op: 'lose', target: host.id }),
-    ),
+  return createAction({
+    title: `Destroy ${id}`,
+    act: { op: 'lose', target: host.id },
+    reason: whyActIsNoOp(() => view, { op: 'lose', target: id }),
     shortTitle: 'Destroy',
     description:
       'The node and all data on its disk are lost. If you restart it, its disk is empty.',
-  };
+  });
 }
 
-const growVolumeAction = (view: ClusterView): Action => ({
-  ...disableIfBlocked(
-    controlPlaneDownReason(view) ?? whyCannotGrow(view),
-    enabledAction('Grow the volume by one PG', { op: 'grow' }),
-  ),
-  shortTitle: 'Grow',
-  description:
-    'Adds a 10 GB protection group on six storage nodes, two in each AZ, and raises the geometry epoch.',
-});
+const growVolumeAction = (view: ClusterView): Action =>
+  createAction({
+    title: 'Grow the volume by one PG',
+    act: { op: 'grow' },
+    reason: controlPlaneDownReason(view) ?? whyCannotGrow(view),
+    shortTitle: 'Grow',
+    description:
+      'Adds a 10 GB protection group on six storage nodes, two in each AZ, and raises the geometry epoch.',
+  });
 
 const restoreVolumeAction = ({ store }: ClusterView): Action | null =>
   store && {

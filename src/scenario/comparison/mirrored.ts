@@ -1,4 +1,5 @@
 import type { Intervention } from '../../sim/aurora/intervention.ts';
+import { memoize } from '../../sim/engine/memoize.ts';
 import { Timeline } from '../../sim/engine/timeline.ts';
 import type { BaselineIntervention } from '../../sim/mysql/act.ts';
 import { createBaselineModel } from '../../sim/mysql/baseline.ts';
@@ -12,16 +13,10 @@ export type MysqlTimeline = Timeline<BaselineSystem>;
  * Caches the MySQL equivalent of each intervention, so that it is always the same object. Runs that
  * share interventions can then reuse the MySQL history already simulated for them.
  */
-const counterpartCache = new WeakMap<Intervention, BaselineIntervention | null>();
-
-function toMysqlIntervention(intervention: Intervention): BaselineIntervention | null {
-  const cached = counterpartCache.get(intervention);
-  if (cached !== undefined) return cached;
+const toMysqlIntervention = memoize((intervention: Intervention): BaselineIntervention | null => {
   const act = toMysqlAct(intervention.act);
-  const counterpart = act === null ? null : { at: intervention.at, act };
-  counterpartCache.set(intervention, counterpart);
-  return counterpart;
-}
+  return act && { at: intervention.at, act };
+});
 
 /**
  * Translates a run's interventions to mirrored MySQL, keeping their positions and omitting those

@@ -1,5 +1,6 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { orderItemName, type VolumeSpec } from '../../sim/database/volume.ts';
+import { SIX_NODE_VOLUME } from '../../sim/aurora/script-builders.ts';
+import { createItemsTable, orderItemName, type VolumeSpec } from '../../sim/database/volume.ts';
 import { seconds } from '../../sim/engine/time.ts';
 import {
   type DemonstrationScript,
@@ -13,16 +14,7 @@ import {
 } from './demonstration.ts';
 
 const tableSpec = (database: string, table: string, rows: number) => ({
-  create: {
-    kind: 'create-table',
-    name: { database, table },
-    columns: [
-      { name: 'id', type: { kind: 'bigint' }, notNull: true },
-      { name: 'item', type: { kind: 'varchar', length: 40 }, notNull: false, default: null },
-    ],
-    primaryKey: 'id',
-    ifMissing: false,
-  } as const,
+  create: createItemsTable(database, table),
   rows: Array.from({ length: rows }, (_, i) => [1000 + 10 * i, orderItemName(i)] as const),
 });
 
@@ -86,9 +78,7 @@ export const VOLUME_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
     says: 'A page is corrupted on the disk of one storage node. Watch the node detect the checksum mismatch and fetch a good copy from a peer.',
     config: () => ({
       ...NO_FAILURE_DETECTION,
-      groups: 1,
-      pagesPerGroup: 31,
-      hostsPerZone: 2,
+      ...SIX_NODE_VOLUME,
       maxGroups: 1,
       scrubEveryUs: 500_000,
       workload: steadyWorkload(100),

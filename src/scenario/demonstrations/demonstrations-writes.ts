@@ -1,5 +1,5 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { insertOrdersStatement } from '../../sim/aurora/script-builders.ts';
+import { insertOrdersStatement, SIX_NODE_VOLUME } from '../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { DEFAULT_KEYS } from '../../sim/database/volume.ts';
 import { seconds } from '../../sim/engine/time.ts';
@@ -185,9 +185,7 @@ export const WRITE_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
       ...NO_FAILURE_DETECTION,
       allocationLimit: 20,
       connections: 16,
-      groups: 1,
-      pagesPerGroup: 31,
-      hostsPerZone: 2,
+      ...SIX_NODE_VOLUME,
     }),
     acts: [
       ...isolateHalfActs(10, true),
@@ -203,9 +201,7 @@ export const WRITE_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
     says: 'Four concurrent transactions change four pages each. Open Compare to see Aurora send only redo records, while MySQL writes both its log and the pages.',
     config: () => ({
       ...NO_FAILURE_DETECTION,
-      groups: 1,
-      pagesPerGroup: 31,
-      hostsPerZone: 2,
+      ...SIX_NODE_VOLUME,
       cachePages: 31,
     }),
     acts: multiPageWrites,

@@ -72,22 +72,19 @@ export function buildSequenceDiagram(
     if (footprint === null)
       return err(`Transaction ${scope.txn} has no writes in the recorded events.`);
     const messageIds = transactionMessageIds(footprint, events);
-    return ok(
-      new DiagramBuilder(run, link, transactionTitle(footprint), footprint, messageIds).build(
-        events,
-        [],
-      ),
-    );
+    const filter = { footprint, messageIds, omittedKinds: [] };
+    return ok(printDiagram(events, { run, link, title: transactionTitle(footprint) }, filter).text);
   }
   const { fromUs, toUs } = scope;
   if (toUs < fromUs) return err('The time range ends before it begins.');
   const inRange = events.filter(({ timeUs }) => fromUs <= timeUs && timeUs <= toUs);
   const title = `From ${formatPosition(endOfInstant(fromUs))} to ${formatPosition(endOfInstant(toUs))}`;
-  const diagram = new DiagramBuilder(run, link, title, null, null);
   let text = '';
   for (const omittedKinds of OMISSION_LEVELS) {
-    text = diagram.build(inRange, omittedKinds);
-    if (!diagram.wasTruncated) break;
+    const filter = { footprint: null, messageIds: null, omittedKinds };
+    const diagram = printDiagram(inRange, { run, link, title }, filter);
+    text = diagram.text;
+    if (!diagram.isTruncated) break;
   }
   return ok(text);
 }
@@ -95,119 +92,94 @@ export function buildSequenceDiagram(
 const transactionTitle = ({ txn, lsns }: TransactionFootprint): string =>
   `Transaction ${txn}, redo records ${formatLsnSpan([...lsns])}`;
 
-class DiagramBuilder {
-  readonly #run: Run;
-  readonly #link: string;
-  readonly #title: string;
-  readonly #footprint: TransactionFootprint | null;
-  readonly #messageIds: DiagramFilter['messageIds'];
-  wasTruncated = false;
+interface DiagramSubject {
+  readonly run: Run;
+  readonly link: string;
+  readonly title: string;
+}
 
-  constructor(
-    run: Run,
-    link: string,
-    title: string,
-    footprint: TransactionFootprint | null,
-    messageIds: DiagramFilter['messageIds'],
-  ) {
-    this.#run = run;
-    this.#link = link;
-    this.#title = title;
-    this.#footprint = footprint;
-    this.#messageIds = messageIds;
-  }
+function printDiagram(
+  events: readonly AuroraEvent[],
+  subject: DiagramSubject,
+  filter: DiagramFilter,
+) {
+  const { hostsPerZone, pgclRule } = subject.run.scenario.config;
+  const selected = buildDiagramSteps(events, filter, (id) => nodeOfActor(hostsPerZone, id));
+  const lifelines = assignLifelines(selected.steps.flatMap(participantsOf));
+  const printer = new MermaidStepPrinter(
+    lifelines,
+    filter.footprint?.lastLsnByGroup ?? null,
+    pgclRule,
+  );
+  const printed = selected.steps.flatMap((step) => printer.print(step) ?? []);
+  const drawn = printed.reduce((sum, { messageCount }) => sum + messageCount, 0);
+  const header = printHeader(subject, lifelines, selected, filter.omittedKinds, drawn);
+  const [first] = lifelines.names;
+  const { lines, isTruncated } =
+    first === undefined
+      ? { lines: EMPTY_DIAGRAM_BODY, isTruncated: false }
+      : truncateToFit(printed, header.length, first);
+  return { text: `${[header, ...lines].join('\n')}\n`, isTruncated };
+}
 
-  build(events: readonly AuroraEvent[], omittedKinds: readonly FlightKind[]): string {
-    const { hostsPerZone, pgclRule } = this.#run.scenario.config;
-    const filter = {
-      footprint: this.#footprint,
-      messageIds: this.#messageIds,
-      omittedKinds: new Set(omittedKinds),
-    };
-    const selected = buildDiagramSteps(events, filter, (id) => nodeOfActor(hostsPerZone, id));
-    const lifelines = assignLifelines(selected.steps.flatMap(participantsOf));
-    const printer = new MermaidStepPrinter(
-      lifelines,
-      this.#footprint?.lastLsnByGroup ?? null,
-      pgclRule,
-    );
-    const printed = selected.steps.flatMap((step) => printer.print(step) ?? []);
-    const drawn = printed.reduce((sum, { messageCount }) => sum + messageCount, 0);
-    const header = this.#header(lifelines, selected, omittedKinds, drawn);
-    const [first] = lifelines.names;
-    const body =
-      first === undefined ? EMPTY_DIAGRAM_BODY : this.#truncateToFit(printed, header.length, first);
-    return `${[header, ...body].join('\n')}\n`;
-  }
+function printHeader(
+  { run, link, title }: DiagramSubject,
+  lifelines: Lifelines,
+  { steps, omittedCount }: DiagramSteps,
+  omittedKinds: readonly string[],
+  drawn: number,
+): string {
+  const { scenario, seed } = run;
+  const selected = steps.reduce((sum, step) => sum + messageCountOf(step), 0);
+  const comments = [
+    `Redoscope: ${truncateForQuote(scenario.title)}, seed ${seed}, all times simulated`,
+    title,
+    link.length > MAX_LINK_LENGTH ? 'The link to the run is too long to include here' : link,
+    'Redo records are ordered by send time, all other messages by arrival time',
+    ...(omittedCount > 0
+      ? [`Omitted: ${formatCount(omittedCount, 'message')} (${omittedKinds.join(', ')})`]
+      : []),
+    ...(lifelines.mergedClients.length > 0
+      ? [`Merged into one participant: ${formatTruncatedList(lifelines.mergedClients)}`]
+      : []),
+    ...(lifelines.omitted.length > 0
+      ? [
+          `Too many participants to show ${formatTruncatedList(lifelines.omitted)}: ${formatCount(selected - drawn, 'message')} omitted`,
+        ]
+      : []),
+  ];
+  return [
+    ...comments.map(mermaidComment),
+    'sequenceDiagram',
+    'autonumber',
+    ...participantDeclarations(lifelines.names, scenario.config),
+  ].join('\n');
+}
 
-  #header(
-    lifelines: Lifelines,
-    { steps, omittedCount }: DiagramSteps,
-    omittedKinds: readonly string[],
-    drawn: number,
-  ): string {
-    const { scenario, seed } = this.#run;
-    const selected = steps.reduce((sum, step) => sum + messageCountOf(step), 0);
-    const comments = [
-      `Redoscope: ${truncateForQuote(scenario.title)}, seed ${seed}, all times simulated`,
-      this.#title,
-      this.#link.length > MAX_LINK_LENGTH
-        ? 'The link to the run is too long to include here'
-        : this.#link,
-      'Redo records are ordered by send time, all other messages by arrival time',
-      ...(omittedCount > 0
-        ? [`Omitted: ${formatCount(omittedCount, 'message')} (${omittedKinds.join(', ')})`]
-        : []),
-      ...(lifelines.mergedClients.length > 0
-        ? [`Merged into one participant: ${formatTruncatedList(lifelines.mergedClients)}`]
-        : []),
-      ...(lifelines.omitted.length > 0
-        ? [
-            `Too many participants to show ${formatTruncatedList(lifelines.omitted)}: ${formatCount(selected - drawn, 'message')} omitted`,
-          ]
-        : []),
-    ];
-    return [
-      ...comments.map(mermaidComment),
-      'sequenceDiagram',
-      'autonumber',
-      ...participantDeclarations(lifelines.names, scenario.config),
-    ].join('\n');
-  }
-
-  /**
-   * Returns the lines of as many steps as fit within the size limit, followed by a note if any were
-   * omitted.
-   */
-  #truncateToFit(
-    printed: readonly PrintedStep[],
-    headerLength: number,
-    over: string,
-  ): readonly string[] {
-    const lines: string[] = [];
-    let remainingChars = MAX_DIAGRAM_CHARACTERS - TRUNCATION_NOTE_CHARACTERS - headerLength;
-    let openBlocks = 0;
-    this.wasTruncated = false;
-    for (const [index, { lines: added, atUs, depthChange }] of printed.entries()) {
-      remainingChars -= added.reduce((sum, line) => sum + line.length + 1, 0);
-      if (remainingChars < 0) {
-        this.wasTruncated = true;
-        const omitted = printed
-          .slice(index)
-          .reduce((sum, { messageCount }) => sum + messageCount, 0);
-        const text = `Truncated at ${formatPosition(endOfInstant(atUs))}: ${formatCount(omitted, 'more message')} omitted`;
-        return [
-          ...lines,
-          ...Array<string>(openBlocks).fill('end'),
-          mermaidComment(text),
-          `Note over ${over}: ${text}`,
-        ];
-      }
-      lines.push(...added);
-      openBlocks += depthChange;
+/**
+ * Returns the lines of as many steps as fit within the size limit, followed by a note if any were
+ * omitted.
+ */
+function truncateToFit(printed: readonly PrintedStep[], headerLength: number, over: string) {
+  const lines: string[] = [];
+  let remainingChars = MAX_DIAGRAM_CHARACTERS - TRUNCATION_NOTE_CHARACTERS - headerLength;
+  let openBlocks = 0;
+  for (const [index, { lines: added, atUs, depthChange }] of printed.entries()) {
+    remainingChars -= added.reduce((sum, line) => sum + line.length + 1, 0);
+    if (remainingChars < 0) {
+      const omitted = printed.slice(index).reduce((sum, { messageCount }) => sum + messageCount, 0);
+      const text = `Truncated at ${formatPosition(endOfInstant(atUs))}: ${formatCount(omitted, 'more message')} omitted`;
+      lines.push(
+        ...Array<string>(openBlocks).fill('end'),
+        mermaidComment(text),
+        `Note over ${over}: ${text}`,
+      );
+      return { lines, isTruncated: true };
     }
-    return lines;
+    lines.push(...added);
+    openBlocks += depthChange;
   }
+  return { lines, isTruncated: false };
 }
 
 /** A placeholder for a diagram with no messages, since Mermaid needs something to draw. */

@@ -24,7 +24,7 @@ export interface DiagramFilter {
   /** The `order` values of the envelopes to draw, or null to draw all of them. */
   readonly messageIds: ReadonlySet<number> | null;
   /** Message kinds to omit. Lost messages are drawn regardless. */
-  readonly omittedKinds: ReadonlySet<FlightKind>;
+  readonly omittedKinds: readonly FlightKind[];
 }
 
 const NOT_ACCEPTED_REASON = 'not accepted by the receiver';
@@ -36,7 +36,8 @@ class ArrowSelector {
   readonly #nodeOf: NodeLookup;
   /** Why messages had no effect. One that was dropped in flight was not yet lost when it was sent. */
   readonly #lossReasons: ReadonlyMap<number, string>;
-  #omittedCount = 0;
+  /** The number of messages skipped because their kind is in `omittedKinds`. */
+  omittedCount = 0;
 
   constructor(filter: DiagramFilter, nodeOf: NodeLookup, events: readonly AuroraEvent[]) {
     this.#filter = filter;
@@ -45,11 +46,6 @@ class ArrowSelector {
     this.#lossReasons = new Map(
       refused.map(({ envelope }) => [envelope.order, envelope.lost ?? NOT_ACCEPTED_REASON]),
     );
-  }
-
-  /** The number of messages skipped because their kind is in `omittedKinds`. */
-  get omittedCount(): number {
-    return this.#omittedCount;
   }
 
   /**
@@ -65,8 +61,8 @@ class ArrowSelector {
     const to = this.#nodeOf(envelope.to);
     if (from === to) return null;
     const lossReason = envelope.lost ?? this.#lossReasons.get(envelope.order) ?? null;
-    if (lossReason === null && omittedKinds.has(kind)) {
-      this.#omittedCount += 1;
+    if (lossReason === null && omittedKinds.includes(kind)) {
+      this.omittedCount += 1;
       return null;
     }
     const ackNote = notes.find((note) => note.type === 'acked') ?? null;

@@ -39,7 +39,7 @@ import {
   sampleWorkDurationUs,
   transmitMessage,
 } from './cluster/network.ts';
-import { type ControlInput, controlMachine } from './control/control.ts';
+import { controlMachine } from './control/control.ts';
 import { deployActor } from './deployment/deployed-charts.ts';
 import { instanceActorSpec } from './instance-spec.ts';
 import { isDropAct } from './intervention.ts';
@@ -149,7 +149,7 @@ function standardActorSpec(cluster: Cluster, id: ActorId): ActorSpec {
     const input = newLoadGenerator(cluster.config, INITIAL_WRITER_ID, cluster.replicas);
     return { machine: loadGeneratorMachine, input };
   }
-  if (id === CONTROL_PLANE_ID) return { machine: controlMachine, input: controlInput(cluster) };
+  if (id === CONTROL_PLANE_ID) return { machine: controlMachine, input: cluster };
   if (id === OBJECT_STORE_ID)
     return { machine: objectStoreMachine, input: objectStoreInput(cluster) };
   if (id === RESTORED_INSTANCE_ID)
@@ -194,17 +194,6 @@ const restoredVolumeInput = ({ config, defaultDatabase, pages }: Cluster): Resto
   pagesPerGroup: config.pagesPerGroup,
   initialPages: pages,
 });
-
-function controlInput({ config, replicas, firstLsn }: Cluster): ControlInput {
-  const { quorumModel, pgclRule, mutations, detection } = config;
-  const { engine, hostsPerZone, segmentBytes, copyMbps, repairRoundUs } = config;
-  const instances = [INITIAL_WRITER_ID, ...replicas];
-  const placement = { hostsPerZone, segmentBytes, copyMbps };
-  const repair = { engine, quorumModel, pgclRule, mutations, repairRoundUs, ...placement };
-  const { pagesPerGroup, maxGroups, groups } = config;
-  const settings = { pagesPerGroup, maxGroups, firstLsn };
-  return { instances, detection, repair, groups, settings };
-}
 
 function clientInput({ config: { detection, engine } }: Cluster, id: ActorId): ClientInput {
   return { id, engine, replyTimeoutUs: detection.endpointUs };

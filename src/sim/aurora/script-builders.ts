@@ -5,6 +5,9 @@ import type { Statement } from '../database/statements/statement.ts';
 import type { Micros } from '../engine/time.ts';
 import type { Act, Intervention } from './intervention.ts';
 
+/** The smallest volume: one protection group on six storage nodes, with no spare node. */
+export const SIX_NODE_VOLUME = { groups: 1, pagesPerGroup: 31, hostsPerZone: 2 } as const;
+
 export const ORDERS_TABLE = { database: 'shop', table: 'orders' } as const;
 
 export const selectAllOrdersStatement = (): Select => ({

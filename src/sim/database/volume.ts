@@ -53,6 +53,18 @@ export const DEFAULT_KEYS = { first: 1000, step: 10, count: 120 } as const;
 /** Maps a number to an item name for the `orders` table. */
 export const orderItemName = (n: number): string => ITEM_NAMES[n % ITEM_NAMES.length] ?? 'book';
 
+/** Returns the definition of a table with the columns that the built-in workload uses. */
+export const createItemsTable = (database: string, table: string): CreateTable => ({
+  kind: 'create-table',
+  name: { database, table },
+  columns: [
+    { name: 'id', type: { kind: 'bigint' }, notNull: true },
+    { name: 'item', type: { kind: 'varchar', length: 40 }, notNull: false, default: null },
+  ],
+  primaryKey: 'id',
+  ifMissing: false,
+});
+
 /**
  * A `shop` database with one `orders` table of 120 rows. The built-in workload never uses keys
  * below 1000.
@@ -63,21 +75,7 @@ export const DEFAULT_VOLUME: VolumeSpec = {
       name: 'shop',
       tables: [
         {
-          create: {
-            kind: 'create-table',
-            name: { database: 'shop', table: 'orders' },
-            columns: [
-              { name: 'id', type: { kind: 'bigint' }, notNull: true },
-              {
-                name: 'item',
-                type: { kind: 'varchar', length: 40 },
-                notNull: false,
-                default: null,
-              },
-            ],
-            primaryKey: 'id',
-            ifMissing: false,
-          },
+          create: createItemsTable('shop', 'orders'),
           rows: Array.from({ length: DEFAULT_KEYS.count }, (_, i) => [
             DEFAULT_KEYS.first + i * DEFAULT_KEYS.step,
             orderItemName(i * 7),

@@ -1,6 +1,12 @@
-import { describe,expect,it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { BaselineAct } from './act.ts';
-import { createBaselineTimeline,notesOfType,notesUntil,seconds,valueAtPermille } from './baseline.testkit.ts';
+import {
+  createBaselineTimeline,
+  notesOfType,
+  notesUntil,
+  seconds,
+  valueAtPermille,
+} from './baseline.testkit.ts';
 
 const ONE_AT_A_TIME = {
   on: true,

@@ -66,6 +66,9 @@ export const restoreRandomInstance = onRandomTarget(allInstanceIds, restore);
 export const crashReplica = onRandomTarget(replicaIds, crash);
 export const restoreReplica = onRandomTarget(replicaIds, restore);
 
+export const HOST_RESTARTS = [crashHost, restoreHost];
+export const INSTANCE_RESTARTS = [crashRandomInstance, restoreRandomInstance];
+
 export const setMessageLoss: FaultGenerator = (rng) => [
   { op: 'loss', ppm: rng.pick([0, 5_000, 50_000, 200_000]) },
 ];

@@ -1,7 +1,7 @@
-import { describe,expect,it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { INVARIANTS } from '../invariants/catalog.ts';
 import { LIVENESS_PROPERTIES } from '../invariants/liveness.ts';
-import { runFuzzBatch,scheduleForSeed,shrinkFailedSeed } from './batch.ts';
+import { runFuzzBatch, scheduleForSeed, shrinkFailedSeed } from './batch.ts';
 import { FAULT_PROFILES } from './profiles/profiles.ts';
 import { runSchedule } from './run-schedule.ts';
 

@@ -2,7 +2,7 @@ import { backedUpLsn, type ObjectStore } from '../../sim/aurora/backup/object-st
 import { getRestoredPage, type RestoredVolume } from '../../sim/aurora/backup/restored-volume.ts';
 import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
-import { isFullSegment } from '../../sim/aurora/volume/membership.ts';
+import { isFullSegment, readQuorumOf } from '../../sim/aurora/volume/membership.ts';
 import { satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
 import {
   OBJECT_STORE_ID,
@@ -14,8 +14,7 @@ import type { Page } from '../../sim/database/pages/page.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { formatNumber } from '../../text/format.ts';
 import type { Ledger } from '../ledger/ledger.ts';
-import { type Breach, createBreach } from './invariant.ts';
-import { expectedReadQuorum } from './quorums.ts';
+import { type Breach, createBreach, findFirstBreach } from './invariant.ts';
 
 /**
  * Checks that the redo records a segment discarded, up to `floor`, are still available. The backup
@@ -49,7 +48,7 @@ export function checkDiscardedLogBackedUp(
   const lacks = (id: SegmentId): boolean =>
     !ledger.disk(id).isWiped &&
     (!isFullSegment(writerGroup.membership, id) || ledger.disk(id).scl < tail);
-  if (!satisfiesQuorum(expectedReadQuorum(writerGroup), lacks)) return null;
+  if (!satisfiesQuorum(readQuorumOf(writerGroup.membership), lacks)) return null;
   return createBreach(
     `${segment} discarded redo records up to LSN ${floor}, but one read quorum has no full segment that holds them.`,
     evidence,
@@ -67,18 +66,6 @@ export function checkSentPageImage(
   const mismatch = ledger.describePageMismatch(timeline, page, page.lsn);
   if (mismatch === null) return null;
   return createBreach(`${from} sent ${mismatch}.`, { segments: [from], pages: [page.no] });
-}
-
-/** Returns the first breach that `check` reports for `items`, or null if there is none. */
-export function findFirstBreach<T>(
-  items: readonly T[],
-  check: (item: T) => Breach | null,
-): Breach | null {
-  for (const item of items) {
-    const found = check(item);
-    if (found !== null) return found;
-  }
-  return null;
 }
 
 /**

@@ -96,3 +96,15 @@ export interface Invariant {
 }
 
 export const createBreach = (says: string, evidence: Evidence = {}): Breach => ({ says, evidence });
+
+/** Returns the first breach that `check` reports for `items`, or null if there is none. */
+export function findFirstBreach<T>(
+  items: Iterable<T>,
+  check: (item: T) => CheckResult,
+): CheckResult {
+  for (const item of items) {
+    const found = check(item);
+    if (found !== null) return found;
+  }
+  return null;
+}

@@ -1,10 +1,5 @@
-import {
-  checkDiscardedLogBackedUp,
-  checkRestoredVolume,
-  checkSentPageImage,
-  findFirstBreach,
-} from './backup.ts';
-import { createBreach, type Invariant } from './invariant.ts';
+import { checkDiscardedLogBackedUp, checkRestoredVolume, checkSentPageImage } from './backup.ts';
+import { createBreach, findFirstBreach, type Invariant } from './invariant.ts';
 import { findOldestNeededLsn } from './oldest-read-point.ts';
 
 /** I33 to I36: garbage collection, backup, scrubbing and restore. */

@@ -1,4 +1,5 @@
 import type { WriteAckMessage } from '../../sim/aurora/messages/messages.ts';
+import { writeQuorumOf } from '../../sim/aurora/volume/membership.ts';
 import { satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
 import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { WriterGroup } from '../../sim/aurora/writer/writer.ts';
@@ -7,7 +8,6 @@ import type { Envelope } from '../../sim/engine/sim-event.ts';
 import type { WriterIncarnation } from '../ledger/incarnation.ts';
 import type { Ledger } from '../ledger/ledger.ts';
 import { type Breach, createBreach } from './invariant.ts';
-import { expectedWriteQuorum } from './quorums.ts';
 
 /**
  * Checks that an ack does not overstate the segment's SCL. The writer's view of each SCL must be a
@@ -62,7 +62,7 @@ export function checkPgclHasWriteQuorum(
 type SegmentPredicate = (segment: SegmentId) => boolean;
 
 const lacksWriteQuorum = (group: WriterGroup, has: SegmentPredicate): boolean =>
-  !satisfiesQuorum(expectedWriteQuorum(group), has);
+  !satisfiesQuorum(writeQuorumOf(group.membership), has);
 
 function isCompleteTo(ledger: Ledger, segment: SegmentId, lsn: Lsn): boolean {
   const disk = ledger.disk(segment);

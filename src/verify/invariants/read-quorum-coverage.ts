@@ -1,11 +1,11 @@
+import { readQuorumOf } from '../../sim/aurora/volume/membership.ts';
 import { satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
 import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { WriterGroup } from '../../sim/aurora/writer/writer.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { formatList } from '../../text/format.ts';
 import type { Ledger } from '../ledger/ledger.ts';
-import { type Breach, createBreach } from './invariant.ts';
-import { expectedReadQuorum } from './quorums.ts';
+import { type Breach, createBreach, findFirstBreach } from './invariant.ts';
 
 /**
  * Checks that every read quorum holds each untruncated record in (`above`, `upTo`]. The check fails
@@ -15,11 +15,7 @@ import { expectedReadQuorum } from './quorums.ts';
 export function checkReadQuorumCoverage(ledger: Ledger, above: Lsn, upTo: Lsn): Breach | null {
   const writer = ledger.writerState(ledger.latestIncarnation.instance);
   if (writer === null) return null;
-  for (const group of writer.groups) {
-    const found = checkGroupCoverage(ledger, group, above, upTo);
-    if (found !== null) return found;
-  }
-  return null;
+  return findFirstBreach(writer.groups, (group) => checkGroupCoverage(ledger, group, above, upTo));
 }
 
 function checkGroupCoverage(
@@ -57,6 +53,6 @@ const isInEveryReadQuorum = (
   holds: (segment: SegmentId) => boolean,
 ): boolean =>
   !satisfiesQuorum(
-    expectedReadQuorum(group),
+    readQuorumOf(group.membership),
     (segment) => !ledger.disk(segment).isWiped && !holds(segment),
   );

@@ -2,12 +2,13 @@ import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
 import type { QueryReply, ReadPageRequest } from '../../sim/aurora/messages/messages.ts';
 import { materializePage } from '../../sim/aurora/storage/rebuild-page.ts';
 import { parseSegmentId } from '../../sim/aurora/volume/topology.ts';
+import type { Page } from '../../sim/database/pages/page.ts';
 import { cachedPages, peekPage } from '../../sim/database/pages/page-cache.ts';
 import type { Envelope } from '../../sim/engine/sim-event.ts';
 import type { Ledger } from '../ledger/ledger.ts';
 import { isDeepEqual } from '../oracle/apply-redo.ts';
 import { expectedSelectResult } from '../oracle/select.ts';
-import { type Breach, createBreach, type Invariant } from './invariant.ts';
+import { type Breach, createBreach, findFirstBreach, type Invariant } from './invariant.ts';
 
 /** I16 to I21: the pages and rows that reads return match the redo log. */
 export const READ_INVARIANTS: readonly Invariant[] = [
@@ -94,7 +95,8 @@ export const READ_INVARIANTS: readonly Invariant[] = [
         'volume-opened': ({ instance }, ledger) =>
           ledger.writerState(instance)?.boot === 1 ? null : checkCacheCurrent(ledger, instance),
       },
-      periodic: (ledger) => checkAllCachesCurrent(ledger),
+      periodic: (ledger) =>
+        findFirstBreach(ledger.instances, (id) => checkCacheCurrent(ledger, id)),
     },
   },
   {
@@ -178,11 +180,7 @@ function checkAdmittedPage(ledger: Ledger, instance: string, pageNo: number): Br
   return page === undefined || page === null ? null : checkCachedPage(ledger, instance, page);
 }
 
-function checkCachedPage(
-  ledger: Ledger,
-  instance: string,
-  page: Parameters<Ledger['describePageMismatch']>[1],
-): Breach | null {
+function checkCachedPage(ledger: Ledger, instance: string, page: Page): Breach | null {
   const timeline = ledger.timelineOf(instance);
   const isReplica = ledger.replicaState(instance) !== null;
   // Skip a replica that is not attached to a writer, because its cache dates from an earlier
@@ -218,19 +216,8 @@ function writerCacheLsn(ledger: Ledger, instance: string): number {
 
 function checkCacheCurrent(ledger: Ledger, instance: string): Breach | null {
   const cache = ledger.cacheOf(instance);
-  for (const page of cache === null ? [] : cachedPages(cache)) {
-    const mismatch = checkCachedPage(ledger, instance, page);
-    if (mismatch !== null) return mismatch;
-  }
-  return null;
-}
-
-function checkAllCachesCurrent(ledger: Ledger): Breach | null {
-  for (const instance of ledger.instances) {
-    const mismatch = checkCacheCurrent(ledger, instance);
-    if (mismatch !== null) return mismatch;
-  }
-  return null;
+  if (cache === null) return null;
+  return findFirstBreach(cachedPages(cache), (page) => checkCachedPage(ledger, instance, page));
 }
 
 /**

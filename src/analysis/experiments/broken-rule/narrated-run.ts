@@ -3,11 +3,16 @@ import type { Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { narrateEvent } from '../../../sim/aurora/narration/narrate.ts';
 import type { NarrationLine } from '../../../sim/aurora/narration/narration-line.ts';
-import { type HostId,hostOfSegment,INITIAL_WRITER_ID,type SegmentId } from '../../../sim/aurora/volume/topology.ts';
+import {
+  type HostId,
+  hostOfSegment,
+  INITIAL_WRITER_ID,
+  type SegmentId,
+} from '../../../sim/aurora/volume/topology.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import { groupOf } from '../../../sim/database/pages/layout.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
-import type { Micros,Position } from '../../../sim/engine/time.ts';
+import type { Micros, Position } from '../../../sim/engine/time.ts';
 
 /** The narration of a key event, such as a commit or a failover, with its position in the run. */
 export interface NarratedKeyEvent extends NarrationLine {
@@ -55,7 +60,7 @@ export function narrateRun(run: Run, untilUs: Micros): NarratedRun {
     const major = sentences.filter(({ beat, minor }) => beat !== null && !minor);
     keyEvents.push(...major.map((each) => ({ ...each, at: { timeUs, n } })));
     const opened = event.notes.find((note) => note.type === 'volume-opened');
-if (opened) writers.push({ fromUs: timeUs, id: opened.instance });
+    if (opened) writers.push({ fromUs: timeUs, id: opened.instance });
   }
   return { keyEvents, events, writers };
 }

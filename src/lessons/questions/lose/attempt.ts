@@ -14,8 +14,8 @@ import {
 } from '../../../analysis/history/write-lifecycle.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
-import { memoize } from '../../../sim/aurora/view/memoize.ts';
 import { isKeptByRecovery } from '../../../sim/aurora/view/record-state.ts';
+import { memoize } from '../../../sim/engine/memoize.ts';
 import { isDownOrDestroyed, isNodeReachable } from '../../../status/components/nodes.ts';
 import type { QuestionMoment } from '../question.ts';
 import { insertedWord, READ_QUORUM, READ_SESSION } from './attempt-run.ts';

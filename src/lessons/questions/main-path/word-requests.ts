@@ -12,11 +12,11 @@ import {
 } from '../../../analysis/history/write-lifecycle.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
-import { memoize } from '../../../sim/aurora/view/memoize.ts';
 import {
   FIRST_CONSOLE_SESSION,
   isConsoleSession,
 } from '../../../sim/database/statements/connections.ts';
+import { memoize } from '../../../sim/engine/memoize.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import { readOrderAct } from '../../stepping/word-acts.ts';
 import { pastInterventions } from '../prediction/observations.ts';

@@ -6,7 +6,6 @@ import {
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
-import { memoize } from '../../../sim/aurora/view/memoize.ts';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { getSegment } from '../../../sim/aurora/view/view-actors.ts';
 import {
@@ -16,6 +15,7 @@ import {
 } from '../../../sim/aurora/view/view-segment-contents.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
+import { memoize } from '../../../sim/engine/memoize.ts';
 import { runningReplicas } from '../../../status/components/nodes.ts';
 import { isSelectAct, pastInterventions } from '../prediction/observations.ts';
 import type { QuestionMoment } from '../question.ts';

@@ -1,8 +1,8 @@
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
-import { memoize } from '../../../sim/aurora/view/memoize.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
+import { memoize } from '../../../sim/engine/memoize.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { QuestionMoment } from '../question.ts';
 

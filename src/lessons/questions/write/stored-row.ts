@@ -8,12 +8,12 @@ import {
 } from '../../../analysis/history/write-lifecycle.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
-import { memoize } from '../../../sim/aurora/view/memoize.ts';
 import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { Lsn, PageNo } from '../../../sim/database/ids.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
+import { memoize } from '../../../sim/engine/memoize.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { findHostView, isNodeReachable } from '../../../status/components/nodes.ts';
 import { eventsSince } from '../main-path/word-requests.ts';

@@ -1,12 +1,21 @@
-import { type ActorId,type Effect,NO_EFFECTS,send } from '../../engine/effect.ts';
+import { type ActorId, type Effect, NO_EFFECTS, send } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { ReadRefusedMessage } from '../messages/messages.ts';
-import type { MembershipMessage,MembershipRequest } from '../messages/messages-membership.ts';
+import type { MembershipMessage, MembershipRequest } from '../messages/messages-membership.ts';
 import type { ClusterConfig } from '../settings/config.ts';
-import { type Epochs,INITIAL_EPOCHS } from '../volume/epochs.ts';
-import { isNewerMembership,type Membership,membersOf } from '../volume/membership.ts';
-import { type Az,type HostId,hostOfSegment,type InstancePlacement,parseSegmentId,type SegmentId,zoneOfHost,zoneOfInstance } from '../volume/topology.ts';
-import type { PendingPageRead,ReadOverdueMessage } from './page-fetch.ts';
+import { type Epochs, INITIAL_EPOCHS } from '../volume/epochs.ts';
+import { isNewerMembership, type Membership, membersOf } from '../volume/membership.ts';
+import {
+  type Az,
+  type HostId,
+  hostOfSegment,
+  type InstancePlacement,
+  parseSegmentId,
+  type SegmentId,
+  zoneOfHost,
+  zoneOfInstance,
+} from '../volume/topology.ts';
+import type { PendingPageRead, ReadOverdueMessage } from './page-fetch.ts';
 
 type PlacementSettings = Pick<ClusterConfig, 'hostsPerZone'> & InstancePlacement;
 

@@ -2,7 +2,6 @@ import { setup } from 'xstate';
 import { applyDelta } from '../../database/pages/delta.ts';
 import { CATALOG_PAGE } from '../../database/pages/layout.ts';
 import { emptyPage, type Page } from '../../database/pages/page.ts';
-import { EMPTY_COMMIT_HISTORY } from '../../database/reads/commit-history.ts';
 import { advanceRead, startReplicaRead } from '../../database/reads/read.ts';
 import { commitHistoryFromUndo, listUndoPages } from '../../database/recovery.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
@@ -15,7 +14,6 @@ import type { RestoreDataMessage, RestoredGroup } from '../messages/messages-mai
 import { replyWithError, replyWithResult } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import {
-  cloneRestoredVolume,
   getRestoredPage,
   newRestoredVolume,
   type RestoredVolume,
@@ -42,15 +40,14 @@ function startRestore(
   { message }: Delivery<RestoreDataMessage>,
 ): RuleResult<RestoredVolume> {
   const { mark, wantedUs, isLatest, groups } = message;
-  const next = cloneRestoredVolume(volume);
-  next.mark = mark;
-  next.targetUs = wantedUs;
-  next.isLatest = isLatest;
-  next.pendingGroups = groups;
-  next.groupCount = groups.length;
-  next.records = 0;
-  next.pages = null;
-  next.history = EMPTY_COMMIT_HISTORY;
+  const next: RestoredVolume = {
+    ...newRestoredVolume(volume),
+    sessions: volume.sessions,
+    mark,
+    targetUs: wantedUs,
+    pendingGroups: groups,
+    groupCount: groups.length,
+  };
   const details = { lsn: mark.vdl, atUs: mark.atUs, wantedUs, isLatest, groups: groups.length };
   return [
     next,
@@ -67,7 +64,7 @@ function startRestore(
  */
 function buildNextGroup(volume: RestoredVolume): RuleResult<RestoredVolume> {
   const [group, ...remaining] = volume.pendingGroups;
-  const next = cloneRestoredVolume(volume);
+  const next = { ...volume };
   const effects: Effect[] = [];
   if (group !== undefined) {
     next.pendingGroups = remaining;
@@ -152,7 +149,7 @@ function onQuery(
         : 'A page is missing from the restored volume. Restore it again.';
     return failStatement(volume, session, problem, statementNote);
   }
-  const next = cloneRestoredVolume(volume);
+  const next = { ...volume };
   const nextDatabase = statement.kind === 'use' ? statement.database : database;
   next.sessions = [
     ...volume.sessions.filter(({ id }) => id !== session),

@@ -3,7 +3,6 @@ import { emptyPage, type Page } from '../../database/pages/page.ts';
 import { type CommitHistory, EMPTY_COMMIT_HISTORY } from '../../database/reads/commit-history.ts';
 import { get, put, type SortedMap } from '../../database/sorted-map.ts';
 import type { ActorId } from '../../engine/effect.ts';
-import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { RestoredGroup, VdlTimestamp } from '../messages/messages-maintenance.ts';
 
@@ -17,19 +16,13 @@ interface RestoredSession {
  * A new volume restored from backup, with an instance that serves reads. It is independent of the
  * source volume. In Aurora, restore is a control plane workflow (SIGMOD'17 §5).
  */
-export interface RestoredVolume {
-  readonly id: ActorId;
+export interface RestoredVolume extends RestoredVolumeInput {
   /**
    * The restore point. The volume contains every record up to its VDL and none above. Null before
    * the first restore.
    */
   readonly mark: VdlTimestamp | null;
   readonly targetUs: Micros;
-  /**
-   * True if the requested time was at or after the end of the backup, so the latest restorable
-   * point was used.
-   */
-  readonly isLatest: boolean;
   /** The protection groups whose pages have not been rebuilt yet. */
   readonly pendingGroups: readonly RestoredGroup[];
   readonly groupCount: number;
@@ -41,15 +34,11 @@ export interface RestoredVolume {
    */
   readonly history: CommitHistory;
   readonly sessions: readonly RestoredSession[];
-  /** The time to copy one protection group from the object store. Groups are copied in parallel. */
-  readonly copyUs: Micros;
-  readonly firstDatabase: string | null;
-  readonly pagesPerGroup: number;
-  readonly initialPages: ReadonlyMap<PageNo, Page>;
 }
 
 export interface RestoredVolumeInput {
   readonly id: ActorId;
+  /** The time to copy one protection group from the object store. Groups are copied in parallel. */
   readonly copyUs: Micros;
   readonly firstDatabase: string | null;
   readonly pagesPerGroup: number;
@@ -58,41 +47,15 @@ export interface RestoredVolumeInput {
 
 /** Creates the state of a volume for which no restore has been requested yet. */
 export const newRestoredVolume = (input: RestoredVolumeInput): RestoredVolume => ({
-  id: input.id,
+  ...input,
   mark: null,
   targetUs: 0,
-  isLatest: false,
   pendingGroups: [],
   groupCount: 0,
   records: 0,
   pages: null,
   history: EMPTY_COMMIT_HISTORY,
   sessions: [],
-  copyUs: input.copyUs,
-  firstDatabase: input.firstDatabase,
-  pagesPerGroup: input.pagesPerGroup,
-  initialPages: input.initialPages,
-});
-
-/**
- * Returns a shallow copy. The fields are listed because an object spread is about 20 times slower
- * in V8.
- */
-export const cloneRestoredVolume = (volume: RestoredVolume): Mutable<RestoredVolume> => ({
-  id: volume.id,
-  mark: volume.mark,
-  targetUs: volume.targetUs,
-  isLatest: volume.isLatest,
-  pendingGroups: volume.pendingGroups,
-  groupCount: volume.groupCount,
-  records: volume.records,
-  pages: volume.pages,
-  history: volume.history,
-  sessions: volume.sessions,
-  copyUs: volume.copyUs,
-  firstDatabase: volume.firstDatabase,
-  pagesPerGroup: volume.pagesPerGroup,
-  initialPages: volume.initialPages,
 });
 
 /**

@@ -169,15 +169,8 @@ function nextReplacementStep(
     const inProgress = work.replacements.filter((each) => each.added).length;
     if (!joined || candidate === null || inProgress >= MAX_CONCURRENT_REPLACEMENTS) return null;
     const next = beginReplacement(membership, slot, candidate, reason);
-    const after = {
-      ...resetForNewEpoch(work, membership),
-      replacements: updatePendingReplacements(work, { ...pending, added: true }),
-    };
-    return {
-      membership: next,
-      work: after,
-      noteEffect: stepNote(next, 'added', candidate, segment),
-    };
+    const replacements = updatePendingReplacements(work, { ...pending, added: true });
+    return newEpochStep(membership, next, { ...work, replacements }, 'added', candidate, segment);
   }
   if (candidate === null) return null;
   if (isResponding || pending.silentRounds >= REPAIR_TIMEOUT_ROUNDS)
@@ -241,11 +234,8 @@ function revertReplacementStep(
     ? work.replacements.filter((each) => each.slot !== slot)
     : updatePendingReplacements(work, reset);
   const retired = candidate === null ? work.retired : [...work.retired, candidate];
-  return {
-    membership: next,
-    work: { ...resetForNewEpoch(work, membership), replacements: remaining, retired },
-    noteEffect: stepNote(next, 'back', segment, candidate),
-  };
+  const after = { ...work, replacements: remaining, retired };
+  return newEpochStep(membership, next, after, 'back', segment, candidate);
 }
 
 /**
@@ -301,15 +291,9 @@ function completeReplacementStep(
   if (!complete && !hasMutation(control.repair.settings.mutations, 'retire-before-hydrated'))
     return null;
   const next = completeReplacement(membership, slot);
-  return {
-    membership: next,
-    work: {
-      ...resetForNewEpoch(work, membership),
-      replacements: work.replacements.filter((each) => each.slot !== slot),
-      retired: [...work.retired, segment],
-    },
-    noteEffect: stepNote(next, 'forward', candidate, segment),
-  };
+  const replacements = work.replacements.filter((each) => each.slot !== slot);
+  const after = { ...work, replacements, retired: [...work.retired, segment] };
+  return newEpochStep(membership, next, after, 'forward', candidate, segment);
 }
 
 /**
@@ -327,20 +311,12 @@ function nextQuorumChangeStep(
   if (quorumChange === null && towards === null) return null;
   if (quorumChange === null) {
     const next = cancelQuorumChange(membership);
-    return {
-      membership: next,
-      work: resetForNewEpoch(work, membership),
-      noteEffect: stepNote(next, 'keeping the zone'),
-    };
+    return newEpochStep(membership, next, work, 'keeping the zone');
   }
   if (towards === null) {
     const next = beginQuorumChange(membership, quorumChange);
     const step = excludesZone ? 'leaving the zone' : 'returning to the zone';
-    return {
-      membership: next,
-      work: resetForNewEpoch(work, membership),
-      noteEffect: stepNote(next, step),
-    };
+    return newEpochStep(membership, next, work, step);
   }
   if (
     !isReadyForQuorumChange(control, membership, work) ||
@@ -349,11 +325,7 @@ function nextQuorumChangeStep(
     return null;
   const next = completeQuorumChange(membership);
   const step = excludesZone ? 'without the zone' : 'with the zone';
-  return {
-    membership: next,
-    work: { ...resetForNewEpoch(work, membership), quorumChange: null },
-    noteEffect: stepNote(next, step),
-  };
+  return newEpochStep(membership, next, { ...work, quorumChange: null }, step);
 }
 
 /**
@@ -379,24 +351,22 @@ export function isReadyForQuorumChange(
     );
 }
 
-/** Resets a group's work for a new membership epoch, which no member has recorded yet. */
-const resetForNewEpoch = (work: GroupRepairWork, priorMembership: Membership): GroupRepairWork => ({
-  ...work,
-  priorMembership,
-  reports: [],
-  recorded: false,
-  hasWriteQuorum: false,
-  rounds: 0,
-});
-
-function stepNote(
+/** Returns the step to a new membership epoch, which no member has recorded yet. */
+function newEpochStep(
+  priorMembership: Membership,
   membership: Membership,
+  work: GroupRepairWork,
   step: MembershipStep,
   subject: SegmentId | null = null,
   instead: SegmentId | null = null,
-): Effect {
+): ChangeStep {
   const { group, epoch } = membership;
   const write = formatQuorum(toMemberLetters(writeQuorumOf(membership)));
   const read = formatQuorum(toMemberLetters(readQuorumOf(membership)));
-  return note({ type: 'membership', group, epoch, step, subject, instead, write, read });
+  const unrecorded = { reports: [], recorded: false, hasWriteQuorum: false, rounds: 0 };
+  return {
+    membership,
+    work: { ...work, ...unrecorded, priorMembership },
+    noteEffect: note({ type: 'membership', group, epoch, step, subject, instead, write, read }),
+  };
 }

@@ -10,14 +10,9 @@
  */
 import { setup } from 'xstate';
 import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
-import {
-  type ActorId,
-  type Delivery,
-  disarm,
-  NO_EFFECTS,
-  type RuleResult,
-} from '../../engine/effect.ts';
+import { type Delivery, disarm, NO_EFFECTS, type RuleResult } from '../../engine/effect.ts';
 import type { SignalDelivery } from '../../engine/signal.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import type {
   ExtendedZoneLossMessage,
   PatchRequest,
@@ -48,7 +43,6 @@ import type {
   ZoneStatusMessage,
 } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
-import type { FailureDetectionConfig } from '../settings/config.ts';
 import { CONTROL_PLANE_ID, INITIAL_WRITER_ID } from '../volume/topology.ts';
 import { onRegisterInstance, onResolveEndpoint } from './control-endpoint.ts';
 import {
@@ -78,7 +72,7 @@ import {
 } from './control-membership.ts';
 import { onHostPatched, onPatchRequest, onPatchTimer } from './control-patch.ts';
 import { onExtendedZoneLoss } from './control-quorum-change.ts';
-import type { ControlPlaneState, GrowthSettings } from './control-state.ts';
+import type { ControlPlaneState } from './control-state.ts';
 import {
   onHostLost,
   onLostHostTimeout,
@@ -88,22 +82,14 @@ import {
 } from './control-suspects.ts';
 import { onOpenVolume, onVolumeReady, recordTruncationRange } from './control-volume.ts';
 import { preferLiveInstance, withInstanceChecks, withTargetOverride } from './failover-progress.ts';
-import { newRepairState, type RepairSettings } from './repair-state.ts';
+import { newRepairState } from './repair-state.ts';
 
-export interface ControlInput {
-  readonly settings: GrowthSettings;
-  readonly instances: readonly ActorId[];
-  readonly detection: FailureDetectionConfig;
-  readonly repair: RepairSettings;
-  readonly groups: number;
-}
+export type ControlInput = Pick<Cluster, 'config' | 'replicas' | 'firstLsn'>;
 
 export const newControlPlaneState = ({
-  instances,
-  detection,
-  repair,
-  groups,
-  settings,
+  config,
+  replicas,
+  firstLsn,
 }: ControlInput): ControlPlaneState => ({
   id: CONTROL_PLANE_ID,
   volumeEpoch: 1,
@@ -115,18 +101,18 @@ export const newControlPlaneState = ({
   endpointEpoch: 1,
   endpointSinceUs: 0,
   demotedEpoch: 0,
-  instances,
-  lastHeartbeatUs: instances.map(() => 0),
+  instances: [INITIAL_WRITER_ID, ...replicas],
+  lastHeartbeatUs: [0, ...replicas.map(() => 0)],
   failover: null,
   launches: [],
   unavailableZones: [],
   healthCheck: null,
   recoveryCheck: null,
-  settings,
+  settings: { pagesPerGroup: config.pagesPerGroup, maxGroups: config.maxGroups, firstLsn },
   growth: null,
   lateMembers: [],
-  detection,
-  repair: newRepairState(repair, groups),
+  detection: config.detection,
+  repair: newRepairState(config, config.groups),
 });
 
 const onControlDown = (control: ControlPlaneState): RuleResult<ControlPlaneState> => [

@@ -12,19 +12,6 @@ import {
 import type { GroupId } from '../volume/record.ts';
 import type { Az, HostId, SegmentId, Slot } from '../volume/topology.ts';
 
-/** The cluster settings that the control plane needs for repairs. */
-export type RepairSettings = Pick<
-  ClusterConfig,
-  | 'engine'
-  | 'quorumModel'
-  | 'pgclRule'
-  | 'mutations'
-  | 'hostsPerZone'
-  | 'segmentBytes'
-  | 'copyMbps'
-  | 'repairRoundUs'
->;
-
 /**
  * The progress of one member's replacement, from the search for a host through the membership
  * change.
@@ -113,7 +100,7 @@ interface FleetPatchState {
 
 /** The control plane's record of protection group memberships and ongoing repairs. */
 export interface RepairState {
-  readonly settings: RepairSettings;
+  readonly settings: ClusterConfig;
   readonly groups: number;
   /** The memberships that differ from their group's initial membership. */
   readonly memberships: ReadonlyMap<GroupId, Membership>;
@@ -125,7 +112,7 @@ export interface RepairState {
 }
 
 /** Creates a state in which every group has its initial membership and no repair is in progress. */
-export const newRepairState = (settings: RepairSettings, groups: number): RepairState => ({
+export const newRepairState = (settings: ClusterConfig, groups: number): RepairState => ({
   settings,
   groups,
   memberships: new Map(),

@@ -12,6 +12,7 @@ import type { AnyStateMachine } from 'xstate';
 import { extendMachine, type TransitionsByState } from '../../engine/charts/extend-machine.ts';
 import { ruleAction } from '../../engine/charts/rule-action.ts';
 import type { Delivery, RuleResult } from '../../engine/effect.ts';
+import { memoize } from '../../engine/memoize.ts';
 import type { ActorSpec } from '../../engine/model.ts';
 import { type LoadGenerator, loadGeneratorMachine } from '../client/load-generator.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -46,6 +47,7 @@ import { withQuit } from '../instance/system-statements.ts';
 import type { ReplicaRemovedMessage } from '../messages/messages-deployment.ts';
 import type { ReplicaInput } from '../replica/replica.ts';
 import { onAttachResponse } from '../replica/replica-stream.ts';
+import { INITIAL_WRITER_ID } from '../volume/topology.ts';
 import type { WriterInput } from '../writer/writer.ts';
 import { holdQuery, withHeldQueries } from './held-queries.ts';
 import {
@@ -184,17 +186,10 @@ const INSTANCE_MACHINES: readonly AnyStateMachine[] = [
   unlaunchedInstanceMachine,
 ];
 
-const extendedMachines = new Map<AnyStateMachine, AnyStateMachine>();
-
-/** Extends a machine on first use, because that takes milliseconds and few runs have a deployment. */
-function extendOnce(
-  machine: AnyStateMachine,
-  extend: (machine: AnyStateMachine) => AnyStateMachine,
-): AnyStateMachine {
-  const extended = extendedMachines.get(machine) ?? extend(machine);
-  extendedMachines.set(machine, extended);
-  return extended;
-}
+// Machines are extended on first use, because that takes milliseconds and few runs have a deployment.
+const deployedLoadMachine = memoize(extendLoadMachine);
+const deployedControlMachine = memoize(extendControlMachine);
+const deployedInstanceMachine = memoize(extendInstanceMachine);
 
 /** Adapts an actor to the cluster's deployment. Storage and clients are unchanged. */
 export function deployActor(
@@ -204,11 +199,11 @@ export function deployActor(
 ): ActorSpec {
   if (deployment === undefined) return spec;
   if (spec.machine === loadGeneratorMachine)
-    return { ...spec, machine: extendOnce(spec.machine, extendLoadMachine) };
+    return { ...spec, machine: deployedLoadMachine(spec.machine) };
   if (spec.machine === controlMachine) {
     const input = spec.input as ControlInput;
     const specs = Object.fromEntries(
-      input.instances.map((id) => [id, initialSpecOf(deployment, id)]),
+      [INITIAL_WRITER_ID, ...input.replicas].map((id) => [id, initialSpecOf(deployment, id)]),
     );
     const state: DeploymentState = {
       ...deployment,
@@ -218,12 +213,12 @@ export function deployActor(
       leavingWriter: null,
     };
     return {
-      machine: extendOnce(spec.machine, extendControlMachine),
+      machine: deployedControlMachine(spec.machine),
       input: { ...input, deployment: state },
     };
   }
   if (!INSTANCE_MACHINES.includes(spec.machine)) return spec;
-  const machine = extendOnce(spec.machine, extendInstanceMachine);
+  const machine = deployedInstanceMachine(spec.machine);
   const input = spec.input as WriterInput | ReplicaInput;
   return { machine, input: withSize(input, initialSpecOf(deployment, input.id).size) };
 }

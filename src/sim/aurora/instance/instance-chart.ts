@@ -187,36 +187,35 @@ type InstanceEvent =
   | SignalDelivery<'FEEDBACK_DUE' | 'STREAM_GAP' | 'ATTACH_AGAIN' | 'RESTORE'>
   | Delivery<CrashMessage>;
 
+interface GuardArgs {
+  readonly context: Instance;
+  readonly event: InstanceEvent;
+}
+
 /**
  * True if storage refused a read because it has garbage collected the page versions at the
  * replica's read point.
  */
-const isBelowFloor = ({ event }: { readonly event: InstanceEvent }): boolean =>
+const isBelowFloor = ({ event }: GuardArgs): boolean =>
   (event as Delivery<ReadRefusedMessage>).message.reason === 'below-floor';
 
 /** True if the message carries a newer volume epoch than the instance's own. */
-const hasNewerEpoch = ({ context, event }: { context: Instance; event: InstanceEvent }): boolean =>
+const hasNewerEpoch = ({ context, event }: GuardArgs): boolean =>
   volumeEpochOf(event as DeliveryWithEpoch) > context.epoch;
 
 /**
  * True if the control plane's response is for the instance's current boot, rather than an earlier
  * one.
  */
-const isForThisBoot = ({ context, event }: { context: Instance; event: InstanceEvent }): boolean =>
+const isForThisBoot = ({ context, event }: GuardArgs): boolean =>
   (event as Delivery<RoleAssignmentMessage | VolumeOpenedMessage | VolumeRefusedMessage>).message
     .boot === context.boot;
 
-const isDesignatedWriter = (args: { context: Instance; event: InstanceEvent }): boolean =>
+const isDesignatedWriter = (args: GuardArgs): boolean =>
   isForThisBoot(args) &&
   (args.event as Delivery<RoleAssignmentMessage>).message.writer === args.context.id;
 
-const hasCurrentEpoch = ({
-  context,
-  event,
-}: {
-  context: Instance;
-  event: InstanceEvent;
-}): boolean =>
+const hasCurrentEpoch = ({ context, event }: GuardArgs): boolean =>
   (event as Delivery<ReplicaAttachResponse | StreamResumedMessage | FallenBehindMessage>).message
     .epoch >= context.epoch;
 
@@ -224,13 +223,7 @@ const hasCurrentEpoch = ({
  * True if the cluster endpoint points to a different or newer writer than the one that this replica
  * is attaching to.
  */
-const pointsToOtherWriter = ({
-  context,
-  event,
-}: {
-  context: Instance;
-  event: InstanceEvent;
-}): boolean => {
+const pointsToOtherWriter = ({ context, event }: GuardArgs): boolean => {
   const { writer, epoch } = (event as Delivery<EndpointMessage>).message;
   if (context.role !== 'replica' || writer === context.id) return false;
   return epoch > context.epoch || (epoch === context.epoch && writer !== context.writer);

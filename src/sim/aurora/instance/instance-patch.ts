@@ -6,7 +6,7 @@
 import { withSession } from '../../database/database.ts';
 import type { SessionId } from '../../database/ids.ts';
 import type { Session } from '../../database/session.ts';
-import { forEachEntry } from '../../database/sorted-map.ts';
+import { valuesOf } from '../../database/sorted-map.ts';
 import { FIRST_POOL_SESSION } from '../../database/statements/connections.ts';
 import {
   arm,
@@ -44,11 +44,8 @@ const NOT_RUN_ERROR = 'The writer did not resume after being patched. The statem
 
 function sessionsOf({ db, settings }: Writer): readonly Session[] {
   const dropsTransactions = hasMutation(settings.mutations, 'patch-drops-transactions');
-  const sessions: Session[] = [];
-  forEachEntry(db.sessions, (_, session) =>
-    sessions.push(dropsTransactions ? { ...session, txn: null } : session),
-  );
-  return sessions;
+  const sessions = valuesOf(db.sessions);
+  return dropsTransactions ? sessions.map((session) => ({ ...session, txn: null })) : sessions;
 }
 
 /**

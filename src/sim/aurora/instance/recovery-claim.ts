@@ -1,15 +1,8 @@
 import { databaseWith, openDatabase } from '../../database/database.ts';
 import { emptyCache, type PageCache } from '../../database/pages/page-cache.ts';
 import { Vector } from '../../engine/containers/vector.ts';
-import {
-  arm,
-  type Delivery,
-  disarm,
-  type Effect,
-  type RuleResult,
-  send,
-} from '../../engine/effect.ts';
-import { type Signal, signal } from '../../engine/signal.ts';
+import { type Delivery, disarm, type Effect, type RuleResult, send } from '../../engine/effect.ts';
+import type { Signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import { createGroupRouting } from '../access/group-routing.ts';
 import type {
@@ -23,8 +16,7 @@ import { sendRecoveryReads } from '../recovery/recovery-poll.ts';
 import type { Replica } from '../replica/replica.ts';
 import { abortReplicaTransactions } from '../replica/replica-abort.ts';
 import { CONTROL_PLANE_ID } from '../volume/topology.ts';
-import { newRecoveryState, RECOVERY_RETRY_US, requireRecoveryState } from '../writer/recovery.ts';
-import type { WarmCachePoints } from '../writer/recovery-state.ts';
+import { armRecoveryRetry, newRecoveryState, requireRecoveryState } from '../writer/recovery.ts';
 import { cloneWriter, newWriter, newWriterGroup, type Writer } from '../writer/writer.ts';
 import { scheduleHeartbeat } from './heartbeat.ts';
 import type { Instance } from './instance.ts';
@@ -40,14 +32,8 @@ export function promoteToWriter(
   replica: Replica,
   { message, atUs }: Delivery<TakeoverRequest>,
 ): RuleResult<Instance> {
-  const warm = cacheSnapshotPoint(replica);
   const [, clientEffects] = abortReplicaTransactions(replica, PROMOTION_ERROR);
-  const [writer, effects] = startVolumeClaim(
-    newRecoveringWriter(replica, replica.cache),
-    message.epoch,
-    warm,
-    atUs,
-  );
+  const [writer, effects] = startVolumeClaim(replica, replica.cache, message.epoch, atUs);
   return [writer, [...clientEffects, ...effects]];
 }
 
@@ -60,15 +46,8 @@ export function recoverInPlace(
   { message, atUs }: Delivery<RoleAssignmentMessage>,
 ): RuleResult<Instance> {
   const cache = bufferCacheOf(instance);
-  if (cacheSurvivesRestart(instance) && cache.size > 0)
-    return startVolumeClaim(
-      newRecoveringWriter(instance, cache),
-      message.epoch,
-      cacheSnapshotPoint(instance),
-      atUs,
-    );
-  const writer = newRecoveringWriter(instance, emptyCache(instance.settings.cachePages));
-  return startVolumeClaim(writer, message.epoch, null, atUs);
+  const isWarm = cacheSurvivesRestart(instance) && cache.size > 0;
+  return startVolumeClaim(instance, isWarm ? cache : null, message.epoch, atUs);
 }
 
 /**
@@ -98,11 +77,14 @@ export function newRecoveringWriter(instance: Instance, cache: PageCache): Write
 }
 
 function startVolumeClaim(
-  writer: Writer,
+  instance: Instance,
+  warmCache: PageCache | null,
   expected: number,
-  warm: WarmCachePoints | null,
   atUs: Micros,
 ): RuleResult<Instance> {
+  const cache = warmCache ?? emptyCache(instance.settings.cachePages);
+  const writer = newRecoveringWriter(instance, cache);
+  const warm = warmCache && cacheSnapshotPoint(instance);
   const next = { ...writer, recovery: newRecoveryState(expected, atUs, warm) };
   const effects: Effect[] = [disarm('*'), ...scheduleHeartbeat(next)];
   effects.push(note({ type: 'recovery', instance: writer.id, phase: 'claiming', epoch: expected }));
@@ -129,10 +111,7 @@ function sendOpenVolume(writer: Writer, effects: Effect[]): void {
     boot,
     expected: expectedEpoch,
   };
-  effects.push(
-    send(CONTROL_PLANE_ID, message),
-    arm('recovery', RECOVERY_RETRY_US, signal('RECOVERY_AGAIN')),
-  );
+  effects.push(send(CONTROL_PLANE_ID, message), armRecoveryRetry());
 }
 
 /**

@@ -1,7 +1,8 @@
 import { messageDisplayName } from '../../../text/message-names.ts';
 import type { AuroraEnvelope, AuroraEvent } from '../aurora-event.ts';
+import { isSegment } from '../cluster/cluster.ts';
 import type { LsnRange } from '../volume/record.ts';
-import { CONTROL_PLANE_ID, RESTORED_INSTANCE_ID, type SegmentId } from '../volume/topology.ts';
+import { CONTROL_PLANE_ID, RESTORED_INSTANCE_ID } from '../volume/topology.ts';
 import { actorDisplayName } from './actor-name.ts';
 import { formatLsnRange, MAX_SENTENCE_LENGTH, toTruncatedLine } from './format.ts';
 import type { NarrationLevel } from './key-events.ts';
@@ -25,8 +26,6 @@ const RULE_BY_MESSAGE_TYPE: Readonly<Record<string, PublishedRule>> = {
   HEARTBEAT: PUBLISHED_RULES.failover,
 };
 
-const isSegment = (actor: string): actor is SegmentId => actor.includes('/');
-
 /**
  * Returns an actor's display name, shortened to fit a sentence. A segment is named after its
  * storage node.
@@ -44,33 +43,23 @@ export function narrateMessage(
   event: AuroraEvent,
   lookups: NarrationLookups,
 ): NarrationLine | null {
+  const line = (level: NarrationLevel, sentence: string, why: string) =>
+    messageLine(event.envelope, lookups, level, sentence, why);
   const { envelope, accepted, notes } = event;
   const label = toTruncatedLine(messageLabel(envelope), 38);
   const from = shortActorName(envelope.from, lookups);
   const to = shortActorName(envelope.to, lookups);
   if (envelope.lost !== null) {
     const why = `It never arrives: ${envelope.lost}.`;
-    return messageLine(
-      envelope,
-      lookups,
-      'beat',
-      `Network drops the ${label} from ${from} to ${to}`,
-      why,
-    );
+    return line('beat', `Network drops the ${label} from ${from} to ${to}`, why);
   }
   if (!accepted && envelope.timer === null && envelope.from !== 'outside') {
     const why = `${to} does not accept this message in its current state.`;
-    return messageLine(envelope, lookups, 'event', `${to} ignores the ${label} from ${from}`, why);
+    return line('event', `${to} ignores the ${label} from ${from}`, why);
   }
   if (notes.length > 0) return null;
   if (envelope.type === 'INTERVENTION')
-    return messageLine(
-      envelope,
-      lookups,
-      'trace',
-      'The user acts on the cluster',
-      'The next events show the effects.',
-    );
+    return line('trace', 'The user acts on the cluster', 'The next events show the effects.');
   const isTimer = envelope.timer !== null;
   const arrivalText =
     envelope.from === 'outside'
@@ -78,13 +67,7 @@ export function narrateMessage(
       : `${to} receives the ${label} from ${from}`;
   const sentence = isTimer ? `Timer fires on ${to}: ${label}` : arrivalText;
   const why = isTimer ? 'It set this timer earlier.' : 'The message causes no notable change.';
-  return messageLine(
-    envelope,
-    lookups,
-    'trace',
-    toTruncatedLine(sentence, MAX_SENTENCE_LENGTH),
-    why,
-  );
+  return line('trace', toTruncatedLine(sentence, MAX_SENTENCE_LENGTH), why);
 }
 
 /**

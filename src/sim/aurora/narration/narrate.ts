@@ -19,7 +19,7 @@ import type {
   NoteMap,
   NoteNarrators,
 } from './narration-line.ts';
-import { expandNarrationRefs } from './refs.ts';
+import { expandNarrationRefs, refsOfNote } from './refs.ts';
 import { APPLICATION_NARRATORS } from './topics/application.ts';
 import { FAULT_NARRATORS } from './topics/faults.ts';
 import { FORWARDING_NARRATORS } from './topics/forwarding.ts';
@@ -79,7 +79,7 @@ export function narrateEvent(
 function narrateNote(note: AuroraNote, context: NarrationContext): NarrationLine {
   const {
     rule,
-    refs,
+    refs = refsOfNote(note),
     minor = false,
     glyph,
     sentence,

@@ -88,7 +88,8 @@ export interface NoteDescription {
   readonly sentence: string;
   readonly why: string;
   readonly rule: PublishedRule;
-  readonly refs: Partial<NarrationRefs>;
+  /** Defaults to the entities that the note's own fields name (see `refsOfNote`). */
+  readonly refs?: Partial<NarrationRefs>;
   readonly minor?: boolean;
 }
 

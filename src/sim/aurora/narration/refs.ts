@@ -1,8 +1,21 @@
+import type { AuroraNote } from '../notes/notes.ts';
 import type { HostId } from '../volume/topology.ts';
 import { groupOfSegment } from './format.ts';
-import type { NarrationLookups, NarrationRefs } from './narration-line.ts';
+import { type NarrationLookups, type NarrationRefs, singleLsnRange } from './narration-line.ts';
 
 const unique = <T>(items: readonly T[]): readonly T[] => [...new Set(items)];
+
+/** Returns the entities that a note names in the fields that many types of note share. */
+export const refsOfNote = (note: AuroraNote): Partial<NarrationRefs> => ({
+  ...('segment' in note && { segments: [note.segment] }),
+  ...('host' in note && { hosts: [note.host] }),
+  ...('group' in note && { groups: [note.group] }),
+  ...('page' in note && { pages: [note.page] }),
+  ...('txn' in note && { txns: [note.txn] }),
+  ...('lsn' in note && { lsns: [singleLsnRange(note.lsn)] }),
+  ...('instance' in note && note.instance && { instances: [note.instance] }),
+  ...('replica' in note && { instances: [note.replica] }),
+});
 
 /**
  * Adds the references that are implied by those a narrator listed: each segment's storage node and

@@ -1,15 +1,23 @@
 import { admitToCache } from '../../database/apply-mtr.ts';
-import { databaseWith,openDatabase } from '../../database/database.ts';
+import { databaseWith, openDatabase } from '../../database/database.ts';
 import type { PageNo } from '../../database/ids.ts';
-import { CATALOG_PAGE,groupOf } from '../../database/pages/layout.ts';
+import { CATALOG_PAGE, groupOf } from '../../database/pages/layout.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { peekPage } from '../../database/pages/page-cache.ts';
-import { listUndoPages,recoverOpenTransactions } from '../../database/recovery.ts';
+import { listUndoPages, recoverOpenTransactions } from '../../database/recovery.ts';
 import { scheduleSession } from '../../database/schedule-session.ts';
-import { arm,type Delivery,disarm,type Effect,type RuleResult,send } from '../../engine/effect.ts';
+import {
+  arm,
+  type Delivery,
+  disarm,
+  type Effect,
+  type RuleResult,
+  send,
+} from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
-import { type Signal,signal } from '../../engine/signal.ts';
+import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
+import { pageReadDoneEffects } from '../access/page-fetch.ts';
 import type { ReadPageResponse } from '../messages/messages.ts';
 import type { VolumeReadyMessage } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
@@ -18,13 +26,12 @@ import { databaseOptionsFor } from '../settings/instance-settings.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import { newVolumePoints } from '../volume/points.ts';
 import { CONTROL_PLANE_ID } from '../volume/topology.ts';
-import { requireRecoveredPoints,requireRecoveryState } from '../writer/recovery.ts';
-import { cloneWriter,type ReplicaLink,type Writer } from '../writer/writer.ts';
+import { requireRecoveredPoints, requireRecoveryState } from '../writer/recovery.ts';
+import { cloneWriter, type ReplicaLink, type Writer } from '../writer/writer.ts';
 import { fetchPage } from '../writer/writer-reads.ts';
 import { streamToAllReplicas } from '../writer/writer-stream.ts';
-import { onVdlAdvanced,POINTS_UPDATE_DELAY_US } from '../writer/writer-wake.ts';
-import { catchUpCache,withoutAnnulledPages } from './recovery-cache.ts';
-import { pageReadDoneEffects } from '../access/page-fetch.ts';
+import { onVdlAdvanced, POINTS_UPDATE_DELAY_US } from '../writer/writer-wake.ts';
+import { catchUpCache, withoutAnnulledPages } from './recovery-cache.ts';
 
 /** How often the writer resends `VOLUME_READY` until the control plane responds. */
 const VOLUME_READY_RETRY_US = 500_000;

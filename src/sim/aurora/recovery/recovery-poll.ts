@@ -30,9 +30,9 @@ import {
   withVerifiedHints,
 } from '../volume/recovery-points.ts';
 import {
+  armRecoveryRetry,
   eligibleResponses,
   hasReadQuorum,
-  RECOVERY_RETRY_US,
   recountsQuorumsOnRetry,
   requireRecoveryState,
 } from '../writer/recovery.ts';
@@ -70,7 +70,7 @@ export function sendRecoveryReads(writer: Writer, effects: Effect[]): void {
     for (const member of group.members)
       if (!responses.some(({ segment }) => segment === member)) effects.push(send(member, message));
   });
-  effects.push(arm('recovery', RECOVERY_RETRY_US, signal('RECOVERY_AGAIN')));
+  effects.push(armRecoveryRetry());
 }
 
 /**

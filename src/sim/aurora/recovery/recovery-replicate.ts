@@ -5,8 +5,8 @@ import type { TruncateResponse } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import {
+  armRecoveryRetry,
   isWriteQuorum,
-  RECOVERY_RETRY_US,
   recountsQuorumsOnRetry,
   requireRecoveredPoints,
 } from '../writer/recovery.ts';
@@ -64,7 +64,7 @@ function sendSurvivingRecords(writer: Writer, effects: Effect[]): void {
       if ((points.scl[memberIndex] ?? 0) < points.tail) effects.push(send(member, write));
     });
   }
-  effects.push(arm('recovery', RECOVERY_RETRY_US, signal('RECOVERY_AGAIN')));
+  effects.push(armRecoveryRetry());
 }
 
 /** Resends the surviving records to the segments that are not yet known to be complete. */

@@ -10,8 +10,8 @@ import type {
 import { hasMutation } from '../settings/mutations.ts';
 import { CONTROL_PLANE_ID, type SegmentId } from '../volume/topology.ts';
 import {
+  armRecoveryRetry,
   isWriteQuorum,
-  RECOVERY_RETRY_US,
   recountsQuorumsOnRetry,
   requireRecoveredPoints,
   requireRecoveryState,
@@ -40,10 +40,7 @@ export function persistTruncationRange(writer: Mutable<Writer>, effects: Effect[
     range: recovery.range,
     tails,
   };
-  effects.push(
-    send(CONTROL_PLANE_ID, message),
-    arm('recovery', RECOVERY_RETRY_US, signal('RECOVERY_AGAIN')),
-  );
+  effects.push(send(CONTROL_PLANE_ID, message), armRecoveryRetry());
 }
 
 /** Sends the truncation range to the segments once the control plane has recorded it. */
@@ -72,7 +69,7 @@ function sendTruncateRequests(writer: Writer, effects: Effect[]): void {
     for (const member of members)
       if (!truncated.includes(member)) effects.push(send(member, message));
   });
-  effects.push(arm('recovery', RECOVERY_RETRY_US, signal('RECOVERY_AGAIN')));
+  effects.push(armRecoveryRetry());
 }
 
 /**

@@ -2,6 +2,7 @@ import type { AnyStateMachine, StateValue } from 'xstate';
 import { startMachine } from '../../engine/charts/driver.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Kernel } from '../../engine/kernel/kernel.ts';
+import { memoize } from '../../engine/memoize.ts';
 import { actorSpecFor } from '../aurora.ts';
 import type { AuroraSystem } from '../aurora-event.ts';
 import type { ObjectStore } from '../backup/object-store.ts';
@@ -22,7 +23,6 @@ import {
   type SegmentId,
 } from '../volume/topology.ts';
 import type { Writer } from '../writer/writer.ts';
-import { memoize } from './memoize.ts';
 
 export type World = Kernel<AuroraSystem>;
 

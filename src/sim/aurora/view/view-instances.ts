@@ -8,6 +8,7 @@ import { forEachEntry, get, valuesOf } from '../../database/sorted-map.ts';
 import { blockersOf } from '../../database/transactions/locks.ts';
 import { isAtUndoLimit } from '../../database/transactions/undo-space.ts';
 import type { ActorId } from '../../engine/effect.ts';
+import { memoize } from '../../engine/memoize.ts';
 import type { PendingPageRead } from '../access/page-fetch.ts';
 import { isSegment } from '../cluster/cluster.ts';
 import { worstFaultAffecting } from '../cluster/injected-faults.ts';
@@ -19,7 +20,6 @@ import type { PageRebuild, Segment } from '../storage/segment.ts';
 import { leafRowsOf } from '../storage/segment-read.ts';
 import { zoneOfInstance } from '../volume/topology.ts';
 import { maxAllocatableLsn, type Writer } from '../writer/writer.ts';
-import { memoize } from './memoize.ts';
 import type {
   CachedPageView,
   ClientView,

@@ -1,3 +1,4 @@
+import { memoize } from '../../engine/memoize.ts';
 import { worstFaultAffecting } from '../cluster/injected-faults.ts';
 import type { WriteBatchMessage } from '../messages/messages.ts';
 import type { Segment } from '../storage/segment.ts';
@@ -20,7 +21,6 @@ import {
   zoneOfHost,
 } from '../volume/topology.ts';
 import type { WriterGroup } from '../writer/writer.ts';
-import { memoize } from './memoize.ts';
 import { hasLiveRecord } from './record-state.ts';
 import type { GroupView, HostView, QuorumMeterView, SegmentView } from './view.ts';
 import {

@@ -1,4 +1,5 @@
 import type { Lsn } from '../../database/ids.ts';
+import { memoize } from '../../engine/memoize.ts';
 import type { ClusterConfig } from '../settings/config.ts';
 import type { Quorum } from './quorum.ts';
 import {
@@ -136,7 +137,7 @@ const countHydrated = ({ places }: Membership): number =>
  * completed or canceled (SIGMOD'18 §4.1).
  */
 export const writeQuorumOf = (membership: Membership): Quorum<SegmentId> =>
-  cachedSegmentQuorum(membership, indexedQuorumsOf(membership).write);
+  segmentQuorumsOf(membership).write;
 
 /**
  * Returns the sets of segments that together hold every durable record. During a replacement, a
@@ -146,7 +147,7 @@ export const writeQuorumOf = (membership: Membership): Quorum<SegmentId> =>
  * the 450 pairs of minimal write and read sets would not overlap.
  */
 export const readQuorumOf = (membership: Membership): Quorum<SegmentId> =>
-  cachedSegmentQuorum(membership, indexedQuorumsOf(membership).read);
+  segmentQuorumsOf(membership).read;
 
 /**
  * Returns the write quorum over indexes into `membersOf`. The writer uses this form to count acks.
@@ -154,18 +155,18 @@ export const readQuorumOf = (membership: Membership): Quorum<SegmentId> =>
 export const writeQuorumByIndex = (membership: Membership): Quorum<number> =>
   indexedQuorumsOf(membership).write;
 
-interface IndexedQuorums {
-  readonly write: Quorum<number>;
-  readonly read: Quorum<number>;
+interface Quorums<Member> {
+  readonly write: Quorum<Member>;
+  readonly read: Quorum<Member>;
 }
 
 /**
  * Caches quorum expressions by `shapeKey`. A volume can have very many groups, so groups with the
  * same structure share their expressions.
  */
-const quorumsByShape = new Map<string, IndexedQuorums>();
+const quorumsByShape = new Map<string, Quorums<number>>();
 
-function indexedQuorumsOf(membership: Membership): IndexedQuorums {
+function indexedQuorumsOf(membership: Membership): Quorums<number> {
   const shape = shapeKey(membership);
   let quorums = quorumsByShape.get(shape);
   if (quorums === undefined) {
@@ -256,25 +257,12 @@ function combineQuorums(
   return sets.length === 1 && only !== undefined ? only : join(sets);
 }
 
-const segmentQuorumCache = new WeakMap<Membership, Map<Quorum<number>, Quorum<SegmentId>>>();
-
-/**
- * Converts a quorum over member indexes to a quorum over segment IDs. The result is cached per
- * membership.
- */
-function cachedSegmentQuorum(membership: Membership, quorum: Quorum<number>): Quorum<SegmentId> {
-  let cache = segmentQuorumCache.get(membership);
-  if (cache === undefined) {
-    cache = new Map();
-    segmentQuorumCache.set(membership, cache);
-  }
-  let found = cache.get(quorum);
-  if (found === undefined) {
-    found = toSegmentQuorum(quorum, membersOf(membership));
-    cache.set(quorum, found);
-  }
-  return found;
-}
+/** Returns the quorums over segment IDs instead of member indexes. The result is cached. */
+const segmentQuorumsOf = memoize((membership: Membership): Quorums<SegmentId> => {
+  const { write, read } = indexedQuorumsOf(membership);
+  const members = membersOf(membership);
+  return { write: toSegmentQuorum(write, members), read: toSegmentQuorum(read, members) };
+});
 
 function toSegmentQuorum(quorum: Quorum<number>, names: readonly SegmentId[]): Quorum<SegmentId> {
   if ('k' in quorum) return { k: quorum.k, of: quorum.of.flatMap((index) => names[index] ?? []) };

@@ -1,4 +1,6 @@
 import { InvariantError } from '../../engine/assert.ts';
+import { arm, type Effect } from '../../engine/effect.ts';
+import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { findSlotAssignment, type Membership, readQuorumOf } from '../volume/membership.ts';
@@ -15,6 +17,9 @@ import type { Writer, WriterGroup } from './writer.ts';
 
 /** How long recovery waits before it retries unanswered requests (protocol choice). */
 export const RECOVERY_RETRY_US = 200_000;
+
+export const armRecoveryRetry = (): Effect =>
+  arm('recovery', RECOVERY_RETRY_US, signal('RECOVERY_AGAIN'));
 
 /**
  * True if this engine version rechecks the quorums on every retry. The recheck is needed because a

@@ -11,6 +11,7 @@ import {
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
+import { requestMembershipIfStale } from '../access/group-routing.ts';
 import type { QueryReply, WriteAckMessage } from '../messages/messages.ts';
 import { withTransactionStatus } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
@@ -30,7 +31,7 @@ import {
   type WriterGroup,
 } from './writer.ts';
 import { scheduleStreamSend } from './writer-stream.ts';
-import { reportSuspectRecovered, requestNewerMembership } from './writer-suspects.ts';
+import { reportSuspectRecovered } from './writer-suspects.ts';
 import { onVdlAdvanced } from './writer-wake.ts';
 
 /**
@@ -47,7 +48,7 @@ export function onAck(
   const group = writer.groups.at(message.group);
   if (group === undefined || isFromOtherEpoch(writer, message)) return [writer, NO_EFFECTS];
   if (message.epochs.membership > group.epochs.membership)
-    return [writer, requestNewerMembership(group, message.segment, message.epochs)];
+    return [writer, requestMembershipIfStale(group, message.segment, message.epochs)];
   const memberIndex = group.members.indexOf(message.segment);
   if (memberIndex < 0) return [writer, NO_EFFECTS];
   const points = applyAck(

@@ -9,12 +9,10 @@ import {
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
-import { requestMembershipIfStale } from '../access/group-routing.ts';
 import type {
   SuspectRespondingMessage,
   SuspectSegmentMessage,
 } from '../messages/messages-membership.ts';
-import type { Epochs } from '../volume/epochs.ts';
 import type { GroupPoints } from '../volume/points.ts';
 import { CONTROL_PLANE_ID, type SegmentId } from '../volume/topology.ts';
 import { cloneWriter, cloneWriterGroup, type Writer, type WriterGroup } from './writer.ts';
@@ -103,13 +101,3 @@ export function reportSuspectRecovered(
   };
   return [send(CONTROL_PLANE_ID, message)];
 }
-
-/**
- * Requests the current membership from a segment that reported a newer membership epoch (SIGMOD'18
- * §4.1).
- */
-export const requestNewerMembership = (
-  group: WriterGroup,
-  segment: SegmentId,
-  presented: Epochs,
-): readonly Effect[] => requestMembershipIfStale(group, segment, presented);

@@ -1,4 +1,5 @@
 import type { AnyStateMachine, AnyStateNode, StateValue } from 'xstate';
+import { memoize } from '../memoize.ts';
 
 /**
  * One transition of a state machine. A transition without a target handles the event without
@@ -33,20 +34,13 @@ export interface Chart {
   readonly root: ChartState;
 }
 
-const charts = new WeakMap<AnyStateMachine, Chart>();
-
 /**
  * Returns a machine's states and transitions as resolved by XState. The result is cached per
  * machine.
  */
-export function chartOf(machine: AnyStateMachine): Chart {
-  let chart = charts.get(machine);
-  if (chart === undefined) {
-    chart = { id: machine.id, root: toChartState(machine.root) };
-    charts.set(machine, chart);
-  }
-  return chart;
-}
+export const chartOf = memoize(
+  (machine: AnyStateMachine): Chart => ({ id: machine.id, root: toChartState(machine.root) }),
+);
 
 const pathOf = ({ path }: AnyStateNode): string => path.join('.');
 

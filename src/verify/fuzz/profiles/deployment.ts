@@ -70,7 +70,7 @@ export const DEPLOYMENT_PROFILE: FaultProfile = {
   overrides: randomDeployment,
   script: (rng) => [{ atPermille: rng.below(1_000), act: addInstance(rng) }],
   faults: [
-    ...[failOver, failOver, f.crashWriter, f.crashRandomInstance, f.restoreRandomInstance],
+    ...[failOver, failOver, f.crashWriter, ...f.INSTANCE_RESTARTS],
     ...[f.crashZone, f.restoreZone, f.toggleControlPlane, f.toggleIsolation(f.allInstanceIds)],
     ...[f.dropNextMessage, f.toggleSlowNode, f.partitionWriter],
     onInstance((target) => ({ op: 'promote', target })),

@@ -1,4 +1,5 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
+import { SIX_NODE_VOLUME } from '../../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import {
   AZS,
@@ -21,9 +22,7 @@ const REPLICA = replicaId(0);
  * and no workload.
  */
 export const idleClusterOverrides = (rng: SeededRng): ClusterOverrides => ({
-  groups: 1,
-  pagesPerGroup: 31,
-  hostsPerZone: 2,
+  ...SIX_NODE_VOLUME,
   replicas: 1,
   connections: 3,
   steadyLoad: false,

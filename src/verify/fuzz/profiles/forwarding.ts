@@ -76,8 +76,7 @@ export const FORWARDING_PROFILE: FaultProfile = {
   faults: [
     dropAtInstance,
     dropAtInstance,
-    f.crashRandomInstance,
-    f.restoreRandomInstance,
+    ...f.INSTANCE_RESTARTS,
     f.promoteReplica,
     f.partitionReplicaFromWriter,
     f.toggleIsolation(f.allInstanceIds),

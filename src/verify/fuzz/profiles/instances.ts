@@ -1,5 +1,5 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
-import { partitionAct } from '../../../sim/aurora/script-builders.ts';
+import { partitionAct, SIX_NODE_VOLUME } from '../../../sim/aurora/script-builders.ts';
 import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import * as f from '../faults.ts';
 import type { FaultProfile, PermilleTimedActs } from './profile.ts';
@@ -16,11 +16,9 @@ export const INSTANCE_PROFILES: readonly FaultProfile[] = [
     script: (rng) => actsAtPermille(rng.between(150, 500), crashActs([INITIAL_WRITER_ID])),
     faults: [
       f.crashRandomInstance,
-      f.crashRandomInstance,
-      f.restoreRandomInstance,
+      ...f.INSTANCE_RESTARTS,
       f.restoreWriter,
-      f.crashHost,
-      f.restoreHost,
+      ...f.HOST_RESTARTS,
       f.dropNextMessage,
       f.setMessageLoss,
     ],
@@ -54,10 +52,8 @@ export const INSTANCE_PROFILES: readonly FaultProfile[] = [
       ];
     },
     faults: [
-      f.crashHost,
-      f.restoreHost,
-      f.crashRandomInstance,
-      f.restoreRandomInstance,
+      ...f.HOST_RESTARTS,
+      ...f.INSTANCE_RESTARTS,
       f.dropNextMessage,
       f.toggleIsolation(f.storageHostIds),
     ],
@@ -73,9 +69,7 @@ export const INSTANCE_PROFILES: readonly FaultProfile[] = [
       readPermille: 300,
       lossPpm: rng.pick([200_000, 350_000]),
       pgclRule: rng.pick(['perRecord', 'perRecord', 'scl']),
-      groups: 1,
-      pagesPerGroup: 31,
-      hostsPerZone: 2,
+      ...SIX_NODE_VOLUME,
       replicas: rng.between(0, 1),
     }),
     lengthMs: [60, 120],

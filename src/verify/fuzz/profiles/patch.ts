@@ -24,8 +24,7 @@ export const WRITER_PATCH_PROFILE: FaultProfile = {
   faults: [
     patchWriter,
     patchWriter,
-    f.crashRandomInstance,
-    f.restoreRandomInstance,
+    ...f.INSTANCE_RESTARTS,
     f.promoteReplica,
     f.toggleControlPlane,
     ...[f.toggleIsolation(() => [INITIAL_WRITER_ID]), f.crashHost, f.setMessageLoss],

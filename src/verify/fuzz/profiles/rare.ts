@@ -46,10 +46,8 @@ const RARE_TIMINGS_PROFILE: FaultProfile = {
     f.replaceSegment,
     f.corruptRandomPage,
     f.corruptRandomPage,
-    f.crashHost,
-    f.restoreHost,
-    f.crashRandomInstance,
-    f.restoreRandomInstance,
+    ...f.HOST_RESTARTS,
+    ...f.INSTANCE_RESTARTS,
   ],
   faultCount: [4, 10],
 };
@@ -179,7 +177,7 @@ const STALE_MEMBERS_PROFILE: FaultProfile = {
         rng.between(1, 2),
       )
       .flatMap((script) => script(rng, cluster)),
-  faults: [f.crashHost, f.restoreHost, f.restoreWriter, f.dropNextMessage],
+  faults: [...f.HOST_RESTARTS, f.restoreWriter, f.dropNextMessage],
   faultCount: [0, 3],
 };
 
@@ -201,7 +199,7 @@ const LONG_WRITER_OUTAGE_PROFILE: FaultProfile = {
   }),
   lengthMs: [60_500, 62_000],
   script: () => actsAtPermille(10, [{ op: 'crash', target: INITIAL_WRITER_ID }]),
-  faults: [f.crashHost, f.restoreHost, f.dropNextMessage],
+  faults: [...f.HOST_RESTARTS, f.dropNextMessage],
   faultCount: [0, 3],
 };
 

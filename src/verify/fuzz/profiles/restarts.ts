@@ -14,7 +14,7 @@ export const ENGINE_RESTARTS_PROFILE: FaultProfile = {
   lengthMs: [200, 500],
   faults: [
     ...[crashEngine, crashEngine, crashEngine, crashEngine, f.promoteReplica, f.setMessageLoss],
-    ...[f.toggleIsolation(f.allInstanceIds), f.crashRandomInstance, f.restoreRandomInstance],
+    ...[f.toggleIsolation(f.allInstanceIds), ...f.INSTANCE_RESTARTS],
   ],
   faultCount: [3, 9],
 };

@@ -76,7 +76,6 @@ export const APPLICATION_NARRATORS: NoteNarrators<ApplicationNote['type']> = {
         ? `The ${endpoint} endpoint led to ${instance}, and the connection stays there until it closes.`
         : CLOSE_EXPLANATIONS[state],
     rule: PUBLISHED_RULES.connectionPool,
-    refs: { instances: [instance] },
   }),
   dns: ({ endpoint, instances }) => ({
     glyph: 'setting',

@@ -27,7 +27,6 @@ export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
         ? 'Its storage nodes kept their data on disk. Gossip fills in the redo records that they missed.'
         : 'Writes continue if the other four segments are up, but every write now needs all four acks.',
     rule: PUBLISHED_RULES.zoneFails,
-    refs: {},
   }),
   'instance-not-started': ({ az, reason }) => ({
     glyph: 'fail',
@@ -37,7 +36,6 @@ export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
         ? 'A cluster can have at most 15 replicas. Without a deployment, the simulator allows five in each Availability Zone.'
         : 'The Availability Zone is unavailable. Restart or reconnect it, or use another one.',
     rule: PUBLISHED_RULES.injectedFault,
-    refs: {},
   }),
   'instance-not-removed': ({ instance, reason }, { nameOf }) => ({
     glyph: 'fail',
@@ -47,14 +45,12 @@ export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
         ? 'It is part of a failover that has not finished. Try again afterward.'
         : 'Deleting the writer starts a failover, and no replica is available to promote.',
     rule: PUBLISHED_RULES.failover,
-    refs: { instances: [instance] },
   }),
   'tier-set': ({ instance, tier }, { nameOf }) => ({
     glyph: 'setting',
     sentence: `${nameOf(instance)} is now in promotion tier ${tier}`,
     why: 'This causes no failover. The next one promotes the replica in the lowest tier, and the largest if several share it.',
     rule: PUBLISHED_RULES.promote,
-    refs: { instances: [instance] },
   }),
   'drop-armed': ({ target }, { nameOf }) => ({
     glyph: 'setting',
@@ -81,7 +77,6 @@ export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
         : `Network drops ${formatPpmAsPercent(ppm)} of messages`,
     why: 'The rate applies to every link. The seed determines which messages are dropped.',
     rule: PUBLISHED_RULES.injectedFault,
-    refs: {},
   }),
   'duplicate-rate': ({ ppm }) => ({
     glyph: 'setting',
@@ -91,7 +86,6 @@ export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
         : `Network duplicates ${formatPpmAsPercent(ppm)} of messages`,
     why: 'A duplicate redo record is harmless: storage recognizes it by its LSN.',
     rule: PUBLISHED_RULES.injectedFault,
-    refs: {},
   }),
   partition: ({ from, to, state }, context) => ({
     glyph: state === 'mended' ? 'heal' : 'fail',
@@ -120,7 +114,6 @@ export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
         ? 'The fault has expired. Segments and replicas that missed redo records now catch up.'
         : why,
       rule: PUBLISHED_RULES.injectedFault,
-      refs: {},
     };
   },
   control: ({ state }) => ({
@@ -131,7 +124,6 @@ export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
         ? 'Failover, repair and volume growth are possible again.'
         : 'Reads and writes continue. Only failover, repair and volume growth need the control plane.',
     rule: PUBLISHED_RULES.injectedFault,
-    refs: {},
   }),
   workload: ({ on, perSecond }) => ({
     glyph: 'setting',
@@ -142,7 +134,6 @@ export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
       ? 'The load is spread over all application sessions.'
       : 'Sessions finish the transactions that they have started.',
     rule: PUBLISHED_RULES.injectedFault,
-    refs: {},
   }),
 };
 
@@ -298,7 +289,7 @@ const NODE_STATE_TEXT: Readonly<Record<NodeState, StateText>> = {
 
 function describeNodeState({ host, state }: NoteOf<'node'>): NoteDescription {
   const { glyph, phrase, why, rule } = NODE_STATE_TEXT[state];
-  return { glyph, sentence: `${host} ${phrase}`, why, rule, refs: { hosts: [host] } };
+  return { glyph, sentence: `${host} ${phrase}`, why, rule };
 }
 
 const formatActorList = (names: readonly string[], { nameOf }: NarrationContext): string =>

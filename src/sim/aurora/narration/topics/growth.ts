@@ -14,7 +14,6 @@ export const GROWTH_NARRATORS: NoteNarrators<VolumeGrowthNote['type']> = {
         ? 'A volume can grow before it is full.'
         : 'A page split or a new table needs a free page, and none is left. The statement waits.',
     rule: PUBLISHED_RULES.growth,
-    refs: { groups: [group] },
   }),
   'growth-placed': ({ group, hosts }) => ({
     glyph: 'node',
@@ -28,20 +27,17 @@ export const GROWTH_NARRATORS: NoteNarrators<VolumeGrowthNote['type']> = {
     sentence: `Control plane refuses to grow the volume beyond ${formatCount(limit, 'protection group')}`,
     why: `The volume has ${formatCount(groups, 'protection group')}, the maximum in this scenario.`,
     rule: PUBLISHED_RULES.growth,
-    refs: {},
   }),
   'group-founded': ({ group, epoch, segments }) => ({
     glyph: 'heal',
     sentence: `${groupLabel(group)} is created with ${formatCount(segments, 'segment')}, in geometry epoch ${epoch}`,
     why: 'The volume’s metadata now lists it. Other segments learn the new epoch from their next request.',
     rule: PUBLISHED_RULES.geometry,
-    refs: { groups: [group] },
   }),
   'geometry-learnt': ({ instance, epoch, groups }, { nameOf }) => ({
     glyph: 'heal',
     sentence: `${nameOf(instance)} adopts geometry epoch ${epoch}, with ${formatCount(groups, 'protection group')}`,
     why: 'Existing pages do not move. Statements that were waiting for a free page continue.',
     rule: PUBLISHED_RULES.geometry,
-    refs: { instances: [instance] },
   }),
 };

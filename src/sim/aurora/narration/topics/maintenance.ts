@@ -46,7 +46,6 @@ export const MAINTENANCE_NARRATORS: NoteNarrators<MaintenanceNote['type']> = {
     sentence: `A bit flips in page ${page} (LSN ${lsn}) on the disk of ${hostOf(segment)}`,
     why: 'The corruption is silent: only the page’s checksum reveals it.',
     rule: PUBLISHED_RULES.injectedFault,
-    refs: { segments: [segment], pages: [page], lsns: [singleLsnRange(lsn)] },
   }),
   'block-bad': describeCorruptBlock,
   'block-repaired': ({ segment, peer, page, lsn, tookUs }, { hostOf }) => ({
@@ -61,14 +60,12 @@ export const MAINTENANCE_NARRATORS: NoteNarrators<MaintenanceNote['type']> = {
     sentence: `${hostOf(segment)} scrubs ${formatCount(blocks, 'page version')} of ${groupLabel(groupOfSegment(segment))}: ${bad === 0 ? 'none' : bad} corrupted`,
     why: 'Storage step 8 of 8: it reads every stored page version and verifies its checksum.',
     rule: PUBLISHED_RULES.scrub,
-    refs: { segments: [segment] },
   }),
   'background-deferred': ({ host, waiting, queue }, { nameOf }) => ({
     glyph: 'wait',
     sentence: `${nameOf(host)} defers ${formatCount(waiting, 'background job')}: its disk is busy`,
     why: `Reads and writes have priority, and the disk queue holds ${formatCount(queue, 'request')}.`,
     rule: PUBLISHED_RULES.backgroundYields,
-    refs: { hosts: [host] },
   }),
   throttled: ({ host, on, waiting }, { nameOf }) => ({
     glyph: on ? 'wait' : 'heal',
@@ -79,7 +76,6 @@ export const MAINTENANCE_NARRATORS: NoteNarrators<MaintenanceNote['type']> = {
       ? `${formatCount(waiting, 'background job')} waited too long. To the writer, this just looks like one slow storage node.`
       : 'Its background work has caught up.',
     rule: PUBLISHED_RULES.throttle,
-    refs: { hosts: [host] },
   }),
   'write-quorum-lost': ({ group, heard }, { reporter }) => ({
     glyph: 'fail',
@@ -137,7 +133,6 @@ function describeCorruptBlock(
     sentence: `${hostOf(segment)} finds page ${page} (LSN ${lsn}) corrupted and requests it from a peer`,
     why: `It detected this ${DETECTION_TEXT[found]}: the checksum is ${hex(sum)} instead of ${hex(expected)}.`,
     rule: PUBLISHED_RULES.scrub,
-    refs: { segments: [segment], pages: [page], lsns: [singleLsnRange(lsn)] },
   };
 }
 

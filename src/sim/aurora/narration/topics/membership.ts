@@ -24,7 +24,6 @@ export const MEMBERSHIP_NARRATORS: NoteNarrators<MembershipNote['type']> = {
         ? 'The user requested this. A mistake does no harm, because the membership change is reversible.'
         : `${by === CONTROL_PLANE_ID ? 'The control plane' : nameOf(by)} has had no response from this segment for a while, although others respond. A false alarm costs little.`,
     rule: PUBLISHED_RULES.suspicion,
-    refs: { segments: [segment], groups: [group] },
   }),
   'host-chosen': ({ group, segment, instead, reason }, { hostOf }) => ({
     glyph: 'heal',
@@ -38,7 +37,6 @@ export const MEMBERSHIP_NARRATORS: NoteNarrators<MembershipNote['type']> = {
     sentence: `No storage node in AZ ${az} can take a new segment of ${groupLabel(group)}`,
     why: `Every node there is unavailable or already has one. Segment ${memberLetter(segment)} remains a member until a node is free.`,
     rule: PUBLISHED_RULES.placement,
-    refs: { segments: [segment], groups: [group] },
   }),
   membership: describeMembershipStep,
   'membership-recorded': ({ group, epoch, segments, byWriteQuorum }) => ({
@@ -55,7 +53,6 @@ export const MEMBERSHIP_NARRATORS: NoteNarrators<MembershipNote['type']> = {
     sentence: `${actor.includes('/') ? hostOf(actor as SegmentId) : nameOf(actor)} adopts membership epoch ${epoch} of ${groupLabel(group)}`,
     why: `Segments that have adopted epoch ${epoch} reject requests with an older one.`,
     rule: PUBLISHED_RULES.membershipEpoch,
-    refs: { groups: [group] },
   }),
   copied: ({ segment, source, part, parts }, { hostOf }) => ({
     glyph: 'page',
@@ -82,7 +79,6 @@ export const MEMBERSHIP_NARRATORS: NoteNarrators<MembershipNote['type']> = {
         ? 'In every protection group, the four remaining segments have all durable records, so the read quorum is 2 of 4.'
         : 'The segments in that AZ have caught up on all durable records.',
     rule: PUBLISHED_RULES.extendedLoss,
-    refs: {},
   }),
   patch: ({ host, state, left, tookUs }) => ({
     glyph: state === 'begun' ? 'setting' : 'heal',
@@ -95,7 +91,6 @@ export const MEMBERSHIP_NARRATORS: NoteNarrators<MembershipNote['type']> = {
         ? 'Nodes are patched one at a time, so patching never takes two segments from a protection group.'
         : 'Its segments have caught up, so the next node can be patched.',
     rule: PUBLISHED_RULES.patching,
-    refs: { hosts: [host] },
   }),
 };
 

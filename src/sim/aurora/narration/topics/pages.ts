@@ -29,12 +29,6 @@ export const PAGE_NARRATORS: NoteNarrators<PageReadNote['type']> = {
     sentence: `${hostOf(segment)} sends page ${page} (LSN ${lsn}) to ${nameOf(instance)}`,
     why: `As of read point ${readPoint}, the page last changed at LSN ${lsn}.${applied === 0 ? '' : ` The node applied ${formatCount(applied, 'redo record')} to reconstruct it.`}`,
     rule: PUBLISHED_RULES.readPoint,
-    refs: {
-      segments: [segment],
-      pages: [page],
-      lsns: [singleLsnRange(lsn)],
-      instances: [instance],
-    },
   }),
   'page-refused': describePageRefusal,
   'page-admitted': ({ instance, page, lsn, waitedUs }, { nameOf }) => ({
@@ -42,14 +36,12 @@ export const PAGE_NARRATORS: NoteNarrators<PageReadNote['type']> = {
     sentence: `${nameOf(instance)} caches page ${page} (LSN ${lsn}) after waiting ${formatDuration(waitedUs)}`,
     why: 'A cache miss is one of the few times that a statement waits for storage.',
     rule: PUBLISHED_RULES.cacheFirst,
-    refs: { pages: [page], lsns: [singleLsnRange(lsn)], instances: [instance] },
   }),
   evicted: ({ instance, page, lsn, vdl }, { nameOf }) => ({
     glyph: 'collect',
     sentence: `${nameOf(instance)} evicts page ${page} from its cache: LSN ${lsn} is durable`,
     why: `The page LSN, ${lsn}, is at or below the VDL, ${vdl}, so storage can reconstruct the page.`,
     rule: PUBLISHED_RULES.evict,
-    refs: { pages: [page], lsns: [singleLsnRange(lsn)], instances: [instance] },
   }),
 };
 
@@ -67,7 +59,6 @@ function describePageRequest(
       ? `${instanceName} also requests page ${page} from ${host}: the first reply wins`
       : `${instanceName} requests page ${page} from ${host}, as of LSN ${readPoint}`,
     ...explainSegmentChoice(note, `${host}’s segment of ${groupLabel(group)}`, writer),
-    refs: { segments: [segment], groups: [group], pages: [page], instances: [instance] },
   };
 }
 
@@ -177,6 +168,5 @@ function describePageRefusal(
     sentence: `${hostOf(segment)} rejects ${nameOf(instance)}’s read of page ${page}: ${phrase}`,
     why,
     rule,
-    refs: { segments: [segment], pages: [page], instances: [instance] },
   };
 }

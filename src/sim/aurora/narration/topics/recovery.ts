@@ -22,7 +22,6 @@ export const RECOVERY_NARRATORS: NoteNarrators<RecoveryNote['type']> = {
     sentence: `${hostOf(segment)} moves from volume epoch ${from} to ${to}`,
     why: `From now on, it rejects any request with epoch ${from} or lower, which fences the old writer.`,
     rule: PUBLISHED_RULES.fenceOnRecoveryRead,
-    refs: { segments: [segment] },
   }),
   truncated: ({ segment, above, upTo, dropped, sclFrom, sclTo }, { hostOf }) => ({
     glyph: 'collect',
@@ -43,14 +42,12 @@ export const RECOVERY_NARRATORS: NoteNarrators<RecoveryNote['type']> = {
     sentence: `Control plane raises the volume epoch to ${epoch} for ${nameOf(instance)}`,
     why: `This is a compare-and-set: if two instances try to open the volume, only one gets epoch ${epoch}.`,
     rule: PUBLISHED_RULES.volumeEpoch,
-    refs: { instances: [instance] },
   }),
   'claim-refused': ({ instance, presented, known }, { nameOf }) => ({
     glyph: 'fail',
     sentence: `Control plane refuses to let ${nameOf(instance)} open the volume`,
     why: `The instance expected volume epoch ${presented}, but the volume is in epoch ${known}.`,
     rule: PUBLISHED_RULES.volumeEpoch,
-    refs: { instances: [instance] },
   }),
   'range-recorded': ({ epoch, above, upTo }) => ({
     glyph: 'store',
@@ -91,7 +88,6 @@ export const RECOVERY_NARRATORS: NoteNarrators<RecoveryNote['type']> = {
     sentence: `${nameOf(instance)} is fenced: its epoch is ${epoch}, but the volume is in epoch ${known}`,
     why: 'It has been replaced and can no longer commit. Its pending commits have an unknown outcome. It restarts as a replica.',
     rule: PUBLISHED_RULES.volumeEpoch,
-    refs: { instances: [instance] },
   }),
   failover: describeFailoverStep,
   endpoint: ({ writer, epoch }, { nameOf }) => ({
@@ -177,7 +173,7 @@ function describeRecoveryPhase(
 ): NoteDescription {
   const { phrase, why, rule } = RECOVERY_PHASE_TEXT[phase];
   const sentence = `${nameOf(instance)} ${phrase}`;
-  return { glyph: 'setting', sentence, why, rule, refs: { instances: [instance] } };
+  return { glyph: 'setting', sentence, why, rule };
 }
 
 interface StepText {

@@ -29,21 +29,18 @@ export const REPLICA_NARRATORS: NoteNarrators<ReplicaNote['type']> = {
     sentence: `${nameOf(replica)} applies LSN ${lsn} to cached page ${page}`,
     why: `Page ${page} is in its buffer cache, and LSN ${lsn} is durable.`,
     rule: PUBLISHED_RULES.replicaApplies,
-    refs: { instances: [replica], pages: [page], lsns: [singleLsnRange(lsn)] },
   }),
   'replica-skipped': ({ replica, lsn, page }, { nameOf }) => ({
     glyph: 'stream',
     sentence: `${nameOf(replica)} skips LSN ${lsn}: page ${page} is not in its cache`,
     why: 'Storage has the record too, and will apply it when the page is read.',
     rule: PUBLISHED_RULES.replicaApplies,
-    refs: { instances: [replica], pages: [page], lsns: [singleLsnRange(lsn)] },
   }),
   'stream-resumed': ({ replica, parts, records }, { nameOf }) => ({
     glyph: 'heal',
     sentence: `${nameOf(replica)} catches up on ${formatCount(records, 'missed redo record')}`,
     why: `The writer resent ${formatCount(parts, 'lost message')} of the redo stream, so the replica keeps its buffer cache.`,
     rule: PUBLISHED_RULES.streamResumes,
-    refs: { instances: [replica] },
   }),
   'cache-kept': ({ replica, pages, dropped }, { nameOf }) => ({
     glyph: 'heal',
@@ -53,28 +50,24 @@ export const REPLICA_NARRATORS: NoteNarrators<ReplicaNote['type']> = {
         ? 'The writer sent the redo records that these pages had missed.'
         : `The writer sent the redo records that these pages had missed. The replica evicted ${formatCount(dropped, 'other page')}.`,
     rule: PUBLISHED_RULES.readAvailability,
-    refs: { instances: [replica] },
   }),
   'fallen-behind': ({ replica, lagUs, limitUs }, { nameOf }) => ({
     glyph: 'fail',
     sentence: `${nameOf(replica)} restarts because it is ${formatDuration(lagUs)} behind the writer`,
     why: `The writer keeps only ${formatDuration(limitUs)} of the redo stream. The replica will read changed pages from the volume.`,
     rule: PUBLISHED_RULES.fallsBehind,
-    refs: { instances: [replica] },
   }),
   'ddl-disconnect': ({ replica, session, ddl, table }, { nameOf }) => ({
     glyph: 'fail',
     sentence: `${nameOf(replica)} applies ${ddl} ${table} and disconnects ${sessionDisplayName(session)}`,
     why: 'The session was using the table. DDL on the writer does not wait for readers on a replica.',
     rule: PUBLISHED_RULES.ddlInterruptsReplicas,
-    refs: { instances: [replica] },
   }),
   'commit-noticed': ({ replica, txn, lsn }, { nameOf }) => ({
     glyph: 'stream',
     sentence: `${nameOf(replica)} learns that ${txnDisplayName(txn)} committed at LSN ${lsn}`,
     why: `The VDL has reached its commit record, so read views at LSN ${lsn} or later see its changes.`,
     rule: PUBLISHED_RULES.controlRecords,
-    refs: { instances: [replica], txns: [txn], lsns: [singleLsnRange(lsn)] },
   }),
   'read-view': ({ replica, from, to, lagUs }, { nameOf }) => ({
     glyph: 'stream',

@@ -30,7 +30,6 @@ export const SQL_NARRATORS: NoteNarrators<SqlNote['type']> = {
       ? 'This session has write forwarding turned on.'
       : `${nameOf(instance)} runs the statement on pages in its own buffer cache.`,
     rule: PUBLISHED_RULES.cacheFirst,
-    refs: { instances: [instance] },
   }),
   'transaction-begun': ({ txn, session }, { reporter }) => ({
     glyph: 'sql',
@@ -68,13 +67,11 @@ export const SQL_NARRATORS: NoteNarrators<SqlNote['type']> = {
     sentence: appendTruncated(`${sessionDisplayName(session)} gets an error: `, problem),
     why: `${nameOf(instance)} reports the error itself. Storage never checks statements.`,
     rule: PUBLISHED_RULES.engineDecides,
-    refs: { instances: [instance] },
   }),
   replied: ({ instance, session, rows }, { nameOf }) => ({
     glyph: 'sql',
     sentence: `${nameOf(instance)} returns ${formatCount(rows, 'row')} to ${sessionDisplayName(session)}`,
     why: `${nameOf(instance)} found every page that it needed in its buffer cache, or read it from storage.`,
     rule: PUBLISHED_RULES.cacheFirst,
-    refs: { instances: [instance] },
   }),
 };

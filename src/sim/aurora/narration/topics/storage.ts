@@ -75,7 +75,6 @@ export const STORAGE_NARRATORS: NoteNarrators<StorageNote['type']> = {
       absent: 'That storage node no longer has any of its data.',
     }[state],
     rule: state === 'down' ? PUBLISHED_RULES.nodeFails : PUBLISHED_RULES.segmentComplete,
-    refs: { segments: [segment] },
   }),
 };
 

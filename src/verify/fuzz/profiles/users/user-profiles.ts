@@ -7,7 +7,7 @@
  */
 
 import type { Act } from '../../../../sim/aurora/intervention.ts';
-import { sqlAct } from '../../../../sim/aurora/script-builders.ts';
+import { SIX_NODE_VOLUME, sqlAct } from '../../../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../../../sim/aurora/settings/config.ts';
 import { CLUSTER_ENDPOINT, INITIAL_WRITER_ID } from '../../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../../sim/database/statements/statement.ts';
@@ -134,9 +134,7 @@ interface UserProfileSpec extends Pick<FaultProfile, 'id' | 'title' | 'says' | '
 const QUIET_CLUSTER: ClusterOverrides = {
   source: 'sql',
   steadyLoad: false,
-  groups: 1,
-  pagesPerGroup: 31,
-  hostsPerZone: 2,
+  ...SIX_NODE_VOLUME,
   backupEveryUs: seconds(5),
   scrubEveryUs: seconds(5),
 };

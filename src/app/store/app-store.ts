@@ -52,7 +52,7 @@ export type {
   SqlResponseInfo,
   SqlSession,
 } from './sql-sessions.ts';
-export type { AnnouncementVerbosity, MotionSetting, ThemeSetting } from './storage.ts';
+export type { AnnouncementVerbosity } from './storage.ts';
 export type { EngineFault, EventListRow, PlayerSummary, StatusSummary } from './summary.ts';
 export type { Toast } from './toasts.ts';
 export type { DialogName, FleetLayoutMode, FleetScale } from './ui-state.ts';

@@ -30,10 +30,10 @@ const DEFAULT_PANEL_PERCENT = 24.5;
 /** The limits for resizing the side panel, as a percentage of the page. */
 export const PANEL_PERCENT_RANGE = { min: 20, max: 40 } as const;
 
-export type ThemeSetting = (typeof THEMES)[number];
+type ThemeSetting = (typeof THEMES)[number];
 export const isThemeSetting = (value: unknown): value is ThemeSetting =>
   THEMES.some((each) => each === value);
-export type MotionSetting = (typeof MOTIONS)[number];
+type MotionSetting = (typeof MOTIONS)[number];
 export type AnnouncementVerbosity = (typeof VERBOSITIES)[number];
 /** Selects what the timeline spaces evenly: simulated time or key events (`beats`). */
 type TimeScaleName = (typeof TIME_SCALES)[number];

@@ -1,8 +1,4 @@
-import type {
-  AnnouncementVerbosity,
-  MotionSetting,
-  ThemeSetting,
-} from '../../../app/store/app-store.ts';
+import type { UserSettings } from '../../../app/store/storage.ts';
 import {
   PALETTE_NAMES,
   type PaletteName,
@@ -13,7 +9,9 @@ import { Dialog } from '../../kit/dialog.tsx';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import styles from './settings.module.css';
 
-const THEMES: readonly (readonly [ThemeSetting, string])[] = [
+type Options<K extends keyof UserSettings> = readonly (readonly [UserSettings[K], label: string])[];
+
+const THEMES: Options<'theme'> = [
   ['system', 'Match system setting'],
   ['light', 'Light'],
   ['dark', 'Dark'],
@@ -31,12 +29,12 @@ const LABELS = [
   ['usual', 'As many as fit'],
   ['few', 'Only lost, slow, quorum-completing, and selected messages'],
 ] as const;
-const MOTIONS: readonly (readonly [MotionSetting, string])[] = [
+const MOTIONS: Options<'motion'> = [
   ['system', 'Match system setting'],
   ['full', 'Full'],
   ['reduced', 'Reduced: no animation, one key event at a time'],
 ];
-const VERBOSITIES: readonly (readonly [AnnouncementVerbosity, string])[] = [
+const VERBOSITIES: Options<'verbosity'> = [
   ['milestones', 'Major events only'],
   ['every step', 'Every step'],
   ['off', 'Off'],
@@ -59,48 +57,17 @@ export function SettingsDialog() {
   const { updateSettings, resetLayout } = store.getState();
   return (
     <Dialog title="Settings">
-      <RadioGroup
-        name="Theme"
-        options={THEMES}
-        value={settings.theme}
-        onChange={(theme) => updateSettings({ theme })}
-      />
-      <RadioGroup
-        name="Colors"
-        options={PALETTE_OPTIONS}
-        value={settings.palette}
-        onChange={(palette) => updateSettings({ palette })}
-      />
+      <RadioGroup name="Theme" options={THEMES} setting="theme" />
+      <RadioGroup name="Colors" options={PALETTE_OPTIONS} setting="palette" />
       <RadioGroup
         name="Message labels in the Cluster and Space-time views"
         options={LABELS}
-        value={settings.labels}
-        onChange={(labels) => updateSettings({ labels })}
+        setting="labels"
       />
-      <RadioGroup
-        name="Motion"
-        options={MOTIONS}
-        value={settings.motion}
-        onChange={(motion) => updateSettings({ motion })}
-      />
-      <RadioGroup
-        name="Playback pace"
-        options={PACES}
-        value={settings.pace}
-        onChange={(pace) => updateSettings({ pace })}
-      />
-      <RadioGroup
-        name="Timeline scale"
-        options={SCALES}
-        value={settings.timeScale}
-        onChange={(timeScale) => updateSettings({ timeScale })}
-      />
-      <RadioGroup
-        name="Screen reader announcements"
-        options={VERBOSITIES}
-        value={settings.verbosity}
-        onChange={(verbosity) => updateSettings({ verbosity })}
-      />
+      <RadioGroup name="Motion" options={MOTIONS} setting="motion" />
+      <RadioGroup name="Playback pace" options={PACES} setting="pace" />
+      <RadioGroup name="Timeline scale" options={SCALES} setting="timeScale" />
+      <RadioGroup name="Screen reader announcements" options={VERBOSITIES} setting="verbosity" />
       <label className={styles['option']}>
         <input
           type="checkbox"
@@ -121,24 +88,25 @@ export function SettingsDialog() {
   );
 }
 
-interface RadioGroupProps<T extends string> {
+interface RadioGroupProps<K extends keyof UserSettings> {
   readonly name: string;
-  readonly options: readonly (readonly [T, string])[];
-  readonly value: T;
-  onChange(value: T): void;
+  readonly setting: K;
+  readonly options: Options<K>;
 }
 
-function RadioGroup<T extends string>({ name, options, value, onChange }: RadioGroupProps<T>) {
+function RadioGroup<K extends keyof UserSettings>({ name, setting, options }: RadioGroupProps<K>) {
+  const value = useAppState(({ settings }) => settings[setting]);
+  const updateSettings = useAppState((state) => state.updateSettings);
   return (
     <fieldset className={styles['choice']}>
       <legend>{name}</legend>
       {options.map(([option, label]) => (
-        <label key={option} className={styles['option']}>
+        <label key={label} className={styles['option']}>
           <input
             type="radio"
             name={name}
             checked={option === value}
-            onChange={() => onChange(option)}
+            onChange={() => updateSettings({ [setting]: option })}
           />
           {label}
         </label>

@@ -14,19 +14,15 @@ export function useApplyAct(): (act: Act) => void {
   return useCallback((act) => performActWithToast(player, store, act), [player, store]);
 }
 
-/**
- * Returns a function that performs a menu action, or shows an error toast if the action is
- * disabled.
- */
+/** Performs a menu action, or shows an error toast if the action is disabled. */
+export function runMenuAction(page: PageServices, { effect, disabledReason }: MenuAction): void {
+  if (disabledReason) page.store.getState().toast(disabledReason, { tone: 'problem' });
+  else runEffect(page, effect);
+}
+
 export function useRunMenuAction(): (action: MenuAction) => void {
   const page = usePage();
-  return useCallback(
-    ({ effect, disabledReason }) => {
-      if (disabledReason) page.store.getState().toast(disabledReason, { tone: 'problem' });
-      else runEffect(page, effect);
-    },
-    [page],
-  );
+  return useCallback((action) => runMenuAction(page, action), [page]);
 }
 
 function runEffect(page: PageServices, effect: MenuAction['effect']): void {

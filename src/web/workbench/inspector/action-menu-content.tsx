@@ -17,6 +17,7 @@ const MENU_SECTIONS: readonly (readonly MenuActionGroup[])[] = [
   ['Workload'],
   ['Fault', 'Heal'],
   ['Change'],
+  ['Inspect'],
 ];
 
 interface ActionMenuContentProps extends DropdownMenu.DropdownMenuContentProps {
@@ -54,15 +55,10 @@ export function ActionMenuContent({ subject, omit, ...rest }: ActionMenuContentP
               {sectionActions.map((action) => (
                 <ActionMenuItem key={action.id} {...{ action, onChoose }} />
               ))}
-              <MenuSeparator />
+              {kinds.includes('Inspect') ? null : <MenuSeparator />}
             </Fragment>
           );
         })}
-        {actions
-          .filter(({ group }) => group === 'Inspect')
-          .map((action) => (
-            <ActionMenuItem key={action.id} {...{ action, onChoose }} />
-          ))}
         <InspectMenuItems subject={subject} />
       </DropdownMenu.Content>
     </DropdownMenu.Portal>

@@ -24,24 +24,14 @@ export function RedoRecordOrigin({ lsn }: { readonly lsn: Lsn }) {
             'Written by the database engine, outside any transaction'
           ) : (
             <>
-              Written by{' '}
-              <EntityLink kind="transaction" id={record.txn}>
-                transaction {record.txn}
-              </EntityLink>
+              Written by <EntityLink kind="transaction" id={record.txn} />
             </>
           )
         }
       >
         <p>
-          {capitalize(describeRecord(record.delta))} on{' '}
-          <EntityLink kind="page" id={record.page}>
-            page {record.page}
-          </EntityLink>
-          , in{' '}
-          <EntityLink kind="group" id={record.group}>
-            PG {record.group}
-          </EntityLink>
-          .
+          {capitalize(describeRecord(record.delta))} on <EntityLink kind="page" id={record.page} />,
+          in <EntityLink kind="group" id={record.group} />.
         </p>
       </StepListItem>
     </StepList>

@@ -18,15 +18,11 @@ export function RedoRecordTable({ records }: { readonly records: readonly LogRec
           {visible.map(({ lsn, page, delta }) => (
             <tr key={lsn}>
               <td>
-                <EntityLink kind="record" id={lsn}>
-                  {lsn}
-                </EntityLink>
+                <EntityLink kind="record" id={lsn} />
               </td>
               <td>{describeRecord(delta)}</td>
               <td>
-                <EntityLink kind="page" id={page}>
-                  page {page}
-                </EntityLink>
+                <EntityLink kind="page" id={page} />
               </td>
             </tr>
           ))}

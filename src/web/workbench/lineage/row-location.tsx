@@ -69,9 +69,7 @@ function SinglePageLocation({ leaf, branches, view }: SinglePageLocationProps) {
         <StepListItem title="B+tree path">
           <p className={styles['entities']}>
             {branches.map(({ page }) => (
-              <EntityLink key={page} kind="page" id={page}>
-                page {page}
-              </EntityLink>
+              <EntityLink key={page} kind="page" id={page} />
             ))}
           </p>
         </StepListItem>
@@ -91,16 +89,10 @@ function SinglePageLocation({ leaf, branches, view }: SinglePageLocationProps) {
         ) : null}
       </StepListItem>
       {group ? (
-        <StepListItem
-          title={
-            <EntityLink kind="group" id={group.id}>
-              PG {group.id}
-            </EntityLink>
-          }
-        >
+        <StepListItem title={<EntityLink kind="group" id={group.id} />}>
           <p className={styles['entities']}>
             {hostsOf(view, group).map((host) => (
-              <EntityLink key={host.id} kind="node" id={host.id} isBadge>
+              <EntityLink key={host.id} kind="node" id={host.id}>
                 {host.id} <UnhealthyStatusBadge status={nodeStatusWithSegments(view, host)} />
               </EntityLink>
             ))}
@@ -110,9 +102,7 @@ function SinglePageLocation({ leaf, branches, view }: SinglePageLocationProps) {
       <StepListItem title={cachingInstances.length > 0 ? 'Cached on' : 'Not in any buffer cache'}>
         <p className={styles['entities']}>
           {cachingInstances.map((id) => (
-            <EntityLink key={id} kind="instance" id={id} isBadge>
-              {id}
-            </EntityLink>
+            <EntityLink key={id} kind="instance" id={id} />
           ))}
         </p>
       </StepListItem>
@@ -126,9 +116,7 @@ const LeafRowSummary = ({ leaf: { rows, transaction } }: Pick<SinglePageLocation
   ) : (
     <p>
       {formatCount(rows ?? 0, 'row')}, last written by{' '}
-      <EntityLink kind="transaction" id={transaction}>
-        transaction {transaction}
-      </EntityLink>
+      <EntityLink kind="transaction" id={transaction} />
     </p>
   );
 
@@ -158,9 +146,7 @@ function PageLocationTable({ leaves, view }: PageLocationTableProps) {
         {leaves.map(({ page, rows }) => (
           <tr key={page}>
             <td>
-              <EntityLink kind="page" id={page}>
-                page {page}
-              </EntityLink>
+              <EntityLink kind="page" id={page} />
             </td>
             <td>
               {rows}

@@ -71,13 +71,18 @@ export function TimestampLink({ at, sinceUs }: TimestampLinkProps) {
 interface EntityLinkProps {
   readonly kind: EntityRef['kind'];
   readonly id: string | number;
-  /** True to style the link as a badge, as for nodes and instances. */
-  readonly isBadge?: boolean;
-  readonly children: ReactNode;
+  /** Replaces the default label, such as "page 7" or "B2". */
+  readonly children?: ReactNode;
 }
 
+const LABEL_PREFIXES: Partial<Record<EntityRef['kind'], string>> = {
+  page: 'page ',
+  group: 'PG ',
+  transaction: 'transaction ',
+};
+
 /** A link that selects an entity. Hovering or focusing it highlights the entity in the diagram. */
-export function EntityLink({ kind, id, isBadge = false, children }: EntityLinkProps) {
+export function EntityLink({ kind, id, children }: EntityLinkProps) {
   const { store } = usePage();
   const entity: EntityRef = { kind, id: String(id) };
   const onEnter = (): void => store.getState().setHover(entity);
@@ -94,14 +99,14 @@ export function EntityLink({ kind, id, isBadge = false, children }: EntityLinkPr
   return (
     <button
       type="button"
-      className={styles[isBadge ? 'host' : 'link']}
+      className={styles[kind === 'node' || kind === 'instance' ? 'host' : 'link']}
       onPointerEnter={onEnter}
       onPointerLeave={onLeave}
       onFocus={onEnter}
       onBlur={onLeave}
       onClick={onClick}
     >
-      {children}
+      {children ?? `${LABEL_PREFIXES[kind] ?? ''}${id}`}
     </button>
   );
 }

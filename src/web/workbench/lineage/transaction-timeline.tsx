@@ -106,15 +106,11 @@ interface GroupAcksProps {
 /** Lists a protection group's acks in order of arrival, with the node and time of each. */
 const GroupAcks = ({ group, acks, startUs }: GroupAcksProps) => (
   <div className={styles['group']}>
-    <EntityLink kind="group" id={group}>
-      PG {group}
-    </EntityLink>
+    <EntityLink kind="group" id={group} />
     <ol className={styles['acks']}>
       {acks.map(({ segment, host, at, completesQuorum }) => (
         <li key={segment} data-completes-quorum={completesQuorum || undefined}>
-          <EntityLink kind="node" id={host} isBadge>
-            {host}
-          </EntityLink>
+          <EntityLink kind="node" id={host} />
           <TimestampLink at={at} sinceUs={startUs} />
           {completesQuorum ? <Check role="img" aria-label="completes the write quorum" /> : null}
         </li>

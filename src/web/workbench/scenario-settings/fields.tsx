@@ -1,8 +1,8 @@
 import { useId } from 'react';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { useDraftInput } from '../hooks/use-draft-input.ts';
-import { CheckboxOption } from './checkbox-option.tsx';
 import styles from './fields.module.css';
+import { OptionField } from './option-field.tsx';
 import type {
   AnySetting,
   ChoiceSetting,
@@ -38,16 +38,12 @@ export function SettingField({ setting, ...props }: SettingFieldProps<AnySetting
   }
 }
 
-const formatValue = (value: number): string => String(value);
-
 function NumberField({ setting, draft, preset, onText }: SettingFieldProps<NumberSetting>) {
   const id = useId();
   const invalid = draft.problems.get(setting.id);
   const defaultValue = setting.read(preset);
   const value = setting.read(draft.config);
-  const inputProps = useDraftInput(invalid?.text ?? formatValue(value), (text) =>
-    onText(setting, text),
-  );
+  const inputProps = useDraftInput(invalid?.text ?? String(value), (text) => onText(setting, text));
   return (
     <div className={styles['field']}>
       <label htmlFor={id}>
@@ -66,9 +62,7 @@ function NumberField({ setting, draft, preset, onText }: SettingFieldProps<Numbe
       <p id={`${id}-says`} className={styles['description']}>
         {invalid ? <strong>{invalid.problem} </strong> : null}
         {setting.description}
-        {value === defaultValue && !invalid ? null : (
-          <em> Default: {formatValue(defaultValue)}.</em>
-        )}
+        {value === defaultValue && !invalid ? null : <em> Default: {defaultValue}.</em>}
       </p>
     </div>
   );
@@ -77,14 +71,14 @@ function NumberField({ setting, draft, preset, onText }: SettingFieldProps<Numbe
 function ToggleField({ setting, draft, preset, onChange }: SettingFieldProps<ToggleSetting>) {
   const on = setting.read(draft.config);
   return (
-    <CheckboxOption
+    <OptionField
       label={setting.label}
       checked={on}
       onChange={(next) => onChange(setting.write(draft.config, next))}
     >
       {setting.description}
       {on === setting.read(preset) ? null : <em> Default: {on ? 'off' : 'on'}.</em>}
-    </CheckboxOption>
+    </OptionField>
   );
 }
 
@@ -98,23 +92,18 @@ function ChoiceField({ setting, draft, preset, onChange }: SettingFieldProps<Cho
         {setting.description}
       </p>
       {setting.options.map(({ value, label, description }) => (
-        <div key={value} className={styles['option']}>
-          <input
-            id={`${id}-${value}`}
-            type="radio"
-            name={id}
-            checked={value === selected}
-            aria-describedby={`${id}-${value}-says`}
-            onChange={() => onChange(setting.write(draft.config, value))}
-          />
-          <label htmlFor={`${id}-${value}`}>{label}</label>
-          <p id={`${id}-${value}-says`} className={styles['description']}>
-            {description}
-            {value === setting.read(preset) && value !== selected ? (
-              <em> This is the default.</em>
-            ) : null}
-          </p>
-        </div>
+        <OptionField
+          key={value}
+          radioGroup={id}
+          label={label}
+          checked={value === selected}
+          onChange={() => onChange(setting.write(draft.config, value))}
+        >
+          {description}
+          {value === setting.read(preset) && value !== selected ? (
+            <em> This is the default.</em>
+          ) : null}
+        </OptionField>
       ))}
     </fieldset>
   );

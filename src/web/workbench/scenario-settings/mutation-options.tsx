@@ -3,9 +3,9 @@ import {
   type ProtocolMutation,
 } from '../../../sim/aurora/settings/mutation-list.ts';
 import { formatList } from '../../../text/format.ts';
-import { CheckboxOption } from './checkbox-option.tsx';
 import styles from './fields.module.css';
 import type { SettingsDraft } from './fields.tsx';
+import { OptionField } from './option-field.tsx';
 
 interface MutationOptionsProps {
   readonly draft: SettingsDraft;
@@ -31,14 +31,14 @@ export function ProtocolMutationOptions({ draft, onChange }: MutationOptionsProp
         reports any invariant that is violated.
       </p>
       {ALL_MUTATIONS.map(({ id, title, says, caughtBy }) => (
-        <CheckboxOption
+        <OptionField
           key={id}
           label={title}
           checked={config.mutations.includes(id)}
           onChange={(on) => set(id, on)}
         >
           {says} Detected by invariant {formatList(caughtBy, 'disjunction')}.
-        </CheckboxOption>
+        </OptionField>
       ))}
     </>
   );

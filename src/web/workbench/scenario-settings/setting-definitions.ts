@@ -1,5 +1,4 @@
-import type { ClusterConfig, FailureDetectionConfig } from '../../../sim/aurora/settings/config.ts';
-import type { WorkloadConfig } from '../../../sim/database/workload.ts';
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { formatNumber } from '../../../text/format.ts';
 
 interface SettingDefinition<T> {
@@ -47,38 +46,25 @@ export interface SettingGroup {
   readonly settings: readonly AnySetting[];
 }
 
-/** Reads and writes one value in a `ClusterConfig`. */
-interface ConfigAccessor<T> {
-  readonly id: string;
-  read(config: ClusterConfig): T;
-  write(config: ClusterConfig, value: T): ClusterConfig;
-}
-
 type KeyOf<C, T> = { [K in keyof C]: C[K] extends T ? K : never }[keyof C] & string;
+type Section = 'detection' | 'workload';
 
-export const configField = (key: KeyOf<ClusterConfig, number>): ConfigAccessor<number> => ({
-  id: key,
-  read: (config) => config[key],
-  write: (config, value) => ({ ...config, [key]: value }),
-});
+/** The path of a field of type `T` in a `ClusterConfig`, such as "replicas" or "detection.on". */
+type ConfigPath<T> =
+  | KeyOf<ClusterConfig, T>
+  | { [S in Section]: `${S}.${KeyOf<ClusterConfig[S], T>}` }[Section];
 
-export const detectionField = (
-  key: KeyOf<FailureDetectionConfig, number>,
-): ConfigAccessor<number> => ({
-  id: `detection.${key}`,
-  read: ({ detection }) => detection[key],
-  write: (config, value) => ({ ...config, detection: { ...config.detection, [key]: value } }),
-});
-
-export const workloadField = (key: KeyOf<WorkloadConfig, number>): ConfigAccessor<number> => ({
-  id: `workload.${key}`,
-  read: ({ workload }) => workload[key],
-  write: (config, value) => ({ ...config, workload: { ...config.workload, [key]: value } }),
-});
-
-interface SettingText {
-  readonly label: string;
-  readonly description: string;
+/** Returns the part of a setting that reads and writes its field. */
+export function configField<T>(id: ConfigPath<T>) {
+  const [key, section] = id.split('.').toReversed() as [string, Section?];
+  return {
+    id,
+    read: (config: ClusterConfig): T => Reflect.get(section ? config[section] : config, key),
+    write: (config: ClusterConfig, value: T): ClusterConfig =>
+      section
+        ? { ...config, [section]: { ...config[section], [key]: value } }
+        : { ...config, [key]: value },
+  };
 }
 
 interface DisplayUnit {
@@ -101,22 +87,22 @@ export const GIGABYTES: DisplayUnit = { unit: 'GB', per: 1_000_000_000, digits: 
  * display unit.
  */
 export function numberSetting(
-  accessor: ConfigAccessor<number>,
+  path: ConfigPath<number>,
   [min, max]: readonly [number, number],
-  { label, description }: SettingText,
-  { unit, per, digits }: DisplayUnit = COUNT,
+  display: Pick<NumberSetting, 'label' | 'description'> & { readonly unit?: DisplayUnit },
 ): NumberSetting {
+  const { unit, per, digits } = display.unit ?? COUNT;
+  const { id, read, write } = configField<number>(path);
   return {
+    ...display,
     kind: 'number',
-    id: accessor.id,
-    label,
-    description,
+    id,
     unit,
     digits,
     min: min / per,
     max: max / per,
-    read: (config) => accessor.read(config) / per,
-    write: (config, value) => accessor.write(config, Math.round(value * per)),
+    read: (config) => read(config) / per,
+    write: (config, value) => write(config, Math.round(value * per)),
   };
 }
 

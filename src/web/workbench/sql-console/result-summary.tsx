@@ -11,7 +11,7 @@ import { RowLocation } from '../lineage/row-location.tsx';
 import { EntityLink } from '../lineage/step-list.tsx';
 import styles from './sql-console.module.css';
 
-export type SqlResultOutcome = Extract<SqlOutcome, { readonly kind: 'result' }>;
+type SqlResultOutcome = Extract<SqlOutcome, { readonly kind: 'result' }>;
 
 /**
  * The results whose row location is expanded. Kept outside React so that a result stays expanded
@@ -19,7 +19,7 @@ export type SqlResultOutcome = Extract<SqlOutcome, { readonly kind: 'result' }>;
  */
 const expandedResults = new WeakSet<SqlResultOutcome>();
 
-interface ResultSummaryProps {
+export interface ResultSummaryProps {
   readonly endpoint: SqlHistoryEntry['endpoint'];
   readonly result: SqlResultOutcome;
 }
@@ -68,10 +68,7 @@ const CommitSummary = ({ result: { response } }: Pick<ResultSummaryProps, 'resul
   response.txn === null ? null : (
     <>
       Committed in {formatShortDuration(response.latencyUs)}, as{' '}
-      <EntityLink kind="transaction" id={response.txn}>
-        transaction {response.txn}
-      </EntityLink>
-      .
+      <EntityLink kind="transaction" id={response.txn} />.
     </>
   );
 

@@ -8,7 +8,7 @@ import { useElementSize } from '../../kit/hooks/use-element-size.ts';
 import { keepFocusInRegion } from '../../kit/regions.ts';
 import { ExplainRowLocation } from '../lineage/row-location.tsx';
 import { WriteForwardingDetails } from './forwarding.tsx';
-import { ResultSummary, type SqlResultOutcome } from './result-summary.tsx';
+import { ResultSummary, type ResultSummaryProps } from './result-summary.tsx';
 import styles from './sql-console.module.css';
 
 const EXAMPLES: readonly (readonly [label: string, sql: string])[] = [
@@ -151,12 +151,7 @@ function SkipAheadButton() {
   );
 }
 
-interface QueryResponseProps {
-  readonly endpoint: SqlHistoryEntry['endpoint'];
-  readonly result: SqlResultOutcome;
-}
-
-function QueryResponse({ endpoint, result }: QueryResponseProps) {
+function QueryResponse({ endpoint, result }: ResultSummaryProps) {
   const { tables } = result;
   // The restored volume's storage is not drawn in the diagram, so there is no page path to show.
   const showsPagePath = ({ isExplain }: ResultTable): boolean =>

@@ -3,28 +3,13 @@ import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { nodeStatus } from '../../../../status/components/nodes.ts';
 import { zoneStatus } from '../../../../status/components/zones.ts';
-import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { menuActionsFor } from '../../actions/actions.ts';
 import type { MenuAction } from '../../actions/power-action.ts';
 
-/** Returns the palette entry ID of a command. */
-export const commandEntryId = ({ id }: Pick<Command, 'id'>): string => `do ${id}`;
-
 /** An action on one entity, with its palette entry ID. */
-export interface PaletteAction {
+interface PaletteAction {
   readonly id: string;
   readonly action: MenuAction;
-}
-
-/**
- * Returns the actions for the entity that the query names, or else for the selection. Actions that
- * duplicate a command are omitted.
- */
-export function usePaletteActions(query: string): readonly PaletteAction[] {
-  const { commands } = usePage();
-  const view = useRunSummary((summary) => summary.view);
-  const selection = useAppState((state) => state.selection);
-  return view ? findPaletteActions(view, query, { selection, commands }) : [];
 }
 
 interface PaletteActionContext {
@@ -32,6 +17,10 @@ interface PaletteActionContext {
   readonly commands: readonly Command[];
 }
 
+/**
+ * Returns the actions for the entity that the query names, or else for the selection. Actions that
+ * duplicate a command are omitted.
+ */
 export function findPaletteActions(
   view: ClusterView,
   query: string,

@@ -1,6 +1,5 @@
 import type { Command } from '../../../../app/commands/command.ts';
 import { ACTION_PROVIDERS } from '../../../../scenario/acts/acts.ts';
-import { commandEntryId } from './palette-actions.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 import { COMMAND_KEYWORDS } from './palette-keywords.ts';
 
@@ -11,7 +10,7 @@ export const commandEntries = (commands: readonly Command[]): readonly PaletteEn
 function commandEntry(command: Command): PaletteEntry {
   const enabled = command.enabled();
   return {
-    id: commandEntryId(command),
+    id: `do ${command.id}`,
     name: command.title(),
     category: categoryOf(command),
     keywords: [...(command.keywords ?? []), ...(COMMAND_KEYWORDS[command.id] ?? [])],

@@ -18,19 +18,10 @@ import { questionScreenTitle } from '../../../../lessons/questions/question-text
 import { QUESTIONS } from '../../../../lessons/questions/table.ts';
 import type { Chapter } from '../../../../lessons/steps/step.ts';
 import { formatStepRef } from '../../../../lessons/steps/step-ref.ts';
-import type { PageServices } from '../../../kit/hooks/page.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 import { CHAPTER_KEYWORDS, GLOSSARY_KEYWORDS, QUESTION_KEYWORDS } from './palette-keywords.ts';
 
-type DestinationContext = Pick<PageServices, 'links' | 'questions' | 'player' | 'store'>;
-
-/** A palette entry that opens content such as a chapter, puzzle, question or glossary term. */
-export interface PaletteDestination
-  extends Pick<PaletteEntry, 'id' | 'name' | 'category' | 'keywords' | 'description' | 'weight'> {
-  open(page: DestinationContext): void;
-}
-
-const chapterDestination = (chapter: Chapter): PaletteDestination => {
+const chapterDestination = (chapter: Chapter): PaletteEntry => {
   const { id, title, question, steps } = chapter;
   return {
     id: `chapter ${id}`,
@@ -43,31 +34,32 @@ const chapterDestination = (chapter: Chapter): PaletteDestination => {
       ...(CHAPTER_KEYWORDS[id] ?? []),
       ...steps.map((step) => step.title),
     ],
-    open: ({ questions }) => void questions.open(formatStepRef({ chapter: id, step: '' }), true),
+    onSelect: ({ questions }) =>
+      void questions.open(formatStepRef({ chapter: id, step: '' }), true),
   };
 };
 
-const PUZZLES_DESTINATION: PaletteDestination = {
+const PUZZLES_DESTINATION: PaletteEntry = {
   id: `chapter ${PUZZLES_CHAPTER.id}`,
   name: PUZZLES_CHAPTER.title,
   category: 'chapter',
   description: PUZZLES_CHAPTER.question,
   keywords: ['exercises', 'challenges', 'quiz'],
-  open: ({ store }) => store.getState().openCourse('puzzles'),
+  onSelect: ({ store }) => store.getState().openCourse('puzzles'),
 };
 
 /** The chapters, the puzzles and the glossary page. */
-const CHAPTER_DESTINATIONS: readonly PaletteDestination[] = [
+const CHAPTER_DESTINATIONS: readonly PaletteEntry[] = [
   ...CHAPTERS.map(chapterDestination),
   PUZZLES_DESTINATION,
   ...PUZZLES.map(
-    (puzzle, i): PaletteDestination => ({
+    (puzzle, i): PaletteEntry => ({
       id: `puzzle ${puzzle.id}`,
       name: puzzle.title,
       category: `puzzle · ${i + 1}`,
       description: puzzle.goal,
       keywords: [`puzzle ${i + 1}`],
-      open: ({ questions }) => void questions.open(`${PUZZLE_PREFIX}${puzzle.id}`),
+      onSelect: ({ questions }) => void questions.open(`${PUZZLE_PREFIX}${puzzle.id}`),
     }),
   ),
   {
@@ -76,12 +68,12 @@ const CHAPTER_DESTINATIONS: readonly PaletteDestination[] = [
     category: 'course',
     description: 'Definitions of the terms that Redoscope uses, with their sources.',
     keywords: ['words', 'terms', 'acronyms', 'definitions'],
-    open: ({ store }) => openStaticPage(store, './glossary.html'),
+    onSelect: ({ store }) => openStaticPage(store, './glossary.html'),
   },
 ];
 
 /** Each glossary term with its definition. Choosing one opens the run that shows it. */
-export const GLOSSARY_DESTINATIONS: readonly PaletteDestination[] = Object.keys(GLOSSARY)
+const GLOSSARY_DESTINATIONS: readonly PaletteEntry[] = Object.keys(GLOSSARY)
   .filter(isTermKey)
   .map((key) => {
     const { term, acronym, definition, demoLink }: GlossaryEntry = GLOSSARY[key];
@@ -91,28 +83,28 @@ export const GLOSSARY_DESTINATIONS: readonly PaletteDestination[] = Object.keys(
       category: 'term',
       description: definition,
       keywords: [term, ...(acronym ? [acronym] : []), ...(GLOSSARY_KEYWORDS[key] ?? [])],
-      open: ({ links }) => links.open(demoLink),
+      onSelect: ({ links }) => links.open(demoLink),
     };
   });
 
 const openScreen =
-  (name: LessonName): PaletteDestination['open'] =>
+  (name: LessonName): PaletteEntry['onSelect'] =>
   ({ questions }) =>
     void questions.open(name, true);
 
 /** The course's questions. Choosing one opens it from the beginning. */
-export const QUESTION_DESTINATIONS: readonly PaletteDestination[] = QUESTIONS.map(
+export const QUESTION_DESTINATIONS: readonly PaletteEntry[] = QUESTIONS.map(
   ({ name, question }, i) => ({
     id: `question ${name}`,
     name: question,
     category: `question · ${i + 1}`,
     keywords: [`question ${i + 1}`, ...(QUESTION_KEYWORDS[name] ?? [])],
-    open: openScreen(lessonScreenOf(name)),
+    onSelect: openScreen(lessonScreenOf(name)),
   }),
 );
 
 /** The course, and what it links to besides questions, chapters and puzzles. */
-const COURSE_DESTINATIONS: readonly PaletteDestination[] = [
+const COURSE_DESTINATIONS: readonly PaletteEntry[] = [
   {
     id: 'course',
     name: 'Course',
@@ -127,7 +119,7 @@ const COURSE_DESTINATIONS: readonly PaletteDestination[] = [
       'learn',
       'reset progress',
     ],
-    open: openScreen('course'),
+    onSelect: openScreen('course'),
   },
   {
     id: 'lose',
@@ -135,7 +127,7 @@ const COURSE_DESTINATIONS: readonly PaletteDestination[] = [
     category: 'course',
     description: 'Pick the nodes that get a write, and those that reply after a crash.',
     keywords: ['lose a commit', 'lost write', 'overlap', 'challenge', 'game'],
-    open: openScreen('lose'),
+    onSelect: openScreen('lose'),
   },
   {
     id: 'vdl',
@@ -143,7 +135,7 @@ const COURSE_DESTINATIONS: readonly PaletteDestination[] = [
     category: 'course',
     description: 'Four rules, each on a small log that you change.',
     keywords: ['VDL lesson', 'gaps in the log'],
-    open: openScreen('vdl'),
+    onSelect: openScreen('vdl'),
   },
   {
     id: 'own log',
@@ -151,7 +143,7 @@ const COURSE_DESTINATIONS: readonly PaletteDestination[] = [
     category: 'course',
     description: 'Enter the logs of an exercise, and see what is durable and what recovery keeps.',
     keywords: ['edit a log', 'paste a log', 'exercise', 'calculator', 'PGCL', 'PGCLs'],
-    open: openScreen('log'),
+    onSelect: openScreen('log'),
   },
   ...PRACTICE_NAMES.map((name) => ({
     id: name,
@@ -159,14 +151,14 @@ const COURSE_DESTINATIONS: readonly PaletteDestination[] = [
     category: 'practice',
     description: 'Solve as many problems as you like. The simulator sets and grades them.',
     keywords: [name.replace('-', ' '), 'homework', 'problems'],
-    open: openScreen(name),
+    onSelect: openScreen(name),
   })),
   {
     id: 'list misconceptions',
     name: APPENDIX_TITLES.read,
     category: 'course',
     keywords: ['misconceptions', 'myths'],
-    open: ({ store }) => openStaticPage(store, './papers.html#misconceptions'),
+    onSelect: ({ store }) => openStaticPage(store, './papers.html#misconceptions'),
   },
 ];
 
@@ -177,16 +169,17 @@ const toolsOf = (incident: string): readonly string[] =>
     .flatMap(([, samples]) => samples.map(({ tool }) => tool));
 
 /** The incidents, which operators find by their symptoms, and the failover drill. */
-export const OPERATIONS_DESTINATIONS: readonly PaletteDestination[] = [
+export const OPERATIONS_DESTINATIONS: readonly PaletteEntry[] = [
   ...INCIDENT_NAMES.map((name) => {
     const { title, symptom, keywords } = INCIDENT_SUMMARIES[name];
-    const entry = {
+    return {
+      id: `incident ${name}`,
       name: title,
       category: 'incident',
       description: symptom,
       keywords: [...keywords, ...toolsOf(name)],
+      onSelect: openScreen(name),
     };
-    return { id: `incident ${name}`, ...entry, open: openScreen(name) };
   }),
   {
     id: 'list incidents',
@@ -194,7 +187,7 @@ export const OPERATIONS_DESTINATIONS: readonly PaletteDestination[] = [
     category: 'incident',
     description: 'Pick a symptom, check the evidence, and try a fix.',
     keywords: ['troubleshooting', 'on call', 'runbook', 'symptoms'],
-    open: openScreen('incidents'),
+    onSelect: openScreen('incidents'),
   },
   {
     id: 'drill',
@@ -212,11 +205,11 @@ export const OPERATIONS_DESTINATIONS: readonly PaletteDestination[] = [
       'tfstate',
       'AWS CLI',
     ],
-    open: openScreen('drill'),
+    onSelect: openScreen('drill'),
   },
 ];
 
-export const STORY_AND_GLOSSARY_DESTINATIONS: readonly PaletteDestination[] = [
+export const STORY_AND_GLOSSARY_DESTINATIONS: readonly PaletteEntry[] = [
   ...CHAPTER_DESTINATIONS,
   ...GLOSSARY_DESTINATIONS,
   ...COURSE_DESTINATIONS,

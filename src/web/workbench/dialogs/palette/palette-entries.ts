@@ -1,3 +1,4 @@
+import type { PageServices } from '../../../kit/hooks/page.ts';
 import { matchesWholeWords, matchQuery, type SearchableItem } from './palette-score.ts';
 
 /** An entry in the command palette: a command, an action or a destination. */
@@ -23,7 +24,7 @@ export interface PaletteEntry extends SearchableItem {
   readonly needsWorkbench?: boolean;
   /** The keyword or sentence that matched the query, where the name did not. */
   readonly matchReason?: string | undefined;
-  onSelect(): void;
+  onSelect(page: PageServices): void;
 }
 
 /** A disabled entry ranks slightly below an enabled entry with the same score. */
@@ -50,3 +51,13 @@ export function rankEntries(
 /** Keeps the first entry with each ID. */
 export const uniqueEntries = (entries: readonly PaletteEntry[]): readonly PaletteEntry[] =>
   entries.filter((entry, i) => entries.findIndex(({ id }) => id === entry.id) === i);
+
+/** Returns the entry with this ID, if there is one, with the reason for offering it. */
+export function findEntry(
+  entries: readonly PaletteEntry[],
+  entryId: string | undefined,
+  matchReason: string,
+): PaletteEntry | undefined {
+  const entry = entries.find(({ id }) => id === entryId);
+  return entry && { ...entry, matchReason };
+}

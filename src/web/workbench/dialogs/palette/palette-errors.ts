@@ -1,5 +1,5 @@
 import { GLOSSARY, type GlossaryEntry } from '../../../../lessons/glossary/glossary.ts';
-import type { PaletteEntry } from './palette-entries.ts';
+import { findEntry, type PaletteEntry } from './palette-entries.ts';
 
 /**
  * The entry that explains each kind of error, by a phrase of its message. A pasted message carries
@@ -86,14 +86,7 @@ const quotesSql = (text: string): boolean =>
 const isMessage = (query: string): boolean =>
   query.trim().split(/\s+/).length >= 3 && /: |\.["”'’ ]*$/.test(query);
 
-function findEntry(
-  entries: readonly PaletteEntry[],
-  entryId: string | undefined,
-  matchReason = 'Related to this error',
-) {
-  const entry = entries.find(({ id }) => id === entryId);
-  return entry && { ...entry, matchReason };
-}
+const ERROR_REASON = 'Related to this error';
 
 /** Returns the entry that explains an error message, whole or in part, or else undefined. */
 export function findErrorEntry(
@@ -101,7 +94,11 @@ export function findErrorEntry(
   entries: readonly PaletteEntry[],
 ): PaletteEntry | undefined {
   const text = query.replace(/\s+/g, ' ');
-  return findEntry(entries, ERROR_TOPICS.find(([, phrase]) => phrase.test(text))?.[0]);
+  return findEntry(
+    entries,
+    ERROR_TOPICS.find(([, phrase]) => phrase.test(text))?.[0],
+    ERROR_REASON,
+  );
 }
 
 /** Guesses which tool printed a query that looks like a message. Any sentence may look like one. */
@@ -129,5 +126,5 @@ export const findSimilarIncidents = (
   entries: readonly PaletteEntry[],
 ): readonly PaletteEntry[] =>
   incident && FAILOVER_INCIDENTS.includes(incident.id)
-    ? FAILOVER_INCIDENTS.flatMap((id) => findEntry(entries, id) ?? [])
+    ? FAILOVER_INCIDENTS.flatMap((id) => findEntry(entries, id, ERROR_REASON) ?? [])
     : [];

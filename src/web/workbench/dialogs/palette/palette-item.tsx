@@ -9,18 +9,8 @@ import type { PaletteEntry } from './palette-entries.ts';
  * while the palette is open.
  */
 export function PaletteItem({ entry }: { readonly entry: PaletteEntry }) {
-  const { store } = usePage();
-  const {
-    id,
-    name,
-    category,
-    keys,
-    disabledReason,
-    description,
-    matchReason,
-    needsWorkbench = false,
-    onSelect,
-  } = entry;
+  const page = usePage();
+  const { id, name, category, keys, disabledReason, description, matchReason } = entry;
   return (
     <Menu.Item
       value={id}
@@ -28,10 +18,10 @@ export function PaletteItem({ entry }: { readonly entry: PaletteEntry }) {
       data-blocked={disabledReason ? true : undefined}
       aria-description={disabledReason ?? description}
       onSelect={() => {
-        const { openDialog, setSimpleView } = store.getState();
+        const { openDialog, setSimpleView } = page.store.getState();
         flushSync(() => openDialog(null));
-        if (needsWorkbench) setSimpleView(false);
-        onSelect();
+        if (entry.needsWorkbench) setSimpleView(false);
+        entry.onSelect(page);
       }}
     >
       <span className={styles['name']}>

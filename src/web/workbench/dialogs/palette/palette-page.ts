@@ -13,23 +13,18 @@ import { saveStandalonePage } from '../../../share/export/save-page.ts';
 import { downloadRunFile, promptOpenFile } from '../../../share/run-file.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 
-type PageContext = Pick<
-  PageServices,
-  'questions' | 'playing' | 'player' | 'store' | 'links' | 'frames' | 'openFiles'
->;
-
 /** Returns the entries for page-level commands that have no keyboard shortcut. */
-export const pageCommandEntries = (page: PageContext): readonly PaletteEntry[] => [
-  fullScreenEntry(page),
+export const pageCommandEntries = (): readonly PaletteEntry[] => [
+  fullScreenEntry(),
   {
     id: 'page anew',
     name: 'Start this run over',
     category: 'command',
     keywords: ['reset', 'restart', 'start over', 'begin anew', 'clear'],
-    onSelect: () => restartRun(page),
+    onSelect: restartRun,
   },
-  ...sqlEntries(page),
-  ...(isSaveDataOn() ? [downloadAppEntry(page)] : []),
+  ...SQL_COMMANDS.map((entry) => ({ ...entry, category: 'command', needsWorkbench: true })),
+  ...(isSaveDataOn() ? [DOWNLOAD_APP_ENTRY] : []),
   {
     id: 'page own write',
     name: 'Read your own write',
@@ -41,7 +36,7 @@ export const pageCommandEntries = (page: PageContext): readonly PaletteEntry[] =
       'aurora_replica_read_consistency',
     ],
     needsWorkbench: true,
-    onSelect: () => prepareReadOwnWriteDemo(page),
+    onSelect: prepareReadOwnWriteDemo,
   },
   ...EXPERIMENTS.map(({ experiment, name, keywords }) => ({
     id: `page lab ${experiment}`,
@@ -49,19 +44,19 @@ export const pageCommandEntries = (page: PageContext): readonly PaletteEntry[] =
     category: 'Lab',
     keywords,
     needsWorkbench: true,
-    onSelect: () => openExperiment(page, experiment),
+    onSelect: (page: PageServices) => openExperiment(page, experiment),
   })),
   ...THEMES.map(({ theme, name, keywords }) => ({
     id: `page theme ${theme}`,
     name,
     category: 'setting',
     keywords,
-    onSelect: () => page.store.getState().updateSettings({ theme }),
+    onSelect: ({ store }: PageServices) => store.getState().updateSettings({ theme }),
   })),
-  ...fileEntries(page),
+  ...FILE_ENTRIES,
 ];
 
-const fileEntries = (page: PageContext): readonly PaletteEntry[] => [
+const FILE_ENTRIES: readonly PaletteEntry[] = [
   {
     id: 'page tour',
     name: 'Make a tour',
@@ -78,7 +73,7 @@ const fileEntries = (page: PageContext): readonly PaletteEntry[] => [
       'teaching',
       'annotate',
     ],
-    onSelect: () =>
+    onSelect: (page) =>
       page.store.getState().openShareDialog(page.links.tours.state.getState() ? 'link' : 'tour'),
   },
   {
@@ -86,35 +81,35 @@ const fileEntries = (page: PageContext): readonly PaletteEntry[] => [
     name: 'Save an image',
     category: 'share',
     keywords: ['screenshot', 'image', 'picture', 'png', 'svg'],
-    onSelect: () => page.store.getState().openShareDialog('image'),
+    onSelect: (page) => page.store.getState().openShareDialog('image'),
   },
   {
     id: 'page data',
     name: 'Export data for a spreadsheet',
     category: 'share',
     keywords: ['csv', 'excel', 'data'],
-    onSelect: () => page.store.getState().openShareDialog('data'),
+    onSelect: (page) => page.store.getState().openShareDialog('data'),
   },
   {
     id: 'page trace',
     name: 'Export a trace',
     category: 'share',
     keywords: ['Perfetto', 'ShiViz', 'Mermaid'],
-    onSelect: () => page.store.getState().openShareDialog('data'),
+    onSelect: (page) => page.store.getState().openShareDialog('data'),
   },
   {
     id: 'page video',
     name: 'Record a video',
     category: 'share',
     keywords: ['video', 'make a video', 'film', 'movie', 'record', 'mp4', 'gif'],
-    onSelect: () => page.store.getState().openShareDialog('video'),
+    onSelect: (page) => page.store.getState().openShareDialog('video'),
   },
   {
     id: 'page web',
     name: 'Save as a web page',
     category: 'share',
     keywords: ['html', 'offline', 'web page'],
-    onSelect: () => {
+    onSelect: (page) => {
       const tour = page.links.tours.state.getState()?.tour;
       void saveStandalonePage(page, tour && { tour });
     },
@@ -124,38 +119,38 @@ const fileEntries = (page: PageContext): readonly PaletteEntry[] => [
     name: 'Embed this run in a page',
     category: 'share',
     keywords: ['embed', 'iframe', 'article', 'blog', 'slide'],
-    onSelect: () => page.store.getState().openShareDialog('embed'),
+    onSelect: (page) => page.store.getState().openShareDialog('embed'),
   },
   {
     id: 'page open',
     name: 'Open a scenario file',
     category: 'command',
     keywords: ['load', 'import', 'upload', 'open a file', 'mysqldump', 'sql file', 'import csv'],
-    onSelect: () => promptOpenFile(page),
+    onSelect: promptOpenFile,
   },
   {
     id: 'page save',
     name: 'Save this run as a file',
     category: 'share',
     keywords: ['save', 'json', 'file'],
-    onSelect: () => downloadRunFile(page),
+    onSelect: downloadRunFile,
   },
 ];
 
 /** Offered only under Save-Data, because the app is otherwise cached in the background. */
-const downloadAppEntry = ({ store }: Pick<PageServices, 'store'>): PaletteEntry => ({
+const DOWNLOAD_APP_ENTRY: PaletteEntry = {
   id: 'page download app',
   name: 'Download Redoscope for offline use',
   category: 'command',
   keywords: ['offline', 'save data', 'data saver', 'cache', 'install'],
-  onSelect: () => void downloadApp(store),
-});
+  onSelect: ({ store }) => void downloadApp(store),
+};
 
-const sqlEntries = (page: Pick<PageServices, 'store'>): readonly PaletteEntry[] => [
+/** Commands that open the SQL console, most of them with an example. */
+const SQL_COMMANDS: readonly Omit<PaletteEntry, 'category'>[] = [
   {
     id: 'page sql',
     name: 'Open the SQL console',
-    category: 'command',
     keywords: [
       'sql',
       'type sql',
@@ -166,58 +161,46 @@ const sqlEntries = (page: Pick<PageServices, 'store'>): readonly PaletteEntry[] 
       'shell',
       'prompt',
     ],
-    needsWorkbench: true,
-    onSelect: () => openSqlConsole(page),
+    onSelect: openSqlConsole,
   },
   {
     id: 'page row',
     name: 'Find where a row is stored',
-    category: 'command',
     keywords: ['where is my row', 'row', 'find a row', 'explain', 'which node has'],
-    needsWorkbench: true,
-    onSelect: () => openSqlConsole(page, 'EXPLAIN SELECT * FROM orders WHERE id = 1010'),
+    onSelect: (page) => openSqlConsole(page, 'EXPLAIN SELECT * FROM orders WHERE id = 1010'),
   },
   {
     id: 'page column',
     name: 'Add a column to a table',
-    category: 'command',
     keywords: ['alter table', 'online schema change', 'schema version', 'fast ddl', 'migration'],
-    needsWorkbench: true,
-    onSelect: () =>
+    onSelect: (page) =>
       openSqlConsole(page, 'ALTER TABLE orders ADD COLUMN quantity INT NOT NULL DEFAULT 1'),
   },
   {
     id: 'page isolation',
     name: 'Choose an isolation level',
-    category: 'command',
     keywords: ['isolation level', 'read committed', 'repeatable read'],
-    needsWorkbench: true,
-    onSelect: () => openSqlConsole(page, 'SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED'),
+    onSelect: (page) =>
+      openSqlConsole(page, 'SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED'),
   },
   {
     id: 'page open transaction',
     name: 'Keep a transaction open',
-    category: 'command',
     keywords: ['long running transaction', 'long-running transaction', 'idle in transaction'],
-    needsWorkbench: true,
-    onSelect: () => openSqlConsole(page, 'BEGIN; SELECT * FROM orders WHERE id = 1010'),
+    onSelect: (page) => openSqlConsole(page, 'BEGIN; SELECT * FROM orders WHERE id = 1010'),
   },
   {
     id: 'page inject',
     name: 'Inject a fault with a query',
-    category: 'command',
     keywords: ['fault injection', 'alter system', 'simulate disk failure', 'disk congestion'],
-    needsWorkbench: true,
-    onSelect: () =>
+    onSelect: (page) =>
       openSqlConsole(page, 'ALTER SYSTEM SIMULATE 50 PERCENT DISK FAILURE FOR INTERVAL 2 SECOND'),
   },
   {
     id: 'page deadlock',
     name: 'Cause a deadlock',
-    category: 'command',
     keywords: ['deadlock', 'make a deadlock', 'lock wait'],
-    needsWorkbench: true,
-    onSelect: () => prepareDeadlockDemo(page),
+    onSelect: prepareDeadlockDemo,
   },
 ];
 
@@ -284,7 +267,7 @@ const THEMES = [
   { theme: 'system', name: 'System theme', keywords: ['automatic theme'] },
 ] as const;
 
-function fullScreenEntry({ store }: Pick<PageServices, 'store'>): PaletteEntry {
+function fullScreenEntry(): PaletteEntry {
   const isFull = document.fullscreenElement !== null;
   return {
     id: 'page full screen',
@@ -292,7 +275,7 @@ function fullScreenEntry({ store }: Pick<PageServices, 'store'>): PaletteEntry {
     category: 'command',
     keywords: ['fullscreen', 'maximise', 'maximize', 'projector'],
     disabledReason: document.fullscreenEnabled ? undefined : FULL_SCREEN_DENIED_TEXT,
-    onSelect: () => {
+    onSelect: ({ store }) => {
       const request = isFull
         ? document.exitFullscreen()
         : document.documentElement.requestFullscreen();

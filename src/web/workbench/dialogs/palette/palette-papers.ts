@@ -1,6 +1,4 @@
-import type { AppServices } from '../../../../app/app.ts';
 import { openStaticPage } from '../../../../app/browser/site.ts';
-import type { LinkSync } from '../../../../app/url/link-sync.ts';
 import { RELATED_SYSTEM_COMPARISONS } from '../../../../lessons/papers/comparisons.ts';
 import { PAPER_GUIDE, type PaperGuideRow } from '../../../../lessons/papers/guide.ts';
 import { PAPERS } from '../../../../lessons/papers/papers.ts';
@@ -80,7 +78,7 @@ const CLAIM_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   'sigmod18-3-1': ['hedged read', 'quorum read'],
 };
 
-function claimEntry(row: PaperGuideRow, links: LinkSync): PaletteEntry {
+function claimEntry(row: PaperGuideRow): PaletteEntry {
   const { id, name, paper, section, exhibits = [], claim, caveat } = row;
   const citation = `SIGMOD ${paper} §${section}`;
   return {
@@ -96,7 +94,7 @@ function claimEntry(row: PaperGuideRow, links: LinkSync): PaletteEntry {
       ...(CLAIM_KEYWORDS[id] ?? []),
     ],
     weight: CLAIM_WEIGHT,
-    onSelect: () => void links.open(row.fragment),
+    onSelect: ({ links }) => void links.open(row.fragment),
   };
 }
 
@@ -104,10 +102,7 @@ function claimEntry(row: PaperGuideRow, links: LinkSync): PaletteEntry {
  * Entries for the guide to the papers: the guide itself, the run for each claim, and the
  * comparisons with other systems.
  */
-export const paperGuideEntries = ({
-  links,
-  store,
-}: Pick<AppServices, 'links' | 'store'>): readonly PaletteEntry[] => [
+export const PAPER_GUIDE_ENTRIES: readonly PaletteEntry[] = [
   {
     id: 'paper guide',
     name: 'Guide to the papers',
@@ -117,7 +112,7 @@ export const paperGuideEntries = ({
       ...['paper', 'papers', 'SIGMOD', 'Verbitski', 'sources', 'references', 'recap', 'TPC-C'],
       ...Object.values(PAPERS).map(({ title }) => `Amazon Aurora: ${title}`),
     ],
-    onSelect: () => openStaticPage(store, 'papers.html'),
+    onSelect: ({ store }) => openStaticPage(store, 'papers.html'),
   },
   {
     id: 'paper not simulated',
@@ -125,16 +120,18 @@ export const paperGuideEntries = ({
     category: 'guide to the papers',
     keywords: OTHER_SECTION_TITLES,
     weight: CLAIM_WEIGHT,
-    onSelect: () => openStaticPage(store, 'papers.html'),
+    onSelect: ({ store }) => openStaticPage(store, 'papers.html'),
   },
-  ...PAPER_GUIDE.map((row) => claimEntry(row, links)),
-  ...RELATED_SYSTEM_COMPARISONS.map(({ id, title }) => ({
-    id: `system ${id}`,
-    name: `How Aurora differs from ${title}`,
-    category: 'guide to the papers',
-    description: 'Opens a short comparison. Redoscope simulates only Aurora.',
-    // A sentence names one system, without the rest of the title.
-    keywords: [title, ...title.split(/ or | replication$| ?[()]|^Aurora /).filter(Boolean)],
-    onSelect: () => openStaticPage(store, `papers.html#${id}`),
-  })),
+  ...PAPER_GUIDE.map(claimEntry),
+  ...RELATED_SYSTEM_COMPARISONS.map(
+    ({ id, title }): PaletteEntry => ({
+      id: `system ${id}`,
+      name: `How Aurora differs from ${title}`,
+      category: 'guide to the papers',
+      description: 'Opens a short comparison. Redoscope simulates only Aurora.',
+      // A sentence names one system, without the rest of the title.
+      keywords: [title, ...title.split(/ or | replication$| ?[()]|^Aurora /).filter(Boolean)],
+      onSelect: ({ store }) => openStaticPage(store, `papers.html#${id}`),
+    }),
+  ),
 ];

@@ -4,7 +4,6 @@ import { createPausedTestApp } from '../../../../app/app.testkit.ts';
 import { EMPTY_VERDICT } from '../../../../app/selectors/verdict.ts';
 import { CODE_SAMPLES } from '../../../../lessons/incidents/code-samples.ts';
 import { MYSQL_ERROR, mysqlErrorMessage } from '../../../../sim/aurora/application/mysql-errors.ts';
-import { findPaletteActions } from './palette-actions.ts';
 import { type PaletteEntry, rankEntries } from './palette-entries.ts';
 import { findErrorEntry, guessErrorSource } from './palette-errors.ts';
 import { CHAPTER_KEYWORDS, COMMAND_KEYWORDS } from './palette-keywords.ts';
@@ -24,12 +23,8 @@ afterAll(() => {
 
 function entriesFor(text: string): readonly PaletteEntry[] {
   const view = app.player.view();
-  const actions = findPaletteActions(view, text, { selection: null, commands: app.commands });
   const summary = { view, branches: [], checker: { ...EMPTY_VERDICT, invariantCount: 17 } };
-  return allPaletteEntries(
-    { ...app, openFiles: async () => {} },
-    { actions, summary, perform: () => {} },
-  );
+  return allPaletteEntries(app, summary, text);
 }
 
 /** Returns the ID of the entry that Enter would run for a query. */

@@ -7,6 +7,7 @@ import {
 import type { CheckerVerdict } from '../../../../app/selectors/verdict.ts';
 import { noViolationsText } from '../../../../app/selectors/verdict-text.ts';
 import type { EntityRef, EventListRow, PlayerSummary } from '../../../../app/store/app-store.ts';
+import { GLOSSARY } from '../../../../lessons/glossary/glossary.ts';
 import { PRESETS } from '../../../../scenario/presets.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
@@ -14,33 +15,24 @@ import { DNS_ID } from '../../../../sim/aurora/volume/topology.ts';
 import { APPLICATION_ID } from '../../../../sim/database/statements/connections.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { type PageServices, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
-import type { MenuAction } from '../../actions/power-action.ts';
-import { useRunMenuAction } from '../../hooks/use-run-action.ts';
-import type { PaletteAction } from './palette-actions.ts';
+import { runMenuAction } from '../../hooks/use-run-action.ts';
+import { findPaletteActions } from './palette-actions.ts';
 import { commandEntries, searchKeywordsFor } from './palette-commands.ts';
 import {
-  GLOSSARY_DESTINATIONS,
   OPERATIONS_DESTINATIONS,
-  type PaletteDestination,
   QUESTION_DESTINATIONS,
   STORY_AND_GLOSSARY_DESTINATIONS,
 } from './palette-destinations.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 import { orderResults } from './palette-order.ts';
 import { pageCommandEntries } from './palette-page.ts';
-import { paperGuideEntries } from './palette-papers.ts';
+import { PAPER_GUIDE_ENTRIES } from './palette-papers.ts';
 import { SAMPLE_DESTINATIONS } from './palette-samples.ts';
-
-type PaletteContext = Pick<
-  PageServices,
-  'questions' | 'links' | 'playing' | 'commands' | 'player' | 'frames' | 'store' | 'openFiles'
->;
 
 /**
  * Returns entries that jump to the time, redo record, transaction or page that the query names.
  */
 function useJumpEntries(query: string): readonly PaletteEntry[] {
-  const { player, store } = usePage();
   const allocated = useRunSummary((summary) => summary.view?.volume.allocated ?? 0);
   const timeUs = parseTimeUs(query);
   const lsn = parseLsn(query);
@@ -50,15 +42,12 @@ function useJumpEntries(query: string): readonly PaletteEntry[] {
       id: `moment ${timeUs}`,
       name: `Go to ${formatClockTime(timeUs)}`,
       category: 'time',
-      onSelect: () => player.seek({ timeUs, n: Number.MAX_SAFE_INTEGER }),
+      onSelect: ({ player }) => player.seek({ timeUs, n: Number.MAX_SAFE_INTEGER }),
     });
   }
-  const inspectEntry = (selection: EntityRef): PaletteEntry => ({
-    id: `${selection.kind} ${selection.id}`,
-    name: `Inspect ${selection.kind} ${selection.id}`,
-    category: selection.kind,
-    needsWorkbench: true,
-    onSelect: () => store.getState().select(selection),
+  const inspectEntry = ({ kind, id }: EntityRef): PaletteEntry => ({
+    ...entryFor(kind, id, kind),
+    name: `Inspect ${kind} ${id}`,
   });
   if (lsn !== null && lsn <= allocated)
     entries.push(inspectEntry({ kind: 'record', id: String(lsn) }));
@@ -77,58 +66,37 @@ const DEFAULT_ENTRY_IDS = [
   ...['page open', 'page save', 'do about'],
 ];
 
-/**
- * Returns the ranked entries for a query. `actions` are the actions for the entity that is selected
- * or named in the query.
- */
-export function useSearchResults(
-  query: string,
-  actions: readonly PaletteAction[],
-): readonly PaletteEntry[] {
-  const page = usePage();
-  const perform = useRunMenuAction();
+/** Returns the ranked entries for a query. */
+export function useSearchResults(query: string): readonly PaletteEntry[] {
   const summary = useRunSummary((each) => each);
   const jumpEntries = useJumpEntries(query);
-  const entries = allPaletteEntries(page, { actions, perform, summary });
+  const entries = allPaletteEntries(usePage(), summary, query);
   return query.trim() === ''
     ? DEFAULT_ENTRY_IDS.flatMap((item) => entries.find((entry) => entry.id === item) ?? [])
-    : orderResults(query, jumpEntries, [
-        ...entries,
-        ...eventEntries(page, summary.eventRows, query),
-      ]);
+    : orderResults(query, jumpEntries, [...entries, ...eventEntries(summary.eventRows, query)]);
 }
 
-interface EntrySources {
-  readonly actions: readonly PaletteAction[];
-  readonly summary: Pick<PlayerSummary, 'view' | 'branches' | 'checker'>;
-  perform(action: MenuAction): void;
-}
-
-/** Returns every searchable entry, unranked. */
+/** Returns every searchable entry, unranked. The query only chooses the target of the actions. */
 export function allPaletteEntries(
-  page: PaletteContext,
-  { actions, perform, summary }: EntrySources,
+  { commands, player, store }: Pick<PageServices, 'commands' | 'player' | 'store'>,
+  { view, branches, checker }: Pick<PlayerSummary, 'view' | 'branches' | 'checker'>,
+  query: string,
 ): readonly PaletteEntry[] {
-  const { commands, player, store } = page;
-  const { view, branches, checker } = summary;
+  const { selection } = store.getState();
+  const actions = view ? findPaletteActions(view, query, { selection, commands }) : [];
   // Two commands can have the same name when nothing is selected, so duplicates are removed below.
-  const commandItems = [...commandEntries(commands), ...pageCommandEntries(page)];
+  const commandItems = [...commandEntries(commands), ...pageCommandEntries()];
   return [
-    ...destinationEntries(page, QUESTION_DESTINATIONS),
+    ...QUESTION_DESTINATIONS,
     ...commandItems.filter(
       ({ name }, i) => commandItems.findIndex((entry) => entry.name === name) === i,
     ),
     // Listed after the commands, so that a command wins if an incident shares its keyword.
-    ...destinationEntries(page, OPERATIONS_DESTINATIONS),
-    ...destinationEntries(page, SAMPLE_DESTINATIONS),
-    ...invariantEntries(page, checker),
-    ...(view && view.groups.length > 1 ? groupFocusEntries(page) : []),
-    ...(view ? entityEntries(view) : []).map(({ selection, ...entry }) => ({
-      ...entry,
-      id: `see ${selection.kind} ${selection.id}`,
-      needsWorkbench: true,
-      onSelect: () => store.getState().select(selection),
-    })),
+    ...OPERATIONS_DESTINATIONS,
+    ...SAMPLE_DESTINATIONS,
+    ...invariantEntries(checker),
+    ...(view && view.groups.length > 1 ? GROUP_FOCUS_ENTRIES : []),
+    ...(view ? entityEntries(view) : []),
     ...actions.map(({ id, action }) => ({
       id,
       name: action.label,
@@ -136,10 +104,10 @@ export function allPaletteEntries(
       keywords: searchKeywordsFor(action.id),
       disabledReason: action.disabledReason,
       changesRun: true,
-      onSelect: () => perform(action),
+      onSelect: (page: PageServices) => runMenuAction(page, action),
     })),
-    ...destinationEntries(page, STORY_AND_GLOSSARY_DESTINATIONS),
-    ...paperGuideEntries(page),
+    ...STORY_AND_GLOSSARY_DESTINATIONS,
+    ...PAPER_GUIDE_ENTRIES,
     ...PRESETS.map(({ id, title, says: description }) => ({
       id: `scenario ${id}`,
       name: title,
@@ -157,17 +125,17 @@ export function allPaletteEntries(
   ];
 }
 
-interface EntityEntry extends Pick<PaletteEntry, 'name' | 'category' | 'keywords'> {
-  readonly selection: EntityRef;
-}
+/** Returns the entry that selects an entity. */
+const entryFor = (kind: EntityRef['kind'], id: string, category: string): PaletteEntry => ({
+  id: `see ${kind} ${id}`,
+  name: id,
+  category,
+  keywords: [category, `${id}, ${category}`],
+  needsWorkbench: true,
+  onSelect: ({ store }) => store.getState().select({ kind, id }),
+});
 
-function entityEntries(view: ClusterView): readonly EntityEntry[] {
-  const entryFor = (kind: EntityRef['kind'], id: string, category: string): EntityEntry => ({
-    name: id,
-    category,
-    keywords: [category, `${id}, ${category}`],
-    selection: { kind, id },
-  });
+function entityEntries(view: ClusterView): readonly PaletteEntry[] {
   return [
     ...view.instances.map(({ id, role }) => entryFor('instance', id, role)),
     ...view.hosts.map(({ id, az }) => entryFor('node', id, `storage node · AZ ${az}`)),
@@ -205,7 +173,7 @@ function entityEntries(view: ClusterView): readonly EntityEntry[] {
 }
 
 /** Returns an entry that reports whether the protocol's invariants hold in this run. */
-function invariantEntries(page: PaletteContext, verdict: CheckerVerdict): readonly PaletteEntry[] {
+function invariantEntries(verdict: CheckerVerdict): readonly PaletteEntry[] {
   const { invariantCount, violations } = verdict;
   const [first] = violations;
   if (invariantCount === 0) return [];
@@ -217,29 +185,29 @@ function invariantEntries(page: PaletteContext, verdict: CheckerVerdict): readon
         : noViolationsText(verdict),
       category: 'checker',
       keywords: ['rules', 'invariants', 'checker', 'is it correct'],
-      onSelect: () => {
-        if (first) page.player.seek(first.at);
-        else GLOSSARY_DESTINATIONS.find(({ id }) => id === 'word invariant')?.open(page);
+      onSelect: ({ player, links }) => {
+        if (first) player.seek(first.at);
+        else links.open(GLOSSARY.invariant.demoLink);
       },
     },
   ];
 }
 
 /** Entries that choose which protection groups the diagram shows. */
-const groupFocusEntries = ({ store }: PaletteContext): readonly PaletteEntry[] => [
+const GROUP_FOCUS_ENTRIES: readonly PaletteEntry[] = [
   {
     id: 'groups all',
     name: 'Show all protection groups',
     category: 'command',
     needsWorkbench: true,
-    onSelect: () => store.getState().setFocusGroup('all'),
+    onSelect: ({ store }) => store.getState().setFocusGroup('all'),
   },
   {
     id: 'groups newest',
     name: 'Show the protection group of the latest write or failure',
     category: 'command',
     needsWorkbench: true,
-    onSelect: () => store.getState().setFocusGroup(null),
+    onSelect: ({ store }) => store.getState().setFocusGroup(null),
   },
 ];
 
@@ -250,11 +218,7 @@ const EVENT_WEIGHT = 0.7;
 /**
  * Returns entries for the most recent listed events whose text contains every word of the query.
  */
-function eventEntries(
-  { player }: PaletteContext,
-  events: readonly EventListRow[],
-  query: string,
-): readonly PaletteEntry[] {
+function eventEntries(events: readonly EventListRow[], query: string): readonly PaletteEntry[] {
   const words = query.toLowerCase().split(/\s+/);
   return events
     .filter(({ sentence }) => words.every((word) => sentence.toLowerCase().includes(word)))
@@ -265,17 +229,6 @@ function eventEntries(
       name: sentence,
       category: `${formatClockTime(position.timeUs)} · event`,
       weight: EVENT_WEIGHT,
-      onSelect: () => player.seek(position),
+      onSelect: ({ player }) => player.seek(position),
     }));
 }
-
-const destinationEntries = (
-  page: PaletteContext,
-  destinations: readonly PaletteDestination[],
-): readonly PaletteEntry[] =>
-  destinations.map(({ open, ...destination }) => ({
-    ...destination,
-    onSelect: () => {
-      open(page);
-    },
-  }));

@@ -3,7 +3,7 @@ import { INCIDENTS } from '../../../../lessons/incidents/incidents.ts';
 import { INCIDENT_NAMES } from '../../../../lessons/incidents/names.ts';
 import { INCIDENT_SUMMARIES } from '../../../../lessons/incidents/summaries.ts';
 import { openSample } from '../../../incidents/chosen-sample.ts';
-import type { PaletteDestination } from './palette-destinations.ts';
+import type { PaletteEntry } from './palette-entries.ts';
 
 /** Matches the names of settings, such as `pool_pre_ping` and `clusterId`. */
 const IDENTIFIER = /\b\w*[a-z][A-Z_]\w+/g;
@@ -11,7 +11,7 @@ const IDENTIFIER = /\b\w*[a-z][A-Z_]\w+/g;
 const SAMPLE_WEIGHT = 0.9;
 
 /** The code samples of the fixes that work, which users find by their driver or a setting. */
-export const SAMPLE_DESTINATIONS: readonly PaletteDestination[] = INCIDENT_NAMES.flatMap((name) =>
+export const SAMPLE_DESTINATIONS: readonly PaletteEntry[] = INCIDENT_NAMES.flatMap((name) =>
   INCIDENTS[name].fixes
     .filter(({ explanation }) => explanation.resolves)
     .flatMap((fix) =>
@@ -22,7 +22,7 @@ export const SAMPLE_DESTINATIONS: readonly PaletteDestination[] = INCIDENT_NAMES
         description: `Fixes “${INCIDENT_SUMMARIES[name].title}”.`,
         keywords: [...tool.split(' · '), ...new Set(`${code} ${note}`.match(IDENTIFIER))],
         weight: SAMPLE_WEIGHT,
-        open: (page) => void openSample(page, name, fix, tool),
+        onSelect: (page) => void openSample(page, name, fix, tool),
       })),
     ),
 );

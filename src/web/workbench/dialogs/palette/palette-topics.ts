@@ -1,4 +1,4 @@
-import type { PaletteEntry } from './palette-entries.ts';
+import { findEntry, type PaletteEntry } from './palette-entries.ts';
 
 const NODES = '(?:nodes?|shards?|segments?|protection groups?)';
 const WRITES = /\b(?:redo|logs?|writes?|written|updates?|inserts?|changes?)\b/i;
@@ -66,6 +66,5 @@ export function findTopicEntry(
   // Text that was copied from Markdown has emphasis marks between its words.
   const text = query.replace(/[*_`]/g, '').replace(/\s+/g, ' ');
   const [entryId] = TOPICS.find(([, ...all]) => all.every((phrase) => phrase.test(text))) ?? [];
-  const entry = entries.find(({ id }) => id === entryId);
-  return entry && { ...entry, matchReason: 'Explains this topic' };
+  return findEntry(entries, entryId, 'Explains this topic');
 }

@@ -11,9 +11,9 @@ import { Command as Menu, useCommandState } from 'cmdk';
 import { Search } from 'lucide-react';
 import { useState } from 'react';
 import { toHalfWidth } from '../../../../text/half-width.ts';
+import dialogStyles from '../../../kit/dialog.module.css';
 import { DialogClose, DialogFrame, DialogTitle } from '../../../kit/dialog.tsx';
 import styles from './palette.module.css';
-import { usePaletteActions } from './palette-actions.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 import { PaletteItem } from './palette-item.tsx';
 import { useSearchResults } from './palette-results.ts';
@@ -30,10 +30,9 @@ const focusOnMount = (input: HTMLInputElement | null): void => input?.focus();
 export function PaletteDialog() {
   const [typed, setTyped] = useState(typedAhead);
   const query = toHalfWidth(typed);
-  const actions = usePaletteActions(query);
-  const entries = useSearchResults(query, actions);
+  const entries = useSearchResults(query);
   return (
-    <DialogFrame className={styles['palette']} overlayClassName={styles['backdrop']}>
+    <DialogFrame className={styles['palette']} overlayClassName={dialogStyles['overlay']}>
       <DialogTitle className="visually-hidden">Search</DialogTitle>
       <Menu label="Commands and places" className={styles['menu']} shouldFilter={false} loop>
         <div className={styles['field']}>

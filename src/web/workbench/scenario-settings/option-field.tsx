@@ -1,22 +1,25 @@
 import { type ReactNode, useId } from 'react';
 import styles from './fields.module.css';
 
-interface CheckboxOptionProps {
+interface OptionFieldProps {
   readonly label: string;
+  /** Makes the option a radio button in the group of this name. */
+  readonly radioGroup?: string;
   readonly checked: boolean;
   /** The description shown below the label. */
   readonly children: ReactNode;
   onChange(on: boolean): void;
 }
 
-/** A checkbox with a label and a description. */
-export function CheckboxOption({ label, checked, children, onChange }: CheckboxOptionProps) {
+/** A checkbox or radio button with a label and a description. */
+export function OptionField({ label, radioGroup, checked, children, onChange }: OptionFieldProps) {
   const id = useId();
   return (
     <div className={styles['option']}>
       <input
         id={id}
-        type="checkbox"
+        type={radioGroup ? 'radio' : 'checkbox'}
+        name={radioGroup}
         checked={checked}
         aria-describedby={`${id}-says`}
         onChange={({ target }) => onChange(target.checked)}

@@ -23,10 +23,6 @@ export interface StepHitTarget extends HitTarget {
   readonly run: 'broken' | 'whole';
 }
 
-export interface CounterexamplePicture extends Picture {
-  readonly hitTargets: readonly StepHitTarget[];
-}
-
 const MARGIN_PX = 16;
 /**
  * The horizontal space for an event that occurs in only one run, relative to the space for an act.
@@ -59,7 +55,7 @@ export function buildCounterexamplePicture(
   { lines, partedUs }: Counterexample,
   cursor: string | null,
   viewport: Viewport,
-): CounterexamplePicture {
+): Picture<StepHitTarget> {
   const { ground, actors: pen, scene } = createSceneLayers(viewport);
   const { widthPx, heightPx } = viewport;
   const { colors } = pen;

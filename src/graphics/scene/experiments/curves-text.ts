@@ -24,12 +24,3 @@ export function describeCurvePoint(report: CurvesReport, curve: string, point: C
   const kind = report.kind === 'calibrated' ? ', calibrated' : '';
   return `${curvePointId(report, curve, point)}: ${formatCurveValue(simulated)} ${report.yLabel}${kind} (${formatCurveValue(calculated)} calculated${paper}). ${why}.`;
 }
-
-/** Describes the point with the given ID, or returns null if there is none. */
-export function describeCurvePointById(report: CurvesReport, id: string | null): string | null {
-  for (const { name, points } of report.curves) {
-    const point = points.find((each) => curvePointId(report, name, each) === id);
-    if (point) return describeCurvePoint(report, name, point);
-  }
-  return null;
-}

@@ -31,10 +31,6 @@ export interface DurationBarHitTarget extends HitTarget, Pick<DurationBar, 'exam
   readonly rule: string;
 }
 
-export interface RuleComparisonPicture extends Picture {
-  readonly hitTargets: readonly DurationBarHitTarget[];
-}
-
 interface RuleComparisonOptions {
   readonly metric: DurationMetric;
   /** The ID of the bar that has keyboard focus. */
@@ -58,7 +54,7 @@ export function buildRuleComparisonPicture(
   rows: readonly QuorumRuleOutcomeRow[],
   options: RuleComparisonOptions,
   viewport: Viewport,
-): RuleComparisonPicture {
+): Picture<DurationBarHitTarget> {
   const { ground, actors: pen, front, scene } = createSceneLayers(viewport);
   const w = (viewport.widthPx + GAP_PX) / Math.max(1, rows.length) - GAP_PX;
   const edgePx = w < NARROW_COLUMN_PX ? 8 : 24;

@@ -11,11 +11,16 @@ import { StalledRunLink } from '../frame/stalled-run-link.tsx';
 import styles from './lab.module.css';
 import { useExportableConclusion } from './use-export.ts';
 
+export interface ExperimentProps {
+  /** True to show the results as a table instead of a chart. */
+  readonly isTable: boolean;
+}
+
 interface ExperimentLayoutProps {
   /** The question that the experiment answers, in plain language. */
   readonly question: string;
-  /** The answer so far, as a sentence. */
-  readonly answer: string;
+  /** The answer so far, as a sentence, or null if there is none. */
+  readonly answer: string | null;
   /** True while the answer is being computed automatically. */
   readonly isPending?: boolean;
   /** The button that starts or stops the experiment. */
@@ -45,23 +50,16 @@ const CROSS_CHECK_LABELS: Readonly<Record<CrossCheck['verdict'], string>> = {
  * bar, and the settings in the side panel.
  */
 export function ExperimentLayout(props: ExperimentLayoutProps) {
-  const {
-    question,
-    answer,
-    isPending = false,
-    action,
-    progress,
-    problem,
-    sampleText,
-    assumptions = '',
-    check,
-  } = props;
+  const { question, isPending, action, progress, problem, sampleText, assumptions, check } = props;
+  const answer =
+    props.answer ??
+    (isPending ? 'Running the experiment…' : 'The experiment was stopped before it had a result.');
   useExportableConclusion(() => ({
     summary: `${question} ${answer}`,
-    note: `${sampleText} ${assumptions}`.trim(),
+    note: `${sampleText} ${assumptions ?? ''}`.trim(),
   }));
   return (
-    <div className={styles['experiment']} aria-busy={isPending}>
+    <div className={styles['experiment']} aria-busy={isPending ?? false}>
       <header>
         <h2>
           <TermText text={question} />

@@ -1,11 +1,4 @@
-/**
- * The lab view, for experiments that answer a question with many runs instead of one. Each
- * experiment has a chart and a table, and shares `ExperimentLayout`. `rules` compares quorum rules,
- * `quorum` estimates the probability of losing a quorum, `broken-rule` searches for runs that
- * expose a deliberate protocol bug, and `curves` sweeps a parameter. The selected experiment and
- * its settings are stored as a query string (`labQuery`), so that links can reproduce them.
- */
-import type { ReactElement } from 'react';
+
 import { parseExperimentQuery } from '../../../../analysis/experiments/experiment-query.ts';
 import { validateExperimentQuery } from '../../../../analysis/experiments/validate-query.ts';
 import { switchExperiment } from '../../../../app/experiments/switch-experiment.ts';
@@ -17,18 +10,18 @@ import { BrokenRuleTable } from './broken-rule/broken-rule-table.tsx';
 import { SweepChart } from './curves/sweep-chart.tsx';
 import { SweepTable } from './curves/sweep-table.tsx';
 import { SWEEP_TABS } from './curves/sweep-tabs.ts';
+import type { ExperimentProps } from './experiment-layout.tsx';
 import styles from './lab.module.css';
 import { QuorumLossChart } from './quorum/quorum-loss-chart.tsx';
 import { QuorumLossTable } from './quorum/quorum-loss-table.tsx';
 import { QuorumRulesChart } from './rules/quorum-rules-chart.tsx';
 import { QuorumRulesTable } from './rules/quorum-rules-table.tsx';
 
-interface ExperimentTab {
-  readonly id: string;
-  readonly title: string;
-  readonly picture: ReactElement;
-  readonly table: ReactElement;
-}
+{ id: 'rules', title: 'Compare rules', View: QuorumRulesExperiment },
+{ id: 'quorum', title: 'Lose a quorum', View: QuorumLossExperiment },
+{ id: 'broken', title: 'Break a rule', View: BrokenRuleExperiment },
+...SWEEP_TABS.map((tab) => ({ id: tab.sweep.id, title: tab.title, View: (props: ExperimentProps) => <SweepView ...tab...props/> })),
+] as const;
 
 const EXPERIMENT_TABS: readonly [ExperimentTab, ...ExperimentTab[]] = [
   {
@@ -53,11 +46,11 @@ const EXPERIMENT_TABS: readonly [ExperimentTab, ...ExperimentTab[]] = [
 ];
 
 export const components = {
-  Picture: () => <SelectedExperiment as="picture" />,
-  Table: () => <SelectedExperiment as="table" />,
+  Picture: () => <SelectedExperiment isTable={false} />,
+  Table: () => <SelectedExperiment isTable />,
 };
 
-function SelectedExperiment({ as }: { readonly as: 'picture' | 'table' }) {
+function SelectedExperiment({ isTable }: ExperimentProps) {
   const { store } = usePage();
   const query = useAppState((state) => state.labQuery);
   const selectedId = parseExperimentQuery(query).experiment;
@@ -91,7 +84,7 @@ function SelectedExperiment({ as }: { readonly as: 'picture' | 'table' }) {
             {problem} The default was used instead.
           </p>
         ) : null}
-        {experiment[as]}
+        <experiment.View isTable={isTable} />
       </div>
     </>
   );

@@ -22,7 +22,7 @@ import { useExperimentSettings } from '../use-experiment-settings.ts';
 import { useRunOpener } from '../use-run-opener.ts';
 import { describeCounterexample } from './broken-rule-text.ts';
 
-interface BrokenRuleExperimentState {
+export interface BrokenRuleState {
   /** The selected rule to break. */
   readonly rule: ProtocolMutation;
   readonly search: ExperimentState<BrokenRuleSetup, ViolationSearchResult>;
@@ -45,11 +45,8 @@ interface BrokenRuleExperimentState {
 const MAX_PLAYBACK_S = 15;
 const MIN_RATE_US = 1_000;
 
-/**
- * Runs the search for a counterexample and then minimizes it. The chart and the table share this
- * state.
- */
-export function useBrokenRuleExperiment(): BrokenRuleExperimentState {
+/** Runs the search for a counterexample and then minimizes it. */
+export function useBrokenRuleExperiment(): BrokenRuleState {
   const { player, announce } = usePage();
   const runOpener = useRunOpener();
   const { settings, update } = useExperimentSettings('broken');

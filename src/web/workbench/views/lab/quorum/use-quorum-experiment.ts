@@ -16,6 +16,7 @@ import {
   findQuorumRule,
   slotsForRule,
 } from '../../../../../analysis/experiments/rules/quorum-rule.ts';
+import { isDeepEqual } from '../../../../../graphics/scene/drawing/same-items.ts';
 import type { RuleRiskRow } from '../../../../../graphics/scene/experiments/quorum-text.ts';
 import { useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';
 import { useExperimentSettings } from '../use-experiment-settings.ts';
@@ -32,7 +33,7 @@ export interface QuorumExperimentState {
 
 /**
  * Returns the loss rates for each quorum rule. Calculated rates are available immediately, and
- * simulated rates follow. The chart and the table share this state.
+ * simulated rates follow.
  */
 export function useQuorumExperiment(): QuorumExperimentState {
   const { settings, update } = useExperimentSettings('quorum');
@@ -44,7 +45,7 @@ export function useQuorumExperiment(): QuorumExperimentState {
     () => failureTimesFromParams({ node, zone, down, repair }),
     [node, zone, down, repair],
   );
-  const isCurrent = state.setup !== null && areFailuresEqual(state.setup, failures);
+  const isCurrent = isDeepEqual(state.setup, failures);
   useEffect(() => {
     if (isCurrent) return;
     const timer = setTimeout(() => runner.start(failures), DEBOUNCE_MS);
@@ -66,6 +67,3 @@ export function useQuorumExperiment(): QuorumExperimentState {
   );
   return { params, rows, state, update };
 }
-
-const areFailuresEqual = (a: MeanFailureTimes, b: MeanFailureTimes): boolean =>
-  JSON.stringify(a) === JSON.stringify(b);

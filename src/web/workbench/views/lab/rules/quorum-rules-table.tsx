@@ -4,39 +4,33 @@ import {
 } from '../../../../../graphics/scene/experiments/rules-text.ts';
 import { formatNumber } from '../../../../../text/format.ts';
 import { DataTable } from '../../frame/data-table.tsx';
-import { RulesExperimentLayout } from './quorum-rules-chart.tsx';
-import { useRulesExperiment } from './use-rules-experiment.ts';
+import type { RulesExperimentState } from './use-rules-experiment.ts';
 
 /** Lists each quorum rule's statistics with their confidence intervals. */
-export function QuorumRulesTable() {
-  const experiment = useRulesExperiment();
-  return (
-    <RulesExperimentLayout experiment={experiment}>
-      <DataTable
-        caption="Results under each quorum rule, with 95% confidence intervals in parentheses (simulated)."
-        headers={[
-          'Rule',
-          'Runs',
-          'Commits',
-          'Write availability',
-          'Read availability',
-          'Runs that lost acknowledged commits',
-          'Median latency',
-          'p99 latency',
-          'p99.9 latency',
-        ]}
-        rows={experiment.rows.map(({ name, stats }) => [
-          name,
-          formatNumber(stats.runs),
-          formatNumber(stats.commits),
-          formatPercentWithInterval(stats.writable),
-          formatPercentWithInterval(stats.readable),
-          formatNumber(stats.lossyRuns),
-          ...[stats.p50Us, stats.p99Us, stats.p999Us].map((latency) =>
-            stats.commits === 0 ? '–' : formatLatencyWithInterval(latency),
-          ),
-        ])}
-      />
-    </RulesExperimentLayout>
-  );
-}
+export const QuorumRulesTable = ({ rows }: Pick<RulesExperimentState, 'rows'>) => (
+  <DataTable
+    caption="Results under each quorum rule, with 95% confidence intervals in parentheses (simulated)."
+    headers={[
+      'Rule',
+      'Runs',
+      'Commits',
+      'Write availability',
+      'Read availability',
+      'Runs that lost acknowledged commits',
+      'Median latency',
+      'p99 latency',
+      'p99.9 latency',
+    ]}
+    rows={rows.map(({ name, stats }) => [
+      name,
+      formatNumber(stats.runs),
+      formatNumber(stats.commits),
+      formatPercentWithInterval(stats.writable),
+      formatPercentWithInterval(stats.readable),
+      formatNumber(stats.lossyRuns),
+      ...[stats.p50Us, stats.p99Us, stats.p999Us].map((latency) =>
+        stats.commits === 0 ? '–' : formatLatencyWithInterval(latency),
+      ),
+    ])}
+  />
+);

@@ -5,73 +5,32 @@
  * the same actions under the correct protocol. `use-broken-rule-experiment.ts` drives the search,
  * and the chart, table and step list present its result.
  */
-import { type ReactNode, useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import { BROKEN_RULE_CROSS_CHECK } from '../../../../../analysis/experiments/broken-rule/counterexample-report.ts';
 import type { ViewAction } from '../../../../../app/store/ui-state.ts';
 import {
   buildCounterexamplePicture,
-  type CounterexamplePicture,
   type StepHitTarget,
 } from '../../../../../graphics/scene/experiments/counterexample-picture.ts';
 import { Button } from '../../../../kit/button.tsx';
 import { usePage } from '../../../../kit/hooks/page.ts';
 import { ButtonGroup, CollapsibleSection } from '../../frame/panel.tsx';
-import { ViewCanvas } from '../../frame/view-canvas.tsx';
+import { ExperimentChart } from '../experiment-chart.tsx';
+import type { ExperimentProps } from '../experiment-layout.tsx';
 import { ExperimentLayout } from '../experiment-layout.tsx';
-import { nextChartTargetForKey } from '../keyboard-navigation.ts';
-import styles from '../lab.module.css';
 import { BrokenRuleSelect } from './broken-rule-select.tsx';
 import { describeCounterexample, describeSearchEffort } from './broken-rule-text.ts';
-import { CounterexampleSteps } from './counterexample-steps.tsx';
+import { CounterexampleSteps, CounterexampleTable } from './counterexample-steps.tsx';
+import type { BrokenRuleState } from './use-broken-rule-experiment.ts';
 import { useBrokenRuleExperiment } from './use-broken-rule-experiment.ts';
 
-/** Draws the minimized failing run next to a run of the same actions with the rule in place. */
-export function BrokenRuleChart() {
-  const { counterexample, open } = useBrokenRuleExperiment();
-  const [selection, setSelection] = useState<{
-    readonly owner: unknown;
-    readonly hitTarget: StepHitTarget;
-  } | null>(null);
-  // A selection is valid only for the counterexample in which it was made.
-  const cursor = selection && selection.owner === counterexample ? selection.hitTarget : null;
-  const onKey = (key: string, { hitTargets }: CounterexamplePicture): boolean => {
-    if (key === 'Enter' && cursor) open(cursor.run, cursor.step);
-    const next = nextChartTargetForKey(key, cursor?.id ?? null, hitTargets);
-    if (next) setSelection({ owner: counterexample, hitTarget: next });
-    return next !== undefined || key === 'Enter';
-  };
-  return (
-    <BrokenRuleExperimentLayout>
-      {counterexample === null ? null : (
-        <div className={styles['chart']}>
-          <ViewCanvas<CounterexamplePicture>
-            label="The same actions with the rule broken and in place"
-            hint="Arrow keys move between steps; Enter opens the run at that step."
-            readout={cursor?.name ?? null}
-            onKey={({ key }, picture) => onKey(key, picture)}
-            onClick={(hitTarget) => {
-              const { run, step } = hitTarget as StepHitTarget;
-              open(run, step);
-              return true;
-            }}
-            draw={(viewport) =>
-              buildCounterexamplePicture(counterexample, cursor?.id ?? null, viewport)
-            }
-          />
-        </div>
-      )}
-    </BrokenRuleExperimentLayout>
-  );
-}
-
-/**
- * The layout shared by the chart and the table: the rule, the search status and the rule selector.
- */
-export function BrokenRuleExperimentLayout({ children }: { readonly children: ReactNode }) {
+/** Shows the minimized failing run next to a run of the same actions with the rule in place. */
+export function BrokenRuleExperiment({ isTable }: ExperimentProps) {
   const { links } = usePage();
   const experiment = useBrokenRuleExperiment();
   const { rule, search, minimization, counterexample } = experiment;
   const isCurrentRule = search.setup?.rule === rule.id;
+  const Results = isTable ? CounterexampleTable : CounterexampleChart;
   const { completedCount, totalCount } = minimization;
   const stall = isCurrentRule ? search.result?.stall : undefined;
   // Start the search automatically, like the other experiments.
@@ -104,28 +63,36 @@ export function BrokenRuleExperimentLayout({ children }: { readonly children: Re
         <>
           <BrokenRuleSelect />
           {counterexample ? (
-            <ButtonGroup name="Failing run">
-              <Button onClick={() => void links.copyFragment(counterexample.link)}>
-                Copy link
-              </Button>
-            </ButtonGroup>
-          ) : null}
-          {counterexample ? (
-            <CollapsibleSection name="Step by step">
-              <CounterexampleSteps counterexample={counterexample} />
-            </CollapsibleSection>
+            <>
+              <ButtonGroup name="Failing run">
+                <Button onClick={() => void links.copyFragment(counterexample.link)}>
+                  Copy link
+                </Button>
+              </ButtonGroup>
+              <CollapsibleSection name="Step by step">
+                <CounterexampleSteps {...experiment} />
+              </CollapsibleSection>
+            </>
           ) : null}
         </>
       }
     >
-      {children}
+      <Results {...experiment} />
     </ExperimentLayout>
   );
 }
 
-type BrokenRuleExperiment = ReturnType<typeof useBrokenRuleExperiment>;
+const CounterexampleChart = ({ counterexample, open }: BrokenRuleState) =>
+  counterexample && (
+    <ExperimentChart<StepHitTarget>
+      label="The same actions with the rule broken and in place"
+      hint="Arrow keys move between steps; Enter opens the run at that step."
+      draw={(cursor, viewport) => buildCounterexamplePicture(counterexample, cursor, viewport)}
+      open={({ run, step }) => open(run, step)}
+    />
+  );
 
-function searchStatusText({ rule, search, minimization }: BrokenRuleExperiment): string {
+function searchStatusText({ rule, search, minimization }: BrokenRuleState): string {
   if (search.setup?.rule !== rule.id || search.isRunning)
     return 'Searching for a run that fails without this rule.';
   if (minimization.isRunning) return 'Found a failing run. Reducing it to the fewest actions.';
@@ -138,15 +105,8 @@ function searchStatusText({ rule, search, minimization }: BrokenRuleExperiment):
 /**
  * Returns the main button's action: start the search, stop it, or play the failure that it found.
  */
-function primaryAction({
-  rule,
-  search,
-  minimization,
-  counterexample,
-  start,
-  stop,
-  play,
-}: BrokenRuleExperiment): ViewAction {
+function primaryAction(experiment: BrokenRuleState): ViewAction {
+  const { rule, search, minimization, counterexample, start, stop, play } = experiment;
   const isCurrentRule = search.setup?.rule === rule.id;
   if (isCurrentRule && (search.isRunning || minimization.isRunning))
     return { label: 'Stop', run: stop };

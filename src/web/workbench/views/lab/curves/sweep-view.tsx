@@ -1,24 +1,26 @@
-import { type ReactNode, useEffect, useMemo } from 'react';
-import type { CurvesReport } from '../../../../../analysis/experiments/curves/curves-report.ts';
+/**
+ * The sweep experiments, which show how a metric such as recovery time or throughput changes with
+ * one setting. `sweep-tabs.ts` lists the sweeps. `SweepView` runs a sweep and passes
+ * its `CurvesReport` to the chart or the table. Each point has a simulated value and, where
+ * available, a calculated value and the paper's value.
+ */
+import { useEffect, useMemo } from 'react';
+import { buildCurvesPicture } from '../../../../../graphics/scene/experiments/curves-picture.ts';
 import { formatCount } from '../../../../../text/format.ts';
 import { usePage } from '../../../../kit/hooks/page.ts';
 import { onExperimentEnd, useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';
+import { ExperimentChart } from '../experiment-chart.tsx';
+import type { ExperimentProps } from '../experiment-layout.tsx';
 import { ExperimentLayout, experimentStatusProps } from '../experiment-layout.tsx';
 import { SelectField } from '../select-field.tsx';
 import { useExperimentSettings } from '../use-experiment-settings.ts';
 import { useExportableRows } from '../use-export.ts';
 import { curvesExportRows } from './curves-rows.ts';
+import { SweepTable } from './sweep-table.tsx';
 import { SWEEP_SETTING_LABELS, SWEEP_VALUE_LABELS, type SweepTab } from './sweep-tabs.ts';
 
-interface SweepExperimentLayoutProps extends SweepTab {
-  children(report: CurvesReport | null): ReactNode;
-}
-
-/**
- * The layout shared by a sweep's chart and table. Starts the sweep automatically whenever its
- * settings change.
- */
-export function SweepExperimentLayout({ sweep, question, children }: SweepExperimentLayoutProps) {
+/** Starts the sweep automatically whenever its settings change. */
+export function SweepView({ sweep, title, question, isTable }: SweepTab & ExperimentProps) {
   const { announce } = usePage();
   const { settings, update } = useExperimentSettings(sweep.id);
   const [state, runner] = useExperimentRunner(sweep, (created) =>
@@ -44,12 +46,7 @@ export function SweepExperimentLayout({ sweep, question, children }: SweepExperi
   return (
     <ExperimentLayout
       question={question}
-      answer={
-        report?.answer ??
-        (isPending
-          ? 'Running the experiment…'
-          : 'The experiment was stopped before it had a result.')
-      }
+      answer={report?.answer ?? null}
       isPending={isPending}
       {...experimentStatusProps({
         state,
@@ -71,7 +68,16 @@ export function SweepExperimentLayout({ sweep, question, children }: SweepExperi
         />
       ))}
     >
-      {children(report)}
+      {isTable ? (
+        report && <SweepTable title={title} report={report} />
+      ) : (
+        <ExperimentChart
+          label={report ? `${title}: ${report.yLabel}, by ${report.xLabel}` : title}
+          hint="Arrow keys move between points."
+          isReady={report !== null}
+          draw={(cursor, viewport) => buildCurvesPicture(report, cursor, viewport)}
+        />
+      )}
     </ExperimentLayout>
   );
 }

@@ -1,0 +1,62 @@
+import { LOSS_KINDS } from '../../../../../analysis/experiments/quorum/group-model.ts';
+import { crossCheckLossRates } from '../../../../../analysis/experiments/quorum/quorum-check.ts';
+import { buildQuorumRiskPicture } from '../../../../../graphics/scene/experiments/quorum-picture.ts';
+import { summarizeRisks } from '../../../../../graphics/scene/experiments/quorum-text.ts';
+import { ExperimentChart } from '../experiment-chart.tsx';
+import type { ExperimentProps } from '../experiment-layout.tsx';
+import { ExperimentLayout } from '../experiment-layout.tsx';
+import { SelectField } from '../select-field.tsx';
+import { useExperimentSettings } from '../use-experiment-settings.ts';
+import { useExportableRows } from '../use-export.ts';
+import { describeQuorumSettings, QuorumSettingsForm } from './quorum-form.tsx';
+import { QuorumLossTable } from './quorum-loss-table.tsx';
+import { quorumExportRows } from './quorum-rows.ts';
+import { useQuorumExperiment } from './use-quorum-experiment.ts';
+
+const MONTHLY_FAILURE_INTERVAL = '30d';
+const LOSS_LABELS = { writes: 'write quorum', reads: 'read quorum', data: 'data' } as const;
+
+export function QuorumLossExperiment({ isTable }: ExperimentProps) {
+  const { params, rows, state, update } = useQuorumExperiment();
+  const { settings } = useExperimentSettings('quorum');
+  const loss = LOSS_KINDS.find((each) => each === settings.get('show')) ?? 'reads';
+  useExportableRows(() => quorumExportRows(rows, describeQuorumSettings(params)));
+  const isMonthly = params.node === MONTHLY_FAILURE_INTERVAL;
+  return (
+    <ExperimentLayout
+      question="How often is a quorum lost?"
+      answer={summarizeRisks(rows, loss)}
+      action={
+        isMonthly
+          ? { label: 'Fail nodes yearly', run: () => update({ node: null }) }
+          : { label: 'Fail nodes monthly', run: () => update({ node: MONTHLY_FAILURE_INTERVAL }) }
+      }
+      problem={state.error && 'The simulation failed, so there are no error bars.'}
+      sampleText="Calculated, with simulated error bars."
+      assumptions="The calculation and simulation assume independent failures. Losing a read quorum counts as data loss, so the data loss rate is an upper bound."
+      check={crossCheckLossRates(rows)}
+      settings={
+        <>
+          <SelectField
+            label="Loss of"
+            value={loss}
+            options={LOSS_KINDS}
+            formatOption={(each) => LOSS_LABELS[each]}
+            onChange={(show) => update({ show: show === 'reads' ? null : show })}
+          />
+          <QuorumSettingsForm params={params} update={update} />
+        </>
+      }
+    >
+      {isTable ? (
+        <QuorumLossTable rows={rows} />
+      ) : (
+        <ExperimentChart
+          label="Lose a quorum: mean time between losses under each quorum rule"
+          hint="Arrow keys move between quorum rules."
+          draw={(cursor, viewport) => buildQuorumRiskPicture(rows, { loss, cursor }, viewport)}
+        />
+      )}
+    </ExperimentLayout>
+  );
+}

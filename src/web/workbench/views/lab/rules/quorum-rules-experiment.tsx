@@ -1,0 +1,116 @@
+import { availabilityDiffersSignificantly } from '../../../../../analysis/experiments/rules/rule-statistics.ts';
+import {
+  MAX_RUNS,
+  runConditionsFor,
+} from '../../../../../analysis/experiments/rules/rules-settings.ts';
+import { formatShortDuration } from '../../../../../graphics/scene/drawing/quantity-text.ts';
+import {
+  chooseDurationMetric,
+  type DurationMetric,
+} from '../../../../../graphics/scene/experiments/duration-bars.ts';
+import {
+  buildRuleComparisonPicture,
+  type DurationBarHitTarget,
+} from '../../../../../graphics/scene/experiments/rules-picture.ts';
+import { summarizeRuleComparison } from '../../../../../graphics/scene/experiments/rules-text.ts';
+import { formatCount } from '../../../../../text/format.ts';
+import { ExperimentChart } from '../experiment-chart.tsx';
+import type { ExperimentProps } from '../experiment-layout.tsx';
+import { ExperimentLayout, experimentStatusProps } from '../experiment-layout.tsx';
+import { SelectField } from '../select-field.tsx';
+import { useExperimentSettings } from '../use-experiment-settings.ts';
+import { useExportableRows } from '../use-export.ts';
+import { QuorumRulesTable } from './quorum-rules-table.tsx';
+import { RulesSettingsForm } from './rules-form.tsx';
+import { rulesExportRows } from './rules-rows.ts';
+import { useRulesCrossCheck } from './use-rules-cross-check.ts';
+import {
+  type RulesExperimentState,
+  useAutoStartExperiment,
+  useRulesExperiment,
+} from './use-rules-experiment.ts';
+
+const METRIC_HINTS: Readonly<Record<DurationMetric, string>> = {
+  standstills: 'Each spike shows how long writes were unavailable in one run.',
+  waits: 'Each spike is one percentile of commit latency.',
+};
+const CHART_METRICS = ['standstills', 'waits'] as const;
+const METRIC_LABELS = { standstills: 'write downtime', waits: 'commit latency' } as const;
+
+export function QuorumRulesExperiment({ isTable }: ExperimentProps) {
+  const experiment = useRulesExperiment();
+  const { params, state, rows, run, update, start, stop, open } = experiment;
+  const { settings } = useExperimentSettings('rules');
+  const metric =
+    CHART_METRICS.find((each) => each === settings.get('show')) ?? chooseDurationMetric(rows);
+  useAutoStartExperiment(experiment);
+  useExportableRows(() => {
+    const answer = rulesExportRows(rows);
+    return answer && { ...answer, run: state.setup?.run ?? run };
+  });
+  const check = useRulesCrossCheck(experiment);
+  const isStale = state.setup !== null && state.setup.run !== run;
+  // Once the requested runs have finished, offer three times as many for more confidence.
+  const runs =
+    isStale || state.completedCount < params.runs
+      ? params.runs
+      : Math.min(MAX_RUNS, 3 * params.runs);
+  const runMore = (): void => {
+    if (runs !== params.runs) update({ runs: String(runs) });
+    start(runs);
+  };
+  // The first runs start automatically after mount, so a null setup also counts as pending.
+  const isPending = rows.length === 0 && (state.isRunning || state.setup === null);
+  return (
+    <ExperimentLayout
+      question="Would another quorum do better?"
+      answer={summarizeRuleComparison(rows, availabilityDiffersSignificantly) || null}
+      isPending={isPending}
+      {...experimentStatusProps({
+        state,
+        startLabel: `Simulate ${formatCount(runs, 'run')}`,
+        start: runMore,
+        stop,
+      })}
+      sampleText={
+        isStale
+          ? 'These results are from a different run. Simulate again to update them.'
+          : describeSampleSize(state)
+      }
+      assumptions={`Every quorum rule faces the same failures.${params.byHand ? '' : ' Only storage nodes fail. Failures and repairs are accelerated so that even short runs include them.'}`}
+      check={check}
+      settings={
+        <RulesSettingsForm {...experiment}>
+          {isTable ? null : (
+            <SelectField<DurationMetric>
+              label="Chart"
+              value={metric}
+              options={CHART_METRICS}
+              formatOption={(each) => METRIC_LABELS[each]}
+              onChange={(show) => update({ show })}
+            />
+          )}
+        </RulesSettingsForm>
+      }
+    >
+      {isTable ? (
+        <QuorumRulesTable rows={rows} />
+      ) : (
+        <ExperimentChart<DurationBarHitTarget>
+          label="Compare rules: one column per quorum rule"
+          hint={`${METRIC_HINTS[metric]} Arrow keys move between spikes; Enter opens the run.`}
+          isReady={rows.length > 0}
+          draw={(cursor, viewport) =>
+            buildRuleComparisonPicture(rows, { metric, cursor }, viewport)
+          }
+          open={({ rule, example }) => open(rule, example)}
+        />
+      )}
+    </ExperimentLayout>
+  );
+}
+
+const describeSampleSize = ({ setup, completedCount }: RulesExperimentState['state']): string =>
+  setup
+    ? `Simulated: ${formatCount(completedCount, 'run')} of ${formatShortDuration(runConditionsFor(setup).untilUs)}.`
+    : '';

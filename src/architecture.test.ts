@@ -88,12 +88,12 @@ const questionRenderers = [
   ...['deployment/incident-picture.ts', 'deployment/plots.ts'],
   ...['drawing/same-items.ts', 'experiments/quorum-text.ts'],
   ...[
-    'commit-race/race-picture.ts',
     'loss-odds/odds-picture.ts',
     'question-viewport.ts',
     'volume-picture.ts',
     'write-traffic.ts',
   ].map((file) => `lesson-diagrams/${file}`),
+  'compare/race-renderer.ts',
 ].map((file) => `graphics/scene/${file}`);
 
 const layers: Readonly<Record<string, Layer>> = {

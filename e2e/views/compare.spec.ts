@@ -42,7 +42,7 @@ test('the same transaction takes more sequential hops on MySQL, and every number
   );
   await page.keyboard.press('ArrowUp');
   await expect(readout(page)).toHaveText(
-    /^Aurora, redo records sent to A\d and written to disk: .* \(simulated\)\.$/,
+    /^Aurora, redo records sent to [ABC]\d and acknowledged \(ack 1\): .* \(simulated\)\.$/,
   );
   await expandSection(page, 'Published results');
   const row = (name: string) => page.getByRole('row', { name }).getByRole('cell');

@@ -1,7 +1,6 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
-import type { Lsn, TxnId } from '../../../sim/database/ids.ts';
+import type { TxnId } from '../../../sim/database/ids.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { LogHistory, type RedoRecordHistory } from '../log-history.ts';
 import { type AckedCommit, AckedCommitHistory } from './acked-commits.ts';
 import { SubmissionTracker } from './submission-tracker.ts';
 
@@ -17,7 +16,6 @@ export interface CompletedRecovery {
  */
 export class AuroraCommitHistory {
   readonly #commits = new AckedCommitHistory();
-  readonly #log = new LogHistory();
   readonly #submissions = new SubmissionTracker();
   readonly #keys = new Map<TxnId, string>();
   #recoveries: readonly CompletedRecovery[] = [];
@@ -49,16 +47,10 @@ export class AuroraCommitHistory {
     return this.#keys.get(txn) ?? null;
   }
 
-  /** Returns the history of the record at `lsn`, or null if it is not retained. */
-  recordOf(lsn: Lsn): RedoRecordHistory | null {
-    return this.#log.entries.findLast((entry) => entry.lsn === lsn) ?? null;
-  }
-
   read(event: AuroraEvent): void {
     const { count, timeUs, notes } = event;
     this.#startedMidRun ??= count > 1;
     this.#submissions.read(event);
-    this.#log.read(event);
     this.#commits.read(event);
     for (const note of notes) {
       if (note.type === 'commit-queued')

@@ -8,10 +8,7 @@ import type { Micros, TxnId } from '../drawing/view-types.ts';
 
 /** The commit histories of Aurora and mirrored MySQL. */
 export interface CommitHistories {
-  readonly aurora: Pick<
-    AuroraCommitHistory,
-    'all' | 'isComplete' | 'keyOf' | 'recordOf' | 'recoveries'
-  >;
+  readonly aurora: Pick<AuroraCommitHistory, 'all' | 'isComplete' | 'keyOf' | 'recoveries'>;
   readonly mysql: Pick<MysqlCommitHistory, 'all' | 'isComplete' | 'findByKey' | 'recoveries'>;
 }
 

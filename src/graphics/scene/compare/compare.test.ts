@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { AuroraCommitHistory } from '../../../analysis/history/commits/aurora-commits.ts';
+import {
+  auroraCommitPath,
+  mysqlCommitPath,
+} from '../../../analysis/history/commits/commit-path.ts';
 import { MysqlCommitHistory } from '../../../analysis/history/commits/mysql-commits.ts';
 import { createMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
 import { createTimeline } from '../../../scenario/open.ts';
@@ -25,7 +29,6 @@ import { type CommitHistories, commitPairAt, commitPairsUpTo } from './commit-pa
 import { commitStatsAt, latencyChangesAt } from './commit-stats.ts';
 import { type ComparedTransaction, type ComparisonMoment, findStoppedSystems } from './moment.ts';
 import { buildComparisonPicture } from './picture.ts';
-import { auroraWaterfall, mirroredWaterfall } from './waterfall.ts';
 
 function runOf(acts: readonly (readonly [ms: number, act: Act])[], preset = 'first-write'): Run {
   const interventions = acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act }));
@@ -52,7 +55,7 @@ function momentAt(ms: number, acts: readonly (readonly [ms: number, act: Act])[]
 }
 
 /**
- * Simulates both systems up to `ms`, and builds the waterfalls of the latest transaction that both
+ * Simulates both systems up to `ms`, and builds the paths of the latest transaction that both
  * have committed.
  */
 function simulateBoth(ms: number, acts: readonly (readonly [ms: number, act: Act])[]) {
@@ -72,15 +75,8 @@ function simulateBoth(ms: number, acts: readonly (readonly [ms: number, act: Act
     transaction: found?.mysql
       ? {
           txn: found.aurora.txn,
-          mysqlTxn: found.mysql.txn,
-          text: found.mysql.text,
-          aurora: auroraWaterfall(
-            found.aurora,
-            aurora.recordOf(found.aurora.lsn),
-            view.groups[found.aurora.group!]!.segments,
-            nowUs,
-          ),
-          mysql: mirroredWaterfall(found.mysql),
+          aurora: auroraCommitPath(found.aurora, view, nowUs),
+          mysql: mysqlCommitPath(found.mysql),
         }
       : null,
   };
@@ -99,33 +95,24 @@ describe('the same transaction on both systems', () => {
     expect(aurora.hops).toBe(2);
     expect(mysql.hops).toBe(12);
     expect(mysql.waitedUs).toBeGreaterThan(5 * aurora.waitedUs);
-    expect(aurora.quorum?.copies).toBe(4);
+    expect(new Set(aurora.quorumSlots).size).toBe(4);
   });
 
   it('has only the segment that sends the fourth ack on its critical path', () => {
     const { aurora } = momentAt(300).moment.transaction!;
-    const critical = aurora.bars.filter((bar) => bar.critical);
-    expect(new Set(critical.map(({ lane }) => lane)).size).toBe(1);
-    expect(critical.at(-1)!.toUs).toBe(aurora.quorum!.atUs);
-    expect(critical[0]!.toUs).toBe(critical[1]!.fromUs);
-    const acks = aurora.bars.filter(({ kind }) => kind === 'back');
-    expect(acks.filter(({ toUs }) => toUs <= aurora.quorum!.atUs)).toHaveLength(4);
-  });
-
-  it('counts two hops even after the redo record has been evicted', () => {
-    const commit = momentAt(300).both.aurora.all[0]!;
-    expect(auroraWaterfall(commit, null, [], millis(300)).hops).toBe(2);
+    expect(aurora.steps.map(({ kind }) => kind).join()).toBe(
+      'counted,counted,counted,quorum,late,late',
+    );
+    expect(aurora.steps[3]!.toUs).toBe(aurora.waitedUs);
   });
 
   it('shows no ack before it arrives', () => {
     const { both, view } = momentAt(300);
     const commit = both.aurora.all.find(({ acks, quorumUs }) => acks[5]!.atUs > quorumUs!)!;
-    const record = both.aurora.recordOf(commit.lsn);
-    const { segments } = view.groups[commit.group!]!;
-    const at = (nowUs: number) => auroraWaterfall(commit, record, segments, nowUs).bars;
-    const ackBars = at(commit.returned.timeUs).filter(({ kind }) => kind === 'back');
-    expect(ackBars.length).toBeLessThan(6);
-    expect(at(millis(300)).filter(({ kind }) => kind === 'back')).toHaveLength(6);
+    const tripsAt = (nowUs: number) =>
+      auroraCommitPath(commit, view, nowUs).steps.filter(({ kind }) => kind !== 'wait');
+    expect(tripsAt(commit.returned.timeUs).length).toBeLessThan(6);
+    expect(tripsAt(millis(300))).toHaveLength(6);
   });
 
   it('is the selected transaction, even before MySQL has committed it', () => {
@@ -188,8 +175,8 @@ describe('commit statistics', () => {
 describe('the comparison picture', () => {
   it('has hit targets for 6 round trips above the time axis and 12 hops below it', () => {
     const { hitTargets, description } = pictureOf(momentAt(300).moment);
-    const hops = hitTargets.filter(({ name }) => name.startsWith('MySQL'));
-    const trips = hitTargets.filter((target) => !hops.includes(target));
+    const hops = hitTargets.filter(({ name }) => /^MySQL, (?!waiting)/.test(name));
+    const trips = hitTargets.filter(({ name }) => name.startsWith('Aurora'));
     expect([trips.length, hops.length]).toEqual([6, 12]);
     for (const { y, h } of trips) expect(y + h).toBeLessThanOrEqual(hops[0]!.y + 0.01);
     expect(description).toBe('One parallel round trip versus 12 sequential hops.');
@@ -198,7 +185,7 @@ describe('the comparison picture', () => {
   it('draws both systems on the same time scale', () => {
     const { moment } = momentAt(300);
     const { hitTargets } = pictureOf(moment);
-    const bars = [...moment.transaction!.mysql!.bars, ...moment.transaction!.aurora.bars];
+    const bars = [...moment.transaction!.mysql!.steps, ...moment.transaction!.aurora.steps];
     const [first, ...others] = hitTargets.map(({ id, x }) => ({
       x,
       us: bars.find((bar) => bar.id === id)!.fromUs,

@@ -1,25 +1,16 @@
+import type { CommitPath } from '../../../analysis/history/commits/commit-path.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { BaselineView } from '../../../sim/mysql/view.ts';
 import { isActiveWriter } from '../../../status/components/nodes.ts';
 import type { TxnId } from '../drawing/view-types.ts';
-import type { CommitWaterfall } from './waterfall.ts';
+import type { ComparedSystem } from './race.ts';
 
-export type ComparedSystem = 'aurora' | 'mysql';
-
-/** The waterfall bar that has keyboard focus. */
-export interface WaterfallCursor {
-  readonly side: ComparedSystem;
-  readonly bar: number;
-}
-
-/** The transaction being compared, with its commit waterfall on each system. */
+/** The transaction being compared, with its commit path on each system. */
 export interface ComparedTransaction {
   readonly txn: TxnId;
-  /** The transaction's ID on MySQL, or null if MySQL has not committed it yet. */
-  readonly mysqlTxn: TxnId | null;
-  readonly text: string;
-  readonly aurora: CommitWaterfall;
-  readonly mysql: CommitWaterfall | null;
+  readonly aurora: CommitPath;
+  /** Null if MySQL has not committed it yet. */
+  readonly mysql: CommitPath | null;
 }
 
 /** The state of the comparison at one simulated instant. */

@@ -41,7 +41,6 @@ export function createIncidentPictureRenderer(measure: MeasureText): DiagramRend
     drawGround: (pen, layout) => drawEarlierStrips(pen, layout.chart, layout),
     groundInputs: (layout) => earlierStripsInputs(layout.chart, layout),
     layoutInputs: ({ chart, statusInputs }) => [chart, ...statusInputs],
-    describesOnlyActors: true,
     actorInputs: ({ chart }, { statusInputs, view }) => [
       ...chart.notes,
       ...chart.strips.map(({ outcome }) => outcome),

@@ -243,8 +243,5 @@ export const createTrafficRenderer = (measure: MeasureText): DiagramRenderer<Tra
       for (const panel of layout.panels) drawPanel(pen, panel, layout, word);
       drawNote(pen, layout);
     },
-    drawFront: () => {},
-    boxes: () => ({}),
-    hitTargets: () => [],
     describe: describeTraffic,
   });

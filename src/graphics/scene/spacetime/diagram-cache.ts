@@ -1,19 +1,9 @@
 import type { ActorLocalEvent } from '../../../analysis/history/messages/message.ts';
 import type { DisplayItem } from '../drawing/display-list.ts';
+import { createMemo } from '../drawing/memo.ts';
 import type { HitTarget } from '../drawing/picture.ts';
+import type { LaneLayout } from './lanes.ts';
 import type { FollowedWrite } from './spacetime-types.ts';
-
-/** Returns the previous result if `inputs` are identical to the previous inputs. */
-type Memo<T> = (inputs: readonly unknown[], compute: () => T) => T;
-
-function createMemo<T>(): Memo<T> {
-  let last: { readonly inputs: readonly unknown[]; readonly value: T } | null = null;
-  return (inputs, compute) => {
-    if (last === null || last.inputs.some((input, k) => input !== inputs[k]))
-      last = { inputs, value: compute() };
-    return last.value;
-  };
-}
 
 /** The two layers of the followed write, which lie below and above the other messages. */
 export interface WriteLayers {
@@ -26,6 +16,7 @@ export interface WriteLayers {
  * frame can reuse them.
  */
 export const createDiagramCache = () => ({
+  lanes: createMemo<LaneLayout>(),
   write: createMemo<FollowedWrite>(),
   returnEvent: createMemo<ActorLocalEvent | undefined>(),
   writeSprites: createMemo<WriteLayers>(),

@@ -38,7 +38,9 @@ export function planSpacetimeLayout(
   const leftPx = narrow ? 58 : 92;
   const bottomPx = heightPx - (narrow ? TIME_AXIS_HEIGHT_PX * 0.65 : TIME_AXIS_HEIGHT_PX);
   const plotWidthPx = Math.max(2 * END_PADDING_PX, widthPx - leftPx);
-  const lanes = cachedLanes(view, options.group, bottomPx);
+  const lanes = cache.lanes([view, options.group, bottomPx], () =>
+    layoutLanes(view, options.group, bottomPx),
+  );
   const axis = frameTimeAxis(history, options, plotWidthPx - END_PADDING_PX);
   const maxScrollPx = Math.max(0, axis.lengthPx + END_PADDING_PX - plotWidthPx);
   const scrollPx = clamp(
@@ -86,25 +88,6 @@ export function planSpacetimeLayout(
     cone: coneApex ? history.causalConeOf(coneApex) : null,
     xOf: (us) => leftPx + axis.pxOf(us) - scrollPx,
   };
-}
-
-/**
- * Lanes are cached per view, because the diagram is drawn on every frame but the view changes only
- * on a simulation event.
- */
-const laneCache = new WeakMap<ClusterView, { readonly key: string; readonly lanes: LaneLayout }>();
-
-function cachedLanes(
-  view: ClusterView,
-  group: SpacetimeDisplayOptions['group'],
-  heightPx: number,
-): LaneLayout {
-  const key = `${group} ${heightPx}`;
-  const cached = laneCache.get(view);
-  if (cached?.key === key) return cached.lanes;
-  const lanes = layoutLanes(view, group, heightPx);
-  laneCache.set(view, { key, lanes });
-  return lanes;
 }
 
 function visibleMessages(

@@ -3,12 +3,13 @@
  * update runs on both systems, first normally and then with one slow disk.
  *
  * `race.ts` simulates both commits ahead of playback and returns their timings as a `CommitRace`.
- * `picture.ts` draws them on the shared axis from `time-axis.ts`. This file defines the run and the
- * captions.
+ * This file defines the run and the captions.
  */
 
-import type { CommitRace } from '../../../graphics/scene/lesson-diagrams/commit-race/race.ts';
-import { createRaceRenderer } from '../../../graphics/scene/lesson-diagrams/commit-race/race-picture.ts';
+import {
+  createRaceRenderer,
+  formatRaceTime,
+} from '../../../graphics/scene/compare/race-renderer.ts';
 import { PUBLISHED_IO_RESULTS } from '../../../scenario/comparison/compare.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
@@ -24,7 +25,8 @@ import type {
 import { sixCopiesRun } from '../six-copies-run.ts';
 import { updateRowAction } from '../write-acts.ts';
 import { prediction } from './prediction.ts';
-import { currentCommitRace, latestSqlIntervention } from './race.ts';
+import type { CommitRace } from './race.ts';
+import { currentCommitRace, latestSqlIntervention, previewRace } from './race.ts';
 
 const RATE_US = 2_000;
 /**
@@ -55,7 +57,6 @@ function raceWriteAction(
   return { label, acts: [...setup, ...acts], until };
 }
 
-const formatMs = (us: number): string => `${(us / 1_000).toFixed(1)} ms`;
 const PUBLISHED_SPEEDUP = Math.round(
   PUBLISHED_IO_RESULTS.aurora.transactions / PUBLISHED_IO_RESULTS.mysql.transactions,
 );
@@ -66,7 +67,10 @@ function resultCaption(
   isSlow: boolean,
 ): QuestionCaption {
   if (isSlow) {
-    const [auroraTime, mysqlTime] = [formatMs(aurora.waitedUs), formatMs(mysql.waitedUs)];
+    const [auroraTime, mysqlTime] = [
+      formatRaceTime(aurora.waitedUs),
+      formatRaceTime(mysql.waitedUs),
+    ];
     return {
       id: 'mysql.slow-result',
       step: 'One slow disk',
@@ -80,10 +84,10 @@ function resultCaption(
   return {
     id: 'mysql.result',
     step: 'Healthy disks',
-    headline: `One parallel round trip instead of ${mysql.steps.length} sequential hops.`,
+    headline: `One parallel round trip instead of ${mysql.hops} sequential hops.`,
     detail:
       'MySQL writes its redo log through a chain of mirrors, then does the same with its binlog, a second log for replication.',
-    claim: { commits: { min: 1 }, showsHops: mysql.steps.length },
+    claim: { commits: { min: 1 }, showsHops: mysql.hops },
     more: [
       'The hops and the times come from this simulation. The chain follows Figure 2 of the SIGMOD 2017 paper.',
       `In a 30-minute write benchmark with no injected fault, AWS measured ${PUBLISHED_SPEEDUP} times as many transactions on Aurora (SIGMOD 2017, Table 1).`,
@@ -98,7 +102,7 @@ function resultCaption(
 
 /** True if the other nodes' acks were too few for Aurora's write quorum. */
 const hasWaitedFor = ({ aurora }: CommitRace, id: string, { group }: QuestionMoment): boolean =>
-  aurora.trips.filter(({ host }) => host !== id).length < minQuorumSize(group.write);
+  aurora.steps.filter(({ name }) => name && name !== id).length < minQuorumSize(group.write);
 
 function caption(moment: QuestionMoment): QuestionCaption | null {
   const { run, view } = moment;
@@ -154,6 +158,11 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   return resultCaption(race, moment, isSlow);
 }
 
+const describeRace = (race: CommitRace | undefined): string =>
+  race
+    ? `The same write on one timeline. Aurora makes six parallel round trips and gets its fourth ack after ${formatRaceTime(race.aurora.waitedUs)}. MySQL makes ${race.mysql.hops} sequential hops, which take ${formatRaceTime(race.mysql.waitedUs)}.`
+    : 'One timeline for both. Aurora writes to six storage nodes in parallel. Mirrored MySQL writes to one disk after another.';
+
 export const question: Question = {
   steps: ['Predict', 'Healthy disks', 'One slow disk'],
   prediction,
@@ -161,7 +170,7 @@ export const question: Question = {
   caption,
   createRenderer: (measure) =>
     rendererFor(createRaceRenderer(measure), (moment) => {
-      const { race = null, startUs = 0 } = currentCommitRace(moment) ?? {};
-      return { race, startUs, segments: moment.group.segments };
+      const { race, startUs = null } = currentCommitRace(moment) ?? {};
+      return { race: race ?? previewRace(), startUs, description: describeRace(race) };
     }),
 };

@@ -1,10 +1,18 @@
+import { range } from 'd3-array';
 import { AckedCommitHistory } from '../../../analysis/history/commits/acked-commits.ts';
+import type { CommitPath } from '../../../analysis/history/commits/commit-path.ts';
+import {
+  auroraCommitPath,
+  MIRROR_HOPS,
+  mysqlCommitPath,
+} from '../../../analysis/history/commits/commit-path.ts';
 import { MysqlCommitHistory } from '../../../analysis/history/commits/mysql-commits.ts';
-import type { CommitRace } from '../../../graphics/scene/lesson-diagrams/commit-race/race.ts';
+import type { Race } from '../../../graphics/scene/compare/race.ts';
 import { createMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
 import { createTimeline } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
+import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import type { SystemTypes } from '../../../sim/engine/model.ts';
 import type { SimEvent } from '../../../sim/engine/sim-event.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
@@ -17,6 +25,14 @@ import type { QuestionMoment } from '../question.ts';
  */
 const MAX_RACE_US = millis(200);
 const LATE_ACK_TIMEOUT_US = millis(25);
+
+/** The same write on both systems. */
+export interface CommitRace {
+  /** The delay from the act until Aurora's commit is queued, which is time zero of the race. */
+  readonly startDelayUs: Micros;
+  readonly aurora: CommitPath;
+  readonly mysql: CommitPath;
+}
 
 /** A race, the SQL intervention that triggered it, and its start time in the run. */
 export interface StartedCommitRace {
@@ -43,11 +59,16 @@ function* eventsUntilTimeout<S extends SystemTypes>(
 
 function simulateAuroraCommit(run: Run, fromUs: Micros) {
   const commits = new AckedCommitHistory();
-  for (const event of eventsUntilTimeout(createTimeline(run), fromUs)) {
+  const timeline = createTimeline(run);
+  for (const event of eventsUntilTimeout(timeline, fromUs)) {
     commits.read(event);
     const last = commits.all.at(-1);
     const isFinished = last?.acks.length === 6 || event.timeUs > fromUs + LATE_ACK_TIMEOUT_US;
-    if (last && last.queuedUs >= fromUs && isFinished) return last;
+    if (last && last.queuedUs >= fromUs && isFinished)
+      return {
+        startDelayUs: last.queuedUs - fromUs,
+        aurora: auroraCommitPath(last, buildClusterView(timeline.kernel)),
+      };
   }
   return null;
 }
@@ -68,26 +89,7 @@ function simulateMysqlCommit(run: Run, fromUs: Micros) {
  */
 function simulateRace(run: Run, fromUs: Micros): CommitRace | null {
   const [aurora, mysql] = [simulateAuroraCommit(run, fromUs), simulateMysqlCommit(run, fromUs)];
-  if (!aurora || !mysql) return null;
-  const { queuedUs } = aurora;
-  return {
-    startDelayUs: queuedUs - fromUs,
-    aurora: {
-      trips: aurora.acks.map(({ host, atUs }) => ({ host, ackUs: atUs - queuedUs })),
-      waitedUs: aurora.waitedUs,
-    },
-    mysql: {
-      steps: mysql.path.flatMap(({ block, hops }) =>
-        hops.map(({ step, fromUs: hopStartUs, toUs }) => ({
-          block,
-          step,
-          fromUs: hopStartUs - mysql.queuedUs,
-          toUs: toUs - mysql.queuedUs,
-        })),
-      ),
-      waitedUs: mysql.waitedUs,
-    },
-  };
+  return aurora && mysql && { ...aurora, mysql: mysqlCommitPath(mysql) };
 }
 
 /** Caches the race for each act, because computing one runs two simulations. */
@@ -127,4 +129,23 @@ export function currentCommitRace(moment: QuestionMoment): StartedCommitRace | n
   const write = latestSqlIntervention(moment);
   const race = write ? commitRaceFor(moment.run, write) : null;
   return write && race ? { race, write, startUs: write.at.timeUs + race.startDelayUs } : null;
+}
+
+/** Returns the steps of both systems before any latency is known, with all hops equally long. */
+export function previewRace(): Race {
+  const step = (id: string, fromMs: number, toMs: number) =>
+    ({
+      id,
+      kind: 'hop',
+      name: '',
+      description: '',
+      fromUs: millis(fromMs),
+      toUs: millis(toMs),
+    }) as const;
+  const trips = range(6).map((i) => step(`trip-${i}`, 0, 0.75 + i / 4));
+  const hops = ['redo log', 'binlog']
+    .flatMap((log) => Object.values(MIRROR_HOPS).map(([name]) => ({ log, name })))
+    .map((hop, i) => ({ ...step(`hop-${i}`, i, i + 1), ...hop }));
+  const unknown = { waitedUs: 0, hops: 0, quorumSlots: [] };
+  return { aurora: { ...unknown, steps: trips }, mysql: { ...unknown, steps: hops } };
 }

@@ -53,7 +53,7 @@ export const LEGEND_NOTES_BY_VIEW: Partial<Readonly<Record<ViewTab, string>>> = 
   fleet:
     'A pale protection group is healthy, a high-contrast one is missing a segment, and a red one cannot accept writes. Each hexagon shows how many segments are available. Large volumes spiral out from a central hexagon that summarizes all groups. Zoom in on small hexagons to see their pages as stripes. Hover over a group to list its databases.',
   compare:
-    'Each arc is a request and its reply, and it spans the round-trip time. The commit waited for the bold arcs, but not for the dashed ones.',
+    'Each arc above the axis is a round trip to a segment, and each one below it is a hop. The commit waited for the solid arcs, but not for the dashed ones.',
   metrics:
     'Green dots are commits, plotted by latency. Amber dots are acks that no commit waited for. A diagonal row of amber dots means that a stalled segment’s acks all arrived at once. A ring is a commit that is still waiting. Lines and areas are labeled at their ends.',
 };

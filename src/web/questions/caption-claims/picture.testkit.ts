@@ -98,7 +98,7 @@ const PICTURE_CHECKS: Checks<PictureFacts, RenderedPicture> = {
   showsGossip: (d, { from, to }) => hasItem(d, `wire:${from}-${to}.wire`) && hasText(d, /gossip$/),
   // The group in focus is drawn as the quorum's hexagon.
   showsGroups: counts((d) => 1 + countItems(d, /^group:\d+\.(?:outline|all)$/)),
-  showsHops: counts((d) => countItems(d, /^(?:redo|binlog) [a-z ]+\.way$/)),
+  showsHops: counts((d) => countItems(d, /^(?:redo|binlog) [a-z ]+\.line$/)),
 };
 
 /**

@@ -237,7 +237,6 @@ export const createOddsRenderer = (measure: MeasureText): DiagramRenderer<OddsDa
         pen.withOwner(marker.name, 1, () => drawRiskMarker(pen, marker));
       drawYearLabels(pen, oddsLayout, viewport);
     },
-    drawFront: () => {},
     boxes: oddsBoxes,
     hitTargets: () => [],
     describe: describeOdds,

@@ -40,15 +40,11 @@ export function ComparePanel(
     label: on ? 'Restore disk speed' : 'Slow down a disk',
     run: () => intervene(act),
   };
-  const hops = {
-    aurora: transaction?.aurora.hops ?? null,
-    mysql: transaction?.mysql?.hops ?? null,
-  };
   return (
     <>
       <PublishCaption text={comparison.description} action={suggestedAction ?? slowDiskAction} />
       <ViewPanel>
-        <CompareStatsTable getCommits={getCommits} hops={hops}>
+        <CompareStatsTable getCommits={getCommits} transaction={transaction}>
           <TransactionSelect {...props} />
         </CompareStatsTable>
         <CollapsibleSection name="Faults">

@@ -5,7 +5,7 @@ import {
   latencyChangesAt,
   type MedianLatencyChange,
 } from '../../../../graphics/scene/compare/commit-stats.ts';
-import type { ComparedSystem } from '../../../../graphics/scene/compare/moment.ts';
+import type { ComparedSystem, Race } from '../../../../graphics/scene/compare/race.ts';
 import { formatByteSize, formatLatency } from '../../../../graphics/scene/metrics/axis-format.ts';
 import { describeActWithTime, isFault } from '../../../../scenario/acts/acts.ts';
 import { formatNumber } from '../../../../text/format.ts';
@@ -51,17 +51,14 @@ export function SideBySideTable({ name, rows, children }: SideBySideTableProps) 
 
 interface CompareStatsTableProps extends Pick<SideBySideTableProps, 'children'> {
   getCommits(): CommitHistories;
-  /**
-   * The number of sequential network hops before the displayed commit returned, per system. Null if
-   * no commit is displayed.
-   */
-  readonly hops: Readonly<Record<ComparedSystem, number | null>>;
+  /** The displayed transaction, whose hops are counted. */
+  readonly transaction: Race | null;
 }
 
 /**
  * Compares both systems' commit statistics over the run so far, with the most important rows first.
  */
-export function CompareStatsTable({ getCommits, hops, children }: CompareStatsTableProps) {
+export function CompareStatsTable({ getCommits, transaction, children }: CompareStatsTableProps) {
   const stats = commitStatsAt(
     getCommits(),
     useRunSummary((summary) => summary.shownUs),
@@ -71,7 +68,7 @@ export function CompareStatsTable({ getCommits, hops, children }: CompareStatsTa
       <SideBySideTable
         name="Both systems over the run so far, simulated"
         rows={[
-          ['Sequential hops', (side) => formatOrDash(hops[side], String)],
+          ['Sequential hops', (side) => String(transaction?.[side]?.hops ?? '–')],
           ['Median latency', (side) => formatOrDash(stats[side].p50Us, formatLatency)],
           ['p99 latency', (side) => formatOrDash(stats[side].p99Us, formatLatency)],
           ['Bytes per commit', (side) => formatOrDash(stats[side].bytes, formatByteSize)],

@@ -1,8 +1,4 @@
-import {
-  type CommitPair,
-  commitPairAt,
-  commitPairsUpTo,
-} from '../../../../graphics/scene/compare/commit-pairs.ts';
+import { commitPairAt, commitPairsUpTo } from '../../../../graphics/scene/compare/commit-pairs.ts';
 import { formatLatency } from '../../../../graphics/scene/metrics/axis-format.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../text/format.ts';
@@ -10,7 +6,7 @@ import { useAppState, useClusterView, useRunSummary } from '../../../kit/hooks/p
 import { DataTable } from '../frame/data-table.tsx';
 import styles from './compare.module.css';
 import { CompareStatsTable, LatencySinceFaultNote } from './compare-stats.tsx';
-import { buildTransactionWaterfalls, selectedTxnId } from './compared-moment.ts';
+import { compareCommits, selectedTxnId } from './compared-moment.ts';
 import { AuroraOnlyNote, AuroraOnlySettingsNote } from './faults.tsx';
 import { PublishedResults } from './published-results.tsx';
 import { useComparedRuns } from './use-compared-runs.ts';
@@ -23,23 +19,19 @@ const MAX_ROWS = 100;
  */
 export function CompareTable() {
   const { getCommits } = useComparedRuns();
-  const view = useClusterView();
   const nowUs = useRunSummary((summary) => summary.shownUs);
   const selected = useAppState((state) => selectedTxnId(state.selection));
+  const view = useClusterView();
   if (!view) return null;
   const commits = getCommits();
   const pairs = commitPairsUpTo(commits, nowUs).slice(-MAX_ROWS).reverse();
-  const compare = (pair: CommitPair) => buildTransactionWaterfalls(pair, commits, view, nowUs);
   const selectedPair = commitPairAt(commits, nowUs, selected);
-  const current = selectedPair && compare(selectedPair);
+  const current = selectedPair && compareCommits(selectedPair, view, nowUs);
   return (
     <div className={styles['table']}>
       <AuroraOnlySettingsNote />
       <AuroraOnlyNote />
-      <CompareStatsTable
-        getCommits={getCommits}
-        hops={{ aurora: current?.aurora.hops ?? null, mysql: current?.mysql?.hops ?? null }}
-      />
+      <CompareStatsTable getCommits={getCommits} transaction={current} />
       <LatencySinceFaultNote getCommits={getCommits} />
       <PublishedResults getCommits={getCommits} />
       <div className={styles['listing']}>
@@ -56,17 +48,17 @@ export function CompareTable() {
             'Statement',
           ]}
           rows={pairs.map((pair) => {
-            const { txn, mysqlTxn, text, aurora, mysql } = compare(pair);
+            const { txn, aurora, mysql } = compareCommits(pair, view, nowUs);
             const atUs = Math.max(pair.aurora.returned.timeUs, pair.mysql.returnedUs);
             return [
               `Transaction\u00a0${txn}`,
-              mysqlTxn ?? '–',
+              pair.mysql.txn,
               formatClockTime(atUs),
               formatLatency(aurora.waitedUs),
               mysql ? formatLatency(mysql.waitedUs) : '–',
               aurora.hops,
               mysql?.hops ?? '–',
-              text.replaceAll(' ', '\u00a0'),
+              pair.mysql.text.replaceAll(' ', '\u00a0'),
             ];
           })}
         />

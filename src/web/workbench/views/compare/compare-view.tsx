@@ -1,17 +1,17 @@
 /**
  * The compare view, which runs the same transactions on Aurora and on mirrored MySQL (SIGMOD'17
- * §3.1 and §3.2). For one transaction at a time, it draws a waterfall of the hops that each system
+ * §3.1 and §3.2). For one transaction at a time, it draws the hops that each system
  * waited for before committing. `use-compared-runs.ts` keeps the MySQL simulation in step with the
- * run, and `compared-moment.ts` selects the transaction and builds its waterfalls.
+ * run, and `compared-moment.ts` selects the transaction and lists its steps.
  * `compare-panel.tsx` adds statistics, faults that apply to both systems, and the paper's published
  * results.
  */
 import { type KeyboardEvent, useState } from 'react';
 import { commitPairsUpTo } from '../../../../graphics/scene/compare/commit-pairs.ts';
-import type { WaterfallCursor } from '../../../../graphics/scene/compare/moment.ts';
 import {
   buildComparisonPicture,
   type ComparisonPicture,
+  describeCommitStep,
 } from '../../../../graphics/scene/compare/picture.ts';
 import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
@@ -21,7 +21,8 @@ import { ComparePanel } from './compare-panel.tsx';
 import { BytesPerCommit } from './compare-stats.tsx';
 import { CompareTable } from './compare-table.tsx';
 import { selectedTxnId, useComparedMoment } from './compared-moment.ts';
-import { barAtCursor, moveBarCursor } from './keyboard-navigation.ts';
+import type { RaceCursor } from './keyboard-navigation.ts';
+import { moveRaceCursor } from './keyboard-navigation.ts';
 import { COMMIT_HISTORY, useComparedRuns, useHasMysqlStarted } from './use-compared-runs.ts';
 
 const KEYBOARD_HINT = 'Arrow keys move between hops; Page Up and Page Down change the transaction.';
@@ -30,7 +31,7 @@ function CompareView() {
   if (!useHasMysqlStarted()) return <ViewPlaceholder />;
   return (
     <HistoryLoader history={COMMIT_HISTORY}>
-      <CommitWaterfalls />
+      <ComparedCommit />
     </HistoryLoader>
   );
 }
@@ -38,14 +39,14 @@ function CompareView() {
 export const components = { Picture: CompareView, Table: CompareTable };
 
 /** Shows what one transaction waited for on Aurora and on mirrored MySQL. */
-function CommitWaterfalls() {
+function ComparedCommit() {
   const { player, store } = usePage();
   const runs = useComparedRuns();
   const { mirrored, getCommits } = runs;
   const selected = useAppState((state) => selectedTxnId(state.selection));
   const isInChapter = useAppState((state) => state.screen.kind === 'chapter');
   const [pinnedTxn, setPinnedTxn] = useState<number | null>(null);
-  const [cursor, setCursor] = useState<WaterfallCursor | null>(null);
+  const [cursor, setCursor] = useState<RaceCursor | null>(null);
   const getMoment = useComparedMoment(runs, selected ?? pinnedTxn);
   // The picture has no animation, so it is redrawn only when this value triggers a re-render.
   // During playback, a transaction stays on screen for many updates.
@@ -64,7 +65,7 @@ function CommitWaterfalls() {
     setCursor(null);
   };
   const onKey = ({ key }: KeyboardEvent): boolean => {
-    const next = moveBarCursor(key, cursor, transaction);
+    const next = moveRaceCursor(key, cursor, transaction);
     if (next || key === 'Escape') setCursor(next);
     else if (key === 'PageUp') stepTransaction(-1);
     else if (key === 'PageDown') stepTransaction(1);
@@ -72,7 +73,7 @@ function CommitWaterfalls() {
     else return false;
     return key !== 'Escape';
   };
-  const bar = barAtCursor(transaction, cursor);
+  const step = (cursor && transaction?.[cursor.system]?.steps[cursor.index]) ?? null;
   return (
     <>
       <ViewCanvas<ComparisonPicture>
@@ -82,10 +83,10 @@ function CommitWaterfalls() {
             ? `Transaction ${transaction.txn} (simulated). ${KEYBOARD_HINT}`
             : KEYBOARD_HINT
         }
-        readout={bar && `${bar.description} (simulated).`}
+        readout={step && describeCommitStep(step)}
         isReady={() => mirrored.isCaughtUp}
         onKey={onKey}
-        draw={(viewport) => buildComparisonPicture(getMoment(), cursor, viewport)}
+        draw={(viewport) => buildComparisonPicture(getMoment(), step?.id ?? null, viewport)}
       >
         {(comparison) => <ComparePanel {...{ comparison, getCommits, pinnedTxn, setPinnedTxn }} />}
       </ViewCanvas>

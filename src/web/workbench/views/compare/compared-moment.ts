@@ -1,4 +1,8 @@
 import { useRef } from 'react';
+import {
+  auroraCommitPath,
+  mysqlCommitPath,
+} from '../../../../analysis/history/commits/commit-path.ts';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import {
   type CommitHistories,
@@ -10,10 +14,6 @@ import {
   type ComparisonMoment,
   findStoppedSystems,
 } from '../../../../graphics/scene/compare/moment.ts';
-import {
-  auroraWaterfall,
-  mirroredWaterfall,
-} from '../../../../graphics/scene/compare/waterfall.ts';
 import type { Run } from '../../../../scenario/run.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
@@ -23,23 +23,15 @@ import type { ComparedRuns } from './use-compared-runs.ts';
 export const selectedTxnId = (selection: EntityRef | null): number | null =>
   selection?.kind === 'transaction' ? Number(selection.id) : null;
 
-/** Builds a transaction's latency waterfalls for Aurora and for MySQL. */
-export function buildTransactionWaterfalls(
-  pair: CommitPair,
-  { aurora }: CommitHistories,
-  { groups }: ClusterView,
+export const compareCommits = (
+  { aurora, mysql }: CommitPair,
+  view: ClusterView,
   nowUs: number,
-): ComparedTransaction {
-  const { aurora: commit, mysql } = pair;
-  const segments = groups.find(({ id }) => id === commit.group)?.segments ?? [];
-  return {
-    txn: commit.txn,
-    mysqlTxn: mysql?.txn ?? null,
-    text: mysql?.text ?? '',
-    aurora: auroraWaterfall(commit, aurora.recordOf(commit.lsn), segments, nowUs),
-    mysql: mysql && mirroredWaterfall(mysql),
-  };
-}
+): ComparedTransaction => ({
+  txn: aurora.txn,
+  aurora: auroraCommitPath(aurora, view, nowUs),
+  mysql: mysql && mysqlCommitPath(mysql),
+});
 
 /** Returns the message that explains why there is no transaction to compare. */
 function emptyStateText({ scenario }: Run, { aurora }: CommitHistories): string {
@@ -92,7 +84,7 @@ export function useComparedMoment(
     return {
       stopped,
       isBehind: !mirrored.isCaughtUp && player.state() !== 'playing',
-      transaction: pair && buildTransactionWaterfalls(pair, commits, view, nowUs),
+      transaction: pair && compareCommits(pair, view, nowUs),
       emptyText: emptyStateText(player.run(), commits),
     };
   };

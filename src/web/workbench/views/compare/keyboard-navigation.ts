@@ -1,44 +1,30 @@
-import type {
-  ComparedSystem,
-  ComparedTransaction,
-  WaterfallCursor,
-} from '../../../../graphics/scene/compare/moment.ts';
-import type { WaterfallBar } from '../../../../graphics/scene/compare/waterfall.ts';
+import type { ComparedSystem, Race } from '../../../../graphics/scene/compare/race.ts';
+import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
 
-const barsForSide = (
-  transaction: ComparedTransaction | null,
-  side: ComparedSystem,
-): readonly WaterfallBar[] => transaction?.[side]?.bars ?? [];
-
-/** Returns the bar under the keyboard cursor, or null if there is none. */
-export const barAtCursor = (
-  transaction: ComparedTransaction | null,
-  cursor: WaterfallCursor | null,
-): WaterfallBar | null => (cursor && barsForSide(transaction, cursor.side)[cursor.bar]) ?? null;
-
-const STEP_BY_KEY: Readonly<Record<string, (bar: number, count: number) => number>> = {
-  ArrowRight: (bar) => bar + 1,
-  ArrowLeft: (bar) => bar - 1,
-  Home: () => 0,
-  End: (_, count) => count - 1,
-};
-/** Aurora's bars are drawn above MySQL's. */
-const SIDE_BY_KEY: Readonly<Record<string, ComparedSystem>> = {
-  ArrowUp: 'aurora',
-  ArrowDown: 'mysql',
-};
+/** The step that has the keyboard cursor. */
+export interface RaceCursor {
+  readonly system: ComparedSystem;
+  readonly index: number;
+}
 
 /** Returns the cursor position after a key press, or null if the key does not move the cursor. */
-export function moveBarCursor(
+export function moveRaceCursor(
   key: string,
-  cursor: WaterfallCursor | null,
-  transaction: ComparedTransaction | null,
-): WaterfallCursor | null {
-  const side = SIDE_BY_KEY[key] ?? cursor?.side ?? 'aurora';
-  const step = STEP_BY_KEY[key];
-  const { length } = barsForSide(transaction, side);
-  if ((step === undefined && SIDE_BY_KEY[key] === undefined) || length === 0) return null;
-  if (cursor === null || cursor.side !== side) return { side, bar: key === 'End' ? length - 1 : 0 };
-  const to = step?.(cursor.bar, length) ?? cursor.bar;
-  return { side, bar: Math.max(0, Math.min(length - 1, to)) };
+  cursor: RaceCursor | null,
+  race: Race | null,
+): RaceCursor | null {
+  // Aurora's steps are drawn above MySQL's.
+  const system =
+    key === 'ArrowDown' ? 'mysql' : key === 'ArrowUp' || !cursor ? 'aurora' : cursor.system;
+  const last = (race?.[system]?.steps.length ?? 0) - 1;
+  const from = cursor?.system === system ? cursor.index : -1;
+  const to = {
+    ArrowLeft: from - 1,
+    ArrowRight: from + 1,
+    ArrowUp: from,
+    ArrowDown: from,
+    Home: 0,
+    End: last,
+  }[key];
+  return to === undefined || last < 0 ? null : { system, index: clamp(to, 0, last) };
 }

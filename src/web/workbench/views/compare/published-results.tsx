@@ -1,6 +1,6 @@
 import type { CommitHistories } from '../../../../graphics/scene/compare/commit-pairs.ts';
 import { commitStatsAt } from '../../../../graphics/scene/compare/commit-stats.ts';
-import type { ComparedSystem } from '../../../../graphics/scene/compare/moment.ts';
+import type { ComparedSystem } from '../../../../graphics/scene/compare/race.ts';
 import {
   formatLatency,
   formatThreeDigits,

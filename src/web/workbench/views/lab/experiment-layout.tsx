@@ -50,16 +50,17 @@ const CROSS_CHECK_LABELS: Readonly<Record<CrossCheck['verdict'], string>> = {
  * bar, and the settings in the side panel.
  */
 export function ExperimentLayout(props: ExperimentLayoutProps) {
-  const { question, isPending, action, progress, problem, sampleText, assumptions, check } = props;
+  const { question, isPending = false, progress, problem, sampleText, check } = props;
+  const { action, assumptions = '' } = props;
   const answer =
     props.answer ??
     (isPending ? 'Running the experiment…' : 'The experiment was stopped before it had a result.');
   useExportableConclusion(() => ({
     summary: `${question} ${answer}`,
-    note: `${sampleText} ${assumptions ?? ''}`.trim(),
+    note: `${sampleText} ${assumptions}`.trim(),
   }));
   return (
-    <div className={styles['experiment']} aria-busy={isPending ?? false}>
+    <div className={styles['experiment']} aria-busy={isPending}>
       <header>
         <h2>
           <TermText text={question} />

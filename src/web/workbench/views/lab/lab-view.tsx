@@ -1,61 +1,41 @@
-
 import { parseExperimentQuery } from '../../../../analysis/experiments/experiment-query.ts';
 import { validateExperimentQuery } from '../../../../analysis/experiments/validate-query.ts';
 import { switchExperiment } from '../../../../app/experiments/switch-experiment.ts';
 import { useAppState, usePage } from '../../../kit/hooks/page.ts';
 import { TabList, tabPanelProps } from '../../../kit/tabs.tsx';
 import { ViewPanel } from '../frame/panel.tsx';
-import { BrokenRuleChart } from './broken-rule/broken-rule-chart.tsx';
-import { BrokenRuleTable } from './broken-rule/broken-rule-table.tsx';
-import { SweepChart } from './curves/sweep-chart.tsx';
-import { SweepTable } from './curves/sweep-table.tsx';
+import { BrokenRuleExperiment } from './broken-rule/broken-rule-experiment.tsx';
 import { SWEEP_TABS } from './curves/sweep-tabs.ts';
+import { SweepView } from './curves/sweep-view.tsx';
 import type { ExperimentProps } from './experiment-layout.tsx';
 import styles from './lab.module.css';
-import { QuorumLossChart } from './quorum/quorum-loss-chart.tsx';
-import { QuorumLossTable } from './quorum/quorum-loss-table.tsx';
-import { QuorumRulesChart } from './rules/quorum-rules-chart.tsx';
-import { QuorumRulesTable } from './rules/quorum-rules-table.tsx';
+import { QuorumLossExperiment } from './quorum/quorum-loss-experiment.tsx';
+import { QuorumRulesExperiment } from './rules/quorum-rules-experiment.tsx';
 
-{ id: 'rules', title: 'Compare rules', View: QuorumRulesExperiment },
-{ id: 'quorum', title: 'Lose a quorum', View: QuorumLossExperiment },
-{ id: 'broken', title: 'Break a rule', View: BrokenRuleExperiment },
-...SWEEP_TABS.map((tab) => ({ id: tab.sweep.id, title: tab.title, View: (props: ExperimentProps) => <SweepView ...tab...props/> })),
-] as const;
-
-const EXPERIMENT_TABS: readonly [ExperimentTab, ...ExperimentTab[]] = [
-  {
-    id: 'rules',
-    title: 'Compare rules',
-    picture: <QuorumRulesChart />,
-    table: <QuorumRulesTable />,
-  },
-  {
-    id: 'quorum',
-    title: 'Lose a quorum',
-    picture: <QuorumLossChart />,
-    table: <QuorumLossTable />,
-  },
-  { id: 'broken', title: 'Break a rule', picture: <BrokenRuleChart />, table: <BrokenRuleTable /> },
-  ...SWEEP_TABS.map((tab) => ({
-    id: tab.sweep.id,
-    title: tab.title,
-    picture: <SweepChart {...tab} />,
-    table: <SweepTable {...tab} />,
-  })),
-];
+const experimentTabs = (props: ExperimentProps) =>
+  [
+    { id: 'rules', title: 'Compare rules', content: <QuorumRulesExperiment {...props} /> },
+    { id: 'quorum', title: 'Lose a quorum', content: <QuorumLossExperiment {...props} /> },
+    { id: 'broken', title: 'Break a rule', content: <BrokenRuleExperiment {...props} /> },
+    ...SWEEP_TABS.map((tab) => ({
+      id: tab.sweep.id,
+      title: tab.title,
+      content: <SweepView {...tab} {...props} />,
+    })),
+  ] as const;
 
 export const components = {
   Picture: () => <SelectedExperiment isTable={false} />,
   Table: () => <SelectedExperiment isTable />,
 };
 
-function SelectedExperiment({ isTable }: ExperimentProps) {
+function SelectedExperiment(props: ExperimentProps) {
   const { store } = usePage();
   const query = useAppState((state) => state.labQuery);
   const selectedId = parseExperimentQuery(query).experiment;
   const [problem] = query === '' ? [] : validateExperimentQuery(query);
-  const experiment = EXPERIMENT_TABS.find(({ id }) => id === selectedId) ?? EXPERIMENT_TABS[0];
+  const tabs = experimentTabs(props);
+  const experiment = tabs.find(({ id }) => id === selectedId) ?? tabs[0];
   return (
     <>
       <ViewPanel>
@@ -64,7 +44,7 @@ function SelectedExperiment({ isTable }: ExperimentProps) {
             label="Experiments"
             group="question"
             orientation="vertical"
-            tabs={EXPERIMENT_TABS}
+            tabs={tabs}
             selected={experiment.id}
             onSelect={(id) => switchExperiment(store, id)}
           />
@@ -84,7 +64,7 @@ function SelectedExperiment({ isTable }: ExperimentProps) {
             {problem} The default was used instead.
           </p>
         ) : null}
-        <experiment.View isTable={isTable} />
+        {experiment.content}
       </div>
     </>
   );

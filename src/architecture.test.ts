@@ -87,13 +87,11 @@ const questionRenderers = [
   ...['cluster/cluster-picture.ts', 'cluster/viewport.ts'],
   ...['deployment/incident-picture.ts', 'deployment/plots.ts'],
   ...['drawing/same-items.ts', 'experiments/quorum-text.ts'],
-  ...[
-    'loss-odds/odds-picture.ts',
-    'question-viewport.ts',
-    'volume-picture.ts',
-    'write-traffic.ts',
-  ].map((file) => `lesson-diagrams/${file}`),
+  ...['question-viewport.ts', 'volume-picture.ts', 'write-traffic.ts'].map(
+    (file) => `lesson-diagrams/${file}`,
+  ),
   'compare/race-renderer.ts',
+  'experiments/odds-renderer.ts',
 ].map((file) => `graphics/scene/${file}`);
 
 const layers: Readonly<Record<string, Layer>> = {

@@ -1,6 +1,6 @@
 import { reconstructLatestPage } from '../../analysis/history/row/latest-page.ts';
 import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
-import type { GroupAppearance } from '../../graphics/scene/lesson-diagrams/volume.ts';
+import type { GroupAppearance } from '../../graphics/scene/lesson-diagrams/volume-picture.ts';
 import {
   createHoneycombRenderer,
   type VolumeData,

@@ -66,8 +66,6 @@ export interface StorageFleet {
   /** For each group, 1 if a write quorum is reachable. `readsOk` is the same for a read quorum. */
   readonly writesOk: Uint8Array;
   readonly readsOk: Uint8Array;
-  /** For each group, a bitmask of the slots whose segment is reachable. */
-  readonly reachableMasks: Uint8Array;
   /** For each group, a bitmask of the slots whose segment is catching up or being rebuilt. */
   readonly repairingMasks: Uint8Array;
   /** For each group, an index into `HEALTH_LEVELS`. */
@@ -98,24 +96,17 @@ const HEALTH_LEVELS = [
 ] as const;
 type GroupHealth = (typeof HEALTH_LEVELS)[number];
 
-type FleetData = Omit<StorageFleet, 'health' | 'reachableMasks' | 'repairingMasks' | 'segmentAt'>;
+type FleetData = Omit<StorageFleet, 'health' | 'repairingMasks' | 'segmentAt'>;
 
 /** Creates a fleet from populated arrays, deriving each group's health level and slot masks. */
 export function createFleet(data: FleetData): StorageFleet {
   const health = Uint8Array.from(data.healthyCounts, (_, g) =>
     HEALTH_LEVELS.indexOf(healthOf(data, g)),
   );
-  const reachableMasks = data.healthyCounts.map((_, g) => reachableSlotMask(data.statusCodes, g));
   const repairingMasks = data.healthyCounts.map((_, g) =>
     slotMask(data.statusCodes, g, IS_REPAIRING_BY_CODE),
   );
-  return {
-    ...data,
-    health,
-    reachableMasks,
-    repairingMasks,
-    segmentAt: (group, k) => segmentAt(data, group, k),
-  };
+  return { ...data, health, repairingMasks, segmentAt: (group, k) => segmentAt(data, group, k) };
 }
 
 const REACHABLE_STATUSES: readonly SlotStatus['name'][] = [

@@ -97,12 +97,6 @@ export function hexagonPath(r: number): string {
   return path;
 }
 
-/** Returns the two hexagon corners at the ends of a sector's outer side. */
-export function sectorSide(slot: string, r: number): readonly [Point, Point] {
-  const facing = SECTOR_ANGLES[Math.max(0, SLOT_ORDER.indexOf(slot))] ?? 0;
-  return [polar(facing - 30, r), polar(facing + 30, r)];
-}
-
 export function sectorCenter(slot: string, { r, hole }: HexagonShape): Point {
   const facing = SECTOR_ANGLES[Math.max(0, SLOT_ORDER.indexOf(slot))] ?? 0;
   return polar(

@@ -1,11 +1,12 @@
 import { scaleLog } from 'd3-scale';
 import type { LossKind } from '../../../analysis/experiments/quorum/group-model.ts';
-import type { Point } from '../drawing/display-list.ts';
-import { clamp, rect } from '../drawing/geometry.ts';
-import { createSceneLayers, NARROW_VIEWPORT_PX } from '../drawing/layers.ts';
+import { font } from '../cluster/marks.ts';
+import type { Point, Rect } from '../drawing/display-list.ts';
+import { bottom, clamp, rect } from '../drawing/geometry.ts';
+import { createSceneLayers } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
-import { canvasFonts } from '../theme/fonts.ts';
+import type { LossRisk } from './quorum-text.ts';
 import { describeRisk, formatShortFrequency, type RuleRiskRow } from './quorum-text.ts';
 import { drawQuorumRuleIcon } from './rule-icon.ts';
 
@@ -26,64 +27,90 @@ const LANDMARKS = [
   [1.38e10, 'age of the universe'],
 ] as const;
 
-interface RiskChartLayout extends Viewport {
-  readonly y: number;
-  readonly r: number;
-  readonly isNarrow: boolean;
-  /** True if there is space for only one line of text per rule. */
-  readonly isCompact: boolean;
-  xOf(years: number): number;
-}
-
 interface RiskChartOptions {
   readonly loss: LossKind;
   /** The ID of the rule that has keyboard focus. */
   readonly cursor: string | null;
 }
 
+/** A quorum rule, and how often it suffers a loss. */
+export interface RiskMarker
+  extends Pick<RuleRiskRow, 'id' | 'name' | 'slots'>,
+    Pick<LossRisk, 'perYear' | 'simulated'> {}
+
+const isAurora = ({ id }: RiskMarker): boolean => id === '4/6';
+
 /**
- * Builds a chart of the expected time to a loss under each quorum rule. Each rule is drawn on a
- * stem above its position on a logarithmic axis of years, and safer rules have taller stems.
+ * Places each rule on a stem above its expected time to a loss, on a logarithmic axis of years.
+ * Safer rules have taller stems. `rowCount` can leave space for rules that are added later.
  */
+export function layoutRiskChart<R extends RiskMarker>(
+  rules: readonly R[],
+  area: Rect,
+  rowCount = rules.length,
+) {
+  const [widthPx, y] = [area.w, bottom(area) - AXIS_HEIGHT_PX];
+  const gapPx = clamp(area.h * 0.12, 16, rowCount > 2 ? 16 : 56);
+  const stepPx = (y - area.y - gapPx - 8) / Math.max(1, rowCount);
+  const r = clamp(Math.min(stepPx * 0.47, widthPx / 10), 10, 84);
+  const xOf = scaleLog([HOUR_IN_YEARS, AXIS_MAX_YEARS], [r + 12, widthPx - r - 12]).clamp(true);
+  const markers = rules
+    .toSorted((a, b) => b.perYear - a.perYear)
+    .map((rule, i) => ({ ...rule, x: xOf(1 / rule.perYear), y: y - gapPx - (i + 0.5) * stepPx }));
+  return { markers, widthPx, y, r, stepPx, gapPx, xOf };
+}
+
+export type RiskChartLayout = ReturnType<typeof layoutRiskChart>;
+
+export function drawRiskMarkers(pen: Pen, layout: RiskChartLayout): void {
+  for (const draw of [drawStem, drawRule])
+    for (const marker of layout.markers)
+      pen.withOwner(marker.id, 1, () => draw(pen, marker, layout));
+}
+
+/** Builds the Lab's chart of the expected time to a loss under each quorum rule. */
 export function buildQuorumRiskPicture(
   rows: readonly RuleRiskRow[],
   { loss, cursor }: RiskChartOptions,
   viewport: Viewport,
 ): Picture {
   const { ground, actors: pen, scene } = createSceneLayers(viewport);
-  const { widthPx, heightPx } = viewport;
-  const y = heightPx - AXIS_HEIGHT_PX;
-  const stepPx = (y - 24) / Math.max(1, rows.length);
-  const r = clamp(stepPx * 0.47, 10, 44);
-  const xOf = scaleLog([HOUR_IN_YEARS, AXIS_MAX_YEARS], [r + 12, widthPx - r - 12]).clamp(true);
-  const layout = {
-    ...viewport,
-    y,
-    r,
-    xOf,
-    isNarrow: widthPx < NARROW_VIEWPORT_PX,
-    isCompact: stepPx < 30,
-  };
-  ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: ground.colors.band });
-  drawYearAxis(ground, layout);
-  const byRisk = rows.toSorted((a, b) => b.risks[loss].perYear - a.risks[loss].perYear);
-  const hitTargets = byRisk.map((row, i): HitTarget => {
-    const { id, name, risks } = row;
-    const at = { x: xOf(1 / risks[loss].perYear), y: y - 16 - (i + 0.5) * stepPx };
-    ground.withOwner(id, 1, () => drawStem(ground, row, loss, at, layout));
-    pen.withOwner(id, 1, () => drawRule(pen, row, loss, at, layout));
+  const area = rect(0, 0, viewport.widthPx, viewport.heightPx);
+  const layout = layoutRiskChart(
+    rows.map((row) => ({ ...row, ...row.risks[loss] })),
+    area,
+  );
+  const { markers, r, stepPx } = layout;
+  drawYearAxis(ground, layout, area.h, true);
+  drawRiskMarkers(pen, layout);
+  const hitTargets = markers.map((marker): HitTarget => {
+    const { id, name, x, y } = marker;
     if (cursor === id)
-      pen.circle('cursor', 'frame', at.x, at.y, r + 4, { stroke: pen.colors.focus, width: 2 });
-    const step = rect(0, at.y - stepPx / 2, widthPx, stepPx);
-    return { id, name: describeRisk(name, loss, risks[loss]), entity: null, ...step };
+      pen.circle('cursor', 'frame', x, y, r + 4, { stroke: pen.colors.focus, width: 2 });
+    const row = rect(0, y - stepPx / 2, area.w, stepPx);
+    return { id, name: describeRisk(name, loss, marker), entity: null, ...row };
   });
   return { scene, hitTargets };
 }
 
-function drawYearAxis(pen: Pen, { y, widthPx, xOf, isNarrow }: RiskChartLayout): void {
-  const { text, muted } = pen.colors;
+export function drawYearAxis(
+  pen: Pen,
+  { y, widthPx, xOf }: RiskChartLayout,
+  heightPx: number,
+  hasTicks: boolean,
+): void {
+  const { text, muted, band } = pen.colors;
+  const isNarrow = widthPx < 760;
+  pen.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: band });
   const style = { face: isNarrow ? 'dense' : 'client', align: 'center' } as const;
   pen.lines('years', 'ruler', [0, y, widthPx, y], { stroke: text, width: 2 });
+  if (!hasTicks) {
+    pen.text('title', 'expected time until data is lost', widthPx / 2, y + 28, {
+      ...style,
+      fill: muted,
+    });
+    return;
+  }
   for (const [years, wide, narrow] of TICKS) {
     const x = Math.round(xOf(years));
     pen.lines(`tick ${wide}`, 'ruler', [x, y, x, y + 10], { stroke: text, width: 1.5 });
@@ -96,27 +123,19 @@ function drawYearAxis(pen: Pen, { y, widthPx, xOf, isNarrow }: RiskChartLayout):
   }
 }
 
-const isAurora = ({ id }: RuleRiskRow): boolean => id === '4/6';
-
 /**
  * Draws a rule's stem at the calculated time to loss, with an error bar for the simulation's
  * confidence interval.
  */
-function drawStem(
-  pen: Pen,
-  row: RuleRiskRow,
-  loss: LossKind,
-  at: Point,
-  { y, r, xOf }: RiskChartLayout,
-): void {
+function drawStem(pen: Pen, rule: RiskMarker & Point, { y, r, xOf }: RiskChartLayout): void {
   const { ackStroke, lineStrong, muted } = pen.colors;
-  const { simulated } = row.risks[loss];
-  const stroke = isAurora(row) ? ackStroke : lineStrong;
-  pen.lines('stem', 'ruler', [at.x, at.y + r, at.x, y], {
+  const { simulated } = rule;
+  const stroke = isAurora(rule) ? ackStroke : lineStrong;
+  pen.lines('stem', 'ruler', [rule.x, rule.y + r, rule.x, y], {
     stroke,
-    width: isAurora(row) ? 3 : 1.25,
+    width: isAurora(rule) ? 3 : 1.25,
   });
-  pen.circle('foot', 'mark', at.x, y, 4.5, { fill: stroke });
+  pen.circle('foot', 'mark', rule.x, y, 4.5, { fill: stroke });
   if (!simulated) return;
   const [from, to] = [xOf(1 / simulated.high), xOf(1 / simulated.low)];
   const bar = [from, y - 10, to, y - 10, from, y - 14, from, y - 6, to, y - 14, to, y - 6];
@@ -129,38 +148,38 @@ function drawStem(
  */
 function drawRule(
   pen: Pen,
-  row: RuleRiskRow,
-  loss: LossKind,
-  at: Point,
-  { r, isCompact, widthPx }: RiskChartLayout,
+  rule: RiskMarker & Point,
+  { r, stepPx, widthPx }: RiskChartLayout,
 ): void {
   const { text, muted, ackText, band } = pen.colors;
-  pen.circle('behind', 'mark', at.x, at.y, r, { fill: band });
-  drawQuorumRuleIcon(pen, row.slots, at, r);
-  const [large, small] =
-    r < 30 ? [canvasFonts.name, canvasFonts.dense] : [canvasFonts.cardTitle, canvasFonts.client];
-  const frequency = formatShortFrequency(row.risks[loss]);
+  if (rule.slots.length === 0) pen.circle('behind', 'mark', rule.x, rule.y, r, { fill: band });
+  drawQuorumRuleIcon(pen, rule.slots, rule, r);
+  // A short row has space for only one line of text.
+  const isCompact = stepPx < 30;
+  const large = font(Math.max(13, Math.round(r * 0.56)), 700);
+  const small = font(Math.max(13, Math.round(r * 0.3)));
+  const frequency = formatShortFrequency(rule);
   const years = isCompact
-    ? `${row.name}: ${frequency || 'almost never'}`
+    ? `${rule.name}: ${frequency || 'almost never'}`
     : frequency || 'over 10 billion years';
-  const w = Math.max(pen.measure(years, large.font), pen.measure(row.name, small.font));
-  const isLeft = at.x - r - 10 - w > 4;
-  const x = isLeft ? at.x - r - 10 : at.x + r + 10;
+  const w = Math.max(pen.measure(years, large.font), pen.measure(rule.name, small.font));
+  const isLeft = rule.x - r - 10 - w > 4;
+  const x = isLeft ? rule.x - r - 10 : rule.x + r + 10;
   const align = isLeft ? 'right' : 'left';
-  const y = isCompact ? at.y + 5 : at.y - 2;
+  const y = isCompact ? rule.y + 5 : rule.y - 2;
   const backdrop = rect(
     x - 2,
     y - large.size,
     w + 4,
-    isCompact ? large.size + 4 : 2 * large.size + 6,
+    isCompact ? large.size + 4 : large.size + small.size + 8,
   );
   if (!isLeft) pen.rect('paper', 'label', backdrop, 2, { fill: band });
   pen.text('years', years, x, y, {
     face: large,
     maxWidth: isLeft ? x : widthPx - x,
-    fill: isAurora(row) ? ackText : text,
+    fill: isAurora(rule) ? ackText : text,
     align,
   });
   if (!isCompact)
-    pen.text('name', row.name, x, at.y + small.size + 2, { face: small, fill: muted, align });
+    pen.text('name', rule.name, x, rule.y + small.size + 2, { face: small, fill: muted, align });
 }

@@ -1,9 +1,8 @@
+import { cross } from 'd3-array';
 import type { Point } from '../drawing/display-list.ts';
 import { rect } from '../drawing/geometry.ts';
-import { sectorPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
-
-const ICON_SHAPE = { r: 40, hole: 0.42, gap: 3, pairGap: 5 };
+import { drawGroupHexagon } from '../lesson-diagrams/group-hexagon.ts';
 
 /**
  * Draws a quorum rule as a hexagon with its occupied slots filled. If `slots` is empty, draws
@@ -15,23 +14,13 @@ export function drawQuorumRuleIcon(
   { x, y }: Point,
   r: number,
 ): void {
-  const { text, ghost } = pen.colors;
-  if (slots.length === 0) {
-    for (const dx of [-0.8, 0.1])
-      for (const dy of [-0.74, 0.04])
-        pen.rect(
-          `volume ${dx} ${dy}`,
-          'sector',
-          rect(x + dx * r, y + dy * r, r * 0.7, r * 0.7),
-          3,
-          {
-            fill: text,
-          },
-        );
-    return;
-  }
-  for (const slot of 'abcdef') {
-    const style = slots.includes(slot) ? { fill: text } : { stroke: ghost, width: 1, dash: [2, 3] };
-    pen.path(slot, 'sector', sectorPath(slot, ICON_SHAPE), [x, y, r / ICON_SHAPE.r], style);
-  }
+  const sectors = [...'abcdef'].map(
+    (slot) => ({ slot, appearance: slots.includes(slot) ? 'full' : 'empty' }) as const,
+  );
+  if (slots.length > 0) drawGroupHexagon(pen, { x, y, r }, sectors);
+  else
+    for (const [dx, dy] of cross([-0.8, 0.1], [-0.74, 0.04])) {
+      const box = rect(x + dx * r, y + dy * r, r * 0.7, r * 0.7);
+      pen.rect(`volume ${dx} ${dy}`, 'sector', box, 3, { fill: pen.colors.text });
+    }
 }

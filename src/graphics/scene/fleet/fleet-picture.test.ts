@@ -16,14 +16,17 @@ import { bootstrapVolume } from '../../../sim/database/volume.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import type { DisplayItem, Rect, TextItem } from '../drawing/display-list.ts';
-import { overlaps } from '../drawing/geometry.ts';
+import { contains, overlaps } from '../drawing/geometry.ts';
 import { sectorCenter } from '../drawing/hexagon.ts';
+import { hexagonHolePx } from '../lesson-diagrams/group-hexagon.ts';
 import { estimateTextWidth } from '../measure.testkit.ts';
+import { sceneColors } from '../theme/scene-colors.ts';
 import { buildFleetPicture } from './fleet-picture.ts';
-import { cellAtPoint, cellOfGroup, visibleCells } from './hex-grid.ts';
+import { cellAtPoint, cellOfGroup, sectorIndexAt, visibleCells } from './hex-grid.ts';
 import { type FleetDisplayOptions, fleetHexGrid, maxFleetZoom } from './layout.ts';
 import { formatPageCounts } from './page-owner-text.ts';
-import { DETAILED_HEXAGON, sectorIndexAt } from './shapes.ts';
+
+const SHAPE = { r: 90, hole: 0.5, gap: 0, pairGap: 0 };
 
 /** Returns the view of an idle cluster at `untilUs`, after applying the acts 1 ms apart. */
 function viewAfter(acts: readonly Act[] = [], untilUs: number = millis(50), groups = 4) {
@@ -102,7 +105,7 @@ describe('the hex grid', () => {
 
   it('maps a direction to its sector', () => {
     [...'abcdef'].forEach((slot, k) => {
-      const { x, y } = sectorCenter(slot, DETAILED_HEXAGON);
+      const { x, y } = sectorCenter(slot, SHAPE);
       expect(sectorIndexAt(x, y)).toBe(k);
     });
   });
@@ -145,21 +148,29 @@ describe("a group's hexagon", () => {
   );
 
   it('hatches exactly the segments that are down', () => {
-    const hatched = matchingIds(drawItems(degraded), /hatch/);
-    const down = degraded.statusCodes.filter(
-      (state) => state === slotStatusCode(SLOT_STATUSES.down),
-    ).length;
-    expect(hatched).toHaveLength(down);
-    expect(hatched).toContain('PG 0.hatch a');
-    expect(hatched).not.toContain('PG 0.hatch b');
+    const items = drawItems(degraded);
+    const dead = matchingIds(items, /dead\.name/);
+    expect(dead).toHaveLength(
+      degraded.statusCodes.filter((state) => state === slotStatusCode(SLOT_STATUSES.down)).length,
+    );
+    expect(dead).toContain('PG 0.dead.name a');
+    expect(dead).not.toContain('PG 0.dead.name b');
+    expect(matchingIds(items, /hatch/)).toEqual(
+      [0, 1, 2, 3].map((group) => `PG ${group}.dead.hatch`),
+    );
   });
 
   it('has a closed outline if writes continue and a broken one if they are blocked', () => {
     const items = drawItems(degraded);
     const blocked = [...degraded.writesOk.keys()].filter((group) => degraded.writesOk[group] === 0);
     expect(blocked.length).toBeGreaterThan(0);
-    expect(matchingIds(items, /\.open$/)).toEqual(blocked.map((group) => `PG ${group}.open`));
-    expect(matchingIds(items, /\.seal$/)).toHaveLength(degraded.groupCount - blocked.length);
+    expect(matchingIds(items, /\.outline$/)).toHaveLength(degraded.groupCount);
+    expect(
+      matchingIds(
+        items.filter((item) => 'dash' in item),
+        /\.outline$/,
+      ),
+    ).toEqual(blocked.map((group) => `PG ${group}.outline`));
   });
 
   it('outlines exactly the segments that a highlighted node holds', () => {
@@ -178,7 +189,7 @@ describe("a group's hexagon", () => {
   it('hit tests to a segment, described by its host and state, or to the group', () => {
     const picture = buildFleetPicture(degraded, displayOptions(), DEFAULT_SIZE, estimateTextWidth);
     const { x, y } = cellOfGroup(picture.layout.grid, 0);
-    const at = sectorCenter('a', { ...DETAILED_HEXAGON, r: picture.layout.grid.r });
+    const at = sectorCenter('a', { ...SHAPE, r: picture.layout.grid.r });
     const target = picture.hitTest?.(x + at.x, y + at.y);
     expect(target?.name).toMatch(
       /^PG 0, segment a on A1: down\. 3 of 6 segments are available, so writes are blocked\./,
@@ -188,7 +199,7 @@ describe("a group's hexagon", () => {
   });
 });
 
-describe('page stripes', () => {
+describe('page icons', () => {
   const pages = { pagesPerGroup: IDLE_CONFIG.pagesPerGroup };
   const start = bootstrapVolume(IDLE_CONFIG.volume, IDLE_CONFIG);
   /** The fixture adds a second database, which owns two table pages in each group. */
@@ -208,32 +219,17 @@ describe('page stripes', () => {
   });
   const size = { widthPx: 700, heightPx: 460 };
 
-  /** Parses an item's path data into one rectangle per stripe. */
-  function stripesOf(items: readonly DisplayItem[], id: string) {
-    const item = items.find((each) => each.id === id);
-    if (item?.kind !== 'path') throw new Error(`no ${id}`);
-    return [...item.d.matchAll(/M([\d.]+) ([\d.]+)h([\d.]+)v([\d.]+)/g)].map((found): Rect => {
-      const [x = 0, y = 0, w = 0, h = 0] = found.slice(1).map(Number);
-      return { x: item.x + x, y: item.y + y, w, h };
-    });
-  }
-
-  it('show every allocated page, with a different shape for each database', () => {
+  it('show every page, mark those of a second database, and have a key', () => {
     const items = drawItems(shared, {}, size);
-    for (let group = 0; group < shared.groupCount; group++) {
-      const groupPages = shared.pages(group)!;
-      const shop = stripesOf(items, `PG ${group}.pages of shop`);
-      const others = stripesOf(items, `PG ${group}.pages of crm`);
-      const system = stripesOf(items, `PG ${group}.pages of the system`);
-      expect(shop).toHaveLength(groupPages.databases[0]!.count);
-      expect(others).toHaveLength(2);
-      expect(system).toHaveLength(
-        groupPages.undo.length + groupPages.map.length + groupPages.catalogue.length,
-      );
-      expect(new Set([shop[0]!.h, others[0]!.h, system[0]!.h]).size).toBe(3);
-      const lefts = [...shop, ...others, ...system].map(({ x }) => x);
-      expect(new Set(lefts).size).toBe(groupPages.size - groupPages.free.length);
-    }
+    const { databases, free } = shared.pages(0)!;
+    expect(matchingIds(items, /^PG 0\.\w+-page-\d+$/)).toHaveLength(16);
+    expect(matchingIds(items, /^PG 0\.0-page-\d+$/)).toHaveLength(databases[0]!.count);
+    expect(matchingIds(items, /^PG 0\.free-page/)).toHaveLength(free.length);
+    expect(matchingIds(items, /^PG 0\..*owner$/)).toEqual([
+      'PG 0.1-page-14-owner',
+      'PG 0.1-page-15-owner',
+    ]);
+    expect(items.find(({ id }) => id === 'key-1-name')).toMatchObject({ text: 'crm' });
   });
 
   it.each([16, 31])('overlap no label or sector with %i pages per group', (pagesPerGroup) => {
@@ -243,66 +239,30 @@ describe('page stripes', () => {
     const fleet = fleetFromView(viewAfter([], millis(50), groups), (group) =>
       all.groupPages(group),
     );
-    for (const heightPx of [398, 425, 460, 540]) {
+    for (const heightPx of [240, 300, 398, 460, 540]) {
       const pictureSize = { widthPx: 700, heightPx };
-      const { grid } = buildFleetPicture(
-        fleet,
-        displayOptions(),
-        pictureSize,
-        estimateTextWidth,
-      ).layout;
       const items = drawItems(fleet, {}, pictureSize);
       expect(collisions(items)).toEqual([]);
-      const texts = items.filter((item): item is TextItem => item.kind === 'text').map(boxOf);
-      for (let group = 0; group < fleet.groupCount; group++) {
-        const { x, y } = cellOfGroup(grid, group);
-        const stripes = stripesOf(items, `PG ${group}.pages of shop`);
-        expect(stripes.length).toBeGreaterThan(0);
-        for (const stripe of stripes) {
-          expect(texts.filter((text) => overlaps(text, stripe))).toEqual([]);
-          // The stripe must be inside the hexagon's hole, whose upper sides have a slope of 1/√3.
-          const side = Math.max(x - stripe.x, stripe.x + stripe.w - x);
-          const hole = grid.r * (DETAILED_HEXAGON.r / 100) * DETAILED_HEXAGON.hole;
-          expect(y - stripe.y + side / Math.sqrt(3)).toBeLessThan(hole);
-        }
-      }
-    }
-  });
-
-  it.each([
-    [524, 290],
-    [524, 240],
-    [460, 300],
-  ])('overlap no label or sector in a %i × %i viewport', (widthPx, heightPx) => {
-    const pictureSize = { widthPx, heightPx };
-    const { grid } = buildFleetPicture(
-      shared,
-      displayOptions(),
-      pictureSize,
-      estimateTextWidth,
-    ).layout;
-    expect(grid.r).toBeLessThan(104);
-    const items = drawItems(shared, {}, pictureSize);
-    expect(collisions(items)).toEqual([]);
-    const texts = items.filter((item): item is TextItem => item.kind === 'text').map(boxOf);
-    for (let group = 0; group < shared.groupCount; group++) {
-      const { x, y } = cellOfGroup(grid, group);
-      const stripes = ['shop', 'crm'].flatMap((name) =>
-        stripesOf(items, `PG ${group}.pages of ${name}`),
+      const texts = items.filter((item) => item.kind === 'text').map(boxOf);
+      const cell = cellOfGroup(fleetHexGrid(groups, pictureSize), 0);
+      const points = items.flatMap((item) =>
+        item.kind === 'poly' && item.of === 'PG 0' ? item.points : [],
       );
-      for (const stripe of stripes) {
-        expect(texts.filter((text) => overlaps(text, stripe))).toEqual([]);
-        const side = Math.max(x - stripe.x, stripe.x + stripe.w - x);
-        const hole = grid.r * (DETAILED_HEXAGON.r / 100) * DETAILED_HEXAGON.hole;
-        expect(y - stripe.y + side / Math.sqrt(3)).toBeLessThan(hole);
+      expect(points.length).toBeGreaterThan(0);
+      for (let k = 0; k < points.length; k += 2) {
+        const corner = { x: points[k]!, y: points[k + 1]! };
+        expect(texts.filter((text) => contains(text, corner))).toEqual([]);
+        expect(Math.hypot(corner.x - cell.x, corner.y - cell.y)).toBeLessThan(
+          hexagonHolePx(cell.r),
+        );
       }
     }
   });
 
   it('are omitted if they do not fit or if page owners are unknown', () => {
     const small = { widthPx: 366, heightPx: 200 };
-    expect(matchingIds(drawItems(shared, {}, small), /pages of/)).toEqual([]);
-    expect(matchingIds(drawItems(fleetFromView(viewAfter()), {}, size), /pages of/)).toEqual([]);
+    expect(matchingIds(drawItems(shared, {}, small), /-page-/)).toEqual([]);
+    expect(matchingIds(drawItems(fleetFromView(viewAfter()), {}, size), /-page-/)).toEqual([]);
   });
 
   it('have a text description', () => {
@@ -315,9 +275,7 @@ describe('page stripes', () => {
     );
     const fifth = { ...crm(0), database: 'hr', index: 4 };
     const many = { ...shared.pages(0)!, databases: [...databases, fifth] };
-    expect(formatPageCounts(many)).toContain(
-      '2 crm, 2 hr (database 5, same stripes as database 1), ',
-    );
+    expect(formatPageCounts(many)).toContain('2 crm, 2 hr (database 5, same icon as database 1), ');
     expect(formatPageCounts(shared.pages(0)!)).toBe(
       `${shop} shop, 2 crm, 5 system, ${free.length} free`,
     );
@@ -344,16 +302,27 @@ describe('the number of display items', () => {
 });
 
 describe('a fleet drawn as a texture', () => {
-  it('draws each degraded group of a row at its own position', () => {
-    const fleet = extrapolateFleet(viewAfter(), 6_400);
-    // Every fifth group loses the same slot, so each row has several identical outliers.
-    for (let group = 0; group < fleet.groupCount; group += 5)
-      fleet.reachableMasks[group] = 0b111110;
-    const rows = drawItems(fleet).flatMap((item) =>
-      item.kind === 'path' && item.id.startsWith('odd') ? [item.d.split('M').slice(1)] : [],
+  it('gives each blocked group its own bar and ring, and enlarges the worst group', () => {
+    const fleet = extrapolateFleet(
+      viewAfter([
+        { op: 'crash-zone', az: 'C' },
+        { op: 'crash', target: 'A1' },
+      ]),
+      6_400,
     );
-    expect(Math.max(...rows.map((outlines) => outlines.length))).toBeGreaterThan(6);
-    for (const outlines of rows) expect(new Set(outlines).size).toBe(outlines.length);
+    const items = drawItems(fleet);
+    const grid = fleetHexGrid(6_400, DEFAULT_SIZE);
+    const redBars = items
+      .filter((item) => item.kind === 'rect')
+      .filter(({ fill }) => fill === sceneColors('dark').fail);
+    const groups = [...fleet.writesOk.keys()];
+    const blocked = groups.filter((group) => !fleet.writesOk[group]);
+    expect(
+      groups.filter((group) => redBars.some((bar) => contains(bar, cellOfGroup(grid, group)))),
+    ).toEqual(blocked);
+    expect(matchingIds(items, /^blocked/)).toHaveLength(blocked.length);
+    expect(items.find(({ id }) => id === 'worst.count')).toMatchObject({ text: '3 up' });
+    expect(items.find(({ id }) => id === 'worst.counted')).toMatchObject({ text: 'worst PG' });
   });
 });
 
@@ -370,9 +339,6 @@ describe('the placement matrix', () => {
     );
     const box = items.find(({ id }) => id === 'copy 3 c');
     if (box?.kind !== 'rect') throw new Error('no such place');
-    expect(picture.cursorAt(box.x + box.w / 2, box.y + box.h / 2)).toEqual({
-      group: 3,
-      slotIndex: 2,
-    });
+    expect(picture.hitTest?.(box.x + box.w / 2, box.y + box.h / 2)?.id).toBe('3/2');
   });
 });

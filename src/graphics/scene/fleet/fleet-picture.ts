@@ -3,17 +3,19 @@
  * (SIGMOD'17 §2.2). Groups beyond those that are simulated are extrapolated.
  *
  * `layout.ts` fits a hex grid to the viewport and picks a level of detail from the cell radius.
- * `hexagons.ts` draws large cells individually, `texture.ts` draws thousands of tiny cells with few
- * items, and `summary.ts` adds a hexagon that summarizes a large fleet. `matrix.ts` draws the
- * alternative node-by-group view, and `fleet-text.ts` provides the descriptions.
+ * `hexagons.ts` draws large cells individually, and `texture.ts` thousands of tiny ones with few
+ * items. `matrix.ts` draws the node-by-group view, and `fleet-text.ts` provides the descriptions.
  */
 import type { StorageFleet } from '../../../analysis/history/fleet/fleet.ts';
 import type { MeasureText } from '../drawing/display-list.ts';
-import { Pen } from '../drawing/pen.ts';
+import { rect } from '../drawing/geometry.ts';
+import { createSceneLayers } from '../drawing/layers.ts';
+import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, PictureSize } from '../drawing/picture.ts';
-import { describeFleet, describeGroup, describeSegment } from './fleet-text.ts';
-import { cellAtPoint } from './hex-grid.ts';
-import { drawGroupHexagons } from './hexagons.ts';
+import { hexagonHolePx } from '../lesson-diagrams/group-hexagon.ts';
+import { describeCursor, describeFleet } from './fleet-text.ts';
+import { cellAtPoint, sectorIndexAt, visibleCells } from './hex-grid.ts';
+import { drawGroupHexagons, drawWorstGroup } from './hexagons.ts';
 import { drawFleetHighlights } from './highlights.ts';
 import {
   type FleetCursor,
@@ -22,15 +24,11 @@ import {
   layoutFleet,
 } from './layout.ts';
 import { drawPlacementMatrix, matrixCursorAt } from './matrix.ts';
-import { DETAILED_HEXAGON, sectorIndexAt } from './shapes.ts';
-import { drawFleetSummary } from './summary.ts';
 import { drawFleetTexture } from './texture.ts';
 
 export interface FleetPicture extends Picture {
   readonly layout: FleetLayout;
   readonly description: string;
-  /** Returns the group and slot at a point, or null if there is none. */
-  cursorAt(px: number, py: number): FleetCursor | null;
 }
 
 /**
@@ -44,32 +42,28 @@ export function buildFleetPicture(
   measure: MeasureText,
 ): FleetPicture {
   const layout = layoutFleet(fleet, options, size);
-  const pen = new Pen(layout.colors, measure);
-  const front = new Pen(layout.colors, measure);
+  const {
+    actors: pen,
+    front,
+    scene,
+  } = createSceneLayers({ ...size, theme: options.theme, measure });
   const asMatrix = options.form === 'matrix';
   if (asMatrix) drawPlacementMatrix(pen, layout);
-  else if (layout.detail === 'texture') drawFleetTexture(pen, layout);
-  else drawGroupHexagons(pen, layout);
-  if (!asMatrix) {
-    pen.withOwner('sum', 1, () => drawFleetSummary(pen, layout));
-    drawFleetHighlights(front, layout);
+  else {
+    const cells = visibleCells(layout.grid, size.widthPx, size.heightPx);
+    if (layout.isTexture) drawFleetTexture(pen, layout, cells);
+    else drawGroupHexagons(pen, layout, cells);
+    pen.withOwner('worst', 1, () => drawWorstGroup(pen, layout));
+    drawFleetHighlights(front, layout, cells);
   }
   if (fleet.extrapolated) drawExtrapolatedBadge(front, size);
-  const cursorAt = (px: number, py: number): FleetCursor | null =>
-    asMatrix ? matrixCursorAt(layout, px, py) : gridCursorAt(layout, px, py);
   const hitTest = (px: number, py: number): HitTarget | null => {
-    const cursor = cursorAt(px, py);
-    return cursor && cursorHitTarget(layout, cursor, px, py);
+    const cursor = asMatrix ? matrixCursorAt(layout, px, py) : gridCursorAt(layout, px, py);
+    if (!cursor) return null;
+    const [id, name] = [`${cursor.group}/${cursor.slotIndex ?? ''}`, describeCursor(fleet, cursor)];
+    return { id, name, entity: entityAtCursor(fleet, cursor), ...rect(px, py, 1, 1) };
   };
-  const scene = {
-    width: size.widthPx,
-    height: size.heightPx,
-    background: layout.colors.stage,
-    ground: [],
-    actors: pen.items,
-    front: front.items,
-  };
-  return { scene, hitTargets: [], layout, description: describeFleet(fleet), cursorAt, hitTest };
+  return { scene, hitTargets: [], layout, description: describeFleet(fleet), hitTest };
 }
 
 /**
@@ -84,36 +78,17 @@ function drawExtrapolatedBadge(pen: Pen, { heightPx }: PictureSize): void {
   pen.text('extrapolated', 'extrapolated', 16, heightPx - 5, { face: 'name', fill: warnText });
 }
 
-function gridCursorAt({ grid, detail }: FleetLayout, px: number, py: number): FleetCursor | null {
+function gridCursorAt(
+  { grid, isTexture }: FleetLayout,
+  px: number,
+  py: number,
+): FleetCursor | null {
   const cell = cellAtPoint(grid, px, py);
   if (cell === null) return null;
   const [dx, dy] = [px - cell.x, py - cell.y];
-  const inHole = dx * dx + dy * dy < (grid.r * DETAILED_HEXAGON.hole * 0.85) ** 2;
-  const slotIndex = detail === 'texture' || inHole ? null : sectorIndexAt(dx, dy);
+  const inHole = Math.hypot(dx, dy) < hexagonHolePx(cell.r);
+  const slotIndex = isTexture || inHole ? null : sectorIndexAt(dx, dy);
   return { group: cell.group, slotIndex };
-}
-
-/** Returns a hit target that describes and selects the group or segment at the cursor. */
-function cursorHitTarget(
-  layout: FleetLayout,
-  cursor: FleetCursor,
-  px: number,
-  py: number,
-): HitTarget {
-  const { fleet } = layout;
-  const segment =
-    cursor.slotIndex === null ? null : fleet.segmentAt(cursor.group, cursor.slotIndex);
-  return {
-    id: `${cursor.group}/${cursor.slotIndex ?? ''}`,
-    name: segment
-      ? describeSegment(fleet, cursor.group, segment)
-      : describeGroup(fleet, cursor.group),
-    entity: entityAtCursor(fleet, cursor),
-    x: px,
-    y: py,
-    w: 1,
-    h: 1,
-  };
 }
 
 /** Parses the ID of a fleet hit target into its group and slot. */

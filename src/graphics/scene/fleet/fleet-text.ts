@@ -7,7 +7,8 @@ import {
   plural,
   spellNumber,
 } from '../../../text/format.ts';
-
+import type { FleetCursor } from './layout.ts';
+import { isDegraded } from './layout.ts';
 import { describePageOwners } from './page-owner-text.ts';
 
 /** The effect of each health level on reads and writes, in the order of `HEALTH_LEVELS`. */
@@ -51,7 +52,7 @@ function countMembers(fleet: StorageFleet, group: number): number {
 }
 
 /** Describes a segment's state, followed by its group's health and progress. */
-export function describeSegment(fleet: StorageFleet, group: number, segment: FleetSegment): string {
+function describeSegment(fleet: StorageFleet, group: number, segment: FleetSegment): string {
   return `PG ${group}, segment ${segment.slot} on ${segment.host.id}: ${describeSegmentState(fleet, group, segment)}. ${describeGroupHealth(fleet, group)} ${describeGroupProgress(fleet, group)}`;
 }
 
@@ -96,7 +97,6 @@ export function describeNodeLoss(
     : `${name} (${segmentsText}): ${downReason}. Now ${remainder}.`;
 }
 
-const FULL_HEALTH = HEALTH_LABELS.length - 1;
 const descriptionCache = new WeakMap<StorageFleet, string>();
 
 /**
@@ -136,7 +136,7 @@ function describeUnavailableNodes({ hosts, extrapolated }: StorageFleet): string
 }
 
 function describeAffectedGroups(fleet: StorageFleet): string {
-  const { groupCount, writesOk, health } = fleet;
+  const { groupCount, writesOk } = fleet;
   const count = (predicate: (group: number) => boolean): number =>
     writesOk.reduce((sum, _, group) => sum + Number(predicate(group)), 0);
   const subject = (part: number): string => {
@@ -150,9 +150,14 @@ function describeAffectedGroups(fleet: StorageFleet): string {
   const repairing = count((group) => fleet.repairingMasks[group] !== 0);
   if (repairing > 0)
     return `${subject(repairing)} ${plural(repairing, 'is', 'are')} being repaired.`;
-  const degraded = count((group) => health[group] !== FULL_HEALTH);
+  const degraded = count((group) => isDegraded(fleet, group));
   if (degraded === 0) return `${subject(groupCount)} ${plural(groupCount, 'is', 'are')} healthy.`;
   if (degraded === groupCount)
     return `${subject(groupCount)} ${plural(groupCount, 'keeps its', 'keep their')} write quorum.`;
   return `${subject(degraded)} ${plural(degraded, 'is', 'are')} degraded, but writes continue.`;
 }
+
+export const describeCursor = (fleet: StorageFleet, { group, slotIndex }: FleetCursor): string => {
+  const segment = slotIndex === null ? null : fleet.segmentAt(group, slotIndex);
+  return segment ? describeSegment(fleet, group, segment) : describeGroup(fleet, group);
+};

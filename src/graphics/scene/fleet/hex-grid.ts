@@ -1,6 +1,8 @@
+import { range } from 'd3-array';
 import type { Rect } from '../drawing/display-list.ts';
-
-export const SQRT_3 = Math.sqrt(3);
+import { clamp } from '../drawing/geometry.ts';
+import type { Hexagon } from '../lesson-diagrams/group-hexagon.ts';
+import { CELL_FILL_RATIO, SQRT_3 } from '../lesson-diagrams/honeycomb.ts';
 
 /** A grid of pointy-top hexagons in which every other row is offset by half a cell. */
 export interface HexGrid {
@@ -20,7 +22,7 @@ export interface HexGrid {
     readonly cellOfGroup: Int32Array;
     readonly groupOfCell: Int32Array;
     /** The empty hexagonal area at the center of the grid, before the camera transform. */
-    readonly centerHole: { readonly x: number; readonly y: number; readonly r: number };
+    readonly centerHole: Hexagon;
   };
 }
 
@@ -71,45 +73,32 @@ export const cellX = (grid: HexGrid, row: number, column: number): number =>
   grid.x + SQRT_3 * grid.r * (column + (row % 2) / 2);
 export const cellY = (grid: HexGrid, row: number): number => grid.y + 1.5 * grid.r * row;
 
-export interface HexCell {
+/** The hexagon of a group, which is slightly smaller than its cell. */
+export interface HexCell extends Hexagon {
   readonly group: number;
-  readonly x: number;
-  readonly y: number;
 }
 
 export function cellOfGroup(grid: HexGrid, group: number): HexCell {
   const cell = grid.placement?.cellOfGroup[group] ?? group;
   const row = Math.floor(cell / grid.columns);
-  return { group, x: cellX(grid, row, cell % grid.columns), y: cellY(grid, row) };
-}
-
-/** A range of rows and columns. `toRow` and `toColumn` are exclusive. */
-export interface CellRange {
-  readonly fromRow: number;
-  readonly toRow: number;
-  readonly fromColumn: number;
-  readonly toColumn: number;
-}
-
-export function visibleCellRange(grid: HexGrid, w: number, h: number): CellRange {
-  const [across, down] = [SQRT_3 * grid.r, 1.5 * grid.r];
-  const clampIndex = (value: number, max: number): number => Math.max(0, Math.min(max, value));
   return {
-    fromRow: clampIndex(Math.ceil((-grid.r - grid.y) / down), grid.rows),
-    toRow: clampIndex(Math.floor((h + grid.r - grid.y) / down) + 1, grid.rows),
-    fromColumn: clampIndex(Math.floor((-grid.x - across) / across), grid.columns),
-    toColumn: clampIndex(Math.floor((w + across / 2 - grid.x) / across) + 1, grid.columns),
+    group,
+    x: cellX(grid, row, cell % grid.columns),
+    y: cellY(grid, row),
+    r: grid.r * CELL_FILL_RATIO,
   };
 }
 
-/** Returns the cells that are at least partly inside a `w` × `h` viewport. */
+/** Returns the cells that are at least partly inside a `w` × `h` viewport, row by row. */
 export function visibleCells(grid: HexGrid, w: number, h: number): readonly HexCell[] {
-  const { fromRow, toRow, fromColumn, toColumn } = visibleCellRange(grid, w, h);
+  const span = (first: number, pitch: number, px: number, count: number) =>
+    range(clamp(Math.floor(-first / pitch), 0, count), clamp((px - first) / pitch + 0.7, 0, count));
+  const columns = span(grid.x, SQRT_3 * grid.r, w, grid.columns);
   const cells: HexCell[] = [];
-  for (let row = fromRow; row < toRow; row++)
-    for (let column = fromColumn; column < toColumn; column++) {
+  for (const row of span(grid.y, 1.5 * grid.r, h, grid.rows))
+    for (const column of columns) {
       const group = groupAtCell(grid, row, column);
-      if (group >= 0) cells.push({ group, x: cellX(grid, row, column), y: cellY(grid, row) });
+      if (group >= 0) cells.push(cellOfGroup(grid, group));
     }
   return cells;
 }
@@ -125,9 +114,16 @@ export function cellAtPoint(grid: HexGrid, px: number, py: number): HexCell | nu
     const column = Math.round((px - shift) / (SQRT_3 * grid.r));
     const group = groupAtCell(grid, row, column);
     if (group < 0) continue;
-    const cell = { group, x: cellX(grid, row, column), y: cellY(grid, row) };
+    const cell = cellOfGroup(grid, group);
     const distance = (cell.x - px) ** 2 + (cell.y - py) ** 2;
     if (distance < bestDistance) [best, bestDistance] = [cell, distance];
   }
   return best;
+}
+
+/** Returns the index of the sector in the direction (`dx`, `dy`) from the hexagon's center. */
+export function sectorIndexAt(dx: number, dy: number): number {
+  const clockwise = (Math.atan2(dx, -dy) * 180) / Math.PI;
+  // Slots run counterclockwise from the top.
+  return Math.floor(((((360 - clockwise) % 360) + 360) % 360) / 60);
 }

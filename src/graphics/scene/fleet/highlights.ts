@@ -1,17 +1,18 @@
+import { clamp } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { drawHexagonPath } from '../lesson-diagrams/group-hexagon.ts';
 import { cellOfGroup, type HexCell } from './hex-grid.ts';
 import type { FleetCursor, FleetLayout } from './layout.ts';
-import {
-  CLOSED_OUTLINE_PATH,
-  COMPACT_HEXAGON,
-  DETAILED_HEXAGON,
-  sectorsPath,
-  UNIT_RADIUS,
-} from './shapes.ts';
+
+const SLOTS = [...'abcdef'];
 
 /** Draws the hover, selection and cursor outlines on top of the hexagons. */
-export function drawFleetHighlights(pen: Pen, layout: FleetLayout): void {
-  drawBlastRadius(pen, layout);
+export function drawFleetHighlights(
+  pen: Pen,
+  layout: FleetLayout,
+  cells: readonly HexCell[],
+): void {
+  if (layout.options.hosts.size > 0) drawBlastRadius(pen, layout, cells);
   const { selected, cursor } = layout.options;
   if (selected?.kind === 'group')
     drawFocusOutline(pen, layout, 'selected', { group: Number(selected.id), slotIndex: null });
@@ -33,43 +34,17 @@ function cursorOfSegment({ fleet }: FleetLayout, id: string): FleetCursor | null
  * Outlines every segment on the highlighted storage nodes. If the sectors are too small to see,
  * outlines their groups instead.
  */
-function drawBlastRadius(pen: Pen, layout: FleetLayout): void {
-  const { options, detail } = layout;
-  if (options.hosts.size === 0) return;
-  for (const [group, mask] of hostedSlotMasks(layout)) {
-    const cell = cellOfGroup(layout.grid, group);
-    if (!isCellVisible(layout, cell)) continue;
-    const at = [cell.x, cell.y, layout.grid.r / UNIT_RADIUS] as const;
-    const d =
-      detail === 'texture' ? CLOSED_OUTLINE_PATH : sectorsPath(mask, SHAPE_BY_DETAIL[detail]);
-    pen.path(`carried ${group}`, 'frame', d, at, {
-      stroke: pen.colors.text,
-      width: STROKE_WIDTH_BY_DETAIL[detail],
-    });
+function drawBlastRadius(pen: Pen, layout: FleetLayout, cells: readonly HexCell[]): void {
+  const { fleet, options, isTexture, grid } = layout;
+  const style = { stroke: pen.colors.selected, width: clamp(grid.r / 10, 1.25, 4) };
+  for (const cell of cells) {
+    const slots = SLOTS.filter((_, k) =>
+      options.hosts.has(fleet.segmentAt(cell.group, k)?.host.id ?? ''),
+    );
+    if (slots.length > 0)
+      drawHexagonPath(pen, `carried ${cell.group}`, cell, isTexture ? null : slots, style);
   }
 }
-
-const SHAPE_BY_DETAIL = {
-  names: DETAILED_HEXAGON,
-  count: COMPACT_HEXAGON,
-  texture: COMPACT_HEXAGON,
-} as const;
-const STROKE_WIDTH_BY_DETAIL = { names: 3, count: 2, texture: 1.25 } as const;
-
-/** Returns, for each group, a bitmask of the slots that the highlighted storage nodes hold. */
-function hostedSlotMasks({ fleet, options }: FleetLayout): ReadonlyMap<number, number> {
-  const isHighlighted = Uint8Array.from(fleet.hosts, ({ id }) => (options.hosts.has(id) ? 1 : 0));
-  const masks = new Map<number, number>();
-  for (let at = 0; at < fleet.hostIndexes.length; at++) {
-    if (fleet.statusCodes[at] === 0 || isHighlighted[fleet.hostIndexes[at] ?? 0] === 0) continue;
-    const group = Math.floor(at / 6);
-    masks.set(group, (masks.get(group) ?? 0) | (1 << (at % 6)));
-  }
-  return masks;
-}
-
-const isCellVisible = ({ size, grid: { r } }: FleetLayout, { x, y }: HexCell): boolean =>
-  x > -r && x < size.widthPx + r && y > -r && y < size.heightPx + r;
 
 function drawFocusOutline(
   pen: Pen,
@@ -77,14 +52,10 @@ function drawFocusOutline(
   name: 'selected' | 'cursor',
   { group, slotIndex }: FleetCursor,
 ): void {
-  const { grid, detail, fleet } = layout;
+  const { grid, isTexture, fleet } = layout;
   if (group >= fleet.groupCount) return;
   const cell = cellOfGroup(grid, group);
   const stroke = name === 'cursor' ? pen.colors.focus : pen.colors.selected;
-  const at = [cell.x, cell.y, Math.max(grid.r, 6) / UNIT_RADIUS] as const;
-  const isWholeGroup = slotIndex === null || detail === 'texture';
-  const d = isWholeGroup
-    ? CLOSED_OUTLINE_PATH
-    : sectorsPath(1 << slotIndex, SHAPE_BY_DETAIL[detail]);
-  pen.path(name, 'frame', d, at, { stroke, width: 2.5 });
+  const slots = slotIndex === null || isTexture ? null : SLOTS.slice(slotIndex, slotIndex + 1);
+  drawHexagonPath(pen, name, { ...cell, r: Math.max(cell.r, 6) }, slots, { stroke, width: 3 });
 }

@@ -1,7 +1,8 @@
 import type { StorageFleet } from '../../../analysis/history/fleet/fleet.ts';
 import { rect } from '../drawing/geometry.ts';
+import { createMemo } from '../drawing/memo.ts';
 import type { PictureSize } from '../drawing/picture.ts';
-import { mixColors } from '../theme/color.ts';
+import { PAGE_KEY_HEIGHT_PX } from '../lesson-diagrams/group-pages.ts';
 import type { Theme } from '../theme/palettes.ts';
 import { type SceneColors, sceneColors } from '../theme/scene-colors.ts';
 import { applyCamera, fitHexGrid, type HexGrid } from './hex-grid.ts';
@@ -24,46 +25,27 @@ export interface FleetDisplayOptions {
   readonly selected: { readonly kind: string; readonly id: string } | null;
 }
 
-/** The level of detail of a hexagon, which depends on its radius. */
-type CellDetail = 'texture' | 'count' | 'names';
-
-const COUNT_MIN_RADIUS = 15;
-const NAMES_MIN_RADIUS = 48;
+/** Smaller cells are drawn as a texture, without sectors. */
+const MIN_SECTORS_RADIUS = 15;
 /** Larger hexagons would not be any easier to read. */
 const MAX_CELL_RADIUS = 190;
 const MARGIN_PX = 16;
 
-const detailForRadius = (r: number): CellDetail =>
-  r < COUNT_MIN_RADIUS ? 'texture' : r < NAMES_MIN_RADIUS ? 'count' : 'names';
-
 /** With more groups than this, the grid is arranged around a large summary hexagon. */
 const SUMMARY_THRESHOLD = 256;
 
-/**
- * The most recently computed grid. Cached because placing thousands of groups takes longer than a
- * frame.
- */
-let cachedGrid: { readonly key: string; readonly grid: HexGrid } | null = null;
+/** Placing thousands of groups takes longer than a frame. */
+const cachedGrid = createMemo<HexGrid>();
 
 /** Returns the hex grid that fits the fleet into the picture, before the camera transform. */
-export function fleetHexGrid(groupCount: number, { widthPx, heightPx }: PictureSize): HexGrid {
-  const key = `${groupCount} ${widthPx} ${heightPx}`;
-  const bounds = rect(
-    MARGIN_PX,
-    MARGIN_PX,
-    Math.max(MARGIN_PX, widthPx - 2 * MARGIN_PX),
-    Math.max(MARGIN_PX, heightPx - 2 * MARGIN_PX),
-  );
-  if (cachedGrid?.key !== key)
-    cachedGrid = {
-      key,
-      grid:
-        groupCount > SUMMARY_THRESHOLD
-          ? fitHexGridAroundHole(groupCount, bounds)
-          : fitHexGrid(groupCount, bounds, MAX_CELL_RADIUS),
-    };
-  return cachedGrid.grid;
-}
+export const fleetHexGrid = (groupCount: number, { widthPx, heightPx }: PictureSize): HexGrid =>
+  cachedGrid([groupCount, widthPx, heightPx], () => {
+    const [w, h] = [widthPx - 2 * MARGIN_PX, heightPx - PAGE_KEY_HEIGHT_PX - MARGIN_PX / 2];
+    const bounds = rect(MARGIN_PX, MARGIN_PX / 2, Math.max(MARGIN_PX, w), Math.max(MARGIN_PX, h));
+    return groupCount > SUMMARY_THRESHOLD
+      ? fitHexGridAroundHole(groupCount, bounds)
+      : fitHexGrid(groupCount, bounds, MAX_CELL_RADIUS);
+  });
 
 /**
  * Returns the maximum zoom factor, which is large enough for the hexagons to show their host names.
@@ -77,8 +59,7 @@ export interface FleetLayout {
   readonly size: PictureSize;
   readonly colors: SceneColors;
   readonly grid: HexGrid;
-  readonly detail: CellDetail;
-  readonly healthColors: HealthColors;
+  readonly isTexture: boolean;
 }
 
 export function layoutFleet(
@@ -88,37 +69,12 @@ export function layoutFleet(
 ): FleetLayout {
   const colors = sceneColors(options.theme);
   const grid = applyCamera(fleetHexGrid(fleet.groupCount, size), options.camera);
-  return {
-    fleet,
-    options,
-    size,
-    colors,
-    grid,
-    detail: detailForRadius(grid.r),
-    healthColors: healthColorsOf(colors),
-  };
+  return { fleet, options, size, colors, grid, isTexture: grid.r < MIN_SECTORS_RADIUS };
 }
 
-/**
- * A group's colors by health level: pale if it is healthy, the text color if it lacks a segment,
- * and red if its writes are blocked.
- */
-export interface HealthColors {
-  /** The fill of reachable sectors. Each array is in the order of `HEALTH_LEVELS`, worst first. */
-  readonly fill: readonly string[];
-  /** The fill of sectors that are labeled with host names. */
-  readonly labeledFill: readonly string[];
-  readonly outline: readonly string[];
-  readonly text: readonly string[];
-}
+/** The index of `complete` in `HEALTH_LEVELS`. */
+const FULL_HEALTH = 4;
 
-export function healthColorsOf(colors: SceneColors): HealthColors {
-  const { fail, failStroke, failText, text, lineStrong, raised, wire, muted } = colors;
-  const red = mixColors(fail, colors.stage, colors.dark ? 0.55 : 0.72);
-  return {
-    fill: [fail, fail, text, text, wire],
-    labeledFill: [red, red, text, text, raised],
-    outline: [failStroke, failStroke, lineStrong, lineStrong, colors.ghost],
-    text: [failText, failText, text, text, muted],
-  };
-}
+/** True if the group lacks a segment. */
+export const isDegraded = ({ health }: StorageFleet, group: number): boolean =>
+  health[group] !== FULL_HEALTH;

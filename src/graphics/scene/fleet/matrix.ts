@@ -1,4 +1,7 @@
+import { center, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { sectorStyles } from '../lesson-diagrams/group-hexagon.ts';
+import { appearanceOf } from './hexagons.ts';
 import type { FleetCursor, FleetLayout } from './layout.ts';
 
 /** More groups than this do not fit side by side. */
@@ -47,8 +50,12 @@ export function drawPlacementMatrix(pen: Pen, layout: FleetLayout): void {
     if (marked) pen.rect(`marked ${host.id}`, 'frame', box, 3, { stroke: colors.text, width: 2 });
   });
   drawColumnHeaders(pen, layout, grid);
-  for (let group = 0; group < fleet.groupCount; group++)
+  for (let group = 0; group < fleet.groupCount; group++) {
+    const column = rect(left + group * columnPx, top, columnPx, rowPx * fleet.hosts.length);
+    if (!fleet.writesOk[group])
+      pen.rect(`blocked ${group}`, 'state', column, 0, { fill: colors.fail }, 0.25);
     for (let k = 0; k < 6; k++) drawSegmentCell(pen, layout, grid, group, k);
+  }
   drawMatrixCursor(pen, layout, grid);
 }
 
@@ -82,7 +89,7 @@ function drawSegmentCell(
   group: number,
   k: number,
 ): void {
-  const { fleet, healthColors, colors } = layout;
+  const { fleet, colors } = layout;
   const segment = fleet.segmentAt(group, k);
   if (segment === null) return;
   const { columnPx, rowPx, left, top } = grid;
@@ -94,28 +101,15 @@ function drawSegmentCell(
     w: columnPx - 2 * gap,
     h: rowPx - 2 * Math.min(4, gap + 1),
   };
-  const health = fleet.health[group] ?? 0;
-  const isReachable = (((fleet.reachableMasks[group] ?? 0) >> k) & 1) === 1;
-  const style = isReachable
-    ? {
-        fill: healthColors.fill[health] ?? '',
-        stroke: healthColors.outline[health] ?? '',
-        width: 1,
-      }
-    : { fill: colors.stage, stroke: colors.failStroke, width: 1.25, dash: [3, 2] };
+  const { text, ...style } = sectorStyles(colors)[appearanceOf(fleet, group, segment.status)];
   pen.rect(`copy ${group} ${segment.slot}`, 'chip', box, Math.min(4, columnPx / 6), style);
   if (columnPx < 14 || rowPx < 14) return;
-  pen.text(
-    `slot ${group} ${segment.slot}`,
-    segment.slot,
-    box.x + box.w / 2,
-    box.y + box.h / 2 + 4,
-    {
-      face: 'caption',
-      fill: isReachable ? colors.text : colors.failText,
-      align: 'center',
-    },
-  );
+  const { x, y } = center(box);
+  pen.text(`slot ${group} ${k}`, segment.slot, x, y + 4, {
+    face: 'caption',
+    fill: text,
+    align: 'center',
+  });
 }
 
 function drawMatrixCursor(

@@ -1,19 +1,19 @@
 import type { GroupPages } from '../../../analysis/history/fleet/page-owners.ts';
-import { STRIPE_PATTERN_COUNT } from './stripes.ts';
+import { DATABASE_MARK_COUNT } from '../lesson-diagrams/group-pages.ts';
 
 const formatDatabasePageCounts = ({ databases }: GroupPages): string =>
   databases
-    .map(({ database, count, index }) => `${count} ${database}${sharedStripeNote(index)}`)
+    .map(({ database, count, index }) => `${count} ${database}${sharedIconNote(index)}`)
     .join(', ') || '0 user';
 
 /**
- * Returns a note for a database whose stripe pattern repeats that of an earlier database, or else
+ * Returns a note for a database whose page icon repeats that of an earlier database, or else
  * an empty string.
  */
-const sharedStripeNote = (databaseIndex: number): string =>
-  databaseIndex < STRIPE_PATTERN_COUNT
+const sharedIconNote = (databaseIndex: number): string =>
+  databaseIndex < DATABASE_MARK_COUNT
     ? ''
-    : ` (database ${databaseIndex + 1}, same stripes as database ${(databaseIndex % STRIPE_PATTERN_COUNT) + 1})`;
+    : ` (database ${databaseIndex + 1}, same icon as database ${(databaseIndex % DATABASE_MARK_COUNT) + 1})`;
 
 const countSystemPages = ({ undo, catalogue: catalog, map }: GroupPages): number =>
   undo.length + catalog.length + map.length;

@@ -1,6 +1,7 @@
 import { range, sort } from 'd3-array';
 import type { Rect } from '../drawing/display-list.ts';
-import { cellX, cellY, fitHexGrid, type HexGrid, SQRT_3 } from './hex-grid.ts';
+import { SQRT_3 } from '../lesson-diagrams/honeycomb.ts';
+import { cellX, cellY, fitHexGrid, type HexGrid } from './hex-grid.ts';
 
 /**
  * Returns the radius of the pointy-top hexagon that is centered on the origin and passes through

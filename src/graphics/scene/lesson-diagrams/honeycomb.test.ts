@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { encloses, rect } from '../drawing/geometry.ts';
+import { hexagonRect } from './group-hexagon.ts';
 import { layoutHoneycomb } from './honeycomb.ts';
-import { hexagonRect } from './segments.ts';
 
 it.each([rect(0, 72, 1_440, 540), rect(0, 56, 390, 410), rect(0, 56, 320, 100)])(
   'gives any number of groups their own cells of equal size in $w × $h',

@@ -1,9 +1,13 @@
 import { range, sort } from 'd3-array';
-import type { Rect } from '../drawing/display-list.ts';
-import { center } from '../drawing/geometry.ts';
-import { SQRT_3 } from '../fleet/hex-grid.ts';
-import type { Hexagon } from './segments.ts';
+import type { PaintStyle, Rect } from '../drawing/display-list.ts';
+import { center, polygonPath } from '../drawing/geometry.ts';
+import { hexagonCorners } from '../drawing/hexagon.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { Hexagon } from './group-hexagon.ts';
 
+export const SQRT_3 = Math.sqrt(3);
+/** The radius of a group's hexagon, as a fraction of its cell's radius. */
+export const CELL_FILL_RATIO = 0.94;
 /** Cells shrink in large steps, so that a growing volume rarely changes its layout. */
 const SHRINK_FACTOR = 0.75;
 
@@ -31,4 +35,17 @@ export function layoutHoneycomb(area: Rect, maxR: number, count: number): readon
   const distance = ({ x, y }: Hexagon): number =>
     Math.round(Math.hypot(x - middle.x, 1.1 * (y - middle.y)));
   return sort(cells, distance).slice(0, count);
+}
+
+/** Tiles `area` with the honeycomb that contains `cell`, using a single repeating pattern. */
+export function drawHoneycombPattern(pen: Pen, area: Rect, cell: Hexagon, style: PaintStyle): void {
+  const { r } = cell;
+  const [tileW, tileH] = [SQRT_3 * r, 3 * r];
+  // A tile contains one whole hexagon and parts of four others.
+  const corners = [0, tileW].flatMap((x) => [-0.5 * r, 2.5 * r].map((y) => ({ x, y })));
+  const d = [{ x: tileW / 2, y: r }, ...corners]
+    .map((at) => polygonPath(hexagonCorners(style.fill ? r * CELL_FILL_RATIO : r, at), 3))
+    .join('');
+  const at = { x: cell.x - tileW / 2, y: cell.y - r };
+  pen.pattern('honeycomb', 'band', area, { at, tileW, tileH, parts: [{ d, ...style }] });
 }

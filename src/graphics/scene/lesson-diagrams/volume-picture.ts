@@ -1,20 +1,29 @@
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
+import { findHostView, isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import type { MeasureText, Rect } from '../drawing/display-list.ts';
+import { rect } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget } from '../drawing/picture.ts';
 import type { DiagramRenderer } from './diagram.ts';
-import { drawPageKey, PAGE_KEY_HEIGHT_PX, type PageUse } from './group-pages.ts';
+import type { SegmentAppearance, SegmentSector } from './group-hexagon.ts';
+import {
+  drawGroupHexagon,
+  drawHexagonLabel,
+  drawHexagonPath,
+  hexagonRect,
+  MIN_DETAILED_RADIUS_PX,
+  sectorStyles,
+  segmentSectorRect,
+} from './group-hexagon.ts';
+import { drawGroupPages, drawPageKey, PAGE_KEY_HEIGHT_PX, type PageUse } from './group-pages.ts';
+import { CELL_FILL_RATIO, drawHoneycombPattern, layoutHoneycomb } from './honeycomb.ts';
 import { createLayeredRenderer } from './layered-renderer.ts';
 import { type KillableCluster, powerHitTargets } from './power-hit-targets.ts';
-import { MIN_COUNT_RADIUS_PX } from './segments.ts';
-import {
-  drawVolumeCapacity,
-  drawVolumeGroups,
-  type GroupAppearance,
-  layoutVolumeDiagram,
-  type VolumeDiagramLayout,
-  volumeBoxes,
-} from './volume.ts';
+import type { QuestionViewport } from './question-viewport.ts';
+
+/** A group is `full` if all its pages are allocated, and `redo` if it is being written to. */
+export type GroupAppearance = Extract<SegmentAppearance, 'full' | 'redo' | 'idle'>;
 
 export interface VolumeData extends KillableCluster {
   /** The protection group in the middle. The others surround it. */
@@ -26,35 +35,87 @@ export interface VolumeData extends KillableCluster {
   readonly maxGroups: number | null;
 }
 
-const GROUP_KEY_PREFIX = 'group:';
+/** The height of the strip above the caption in which the picture fades out. */
+const FADE_PX = 24;
+/** Smaller hexagons are drawn without sectors. */
+const MIN_SECTORS_RADIUS_PX = 11;
+const PAGE_KEY = (['table', 'internal', 'free'] as const).map(
+  (use) => [use, `${use} page`] as const,
+);
 
-/**
- * Returns a hit target for each protection group in `boxes`, which zooms in on that group when
- * clicked. Each target's id is its key in `boxes`, because the zoom transition identifies the group
- * by that key.
- */
-const groupHitTargets = (boxes: Readonly<Record<string, Rect>>): readonly HitTarget[] =>
-  Object.entries(boxes).flatMap(([name, rect]) => {
-    if (!name.startsWith(GROUP_KEY_PREFIX)) return [];
-    const id = name.slice(GROUP_KEY_PREFIX.length);
-    const entity = { kind: 'group', id } as const;
-    return [
-      { id: name, name: `Zoom in on protection group ${id}`, entity, isDeferred: true, ...rect },
-    ];
-  });
-
-/** The sectors of a smaller hexagon are too small to click. */
-const MIN_CLICKABLE_RADIUS_PX = 36;
-
-/**
- * Returns the hit targets of the protection groups and storage nodes. The nodes come last, so that
- * they lie on top of their group's target.
- */
-function volumeHitTargets(volume: VolumeDiagramLayout, data: VolumeData): readonly HitTarget[] {
-  const boxes = volumeBoxes(volume, data.view);
-  const hasNodes = volume.focus.hexagon.r >= MIN_CLICKABLE_RADIUS_PX;
-  return [...groupHitTargets(boxes), ...(hasNodes ? powerHitTargets(data, boxes) : [])];
+/** Every group holds 10 GB, so all have the same size. */
+function layoutVolume({ view, focus, pages, maxGroups }: VolumeData, viewport: QuestionViewport) {
+  const { widthPx, top, captionY, narrow, scale } = viewport;
+  const y = top + (pages ? PAGE_KEY_HEIGHT_PX : 0);
+  const area = rect(0, y, Math.max(1, widthPx), captionY - y - FADE_PX);
+  const order = [focus, ...view.groups.filter((group) => group !== focus)];
+  const maxR = Math.max(1, (narrow ? 73 : pages ? 200 : 134) * scale);
+  const cells = layoutHoneycomb(area, maxR, order.length + 1);
+  const [middle] = cells;
+  if (!middle) throw new Error('the honeycomb has no cell');
+  const hexagonAt = (i: number) => ({ ...(cells[i] ?? middle), r: middle.r * CELL_FILL_RATIO });
+  const groups = order.map((group, i) => ({ group, id: `group:${group.id}`, ...hexagonAt(i) }));
+  const [focused, next] = [hexagonAt(0), hexagonAt(order.length)];
+  return { area, groups, middle, focused, next, hasCapacity: maxGroups !== null };
 }
+
+type VolumeLayout = ReturnType<typeof layoutVolume>;
+
+function drawGroup(pen: Pen, hexagon: VolumeLayout['groups'][number], data: VolumeData): void {
+  const { group, r } = hexagon;
+  const [isFocus, appearance] = [group === data.focus, data.appearances[group.id] ?? 'idle'];
+  if (r < MIN_SECTORS_RADIUS_PX && !isFocus) {
+    const fill = group.writesOk ? sectorStyles(pen.colors)[appearance].fill : pen.colors.fail;
+    drawHexagonPath(pen, 'outline', hexagon, null, { fill, stroke: pen.colors.lineStrong });
+    return;
+  }
+  const sectors = group.segments.slice(0, 6).map(({ slot, host }): SegmentSector => {
+    const node = findHostView(data.view, host);
+    const isDead = node && isDownOrDestroyed(node);
+    return {
+      slot,
+      name: host,
+      appearance: isDead ? 'dead' : appearance,
+      ...(isFocus && { owner: host }),
+    };
+  });
+  drawGroupHexagon(pen, hexagon, sectors, group.writesOk);
+  if (r < MIN_DETAILED_RADIUS_PX) return;
+  const pages = data.pages?.[group.id];
+  if (pages) drawGroupPages(pen, hexagon, pages, [`PG ${group.id}`, '10 GB']);
+  else drawHexagonLabel(pen, hexagon, '10', 'GB');
+}
+
+function drawVolume(pen: Pen, { area, groups, next }: VolumeLayout, data: VolumeData): void {
+  for (const each of groups) pen.withOwner(each.id, 1, () => drawGroup(pen, each, data));
+  const pending = { stroke: pen.colors.redoStroke, width: 1.75, dash: [1, 4] };
+  if (data.view.control.growing) drawHexagonPath(pen, 'coming', next, null, pending);
+  if (data.pages && next.r >= MIN_DETAILED_RADIUS_PX)
+    drawPageKey(pen, area.w, area.y - PAGE_KEY_HEIGHT_PX / 2, PAGE_KEY);
+}
+
+/** Returns the bounds of the groups and of the focused group's segments. */
+const volumeBoxes = ({ groups, focused }: VolumeLayout, { focus }: VolumeData) =>
+  Object.fromEntries<Rect>([
+    ...groups.map((each) => [each.id, hexagonRect(each)] as const),
+    ...focus.segments
+      .slice(0, 6)
+      .map(({ host, slot }) => [host, segmentSectorRect(focused, slot)] as const),
+  ]);
+
+/** The nodes come last, so that they lie on top of their group, if they are large enough to click. */
+const volumeHitTargets = (layout: VolumeLayout, data: VolumeData): readonly HitTarget[] => [
+  ...layout.groups.map(({ id, group, ...hexagon }) => ({
+    id,
+    name: `Zoom in on protection group ${group.id}`,
+    entity: { kind: 'group', id: String(group.id) } as const,
+    isDeferred: true,
+    ...hexagonRect(hexagon),
+  })),
+  ...(layout.focused.r < MIN_DETAILED_RADIUS_PX
+    ? []
+    : powerHitTargets(data, volumeBoxes(layout, data))),
+];
 
 /** Says how full the first and the last group are. Those between them would only repeat it. */
 const describePages = (pages: NonNullable<VolumeData['pages']>): readonly string[] =>
@@ -73,25 +134,16 @@ function describeVolume({ view: { groups }, maxGroups, pages }: VolumeData): str
 
 /** Creates a renderer for the whole volume as a honeycomb of protection groups. */
 export const createHoneycombRenderer = (measure: MeasureText): DiagramRenderer<VolumeData> =>
-  createLayeredRenderer<VolumeData, VolumeDiagramLayout & { readonly hasCapacity: boolean }>(
-    measure,
-    {
-      layout: ({ view, focus, maxGroups, pages }, viewport) => ({
-        ...layoutVolumeDiagram(view, focus, viewport, pages !== null),
-        hasCapacity: maxGroups !== null,
-      }),
-      drawGround: (pen, volume) => {
-        if (volume.hasCapacity) drawVolumeCapacity(pen, volume);
-      },
-      drawActors: (pen, volume, { view, appearances, pages }) => {
-        drawVolumeGroups(pen, volume, view, appearances, pages);
-        const { area, focus } = volume;
-        if (pages && focus.hexagon.r >= MIN_COUNT_RADIUS_PX)
-          drawPageKey(pen, { x: area.w / 2, y: area.y - PAGE_KEY_HEIGHT_PX / 2 });
-      },
-      drawFront: () => {},
-      boxes: (volume, { view }) => volumeBoxes(volume, view),
-      hitTargets: volumeHitTargets,
-      describe: describeVolume,
+  createLayeredRenderer(measure, {
+    layout: layoutVolume,
+    drawGround(pen, { area, middle, hasCapacity }) {
+      if (hasCapacity)
+        drawHoneycombPattern(pen, { ...area, h: area.h + FADE_PX }, middle, {
+          fill: pen.colors.band,
+        });
     },
-  );
+    drawActors: drawVolume,
+    boxes: volumeBoxes,
+    hitTargets: volumeHitTargets,
+    describe: describeVolume,
+  });

@@ -3,19 +3,16 @@
  * The loss rates are computed from failure rates that the user sets with sliders; they are not
  * measured in a run.
  *
- * `risks.ts` maps the sliders to the lab's quorum calculation, `picture.ts` plots the results on a
- * logarithmic axis of years, and this file defines the captions.
+ * `risks.ts` maps the sliders to the lab's quorum calculation, and this file defines the captions.
  */
 
+import type { OddsData } from '../../../graphics/scene/experiments/odds-renderer.ts';
+import { createOddsRenderer } from '../../../graphics/scene/experiments/odds-renderer.ts';
 import {
   formatApproximate,
   formatFrequency,
   formatShortFrequency,
 } from '../../../graphics/scene/experiments/quorum-text.ts';
-import {
-  createOddsRenderer,
-  type OddsData,
-} from '../../../graphics/scene/lesson-diagrams/loss-odds/odds-picture.ts';
 import { START_POSITION } from '../../../sim/engine/time.ts';
 import { formatNumber } from '../../../text/format.ts';
 import { rendererFor } from '../diagram-renderer.ts';
@@ -33,8 +30,12 @@ import {
 
 function oddsData(moment: QuestionMoment): OddsData {
   const { three, six } = annualLossRatesFor(moment.sliderSteps);
+  const rules = [
+    { id: '2/3', name: '3 copies', slots: [...'ace'], perYear: three, simulated: null },
+    { id: '4/6', name: '6 copies', slots: [...'abcdef'], perYear: six, simulated: null },
+  ];
   // The range of the axis would hint at the prediction's answer.
-  return { three, six: hasSixCopies(moment) ? six : null, hasTicks: !moment.isPredicting };
+  return { rules: rules.slice(0, hasSixCopies(moment) ? 2 : 1), hasTicks: !moment.isPredicting };
 }
 
 const GROUP_TB = 0.01;

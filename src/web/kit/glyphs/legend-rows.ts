@@ -51,7 +51,7 @@ export const LEGEND_NOTES_BY_VIEW: Partial<Readonly<Record<ViewTab, string>>> = 
   spacetime:
     'Highlighted messages could have affected the write, or the item under the pointer. A break across the lanes marks skipped idle time and shows its length.',
   fleet:
-    'A pale protection group is healthy, a high-contrast one is missing a segment, and a red one cannot accept writes. Each hexagon shows how many segments are available. Large volumes spiral out from a central hexagon that summarizes all groups. Zoom in on small hexagons to see their pages as stripes. Hover over a group to list its databases.',
+    'A pale protection group is healthy, a high-contrast one is missing a segment, and a red one cannot accept writes. Each hexagon shows how many segments are available. A large volume shows its worst group enlarged in the middle. Zoom in on small hexagons to see their pages. Hover over a group to list its databases.',
   compare:
     'Each arc above the axis is a round trip to a segment, and each one below it is a hop. The commit waited for the solid arcs, but not for the dashed ones.',
   metrics:

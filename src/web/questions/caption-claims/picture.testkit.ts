@@ -96,8 +96,7 @@ const PICTURE_CHECKS: Checks<PictureFacts, RenderedPicture> = {
   showsCopying: (d, { from, to }) =>
     hasItem(d, `wire:${from}-${to}.wire`) && hasItem(d, `${to}.copied`),
   showsGossip: (d, { from, to }) => hasItem(d, `wire:${from}-${to}.wire`) && hasText(d, /gossip$/),
-  // The group in focus is drawn as the quorum's hexagon.
-  showsGroups: counts((d) => 1 + countItems(d, /^group:\d+\.(?:outline|all)$/)),
+  showsGroups: counts((d) => countItems(d, /^group:\d+\.outline$/)),
   showsHops: counts((d) => countItems(d, /^(?:redo|binlog) [a-z ]+\.line$/)),
 };
 

@@ -16,7 +16,7 @@ import {
   type FleetPicture,
   parseFleetCursor,
 } from '../../../../graphics/scene/fleet/fleet-picture.ts';
-import { describeGroup, describeSegment } from '../../../../graphics/scene/fleet/fleet-text.ts';
+import { describeCursor } from '../../../../graphics/scene/fleet/fleet-text.ts';
 import { cellOfGroup } from '../../../../graphics/scene/fleet/hex-grid.ts';
 import {
   type FleetCursor,
@@ -39,11 +39,6 @@ import { useFleet } from './use-fleet.ts';
 import { useLossSelection } from './use-loss-selection.ts';
 
 const KEYBOARD_HINT = 'Arrow keys move between protection groups, or between segments with Shift';
-
-const describeCursor = (fleet: StorageFleet, { group, slotIndex }: FleetCursor): string => {
-  const segment = slotIndex === null ? null : fleet.segmentAt(group, slotIndex);
-  return segment ? describeSegment(fleet, group, segment) : describeGroup(fleet, group);
-};
 
 /**
  * Draws the volume as a hex grid of protection groups or as a matrix of nodes and groups, and

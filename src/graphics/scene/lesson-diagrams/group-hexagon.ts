@@ -1,0 +1,187 @@
+/**
+ * Draws a protection group as a hexagon of six sectors, for the Fleet view, the Lab and the
+ * questions. AZ A is on the left, B at the bottom, and C on the right.
+ */
+import { groups } from 'd3-array';
+import { baselineAt, fitText, font } from '../cluster/marks.ts';
+import type { PaintStyle, Point, Rect } from '../drawing/display-list.ts';
+import { clamp } from '../drawing/geometry.ts';
+import type { HexagonShape } from '../drawing/hexagon.ts';
+import {
+  HEXAGON_ASPECT,
+  hexagonPath,
+  sectorCenter,
+  sectorCorners,
+  sectorPath,
+} from '../drawing/hexagon.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { sectorHatchPath } from '../drawing/sector-hatch.ts';
+import { mixColors } from '../theme/color.ts';
+import type { SceneColors } from '../theme/scene-colors.ts';
+
+/** The center and radius of a protection group's hexagon. */
+export interface Hexagon extends Point {
+  readonly r: number;
+}
+
+/** The fill and outline of each kind of sector, and the color of the text on it. */
+export const sectorStyles = (colors: SceneColors) => ({
+  idle: { fill: colors.raised, stroke: colors.lineStrong, width: 1, text: colors.muted },
+  full: { fill: colors.text, text: colors.stage },
+  redo: { fill: colors.redo, stroke: colors.redoStroke, width: 1.25, text: colors.onRedo },
+  empty: { stroke: colors.lineStrong, width: 1.25, dash: [1, 4], text: colors.muted },
+  dead: { stroke: colors.failStroke, width: 1.5, dash: [5, 4], text: colors.failText },
+  partitioned: { stroke: colors.failStroke, width: 1.5, text: colors.failText },
+  suspect: { stroke: colors.warnText, width: 1.5, dash: [5, 3], text: colors.warnText },
+  behind: { fill: colors.pageStroke, stroke: colors.text, dash: [8, 3], text: colors.onPage },
+  copying: { stroke: colors.pageStroke, width: 2, dash: [1, 4], text: colors.text },
+});
+export type SegmentAppearance = keyof ReturnType<typeof sectorStyles>;
+
+export interface SegmentSector {
+  readonly slot: string;
+  readonly appearance: SegmentAppearance;
+  /** The owner of the sector's items. Sectors without one share a path if they look alike. */
+  readonly owner?: string | undefined;
+  /** The storage node's name. It is drawn if it fits, as is the `status` below it. */
+  readonly name?: string;
+  readonly status?: string;
+  /** How much of a replacement segment has been copied. */
+  readonly percent?: number | undefined;
+}
+
+/** Paths are built once at this radius, and scaled when they are drawn. */
+const UNIT_RADIUS = 100;
+const SHAPE: HexagonShape = { r: 94, hole: 0.56, gap: 3.7, pairGap: 8.1 };
+/** A smaller hexagon has no space for more than one digit, nor for hatching. */
+export const MIN_DETAILED_RADIUS_PX = 36;
+
+/** Returns the distance from a hexagon's center to the inner edges of its sectors. */
+export const hexagonHolePx = (r: number): number =>
+  (r * SHAPE.r * SHAPE.hole * HEXAGON_ASPECT) / UNIT_RADIUS;
+
+/** Draws the sectors of `slots` as one path, or the whole hexagon if `slots` is null. */
+export function drawHexagonPath(
+  pen: Pen,
+  name: string,
+  { x, y, r }: Hexagon,
+  slots: readonly string[] | null,
+  style: PaintStyle,
+): void {
+  const scale = r / UNIT_RADIUS;
+  const d = slots?.map((slot) => sectorPath(slot, SHAPE)).join('') ?? hexagonPath(UNIT_RADIUS);
+  const dash = style.dash && { dash: style.dash.map((px) => px / scale) };
+  pen.path(name, slots ? 'sector' : 'seal', d, [x, y, scale], { ...style, ...dash });
+}
+
+/** Draws sectors that have the same appearance. */
+export function drawSectors(pen: Pen, hexagon: Hexagon, sectors: readonly SegmentSector[]): void {
+  const { colors } = pen;
+  const { appearance = 'empty', owner } = sectors[0] ?? {};
+  const { text, ...style } = sectorStyles(colors)[appearance];
+  const at = [hexagon.x, hexagon.y, hexagon.r / UNIT_RADIUS] as const;
+  const slots = sectors.map(({ slot }) => slot);
+  drawHexagonPath(pen, 'sector', hexagon, slots, style);
+  if (hexagon.r < MIN_DETAILED_RADIUS_PX && !owner) return;
+  if (appearance === 'dead' || appearance === 'partitioned') {
+    const d = slots.map((slot) => sectorHatchPath(slot, SHAPE, Math.ceil(7 / at[2]))).join('');
+    pen.path('hatch', 'state', d, at, { stroke: colors.failStroke, width: 1 }, 0.35);
+  }
+  for (const sector of sectors) {
+    const { slot, percent } = sector;
+    if (percent)
+      pen.path(
+        `copied ${slot}`,
+        'state',
+        copiedPath(slot, percent),
+        at,
+        { fill: colors.page },
+        0.4,
+      );
+    drawSectorLabel(pen, hexagon, sector, text);
+  }
+}
+
+/** Returns the path of a sector that is filled to `percent` from the inside out. */
+function copiedPath(slot: string, percent: number): string {
+  const fraction = SHAPE.hole + ((1 - SHAPE.hole) * percent) / 100;
+  return sectorPath(slot, { ...SHAPE, r: SHAPE.r * fraction, hole: SHAPE.hole / fraction });
+}
+
+function drawSectorLabel(
+  pen: Pen,
+  { x, y, r }: Hexagon,
+  sector: SegmentSector,
+  fill: string,
+): void {
+  const { slot, name = '', status = '' } = sector;
+  const at = sectorCenter(slot, { ...SHAPE, r: (SHAPE.r * r) / UNIT_RADIUS });
+  const [face, maxWidth] = [font(Math.max(12, Math.round(r * 0.1)), 650), 0.36 * r];
+  // The width is estimated, so that names of equal length are either all drawn or all omitted.
+  if (name.length * face.size * 0.68 > maxWidth) return;
+  const note = fitText(pen, [status], font(12), maxWidth);
+  const baseline = baselineAt(y + at.y - (note ? 7 : 0), face);
+  pen.text(`name ${slot}`, name, x + at.x, baseline, { face, fill, align: 'center' });
+  pen.text(`status ${slot}`, note, x + at.x, baseline + 14, {
+    face: font(12),
+    fill,
+    align: 'center',
+  });
+}
+
+/** Draws a group. If it cannot accept writes, it is tinted red and its outline is broken. */
+export function drawGroupHexagon(
+  pen: Pen,
+  hexagon: Hexagon,
+  sectors: readonly SegmentSector[],
+  writesOk = true,
+): void {
+  const { surface, lineStrong, fail, failStroke } = pen.colors;
+  const width = clamp(hexagon.r / 24, 2, 4);
+  const outline = writesOk
+    ? { fill: surface, stroke: lineStrong, width: 1.25 }
+    : {
+        fill: mixColors(surface, fail, 0.16),
+        stroke: failStroke,
+        width,
+        dash: [4 * width, 3 * width],
+      };
+  drawHexagonPath(pen, 'outline', hexagon, null, outline);
+  const ownerOf = ({ owner, appearance }: SegmentSector) => owner ?? `${pen.owner}.${appearance}`;
+  for (const [owner, alike] of groups(sectors, ownerOf))
+    pen.withOwner(owner, 1, () => drawSectors(pen, hexagon, alike));
+}
+
+/** Draws a short value in the middle of a hexagon and, if it fits, a caption below it. */
+export function drawHexagonLabel(
+  pen: Pen,
+  { x, y, r }: Hexagon,
+  value: string,
+  caption: string,
+  fill = pen.colors.text,
+): void {
+  const face = font(Math.max(12, Math.round(r * (value.length > 2 ? 0.27 : 0.42))), 700);
+  const small = font(Math.max(12, Math.round(r * 0.115)), 600);
+  const below =
+    r < MIN_DETAILED_RADIUS_PX ? '' : fitText(pen, [caption], small, 1.9 * hexagonHolePx(r));
+  const baseline = baselineAt(y - (below ? small.size * 0.6 : 0), face);
+  pen.text('count', value, x, baseline, { face, fill, align: 'center' });
+  const style = { face: small, fill: pen.colors.muted, align: 'center' } as const;
+  pen.text('counted', below, x, baseline + small.size * 1.15, style);
+}
+
+/** Returns the bounding box of one segment's sector. */
+export function segmentSectorRect({ x, y, r }: Hexagon, slot: string): Rect {
+  const corners = sectorCorners(slot, { ...SHAPE, r: (SHAPE.r * r) / UNIT_RADIUS });
+  const [xs, ys] = [corners.map((corner) => corner.x), corners.map((corner) => corner.y)];
+  const [left, top] = [Math.min(...xs), Math.min(...ys)];
+  return { x: x + left, y: y + top, w: Math.max(...xs) - left, h: Math.max(...ys) - top };
+}
+
+/** Returns the bounding box of a hexagon. */
+export const hexagonRect = ({ x, y, r }: Hexagon): Rect => ({
+  x: x - r * 0.866,
+  y: y - r,
+  w: 2 * r * 0.866,
+  h: 2 * r,
+});

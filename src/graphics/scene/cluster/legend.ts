@@ -2,7 +2,7 @@ import type { RecordMark } from '../../../analysis/cluster-model/model.ts';
 import type { LegendEntry } from '../drawing/legend.ts';
 import { DASH, drawRecordMark, drawSclMark } from './marks.ts';
 
-const record = (mark: RecordMark, name: string, description: string): LegendEntry => ({
+export const recordEntry = (mark: RecordMark, name: string, description: string): LegendEntry => ({
   name,
   description,
   draw: (pen, center) => drawRecordMark(pen, 'record', mark, { ...center, w: 12, h: 18 }),
@@ -10,14 +10,14 @@ const record = (mark: RecordMark, name: string, description: string): LegendEntr
 
 /** The marks in the storage nodes' logs. */
 export const CLUSTER_LOG_LEGEND: readonly LegendEntry[] = [
-  record('queued', 'In memory', 'the node has received the record, but not yet stored it'),
-  record('pending', 'On disk', 'stored on this node, but not yet durable'),
-  record('durable', 'Durable record', 'a record of the latest write, at or below the VDL'),
-  record('earlier', 'Earlier record', 'a durable record of an earlier write'),
-  record('collected', 'Garbage collected', 'merged into its page and removed from the log'),
-  record('missing', 'Missing record', 'the node should have this record, but does not'),
-  record('beyond gap', 'After a gap', 'stored, but not acknowledged until the gap is filled'),
-  record('annulled', 'Annulled record', 'discarded by crash recovery; hollow once truncated'),
+  recordEntry('queued', 'In memory', 'the node has received the record, but not yet stored it'),
+  recordEntry('pending', 'On disk', 'stored on this node, but not yet durable'),
+  recordEntry('durable', 'Durable record', 'a record of the latest write, at or below the VDL'),
+  recordEntry('earlier', 'Earlier record', 'a durable record of an earlier write'),
+  recordEntry('collected', 'Garbage collected', 'merged into its page and removed from the log'),
+  recordEntry('missing', 'Missing record', 'the node should have this record, but does not'),
+  recordEntry('beyond gap', 'After a gap', 'stored, but not acknowledged until the gap is filled'),
+  recordEntry('annulled', 'Annulled record', 'discarded by crash recovery; hollow once truncated'),
   {
     name: 'Durable LSN (VDL)',
     description: 'everything left of this line is durable',

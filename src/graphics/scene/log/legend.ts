@@ -1,64 +1,45 @@
-import type { RecordMark } from '../../../analysis/cluster-model/model.ts';
+import { recordEntry } from '../cluster/legend.ts';
 import { drawMtrEnd, drawRecordMark, drawSclMark } from '../cluster/marks.ts';
-import { rect } from '../drawing/geometry.ts';
 import type { LegendEntry } from '../drawing/legend.ts';
 import { drawAckBadge, drawGossipBadge } from './record-marks.ts';
 
-const swatch =
-  (mark: RecordMark): LegendEntry['draw'] =>
-  (pen, { x, y }) =>
-    drawRecordMark(pen, 'record', mark, rect(x, y, 11, 18));
-
 export const LOG_LEGEND: readonly LegendEntry[] = [
-  {
-    name: 'Stored',
-    description: 'on this node’s disk, but not durable yet',
-    draw: swatch('pending'),
-  },
+  recordEntry('pending', 'Stored', 'on this node’s disk, but not durable yet'),
   {
     name: 'Acknowledged',
     description: 'the writer has this node’s ack, but the record is not durable yet',
     draw: (pen, at) => {
-      swatch('pending')(pen, at);
+      drawRecordMark(pen, 'record', 'pending', { ...at, w: 12, h: 18 });
       drawAckBadge(pen, 'ack', at.x, at.y, 3.5);
     },
   },
-  {
-    name: 'Durable',
-    description: 'at or below the VDL, while some segment has yet to acknowledge it',
-    draw: swatch('durable'),
-  },
-  {
-    name: 'Acknowledged by all',
-    description: 'every segment has acknowledged the record',
-    draw: swatch('earlier'),
-  },
-  {
-    name: 'Garbage-collected',
-    description: 'merged into its page, and removed from this node’s log',
-    draw: swatch('collected'),
-  },
-  {
-    name: 'Missing',
-    description: 'a gap: the segment has later records, but not this one',
-    draw: swatch('missing'),
-  },
-  {
-    name: 'After a gap',
-    description: 'stored, but does not count toward the write quorum until the gap is filled',
-    draw: swatch('beyond gap'),
-  },
+  recordEntry(
+    'durable',
+    'Durable',
+    'at or below the VDL, while some segment has yet to acknowledge it',
+  ),
+  recordEntry('earlier', 'Acknowledged by all', 'every segment has acknowledged the record'),
+  recordEntry(
+    'collected',
+    'Garbage-collected',
+    'merged into its page, and removed from this node’s log',
+  ),
+  recordEntry('missing', 'Missing', 'a gap: the segment has later records, but not this one'),
+  recordEntry(
+    'beyond gap',
+    'After a gap',
+    'stored, but does not count toward the write quorum until the gap is filled',
+  ),
   {
     name: 'Filled by gossip',
     description: 'the record came from a peer segment, not from the writer',
     draw: (pen, { x, y }) => drawGossipBadge(pen, 'gossip', x, y),
   },
-  {
-    name: 'Truncated',
-    description:
-      'annulled by crash recovery, and amber until this node has removed it; its LSN is never reused',
-    draw: swatch('truncated'),
-  },
+  recordEntry(
+    'truncated',
+    'Truncated',
+    'annulled by crash recovery, and amber until this node has removed it; its LSN is never reused',
+  ),
   {
     name: 'Segment complete LSN (SCL)',
     description: 'the segment’s last record before its first gap',

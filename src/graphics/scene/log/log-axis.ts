@@ -1,5 +1,6 @@
 /** Describes the visible columns, their brackets and the lines, for the cluster picture's functions. */
 import type { LogMarker, LogModel, LogSpan } from '../../../analysis/cluster-model/model.ts';
+import { runningReplicas } from '../../../status/components/nodes.ts';
 import type { Axis } from '../cluster/columns/axis.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { LogColumn } from './columns.ts';
@@ -58,6 +59,25 @@ function completenessMarkers(layout: LogLayout): readonly LogMarker[] {
   });
 }
 
+/** Returns a line at the lowest read point, if that is visibly behind the VDL. */
+function readPointMarkers(layout: LogLayout): readonly LogMarker[] {
+  const replicas = runningReplicas(layout.view);
+  const { vdl } = layout.view.volume;
+  const lsn = Math.min(vdl, ...replicas.map(({ readPoint }) => readPoint));
+  if (lsnRightEdgeX(layout, lsn) === lsnRightEdgeX(layout, vdl)) return [];
+  const ids = replicas.flatMap(({ id, readPoint }) => (readPoint === lsn ? id : []));
+  const name = ids.length > 2 ? `${ids.length} replicas` : ids.join(' and ');
+  return [
+    {
+      id: 'read-point',
+      lsn,
+      wordings: [`read point of ${name}: ${lsn}`, name],
+      tone: 'page',
+      isDashed: true,
+    },
+  ];
+}
+
 export function buildLogAxis(layout: LogLayout): { log: LogModel; axis: Axis } {
   const { from, to, xOf, columnPx } = layout;
   const columns = layout.columns.slice(from, to);
@@ -81,7 +101,11 @@ export function buildLogAxis(layout: LogLayout): { log: LogModel; axis: Axis } {
       lsnsPerColumn: 1,
       hasAxis: true,
       spans: mtrSpans(columns),
-      markers: [...completenessMarkers(layout), ...truncations.reverse()],
+      markers: [
+        ...completenessMarkers(layout),
+        ...truncations.reverse(),
+        ...readPointMarkers(layout),
+      ],
     },
     axis: {
       lsns: columns.map(lastLsnOf),

@@ -16,8 +16,6 @@ export interface LogDisplayOptions {
   readonly hovered: number | null;
   /** The column width, or null to use the default for the viewport. */
   readonly columnPx: number | null;
-  /** True to spread out a short log and label every record, for a lesson that cites LSNs. */
-  readonly numbersRecords?: boolean;
   /** The scroll position, as the number of latest columns hidden past the right edge. */
   readonly scrollColumns: number;
   readonly cursor: { readonly row: number; readonly column: number } | null;
@@ -29,13 +27,9 @@ export const MAX_COLUMN_PX = 56;
 const DEFAULT_COLUMN_PX = { narrow: 17, wide: 34 };
 /** The space for a line after the latest record. */
 export const END_SPACE_PX = 8;
-/** The height of the instances' markers, at the bottom. */
-export const INSTANCE_MARKER_PX = 22;
 /** The width of an annulled range of unused LSNs, in record columns. */
 const ANNULLED_RANGE_COLUMNS = 3;
 const NUMBERED_COLUMN_PX = { min: 34, max: 72 };
-/** The height of the records' protection groups, above the brackets. */
-const RECORD_LABELS_PX = 16;
 
 /** The layout of the log view, along with the data that it shows. */
 export interface LogLayout extends PictureSize {
@@ -48,8 +42,6 @@ export interface LogLayout extends PictureSize {
   readonly from: number;
   readonly to: number;
   readonly columnPx: number;
-  /** The height of the labels of individual records, or 0 if there are none. */
-  readonly recordLabelsPx: number;
   /** The bands and rows, which are those of the cluster picture. */
   readonly cluster: ClusterLayout;
   /** The place of each track. */
@@ -71,12 +63,7 @@ export interface LogLayout extends PictureSize {
   xOf(column: number): number;
 }
 
-function layoutTracks(
-  view: ClusterView,
-  tracks: readonly LogTrack[],
-  size: PictureSize,
-  y: number,
-) {
+function layoutTracks(view: ClusterView, tracks: readonly LogTrack[], size: PictureSize) {
   const zones = view.zones.map(({ az }) => ({
     az,
     instances: [],
@@ -96,7 +83,7 @@ function layoutTracks(
         isLogOnly: true,
       },
     },
-    rect(marginPx, y, size.widthPx - 2 * marginPx, size.heightPx - y - INSTANCE_MARKER_PX - 4),
+    rect(marginPx, 2, size.widthPx - 2 * marginPx, size.heightPx - 6),
   );
 }
 
@@ -109,23 +96,18 @@ export function planLogLayout(
   const groups = view.groups.filter(({ id }) => options.group === 'all' || id === options.group);
   const tracks = buildLogTracks(view, groups);
   const columns = buildLogColumns(entries, options.group, view);
-  const plain = layoutTracks(view, tracks, size, 2);
+  const plain = layoutTracks(view, tracks, size);
   const { left, right } = plain.columns;
   const availablePx = right - left - END_SPACE_PX;
   // The caption names a record that holds back the VDL, so its LSN must be on the axis.
-  const spreadPx =
-    (options.numbersRecords || view.volume.blockingRecord) && options.columnPx === null
-      ? spreadColumnPx(columns, availablePx)
-      : null;
-  const recordLabelsPx = options.numbersRecords && spreadPx !== null ? RECORD_LABELS_PX : 0;
+  const spreadPx = view.volume.blockingRecord ? spreadColumnPx(columns, availablePx) : null;
   const columnPx =
     options.columnPx ?? spreadPx ?? DEFAULT_COLUMN_PX[plain.isNarrow ? 'narrow' : 'wide'];
   const widthOf = (index: number): number => columnPx * spanOf(columns[index]);
   const { from, to, xs } = fitColumns(columns.length, options.scrollColumns, widthOf, availablePx);
-  const placed = recordLabelsPx > 0 ? layoutTracks(view, tracks, size, 2 + recordLabelsPx) : plain;
   const count = (xs.at(-1) ?? 0) / columnPx;
   const cluster = {
-    ...placed,
+    ...plain,
     columns: { left, right, firstX: left + columnPx / 2, pitch: columnPx, count },
   };
   const rows = [...cluster.nodes.values()].map((place) => ({
@@ -137,7 +119,7 @@ export function planLogLayout(
   const lsn = recovery ? recovery.vdl : view.volume.vdl;
   return {
     ...{ view, options, groups, tracks, columns, from, to, columnPx, cluster, rows },
-    ...{ widthPx: size.widthPx, heightPx: size.heightPx, left, right, recordLabelsPx },
+    ...{ widthPx: size.widthPx, heightPx: size.heightPx, left, right },
     top: cluster.bands.y,
     bottom: bottom(cluster.bands),
     durable:

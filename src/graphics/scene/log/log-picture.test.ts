@@ -63,12 +63,11 @@ describe('the log view', () => {
       if (column.kind === 'others') expect(columns[i + 1]?.kind).not.toBe('others');
   });
 
-  it('numbers every record on request, unless the log is too long for that', () => {
-    const short = logAt(10, { numbersRecords: true });
-    expect(short.layout.columns.length).toBeGreaterThan(2);
-    expect(itemsMatching(short, /^lsn-\d+/)).toHaveLength(short.layout.columns.length);
-    expect(itemsMatching(short, /^group of/)).toHaveLength(short.layout.columns.length);
-    expect(logAt(100, { numbersRecords: true }).scene).toEqual(logAt(100).scene);
+  it('marks the read point of a replica only while it is behind the VDL', () => {
+    const slow = logAt(40, {}, [interventionAt(5, { op: 'isolate', target: 'R1', on: true })]);
+    const { readPoint } = slow.layout.view.instances.find(({ id }) => id === 'R1')!;
+    expect(sceneTexts(slow.scene)).toContain(`read point of R1: ${readPoint}`);
+    expect(itemsMatching(logAt(0.1), /read-point/)).toEqual([]);
   });
 
   it('has a row for each node that stores a displayed group', () => {

@@ -4,9 +4,8 @@
  *
  * Its bands, rows, marks and lines are drawn by the cluster picture's functions. `columns.ts` and
  * `tracks.ts` build the two axes, and `log-layout.ts` fits them into the viewport. `draw-track.ts`
- * draws each row, `log-axis.ts` describes the LSNs, brackets and lines, and `instance-markers.ts`
- * marks the positions of the writer and replicas. `rows.ts` classifies each record's state at a
- * segment, for both the picture and its table.
+ * draws each row, and `log-axis.ts` describes the LSNs, brackets and lines. `rows.ts` classifies each
+ * record's state at a segment, for both the picture and its table.
  */
 
 import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
@@ -20,11 +19,6 @@ import { createSceneLayers } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
 import { drawLogTrack, restartAction } from './draw-track.ts';
-import {
-  drawInstanceMarkers,
-  instanceMarkerTargets,
-  layoutInstanceMarkers,
-} from './instance-markers.ts';
 import { annulledRanges, buildLogAxis } from './log-axis.ts';
 import { type LogDisplayOptions, type LogLayout, planLogLayout } from './log-layout.ts';
 import { describeDurableLsn, describeRecord } from './log-text.ts';
@@ -44,7 +38,6 @@ export function renderLogPicture(
 ): LogPicture {
   const layout = planLogLayout(view, entries, options, viewport);
   const { ground, actors, scene } = createSceneLayers(viewport);
-  const markers = layoutInstanceMarkers(layout, actors);
   const { cluster } = layout;
   const { log, axis } = buildLogAxis(layout);
   drawZones(ground, layout);
@@ -59,17 +52,11 @@ export function renderLogPicture(
   for (const { label, box } of annulledRanges(layout))
     actors.hatch(`annulled ${label}`, box, 0, actors.colors.fail, 0.2, 12);
   drawAxis(actors, log, axis, cluster);
-  drawGroupLabels(actors, layout);
-  drawInstanceMarkers(actors, layout, markers);
   const still = { theme: viewport.theme, shownUs: view.timeUs, rateUs: 1, reducedMotion: true };
   drawMarkers(actors, log, axis, cluster, still, []);
   drawCursor(actors, layout);
   drawEmptyState(actors, layout);
-  const hitTargets = [
-    ...recordTargets(layout),
-    ...instanceMarkerTargets(layout, markers),
-    ...trackTargets(layout),
-  ];
+  const hitTargets = [...recordTargets(layout), ...trackTargets(layout)];
   return { scene, layout, description: describeDurableLsn(layout, entries), hitTargets };
 }
 
@@ -82,17 +69,6 @@ function drawZones(pen: Pen, { cluster }: LogLayout): void {
       drawZoneLabel(pen, zone, place, false);
     });
   }
-}
-
-function drawGroupLabels(pen: Pen, layout: LogLayout): void {
-  const { columns, from, to, xOf, columnPx, recordLabelsPx } = layout;
-  if (recordLabelsPx === 0) return;
-  const style = { face: font(12), fill: pen.colors.muted, align: 'center' } as const;
-  columns.slice(from, to).forEach((column, k) => {
-    if (column.kind !== 'record') return;
-    const { lsn, group } = column.entry;
-    pen.text(`group of ${lsn}`, `PG ${group}`, xOf(from + k) + columnPx / 2, 14, style);
-  });
 }
 
 function drawCursor(pen: Pen, layout: LogLayout): void {

@@ -2,28 +2,6 @@ import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts
 import { recordState } from '../../../sim/aurora/view/record-state.ts';
 import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
 
-/** A row of the log table, which shows each record's state at the writer or at one segment. */
-export type LogTableRow = { readonly name: string; readonly detail: string } & (
-  | { readonly kind: 'writer' }
-  | { readonly kind: 'segment'; readonly segment: SegmentView }
-);
-
-/** Returns a row for the writer, followed by a row for each segment of the displayed groups. */
-export const logTableRows = (
-  { groups }: ClusterView,
-  group: number | 'all',
-): readonly LogTableRow[] => [
-  { kind: 'writer', name: 'Writer', detail: '' },
-  ...groups
-    .filter(({ id }) => group === 'all' || id === group)
-    .flatMap(({ id, segments }) =>
-      segments.map((segment): LogTableRow => {
-        const detail = `(${group === 'all' ? `PG ${id}, ` : ''}segment ${segment.member})`;
-        return { kind: 'segment', name: segment.host, detail, segment };
-      }),
-    ),
-];
-
 /**
  * The state of a record at one segment. `other-group` means that it belongs to another group, and
  * `unsent` that it has not been sent yet.
@@ -78,14 +56,4 @@ export function describeRecordOnSegment(
         ? ', received as part of a page image'
         : '';
   return `${CELL_STATE_LABELS[recordCellState(view, segment, entry)]}${sourceText}`;
-}
-
-/** Describes a record's state in one row of the log table. */
-export function describeLogCell(
-  view: ClusterView,
-  row: LogTableRow,
-  entry: RedoRecordHistory,
-): string {
-  if (row.kind === 'segment') return describeRecordOnSegment(view, row.segment, entry);
-  return entry.sentUs === null ? 'waiting in a batch' : 'sent';
 }

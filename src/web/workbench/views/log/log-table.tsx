@@ -1,6 +1,5 @@
 import type { RedoRecordHistory } from '../../../../analysis/history/log-history.ts';
-import { buildLogColumns } from '../../../../graphics/scene/log/columns.ts';
-import { describeLogCell, logTableRows } from '../../../../graphics/scene/log/rows.ts';
+import { describeRecordOnSegment } from '../../../../graphics/scene/log/rows.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { useAppState, useClusterView } from '../../../kit/hooks/page.ts';
 import { DataTable } from '../frame/data-table.tsx';
@@ -22,9 +21,10 @@ export function LogTable() {
   const group = useAppState((state) => state.focusGroup);
   const getLog = useLogHistory();
   if (!view) return null;
-  const rows = logTableRows(view, group);
-  const entries = buildLogColumns(getLog().entries, group, view)
-    .flatMap((column) => (column.kind === 'record' ? [column.entry] : []))
+  const isShown = (id: number): boolean => group === 'all' || id === group;
+  const segments = view.groups.flatMap((each) => (isShown(each.id) ? each.segments : []));
+  const entries = getLog()
+    .entries.filter((entry) => isShown(entry.group))
     .slice(-MAX_ROWS)
     .reverse();
   const scopeText = group === 'all' ? 'all protection groups' : `protection group ${group}`;
@@ -42,7 +42,11 @@ export function LogTable() {
           'Mini-transaction',
           'Transaction',
           'Durable',
-          ...rows.map(({ name, detail }) => `${name} ${detail}`.trim()),
+          'Writer',
+          ...segments.map(
+            (each) =>
+              `${each.host} (${group === 'all' ? `PG ${each.group}, ` : ''}segment ${each.member})`,
+          ),
         ]}
         rows={entries.map((entry) => [
           entry.lsn,
@@ -51,7 +55,8 @@ export function LogTable() {
           `${entry.mtr}${entry.cpl ? ' (last record)' : ''}`,
           entry.txn === 0 ? 'none' : entry.txn,
           durabilityText(entry),
-          ...rows.map((row) => describeLogCell(view, row, entry)),
+          entry.sentUs === null ? 'waiting in a batch' : 'sent',
+          ...segments.map((segment) => describeRecordOnSegment(view, segment, entry)),
         ])}
       />
     </>

@@ -26,7 +26,7 @@ import { scrollColumnsAfter } from './log-zoom.ts';
 import { LOG_HISTORY, useLogHistory } from './use-log-history.ts';
 
 const ZOOM_FACTOR = 1.25;
-/** This width exceeds that of the columns in any chapter. */
+/** This width exceeds that of the columns of a spread-out log. */
 const MAX_LINKED_COLUMN_PX = 4 * MAX_COLUMN_PX;
 const PAGE_COLUMNS = 10;
 const KEYBOARD_HINT = 'Arrow keys move between records, Enter selects one, and + and − zoom.';
@@ -67,7 +67,6 @@ function LogGrid() {
   const selected = useAppState((state) => recordLsnOf(state.selection));
   const hovered = useAppState((state) => recordLsnOf(state.hover));
   const { columnPx, setColumnPx, scrollBack, setScrollBack } = useLogZoom();
-  const numbersRecords = useAppState((state) => state.screen.kind === 'chapter');
   const renderedColumnPx = useRef(0);
   const [cursor, setCursor] = useState<LogCursor | null>(null);
   const [readout, setReadout] = useState<string | null>(null);
@@ -126,7 +125,6 @@ function LogGrid() {
           selected,
           hovered,
           columnPx,
-          numbersRecords,
           scrollColumns: Math.round(scrollBack),
           cursor,
         };
@@ -151,6 +149,6 @@ const MOVE_BY_KEY: Readonly<Record<string, (from: LogCursor, layout: LogLayout) 
   End: ({ row }, { columns }) => ({ row, column: columns.length - 1 }),
 };
 
-/** A chapter's columns can exceed the maximum width, and zooming in must not shrink them. */
+/** A spread-out log's columns can exceed the maximum width, and zooming in must not shrink them. */
 const zoomColumn = (px: number, factor: number): number =>
   clamp(px * factor, MIN_COLUMN_PX, Math.max(MAX_COLUMN_PX, px));

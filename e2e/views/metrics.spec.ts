@@ -15,10 +15,6 @@ const metricButton = (page: Page, name: string) =>
 
 const CHART_SUMMARIES = [
   ['Max latency', /^Commit latency: median [\d.]+ ms, p99 [\d.]+ ms\.$/],
-  [
-    'Quorum latency',
-    /^A write quorum \(4 acks\) takes a median of [\d.]+ ms; all 6 take [\d.]+ ms\.$/,
-  ],
   ['Max records in flight', /redo records? .*in flight/],
   ['Replica lag', /^Replica lag: median [\d.]+ ms/],
   ['Healthy segments', /^All 6 segments of every protection group are healthy\.$/],
@@ -46,11 +42,10 @@ test('each metric opens its chart with a summary, and the charts are accessible 
 test('arrow keys move between commits, and Enter seeks to the current one', async ({ page }) => {
   await openWarmedUpRun(page);
   await openMetricsView(page);
-  await metricButton(page, 'Quorum latency').click();
   const quorumChart = chart(page);
   await quorumChart.focus();
   await page.keyboard.press('End');
-  await expect(readout(page)).toContainText(/Transaction \d+, PG \d: write quorum after/);
+  await expect(readout(page)).toContainText(/Transaction \d+ committed in .*\(write quorum\)/);
   await waitUntilSettled(page);
   const last = await readout(page).textContent();
   await page.keyboard.press('ArrowLeft');
@@ -137,8 +132,6 @@ test('results from 1,000 seeds are overlaid on the charts and announced when rea
   const seeds = page.getByRole('region', { name: 'Other seeds' });
   await expect(seeds).toContainText('Seeds 1 to 1,000 of this scenario, 0.000 ms to 6.000 ms.');
   await expect(page.getByText(/1,000 seeds: median [\d.]+ ms/)).toBeVisible();
-  await metricButton(page, 'Quorum latency').click();
-  await expect(page.getByText(/1,000 seeds, median ack times: [\d.]+ · /)).toBeVisible();
   await expectAccessible(page);
   await page.keyboard.press('Shift+T');
   const table = page.getByRole('table', { name: /^This run repeated with 1,000 seeds/ });

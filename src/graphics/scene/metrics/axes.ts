@@ -86,7 +86,7 @@ export function layoutSeriesLabels(panel: PlotPanel, y: LinearScale): readonly L
 
 function endLabelOf(mark: PlotMark, y: LinearScale): readonly Label[] {
   const last = mark.points.at(-1);
-  if (mark.label === null || !last) return [];
+  if (!mark.label || !last) return [];
   const [, from, to] = last;
   const value = mark.kind === 'area' ? (from + (to ?? from)) / 2 : (to ?? from);
   return [{ text: mark.label, y: y(value) }];

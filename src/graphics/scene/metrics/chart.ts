@@ -11,8 +11,7 @@ import {
   timeTicks,
   valueTicks,
 } from './axes.ts';
-import { plotMarkStyle } from './mark-styles.ts';
-import { barWidthPx, markSvgPath } from './paths.ts';
+import { markSvgPath, plotMarkStyle } from './paths.ts';
 import type { Plot, PlotPanel, PlotPoint } from './plot.ts';
 import type { TimeRange } from './time-range.ts';
 
@@ -73,7 +72,6 @@ export function drawMetricsChart(pen: Pen, chart: MetricsChartLayout, nowUs: num
   pen.rect('ground', 'band', chart, 0, { fill: pen.colors.band });
   drawHeader(pen, chart);
   const bottom = valueScales.at(-1)?.range()[0] ?? 0;
-  const barPx = barWidthPx(plot.panels, timeScale);
   for (const { value, text } of size === 'small' ? [] : timeTicks(timeScale)) {
     const x = clamp(
       timeScale(value),
@@ -88,7 +86,7 @@ export function drawMetricsChart(pen: Pen, chart: MetricsChartLayout, nowUs: num
   }
   valueScales.forEach((y, i) => {
     const panel = plot.panels[i];
-    if (panel) pen.withOwner(`${plot.id} ${i}`, 1, () => drawPanel(pen, panel, chart, y, barPx));
+    if (panel) pen.withOwner(`${plot.id} ${i}`, 1, () => drawPanel(pen, panel, chart, y));
   });
   drawNowLine(pen, chart, nowUs, bottom);
 }
@@ -143,13 +141,7 @@ function drawHeader(pen: Pen, { plot, size, x, y, w }: MetricsChartLayout): void
   });
 }
 
-function drawPanel(
-  pen: Pen,
-  panel: PlotPanel,
-  chart: MetricsChartLayout,
-  y: LinearScale,
-  barPx: number,
-): void {
+function drawPanel(pen: Pen, panel: PlotPanel, chart: MetricsChartLayout, y: LinearScale): void {
   const { line, lineStrong, muted, text } = pen.colors;
   const isSmall = chart.size === 'small';
   const [left = 0, right = 0] = chart.timeScale.range();
@@ -169,7 +161,7 @@ function drawPanel(
       width: 1,
       dash: [3, 4],
     });
-  drawMarks(pen, panel, chart, y, barPx);
+  drawMarks(pen, panel, chart, y);
   pen.lines('axis', 'ruler', horizontalLine(bottom), {
     stroke: isSmall ? lineStrong : text,
     width: isSmall ? 1 : 1.5,
@@ -191,7 +183,6 @@ function drawMarks(
   { marks }: PlotPanel,
   { timeScale, size }: MetricsChartLayout,
   y: LinearScale,
-  barPx: number,
 ): void {
   const [left = 0, right = 0] = timeScale.range();
   const [bottom = 0, top = 0] = y.range();
@@ -202,13 +193,13 @@ function drawMarks(
     const isHidden = size === 'small' && mark.kind === 'dots' && mark.series !== 'commit';
     if (isHidden || mark.points.length === 0) continue;
     const placement = { id: `${pen.owner}.mark ${i}`, of: pen.owner, x: 0, y: 0, scale: 1, clip };
-    const d = markSvgPath(mark, timeScale, y, barPx);
+    const d = markSvgPath(mark, timeScale, y);
     pen.items.push({
       kind: 'path',
       role: 'mark',
       d,
       ...placement,
-      ...plotMarkStyle(mark, barPx, pen.colors),
+      ...plotMarkStyle(mark, pen.colors),
     });
   }
 }

@@ -66,8 +66,8 @@ function replicaMarks(
     .filter(({ replica }) => replica === id)
     .map(({ at, lagUs }) => [at.timeUs, usToMs(lagUs)] as const);
   return [
-    { kind: 'line', series, label: id, points, stepped: false },
-    { kind: 'dots', series, label: null, points },
+    { kind: 'line', series, label: id, points },
+    { kind: 'dots', series, points },
   ];
 }
 

@@ -4,7 +4,7 @@ import type { CommitAck } from '../../../analysis/history/commits/commit-tracker
 import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import { formatCount, formatNumber, plural, spellNumber } from '../../../text/format.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import { axisFromZero, formatLatency, usToMs } from './axis-format.ts';
+import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';
 import type { PendingCommit } from './latency.ts';
 import type { Plot, PlotMark, TimeValuePoint } from './plot.ts';
 import { commitsInRange, downsampleByMax, type TimeRange } from './time-range.ts';
@@ -81,9 +81,9 @@ export function lateAcksPlot(
         annotations: stalls.map((first) => ({ at: ackPoint(first), text: `${first.host} stalls` })),
         marks: [
           ...stalls.map(stallArea),
-          { kind: 'rings', series: 'late answer', label: null, points: ackPoints },
-          { kind: 'stems', series: 'commit', label: null, points: commits },
-          { kind: 'rings', series: 'waiting', label: null, points: waitingPoints },
+          { kind: 'rings', series: 'late answer', points: ackPoints },
+          { kind: 'stems', series: 'commit', points: commits },
+          { kind: 'rings', series: 'waiting', points: waitingPoints },
         ],
       },
     ],
@@ -95,12 +95,12 @@ export function lateAcksPlot(
   };
 }
 
-function describeCommit(commit: AckedCommit): string {
-  const last = lateAcksOf(commit).at(-1);
-  const lastAckText = last
-    ? `; the last ack, from ${last.host}, took ${formatLatency(ackLatencyUs(last))}`
-    : '';
-  return `Transaction ${commit.txn} committed in ${formatLatency(commit.waitedUs)}${lastAckText}`;
+function describeCommit({ txn, waitedUs, queuedUs, acks }: AckedCommit): string {
+  const times = acks.map(
+    ({ host, atUs, completesQuorum }) =>
+      `${host}\u00a0${formatThreeDigits(usToMs(atUs - queuedUs))}${completesQuorum ? ' (write quorum)' : ''}`,
+  );
+  return `Transaction ${txn} committed in ${formatLatency(waitedUs)}. Acks, in ms: ${times.join(' · ')}`;
 }
 
 const ackPoint = (ack: LateAck): TimeValuePoint => [ack.queuedUs, usToMs(ackLatencyUs(ack))];
@@ -112,8 +112,6 @@ const ackPoint = (ack: LateAck): TimeValuePoint => [ack.queuedUs, usToMs(ackLate
 const stallArea = (first: LateAck): PlotMark => ({
   kind: 'area',
   series: 'stall',
-  label: null,
-  stepped: false,
   points: [
     [first.queuedUs, 0, usToMs(ackLatencyUs(first))],
     [first.atUs, 0, 0],

@@ -3,7 +3,8 @@ import type { AckedCommit } from '../../../analysis/history/commits/acked-commit
 import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import { formatCount } from '../../../text/format.ts';
 import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';
-import type { Plot, PlotSeriesKind, TimeValuePoint } from './plot.ts';
+import type { PlotSeriesKind } from './mark-styles.ts';
+import type { Plot, TimeValuePoint } from './plot.ts';
 import { commitsInRange, downsampleByMax, type TimeRange } from './time-range.ts';
 
 /** The number of most recent commits over which the percentiles are computed. */
@@ -66,15 +67,13 @@ export function commitLatencyPlot(
           {
             kind: 'dots',
             series: 'commit',
-            label: null,
             points: sampled.map((commit) => [returnTimeUs(commit), usToMs(commit.waitedUs)]),
           },
-          { kind: 'rings', series: 'waiting', label: null, points: waitingPoints },
+          { kind: 'rings', series: 'waiting', points: waitingPoints },
           ...PERCENTILE_LINES.map(({ label, series }, i) => ({
             kind: 'line' as const,
             series,
             label,
-            stepped: false,
             points: lines.map(({ timeUs, ms }): TimeValuePoint => [timeUs, ms[i] ?? 0]),
           })),
         ],

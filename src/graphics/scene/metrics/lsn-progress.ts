@@ -3,14 +3,8 @@ import type { LsnProgressSample } from '../../../analysis/history/metrics/lsn-hi
 import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import { axisFromZero, niceTickStep } from './axis-format.ts';
-import type {
-  Plot,
-  PlotMark,
-  PlotPanel,
-  PlotSeriesKind,
-  TimeIntervalPoint,
-  TimeValuePoint,
-} from './plot.ts';
+import type { PlotSeriesKind } from './mark-styles.ts';
+import type { Plot, PlotMark, PlotPanel, TimeIntervalPoint, TimeValuePoint } from './plot.ts';
 import { downsampleByMax, samplesInRange, type TimeRange } from './time-range.ts';
 
 /** Plots the latest LSN, the VCL, the VDL and each replica's read point over time. */
@@ -83,7 +77,6 @@ function lsnPanel(samples: readonly LsnProgressSample[], timeRange: TimeRange): 
       {
         kind: 'area',
         series: 'in flight',
-        label: null,
         stepped: true,
         points: areaPoints(
           samples,

@@ -53,9 +53,6 @@ describe('the charts of a run without faults', () => {
       plots.latency.summary,
     )!;
     expect(Math.abs(Number(reportedMedianMs) - medianUs / 1_000)).toBeLessThan(0.05);
-    expect(plots.fan.summary).toMatch(
-      /^A write quorum \(4 acks\) takes a median of [\d.]+ ms; all 6 take [\d.]+ ms$/,
-    );
     expect(plots.frontier.summary).toMatch(/in flight/);
     expect(plots.lag.summary).toMatch(/^Replica lag: median [\d.]+ ms, max [\d.]+ ms$/);
     expect(plots.copies.summary).toBe('All 6 segments of every protection group are healthy');
@@ -64,20 +61,14 @@ describe('the charts of a run without faults', () => {
     );
   });
 
-  it('have a dot and a bar for every commit, with the bar split at each ack', () => {
+  it('have a dot and a stem for every commit, and a ring for every late ack', () => {
     const { commits } = history;
     expect(pointsOf(plots.latency, 'dots', 'commit')).toHaveLength(commits.length);
-    const quorumCaps = pointsOf(plots.fan, 'caps', 'seal');
-    const counted = pointsOf(plots.fan, 'bars', 'counted');
-    const late = pointsOf(plots.fan, 'bars', 'late');
-    expect(quorumCaps).toHaveLength(commits.length);
-    expect(counted).toHaveLength(4 * commits.length);
-    const acks = commits.reduce((sum, commit) => sum + commit.acks.length, 0);
-    expect(counted.length + late.length).toBe(acks);
-    const [queuedUs, ms] = quorumCaps[0]!;
-    const firstCommitSections = counted.filter(([timeUs]) => timeUs === queuedUs);
-    expect(firstCommitSections.at(-1)?.[2]).toBe(ms);
-    expect(late.find(([timeUs]) => timeUs === queuedUs)?.[1]).toBe(ms);
+    expect(pointsOf(plots.answers, 'stems', 'commit')).toHaveLength(commits.length);
+    const late = commits.flatMap(({ acks, returned }) =>
+      acks.filter(({ atUs }) => atUs > returned.timeUs),
+    );
+    expect(pointsOf(plots.answers, 'rings', 'late answer')).toHaveLength(late.length);
   });
 
   it('give every point a description and a position in the run', () => {
@@ -92,18 +83,18 @@ describe('the charts of a run without faults', () => {
         expect(value).toBeGreaterThanOrEqual(0);
       }
     }
-    expect(plots.fan.points[0]!.describe()).toMatch(
-      /quorum after .*then [a-f].[\d.]+ · [a-f].[\d.]+\. The last came from [ABC]\d\.$/,
+    expect(plots.answers.points[0]!.describe()).toMatch(
+      /in ms: ([ABC]\d.[\d.]+ · ){3}[ABC]\d.[\d.]+ \(write quorum\)( · [ABC]\d.[\d.]+){2}$/,
     );
   });
 
-  it.each(['answers', 'latency', 'fan', 'frontier', 'lag', 'copies', 'traffic'] as const)(
-    'keep all marks except bars within the axis range: %s',
+  it.each(['answers', 'latency', 'frontier', 'lag', 'copies', 'traffic'] as const)(
+    'keep all marks within the axis range: %s',
     (id) => {
       for (const { domain, marks, ticks } of plots[id].panels) {
         const [from, to] = domain;
         expect(ticks.filter((tick) => tick < from || tick > to)).toEqual([]);
-        const values = marks.filter(({ kind }) => kind !== 'bars').flatMap(valuesOf);
+        const values = marks.flatMap(valuesOf);
         expect(Math.max(...values)).toBeLessThanOrEqual(to);
         expect(Math.min(...values)).toBeGreaterThanOrEqual(from);
       }
@@ -124,7 +115,7 @@ describe('the charts of a run with crashed nodes', () => {
     const history = recordMetrics(['A1', 'B1', 'C1'].map((host) => crash(300, host)));
     const range = computeTimeRange(history, times, 'auto');
     const pendingCommits = [{ txn: 7, sinceUs: millis(310) }];
-    const [, latency, , , , copies] = buildMetricsPlots(history, range, {
+    const [, latency, , , copies] = buildMetricsPlots(history, range, {
       ...plotContext,
       pendingCommits,
       segmentHealth: [
@@ -141,13 +132,13 @@ describe('the charts of a run with crashed nodes', () => {
 
   it('show fewer late acks while one segment is down', () => {
     const history = recordMetrics([crash(100, 'A1')]);
-    const [, , fan] = buildMetricsPlots(
+    const [answers] = buildMetricsPlots(
       history,
       computeTimeRange(history, times, millis(200)),
       plotContext,
     );
-    const late = pointsOf(fan!, 'bars', 'late');
-    expect(late.length).toBeLessThan(2 * fan!.points.length);
+    const late = pointsOf(answers!, 'rings', 'late answer');
+    expect(late.length).toBeLessThan(2 * answers!.points.length);
   });
 });
 

@@ -1,4 +1,5 @@
 import type { LsnProgressSample } from '../../../analysis/history/metrics/lsn-history.ts';
+import type { PlotSeriesKind } from './mark-styles.ts';
 
 /** The position in the run that a data point corresponds to. */
 type RunPosition = LsnProgressSample['at'];
@@ -8,81 +9,23 @@ export type TimeValuePoint = readonly [timeUs: number, value: number];
 /** A time in microseconds and a range of values. */
 export type TimeIntervalPoint = readonly [timeUs: number, from: number, to: number];
 
-/**
- * The quantity that a mark represents. `mark-styles.ts` maps each kind to a color and a line style.
- */
-export type PlotSeriesKind =
-  | 'commit'
-  | 'waiting'
-  | 'late answer'
-  | 'stall'
-  | 'median'
-  | 'high'
-  | 'highest'
-  | 'counted'
-  | 'seal'
-  | 'late'
-  | 'allocated'
-  | 'in flight'
-  | 'complete'
-  | 'durable'
-  | 'read point'
-  | 'replica'
-  | 'other replica'
-  | 'copies'
-  | 'short of copies'
-  | 'redo'
-  | 'ack'
-  | 'stream'
-  | 'seeds'
-  | 'seeds median';
+interface Series {
+  readonly series: PlotSeriesKind;
+  /** The text at the right end of the series. */
+  readonly label?: string | null;
+  /** True if each value of a line or an area holds until the next point. */
+  readonly stepped?: boolean;
+}
 
-/**
- * A data series and the shape that it is drawn with. `label` is shown at the right end of the
- * series.
- */
-export type PlotMark =
-  | {
-      readonly kind: 'line';
-      readonly series: PlotSeriesKind;
-      readonly label: string | null;
-      readonly points: readonly TimeValuePoint[];
-      readonly stepped: boolean;
-    }
-  | {
-      readonly kind: 'area';
-      readonly series: PlotSeriesKind;
-      readonly label: string | null;
-      readonly points: readonly TimeIntervalPoint[];
-      readonly stepped: boolean;
-    }
-  | {
-      /** A stem is a vertical line from the axis with a dot on top. */
-      readonly kind: 'dots' | 'rings' | 'stems';
-      readonly series: PlotSeriesKind;
-      readonly label: null;
-      readonly points: readonly TimeValuePoint[];
-    }
-  | {
-      readonly kind: 'bars';
-      readonly series: PlotSeriesKind;
-      readonly label: string | null;
-      readonly points: readonly TimeIntervalPoint[];
-    }
-  /** Thick horizontal lines drawn across bars. */
-  | {
-      readonly kind: 'caps';
-      readonly series: PlotSeriesKind;
-      readonly label: string | null;
-      readonly points: readonly TimeValuePoint[];
-    }
-  /** Arrowheads at the top edge that mark bars too tall for the axis. */
-  | {
-      readonly kind: 'cuts';
-      readonly series: PlotSeriesKind;
-      readonly label: null;
-      readonly points: readonly TimeValuePoint[];
-    };
+/** A data series and its shape. A stem is a vertical line from the axis with a dot on top. */
+export type PlotMark = Series &
+  (
+    | {
+        readonly kind: 'line' | 'dots' | 'rings' | 'stems';
+        readonly points: readonly TimeValuePoint[];
+      }
+    | { readonly kind: 'area'; readonly points: readonly TimeIntervalPoint[] }
+  );
 
 /** A horizontal line at a fixed value, such as the write quorum size. */
 interface ReferenceLine {
@@ -115,7 +58,7 @@ export interface PlotPoint {
 
 /** The data and text of one chart, independent of its size and colors. */
 export interface Plot {
-  readonly id: 'answers' | 'latency' | 'fan' | 'frontier' | 'lag' | 'copies' | 'traffic';
+  readonly id: 'answers' | 'latency' | 'frontier' | 'lag' | 'copies' | 'traffic';
   readonly name: string;
   /** A sentence that states the chart's main result. */
   readonly summary: string;

@@ -4,7 +4,6 @@ import { lateAcksPlot } from './late-acks.ts';
 import { commitLatencyPlot, type PendingCommit } from './latency.ts';
 import { lsnProgressPlot } from './lsn-progress.ts';
 import type { Plot } from './plot.ts';
-import { quorumLatencyPlot } from './quorum-latency.ts';
 import { type QuorumSizes, type SegmentHealthSample, segmentHealthPlot } from './segment-health.ts';
 import type { TimeRange } from './time-range.ts';
 import { trafficPlot } from './traffic.ts';
@@ -28,7 +27,6 @@ export const buildMetricsPlots = (
 ): readonly Plot[] => [
   lateAcksPlot(metrics, range, nowUs, pendingCommits),
   commitLatencyPlot(metrics, range, nowUs, pendingCommits),
-  quorumLatencyPlot(metrics, range, nowUs),
   lsnProgressPlot(metrics, range, nowUs),
   replicaLagPlot(metrics, range, nowUs),
   segmentHealthPlot(segmentHealth, range, nowUs, quorums),

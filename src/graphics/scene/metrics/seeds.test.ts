@@ -61,17 +61,13 @@ describe('results from other seeds', () => {
 
   it('enlarge the axis by a factor of three at most', () => {
     expect(plotWithSeeds('latency').panels[0]!.domain).toEqual([0, 6]);
-    expect(plotWithSeeds('fan').panels[0]!.domain).toEqual([0, 2]);
   });
 
   it('are summarized with the seed count and percentiles', () => {
     expect(plotWithSeeds('latency').seedSummary).toBe(
       'Over 1,000 seeds: median 1.00 ms, p95 2.00 ms, p99 3.00 ms',
     );
-    expect(plotWithSeeds('fan').seedSummary).toBe(
-      'Over 1,000 seeds, median ack times: 0.50 · 0.60 · 0.70 · 0.90 · 1.20 · 2.00 ms',
-    );
-    expect(plotWithSeeds('fan').legend).toBe(
+    expect(plotWithSeeds('latency').legend).toBe(
       'Key. The band spans p5 to p95 over 1,000 seeds, and its line is the median.',
     );
   });

@@ -38,13 +38,9 @@ export const overlaySeedBands = (
     };
   });
 
-function bandsOf(
-  id: Plot['id'],
-  { waits, quorums, lags }: LatencySummary,
-): readonly PercentileBand[] {
+function bandsOf(id: Plot['id'], { waits, lags }: LatencySummary): readonly PercentileBand[] {
   if (id === 'answers' || id === 'latency') return waits.bands;
-  if (id === 'lag') return lags.bands;
-  return id === 'fan' ? quorums.bands : [];
+  return id === 'lag' ? lags.bands : [];
 }
 
 function overlayPanel(panel: PlotPanel, bands: readonly PercentileBand[]): PlotPanel {
@@ -70,8 +66,6 @@ function splitAtGaps(bands: readonly PercentileBand[]): readonly (readonly Perce
 const bandArea = (bands: readonly PercentileBand[]): PlotMark => ({
   kind: 'area',
   series: 'seeds',
-  label: null,
-  stepped: false,
   points: bands.flatMap(({ fromUs, toUs, p5Us, p95Us }): readonly TimeIntervalPoint[] => [
     [fromUs, usToMs(p5Us), usToMs(p95Us)],
     [toUs, usToMs(p5Us), usToMs(p95Us)],
@@ -82,7 +76,6 @@ const medianLine = (bands: readonly PercentileBand[], label: string | null): Plo
   kind: 'line',
   series: 'seeds median',
   label,
-  stepped: false,
   points: bands.flatMap(({ fromUs, toUs, p50Us }): readonly TimeValuePoint[] => [
     [fromUs, usToMs(p50Us)],
     [toUs, usToMs(p50Us)],
@@ -91,7 +84,7 @@ const medianLine = (bands: readonly PercentileBand[], label: string | null): Plo
 
 function summarize(id: Plot['id'], { summary, count }: MultiSeedResults): string | null {
   const seedCount = formatCount(count, 'seed');
-  const { waits, lags, acks } = summary;
+  const { waits, lags } = summary;
   if ((id === 'answers' || id === 'latency') && waits.all) {
     const { p50Us, p95Us, p99Us } = waits.all;
     const [p50, p95, p99] = [p50Us, p95Us, p99Us].map((us) => formatThreeDigits(usToMs(us)));
@@ -101,9 +94,7 @@ function summarize(id: Plot['id'], { summary, count }: MultiSeedResults): string
     const { p50Us, p95Us } = lags.all;
     return `Over ${seedCount}: median ${formatLatency(p50Us)}, p95 ${formatLatency(p95Us)}`;
   }
-  if (id !== 'fan' || acks.length === 0) return null;
-  const medians = acks.map(({ p50Us }) => formatThreeDigits(usToMs(p50Us)));
-  return `Over ${seedCount}, median ack times: ${medians.join(' · ')} ms`;
+  return null;
 }
 
 type Row = readonly (string | number)[];

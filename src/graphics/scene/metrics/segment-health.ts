@@ -52,11 +52,10 @@ export function segmentHealthPlot(
           {
             kind: 'area',
             series: 'short of copies',
-            label: null,
             stepped: true,
             points: line.map(([timeUs, healthy]) => [timeUs, Math.min(healthy, write), write]),
           },
-          { kind: 'line', series: 'copies', label: null, stepped: true, points: line },
+          { kind: 'line', series: 'copies', stepped: true, points: line },
         ],
       },
     ],

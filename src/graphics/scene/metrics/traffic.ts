@@ -88,7 +88,6 @@ const areaMark = (
   series,
   label,
   points,
-  stepped: false,
 });
 
 const returnTimeUs = ({ returned }: AckedCommit): number => returned.timeUs;

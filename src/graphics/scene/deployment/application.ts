@@ -7,11 +7,11 @@ import type { Point, Rect, StrokeStyle } from '../drawing/display-list.ts';
 import { bottom, center, right } from '../drawing/geometry.ts';
 import { type CustomIcon, drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { PathBuilder } from '../drawing/route.ts';
 import { type DeploymentLayout, LABEL_LINE_PX } from './deployment-layout.ts';
 import { FONTS } from './fonts.ts';
 
 const CHECK_ICON: CustomIcon = ['check', 'M5 12.5l5 5L19 7.5'];
-const CURVE_STEPS = 20;
 /** The gap between two pools, as a multiple of the distance between two connections. */
 const POOL_GAP = 0.8;
 
@@ -41,16 +41,8 @@ function wireStyle({ colors }: Pen, { state }: PooledConnectionView): StrokeStyl
 /** Returns the points of a curve that leaves `from` and reaches `to` vertically. */
 function curvePoints(from: Point, to: Point, bend: number): readonly number[] {
   const bendY = from.y + (to.y - from.y) * bend;
-  const points: number[] = [];
-  for (let step = 0; step <= CURVE_STEPS; step++) {
-    const t = step / CURVE_STEPS;
-    const u = 1 - t;
-    points.push(
-      from.x + (to.x - from.x) * t * t * (3 - 2 * t),
-      u * u * u * from.y + 3 * u * t * bendY + t * t * t * to.y,
-    );
-  }
-  return points;
+  const path = new PathBuilder().lineTo(from.x, from.y);
+  return path.curveTo({ x: from.x, y: bendY }, { x: to.x, y: bendY }, to.x, to.y).points;
 }
 
 /**

@@ -49,80 +49,25 @@ export const MESSAGE_GLYPHS: Readonly<Record<FlightKind, MessageGlyphStyle>> = {
   reply: { shape: 'check', filled: true, line: 'thin', color: 'ack', radiusPx: 5.5 },
 };
 
-interface GlyphColors {
-  readonly fill: string;
-  readonly stroke: string;
-  readonly text: string;
-  readonly foreground: string;
-}
+/** The names of each hue's fill and stroke. */
+const GLYPH_COLORS = {
+  redo: ['redo', 'redoStroke'],
+  ack: ['ack', 'ackStroke'],
+  page: ['pageStroke', 'pageStroke'],
+  gossip: ['gossip', 'gossipStroke'],
+  fail: ['fail', 'failStroke'],
+  plain: ['muted', 'muted'],
+} as const;
 
 /** Resolves a glyph's color name to theme colors. */
-export function glyphColors(colors: SceneColors, color: MessageGlyphStyle['color']): GlyphColors {
-  switch (color) {
-    case 'redo':
-      return {
-        fill: colors.redo,
-        stroke: colors.redoStroke,
-        text: colors.redoText,
-        foreground: colors.onRedo,
-      };
-    case 'ack':
-      return {
-        fill: colors.ack,
-        stroke: colors.ackStroke,
-        text: colors.ackText,
-        foreground: colors.onAck,
-      };
-    case 'page':
-      return {
-        fill: colors.pageStroke,
-        stroke: colors.pageStroke,
-        text: colors.pageText,
-        foreground: colors.onPage,
-      };
-    case 'gossip':
-      return {
-        fill: colors.gossip,
-        stroke: colors.gossipStroke,
-        text: colors.gossipText,
-        foreground: colors.onGossip,
-      };
-    case 'fail':
-      return {
-        fill: colors.fail,
-        stroke: colors.failStroke,
-        text: colors.failText,
-        foreground: colors.onFail,
-      };
-    case 'plain':
-      return {
-        fill: colors.muted,
-        stroke: colors.muted,
-        text: colors.muted,
-        foreground: colors.stage,
-      };
-  }
+export function glyphColors(colors: SceneColors, color: MessageGlyphStyle['color']) {
+  const [fill, stroke] = GLYPH_COLORS[color];
+  return { fill: colors[fill], stroke: colors[stroke] };
 }
 
 const PAGE_PATH = 'M-4 -6H2L5 -3V6H-4ZM2 -6V-3H5';
 const TRIANGLE_PATH = 'M-4.2 -3.6H4.2L0 5Z';
 const CHECK_PATH = 'M-2.6 0.2 -0.8 2.2 2.8 -2';
-
-/**
- * Draws the glyph for redo that undoes a change: a left-pointing tag instead of the usual square.
- */
-function drawUndoGlyph(
-  pen: Pen,
-  { filled, color }: MessageGlyphStyle,
-  x: number,
-  y: number,
-  r: number,
-): void {
-  const { fill, stroke } = glyphColors(pen.colors, color);
-  const tag = [x - r - 3, y, x - 1, y - r, x + r + 1, y - r, x + r + 1, y + r, x - 1, y + r];
-  const style = { fill: filled ? fill : pen.colors.stage, stroke, width: 1.5 };
-  pen.poly('glyph', 'flight', tag, style, true);
-}
 
 /** A reply's check mark means success, so an error is drawn as a rejection. */
 export const glyphKindOf = ({ kind, isError }: FlightView): FlightKind =>
@@ -145,72 +90,56 @@ export function drawGlyph(
 ): void {
   const { colors } = pen;
   const glyph = MESSAGE_GLYPHS[kind];
-  const { fill, stroke, foreground } = glyphColors(colors, glyph.color);
+  const { fill, stroke } = glyphColors(colors, glyph.color);
   const r = glyph.radiusPx * scale;
-  const outline = { stroke, width: 1.5 };
-  switch (glyph.shape) {
+  const body = { fill: glyph.filled ? fill : colors.stage, stroke, width: 1.5 };
+  switch (isUndo && glyph.shape === 'square' ? 'tag' : glyph.shape) {
+    case 'tag': {
+      // Redo that undoes a change points to the left.
+      const tag = [x - r - 3, y, x - 1, y - r, x + r + 1, y - r, x + r + 1, y + r, x - 1, y + r];
+      pen.poly('glyph', 'flight', tag, body, true);
+      break;
+    }
     case 'square':
-      if (isUndo) {
-        drawUndoGlyph(pen, glyph, x, y, r);
-        break;
-      }
-      pen.rect('glyph', 'flight', rect(x - r, y - r, 2 * r, 2 * r), 1.5, {
-        fill: glyph.filled ? fill : colors.stage,
-        ...outline,
-      });
+      pen.rect('glyph', 'flight', rect(x - r, y - r, 2 * r, 2 * r), 1.5, body);
       break;
     case 'ring':
       pen.circle('glyph', 'flight', x, y, r, { fill: colors.stage, stroke, width: 2.25 * scale });
       break;
     case 'triangle':
-      pen.path('glyph', 'flight', TRIANGLE_PATH, [x, y, scale], { fill, ...outline });
+      pen.path('glyph', 'flight', TRIANGLE_PATH, [x, y, scale], body);
       break;
     case 'page':
-      pen.path('glyph', 'flight', PAGE_PATH, [x, y, scale], { fill: colors.stage, ...outline });
+      pen.path('glyph', 'flight', PAGE_PATH, [x, y, scale], { ...body, fill: colors.stage });
       break;
     case 'diamond':
-      pen.poly(
-        'glyph',
-        'flight',
-        [x, y - r, x + r, y, x, y + r, x - r, y],
-        {
-          fill: glyph.filled ? fill : colors.stage,
-          ...outline,
-        },
-        true,
-      );
+      pen.poly('glyph', 'flight', [x, y - r, x + r, y, x, y + r, x - r, y], body, true);
       break;
     case 'pill':
       pen.rect('glyph', 'flight', rect(x - r, y - 2.5, 2 * r, 5), 2.5, { fill });
       break;
     case 'check':
       pen.circle('glyph', 'flight', x, y, r, { fill });
-      pen.path('check', 'mark', CHECK_PATH, [x, y, scale], { stroke: foreground, width: 1.75 });
+      pen.path('check', 'mark', CHECK_PATH, [x, y, scale], { stroke: colors.onAck, width: 1.75 });
       break;
     case 'chevron':
       pen.poly('glyph', 'flight', [x + 2, y - r, x - 2, y, x + 2, y + r], { stroke, width: 1.75 });
       break;
     case 'hexagon':
-      pen.path('glyph', 'flight', hexagonPath(r), [x, y, 1], {
-        fill: glyph.filled ? fill : colors.stage,
-        ...outline,
-      });
+      pen.path('glyph', 'flight', hexagonPath(r), [x, y, 1], body);
       break;
     case 'sheets':
       pen.rect('sheet-behind', 'mark', rect(x - r + 3, y - r, 2 * r - 3, 2 * r - 3), 1, {
+        ...body,
         fill: colors.stage,
-        ...outline,
       });
-      pen.rect('glyph', 'flight', rect(x - r, y - r + 3, 2 * r - 3, 2 * r - 3), 1, {
-        fill: glyph.filled ? fill : colors.stage,
-        ...outline,
-      });
+      pen.rect('glyph', 'flight', rect(x - r, y - r + 3, 2 * r - 3, 2 * r - 3), 1, body);
       break;
     case 'dot':
       pen.circle('glyph', 'flight', x, y, r, { fill });
       break;
     case 'bar':
-      pen.circle('glyph', 'flight', x, y, r, { fill: colors.stage, ...outline });
+      pen.circle('glyph', 'flight', x, y, r, body);
       pen.lines('bar', 'mark', [x - r * 0.6, y, x + r * 0.6, y], { stroke, width: 2 });
       break;
   }

@@ -12,10 +12,10 @@ const labelRequest = fc.record({
   id: fc.uuid(),
   text: fc.stringMatching(/^[0-9]{1,4}(–[0-9]{1,4} ×[0-9]{1,2})?$/),
   fill: fc.constant('#fff'),
-  anchors: fc.array(
-    fc.record({ x: fc.integer({ min: -20, max: 820 }), y: fc.integer({ min: -20, max: 660 }) }),
-    { minLength: 1, maxLength: 3 },
-  ),
+  anchor: fc.record({
+    x: fc.integer({ min: -20, max: 820 }),
+    y: fc.integer({ min: -20, max: 660 }),
+  }),
   clearance: fc.constantFrom(10, 13),
   priority: fc.integer({ min: 0, max: 400 }),
 });
@@ -35,7 +35,7 @@ it('keeps labels inside the area and clear of obstacles and each other', () => {
 });
 
 it('places the label with the highest priority first', () => {
-  const at = { anchors: [{ x: 100, y: 100 }], fill: '#fff', clearance: 10 };
+  const at = { anchor: { x: 100, y: 100 }, fill: '#fff', clearance: 10 };
   const requests = [
     { ...at, id: 'a', text: '1041', priority: 1 },
     { ...at, id: 'b', text: '1042', priority: 9 },
@@ -43,25 +43,6 @@ it('places the label with the highest priority first', () => {
   const [first] = placeLabels(requests, area, [], estimateTextWidth);
   expect(first?.request.id).toBe('b');
   expect(first?.x).toBe(110);
-});
-
-it('omits labels below the minimum priority even if they fit', () => {
-  const at = { anchors: [{ x: 100, y: 100 }], fill: '#fff', clearance: 10 };
-  const requests = [42, 142].map((priority) => ({ ...at, id: `${priority}`, text: 'x', priority }));
-  const placed = placeLabels(requests, area, [], estimateTextWidth, { minPriority: 60 });
-  expect(placed.map(({ request: { id } }) => id)).toEqual(['142']);
-});
-
-it('places duplicate text only once', () => {
-  const requests = [1, 2].map((k) => ({
-    id: String(k),
-    text: '1042',
-    fill: '#fff',
-    anchors: [{ x: 100 * k, y: 100 }],
-    clearance: 10,
-    priority: k,
-  }));
-  expect(placeLabels(requests, area, [], estimateTextWidth)).toHaveLength(1);
 });
 
 it('truncates text to fit and ends it with an ellipsis', () => {

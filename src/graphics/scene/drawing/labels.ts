@@ -6,8 +6,7 @@ export interface LabelRequest {
   readonly id: string;
   readonly text: string;
   readonly fill: string;
-  /** The points that the label may be placed next to, in order of preference. */
-  readonly anchors: readonly Point[];
+  readonly anchor: Point;
   /** The gap between an anchor and the text, in pixels. */
   readonly clearance: number;
   readonly priority: number;
@@ -25,7 +24,7 @@ const LABEL_FACE = canvasFonts.figure;
 const ASCENT_PX = 9.5;
 const DESCENT_PX = 3.5;
 const PADDING_PX = 2;
-export const MAX_LABELS = 12;
+export const MAX_LABELS = 8;
 
 type LabelPlacement = (anchor: Point, w: number, clearance: number) => Point;
 
@@ -40,11 +39,6 @@ const PLACEMENTS: readonly LabelPlacement[] = [
   ({ x, y }, w, clearance) => ({ x: x - w / 2, y: y + clearance + ASCENT_PX }),
 ];
 
-function* candidatePositions(request: LabelRequest, w: number): Generator<Point> {
-  for (const anchor of request.anchors)
-    for (const side of PLACEMENTS) yield side(anchor, w, request.clearance);
-}
-
 const labelBounds = ({ x, y }: Point, w: number): Rect =>
   rect(
     x - PADDING_PX,
@@ -57,43 +51,29 @@ const labelBounds = ({ x, y }: Point, w: number): Rect =>
 export const LABEL_DENSITIES = ['usual', 'few'] as const;
 export type LabelDensity = (typeof LABEL_DENSITIES)[number];
 
-interface LabelOptions {
-  readonly maxLabels?: number;
-  /** Labels with a lower priority are omitted even if they fit. */
-  readonly minPriority?: number;
-  /** True to allow several labels with the same text. */
-  readonly allowRepeats?: boolean;
-}
-
 /**
  * Places labels greedily, highest priority first. Each takes the first candidate position that is
  * inside `area` and overlaps neither an obstacle nor an earlier label. A label is omitted if it
- * fits nowhere, or if it repeats an earlier label's text and `allowRepeats` is false.
+ * fits nowhere.
  */
 export function placeLabels(
   requests: readonly LabelRequest[],
   area: Rect,
   obstacles: readonly Rect[],
   measure: MeasureText,
-  { maxLabels = MAX_LABELS, minPriority = 0, allowRepeats = false }: LabelOptions = {},
 ): readonly PlacedLabel[] {
   const occupied = [...obstacles];
   const placed: PlacedLabel[] = [];
-  const order = requests
-    .filter(({ priority }) => priority >= minPriority)
-    .sort((a, b) => b.priority - a.priority);
-  const placedTexts = new Set<string>();
-  for (const request of order) {
-    if (!allowRepeats && placedTexts.has(request.text)) continue;
-    if (placed.length === maxLabels) break;
+  for (const request of requests.toSorted((a, b) => b.priority - a.priority)) {
+    if (placed.length === MAX_LABELS) break;
     const w = measure(request.text, LABEL_FACE.font);
-    for (const { x, y } of candidatePositions(request, w)) {
+    for (const place of PLACEMENTS) {
+      const { x, y } = place(request.anchor, w, request.clearance);
       const at = { x: Math.round(x), y: Math.round(y) };
       const box = labelBounds(at, w);
       if (!encloses(area, box) || occupied.some((other) => overlaps(other, box))) continue;
       occupied.push(box);
       placed.push({ request, ...at, box });
-      placedTexts.add(request.text);
       break;
     }
   }

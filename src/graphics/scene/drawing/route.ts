@@ -20,16 +20,8 @@ const CORNER_STEPS = 6;
  */
 export class PathBuilder {
   readonly points: number[] = [];
-  readonly #resolution: number;
   #x = 0;
   #y = 0;
-
-  /**
-   * `resolution` multiplies the number of sample points. Raise it for routes that span the screen.
-   */
-  constructor(resolution = 1) {
-    this.#resolution = resolution;
-  }
 
   lineTo(x: number, y: number): this {
     this.points.push(x, y);
@@ -42,9 +34,8 @@ export class PathBuilder {
   curveTo(c1: Point, c2: Point, x: number, y: number): this {
     const x0 = this.#x;
     const y0 = this.#y;
-    const steps = CURVE_STEPS * this.#resolution;
-    for (let k = 1; k <= steps; k++) {
-      const t = k / steps;
+    for (let k = 1; k <= CURVE_STEPS; k++) {
+      const t = k / CURVE_STEPS;
       const s = 1 - t;
       const b0 = s * s * s;
       const b1 = 3 * s * s * t;
@@ -80,7 +71,7 @@ export class PathBuilder {
   }
 
   toRoute(): Route {
-    return resampleEvenly(this.points, SAMPLES * this.#resolution);
+    return resampleEvenly(this.points, SAMPLES);
   }
 }
 

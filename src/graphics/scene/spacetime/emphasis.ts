@@ -1,10 +1,7 @@
-import type {
-  ActorLocalEvent,
-  LocalEventKind,
-  SentMessage,
-} from '../../../analysis/history/messages/message.ts';
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
 import type { FlightKind } from '../../../sim/aurora/view/view.ts';
 import type { EntityRef } from '../drawing/picture.ts';
+import { EVENT_STYLES } from './event-styles.ts';
 import type { SpacetimeLayout, VisibleMessage } from './spacetime-types.ts';
 
 /**
@@ -13,10 +10,6 @@ import type { SpacetimeLayout, VisibleMessage } from './spacetime-types.ts';
  */
 const OUTSIDE_CONE_OPACITY = 0.4;
 
-const ROUTINE_EVENT_KINDS: ReadonlySet<LocalEventKind> = new Set<LocalEventKind>([
-  ...(['persist', 'close', 'queue', 'durable', 'return', 'apply', 'skip', 'read view'] as const),
-  ...(['coalesce', 'collect'] as const),
-]);
 const ROUTINE_MESSAGE_KINDS: readonly FlightKind[] = [
   'redo',
   'ack',
@@ -32,7 +25,7 @@ const ROUTINE_MESSAGE_KINDS: readonly FlightKind[] = [
  */
 export const isRoutineMark = (mark: ActorLocalEvent | SentMessage): boolean =>
   'action' in mark
-    ? ROUTINE_EVENT_KINDS.has(mark.action)
+    ? EVENT_STYLES[mark.action].shape === undefined
     : ROUTINE_MESSAGE_KINDS.includes(mark.kind) && mark.lost === null;
 
 /** Returns a message's opacity, which is reduced if the message is outside the causal cone. */

@@ -5,11 +5,12 @@ import type {
 } from '../../../analysis/history/messages/message.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { overlaps, rect } from '../drawing/geometry.ts';
+import { glyphColors } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 import { eventOpacity, isRoutineMark } from './emphasis.ts';
-import { eventKindLabel } from './event-labels.ts';
+import { EVENT_STYLES, eventKindLabel } from './event-styles.ts';
 import type { Lane } from './lanes.ts';
 import type { SpacetimeLayout, VisibleEvent } from './spacetime-types.ts';
 
@@ -80,56 +81,8 @@ function messageOrdinalsByLane(
   return ordinals;
 }
 
-type Shape = 'dot' | 'ring' | 'tick' | 'bar' | 'cross' | 'notch' | 'diamond' | 'square';
-
-/** The shape and color of each kind of event. Rare, important events have the larger shapes. */
-const EVENT_SHAPES: Readonly<
-  Record<LocalEventKind, readonly [Shape, 'redo' | 'ack' | 'page' | 'gossip' | 'fail' | 'plain']>
-> = {
-  persist: ['square', 'redo'],
-  gap: ['notch', 'fail'],
-  fill: ['diamond', 'gossip'],
-  coalesce: ['square', 'page'],
-  collect: ['tick', 'plain'],
-  truncate: ['bar', 'fail'],
-  'new epoch': ['tick', 'plain'],
-  replay: ['dot', 'page'],
-  close: ['tick', 'redo'],
-  queue: ['tick', 'plain'],
-  durable: ['bar', 'ack'],
-  return: ['dot', 'ack'],
-  apply: ['dot', 'redo'],
-  skip: ['ring', 'plain'],
-  'read view': ['tick', 'page'],
-  'read held': ['bar', 'page'],
-  'page in': ['square', 'page'],
-  stall: ['cross', 'fail'],
-  recover: ['ring', 'plain'],
-  open: ['bar', 'ack'],
-  fenced: ['cross', 'fail'],
-  failover: ['ring', 'plain'],
-  member: ['ring', 'gossip'],
-  'bad block': ['cross', 'fail'],
-  down: ['cross', 'fail'],
-  up: ['ring', 'ack'],
-};
-
-function eventColor(colors: SceneColors, kind: LocalEventKind): string {
-  switch (EVENT_SHAPES[kind][1]) {
-    case 'redo':
-      return colors.redoStroke;
-    case 'ack':
-      return colors.ackStroke;
-    case 'page':
-      return colors.pageStroke;
-    case 'gossip':
-      return colors.gossipStroke;
-    case 'fail':
-      return colors.failText;
-    case 'plain':
-      return colors.muted;
-  }
-}
+const eventColor = (colors: SceneColors, kind: LocalEventKind): string =>
+  glyphColors(colors, EVENT_STYLES[kind].color ?? 'plain').stroke;
 
 /** A streak that is drawn as a pill, and the pill's bounds. */
 export interface StreakPill {
@@ -197,7 +150,7 @@ const drawEventMark = (pen: Pen, { xOf }: SpacetimeLayout, { event, lane }: Visi
 function drawEventShape(pen: Pen, name: string, kind: LocalEventKind, x: number, y: number): void {
   const stroke = eventColor(pen.colors, kind);
   const line = { stroke, width: 1.5 };
-  switch (EVENT_SHAPES[kind][0]) {
+  switch (EVENT_STYLES[kind].shape) {
     case 'dot':
       pen.circle(name, 'mark', x, y, 2.25, { fill: stroke });
       break;

@@ -3,7 +3,7 @@ import type { ClusterView, FlightKind } from '../../../sim/aurora/view/view.ts';
 import { formatCount } from '../../../text/format.ts';
 import { formatLsnRangeWithCount, formatShortDuration } from '../drawing/quantity-text.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import { eventKindLabel } from './event-labels.ts';
+import { eventKindLabel } from './event-styles.ts';
 
 const MESSAGE_KIND_LABELS: Readonly<Record<FlightKind, string>> = {
   query: 'Statement',

@@ -25,11 +25,10 @@ export function createCanvasFont(
 }
 
 /**
- * The fonts used on the canvas. The `micro` fonts are only for numbers that the user can also read
+ * The fonts used on the canvas. `microMono` is only for text that the user can also read
  * elsewhere.
  */
 export const canvasFonts = {
-  micro: createCanvasFont('ui', 11, 500),
   microMono: createCanvasFont('mono', 11, 500),
   caption: createCanvasFont('ui', 12, scale.caption.weight),
   figure: createCanvasFont('mono', scale.dense.size, 500),
@@ -40,8 +39,6 @@ export const canvasFonts = {
   countSmall: createCanvasFont('ui', 16, 700),
   count: createCanvasFont('ui', scale.chapter.size, 700),
   countLarge: createCanvasFont('ui', scale.hero.size, 700),
-  countHuge: createCanvasFont('ui', 44, 700),
-  countLargest: createCanvasFont('ui', 56, 700),
   cardTitle: createCanvasFont('ui', 20, 650),
   client: createCanvasFont('ui', 15, 500),
   clientName: createCanvasFont('ui', 15, 650),

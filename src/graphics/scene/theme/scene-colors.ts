@@ -11,10 +11,8 @@ export interface SceneColors extends ThemeColors {
   readonly band: string;
   readonly zone: string;
   readonly bandDown: string;
-  readonly node: string;
   readonly nodeLine: string;
   readonly card: string;
-  readonly chipFocus: string;
   readonly wire: string;
   readonly tick: string;
   readonly ghost: string;
@@ -31,10 +29,8 @@ function computeSceneColors(theme: Theme): SceneColors {
     band: dark ? mix(base.stage, base.surface, 0.5) : mix(base.stage, base.raised, 0.62),
     zone: dark ? mix(base.stage, base.surface, 0.72) : mix(base.raised, base.line, 0.12),
     bandDown: dark ? mix(base.stage, '#000000', 0.28) : mix(base.raised, base.line, 0.3),
-    node: dark ? mix(base.surface, base.stage, 0.18) : base.surface,
     nodeLine: mix(base.line, base.lineStrong, dark ? 0.12 : 0.25),
     card: dark ? mix(base.surface, base.raised, 0.55) : base.surface,
-    chipFocus: dark ? mix(base.raised, base.line, 0.28) : mix(base.surface, base.raised, 0.75),
     wire: mix(base.line, base.lineStrong, dark ? 0.2 : 0.3),
     tick: mix(base.lineStrong, base.muted, dark ? 0.45 : 0.5),
     record: mix(base.line, base.lineStrong, dark ? 0.5 : 0.36),

@@ -6,6 +6,7 @@
  * side by side. Arrows run in vertical lanes, in the gutters to the left and right of the states.
  * Text widths are estimated from character counts, so the layout needs no DOM.
  */
+import { sum } from 'd3-array';
 import { path as createPath } from 'd3-path';
 import type { ChartView } from '../../../sim/aurora/view/view-chart.ts';
 import {
@@ -173,8 +174,6 @@ function measureState(node: StateTreeNode, transitions: readonly TransitionGroup
   const below = children.length > 0 && node.path !== '' ? PADDING_PX : 0;
   return { node, w, h: headerHeight(node) + innerH + below, children, lanes };
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 /** Returns the height of a state's name and event lines, excluding its children. */
 function headerHeight({ path, transitions, internalEvents }: StateTreeNode): number {

@@ -9,7 +9,7 @@ import type { CommitPath, CommitStep } from '../../../analysis/history/commits/c
 import { formatCount } from '../../../text/format.ts';
 import { fitText, font } from '../cluster/marks.ts';
 import type { PaintStyle, Rect } from '../drawing/display-list.ts';
-import { clamp, rect, right } from '../drawing/geometry.ts';
+import { bottom, clamp, rect, right } from '../drawing/geometry.ts';
 import { drawGlyph } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { formatShortDuration } from '../drawing/quantity-text.ts';
@@ -39,17 +39,16 @@ export function layoutRace(race: Race, area: Rect) {
   const marginPx = area.w * 0.06;
   const xAt = scaleLinear([0, Math.max(MIN_AXIS_US, lengthUs)], [marginPx, area.w - marginPx]);
   const axisY = Math.round(area.y + area.h * 0.46);
-  const depthPx = area.h * 0.19;
   const arcs = steps.map((step): RaceArc => {
     const [x, w] = [xAt(step.fromUs), xAt(step.toUs) - xAt(step.fromUs)];
     const isAbove = step.system === 'aurora';
-    const maxPx = isAbove ? area.h * 0.42 : depthPx;
+    const maxPx = area.h * (isAbove ? 0.42 : 0.19);
     const h = step.kind === 'wait' ? WAIT_HEIGHT_PX : Math.min(maxPx, maxPx * 0.3 + w * 0.6);
     return { ...step, x, y: isAbove ? axisY - h : axisY, w, h };
   });
   const latencyPx = Math.round(clamp(Math.min(area.w / 11, area.h / 7.5), 18, 80));
   const face = font(clamp(Math.round(area.w / 90), 13, 17), 600);
-  return { race, area, arcs, xAt, axisY, depthPx, latencyPx, face, endX: area.w - marginPx };
+  return { race, area, arcs, xAt, axisY, latencyPx, face, endX: area.w - marginPx };
 }
 
 export type RaceLayout = ReturnType<typeof layoutRace>;
@@ -126,8 +125,8 @@ export function drawArcLabel(pen: Pen, { face }: RaceLayout, arc: RaceArc): void
 
 /** Draws a bracket under the hops of each log that MySQL writes. */
 export function drawLogBrackets(pen: Pen, layout: RaceLayout, arcs = layout.arcs): void {
-  const { axisY, depthPx, face } = layout;
-  const y = axisY + depthPx + 12;
+  const { face } = layout;
+  const y = (max(layout.arcs, bottom) ?? 0) + 14;
   const style = { face, fill: pen.colors.redoText, align: 'center' } as const;
   for (const [log, hops] of groups(arcs, (arc) => arc.log)) {
     if (!log) continue;

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, center, rect } from '../drawing/geometry.ts';
@@ -64,8 +65,6 @@ export const LABEL_LINE_PX = 16;
 /** A card with an extra label is wider, because that label is usually an identifier. */
 const minCardWidth = (hasStackedLabels: boolean, hasExtraLabel: boolean): number =>
   (hasStackedLabels ? 80 : 168) * (hasExtraLabel ? 1.3 : 1);
-
-const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
 /**
  * Returns the number of columns of each zone. The zone with the most rows gets another column for as

@@ -181,5 +181,9 @@ function drawRule(
     align,
   });
   if (!isCompact)
-    pen.text('name', rule.name, x, rule.y + small.size + 2, { face: small, fill: muted, align });
+    pen.text('name', rule.name, x, y + small.size + large.size * 0.3, {
+      face: small,
+      fill: muted,
+      align,
+    });
 }

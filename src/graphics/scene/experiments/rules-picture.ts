@@ -24,7 +24,7 @@ import {
   type QuorumRuleOutcomeRow,
 } from './duration-bars.ts';
 import { drawQuorumRuleIcon } from './rule-icon.ts';
-import { formatLatencyEstimate, formatPercentWithMargin } from './rules-text.ts';
+import { formatLatencyEstimate, formatPercentEstimate } from './rules-text.ts';
 
 /** The hit target of a bar. A click opens the run at the time that the bar represents. */
 export interface DurationBarHitTarget extends HitTarget, Pick<DurationBar, 'example'> {
@@ -176,10 +176,7 @@ function drawFooter(
   const style = { maxWidth, align: isNarrow ? 'center' : 'left' } as const;
   const face = isNarrow ? 'dense' : 'client';
   pen.text('name', name, x, y, { ...style, face: isNarrow ? 'name' : 'cardTitle', fill: text });
-  const [availability, median] = [
-    formatPercentWithMargin(writable, false),
-    formatLatencyEstimate(p50Us),
-  ];
+  const [availability, median] = [formatPercentEstimate(writable), formatLatencyEstimate(p50Us)];
   const alternatives =
     metric === 'waits' ? [`median ${median}`, median] : [`writable ${availability}`, availability];
   pen.text('figure', pen.pickFittingText(alternatives, face, maxWidth), x, y + pitch, {

@@ -21,21 +21,12 @@ function formatPercent(fraction: number): string {
   return `${(100 - missing).toFixed(digits)}%`;
 }
 
-/**
- * Formats an estimated fraction with its margin of error, rounded to the margin's first significant
- * digit: `99.4 ± 0.3%`.
- */
-export function formatPercentWithMargin(
-  { value, low, high }: IntervalEstimate,
-  withRange = true,
-): string {
+/** Formats an estimated fraction, rounded to the first significant digit of its margin of error. */
+export function formatPercentEstimate({ value, low, high }: IntervalEstimate): string {
   const margin = Math.max((value ?? 0) - (low ?? 0), (high ?? 1) - (value ?? 0)) * 100;
-  if (value === null || margin === 0) return formatPercent(value ?? 0);
-  // No failure was observed, so the interval has only a lower bound.
-  if (value === 1) return withRange && margin >= 0.5 ? `over ${Math.floor(100 - margin)}%` : '100%';
+  if (value === null || value === 1 || margin === 0) return formatPercent(value ?? 0);
   const digits = Math.min(4, Math.max(0, -Math.floor(Math.log10(margin))));
-  const range = withRange ? ` ± ${margin.toFixed(digits)}` : '';
-  return `${(value * 100).toFixed(digits)}${range}%`;
+  return `${(value * 100).toFixed(digits)}%`;
 }
 
 /**
@@ -115,9 +106,9 @@ function describeLatencies(results: readonly QuorumRuleOutcome[]): string {
 
 function describeAvailability(best: QuorumRuleOutcome, worst: QuorumRuleOutcome): string {
   const { writable } = best.stats;
-  const availability = `With ${best.name}, writes were available ${formatPercentWithMargin(writable, false)} of the time`;
+  const availability = `With ${best.name}, writes were available ${formatPercentEstimate(writable)} of the time`;
   if (best === worst) return `${availability}.`;
-  return `${availability}; with ${worst.name}, ${formatPercentWithMargin(worst.stats.writable, false)}.`;
+  return `${availability}; with ${worst.name}, ${formatPercentEstimate(worst.stats.writable)}.`;
 }
 
 export const describeWriteOutage = (name: string, { seed, lengthUs, lost }: WriteOutage): string =>

@@ -119,14 +119,12 @@ function drawSectorLabel(
   const [face, maxWidth] = [font(Math.max(12, Math.round(r * 0.1)), 650), 0.36 * r];
   // The width is estimated, so that names of equal length are either all drawn or all omitted.
   if (name.length * face.size * 0.68 > maxWidth) return;
-  const note = fitText(pen, [status], font(12), maxWidth);
-  const baseline = baselineAt(y + at.y - (note ? 7 : 0), face);
+  const small = font(Math.max(12, Math.round(r * 0.075)));
+  const note = fitText(pen, [status], small, maxWidth);
+  const baseline = baselineAt(y + at.y - (note ? small.size * 0.6 : 0), face);
   pen.text(`name ${slot}`, name, x + at.x, baseline, { face, fill, align: 'center' });
-  pen.text(`status ${slot}`, note, x + at.x, baseline + 14, {
-    face: font(12),
-    fill,
-    align: 'center',
-  });
+  const style = { face: small, fill, align: 'center' } as const;
+  pen.text(`status ${slot}`, note, x + at.x, baseline + small.size * 1.2, style);
 }
 
 /** Draws a group. If it cannot accept writes, it is tinted red and its outline is broken. */
@@ -164,10 +162,10 @@ export function drawHexagonLabel(
   const small = font(Math.max(12, Math.round(r * 0.115)), 600);
   const below =
     r < MIN_DETAILED_RADIUS_PX ? '' : fitText(pen, [caption], small, 1.9 * hexagonHolePx(r));
-  const baseline = baselineAt(y - (below ? small.size * 0.6 : 0), face);
+  const baseline = baselineAt(y - (below ? small.size * 0.7 : 0), face);
   pen.text('count', value, x, baseline, { face, fill, align: 'center' });
   const style = { face: small, fill: pen.colors.muted, align: 'center' } as const;
-  pen.text('counted', below, x, baseline + small.size * 1.15, style);
+  pen.text('counted', below, x, baseline + small.size + face.size * 0.2, style);
 }
 
 /** Returns the bounding box of one segment's sector. */

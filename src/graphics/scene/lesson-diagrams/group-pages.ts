@@ -51,7 +51,9 @@ export function drawGroupPages(
   const holePx = hexagonHolePx(r);
   const rows = Math.max(2, Math.round(Math.sqrt(pages.length / 3)));
   const columns = Math.ceil(pages.length / rows);
-  const pitch = Math.min(1.76 / columns, 0.66 / rows) * holePx;
+  // The text does not shrink below 12 px, so in a small hole the pages give way to it.
+  const heightPx = holePx < MIN_LABELED_HOLE_PX ? holePx : 0.92 * holePx - 9;
+  const pitch = Math.min((1.76 * holePx) / columns, heightPx / rows / 1.2);
   const rowPx = pitch * 1.2;
   pages.forEach((use, k) => {
     const at = {

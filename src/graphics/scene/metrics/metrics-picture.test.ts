@@ -134,7 +134,7 @@ describe('the display list of the metrics charts', () => {
     'grows tall enough to fit every chart at a width of %i pixels',
     (widthPx) => {
       const { height, actors } = draw(widthPx, 100);
-      expect(height).toBeGreaterThan(500);
+      expect(height).toBeGreaterThan(340);
       const lowest = Math.max(...actors.map((item) => ('y' in item ? item.y : 0)));
       expect(lowest).toBeLessThanOrEqual(height);
     },

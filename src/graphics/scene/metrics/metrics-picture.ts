@@ -132,7 +132,7 @@ export function renderChartGrid(
   const w = (viewport.widthPx + GAP_PX) / columns - GAP_PX;
   const availablePx = (viewport.heightPx - billPx + GAP_PX) / rows - GAP_PX;
   const h = options ? availablePx : Math.max(MIN_CHART_HEIGHT_PX, availablePx);
-  const size = w < COLUMN_WIDTH_PX * 0.75 || h < MIN_CHART_HEIGHT_PX * 0.7 ? 'small' : 'titled';
+  const size = w < COLUMN_WIDTH_PX * 0.75 || h < MIN_CHART_HEIGHT_PX * 0.9 ? 'small' : 'titled';
   const charts = plots.map((plot, i) => {
     const box = rect((i % columns) * (w + GAP_PX), Math.floor(i / columns) * (h + GAP_PX), w, h);
     return layoutMetricsChart(plot, range, box, size);

@@ -1,4 +1,3 @@
-import { range } from 'd3-array';
 import { AckedCommitHistory } from '../../../analysis/history/commits/acked-commits.ts';
 import type { CommitPath } from '../../../analysis/history/commits/commit-path.ts';
 import {
@@ -142,7 +141,7 @@ export function previewRace(): Race {
       fromUs: millis(fromMs),
       toUs: millis(toMs),
     }) as const;
-  const trips = range(6).map((i) => step(`trip-${i}`, 0, 0.75 + i / 4));
+  const trips = Array.from({ length: 6 }, (_, i) => step(`trip-${i}`, 0, 0.75 + i / 4));
   const hops = ['redo log', 'binlog']
     .flatMap((log) => Object.values(MIRROR_HOPS).map(([name]) => ({ log, name })))
     .map((hop, i) => ({ ...step(`hop-${i}`, i, i + 1), ...hop }));

@@ -14,7 +14,9 @@ const V8_FLAGS = [
   '--min-semi-space-size=32',
   '--initial-old-space-size=512',
   '--single-threaded-gc',
-  '--invocation-count-for-maglev=2500',
+  '--invocation-count-for-maglev=8000',
+  '--invocation-count-for-turbofan=50000',
+  '--no-memory-reducer',
   '--no-flush-bytecode',
 ];
 
@@ -49,6 +51,9 @@ export default defineConfig({
       args: [
         '--no-sandbox',
         '--disable-gpu',
+        '--in-process-gpu',
+        // A pooled page keeps its compiled scripts in memory, so storing them as well is wasted work.
+        '--v8-cache-options=none',
         '--disable-quic',
         '--no-first-run',
         '--disable-background-networking',

@@ -8,7 +8,7 @@ export const courseLink = (page: Page, name: string | RegExp) =>
 /** Opens the course over any screen. */
 export async function openCourse(page: Page): Promise<void> {
   await page.evaluate(() => location.assign('#q=course'));
-  await course(page).waitFor();
+  await courseLink(page, 'Glossary').waitFor();
 }
 
 /** Opens a chapter or a puzzle from the course. */

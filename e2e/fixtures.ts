@@ -57,7 +57,7 @@ function collectPageErrors(
 }
 
 /** Runs in the page. Playback follows the time that animation frames report. */
-function speedUpFrames(factor: number): void {
+export function speedUpFrames(factor: number): void {
   const request = window.requestAnimationFrame.bind(window);
   window.requestAnimationFrame = (callback) => request((ms) => callback(ms * factor));
 }

@@ -8,7 +8,7 @@ import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 export const NO_CACHE_COOKIE = 'no-http-cache';
 
 /** A document without scripts on the app's origin, from which storage can be reset. */
-const IDLE_URL = '/favicon.svg';
+export const BLANK_PATH = '/blank.html';
 
 /** The events that tests listen to. Playwright needs its own listeners for `close` and `crash`. */
 const TEST_EVENTS = [
@@ -54,7 +54,7 @@ class PooledPage {
   static async create(browser: Browser, options: BrowserContextOptions): Promise<PooledPage> {
     const context = await browser.newContext(options);
     const page = await context.newPage();
-    await page.goto(IDLE_URL);
+    await page.goto(BLANK_PATH);
     return new PooledPage(page);
   }
 
@@ -84,7 +84,6 @@ class PooledPage {
       sessionStorage.clear();
       for (const { name, value } of items) localStorage.setItem(name, value);
     }, storageState?.origins[0]?.localStorage ?? []);
-    await page.goto('about:blank');
     const session = await page.context().newCDPSession(page);
     await session.send('Page.resetNavigationHistory');
     // A session that stayed attached would cancel print emulation at every navigation.
@@ -108,7 +107,7 @@ class PooledPage {
       await target.unrouteAll({ behavior: 'ignoreErrors' });
     }
     await context.clearPermissions();
-    await page.goto(IDLE_URL);
+    await page.goto(BLANK_PATH);
     return true;
   }
 }

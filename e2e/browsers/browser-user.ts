@@ -1,6 +1,11 @@
 import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, expectEventually as patiently } from '../fixtures.ts';
+import {
+  expect,
+  FAST_PLAYBACK,
+  expectEventually as patiently,
+  speedUpFrames,
+} from '../fixtures.ts';
 import { holdTimers } from '../hold-timers.ts';
 import type { PageState } from '../page-api.ts';
 import type { BrowserTab, PageFunction } from './tab.ts';
@@ -55,10 +60,13 @@ function drainPageErrors(): readonly string[] {
 export class BrowserUser {
   readonly tab: BrowserTab;
   readonly #downloadDir: string;
+  /** An empty page on the app's origin. Unlike `about:blank`, it needs no new browser process. */
+  readonly #blankUrl: string;
 
-  constructor(tab: BrowserTab, downloadDir: string) {
+  constructor(tab: BrowserTab, downloadDir: string, blankUrl: string) {
     this.tab = tab;
     this.#downloadDir = downloadDir;
+    this.#blankUrl = blankUrl;
   }
 
   evaluate = <Return>(pageFunction: PageFunction<null, Return>): Promise<Return> =>
@@ -67,13 +75,13 @@ export class BrowserUser {
   /** Navigates away and asserts that the page logged no errors. */
   async leave(): Promise<void> {
     const pageErrors = await this.evaluate(drainPageErrors);
-    await this.tab.goto('about:blank');
+    await this.tab.goto(this.#blankUrl);
     expect(pageErrors).toEqual([]);
   }
 
   /** Loads a URL with a full navigation, even if only the fragment differs from the current URL. */
   async goto(url: string): Promise<void> {
-    await this.leave();
+    if ((await this.evaluate(() => location.href)) !== this.#blankUrl) await this.leave();
     await this.tab.goto(url);
     await this.evaluate(drainPageErrors);
   }
@@ -84,6 +92,9 @@ export class BrowserUser {
     await expectPoll(() => this.evaluate(() => 'redoscope' in window)).toBe(true);
     await this.evaluate(() => window.redoscope!.ready);
   }
+
+  speedUpPlayback = (): Promise<void> =>
+    this.tab.evaluate(speedUpFrames, FAST_PLAYBACK.playbackSpeedup);
 
   click = (name: string | RegExp): Promise<void> =>
     this.tab.click('mouse', findControl, toRegExpSource(name));

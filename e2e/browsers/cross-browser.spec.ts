@@ -53,6 +53,7 @@ test('writes continue with five nodes, stop with three, and resume when a node r
     ['Kill C1', 'cluster.writes-stop'],
     ['Restart B1', 'cluster.node-back'],
   ] as const) {
+    if (action === 'Restart B1') await visitor.speedUpPlayback();
     await visitor.click(action);
     await visitor.expectCaption(caption);
   }
@@ -71,6 +72,7 @@ test('a tap kills a node on a narrow screen', async ({ visitor, site }) => {
 test('a question can be completed and leads to the next question', async ({ visitor, site }) => {
   await visitor.open(`${site.url}#q=write`);
   await visitor.expectText('#header > p', 'What does a write send?');
+  await visitor.speedUpPlayback();
   const [action, answered] = ['#main-button', '[data-answered=true]'];
   for (let actions = 0; ; actions++) {
     await visitor.waitUntilSettled();
@@ -157,9 +159,10 @@ test('Share saves a PNG and a video with all of its frames', async ({ visitor, s
 
 test('the page, the lab workers and the transcript work after the server stops', async ({
   visitor,
-  site,
+  offlineSite: site,
 }) => {
   await visitor.open(site.url);
+  await visitor.click('Pause');
   await expectPoll(() => visitor.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(
     true,
   );

@@ -12,6 +12,9 @@ export async function openFirefox(home: string): Promise<BrowserTab> {
     extraPrefsFirefox: {
       'browser.download.folderList': 2,
       'browser.download.dir': home,
+      // Without a GPU, painting a run that plays would take a whole core.
+      'layout.frame_rate': 20,
+      'dom.ipc.processPrelaunch.enabled': false,
       // Firefox treats only a short touch as a click, and on a busy machine the driver's touches
       // can last seconds.
       'apz.max_tap_time': BROWSER_TIMEOUT_MS,

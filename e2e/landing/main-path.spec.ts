@@ -1,20 +1,30 @@
-import type { Locator } from '@playwright/test';
-import { adjacentLesson } from '../../src/lessons/course/order.ts';
+/** Walks the course once per size, and checks captions, layout and accessibility on the way. */
+import type { Page } from '@playwright/test';
+import { adjacentLesson, MAIN_QUESTIONS } from '../../src/lessons/course/order.ts';
 import type { LessonName } from '../../src/lessons/questions/names.ts';
 import { questionScreenTitle } from '../../src/lessons/questions/question-text.ts';
 import type { CaptionTerm } from '../../src/text/terms.ts';
-import { expect, FIRST_VISIT, test } from '../fixtures.ts';
-import { waitUntilSettled } from '../page-api.ts';
+import {
+  expect,
+  expectAccessible,
+  expectAccessibleInBothThemes,
+  FAST_PLAYBACK,
+  FIRST_VISIT,
+  REDUCED_MOTION,
+  test,
+} from '../fixtures.ts';
+import { openPage } from '../page-api.ts';
 import {
   actionButton,
   answerQuestion,
   expectWithinQuestionBudget,
   headerPlace,
-  questionCaption,
   questionsButton,
+  type Step,
+  waitForStep,
 } from './question-page.ts';
 
-test.use(FIRST_VISIT);
+test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK, ...REDUCED_MOTION });
 
 /** The 16 key terms of the Aurora papers, by glossary key. */
 const KEY_TERMS: readonly CaptionTerm[] = [
@@ -47,79 +57,133 @@ const EXAM_ANSWERS = {
   'why it beats mirrored MySQL': 'mysql.result',
 };
 
-/** Ends the test if a question never reaches its answer. */
-const MAX_CLICKS = 150;
 const MAX_NEW_TERMS = 3;
 
-test('by keyboard, the questions teach all 16 terms and the nine exam answers within its budgets', async ({
+/** The other kinds of screen that have a bar, with what their header says. */
+const SCREENS = {
+  '#ch=s05': 'Chapter',
+  '#ch=s15.stop-commits': 'Puzzle',
+  '#q=lose': 'Try to lose',
+  '#q=vdl': 'How much is durable?',
+  '#q=practice-vdl': 'Practice',
+  '#q=log': 'Your own log',
+  '#q=own': 'Try your own',
+  '#q=read-only': 'Read-only after failover',
+};
+
+type Box = Readonly<Record<'x' | 'y' | 'width' | 'height', number>>;
+
+const readButtonBox = (page: Page): Promise<Box> =>
+  page.evaluate(() => document.querySelector('#main-button')?.getBoundingClientRect().toJSON());
+
+const expectButtonAt = (page: Page, box: Box, message?: string): Promise<void> =>
+  expect.poll(() => readButtonBox(page), message).toEqual(box);
+
+const expectLastStep = (page: Page): Promise<void> =>
+  expect(page.locator('#playback li').last()).toHaveAttribute('aria-current', 'step');
+
+async function expectSameFrameOnOtherScreens(page: Page, box: Box): Promise<void> {
+  for (const [fragment, place] of Object.entries(SCREENS)) {
+    await page.goto(`/${fragment}`);
+    await expect(headerPlace(page)).toContainText(place);
+    await expect(questionsButton(page)).toBeInViewport({ ratio: 1 });
+    await expectButtonAt(page, box, fragment);
+  }
+}
+
+test('by keyboard, the questions teach all 16 terms and the nine exam answers, accessibly and within their budgets', async ({
   page,
 }) => {
   test.slow();
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  const seenTerms = new Set<string>();
-  const captions: string[] = [];
-  const ids: (string | null)[] = [];
-  let clicks = 0;
-
-  /**
-   * Waits for playback to stop, records the caption, and returns the key terms that appear for the
-   * first time.
-   */
-  const read = async (): Promise<readonly string[]> => {
-    await waitUntilSettled(page);
-    await expect(questionCaption(page)).not.toHaveAttribute('aria-busy');
-    const caption = questionCaption(page).locator('..');
-    captions.push((await caption.locator('> *').allTextContents()).join(' '));
-    ids.push(await questionCaption(page).getAttribute('data-caption'));
-    const marked = await caption
-      .locator('[data-term]:visible')
-      .evaluateAll((all) => all.map((term) => term.getAttribute('data-term')));
-    const newTerms = KEY_TERMS.filter((term) => marked.includes(term) && !seenTerms.has(term));
-    for (const term of newTerms) seenTerms.add(term);
-    return newTerms;
+  await page.setViewportSize({ width: 1_280, height: 720 });
+  await openPage(page);
+  const steps = [await waitForStep(page)];
+  const seenTerms = () =>
+    KEY_TERMS.filter((term) => steps.some(({ terms }) => terms.includes(term)));
+  const record = (step: Step): void => {
+    const before = seenTerms().length;
+    steps.push(step);
+    expect.soft(seenTerms().length - before, step.text).toBeLessThanOrEqual(MAX_NEW_TERMS);
   };
-  const click = async (control: Locator): Promise<void> => {
-    if (++clicks > MAX_CLICKS) throw new Error(`too many clicks: ${captions.join('\n')}`);
-    await control.press('Enter');
+  const pressAndRecord = async (name: string): Promise<void> => {
+    await page.getByRole('button', { name, exact: true }).press('Enter');
+    record(await waitForStep(page, steps.at(-1)));
   };
-  const readStep = async (): Promise<void> => {
-    expect.soft((await read()).length, captions.at(-1)).toBeLessThanOrEqual(MAX_NEW_TERMS);
-  };
-  const readQuestion = async (): Promise<void> => {
-    await readStep();
-    await expectWithinQuestionBudget(page, captions.at(-1));
-  };
-  const finishLesson = async (): Promise<void> => {
-    await answerQuestion(page, async () => {
-      await readQuestion();
-      await click(actionButton(page));
-    });
-    await readQuestion();
-  };
-  const buttonNamed = (name: string): Locator => page.getByRole('button', { name, exact: true });
-
-  await page.goto('/');
-  await read();
   for (const name of ['Step through a write', ...Array<string>(4).fill('Next step')]) {
-    await click(buttonNamed(name));
+    await pressAndRecord(name);
     await expect(page.locator('#playback [aria-current=step]')).toBeVisible();
-    await readStep();
   }
+  const box = await readButtonBox(page);
+  for (const node of ['A1', 'B1', 'C1']) await pressAndRecord(`Kill ${node}`);
+  await questionsButton(page).press('Enter');
+  await page.getByRole('link', { name: /^Start/ }).press('Enter');
+  await expect(actionButton(page)).toBeFocused();
 
-  for (const node of ['A1', 'B1', 'C1']) {
-    await click(buttonNamed(`Kill ${node}`));
-    await readStep();
-  }
-  await click(questionsButton(page));
-  await click(page.getByRole('link', { name: /^Start/ }));
+  const checkAndContinue = async (step: Step): Promise<void> => {
+    record(step);
+    await expectWithinQuestionBudget(page, step.text);
+    await expectButtonAt(page, box, step.text);
+    await actionButton(page).press('Enter');
+  };
+  let isOnMainPath = true;
   for (let name: LessonName = 'write'; name !== 'own'; name = adjacentLesson(name, 1)!) {
     await expect(headerPlace(page)).toContainText(questionScreenTitle(name));
-    if (name !== 'answers') await finishLesson();
-    await click(actionButton(page));
+    if (name === 'answers') {
+      isOnMainPath = false;
+      await expect(page.getByText('You have finished the course.')).toBeVisible();
+      await actionButton(page).press('Enter');
+      continue;
+    }
+    await waitForStep(page);
+    await expect(page.getByRole('img')).not.toHaveAccessibleName('');
+    await expectAccessibleInBothThemes(page);
+    // The phone takes the main path with reduced motion.
+    if (isOnMainPath) await page.emulateMedia({ reducedMotion: 'no-preference' });
+    const answer = await answerQuestion(page, checkAndContinue);
+    if (isOnMainPath) await expectLastStep(page);
+    await checkAndContinue(answer);
   }
 
-  expect([...seenTerms].toSorted()).toEqual(KEY_TERMS.toSorted());
+  expect(seenTerms()).toEqual(KEY_TERMS);
+  const captionIds = steps.map(({ captionId }) => captionId);
   for (const [question, answer] of Object.entries(EXAM_ANSWERS))
-    expect.soft(ids, question).toContain(answer);
-  test.info().annotations.push({ type: 'clicks', description: String(clicks) });
+    expect.soft(captionIds, question).toContain(answer);
+  await expect(headerPlace(page)).toContainText(questionScreenTitle('own'));
+  await expectSameFrameOnOtherScreens(page, box);
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test('taps on one button finish the main path, and it stays in place on every screen', async ({
+    page,
+  }) => {
+    test.slow();
+    await openPage(page);
+    await actionButton(page).tap({ position: { x: 10, y: 10 } });
+    await expect(headerPlace(page)).toHaveText('Follow a write');
+    const box = await readButtonBox(page);
+    let tapCount = 0;
+    const tap = async (): Promise<void> => {
+      await expectButtonAt(page, box);
+      // Taps alternate between the button's ends, so that two quick ones are not a double tap.
+      const x = box.x + (tapCount++ % 2 === 0 ? box.width - 10 : 10);
+      await page.touchscreen.tap(x, box.y + box.height / 2);
+    };
+    let step = await waitForStep(page);
+    while ((await actionButton(page).textContent()) !== 'Start the questions') {
+      await tap();
+      step = await waitForStep(page, step);
+    }
+    for (const [index, { question }] of MAIN_QUESTIONS.entries()) {
+      await tap();
+      await expect(headerPlace(page)).toHaveText(`Part ${index + 1} of 6 ${question}`);
+      await answerQuestion(page, tap);
+      await expectLastStep(page);
+      await expectAccessible(page);
+    }
+    await tap();
+    await expect(page.getByText('You have finished the course.')).toBeVisible();
+    await expectSameFrameOnOtherScreens(page, box);
+  });
 });

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect } from '../fixtures.ts';
+import { expect, expectEventually } from '../fixtures.ts';
 import { waitUntilSettled } from '../page-api.ts';
 
 /**
@@ -55,25 +55,57 @@ export async function expectWithinQuestionBudget(page: Page, step?: string): Pro
 /** The maximum number of steps needed to answer a question. */
 const MAX_STEPS = 20;
 
-const readStep = (page: Page): Promise<string> =>
-  page
-    .locator('section:has(#headline)')
-    .evaluate((caption) => `${caption.textContent} ${window.redoscope!.time()}`);
+/** What a lesson shows between two presses of its main button. */
+export interface Step {
+  readonly captionId: string | undefined;
+  /** The caption's text and the simulated time, at least one of which changes with every step. */
+  readonly text: string;
+  /** The glossary keys of the caption's visible terms. */
+  readonly terms: readonly (string | undefined)[];
+  readonly isAnswered: boolean;
+}
 
-/** Calls `press` to take each step until the question is answered. */
+/** Runs in the page. Returns null while the step is still loading or playing. */
+function readStep(): Step | null {
+  const headline = document.querySelector<HTMLElement>('#headline');
+  if (!headline?.checkVisibility() || headline.hasAttribute('aria-busy')) return null;
+  const terms = [...headline.parentElement!.querySelectorAll<HTMLElement>('[data-term]')];
+  return {
+    captionId: headline.dataset['caption'],
+    text: `${headline.closest('section')?.textContent} ${window.redoscope!.time()}`,
+    terms: terms
+      .filter((term) => term.checkVisibility({ visibilityProperty: true }))
+      .map(({ dataset }) => dataset['term']),
+    isAnswered: document.querySelector('#main-button[data-answered=true]') !== null,
+  };
+}
+
+/** Waits until playback has paused at a step other than `previous`, and reads it all at once. */
+export async function waitForStep(page: Page, previous?: Step): Promise<Step> {
+  let step: Step | null = null;
+  const hasArrived = async (): Promise<boolean> => {
+    // Two equal readings around the wait show that the step was not about to change.
+    const before = await page.evaluate(readStep);
+    await waitUntilSettled(page);
+    step = await page.evaluate(readStep);
+    return step !== null && step.text === before?.text && step.text !== previous?.text;
+  };
+  await page.evaluate(() => window.redoscope!.ready);
+  await expectEventually.poll(hasArrived, { intervals: [0] }).toBe(true);
+  return step!;
+}
+
+/** Calls `press` at each step until the question is answered. Returns the last step. */
 export async function answerQuestion(
   page: Page,
-  press = () => actionButton(page).click(),
-): Promise<void> {
-  for (let i = 0; i < MAX_STEPS; i++) {
-    await expect(questionCaption(page)).toBeVisible();
-    await waitUntilSettled(page);
-    await expect(questionCaption(page)).not.toHaveAttribute('aria-busy');
-    if ((await actionButton(page).getAttribute('data-answered')) === 'true') return;
-    const before = await readStep(page);
-    await press();
+  press = (_step: Step) => actionButton(page).click(),
+): Promise<Step> {
+  let step = await waitForStep(page);
+  for (let index = 0; !step.isAnswered; index++) {
+    if (index === MAX_STEPS) throw new Error(`not answered: ${step.text}`);
+    await press(step);
     // One press too many would leave the question.
-    await expect.poll(() => readStep(page)).not.toBe(before);
+    step = await waitForStep(page, step);
   }
-  throw new Error(`not answered: ${await questionCaption(page).textContent()}`);
+  return step;
 }

@@ -52,19 +52,6 @@ test('a step works by keyboard: predict, read the verdict and the details, share
   await expect(headline(page)).toHaveText(outcome);
 });
 
-test('a step keeps its place behind All tools, and offers a restart in another run', async ({
-  page,
-}) => {
-  await openPage(page, '#ch=s00');
-  const intro = (await headline(page).textContent()) ?? '';
-  await button(page, 'All tools').click();
-  await button(page, 'Simple view').click();
-  await expect(headline(page)).toHaveText(intro);
-  await page.evaluate(() => window.redoscope!.open('busy'));
-  await button(page, 'Start this step again').click();
-  await expect(headline(page)).toHaveText(intro);
-});
-
 test('the last chapter can be continued after a reload', async ({ page }) => {
   await openPage(page);
   await openLesson(page, CHAPTER.title);

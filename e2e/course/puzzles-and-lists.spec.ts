@@ -39,28 +39,6 @@ test('a puzzle can be solved by keyboard, stays solved, and its solution can be 
   await expect(courseLink(page, /Catch up .*finished$/)).toBeVisible();
 });
 
-test('a puzzle gives hints one at a time and reports a broken rule automatically', async ({
-  page,
-}) => {
-  await page.goto('/#ch=s15.stop-commits');
-  await button(page, 'Hint').focus();
-  for (const count of [1, 2, 3]) {
-    await page.keyboard.press('Enter');
-    await expect(detail(page)).toContainText(`Hint ${count}/3`);
-  }
-  await expect(detail(page)).toContainText('Kill A1, B1, and C1');
-  await expect(button(page, 'Hint')).toHaveCount(0);
-  await button(page, 'Kill the writer').press('Enter');
-  await expect(detail(page)).toContainText('Writer killed. You may only kill storage nodes');
-  await button(page, 'Start over').click();
-  await expect(button(page, 'Hint')).toHaveCount(0);
-  await expect(headline(page)).not.toHaveText('That breaks a rule.');
-  for (const name of ['Show a solution', 'Check', 'Back to the question'])
-    await button(page, name).click();
-  await expect(button(page, 'Stop all commits')).toHaveCount(0);
-  await expect(button(page, 'All tools')).toBeVisible();
-});
-
 test('the puzzle with the most controls fits a phone', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/#ch=s15.three-records');

@@ -24,12 +24,16 @@ test('embed code can be configured by keyboard, previewed and copied', async ({
   await page.getByLabel('Theme').selectOption('dark');
   await expect(preview.locator('html')).toHaveAttribute('data-theme', 'dark');
   await page.getByRole('button', { name: 'Copy code' }).click();
-  const element = await page.evaluate(() => navigator.clipboard.readText());
+  const readClipboard = () => page.evaluate(() => navigator.clipboard.readText());
+  await expect.poll(readClipboard).toContain('<redo-scope');
+  const element = await readClipboard();
   expect(element).toMatch(/^<script async src="[^"]+\/redo-scope\.js"><\/script> <redo-scope src=/);
   expect(element).toMatch(/ show="sentence" theme="dark"><\/redo-scope>$/);
 
   await page.getByRole('button', { name: 'Copy as iframe' }).click();
-  const frame = await page.getByLabel('Embed code', { exact: true }).inputValue();
+  const code = page.getByLabel('Embed code', { exact: true });
+  await expect(code).toHaveValue(/<iframe/);
+  const frame = await code.inputValue();
   const url = /src="([^"]+)"/.exec(frame)?.[1]?.replaceAll('&amp;', '&') ?? '';
   await page.goto('about:blank');
   await page.goto(url);

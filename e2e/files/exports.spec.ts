@@ -3,13 +3,10 @@ import { inflateSync } from 'node:zlib';
 import type { Download, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { VIEW_TABS } from '../../src/app/store/views.ts';
-import { decodeLink } from '../../src/scenario/links/link.ts';
-import { decodePerfettoTrace } from '../../src/scenario/tools/trace.testkit.ts';
 import { expect, expectAccessible, expectAccessibleInBothThemes, test } from '../fixtures.ts';
 import { withTimersHeld } from '../hold-timers.ts';
 import {
   evaluateWhenSettled,
-  openPage,
   openRun,
   readFingerprint,
   seek,
@@ -180,7 +177,8 @@ test('all views export to one ZIP file, and the current view is restored afterwa
   await openWarmedUpRun(page);
   await viewTab(page, 'Fleet').click();
   await waitUntilSettled(page);
-  const url = page.url();
+  const url = await readCurrentLink(page);
+  await expect(page).toHaveURL(url);
   const entries = await page.evaluate(() => history.length);
   await openTab(page, 'Picture');
   await choose(page, 'Export', `all ${VIEW_TABS.length} views`);
@@ -215,91 +213,6 @@ test('exporting all views skips empty views and reports them', async ({ page }) 
   const names = Object.keys(unzipSync(await downloadFile(page, 'SVG')));
   expect(names).not.toContain('5-metrics.svg');
   await expect(page.getByText(/Empty views were skipped: .*Metrics/).first()).toBeVisible();
-});
-
-test('a view in table mode reports that it has no picture to export', async ({ page }) => {
-  await openWarmedUpRun(page);
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('Shift+T');
-  await openTab(page, 'Picture');
-  await expect(shareDialog(page)).toContainText('There is no picture to export');
-  await expect(shareDialog(page).getByRole('button', { name: 'SVG' })).toHaveCount(0);
-});
-
-test('events and metrics export as CSV and JSON with units, range and link', async ({ page }) => {
-  await openWarmedUpRun(page);
-  await openTab(page, 'Data');
-  const link = await readCurrentLink(page);
-  for (const [what, rowsKey, headers] of [
-    ['Events', 'events', ['Time (µs, simulated)', 'What happened']],
-    [
-      'Metrics',
-      'commits',
-      ['Waited (µs, simulated)', '"Redo sent so far, each copy counted (bytes)"'],
-    ],
-  ] as const) {
-    const [columns = '', ...rows] = (await downloadFile(page, `${what} as CSV`))
-      .toString('utf8')
-      .trimEnd()
-      .split('\n');
-    for (const header of headers) expect(columns).toContain(header);
-    expect(rows[0]?.endsWith(`,${link}`)).toBe(true);
-    expect(rows.length).toBeGreaterThan(5);
-    const data = JSON.parse((await downloadFile(page, `${what} as JSON`)).toString('utf8'));
-    expect(Object.keys(data)[0]).toBe('link');
-    expect(data.link).toBe(link);
-    expect(data.simulated).toBe(true);
-    expect(data.range).toMatch(/(Events 1 to [\d,]+, up to this moment|from the beginning to)/);
-    expect(data[rowsKey]).toHaveLength(rows.length);
-    expect(Object.keys(data.columns)).toEqual(Object.keys(data[rowsKey][0]));
-  }
-  const opened = decodeLink(link);
-  expect(opened.ok && opened.value.link.at).toEqual((await readFingerprint(page)).position);
-});
-
-test('a sequence diagram can be saved and copied, and includes its link', async ({
-  page,
-  context,
-}) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await openWarmedUpRun(page);
-  await openTab(page, 'Data');
-  const link = await readCurrentLink(page);
-  const diagram = (await downloadFile(page, 'Sequence diagram for Mermaid')).toString('utf8');
-  expect(diagram).toContain(`%% ${link}\n`);
-  expect(diagram).toMatch(/^sequenceDiagram\nautonumber\n/m);
-  await shareDialog(page).getByRole('button', { name: 'Copy sequence diagram' }).click();
-  await expect(page.getByText(/^Sequence diagram copied/).first()).toBeVisible();
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(diagram);
-});
-
-test('a run exports to Perfetto and ShiViz', async ({ page }) => {
-  await openWarmedUpRun(page);
-  await openTab(page, 'Data');
-  const trace = await downloadFile(page, 'Trace for Perfetto');
-  expect(decodePerfettoTrace(trace).tracks.map(({ name }) => name)).toContain(
-    'Availability Zone B',
-  );
-  await expect(page.getByText(/^Saved for Perfetto: all events from 0\.000 ms to /)).toBeVisible();
-  const [pattern = '', , , link = '', first = ''] = (await downloadFile(page, 'Log for ShiViz'))
-    .toString('utf8')
-    .split('\n');
-  expect(link).toBe(`# ${await readCurrentLink(page)}`);
-  expect(new RegExp(`^${pattern}$`).exec(first)?.groups).toMatchObject({ clock: '{"W":1}' });
-});
-
-test('a scenario file saved from the dialog opens the same run', async ({ page }) => {
-  await openWarmedUpRun(page);
-  await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'B2' }));
-  await openTab(page, 'Data');
-  const buffer = await downloadFile(page, 'Save this run as a file');
-  const run = await page.evaluate(() => window.redoscope!.run());
-  await page.evaluate(() => window.redoscope!.open('busy'));
-  await openTab(page, 'Web page');
-  const chooser = page.waitForEvent('filechooser');
-  await shareDialog(page).getByRole('button', { name: 'Open a file' }).click();
-  await (await chooser).setFiles({ name: 'run.json', mimeType: 'application/json', buffer });
-  await expect.poll(() => page.evaluate(() => window.redoscope!.run())).toEqual(run);
 });
 
 test('a shared link opens paused in another browser, with the same time, view and state', async ({
@@ -358,74 +271,6 @@ test('Copy picture puts a PNG on the clipboard', async ({ page, context }) => {
     (await navigator.clipboard.read()).flatMap((item) => item.types),
   );
   expect(types).toEqual(['image/png']);
-});
-
-test('a link includes only the chosen options, and the dialog lists them', async ({ page }) => {
-  await openWarmedUpRun(page);
-  await page.keyboard.press('Escape');
-  await viewTab(page, 'Log').click();
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  const dialog = shareDialog(page);
-  await expect(dialog.getByRole('button', { name: 'Copy link' })).toBeFocused();
-  const ui = async () => {
-    await waitUntilSettled(page);
-    const opened = decodeLink(await dialog.getByRole('textbox', { name: 'Link' }).inputValue());
-    return opened.ok ? opened.value.link : null;
-  };
-  expect((await ui())?.ui).toMatchObject({ view: 'log', rate: 1_000 });
-  await dialog.getByRole('button', { name: 'More options' }).click();
-  await expandRow(page, /^Include/);
-  await dialog.getByLabel('view and selection').uncheck();
-  await dialog.getByLabel('speed').uncheck();
-  await dialog.getByLabel('theme', { exact: true }).check();
-  await dialog.getByLabel('Title').fill('Look at this');
-  await choose(page, 'Opens', 'from the beginning');
-  expect(await ui()).toMatchObject({ ui: { theme: 'system' }, title: 'Look at this', at: null });
-  await dialog.getByText('What is in this link?').click();
-  await expect(dialog).toContainText(/\d+ characters\. Short enough to paste anywhere\./);
-  await expect(dialog).toContainText('the theme, and the title “Look at this”. It contains no');
-  await expect(dialog.getByText('Mermaid')).toHaveCount(0);
-});
-
-test('playback updates the URL at most once a second, and Back navigates between views', async ({
-  page,
-}) => {
-  await page.addInitScript(() => {
-    const written: number[] = [];
-    Object.assign(window, { written });
-    const replace = history.replaceState.bind(history);
-    history.replaceState = (...args) => {
-      written.push(performance.now());
-      replace(...args);
-    };
-  });
-  await openPage(page);
-  const times = () =>
-    page.evaluate(() => (window as unknown as { written: readonly number[] }).written);
-  const playButton = page.getByRole('button', { name: /^(Play|Pause)$/ });
-  // Each speed change alters the URL. Change it about as often as a user could.
-  for (let i = 0; i < 12; i++) {
-    await page.evaluate((at) => window.redoscope!.play(at % 2 === 0 ? 1_000 : 5_000), i);
-    await page.waitForTimeout(250);
-  }
-  const all = await times();
-  for (const [k, at] of all.entries()) {
-    const next = all[k + 1];
-    if (next !== undefined) expect(next - at).toBeGreaterThan(900);
-  }
-  await expect(playButton).toHaveAccessibleName('Pause');
-  await page.evaluate(() => window.redoscope!.pause());
-  const tab = (name: string) => viewTab(page, name);
-  await tab('Log').click();
-  await tab('Fleet').click();
-  const { position } = await readFingerprint(page);
-  await page.goBack();
-  await expect(tab('Log')).toHaveAttribute('aria-selected', 'true');
-  await page.goBack();
-  await expect(tab('Cluster')).toHaveAttribute('aria-selected', 'true');
-  await page.goForward();
-  await expect(tab('Log')).toHaveAttribute('aria-selected', 'true');
-  expect((await readFingerprint(page)).position).toEqual(position);
 });
 
 test('the dialog is accessible in every tab and theme, and fits the smallest phone', async ({

@@ -68,14 +68,14 @@ test('Mermaid parses the diagram of every run correctly, and renders the longest
   test.slow();
   const texts = buildDiagrams();
   expect(texts.length).toBeGreaterThan(20);
-  await page.goto('about:blank');
   await page.addScriptTag({ path: MERMAID });
   const parsed = await page.evaluate(async (all) => {
     const mermaid = window.mermaid!;
+    // This loads the parser for sequence diagrams.
+    await mermaid.parse('sequenceDiagram');
     const result = [];
     for (const text of all) {
       // Throws on invalid syntax.
-      await mermaid.parse(text);
       const diagram = await mermaid.mermaidAPI.getDiagramFromText(text);
       const db = diagram.db as unknown as DiagramDb;
       const { SOLID, DOTTED, SOLID_CROSS, SOLID_POINT, NOTE } = db.LINETYPE;

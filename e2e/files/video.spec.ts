@@ -1,9 +1,16 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { expect, expectAccessibleInBothThemes, test } from '../fixtures.ts';
-import { readFingerprint, seek } from '../page-api.ts';
+import { expect, expectAccessibleInBothThemes, REDUCED_MOTION, test } from '../fixtures.ts';
+import { openPage, openRun, readFingerprint, seek } from '../page-api.ts';
 import { openShareTab, shareDialog } from '../share-panel.ts';
-import { openWarmedUpRun } from '../workbench-page.ts';
+
+test.use(REDUCED_MOTION);
+
+async function openRunAt9Ms(page: Page): Promise<void> {
+  await openPage(page);
+  await openRun(page, 'first-write');
+  await seek(page, 9_000);
+}
 
 const createButton = (page: Page) =>
   shareDialog(page).getByRole('button', { name: /^Create video/ });
@@ -26,7 +33,7 @@ async function downloadFile(page: Page, name: string | RegExp) {
 }
 
 /** Returns the green channel of the dialog's preview frame at `clock`, scaled down to 160 × 90. */
-async function readPreviewFrame(page: Page, clock: string): Promise<readonly number[]> {
+async function readPreviewFrame(page: Page, clock: string): Promise<Uint8Array> {
   const frame = shareDialog(page).getByRole('img', { name: `at ${clock}` });
   await expect(frame).toHaveAttribute('aria-busy', 'false');
   return frame.locator('canvas').evaluate((canvas: HTMLCanvasElement) => {
@@ -34,7 +41,7 @@ async function readPreviewFrame(page: Page, clock: string): Promise<readonly num
     small.imageSmoothingQuality = 'high';
     small.drawImage(canvas, 0, 0, 160, 90);
     const { data } = small.getImageData(0, 0, 160, 90);
-    return Array.from({ length: 160 * 90 }, (_, i) => data[4 * i + 1]!);
+    return Uint8Array.from({ length: 160 * 90 }, (_, i) => data[4 * i + 1]!);
   });
 }
 
@@ -66,7 +73,7 @@ async function readVideo(page: Page, type: string, bytes: Buffer, atS: number) {
       small.drawImage(video, 0, 0, 160, 90);
       const { data } = small.getImageData(0, 0, 160, 90);
       const { duration, videoWidth, videoHeight } = video;
-      const levels = Array.from({ length: 160 * 90 }, (_, i) => data[4 * i + 1]!);
+      const levels = Uint8Array.from({ length: 160 * 90 }, (_, i) => data[4 * i + 1]!);
       return { duration, videoWidth, videoHeight, levels };
     },
     { type, base64: bytes.toString('base64'), atS },
@@ -77,7 +84,7 @@ async function readVideo(page: Page, type: string, bytes: Buffer, atS: number) {
  * Returns the mean of the 40 largest pixel differences between two frames. A mean over all pixels
  * would miss in-flight messages, which are small.
  */
-const frameDistance = (a: readonly number[], b: readonly number[]): number => {
+const frameDistance = (a: Uint8Array, b: Uint8Array): number => {
   const differences = a.map((level, i) => Math.abs(level - b[i]!)).sort((x, y) => y - x);
   return differences.slice(0, 40).reduce((sum, each) => sum + each, 0) / 40;
 };
@@ -90,7 +97,7 @@ const supportsH264 = (page: Page): Promise<boolean> =>
   });
 
 for (const kind of ['the browser’s codecs', 'only royalty-free codecs']) {
-  test(`exports a one-second video whose frames match the run, with ${kind}`, async ({ page }) => {
+  test(`exports a video whose frames match the run, with ${kind}`, async ({ page }) => {
     if (kind === 'only royalty-free codecs') {
       await page.addInitScript(() => {
         const { isConfigSupported } = VideoEncoder;
@@ -100,7 +107,7 @@ for (const kind of ['the browser’s codecs', 'only royalty-free codecs']) {
             : isConfigSupported.call(VideoEncoder, config);
       });
     }
-    await openWarmedUpRun(page, { id: 'first-write' });
+    await openRunAt9Ms(page);
     const extension = (await supportsH264(page)) ? 'mp4' : 'webm';
     const before = await readFingerprint(page);
     await openVideo(page);
@@ -109,24 +116,23 @@ for (const kind of ['the browser’s codecs', 'only royalty-free codecs']) {
     await shareDialog(page).getByLabel('captions').uncheck();
     await setTimeRange(page, '4.2 ms', '5.2 ms');
     const middleFrame = await readPreviewFrame(page, '4.200 ms');
-    await setTimeRange(page, '3.7ms', ' 4700 µs ');
+    await setTimeRange(page, '3.7ms', ' 4300 µs ');
     const startFrame = await readPreviewFrame(page, '3.700 ms');
-    await expect(shareDialog(page)).toContainText('1.0 s long');
+    await expect(shareDialog(page)).toContainText('0.6 s long');
     const { name, bytes } = await downloadFile(page, /^Create video/);
     expect(name).toBe(`redoscope-first-write-3.700-ms.${extension}`);
     // Exporting must not affect the run on the page.
     expect(await readFingerprint(page)).toEqual(before);
     const video = await readVideo(page, `video/${extension}`, bytes, 0.51);
     expect(video).toMatchObject({ videoWidth: 1280, videoHeight: 720 });
-    expect(video.duration).toBeCloseTo(1, 1);
+    expect(video.duration).toBeCloseTo(0.6, 1);
     expect(frameDistance(middleFrame, startFrame)).toBeGreaterThan(30);
     expect(frameDistance(video.levels, middleFrame)).toBeLessThan(12);
   });
 }
 
 test('subtitles describe only events that have already happened', async ({ page }) => {
-  await openWarmedUpRun(page, { id: 'first-write' });
-  await seek(page, 9_000);
+  await openRunAt9Ms(page);
   await openVideo(page);
   await setTimeRange(page, '3 ms', '8 ms');
   const { name, bytes } = await downloadFile(page, 'Save subtitles');
@@ -153,7 +159,7 @@ test('subtitles describe only events that have already happened', async ({ page 
 test('a video export can be canceled, and continues when the dialog is closed', async ({
   page,
 }) => {
-  await openWarmedUpRun(page, { id: 'first-write' });
+  await openRunAt9Ms(page);
   await page.getByRole('button', { name: 'Simple view', exact: true }).click();
   await openShareTab(page, 'Video');
   await expectAccessibleInBothThemes(page);
@@ -162,26 +168,22 @@ test('a video export can be canceled, and continues when the dialog is closed', 
   await expect(shareDialog(page).getByRole('progressbar')).toBeVisible();
   await shareDialog(page).getByRole('button', { name: 'Cancel' }).click();
   await expect(createButton(page)).toBeVisible();
-  await setTimeRange(page, '2 ms', '3 ms');
+  await setTimeRange(page, '2 ms', '2.2 ms');
   const download = page.waitForEvent('download');
+  // Hold the last frames back, so that the export cannot finish before the dialog has closed.
+  await page.evaluate(() => {
+    const { flush } = VideoEncoder.prototype;
+    const released = new Promise((resolve) => addEventListener('release-encoder', resolve));
+    VideoEncoder.prototype.flush = function () {
+      return released.then(() => flush.call(this));
+    };
+  });
   await createButton(page).click();
   await page.keyboard.press('Escape');
+  await expect(shareDialog(page)).toBeHidden();
+  await page.evaluate(() => dispatchEvent(new Event('release-encoder')));
   expect((await download).suggestedFilename()).toMatch(/^redoscope-first-write-2.000-ms/);
   await expect(page.getByText(/^Video saved/).first()).toBeVisible();
-});
-
-test('an unsupported browser and an invalid time range each show an explanation', async ({
-  page,
-}) => {
-  await page.addInitScript(() => Reflect.deleteProperty(window, 'VideoEncoder'));
-  await openWarmedUpRun(page);
-  await openShareTab(page, 'Video');
-  await expect(shareDialog(page)).toContainText('This browser cannot create videos');
-  await expect(createButton(page)).toHaveCount(0);
-  await setTimeRange(page, 'soon', '3 ms');
-  await expect(shareDialog(page).getByRole('alert')).toContainText('“soon” is not a valid time');
-  await setTimeRange(page, '3 ms', '9 s');
-  await expect(shareDialog(page).getByRole('alert')).toContainText('the limit is 120');
 });
 
 test('a codec is skipped if its support check throws', async ({ page }) => {
@@ -192,7 +194,7 @@ test('a codec is skipped if its support check throws', async ({ page }) => {
       return isConfigSupported.call(VideoEncoder, config);
     };
   });
-  await openWarmedUpRun(page);
+  await openRunAt9Ms(page);
   await openVideo(page);
   await setTimeRange(page, '2 ms', '2.1 ms');
   expect((await downloadFile(page, /^Create video/)).name).toMatch(/\.webm$/);
@@ -209,7 +211,7 @@ test('Safari uses the H.264 profile that does not stall its encoder', async ({ p
       configure.call(this, config);
     };
   });
-  await openWarmedUpRun(page);
+  await openRunAt9Ms(page);
   await openVideo(page);
   await setTimeRange(page, '2 ms', '2.1 ms');
   await downloadFile(page, /^Create video/);
@@ -218,9 +220,16 @@ test('Safari uses the H.264 profile that does not stall its encoder', async ({ p
   await expect(page.locator('body')).toHaveAttribute('data-codec', codec);
 });
 
-/** Stubs `VideoEncoder` so that it produces no output. `fault` selects how it fails. */
+/**
+ * Stubs `VideoEncoder` so that it produces no output. `fault` selects how it fails. Intervals run 50
+ * times as fast, so that the export's watchdog gives up sooner.
+ */
 const breakEncoder = (page: Page, fault: string): Promise<void> =>
   page.evaluate((mode) => {
+    const { setInterval } = window;
+    Object.assign(window, {
+      setInterval: (callback: () => void, ms: number) => setInterval(callback, ms / 50),
+    });
     const { prototype } = VideoEncoder;
     prototype.encode = () => {};
     if (mode === 'accepts no frames')
@@ -230,8 +239,7 @@ const breakEncoder = (page: Page, fault: string): Promise<void> =>
 
 for (const fault of ['accepts no frames', 'never finishes flushing', 'produces no output'])
   test(`a video export fails with an error if the encoder ${fault}`, async ({ page }) => {
-    await page.clock.install();
-    await openWarmedUpRun(page);
+    await openRunAt9Ms(page);
     await openVideo(page);
     await breakEncoder(page, fault);
     await setTimeRange(page, '2 ms', '2.1 ms');
@@ -239,20 +247,12 @@ for (const fault of ['accepts no frames', 'never finishes flushing', 'produces n
     const errorMessage = page.getByText(
       /^The video could not be created\. .* not producing frames/,
     );
-    await expect
-      .poll(
-        async () => {
-          await page.clock.runFor(5_000);
-          return errorMessage.count();
-        },
-        { intervals: [0] },
-      )
-      .toBeGreaterThan(0);
+    await expect(errorMessage.first()).toBeVisible();
     await expect(createButton(page)).toBeVisible();
   });
 
 test('a video export with a stalled encoder can be canceled without an error', async ({ page }) => {
-  await openWarmedUpRun(page);
+  await openRunAt9Ms(page);
   await openVideo(page);
   await page.evaluate(() => {
     VideoEncoder.prototype.flush = () =>
@@ -268,7 +268,7 @@ test('a video export with a stalled encoder can be canceled without an error', a
 
 test('shows an error if the video library fails to load', async ({ page, pageErrors }) => {
   await page.route('**/assets/src-*.js', (route) => route.abort());
-  await openWarmedUpRun(page);
+  await openRunAt9Ms(page);
   await openShareTab(page, 'Video');
   await expect(page.getByText('The dialog could not be opened. Reload').first()).toBeVisible();
   expect(pageErrors.splice(0).filter((each) => !/ERR_FAILED|Failed to fetch/.test(each))).toEqual(

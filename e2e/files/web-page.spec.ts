@@ -1,14 +1,16 @@
-import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import { momentLink, tourFragment } from '../../src/app/tours/tour.testkit.ts';
+import { executeHtmlCommand } from '../../src/node/cli/page/html.ts';
 import { DEFAULT_LINK, encodeLink } from '../../src/scenario/links/link.ts';
 import { findPreset } from '../../src/scenario/presets.ts';
-import { expect, expectAccessibleInBothThemes, test } from '../fixtures.ts';
+import { expect, expectAccessibleInBothThemes, REDUCED_MOTION, test } from '../fixtures.ts';
 import { evaluateWhenSettled, openPage, openRun, readFingerprint, seek } from '../page-api.ts';
 import { namePublicSite, openShareTab, PUBLIC_SITE, shareDialog } from '../share-panel.ts';
 import { selectBySearch } from '../workbench-page.ts';
+
+test.use(REDUCED_MOTION);
 
 const AT_US = 12_850;
 /** A title with markup, to check that text is escaped in the saved page. */
@@ -26,7 +28,11 @@ async function openOffline(
   path: string,
   options: BrowserContextOptions = {},
 ): Promise<OpenedFile> {
-  const context = await browser.newContext({ offline: true, ...options });
+  const context = await browser.newContext({
+    offline: true,
+    reducedMotion: 'no-preference',
+    ...options,
+  });
   const page = await context.newPage();
   const pageErrors: string[] = [];
   page.on('console', (message) => pageErrors.push(message.text()));
@@ -38,11 +44,12 @@ async function openOffline(
   return { page, pageErrors };
 }
 
-/**
- * Generates the standalone web page with the CLI's `html` command and returns its standard output.
- */
-const runHtmlCommand = (...args: readonly string[]): string =>
-  execFileSync('npx', ['tsx', 'src/node/cli/sim.ts', 'html', ...args], { encoding: 'utf8' });
+/** Returns the page that the CLI's `html` command generates, and also writes it to `out`. */
+function runHtmlCommand(input: string, out: string | null = null) {
+  const result = executeHtmlCommand({ name: 'html', input, seed: null, at: null, out });
+  if (!result.ok) throw new Error(result.problem);
+  return result.value.file;
+}
 
 const nodeButton = (page: Page, name: string) =>
   page.getByRole('button', { name: new RegExp(`^(Kill|Restart) ${name}$`) });
@@ -72,7 +79,6 @@ test('a typed word triggers no shortcut, and stays text in a link, an SVG and a 
 }) => {
   const word = `k 1<b>'&\\é`;
   const quoted = `“${word}”`;
-  await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, '#q=1');
   const field = page.getByLabel('Your word');
   await field.focus();
@@ -186,11 +192,7 @@ test('a saved page warns about a known bug in an older engine version and offers
   ];
   const run = { scenario, seed: 1, interventions };
   const path = test.info().outputPath('run.html');
-  runHtmlCommand(
-    encodeLink({ ...DEFAULT_LINK, run, at: { timeUs: 10_000_000, n: 0 } }),
-    '--out',
-    path,
-  );
+  runHtmlCommand(encodeLink({ ...DEFAULT_LINK, run, at: { timeUs: 10_000_000, n: 0 } }), path);
   const { page, pageErrors } = await openOffline(browser, path);
   const notice = page.getByRole('alert').filter({ hasText: 'made with an older version' });
   await expect(notice).toContainText('an instance starts in an Availability Zone that is down');
@@ -210,7 +212,7 @@ test('a saved page links back to its original URL, and works by touch in a sandb
   const link = await page.evaluate(() => window.redoscope!.url());
   const hostedLink = link.replace(/^[^#]*/, 'https://redoscope.example/path/');
   const path = test.info().outputPath('run.html');
-  runHtmlCommand(hostedLink, '--out', path);
+  runHtmlCommand(hostedLink, path);
   const standalone = await openOffline(browser, path);
   const openLink = standalone.page.getByRole('link', { name: 'Open in Redoscope' });
   await expect(openLink).toHaveAttribute('href', /^https:\/\/redoscope\.example\/path\/#v1\./);

@@ -1,5 +1,5 @@
+import { questionScreenTitle } from '../../src/lessons/questions/question-text.ts';
 import { MAIN_PATH, QUESTIONS } from '../../src/lessons/questions/table.ts';
-import { courseLink } from '../course-page.ts';
 import {
   expect,
   expectAccessibleInBothThemes,
@@ -7,8 +7,9 @@ import {
   FIRST_VISIT,
   test,
 } from '../fixtures.ts';
+import { openPage } from '../page-api.ts';
 import { namePublicSite, PUBLIC_SITE } from '../share-panel.ts';
-import { actionButton, answerQuestion, questionsButton } from './question-page.ts';
+import { actionButton, headerPlace, waitForStep } from './question-page.ts';
 
 test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK });
 
@@ -34,21 +35,6 @@ test('the answer sheet has a Print button and prints on one page', async ({ page
   await expect(page.getByText('redoscope.example/path/#q=1')).toBeVisible();
   await expect(print).toBeHidden();
   await expect(page.getByRole('listitem').getByRole('heading')).toHaveCount(QUESTIONS.length);
-});
-
-test('the “Try your own” screen does not show the result of a statement from another question', async ({
-  page,
-}) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('/#q=write');
-  await answerQuestion(page);
-  await questionsButton(page).click();
-  await courseLink(page, 'Try your own').click();
-  const reply = page.locator('#stage form output');
-  await expect(page.getByRole('textbox', { name: 'SQL' })).toBeVisible();
-  await expect(reply).toBeEmpty();
-  await page.getByRole('textbox', { name: 'SQL' }).press('Enter');
-  await expect(reply).toHaveAttribute('data-is', 'result');
 });
 
 test('the sliders work by keyboard, and the assumptions open with one click', async ({ page }) => {
@@ -78,8 +64,10 @@ test('the sliders work by keyboard, and the assumptions open with one click', as
 
 test('on a phone in landscape, the caption is beside the picture', async ({ page }) => {
   await page.setViewportSize({ width: 844, height: 390 });
-  for (const name of ['write', 'odds', 'three']) {
-    await page.goto(`/#q=${name}`);
+  for (const name of ['write', 'odds', 'three'] as const) {
+    await openPage(page, `#q=${name}`);
+    await expect(headerPlace(page)).toContainText(questionScreenTitle(name));
+    await waitForStep(page);
     const picture = await page.locator('#stage').getByRole('img').first().boundingBox();
     const caption = await page.locator('#headline').boundingBox();
     const action = await actionButton(page).boundingBox();

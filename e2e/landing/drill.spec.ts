@@ -171,29 +171,6 @@ test('identifiers appear in the report, and nowhere else', async ({ page, contex
   expect(requests.filter((each) => !staticFile.test(each) || /canary/.test(each))).toEqual([]);
 });
 
-test('files that are dropped together on another screen are read or reported', async ({ page }) => {
-  const dropFiles = (files: Record<string, string>) =>
-    page.locator('#header').evaluate((header, texts) => {
-      const dataTransfer = new DataTransfer();
-      for (const [name, text] of Object.entries(texts))
-        dataTransfer.items.add(new File([text], name));
-      header.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
-    }, files);
-  await openPage(page, '#q=incidents');
-  await dropFiles({ 'notes.txt': 'Notes', 'clusters.json': CLUSTERS });
-  await expect(page.getByText('Only the first of 2 files was read.').first()).toBeVisible();
-  await dropFiles({
-    'Pulumi.yaml': 'resources:\n  db:\n    type: aws:rds:Cluster\n',
-    'clusters.json': CLUSTERS,
-    'instances.json': INSTANCES,
-    'notes.txt': 'Notes',
-  });
-  await expect(page.getByText('Pulumi.yaml: This is a Pulumi program')).toBeVisible();
-  await expect(page.getByRole('heading', { name: 'Found an Aurora MySQL cluster' })).toBeVisible();
-  await expect(page.getByRole('heading', { name: 'Found three instances' })).toBeVisible();
-  await expect(page.getByText('notes.txt: This is not JSON.')).toBeVisible();
-});
-
 test('the drills stop when the user leaves, and resume on return', async ({ page }) => {
   await openPage(page, '#q=drill');
   // Leave from inside the page, so that the drills cannot finish first on a fast machine.

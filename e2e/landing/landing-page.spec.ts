@@ -174,6 +174,7 @@ test('steps forward and back through the five stages of a write, then reconstruc
   await page.goto('/');
   await page.evaluate(() => window.redoscope!.ready);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await speedUpPlayback(page);
   const step = page.getByRole('button', {
     name: /^(Step through a write|Next step|Read it back)$/,
   });
@@ -253,8 +254,8 @@ test('Share shows a link beside the picture, and the link opens the same state',
   ).toBeVisible();
   const picture = (await page.locator('#stage canvas').first().boundingBox())!;
   expect(picture.x + picture.width).toBeLessThanOrEqual((await card.boundingBox())!.x);
-  const link = await page.evaluate(() => navigator.clipboard.readText());
-  await expect(card.getByLabel('Link')).toHaveValue(link);
+  const link = await card.getByLabel('Link').inputValue();
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(link);
   await expectAccessible(page);
   await page.keyboard.press('Escape');
   await expect(card).toBeHidden();
@@ -319,6 +320,7 @@ test('after a pause between two events, the slider announces the time on the clo
   });
   await page.waitForFunction(() => window.redoscope!.time() > 10_002);
   await page.getByRole('button', { name: 'Pause' }).click();
+  await waitUntilSettled(page);
   const text = await page.getByRole('slider').getAttribute('aria-valuetext');
   await expect(page.getByText(text!, { exact: true })).toBeVisible();
 });
@@ -364,6 +366,7 @@ test('an exported picture of the landing page includes its caption', async ({ pa
 test('presentation mode shows the landing page in larger type', async ({ page }) => {
   await page.goto('/');
   const heightPx = async () => (await caption(page).boundingBox())?.height ?? 0;
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.healthy');
   const before = await heightPx();
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill('present');
@@ -444,12 +447,17 @@ test.describe('on a phone', () => {
     await expect(page.getByText('Tap a failed node to restart it.')).toBeVisible();
     await nodeButton(page, 'C1').tap();
     await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.node-back');
-    for (const control of await page.locator('button:visible, select:visible').all()) {
-      const box = await control.boundingBox();
-      expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(24);
-    }
-    const { scrollWidth, clientWidth } = await page.evaluate(() => document.documentElement);
-    expect(scrollWidth).toBe(clientWidth);
+    const sizes = await page.locator('button:visible, select:visible').evaluateAll((controls) =>
+      controls.flatMap((control) => {
+        const { width, height } = control.getBoundingClientRect();
+        return [width, height];
+      }),
+    );
+    expect(Math.min(...sizes)).toBeGreaterThanOrEqual(24);
+    const overflowPx = await page
+      .locator('html')
+      .evaluate((html) => html.scrollWidth - html.clientWidth);
+    expect(overflowPx).toBe(0);
   });
 
   test('Share passes the link to the native share sheet', async ({ page }) => {

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, FIRST_VISIT, test } from '../fixtures.ts';
+import { expect, FIRST_VISIT, speedUpPlayback, test } from '../fixtures.ts';
 
 test.use(FIRST_VISIT);
 
@@ -52,6 +52,7 @@ test('a disabled button explains why it is disabled', async ({ page }) => {
   const reason = cluster(page).getByRole('status');
   await expect(reason).toHaveText('A1 is already restarting.');
   await expect(reason).toBeInViewport();
+  await speedUpPlayback(page);
   await page.getByRole('button', { name: 'Play' }).click();
   await expect(reason).toBeEmpty();
   await expect(button(page, 'Kill A1')).toHaveAttribute('aria-disabled', 'false');

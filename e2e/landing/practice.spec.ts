@@ -59,9 +59,3 @@ test('an embed sets the problem, and links to it', async ({ page }) => {
   await expect(page.locator('#headline')).toHaveText(/^What is row/);
   await expect(page.getByRole('link')).toHaveAttribute('href', /#q=practice-page&seed=7$/);
 });
-
-test('a bad seed leads to another problem of its kind', async ({ page }) => {
-  await page.goto(`/#q=practice-page&seed=${'x'.repeat(65)}`);
-  await button(page, 'Open another practice problem').click();
-  await expect(page.locator('#headline')).toHaveText(/^What is row/);
-});

@@ -1,4 +1,3 @@
-import { QUESTIONS } from '../../src/lessons/questions/table.ts';
 import {
   expect,
   expectAccessibleInBothThemes,
@@ -7,32 +6,9 @@ import {
   test,
 } from '../fixtures.ts';
 import { openPage, waitUntilSettled } from '../page-api.ts';
-import {
-  actionButton,
-  answerQuestion,
-  countControls,
-  expectWithinQuestionBudget,
-  headerPlace,
-  questionCaption,
-} from './question-page.ts';
+import { answerQuestion, countControls, headerPlace, questionCaption } from './question-page.ts';
 
 test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK });
-
-/** The ID and the title of each question after the first screen's. */
-const QUESTION_ENTRIES = QUESTIONS.slice(1).map(({ name, question }) => [name, question] as const);
-
-for (const [name, title] of QUESTION_ENTRIES) {
-  test(`“${title}” is accessible and stays within its budget of controls and words`, async ({
-    page,
-  }) => {
-    await openPage(page, `#q=${name}`);
-    await expect(headerPlace(page)).toContainText(title);
-    await waitUntilSettled(page);
-    await expectWithinQuestionBudget(page);
-    await expect(page.getByRole('img')).not.toHaveAccessibleName('');
-    await expectAccessibleInBothThemes(page);
-  });
-}
 
 test('the “Try your own” screen has at most 13 controls, even while writes are blocked', async ({
   page,
@@ -85,17 +61,12 @@ test('a prediction survives a reload, and every step can be taken back, also in 
   await expect(questionCaption(page)).toHaveAttribute('data-caption', 'zone.plus-one');
   await press('ArrowLeft', 'zone.down');
   await page.keyboard.press('p');
+  await expect(page.locator('[data-projector]')).toBeVisible();
   await press('PageUp', 'zone.prompt');
   await press('2', 'zone.down');
   await press('PageDown', 'zone.plus-one');
   await press('PageDown', 'zone.reads-continue');
   await expect(page.getByText('You were right')).toBeVisible();
-});
-
-test('the course’s Start focuses the main button', async ({ page }) => {
-  await page.goto('/#q=course');
-  await page.getByRole('link', { name: /^Start/ }).press('Enter');
-  await expect(actionButton(page)).toBeFocused();
 });
 
 test('on a phone, a long caption’s links stay clear of the bar', async ({ page }) => {
@@ -107,22 +78,4 @@ test('on a phone, a long caption’s links stay clear of the bar', async ({ page
   const links = (await page.locator('main form').boundingBox())!;
   const bar = (await page.locator('#playback').boundingBox())!;
   expect(bar.y - links.y - links.height).toBeGreaterThanOrEqual(8);
-});
-
-test('the writer’s crash has three endings, and the focus returns to the main button', async ({
-  page,
-}) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openPage(page, '#q=writer');
-  const button = (name: string) => page.getByRole('button', { name, exact: true });
-  await button('It depends').press('Enter');
-  await button('Crash after the commit').press('Enter');
-  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'writer.reached');
-  await answerQuestion(page, () => actionButton(page).press('Enter'));
-  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'writer.committed');
-  await button('Crash at two copies').press('Enter');
-  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'writer.lost');
-  await expect(actionButton(page)).toBeFocused();
-  await button('Crash at four copies').press('Enter');
-  await expect(page.getByRole('button', { name: /^Seen:/ })).toHaveCount(3);
 });

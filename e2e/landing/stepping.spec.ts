@@ -3,11 +3,12 @@ import {
   expect,
   expectAccessibleInBothThemes,
   expectEventually,
+  FAST_PLAYBACK,
   FIRST_VISIT,
   test,
 } from '../fixtures.ts';
 
-test.use(FIRST_VISIT);
+test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK });
 
 const headline = (page: Page) => page.locator('#headline');
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -79,13 +80,12 @@ test('the keyboard leads from a crash to the page on disk, and on to another wor
   await press(page, 'Crash the writer first', 'failover.writer-down');
   await expect(button(page, 'Next step')).toBeFocused();
   const ids = ['failover.writer-down'];
-  while (await button(page, 'Write another').isHidden()) {
+  while (!ids.at(-1)!.includes('discarded')) {
     await page.keyboard.press('Enter');
     await expectEventually(headline(page)).not.toHaveAttribute('data-caption', ids.at(-1)!);
     expect(ids.push((await headline(page).getAttribute('data-caption'))!)).toBeLessThan(16);
   }
   expect(ids).toContain('result.survived');
-  expect(ids.at(-1)).toContain('discarded');
   await expect(button(page, 'Start the questions')).toBeFocused();
   await button(page, 'Write another').press('Enter');
   await page.keyboard.type('again\n');

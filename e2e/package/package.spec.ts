@@ -16,8 +16,7 @@ let cwd = '';
 test.beforeAll(async () => {
   test.slow();
   cwd = mkdtempSync(join(tmpdir(), 'redoscope-'));
-  await runProgram('npx', [
-    'vite',
+  await runProgram(resolve('node_modules/.bin/vite'), [
     'build',
     '--config',
     'src/node/package/package.config.ts',
@@ -33,13 +32,20 @@ test.beforeAll(async () => {
 test.afterAll(() => rmSync(cwd, { recursive: true }));
 
 const redoscope = (...args: readonly string[]) =>
-  runProgram('npx', ['redoscope', ...args], { cwd });
+  runProgram(join(cwd, 'node_modules/.bin/redoscope'), args, { cwd, maxBuffer: 2 ** 22 });
 
 test('the CLI runs a scenario, and fuzzes in child processes', async () => {
   const report = JSON.parse(await redoscope('run', 'first-write', '--until', '20ms'));
   expect(report).toMatchObject({ scenario: 'first-write', violations: [] });
   const fuzzed = JSON.parse(await redoscope('fuzz', '--seeds', '1', '--faults', 'network'));
   expect(fuzzed).toMatchObject({ runs: 1, violations: 0 });
+});
+
+test('the CLI prints a web page, or writes it to a file', async () => {
+  await redoscope('html', 'quiet', '--out', 'run.html');
+  const printed = await redoscope('html', 'quiet');
+  expect(printed).toContain('</html>');
+  expect(readFileSync(join(cwd, 'run.html'), 'utf8')).toBe(printed);
 });
 
 test('the CLI serves the page, whose version matches the package', async ({ page }) => {

@@ -119,12 +119,4 @@ test.describe('on a first visit', () => {
     await page.keyboard.press('Escape');
     await expect(steps).toBeHidden();
   });
-
-  test('a link’s title is shown as plain text', async ({ page }) => {
-    const title = '<b>Look</b> at B1';
-    await page.goto(
-      `./${encodeLink({ run: DEFAULT_RUN, at: null, play: false, title, ui: {} })}&simple=1`,
-    );
-    await expect(page.getByRole('region', { name: 'Link title' })).toHaveText(title);
-  });
 });

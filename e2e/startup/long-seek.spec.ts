@@ -10,39 +10,23 @@ const DISTANT_TIME = 't=600s';
 const FIRST_RUN = '#v1.j.eyJzYyI6InNpeC1jb3BpZXMiLCJzZWVkIjo3LCJldiI6M30';
 const SEEK_ANNOUNCEMENT = /^Going to 10:00\S*\. Choose “Stop here” to cancel\.$/;
 
-async function createDistantLink(page: Page): Promise<string> {
-  await openPage(page);
-  await page.evaluate(() => window.redoscope!.pause());
-  const currentLink = await page.evaluate(() => window.redoscope!.url());
-  const distantLink = currentLink.replace(/t=[^&]*/, DISTANT_TIME);
-  expect(distantLink).toContain(DISTANT_TIME);
-  return distantLink;
-}
-
 const progressBar = (page: Page) => page.getByRole('progressbar', { name: /Going to/ });
 const stopButton = (page: Page) => page.getByRole('button', { name: 'Stop here' });
 
-test('a link far into a run shows seek progress and can be stopped', async ({
-  page,
-  openInNewContext,
-}) => {
-  const link = await createDistantLink(page);
-  const otherPage = await openInNewContext('about:blank');
-  await otherPage.goto(link);
-  await expect(progressBar(otherPage)).toBeVisible();
-  await expectAccessible(otherPage);
-  const before = await otherPage.evaluate(() => window.redoscope!.time());
+test('a link far into a run shows seek progress and can be stopped', async ({ page }) => {
+  await page.goto(`/${FIRST_RUN}&${DISTANT_TIME}`);
+  await expect(progressBar(page)).toBeVisible();
+  await expectAccessible(page);
+  const before = await page.evaluate(() => window.redoscope!.time());
   // The page stays responsive during the seek.
-  await otherPage.getByRole('button', { name: /^Speed: / }).focus();
-  await expect
-    .poll(() => otherPage.evaluate(() => window.redoscope!.time()))
-    .toBeGreaterThan(before);
-  await stopButton(otherPage).click();
-  await expect(progressBar(otherPage)).toBeHidden();
-  const { state, position } = await readState(otherPage);
+  await page.getByRole('button', { name: /^Speed: / }).focus();
+  await expect.poll(() => page.evaluate(() => window.redoscope!.time())).toBeGreaterThan(before);
+  await stopButton(page).click();
+  await expect(progressBar(page)).toBeHidden();
+  const { state, position } = await readState(page);
   expect(state).toBe('paused');
   expect(position.timeUs).toBeLessThan(600_000_000);
-  expect(await otherPage.evaluate(() => window.redoscope!.ready.then(() => 'ready'))).toBe('ready');
+  expect(await page.evaluate(() => window.redoscope!.ready.then(() => 'ready'))).toBe('ready');
 });
 
 test('the play key cancels a long seek, and playback can resume from there', async ({ page }) => {
@@ -53,7 +37,7 @@ test('the play key cancels a long seek, and playback can resume from there', asy
   await expect(progressBar(page)).toBeHidden();
   expect((await readState(page)).state).toBe('paused');
   await page.keyboard.press('k');
-  expect((await readStateWhilePlaying(page)).state).toBe('playing');
+  await expect.poll(async () => (await readStateWhilePlaying(page)).state).toBe('playing');
 });
 
 test('a new seek cancels a long seek', async ({ page }) => {

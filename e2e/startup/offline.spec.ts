@@ -5,12 +5,11 @@ import { extname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { exampleTourFragment } from '../../scripts/example-tour.ts';
-import { expect, test } from '../fixtures.ts';
+import { expect, REDUCED_MOTION, test } from '../fixtures.ts';
 import { openPage, readState, seek } from '../page-api.ts';
 import { namePublicSite, PUBLIC_SITE } from '../share-panel.ts';
 
-// Use a new context per test, so that one test's service worker cache cannot serve the next.
-test.use({ serviceWorkers: 'allow' });
+test.use(REDUCED_MOTION);
 
 /** Waits until the service worker has cached the app and controls the page. */
 const waitForServiceWorker = (page: Page): Promise<void> =>
@@ -22,36 +21,15 @@ const waitForServiceWorker = (page: Page): Promise<void> =>
     );
   });
 
-test.beforeEach(async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-});
-
-test('a tour that was opened once can be followed to its end offline', async ({
-  page,
-  context,
-}) => {
-  await openPage(page, exampleTourFragment());
-  await waitForServiceWorker(page);
-  await context.setOffline(true);
+async function followTour(page: Page): Promise<void> {
   await page.reload();
   await page.getByRole('button', { name: 'Moment 5' }).click();
   await expect(page.getByRole('button', { name: 'End of tour' })).toBeVisible();
   await expect(page.getByRole('main')).toContainText('Practice');
-});
+}
 
-test('after the first load, every view and the Share dialog work offline', async ({
-  page,
-  context,
-}) => {
-  test.slow();
+async function openViews(page: Page): Promise<void> {
   await openPage(page);
-  await waitForServiceWorker(page);
-  await context.setOffline(true);
-  await openPage(page);
-  // Some Chromium versions report emulated offline mode to a page only if the mode changes after
-  // the page has loaded.
-  await context.setOffline(false);
-  await context.setOffline(true);
   await seek(page, 20_000);
   expect((await readState(page)).counters.commits).toBeGreaterThan(3);
   for (const name of ['Log', 'Space-time', 'Fleet', 'Metrics', 'Cluster']) {
@@ -62,6 +40,32 @@ test('after the first load, every view and the Share dialog work offline', async
     await page.getByRole('button', { name: 'Run 1,000 seeds' }).click();
     await expect(page.getByText(/^\d+ of 1,000 seeds, about/)).toBeVisible();
   }
+}
+
+async function openLinkAndStaticPages(page: Page): Promise<void> {
+  await seek(page, 5_000);
+  const link = await page.evaluate(() => window.redoscope!.url());
+  await page.goto('about:blank');
+  await page.goto(link);
+  await page.evaluate(() => window.redoscope!.ready);
+  expect(await page.evaluate(() => window.redoscope!.time())).toBe(5_000);
+  await page.goto('./papers.html#spanner');
+  await expect(page.getByRole('heading', { name: 'Spanner' })).toBeInViewport();
+  await page.goto('./glossary.html#word-vdl');
+  await expect(page.locator('#word-vdl')).toBeInViewport();
+  await page.goto('./transcript.html#s05');
+  await expect(
+    page.getByRole('heading', { name: 'When a write commits', exact: true }),
+  ).toBeInViewport();
+}
+
+async function saveWebPageAndReconnect(page: Page): Promise<void> {
+  const context = page.context();
+  await openPage(page);
+  // Some Chromium versions report emulated offline mode to a page only if the mode changes after
+  // the page has loaded.
+  await context.setOffline(false);
+  await context.setOffline(true);
   await page.evaluate(namePublicSite, PUBLIC_SITE);
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Share' });
@@ -76,26 +80,22 @@ test('after the first load, every view and the Share dialog work offline', async
   await dialog.getByRole('tab', { name: 'Link' }).click();
   await context.setOffline(false);
   await expect(dialog.getByText('Offline.', { exact: true })).toHaveCount(0);
-});
+}
 
-test('links, the transcript and the reference pages open offline', async ({ page, context }) => {
-  await openPage(page);
-  await waitForServiceWorker(page);
-  await seek(page, 5_000);
-  const link = await page.evaluate(() => window.redoscope!.url());
-  await context.setOffline(true);
-  await page.goto('about:blank');
-  await page.goto(link);
-  await page.evaluate(() => window.redoscope!.ready);
-  expect(await page.evaluate(() => window.redoscope!.time())).toBe(5_000);
-  await page.goto('./papers.html#spanner');
-  await expect(page.getByRole('heading', { name: 'Spanner' })).toBeInViewport();
-  await page.goto('./glossary.html#word-vdl');
-  await expect(page.locator('#word-vdl')).toBeInViewport();
-  await page.goto('./transcript.html#s05');
-  await expect(
-    page.getByRole('heading', { name: 'When a write commits', exact: true }),
-  ).toBeInViewport();
+test.describe(() => {
+  // This gives the test its own context, so that its cache cannot serve the next test.
+  test.use({ serviceWorkers: 'allow' });
+
+  test('after one visit, the whole app works offline', async ({ page, context }) => {
+    test.slow();
+    await openPage(page, exampleTourFragment());
+    await waitForServiceWorker(page);
+    await context.setOffline(true);
+    await test.step('the tour, to its end', () => followTour(page));
+    await test.step('every view', () => openViews(page));
+    await test.step('a link and the static pages', () => openLinkAndStaticPages(page));
+    await test.step('the Share dialog', () => saveWebPageAndReconnect(page));
+  });
 });
 
 const TYPES: Readonly<Record<string, string>> = {
@@ -197,15 +197,17 @@ test('the app is cached under any path, and offers to reload when a new version 
   }
 });
 
-test('pages open online and offline on a host that strips .html from URLs', async ({ browser }) => {
-  const { server, base } = await serve('/some/where/', { dropsHtml: true });
+test('on a host that strips .html, pages open offline, and a reload brings a new version without an offer', async ({
+  browser,
+}) => {
+  const { server, base, deployNewVersion } = await serve('/some/where/', { dropsHtml: true });
   const context = await browser.newContext({ serviceWorkers: 'allow', reducedMotion: 'reduce' });
   const page = await context.newPage();
   try {
     await page.goto(base);
     await page.evaluate(() => window.redoscope!.ready);
     await waitForServiceWorker(page);
-    for (const offline of [false, true]) {
+    for (const offline of [true, false]) {
       await context.setOffline(offline);
       await page.goto(`${base}transcript.html#s05`);
       await expect(
@@ -214,22 +216,6 @@ test('pages open online and offline on a host that strips .html from URLs', asyn
       await page.goto(`${base}index.html`);
       await page.evaluate(() => window.redoscope!.ready);
     }
-  } finally {
-    await context.close();
-    server.close();
-  }
-});
-
-test('after a reload has brought the new version, no update is offered, and it stays offline', async ({
-  browser,
-}) => {
-  const { server, base, deployNewVersion } = await serve('/');
-  const context = await browser.newContext({ serviceWorkers: 'allow', reducedMotion: 'reduce' });
-  const page = await context.newPage();
-  try {
-    await page.goto(base);
-    await page.evaluate(() => window.redoscope!.ready);
-    await waitForServiceWorker(page);
     deployNewVersion();
     await page.reload();
     await page.evaluate(() => window.redoscope!.ready);

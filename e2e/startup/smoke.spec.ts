@@ -1,14 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 
-test('the page opens without errors or cross-origin requests', async ({ page }) => {
+test('the page opens without errors, forbids cross-origin and inline scripts, and is accessible while it plays', async ({
+  page,
+}) => {
   await page.goto('/');
   await expect(page.getByRole('banner')).toBeVisible();
   await expect(page).toHaveTitle(/Redoscope/);
-});
-
-test('the Content Security Policy forbids cross-origin and inline scripts', async ({ page }) => {
-  await page.goto('/');
+  await expectAccessible(page);
   const policy = page.locator('meta[http-equiv="Content-Security-Policy"]');
   await expect(policy).toHaveAttribute('content', /script-src 'self' 'sha256-[^']+';/);
   await expect(policy).toHaveAttribute('content', /default-src 'self';/);
@@ -35,12 +34,6 @@ test('the page works from a sub-path', async ({ page, baseURL }) => {
   // test has ended.
   await page.goto('about:blank');
   await page.unrouteAll({ behavior: 'ignoreErrors' });
-});
-
-test('the page has no accessibility violations during playback', async ({ page }) => {
-  await page.goto('/');
-  await expect(page.getByRole('banner')).toBeVisible();
-  await expectAccessible(page);
 });
 
 test('a stored color palette applies to the page and the picture, and can be changed', async ({

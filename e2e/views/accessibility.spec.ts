@@ -28,23 +28,24 @@ async function openView(page: Page, id: ViewTab): Promise<void> {
   await waitForViewReady(page);
 }
 
-for (const [width, height] of SIZES) {
-  test(`no view has accessibility violations at ${width} × ${height}`, async ({ page }) => {
-    test.slow();
+test('no view has accessibility violations at any size', async ({ page }) => {
+  test.slow();
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page);
+  await openRun(page, 'zone-and-one');
+  for (const [width, height] of SIZES) {
     await page.setViewportSize({ width, height });
-    await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
-    await openPage(page);
-    await openRun(page, 'zone-and-one');
+    await waitUntilSettled(page);
     for (const { id, title } of VIEW_TABS) {
-      await test.step(title, async () => {
+      await test.step(`${title} at ${width} × ${height}`, async () => {
         await openView(page, id);
         // Colors depend on the theme but not on the size, so check both themes at only one size.
         if (width === SIZES[0][0]) await expectAccessibleInBothThemes(page);
         else await expectAccessible(page);
       });
     }
-  });
-}
+  }
+});
 
 test('every view stays within 45 controls and 110 words, including canvas text', async ({
   page,

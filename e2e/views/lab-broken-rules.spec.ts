@@ -5,7 +5,7 @@ import { SHRINK_FAILURES_EXPERIMENT } from '../../src/analysis/experiments/broke
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import type { MutationName } from '../../src/sim/aurora/settings/mutations.ts';
-import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectEventually, speedUpPlayback, test } from '../fixtures.ts';
 import { openPage, readState } from '../page-api.ts';
 import { readTableColumn } from '../workbench-page.ts';
 
@@ -36,27 +36,48 @@ function findCounterexample(rule: MutationName): Counterexample {
 }
 
 const stepList = (page: Page) => page.getByRole('list', { name: 'What happens' });
-const breakRuleButton = (page: Page) => page.getByRole('button', { name: 'Break the rule' });
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
 });
 
+const playButton = (page: Page) => page.getByRole('button', { name: 'Play the failure' });
+
+async function expectSameAsInNode(page: Page, rule: MutationName, answer: RegExp): Promise<void> {
+  await openPage(page, linkTo(rule));
+  // Wait for shrinking to finish, because a shorter counterexample may still replace the current
+  // one.
+  await expectEventually(playButton(page)).toBeVisible();
+  await expect(page.getByRole('paragraph').getByText(answer)).toBeVisible();
+  await page.keyboard.press('Shift+T');
+  const expectedSteps = findCounterexample(rule).lines.map(({ says }) => says);
+  expect(await readTableColumn(page, 'What happens')).toEqual(expectedSteps);
+}
+
 for (const [rule, answer] of [
-  ['three-writes', /^An acknowledged commit was lost\. It takes \d actions\.$/],
   ['vcl-is-least-pgcl', /^A commit hangs forever\. It takes 1 action\.$/],
   ['every-record-a-point', /^A consistency point was placed in the middle of a mini-transaction\./],
 ] as const)
-  test(`${rule} yields the same counterexample as in Node`, async ({ page }) => {
-    await openPage(page, linkTo(rule));
-    // Wait for shrinking to finish, because a shorter counterexample may still replace the current
-    // one.
-    await expectEventually(page.getByRole('button', { name: 'Play the failure' })).toBeVisible();
-    await expect(page.getByRole('paragraph').getByText(answer)).toBeVisible();
-    await page.keyboard.press('Shift+T');
-    const expectedSteps = findCounterexample(rule).lines.map(({ says }) => says);
-    expect(await readTableColumn(page, 'What happens')).toEqual(expectedSteps);
-  });
+  test(`${rule} yields the same counterexample as in Node`, ({ page }) =>
+    expectSameAsInNode(page, rule, answer));
+
+test('three-writes yields the same counterexample as in Node, which plays up to its violation', async ({
+  page,
+}) => {
+  await expectSameAsInNode(
+    page,
+    'three-writes',
+    /^An acknowledged commit was lost\. It takes \d actions\.$/,
+  );
+  await page.keyboard.press('Shift+T');
+  await speedUpPlayback(page);
+  await playButton(page).click();
+  await expect(page.getByRole('button', { name: /^Speed: / })).toHaveText(
+    /^(1|5|50) ms per second/,
+  );
+  await expectEventually.poll(async () => (await readState(page)).state).toBe('paused');
+  await expect.poll(async () => (await readState(page)).checker.broken).toBeGreaterThan(0);
+});
 
 test('choosing a rule, opening a step of its counterexample and returning all work by keyboard', async ({
   page,
@@ -65,7 +86,7 @@ test('choosing a rule, opening a step of its counterexample and returning all wo
   await page
     .getByRole('combobox', { name: 'Rule' })
     .selectOption({ label: 'Skip the volume epoch check' });
-  await expectEventually(page.getByRole('button', { name: 'Play the failure' })).toBeVisible();
+  await expectEventually(playButton(page)).toBeVisible();
   await page.getByText('Step by step').press('Enter');
   await expectAccessible(page);
   const rejectedStep = stepList(page).getByRole('button', {
@@ -81,33 +102,4 @@ test('choosing a rule, opening a step of its counterexample and returning all wo
   await page.keyboard.press('Enter');
   await expect(page.getByRole('tab', { name: 'Cluster' })).toHaveAttribute('aria-selected', 'true');
   await expect.poll(async () => (await readState(page)).checker.broken).toBeGreaterThan(0);
-});
-
-test('a counterexample plays up to its violation at a preset speed', async ({ page }) => {
-  await openPage(page, linkTo('three-writes'));
-  await expectEventually(page.getByRole('button', { name: 'Play the failure' })).toBeVisible();
-  await page.getByRole('button', { name: 'Play the failure' }).click();
-  await expect(page.getByRole('button', { name: /^Speed: / })).toHaveText(
-    /^(1|5|50) ms per second/,
-  );
-  await expectEventually.poll(async () => (await readState(page)).state).toBe('paused');
-  await expect.poll(async () => (await readState(page)).checker.broken).toBeGreaterThan(0);
-});
-
-test('a search starts automatically, can be stopped, and restarts for another rule', async ({
-  page,
-}) => {
-  // Leave the worker script's request pending, so that the search never finishes.
-  await page.route(/assets\/worker-[^/]*\.js$/, () => undefined);
-  await openPage(page, linkTo('three-writes'));
-  const searchingMessage = page.getByText('Searching for a run that fails without this rule.');
-  await expect(searchingMessage).toBeVisible();
-  await page.getByRole('button', { name: 'Stop' }).click();
-  await expect(breakRuleButton(page)).toBeVisible();
-  await expect(searchingMessage).toBeHidden();
-  await page.evaluate((link) => {
-    location.hash = link;
-  }, linkTo('no-checksum'));
-  await expect(page.getByRole('combobox', { name: 'Rule' })).toHaveValue('no-checksum');
-  await expect(searchingMessage).toBeVisible();
 });

@@ -10,7 +10,13 @@ import {
 import { formatSignificantDigits } from '../../src/graphics/scene/experiments/quorum-text.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
-import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
+import {
+  expect,
+  expectAccessible,
+  expectAccessibleInBothThemes,
+  expectEventually,
+  test,
+} from '../fixtures.ts';
 import { openPage } from '../page-api.ts';
 import { openShareTab } from '../share-panel.ts';
 import { readTableColumn } from '../workbench-page.ts';
@@ -28,22 +34,6 @@ test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
 });
 
-test('moving a slider by keyboard updates the answer and the URL', async ({ page }) => {
-  await openPage(page, linkTo('quorum'));
-  await expect(answer(page)).toHaveText(/once in 5\.2 years\. With 4 of 6: once in/);
-  const zone = slider(page, 'Each AZ fails');
-  await expect(zone).toHaveAttribute('aria-valuetext', 'once in 10 years');
-  const before = page.url();
-  await zone.focus();
-  await page.keyboard.press('Home');
-  await expect(zone).toHaveAttribute('aria-valuetext', 'once in 30 days');
-  await expect(answer(page)).toHaveText(/\d+ times a year\./);
-  const answerText = await answer(page).textContent();
-  await expect.poll(() => page.url()).not.toBe(before);
-  await page.reload();
-  await expect(answer(page)).toHaveText(answerText!);
-});
-
 test('the quorum rules and their simulated results can be read by keyboard', async ({ page }) => {
   await openPage(page, linkTo('quorum'));
   await picture(page).focus();
@@ -55,10 +45,7 @@ test('the quorum rules and their simulated results can be read by keyboard', asy
     /^2 of 3: writes stop once in .* for about \d+ min each time \(calculated\)\./,
   );
   await expectEventually(readout(page)).toHaveText(/Simulated: .* times a year\.$/);
-  for (const colorScheme of ['dark', 'light'] as const) {
-    await page.emulateMedia({ reducedMotion: 'reduce', colorScheme });
-    await expectAccessible(page);
-  }
+  await expectAccessibleInBothThemes(page);
 });
 
 test('the table matches the results in Node, and the CSV export has full precision', async ({
@@ -66,6 +53,7 @@ test('the table matches the results in Node, and the CSV export has full precisi
 }) => {
   const lab = 'quorum?node=90d&zone=1y&groups=640';
   await openPage(page, linkTo(lab));
+  await expect(picture(page)).toBeVisible();
   await page.keyboard.press('Shift+T');
   const params = parseQuorumParams(
     new Map(Object.entries({ node: '90d', zone: '1y', groups: '640' })),

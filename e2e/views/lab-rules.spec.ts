@@ -136,20 +136,6 @@ test('changing the rules reruns the experiment and updates the URL', async ({ pa
   await expect(readout(page)).toHaveText(/^Each spike is one percentile/);
 });
 
-test('the Lab defaults to a higher node failure rate when opened from its tab than from a link without Lab settings', async ({
-  page,
-}) => {
-  const failureRateSelect = page.getByRole('combobox', { name: 'Each node fails' });
-  await page.route(/assets\/worker-[^/]*\.js$/, () => undefined);
-  await openPage(page);
-  await page.getByRole('tab', { name: 'Lab' }).click();
-  await expect(failureRateSelect).toHaveValue('3000');
-  const link = { run: DEFAULT_RUN, at: null, play: false, title: '', ui: { view: 'lab' } };
-  await page.goto('about:blank');
-  await openPage(page, encodeLink(link));
-  await expect(failureRateSelect).toHaveValue('10000');
-});
-
 test('a worker failure is reported once and is not retried in a loop', async ({ page }) => {
   let workerRequests = 0;
   await page.route(/assets\/worker-[^/]*\.js$/, (route) => {

@@ -1,6 +1,12 @@
 import type { Page } from '@playwright/test';
-import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
-import { openRun, readState, seek, waitUntilSettled } from '../page-api.ts';
+import {
+  expect,
+  expectAccessible,
+  expectAccessibleInBothThemes,
+  expectEventually,
+  test,
+} from '../fixtures.ts';
+import { openRun, readState, seek } from '../page-api.ts';
 import { openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
 
 async function openMetricsView(page: Page): Promise<void> {
@@ -33,29 +39,7 @@ test('each metric opens its chart with a summary, and the charts are accessible 
   }
   await page.getByRole('button', { name: 'All charts' }).click();
   await expect(chart(page)).toHaveAccessibleName('Metrics: all charts');
-  for (const colorScheme of ['dark', 'light'] as const) {
-    await page.emulateMedia({ reducedMotion: 'reduce', colorScheme });
-    await expectAccessible(page);
-  }
-});
-
-test('arrow keys move between commits, and Enter seeks to the current one', async ({ page }) => {
-  await openWarmedUpRun(page);
-  await openMetricsView(page);
-  const quorumChart = chart(page);
-  await quorumChart.focus();
-  await page.keyboard.press('End');
-  await expect(readout(page)).toContainText(/Transaction \d+ committed in .*\(write quorum\)/);
-  await waitUntilSettled(page);
-  const last = await readout(page).textContent();
-  await page.keyboard.press('ArrowLeft');
-  await expect(readout(page)).not.toHaveText(last ?? '');
-  const before = (await readState(page)).counters.commits;
-  await page.keyboard.press('Enter');
-  expect((await readState(page)).counters.commits).toBeLessThan(before);
-  await expect(quorumChart).toBeFocused();
-  const inspector = page.getByRole('complementary', { name: 'Inspector' });
-  await expect(inspector.getByRole('heading', { name: /^Transaction/ })).toBeVisible();
+  await expectAccessibleInBothThemes(page);
 });
 
 test('hovering shows chart values, and clicking seeks there without discarding later history', async ({
@@ -156,21 +140,6 @@ test('switching views stops the seed runs, and an intervention discards their re
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'B2' }));
   await expect(runSeeds(page)).toBeVisible();
   await expect(page.getByText(/\d+ seeds:/)).toHaveCount(0);
-});
-
-test('running seeds shows an error if no worker can be created', async ({ page }) => {
-  await page.addInitScript(() => {
-    window.Worker = class {
-      constructor() {
-        throw new Error('none');
-      }
-    } as unknown as typeof Worker;
-  });
-  await openWarmedUpRun(page);
-  await openMetricsView(page);
-  await runSeeds(page).click();
-  await expect(page.getByText(/^This could not be computed/).last()).toBeVisible();
-  await expect(runSeeds(page)).toBeVisible();
 });
 
 test('searching for “price” opens the cost estimate, and an edited price survives a reload', async ({

@@ -1,32 +1,15 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { evaluateWhenSettled, openPage, seek, waitUntilSettled } from '../page-api.ts';
-import { expandSection } from '../workbench-page.ts';
+import { openPage, seek, waitUntilSettled } from '../page-api.ts';
+import { expandSection, waitForViewReady } from '../workbench-page.ts';
 
 test.beforeEach(async ({ page }) => {
   await openPage(page);
   await seek(page, 14_000);
   await page.getByRole('tab', { name: 'Space-time' }).click();
+  await waitForViewReady(page);
 });
 
 const diagram = { name: 'Space-time: messages between instances and storage nodes over time' };
-
-test('arrow keys move between marks and describe them, and Enter selects', async ({ page }) => {
-  const picture = page.getByRole('group', diagram);
-  const readout = page.locator('#view-readout');
-  await picture.focus();
-  await picture.press('ArrowLeft');
-  await expect(readout).toContainText(/\d+\.\d{3} ms, the writer|the writer.* \d+\.\d{3} ms/);
-  await picture.press('ArrowDown');
-  await expect(readout).toContainText(/\bA\d/);
-  await picture.press('ArrowLeft');
-  await picture.press('Enter');
-  const inspector = page.getByRole('complementary', { name: 'Inspector' });
-  await expect(inspector.getByRole('heading', { name: 'The volume' })).toHaveCount(0);
-  await expect(inspector.getByRole('button', { name: 'Clear the selection' })).toBeVisible();
-  // The view's own controls remain in the inspector, below the selection.
-  await inspector.getByRole('button', { name: 'Quorum write', exact: true }).click();
-  await expect(readout).toHaveText(/^Quorum write: /);
-});
 
 test('the focus moves to the main view when the focused element is removed, even before idle modules load', async ({
   page,
@@ -37,19 +20,6 @@ test('the focus moves to the main view when the focused element is removed, even
   await page.getByRole('group', diagram).focus();
   await page.keyboard.press('4');
   await expect(page.locator('#stage')).toBeFocused();
-});
-
-test('pattern buttons seek to a match, or report that there is none', async ({ page }) => {
-  const readout = page.locator('#view-readout');
-  const timeUs = () => evaluateWhenSettled(page, () => window.redoscope!.time());
-  await page.getByRole('button', { name: 'Quorum write', exact: true }).click();
-  await expect(readout).toHaveText(/^Quorum write: the writer .*commit.* \d+/);
-  const first = await timeUs();
-  await expandSection(page, 'More');
-  await page.getByRole('button', { name: 'Previous: Quorum write' }).click();
-  await expect.poll(timeUs).toBeLessThan(first);
-  await page.getByRole('button', { name: 'Failover', exact: true }).click();
-  await expect(readout).toHaveText(/^Failover: none in the recorded history/);
 });
 
 test('the diagram scrolls back by wheel and keyboard, and End returns to the present', async ({

@@ -1,0 +1,78 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import { expand, pageText } from '../testing/lessons.testkit.ts';
+import { currentPage, renderPage } from '../testing/render.testkit.tsx';
+import {
+  click,
+  focus,
+  get,
+  getAll,
+  press,
+  readCommitCount,
+  renderWarmedUpRun,
+  seek,
+} from '../testing/workbench.testkit.ts';
+
+const readout = () => document.querySelector('#view-readout')!.textContent;
+const inspector = () => get('complementary', 'Inspector');
+
+describe('Metrics', () => {
+  beforeEach(async () => {
+    await renderWarmedUpRun();
+    await press('5');
+  });
+
+  it('moves between commits by arrow keys, and seeks to the current one on Enter', async () => {
+    const chart = get('group', /^Metrics: /);
+    await focus(chart);
+    await press('End');
+    const last = readout();
+    expect(last).toMatch(/Transaction \d+ committed in .*\(write quorum\)/);
+    await press('ArrowLeft');
+    expect(readout()).not.toBe(last);
+    const before = readCommitCount();
+    await press('Enter');
+    expect(readCommitCount()).toBeLessThan(before);
+    expect(chart).toHaveFocus();
+    expect(get('heading', /^Transaction/, inspector())).toBeVisible();
+  });
+
+  it('shows an error if no worker can be created to run seeds', async () => {
+    await click('button', 'Run 1,000 seeds');
+    expect(pageText()).toContain('This could not be computed');
+    expect(get('button', 'Run 1,000 seeds')).toBeVisible();
+  });
+});
+
+describe('Space-time', () => {
+  beforeEach(async () => {
+    await renderPage();
+    await seek(14_000);
+    await click('tab', 'Space-time');
+  });
+
+  it('describes each mark that the arrow keys reach, and selects it on Enter', async () => {
+    await focus(get('group', /^Space-time: /));
+    await press('ArrowLeft');
+    expect(readout()).toMatch(/\d+\.\d{3} ms, the writer|the writer.* \d+\.\d{3} ms/);
+    await press('ArrowDown');
+    expect(readout()).toMatch(/\bA\d/);
+    await press('ArrowLeft', 'Enter');
+    expect(getAll('heading', /volume/, inspector())).toEqual([]);
+    expect(get('button', /^Clear the selection/, inspector())).toBeVisible();
+    // The view's own controls remain in the inspector, below the selection.
+    await click('button', 'Quorum write', inspector());
+    expect(readout()).toMatch(/^Quorum write: /);
+  });
+
+  it('seeks to a match of a pattern, or reports that there is none', async () => {
+    const { time } = currentPage().api.api;
+    await click('button', 'Quorum write');
+    expect(readout()).toMatch(/^Quorum write: the writer .*commit.* \d+/);
+    const first = time();
+    await expand('More');
+    await click('button', 'Previous: Quorum write');
+    expect(time()).toBeLessThan(first);
+    await click('button', 'Failover');
+    expect(readout()).toMatch(/^Failover: none in the recorded history/);
+  });
+});

@@ -1,4 +1,4 @@
-# Publishes the app on GitHub Pages once `npm test` has passed. The slow tests run beside it.
+# Publishes the app on GitHub Pages once `npm test` has passed. It does not wait for the slow tests.
 # A pull request is only tested. To start a run by hand, use Actions > Test and publish > Run workflow.
 # One-time setup: in the repository settings, set Pages > Source to "GitHub Actions".
 name: Test and publish
@@ -33,6 +33,14 @@ jobs:
         if: github.event_name != 'pull_request'
         uses: actions/configure-pages@v6
       - run: npm test
+      - uses: actions/upload-artifact@v7
+        with:
+          name: tested-build
+          path: dist
+          # The build's manifest is in dist/.vite.
+          include-hidden-files: true
+          overwrite: true
+          retention-days: 7
       # The tests need links to their own server, so the public address goes into a second build.
       - run: npm run build
         if: github.event_name != 'pull_request'
@@ -43,11 +51,16 @@ jobs:
         with:
           path: dist
 
-  slow-tests:
+  # These sets need no build, so they start at once.
+  slow-node:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        set: [unit, fuzz]
     concurrency:
-      group: slow-tests-${{ github.ref }}
+      group: slow-node-${{ matrix.set }}-${{ github.ref }}
       cancel-in-progress: true
     permissions:
       contents: read
@@ -59,7 +72,37 @@ jobs:
         with:
           node-version-file: .nvmrc
           cache: npm
-      - run: npm run test:slow
+      - run: npm ci
+      - run: npm run test:slow:${{ matrix.set }}
+
+  slow-browser:
+    needs: build
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3]
+    concurrency:
+      group: slow-browser-${{ matrix.shard }}-${{ github.ref }}
+      cancel-in-progress: true
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version-file: .nvmrc
+          cache: npm
+      - run: npm ci
+      - uses: actions/download-artifact@v8
+        with:
+          name: tested-build
+          path: dist
+      - run: npm run setup:browsers
+      - run: npx playwright test --test-list=e2e/slow-tests.txt --shard=${{ matrix.shard }}/${{ strategy.job-total }}
 
   publish:
     # A deployment in progress is never canceled.

@@ -54,7 +54,7 @@ const canLaunch = (/** @type {string} */ path) =>
  * Playwright cache. Never uses sudo.
  * @returns {boolean} true if a working Chromium is available
  */
-export function ensureBrowser() {
+function ensureBrowser() {
   const override = process.env['CHROMIUM'];
   if (override && !existsSync(override)) {
     console.error(`CHROMIUM is set to ${override}, which does not exist.`);

@@ -1,21 +1,25 @@
-/** The last step of `npm test`: runs the end-to-end tests that slow-tests.txt does not list, in Chromium. */
-import { spawnSync } from 'node:child_process';
-import { createRequire } from 'node:module';
-import { ensureBrowser } from '../setup/browser.mjs';
+/** `npm test`: runs the stages that fail most often first, and stops after one that fails. */
 import { inCi } from '../setup/programs.mjs';
+import { run, runBrowserTests, runInBackground } from './stages.mjs';
 
-if (!ensureBrowser()) {
-  // A missing browser is a failure only in CI. Locally, `npm test` must work with just Node and
-  // npm, and installing a browser may need root.
-  console.error('The end-to-end tests did NOT run.');
-  process.exit(inCi ? 1 : 0);
+const browserInstall = runInBackground('node scripts/setup/browser.mjs');
+
+// Neither the linters nor the build keep two cores busy on their own.
+const checks = await Promise.all([run('npm run lint'), runInBackground('npm run test:size')]);
+
+async function testInChromium() {
+  if (await browserInstall)
+    return runBrowserTests('--project=Chromium', '--test-list-invert=e2e/slow-tests.txt');
+  // Unless a browser was asked for, `npm test` must work with just Node and npm, because installing
+  // one may need root.
+  process.on('exit', () => console.error('The end-to-end tests did NOT run.'));
+  return !inCi && !process.env['CHROMIUM'];
 }
 
-const playwright = createRequire(import.meta.url).resolve('@playwright/test/cli');
-const fastSet = ['--project=Chromium', '--test-list-invert=e2e/slow-tests.txt'];
-const { status } = spawnSync(
-  process.execPath,
-  [playwright, 'test', ...fastSet, ...process.argv.slice(2)],
-  { stdio: 'inherit' },
-);
-process.exit(status ?? 1);
+const passed =
+  checks.every(Boolean) &&
+  (await run('npm run test:unit')) &&
+  (await testInChromium()) &&
+  (await run('npm run fuzz -- --seeds 1..240'));
+// `process.exit` could interrupt the browser's installation.
+process.exitCode = passed ? 0 : 1;

@@ -14,6 +14,8 @@ import { standalonePagePlugin } from './scripts/build/standalone-page.ts';
 import { staticPagesPlugin } from './scripts/build/static-pages.ts';
 import { translatableReactPlugin } from './scripts/build/translatable-react.ts';
 import { bindImportsPlugin } from './scripts/test/bind-imports.ts';
+import { ListOrderSequencer } from './scripts/test/sequencer.ts';
+import { sharedShapesPlugin } from './scripts/test/shared-shapes.ts';
 
 /**
  * Adapts index.html to the dev server. Removes the Content Security Policy, which would block the
@@ -62,6 +64,18 @@ const bundleOptions = {
 
 const slowUnitTests = listSlowTests('src');
 
+const TEST_V8_FLAGS = [
+  // Most objects allocated by a simulation event are short-lived. A larger young generation
+  // makes the tests about 10% faster.
+  '--max-semi-space-size=64',
+  // No core is free for V8's background threads, so it should collect garbage without them,
+  // keep compiled code, and spend less time on inlining.
+  '--single-threaded-gc',
+  '--no-flush-bytecode',
+  '--max-inlined-bytecode-size=120',
+  '--max-inlined-bytecode-size-cumulative=200',
+];
+
 export default defineConfig(({ isSsrBuild }) => ({
   // Relative URLs let the build be served from any path on any host.
   base: './',
@@ -78,6 +92,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     elementIifePlugin,
     precacheManifestPlugin,
     bindImportsPlugin,
+    sharedShapesPlugin,
   ],
   // The Content Security Policy forbids data: URLs for fonts, so assets must not be inlined.
   build: {
@@ -129,8 +144,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     // used.
     isolate: false,
     maxWorkers: '100%',
-    // Most objects allocated by a simulation event are short-lived. A larger young generation makes
-    // the tests about 10% faster.
-    execArgv: ['--max-semi-space-size=64'],
+    sequence: { sequencer: ListOrderSequencer },
+    execArgv: TEST_V8_FLAGS,
   },
 }));

@@ -19,7 +19,6 @@ import {
   globalsUsedBy,
   identifierName,
   importOf,
-  importsOf,
   type ModuleImport,
   parseSource,
   type SyntaxNode,
@@ -434,6 +433,17 @@ function importViolations(
   ];
 }
 
+/** The imports of each source text that has been parsed. Parsing takes most of this test's time. */
+const importsBySource = new Map<string, readonly ModuleImport[]>();
+
+function parse(path: string, source: string) {
+  const { nodes, errors } = parseSource(path, source);
+  const importNodes = nodes.filter(importOf);
+  const imports = importNodes.flatMap((node) => importOf(node) ?? []);
+  importsBySource.set(source, imports);
+  return { nodes, importNodes, imports, errors };
+}
+
 /** Returns a message for each layering violation in a file. `path` is relative to `src`. */
 function violations(path: string, source: string): readonly string[] {
   if (isTest(path) || path.endsWith('.d.ts')) return [];
@@ -441,13 +451,13 @@ function violations(path: string, source: string): readonly string[] {
   const layer = name === 'verify' && /oracle|client-history/.test(path) ? oracle : layers[name];
   if (!layer) return [`src/${path}: "${name}" is not a layer this test knows`];
   const banned = bannedIn(name);
-  const { nodes, errors } = parseSource(path, source);
-  const found = [...errors];
-  for (const node of nodes) {
-    const used = globalsUsedBy(node).filter((use) => banned.includes(use));
-    found.push(...importViolations(path, name, layer, node));
-    found.push(...used.map((use) => `${name} may not use ${use}`));
-  }
+  const { nodes, importNodes, errors } = parse(path, source);
+  const used = new Set(banned.length > 0 ? nodes.flatMap(globalsUsedBy) : []);
+  const found = [
+    ...errors,
+    ...importNodes.flatMap((node) => importViolations(path, name, layer, node)),
+    ...banned.filter((use) => used.has(use)).map((use) => `${name} may not use ${use}`),
+  ];
   return [...new Set(found)].map((violation) => `src/${path}: ${violation}`);
 }
 
@@ -479,7 +489,7 @@ function siblingEdge(path: string, from: string): readonly [importer: string, im
  */
 function cyclicImports(sources: Readonly<Record<string, string>>): readonly string[] {
   let edges = Object.entries(sources).flatMap(([path, source]) =>
-    importsOf(path, source)
+    (importsBySource.get(source) ?? parse(path, source).imports)
       // A dynamically imported module may import the module that loaded it.
       .filter(({ from, lazy }) => from.startsWith('.') && !lazy)
       .map(({ from }) => ({ ends: siblingEdge(path, from), says: `${path} imports ${from}` })),
@@ -502,12 +512,12 @@ const paths = ['src', 'e2e', 'scripts']
 const code = paths.filter((path) => /\.tsx?$/.test(path));
 
 describe('the codebase', () => {
-  it.each(code.filter((path) => path.startsWith('src/')))(
-    '%s follows the rules of its layer',
-    (path) => {
-      expect(violations(path.slice('src/'.length), readFileSync(path, 'utf8'))).toEqual([]);
-    },
-  );
+  it('follows the rules of each file’s layer', () => {
+    const found = code
+      .filter((path) => path.startsWith('src/'))
+      .flatMap((path) => violations(path.slice('src/'.length), readFileSync(path, 'utf8')));
+    expect(found).toEqual([]);
+  });
   it('has no folder in src that is not a layer', () => {
     const nested = paths.flatMap((path) => /^src\/(.+\/.+)/.exec(path)?.[1] ?? []);
     expect(nested.filter((path) => !(layerOf(path) in layers))).toEqual([]);

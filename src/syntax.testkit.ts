@@ -110,19 +110,10 @@ function collectNodes(node: SyntaxNode, nodes: SyntaxNode[] = []): SyntaxNode[] 
 export function parseSource(
   path: string,
   source: string,
-): { nodes: Iterable<SyntaxNode>; errors: string[] } {
+): { nodes: readonly SyntaxNode[]; errors: string[] } {
   const { program, errors } = parseSync(path, source);
   return {
     nodes: collectNodes(program as unknown as SyntaxNode),
     errors: errors.map(({ message }) => `cannot be parsed: ${message}`),
   };
-}
-
-export function importsOf(path: string, source: string): readonly ModuleImport[] {
-  const imports: ModuleImport[] = [];
-  for (const node of parseSource(path, source).nodes) {
-    const moduleImport = importOf(node);
-    if (moduleImport) imports.push(moduleImport);
-  }
-  return imports;
 }

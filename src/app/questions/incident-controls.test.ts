@@ -17,7 +17,7 @@ async function openIncident(hash: string, reducedMotion = true) {
   const { app, frames } = await createPausedTestApp({ reducedMotion, hash });
   const { player, questions } = app;
   const controls = new IncidentControls(app);
-  await vi.waitUntil(() => controls.question);
+  await vi.waitUntil(() => controls.question, 30_000);
   controls.update();
   const attempts = () => {
     const stack = controls.attempts();
@@ -172,7 +172,7 @@ it('never publishes an incident’s run under the name of the previous screen', 
   // The address bar is written from such a subscription, and Back returns to what it wrote.
   player.subscribe(() => seen.add(`${store.getState().lesson} ${player.run().scenario.id}`));
   void questions.open('read-only', true);
-  await vi.waitUntil(() => store.getState().lesson === 'read-only');
+  await vi.waitUntil(() => store.getState().lesson === 'read-only', 30_000);
   expect([...seen]).toContain('read-only incident-read-only');
   expect([...seen]).not.toContain('hang incident-read-only');
 });

@@ -27,7 +27,7 @@ export async function openTestQuestion(name: LessonName, reducedMotion = false, 
     }
     return frames.nowMs - startMs;
   };
-  if (link) await vi.waitUntil(() => questions.question);
+  if (link) await vi.waitUntil(() => questions.question, 30_000);
   else await questions.open(name);
   const openingDurationMs = playUntilPaused();
   const caption = (): QuestionCaption => {

@@ -41,6 +41,8 @@ const WORKERS = Object.entries<() => ReplayWorker>({
   },
 });
 
+const DIRECT_RECORD = recordRun(INCIDENTS.hang.run);
+
 it.each(WORKERS)('records the same incident with a worker that %s', async (name, create) => {
   const { app, frames } = await createPausedTestApp();
   const spawn = vi.fn(create);
@@ -56,7 +58,7 @@ it.each(WORKERS)('records the same incident with a worker that %s', async (name,
       Math.min(app.player.shownUs(), controls.endUs()),
     );
   }
-  expect(recording?.record()).toEqual(recordRun(INCIDENTS.hang.run));
+  expect(recording?.record()).toEqual(DIRECT_RECORD);
   expect(spawn).toHaveBeenCalledOnce();
   // The main thread needs more than 50 steps for the whole run.
   expect(advance.mock.calls.length < 50, `${advance.mock.calls.length} steps`).toBe(

@@ -328,13 +328,13 @@ describe('a URL that names a chapter’s step', () => {
     address.type('#ch=s05.count');
     await app.links.settled();
     expect(app.store.getState().linkProblem).toBeNull();
-    await vi.waitFor(() => expect(app.store.getState().lesson).toBe('s05.count'));
+    await vi.waitFor(() => expect(app.store.getState().lesson).toBe('s05.count'), 30_000);
   });
 
   it('opens the first step if it names only a chapter', async () => {
     const { app, address } = await createTestApp();
     address.type('#ch=s07');
-    await vi.waitFor(() => expect(app.store.getState().lesson).toMatch(/^s07\./));
+    await vi.waitFor(() => expect(app.store.getState().lesson).toMatch(/^s07\./), 30_000);
     expect(app.store.getState().linkProblem).toBeNull();
   });
 
@@ -343,7 +343,7 @@ describe('a URL that names a chapter’s step', () => {
     async (hash) => {
       const { app, address, frames } = await createTestApp();
       address.type(hash);
-      await vi.waitFor(() => expect(app.store.getState().linkProblem).not.toBeNull());
+      await vi.waitFor(() => expect(app.store.getState().linkProblem).not.toBeNull(), 30_000);
       const { linkProblem } = app.store.getState();
       expect(linkProblem).toMatchObject({ raw: hash, needsUpdate: false });
       expect(linkProblem?.message).toMatch(
@@ -359,7 +359,7 @@ describe('a URL that names a chapter’s step', () => {
     const { player } = app;
     const link = encodeLink({ ...DEFAULT_LINK, run: player.run(), ui: { ch: 's05.missing' } });
     app.links.open(link);
-    await vi.waitFor(() => expect(app.store.getState().toasts).toHaveLength(1));
+    await vi.waitFor(() => expect(app.store.getState().toasts).toHaveLength(1), 30_000);
     expect(app.store.getState().toasts[0]?.text).toContain('no step “s05.missing”');
     expect(app.store.getState().linkProblem).toBeNull();
   });

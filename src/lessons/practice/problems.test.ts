@@ -79,12 +79,15 @@ function checkPicture(problem: Problem, size: Size): void {
 }
 
 function checkFeedback(problem: Problem): void {
-  for (const answer of answersOf(problem)) {
-    const { headline, detail } = problem.judge(answer);
-    expect(parseAnswer(problem, answer)).toBe(answer);
-    expect(headline.startsWith('Right')).toBe(isSoundAnswer(problem, answer));
-    expect(headline + detail).not.toMatch(/undefined|NaN|Infinity/);
-  }
+  const misjudged = answersOf(problem)
+    .map((answer) => ({ answer, ...problem.judge(answer) }))
+    .filter(
+      ({ answer, headline, detail }) =>
+        parseAnswer(problem, answer) !== answer ||
+        headline.startsWith('Right') !== isSoundAnswer(problem, answer) ||
+        /undefined|NaN|Infinity/.test(headline + detail),
+    );
+  expect(misjudged).toEqual([]);
 }
 
 /** Returns how often the best fixed guess is right. */

@@ -95,10 +95,11 @@ describe('a ShiViz log', () => {
         runner,
       );
       const hosts = new Map(entries.map(({ host, simEvent }) => [simEvent.count, host]));
-      for (const { count, envelope, accepted } of runner.events) {
+      const misplaced = runner.events.filter(({ count, envelope, accepted }) => {
         const destination = destinationHost(runner, envelope);
-        if (destination !== null) expect(hosts.get(count)).toBe(accepted ? destination : 'dropped');
-      }
+        return destination !== null && hosts.get(count) !== (accepted ? destination : 'dropped');
+      });
+      expect(misplaced).toEqual([]);
     });
     fc.assert(property, { numRuns: 12 });
   });

@@ -43,6 +43,7 @@ function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
   }));
   const config = { ...scenario.config, ...settings };
   const world = createWorld({ scenario: { ...scenario, config }, seed, interventions });
+  let lostCommitCount = 0;
   const events: AuroraEvent[] = [];
   let write: WriteLifecycle | null = null;
   return {
@@ -52,6 +53,9 @@ function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
       while (world.position.timeUs < atMs * 1_000) {
         const event = world.step();
         if (event === null) break;
+        for (const note of event.notes)
+          if (note.type === 'range-recorded')
+            lostCommitCount += findLostCommits(note, events.toReversed()).length;
         events.push(event);
         write = advanceWriteLifecycle(write, event);
         commitCount += event.notes.filter(({ type }) => type === 'commit-returned').length;
@@ -64,13 +68,6 @@ function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
       if (!group) throw new Error('the volume has no protection group');
       const quorumStatus = groupQuorumStatus(view, group, write);
       const applied = interventions.filter(({ at }) => at.timeUs <= world.position.timeUs);
-      const lostCommitCount = events.flatMap(({ notes }, k) =>
-        notes.flatMap((note) =>
-          note.type === 'range-recorded'
-            ? findLostCommits(note, events.slice(0, k).toReversed())
-            : [],
-        ),
-      ).length;
       const context = { view, group, quorumStatus, interventions: applied, lostCommitCount };
       return landingCaption(context);
     },

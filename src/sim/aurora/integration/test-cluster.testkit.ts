@@ -8,7 +8,7 @@
 import type { Statement } from '../../database/statements/statement.ts';
 import { DEFAULT_VOLUME } from '../../database/volume.ts';
 import type { WorkloadConfig } from '../../database/workload.ts';
-import { type ChartDriver, createCompiledDriver } from '../../engine/charts/driver.ts';
+import { type ChartDriver, defaultDriver } from '../../engine/charts/driver.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import { Kernel } from '../../engine/kernel/kernel.ts';
 import { type Micros, millis, seconds } from '../../engine/time.ts';
@@ -137,7 +137,7 @@ export class TestCluster {
   constructor(
     cluster: ClusterConfig,
     interventions: readonly Intervention[] = [],
-    { seed = 1, driver = createCompiledDriver() }: { seed?: number; driver?: ChartDriver } = {},
+    { seed = 1, driver = defaultDriver }: { seed?: number; driver?: ChartDriver } = {},
   ) {
     this.config = cluster;
     const inOrder = interventions.toSorted((a, b) => a.at.timeUs - b.at.timeUs);

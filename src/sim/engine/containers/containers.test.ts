@@ -143,7 +143,9 @@ describe('a vector', () => {
         for (const [vector, plain] of versions) {
           expect([...vector]).toEqual(plain);
           expect(vector.length).toBe(length);
-          for (let i = -1; i <= length; i++) expect(vector.at(i)).toBe(plain[i]);
+          expect([-1, ...plain.keys(), length].filter((i) => vector.at(i) !== plain[i])).toEqual(
+            [],
+          );
         }
       }),
     );

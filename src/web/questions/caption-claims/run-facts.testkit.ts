@@ -41,12 +41,20 @@ export const activeWriters = ({ view }: RunMoment) =>
 export const isWriterActive = (moment: RunMoment, id: string): boolean =>
   activeWriters(moment).some((each) => each.id === id);
 
+/** Yields the notes of one type, newest first. It is lazy, because old events may need a replay. */
+function* eachNoteOfType<Type extends AuroraNote['type']>(moment: RunMoment, type: Type) {
+  for (const { notes } of moment.eventsNewestFirst())
+    for (const note of notes) if (note.type === type) yield note as NoteOf<Type>;
+}
 export const notesNewestFirst = ({ eventsNewestFirst }: RunMoment) =>
   [...eventsNewestFirst()].flatMap((event) => event.notes);
-export const notesOfType = <Type extends AuroraNote['type']>(moment: RunMoment, type: Type) =>
-  notesNewestFirst(moment).filter((note): note is NoteOf<Type> => note.type === type);
-export const lastNoteOfType = <Type extends AuroraNote['type']>(moment: RunMoment, type: Type) =>
-  notesNewestFirst(moment).find((note): note is NoteOf<Type> => note.type === type);
+export const notesOfType = <Type extends AuroraNote['type']>(moment: RunMoment, type: Type) => [
+  ...eachNoteOfType(moment, type),
+];
+export function lastNoteOfType<Type extends AuroraNote['type']>(moment: RunMoment, type: Type) {
+  const [last] = eachNoteOfType(moment, type);
+  return last;
+}
 export const batchesSentForWrite = (moment: RunMoment) =>
   notesOfType(moment, 'batch-sent').filter(
     (note) => note.last >= (moment.write?.records[0] ?? Infinity),

@@ -1,7 +1,6 @@
 import type {
   CircleItem,
   DisplayItem,
-  GlowItem,
   HatchItem,
   LinesItem,
   PaintStyle,
@@ -101,23 +100,24 @@ function paintLines(context: CanvasContext, item: LinesItem): void {
   if (item.cap) context.lineCap = 'round';
 }
 
-function paintPoly(context: CanvasContext, item: PolyItem): void {
-  const { points } = item;
+function tracePolyline(context: CanvasContext, points: readonly number[]): void {
   context.beginPath();
   context.moveTo(numberAt(points, 0), numberAt(points, 1));
   for (let k = 2; k < points.length; k += 2)
     context.lineTo(numberAt(points, k), numberAt(points, k + 1));
+}
+
+function paintPoly(context: CanvasContext, item: PolyItem): void {
+  tracePolyline(context, item.points);
   if (item.closed) context.closePath();
-  if (item.dashOffset !== undefined) context.lineDashOffset = item.dashOffset;
   if (item.fill && item.fade) {
-    const xs = points.filter((_, k) => k % 2 === 0);
+    const xs = item.points.filter((_, k) => k % 2 === 0);
     const fade = context.createLinearGradient(Math.min(...xs), 0, Math.max(...xs), 0);
     fade.addColorStop(0, item.fill);
     fade.addColorStop(1, item.fade);
     context.fillStyle = fade;
     context.fill();
   } else fillAndStroke(context, item);
-  if (item.dashOffset !== undefined) context.lineDashOffset = 0;
 }
 
 function paintTrail(context: CanvasContext, item: TrailItem, alpha: number): void {
@@ -126,17 +126,9 @@ function paintTrail(context: CanvasContext, item: TrailItem, alpha: number): voi
     const outline = taperedOutline(item.points, item.width, lengthRatio);
     if (outline.length === 0) return;
     context.globalAlpha = alpha * opacity;
-    context.beginPath();
-    context.moveTo(numberAt(outline, 0), numberAt(outline, 1));
-    for (let k = 2; k < outline.length; k += 2)
-      context.lineTo(numberAt(outline, k), numberAt(outline, k + 1));
+    tracePolyline(context, outline);
     context.fill();
   }
-}
-
-function paintGlow(context: CanvasContext, item: GlowItem, sprites: SpriteCache): void {
-  const { x, y, r } = item;
-  context.drawImage(sprites.glow(item.fill), x - r, y - r, 2 * r, 2 * r);
 }
 
 function paintHatch(context: CanvasContext, item: HatchItem): void {
@@ -210,7 +202,7 @@ function paintPattern(
 
 function paintSprite(context: CanvasContext, item: SpriteItem, sprites: SpriteCache): void {
   const { a: scale, e, f } = context.getTransform();
-  const { canvas, left, top } = sprites.bitmap(item, scale, (target) =>
+  const { canvas, left, top } = sprites(item, scale, (target) =>
     paintItems(target, item.items, sprites),
   );
   context.resetTransform();
@@ -243,9 +235,6 @@ function paintItem(context: CanvasContext, item: DisplayItem, sprites: SpriteCac
       break;
     case 'tail':
       paintTrail(context, item, item.alpha ?? 1);
-      break;
-    case 'glow':
-      paintGlow(context, item, sprites);
       break;
     case 'hatch':
       paintHatch(context, item);

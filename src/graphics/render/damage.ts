@@ -67,7 +67,6 @@ export function itemBounds(item: DisplayItem): Rect {
     case 'tail':
       return pointBounds(item.points, pad);
     case 'circle':
-    case 'glow':
       return padded(item.x, item.y, 0, 0, item.r + pad);
     case 'path':
       return pathBounds(item, pad);

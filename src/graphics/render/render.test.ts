@@ -115,15 +115,15 @@ describe('the SVG painter', () => {
         alpha: 0.5,
       },
       { kind: 'tail', id: 'h', role: 'tail', points: [0, 0, 10, 0], stroke: '#fa0', width: 4 },
-      { kind: 'glow', id: 'i', role: 'light', x: 1, y: 1, r: 8, fill: '#fa0' },
-      { kind: 'glow', id: 'j', role: 'light', x: 2, y: 1, r: 8, fill: '#fa0' },
+      { kind: 'poly', id: 'i', role: 'mark', points: [0, 0, 1, 1], fill: '#fa0', fade: '#0a0' },
+      { kind: 'poly', id: 'j', role: 'mark', points: [0, 0, 2, 1], fill: '#fa0', fade: '#0a0' },
     ],
   };
   it('draws every kind of item, in order', () => {
     expect(renderSceneSvg(scene, { title: 'A <title>' })).toMatchSnapshot();
   });
-  it('defines one glow gradient per color', () => {
-    expect(renderSceneSvg(scene).match(/<radialGradient/g)).toHaveLength(1);
+  it('defines one gradient per pair of colors', () => {
+    expect(renderSceneSvg(scene).match(/<linearGradient/g)).toHaveLength(1);
   });
   it('generates disjoint IDs for different prefixes', () => {
     const generatedIds = (prefix: string): readonly string[] =>

@@ -32,36 +32,23 @@ function xmlElement(name: string, attributes: Attributes, content = ''): string 
   return content ? `<${name}${attributeText}>${content}</${name}>` : `<${name}${attributeText}/>`;
 }
 
-const paintAttributes = ({ fill, stroke, width, dash }: PaintStyle): Attributes => ({
+type Paint = PaintStyle & { readonly alpha?: number | undefined };
+
+const paintAttributes = ({ fill, stroke, width, dash, alpha }: Paint): Attributes => ({
   fill: fill ?? 'none',
   stroke,
   'stroke-width': stroke ? (width ?? 1) : undefined,
   'stroke-dasharray': stroke && dash ? dash.join(' ') : undefined,
+  opacity: alpha,
 });
-
-const opacityAttribute = ({ alpha }: DisplayItem): Attributes => ({ opacity: alpha });
 
 function rectSvg(item: RectItem): string {
   const { x, y, w, h, r } = item;
-  return xmlElement('rect', {
-    x,
-    y,
-    width: w,
-    height: h,
-    rx: r,
-    ...paintAttributes(item),
-    ...opacityAttribute(item),
-  });
+  return xmlElement('rect', { x, y, width: w, height: h, rx: r, ...paintAttributes(item) });
 }
 
 function circleSvg(item: CircleItem): string {
-  return xmlElement('circle', {
-    cx: item.x,
-    cy: item.y,
-    r: item.r,
-    ...paintAttributes(item),
-    ...opacityAttribute(item),
-  });
+  return xmlElement('circle', { cx: item.x, cy: item.y, r: item.r, ...paintAttributes(item) });
 }
 
 function pathSvg(item: PathItem): string {
@@ -71,7 +58,6 @@ function pathSvg(item: PathItem): string {
     d: item.d,
     transform,
     ...paintAttributes({ ...item, ...width }),
-    ...opacityAttribute(item),
   });
   if (!item.clip) return path;
   // A nested `<svg>` element clips its content to its own bounds.
@@ -86,21 +72,18 @@ function linesSvg(item: LinesItem): string {
     const [x1, y1, x2, y2] = [0, 1, 2, 3].map((step) => formatNumber(numberAt(points, k + step)));
     d += `M${x1} ${y1}L${x2} ${y2}`;
   }
-  return xmlElement('path', {
-    d,
-    'stroke-linecap': item.cap,
-    ...paintAttributes(item),
-    ...opacityAttribute(item),
-  });
+  return xmlElement('path', { d, 'stroke-linecap': item.cap, ...paintAttributes(item) });
 }
 
 function polySvg(item: PolyItem, definitions: SvgDefinitions): string {
   const { fill, fade } = item;
+  const stop = (color: string, offset: number) =>
+    xmlElement('stop', { offset, 'stop-color': color });
+  const gradient =
+    fill && fade && definitions.fill('linearGradient', {}, stop(fill, 0) + stop(fade, 1));
   return xmlElement(item.closed ? 'polygon' : 'polyline', {
     points: item.points.map(formatNumber).join(' '),
-    'stroke-dashoffset': item.dashOffset,
-    ...paintAttributes(fill && fade ? { fill: `url(#${definitions.fade(fill, fade)})` } : item),
-    ...opacityAttribute(item),
+    ...paintAttributes(gradient ? { fill: gradient, alpha: item.alpha } : item),
   });
 }
 
@@ -125,8 +108,8 @@ function hatchSvg(item: HatchItem, definitions: SvgDefinitions): string {
     'stroke-width': width,
   });
   const tile = { width: pitch, height: pitch, patternTransform: 'rotate(45)' };
-  const fill = `url(#${definitions.pattern(tile, line)})`;
-  return xmlElement('rect', { x, y, width: w, height: h, rx: r, fill, ...opacityAttribute(item) });
+  const fill = definitions.fill('pattern', tile, line);
+  return xmlElement('rect', { x, y, width: w, height: h, rx: r, fill, opacity: item.alpha });
 }
 
 function patternSvg(item: PatternItem, definitions: SvgDefinitions): string {
@@ -135,8 +118,8 @@ function patternSvg(item: PatternItem, definitions: SvgDefinitions): string {
     .map(({ d, ...style }) => xmlElement('path', { d, ...paintAttributes(style) }))
     .join('');
   const tile = { x: at.x, y: at.y, width: tileW, height: tileH };
-  const fill = `url(#${definitions.pattern(tile, markup)})`;
-  return xmlElement('rect', { x, y, width: w, height: h, fill, ...opacityAttribute(item) });
+  const fill = definitions.fill('pattern', tile, markup);
+  return xmlElement('rect', { x, y, width: w, height: h, fill, opacity: item.alpha });
 }
 
 const TEXT_ANCHORS = { left: 'start', center: 'middle', right: 'end' } as const;
@@ -153,7 +136,7 @@ function textSvg(item: TextItem): string {
       textLength: item.w,
       lengthAdjust: 'spacingAndGlyphs',
       'text-anchor': TEXT_ANCHORS[item.align],
-      ...opacityAttribute(item),
+      opacity: item.alpha,
     },
     escapeXml(item.text),
   );
@@ -161,63 +144,27 @@ function textSvg(item: TextItem): string {
 
 /** Collects the gradients and patterns for an SVG's `<defs>`, and gives each distinct one an ID. */
 export class SvgDefinitions {
-  readonly #glows = new Map<string, string>();
-  readonly #fades = new Map<string, string>();
-  readonly #patterns = new Map<string, string>();
+  /** Maps each definition's markup, without its ID, to that ID. */
+  readonly #ids = new Map<string, string>();
   readonly #prefix: string;
 
   constructor(prefix: string) {
     this.#prefix = prefix;
   }
 
-  /** Returns the ID of a pattern that repeats `markup` as a tile. */
-  pattern(tile: Attributes, markup: string): string {
-    const content = xmlElement('pattern', { ...tile, patternUnits: 'userSpaceOnUse' }, markup);
-    return internId(this.#patterns, content, `${this.#prefix}p`);
-  }
-
-  /** Returns the ID of a linear gradient between two colors. */
-  fade(from: string, to: string): string {
-    const stops = [from, to].map((color, offset) =>
-      xmlElement('stop', { offset, 'stop-color': color }),
-    );
-    return internId(this.#fades, stops.join(''), `${this.#prefix}f`);
-  }
-
-  glow(color: string): string {
-    return internId(this.#glows, color, `${this.#prefix}g`);
+  /** Returns the value of a `fill` attribute that refers to the definition. */
+  fill(name: 'pattern' | 'linearGradient', attributes: Attributes, content: string): string {
+    const units = name === 'pattern' ? 'userSpaceOnUse' : undefined;
+    const markup = xmlElement(name, { ...attributes, patternUnits: units }, content);
+    const id = this.#ids.get(markup) ?? `${this.#prefix}p${this.#ids.size + 1}`;
+    this.#ids.set(markup, id);
+    return `url(#${id})`;
   }
 
   toString(): string {
-    const stops = [0.85, 0.5, 0.2, 0.05, 0];
-    const offsets = [0, 0.18, 0.4, 0.7, 1];
-    const gradients = [...this.#glows].map(([color, id]) =>
-      xmlElement(
-        'radialGradient',
-        { id },
-        offsets
-          .map((offset, k) =>
-            xmlElement('stop', { offset, 'stop-color': color, 'stop-opacity': stops[k] }),
-          )
-          .join(''),
-      ),
-    );
-    const patterns = [...this.#patterns].map(([content, id]) =>
-      content.replace('<pattern', `<pattern id="${id}"`),
-    );
-    const fades = [...this.#fades].map(([stops, id]) =>
-      xmlElement('linearGradient', { id }, stops),
-    );
-    const all = [...gradients, ...fades, ...patterns].join('');
-    return all && `<defs>${all}</defs>`;
+    const all = [...this.#ids].map(([markup, id]) => markup.replace(/^<\w+/, `$& id="${id}"`));
+    return all.length > 0 ? `<defs>${all.join('')}</defs>` : '';
   }
-}
-
-/** Returns the ID for `key`, assigning the next one if the key is new. */
-function internId(ids: Map<string, string>, key: string, prefix: string): string {
-  const id = ids.get(key) ?? `${prefix}${ids.size + 1}`;
-  ids.set(key, id);
-  return id;
 }
 
 function itemSvg(item: DisplayItem, definitions: SvgDefinitions): string {
@@ -234,16 +181,6 @@ function itemSvg(item: DisplayItem, definitions: SvgDefinitions): string {
       return polySvg(item, definitions);
     case 'tail':
       return trailSvg(item);
-    case 'glow': {
-      const fill = `url(#${definitions.glow(item.fill)})`;
-      return xmlElement('circle', {
-        cx: item.x,
-        cy: item.y,
-        r: item.r,
-        fill,
-        ...opacityAttribute(item),
-      });
-    }
     case 'hatch':
       return hatchSvg(item, definitions);
     case 'weave':

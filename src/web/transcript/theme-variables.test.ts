@@ -35,10 +35,10 @@ describe('ThemeVariables.mergeThemes', () => {
   });
 
   it('keeps both versions of an item that differs between themes in more than color', () => {
-    const glow = (fill: string, alpha: number): DisplayItem => ({
-      kind: 'glow',
+    const circle = (fill: string, alpha: number): DisplayItem => ({
+      kind: 'circle',
       id: 'a',
-      role: 'light',
+      role: 'mark',
       x: 1,
       y: 1,
       r: 1,
@@ -47,8 +47,8 @@ describe('ThemeVariables.mergeThemes', () => {
     });
     const variables = new ThemeVariables();
     const { actors } = variables.mergeThemes(
-      scene([glow('#111', 0.4)]),
-      scene([glow('#eee', 0.75)]),
+      scene([circle('#111', 0.4)]),
+      scene([circle('#eee', 0.75)]),
     );
     expect(actors).toMatchObject([
       { id: 'a', alpha: 0.4, fill: 'var(--1)' },

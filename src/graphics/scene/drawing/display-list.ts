@@ -99,7 +99,6 @@ export interface PolyItem extends BaseItem, PaintStyle {
   readonly kind: 'poly';
   readonly points: readonly number[];
   readonly closed?: boolean;
-  readonly dashOffset?: number;
   /**
    * If set, the fill is a left-to-right gradient that ends in this color, and no outline is drawn.
    */
@@ -112,13 +111,6 @@ export interface TrailItem extends BaseItem {
   readonly points: readonly number[];
   readonly stroke: string;
   readonly width: number;
-}
-
-/** A soft glow, drawn as a pre-rendered sprite. */
-export interface GlowItem extends BaseItem, Point {
-  readonly kind: 'glow';
-  readonly r: number;
-  readonly fill: string;
 }
 
 /** A rectangle filled with diagonal hatching. */
@@ -175,7 +167,6 @@ export type DisplayItem =
   | LinesItem
   | PolyItem
   | TrailItem
-  | GlowItem
   | HatchItem
   | PatternItem
   | SpriteItem

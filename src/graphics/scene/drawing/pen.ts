@@ -146,10 +146,6 @@ export class Pen {
     this.#add({ kind: 'poly', id: name, role, points, ...style, closed });
   }
 
-  glow(name: string, x: number, y: number, r: number, fill: string, alpha: number): void {
-    this.#add({ kind: 'glow', id: name, role: 'light', x, y, r, fill }, alpha);
-  }
-
   hatch(name: string, box: Rect, r: number, stroke: string, alpha: number, pitch = 6): void {
     const { x, y, w, h } = box;
     this.#add(

@@ -20,7 +20,8 @@ import { ScreenMain } from '../screen/screen-frame.tsx';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import styles from './incident.module.css';
-import { followPlayback, useIncidentControls } from './use-incident.ts';
+import { useIncidentControls } from './use-incident.ts';
+import { followPlayback } from '../screen/follow-playback.ts';
 
 interface StageProps {
   readonly question: IncidentQuestion;

@@ -3,6 +3,7 @@ import { useShallow } from 'zustand/react/shallow';
 import type { AppServices } from '../../app/app.ts';
 import { IncidentControls } from '../../app/questions/incident-controls.ts';
 import { usePage } from '../kit/hooks/page.ts';
+import { followPlayback } from '../screen/follow-playback.ts';
 
 const controlsByPage = new WeakMap<AppServices, IncidentControls>();
 
@@ -11,14 +12,6 @@ export function useIncidentControls(): IncidentControls {
   const controls = controlsByPage.get(page) ?? new IncidentControls(page);
   controlsByPage.set(page, controls);
   return controls;
-}
-
-/** Calls `listener` on every frame of playback, and whenever the question changes. */
-export function followPlayback({ player, questions }: AppServices, listener: () => void) {
-  const stops = [player.subscribe(listener), questions.subscribe(listener)];
-  return (): void => {
-    for (const stop of stops) stop();
-  };
 }
 
 /** Calls `select` on every frame, but renders only if a field of its result has changed. */

@@ -5,6 +5,8 @@ import { isOperationsScreen } from '../../lessons/questions/names.ts';
 import type { Question } from '../../lessons/questions/question.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { shownStep } from './steps/shown-step.ts';
+import { isDeepEqual } from '../../graphics/scene/drawing/same-items.ts';
+import { followPlayback } from '../screen/follow-playback.ts';
 
 type Services = Pick<AppServices, 'player' | 'questions' | 'store'>;
 
@@ -20,17 +22,19 @@ export function watchQuestion(
       listener(questions.question);
   };
   notify();
-  const stops = [player.subscribe(notify), questions.subscribe(notify)];
-  return () => {
-    for (const stop of stops) stop();
-  };
+  return followPlayback({ player, questions }, notify);
 }
 
 /** Leaves out the actions themselves, which can change while their labels stay the same. */
 function readContent({ player, questions, store }: Services) {
-  const { action, options, otherActions = [], inputs = [], ...caption } = shownStep(questions);
+  const step = shownStep(questions);
+  const { action, options, otherActions = [], inputs = [], moves } = step;
+  const { id, headline, detail, more, assumptions, choices, verdict } = step;
+  const { isAnswered, isWaiting, isHeld } = step;
+  const textField = inputs.find((input) => input.kind === 'text');
   return {
-    ...caption,
+    ...{ id, headline, detail, more, assumptions, choices, verdict, isAnswered, isWaiting, isHeld },
+    moves: moves && { ...moves, actions: moves.actions.map(({ label }) => ({ label })) },
     name: store.getState().lesson,
     chapter: questions.question?.chapter,
     warning: questions.question?.warning?.(player.run()),
@@ -38,7 +42,7 @@ function readContent({ player, questions, store }: Services) {
     options: options?.map(({ label, isDone }) => ({ label, isDone })),
     actionLabel: action?.label,
     sliders: inputs.filter((input) => input.kind === 'slider'),
-    textField: inputs.find((input) => input.kind === 'text'),
+    textField: textField && { label: textField.label, example: textField.example },
     canUndo: player.canUndo(),
   };
 }
@@ -47,13 +51,10 @@ export type QuestionContent = ReturnType<typeof readContent>;
 
 function createContentStore(app: Services) {
   let content = readContent(app);
-  let key = JSON.stringify(content);
   const subscribe = (onChange: () => void) =>
     watchQuestion(app, () => {
       const next = readContent(app);
-      const nextKey = JSON.stringify(next);
-      if (nextKey === key) return;
-      key = nextKey;
+      if (isDeepEqual(next, content)) return;
       content = next;
       onChange();
     });

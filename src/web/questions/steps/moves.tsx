@@ -2,6 +2,7 @@ import type { QuestionMoves } from '../../../lessons/questions/question.ts';
 import { buttonClass } from '../../frame/button-class.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 import styles from './moves.module.css';
+import { shownStep } from './shown-step.ts';
 
 /** A puzzle's choice of what a click on a machine does, and its moves that need no machine. */
 export function Moves({ moves }: { readonly moves: QuestionMoves }) {
@@ -25,12 +26,12 @@ export function Moves({ moves }: { readonly moves: QuestionMoves }) {
           ))}
         </fieldset>
       ) : null}
-      {actions.map((action) => (
+      {actions.map((action, i) => (
         <button
           key={action.label}
           type="button"
           className={buttonClass('line', styles['move'])}
-          onClick={() => void questions.guide.next(action)}
+          onClick={() => void questions.guide.next(shownStep(questions).moves?.actions[i])}
         >
           {action.label}
         </button>

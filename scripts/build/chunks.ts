@@ -82,7 +82,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['web/kit/dialog.tsx', 'web/kit/tabs.tsx'],
     ...[
       'web/share/export/export-caption.ts',
-      'web/share/export/legend.ts',
+      'web/kit/glyphs/legend-rows.ts',
       'graphics/render/svg-painter.ts',
       'graphics/scene/drawing/legend.ts',
       'app/tracing/find-record.ts',

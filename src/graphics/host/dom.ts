@@ -14,6 +14,7 @@ export const ICON_PATHS = {
   power: 'M12 3v9M6.3 6.8a8 8 0 1 0 11.4 0',
   close: 'M6 6l12 12M18 6L6 18',
   done: 'M4 12.5l5.5 5.5L20 7',
+  external: 'M9 5H5v14h14v-4M13 4h7v7M20 4l-9 9',
 } as const;
 
 export type DomIconName = keyof typeof ICON_PATHS;
@@ -32,8 +33,11 @@ export function createSvg(viewBox: string, ...paths: readonly string[]): SVGSVGE
   return root;
 }
 
-export const createIcon = (name: DomIconName): SVGSVGElement =>
-  createSvg('0 0 24 24', ICON_PATHS[name]);
+export function createIcon(name: DomIconName): SVGSVGElement {
+  const icon = createSvg('0 0 24 24', ICON_PATHS[name]);
+  icon.classList.add('icon');
+  return icon;
+}
 
 type Content = Node | string;
 

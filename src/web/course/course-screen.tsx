@@ -44,7 +44,7 @@ export function CourseScreen() {
     >
       <ScreenHeader place={{ title: 'Questions' }} onClose={closeCourse} />
       <div className={styles['contents']}>
-        <h2>{COURSE_TITLE}</h2>
+        <h2 className="page-title">{COURSE_TITLE}</h2>
         <Progress />
         <Part title="Start here" rows={MAIN_QUESTIONS} />
         <Activities />

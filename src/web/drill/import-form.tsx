@@ -100,10 +100,10 @@ export function ImportForm() {
   const status = [...found.map((lines) => lines?.join('. ')), describeMissing(state.chosen)];
   return (
     <div className={styles['form']}>
-      <h2 id="headline" tabIndex={-1}>
+      <h2 id="headline" className="page-title" tabIndex={-1}>
         {HEADLINE}
       </h2>
-      <p className={styles['lead']}>
+      <p className="page-lead">
         Run these two read-only AWS CLI commands, then paste or drop their output.
       </p>
       <ol className={styles['steps']}>

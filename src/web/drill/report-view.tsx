@@ -124,10 +124,10 @@ export function ReportView({ report, onOpen }: ReportProps) {
         <Name name={qualifiedName(cluster.names) ?? 'Anonymous cluster'} />
         {fixes.length > 0 && findings.length + undecided.length > 0 && `, with ${changes}`}
       </p>
-      <h2 id="headline" tabIndex={-1}>
+      <h2 id="headline" className="page-title" tabIndex={-1}>
         {summary.headline}
       </h2>
-      <p className={drillStyles['lead']}>
+      <p className="page-lead">
         {unchecked && findings.length === 0 ? (
           <TextWithCommands text={summary.detail} />
         ) : (

@@ -1,9 +1,10 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { formatRoute } from '../../app/url/route.ts';
-import { createButton, createElement, createSvg } from '../../graphics/host/dom.ts';
+import { createButton, createElement, createIcon } from '../../graphics/host/dom.ts';
 import type { PageMargins } from '../landing/page-layout.ts';
 import styles from './embed.module.css';
 import type { EmbedDisplayMode } from './embed-params.ts';
+import { buttonClass } from '../frame/button-class.ts';
 
 /**
  * The height reserved below the picture for the caption and buttons, by layout and display mode.
@@ -37,20 +38,13 @@ export function openFleetInApp(appUrl: string, player: RunPlayer): void {
   open(appUrl + formatRoute({ ...link, kind: 'run', screen, step: null }), '_blank', 'noopener');
 }
 
-const EXTERNAL_LINK_PATH = 'M9 5H5v14h14v-4M13 4h7v7M20 4l-9 9';
-
 /**
  * Creates the "Open in Redoscope" link. `getLink` is called again on each focus or click, so that
  * the URL reflects the current position.
  */
 export function createOpenInAppLink(getLink: () => string): HTMLElement {
   const label = createElement('span', undefined, 'Open in Redoscope');
-  const anchor = createElement(
-    'a',
-    styles['appLink'],
-    label,
-    createSvg('0 0 24 24', EXTERNAL_LINK_PATH),
-  );
+  const anchor = createElement('a', styles['appLink'], label, createIcon('external'));
   const refreshHref = (): void => {
     anchor.href = getLink();
   };
@@ -70,7 +64,10 @@ export function createNeedsAppNotice(
 ): HTMLElement {
   const text = Object.assign(createElement('p', undefined, message), { role: 'alert' });
   const notice = createElement('section', styles['needsApp'], text, createOpenInAppLink(getLink));
-  if (goBack) notice.append(createButton(styles['action'], goBack, 'Back to the lesson'));
+  if (goBack)
+    notice.append(
+      createButton(buttonClass('line', styles['action']), goBack, 'Back to the lesson'),
+    );
   return Object.assign(notice, { ariaLabel: 'Moment' });
 }
 

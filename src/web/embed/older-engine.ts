@@ -7,6 +7,7 @@ import { BackgroundChecker } from '../../app/selectors/background-checker.ts';
 import { OlderEngineFaultChecker } from '../../app/selectors/engine-fault-checker.ts';
 import { createButton, createElement, getText, setText } from '../../graphics/host/dom.ts';
 import styles from './embed.module.css';
+import { buttonClass } from '../frame/button-class.ts';
 
 /**
  * Shows a notice in the header while the embedded run exhibits a known bug of the older engine
@@ -16,17 +17,14 @@ export function mountOlderEngineNotice(
   { player, frames }: PlayerHandle,
   header: HTMLElement,
 ): void {
+  const className = buttonClass('line', styles['action']);
   const text = createElement('p', undefined);
   const replay = createButton(
-    styles['action'],
+    className,
     () => replayWithCurrentEngine(player),
     REPLAY_WITH_CURRENT_ENGINE_LABEL,
   );
-  const dismiss = createButton(
-    styles['action'],
-    () => Object.assign(notice, { hidden: true }),
-    'Dismiss',
-  );
+  const dismiss = createButton(className, () => Object.assign(notice, { hidden: true }), 'Dismiss');
   const notice: HTMLElement = createElement('div', styles['problems'], text, replay, ' ', dismiss);
   notice.role = 'alert';
   const onChange = (): void => {

@@ -181,7 +181,7 @@ export function EvidenceButtons({ offered, onOpen }: EvidenceButtonsProps) {
             aria-haspopup="dialog"
             onClick={() => onOpen(evidence)}
           >
-            <Search />
+            <Search className="icon" />
             {evidence.kind === 'query' ? <code translate="no">{label}</code> : label}
           </button>
         );

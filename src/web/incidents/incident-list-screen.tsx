@@ -32,8 +32,12 @@ export function IncidentListScreen() {
   return (
     <OperationsFrame place={{ title: 'Incidents' }} className={styles['list']}>
       <ScreenMain data-initial-focus>
-        <h2 id="headline">{HEADLINE}</h2>
-        <p>Pick a symptom, check the evidence, and try a fix on a simulated Aurora cluster.</p>
+        <h2 id="headline" className="page-title">
+          {HEADLINE}
+        </h2>
+        <p className="page-lead">
+          Pick a symptom, check the evidence, and try a fix on a simulated Aurora cluster.
+        </p>
         <ol className={styles['incidents']}>
           {INCIDENT_NAMES.map((name) => (
             <li key={name}>

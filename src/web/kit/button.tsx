@@ -15,7 +15,7 @@ interface ButtonProps extends Omit<ComponentProps<'button'>, 'type'> {
 
 /** Memoized so that the icon is not re-rendered with its button on every step of the run. */
 const MemoizedIcon = memo(function ButtonIcon({ icon: Icon }: { readonly icon: LucideIcon }) {
-  return <Icon className={styles['icon']} aria-hidden="true" />;
+  return <Icon className="icon" aria-hidden="true" />;
 });
 
 /** A button with a text label. */

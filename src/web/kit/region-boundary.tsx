@@ -27,7 +27,7 @@ export function RegionErrorBoundary({ name, children }: RegionErrorBoundaryProps
             <p className={styles['reason']}>
               {error instanceof Error ? error.message : String(error)}
             </p>
-            <div className={styles['actions']}>
+            <div className="button-row">
               <Button icon={RotateCcw} onClick={resetErrorBoundary}>
                 Try again
               </Button>
@@ -58,7 +58,7 @@ function UpdateRequiredCard({ name }: Pick<RegionErrorBoundaryProps, 'name'>) {
   return (
     <div className={styles['card']} role="alert">
       <p className={styles['title']}>{name} needs the latest version of Redoscope.</p>
-      <div className={styles['actions']}>
+      <div className="button-row">
         <Button icon={RotateCcw} onClick={() => void reload.run()}>
           Reload and resume here
         </Button>

@@ -28,7 +28,7 @@ export function LinkErrorPage() {
       {problem.needsUpdate ? (
         <p className={styles['more']}>Reload to get the latest version of Redoscope.</p>
       ) : null}
-      <div className={styles['actions']}>
+      <div className="button-row">
         {problem.needsUpdate ? (
           <Button kind="primary" icon={RotateCw} onClick={() => void reloadPage()}>
             Reload

@@ -63,10 +63,12 @@ export function AnswersScreen() {
     >
       <ScreenMain>
         <div className={styles['head']}>
-          <h2 id="headline">{TITLE}</h2>
+          <h2 id="headline" className="page-title">
+            {TITLE}
+          </h2>
           <SiteAddress />
         </div>
-        <p className={styles['progress']}>{describeProgress(finishedCount)}</p>
+        <p className={`page-lead ${styles['progress']}`}>{describeProgress(finishedCount)}</p>
         <ol>
           {QUESTIONS_IN_READING_ORDER.map(({ name, question, answer, icon }, i) => (
             <li

@@ -54,8 +54,8 @@ export const glossaryPage = () =>
   wrapInPageLayout(
     'glossary.html',
     `<div class="intro">
-<h1>Glossary</h1>
-<p>Aurora’s terms, each with its source and a run that shows it.</p>
+<h1 class="page-title">Glossary</h1>
+<p class="page-lead">Aurora’s terms, each with its source and a run that shows it.</p>
 <nav aria-label="Terms by first letter">${letterIndexHtml()}</nav>
 <nav aria-label="Abbreviations">${abbreviationIndexHtml()}</nav>
 </div>

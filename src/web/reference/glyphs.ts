@@ -88,7 +88,7 @@ const EXTRA_GLYPHS: Readonly<Record<Exclude<GuideGlyphName, QuestionIcon>, reado
 const isExtraGlyph = (name: GuideGlyphName): name is keyof typeof EXTRA_GLYPHS =>
   name in EXTRA_GLYPHS;
 
-/** Returns a decorative SVG icon, colored by the classes in `papers.css`. */
+/** Returns a decorative SVG icon, colored by the classes in `course/glyphs.css`. */
 export function glyphSvg(name: GuideGlyphName): string {
   const parts: readonly GlyphPath[] = isExtraGlyph(name)
     ? EXTRA_GLYPHS[name]

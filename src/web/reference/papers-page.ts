@@ -50,8 +50,8 @@ export const papersPage = () =>
   wrapInPageLayout(
     'papers.html',
     `<div class="intro">
-<h1>Read the papers with Redoscope</h1>
-<p>Find the section you’re reading, then watch it run.</p>
+<h1 class="page-title">Read the papers with Redoscope</h1>
+<p class="page-lead">Find the section you’re reading, then watch it run.</p>
 <nav aria-label="On this page"><a href="#sigmod-2017">SIGMOD 2017</a> <a href="#sigmod-2018">SIGMOD 2018</a> <a href="#misconceptions">${APPENDIX_TITLES.read}</a> <a href="#other-systems">Other systems</a></nav>
 </div>
 <div class="papers">

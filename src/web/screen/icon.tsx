@@ -2,7 +2,7 @@ import { type DomIconName, ICON_PATHS } from '../../graphics/host/dom.ts';
 
 /** One of the first screen's icons. */
 export const Icon = ({ name }: { readonly name: DomIconName }) => (
-  <svg viewBox="0 0 24 24" aria-hidden="true">
+  <svg className="icon" viewBox="0 0 24 24" aria-hidden="true">
     <path d={ICON_PATHS[name]} />
   </svg>
 );

@@ -3,9 +3,6 @@ import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-li
 import type { Theme } from '../../graphics/scene/theme/palettes.ts';
 import { usePage } from '../kit/hooks/page.ts';
 
-/** The glyphs that these screens draw, for the legend of an exported image. */
-const LEGEND_GLYPHS = ['redo', 'ack', 'page'];
-
 interface ScreenContent {
   readonly says: string;
   snapshot?(theme: Theme): Scene | null;
@@ -28,7 +25,7 @@ export function useScreenExport(getContent: () => ScreenContent): void {
       view: 'cluster',
       snapshot: (theme) => content().snapshot?.(theme) ?? null,
       isReady: () => true,
-      overrides: { caption: () => content().says, marks: LEGEND_GLYPHS },
+      overrides: { caption: () => content().says },
     });
   }, [api, viewExports]);
 }

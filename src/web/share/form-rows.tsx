@@ -27,7 +27,7 @@ export function SelectRow<T>({ label, options, selected, onChange }: SelectRowPr
           </option>
         ))}
       </select>
-      <ChevronDown aria-hidden="true" />
+      <ChevronDown className="icon" aria-hidden="true" />
     </label>
   );
 }
@@ -68,7 +68,7 @@ export function DisclosureRow({ label, value, children }: DisclosureRowProps) {
       <summary className={styles['row']}>
         {label}
         <span>{value}</span>
-        <ChevronDown aria-hidden="true" />
+        <ChevronDown className="icon" aria-hidden="true" />
       </summary>
       {open ? <div className={styles['content']}>{children}</div> : null}
     </details>

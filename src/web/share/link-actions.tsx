@@ -67,7 +67,8 @@ export function LinkActions(props: LinkActionsProps) {
 }
 
 /** A button that appears later must not take the focus from a tab or a caption. */
-export const isPanelOpening = (): boolean => !document.activeElement?.closest(`.${styles['card']}`);
+export const isPanelOpening = (): boolean =>
+  !document.activeElement?.closest('[role=dialog]:not(#course)');
 
 /**
  * Opens the operating system's share sheet. Renders nothing if the Web Share API is unavailable.

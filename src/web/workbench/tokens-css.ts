@@ -1,16 +1,9 @@
 import { paletteOverrides } from '../../graphics/scene/theme/palettes.ts';
 import {
-  borderRadii,
-  borderWidths,
   colorTokens,
   fontFamilies,
-  hatchPattern,
-  iconSizes,
-  motionTokens,
-  spacingScale,
   type ThemedColor,
   typeScale,
-  zIndexes,
 } from '../../graphics/scene/theme/tokens.ts';
 
 type Declaration = readonly [property: string, value: string];
@@ -34,8 +27,6 @@ const cssRule = (selector: string, declarations: readonly Declaration[]): string
 
 /** Returns the expected contents of `tokens.css`, generated from the design tokens. */
 export function generateTokensCss(): string {
-  const { tick, hover, panel, easing } = motionTokens;
-  const stripe = `color-mix(in srgb, var(--fail) ${hatchPattern.opacity * 100}%, transparent)`;
   const declarations: readonly Declaration[] = [
     ['color-scheme', 'light dark'],
     ...declarationsFor('', colorTokens, themedColor),
@@ -46,23 +37,7 @@ export function generateTokensCss(): string {
       ({ weight, size, line, family }) =>
         `${weight} ${toRem(size)} / ${toRem(line)} var(--font-${family})`,
     ),
-    ...spacingScale.map((pixels): Declaration => [`--space-${pixels}`, toRem(pixels)]),
-    ...declarationsFor('radius-', borderRadii, (pixels) => `${pixels}px`),
-    ...declarationsFor('border-', borderWidths, (pixels) => `${pixels}px`),
-    ...declarationsFor('motion-', { tick, hover, panel }, (duration) => `${duration}ms`),
-    ['--motion-easing', easing],
-    ...declarationsFor('layer-', zIndexes, String),
-    ['--share-width', '26rem'],
-    ['--icon-small', toRem(iconSizes.small)],
-    ['--icon-large', toRem(iconSizes.large)],
-    ['--icon-stroke', String(iconSizes.stroke)],
-    [
-      '--hatch',
-      `repeating-linear-gradient(${hatchPattern.degrees}deg, ${stripe} 0 ${hatchPattern.width}px, transparent 0 ${hatchPattern.pitch}px)`,
-    ],
-    ['--shadow-float', '0 8px 24px var(--shadow)'],
   ];
-  const reducedMotion = declarationsFor('motion-', { tick, hover, panel }, () => '0ms');
   return [
     '/* Generated from src/graphics/scene/theme/tokens.ts and palettes.ts: change it there, then run `npm run fix`. */\n',
     '@layer tokens {\n',
@@ -77,9 +52,6 @@ export function generateTokensCss(): string {
         cssRule(`:root[data-palette="${name}"]`, declarationsFor('', others, themedColor)),
       ),
     ].join('\n'),
-    '}\n\n',
-    '@media (prefers-reduced-motion: reduce) {\n',
-    `  @layer tokens {\n${cssRule(':root', reducedMotion).replace(/^(?=.)/gm, '  ')}  }\n`,
     '}\n',
   ].join('');
 }

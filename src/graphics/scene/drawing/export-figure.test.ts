@@ -22,9 +22,12 @@ const FIGURE_TEXT: FigureText = {
   facts: ['12.850 ms, simulated', 'seed 41'],
   link: `https://example.test/#v1.d.${'x'.repeat(4_000)}`,
   legend: [
-    { symbol: { d: 'M0 0h1', fill: '#f00' }, name: 'Redo', description: 'a solid line' },
     {
-      symbol: null,
+      draw: (pen, { x, y }) => pen.path('redo', 'icon', 'M0 0h1', [x, y, 1], { fill: '#f00' }),
+      name: 'Redo',
+      description: 'a solid line',
+    },
+    {
       name: '',
       description: 'several words that have to be wrapped on more than one line',
     },

@@ -1,14 +1,12 @@
 import { type CanvasFontName, canvasFonts } from '../theme/fonts.ts';
 import type { Theme } from '../theme/palettes.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
-import type { DisplayItem, MeasureText, PaintStyle, Rect, Scene } from './display-list.ts';
+import type { DisplayItem, MeasureText, Rect, Scene } from './display-list.ts';
 import { LEGEND_SYMBOL_SIZE, type LegendEntry } from './legend.ts';
 import { Pen } from './pen.ts';
 
 /** One row of a legend: an optional symbol, a name and a description. */
 export interface LegendRow {
-  /** An SVG path in a 16 × 16 box. */
-  readonly symbol: (PaintStyle & { readonly d: string }) | null;
   /** Draws the symbol as it appears in its view. */
   readonly draw?: LegendEntry['draw'];
   readonly name: string;
@@ -40,7 +38,6 @@ const MARGIN_PX = 24;
 const GAP_PX = 12;
 const COLUMN_GAP_PX = 24;
 const MIN_COLUMN_WIDTH_PX = 240;
-const SYMBOL_SIZE_PX = 16;
 /**
  * The link below the picture is truncated after this many lines. The file's metadata holds the full
  * link.
@@ -172,19 +169,15 @@ function drawLegend(block: TextBlock, legend: readonly LegendRow[]): void {
 }
 
 function drawLegendRow(block: TextBlock, row: LegendRow, x: number, maxWidth: number): void {
-  const { symbol, draw, name, description } = row;
+  const { draw, name, description } = row;
   const { pen } = block;
   const { text, muted } = pen.colors;
-  const indent = draw ? LEGEND_SYMBOL_SIZE.width + 8 : symbol ? SYMBOL_SIZE_PX + 8 : 0;
+  const indent = draw ? LEGEND_SYMBOL_SIZE.width + 8 : 0;
   const center = {
     x: x + LEGEND_SYMBOL_SIZE.width / 2,
     y: block.y + LEGEND_SYMBOL_SIZE.height / 2 - 1,
   };
   if (draw) pen.withOwner(`mark ${name}`, 1, () => draw(pen, center));
-  if (symbol) {
-    const { d, ...style } = symbol;
-    pen.path(`mark ${name}`, 'icon', d, [x, block.y + 1, 1], style);
-  }
   const at = { x: x + indent, maxWidth: maxWidth - indent };
   if (name) writeParagraph(block, name, { face: 'name', fill: text, lineHeight: 18, ...at });
   writeParagraph(block, description, { face: 'caption', fill: muted, lineHeight: 16, ...at });

@@ -21,36 +21,51 @@ import {
   Wrench,
 } from 'lucide-react';
 import { memo } from 'react';
-import styles from './glyph.module.css';
-import { hasGlyphShape, SceneGlyph } from './glyph.tsx';
+import { GLYPHS, GLYPH_STROKE_PX, type Glyph } from './glyphs.ts';
+import type { ColorName } from '../../../graphics/scene/theme/tokens.ts';
 
-const ICONS: Readonly<Record<string, readonly [icon: LucideIcon, className: string]>> = {
-  sql: [SquareTerminal, 'plain'],
-  store: [HardDrive, 'plain'],
-  commit: [Check, 'ack-icon'],
-  wait: [Clock, 'warn-icon'],
-  collect: [Trash2, 'plain'],
-  node: [Power, 'fail-icon'],
-  heal: [HeartPulse, 'ack-icon'],
-  setting: [Settings2, 'plain'],
+const ICONS: Readonly<Record<string, readonly [icon: LucideIcon, color: ColorName]>> = {
+  sql: [SquareTerminal, 'muted'],
+  store: [HardDrive, 'muted'],
+  commit: [Check, 'ackText'],
+  wait: [Clock, 'warnText'],
+  collect: [Trash2, 'muted'],
+  node: [Power, 'failText'],
+  heal: [HeartPulse, 'ackText'],
+  setting: [Settings2, 'muted'],
 };
 
 /** Icons for specific kinds of key event. They take precedence over the event's usual glyph. */
-const KEY_EVENT_ICONS: Readonly<Record<string, readonly [icon: LucideIcon, className: string]>> = {
-  epoch: [Stamp, 'plain'],
-  recovery: [LifeBuoy, 'warn-icon'],
-  truncated: [Scissors, 'fail-icon'],
-  fenced: [Ban, 'fail-icon'],
-  refused: [Ban, 'fail-icon'],
-  failover: [ArrowRightLeft, 'warn-icon'],
-  membership: [Replace, 'warn-icon'],
-  quorum: [TriangleAlert, 'warn-icon'],
-  growth: [CirclePlus, 'plain'],
-  'block-bad': [TriangleAlert, 'fail-icon'],
-  'block-repaired': [Wrench, 'ack-icon'],
-  throttled: [Gauge, 'warn-icon'],
-  restore: [History, 'plain'],
+const KEY_EVENT_ICONS: Readonly<Record<string, readonly [icon: LucideIcon, color: ColorName]>> = {
+  epoch: [Stamp, 'muted'],
+  recovery: [LifeBuoy, 'warnText'],
+  truncated: [Scissors, 'failText'],
+  fenced: [Ban, 'failText'],
+  refused: [Ban, 'failText'],
+  failover: [ArrowRightLeft, 'warnText'],
+  membership: [Replace, 'warnText'],
+  quorum: [TriangleAlert, 'warnText'],
+  growth: [CirclePlus, 'muted'],
+  'block-bad': [TriangleAlert, 'failText'],
+  'block-repaired': [Wrench, 'ackText'],
+  throttled: [Gauge, 'warnText'],
+  restore: [History, 'muted'],
 };
+
+const SHAPES: Readonly<Record<string, Glyph>> = GLYPHS;
+
+const cssColor = (name: ColorName): string =>
+  `var(--${name.replace(/[A-Z]/, '-$&').toLowerCase()})`;
+
+function Shape({ d, stroke, width = GLYPH_STROKE_PX, dash, fill, fillOpacity }: Glyph) {
+  const colors = { stroke: cssColor(stroke), fill: fill && cssColor(fill), fillOpacity };
+  const dashes = dash && ({ strokeDasharray: dash.join(), strokeLinecap: 'butt' } as const);
+  return (
+    <svg className="icon" viewBox="0 0 16 16" aria-hidden="true">
+      <path d={d} strokeWidth={width} style={colors} {...dashes} />
+    </svg>
+  );
+}
 
 interface EventGlyphProps {
   readonly name: string;
@@ -63,7 +78,8 @@ interface EventGlyphProps {
  */
 export const EventGlyph = memo(function EventGlyph({ name, beat = null }: EventGlyphProps) {
   const keyEventIcon = beat === null ? undefined : KEY_EVENT_ICONS[beat];
-  if (!keyEventIcon && hasGlyphShape(name)) return <SceneGlyph name={name} />;
-  const [Icon, className] = keyEventIcon ?? ICONS[name] ?? [Settings2, 'plain'];
-  return <Icon className={`${styles['glyph']} ${styles[className]}`} aria-hidden="true" />;
+  const shape = SHAPES[name];
+  if (!keyEventIcon && shape) return <Shape {...shape} />;
+  const [Icon, color] = keyEventIcon ?? ICONS[name] ?? [Settings2, 'muted'];
+  return <Icon className="icon" style={{ color: cssColor(color) }} aria-hidden="true" />;
 });

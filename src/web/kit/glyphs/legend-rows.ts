@@ -4,33 +4,52 @@ import type { LegendEntry } from '../../../graphics/scene/drawing/legend.ts';
 import { FLEET_LEGEND } from '../../../graphics/scene/fleet/legend.ts';
 import { LOG_LEGEND } from '../../../graphics/scene/log/legend.ts';
 import { SPACETIME_LEGEND } from '../../../graphics/scene/spacetime/legend.ts';
+import { GLYPHS, GLYPH_PX, GLYPH_STROKE_PX, type Glyph } from './glyphs.ts';
 
-/** The messages of the cluster diagram, used on screen, in exported files and in print. */
-export const CLUSTER_LEGEND_ROWS: readonly (readonly [
-  glyph: string,
-  name: string,
-  says: string,
-])[] = [
-  ['redo', 'Redo record', 'amber, sent by the writer to each segment of a protection group'],
-  ['undo', 'Undo record', 'a redo record that rolls back one of a transaction’s changes'],
-  ['ack', 'Acknowledgment', 'green ring, sent back to the writer'],
-  ['stream', 'Redo stream', 'hollow square, sent to each read replica'],
-  ['page-request', 'Page read', 'triangle, sent to one segment'],
-  ['page', 'Page', 'sheet with a folded corner, sent back to the instance'],
-  ['gossip', 'Gossip', 'diamond on a dotted line, sent between segments'],
-  ['fail', 'Lost message', 'a cross where the message was dropped'],
-  ['durable', 'Durable', 'the writer’s hexagon closes when a write quorum has acknowledged'],
-  [
+const message = (glyph: keyof typeof GLYPHS, name: string, description: string): LegendEntry => ({
+  name,
+  description,
+  draw(pen, { x, y }) {
+    const { d, stroke, fill, fillOpacity, ...line }: Glyph = GLYPHS[glyph];
+    const at = [x - GLYPH_PX / 2, y - GLYPH_PX / 2, 1] as const;
+    if (fill) pen.path('fill', 'icon', d, at, { fill: pen.colors[fill] }, fillOpacity);
+    const outline = { width: GLYPH_STROKE_PX, ...line, stroke: pen.colors[stroke] };
+    pen.path('outline', 'icon', d, at, outline);
+  },
+});
+
+const REDO = message(
+  'redo',
+  'Redo record',
+  'amber, sent by the writer to each segment of a protection group',
+);
+const ACK = message('ack', 'Acknowledgment', 'green ring, sent back to the writer');
+const PAGE = message('page', 'Page', 'sheet with a folded corner, sent back to the instance');
+
+/** The legend of a picture that is exported from outside the workbench. */
+export const LESSON_LEGEND = [REDO, ACK, PAGE];
+
+const MESSAGE_LEGEND = [
+  REDO,
+  message('undo', 'Undo record', 'a redo record that rolls back one of a transaction’s changes'),
+  ACK,
+  message('stream', 'Redo stream', 'hollow square, sent to each read replica'),
+  message('page-request', 'Page read', 'triangle, sent to one segment'),
+  PAGE,
+  message('gossip', 'Gossip', 'diamond on a dotted line, sent between segments'),
+  message('fail', 'Lost message', 'a cross where the message was dropped'),
+  message('durable', 'Durable', 'the writer’s hexagon closes when a write quorum has acknowledged'),
+  message(
     'refused',
     'Rejected',
     'barred ring: the epoch is stale, or the segment cannot serve the request',
-  ],
-  [
+  ),
+  message(
     'recovery',
     'Recovery request',
     'a hollow hexagon asks a segment for its SCL, and a filled one replies',
-  ],
-  ['hydration', 'Segment repair', 'two sheets, sent from a healthy segment to the new one'],
+  ),
+  message('hydration', 'Segment repair', 'two sheets, sent from a healthy segment to the new one'),
 ];
 
 /** Explains the parts of the cluster diagram that have no legend symbol. */
@@ -39,7 +58,7 @@ const CLUSTER_LEGEND_NOTE =
 
 /** The legend entries of the views that draw their own symbols. */
 export const LEGEND_ENTRIES_BY_VIEW: Partial<Readonly<Record<ViewTab, readonly LegendEntry[]>>> = {
-  cluster: CLUSTER_LOG_LEGEND,
+  cluster: [...MESSAGE_LEGEND, ...CLUSTER_LOG_LEGEND],
   log: LOG_LEGEND,
   spacetime: SPACETIME_LEGEND,
   fleet: FLEET_LEGEND,

@@ -10,7 +10,7 @@ export const StatusBadge = ({
 }) => (
   <span className={styles['badge']} data-tone={tone}>
     {icon ? (
-      <svg viewBox="0 0 24 24" aria-hidden="true">
+      <svg className="icon" viewBox="0 0 24 24" aria-hidden="true">
         <path d={ICON_PATHS[icon]} />
       </svg>
     ) : null}

@@ -16,8 +16,8 @@ export interface ViewExportSource {
   readonly snapshot: SceneSnapshotFn;
   /** True if the view shows the state at the playhead, and false while it is still catching up. */
   isReady(): boolean;
-  /** Replaces the view's default caption and legend glyphs in exports. */
-  readonly overrides?: { caption(): string; readonly marks: readonly string[] };
+  /** Set outside the workbench, where an export has the screen's caption and a short legend. */
+  readonly overrides?: { caption(): string };
 }
 
 /** Tabular data, with the context needed to interpret it outside the app. */

@@ -1,6 +1,6 @@
 /**
  * Captures the current view as an annotated image, with a caption from `export-caption.ts` and a
- * legend from `legend.ts`. `all-views.ts` repeats this for every view.
+ * legend from `legend-rows.ts`. `all-views.ts` repeats this for every view.
  *
  * This folder also builds the other exports: tables of events, commits and costs (each an
  * `ExportedTable`, serialized by `table-formats.ts`), sequence diagrams, trace files and the
@@ -11,12 +11,17 @@ import { renderPng } from '../../../graphics/render/png.ts';
 import { renderFigureSvg } from '../../../graphics/render/svg-painter.ts';
 import {
   buildExportFigure,
-  type ExportFigure,
+  type LegendRow,
 } from '../../../graphics/scene/drawing/export-figure.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import type { PageServices } from '../../kit/hooks/page.ts';
 import { currentExportCaption } from './export-caption.ts';
-import { buildLegendRows } from './legend.ts';
+import {
+  LESSON_LEGEND,
+  LEGEND_ENTRIES_BY_VIEW,
+  LEGEND_NOTES_BY_VIEW,
+} from '../../kit/glyphs/legend-rows.ts';
+import type { ViewTab } from '../../../app/store/views.ts';
 
 interface PictureExportOptions {
   readonly theme: Theme;
@@ -34,6 +39,11 @@ export interface ExportedPicture {
   png(scale: number): Promise<Blob>;
 }
 
+function viewLegend(view: ViewTab): readonly LegendRow[] {
+  const [entries = [], note] = [LEGEND_ENTRIES_BY_VIEW[view], LEGEND_NOTES_BY_VIEW[view]];
+  return note ? [...entries, { name: '', description: note }] : entries;
+}
+
 /**
  * Captures the current view with its title, caption and legend. Returns null if the view has no
  * image to export.
@@ -45,16 +55,10 @@ export function captureCurrentPicture(
   const scene = page.viewExports.snapshot(theme);
   if (!scene) return null;
   const { tab, label, title, caption, facts } = currentExportCaption(page);
-  const annotations = {
-    title,
-    caption,
-    facts,
-    link,
-    legend: buildLegendRows(tab, theme, page.viewExports.overrides?.marks),
-  };
-  const figure: ExportFigure = buildExportFigure(
+  const legend = page.viewExports.overrides ? LESSON_LEGEND : viewLegend(tab);
+  const figure = buildExportFigure(
     scene,
-    annotations,
+    { title, caption, facts, link, legend },
     { theme, transparent },
     createTextMeasurer().measure,
   );

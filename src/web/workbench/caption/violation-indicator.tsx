@@ -2,8 +2,8 @@ import { ShieldAlert } from 'lucide-react';
 import { useState } from 'react';
 import { formatCount } from '../../../text/format.ts';
 import { useRunSummary } from '../../kit/hooks/page.ts';
-import styles from './violation-indicator.module.css';
 import { ViolationsCard } from './violations-card.tsx';
+import { Button } from '../../kit/button.tsx';
 
 /**
  * Shows a badge and a card for the invariants that this run has violated. Renders nothing if there
@@ -18,15 +18,14 @@ export function ViolationIndicator() {
   const label = `${formatCount(violations.length, 'invariant')} violated`;
   return (
     <>
-      <button
-        type="button"
-        className={styles['badge']}
+      <Button
+        kind="danger"
+        icon={ShieldAlert}
         aria-expanded={open}
         onClick={() => setDismissedCount(open ? violations.length : 0)}
       >
-        <ShieldAlert aria-hidden="true" />
         {label}
-      </button>
+      </Button>
       {open ? (
         <ViolationsCard
           violations={violations}

@@ -46,7 +46,7 @@ function ViolationDetails({ violation, isFirst }: ViolationDetailsProps) {
       </summary>
       <p>{says}</p>
       <EvidenceList evidence={evidence} />
-      <div className={styles['actions']}>
+      <div className="button-row">
         <Button kind="primary" onClick={() => player.seek(at)}>
           Go to {formatClockTime(at.timeUs)}
         </Button>
@@ -79,12 +79,10 @@ function EvidenceList({ evidence }: { readonly evidence: Evidence }) {
   ];
   if (entities.length === 0) return null;
   return (
-    <ul className={styles['evidence']} aria-label="Evidence">
+    <ul className="button-row" aria-label="Evidence">
       {entities.slice(0, MAX_EVIDENCE_ITEMS).map(([kind, id, label]) => (
         <li key={`${kind} ${id}`}>
-          <button type="button" onClick={() => store.getState().select({ kind, id })}>
-            {label}
-          </button>
+          <Button onClick={() => store.getState().select({ kind, id })}>{label}</Button>
         </li>
       ))}
     </ul>

@@ -101,7 +101,7 @@ function ClockButton() {
             <ClockDigits />
             <SimulatedBadge />
           </span>
-          <ChevronDown aria-hidden="true" />
+          <ChevronDown className="icon" aria-hidden="true" />
         </button>
       }
     />
@@ -142,7 +142,7 @@ function SpeedButton() {
               <small>{Math.round(slowBy)}× slower than set</small>
             ) : null}
           </span>
-          <ChevronDown aria-hidden="true" />
+          <ChevronDown className="icon" aria-hidden="true" />
         </button>
       }
     />

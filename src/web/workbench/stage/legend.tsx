@@ -6,14 +6,8 @@ import {
   LEGEND_SYMBOL_SIZE,
   type LegendEntry,
 } from '../../../graphics/scene/drawing/legend.ts';
-import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { IconButton } from '../../kit/button.tsx';
-import { SceneGlyph } from '../../kit/glyphs/glyph.tsx';
-import {
-  CLUSTER_LEGEND_ROWS,
-  LEGEND_ENTRIES_BY_VIEW,
-  LEGEND_NOTES_BY_VIEW,
-} from '../../kit/glyphs/legend-rows.ts';
+import { LEGEND_ENTRIES_BY_VIEW, LEGEND_NOTES_BY_VIEW } from '../../kit/glyphs/legend-rows.ts';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { useTheme } from '../../kit/hooks/use-theme.ts';
 import styles from './legend.module.css';
@@ -22,7 +16,6 @@ import styles from './legend.module.css';
 export function Legend() {
   const { store } = usePage();
   const view = useAppState((state) => state.tab);
-  const theme = useTheme();
   const entries = LEGEND_ENTRIES_BY_VIEW[view];
   const note = LEGEND_NOTES_BY_VIEW[view];
   return (
@@ -34,35 +27,14 @@ export function Legend() {
           onClick={() => store.getState().setLegend(false)}
         />
       </span>
-      {entries ? <ViewLegendList entries={entries} theme={theme} /> : null}
+      {entries ? <ViewLegendList entries={entries} /> : null}
       {note ? <p>{note}</p> : null}
-      {view === 'cluster' ? <ClusterLegendList /> : null}
     </section>
   );
 }
 
-function ClusterLegendList() {
-  return (
-    <dl>
-      {CLUSTER_LEGEND_ROWS.map(([glyph, name, description]) => (
-        <div key={glyph}>
-          <dt>
-            <SceneGlyph name={glyph} />
-            {name}
-          </dt>
-          <dd>{description}</dd>
-        </div>
-      ))}
-    </dl>
-  );
-}
-
-interface ViewLegendListProps {
-  readonly entries: readonly LegendEntry[];
-  readonly theme: Theme;
-}
-
-function ViewLegendList({ entries, theme }: ViewLegendListProps) {
+function ViewLegendList({ entries }: { readonly entries: readonly LegendEntry[] }) {
+  const theme = useTheme();
   const imageUrls = useMemo(() => {
     // Legend symbols contain only single letters, so the text width does not matter.
     const measure = () => 0;

@@ -72,6 +72,8 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'scenario/cost/usage.ts',
     'analysis/history/fleet/page-owners.ts',
   ],
+  // The editable log, the incidents and Share have the same dialog styles.
+  modal: ['web/kit/modal.tsx'],
   incidents: [
     'web/incidents/incident-screen.tsx',
     'lessons/questions/incident/load-incident.ts',

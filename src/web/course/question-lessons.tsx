@@ -1,8 +1,8 @@
 import { countLessons } from '../../lessons/course/outline.ts';
 import { type LessonName, questionNumber } from '../../lessons/questions/names.ts';
 import { questionRowOf } from '../../lessons/questions/question-text.ts';
-import styles from '../frame/button.module.css';
 import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
+import { LinkButton } from '../screen/link-button.tsx';
 
 /** Leads from the questions about quorums to the screen that lets the reader test them. */
 export function LoseLink({ from }: { readonly from: LessonName }) {
@@ -10,13 +10,7 @@ export function LoseLink({ from }: { readonly from: LessonName }) {
   const isEmbedded = useIsEmbedded();
   if (isEmbedded || (from !== 'quorum' && from !== 'three')) return null;
   return (
-    <button
-      type="button"
-      className={styles['link']}
-      onClick={() => void questions.open('lose', true)}
-    >
-      Try to lose a write
-    </button>
+    <LinkButton onClick={() => void questions.open('lose', true)}>Try to lose a write</LinkButton>
   );
 }
 
@@ -31,25 +25,19 @@ export function QuestionLessons({ name }: { readonly name: LessonName }) {
   return (
     <>
       {row.chapters.length > 0 ? (
-        <button
-          type="button"
-          className={styles['link']}
-          onClick={() => store.getState().openCourse(`${questionNumber(name)}`)}
-        >
+        <LinkButton onClick={() => store.getState().openCourse(`${questionNumber(name)}`)}>
           {countLessons({ ...row, puzzles: [] })}
-        </button>
+        </LinkButton>
       ) : null}
       {practice ? (
-        <button
-          type="button"
-          className={styles['link']}
+        <LinkButton
           onClick={() => {
             controller.setOrigin(practice, row.name);
             void questions.open(practice);
           }}
         >
           Practice
-        </button>
+        </LinkButton>
       ) : null}
     </>
   );

@@ -1,11 +1,11 @@
 /** The small elements that the import form and the report share. */
 import { Copy } from 'lucide-react';
-import { type ComponentProps, useRef, useState } from 'react';
-import { browserUrl } from '../../app/url/browser-url.ts';
+import { type ComponentProps, useRef } from 'react';
 import { LargeButton } from '../incidents/operations-frame.tsx';
 import { Icon } from '../screen/icon.tsx';
 import styles from './drill.module.css';
 import { displayName } from './report-text.ts';
+import { useClipboard } from '../kit/hooks/use-clipboard.ts';
 
 /** A button that looks like a link. */
 export function TextButton(props: ComponentProps<'button'>) {
@@ -39,23 +39,18 @@ export function TextWithCommands({ text }: { readonly text: string }) {
   );
 }
 
-const COPIED_MS = 2_000;
-
 /** A command with a Copy button. If the clipboard is refused, the button selects the command. */
 export function Command({ command, label }: { readonly command: string; readonly label: string }) {
   const root = useRef<HTMLDivElement>(null);
-  const [outcome, setOutcome] = useState<string | null>(null);
-  const copy = async (): Promise<void> => {
-    const isCopied = await browserUrl.copyToClipboard(command);
+  const { copy, copiedText, isBlocked } = useClipboard(() => {
     const code = root.current?.querySelector('code');
-    if (!isCopied && code) getSelection()?.selectAllChildren(code);
-    setOutcome(isCopied ? 'Copied' : 'Selected');
-    setTimeout(() => setOutcome(null), COPIED_MS);
-  };
+    if (code) getSelection()?.selectAllChildren(code);
+  });
+  const outcome = isBlocked ? 'Selected' : copiedText && 'Copied';
   return (
     <div ref={root} className={styles['command']}>
       <Code command={command} />
-      <LargeButton onClick={() => void copy()}>
+      <LargeButton onClick={() => void copy(command)}>
         {outcome ? <Icon name="done" /> : <Copy />}
         <span aria-live="polite">{outcome ?? 'Copy'}</span>
         <span className="visually-hidden"> {label}</span>

@@ -1,10 +1,13 @@
-import { Copy, ExternalLink, Maximize2 } from 'lucide-react';
+import { Copy, Maximize2 } from 'lucide-react';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import type { CodeSample } from '../../lessons/incidents/incident.ts';
 import { useAppState } from '../kit/hooks/page.ts';
 import { useChosenTool } from './chosen-sample.ts';
 import styles from './code-panel.module.css';
-import { IncidentDialog } from './incident-dialog.tsx';
+import { Modal } from '../kit/modal.tsx';
+import dialogStyles from './incident-dialog.module.css';
+import { IconButton } from '../kit/button.tsx';
+import { Icon } from '../screen/icon.tsx';
 
 const describeTesting = ({ runWith }: CodeSample): string =>
   runWith ? `Run with ${runWith} in our tests` : 'Checked against documentation only';
@@ -22,9 +25,15 @@ function SampleText({ sample: { note, code } }: { readonly sample: CodeSample })
 export function CodeDialog({ sample, onClose }: { readonly sample: CodeSample; onClose(): void }) {
   const subtitle = `${sample.tool}. ${describeTesting(sample)}.`;
   return (
-    <IncidentDialog title="Code sample" subtitle={subtitle} label="Code" onClose={onClose}>
+    <Modal
+      className={dialogStyles['body']}
+      title="Code sample"
+      subtitle={subtitle}
+      label="Code"
+      onClose={onClose}
+    >
       <SampleText sample={sample} />
-    </IncidentDialog>
+    </Modal>
   );
 }
 
@@ -66,18 +75,13 @@ export function CodePanel({ samples, onExpand }: CodePanelProps) {
         ) : (
           <span>{tool}</span>
         )}
-        <button type="button" aria-label="Copy" title="Copy" onClick={() => void copy()}>
-          <Copy />
-        </button>
-        <button
-          type="button"
-          aria-label="Expand"
-          title="Expand"
+        <IconButton label="Copy" icon={Copy} onClick={() => void copy()} />
+        <IconButton
+          label="Expand"
+          icon={Maximize2}
           aria-haspopup="dialog"
           onClick={() => onExpand(sample)}
-        >
-          <Maximize2 />
-        </button>
+        />
         <a
           href={source}
           target="_blank"
@@ -85,7 +89,7 @@ export function CodePanel({ samples, onExpand }: CodePanelProps) {
           aria-label={`Source for ${tool}`}
           title="Source"
         >
-          <ExternalLink />
+          <Icon name="external" />
         </a>
       </div>
       {/* The keyboard must be able to scroll a long sample. The key resets the scroll position. */}

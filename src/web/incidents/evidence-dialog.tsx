@@ -15,9 +15,9 @@ import { metricUnit } from '../../lessons/questions/incident/plot-data.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import incidentStyles from './incident.module.css';
 import styles from './incident-dialog.module.css';
-import { IncidentDialog } from './incident-dialog.tsx';
 import { SmallPicture } from './small-picture.tsx';
 import { useIncident } from './use-incident.ts';
+import { Modal } from '../kit/modal.tsx';
 
 /** Only sentences wrap. A time or an ID stays on one line. */
 const MAX_UNBROKEN_LENGTH = 20;
@@ -151,14 +151,15 @@ export function EvidenceDialog({ evidence, onClose }: { evidence: Evidence; onCl
   const [nowUs] = useState(player.position().timeUs);
   const resolution = evidence.kind === 'cloudwatch' ? ', with one point per second' : '';
   return (
-    <IncidentDialog
+    <Modal
+      className={styles['body']}
       title={TITLES[evidence.kind]}
       subtitle={`Simulated, at ${formatSeconds(nowUs)}${resolution}`}
       label={evidenceLabel(evidence)}
       onClose={onClose}
     >
       <Content evidence={evidence} nowUs={nowUs} />
-    </IncidentDialog>
+    </Modal>
   );
 }
 

@@ -1,12 +1,12 @@
 import { useRef } from 'react';
 import type { AttemptStack } from '../../lessons/questions/incident/attempts.ts';
-import buttonStyles from '../frame/button.module.css';
 import captionStyles from '../frame/caption.module.css';
 import { usePage } from '../kit/hooks/page.ts';
 import { useFocusFallback } from '../screen/use-focus-fallback.ts';
 import styles from './incident.module.css';
 import { IncidentText } from './incident-text.tsx';
 import { useIncident, useIncidentControls } from './use-incident.ts';
+import { LinkButton } from '../screen/link-button.tsx';
 
 interface IncidentCaptionProps {
   readonly attempts: AttemptStack;
@@ -50,18 +50,10 @@ export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) 
         </span>{' '}
         <span className={captionStyles['prompt']}>
           {isAtStart ? null : (
-            <button
-              type="button"
-              className={buttonStyles['link']}
-              onClick={() => controls.step(-1)}
-            >
-              Previous step
-            </button>
+            <LinkButton onClick={() => controls.step(-1)}>Previous step</LinkButton>
           )}
           {attempts.added.length > 0 && (
-            <button type="button" className={buttonStyles['link']} onClick={() => controls.undo()}>
-              Undo
-            </button>
+            <LinkButton onClick={() => controls.undo()}>Undo</LinkButton>
           )}
         </span>
       </p>

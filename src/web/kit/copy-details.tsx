@@ -1,7 +1,8 @@
 import { Check, Copy } from 'lucide-react';
-import { useRef, useState } from 'react';
+import { useRef } from 'react';
 import { Button } from './button.tsx';
 import styles from './copy-details.module.css';
+import { BLOCKED_TEXT, useClipboard } from './hooks/use-clipboard.ts';
 
 /**
  * A button that copies `text`. If the browser denies clipboard access, shows the text selected so
@@ -14,25 +15,16 @@ export function CopyTextButton({
   readonly text: string;
   readonly label?: string;
 }) {
-  const [copied, setCopied] = useState<'no' | 'yes' | 'refused'>('no');
   const field = useRef<HTMLTextAreaElement>(null);
-  const copy = async (): Promise<void> => {
-    try {
-      await navigator.clipboard.writeText(text);
-      setCopied('yes');
-    } catch {
-      setCopied('refused');
-      setTimeout(() => field.current?.select());
-    }
-  };
+  const { copy, copiedText, isBlocked } = useClipboard(() => field.current?.select());
   return (
     <>
-      <Button icon={copied === 'yes' ? Check : Copy} onClick={() => void copy()}>
-        {copied === 'yes' ? 'Copied' : label}
+      <Button icon={copiedText ? Check : Copy} onClick={() => void copy(text)}>
+        {copiedText ? 'Copied' : label}
       </Button>
-      {copied === 'refused' ? (
+      {isBlocked ? (
         <label className={styles['text']}>
-          The browser blocked clipboard access. Press Ctrl+C to copy the selected text.
+          {BLOCKED_TEXT}
           <textarea translate="no" ref={field} readOnly rows={4} value={text} />
         </label>
       ) : null}

@@ -1,45 +1,13 @@
-import {
-  type FormEvent,
-  type PropsWithChildren,
-  type SyntheticEvent,
-  useId,
-  useLayoutEffect,
-  useRef,
-} from 'react';
+import { type FormEvent, type SyntheticEvent, useId } from 'react';
 import { MAX_GROUPS, MAX_RECORDS } from '../../analysis/edited-log/edited-log.ts';
 import { EXAMPLES } from '../../analysis/edited-log/examples.ts';
 import { isTooLarge, TOO_LARGE } from '../../analysis/edited-log/table.ts';
 import type { LogEditor } from '../../app/log/log-editor.ts';
 import { buttonClass } from '../frame/button-class.ts';
-import { Icon } from '../screen/icon.tsx';
 import styles from './log.module.css';
 import type { Draft } from './table-store.ts';
 import type { TableInput } from './use-table-input.ts';
-
-/** The browser's own dialog, because an embed has none of the app's. */
-function Modal({
-  title,
-  onClose,
-  children,
-}: PropsWithChildren<{ title: string; onClose(): void }>) {
-  const dialog = useRef<HTMLDialogElement>(null);
-  const titleId = useId();
-  useLayoutEffect(() => {
-    const element = dialog.current;
-    element?.showModal();
-    // Closing the dialog before it is removed returns the focus to the button that opened it.
-    return () => element?.close();
-  }, []);
-  return (
-    <dialog ref={dialog} className={styles['dialog']} aria-labelledby={titleId} onCancel={onClose}>
-      <h2 id={titleId}>{title}</h2>
-      {children}
-      <button type="button" className={styles['close']} aria-label="Close" onClick={onClose}>
-        <Icon name="close" />
-      </button>
-    </dialog>
-  );
-}
+import { Modal } from '../kit/modal.tsx';
 
 export function TableDialog({
   input,
@@ -59,7 +27,7 @@ export function TableDialog({
     input.refuse(TOO_LARGE);
   };
   return (
-    <Modal title="Type or paste a log" onClose={input.close}>
+    <Modal className={styles['dialog']} title="Type or paste a log" onClose={input.close}>
       <form onSubmit={submit}>
         <p id={helpId}>
           Give each record or each node a row, with <code>x</code> for held and <code>.</code> for
@@ -99,7 +67,7 @@ export const ExamplesDialog = ({
   readonly editor: LogEditor;
   onClose(): void;
 }) => (
-  <Modal title="Examples" onClose={onClose}>
+  <Modal className={styles['dialog']} title="Examples" onClose={onClose}>
     <ul>
       {EXAMPLES.map(({ id, title, note, log, silent }) => (
         <li key={id}>

@@ -3,7 +3,6 @@ import { useMemo, useRef, useSyncExternalStore } from 'react';
 import type { LogEditor } from '../../app/log/log-editor.ts';
 import { listPoints, logContent } from '../../lessons/log/log-content.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
-import buttonStyles from '../frame/button.module.css';
 import { classNames } from '../kit/class-names.ts';
 import { useAppState, useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import { useMediaQuery } from '../kit/hooks/use-media.ts';
@@ -19,6 +18,7 @@ import { LogPicture } from './log-picture.tsx';
 import { LogTools } from './log-tools.tsx';
 import { TableSummary } from './table-summary.tsx';
 import { useTableInput } from './use-table-input.ts';
+import { LinkButton } from '../screen/link-button.tsx';
 
 export function LogScreen() {
   const { lessons } = usePage();
@@ -90,13 +90,7 @@ function Editor({ editor }: { readonly editor: LogEditor }) {
 function Sequels() {
   const { questions } = usePage();
   const linkTo = (name: 'log' | 'practice-vdl', label: string) => (
-    <button
-      type="button"
-      className={buttonStyles['link']}
-      onClick={() => void questions.open(name)}
-    >
-      {label}
-    </button>
+    <LinkButton onClick={() => void questions.open(name)}>{label}</LinkButton>
   );
   return (
     <div className={problemStyles['actions']}>

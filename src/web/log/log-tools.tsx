@@ -3,13 +3,13 @@ import { MAX_GROUPS, MAX_RECORDS, NODES } from '../../analysis/edited-log/edited
 import { addRecord, removeLastRecord, setGroupCount } from '../../analysis/edited-log/edits.ts';
 import { answerChoices, includesSegment, NO_RECORD } from '../../lessons/log/log-state.ts';
 import { formatPoint, groupName } from '../../lessons/practice/log-facts.ts';
-import buttonStyles from '../frame/button.module.css';
 import { buttonClass } from '../frame/button-class.ts';
 import { classNames } from '../kit/class-names.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import problemStyles from '../practice/practice.module.css';
 import type { EditorProps } from './editor-props.ts';
 import styles from './log.module.css';
+import { LinkButton } from '../screen/link-button.tsx';
 
 export function LogTools(props: EditorProps) {
   const { shows, verdict, state } = props.content;
@@ -23,11 +23,7 @@ export function LogTools(props: EditorProps) {
 
 function AskOther({ content, editor }: EditorProps) {
   const other = content.state.asked === 'VDL' ? 'VCL' : 'VDL';
-  return (
-    <button type="button" className={buttonStyles['link']} onClick={() => editor.ask(other)}>
-      {`Ask for the ${other}`}
-    </button>
-  );
+  return <LinkButton onClick={() => editor.ask(other)}>{`Ask for the ${other}`}</LinkButton>;
 }
 
 const Choices = ({ content, editor }: EditorProps) => (
@@ -88,17 +84,13 @@ function Size({ content: { log }, editor }: EditorProps) {
   return (
     <>
       <span className={styles['hint']}>Click a record or a diamond to change it.</span>
-      <button type="button" className={buttonStyles['link']} onClick={add}>
-        Add a record
-      </button>
-      <button
-        type="button"
-        className={buttonStyles['link']}
+      <LinkButton onClick={add}>Add a record</LinkButton>
+      <LinkButton
         aria-disabled={log.records.length === 1}
         onClick={() => editor.edit(removeLastRecord(log))}
       >
         Remove the last
-      </button>
+      </LinkButton>
       <label className={styles['groups']}>
         Protection groups
         <select

@@ -1,9 +1,9 @@
 import { useStore } from 'zustand';
 import type { EditedLog } from '../../analysis/edited-log/edited-log.ts';
 import type { LogEditor } from '../../app/log/log-editor.ts';
-import buttonStyles from '../frame/button.module.css';
 import styles from './log.module.css';
 import { readingOf, tableStore } from './table-store.ts';
+import { LinkButton } from '../screen/link-button.tsx';
 
 /** Says how the user's table was read, until they change the log. */
 export function TableSummary({
@@ -20,9 +20,7 @@ export function TableSummary({
     <p id="table-summary" className={styles['note']}>
       {summary}{' '}
       {swapped ? (
-        <button type="button" className={buttonStyles['link']} onClick={() => editor.edit(swapped)}>
-          Swap the marks
-        </button>
+        <LinkButton onClick={() => editor.edit(swapped)}>Swap the marks</LinkButton>
       ) : null}
     </p>
   );

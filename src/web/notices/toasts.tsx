@@ -1,19 +1,31 @@
+import { X } from 'lucide-react';
+import { type ComponentProps, useState } from 'react';
 import type { Toast } from '../../app/store/app-store.ts';
-import { useAppState, useRunSummary } from '../kit/hooks/page.ts';
-import { OlderEngineNotice } from './older-engine.tsx';
+import { useAppState, useCommand, usePage, useRunSummary } from '../kit/hooks/page.ts';
 import { ToastNotice } from './toast.tsx';
 import styles from './toasts.module.css';
-import { UpdateNotice } from './update-notice.tsx';
+import { Button, IconButton } from '../kit/button.tsx';
+import { classNames } from '../kit/class-names.ts';
+import {
+  REPLAY_WITH_CURRENT_ENGINE_LABEL,
+  replayWithCurrentEngine,
+} from '../../app/run/current-engine.ts';
 
 /**
  * The notification area: toasts for recent actions (shown for six seconds, often with "Undo"), the
  * older-engine warning and the update notice. `inlineToast` is shown elsewhere.
  */
 export function Toasts({ inlineToast }: { readonly inlineToast: Toast | null }) {
+  const { player, store } = usePage();
+  const reload = useCommand('reload');
   const toasts = useAppState((state) => state.toasts);
   const hasUpdate = useAppState((state) => state.updateAvailable);
   const olderEngine = useRunSummary((summary) => summary.checker.olderEngineNotice);
   const simple = useAppState((state) => state.isSimpleView);
+  const replay = (): void => {
+    replayWithCurrentEngine(player);
+    store.getState().toast('Replayed with the current engine', { action: 'undo' });
+  };
   return (
     <div
       className={styles['toasts']}
@@ -21,11 +33,33 @@ export function Toasts({ inlineToast }: { readonly inlineToast: Toast | null }) 
       role="region"
       aria-label="Notices"
     >
-      {olderEngine ? <OlderEngineNotice notice={olderEngine} /> : null}
+      {olderEngine ? (
+        <LastingNotice className={styles['long']} data-tone="problem" role="alert">
+          <span>{olderEngine}</span>
+          <Button onClick={replay}>{REPLAY_WITH_CURRENT_ENGINE_LABEL}</Button>
+        </LastingNotice>
+      ) : null}
       {toasts.map((toast) =>
         toast === inlineToast ? null : <ToastNotice key={toast.id} toast={toast} />,
       )}
-      {hasUpdate ? <UpdateNotice /> : null}
+      {hasUpdate ? (
+        <LastingNotice role="status">
+          <span>A new version of Redoscope is available</span>
+          <Button onClick={() => void reload.run()}>Reload</Button>
+        </LastingNotice>
+      ) : null}
+    </div>
+  );
+}
+
+/** A notice that stays until the user dismisses it. */
+function LastingNotice({ className, children, ...rest }: ComponentProps<'div'>) {
+  const [isDismissed, setDismissed] = useState(false);
+  if (isDismissed) return null;
+  return (
+    <div className={classNames(styles['toast'], className)} {...rest}>
+      {children}
+      <IconButton label="Dismiss" icon={X} onClick={() => setDismissed(true)} />
     </div>
   );
 }

@@ -2,7 +2,6 @@
 import { type PropsWithChildren, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { isSoundAnswer } from '../../lessons/practice/problem.ts';
 import { PRACTICE_TITLES } from '../../lessons/practice/titles.ts';
-import buttonStyles from '../frame/button.module.css';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { useMediaQuery } from '../kit/hooks/use-media.ts';
 import { TermText } from '../kit/term-text.tsx';
@@ -14,6 +13,7 @@ import { type AttemptProps, practiceContent } from './practice-content.ts';
 import { PracticeLinks } from './practice-links.tsx';
 import { ProblemPicture } from './problem-picture.tsx';
 import { SeedForm, useStudentSeed } from './seed-form.tsx';
+import { LinkButton } from '../screen/link-button.tsx';
 
 export function PracticeScreen() {
   const { practice } = usePage();
@@ -40,15 +40,13 @@ export function PracticeScreen() {
     >
       <ScreenMain data-practice={attempt.name}>
         <Caption attempt={attempt}>
-          <button
+          <LinkButton
             ref={toggle}
-            type="button"
-            className={buttonStyles['link']}
             aria-expanded={isEditing || isMissing}
             onClick={() => setEditedAttempt(isEditing ? null : attempt)}
           >
             Change seed
-          </button>
+          </LinkButton>
           <EditLog attempt={attempt} />
           <PracticeLinks attempt={attempt} />
         </Caption>
@@ -116,13 +114,11 @@ function EditLog({ attempt }: AttemptProps) {
   if (!editable) return null;
   const asked = practiceContent(attempt).isAsking ? editable.asked : null;
   return (
-    <button
-      type="button"
-      className={buttonStyles['link']}
+    <LinkButton
       onClick={() => void lessons.log.edit({ ...editable, asked, answer: null, step: 0 })}
     >
       Edit this log
-    </button>
+    </LinkButton>
   );
 }
 

@@ -2,11 +2,11 @@ import { type FormEvent, useEffect, useId, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { MAX_SEED_CHARACTERS, parseSeed } from '../../app/practice/seed.ts';
 import { TASKS, tasksOf } from '../../lessons/practice/tasks.ts';
-import buttonStyles from '../frame/button.module.css';
 import { buttonClass } from '../frame/button-class.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import styles from './practice.module.css';
 import type { AttemptProps } from './practice-content.ts';
+import { LinkButton } from '../screen/link-button.tsx';
 
 /** Says whether the problem on screen follows the student's seed, and whether they have yet to enter one. */
 export function useStudentSeed() {
@@ -76,13 +76,7 @@ export function SeedForm({ attempt, takesFocus, onClose }: SeedFormProps) {
         {student.isPersonal ? 'Get my problems' : 'Open problem'}
       </button>
       {student.isMissing ? (
-        <button
-          type="button"
-          className={buttonStyles['link']}
-          onClick={() => links.homework.setSeed(attempt.seed)}
-        >
-          Skip
-        </button>
+        <LinkButton onClick={() => links.homework.setSeed(attempt.seed)}>Skip</LinkButton>
       ) : null}
       <p id={hintId} role="status" data-invalid={problem !== ''}>
         {problem || `${effect} Up to ${MAX_SEED_CHARACTERS} characters.`}

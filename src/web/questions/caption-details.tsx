@@ -1,22 +1,8 @@
-import type { FocusEvent, KeyboardEvent } from 'react';
-import buttonStyles from '../frame/button.module.css';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { TermText } from '../kit/term-text.tsx';
 import styles from './questions.module.css';
 import type { QuestionContent } from './use-question-content.ts';
-
-function closeOnBlur({ currentTarget, relatedTarget }: FocusEvent<HTMLDetailsElement>): void {
-  // A term's definition is a dialog outside this element.
-  if (!currentTarget.contains(relatedTarget) && !relatedTarget?.closest('[role=dialog]'))
-    currentTarget.open = false;
-}
-
-function closeOnEscape(event: KeyboardEvent<HTMLDetailsElement>): void {
-  if (event.key !== 'Escape' || !event.currentTarget.open) return;
-  event.stopPropagation();
-  event.currentTarget.open = false;
-  event.currentTarget.querySelector('summary')?.focus();
-}
+import { Disclosure } from '../screen/disclosure.tsx';
 
 /** A caption's further detail, assumptions and sources, which open above it. */
 export function CaptionDetails({ content }: { readonly content: QuestionContent }) {
@@ -32,16 +18,15 @@ export function CaptionDetails({ content }: { readonly content: QuestionContent 
   ].flatMap((text) => text || []);
   if (paragraphs.length === 0) return null;
   return (
-    <details className={styles['details']} onBlur={closeOnBlur} onKeyDown={closeOnEscape}>
-      <summary className={buttonStyles['link']}>{assumptions ? 'Assumptions' : 'Details'}</summary>
+    <Disclosure className={styles['details']} label={assumptions ? 'Assumptions' : 'Details'}>
       {/* The keyboard must be able to scroll a long text. */}
-      <div role="group" aria-label="Details" tabIndex={0}>
+      <div className="floating-card" role="group" aria-label="Details" tabIndex={0}>
         {paragraphs.map((text) => (
           <p key={text}>
             <TermText text={text} split={split} />
           </p>
         ))}
       </div>
-    </details>
+    </Disclosure>
   );
 }

@@ -4,7 +4,6 @@ import { lessonKindOf, questionOf } from '../../lessons/questions/names.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { LoseLink, QuestionLessons } from '../course/question-lessons.tsx';
 import { focusMainButton } from '../frame/bar.ts';
-import buttonStyles from '../frame/button.module.css';
 import captionStyles from '../frame/caption.module.css';
 import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import { TermText } from '../kit/term-text.tsx';
@@ -15,6 +14,7 @@ import { Moves } from './steps/moves.tsx';
 import { Choices, Options, VerdictLine } from './steps/prediction.tsx';
 import { shownStep } from './steps/shown-step.ts';
 import type { QuestionContent } from './use-question-content.ts';
+import { LinkButton } from '../screen/link-button.tsx';
 
 interface ContentProps {
   readonly content: QuestionContent;
@@ -136,24 +136,18 @@ function Actions({ content, isSandbox }: ContentProps) {
       {content.moves ? <Moves moves={content.moves} /> : null}
       {textField ? <TextField key={textField.example} {...textField} /> : null}
       {actionLabel && hasOwnAction ? (
-        <button type="submit" className={buttonStyles['link']} data-is="action">
+        <LinkButton type="submit" data-is="action">
           {actionLabel}
-        </button>
+        </LinkButton>
       ) : null}
-      {isSandbox && canUndo ? (
-        <button type="button" className={buttonStyles['link']} onClick={questions.undo}>
-          Undo
-        </button>
-      ) : null}
+      {isSandbox && canUndo ? <LinkButton onClick={questions.undo}>Undo</LinkButton> : null}
       {content.otherLabels.map((label, i) => (
-        <button
+        <LinkButton
           key={label}
-          type="button"
-          className={buttonStyles['link']}
           onClick={() => void questions.guide.next(shownStep(questions).otherActions?.[i])}
         >
           {label}
-        </button>
+        </LinkButton>
       ))}
       <CaptionDetails key={content.headline} content={content} />
       {content.choices ? null : <LoseLink from={name} />}

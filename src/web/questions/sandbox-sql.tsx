@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { UNDONE_OUTCOME } from '../../app/replies/sql-runner.ts';
 import type { SqlOutcome } from '../../app/store/app-store.ts';
-import buttonStyles from '../frame/button.module.css';
 import { useAppState } from '../kit/hooks/page.ts';
 import { SqlForm } from '../screen/sql-form.tsx';
 import styles from './questions.module.css';
+import { LinkButton } from '../screen/link-button.tsx';
 
 const EXAMPLE_SQL = "UPDATE shop.orders SET item = 'tea' WHERE id = 1000";
 
@@ -49,9 +49,7 @@ export function SandboxSql({ bottomY }: { readonly bottomY: number }) {
       <output aria-live="polite" data-is={outcome?.kind}>
         {summarizeOutcome(outcome)}
       </output>
-      <button type="submit" className={buttonStyles['link']}>
-        Run
-      </button>
+      <LinkButton type="submit">Run</LinkButton>
     </SqlForm>
   );
 }

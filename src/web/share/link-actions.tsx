@@ -3,7 +3,7 @@ import { type ReactNode, useState } from 'react';
 import { reachOf } from '../../scenario/files/reach.ts';
 import { Button } from '../kit/button.tsx';
 import { useAppState } from '../kit/hooks/page.ts';
-import { CopyField, useClipboard } from './clipboard.tsx';
+import { useCopyField } from './clipboard.tsx';
 import { LinkQrCode, useQrCodeShortcut } from './link-qr-code.tsx';
 import { LocalLinkNotice } from './local-link-notice.tsx';
 import type { PageSubject } from './outputs/saved-screen.ts';
@@ -24,23 +24,22 @@ interface LinkActionsProps {
 /** A link, with the ways to pass it on. */
 export function LinkActions(props: LinkActionsProps) {
   const { link, subject, title, description, isShort, moreButtons, children } = props;
-  const clipboard = useClipboard();
+  const { field, copy, isCopied } = useCopyField('Link', link);
   const [showsQrCode, setShowsQrCode] = useState(false);
   const reachesOthers = reachOf(link) !== 'computer';
   const toggleQrCode = (): void => setShowsQrCode(reachesOthers && !showsQrCode);
   useQrCodeShortcut(toggleQrCode);
-  const isCopied = clipboard.lastCopy?.succeeded && clipboard.lastCopy.text === link;
   return (
     <div className={styles['link']} data-short={isShort}>
       {showsQrCode ? <LinkQrCode link={link} /> : null}
-      <CopyField label="Link" value={link} {...clipboard} />
+      {field}
       <p className={styles['opens']}>{description}</p>
       <div className={styles['actions']}>
         <Button
           kind="primary"
           icon={isCopied ? Check : Copy}
           autoFocus={isPanelOpening()}
-          onClick={() => void clipboard.copy(link)}
+          onClick={() => void copy(link)}
         >
           {isCopied ? 'Copied' : 'Copy link'}
         </Button>

@@ -13,7 +13,7 @@ import {
 import { hasEmbeddableLesson, unsupportedMoments } from '../embed/embed-support.ts';
 import { Button } from '../kit/button.tsx';
 import { useAppState, usePage, useRunSummary } from '../kit/hooks/page.ts';
-import { CopyField, useClipboard } from './clipboard.tsx';
+import { useCopyField } from './clipboard.tsx';
 import { DisclosureRow, SelectRow } from './form-rows.tsx';
 import { describeReach } from './local-link-notice.tsx';
 import { embedLinks } from './outputs/embed-links.ts';
@@ -117,7 +117,7 @@ function EmbedForm({ link, isRun, heightPx, children }: EmbedFormProps) {
   const [chosen, setOptions] = useState(DEFAULT_OPTIONS);
   const options = isRun ? chosen : { ...DEFAULT_OPTIONS, theme: chosen.theme, heightPx };
   const [kind, setKind] = useState<keyof typeof SNIPPET_BUILDERS>('element');
-  const clipboard = useClipboard();
+  const clipboard = useCopyField('Embed code', SNIPPET_BUILDERS[kind](link, options));
   // The page may frame only its own site.
   const frameUrl = iframeUrl(withoutFragment(location.href) + fragmentOf(link), options);
   const reach = describeReach(link);
@@ -126,10 +126,10 @@ function EmbedForm({ link, isRun, heightPx, children }: EmbedFormProps) {
     void clipboard.copy(SNIPPET_BUILDERS[snippetKind](link, options));
   };
   const buttonLabel = (snippetKind: keyof typeof SNIPPET_BUILDERS, defaultLabel: string): string =>
-    clipboard.lastCopy?.succeeded && kind === snippetKind ? 'Copied' : defaultLabel;
+    clipboard.isCopied && kind === snippetKind ? 'Copied' : defaultLabel;
   return (
     <>
-      <CopyField label="Embed code" value={SNIPPET_BUILDERS[kind](link, options)} {...clipboard} />
+      {clipboard.field}
       {children}
       {isRun ? (
         <>

@@ -4,7 +4,7 @@ import type { HitTargetButtons } from './hit-target-buttons.ts';
 import { type MessageAim, nearMissText } from './message-aim.ts';
 
 /** Returns a pointer's position in an element, which a style sheet may have scaled. */
-export function pointIn(element: HTMLElement, { clientX, clientY }: MouseEvent): Point {
+export function pointIn(element: HTMLElement, { clientX, clientY }: MouseEvent | Touch): Point {
   const { left, top, width } = element.getBoundingClientRect();
   const scale = width / element.clientWidth || 1;
   return { x: (clientX - left) / scale, y: (clientY - top) / scale };

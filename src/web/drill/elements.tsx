@@ -2,10 +2,10 @@
 import { Copy } from 'lucide-react';
 import { type ComponentProps, useRef } from 'react';
 import { LargeButton } from '../incidents/operations-frame.tsx';
+import { useClipboard } from '../kit/hooks/use-clipboard.ts';
 import { Icon } from '../screen/icon.tsx';
 import styles from './drill.module.css';
 import { displayName } from './report-text.ts';
-import { useClipboard } from '../kit/hooks/use-clipboard.ts';
 
 /** A button that looks like a link. */
 export function TextButton(props: ComponentProps<'button'>) {

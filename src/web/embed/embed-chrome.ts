@@ -1,10 +1,10 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { formatRoute } from '../../app/url/route.ts';
 import { createButton, createElement, createIcon } from '../../graphics/host/dom.ts';
+import { buttonClass } from '../frame/button-class.ts';
 import type { PageMargins } from '../landing/page-layout.ts';
 import styles from './embed.module.css';
 import type { EmbedDisplayMode } from './embed-params.ts';
-import { buttonClass } from '../frame/button-class.ts';
 
 /**
  * The height reserved below the picture for the caption and buttons, by layout and display mode.

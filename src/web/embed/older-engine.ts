@@ -6,8 +6,8 @@ import {
 import { BackgroundChecker } from '../../app/selectors/background-checker.ts';
 import { OlderEngineFaultChecker } from '../../app/selectors/engine-fault-checker.ts';
 import { createButton, createElement, getText, setText } from '../../graphics/host/dom.ts';
-import styles from './embed.module.css';
 import { buttonClass } from '../frame/button-class.ts';
+import styles from './embed.module.css';
 
 /**
  * Shows a notice in the header while the embedded run exhibits a known bug of the older engine

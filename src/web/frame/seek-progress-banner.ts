@@ -1,7 +1,7 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { createButton, createElement, getText, setText } from '../../graphics/host/dom.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
-import buttonStyles from './button.module.css';
+import { buttonClass } from './button-class.ts';
 import styles from './seek-progress-banner.module.css';
 
 const STOP_LABEL = 'Stop here';
@@ -16,11 +16,7 @@ export function mountSeekProgressBanner(player: RunPlayer): () => void {
   const text = createElement('span', undefined);
   const bar = createElement('progress', undefined);
   const percent = createElement('bdi', styles['percent']);
-  const stop = createButton(
-    `${buttonStyles['button']} ${buttonStyles['line']}`,
-    () => player.pause(),
-    STOP_LABEL,
-  );
+  const stop = createButton(buttonClass('line'), () => player.pause(), STOP_LABEL);
   const label = createElement('label', undefined, text, bar);
   const banner = createElement('section', styles['banner'], label, percent, stop);
   banner.ariaLabel = 'Seek progress';

@@ -1,13 +1,13 @@
 import { Copy, Maximize2 } from 'lucide-react';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import type { CodeSample } from '../../lessons/incidents/incident.ts';
+import { IconButton } from '../kit/button.tsx';
 import { useAppState } from '../kit/hooks/page.ts';
+import { Modal } from '../kit/modal.tsx';
+import { Icon } from '../screen/icon.tsx';
 import { useChosenTool } from './chosen-sample.ts';
 import styles from './code-panel.module.css';
-import { Modal } from '../kit/modal.tsx';
 import dialogStyles from './incident-dialog.module.css';
-import { IconButton } from '../kit/button.tsx';
-import { Icon } from '../screen/icon.tsx';
 
 const describeTesting = ({ runWith }: CodeSample): string =>
   runWith ? `Run with ${runWith} in our tests` : 'Checked against documentation only';

@@ -13,11 +13,11 @@ import {
 } from '../../lessons/questions/incident/application-log.ts';
 import { metricUnit } from '../../lessons/questions/incident/plot-data.ts';
 import { usePage } from '../kit/hooks/page.ts';
+import { Modal } from '../kit/modal.tsx';
 import incidentStyles from './incident.module.css';
 import styles from './incident-dialog.module.css';
 import { SmallPicture } from './small-picture.tsx';
 import { useIncident } from './use-incident.ts';
-import { Modal } from '../kit/modal.tsx';
 
 /** Only sentences wrap. A time or an ID stays on one line. */
 const MAX_UNBROKEN_LENGTH = 20;

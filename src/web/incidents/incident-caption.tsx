@@ -2,11 +2,11 @@ import { useRef } from 'react';
 import type { AttemptStack } from '../../lessons/questions/incident/attempts.ts';
 import captionStyles from '../frame/caption.module.css';
 import { usePage } from '../kit/hooks/page.ts';
+import { LinkButton } from '../screen/link-button.tsx';
 import { useFocusFallback } from '../screen/use-focus-fallback.ts';
 import styles from './incident.module.css';
 import { IncidentText } from './incident-text.tsx';
 import { useIncident, useIncidentControls } from './use-incident.ts';
-import { LinkButton } from '../screen/link-button.tsx';
 
 interface IncidentCaptionProps {
   readonly attempts: AttemptStack;

@@ -15,13 +15,13 @@ import { deepEqual } from '../../scenario/json-values.ts';
 import { type Timeline, togglePlayback } from '../frame/playback-controls.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { useElementSize } from '../kit/hooks/use-element-size.ts';
+import { followPlayback } from '../screen/follow-playback.ts';
 import { TimeSlider } from '../screen/playback.tsx';
 import { ScreenMain } from '../screen/screen-frame.tsx';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import styles from './incident.module.css';
 import { useIncidentControls } from './use-incident.ts';
-import { followPlayback } from '../screen/follow-playback.ts';
 
 interface StageProps {
   readonly question: IncidentQuestion;

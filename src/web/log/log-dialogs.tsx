@@ -4,10 +4,10 @@ import { EXAMPLES } from '../../analysis/edited-log/examples.ts';
 import { isTooLarge, TOO_LARGE } from '../../analysis/edited-log/table.ts';
 import type { LogEditor } from '../../app/log/log-editor.ts';
 import { buttonClass } from '../frame/button-class.ts';
+import { Modal } from '../kit/modal.tsx';
 import styles from './log.module.css';
 import type { Draft } from './table-store.ts';
 import type { TableInput } from './use-table-input.ts';
-import { Modal } from '../kit/modal.tsx';
 
 export function TableDialog({
   input,

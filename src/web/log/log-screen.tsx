@@ -10,6 +10,7 @@ import { TermText } from '../kit/term-text.tsx';
 import problemStyles from '../practice/practice.module.css';
 import { LessonBar } from '../screen/lesson-bar.tsx';
 import { lessonPlace } from '../screen/lesson-place.ts';
+import { LinkButton } from '../screen/link-button.tsx';
 import { ScreenFrame, ScreenMain } from '../screen/screen-frame.tsx';
 import { useFocusFallback } from '../screen/use-focus-fallback.ts';
 import styles from './log.module.css';
@@ -18,7 +19,6 @@ import { LogPicture } from './log-picture.tsx';
 import { LogTools } from './log-tools.tsx';
 import { TableSummary } from './table-summary.tsx';
 import { useTableInput } from './use-table-input.ts';
-import { LinkButton } from '../screen/link-button.tsx';
 
 export function LogScreen() {
   const { lessons } = usePage();

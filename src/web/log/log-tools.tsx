@@ -7,9 +7,9 @@ import { buttonClass } from '../frame/button-class.ts';
 import { classNames } from '../kit/class-names.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import problemStyles from '../practice/practice.module.css';
+import { LinkButton } from '../screen/link-button.tsx';
 import type { EditorProps } from './editor-props.ts';
 import styles from './log.module.css';
-import { LinkButton } from '../screen/link-button.tsx';
 
 export function LogTools(props: EditorProps) {
   const { shows, verdict, state } = props.content;

@@ -1,9 +1,9 @@
 import { useStore } from 'zustand';
 import type { EditedLog } from '../../analysis/edited-log/edited-log.ts';
 import type { LogEditor } from '../../app/log/log-editor.ts';
+import { LinkButton } from '../screen/link-button.tsx';
 import styles from './log.module.css';
 import { readingOf, tableStore } from './table-store.ts';
-import { LinkButton } from '../screen/link-button.tsx';
 
 /** Says how the user's table was read, until they change the log. */
 export function TableSummary({

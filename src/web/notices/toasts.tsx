@@ -1,15 +1,15 @@
 import { X } from 'lucide-react';
 import { type ComponentProps, useState } from 'react';
-import type { Toast } from '../../app/store/app-store.ts';
-import { useAppState, useCommand, usePage, useRunSummary } from '../kit/hooks/page.ts';
-import { ToastNotice } from './toast.tsx';
-import styles from './toasts.module.css';
-import { Button, IconButton } from '../kit/button.tsx';
-import { classNames } from '../kit/class-names.ts';
 import {
   REPLAY_WITH_CURRENT_ENGINE_LABEL,
   replayWithCurrentEngine,
 } from '../../app/run/current-engine.ts';
+import type { Toast } from '../../app/store/app-store.ts';
+import { Button, IconButton } from '../kit/button.tsx';
+import { classNames } from '../kit/class-names.ts';
+import { useAppState, useCommand, usePage, useRunSummary } from '../kit/hooks/page.ts';
+import { ToastNotice } from './toast.tsx';
+import styles from './toasts.module.css';
 
 /**
  * The notification area: toasts for recent actions (shown for six seconds, often with "Undo"), the

@@ -2,11 +2,11 @@ import { questionsOfPractice } from '../../lessons/practice/titles.ts';
 import { lessonScreenOf } from '../../lessons/questions/names.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
+import { Disclosure } from '../screen/disclosure.tsx';
 import { useStepBarModel } from '../screen/lesson-bar.tsx';
+import { LinkButton } from '../screen/link-button.tsx';
 import styles from './practice.module.css';
 import type { AttemptProps } from './practice-content.ts';
-import { LinkButton } from '../screen/link-button.tsx';
-import { Disclosure } from '../screen/disclosure.tsx';
 
 const TRY_ANOTHER = 'Try another';
 

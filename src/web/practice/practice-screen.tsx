@@ -6,6 +6,7 @@ import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { useMediaQuery } from '../kit/hooks/use-media.ts';
 import { TermText } from '../kit/term-text.tsx';
 import { LessonBar } from '../screen/lesson-bar.tsx';
+import { LinkButton } from '../screen/link-button.tsx';
 import { ScreenFrame, ScreenMain } from '../screen/screen-frame.tsx';
 import { AnswerForm } from './answer-form.tsx';
 import styles from './practice.module.css';
@@ -13,7 +14,6 @@ import { type AttemptProps, practiceContent } from './practice-content.ts';
 import { PracticeLinks } from './practice-links.tsx';
 import { ProblemPicture } from './problem-picture.tsx';
 import { SeedForm, useStudentSeed } from './seed-form.tsx';
-import { LinkButton } from '../screen/link-button.tsx';
 
 export function PracticeScreen() {
   const { practice } = usePage();

@@ -4,9 +4,9 @@ import { MAX_SEED_CHARACTERS, parseSeed } from '../../app/practice/seed.ts';
 import { TASKS, tasksOf } from '../../lessons/practice/tasks.ts';
 import { buttonClass } from '../frame/button-class.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
+import { LinkButton } from '../screen/link-button.tsx';
 import styles from './practice.module.css';
 import type { AttemptProps } from './practice-content.ts';
-import { LinkButton } from '../screen/link-button.tsx';
 
 /** Says whether the problem on screen follows the student's seed, and whether they have yet to enter one. */
 export function useStudentSeed() {

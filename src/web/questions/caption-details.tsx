@@ -1,8 +1,8 @@
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { TermText } from '../kit/term-text.tsx';
+import { Disclosure } from '../screen/disclosure.tsx';
 import styles from './questions.module.css';
 import type { QuestionContent } from './use-question-content.ts';
-import { Disclosure } from '../screen/disclosure.tsx';
 
 /** A caption's further detail, assumptions and sources, which open above it. */
 export function CaptionDetails({ content }: { readonly content: QuestionContent }) {

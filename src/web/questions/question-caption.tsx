@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react';
-import { type FormEvent, useLayoutEffect, useRef } from 'react';
+import { type FormEvent, useLayoutEffect } from 'react';
 import { lessonKindOf, questionOf } from '../../lessons/questions/names.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { LoseLink, QuestionLessons } from '../course/question-lessons.tsx';
@@ -8,13 +8,14 @@ import captionStyles from '../frame/caption.module.css';
 import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import { TermText } from '../kit/term-text.tsx';
 import { useStepBarModel } from '../screen/lesson-bar.tsx';
+import { LinkButton } from '../screen/link-button.tsx';
+import { useFocusFallback } from '../screen/use-focus-fallback.ts';
 import { CaptionDetails } from './caption-details.tsx';
 import styles from './questions.module.css';
 import { Moves } from './steps/moves.tsx';
 import { Choices, Options, VerdictLine } from './steps/prediction.tsx';
 import { shownStep } from './steps/shown-step.ts';
 import type { QuestionContent } from './use-question-content.ts';
-import { LinkButton } from '../screen/link-button.tsx';
 
 interface ContentProps {
   readonly content: QuestionContent;
@@ -89,17 +90,6 @@ export function Caption({
   );
 }
 
-/** If the focused choice or link disappears, the main button gets the focus, so Enter continues. */
-function useFocusOnMain() {
-  const form = useRef<HTMLFormElement>(null);
-  // Read during the render, while the previous controls are still in the document.
-  const hadFocus = form.current?.contains(document.activeElement);
-  useLayoutEffect(() => {
-    if (hadFocus && document.activeElement === document.body) focusMainButton();
-  });
-  return form;
-}
-
 /** The main button uses what the reader types here. */
 function TextField({ label, example }: { readonly label: string; readonly example: string }) {
   const { guide } = usePage().questions;
@@ -122,7 +112,8 @@ function Actions({ content, isSandbox }: ContentProps) {
   const { questions } = usePage();
   const { name, textField, actionLabel, canUndo, isAnswered } = content;
   const mainLabel = useStepBarModel()?.mainLabel;
-  const form = useFocusOnMain();
+  // If the focused choice or link disappears, the main button gets the focus, so Enter continues.
+  const form = useFocusFallback<HTMLFormElement>(focusMainButton);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     void questions.guide.next(questions.guide.mainAction());

@@ -2,9 +2,9 @@ import { useState } from 'react';
 import { UNDONE_OUTCOME } from '../../app/replies/sql-runner.ts';
 import type { SqlOutcome } from '../../app/store/app-store.ts';
 import { useAppState } from '../kit/hooks/page.ts';
+import { LinkButton } from '../screen/link-button.tsx';
 import { SqlForm } from '../screen/sql-form.tsx';
 import styles from './questions.module.css';
-import { LinkButton } from '../screen/link-button.tsx';
 
 const EXAMPLE_SQL = "UPDATE shop.orders SET item = 'tea' WHERE id = 1000";
 

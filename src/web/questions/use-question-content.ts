@@ -1,12 +1,12 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import type { AppServices } from '../../app/app.ts';
 import { isLessonScreen } from '../../app/store/navigation/screen.ts';
+import { isDeepEqual } from '../../graphics/scene/drawing/same-items.ts';
 import { isOperationsScreen } from '../../lessons/questions/names.ts';
 import type { Question } from '../../lessons/questions/question.ts';
 import { usePage } from '../kit/hooks/page.ts';
-import { shownStep } from './steps/shown-step.ts';
-import { isDeepEqual } from '../../graphics/scene/drawing/same-items.ts';
 import { followPlayback } from '../screen/follow-playback.ts';
+import { shownStep } from './steps/shown-step.ts';
 
 type Services = Pick<AppServices, 'player' | 'questions' | 'store'>;
 

@@ -1,3 +1,4 @@
+import { pointIn } from '../../graphics/host/message-clicks.ts';
 import { wheelScrollsPage } from '../../graphics/host/page-scroll.ts';
 import type { Point } from '../../graphics/scene/drawing/display-list.ts';
 
@@ -53,14 +54,6 @@ export function createWheelStepper(): (event: WheelInput) => 1 | 0 | -1 {
 /** Shared by all screens, because zooming replaces the first screen in the middle of a gesture. */
 const stepFor = createWheelStepper();
 
-function toLocalPoint(
-  stage: HTMLElement,
-  { clientX, clientY }: { clientX: number; clientY: number },
-): Point {
-  const { left, top } = stage.getBoundingClientRect();
-  return { x: clientX - left, y: clientY - top };
-}
-
 const touchDistance = ([a, b]: readonly Touch[]): number =>
   a && b ? Math.hypot(a.clientX - b.clientX, a.clientY - b.clientY) : 0;
 
@@ -78,7 +71,7 @@ export function listenForZoom(stage: HTMLElement, onZoom: ZoomHandler): () => vo
     if (isOverText(event) || wheelScrollsPage(event)) return;
     event.preventDefault();
     const direction = stepFor(event);
-    if (direction !== 0) onZoom(direction, toLocalPoint(stage, event));
+    if (direction !== 0) onZoom(direction, pointIn(stage, event));
   });
   let startDistance = 0;
   let isPinching = false;
@@ -100,7 +93,7 @@ export function listenForZoom(stage: HTMLElement, onZoom: ZoomHandler): () => vo
     const scale = touchDistance(touches) / startDistance;
     if (scale < PINCH_STEP_RATIO && scale > 1 / PINCH_STEP_RATIO) return;
     startDistance = 0;
-    const [a, b] = touches.map((touch) => toLocalPoint(stage, touch));
+    const [a, b] = touches.map((touch) => pointIn(stage, touch));
     onZoom(scale > 1 ? 1 : -1, a && b ? { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 } : null);
   });
   // A double click on a control or on text keeps its normal behavior. Its first click decides,
@@ -111,7 +104,7 @@ export function listenForZoom(stage: HTMLElement, onZoom: ZoomHandler): () => vo
       isOnControl = target instanceof Element && !!target.closest('button, a, input, section');
   });
   on('dblclick', (event) => {
-    if (!isOnControl) onZoom(event.shiftKey ? -1 : 1, toLocalPoint(stage, event));
+    if (!isOnControl) onZoom(event.shiftKey ? -1 : 1, pointIn(stage, event));
   });
   return () => abort.abort();
 }

@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import type { UserSettings } from '../../app/store/storage.ts';
+import { browserUrl } from '../../app/url/browser-url.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import type { TraceViewerId } from '../../scenario/tools/tools.ts';
 import { usePage, useRunSummary } from '../kit/hooks/page.ts';
@@ -92,21 +93,25 @@ export function ShareDataTab() {
           title="This run"
           description="The scenario, seed and actions. Drop the file on this page to open it."
         >
-          <ExportButton
-            name="Save this run as a file"
-            label="Save"
+          <button
+            type="button"
+            aria-label="Save this run as a file"
             onClick={() => downloadRunFile(page)}
-          />
+          >
+            Save
+          </button>
         </ExportRow>
         {tables.map(([title, description, build]) => (
           <ExportRow key={title} title={title} description={description}>
             {FORMATS.map((format) => (
-              <ExportButton
+              <button
+                type="button"
                 key={format[0]}
-                name={`${title} as ${format[0]}`}
-                label={format[0]}
+                aria-label={`${title} as ${format[0]}`}
                 onClick={() => save(title, build, format)}
-              />
+              >
+                {format[0]}
+              </button>
             ))}
           </ExportRow>
         ))}
@@ -136,18 +141,6 @@ const ExportRow = ({ title, description, children }: ExportRowProps) => (
   </div>
 );
 
-interface ExportButtonProps {
-  readonly name: string;
-  readonly label: string;
-  onClick(): void;
-}
-
-const ExportButton = ({ name, label, onClick }: ExportButtonProps) => (
-  <button type="button" aria-label={name} onClick={onClick}>
-    {label}
-  </button>
-);
-
 /** Exports the followed transaction, or the current time range, as a Mermaid sequence diagram. */
 function SequenceDiagramExport() {
   const { player, links, store } = usePage();
@@ -162,20 +155,20 @@ function SequenceDiagramExport() {
     toast(`Sequence diagram saved. ${description}`);
   };
   const copy = async (): Promise<void> => {
-    try {
-      await navigator.clipboard.writeText(text);
-      toast(`Sequence diagram copied. ${description}`);
-    } catch {
-      toast('The diagram could not be copied.', { tone: 'problem', details: [text] });
-    }
+    if (await browserUrl.copyToClipboard(text)) toast(`Sequence diagram copied. ${description}`);
+    else toast('The diagram could not be copied.', { tone: 'problem', details: [text] });
   };
   return (
     <ExportRow
       title="Sequence diagram"
       description={`The messages between nodes, in Mermaid syntax. ${description}`}
     >
-      <ExportButton name="Copy sequence diagram" label="Copy" onClick={() => void copy()} />
-      <ExportButton name="Sequence diagram for Mermaid" label="Mermaid" onClick={save} />
+      <button type="button" aria-label="Copy sequence diagram" onClick={() => void copy()}>
+        Copy
+      </button>
+      <button type="button" aria-label="Sequence diagram for Mermaid" onClick={save}>
+        Mermaid
+      </button>
     </ExportRow>
   );
 }
@@ -198,8 +191,12 @@ function TraceExport() {
       title="Trace"
       description="Each node’s events and messages, to open in Perfetto (ui.perfetto.dev) or ShiViz (bestchai.bitbucket.io/shiviz)."
     >
-      <ExportButton name="Trace for Perfetto" label="Perfetto" onClick={() => save('perfetto')} />
-      <ExportButton name="Log for ShiViz" label="ShiViz" onClick={() => save('shiviz')} />
+      <button type="button" aria-label="Trace for Perfetto" onClick={() => save('perfetto')}>
+        Perfetto
+      </button>
+      <button type="button" aria-label="Log for ShiViz" onClick={() => save('shiviz')}>
+        ShiViz
+      </button>
     </ExportRow>
   );
 }

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { VIEW_TABS } from '../../app/store/views.ts';
 import { composeTheme, isDarkTheme, type Theme } from '../../graphics/scene/theme/palettes.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
@@ -201,29 +201,10 @@ function AllViewsExport({
 
 /** Previews the exported image, including its caption, simulated time, legend and link. */
 function PicturePreview({ picture }: { readonly picture: ExportedPicture }) {
-  const [source, setSource] = useState<string | null>(null);
-  // `picture` is a new object on every render, so use its SVG text to detect changes.
-  const svgText = picture.svg();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `svgText` compares `picture` by content.
-  useEffect(() => {
-    // Use a data URL, because an object URL could be revoked while the browser is still loading it.
-    const reader = new FileReader();
-    reader.onload = () => setSource(String(reader.result));
-    let isCanceled = false;
-    picture.png(1).then(
-      (blob) => {
-        if (!isCanceled) reader.readAsDataURL(blob);
-      },
-      () => setSource(null),
-    );
-    return () => {
-      isCanceled = true;
-      reader.abort();
-    };
-  }, [svgText]);
+  const source = `data:image/svg+xml,${encodeURIComponent(picture.svg())}`;
   return (
     <div className={styles['preview']}>
-      {source ? <img src={source} alt={picture.title} /> : null}
+      <img src={source} alt={picture.title} />
     </div>
   );
 }

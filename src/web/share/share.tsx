@@ -128,7 +128,7 @@ export function ShareDialog() {
           className={styles['note']}
         >{`${missing.title} is not available for this screen.`}</p>
       ) : null}
-      {tourToCopy ? <CopyQuestion tour={tourToCopy} actionsClassName={styles['actions']} /> : null}
+      {tourToCopy ? <CopyQuestion tour={tourToCopy} /> : null}
       {tabs
         .filter(({ id }) => visited.has(id) && !tourToCopy)
         .map(({ id, Panel }) => (

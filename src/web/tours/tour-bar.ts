@@ -4,16 +4,11 @@
  */
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import type { TourPlayer, TourState } from '../../app/tours/tour-player.ts';
-import {
-  createButton,
-  createElement,
-  createIcon,
-  type DomIconName,
-  setText,
-} from '../../graphics/host/dom.ts';
+import { createButton, createElement, createIcon, setText } from '../../graphics/host/dom.ts';
 import { watchPrinting } from '../../graphics/host/printing.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
-import shared from '../frame/button.module.css';
+import { buttonClass } from '../frame/button-class.ts';
+import { bindPlayButton, eventTimeline } from '../frame/playback-controls.ts';
 import styles from './tour-bar.module.css';
 
 /** A longer caption is set in smaller type, so that it covers about the same area. */
@@ -21,14 +16,6 @@ const SHORT_CAPTION_LENGTH = 110;
 const MIN_CAPTION_SCALE = 0.55;
 /** With more moments than this, their marks would be too close to tell apart. */
 const MAX_MARKS = 12;
-
-const buttonClass = (...kinds: readonly string[]): string =>
-  ['button', ...kinds].map((kind) => shared[kind]).join(' ');
-
-function createRoundButton(label: string, icon: DomIconName, onClick: () => void) {
-  const button = createButton(buttonClass('line', 'round', 'back'), onClick, createIcon(icon));
-  return Object.assign(button, { ariaLabel: label, title: label });
-}
 
 /** Creates a quiet button for `TourBarHost.links`. */
 export const createTourLink = (label: string, onClick: () => void): HTMLButtonElement =>
@@ -61,9 +48,10 @@ export class TourBar {
   readonly #marks = createElement('div', styles['marks']);
   readonly #clock = createElement('bdi', styles['clock']);
   readonly #announcement = createElement('p', 'visually-hidden');
-  readonly #previous = createRoundButton('Previous moment', 'back', () => this.#step(-1));
+  readonly #previous = createButton(buttonClass('line'), () => this.#step(-1), createIcon('back'));
   readonly #next = createButton(buttonClass('filled'), () => this.#step(1));
-  readonly #play = createButton(buttonClass('line', 'round'), () => this.#togglePlayback());
+  readonly #play = createElement('button', buttonClass('line'));
+  readonly #renderPlayButton: () => void;
   readonly #explore = createButton(buttonClass('line'), () => this.#toggleExploring());
   /** True once the reader has asked for the small player's own controls. */
   #wantsControls = false;
@@ -72,6 +60,8 @@ export class TourBar {
 
   constructor(host: TourBarHost) {
     this.#host = host;
+    this.#renderPlayButton = bindPlayButton(this.#play, host.player, eventTimeline(host.player));
+    Object.assign(this.#previous, { ariaLabel: 'Previous moment', title: 'Previous moment' });
     Object.assign(this.root, { id: 'tour', ariaLabel: 'Tour', tabIndex: -1 });
     // `dir` also isolates the author's text, so that it cannot reorder the words around it.
     Object.assign(this.#caption, { dir: 'auto', tabIndex: 0 });
@@ -98,12 +88,6 @@ export class TourBar {
 
   #step(direction: 1 | -1): void {
     if (!this.#host.stepLesson?.(direction)) this.#host.tours.step(direction);
-  }
-
-  #togglePlayback(): void {
-    const { player } = this.#host;
-    if (player.isPlaying()) player.pause();
-    else player.play();
   }
 
   #hasLeft = (): boolean =>
@@ -200,11 +184,7 @@ export class TourBar {
 
   #renderPlayback(): void {
     const { player } = this.#host;
-    const label = player.isPlaying() ? 'Pause' : 'Play';
     setText(this.#clock, formatClockTime(Math.floor(player.shownUs())));
-    if (this.#play.dataset['label'] === label) return;
-    this.#play.dataset['label'] = label;
-    this.#play.ariaLabel = label;
-    this.#play.replaceChildren(createIcon(player.isPlaying() ? 'pause' : 'play'));
+    this.#renderPlayButton();
   }
 }

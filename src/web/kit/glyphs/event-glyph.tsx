@@ -21,8 +21,8 @@ import {
   Wrench,
 } from 'lucide-react';
 import { memo } from 'react';
-import { GLYPHS, GLYPH_STROKE_PX, type Glyph } from './glyphs.ts';
 import type { ColorName } from '../../../graphics/scene/theme/tokens.ts';
+import { GLYPH_STROKE_PX, GLYPHS, type Glyph } from './glyphs.ts';
 
 const ICONS: Readonly<Record<string, readonly [icon: LucideIcon, color: ColorName]>> = {
   sql: [SquareTerminal, 'muted'],

@@ -4,7 +4,7 @@ import type { LegendEntry } from '../../../graphics/scene/drawing/legend.ts';
 import { FLEET_LEGEND } from '../../../graphics/scene/fleet/legend.ts';
 import { LOG_LEGEND } from '../../../graphics/scene/log/legend.ts';
 import { SPACETIME_LEGEND } from '../../../graphics/scene/spacetime/legend.ts';
-import { GLYPHS, GLYPH_PX, GLYPH_STROKE_PX, type Glyph } from './glyphs.ts';
+import { GLYPH_PX, GLYPH_STROKE_PX, GLYPHS, type Glyph } from './glyphs.ts';
 
 const message = (glyph: keyof typeof GLYPHS, name: string, description: string): LegendEntry => ({
   name,

@@ -6,6 +6,8 @@
  * `ExportedTable`, serialized by `table-formats.ts`), sequence diagrams, trace files and the
  * standalone web page. `download.ts` saves them as files.
  */
+
+import type { ViewTab } from '../../../app/store/views.ts';
 import { createTextMeasurer } from '../../../graphics/render/measure.ts';
 import { renderPng } from '../../../graphics/render/png.ts';
 import { renderFigureSvg } from '../../../graphics/render/svg-painter.ts';
@@ -14,14 +16,13 @@ import {
   type LegendRow,
 } from '../../../graphics/scene/drawing/export-figure.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
-import type { PageServices } from '../../kit/hooks/page.ts';
-import { currentExportCaption } from './export-caption.ts';
 import {
-  LESSON_LEGEND,
   LEGEND_ENTRIES_BY_VIEW,
   LEGEND_NOTES_BY_VIEW,
+  LESSON_LEGEND,
 } from '../../kit/glyphs/legend-rows.ts';
-import type { ViewTab } from '../../../app/store/views.ts';
+import type { PageServices } from '../../kit/hooks/page.ts';
+import { currentExportCaption } from './export-caption.ts';
 
 interface PictureExportOptions {
   readonly theme: Theme;

@@ -54,12 +54,6 @@ export class VideoExporter {
   readonly progress = this.#progress.getState;
   readonly subscribe = this.#progress.subscribe;
 
-  get #canvas(): HTMLCanvasElement {
-    const canvas = this.previewElement.querySelector('canvas');
-    if (!canvas) throw new Error('The video canvas is missing.');
-    return canvas;
-  }
-
   #createRenderer(player: OffscreenPlayer, spec: VideoSpec): VideoRenderer {
     const { width, height, scale } = spec.size;
     this.previewElement.style.setProperty('--ratio', String(width / height));
@@ -120,7 +114,7 @@ export class VideoExporter {
     return this.withPlayer(run, async (offscreen) => {
       this.#cancelExport = () => offscreen.player.pause();
       const renderer = this.#createRenderer(offscreen, spec);
-      const recording = await startRecording(this.#canvas, format, metadata, signal);
+      const recording = await startRecording(this.#surface.canvas, format, metadata, signal);
       try {
         await this.#encodeFrames(renderer, recording, videoFrameCount(spec));
         return await recording.finish();

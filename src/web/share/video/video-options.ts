@@ -13,11 +13,11 @@ const MAX_VIDEO_DURATION_S = 120;
  * The available output sizes. A larger `scale` increases the resolution without showing more
  * content.
  */
-export const VIDEO_SIZES: readonly (VideoSize & { readonly name: string })[] = [
-  { name: 'Wide', width: 1280, height: 720, scale: 1 },
-  { name: 'Wide', width: 1280, height: 720, scale: 1.5 },
-  { name: 'Square', width: 720, height: 720, scale: 1.5 },
-  { name: 'Upright', width: 432, height: 768, scale: 2.5 },
+export const VIDEO_SIZES: readonly VideoSize[] = [
+  { width: 1280, height: 720, scale: 1 },
+  { width: 1280, height: 720, scale: 1.5 },
+  { width: 720, height: 720, scale: 1.5 },
+  { width: 432, height: 768, scale: 2.5 },
 ];
 
 export const outputPixelSize = ({ width, height, scale }: VideoSize) => ({

@@ -1,9 +1,9 @@
 import { ShieldAlert } from 'lucide-react';
 import { useState } from 'react';
 import { formatCount } from '../../../text/format.ts';
+import { Button } from '../../kit/button.tsx';
 import { useRunSummary } from '../../kit/hooks/page.ts';
 import { ViolationsCard } from './violations-card.tsx';
-import { Button } from '../../kit/button.tsx';
 
 /**
  * Shows a badge and a card for the invariants that this run has violated. Renders nothing if there

@@ -1,6 +1,6 @@
 /**
  * The workbench is a CSS grid of five regions: header, stage (the main view), caption, side panel
- * and playback bar. `LayoutMode` selects their arrangement.
+ * and playback bar. `useLayoutMode` selects their arrangement.
  */
 import type { ReactNode } from 'react';
 import { useAppState } from '../../kit/hooks/page.ts';

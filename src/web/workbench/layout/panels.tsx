@@ -7,8 +7,8 @@ import { TabList, tabPanelProps } from '../../kit/tabs.tsx';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import { useOpenPanel } from '../hooks/use-panel.ts';
 import { Inspector } from '../inspector/inspector.tsx';
-import { PanelSplitter } from './panel-splitter.tsx';
 import styles from './panels.module.css';
+import { PanelSplitter } from './splitter.tsx';
 
 const EventsPanel = lazyComponent(async () => (await import('../events/events.tsx')).EventsPanel);
 const SqlConsole = lazyComponent(

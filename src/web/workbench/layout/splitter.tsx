@@ -1,28 +1,23 @@
 import type { KeyboardEvent, PointerEvent } from 'react';
+import { PANEL_PERCENT_RANGE } from '../../../app/store/storage.ts';
+import { useAppState, useCommand, usePage } from '../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../kit/modifiers.ts';
 import styles from './splitter.module.css';
-
-interface SplitterProps {
-  readonly label: string;
-  /** The ID of the panel that this splitter resizes. */
-  readonly controls: string;
-  /** The panel's width as a percentage of the window. */
-  readonly value: number;
-  readonly min: number;
-  readonly max: number;
-  onResize(value: number): void;
-  onToggle(): void;
-}
 
 const KEY_STEP_PERCENT = 2;
 
 /**
- * Resizes a right-hand panel by dragging or with the arrow keys. Enter or a double click closes the
+ * Resizes the side panel by dragging or with the arrow keys. Enter or a double click closes the
  * panel.
  */
-export function Splitter(props: SplitterProps) {
-  const { value, min, max, onResize, onToggle } = props;
-  const resize = (to: number): void => onResize(Math.min(max, Math.max(min, to)));
+export function PanelSplitter() {
+  const { store } = usePage();
+  // Close the panel through its command, so that the shortcut reopens the same panel.
+  const close = useCommand('panel');
+  const value = useAppState((state) => state.settings.panel.size);
+  const { min, max } = PANEL_PERCENT_RANGE;
+  const resize = (to: number): void =>
+    store.getState().setPanelSize(Math.min(max, Math.max(min, to)));
 
   const steps: Readonly<Record<string, number>> = {
     ArrowRight: value - KEY_STEP_PERCENT,
@@ -34,7 +29,7 @@ export function Splitter(props: SplitterProps) {
   const onKeyDown = (event: KeyboardEvent): void => {
     if (hasBrowserModifier(event)) return;
     const next = steps[event.key];
-    if (event.key === 'Enter') onToggle();
+    if (event.key === 'Enter') void close.run();
     else if (next !== undefined) resize(next);
     else return;
     event.preventDefault();
@@ -52,8 +47,8 @@ export function Splitter(props: SplitterProps) {
     <div
       role="separator"
       tabIndex={0}
-      aria-label={props.label}
-      aria-controls={props.controls}
+      aria-label="Panel width"
+      aria-controls="panel"
       aria-orientation="vertical"
       aria-valuenow={Math.round(value)}
       aria-valuemin={min}
@@ -62,7 +57,7 @@ export function Splitter(props: SplitterProps) {
       onKeyDown={onKeyDown}
       onPointerDown={onPointerDown}
       onPointerMove={onPointerMove}
-      onDoubleClick={onToggle}
+      onDoubleClick={() => void close.run()}
     />
   );
 }

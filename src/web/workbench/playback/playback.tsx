@@ -20,7 +20,6 @@ import {
   usePage,
   useRunSummary,
 } from '../../kit/hooks/page.ts';
-import { SimulatedBadge } from '../../kit/simulated-badge.tsx';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import styles from './playback.module.css';
 import { SpeedMenu } from './speed-menu.tsx';
@@ -99,7 +98,7 @@ function ClockButton() {
         <button data-printed type="button" className={styles['clock']} aria-label="Time tools">
           <span>
             <ClockDigits />
-            <SimulatedBadge />
+            <small>simulated</small>
           </span>
           <ChevronDown className="icon" aria-hidden="true" />
         </button>

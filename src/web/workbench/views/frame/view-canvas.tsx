@@ -15,6 +15,7 @@ import {
   useRef,
   useState,
 } from 'react';
+import { pointIn } from '../../../../graphics/host/message-clicks.ts';
 import type { ZoomStep } from '../../../../graphics/render/zoom-gestures.ts';
 import {
   type HitTarget,
@@ -80,13 +81,9 @@ export function ViewCanvas<P extends Picture>(props: ViewCanvasProps<P>) {
     store.getState().setHover(hitTarget?.entity ?? null);
   };
   usePointerDownOutside(frame, hovered && (() => hover(null)));
-  const hitTest = ({
-    currentTarget,
-    clientX,
-    clientY,
-  }: PointerEvent<HTMLElement>): HitTarget | null => {
-    const { left, top } = currentTarget.getBoundingClientRect();
-    return hosted.picture && hitTargetAt(hosted.picture, clientX - left, clientY - top);
+  const hitTest = (event: PointerEvent<HTMLElement>): HitTarget | null => {
+    const { x, y } = pointIn(event.currentTarget, event.nativeEvent);
+    return hosted.picture && hitTargetAt(hosted.picture, x, y);
   };
   const onKey = (event: KeyboardEvent): void => {
     if (hasBrowserModifier(event)) return;

@@ -11,7 +11,7 @@ export function createRenderErrorAlert(onRetry: () => void): HTMLElement {
       undefined,
       'This frame could not be drawn because of a bug in Redoscope. The simulation is not affected.',
     ),
-    createButton(undefined, onRetry, 'Try again'),
+    createButton('link', onRetry, 'Try again'),
   );
   notice.role = 'alert';
   return notice;

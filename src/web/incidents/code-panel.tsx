@@ -83,6 +83,7 @@ export function CodePanel({ samples, onExpand }: CodePanelProps) {
           onClick={() => onExpand(sample)}
         />
         <a
+          className="button"
           href={source}
           target="_blank"
           rel="noopener noreferrer"

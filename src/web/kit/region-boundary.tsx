@@ -1,6 +1,6 @@
 import { RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { ErrorBoundary } from 'react-error-boundary';
+import { ErrorBoundary, type FallbackProps } from 'react-error-boundary';
 import { Button } from './button.tsx';
 import { useAppState, useCommand, usePage } from './hooks/page.ts';
 import styles from './region-boundary.module.css';
@@ -11,57 +11,39 @@ interface RegionErrorBoundaryProps {
 }
 
 /** Contains a render error to one region, so that the rest of the page keeps working. */
-export function RegionErrorBoundary({ name, children }: RegionErrorBoundaryProps) {
-  const { player } = usePage();
-  const hasUpdate = useAppState((state) => state.updateAvailable);
-  return (
-    <ErrorBoundary
-      fallbackRender={({ error, resetErrorBoundary }) =>
-        hasUpdate ? (
-          <UpdateRequiredCard name={name} />
-        ) : (
-          <div className={styles['card']} role="alert">
-            <p className={styles['title']}>
-              {name} could not be displayed. This is a bug in Redoscope.
-            </p>
-            <p className={styles['reason']}>
-              {error instanceof Error ? error.message : String(error)}
-            </p>
-            <div className="button-row">
-              <Button icon={RotateCcw} onClick={resetErrorBoundary}>
-                Try again
-              </Button>
-              <Button
-                onClick={() => {
-                  player.step('event', -1);
-                  resetErrorBoundary();
-                }}
-              >
-                Step back
-              </Button>
-            </div>
-          </div>
-        )
-      }
-    >
-      {children}
-    </ErrorBoundary>
-  );
-}
+export const RegionErrorBoundary = ({ name, children }: RegionErrorBoundaryProps) => (
+  <ErrorBoundary fallbackRender={(props) => <ErrorCard name={name} {...props} />}>
+    {children}
+  </ErrorBoundary>
+);
 
-/**
- * Asks the user to reload, because a newer build has replaced the code that this region needs to
- * load.
- */
-function UpdateRequiredCard({ name }: Pick<RegionErrorBoundaryProps, 'name'>) {
+function ErrorCard({ name, error, resetErrorBoundary }: FallbackProps & { readonly name: string }) {
+  const { player } = usePage();
   const reload = useCommand('reload');
-  return (
-    <div className={styles['card']} role="alert">
-      <p className={styles['title']}>{name} needs the latest version of Redoscope.</p>
-      <div className="button-row">
+  // A newer build has replaced the code that the region needs to load.
+  const hasUpdate = useAppState((state) => state.updateAvailable);
+  const stepBack = (): void => {
+    player.step('event', -1);
+    resetErrorBoundary();
+  };
+  if (hasUpdate)
+    return (
+      <div className={styles['card']} role="alert">
+        <b>{name} needs the latest version of Redoscope.</b>
         <Button icon={RotateCcw} onClick={() => void reload.run()}>
           Reload and resume here
         </Button>
+      </div>
+    );
+  return (
+    <div className={styles['card']} role="alert">
+      <b>{name} could not be displayed. This is a bug in Redoscope.</b>
+      <code>{error instanceof Error ? error.message : String(error)}</code>
+      <div className="button-row">
+        <Button icon={RotateCcw} onClick={resetErrorBoundary}>
+          Try again
+        </Button>
+        <Button onClick={stepBack}>Step back</Button>
       </div>
     </div>
   );

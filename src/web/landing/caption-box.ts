@@ -7,7 +7,6 @@ import {
 } from '../../graphics/host/dom.ts';
 import { markGlossaryTerms } from '../../graphics/host/terms.ts';
 import type { CaptionTerm } from '../../text/terms.ts';
-import buttonStyles from '../frame/button.module.css';
 import styles from '../frame/caption.module.css';
 import { guardDoubleClicks } from '../frame/double-click.ts';
 import type { Caption } from './landing-caption.ts';
@@ -24,9 +23,7 @@ export class CaptionBox {
   readonly #headline = createElement('h2', styles['headline']);
   readonly #detail = createElement('span', undefined);
   readonly #prompt = createElement('span', undefined);
-  readonly #buttons = [0, 1].map((k) =>
-    createButton(buttonStyles['link'], () => this.#links[k]?.[1]()),
-  );
+  readonly #buttons = [0, 1].map((k) => createButton('link', () => this.#links[k]?.[1]()));
   #links: readonly CaptionLink[] = [];
   #renderedKey = '';
 

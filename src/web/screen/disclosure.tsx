@@ -1,5 +1,4 @@
 import type { FocusEvent, KeyboardEvent, ReactNode } from 'react';
-import buttonStyles from '../frame/button.module.css';
 
 function closeOnBlur({ currentTarget, relatedTarget }: FocusEvent<HTMLDetailsElement>): void {
   // A term's definition is a dialog outside this element.
@@ -23,7 +22,7 @@ interface DisclosureProps {
 /** A link that opens a card. The card covers the screen, so it closes when the focus moves on. */
 export const Disclosure = ({ label, className, children }: DisclosureProps) => (
   <details className={className} onBlur={closeOnBlur} onKeyDown={closeOnEscape}>
-    <summary className={buttonStyles['link']}>{label}</summary>
+    <summary className="link">{label}</summary>
     {children}
   </details>
 );

@@ -1,7 +1,6 @@
 import type { ComponentProps } from 'react';
-import styles from '../frame/button.module.css';
 
 /** A button that looks like a link. */
 export const LinkButton = (props: ComponentProps<'button'>) => (
-  <button type="button" className={styles['link']} {...props} />
+  <button type="button" className="link" {...props} />
 );

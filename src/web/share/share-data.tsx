@@ -15,6 +15,7 @@ import { type ExportedTable, toCsv, toJson } from './export/table-formats.ts';
 import { buildTraceFile } from './export/trace-file.ts';
 import { downloadRunFile } from './run-file.ts';
 import styles from './share.module.css';
+import rowStyles from './form-rows.module.css';
 
 type TableBuilder = (
   player: RunPlayer,
@@ -95,6 +96,7 @@ export function ShareDataTab() {
         >
           <button
             type="button"
+            className="button"
             aria-label="Save this run as a file"
             onClick={() => downloadRunFile(page)}
           >
@@ -106,6 +108,7 @@ export function ShareDataTab() {
             {FORMATS.map((format) => (
               <button
                 type="button"
+                className="button"
                 key={format[0]}
                 aria-label={`${title} as ${format[0]}`}
                 onClick={() => save(title, build, format)}
@@ -135,7 +138,7 @@ interface ExportRowProps {
 }
 
 const ExportRow = ({ title, description, children }: ExportRowProps) => (
-  <div title={description}>
+  <div className={rowStyles['row']} title={description}>
     <dt>{title}</dt>
     <dd>{children}</dd>
   </div>
@@ -163,10 +166,20 @@ function SequenceDiagramExport() {
       title="Sequence diagram"
       description={`The messages between nodes, in Mermaid syntax. ${description}`}
     >
-      <button type="button" aria-label="Copy sequence diagram" onClick={() => void copy()}>
+      <button
+        type="button"
+        className="button"
+        aria-label="Copy sequence diagram"
+        onClick={() => void copy()}
+      >
         Copy
       </button>
-      <button type="button" aria-label="Sequence diagram for Mermaid" onClick={save}>
+      <button
+        type="button"
+        className="button"
+        aria-label="Sequence diagram for Mermaid"
+        onClick={save}
+      >
         Mermaid
       </button>
     </ExportRow>
@@ -191,10 +204,20 @@ function TraceExport() {
       title="Trace"
       description="Each node’s events and messages, to open in Perfetto (ui.perfetto.dev) or ShiViz (bestchai.bitbucket.io/shiviz)."
     >
-      <button type="button" aria-label="Trace for Perfetto" onClick={() => save('perfetto')}>
+      <button
+        type="button"
+        className="button"
+        aria-label="Trace for Perfetto"
+        onClick={() => save('perfetto')}
+      >
         Perfetto
       </button>
-      <button type="button" aria-label="Log for ShiViz" onClick={() => save('shiviz')}>
+      <button
+        type="button"
+        className="button"
+        aria-label="Log for ShiViz"
+        onClick={() => save('shiviz')}
+      >
         ShiViz
       </button>
     </ExportRow>

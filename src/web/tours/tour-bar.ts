@@ -10,6 +10,7 @@ import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { buttonClass } from '../frame/button-class.ts';
 import { bindPlayButton, eventTimeline } from '../frame/playback-controls.ts';
 import styles from './tour-bar.module.css';
+import stepStyles from '../frame/step-bar.module.css';
 
 /** A longer caption is set in smaller type, so that it covers about the same area. */
 const SHORT_CAPTION_LENGTH = 110;
@@ -45,7 +46,7 @@ export class TourBar {
   readonly #author = createElement('span', undefined);
   readonly #caption = createElement('blockquote', styles['caption']);
   readonly #count = createElement('span', styles['count']);
-  readonly #marks = createElement('div', styles['marks']);
+  readonly #marks = createElement('ol', `${stepStyles['steps']} ${styles['marks']}`);
   readonly #clock = createElement('bdi', styles['clock']);
   readonly #announcement = createElement('p', 'visually-hidden');
   readonly #previous = createButton(buttonClass('line'), () => this.#step(-1), createIcon('back'));
@@ -172,14 +173,17 @@ export class TourBar {
       const index = first + offset;
       const label = `Moment ${index + 1}`;
       const mark = createButton(undefined, () => this.#host.tours.go(index));
-      if (index === current) mark.ariaCurrent = 'step';
+      const item = createElement('li', undefined, mark);
+      item.dataset['state'] = index <= current ? 'reached' : 'ahead';
+      if (index === current) item.ariaCurrent = mark.ariaCurrent = 'step';
       // The arrow keys move between moments, so one tab stop is enough.
       const tabIndex = index === current ? 0 : -1;
-      return Object.assign(mark, { ariaLabel: label, title: label, tabIndex });
+      Object.assign(mark, { ariaLabel: label, title: label, tabIndex });
+      return item;
     });
     const hadFocus = this.#marks.matches(':focus-within');
     this.#marks.replaceChildren(...marks);
-    if (hadFocus) marks[current - first]?.focus();
+    if (hadFocus) marks[current - first]?.querySelector('button')?.focus();
   }
 
   #renderPlayback(): void {

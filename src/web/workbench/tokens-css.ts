@@ -22,6 +22,11 @@ const declarationsFor = <T>(
 const themedColor = ({ light, dark }: ThemedColor): string =>
   (light === dark ? light : `light-dark(${light}, ${dark})`).toLowerCase();
 
+const CANVAS_ONLY_COLOR = /^--(on-(?!primary|ack)|(page|gossip)-text|destructive)/;
+
+const colorDeclarations = (colors: Readonly<Record<string, ThemedColor>>) =>
+  declarationsFor('', colors, themedColor).filter(([name]) => !CANVAS_ONLY_COLOR.test(name));
+
 const cssRule = (selector: string, declarations: readonly Declaration[]): string =>
   `  ${selector} {\n${declarations.map(([property, value]) => `    ${property}: ${value};\n`).join('')}  }\n`;
 
@@ -29,7 +34,7 @@ const cssRule = (selector: string, declarations: readonly Declaration[]): string
 export function generateTokensCss(): string {
   const declarations: readonly Declaration[] = [
     ['color-scheme', 'light dark'],
-    ...declarationsFor('', colorTokens, themedColor),
+    ...colorDeclarations(colorTokens),
     ...declarationsFor('font-', fontFamilies, (family) => family.replaceAll("'", '"')),
     ...declarationsFor(
       'type-',
@@ -49,7 +54,7 @@ export function generateTokensCss(): string {
       cssRule(':root[data-theme="light"]', [['color-scheme', 'light only']]),
       cssRule(':root[data-theme="dark"]', [['color-scheme', 'dark']]),
       ...Object.entries(paletteOverrides).map(([name, others]) =>
-        cssRule(`:root[data-palette="${name}"]`, declarationsFor('', others, themedColor)),
+        cssRule(`:root[data-palette="${name}"]`, colorDeclarations(others)),
       ),
     ].join('\n'),
     '}\n',

@@ -1,4 +1,4 @@
-import { Check, X } from 'lucide-react';
+import { X } from 'lucide-react';
 import {
   FAILURE_LABELS,
   TRACE_STAGE_TITLES,
@@ -13,6 +13,8 @@ import { IconButton } from '../../kit/button.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
 import { useTransactionHistory } from '../hooks/use-transaction.ts';
 import styles from './followed-transaction-bar.module.css';
+import stepStyles from '../../frame/step-bar.module.css';
+import { classNames } from '../../kit/class-names.ts';
 
 /** Labels short enough for one column. Screen readers and the tooltip use the full title. */
 const SHORT_STAGE_LABELS: Readonly<Record<TraceStageKind, string>> = {
@@ -49,7 +51,7 @@ export function FollowedTransactionBar({ txn }: { readonly txn: TxnId }) {
           transaction {txn}
         </button>
       </p>
-      <ol className={styles['stages']} tabIndex={0}>
+      <ol className={classNames(stepStyles['steps'], styles['stages'])}>
         {stages.map((kind) => (
           <StageButton
             key={kind}
@@ -59,12 +61,8 @@ export function FollowedTransactionBar({ txn }: { readonly txn: TxnId }) {
             startUs={startUs}
           />
         ))}
-        {failure ? (
-          <li className={styles['outcome']} aria-current="step">
-            {FAILURE_LABELS[failure]}
-          </li>
-        ) : null}
       </ol>
+      {failure ? <p className={styles['outcome']}>{FAILURE_LABELS[failure]}</p> : null}
       <IconButton
         label="Stop following"
         icon={X}
@@ -86,23 +84,16 @@ function StageButton({ kind, doneAt, isCurrent, startUs }: StageButtonProps) {
   const title = TRACE_STAGE_TITLES[kind];
   const clock = doneAt ? formatStageTime(doneAt.timeUs, startUs) : isCurrent ? 'now' : '';
   return (
-    <li
-      className={styles['stage']}
-      data-done={doneAt !== null || undefined}
-      aria-current={isCurrent ? 'step' : undefined}
-    >
+    <li data-state={doneAt ? 'reached' : 'ahead'} aria-current={isCurrent ? 'step' : undefined}>
       <button
         type="button"
         title={doneAt ? `${title}. Go to ${formatClockTime(doneAt.timeUs)}` : title}
         aria-disabled={doneAt === null}
         onClick={() => doneAt && player.seek(doneAt)}
       >
-        <i aria-hidden="true">{doneAt ? <Check /> : null}</i>
-        <span className={styles['name']} aria-hidden="true">
-          {SHORT_STAGE_LABELS[kind]}
-        </span>
+        <b aria-hidden="true">{SHORT_STAGE_LABELS[kind]}</b>
         <span className="visually-hidden">{title}</span>
-        <span className={styles['clock']}>{clock}</span>
+        <code>{clock}</code>
       </button>
     </li>
   );

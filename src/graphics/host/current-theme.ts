@@ -9,7 +9,7 @@ import { isPrinting, watchPrinting } from './printing.ts';
 const PREFERS_DARK = matchMedia('(prefers-color-scheme: dark)');
 
 /** True if the system asks for a dark theme, or the browser or an extension forces one. */
-export const prefersDark = (): boolean =>
+const prefersDark = (): boolean =>
   PREFERS_DARK.matches || 'prefersDark' in document.documentElement.dataset;
 
 /**

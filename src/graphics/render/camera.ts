@@ -1,19 +1,13 @@
 import { select } from 'd3-selection';
 import { zoomIdentity } from 'd3-zoom';
 import { attachZoom, detachZoom } from './zoom-gestures.ts';
+import type { Rect } from '../scene/drawing/display-list.ts';
 
 /** Maps scene coordinates to the screen, in CSS pixels: `screen = k · scene + (x, y)`. */
 export interface CameraTransform {
   readonly k: number;
   readonly x: number;
   readonly y: number;
-}
-
-interface Area {
-  readonly x: number;
-  readonly y: number;
-  readonly w: number;
-  readonly h: number;
 }
 
 export interface Camera {
@@ -23,7 +17,7 @@ export interface Camera {
   zoomOut(): void;
   fit(): void;
   /** Centers an area of the scene and zooms in on it, up to the maximum zoom. */
-  zoomTo(area: Area): void;
+  zoomTo(area: Rect): void;
   /** Sets the zoom factor and the scene point in the center, within the camera's limits. */
   moveTo(k: number, x: number, y: number): void;
   destroy(): void;

@@ -13,13 +13,12 @@ import type {
   TrailItem,
 } from '../scene/drawing/display-list.ts';
 import type { SpriteCache } from './sprites.ts';
-import { TRAIL_TAPERS, taperedOutline } from './taper.ts';
+import { numberAt, TRAIL_TAPERS, taperedOutline } from './taper.ts';
 
 /** The 2D context of a regular or offscreen canvas. */
 export type CanvasContext = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
 
 const NO_DASH: number[] = [];
-const numberAt = (list: readonly number[], k: number): number => list[k] ?? 0;
 const pathCache = new Map<string, Path2D>();
 
 function cachedPath(d: string): Path2D {

@@ -14,9 +14,8 @@ import type {
 } from '../scene/drawing/display-list.ts';
 import type { ExportFigure } from '../scene/drawing/export-figure.ts';
 import { escapeXml } from './escape-xml.ts';
-import { TRAIL_TAPERS, taperedOutline } from './taper.ts';
+import { numberAt, TRAIL_TAPERS, taperedOutline } from './taper.ts';
 
-const numberAt = (list: readonly number[], k: number): number => list[k] ?? 0;
 const formatNumber = (value: number): string => String(Math.round(value * 100) / 100);
 
 type Attributes = Readonly<Record<string, string | number | undefined>>;

@@ -1,4 +1,4 @@
-const numberAt = (list: readonly number[], k: number): number => list[k] ?? 0;
+export const numberAt = (list: readonly number[], k: number): number => list[k] ?? 0;
 
 /**
  * Returns the outline of a trail that tapers from `width` at its head to a point. Only the first

@@ -1,18 +1,10 @@
 import type { AppStore } from '../../app/store/app-store.ts';
-import { newestWorker, registerWorker } from './registration.ts';
+import { askWorker, newestWorker, registerWorker } from './registration.ts';
 
 /** Asks the service worker to cache the whole app. Resolves to false if it could not. */
 async function cacheAllFiles(): Promise<boolean> {
   const worker = newestWorker(await registerWorker());
-  if (!worker) return false;
-  return new Promise((resolve) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = ({ data }) => {
-      port1.close();
-      resolve(data === true);
-    };
-    worker.postMessage('cache all', [port2]);
-  });
+  return worker !== null && (await askWorker(worker, 'cache all')) === true;
 }
 
 /** Downloads the files that Save-Data kept out of the offline cache, and reports the outcome. */

@@ -5,7 +5,7 @@
  * `activateUpdateAndReload` activates it.
  */
 import type { AppStore } from '../../app/store/app-store.ts';
-import { currentBuildVersion, registerWorker } from './registration.ts';
+import { askWorker, currentBuildVersion, registerWorker } from './registration.ts';
 
 /**
  * Keeps the store's online flag in sync with the browser. Returns a function that removes the
@@ -38,7 +38,7 @@ export async function registerServiceWorker(store: AppStore): Promise<void> {
       // When online, the page is loaded from the network, so it may already be the build that the
       // waiting worker has cached. That worker must then take over, or an offline reload would bring
       // back the previous build.
-      if ((await requestWorkerVersion(waiting)) === currentBuildVersion())
+      if ((await askWorker(waiting, 'which version')) === currentBuildVersion())
         waiting.postMessage('take over');
       else store.getState().setUpdateAvailable(true);
     };
@@ -70,20 +70,6 @@ export function watchForNewBuild(store: AppStore): () => void {
   addEventListener('vite:preloadError', checkBuild);
   return () => removeEventListener('vite:preloadError', checkBuild);
 }
-
-/**
- * Resolves to the build version that the worker has cached. Never settles if the worker does not
- * reply.
- */
-const requestWorkerVersion = (worker: ServiceWorker): Promise<unknown> =>
-  new Promise((resolve) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = ({ data }) => {
-      port1.close();
-      resolve(data);
-    };
-    worker.postMessage('which version', [port2]);
-  });
 
 /** How long to wait for a service worker to activate before reloading anyway. */
 const ACTIVATION_TIMEOUT_MS = 4_000;

@@ -8,7 +8,7 @@ import { downloadBlob, downloadText, exportFileName } from './export/download.ts
 import styles from './share.module.css';
 import { formatWebVtt } from './video/captions.ts';
 import { bitrateFor, findSupportedVideoFormat, type VideoFormat } from './video/encoding.ts';
-import type { VideoExporter } from './video/video-exporter.ts';
+import type { VideoExporter, VideoExportProgress } from './video/video-exporter.ts';
 import { outputPixelSize } from './video/video-options.ts';
 import { type VideoSpec, videoDurationS } from './video/video-renderer.ts';
 
@@ -89,13 +89,7 @@ export function FirstFramePreview({ page, exporter, spec }: VideoExportProps) {
  * Returns the progress text for screen readers. The text changes only at 25%, 50% and 75%, not on
  * every frame.
  */
-const progressAnnouncement = ({
-  completedCount,
-  totalCount,
-}: {
-  readonly completedCount: number;
-  readonly totalCount: number;
-}): string =>
+const progressAnnouncement = ({ completedCount, totalCount }: VideoExportProgress): string =>
   ['You can close this dialog while you wait.', '25% done.', '50% done.', '75% done.'][
     Math.min(3, Math.floor((4 * completedCount) / totalCount))
   ] ?? '';

@@ -1,7 +1,7 @@
-import { MISCONCEPTIONS_INTRO } from '../../lessons/course/contents.ts';
+import { APPENDIX_TITLES, MISCONCEPTIONS_INTRO } from '../../lessons/course/contents.ts';
 import { glossaryListHtml } from '../reference/glossary-page.ts';
 import { misconceptionListHtml } from '../reference/misconceptions.ts';
-import { appendixSectionHtml } from './section.ts';
+import { sectionHtml } from './section.ts';
 
 /**
  * The anchors of the recap section in earlier releases. They are kept so that old URLs scroll to
@@ -21,7 +21,7 @@ const misconceptionsHtml = (): string =>
  * glossary.
  */
 export const appendixSectionsHtml = (): readonly string[] => [
-  appendixSectionHtml('read', misconceptionsHtml()),
-  appendixSectionHtml('papers', guideLinkHtml()),
-  appendixSectionHtml('glossary', glossaryListHtml()),
+  sectionHtml('read', APPENDIX_TITLES.read, misconceptionsHtml()),
+  sectionHtml('papers', APPENDIX_TITLES.papers, guideLinkHtml()),
+  sectionHtml('glossary', APPENDIX_TITLES.glossary, glossaryListHtml()),
 ];

@@ -13,6 +13,7 @@ import { type FigureRenderContext, figureHtml } from './figure.ts';
 import { proseHtml } from './prose-markup.ts';
 import { type RecordedStep, recordChapter } from './recorder.ts';
 import { drawStep } from './step-figure.ts';
+import { sectionHtml } from './section.ts';
 
 /** Returns the URL that opens a chapter's step in the app. */
 const stepUrl = (chapter: string, step: string): string =>
@@ -21,15 +22,10 @@ const stepUrl = (chapter: string, step: string): string =>
 /** Simulates a chapter and returns its HTML, with numbers and figures taken from the run. */
 export function chapterHtml(chapter: Chapter, context: FigureRenderContext): string {
   const { id, title, question, minutes, steps } = chapter;
-  const recordedSteps = recordChapter(chapter);
-  return `<section class="chapter" id="${id}" aria-labelledby="${id}-title">
-<header>
-<h2 id="${id}-title">${escapeXml(title)}</h2>
-<p class="subtitle">${escapeXml(question)}</p>
-<p class="open"><a href="${stepUrl(id, steps[0].id)}">Run “${escapeXml(title)}” yourself</a> (about ${formatCount(minutes, 'minute')})</p>
-</header>
-${recordedSteps.map((recorded) => stepHtml(chapter, recorded, context)).join('\n')}
-</section>`;
+  const articles = recordChapter(chapter).map((recorded) => stepHtml(chapter, recorded, context));
+  const intro = `<p class="subtitle">${escapeXml(question)}</p>
+<p class="open"><a href="${stepUrl(id, steps[0].id)}">Run “${escapeXml(title)}” yourself</a> (about ${formatCount(minutes, 'minute')})</p>`;
+  return sectionHtml(id, title, articles.join('\n'), intro);
 }
 
 function stepHtml({ id }: Chapter, recorded: RecordedStep, context: FigureRenderContext): string {

@@ -15,6 +15,7 @@ import {
 import { estimateTextWidth } from './font-metrics.ts';
 import { captionHtml } from './prose-markup.ts';
 import { type QuestionScreen, readQuestion } from './read-question.ts';
+import { sectionHtml } from './section.ts';
 
 const VIEWPORT = { ...createQuestionViewport(FIGURE_WIDTH_PX, 460, 'none'), isReadOnly: true };
 
@@ -42,14 +43,9 @@ export async function questionHtml(
     for (const each of text) printed.add(each);
     passages.push(`<div class="passage">${text.join('')}${figure}</div>`);
   }
-  return `<section class="chapter" id="${anchor}" aria-labelledby="${anchor}-title">
-<header>
-<h2 id="${anchor}-title">${title}</h2>
-<p class="open"><a href="./${questionFragment(name)}" aria-label="Run it yourself: ${title}">Run it yourself</a></p>
-</header>
-${passages.join('\n')}
-<p class="prediction"><b>In short:</b> ${escapeXml(row.answer)}</p>
-</section>`;
+  const intro = `<p class="open"><a href="./${questionFragment(name)}" aria-label="Run it yourself: ${title}">Run it yourself</a></p>`;
+  passages.push(`<p class="prediction"><b>In short:</b> ${escapeXml(row.answer)}</p>`);
+  return sectionHtml(anchor, row.question, passages.join('\n'), intro);
 }
 
 function paragraphsHtml(

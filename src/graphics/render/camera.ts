@@ -1,7 +1,7 @@
 import { select } from 'd3-selection';
 import { zoomIdentity } from 'd3-zoom';
-import { attachZoom, detachZoom } from './zoom-gestures.ts';
 import type { Rect } from '../scene/drawing/display-list.ts';
+import { attachZoom, detachZoom } from './zoom-gestures.ts';
 
 /** Maps scene coordinates to the screen, in CSS pixels: `screen = k · scene + (x, y)`. */
 export interface CameraTransform {

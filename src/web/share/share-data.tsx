@@ -13,9 +13,9 @@ import { buildEventsTable } from './export/events-table.ts';
 import { exportSequenceDiagram } from './export/sequence-export.ts';
 import { type ExportedTable, toCsv, toJson } from './export/table-formats.ts';
 import { buildTraceFile } from './export/trace-file.ts';
+import rowStyles from './form-rows.module.css';
 import { downloadRunFile } from './run-file.ts';
 import styles from './share.module.css';
-import rowStyles from './form-rows.module.css';
 
 type TableBuilder = (
   player: RunPlayer,

@@ -9,8 +9,8 @@ import { watchPrinting } from '../../graphics/host/printing.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { buttonClass } from '../frame/button-class.ts';
 import { bindPlayButton, eventTimeline } from '../frame/playback-controls.ts';
-import styles from './tour-bar.module.css';
 import stepStyles from '../frame/step-bar.module.css';
+import styles from './tour-bar.module.css';
 
 /** A longer caption is set in smaller type, so that it covers about the same area. */
 const SHORT_CAPTION_LENGTH = 110;

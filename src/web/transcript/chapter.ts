@@ -12,8 +12,8 @@ import { formatCount } from '../../text/format.ts';
 import { type FigureRenderContext, figureHtml } from './figure.ts';
 import { proseHtml } from './prose-markup.ts';
 import { type RecordedStep, recordChapter } from './recorder.ts';
-import { drawStep } from './step-figure.ts';
 import { sectionHtml } from './section.ts';
+import { drawStep } from './step-figure.ts';
 
 /** Returns the URL that opens a chapter's step in the app. */
 const stepUrl = (chapter: string, step: string): string =>

@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import { currentTheme, watchTheme } from '../../../graphics/host/current-theme.ts';
-import { type Theme } from '../../../graphics/scene/theme/palettes.ts';
+import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 
 function subscribe(onChange: () => void): () => void {
   const controller = new AbortController();

@@ -9,12 +9,12 @@ import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-te
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
 import type { Position } from '../../../sim/engine/time.ts';
+import stepStyles from '../../frame/step-bar.module.css';
 import { IconButton } from '../../kit/button.tsx';
+import { classNames } from '../../kit/class-names.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 import { useTransactionHistory } from '../hooks/use-transaction.ts';
 import styles from './followed-transaction-bar.module.css';
-import stepStyles from '../../frame/step-bar.module.css';
-import { classNames } from '../../kit/class-names.ts';
 
 /** Labels short enough for one column. Screen readers and the tooltip use the full title. */
 const SHORT_STAGE_LABELS: Readonly<Record<TraceStageKind, string>> = {

@@ -1,5 +1,6 @@
+import type { ClusterView } from '../../src/sim/aurora/view/view.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { openPage, openRun } from '../page-api.ts';
+import { openPage, openRun, pressKeys } from '../page-api.ts';
 import { captionRegion, clusterButton } from '../workbench-page.ts';
 
 test.beforeEach(async ({ page }) => {
@@ -108,4 +109,24 @@ test('the picture follows a chosen group, and the folded row leads to Fleet', as
   );
   await clusterButton(page, /^Show all storage nodes of AZ B/).click();
   await expect(page.getByRole('tab', { name: 'Fleet' })).toHaveAttribute('aria-selected', 'true');
+});
+
+test('a click on a message selects its record, or in kill mode drops it', async ({ page }) => {
+  await openRun(page, 'one-group');
+  await page.evaluate(async () => {
+    const api = window.redoscope!;
+    const view = () => api.state() as ClusterView;
+    await api.intervene({ op: 'write', count: 1 });
+    while (!view().flights.some(({ kind }) => kind === 'redo')) await api.step('event', 1);
+    await api.seek(view().timeUs + 100);
+  });
+  await page.locator('#stage [data-kind=record]').last().click();
+  const inspector = page.getByRole('complementary', { name: 'Inspector' });
+  await expect(inspector.getByRole('heading', { name: /LSN \d+/ }).first()).toBeVisible();
+  await pressKeys(page, 'Escape', 'x');
+  await clusterButton(page, /^Drop /)
+    .last()
+    .click();
+  const readLastAct = () => page.evaluate(() => window.redoscope!.run().interventions.at(-1)?.act);
+  await expect.poll(readLastAct).toMatchObject({ op: expect.stringMatching(/^drop/) });
 });

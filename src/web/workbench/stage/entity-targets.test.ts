@@ -48,7 +48,8 @@ describe.each(['one-group', 'quiet', 'many-replicas', 'paper'])('in %s', (preset
   it.each([false, true])('no button that opens overlaps one that kills (touch: %s)', (isTouch) => {
     for (const size of VIEWPORT_SIZES) {
       const targets = targetsOf(drawWorkbench(source, { size }), isTouch);
-      const powers = targets.filter(({ action }) => action);
+      // A zone's button can reach into the zone above, where it lies under any magnifier.
+      const powers = targets.filter(({ action }) => action?.act?.op === 'crash');
       const covered = targets.filter(
         (target) => target.opens && powers.some((power) => overlaps(power, target)),
       );

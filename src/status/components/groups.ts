@@ -23,7 +23,7 @@ type GroupHealth = Pick<GroupView, 'readsOk' | 'writesOk' | 'healthy'>;
  * Scores a group's health, where lower is worse. The read quorum has the most weight, then the
  * write quorum, then the number of healthy segments.
  */
-export const groupHealthScore = ({ readsOk, writesOk, healthy }: GroupHealth): number =>
+const groupHealthScore = ({ readsOk, writesOk, healthy }: GroupHealth): number =>
   (readsOk ? 200 : 0) + (writesOk ? 100 : 0) + healthy;
 
 /**

@@ -108,10 +108,10 @@ interface ActionMenuItemProps {
 /** One action in the menu. A disabled action stays focusable and shows why it is disabled. */
 function ActionMenuItem({ action, onChoose }: ActionMenuItemProps) {
   const { label, keys, disabledReason, description } = action;
+  const hint = disabledReason ?? description;
   return (
     <MenuItem
       keys={keys}
-      title={description}
       aria-disabled={disabledReason !== undefined}
       onSelect={(event) => {
         if (disabledReason) event.preventDefault();
@@ -120,10 +120,7 @@ function ActionMenuItem({ action, onChoose }: ActionMenuItemProps) {
     >
       <span>
         {label}
-        {disabledReason ? <small>{disabledReason}</small> : null}
-        {description && !disabledReason ? (
-          <small className={styles['description']}>{description}</small>
-        ) : null}
+        {hint ? <small>{hint}</small> : null}
       </span>
     </MenuItem>
   );

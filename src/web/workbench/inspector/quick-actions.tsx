@@ -8,12 +8,6 @@ import { ActionButton, BUTTON_KIND_BY_GROUP } from './action-button.tsx';
 import { ActionMenuContent } from './action-menu-content.tsx';
 import styles from './inspector.module.css';
 
-/**
- * The number of label characters that fit in one row of the narrowest panel, without shortcut
- * hints.
- */
-const MAX_ROW_CHARS = 26;
-
 interface QuickActionsProps {
   readonly view: ClusterView;
   readonly selection: EntityRef;
@@ -26,16 +20,8 @@ export function QuickActions({ view, selection }: QuickActionsProps) {
   // Emphasize only one button, preferably a repair. If every button were red, the color would not
   // work as a warning.
   const emphasized = actions.find(({ group }) => group === 'Heal') ?? actions[0];
-  const charCount = ['More', ...actions.map(({ shortLabel, label }) => shortLabel ?? label)].join(
-    '',
-  ).length;
   return (
-    <div
-      className={styles['actions']}
-      role="group"
-      aria-label="Actions"
-      data-rows={charCount > MAX_ROW_CHARS ? 2 : 1}
-    >
+    <div className={styles['actions']} role="group" aria-label="Actions">
       {actions.map((action) => (
         <ActionButton
           key={action.id}

@@ -20,6 +20,17 @@ import { SidePanels } from '../layout/panels.tsx';
 
 const expandVolumeDetails = () => user.click(within(inspector()).getByText('More'));
 
+it.each([
+  ['B2', 'B2'],
+  ['Copy on B1', 'B1'],
+  ['R1', 'R1'],
+])('Look inside leads from %s to the opened machine', async (query, id) => {
+  const { app } = await renderPage();
+  await selectBySearch(query);
+  await click('button', 'Look inside', inspector());
+  expect(app.store.getState().opened).toEqual({ id });
+});
+
 describe('invariants', () => {
   it('hold in an unmodified run', async () => {
     await renderPage({ run: 'busy' });

@@ -137,7 +137,7 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['scenario', 'analysis/history', 'verify', ...model, 'd3-array'],
   },
   'analysis/operations': {
-    imports: ['scenario', 'analysis/history', 'verify', ...model, 'valibot'],
+    imports: ['scenario', 'analysis/history', 'verify', ...model, 'valibot', 'd3-array'],
   },
   'graphics/scene': {
     imports: ['status/components', ...pureD3],

@@ -11,14 +11,10 @@ import { UNDO_PAGES_PER_GROUP, undoPageOf, type VolumeLayout } from './pages/lay
 import { catalogBodyOf, type Page, type UndoEntry, undoBodyOf } from './pages/page.ts';
 import { overflowEntryCount, undoChainPages } from './pages/undo-chain.ts';
 import { type CommitHistory, EMPTY_COMMIT_HISTORY, withActiveTxn } from './reads/commit-history.ts';
-import {
-  type ActiveStatement,
-  type StatementPhase,
-  sessionWith,
-  type Transaction,
-} from './session.ts';
+import { type ActiveStatement, sessionWith, type Transaction } from './session.ts';
 import type { Table } from './statements/table.ts';
 import { acquireRowLock } from './transactions/locks.ts';
+import { replyPhase } from './transactions/outcome.ts';
 import { undoPagesToPurge } from './transactions/undo-space.ts';
 
 /**
@@ -141,11 +137,7 @@ function addRollbackSession(
   return databaseWith(db, { history: withActiveTxn(db.history, txn) });
 }
 
-const ROLLBACK_MESSAGE = 'A transaction that was open during the crash was rolled back.';
-const ROLLBACK_REPLY: StatementPhase = {
-  kind: 'reply',
-  result: { kind: 'done', changed: 0, says: ROLLBACK_MESSAGE },
-};
+const ROLLBACK_REPLY = replyPhase('A transaction that was open during the crash was rolled back.');
 const ROLLBACK_WORK: ActiveStatement = {
   statement: { kind: 'rollback' },
   phase: { kind: 'undo', to: null, endsTransaction: true, nextPhase: ROLLBACK_REPLY },

@@ -14,7 +14,6 @@ import {
   type ActiveStatement,
   type ScanPhase,
   type Session,
-  type StatementPhase,
   sessionWith,
   transactionWith,
 } from './session.ts';
@@ -29,11 +28,12 @@ import { setLockWaitTimeout } from './transactions/lock-wait.ts';
 import { usesInnodbLocking } from './transactions/locks.ts';
 import {
   continueStep,
+  enterPhase,
   miniTransactionStep,
   pageMissStep,
   type StatementStep,
 } from './transactions/mini-transaction.ts';
-import { failStatement, messageResult, READ_ONLY_TXN_ERROR } from './transactions/outcome.ts';
+import { failStatement, READ_ONLY_TXN_ERROR, replyPhase } from './transactions/outcome.ts';
 import { runSavepointStatement } from './transactions/savepoint.ts';
 import { startReadStatement } from './transactions/session-read.ts';
 import { startLockingRead } from './writes/locking-read.ts';
@@ -125,14 +125,6 @@ export function runStartPhase(
 /** Returns the reply text for a statement that sets the isolation level. */
 export const isolationSetMessage = (level: IsolationLevel): string =>
   `Isolation level set to ${printIsolationLevel(level)}, starting with the next transaction.`;
-
-const replyPhase = (message: string): StatementPhase => ({
-  kind: 'reply',
-  result: messageResult(message),
-});
-
-const enterPhase = (db: Database, session: Session, phase: StatementPhase): StatementStep =>
-  continueStep(withSession(db, withPhase(session, phase)));
 
 /** BEGIN, CREATE, ALTER, DROP and TRUNCATE commit an open transaction first. */
 const commitFirst = (db: Database, session: Session): StatementStep =>

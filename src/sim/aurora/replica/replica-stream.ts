@@ -66,7 +66,8 @@ export function onRedoStream(
     next.outOfOrder = [...replica.outOfOrder, message];
     return [next, effects];
   }
-  acceptMessageAndDrain(next, message, atUs, effects);
+  acceptStreamMessage(next, message, atUs, effects);
+  acceptBufferedParts(next, atUs, effects);
   if (next.outOfOrder.length === 0 && replica.outOfOrder.length > 0) effects.push(disarm('gap'));
   applyQueuedRedo(next, atUs, effects);
   scheduleFeedback(next, effects);
@@ -76,20 +77,10 @@ export function onRedoStream(
 
 const armGapTimer = (): Effect => arm('gap', GAP_TIMEOUT_US, signal('STREAM_GAP'));
 
-/** Accepts a stream message, then any buffered messages that directly follow it. */
-function acceptMessageAndDrain(
-  replica: Mutable<Replica>,
-  stream: RedoStreamMessage,
-  atUs: Micros,
-  effects: Effect[],
-): void {
-  acceptStreamMessage(replica, stream, atUs, effects);
-  for (
-    let buffered = nextBufferedPart(replica);
-    buffered !== undefined;
-    buffered = nextBufferedPart(replica)
-  )
-    acceptStreamMessage(replica, buffered, atUs, effects);
+/** Accepts the buffered messages that directly follow the last accepted one. */
+function acceptBufferedParts(replica: Mutable<Replica>, atUs: Micros, effects: Effect[]): void {
+  for (let part = nextBufferedPart(replica); part !== undefined; part = nextBufferedPart(replica))
+    acceptStreamMessage(replica, part, atUs, effects);
 }
 
 /** Schedules a progress report to the writer, unless one is already scheduled. */
@@ -327,12 +318,7 @@ export function replayMissedStream(
   effects: Effect[],
 ): void {
   for (const part of missed) acceptStreamMessage(replica, part, atUs, effects);
-  for (
-    let buffered = nextBufferedPart(replica);
-    buffered !== undefined;
-    buffered = nextBufferedPart(replica)
-  )
-    acceptStreamMessage(replica, buffered, atUs, effects);
+  acceptBufferedParts(replica, atUs, effects);
   replica.outOfOrder = replica.outOfOrder.filter(({ sequence }) => sequence > replica.sequence);
   replica.writerVdl = Math.max(replica.writerVdl, vdl);
   replica.writerVdlAtUs = Math.max(replica.writerVdlAtUs, vdlAtUs);
@@ -395,9 +381,8 @@ export function onAttachResponse(
   next.feedbackArmed = false;
   effects.push(attachedNote(replica, next.cache.size));
   scheduleFeedback(next, effects);
-  const first = nextBufferedPart(next);
-  if (first !== undefined) {
-    acceptMessageAndDrain(next, first, atUs, effects);
+  if (nextBufferedPart(next) !== undefined) {
+    acceptBufferedParts(next, atUs, effects);
     applyQueuedRedo(next, atUs, effects);
   }
   if (next.outOfOrder.length > 0) effects.push(armGapTimer());

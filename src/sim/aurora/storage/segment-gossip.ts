@@ -5,7 +5,6 @@ import { type Signal, signal } from '../../engine/signal.ts';
 import type { DiskDoneMessage, GossipFillMessage, GossipMessage } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
 import { hasMutation } from '../settings/mutations.ts';
-import type { Epochs } from '../volume/epochs.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import { intactVersionAt } from './rebuild-page.ts';
 import { cloneSegment, incrementStepCount, type Segment, STORAGE_STEP } from './segment.ts';
@@ -120,32 +119,12 @@ export function onGossipRequest(
   { message }: Delivery<GossipMessage>,
 ): RuleResult<Segment> {
   const { segment: peer, epochs, scl } = message;
-  if (isSenderOutOfDate(message, segment))
-    return [segment, refuseOutdatedPeer(segment, peer, 'GOSSIP', epochs)];
-  const reason = findStaleEpochReason(segment, epochs);
-  if (reason !== null)
-    return refuseStaleRequest(segment, { from: peer, what: 'GOSSIP', reason, epochs });
+  const refusal = refuseStalePeer(segment, message);
+  if (refusal !== null) return refusal;
   const effects: Effect[] = [...requestMembershipIfNewer(segment, peer, epochs)];
   const next = withPeerScl(adoptEpochAndTruncations(segment, message, effects), peer, scl);
   effects.push(send(peer, buildGossipFill(next, scl)));
   return [next, effects];
-}
-
-/**
- * Sends a peer that missed a recovery the current epochs and truncation ranges, without any
- * records.
- */
-function refuseOutdatedPeer(
-  segment: Segment,
-  peer: SegmentId,
-  what: string,
-  epochs: Epochs,
-): Effect[] {
-  const reason = 'stale-volume-epoch';
-  return [
-    send(peer, buildGossipFill(segment, segment.scl)),
-    staleEpochNote({ segment, from: peer, what, reason, epochs }),
-  ];
 }
 
 /**
@@ -176,11 +155,8 @@ export function onGossipFill(
   { message }: Delivery<GossipFillMessage>,
 ): RuleResult<Segment> {
   const { segment: peer, epochs, scl } = message;
-  if (isSenderOutOfDate(message, segment))
-    return [segment, refuseOutdatedPeer(segment, peer, 'GOSSIP_FILL', epochs)];
-  const reason = findStaleEpochReason(segment, epochs);
-  if (reason !== null)
-    return refuseStaleRequest(segment, { from: peer, what: 'GOSSIP_FILL', reason, epochs });
+  const refusal = refuseStalePeer(segment, message);
+  if (refusal !== null) return refusal;
   const effects: Effect[] = [...requestMembershipIfNewer(segment, peer, epochs)];
   const updated = withPeerScl(adoptEpochAndTruncations(segment, message, effects), peer, scl);
   const next = withPeerFloor(updated, message.folded);
@@ -290,4 +266,21 @@ function withPeerScl(segment: Segment, peer: SegmentId, scl: Lsn): Segment {
   next.allCompleteTo = allCompleteTo;
   next.idleTicks = 0;
   return next;
+}
+
+/**
+ * Refuses a peer with a stale epoch, or returns null. A peer that missed a recovery is sent the
+ * current epochs and truncation ranges, without any records.
+ */
+function refuseStalePeer(
+  segment: Segment,
+  message: GossipMessage | GossipFillMessage,
+): RuleResult<Segment> | null {
+  const { segment: from, type: what, epochs } = message;
+  if (isSenderOutOfDate(message, segment)) {
+    const refused = staleEpochNote({ segment, from, what, reason: 'stale-volume-epoch', epochs });
+    return [segment, [send(from, buildGossipFill(segment, segment.scl)), refused]];
+  }
+  const reason = findStaleEpochReason(segment, epochs);
+  return reason === null ? null : refuseStaleRequest(segment, { from, what, reason, epochs });
 }

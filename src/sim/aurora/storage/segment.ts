@@ -310,10 +310,7 @@ export function cloneSegment(segment: Segment): Mutable<Segment> {
 
 /** Returns the segment with all pages and records removed. Its epochs are kept. */
 export function clearSegment(segment: Segment): Segment {
-  const { id, host, membership, writer, firstPage, pageCacheSize, mutations, maintenance } =
-    segment;
-  const input = { id, host, membership, writer, firstPage, pageCacheSize, mutations, maintenance };
-  return { ...newSegment({ ...input, pages: [], lsn: 0 }), epochs: segment.epochs };
+  return { ...newSegment({ ...segment, pages: [], lsn: 0 }), epochs: segment.epochs };
 }
 
 /**

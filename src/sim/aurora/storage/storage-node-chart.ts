@@ -169,15 +169,12 @@ function clearDeferredChanges(node: StorageNode): RuleResult<StorageNode> {
 }
 
 type NodeStateChange = 'slow' | 'normal speed' | 'isolated' | 'connected';
-const reportState =
-  (state: NodeStateChange) =>
-  (node: StorageNode): RuleResult<StorageNode> => [
+
+const report = <T extends string>(state: NodeStateChange) =>
+  ruleAction<StorageNode, Delivery<Signal<T>>>((node) => [
     node,
     [note({ type: 'node', host: node.id, state })],
-  ];
-
-const reportStateAction = <T extends string>(state: NodeStateChange) =>
-  ruleAction<StorageNode, Delivery<Signal<T>>>(reportState(state));
+  ]);
 
 export type StorageNodeEvent =
   | Delivery<DiskRequest>
@@ -232,15 +229,12 @@ export const storageNodeMachine = setup({
           initial: 'normal',
           states: {
             normal: {
-              on: { SLOW: { target: 'slow', actions: reportStateAction<'SLOW'>('slow') } },
+              on: { SLOW: { target: 'slow', actions: report<'SLOW'>('slow') } },
             },
             slow: {
               on: {
-                NORMAL: { target: 'normal', actions: reportStateAction<'NORMAL'>('normal speed') },
-                RESTORE: {
-                  target: 'normal',
-                  actions: reportStateAction<'RESTORE'>('normal speed'),
-                },
+                NORMAL: { target: 'normal', actions: report<'NORMAL'>('normal speed') },
+                RESTORE: { target: 'normal', actions: report<'RESTORE'>('normal speed') },
               },
             },
           },
@@ -250,19 +244,13 @@ export const storageNodeMachine = setup({
           states: {
             connected: {
               on: {
-                ISOLATE: { target: 'isolated', actions: reportStateAction<'ISOLATE'>('isolated') },
+                ISOLATE: { target: 'isolated', actions: report<'ISOLATE'>('isolated') },
               },
             },
             isolated: {
               on: {
-                CONNECT: {
-                  target: 'connected',
-                  actions: reportStateAction<'CONNECT'>('connected'),
-                },
-                RESTORE: {
-                  target: 'connected',
-                  actions: reportStateAction<'RESTORE'>('connected'),
-                },
+                CONNECT: { target: 'connected', actions: report<'CONNECT'>('connected') },
+                RESTORE: { target: 'connected', actions: report<'RESTORE'>('connected') },
               },
             },
           },

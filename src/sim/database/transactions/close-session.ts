@@ -3,6 +3,7 @@ import type { SessionId } from '../ids.ts';
 import { type ActiveStatement, type StatementPhase, sessionWith } from '../session.ts';
 import { remove } from '../sorted-map.ts';
 import { releaseLocks, wakeSession } from './locks.ts';
+import { replyPhase } from './outcome.ts';
 
 /**
  * Closes a session. If its transaction has made changes, this starts a rollback. The caller must
@@ -16,10 +17,7 @@ export function closeSession(db: Database, id: SessionId): Database {
     const unlocked = releaseLocks(next, id);
     return databaseWith(unlocked, { sessions: remove(unlocked.sessions, id) });
   }
-  const nextPhase: StatementPhase = {
-    kind: 'reply',
-    result: { kind: 'done', changed: 0, says: 'Connection closed.' },
-  };
+  const nextPhase = replyPhase('Connection closed.');
   const phase: StatementPhase = { kind: 'undo', to: null, endsTransaction: true, nextPhase };
   const work: ActiveStatement = {
     statement: { kind: 'rollback' },

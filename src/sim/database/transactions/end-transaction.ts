@@ -16,6 +16,7 @@ import {
 import { releaseLocks, usesInnodbLocking } from './locks.ts';
 import {
   continueStep,
+  enterPhase,
   miniTransactionStep,
   pageMissStep,
   type StatementStep,
@@ -56,7 +57,7 @@ export function runUndo(
   if (txn === null || isSameUndoPointer(txn.last, phase.to) || txn.last === null) {
     return phase.endsTransaction
       ? writeEndMark(db, session, phase.nextPhase, 'rolled-back', getPage)
-      : continueStep(withSession(db, withPhase(session, phase.nextPhase)));
+      : enterPhase(db, session, phase.nextPhase);
   }
   return undoEntry(db, session, phase, txn, txn.last, getPage);
 }
@@ -128,7 +129,7 @@ function writeEndMark(
   const { txn } = session;
   if (txn === null || txn.id === null || txn.home === null) {
     const next = releaseLocks(db, session.id);
-    return continueStep(withSession(next, withPhase(sessionOf(next, session.id), nextPhase)));
+    return enterPhase(next, sessionOf(next, session.id), nextPhase);
   }
   if (getPage(txn.home) === undefined) return pageMissStep(db, pageMiss(txn.home));
   const kind: RecordKind = outcome === 'committed' ? 'commit' : 'clr';

@@ -1,11 +1,11 @@
 import type { Effect } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
-import { type Database, sessionOf, withPhase, withSession } from '../database.ts';
+import { type Database, sessionOf, withSession } from '../database.ts';
 import type { SessionId } from '../ids.ts';
 import { scheduleSessionAfter } from '../schedule-session.ts';
 import { type Session, type SessionWait, sessionWith } from '../session.ts';
 import { wakeSession } from './locks.ts';
-import { continueStep, type StatementStep } from './mini-transaction.ts';
+import { enterPhase, type StatementStep } from './mini-transaction.ts';
 import { failStatement, messageResult } from './outcome.ts';
 
 /** The default of `innodb_lock_wait_timeout` (MySQL Reference Manual). */
@@ -15,7 +15,7 @@ const SECOND_US = 1_000_000;
 export function setLockWaitTimeout(db: Database, session: Session, seconds: number): StatementStep {
   const result = messageResult(`Lock wait timeout set to ${seconds} s for this session.`);
   const updated = sessionWith(session, { lockWaitS: seconds });
-  return continueStep(withSession(db, withPhase(updated, { kind: 'reply', result })));
+  return enterPhase(db, updated, { kind: 'reply', result });
 }
 
 /**

@@ -8,12 +8,12 @@
  * commit record or rolls the changes back, and `outcome.ts` selects the phase that follows a
  * successful or failed statement.
  */
-import { cloneDatabase, type Database, sessionOf } from '../database.ts';
+import { cloneDatabase, type Database, sessionOf, withPhase, withSession } from '../database.ts';
 import type { PageNo, SessionId } from '../ids.ts';
 import type { DraftRecord } from '../pages/delta.ts';
 import { evictToFit, peekPage } from '../pages/page-cache.ts';
 import type { PageMiss } from '../reads/read-view.ts';
-import type { CommitRef, Session, SessionWait } from '../session.ts';
+import type { CommitRef, Session, SessionWait, StatementPhase } from '../session.ts';
 import type { QueryResult } from '../statements/statement.ts';
 import { suspendSession } from './locks.ts';
 
@@ -81,6 +81,9 @@ export type StatementStep =
 
 /** Returns a step that continues the statement without involving the caller. */
 export const continueStep = (db: Database): StatementStep => ({ kind: 'continue', db });
+
+export const enterPhase = (db: Database, session: Session, phase: StatementPhase): StatementStep =>
+  continueStep(withSession(db, withPhase(session, phase)));
 
 /** Returns a step that requests an uncached page. */
 export const pageMissStep = (db: Database, { page }: PageMiss): StatementStep => ({

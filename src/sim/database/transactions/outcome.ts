@@ -5,7 +5,7 @@ import type { Session, StatementPhase } from '../session.ts';
 import type { QueryResult } from '../statements/statement.ts';
 import { waitForEarlierCommits } from './durability-wait.ts';
 import { wakeSession } from './locks.ts';
-import { continueStep, type StatementStep } from './mini-transaction.ts';
+import { continueStep, enterPhase, type StatementStep } from './mini-transaction.ts';
 
 /**
  * Moves a successful statement to its reply phase. In autocommit mode, the transaction commits
@@ -34,7 +34,7 @@ export function finishStatement(
  */
 export function failStatement(db: Database, session: Session, problem: string): StatementStep {
   const fail: StatementPhase = { kind: 'fail', problem };
-  if (session.txn === null) return continueStep(withSession(db, withPhase(session, fail)));
+  if (session.txn === null) return enterPhase(db, session, fail);
   const to = session.txn.explicit ? (session.work?.savepoint ?? null) : null;
   const undo: StatementPhase = {
     kind: 'undo',
@@ -42,7 +42,7 @@ export function failStatement(db: Database, session: Session, problem: string): 
     endsTransaction: !session.txn.explicit,
     nextPhase: fail,
   };
-  return continueStep(withSession(db, withPhase(session, undo)));
+  return enterPhase(db, session, undo);
 }
 
 /**
@@ -73,3 +73,8 @@ export const describeAffectedRows = (count: number, verb: string): string =>
 
 /** Returns a result that has a status message and no changed rows. */
 export const messageResult = (says: string): QueryResult => ({ kind: 'done', changed: 0, says });
+
+export const replyPhase = (message: string): StatementPhase => ({
+  kind: 'reply',
+  result: messageResult(message),
+});

@@ -1,15 +1,10 @@
-import { type Database, sessionOf, withPhase, withSession } from '../database.ts';
+import { type Database, sessionOf } from '../database.ts';
 import { type Session, type StatementPhase, sessionWith, transactionWith } from '../session.ts';
 import type { Statement } from '../statements/statement.ts';
 import { isSameName } from '../statements/table.ts';
 import { releaseLocks, usesInnodbLocking } from './locks.ts';
-import { continueStep, type StatementStep } from './mini-transaction.ts';
-import { failStatement, messageResult } from './outcome.ts';
-
-const replyPhase = (message: string): StatementPhase => ({
-  kind: 'reply',
-  result: messageResult(message),
-});
+import { enterPhase, type StatementStep } from './mini-transaction.ts';
+import { failStatement, replyPhase } from './outcome.ts';
 
 /**
  * Runs SAVEPOINT, ROLLBACK TO or RELEASE SAVEPOINT. Savepoints exist only in memory; ROLLBACK TO
@@ -24,11 +19,10 @@ export function runSavepointStatement(
   }: Extract<Statement, { readonly kind: 'savepoint' | 'rollback-to' | 'release-savepoint' }>,
 ): StatementStep {
   const { txn } = session;
-  const enterPhase = (updated: Session, phase: StatementPhase): StatementStep =>
-    continueStep(withSession(db, withPhase(updated, phase)));
   const followsInnodb = usesInnodbLocking(db, session.id);
   if (!txn && followsInnodb && kind === 'savepoint')
     return enterPhase(
+      db,
       session,
       replyPhase('A savepoint has no effect outside a transaction: run BEGIN first.'),
     );
@@ -41,6 +35,7 @@ export function runSavepointStatement(
     const others = txn.savepoints.filter((each) => each !== found);
     const isAtStart = followsInnodb && !txn.hasRead && !txn.ledger;
     return enterPhase(
+      db,
       withSavepoints([...others, { name, at: txn.last, isAtStart }]),
       replyPhase(`Savepoint ${name} set.`),
     );
@@ -48,6 +43,7 @@ export function runSavepointStatement(
   if (found === undefined) return failStatement(db, session, `Savepoint ${name} does not exist.`);
   if (kind === 'release-savepoint') {
     return enterPhase(
+      db,
       withSavepoints(txn.savepoints.slice(0, at)),
       replyPhase(`Savepoint ${name} released.`),
     );
@@ -65,14 +61,9 @@ export function runSavepointStatement(
       hasRead: false,
       savepoints,
     });
-    return continueStep(
-      withSession(
-        next,
-        withPhase(sessionWith(sessionOf(next, session.id), { txn: restarted }), reply),
-      ),
-    );
+    return enterPhase(next, sessionWith(sessionOf(next, session.id), { txn: restarted }), reply);
   }
   const nextPhase: StatementPhase = found.isAtStart ? { kind: 'start' } : reply;
   const undo: StatementPhase = { kind: 'undo', to: found.at, endsTransaction: false, nextPhase };
-  return enterPhase(withSavepoints(savepoints), undo);
+  return enterPhase(db, withSavepoints(savepoints), undo);
 }

@@ -1,11 +1,5 @@
 import { formatCount, plural } from '../../../text/format.ts';
-import {
-  type Database,
-  ensureTransaction,
-  sessionOf,
-  withPhase,
-  withSession,
-} from '../database.ts';
+import { type Database, ensureTransaction, sessionOf } from '../database.ts';
 import type { Row } from '../ids.ts';
 import { usesMysqlSemantics } from '../mysql-semantics.ts';
 import { MAX_LEAF_ROWS } from '../pages/page.ts';
@@ -20,6 +14,7 @@ import { waitForCommitOf } from '../transactions/durability-wait.ts';
 import { acquireRowLock, usesInnodbLocking } from '../transactions/locks.ts';
 import {
   continueStep,
+  enterPhase,
   pageMissStep,
   type StatementStep,
 } from '../transactions/mini-transaction.ts';
@@ -135,9 +130,7 @@ function onDuplicateKey(
   const { table, onDuplicate: setters } = phase;
   const newValues = phase.rows[phase.next] ?? [];
   if (setters === 'ignore') {
-    return continueStep(
-      withSession(db, withPhase(session, advanceToNextRow(phase, phase.skipped + 1))),
-    );
+    return enterPhase(db, session, advanceToNextRow(phase, phase.skipped + 1));
   }
   if (setters === 'replace')
     return writeInsertedRow(db, session, phase, path, row, newValues, getPage);
@@ -163,7 +156,7 @@ function onDuplicateKey(
   if (values.value === null) {
     const next = acquireRowLock(db, session, table, row.key);
     const nextPhase = advanceToNextRow(phase, phase.skipped + 1);
-    return continueStep(withSession(next, withPhase(sessionOf(next, session.id), nextPhase)));
+    return enterPhase(next, sessionOf(next, session.id), nextPhase);
   }
   const counted = mysqlSemantics ? { ...phase, updated: phase.updated + 1 } : phase;
   return writeInsertedRow(db, session, counted, path, row, values.value, getPage);

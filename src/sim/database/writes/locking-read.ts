@@ -1,10 +1,4 @@
-import {
-  type Database,
-  ensureTransaction,
-  sessionOf,
-  withPhase,
-  withSession,
-} from '../database.ts';
+import { type Database, ensureTransaction, sessionOf } from '../database.ts';
 import type { Value } from '../ids.ts';
 import { usesMysqlSemantics } from '../mysql-semantics.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
@@ -19,11 +13,7 @@ import type { Session, StatementPhase } from '../session.ts';
 import type { Select } from '../statements/select.ts';
 import { waitForRowLock } from '../transactions/deadlock.ts';
 import { acquireRowLock, findRowLockConflict, usesInnodbLocking } from '../transactions/locks.ts';
-import {
-  continueStep,
-  pageMissStep,
-  type StatementStep,
-} from '../transactions/mini-transaction.ts';
+import { enterPhase, pageMissStep, type StatementStep } from '../transactions/mini-transaction.ts';
 import { failStatement, finishStatement, READ_ONLY_TXN_ERROR } from '../transactions/outcome.ts';
 import { startLockingScan } from './plan-scan.ts';
 
@@ -57,7 +47,7 @@ export function startLockingRead(
   };
   return usesInnodbLocking(db, session.id)
     ? startLockingScan(db, session, select, phase)
-    : continueStep(withSession(db, withPhase(session, phase)));
+    : enterPhase(db, session, phase);
 }
 
 /**
@@ -91,5 +81,5 @@ export function runLockingRead(
     all.push(values);
   }
   const next: LockPhase = { ...phase, found: all, rest: leaf.rest };
-  return continueStep(withSession(db, withPhase(sessionOf(db, id), next)));
+  return enterPhase(db, sessionOf(db, id), next);
 }

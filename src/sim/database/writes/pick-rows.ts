@@ -1,4 +1,4 @@
-import { type Database, ensureTransaction, withPhase, withSession } from '../database.ts';
+import { type Database, ensureTransaction } from '../database.ts';
 import type { GetPage } from '../reads/read-view.ts';
 import { sortRows } from '../reads/result-plan.ts';
 import { type KeyRange, readLeafRows } from '../reads/tree.ts';
@@ -7,11 +7,7 @@ import type { Session, StatementPhase } from '../session.ts';
 import { primaryKeyOf } from '../statements/table.ts';
 import { waitForRowLock } from '../transactions/deadlock.ts';
 import { findRowLockConflict } from '../transactions/locks.ts';
-import {
-  continueStep,
-  pageMissStep,
-  type StatementStep,
-} from '../transactions/mini-transaction.ts';
+import { enterPhase, pageMissStep, type StatementStep } from '../transactions/mini-transaction.ts';
 import { failStatement } from '../transactions/outcome.ts';
 
 type PickPhase = Extract<StatementPhase, { readonly kind: 'collect' }>;
@@ -46,8 +42,7 @@ export function pickRowsToChange(
 ): StatementStep {
   const { rest, nextPhase, found } = phase;
   const { table, checks } = nextPhase;
-  if (rest === null)
-    return continueStep(withSession(before, withPhase(session, changePhase(phase))));
+  if (rest === null) return enterPhase(before, session, changePhase(phase));
   const { db, session: txnSession } = ensureTransaction(before, session, false);
   const leaf = readLeafRows(getPage, table, rest);
   if (leaf.kind === 'miss') return pageMissStep(db, leaf);
@@ -63,5 +58,5 @@ export function pickRowsToChange(
     if (isSelected.value) all.push(row.values);
   }
   const next = stopAtLimit({ ...phase, found: all, rest: leaf.rest });
-  return continueStep(withSession(db, withPhase(txnSession, next)));
+  return enterPhase(db, txnSession, next);
 }

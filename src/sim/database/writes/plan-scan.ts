@@ -1,4 +1,4 @@
-import { type Database, withPhase, withSession } from '../database.ts';
+import type { Database } from '../database.ts';
 import { isNonEmptyRange } from '../reads/ranges.ts';
 import type { ResultPlan, SortKey } from '../reads/result-plan.ts';
 import type { KeyRange } from '../reads/tree.ts';
@@ -7,7 +7,7 @@ import type { ScanPhase, Session } from '../session.ts';
 import type { WhereCondition } from '../statements/select.ts';
 import type { Statement } from '../statements/statement.ts';
 import { isSameName, type Table } from '../statements/table.ts';
-import { continueStep, type StatementStep } from '../transactions/mini-transaction.ts';
+import { enterPhase, type StatementStep } from '../transactions/mini-transaction.ts';
 import { failStatement } from '../transactions/outcome.ts';
 
 /**
@@ -41,7 +41,7 @@ export function startLockingScan(
     remaining,
     nextPhase: { ...(collects ? phase : change), rest: null },
   };
-  return continueStep(withSession(db, withPhase(session, scan)));
+  return enterPhase(db, session, scan);
 }
 
 /** Decides whether the scan can produce the statement's order, and stop at its limit. */

@@ -1,10 +1,4 @@
-import {
-  type Database,
-  ensureTransaction,
-  sessionOf,
-  withPhase,
-  withSession,
-} from '../database.ts';
+import { type Database, ensureTransaction, sessionOf } from '../database.ts';
 import type { Row } from '../ids.ts';
 import { usesMysqlSemantics } from '../mysql-semantics.ts';
 import { applySetClause } from '../reads/plan-set.ts';
@@ -16,6 +10,7 @@ import { waitForRowLock } from '../transactions/deadlock.ts';
 import { acquireRowLock, findRowLockConflict } from '../transactions/locks.ts';
 import {
   continueStep,
+  enterPhase,
   pageMissStep,
   type StatementStep,
 } from '../transactions/mini-transaction.ts';
@@ -61,9 +56,7 @@ export function runUpdateOrDelete(
       return updateOrDeleteRow(db, txnSession, phase, phase.rest, leaf, row, getPage);
     }
   }
-  return continueStep(
-    withSession(db, withPhase(txnSession, advancePhase(phase, leaf.rest, phase.changed))),
-  );
+  return enterPhase(db, txnSession, advancePhase(phase, leaf.rest, phase.changed));
 }
 
 const advancePhase = (
@@ -94,9 +87,7 @@ function updateOrDeleteRow(
   if (txnSession.txn === null) return continueStep(next);
   const rest = rangeAfterKey(range, row.key);
   if (values.value === null)
-    return continueStep(
-      withSession(next, withPhase(txnSession, { ...phase, rest, same: phase.same + 1 })),
-    );
+    return enterPhase(next, txnSession, { ...phase, rest, same: phase.same + 1 });
   const nextPhase = advancePhase(phase, rest, phase.changed + 1);
   return writeRow(next, txnSession, txnSession.txn, getPage, {
     table,

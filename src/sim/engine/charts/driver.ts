@@ -19,6 +19,7 @@ import {
   initialTransition,
 } from 'xstate';
 import { disarm, type Effect, type Message, NO_EFFECTS, type Rule } from '../effect.ts';
+import { memoize } from '../memoize.ts';
 import { ruleOfAction } from './rule-action.ts';
 
 /**
@@ -74,19 +75,10 @@ function effectsOf({ type, params }: MachineAction): readonly Effect[] {
  * entry actions. An actor's input affects only its context, so all actors of a machine can share
  * the snapshot instead of having XState recompute it.
  */
-const initialSnapshots = new WeakMap<AnyStateMachine, AnyMachineSnapshot | null>();
-
-function sharedInitialSnapshot(machine: AnyStateMachine): AnyMachineSnapshot | null {
-  let initial = initialSnapshots.get(machine);
-  if (initial === undefined) {
-    // An empty state value resolves to the machine's initial states.
-    initial = hasNoImplicitBehavior(machine.root)
-      ? machine.resolveState({ value: {}, context: {} })
-      : null;
-    initialSnapshots.set(machine, initial);
-  }
-  return initial;
-}
+const sharedInitialSnapshot = memoize((machine: AnyStateMachine): AnyMachineSnapshot | null =>
+  // An empty state value resolves to the machine's initial states.
+  hasNoImplicitBehavior(machine.root) ? machine.resolveState({ value: {}, context: {} }) : null,
+);
 
 /**
  * Returns a machine's initial snapshot and context, and the effects of entering its initial state.
@@ -114,14 +106,7 @@ export function createInterpretedDriver(): ChartDriver {
     const more = effectsOf(action as MachineAction);
     effects = effects.length === 0 ? more : [...effects, ...more];
   };
-  const scopes = new WeakMap<AnyStateMachine, AnyActorScope>();
-  const scopeOf = (machine: AnyStateMachine): AnyActorScope => {
-    const cached = scopes.get(machine);
-    if (cached !== undefined) return cached;
-    const scope = inertScope(machine, collect);
-    scopes.set(machine, scope);
-    return scope;
-  };
+  const scopeOf = memoize((machine: AnyStateMachine) => inertScope(machine, collect));
   return (machine, snapshot, context, event) => {
     effects = NO_EFFECTS;
     const from =
@@ -229,7 +214,7 @@ interface FoundPlan {
 
 /** Caches transition plans by machine, state value and event type. */
 class PlanCache {
-  readonly #byStateValue = new WeakMap<AnyStateMachine, Map<string, PlansByEvent>>();
+  readonly #byStateValue = memoize<AnyStateMachine, Map<string, PlansByEvent>>(() => new Map());
   /**
    * A faster index into the same plans. It works because an actor keeps its snapshot object until
    * its state changes.
@@ -263,11 +248,7 @@ class PlanCache {
   }
 
   #plansForState(machine: AnyStateMachine, name: string): PlansByEvent {
-    let rows = this.#byStateValue.get(machine);
-    if (rows === undefined) {
-      rows = new Map();
-      this.#byStateValue.set(machine, rows);
-    }
+    const rows = this.#byStateValue(machine);
     let row = rows.get(name);
     if (row === undefined) {
       row = new Map();

@@ -1,4 +1,5 @@
 /** Joins the entries of several inventories by their identifiers and regions. */
+import { group as groupBy } from 'd3-array';
 import { type ClusterEntry, type InstanceEntry, mayShareRegion } from './entries.ts';
 import type { Inventory } from './inventory.ts';
 import { classifyStatus } from './statuses.ts';
@@ -15,16 +16,6 @@ export interface JoinedCluster extends Omit<ClusterEntry, 'memberIdentifiers'> {
   readonly mixes: 'accounts' | 'regions' | 'engines' | null;
   /** True if the cluster may have instances that the input omits. */
   readonly isExcerpt: boolean;
-}
-
-function groupBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): Map<Key, Item[]> {
-  const groups = new Map<Key, Item[]>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item)) ?? [];
-    group.push(item);
-    groups.set(keyOf(item), group);
-  }
-  return groups;
 }
 
 const distinctValues = <Entry, Key extends keyof Entry>(entries: readonly Entry[], key: Key) =>

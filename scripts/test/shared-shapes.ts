@@ -7,7 +7,7 @@ import type { Plugin } from 'vite';
 const LEADING_SPREAD = /\{(?=\n\t+\.\.\.)/g;
 
 /**
- * Rewrites `{ ...a, b }` as the equivalent `{ ...null, ...a, b }` for unit tests and fuzzers.
+ * Rewrites `{ ...a, b }` as the equivalent `{ ...null, ...a, b }` under Vitest.
  *
  * V8 clones the first spread of a literal, and in Node 20 the clones do not share hidden classes.
  * Code that reads the simulator's immutable state then keeps missing its inline caches. After an

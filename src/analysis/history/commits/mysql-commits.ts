@@ -12,7 +12,7 @@ export type { WriteHop } from '../../../sim/mysql/notes.ts';
  * A block write that a commit waits for, as a sequence of hops. Each hop starts when the previous
  * one ends.
  */
-export interface CommitPathWrite {
+interface CommitPathWrite {
   readonly block: BlockKind;
   readonly hops: readonly WriteHop[];
 }

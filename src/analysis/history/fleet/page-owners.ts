@@ -29,7 +29,7 @@ interface TablePages {
   readonly pages: readonly PageNo[];
 }
 
-export interface DatabasePages {
+interface DatabasePages {
   readonly database: string;
   /**
    * The database's position among all databases that own pages, oldest first. It is the same in

@@ -22,7 +22,7 @@ export type ComparedSystem = (typeof COMPARED_SYSTEMS)[number];
 export type Race = Readonly<Record<ComparedSystem, CommitPath | null>>;
 
 /** A step, and the bounds of its arc. */
-export interface RaceArc extends CommitStep, Rect {
+interface RaceArc extends CommitStep, Rect {
   readonly system: ComparedSystem;
 }
 

@@ -101,7 +101,8 @@ function drawSegmentCell(
     w: columnPx - 2 * gap,
     h: rowPx - 2 * Math.min(4, gap + 1),
   };
-  const { text, ...style } = sectorStyles(colors)[appearanceOf(fleet, group, segment.status)];
+  const { text, ...paint } = sectorStyles(colors)[appearanceOf(fleet, group, segment.status)];
+  const style = { fill: colors.stage, ...paint };
   pen.rect(`copy ${group} ${segment.slot}`, 'chip', box, Math.min(4, columnPx / 6), style);
   if (columnPx < 14 || rowPx < 14) return;
   const { x, y } = center(box);

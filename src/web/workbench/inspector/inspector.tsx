@@ -6,13 +6,14 @@
  * the Details, Statechart and Network tabs. `facts` builds the labeled values, and `chart` draws
  * statecharts. “Look inside” opens a machine in the picture, which shows its log and pages.
  */
+import type { ReactNode } from 'react';
 import { useAppState, useClusterView } from '../../kit/hooks/page.ts';
 import styles from './inspector.module.css';
 import { SelectionInspector } from './selection-inspector.tsx';
 import { VolumeSummary } from './volume-summary.tsx';
 
 /** Shows the state of the selected entity, or the volume summary. */
-export function Inspector() {
+export function Inspector({ volumeControls }: { readonly volumeControls: ReactNode }) {
   const view = useClusterView();
   const selection = useAppState((state) => state.selection);
   // Views other than Cluster render their own figures and controls here. In table mode, only the
@@ -25,7 +26,7 @@ export function Inspector() {
   if (!view) return null;
   if (hasViewPanel && (!selection || isSelectionStale))
     return <div ref={setViewPanel} className={styles['inspector']} />;
-  if (!selection) return <VolumeSummary view={view} />;
+  if (!selection) return <VolumeSummary view={view}>{volumeControls}</VolumeSummary>;
   return (
     <SelectionInspector view={view} selection={selection}>
       {hasViewPanel ? <div ref={setViewPanel} className={styles['view-panel']} /> : null}

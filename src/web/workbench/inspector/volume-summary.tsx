@@ -1,19 +1,21 @@
-import { useState } from 'react';
+import { type PropsWithChildren, useState } from 'react';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { ProtectionGroupSelect } from '../views/frame/group-select.tsx';
 import { KeyFigures } from './facts/key-figures.tsx';
 import { volumeSummaryFacts } from './facts/volume-facts.ts';
 import styles from './inspector.module.css';
 import { VolumeDetails } from './volume-details.tsx';
 
 /** Summarizes the cluster volume. Shown while nothing is selected. */
-export function VolumeSummary({ view }: { readonly view: ClusterView }) {
+export function VolumeSummary({
+  view,
+  children,
+}: PropsWithChildren<{ readonly view: ClusterView }>) {
   const [open, setOpen] = useState(false);
   return (
     <div className={styles['inspector']}>
       <h2 className={styles['name']}>Cluster volume</h2>
       <KeyFigures facts={volumeSummaryFacts(view)} />
-      <ProtectionGroupSelect />
+      {children}
       <details
         className={styles['more']}
         onToggle={({ currentTarget }) => setOpen(currentTarget.open)}

@@ -7,9 +7,11 @@ import { TabList, tabPanelProps } from '../../kit/tabs.tsx';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import { useOpenPanel } from '../hooks/use-panel.ts';
 import { Inspector } from '../inspector/inspector.tsx';
+import { ProtectionGroupSelect } from '../views/frame/group-select.tsx';
 import styles from './panels.module.css';
 import { PanelSplitter } from './splitter.tsx';
 
+const InspectPanel = () => <Inspector volumeControls={<ProtectionGroupSelect />} />;
 const EventsPanel = lazyComponent(async () => (await import('../events/events.tsx')).EventsPanel);
 const SqlConsole = lazyComponent(
   async () => (await import('../sql-console/sql-console.tsx')).SqlConsole,
@@ -24,7 +26,7 @@ interface Panel {
 }
 
 const PANELS: readonly Panel[] = [
-  { id: 'inspect', title: 'Inspect', name: 'Inspector', Body: Inspector },
+  { id: 'inspect', title: 'Inspect', name: 'Inspector', Body: InspectPanel },
   { id: 'sql', title: 'SQL', name: 'Console', Body: SqlConsole },
   { id: 'events', title: 'Events', name: 'Events', Body: EventsPanel },
 ];

@@ -13,6 +13,7 @@ export interface SceneColors extends ThemeColors {
   readonly bandDown: string;
   readonly nodeLine: string;
   readonly card: string;
+  readonly chipFocus: string;
   readonly wire: string;
   readonly tick: string;
   readonly ghost: string;
@@ -31,6 +32,7 @@ function computeSceneColors(theme: Theme): SceneColors {
     bandDown: dark ? mix(base.stage, '#000000', 0.28) : mix(base.raised, base.line, 0.3),
     nodeLine: mix(base.line, base.lineStrong, dark ? 0.12 : 0.25),
     card: dark ? mix(base.surface, base.raised, 0.55) : base.surface,
+    chipFocus: dark ? mix(base.raised, base.line, 0.28) : mix(base.surface, base.raised, 0.75),
     wire: mix(base.line, base.lineStrong, dark ? 0.2 : 0.3),
     tick: mix(base.lineStrong, base.muted, dark ? 0.45 : 0.5),
     record: mix(base.line, base.lineStrong, dark ? 0.5 : 0.36),

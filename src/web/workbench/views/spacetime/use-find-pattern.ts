@@ -100,7 +100,7 @@ async function searchAhead(
  */
 function describePatternEnd(pattern: MessagePattern, event: AuroraEvent) {
   const note = findPatternEndNote(pattern, event);
-  const description = note && describeNoteAsLocalEvent(note, event.envelope.to);
+  const description = note && describeNoteAsLocalEvent(note);
   if (!description) return null;
   const { actor = event.envelope.to, text } = description;
   return { actor, says: text, mark: `e${event.count}.${event.notes.indexOf(note)}` };

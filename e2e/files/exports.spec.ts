@@ -181,6 +181,7 @@ test('all views export to one ZIP file, and the current view is restored afterwa
   await expect(page).toHaveURL(url);
   const entries = await page.evaluate(() => history.length);
   await openTab(page, 'Picture');
+  await choose(page, 'Size', 0);
   await choose(page, 'Export', `all ${VIEW_TABS.length} views`);
   await expectAccessible(page);
   const files = unzipSync(await downloadFile(page, 'SVG'));

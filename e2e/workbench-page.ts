@@ -90,23 +90,6 @@ export async function selectAndPressKey(page: Page, target: RegExp, key: string)
 }
 
 /**
- * Asserts that the Events panel, filtered by `query`, lists these sentences in this order. Other
- * events may appear between them.
- */
-export async function expectEventsListed(
-  page: Page,
-  query: string,
-  sentences: readonly RegExp[],
-): Promise<void> {
-  await openPanel(page, 'Events');
-  const filter = page.getByRole('searchbox', { name: 'Filter events' });
-  await filter.fill(query);
-  const rows = page.getByRole('group', { name: 'Event list' }).getByRole('listitem');
-  await expect(rows).toContainText([...sentences]);
-  await filter.fill('');
-}
-
-/**
  * Runs a command or selects a component by name from the command palette, even if the diagram does
  * not show it.
  */

@@ -167,6 +167,7 @@ const layers: Readonly<Record<string, Layer>> = {
       'status/cluster',
       'status/components',
       ...model,
+      'd3-array',
     ],
     types: ['graphics/scene'],
     files: questionRenderers,

@@ -1,14 +1,13 @@
 import {
   BEGIN,
   insertOrderStatement,
-  NO_FAILURE_DETECTION,
   sqlAct,
   updateOrderStatement,
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { crashActs, selectOrder } from '../setup/lesson-acts.ts';
-import { openingWithTimedActs } from '../setup/openings.ts';
+import { openingWithTimedActs, SINGLE_GROUP_CONFIG } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 /** The page that holds order 1000. */
@@ -20,18 +19,7 @@ const UPDATED_PAGE = 6;
  */
 const fullCacheOpening = (mutations: readonly MutationName[]) =>
   openingWithTimedActs(
-    {
-      ...NO_FAILURE_DETECTION,
-      replicas: 0,
-      groups: 1,
-      maxGroups: 1,
-      pagesPerGroup: 31,
-      hostsPerZone: 2,
-      cachePages: 16,
-      backupEveryUs: 0,
-      scrubEveryUs: 0,
-      mutations,
-    },
+    { ...SINGLE_GROUP_CONFIG, cachePages: 16, mutations },
     [
       [1, sqlAct(userSessionId(2), 'cluster', insertOrderStatement(7, 'pen'))],
       ...crashActs(['B2', 'C1', 'C2']).map((act) => [20, act] as const),

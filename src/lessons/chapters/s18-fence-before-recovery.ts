@@ -1,10 +1,9 @@
 import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
-import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { epochNotes } from '../setup/epoch-notes.ts';
 import { insertOrder } from '../setup/lesson-acts.ts';
-import { openingAfterActs, openingWithTimedActs } from '../setup/openings.ts';
+import { openingAfterActs, openingWithTimedActs, SINGLE_GROUP_CONFIG } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 /**
@@ -13,17 +12,7 @@ import type { Chapter } from '../steps/step.ts';
  */
 const slowReplicaOpening = (mutations: readonly MutationName[]) =>
   openingWithTimedActs(
-    {
-      ...NO_FAILURE_DETECTION,
-      replicas: 1,
-      groups: 1,
-      maxGroups: 1,
-      pagesPerGroup: 31,
-      hostsPerZone: 2,
-      backupEveryUs: 0,
-      scrubEveryUs: 0,
-      mutations,
-    },
+    { ...SINGLE_GROUP_CONFIG, replicas: 1, mutations },
     [[1, { op: 'slow', target: 'R1', on: true }]],
     5,
   );

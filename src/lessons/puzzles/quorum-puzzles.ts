@@ -6,7 +6,7 @@ import {
 import { formatList, plural } from '../../text/format.ts';
 import type { StepCondition } from '../conditions/condition.ts';
 import { crashActs, insertOrder } from '../setup/lesson-acts.ts';
-import { openingWithTimedActs } from '../setup/openings.ts';
+import { openingWithTimedActs, SINGLE_GROUP_CONFIG } from '../setup/openings.ts';
 import {
   explainCommitLatency,
   explainRestoredQuorum,
@@ -14,7 +14,7 @@ import {
   slowNodesOf,
 } from './explanations.ts';
 import type { Puzzle } from './puzzle.ts';
-import { SINGLE_GROUP_CONFIG, scheduleAt, slowDownActs } from './puzzle-setup.ts';
+import { scheduleAt, slowDownActs } from './puzzle-setup.ts';
 
 export const STOP_COMMITS: Puzzle = {
   id: 'stop-commits',

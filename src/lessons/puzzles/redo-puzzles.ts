@@ -9,10 +9,10 @@ import {
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { crashActs, insertOrder, partitionActs } from '../setup/lesson-acts.ts';
-import { openingWithTimedActs } from '../setup/openings.ts';
+import { openingWithTimedActs, SINGLE_GROUP_CONFIG } from '../setup/openings.ts';
 import { explainGossip, explainReplicaLag, explainTruncation } from './explanations.ts';
 import type { Puzzle } from './puzzle.ts';
-import { SINGLE_GROUP_CONFIG, scheduleAt, slowDownActs } from './puzzle-setup.ts';
+import { scheduleAt, slowDownActs } from './puzzle-setup.ts';
 
 /** The operations of all acts that affect the network. */
 const NETWORK_OPS = Object.keys(NETWORK_ACTS) as readonly Act['op'][];

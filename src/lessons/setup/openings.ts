@@ -5,10 +5,23 @@
  */
 import { withActs } from '../../scenario/acts/lesson-action.ts';
 import { BASE_CONFIG, IDLE_CONFIG } from '../../scenario/demonstrations/base-config.ts';
+import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import type { PositionedRun } from '../../scenario/preset-run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { endOfInstant, millis, START_POSITION } from '../../sim/engine/time.ts';
+
+/** A small cluster with one protection group and no failure detection, backups, or scrubbing. */
+export const SINGLE_GROUP_CONFIG = {
+  ...NO_FAILURE_DETECTION,
+  replicas: 0,
+  groups: 1,
+  maxGroups: 1,
+  pagesPerGroup: 31,
+  hostsPerZone: 2,
+  backupEveryUs: 0,
+  scrubEveryUs: 0,
+};
 
 /** Opens a cluster with no workload. It stays idle until an act is applied. */
 export const idleClusterOpening = (

@@ -1,3 +1,4 @@
+import { groups } from 'd3-array';
 import type { OperationsRecord, RequestRecord } from '../../../analysis/operations/record.ts';
 import { experienceOf } from '../../../analysis/operations/requests.ts';
 import { mysqlErrorMessage } from '../../../sim/aurora/application/mysql-errors.ts';
@@ -10,21 +11,12 @@ export const formatSeconds = (us: Micros): string => `${Math.round(us / 1e6)} s`
 
 const errorText = (error: number): string => `ERROR ${error}: ${mysqlErrorMessage(error)}`;
 
-function groupBy<T>(items: readonly T[], keyOf: (item: T) => string | null): Map<string, T[]> {
-  const groups = new Map<string, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (key !== null) groups.set(key, [...(groups.get(key) ?? []), item]);
-  }
-  return groups;
-}
-
 /** Counts the application's connections by endpoint, instance and state. */
 export function connectionRows({ application }: ClusterView): readonly Row[] {
-  const groups = groupBy(application?.connections ?? [], ({ endpoint, instance, state, error }) =>
+  const byState = groups(application?.connections ?? [], ({ endpoint, instance, state, error }) =>
     [endpoint, instance ?? 'none', error === null ? state : `${state} (${error})`].join('|'),
   );
-  return [...groups].map(([key, { length }]) => [length, ...key.split('|')]);
+  return byState.map(([key, { length }]) => [length, ...key.split('|')]);
 }
 
 /** Returns what the application would have logged for a request by `nowUs`, or null if it went well. */
@@ -45,9 +37,7 @@ function problemOf(request: RequestRecord, nowUs: Micros): string | null {
 
 /** Groups the requests that went wrong by their result, with the first and last start time of each. */
 export const errorRows = ({ requests }: OperationsRecord, nowUs: Micros): readonly Row[] =>
-  [...groupBy(requests, (request) => problemOf(request, nowUs))].map(([problem, group]) => [
-    group.length,
-    formatSeconds(group[0]?.startUs ?? 0),
-    formatSeconds(group.at(-1)?.startUs ?? 0),
-    problem,
-  ]);
+  groups(requests, (request) => problemOf(request, nowUs)).flatMap(([problem, group]) => {
+    const times = [group[0], group.at(-1)].map((each) => formatSeconds(each?.startUs ?? 0));
+    return problem === null ? [] : [[group.length, ...times, problem]];
+  });

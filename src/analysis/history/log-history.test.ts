@@ -33,10 +33,10 @@ describe('LogHistory', () => {
     const { history, view } = simulateUntil(60);
     const { entries } = history;
     expect(entries.length).toBeGreaterThan(20);
-    for (const { group, lsn, stored, acked } of entries)
+    for (const { group, lsn, stored, acks } of entries)
       for (const segment of view.groups[group]!.segments) {
         if (segment.scl >= lsn) expect(stored.has(segment.id)).toBe(true);
-        expect(acked.has(segment.id)).toBe(segment.ackedScl >= lsn);
+        expect(acks.some((ack) => ack.segment === segment.id)).toBe(segment.ackedScl >= lsn);
       }
   });
 

@@ -9,9 +9,10 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { isKeptByRecovery } from '../../sim/aurora/view/record-state.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
-import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
+import { type HostId, parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn, PageNo, TxnId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
+import type { Mutable } from '../../sim/engine/mutable.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { MergedReplies } from '../../status/components/recovery-merge.ts';
 import { compareWithReplies } from './merged-replies.ts';
@@ -21,6 +22,17 @@ import { compareWithReplies } from './merged-replies.ts';
  * base pages copied from a peer.
  */
 export type RecordDeliveryPath = 'write' | 'gossip' | 'base page';
+
+/** A segment's acknowledgment of a redo record, as received by the writer. */
+export interface RecordAck {
+  readonly segment: SegmentId;
+  /** The segment's letter within its group. */
+  readonly member: string;
+  readonly host: HostId;
+  readonly atUs: Micros;
+  /** True if this ack completed the write quorum. */
+  readonly completesQuorum: boolean;
+}
 
 /** A redo record and its progress so far. */
 export interface RedoRecordHistory {
@@ -41,7 +53,8 @@ export interface RedoRecordHistory {
     SegmentId,
     { readonly atUs: Micros; readonly via: RecordDeliveryPath }
   >;
-  readonly acked: ReadonlyMap<SegmentId, Micros>;
+  /** The acks in order of arrival, including those after the quorum. */
+  readonly acks: readonly RecordAck[];
   /** The segments that have coalesced the record into a page version. */
   readonly coalesced: ReadonlySet<SegmentId>;
   /** When the record reached a write quorum in its group, or null if it has not yet. */
@@ -57,16 +70,13 @@ export interface RedoRecordHistory {
   readonly merge?: MergedReplies | null;
 }
 
-type MutableEntry = {
-  -readonly [K in keyof RedoRecordHistory]: RedoRecordHistory[K] extends ReadonlyMap<
-    infer A,
-    infer B
-  >
-    ? Map<A, B>
-    : RedoRecordHistory[K] extends ReadonlySet<infer A>
-      ? Set<A>
-      : RedoRecordHistory[K];
-};
+interface MutableEntry extends Mutable<RedoRecordHistory> {
+  stored: Map<SegmentId, { readonly atUs: Micros; readonly via: RecordDeliveryPath }>;
+  coalesced: Set<SegmentId>;
+  acks: RecordAck[];
+  /** True once every member of the group has acked. A segment that joins later then adds no ack. */
+  isFullyAcked: boolean;
+}
 
 /** The number of records to retain. The oldest are evicted once there are twice as many. */
 const MAX_ENTRIES = 2_000;
@@ -86,10 +96,10 @@ export class LogHistory {
   }
 
   read({ timeUs, notes }: AuroraEvent): void {
-    for (const note of notes) this.#onNote(note, timeUs);
+    for (const note of notes) this.readNote(note, timeUs);
   }
 
-  #onNote(note: AuroraNote, atUs: Micros): void {
+  readNote(note: AuroraNote, atUs: Micros): void {
     switch (note.type) {
       case 'mtr-closed':
         this.#onIssued(note.records, atUs);
@@ -108,8 +118,7 @@ export class LogHistory {
         this.#onAcked(note, atUs);
         break;
       case 'pgcl':
-        for (const entry of this.#entriesInGroup(note.group, note.from + 1, note.to))
-          entry.durableUs ??= atUs;
+        this.#onQuorum(note, atUs);
         break;
       case 'vdl':
         for (const entry of this.#entriesInRange(note.from + 1, note.to))
@@ -152,7 +161,8 @@ export class LogHistory {
         issuedUs: atUs,
         sentUs: null,
         stored: new Map(),
-        acked: new Map(),
+        acks: [],
+        isFullyAcked: false,
         coalesced: new Set(),
         durableUs: null,
         volumeDurableUs: null,
@@ -170,15 +180,27 @@ export class LogHistory {
       if (!stored.has(segment)) stored.set(segment, { atUs, via });
   }
 
-  #onAcked({ segment, scl }: NoteOf<'acked'>, atUs: Micros): void {
-    const { group } = parseSegmentId(segment);
+  #onAcked({ segment, host, scl, members }: NoteOf<'acked'>, atUs: Micros): void {
+    const { group, member } = parseSegmentId(segment);
+    const ack = { segment, member, host, atUs, completesQuorum: false };
     for (let i = this.#lowerBound(scl + 1) - 1; i >= 0; i--) {
       const entry = this.#entries[i];
       if (entry === undefined || entry.group !== group || entry.annulled) continue;
       // An SCL covers all earlier records, so this segment has already acknowledged every entry
       // before this one.
-      if (entry.acked.has(segment)) return;
-      entry.acked.set(segment, atUs);
+      if (entry.isFullyAcked || entry.acks.some((each) => each.segment === segment)) return;
+      entry.acks.push(ack);
+      entry.isFullyAcked = entry.acks.length >= members && entry.durableUs !== null;
+    }
+  }
+
+  /** An ack that arrived in the instant in which the PGCL advanced is the one that completed the quorum. */
+  #onQuorum({ group, from, to }: NoteOf<'pgcl'>, atUs: Micros): void {
+    for (const entry of this.#entriesInGroup(group, from + 1, to)) {
+      if (entry.durableUs !== null) continue;
+      entry.durableUs = atUs;
+      const last = entry.acks.at(-1);
+      if (last?.atUs === atUs) entry.acks.splice(-1, 1, { ...last, completesQuorum: true });
     }
   }
 

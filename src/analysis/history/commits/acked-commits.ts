@@ -61,12 +61,12 @@ export class AckedCommitHistory {
     return this.#sent;
   }
 
-  read({ count, timeUs, n, envelope, notes, sent }: AuroraEvent): void {
+  read({ timeUs, n, envelope, notes, sent }: AuroraEvent): void {
     const at: Position = { timeUs, n };
     if (sent.length > 0) this.#sent = addTraffic(this.#sent, sent);
     for (const note of notes) {
       if (note.type === 'persisted' || note.type === 'gossip-filled') this.#stored++;
-      const commit = this.#tracker.read(note, envelope.to, at, count);
+      const commit = this.#tracker.read(note, envelope.to, at);
       if (commit && note.type === 'commit-returned')
         this.#onCommitReturned(commit, at, note.waitedUs);
     }

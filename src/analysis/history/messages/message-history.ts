@@ -135,7 +135,7 @@ export class MessageHistory {
     let i = 0;
     for (const note of notes) {
       this.#onNote(note, envelope.to, timeUs, `${count}.${i++}`, count);
-      this.#commits.read(note, envelope.to, { timeUs, n }, count);
+      this.#commits.read(note, envelope.to, { timeUs, n });
     }
     for (const each of sent) this.#onSent(each, count);
     if (this.#events.length > TRIM_FACTOR * MAX_EVENTS)

@@ -89,10 +89,10 @@ export class LatencyCollector {
     this.#histograms = latencies;
   }
 
-  read({ count: eventNumber, timeUs, n, envelope, notes }: AuroraEvent): void {
+  read({ timeUs, n, envelope, notes }: AuroraEvent): void {
     const at: Position = { timeUs, n };
     for (const note of notes) {
-      const commit = this.#tracker.read(note, envelope.to, at, eventNumber);
+      const commit = this.#tracker.read(note, envelope.to, at);
       if (commit && note.type === 'commit-returned') {
         this.#record(this.#histograms.waits, timeUs, note.waitedUs);
         if (this.#sliceAt(commit.queuedUs) !== null) this.#ackedCommits.push(commit);

@@ -25,7 +25,10 @@ export function recordCellState(
   const { isAnnulled, isStored, isAcked } = recordState(view, segment, lsn);
   if (isAnnulled) return 'annulled';
   // The history also has the acks that an earlier writer received.
-  if (isStored) return isAcked || entry.acked.has(segment.id) ? 'acknowledged' : 'stored';
+  if (isStored)
+    return isAcked || entry.acks.some((ack) => ack.segment === segment.id)
+      ? 'acknowledged'
+      : 'stored';
   if (entry.sentUs === null) return 'unsent';
   return segment.highest > lsn ? 'gap' : 'sent';
 }

@@ -1,6 +1,6 @@
 import { groups, max, median } from 'd3-array';
 import type { AckedCommit } from '../../../analysis/history/commits/acked-commits.ts';
-import type { CommitAck } from '../../../analysis/history/commits/commit-tracker.ts';
+import type { RecordAck } from '../../../analysis/history/log-history.ts';
 import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import { formatCount, formatNumber, plural, spellNumber } from '../../../text/format.ts';
 import type { Micros } from '../drawing/view-types.ts';
@@ -10,7 +10,7 @@ import type { Plot, PlotMark, TimeValuePoint } from './plot.ts';
 import { commitsInRange, downsampleByMax, type TimeRange } from './time-range.ts';
 
 /** An ack that arrived after its commit had already returned to the client. */
-interface LateAck extends Pick<CommitAck, 'host' | 'atUs'> {
+interface LateAck extends Pick<RecordAck, 'host' | 'atUs'> {
   readonly queuedUs: Micros;
 }
 

@@ -55,7 +55,7 @@ export function traceFollowedWrite(
   const { lsn, txn, instance, closedUs, acks } = commit;
   const first = sendTimeBisector.left(messages, closedUs);
   const laterMessages = messages.slice(first);
-  const segments = groups[commit.group ?? -1]?.segments ?? [];
+  const segments = groups[commit.group]?.segments ?? [];
   const roundTrips = segments.flatMap(({ id, slot }): readonly SegmentRoundTrip[] => {
     const receivedAck = acks.find(({ segment }) => segment === id);
     const ackMessages = laterMessages.filter(

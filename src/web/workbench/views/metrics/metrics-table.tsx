@@ -1,4 +1,4 @@
-import type { CommitAck } from '../../../../analysis/history/commits/commit-tracker.ts';
+import type { RecordAck } from '../../../../analysis/history/log-history.ts';
 import type { LsnProgressSample } from '../../../../analysis/history/metrics/lsn-history.ts';
 import type { RunMetrics } from '../../../../analysis/history/metrics/metrics-history.ts';
 import {
@@ -89,7 +89,7 @@ export function MetricsTable() {
   );
 }
 
-const formatAck = (ack: CommitAck | undefined, queuedUs: number): string =>
+const formatAck = (ack: RecordAck | undefined, queuedUs: number): string =>
   ack ? `${formatThreeDigits(usToMs(ack.atUs - queuedUs))}\u00a0${ack.member}` : '–';
 
 /** Returns the latest sample at or before the given time. */

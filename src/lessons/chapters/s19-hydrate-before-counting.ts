@@ -1,7 +1,6 @@
-import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { crashActs, insertOrder, partitionActs } from '../setup/lesson-acts.ts';
-import { openingWithTimedActs, type TimedActs } from '../setup/openings.ts';
+import { openingWithTimedActs, SINGLE_GROUP_CONFIG, type TimedActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 /**
@@ -22,18 +21,7 @@ const partitionedOpening = (
   atMs = 1.5,
 ) =>
   openingWithTimedActs(
-    {
-      ...NO_FAILURE_DETECTION,
-      replicas: 0,
-      groups: 1,
-      maxGroups: 1,
-      pagesPerGroup: 31,
-      hostsPerZone: 3,
-      copyMbps: 1_000_000,
-      backupEveryUs: 0,
-      scrubEveryUs: 0,
-      mutations,
-    },
+    { ...SINGLE_GROUP_CONFIG, hostsPerZone: 3, copyMbps: 1_000_000, mutations },
     [...partitionActs(WRITER_SIDE, ISOLATED_SIDE).map((act) => [1, act] as const), ...extraActs],
     atMs,
   );

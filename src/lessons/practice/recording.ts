@@ -7,7 +7,7 @@ import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { Value } from '../../sim/database/ids.ts';
 import { assert } from '../../sim/engine/assert.ts';
-import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
+import type { Micros } from '../../sim/engine/time.ts';
 
 export type TimedNote<T extends AuroraNote['type']> = Extract<AuroraNote, { readonly type: T }> & {
   readonly timeUs: Micros;
@@ -23,11 +23,7 @@ export interface Recording {
 
 /** Advances a world to the end of an instant, and returns the events on the way. */
 function runTo(world: ReturnType<typeof createWorld>, timeUs: Micros): readonly AuroraEvent[] {
-  const events: AuroraEvent[] = [];
-  while (world.hasEventBy(endOfInstant(timeUs))) {
-    const event = world.step();
-    if (event) events.push(event);
-  }
+  const events = [...world.runUntil(timeUs)];
   world.advanceClock(timeUs);
   return events;
 }

@@ -29,8 +29,7 @@ function controlNotes(run: Run, slowUs: Micros): readonly TimedNote[] {
   const timeline = createTimeline(withoutSlowdowns(run), () => false);
   timeline.seek({ timeUs: slowUs, n: 0 });
   const notes: TimedNote[] = [];
-  for (let event = timeline.stepForward(); event; event = timeline.stepForward()) {
-    if (event.timeUs > slowUs + MAX_TEST_US) break;
+  for (const event of timeline.kernel.runUntil(slowUs + MAX_TEST_US)) {
     for (const note of event.notes) notes.push({ ...note, timeUs: event.timeUs });
   }
   controls.set(run, notes);

@@ -27,11 +27,7 @@ function trafficOf<S extends SystemTypes>(
   writesIn: (event: SimEvent<S>) => readonly DiskWrite[],
 ): Traffic {
   const disks = new Map<string, readonly DiskWrite[]>();
-  for (
-    let event = timeline.stepForward();
-    event && event.timeUs < RUN_US;
-    event = timeline.stepForward()
-  ) {
+  for (const event of timeline.kernel.runUntil(RUN_US - 1)) {
     const [{ to }, writes] = [event.envelope, writesIn(event)];
     if (writes.length > 0) disks.set(to, [...(disks.get(to) ?? []), ...writes]);
   }

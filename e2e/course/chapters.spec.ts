@@ -89,7 +89,7 @@ test.describe('on a phone', () => {
     );
     await openPage(page);
     for (const [view, fragment] of new Map(steps)) {
-      if (view === 'cluster') continue;
+      if (!view) continue;
       await page.goto(`/${fragment}`);
       await expect(page.locator('[data-lesson-view] canvas').first()).toBeVisible();
       await expect(page.locator('#main-button')).toBeInViewport({ ratio: 1 });

@@ -4,8 +4,7 @@ import { advanceUs } from './page-api.ts';
 import { openPanel } from './workbench-page.ts';
 
 export const sqlInput = (page: Page): Locator => page.getByRole('textbox', { name: 'SQL' });
-const runButton = (page: Page): Locator =>
-  page.getByRole('button', { name: 'Run', exact: true });
+const runButton = (page: Page): Locator => page.getByRole('button', { name: 'Run', exact: true });
 /** Locates the SQL console's most recent result for a statement. */
 export const sqlResult = (page: Page, statement: string): Locator =>
   page.getByRole('log', { name: 'Results' }).getByRole('article', { name: statement }).last();

@@ -122,9 +122,6 @@ export async function readTableColumn(page: Page, header: string): Promise<reado
   }, header);
 }
 
-export const readCommitCount = async (page: Page): Promise<number> =>
-  (await readState(page)).counters.commits;
-
 /**
  * Waits for the invariant checker, which runs in the background, to catch up with the run. Then
  * asserts that it found no violations and that the page shows none.

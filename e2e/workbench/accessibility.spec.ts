@@ -10,9 +10,6 @@ import { captionRegion, openPanel, selectBySearch } from '../workbench-page.ts';
  * most different layouts are enough.
  */
 const BOTH_THEME_WIDTHS: readonly number[] = [1440, 390];
-const SHORT_LAYOUT_WIDTH = 720;
-/** The other sizes repeat the markup of those three layouts, so only these rules can differ. */
-const LAYOUT_RULES = ['scrollable-region-focusable', 'button-name', 'link-name', 'label'];
 
 const STATEMENT = "INSERT INTO orders VALUES (123, 'book')";
 
@@ -104,8 +101,7 @@ async function expectUsable(page: Page, width: number): Promise<void> {
   await expectNoOverflow(page);
   expect(await findTinyText(page)).toEqual([]);
   if (BOTH_THEME_WIDTHS.includes(width)) await expectAccessibleInBothThemes(page);
-  else if (width === SHORT_LAYOUT_WIDTH) await expectAccessible(page);
-  else await expectAccessible(page, ...LAYOUT_RULES);
+  else await expectAccessible(page);
 }
 
 for (const [width, height] of VIEWPORT_SIZES) {

@@ -37,7 +37,7 @@ function hostOfSlot(group: number, slot: Slot, { hostsPerZone }: ClusterShape): 
   return `${azOfSlot(slot)}${((group * 2 + second) % hostsPerZone) + 1}`;
 }
 
-export const LATEST_LSN = 1042;
+const LATEST_LSN = 1042;
 
 export function makeSegmentView(
   group: number,

@@ -6,8 +6,6 @@ import type { BaselineNote, BaselineNoteOf, WriteHop } from '../../../sim/mysql/
 import type { CompletedRecovery } from './aurora-commits.ts';
 import { SubmissionTracker } from './submission-tracker.ts';
 
-export type { WriteHop } from '../../../sim/mysql/notes.ts';
-
 /**
  * A block write that a commit waits for, as a sequence of hops. Each hop starts when the previous
  * one ends.

@@ -56,7 +56,7 @@ function killBox(place: MachinePlace): Rect {
   return kind === 'node' || lensX <= box.x + box.w / 2 ? { ...box, w: lensX - box.x } : box;
 }
 
-export const zoneBox = (place: ZonePlace): Rect => ({
+const zoneBox = (place: ZonePlace): Rect => ({
   ...place.label,
   w: zonePowerPoint(place).x + 12 - place.label.x,
   h: place.label.h - 1,

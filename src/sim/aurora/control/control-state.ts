@@ -18,7 +18,7 @@ import {
 import type { RepairState } from './repair-state.ts';
 
 /** The settings that the control plane needs to grow the volume. */
-export interface GrowthSettings extends Pick<ClusterConfig, 'pagesPerGroup' | 'maxGroups'> {
+interface GrowthSettings extends Pick<ClusterConfig, 'pagesPerGroup' | 'maxGroups'> {
   /** The volume's initial LSN, which is also the initial SCL of every new group. */
   readonly firstLsn: Lsn;
 }

@@ -40,6 +40,32 @@ function choicesOf(state: AppState): ClusterChoices & Pick<AppState, 'killMode'>
   return { selection, hover, focusGroup, followedTxn, opened, labels, awaited, killMode };
 }
 
+/** The reader returns the same list for as long as it is current, so that the host leaves its buttons alone. */
+function createTargetReader(
+  player: AppServices['player'],
+  host: PictureHost<ClusterTarget>,
+  minPx: number,
+) {
+  let names = { key: [] as readonly unknown[], nameOf: createEntityNamer(player.view()) };
+  let targetsKey: readonly unknown[] = [];
+  return (
+    picture: ClusterPicture,
+    { view, model }: ReturnType<FrameReader['read']>,
+    killMode: boolean,
+  ) => {
+    const period = Math.floor(performance.now() / RENAME_INTERVAL_MS);
+    const key = [player.run(), picture.layout, player.state() === 'playing' ? period : view];
+    if (!areSameInputs(key, names.key)) names = { key, nameOf: createEntityNamer(view) };
+    const { nameOf } = names;
+    const shown = host.hitTargets();
+    if (areSameInputs(targetsKey, [model, nameOf, killMode])) return shown;
+    targetsKey = [model, nameOf, killMode];
+    const clientId = view.application ? APPLICATION_ID : 'clients';
+    const next = entityTargets({ picture, model, minPx, killMode, clientId, nameOf });
+    return isDeepEqual(next, shown) ? shown : next;
+  };
+}
+
 /** Paints at once, and then follows the player and the store in the host's current viewport. */
 export function startPainting(
   { player, store }: Pick<AppServices, 'player' | 'store'>,
@@ -49,12 +75,10 @@ export function startPainting(
 ) {
   const { theme, measure, ...size } = host.viewport;
   const viewport = clusterViewportIn(size, TOP_PX, size.heightPx - (isTouch ? TOUCH_FOOTER_PX : 0));
-  const minPx = TARGET_PX[isTouch ? 'touch' : 'mouse'];
+  const targetsOf = createTargetReader(player, host, TARGET_PX[isTouch ? 'touch' : 'mouse']);
   const render = createClusterRenderer(measure);
   let choices = choicesOf(store.getState());
   let hasNewCaption = false;
-  let names = { key: [] as readonly unknown[], nameOf: createEntityNamer(player.view()) };
-  let targetsKey: readonly unknown[] = [];
   let frameRequest = 0;
 
   function read(shown: ClusterChoices) {
@@ -65,25 +89,11 @@ export function startPainting(
     return { ...content, display: { ...content.display, ...frame } };
   }
 
-  /** Returns the same list for as long as it is current, so that the host leaves its buttons alone. */
-  function targetsOf(picture: ClusterPicture, { view, model, display }: ReturnType<typeof read>) {
-    const period = Math.floor(performance.now() / RENAME_INTERVAL_MS);
-    const key = [player.run(), picture.layout, display.isPlaying ? period : view];
-    if (!areSameInputs(key, names.key)) names = { key, nameOf: createEntityNamer(view) };
-    const [{ killMode }, { nameOf }] = [choices, names];
-    const shown = host.hitTargets();
-    if (areSameInputs(targetsKey, [model, nameOf])) return shown;
-    targetsKey = [model, nameOf];
-    const clientId = view.application ? APPLICATION_ID : 'clients';
-    const next = entityTargets({ picture, model, minPx, killMode, clientId, nameOf });
-    return isDeepEqual(next, shown) ? shown : next;
-  }
-
   function draw(): Picture<ClusterTarget> {
     const frame = read(choices);
     const picture = render(frame.model, viewport, frame.display);
-    const hitTargets = targetsOf(picture, frame);
     const { killMode } = choices;
+    const hitTargets = targetsOf(picture, frame, killMode);
     // Spreading the picture would compute its description, which the buttons' names replace.
     const { scene, dirty } = picture;
     const messageTargets = killMode ? picture.messageTargets : () => messageContentTargets(picture);

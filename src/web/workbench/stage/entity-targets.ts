@@ -3,13 +3,13 @@
  * and only the power icon kills, unless kill mode is on.
  */
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
+import { isMagnifier } from '../../../graphics/host/opening-targets.ts';
 import type { ClusterPicture } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import { magnifyRect } from '../../../graphics/scene/cluster/layout/magnify.ts';
 import type { Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { EntityKind, EntityRef } from '../../../graphics/scene/drawing/picture.ts';
-import { isMagnifier } from '../../../graphics/host/opening-targets.ts';
 
 export interface TargetContext {
   readonly picture: ClusterPicture;

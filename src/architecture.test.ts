@@ -278,6 +278,8 @@ const layers: Readonly<Record<string, Layer>> = {
   'web/consistency': { imports: [] },
   // Contains only the testkits of the component tests.
   'web/testing': { imports: [] },
+  // Contains only component tests that span several screens.
+  'web/integration': { imports: [] },
   // The service worker runs in its own thread and must be a single file.
   'sw.ts': { imports: [] },
   // The custom element is loaded on its own in third-party pages.

@@ -20,7 +20,7 @@ test('the warning about a bug in an older engine is accessible, and an embed off
   const crash = { at: { timeUs: 1_000, n: 0 }, act: { op: 'crash-zone', az: 'A' } } as const;
   const link = linkTo({ scenario, seed: 1, interventions: [crash] }, 10_000_000);
   const notice = page.getByRole('alert').filter({ hasText: 'made with an older version' });
-  for (const parameter of ['&simple=1', '&embed=1']) {
+  for (const parameter of ['', '&simple=1', '&embed=1']) {
     await page.goto('about:blank');
     await page.goto(link + parameter);
     await expect(notice).toContainText('an instance starts in an Availability Zone that is down');

@@ -127,3 +127,35 @@ test('an empty event list, blocked writes, a violation and a stalled run are acc
   ).toBeVisible();
   await expectAccessible(page);
 });
+
+test('blocked writes and an internal error are accessible', async ({ page }) => {
+  await openPage(page);
+  await openRun(page, 'one-group');
+  await selectBySearch(page, 'Inject a fault with a query');
+  await expect(sqlInput(page)).toHaveValue(/^ALTER SYSTEM SIMULATE/);
+  await runSql(page, await sqlInput(page).inputValue());
+  await expect(captionRegion(page)).toContainText('A query injected a disk failure');
+  await expectAccessible(page);
+
+  await openRun(page, 'one-group');
+  await page.evaluate(async () => {
+    for (const target of ['A1', 'B1', 'C1'])
+      await window.redoscope!.intervene({ op: 'crash', target });
+    await window.redoscope!.seek(300_000);
+  });
+  await expect(captionRegion(page)).toContainText('the write quorum needs one more segment');
+  await expectAccessible(page);
+
+  await openRun(page, 'one-group');
+  // The engine calls `Math.imul` for each message's random delay.
+  await page.evaluate(async () => {
+    const { imul } = Math;
+    Math.imul = () => {
+      throw new Error('VDL above VCL');
+    };
+    await window.redoscope!.step('commit', 1);
+    Math.imul = imul;
+  });
+  await expect(page.getByRole('alert').filter({ hasText: 'internal error' })).toBeVisible();
+  await expectAccessible(page);
+});

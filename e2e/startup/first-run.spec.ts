@@ -35,12 +35,12 @@ test('in kill mode, clicking anywhere on a node kills it, and Done exits the mod
   await page.keyboard.press('x');
   await expect(captionRegion(page)).toContainText('Click a node, instance, or AZ to kill it.');
   await page
-    .getByRole('button', { name: /^Storage node C1, healthy/ })
+    .getByRole('button', { name: 'Kill C1', exact: true })
     .click({ position: { x: 40, y: 10 } });
-  await expect(page.getByRole('button', { name: /^Storage node C1, down/ })).toBeVisible();
   const done = captionRegion(page).getByRole('button', { name: 'Done' });
   await expect(done).toContainText('Esc');
   await done.click();
+  await expect(page.getByRole('button', { name: /^Storage node C1, down/ })).toBeVisible();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(captionRegion(page)).toContainText('Writes continue with five segments.');
 });

@@ -19,6 +19,7 @@ import {
   drawRaceAxis,
   drawRaceLatency,
   drawRaceQuorum,
+  drawRaceStop,
   layoutRace,
 } from './race.ts';
 
@@ -47,7 +48,7 @@ export function buildComparisonPicture(
   drawRaceQuorum(pen, layout);
   for (const system of COMPARED_SYSTEMS) {
     const latency = race[system] ? formatLatency(race[system].waitedUs) : '…';
-    if (stopped[system]) drawRaceLatency(pen, layout, system, 'stopped', pen.colors.failText);
+    if (stopped[system]) drawRaceStop(pen, layout, system);
     else drawRaceLatency(pen, layout, system, latency);
   }
   const focused = layout.arcs.find(({ id }) => id === cursor);

@@ -48,8 +48,10 @@ function drawProgress(pen: Pen, layout: RaceLayout, nowUs: number): void {
   if (nowUs >= (layout.race.aurora?.waitedUs ?? 0)) drawRaceQuorum(pen, layout);
   for (const system of COMPARED_SYSTEMS) {
     const waitedUs = layout.race[system]?.waitedUs ?? 0;
-    const fill = nowUs < waitedUs ? pen.colors.muted : undefined;
-    drawRaceLatency(pen, layout, system, formatRaceTime(clamp(nowUs, 0, waitedUs)), fill);
+    const time = formatRaceTime(clamp(nowUs, 0, waitedUs));
+    // Without the sign, a system that is still waiting would seem to tie with one that has committed.
+    if (nowUs < waitedUs) drawRaceLatency(pen, layout, system, `> ${time}`, pen.colors.muted);
+    else drawRaceLatency(pen, layout, system, time);
   }
 }
 

@@ -131,9 +131,10 @@ export function drawLogBrackets(pen: Pen, layout: RaceLayout, arcs = layout.arcs
   for (const [log, hops] of groups(arcs, (arc) => arc.log)) {
     if (!log) continue;
     const [from, to] = [(hops[0]?.x ?? 0) + 2, (max(hops, right) ?? 0) - 2];
+    const text = fitText(pen, [`${log}: ${formatCount(hops.length, 'hop')}`, log], face, to - from);
+    if (!text) continue;
     const bracket = [from, y - 6, from, y, to, y, to, y - 6];
     pen.poly(`${log} bracket`, 'edge', bracket, { stroke: pen.colors.redoStroke, width: 1.25 });
-    const text = fitText(pen, [`${log}: ${formatCount(hops.length, 'hop')}`, log], face, to - from);
     pen.text(`${log} name`, text, (from + to) / 2, y + face.size + 4, style);
   }
 }
@@ -163,4 +164,13 @@ export function drawRaceLatency(
   const w = pen.text(name, text, endX, y, { face: font(latencyPx, 700), fill, align: 'right' });
   const style = { face: font(face.size + 3, 600), fill: pen.colors.muted, align: 'right' } as const;
   pen.text(`${name}.name`, name, endX - w - (w && face.size), y, style);
+}
+
+/** Marks a system whose writes have stopped, with a dashed line from its last commit onward. */
+export function drawRaceStop(pen: Pen, layout: RaceLayout, system: ComparedSystem): void {
+  const { race, area, xAt, axisY } = layout;
+  const y = axisY + (system === 'aurora' ? -8 : 8);
+  const style = { stroke: pen.colors.fail, width: 3, dash: [8, 6] };
+  pen.lines(`${system} stop`, 'edge', [xAt(race[system]?.waitedUs ?? 0), y, area.w, y], style);
+  drawRaceLatency(pen, layout, system, 'stopped', pen.colors.failText);
 }

@@ -6,7 +6,7 @@ import type { DiagramRenderer } from '../lesson-diagrams/diagram.ts';
 import { createLayeredRenderer } from '../lesson-diagrams/layered-renderer.ts';
 import type { RiskChartLayout, RiskMarker } from './quorum-picture.ts';
 import { drawRiskMarkers, drawYearAxis, layoutRiskChart } from './quorum-picture.ts';
-import { formatFrequency } from './quorum-text.ts';
+import { formatFrequency, MAX_REPORTED_YEARS } from './quorum-text.ts';
 
 export interface OddsData {
   /** Three copies and, once the reader has added them, six. */
@@ -16,6 +16,12 @@ export interface OddsData {
 
 /** Where losses are denser than this, one tick represents many. */
 const MIN_TICK_GAP_PX = 3;
+
+/** A rarer loss is labeled “over 10 billion years”, so its marker stands just beyond that time. */
+const capRarity = (rule: RiskMarker): RiskMarker => ({
+  ...rule,
+  perYear: Math.max(rule.perYear, 1 / (2 * MAX_REPORTED_YEARS)),
+});
 
 /** Draws a tick at each loss expected with three copies, up to the first loss expected with six. */
 function drawLossTicks(pen: Pen, { markers: [three, six], xOf, y, gapPx }: RiskChartLayout): void {
@@ -35,7 +41,7 @@ function drawLossTicks(pen: Pen, { markers: [three, six], xOf, y, gapPx }: RiskC
 export const createOddsRenderer = (measure: MeasureText): DiagramRenderer<OddsData> =>
   createLayeredRenderer<OddsData, RiskChartLayout & Pick<OddsData, 'hasTicks'>>(measure, {
     layout: ({ rules, hasTicks }, { widthPx, top, captionY }) => ({
-      ...layoutRiskChart(rules, rect(0, top, widthPx, (captionY - top) * 0.88), 2),
+      ...layoutRiskChart(rules.map(capRarity), rect(0, top, widthPx, (captionY - top) * 0.88), 2),
       hasTicks,
     }),
     drawGround: (pen, layout, { heightPx }) => drawYearAxis(pen, layout, heightPx, layout.hasTicks),

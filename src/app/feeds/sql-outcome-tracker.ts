@@ -40,8 +40,14 @@ interface Connection {
    * a deadlock or a DDL statement.
    */
   openTxn: OpenTransactionRoute | null;
-  /** True if the last reply had to wait for a page read from storage. */
-  fetched: boolean;
+  /** True if `targetInstance` has received a page since the last statement arrived there. */
+  hasSeenPageRead: boolean;
+  pageSource: SqlResponseInfo['pageSource'];
+}
+
+function pageSourceOf(repliedOnPage: boolean, { hasSeenPageRead }: Connection) {
+  if (repliedOnPage) return 'storage';
+  return hasSeenPageRead ? 'unknown' : 'cache';
 }
 
 /**
@@ -54,7 +60,8 @@ export class SqlOutcomeTracker {
   readonly #connections = new Map<ActorId, Connection>();
   readonly #outcomes = new Map<Act, SqlOutcome>();
 
-  read({ accepted, envelope, notes, sent, timeUs }: AuroraEvent): void {
+  read(event: AuroraEvent): void {
+    const { accepted, envelope, notes, sent, timeUs } = event;
     const { message, from, to, type } = envelope;
     if (type === 'INTERVENTION') this.#onSubmit(message.intervention.act, timeUs);
     if (type === 'REPLY' && accepted) this.#onReply(to, from, message, timeUs);
@@ -65,8 +72,18 @@ export class SqlOutcomeTracker {
     for (const each of sent) {
       const sender = this.#connections.get(each.from);
       if (sender && each.type === 'QUERY') sender.targetInstance = each.to;
-      const receiver = this.#connections.get(each.to);
-      if (receiver && each.type === 'REPLY') receiver.fetched = type === 'PAGE';
+    }
+    this.#trackPageSource(event);
+  }
+
+  /** Follows each statement from its arrival at an instance until the instance sends the reply. */
+  #trackPageSource({ envelope: { type, from, to }, sent }: AuroraEvent): void {
+    for (const [client, connection] of this.#connections) {
+      if (to !== connection.targetInstance) continue;
+      if (type === 'QUERY' && from === client) connection.hasSeenPageRead = false;
+      connection.hasSeenPageRead ||= type === 'PAGE';
+      if (sent.some((each) => each.to === client && each.type === 'REPLY'))
+        connection.pageSource = pageSourceOf(type === 'PAGE', connection);
     }
   }
 
@@ -79,12 +96,13 @@ export class SqlOutcomeTracker {
     if (act.op !== 'sql') return;
     const client = clientOfSession(act.session);
     const existing = this.#connections.get(client);
-    const connection = existing ?? {
+    const connection: Connection = existing ?? {
       queue: [],
       targetInstance: null,
       inTransaction: false,
       openTxn: null,
-      fetched: false,
+      hasSeenPageRead: false,
+      pageSource: 'cache',
     };
     connection.queue.push({ act, replies: [], submittedUs, waits: [] });
     this.#connections.set(client, connection);
@@ -113,7 +131,7 @@ export class SqlOutcomeTracker {
     // Ignore a late reply from an instance that the client is no longer waiting for.
     if (!submission || (from !== connection.targetInstance && from !== client)) return;
     const { act, replies, submittedUs, waits } = submission;
-    const { inTransaction, fetched: fetchedPage } = connection;
+    const { inTransaction, pageSource } = connection;
     const statement = act.statements[replies.length];
     const current = statement ? { statement, endpoint: act.endpoint } : null;
     const conversation = { current, inTransaction };
@@ -131,7 +149,7 @@ export class SqlOutcomeTracker {
     const replyInfo = {
       from,
       latencyUs: timeUs - submittedUs,
-      fetchedPage,
+      pageSource,
       txn,
       ...(waits.length > 0 && { waits }),
     };

@@ -35,8 +35,11 @@ export interface SqlResponseInfo {
   readonly from: ActorId;
   /** The simulated time from submission to reply. */
   readonly latencyUs: Micros;
-  /** True if the instance had to read a page from storage. */
-  readonly fetchedPage: boolean;
+  /**
+   * Where the statement's pages came from. It is `unknown` if the instance read pages meanwhile,
+   * because those reads do not name their session.
+   */
+  readonly pageSource: 'cache' | 'storage' | 'unknown';
   /** The transaction whose commit this reply acknowledges, or null. */
   readonly txn: TxnId | null;
   /** Present only if the session uses write forwarding. */

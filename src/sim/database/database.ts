@@ -66,7 +66,7 @@ export interface Database {
   readonly readsFreePages: boolean;
   /** See `usesMysqlSemantics`. */
   readonly mysqlSemantics: boolean;
-  /** See `innodbLockingFor`. */
+  /** True under the engine rule “row locks follow InnoDB”. */
   readonly innodbLocking: boolean;
   /**
    * True if a rollback stops at an undo entry that is not older than the previous one. This guards

@@ -56,7 +56,7 @@ export interface BaselineConfig {
    * cluster's setting.
    */
   readonly mysqlSemantics: boolean;
-  /** True if console sessions take InnoDB's row locks (see `innodbLockingFor`). */
+  /** True if console sessions take InnoDB's row locks. */
   readonly innodbLocking: boolean;
 }
 

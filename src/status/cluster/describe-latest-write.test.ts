@@ -32,3 +32,16 @@ it('describes each stage of a write until all six segments have it', () => {
     'All six segments have the latest redo record.',
   ]);
 });
+
+it('does not give an earlier write’s acks to a record that still waits in its batch', () => {
+  const cluster = new StatusTestCluster(SIX_COPIES_PRESET.config, 114);
+  const captions = new Set<string>();
+  while (cluster.world.position.timeUs < millis(10)) {
+    cluster.advance(1);
+    const view = buildClusterView(cluster.world);
+    const { meter, tail } = view.groups[0]!;
+    if (meter?.durable && tail > meter.lsn)
+      captions.add(describeLatestWrite(view, { host: 'A1', ackRank: 2 }));
+  }
+  expect([...captions]).toEqual(['The latest redo record is on its way to six storage nodes.']);
+});

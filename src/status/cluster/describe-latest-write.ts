@@ -70,6 +70,8 @@ export function describeLatestWrite(
   const { meter, copies } = group;
   if (findHeldBackLsn(view, groupId) !== null) return `${describeBlockingRecord(view)}.`;
   if (!meter.durable) return describePendingWrite(meter, copies, selected);
+  // `meter` counts the last record that was sent, but a newer one can be waiting in its batch.
+  if (group.tail > meter.lsn) return describePendingWrite({ ...meter, acked: 0 }, copies, null);
   // The VCL can still be behind if an earlier record in another protection group has not reached
   // its quorum.
   return view.volume.vcl < meter.lsn

@@ -31,6 +31,13 @@ it.each([
   expect(app.store.getState().opened).toEqual({ id });
 });
 
+it('moves the selection to a node that is opened, so that keys do not act on another', async () => {
+  const { app } = await renderPage();
+  await selectBySearch('B2');
+  await click('button', 'Look inside A2');
+  expect(app.store.getState().selection).toEqual({ kind: 'node', id: 'A2' });
+});
+
 describe('invariants', () => {
   it('hold in an unmodified run', async () => {
     await renderPage({ run: 'busy' });

@@ -190,3 +190,10 @@ it('a result row links to its page, its segments and the transaction that wrote 
   await click('button', `page ${pageNo}`, timeline);
   expect(get('heading', `Page ${pageNo}`)).toBeVisible();
 });
+
+it('does not credit the buffer cache with a scan that read pages from storage', async () => {
+  await renderPage({ ui: <SidePanels />, run: 'writes-and-reads' });
+  await runSql('SELECT * FROM shop.orders');
+  expect(lastResult()).toHaveTextContent(/120 rows/);
+  expect(lastResult()).not.toHaveTextContent('buffer cache');
+});

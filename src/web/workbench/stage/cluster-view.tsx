@@ -69,12 +69,17 @@ export function ClusterDiagram() {
 
 function activate({ player, store }: PageServices, target: ClusterTarget): void {
   const { action, leadsTo, opens, lsn, entity } = target;
-  const { setTab, setOpened, select } = store.getState();
+  const { setTab, setOpened, select, selection } = store.getState();
   if (action?.act) performActWithToast(player, store, action.act);
   else if (leadsTo) setTab(leadsTo);
   else if (opens !== undefined) setOpened(opens);
   else if (lsn !== undefined) select({ kind: 'record', id: String(lsn) });
   else if (entity) select(entity);
+  // Keys such as X act on the selection, which must not stay on another node than the opened one.
+  if (opens && selection) {
+    const isNode = player.view().hosts.some(({ id }) => id === opens.id);
+    select({ kind: isNode ? 'node' : 'instance', id: opens.id });
+  }
 }
 
 function useClusterPicture(element: RefObject<HTMLElement | null>) {

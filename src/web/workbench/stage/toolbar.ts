@@ -47,10 +47,11 @@ export function moveFocus(host: PictureHost<ClusterTarget>, event: KeyboardEvent
     event.key,
     event.ctrlKey,
   );
-  if (!next) return;
+  // At an edge, the host must not take over an arrow key and move to a magnifier.
+  if (!next && !isArrowKey(event.key)) return;
   event.preventDefault();
   event.stopPropagation();
-  host.buttons.buttonOf(next)?.focus();
+  host.buttons.buttonOf(next ?? from)?.focus();
 }
 
 /** Marks the selected button, and makes the one that last had the focus the only tab stop. */

@@ -1,10 +1,15 @@
 import { deepEqual } from '../../../scenario/json-values.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
-import type { NoteType } from '../../../sim/aurora/notes/notes.ts';
+import type { AuroraNote, NoteType } from '../../../sim/aurora/notes/notes.ts';
 import { buildClusterView, type World } from '../../../sim/aurora/view/cluster-view.ts';
+import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import { getCurrentWriter } from '../../../sim/aurora/view/view-actors.ts';
+import { groupView } from '../../../sim/aurora/view/view-storage.ts';
+import type { GroupId } from '../../../sim/aurora/volume/record.ts';
+import { parseSegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { classifyAvailability, type VolumeAvailability } from '../../../status/cluster/classify.ts';
+import { isActiveWriter } from '../../../status/components/nodes.ts';
 
 /** The volume's availability from `fromUs` until the next change. */
 export interface AvailabilityChange extends VolumeAvailability {
@@ -13,21 +18,49 @@ export interface AvailabilityChange extends VolumeAvailability {
   readonly count: number;
 }
 
-/**
- * Building a view after every event would be too slow. Availability changes only with one of these
- * notes, an act, or a new membership.
- */
-const AVAILABILITY_NOTES: ReadonlySet<NoteType> = new Set([
-  ...(['node', 'zone', 'segment-state', 'partition', 'simulated-fault'] as const),
+/** Building a view is slow, so only an act or one of these notes rebuilds all of it. */
+const CLUSTER_NOTES: ReadonlySet<NoteType> = new Set([
+  ...(['node', 'zone', 'partition', 'simulated-fault', 'geometry-learnt'] as const),
   ...(['instance', 'epoch-raised', 'recovery', 'volume-opened', 'fenced'] as const),
-  ...(['membership-adopted', 'geometry-learnt'] as const),
-  ...(['write-quorum-lost', 'write-quorum-regained'] as const),
 ]);
 
-export function availabilityOf(world: World): VolumeAvailability {
+/** Returns the group whose segments or quorum a note changes, as the current writer sees them. */
+function changedGroupOf(note: AuroraNote, world: World): GroupId | null {
+  switch (note.type) {
+    case 'segment-state':
+      return parseSegmentId(note.segment).group;
+    case 'membership-adopted':
+      return isCurrentWriter(world, note.actor) ? note.group : null;
+    case 'write-quorum-lost':
+    case 'write-quorum-regained':
+      return note.group;
+    default:
+      return null;
+  }
+}
+
+const isCurrentWriter = (world: World, actor: string): boolean =>
+  getCurrentWriter(world).context.id === actor;
+
+export function availabilityOf(world: World, view = buildClusterView(world)): VolumeAvailability {
   const { stuckGroups } = getCurrentWriter(world).context;
   const lacksAcks = stuckGroups.some(({ writeLossReported }) => writeLossReported);
-  return classifyAvailability(buildClusterView(world), lacksAcks);
+  return classifyAvailability(view, lacksAcks);
+}
+
+/** Rebuilds some groups of an earlier view. Availability does not depend on messages in flight. */
+function withCurrentGroups(
+  world: World,
+  view: ClusterView,
+  ids: ReadonlySet<GroupId>,
+): ClusterView {
+  const { groups } = getCurrentWriter(world).context;
+  const writerId = view.instances.find(isActiveWriter)?.id;
+  const current = (old: GroupView): GroupView => {
+    const group = ids.has(old.id) && groups.at(old.id);
+    return group ? groupView(world, group, [], writerId) : old;
+  };
+  return { ...view, groups: view.groups.map(current) };
 }
 
 /** Records the volume's availability while a run is simulated, for the timeline and the Metrics view. */
@@ -35,7 +68,9 @@ export class AvailabilityHistory {
   readonly #world: World;
   #changes: readonly AvailabilityChange[] = [];
   #observedCount = 0;
-  #isStale = false;
+  /** The view of the last sample, or null if all of it is stale. */
+  #view: ClusterView | null = null;
+  readonly #staleGroups = new Set<GroupId>();
 
   constructor(world: World) {
     this.#world = world;
@@ -51,23 +86,37 @@ export class AvailabilityHistory {
   }
 
   /** Takes the event that the world has just run. A repeated event number means that the run has forked. */
-  observe({ count, timeUs, envelope, notes }: AuroraEvent): void {
+  observe(event: AuroraEvent): void {
+    const { count, timeUs } = event;
     const hasForked = count <= this.#observedCount;
     if (hasForked) this.#changes = this.upTo(count - 1);
     this.#observedCount = count;
-    this.#isStale ||=
-      hasForked ||
-      envelope.type === 'INTERVENTION' ||
-      envelope.type === 'MEMBERSHIP' ||
-      notes.some(({ type }) => AVAILABILITY_NOTES.has(type));
+    if (hasForked) this.#view = null;
+    this.#markStale(event);
+    const isStale = this.#view === null || this.#staleGroups.size > 0;
     // A zone fails in many events of one microsecond, and only their result matters.
-    if (this.#isStale && this.#world.nextUs() !== timeUs) this.#sample();
+    if (isStale && this.#world.nextUs() !== timeUs) this.#sample();
+  }
+
+  #markStale({ envelope, notes }: AuroraEvent): void {
+    if (envelope.type === 'INTERVENTION') this.#view = null;
+    if (envelope.type === 'MEMBERSHIP' && isCurrentWriter(this.#world, envelope.to))
+      this.#staleGroups.add(envelope.message.membership.group);
+    for (const note of notes) {
+      if (CLUSTER_NOTES.has(note.type)) this.#view = null;
+      const group = changedGroupOf(note, this.#world);
+      if (group !== null) this.#staleGroups.add(group);
+    }
   }
 
   #sample(): void {
-    const { count, position } = this.#world;
-    const [last, availability] = [this.#changes.at(-1), availabilityOf(this.#world)];
-    this.#isStale = false;
+    const world = this.#world;
+    const { count, position } = world;
+    this.#view = this.#view
+      ? withCurrentGroups(world, this.#view, this.#staleGroups)
+      : buildClusterView(world);
+    this.#staleGroups.clear();
+    const [last, availability] = [this.#changes.at(-1), availabilityOf(world, this.#view)];
     if (!deepEqual(last, { ...last, ...availability }))
       this.#changes = [...this.#changes, { ...availability, fromUs: position.timeUs, count }];
   }

@@ -6,7 +6,6 @@
 import { groups, max, range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { CommitPath, CommitStep } from '../../../analysis/history/commits/commit-path.ts';
-import { formatCount } from '../../../text/format.ts';
 import { fitText, font } from '../cluster/marks.ts';
 import type { PaintStyle, Rect } from '../drawing/display-list.ts';
 import { bottom, clamp, rect, right } from '../drawing/geometry.ts';
@@ -63,7 +62,7 @@ export function drawRaceAxis(
   const { area, arcs, xAt, axisY: y, face } = layout;
   const { band, text, muted } = pen.colors;
   pen.rect('band', 'band', rect(0, 0, area.w, heightPx), 0, { fill: band });
-  const ticks = hasTicks ? xAt.ticks(Math.max(3, area.w / 200)).slice(1) : [];
+  const ticks = hasTicks ? xAt.ticks(Math.max(3, area.w / 300)).slice(1) : [];
   const marks = ticks.flatMap((us) => [xAt(us), y, xAt(us), y - 7]);
   pen.lines('clock', 'ruler', [0, y, area.w, y, ...marks], { stroke: text, width: 2 });
   const ends = arcs.filter(({ system }) => system === 'aurora').map(right);
@@ -131,7 +130,7 @@ export function drawLogBrackets(pen: Pen, layout: RaceLayout, arcs = layout.arcs
   for (const [log, hops] of groups(arcs, (arc) => arc.log)) {
     if (!log) continue;
     const [from, to] = [(hops[0]?.x ?? 0) + 2, (max(hops, right) ?? 0) - 2];
-    const text = fitText(pen, [`${log}: ${formatCount(hops.length, 'hop')}`, log], face, to - from);
+    const text = fitText(pen, [log], face, to - from);
     if (!text) continue;
     const bracket = [from, y - 6, from, y, to, y, to, y - 6];
     pen.poly(`${log} bracket`, 'edge', bracket, { stroke: pen.colors.redoStroke, width: 1.25 });

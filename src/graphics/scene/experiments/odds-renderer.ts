@@ -5,7 +5,12 @@ import type { Pen } from '../drawing/pen.ts';
 import type { DiagramRenderer } from '../lesson-diagrams/diagram.ts';
 import { createLayeredRenderer } from '../lesson-diagrams/layered-renderer.ts';
 import type { RiskChartLayout, RiskMarker } from './quorum-picture.ts';
-import { drawRiskMarkers, drawYearAxis, layoutRiskChart } from './quorum-picture.ts';
+import {
+  AXIS_HEIGHT_PX,
+  drawRiskMarkers,
+  drawYearAxis,
+  layoutRiskChart,
+} from './quorum-picture.ts';
 import { formatFrequency, MAX_REPORTED_YEARS } from './quorum-text.ts';
 
 export interface OddsData {
@@ -44,7 +49,8 @@ export const createOddsRenderer = (measure: MeasureText): DiagramRenderer<OddsDa
       ...layoutRiskChart(rules.map(capRarity), rect(0, top, widthPx, (captionY - top) * 0.88), 2),
       hasTicks,
     }),
-    drawGround: (pen, layout, { heightPx }) => drawYearAxis(pen, layout, heightPx, layout.hasTicks),
+    drawGround: (pen, layout) =>
+      drawYearAxis(pen, layout, layout.y + AXIS_HEIGHT_PX, layout.hasTicks),
     drawActors(pen, layout) {
       drawLossTicks(pen, layout);
       drawRiskMarkers(pen, layout);

@@ -10,7 +10,7 @@ import type { LossRisk } from './quorum-text.ts';
 import { describeRisk, formatShortFrequency, type RuleRiskRow } from './quorum-text.ts';
 import { drawQuorumRuleIcon } from './rule-icon.ts';
 
-const AXIS_HEIGHT_PX = 64;
+export const AXIS_HEIGHT_PX = 64;
 const HOUR_IN_YEARS = 1 / (24 * 365.25);
 /** The end of the axis. Rarer losses are clamped to it. */
 const AXIS_MAX_YEARS = 1e13;

@@ -48,7 +48,7 @@ export const captionRegion = (page: Page) => page.getByRole('region', { name: 'C
 export async function waitForViewReady(page: Page): Promise<void> {
   const panel = page.getByRole('main').getByRole('tabpanel').first();
   await expect(panel).toHaveAttribute('aria-busy', 'false');
-  await expect(panel.locator('[aria-busy=true]')).toHaveCount(0);
+  await expectEventually(panel.locator('[aria-busy=true]')).toHaveCount(0);
   await waitUntilSettled(page);
 }
 

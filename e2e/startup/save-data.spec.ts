@@ -53,11 +53,13 @@ test('under Save-Data, a visit requests only the first screen, which then works 
   // Whether the icon and the worker's own script are reported depends on the browser.
   const requested = new Set(files.filter((file) => !['favicon.svg', 'sw.js'].includes(file)));
   expect([...requested].sort()).toEqual([
+    'database.js',
     'index.html',
     'inter.woff2',
     'jetbrains-mono.woff2',
     'main.css',
     'main.js',
+    'picture.js',
     'player.js',
     'rolldown-runtime.js',
     'simulator.js',

@@ -58,7 +58,11 @@ function fitSheet(): void {
 }
 
 addEventListener('beforeprint', () => {
-  root.toggleAttribute('data-printing', true);
+  // A screen with `data-own-print` has its own print layout. Testing that with `:has()` on the body
+  // would slow down every change to the page.
+  const hasOwnLayout =
+    document.querySelector('[data-own-print]') && !document.querySelector('#course');
+  root.dataset['printing'] = hasOwnLayout ? 'own' : 'sheet';
   fitSheet();
 });
 // Media queries change to the paper's size only after `beforeprint`.

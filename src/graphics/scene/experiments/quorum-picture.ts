@@ -143,8 +143,8 @@ function drawStem(pen: Pen, rule: RiskMarker & Point, { y, r, xOf }: RiskChartLa
 }
 
 /**
- * Draws a rule's icon and labels. The labels go on the left if they fit, because no other stem
- * passes there.
+ * Draws a rule's icon and labels. The labels go on the left, where no other stem passes, unless
+ * they do not fit there and the right has more space.
  */
 function drawRule(
   pen: Pen,
@@ -156,14 +156,14 @@ function drawRule(
   drawQuorumRuleIcon(pen, rule.slots, rule, r);
   // A short row has space for only one line of text.
   const isCompact = stepPx < 30;
-  const large = font(Math.max(13, Math.round(r * 0.56)), 700);
+  const large = font(Math.max(13, Math.round(Math.min(r * 0.56, widthPx / 22))), 700);
   const small = font(Math.max(13, Math.round(r * 0.3)));
   const frequency = formatShortFrequency(rule);
   const years = isCompact
     ? `${rule.name}: ${frequency || 'almost never'}`
     : frequency || 'over 10 billion years';
   const w = Math.max(pen.measure(years, large.font), pen.measure(rule.name, small.font));
-  const isLeft = rule.x - r - 10 - w > 4;
+  const isLeft = rule.x - r - 10 - w > 4 || rule.x > widthPx / 2;
   const x = isLeft ? rule.x - r - 10 : rule.x + r + 10;
   const align = isLeft ? 'right' : 'left';
   const y = isCompact ? rule.y + 5 : rule.y - 2;

@@ -23,11 +23,10 @@ const describeAcks = (acked: number, selected: SelectedNodeAck | null): string =
 
 function describePendingWrite(
   { acked, needed }: QuorumMeterView,
-  copies: number,
   selected: SelectedNodeAck | null,
 ): string {
-  if (acked === 0)
-    return `The latest redo record is on its way to ${spellCount(copies, 'storage node')}.`;
+  // The record may not be traveling to every node, because a message can be lost or a node down.
+  if (acked === 0) return `The latest redo record is waiting for ${spellCount(needed, 'ack')}.`;
   const missing = needed - acked;
   // During a membership change, a write needs a quorum in both the old and the new membership.
   if (missing <= 0)
@@ -69,9 +68,9 @@ export function describeLatestWrite(
     return `Nothing has been written ${latestId === null ? '' : `to PG ${groupId} `}yet.`;
   const { meter, copies } = group;
   if (findHeldBackLsn(view, groupId) !== null) return `${describeBlockingRecord(view)}.`;
-  if (!meter.durable) return describePendingWrite(meter, copies, selected);
+  if (!meter.durable) return describePendingWrite(meter, selected);
   // `meter` counts the last record that was sent, but a newer one can be waiting in its batch.
-  if (group.tail > meter.lsn) return describePendingWrite({ ...meter, acked: 0 }, copies, null);
+  if (group.tail > meter.lsn) return describePendingWrite({ ...meter, acked: 0 }, null);
   // The VCL can still be behind if an earlier record in another protection group has not reached
   // its quorum.
   return view.volume.vcl < meter.lsn

@@ -165,7 +165,7 @@ function drawRule(
   const w = Math.max(pen.measure(years, large.font), pen.measure(rule.name, small.font));
   const isLeft = rule.x - r - 10 - w > 4 || rule.x > widthPx / 2;
   const x = isLeft ? rule.x - r - 10 : rule.x + r + 10;
-  const align = isLeft ? 'right' : 'left';
+  const [align, maxWidth] = isLeft ? (['right', x] as const) : (['left', widthPx - x] as const);
   const y = isCompact ? rule.y + 5 : rule.y - 2;
   const backdrop = rect(
     x - 2,
@@ -176,7 +176,7 @@ function drawRule(
   if (!isLeft) pen.rect('paper', 'label', backdrop, 2, { fill: band });
   pen.text('years', years, x, y, {
     face: large,
-    maxWidth: isLeft ? x : widthPx - x,
+    maxWidth,
     fill: isAurora(rule) ? ackText : text,
     align,
   });

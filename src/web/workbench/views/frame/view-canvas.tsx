@@ -43,11 +43,14 @@ interface ViewCanvasProps<P extends Picture> extends ViewDrawingProps<P> {
   children?(picture: P): ReactNode;
 }
 
-/**
- * The readout is normally at the top, away from any axis. It moves to the bottom if the hovered
- * target is within this distance of the top.
- */
-const READOUT_HEIGHT_PX = 96;
+/** How far down the readout can reach. In a narrow picture, it wraps onto more lines. */
+const READOUT_HEIGHT_PX = { wide: 96, narrow: 176 };
+const NARROW_PX = 600;
+
+/** The readout is normally at the top, away from any axis. It moves down if it would hide its target. */
+function hidesTarget({ y, h }: HitTarget, { scene }: Picture): boolean {
+  return y + h < READOUT_HEIGHT_PX[scene.width < NARROW_PX ? 'narrow' : 'wide'];
+}
 
 /**
  * Renders a view's picture. Hovering over an element shows its description, and clicking selects
@@ -120,7 +123,7 @@ export function ViewCanvas<P extends Picture>(props: ViewCanvasProps<P>) {
         className={styles['readout']}
         id="view-readout"
         aria-live={hovered ? 'off' : 'polite'}
-        data-low={(hovered !== null && hovered.y + hovered.h < READOUT_HEIGHT_PX) || undefined}
+        data-low={(hovered && hosted.picture && hidesTarget(hovered, hosted.picture)) || undefined}
         data-hint={readout === null || undefined}
       >
         {readout ?? props.hint}

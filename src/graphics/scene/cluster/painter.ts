@@ -99,8 +99,8 @@ function stillParts(prepared: Prepared, motion: Motion, display: ClusterDisplay)
       draw: interior.draw,
     });
   if (!motion.isMarkerMoving) parts.push(markerPart(model, layout, axis, display));
-  const data = [emphases, emphases.map(({ id }) => boxes()[id])];
-  const draw = (pen: Pen): void => drawEmphases(pen, emphases, boxes(), layout);
+  const data = [emphases, emphases.map(({ id }) => boxes[id])];
+  const draw = (pen: Pen): void => drawEmphases(pen, emphases, boxes, layout);
   return emphases.length > 0 ? [...parts, { key: 'frames', owner: 'frames', data, draw }] : parts;
 }
 
@@ -194,22 +194,14 @@ class LayoutPainter {
       dirty,
       layout,
       scale,
-      get messages() {
-        return placed.map(({ flight, x, y }) => ({ flight, x: x * scale, y: y * scale }));
-      },
+      messages: placed.map(({ flight, x, y }) => ({ flight, x: x * scale, y: y * scale })),
       // Messages can be dropped only where machines can be killed.
       messageTargets: () =>
         hasControls && model.zones.some(({ action }) => action) ? dropTargets(placed, scale) : [],
-      get hitTargets() {
-        return hitTargets();
-      },
-      get boxes() {
-        return scaledBoxes();
-      },
+      hitTargets,
+      boxes: scaledBoxes,
       openedDescription: () => interior?.description,
-      get description() {
-        return description();
-      },
+      description,
     };
   }
 }

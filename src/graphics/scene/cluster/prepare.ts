@@ -39,15 +39,6 @@ function openedInterior(
   });
 }
 
-/** Returns a function that calls `compute` once, when its result is first needed. */
-function once<T>(compute: () => T): () => T {
-  let cached: { readonly value: T } | null = null;
-  return () => {
-    cached ??= { value: compute() };
-    return cached.value;
-  };
-}
-
 /** Computes what depends on the model and the layout, but not on the time. */
 export function prepare(
   model: ClusterModel,
@@ -60,12 +51,11 @@ export function prepare(
   const interior = inside && openedInterior(inside, model, layout, axis);
   const openedId = model.opened?.id ?? '';
   const cover = (layout.nodes.get(openedId) ?? layout.instances.get(openedId))?.box;
-  const boxes = once(() => ({ ...clusterBoxes(model, layout), ...interior?.boxes }));
+  const boxes = { ...clusterBoxes(model, layout), ...interior?.boxes };
   // An opened machine's own buttons follow its close button in the tab order.
-  const targets = () =>
-    (hasControls ? clusterTargets(model, layout) : []).flatMap((target) =>
-      target.opens === null ? [target, ...(interior?.targets ?? [])] : target,
-    );
+  const targets = (hasControls ? clusterTargets(model, layout) : []).flatMap((target) =>
+    target.opens === null ? [target, ...(interior?.targets ?? [])] : target,
+  );
   return {
     model,
     layout,
@@ -76,10 +66,10 @@ export function prepare(
     flights: routeFlights(model, layout),
     // On a phone, the wires to other machines pass behind an opened machine.
     isUncovered: (at: Point): boolean => !cover || !contains(insetRect(cover, 2), at),
-    hitTargets: once(() => targets().map((target) => magnifyRect(target, scale))),
-    scaledBoxes: once(() =>
-      Object.fromEntries(Object.entries(boxes()).map(([id, box]) => [id, magnifyRect(box, scale)])),
+    hitTargets: targets.map((target) => magnifyRect(target, scale)),
+    scaledBoxes: Object.fromEntries(
+      Object.entries(boxes).map(([id, box]) => [id, magnifyRect(box, scale)]),
     ),
-    description: once(() => `${describeCluster(model)} ${interior?.description ?? ''}`.trim()),
+    description: `${describeCluster(model)} ${interior?.description ?? ''}`.trim(),
   };
 }

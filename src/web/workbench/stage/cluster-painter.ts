@@ -94,7 +94,7 @@ export function startPainting(
     const picture = render(frame.model, viewport, frame.display);
     const { killMode } = choices;
     const hitTargets = targetsOf(picture, frame, killMode);
-    // Spreading the picture would compute its description, which the buttons' names replace.
+    // The buttons' names replace the picture's description.
     const { scene, dirty } = picture;
     const messageTargets = killMode ? picture.messageTargets : () => messageContentTargets(picture);
     const openedDescription = () => picture.openedDescription?.();

@@ -23,7 +23,7 @@ it('describes each stage of a write until all six segments have it', () => {
   }
   expect(captions).toEqual([
     'Nothing has been written yet.',
-    'The latest redo record is waiting for four acks.',
+    'The latest redo record has no acks yet.',
     'One ack received. The write quorum needs three more.',
     'Two acks received. The write quorum needs two more.',
     'Three acks received. The write quorum needs one more.',
@@ -43,5 +43,5 @@ it('does not give an earlier write’s acks to a record that still waits in its 
     if (meter?.durable && tail > meter.lsn)
       captions.add(describeLatestWrite(view, { host: 'A1', ackRank: 2 }));
   }
-  expect([...captions]).toEqual(['The latest redo record is waiting for four acks.']);
+  expect([...captions]).toEqual(['The latest redo record has no acks yet.']);
 });

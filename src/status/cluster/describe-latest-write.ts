@@ -26,7 +26,7 @@ function describePendingWrite(
   selected: SelectedNodeAck | null,
 ): string {
   // The record may not be traveling to every node, because a message can be lost or a node down.
-  if (acked === 0) return `The latest redo record is waiting for ${spellCount(needed, 'ack')}.`;
+  if (acked === 0) return 'The latest redo record has no acks yet.';
   const missing = needed - acked;
   // During a membership change, a write needs a quorum in both the old and the new membership.
   if (missing <= 0)

@@ -49,7 +49,7 @@ const CLAIMS: readonly Claim[] = [
     ofShownGroup(({ meter }, rank) => !!meter && spellOrdinal(meter.acked) === rank),
   ],
   [OUTRUN, /^All \w+ segments have/, ofShownGroup(({ meter, copies }) => meter?.acked === copies)],
-  [OUTRUN, /^The latest redo record is waiting/, ofShownGroup(({ meter }) => meter?.acked === 0)],
+  [OUTRUN, / has no acks yet/, ofShownGroup(({ meter }) => meter?.acked === 0)],
   [
     PREDICTION,
     /this write (?:continues|can continue|can still commit|must wait)/,

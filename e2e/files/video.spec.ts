@@ -222,13 +222,16 @@ test('Safari uses the H.264 profile that does not stall its encoder', async ({ p
 
 /**
  * Stubs `VideoEncoder` so that it produces no output. `fault` selects how it fails. Intervals run 50
- * times as fast, so that the export's watchdog gives up sooner.
+ * times as fast, so that the export's watchdog gives up sooner. They stop after the export, or the
+ * error message would expire 50 times as fast too.
  */
 const breakEncoder = (page: Page, fault: string): Promise<void> =>
   page.evaluate((mode) => {
     const { setInterval } = window;
+    const isExporting = () => document.querySelector('progress, [role=progressbar]') !== null;
     Object.assign(window, {
-      setInterval: (callback: () => void, ms: number) => setInterval(callback, ms / 50),
+      setInterval: (callback: () => void, ms: number) =>
+        setInterval(() => isExporting() && callback(), ms / 50),
     });
     const { prototype } = VideoEncoder;
     prototype.encode = () => {};

@@ -1,9 +1,13 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Builder, type WebElement } from 'selenium-webdriver';
 import { DriverService } from 'selenium-webdriver/remote/index.js';
 import { findOnPath } from '../../scripts/setup/programs.mjs';
 import { BROWSER_TIMEOUT_MS, type BrowserTab } from './tab.ts';
+
+/** WebKit counts quicker clicks on one spot as a double click, whose second half the app may ignore. */
+const CLICK_INTERVAL_MS = 600;
 
 /** Starts a virtual X server on a free display number. */
 async function startXvfb() {
@@ -34,6 +38,7 @@ export async function openWebKit(home: string): Promise<BrowserTab> {
     .usingServer(await service.start(BROWSER_TIMEOUT_MS))
     .withCapabilities({ browserName: 'MiniBrowser', timeouts: { script: BROWSER_TIMEOUT_MS } })
     .build();
+  let clickInterval = Promise.resolve();
   return {
     goto: (url) => driver.get(url),
     resize: async (width, height) => {
@@ -46,8 +51,10 @@ export async function openWebKit(home: string): Promise<BrowserTab> {
     evaluate: (pageFunction, arg) => driver.executeScript(pageFunction, arg),
     // WebKit's driver turns touches into mouse clicks, so the pointer type is ignored.
     click: async (_pointerType, find, arg) => {
+      await clickInterval;
       const origin = await driver.executeScript<WebElement>(find, arg);
       await driver.actions().move({ origin, duration: 0 }).press().release().perform();
+      clickInterval = sleep(CLICK_INTERVAL_MS);
     },
     type: (text) => driver.actions().sendKeys(text).perform(),
     switchToFrame: async (find) =>

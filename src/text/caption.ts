@@ -4,6 +4,8 @@
  * share no code with the captions, and the app does not include them.
  */
 
+import type { Subject } from './subject.ts';
+
 export interface Caption {
   /** Identifies the caption whatever its wording, as `topic.name`. The page has it in `data-caption`. */
   readonly id: string;
@@ -13,6 +15,8 @@ export interface Caption {
   readonly detail: string;
   /** Build it from the same values as the words. It is empty if the caption only asks a question. */
   readonly claim: Claim;
+  /** Without a subject, the whole picture stays in full color. */
+  readonly subject?: Subject | undefined;
 }
 
 /** A part of a caption's text, with what it claims. */

@@ -1,0 +1,57 @@
+/**
+ * The one thing that a step is about. A caption carries its subject, so the screen, a video, the
+ * transcript and a screen reader all point at the same parts of the picture.
+ */
+export interface Subject {
+  /** These parts keep their strong color. The label stands at the first one, or at its group. */
+  readonly parts: readonly PartId[];
+  /** A few words that state the point, such as "pages on disk: still old". */
+  readonly label: string;
+  /** The words of the headline or the detail that name the subject. The caption marks them. */
+  readonly phrase?: string;
+}
+
+/** The parts of which a machine has one. */
+export type MachinePartKind =
+  /** The whole card of an instance, or the whole row of a storage node. */
+  | 'machine'
+  /** The icon that kills or restarts it. */
+  | 'power'
+  /** The followed row's page: in an instance's memory, or on a storage node's disk. */
+  | 'page'
+  /** A storage node's whole redo log. */
+  | 'log'
+  /** The followed write's records in that log, or the gap where they are missing. */
+  | 'record'
+  /** The wire that leads to it from the writer. */
+  | 'wire';
+
+/** `stream` is redo for a replica, and `read` is a request for a page or its reply. */
+export type MessagePartKind = 'redo' | 'ack' | 'stream' | 'read' | 'gossip' | 'recovery';
+
+export type PartId =
+  | `${MachinePartKind}:${string}`
+  /** That part of every storage node of the followed protection group. */
+  | 'nodes'
+  | 'pages'
+  | 'logs'
+  | 'records'
+  | 'wires'
+  | 'client'
+  /** The writer's hexagon. */
+  | 'count'
+  | `zone:${string}`
+  | `segment:${string}`
+  | `service:${string}`
+  /** A line through the logs, by the ID of its `LogMarker`. */
+  | `marker:${string}`
+  /** The messages of one kind that are in flight, with their wires. */
+  | `messages:${MessagePartKind}`
+  /** A part of the opened machine. */
+  | `inside:${'queue' | 'log' | 'cache' | 'stored page' | 'built page'}`
+  /** A box of a picture other than the cluster, by its key in that picture's `boxes`. */
+  | `figure:${string}`;
+
+/** Returns one kind of part for each machine, such as `page:A1` and `page:A2`. */
+export const partsOf = (kind: MachinePartKind, ids: readonly string[]): readonly PartId[] =>
+  ids.map((id) => `${kind}:${id}` as const);

@@ -243,6 +243,50 @@ async function saveFromNotice(page: Page): Promise<string> {
   return path;
 }
 
+/** The two dialogs and the workbench load after the first picture, so drawing proves little. */
+async function expectUsableHeader(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await expect(shareDialog(page)).toBeVisible();
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Questions', exact: true }).click();
+  await expect(page.locator('#course')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'All tools' }).click();
+  await expect(page.locator('#show-simple')).toBeVisible();
+}
+
+async function steppedTour(page: Page): Promise<string> {
+  await openPage(page, '#q=1');
+  await page.locator('#main-button').click();
+  await expect(page.locator('#headline')).toHaveAttribute('data-caption', /^step\./);
+  const { hash } = new URL(await page.evaluate(() => window.redoscope!.url()));
+  await page.goto('about:blank');
+  return tourFragment({ title: TITLE, moments: [{ link: hash, caption: 'Watch the write.' }] });
+}
+
+const SAVED_SCREENS = {
+  'an opened node': momentLink(3_600, [], { open: 'A1' }),
+  'a tour that starts with a stepped write': steppedTour,
+  'a question': '#q=zone',
+  'a practice problem': '#q=practice-quorum&seed=7',
+  'the list of incidents': '#q=incidents',
+};
+
+for (const [name, link] of Object.entries(SAVED_SCREENS))
+  test(`a saved page of ${name} opens Share, Questions and All tools`, async ({
+    page,
+    browser,
+  }) => {
+    await openPage(page, typeof link === 'string' ? link : await link(page));
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    const saved = await openOffline(browser, await saveFromNotice(page), {
+      reducedMotion: 'reduce',
+    });
+    await expectUsableHeader(saved.page);
+    expect(saved.pageErrors).toEqual([]);
+    await saved.page.context().close();
+  });
+
 test('on a local address, homework goes out and comes back as saved pages', async ({
   page,
   browser,

@@ -46,11 +46,11 @@ export async function openSavedPage(): Promise<void> {
   if (saved?.value.site) setPublicSite(saved.value.site);
   ignoreInputMethodKeys();
   followForcedDarkMode();
-  const root = Object.assign(createElement('div', undefined, createElement('div', 'poster')), {
-    id: 'root',
-  });
-  document.body.replaceChildren(root);
-  // The shell looks for these elements as it loads.
+  document.body.replaceChildren(
+    Object.assign(createElement('div', undefined, createElement('div', 'poster')), { id: 'root' }),
+  );
+  // This module must find both elements before the first screen replaces the poster.
+  const { root } = await import('../shell/root.ts');
   const { startApp } = await import('../shell/start.ts');
   const { openFiles, store } = startApp(root);
   onDroppedFiles((files) => void openFiles(files));

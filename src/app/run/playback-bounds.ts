@@ -1,3 +1,4 @@
+import { deepEqual } from '../../scenario/json-values.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 
@@ -15,6 +16,8 @@ interface ScriptedRange {
   readonly run: Run;
   readonly from: Position;
   readonly endUs: Micros;
+  /** True if the caller chose the end, as an embed does with `until`. */
+  readonly isChosen?: true;
 }
 
 const MIN_LOOP_US: Micros = 10;
@@ -35,10 +38,21 @@ function scriptedRangeOf(run: Run, at: Position): ScriptedRange | null {
   return { run, from: at, endUs: lengthUs };
 }
 
+/** True if `run` adds nothing to `original` but statements, such as those that the stepper sends. */
+const addsOnlyStatements = (run: Run, original: Run): boolean =>
+  run.scenario === original.scenario &&
+  run.interventions.every(
+    (each) =>
+      ['sql', 'reserve-row'].includes(each.act.op) ||
+      original.interventions.some((scripted) => deepEqual(scripted, each)),
+  );
+
 /** Determines where playback loops back and where a scripted run stops. */
 export class PlaybackBounds {
   #loop: LoopRange | null = null;
   #script: ScriptedRange | null = null;
+  /** Every frame asks for the end, so each changed run is compared with the script only once. */
+  #changed: { readonly run: Run; readonly keepsEnd: boolean } | null = null;
 
   get loop(): LoopRange | null {
     return this.#loop;
@@ -56,7 +70,9 @@ export class PlaybackBounds {
 
   /** Records where the new run stops. A non-null `endUs` overrides the scenario's length. */
   onRunOpened(run: Run, at: Position, endUs: Micros | null): void {
-    this.#script = endUs === null ? scriptedRangeOf(run, at) : { run, from: at, endUs };
+    this.#script =
+      endUs === null ? scriptedRangeOf(run, at) : { run, from: at, endUs, isChosen: true };
+    this.#changed = null;
   }
 
   /** Returns the next loop end or script end after `shownUs`, or infinity if there is none. */
@@ -78,14 +94,23 @@ export class PlaybackBounds {
    */
   replayPosition(run: Run, shownUs: number): Position | null {
     const endUs = this.#scriptEndUs(run) ?? Number.NaN;
-    return Math.abs(endUs - shownUs) <= TOLERANCE_US ? (this.#script?.from ?? null) : null;
+    // The steps of the reader's statement can lead past the end.
+    const hasSteppedPast = shownUs > endUs && run !== this.#script?.run;
+    return hasSteppedPast || Math.abs(endUs - shownUs) <= TOLERANCE_US
+      ? (this.#script?.from ?? null)
+      : null;
   }
 
   /**
    * Returns the script's end time. A run that the user has changed is not the scripted run, so it
-   * has no end.
+   * has no end. A chosen end also holds after statements.
    */
   #scriptEndUs(run: Run): Micros | undefined {
-    return this.#script?.run === run ? this.#script.endUs : undefined;
+    const script = this.#script;
+    if (script?.run === run) return script.endUs;
+    if (!script?.isChosen) return undefined;
+    if (this.#changed?.run !== run)
+      this.#changed = { run, keepsEnd: addsOnlyStatements(run, script.run) };
+    return this.#changed.keepsEnd ? script.endUs : undefined;
   }
 }

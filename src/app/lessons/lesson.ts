@@ -1,3 +1,4 @@
+import type { StoryPlace } from '../../lessons/course/story.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
@@ -31,6 +32,8 @@ export interface StepBarModel extends Omit<LessonPlace, 'nextLabel'> {
   readonly mainLabel: string;
   /** True if the main button leaves the lesson or its chapter. */
   readonly leadsOn: boolean;
+  /** Set in a part of the story, whose one progress bar replaces the lesson's. */
+  readonly story?: StoryPlace | null;
 }
 
 /** Anything that a reader steps through. */

@@ -1,4 +1,5 @@
 /** Joins a lesson's own steps to what precedes and follows it. */
+import { storyPlace } from '../../lessons/course/story.ts';
 import { isStepName, type LessonName } from '../../lessons/questions/names.ts';
 import type { LessonPlace, StepBarModel } from './lesson.ts';
 import type { LessonDeps } from './question-lesson.ts';
@@ -27,10 +28,12 @@ export function sequelOf({ questions, practice, store }: LessonDeps): Sequel {
 export function stepBarOf({ nextLabel, ...place }: LessonPlace, deps: LessonDeps): StepBarModel {
   const staysInChapter = (direction: 1 | -1) =>
     isStepName(deps.questions.adjacent(direction) ?? '');
+  const story = storyPlace(deps.store.getState().lesson, place.index, place.steps.length);
   return {
     ...place,
+    story,
     mainLabel: nextLabel ?? sequelOf(deps).label,
     leadsOn: nextLabel === null && !staysInChapter(1) && !deps.practice.current(),
-    canGoBack: place.canGoBack || staysInChapter(-1),
+    canGoBack: place.canGoBack || staysInChapter(-1) || story !== null,
   };
 }

@@ -1,9 +1,9 @@
 /** The order in which a reader meets the lessons. It differs from the table's, which links number. */
 import { type LessonName, lessonScreenOf } from '../questions/names.ts';
-import { MAIN_PATH, QUESTIONS, type QuestionRow } from '../questions/table.ts';
+import { FIRST_PART, MAIN_PATH, QUESTIONS, type QuestionRow } from '../questions/table.ts';
 
 export const MAIN_QUESTIONS = MAIN_PATH.flatMap((name) =>
-  QUESTIONS.filter((row) => row.name === name),
+  [FIRST_PART, ...QUESTIONS].filter((row) => row.name === name),
 );
 
 export const OPTIONAL_QUESTIONS = QUESTIONS.filter((row) => !MAIN_QUESTIONS.includes(row));
@@ -21,8 +21,8 @@ const LESSON_ORDER: readonly LessonName[] = [
   'own',
 ];
 
-/** Returns the lesson after (1) or before (-1) `name`, if any. The first screen leads to the first. */
+/** Returns the lesson after (1) or before (-1) `name`, if any. The first screen is the first. */
 export function adjacentLesson(name: LessonName, direction: 1 | -1): LessonName | null {
-  const index = LESSON_ORDER.indexOf(name);
-  return index >= 0 || name === 'copies' ? (LESSON_ORDER[index + direction] ?? null) : null;
+  const index = LESSON_ORDER.indexOf(name === 'copies' ? FIRST_PART.name : name);
+  return index >= 0 ? (LESSON_ORDER[index + direction] ?? null) : null;
 }

@@ -9,7 +9,7 @@ import { questionRowOf } from './question-text.ts';
  */
 async function importQuestion(name: LessonName): Promise<Question | null> {
   if (name === 'own') return (await import('./own/own.ts')).sandboxQuestion;
-  if (name === 'copies' || !(name === 'lose' || questionRowOf(name))) return null;
+  if (lessonKindOf(name) === 'first' || !(name === 'lose' || questionRowOf(name))) return null;
   const folder: { readonly question: Question } = await import(`./${name}/index.ts`);
   return folder.question;
 }

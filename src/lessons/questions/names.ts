@@ -54,7 +54,7 @@ export type LessonKind = (typeof LESSON_KINDS)[number];
 export function lessonKindOf(name: LessonName): LessonKind {
   if (isStepName(name)) return name.startsWith(PUZZLES_CHAPTER_ID) ? 'puzzle' : 'chapter';
   // The course covers a screen. Without one, that is the first screen.
-  if (name === 'copies' || name === 'course') return 'first';
+  if (name === 'copies' || name === 'your-write' || name === 'course') return 'first';
   if (name === 'answers' || name === 'incidents' || name === 'drill') return name;
   if (isPracticeName(name)) return 'practice';
   if (isLogScreen(name)) return 'log';
@@ -62,7 +62,16 @@ export function lessonKindOf(name: LessonName): LessonKind {
 }
 
 /** The screens that `#q=` can name, other than questions, practice and the operators' screens. */
-const OTHER_SCREENS = ['course', 'quorum', 'lose', 'log', 'vdl', 'answers', 'own'] as const;
+const OTHER_SCREENS = [
+  'course',
+  'your-write',
+  'quorum',
+  'lose',
+  'log',
+  'vdl',
+  'answers',
+  'own',
+] as const;
 
 /** The first screen (`copies`) asks nothing, so question 1 has a second screen for its lesson. */
 export const lessonScreenOf = (name: LessonName): LessonName =>

@@ -1,8 +1,8 @@
 import { type LessonName, questionOf } from './names.ts';
-import { QUESTIONS, type QuestionRow } from './table.ts';
+import { FIRST_PART, QUESTIONS, type QuestionRow } from './table.ts';
 
 export const questionRowOf = (name: LessonName): QuestionRow | undefined =>
-  QUESTIONS.find((row) => row.name === questionOf(name));
+  [FIRST_PART, ...QUESTIONS].find((row) => row.name === questionOf(name));
 
 /** Returns the title used to label links to a screen. */
 export function questionScreenTitle(name: LessonName): string {

@@ -131,6 +131,11 @@ export interface QuestionCaption extends CaptionText {
   /** Other explanations of the same moment, which the reader steps through first. */
   readonly leadIn?: readonly CaptionText[];
   readonly action?: QuestionAction;
+  /**
+   * Returns the action to take in place of the reader's act in the picture, if the caption invites that
+   * act. Without it, only the last act of `action` counts as invited.
+   */
+  readonly actionFor?: (act: Act) => QuestionAction | undefined;
   /** A row of buttons in place of the main one. `action`, if set, is the one that Forward takes. */
   readonly options?: readonly QuestionOption[];
   /** Less prominent actions, such as asking for a hint. */

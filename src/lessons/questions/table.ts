@@ -27,12 +27,14 @@ interface Row<Name extends string> {
   /** A short lesson without a number, which follows the question. It teaches the row's practice. */
   readonly sequel?: 'vdl';
   readonly practice?: PracticeName;
+  /** The optional question that treats this part of the story in the papers' terms. */
+  readonly depth?: Name;
 }
 
 const ROWS = [
   {
     name: 'copies',
-    question: 'How many nodes can fail?',
+    question: 'How many nodes make a quorum?',
     answer: 'Writes (4 of 6) survive two failures. Data and quorum reads (3 of 6) survive three.',
     icon: 'copies',
     chapters: ['s00', 's05'],
@@ -58,7 +60,7 @@ const ROWS = [
   },
   {
     name: 'reader',
-    question: 'How far behind are read replicas?',
+    question: 'How far behind is a replica?',
     answer: 'Milliseconds, and the writer does not wait for them.',
     icon: 'reader',
     chapters: ['s08'],
@@ -132,12 +134,50 @@ const ROWS = [
     chapters: ['s18'],
     puzzles: [],
   },
+  {
+    name: 'only-log',
+    question: 'Why only the log?',
+    answer: 'Small redo records, sent in parallel, commit sooner than a chain of mirrored writes.',
+    icon: 'mysql',
+    chapters: [],
+    puzzles: [],
+    depth: 'write',
+  },
+  {
+    name: 'failures',
+    question: 'How many nodes can fail?',
+    answer: 'Writes survive the loss of a zone. Your data survives a zone and one more node.',
+    icon: 'copies',
+    chapters: [],
+    puzzles: [],
+    depth: 'copies',
+  },
+  {
+    name: 'sooner',
+    question: 'What if it crashes sooner?',
+    answer: 'An unconfirmed write may be kept or lost. A confirmed write is always kept.',
+    icon: 'writer',
+    chapters: [],
+    puzzles: [],
+    depth: 'writer',
+  },
 ] as const satisfies readonly Row<string>[];
 
-export type QuestionName = (typeof ROWS)[number]['name'];
+/** The story's first part is the first screen's stepper, so it has no folder and no number. */
+export const FIRST_PART: QuestionRow = {
+  name: 'your-write',
+  question: 'Your write',
+  answer: 'It commits once four of six nodes have its redo, and then it survives a crash.',
+  icon: 'write',
+  chapters: [],
+  puzzles: [],
+  depth: 'page',
+};
+
+export type QuestionName = (typeof ROWS)[number]['name'] | 'your-write';
 export type QuestionRow = Row<QuestionName>;
 
 export const QUESTIONS: readonly QuestionRow[] = ROWS;
 
-/** The questions that every reader is led through, in order. The others are optional. */
-export const MAIN_PATH = ['write', 'page', 'row', 'copies', 'writer', 'reader'] as const;
+/** The parts of the story, in order. The other questions are optional. */
+export const MAIN_PATH = ['your-write', 'only-log', 'row', 'failures', 'sooner', 'reader'] as const;

@@ -106,7 +106,7 @@ export class QuestionGuide {
     if (asked && this.isAtStart()) return asked.leadIn ?? [];
     const caption = this.#deps.runner.caption();
     if (!asked || !caption) return (asked ?? caption)?.leadIn ?? [];
-    const { leadIn = [], id, claim, headline, detail, more, step } = caption;
+    const { leadIn = [], id, claim, headline, detail, more, step, subject } = caption;
     const text = {
       id,
       claim,
@@ -114,6 +114,7 @@ export class QuestionGuide {
       detail,
       ...(more && { more }),
       ...(step && { step }),
+      ...(subject && { subject }),
     };
     return [...leadIn, text, ...(asked.leadIn ?? [])];
   }
@@ -280,7 +281,10 @@ export class QuestionGuide {
   /** Applies the reader's own act. While a prediction is being asked for, time does not advance. */
   async act(act: Act): Promise<void> {
     const { actions, player } = this.#deps;
-    if (!this.isGuiding()) await actions.act(act);
+    const { caption, isHeld } = this.step();
+    const invited = !isHeld && caption?.actionFor?.(act);
+    if (invited) await this.next(invited);
+    else if (!this.isGuiding()) await actions.act(act);
     // A drop does not interrupt an action that is playing.
     else if (this.isAsking() || (isDropAct(act) && player.isWaiting())) player.executeAct(act);
     else await this.#moveOn(() => actions.act(act));

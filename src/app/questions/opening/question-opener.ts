@@ -63,6 +63,7 @@ export class QuestionOpener {
     const { screen, openCourse } = this.#deps.store.getState();
     const name = question?.chapter?.step ?? requested;
     if (name === 'course') return openCourse();
+    if (name === 'your-write') return this.start('copies', null, restart);
     // If the user is returning to the same question, its state was saved when they left.
     if (isLessonScreen(screen) && screen.lesson !== name) this.#saveState();
     const saved = restart ? undefined : this.#savedStates.get(name);

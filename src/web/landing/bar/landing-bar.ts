@@ -55,7 +55,7 @@ export class LandingBar {
     // The label changes only once the first step has loaded, which can outlast a double click.
     if (isRepeatedClick(event) && !this.#steps) return;
     if (!this.#steps?.asksForWord) this.#actions.forward();
-    else if (this.#actions.openLesson) this.#actions.openLesson(MAIN_PATH[0]);
+    else if (this.#actions.openLesson) this.#actions.openLesson(MAIN_PATH[1]);
     else this.askForWord();
   }
 

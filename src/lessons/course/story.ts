@@ -1,0 +1,24 @@
+/** The reader's place in the story, which leads from the first screen's stepper to the ending. */
+import type { LessonName } from '../questions/names.ts';
+import { questionScreenTitle } from '../questions/question-text.ts';
+import { MAIN_PATH } from '../questions/table.ts';
+
+export interface StoryPlace {
+  /** Such as “Part 2 of 6”. */
+  readonly section: string;
+  readonly title: string;
+  /** How much of each part lies behind the reader, from 0 to 1. */
+  readonly progress: readonly number[];
+}
+
+/** Returns the place of a lesson's step, or null if the lesson is not a part of the story. */
+export function storyPlace(name: LessonName, stepIndex = 0, stepCount = 1): StoryPlace | null {
+  const part = (MAIN_PATH as readonly LessonName[]).indexOf(name);
+  if (part < 0) return null;
+  const reached = (stepIndex + 1) / Math.max(1, stepCount);
+  return {
+    section: `Part ${part + 1} of ${MAIN_PATH.length}`,
+    title: questionScreenTitle(name),
+    progress: MAIN_PATH.map((_, i) => (i === part ? reached : Number(i < part))),
+  };
+}

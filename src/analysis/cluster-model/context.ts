@@ -38,8 +38,7 @@ const RAW_RECORD_DETAILS: readonly ClusterDetail[] = ['axis', 'scls', 'mtrs', 'v
 /** When one group holds back the others, the status names the record by its LSN. */
 const BLOCKED_GROUP_DETAILS: readonly ClusterDetail[] = ['axis', 'vcl'];
 
-const recoveryDetails = ({ hide }: ClusterOptions): readonly ClusterDetail[] =>
-  hide?.includes('recovery details') ? [] : RECOVERY_DETAILS;
+const LSN_MARKS = [...RECOVERY_DETAILS, 'vcl', 'recovery details'] as const;
 
 export function createContext(source: ClusterSource, options: ClusterOptions): Context {
   const { view, write } = source;
@@ -49,9 +48,11 @@ export function createContext(source: ClusterSource, options: ClusterOptions): C
   const isRecovery = recovering !== undefined || hasRecovered || options.follows === 'recovery';
   const { config, firstLsn } = source.inspect(({ network }) => network.cluster);
   const hasRawRecords = config.source === 'records';
+  const { hide = [] } = options;
+  const hidden = hide.includes('lsns') ? [...hide, ...LSN_MARKS] : hide;
   const details = [
     ...(options.show ?? []),
-    ...(isRecovery ? recoveryDetails(options) : []),
+    ...(isRecovery && !hidden.includes('recovery details') ? RECOVERY_DETAILS : []),
     ...(hasRawRecords ? RAW_RECORD_DETAILS : []),
     ...(view.volume.blockingRecord && view.groups.length > 1 ? BLOCKED_GROUP_DETAILS : []),
   ];
@@ -72,8 +73,8 @@ export function createContext(source: ClusterSource, options: ClusterOptions): C
     hasRawRecords,
     firstLsn,
     lsnsPerColumn: isRecovery || options.follows ? 1 : (options.lsnsPerColumn ?? 1),
-    shows: (detail) => details.includes(detail) && !options.hide?.includes(detail),
-    hides: (part) => options.hide?.includes(part) ?? false,
+    shows: (detail) => details.includes(detail) && !hidden.includes(detail),
+    hides: (part) => hidden.includes(part),
     history,
     attempt: () => liveAttempt(view, history()),
   };

@@ -53,6 +53,7 @@ export function visibleFlights(context: Context): readonly FlightView[] {
   return view.flights.filter(
     (flight) =>
       !(flight.kind === 'ack' && hides('acks')) &&
+      !(flight.kind === 'stream' && hides('replica stream')) &&
       !isMisleading(flight) &&
       !isOfOtherRequest(context, flight) &&
       (isRelevant(context, flight) || asksForGap(flight)),

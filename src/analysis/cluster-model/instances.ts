@@ -73,7 +73,7 @@ function replicaNote(
 function problemNote(instance: InstanceView, explainsRecovery: boolean): Note | null {
   const { refusedBy, epoch, recovery, stalled, undoLeft } = instance;
   const status = nodeStatus(instance);
-  if (refusedBy !== null && status.name === 'fenced')
+  if (explainsRecovery && refusedBy !== null && status.name === 'fenced')
     return statusNote(status, `${status.label}: epoch ${epoch} is stale`);
   if (explainsRecovery && recovery && status.name === 'recovering') {
     const phase = RECOVERY_PHASE_LABELS[recovery.phase];
@@ -104,9 +104,10 @@ function instanceNote(context: Context, instance: InstanceView): Note | null {
   if (role !== 'replica')
     return shows('epochs') ? { wordings: [`epoch ${epoch}`], tone: 'plain' } : null;
   const read = shownRead(context, instance);
-  return read
-    ? { wordings: [`needs page ${read.page}`], tone: 'page' }
-    : replicaNote(view, instance);
+  // The followed row's page says by itself that it is being read.
+  if (read && read.page !== context.request.row?.page)
+    return { wordings: [`needs page ${read.page}`], tone: 'page' };
+  return hides('replica stream') ? null : replicaNote(view, instance);
 }
 
 /** Chooses a few cached pages: first those that a read awaits or that the latest write changed. */
@@ -167,7 +168,12 @@ export function deriveInstance(context: Context, instance: InstanceView): Instan
     role,
     names: namesOf(context, instance.id, role),
     pages: shownPages(context, instance),
-    stream: isFed ? (isCut(writer, instance) ? 'broken' : 'idle') : null,
+    stream:
+      isFed && !context.hides('replica stream')
+        ? isCut(writer, instance)
+          ? 'broken'
+          : 'idle'
+        : null,
     reads: readsOf(context, instance),
     hasWireLabels: context.shows('replica wires'),
   };

@@ -122,14 +122,19 @@ function activityNote(
 ): Note | null {
   if (rebuild) return rebuildNote(rebuild);
   return marks?.includes('queued')
-    ? { wordings: ['writing to disk', 'writing'], tone: 'redo' }
+    ? { wordings: ['writing its log', 'logging'], tone: 'redo' }
     : ack;
 }
 
 const ORDINALS = ['1st', '2nd', '3rd'];
 
 /** Says whether a node's ack was one of those that made the quorum. */
-function ackNote({ request }: Context, count: QuorumCount | null, host: HostView): Note | null {
+function ackNote(
+  { request, hides }: Context,
+  count: QuorumCount | null,
+  host: HostView,
+): Note | null {
+  if (hides('ack order')) return null;
   if (!count?.ackOrder || !request.change || !isCountedIn(count, host)) return null;
   const k = count.ackOrder.indexOf(host.id);
   return k < 0

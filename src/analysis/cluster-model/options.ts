@@ -82,7 +82,25 @@ export type ClusterPart =
   | 'recovery details'
   /** The followed row's values. */
   | 'values'
+  /** Every LSN, SCL, epoch and read point, also in an opened machine. It includes `recovery details`. */
+  | 'lsns'
+  /** The wire and the messages that take redo to a replica, what it does with them, and its lag. */
+  | 'replica stream'
+  /** The followed write's undo and commit records, and the label that names them. */
+  | 'write parts'
+  /** The notes that number the acks, such as "1st ack". */
+  | 'ack order'
+  /** The stopwatch of a followed write or a failover. */
+  | 'elapsed time'
   | 'services';
+
+/** What a picture hides from a reader who has met none of the papers' terms. */
+export const ADVANCED_MARKS = [
+  'lsns',
+  'durable line',
+  'write parts',
+  'ack order',
+] as const satisfies readonly ClusterPart[];
 
 /** What a screen or a lesson chooses to open, label, highlight or hide. */
 export interface ClusterOptions {

@@ -70,11 +70,11 @@ function writeActivity({ write, group, request: { change } }: Context): RowActiv
 }
 
 function streamActivity(
-  { write, request: { change } }: Context,
+  { write, hides, request: { change } }: Context,
   { id, queue }: Replica,
   cached: PageValue | null,
 ): RowActivity | null {
-  if (!write || !change || write.isLost) return null;
+  if (!write || !change || write.isLost || hides('replica stream')) return null;
   const isQueued = queue.at(queue.firstIndex(({ lsn }) => lsn >= change.lsn))?.lsn === change.lsn;
   if (isQueued) return { kind: 'queued', value: change.after };
   const kind = write.replayed[id];

@@ -23,7 +23,12 @@ export function deriveValueRecord(context: Context): ValueRecord | null {
     const name = isConsoleSession(write.session) ? 'your write' : 'one write';
     const records = write.logged.map(({ lsn, kind }) => ({ lsn, role: ROLES[kind] }));
     const isPinned = options.follows === 'write' || options.follows === 'read';
-    return { lsn: change.lsn, value: change.after, isPinned, write: { name, records } };
+    return {
+      lsn: change.lsn,
+      value: change.after,
+      isPinned,
+      write: context.hides('write parts') ? null : { name, records },
+    };
   }
   if (!row || !read) return null;
   const { records, issuedUs } = history();

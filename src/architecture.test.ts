@@ -49,6 +49,7 @@ const belowRender = [
   ...[
     'lessons/questions',
     'lessons/stepping',
+    'lessons/step-library',
     'lessons/incidents',
     'lessons/practice',
     'lessons/log',
@@ -117,8 +118,9 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['scenario', 'sim/database', 'sim/engine', 'valibot', 'd3-array'],
     lazy: [parser],
   },
+  'lessons/step-library': { imports: ['status/components'], types: ['analysis/cluster-model'] },
   lessons: {
-    imports: ['scenario', 'status/components', 'sim/aurora', 'sim/engine'],
+    imports: ['lessons/step-library', 'scenario', 'status/components', 'sim/aurora', 'sim/engine'],
     types: ['sim/database', 'analysis/cluster-model'],
   },
   'analysis/history': {
@@ -152,11 +154,19 @@ const layers: Readonly<Record<string, Layer>> = {
     ],
   },
   'lessons/stepping': {
-    imports: ['analysis/history', 'scenario', 'status/cluster', 'status/components', ...model],
+    imports: [
+      'lessons/step-library',
+      'analysis/history',
+      'scenario',
+      'status/cluster',
+      'status/components',
+      ...model,
+    ],
   },
   'lessons/questions': {
     imports: [
       'lessons',
+      'lessons/step-library',
       'lessons/stepping',
       'lessons/incidents',
       'analysis/operations',

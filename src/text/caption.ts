@@ -13,6 +13,8 @@ export interface Caption {
   readonly headline: string;
   /** One line of explanation, shown below the headline. */
   readonly detail: string;
+  /** The statement that the step is about, shown as code. */
+  readonly sql?: string;
   /** Build it from the same values as the words. It is empty if the caption only asks a question. */
   readonly claim: Claim;
   /** Without a subject, the whole picture stays in full color. */

@@ -1,0 +1,103 @@
+/** A failover, from the writer's crash until a writer is open again. `writer` is an instance's ID. */
+import { spellCount, spellNumber } from '../../text/format.ts';
+import { partsOf } from '../../text/subject.ts';
+import { type Step, UNEXPLAINED, WRITE_PICTURE } from './step.ts';
+
+/** `zone` is set if the writer's whole Availability Zone is down. */
+export const WRITER_DOWN: Step<{ writer: string; zone?: string | null }, 'writer-down'> = {
+  stop: 'writer-down',
+  picture: WRITE_PICTURE,
+  caption: ({ writer, zone }) => ({
+    id: 'failover.writer-down',
+    headline: zone
+      ? `The writer ran in AZ ${zone}, so it is down too.`
+      : 'The writer is down, and its memory is gone.',
+    detail: 'Storage still has the data.',
+    claim: { unreachable: [writer], hasWriter: false, ...(zone && { zoneDown: zone }) },
+    subject: {
+      parts: [`machine:${writer}`, 'records'],
+      label: 'crashed: its memory is gone',
+      phrase: 'The writer',
+    },
+  }),
+};
+
+interface NewWriter {
+  readonly writer: string;
+  /** True if the failed writer has restarted, so that no replica is promoted. */
+  readonly isRestart: boolean;
+}
+
+export const TAKEOVER: Step<NewWriter, 'failover'> = {
+  stop: 'failover',
+  isMinor: true,
+  picture: WRITE_PICTURE,
+  caption: ({ writer, isRestart }) => ({
+    id: isRestart ? 'failover.restarted' : 'failover.promoted',
+    headline: isRestart ? 'The writer is restarting.' : `Failover: ${writer} is being promoted.`,
+    detail: 'To recover, it asks the storage nodes where the log ends.',
+    claim: { starting: [writer] },
+    subject: {
+      parts: [`machine:${writer}`, 'messages:recovery'],
+      label: isRestart ? 'restarts, then asks storage' : 'new writer asks storage',
+      phrase: isRestart ? 'The writer' : writer,
+    },
+  }),
+};
+
+export const LOG_END: Step<{ writer: string }, 'recovery'> = {
+  stop: 'recovery',
+  isMinor: true,
+  picture: WRITE_PICTURE,
+  caption: ({ writer }) => ({
+    id: 'failover.log-end',
+    headline: 'Recovery finds where the log ends.',
+    detail: 'A read quorum of nodes has replied. Recovery keeps their log up to its first gap.',
+    claim: { recovering: writer },
+    subject: { parts: ['logs', 'count'], label: 'end of the log found', phrase: 'the log ends' },
+  }),
+};
+
+export const REOPENED: Step<NewWriter, 'outcome'> = {
+  stop: 'outcome',
+  picture: { ...WRITE_PICTURE, hide: [...UNEXPLAINED, 'count', 'services'] },
+  caption: ({ writer, isRestart }) => ({
+    id: 'failover.reopened',
+    headline: `${isRestart ? 'The writer is back' : `${writer} is the new writer`}, on the same storage.`,
+    detail: 'It asked the nodes where the log ends, and replayed none of it.',
+    claim: { writer, hasReopened: true },
+    subject: {
+      parts: [`machine:${writer}`, 'wires'],
+      label: `${isRestart ? 'restarted' : 'new writer'}, same storage`,
+      phrase: isRestart ? 'The writer' : 'the new writer',
+    },
+  }),
+};
+
+interface Quorums {
+  readonly readQuorum: number;
+  readonly writeQuorum: number;
+}
+
+export const describeRecoveryQuorums = ({ readQuorum, writeQuorum }: Quorums): string =>
+  `Finding every commit takes ${spellCount(readQuorum, 'node')}, and reopening for writes takes ${spellNumber(writeQuorum)}.`;
+
+/** `failed` lists the nodes that recovery waits for. */
+export const RECOVERY_BLOCKED: Step<
+  Quorums & { failed: readonly string[]; hasReadQuorum: boolean },
+  'no-quorum'
+> = {
+  stop: 'no-quorum',
+  picture: WRITE_PICTURE,
+  caption: ({ failed, hasReadQuorum, readQuorum, writeQuorum }) => ({
+    id: hasReadQuorum ? 'failover.no-write-quorum' : 'failover.no-read-quorum',
+    headline: `Recovery cannot ${hasReadQuorum ? 'reopen for writes' : 'find every commit'}.`,
+    detail: describeRecoveryQuorums({ readQuorum, writeQuorum }),
+    claim: {
+      liveSegments: { max: (hasReadQuorum ? writeQuorum : readQuorum) - 1 },
+      readQuorum,
+      writeQuorum,
+    },
+    subject: { parts: partsOf('machine', failed), label: 'too few nodes to recover' },
+  }),
+};

@@ -1,0 +1,57 @@
+/** A storage node fetches the records that it missed from a peer. */
+import { formatNodesWithVerb } from '../../status/components/node-names.ts';
+import { plural } from '../../text/format.ts';
+import { partsOf } from '../../text/subject.ts';
+import { type Step, UNEXPLAINED } from './step.ts';
+
+const picture = { hide: UNEXPLAINED };
+
+export const CATCHING_UP: Step<{ nodes: readonly string[] }, 'gaps'> = {
+  stop: 'gaps',
+  picture,
+  caption: ({ nodes }) => ({
+    id: 'cluster.catching-up',
+    headline: `${formatNodesWithVerb(nodes)} catching up by gossip.`,
+    detail: `${plural(nodes.length, 'It', 'Each')} asks a peer for any redo records that it missed.`,
+    claim: { up: nodes },
+    subject: {
+      parts: [...partsOf('log', nodes), 'messages:gossip'],
+      label: 'catching up from a peer',
+      phrase: 'catching up',
+    },
+  }),
+};
+
+export const GOSSIP_SENT: Step<{ from: string; to: string; hasPages?: boolean }, 'filling'> = {
+  stop: 'filling',
+  picture,
+  caption: ({ from, to, hasPages }) => ({
+    id: 'cluster.gossip-sent',
+    headline: `${from} sends ${to} the ${hasPages ? 'changes' : 'redo records'} that it missed.`,
+    detail: hasPages
+      ? `${from} has applied the older records to its pages, so it sends the pages.`
+      : 'Storage nodes repair each other, without the writer.',
+    claim: { gossipSent: { from, to } },
+    subject: {
+      parts: [`log:${to}`, `log:${from}`, 'messages:gossip'],
+      label: `${to} catches up from ${from}`,
+      phrase: `${from} sends ${to}`,
+    },
+  }),
+};
+
+export const GAP_FILLED: Step<{ nodes: readonly string[] }, 'filled'> = {
+  stop: 'filled',
+  picture,
+  caption: ({ nodes }) => ({
+    id: 'cluster.gap-filled',
+    headline: 'Gossip has filled the gap.',
+    detail: 'Storage nodes compare their logs, and copy what is missing.',
+    claim: { hasFilledGap: true },
+    subject: {
+      parts: [...partsOf('log', nodes), 'messages:gossip'],
+      label: 'gap filled by a peer',
+      phrase: 'the gap',
+    },
+  }),
+};

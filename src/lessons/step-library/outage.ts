@@ -1,0 +1,68 @@
+/** What failed storage nodes mean for writes. `left` counts the nodes that are up. */
+import { capitalize, spellCount } from '../../text/format.ts';
+import { partsOf } from '../../text/subject.ts';
+import { type Step, UNEXPLAINED } from './step.ts';
+
+interface Outage {
+  readonly failed: readonly string[];
+  readonly left: number;
+  readonly copies: number;
+}
+
+const picture = { hide: UNEXPLAINED };
+
+export const nodesLeftText = (left: number): string =>
+  `${capitalize(spellCount(left, 'node'))} left`;
+
+/** `zone` is set if the failed nodes are those of one Availability Zone. */
+export const WRITES_CONTINUE: Step<
+  Outage & { writeQuorum: number; zone?: string | null },
+  'degraded'
+> = {
+  stop: 'degraded',
+  picture,
+  caption: ({ failed, left, copies, writeQuorum, zone }) => ({
+    id: zone ? 'cluster.zone-down' : 'cluster.nodes-down',
+    headline: `${zone ? `Availability Zone ${zone} is down` : nodesLeftText(left)}: writes continue.`,
+    detail: `The write quorum is ${writeQuorum} of ${copies}.`,
+    claim: { liveSegments: left, canWrite: true, writeQuorum, ...(zone && { zoneDown: zone }) },
+    subject: {
+      parts: ['count', 'client', 'messages:redo', 'messages:ack', ...partsOf('machine', failed)],
+      label: `${left} left: writes continue`,
+      phrase: 'writes continue',
+    },
+  }),
+};
+
+/** The detail and its claim hold while a read quorum is left. */
+export const WRITES_STOP: Step<Outage & { readQuorum: number }, 'no-quorum'> = {
+  stop: 'no-quorum',
+  picture,
+  caption: ({ failed, left, copies, readQuorum }) => ({
+    id: 'cluster.writes-stop',
+    headline: `${nodesLeftText(left)}: writes stop.`,
+    detail: `Nothing is lost. A read quorum (${readQuorum} of ${copies}) still has every committed write.`,
+    claim: { liveSegments: left, canWrite: false, hasCurrentSegment: true, readQuorum },
+    subject: {
+      parts: ['count', 'client', ...partsOf('machine', failed)],
+      label: `${left} left: writes stop`,
+      phrase: 'writes stop',
+    },
+  }),
+};
+
+export const WRITES_RESUME: Step<void, 'resumed'> = {
+  stop: 'resumed',
+  picture,
+  caption: () => ({
+    id: 'cluster.writes-resume',
+    headline: 'The write quorum is back: writes resume.',
+    detail: 'The waiting write has committed.',
+    claim: { canWrite: true },
+    subject: {
+      parts: ['count', 'client'],
+      label: 'quorum again: writes resume',
+      phrase: 'writes resume',
+    },
+  }),
+};

@@ -1,0 +1,47 @@
+import { type Step, WRITE_PICTURE } from './step.ts';
+import { nameWord, type Written } from './write.ts';
+
+interface Outcome extends Written {
+  readonly isKept: boolean;
+  /** True if the client received its commit. */
+  readonly isConfirmed: boolean;
+}
+
+/** What recovery has made of a write whose writer failed. */
+export const WRITE_OUTCOME: Step<Outcome, 'outcome'> = {
+  stop: 'outcome',
+  picture: WRITE_PICTURE,
+  caption: ({ word, isKept, isConfirmed }) => {
+    const subject = {
+      parts: ['logs', 'client'],
+      label: `${isConfirmed ? 'confirmed' : 'never confirmed'}, ${isKept === isConfirmed ? 'and' : 'but'} ${isKept ? 'kept' : 'lost'}`,
+      phrase: isKept ? 'survived' : 'lost',
+    } as const;
+    const found = `Recovery found ${nameWord(word)} in the logs of a read quorum.`;
+    if (isKept)
+      return isConfirmed
+        ? {
+            id: 'failover.commit-survived',
+            headline: 'The committed write survived the crash.',
+            detail: found,
+            claim: { isCommitted: true, isAnnulled: false },
+            subject,
+          }
+        : {
+            id: 'failover.write-survived',
+            headline: 'The write survived, although it was never confirmed.',
+            detail: `${found} A retry would run it twice.`,
+            claim: { isAnnulled: false },
+            subject,
+          };
+    return {
+      id: isConfirmed ? 'failover.commit-lost' : 'failover.write-lost',
+      headline: `The write is lost, ${isConfirmed ? 'although it was committed' : 'but it was never confirmed'}.`,
+      detail: isConfirmed
+        ? 'Recovery’s read quorum did not include a node of the write quorum.'
+        : 'Recovery found no complete log up to its commit record. The row keeps its old value.',
+      claim: { isCommitted: isConfirmed, isAnnulled: true },
+      subject,
+    };
+  },
+};

@@ -1,0 +1,33 @@
+/**
+ * The library explains each phase of a write, a read, gossip and a failover once. A step takes plain
+ * facts and has no access to a run. The first screen and the stepper select the step that the run has
+ * reached. A lesson lists steps, and replaces their words where it teaches more.
+ *
+ * Live play imports `failover.ts`, `gossip.ts` and `outage.ts`, so they are part of the first script.
+ */
+import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
+import type { Caption } from '../../text/caption.ts';
+import type { Subject } from '../../text/subject.ts';
+
+export interface StepCaption extends Caption {
+  readonly subject: Subject;
+}
+
+export interface Step<Facts = never, Stop extends string = string> {
+  /** The stop condition: the milestone of a request, or the phase of the cluster, that it explains. */
+  readonly stop: Stop;
+  /** The story plays through a minor step without stopping. */
+  readonly isMinor?: true;
+  /** It hides the marks that no step so far has explained. */
+  readonly picture: ClusterOptions;
+  caption(facts: Facts): StepCaption;
+}
+
+/** No step explains the LSNs and epochs that these would add to the picture. */
+export const UNEXPLAINED = ['recovery details', 'durable line'] as const;
+
+export const WRITE_PICTURE: ClusterOptions = {
+  follows: 'write',
+  show: ['head start'],
+  hide: UNEXPLAINED,
+};

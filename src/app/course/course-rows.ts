@@ -2,6 +2,7 @@
 
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import { QUESTIONS_IN_READING_ORDER } from '../../lessons/course/order.ts';
+import { isLessonFinished, isStoryPart } from '../../lessons/course/story.ts';
 import { PRACTICE_TITLES } from '../../lessons/practice/titles.ts';
 import type { Puzzle } from '../../lessons/puzzles/puzzle.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
@@ -29,7 +30,7 @@ export interface CourseLink {
   /** Opens the lesson from its start. */
   readonly fragment: string;
   readonly isFinished: boolean;
-  /** Opens the lesson where the reader left it. */
+  /** Opens the lesson where the reader left it, or a finished part of the story at its start. */
   open(): unknown;
 }
 
@@ -59,7 +60,7 @@ export function nextQuestion({
   if (clearedProgress && settings.seen.length === 0) return names[0];
   const current = names.findIndex((name) => lessonScreenOf(name) === lesson);
   return [...names.slice(Math.max(0, current)), ...names].find(
-    (name) => !settings.seen.includes(name),
+    (name) => !isLessonFinished(name, settings.seen),
   );
 }
 
@@ -68,14 +69,16 @@ export function screenLesson(
   name: LessonName,
   title = questionScreenTitle(name),
 ): CourseLink {
-  const isFinished = store.getState().settings.seen.includes(questionOf(name));
+  const isFinished = isLessonFinished(name, store.getState().settings.seen);
   const open = () => {
     const { screen, isSimpleView, lesson, clearedProgress, closeCourse } = store.getState();
     // After a reset, resuming would show the old answer and finish the question at once.
     if (!isFinished && clearedProgress?.seen.includes(questionOf(name)))
       return questions.open(name, true);
-    if (isSimpleView && lesson === name) return closeCourse();
-    return screen.kind === 'workbench' ? questions.show(name) : questions.open(name);
+    if (isFinished && isStoryPart(name)) return questions.open(name, true);
+    const screenName = name === 'your-write' ? 'copies' : name;
+    if (isSimpleView && lesson === screenName) return closeCourse();
+    return screen.kind === 'workbench' ? questions.show(screenName) : questions.open(name);
   };
   return { title, fragment: questionFragment(name), isFinished, open };
 }

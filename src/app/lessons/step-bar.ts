@@ -1,5 +1,5 @@
 /** Joins a lesson's own steps to what precedes and follows it. */
-import { storyPlace } from '../../lessons/course/story.ts';
+import { isStoryPart, storyPlace } from '../../lessons/course/story.ts';
 import { isStepName, type LessonName } from '../../lessons/questions/names.ts';
 import type { LessonPlace, StepBarModel } from './lesson.ts';
 import type { LessonDeps } from './question-lesson.ts';
@@ -11,6 +11,7 @@ interface Sequel {
 
 function labelBetween(from: LessonName, to: LessonName): string {
   if (isStepName(from)) return isStepName(to) ? 'Next step' : 'Back to the question';
+  if (isStoryPart(to)) return isStoryPart(from) ? 'Next part' : 'Back to the story';
   if (to === 'own') return 'Try your own';
   return to === 'answers' ? 'Finish' : 'Next question';
 }

@@ -11,6 +11,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { adjacentLesson } from '../../lessons/course/order.ts';
 import { questionOfLesson } from '../../lessons/course/outline.ts';
+import { depthOf, isStoryPart } from '../../lessons/course/story.ts';
 import { isStepName, type LessonName, lessonScreenOf } from '../../lessons/questions/names.ts';
 import type {
   Question,
@@ -64,6 +65,8 @@ export class QuestionController {
   readonly #opener: QuestionOpener;
   readonly zoom: QuestionZoom;
   #unzoomedQuestion: Question | null = null;
+  /** The part of the story from which the reader turned to the open lesson, if any. */
+  #leftPart: LessonName | null = null;
 
   constructor(deps: QuestionControllerDeps) {
     this.#deps = deps;
@@ -94,6 +97,13 @@ export class QuestionController {
       refresh: () => this.refresh(),
     });
     deps.store.subscribe(({ opened }, before) => opened !== before.opened && this.refresh());
+    deps.store.subscribe(({ lesson }, before) => {
+      if (lesson === before.lesson) return;
+      const part = before.lesson === 'copies' ? 'your-write' : before.lesson;
+      const isSideTrip = lesson === depthOf(part) || (part === 'failures' && lesson === 'lose');
+      const hasFinished = before.settings.seen.includes(part);
+      this.#leftPart = isSideTrip && hasFinished ? part : null;
+    });
   }
 
   /**
@@ -125,15 +135,18 @@ export class QuestionController {
   adjacent(direction: 1 | -1): LessonName | null {
     const { lesson } = this.#deps.store.getState();
     const chapter = this.#unzoomedQuestion?.chapter;
+    if (this.#leftPart) return direction === 1 ? adjacentLesson(this.#leftPart, 1) : this.#leftPart;
     if (!chapter) return adjacentLesson(lesson, direction);
     const index = chapter.steps.findIndex(({ name }) => name === lesson);
     return chapter.steps[index + direction]?.name ?? lessonScreenOf(questionOfLesson(chapter.id));
   }
 
-  /** A chapter's next step continues the run, so it opens at its start. Any other lesson resumes. */
+  /** A chapter's next step and the story's next part open at their start. Any other lesson resumes. */
   async openAdjacent(direction: 1 | -1): Promise<void> {
     const name = this.#deps.store.getState().isSimpleView && this.adjacent(direction);
-    if (name) await this.open(name, direction === 1 && isStepName(name));
+    if (!name) return;
+    const isNextPart = isStoryPart(name) && !this.#unzoomedQuestion?.chapter;
+    await this.open(name, direction === 1 && (isStepName(name) || isNextPart));
   }
 
   markFinished = (): void => recordFinished(this.#deps.store);

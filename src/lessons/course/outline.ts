@@ -4,7 +4,7 @@ import { formatCount, spellNumber } from '../../text/format.ts';
 import { QUESTIONS, type QuestionName, type QuestionRow } from '../questions/table.ts';
 import { MAIN_QUESTIONS } from './order.ts';
 
-export const COURSE_TITLE = `Aurora’s storage in ${spellNumber(MAIN_QUESTIONS.length)} questions`;
+export const COURSE_TITLE = `Aurora’s storage in ${spellNumber(MAIN_QUESTIONS.length)} parts`;
 
 /** Returns the question to which a chapter or a puzzle belongs. */
 export function questionOfLesson(id: string): QuestionName {

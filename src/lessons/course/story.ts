@@ -1,6 +1,6 @@
 /** The reader's place in the story, which leads from the first screen's stepper to the ending. */
-import type { LessonName } from '../questions/names.ts';
-import { questionScreenTitle } from '../questions/question-text.ts';
+import { type LessonName, lessonScreenOf, questionOf } from '../questions/names.ts';
+import { questionRowOf, questionScreenTitle } from '../questions/question-text.ts';
 import { MAIN_PATH } from '../questions/table.ts';
 
 export interface StoryPlace {
@@ -22,3 +22,18 @@ export function storyPlace(name: LessonName, stepIndex = 0, stepCount = 1): Stor
     progress: MAIN_PATH.map((_, i) => (i === part ? reached : Number(i < part))),
   };
 }
+
+export const isStoryPart = (name: LessonName): boolean => storyPlace(name) !== null;
+
+/** Returns the optional lesson that a part offers at its end. */
+export function depthOf(name: LessonName): LessonName | undefined {
+  const depth = questionRowOf(name)?.depth;
+  return depth && lessonScreenOf(depth);
+}
+
+/** A part's depth covers the same ground. It counts, so progress from release 1.1 still does. */
+export const isLessonFinished = (name: LessonName, seen: readonly LessonName[]): boolean =>
+  seen.some((each) => each === questionOf(name) || each === questionRowOf(name)?.depth);
+
+export const countFinishedParts = (seen: readonly LessonName[]): number =>
+  MAIN_PATH.filter((name) => isLessonFinished(name, seen)).length;

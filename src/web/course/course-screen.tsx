@@ -8,6 +8,7 @@ import { screenLesson } from '../../app/course/course-rows.ts';
 import { NARROW_WIDTH_PX } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { MAIN_QUESTIONS, OPTIONAL_QUESTIONS } from '../../lessons/course/order.ts';
 import { COURSE_TITLE } from '../../lessons/course/outline.ts';
+import { countFinishedParts } from '../../lessons/course/story.ts';
 import type { QuestionRow } from '../../lessons/questions/table.ts';
 import { spellNumber } from '../../text/format.ts';
 import pageStyles from '../frame/page.module.css';
@@ -46,7 +47,7 @@ export function CourseScreen() {
       <div className={styles['contents']}>
         <h2 className="page-title">{COURSE_TITLE}</h2>
         <Progress />
-        <Part title="Start here" rows={MAIN_QUESTIONS} />
+        <Part title="The story" rows={MAIN_QUESTIONS} />
         <Activities />
         <Part title="Go deeper" rows={OPTIONAL_QUESTIONS} />
         <FurtherLinks />
@@ -72,7 +73,7 @@ const Part = ({ title, rows }: PartProps) => (
 );
 
 function describeProgress(finished: number): string {
-  if (finished === 0) return 'Predict each answer, then run it.';
+  if (finished === 0) return 'Write a word, and see what it survives.';
   return `You have finished ${finished === MAIN_QUESTIONS.length ? 'all ' : ''}${spellNumber(finished)}.`;
 }
 
@@ -83,7 +84,7 @@ function Progress() {
   const hasProgress =
     [seen, story.done, misses].some(({ length }) => length > 0) || story.last !== null;
   const canUndo = useAppState((state) => state.clearedProgress !== null) && !hasProgress;
-  const finished = MAIN_QUESTIONS.filter(({ name }) => seen.includes(name)).length;
+  const finished = countFinishedParts(seen);
   const note = isBlocked
     ? 'This browser cannot save your progress.'
     : 'Everything else is optional.';

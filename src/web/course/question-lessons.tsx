@@ -1,6 +1,7 @@
 import { countLessons } from '../../lessons/course/outline.ts';
+import { depthOf } from '../../lessons/course/story.ts';
 import { type LessonName, questionNumber } from '../../lessons/questions/names.ts';
-import { questionRowOf } from '../../lessons/questions/question-text.ts';
+import { questionRowOf, questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import { LinkButton } from '../screen/link-button.tsx';
 
@@ -14,7 +15,7 @@ export function LoseLink({ from }: { readonly from: LessonName }) {
   );
 }
 
-/** Offers an answered question's chapters, puzzles and practice. */
+/** Offers an answered question's depth, chapters, puzzles and practice. */
 export function QuestionLessons({ name }: { readonly name: LessonName }) {
   const { questions, store, practice: controller } = usePage();
   const row = questionRowOf(name);
@@ -22,8 +23,18 @@ export function QuestionLessons({ name }: { readonly name: LessonName }) {
   if (!row || isEmbedded) return null;
   // A sequel offers the practice itself, once it has taught the rule.
   const practice = row.sequel ? undefined : row.practice;
+  const depth = depthOf(name);
   return (
     <>
+      {name === 'failures' ? <LoseLink from="quorum" /> : null}
+      {depth ? (
+        <LinkButton
+          title={questionScreenTitle(depth)}
+          onClick={() => void questions.open(depth, true)}
+        >
+          Go deeper
+        </LinkButton>
+      ) : null}
       {row.chapters.length > 0 ? (
         <LinkButton onClick={() => store.getState().openCourse(`${questionNumber(name)}`)}>
           {countLessons({ ...row, puzzles: [] })}

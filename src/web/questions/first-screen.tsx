@@ -1,5 +1,6 @@
 import { useContext, useEffect, useLayoutEffect } from 'react';
 import type { Scene } from '../../graphics/scene/drawing/display-list.ts';
+import { MAIN_PATH } from '../../lessons/questions/table.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { displayOptionsOf } from '../landing/display-options.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
@@ -36,7 +37,8 @@ function useSmallPlayer(): void {
     page.host.animateFrom(outgoingScene());
     const unsubscribe = store.subscribe((state, before) => {
       // By the time this screen unmounts, the small player has drawn the next question's run.
-      if (state.lesson === 'write' && before.lesson !== 'write') lastScene = page.host.shownScene();
+      if (state.lesson === MAIN_PATH[1] && before.lesson !== state.lesson)
+        lastScene = page.host.shownScene();
       page.setDisplayOptions(displayOptionsOf(state));
     });
     return () => {

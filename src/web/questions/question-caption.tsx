@@ -46,7 +46,7 @@ export function Caption({
           <p className={styles['title']}>{chapter?.title ?? questionScreenTitle(name)}</p>
         ) : null}
         {content.warning ? <p className={styles['warning']}>{content.warning}</p> : null}
-        <VerdictLine verdict={content.verdict} />
+        <VerdictLine verdict={content.verdict} pendingChoice={content.pendingChoice} />
       </div>
       <div>
         <h2

@@ -35,6 +35,7 @@ function readContent({ player, questions, store }: Services) {
   return {
     ...{ id, headline, detail, more, assumptions, choices, verdict, isAnswered, isWaiting, isHeld },
     moves: moves && { ...moves, actions: moves.actions.map(({ label }) => ({ label })) },
+    pendingChoice: step.pendingChoice,
     name: store.getState().lesson,
     chapter: questions.question?.chapter,
     warning: questions.question?.warning?.(player.run()),

@@ -13,7 +13,7 @@ function hasFinished({ player, playing: { stepper, stepSelection } }: AppService
 }
 
 /**
- * Forward steps through a write, and then leads to the questions. In a presentation that is not
+ * Forward steps through a write, and then leads to the story's next part. In a presentation that is not
  * stepping, it kills storage nodes until writes stop.
  */
 export function createFirstScreenSteps(
@@ -21,6 +21,13 @@ export function createFirstScreenSteps(
   page: () => Pick<LandingPage, 'step' | 'isReadyToAdvance'>,
 ): Steps {
   const { player, playing, store } = app;
+  const recordProgress = (): void => {
+    if (playing.stepper.isActive() && hasFinished(app))
+      store.getState().markQuestionSeen('your-write');
+  };
+  recordProgress();
+  player.subscribe(recordProgress);
+  playing.stepper.subscribe(recordProgress);
   const isKilling = (): boolean => store.getState().presenting && !playing.stepper.isActive();
   const killNext = (): boolean => {
     const node = player.view().hosts.find(isNodeReachable);

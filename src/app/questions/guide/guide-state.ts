@@ -15,6 +15,8 @@ export interface PastStep {
    * only the current run, so a step parsed from a link has `'unknown'` here.
    */
   readonly leftRun?: Run | 'unknown';
+  /** True if the reader left the step by an act that it did not suggest. Links do not store this. */
+  readonly hasStrayed?: boolean;
 }
 
 export interface GuideState {

@@ -18,10 +18,16 @@ export interface GuideStep {
   /** Set while the step offers the prediction's choices. */
   readonly prediction?: Prediction;
   readonly verdict?: Verdict | null;
+  /** The reader's prediction, until the run has decided it. */
+  readonly pendingChoice?: string | undefined;
+  /** True if the reader's acts can be undone, should they leave the question without a next step. */
+  readonly canReturn?: boolean;
   /** True while the run plays on from this step to the next. */
   readonly isHeld?: true;
   readonly outlines?: Prediction['outlines'];
 }
+
+export const UNDO_OWN_ACTS: QuestionAction = { label: 'Undo and continue' };
 
 const SKIP_AHEAD: QuestionAction = { label: 'Skip ahead' };
 
@@ -34,7 +40,7 @@ export function actionOf(
   const { moment } = step;
   const caption =
     step.caption ?? (moment.lostCommitCount === 0 ? clusterStatusCaption(moment) : null);
-  return isGuided && caption?.isWaiting && !caption.action
-    ? { label: 'Continue', until: untilStatusChanges(moment.view) }
-    : caption?.action;
+  if (!isGuided || caption?.action) return caption?.action;
+  if (caption?.isWaiting) return { label: 'Continue', until: untilStatusChanges(moment.view) };
+  return step.canReturn && !caption?.isAnswered ? UNDO_OWN_ACTS : undefined;
 }

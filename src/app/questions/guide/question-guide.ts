@@ -14,13 +14,14 @@ import type {
   QuestionCaption,
 } from '../../../lessons/questions/question.ts';
 import { latestDropCaption } from '../../../lessons/stepping/latest-drop.ts';
+import { deepEqual } from '../../../scenario/json-values.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
 import { undoAndReturn } from '../../run/undo-and-return.ts';
 import { countPresetInterventions } from '../runner/question-openings.ts';
 import { guideMachine } from './guide-machine.ts';
 import { type GuideState, type PastStep, START_STATE } from './guide-state.ts';
-import { actionOf, type GuideStep } from './guide-step.ts';
+import { actionOf, type GuideStep, UNDO_OWN_ACTS } from './guide-step.ts';
 import { type RewindDeps, reopen, replayFirstRun, rewindTo } from './rewind.ts';
 import { isFollowUpDue, judge, type Verdict } from './verdict.ts';
 
@@ -28,6 +29,9 @@ interface QuestionGuideDeps extends RewindDeps {
   /** Called once for each prediction that the reader made here, when the run has decided it. */
   onVerdict(prediction: Prediction, verdict: Verdict): void;
 }
+
+/** How the reader leaves a step. */
+type StepExit = Pick<PastStep, 'leftRun' | 'hasStrayed'>;
 
 const NEXT_STEP: QuestionAction = { label: 'Next step' };
 
@@ -172,7 +176,8 @@ export class QuestionGuide {
       return { moment, caption, index, prediction, outlines: prediction.outlines };
     }
     const caption = leadIn ? this.#withDrop({ ...leadIn, action: NEXT_STEP }) : runner.caption();
-    return this.#withVerdict({ moment, caption, index, outlines: leadIn?.outlines });
+    const canReturn = !this.#deps.question()?.chapter && this.#deps.player.state() === 'paused';
+    return this.#withVerdict({ canReturn, moment, caption, index, outlines: leadIn?.outlines });
   }
 
   #latestChoice() {
@@ -199,7 +204,9 @@ export class QuestionGuide {
       return step;
     const judgedAt = this.#state.judgedAt[Number(prediction === question.followUp)];
     if (judgedAt && judgedAt !== this.#screenKey()) return step;
-    return { ...step, verdict: judge(question, prediction, choice, step, player) };
+    const verdict = judge(question, prediction, choice, step, player);
+    const isPending = !verdict && !judgedAt && !step.caption?.isAnswered;
+    return { ...step, verdict, pendingChoice: isPending ? prediction.choices[choice] : undefined };
   }
 
   #screenKey(): string {
@@ -248,7 +255,7 @@ export class QuestionGuide {
         followUp: choice ?? 'skipped',
         judgedAt: [this.#state.judgedAt[0], ''],
       } as const;
-      return this.#moveOn(() => test && runner.runAction(test), change, Boolean(test?.opensRun));
+      return this.#moveOn(() => test && runner.runAction(test), change, this.#exitBy(test));
     }
     // The prompt replaces the opening caption, so a choice normally runs that caption's action at
     // once. The caption is still shown if it has controls, or if the reader has already acted.
@@ -274,8 +281,8 @@ export class QuestionGuide {
     if (this.#held) return this.#move({}, () => playback.finish());
     if (this.#leadInIndex() < this.#leadIns().length) return this.#moveLeadIn(1);
     if (this.#asked()) return this.choose(null);
-    if (action)
-      await this.#moveOn(() => runner.runAction(action), {}, action.opensRun !== undefined);
+    if (action === UNDO_OWN_ACTS) return this.#undoOwnActs();
+    if (action) await this.#moveOn(() => runner.runAction(action), {}, this.#exitBy(action));
   }
 
   /** Applies the reader's own act. While a prediction is being asked for, time does not advance. */
@@ -287,7 +294,21 @@ export class QuestionGuide {
     else if (!this.isGuiding()) await actions.act(act);
     // A drop does not interrupt an action that is playing.
     else if (this.isAsking() || (isDropAct(act) && player.isWaiting())) player.executeAct(act);
-    else await this.#moveOn(() => actions.act(act));
+    else {
+      const hasStrayed = !deepEqual(caption?.action?.acts?.at(-1), act);
+      await this.#moveOn(() => actions.act(act), {}, { hasStrayed });
+    }
+  }
+
+  /** Returns to the step at which the reader first strayed or, if that is unknown, to the start. */
+  async #undoOwnActs(): Promise<void> {
+    const trail = this.#earlierSteps();
+    const index = trail.findIndex(({ hasStrayed }) => hasStrayed);
+    const isInThisRun = index >= 0 && !trail.slice(index).some(({ leftRun }) => leftRun);
+    if (isInThisRun) return this.#backTo(trail.slice(0, index + 1));
+    const { runner, question } = this.#deps;
+    const startsOver = question()?.opening(undefined, runner.moment().word);
+    if (startsOver) await runner.runAction({ ...UNDO_OWN_ACTS, startsOver });
   }
 
   /** Returns to the previous step, and undoes the acts that followed it. */
@@ -296,7 +317,12 @@ export class QuestionGuide {
     if (!this.canGoBack() || (this.#dropWhileAsking() && undoAndReturn(player))) return;
     if (!this.#held && this.#leadInIndex() > 0) return this.#moveLeadIn(-1);
     if (this.isAtStart() && undoAndReturn(player)) return;
-    const trail = this.#earlierSteps();
+    await this.#backTo(this.#earlierSteps());
+  }
+
+  /** Returns to the last step of `trail`. */
+  async #backTo(trail: readonly PastStep[]): Promise<void> {
+    const { player } = this.#deps;
     const step = trail.at(-1);
     // A link may record no earlier steps. Going back then undoes its acts one by one, and returns
     // to the prediction once none is left.
@@ -333,17 +359,24 @@ export class QuestionGuide {
     return trail.slice(0, trail.findLastIndex(isEarlier) + 1);
   }
 
-  #trailToHere(leavesRun = false): readonly PastStep[] {
+  #exitBy = (action: QuestionAction | undefined): StepExit =>
+    action?.opensRun ? { leftRun: this.#deps.player.run() } : {};
+
+  #trailToHere(exit: StepExit): readonly PastStep[] {
     const { player } = this.#deps;
     const here = { at: player.position(), isAsking: this.isAtStart(), index: this.step().index };
-    return [...this.#earlierSteps(), leavesRun ? { ...here, leftRun: player.run() } : here];
+    return [...this.#earlierSteps(), { ...here, ...exit }];
   }
 
-  #moveOn(move: () => unknown, change: Partial<GuideState> = {}, leavesRun = false): Promise<void> {
-    const trail = this.#held ? this.#state.trail : this.#trailToHere(leavesRun);
+  #moveOn(
+    move: () => unknown,
+    change: Partial<GuideState> = {},
+    exit: StepExit = {},
+  ): Promise<void> {
+    const trail = this.#held ? this.#state.trail : this.#trailToHere(exit);
     // During the move, the picture keeps showing what the lead-ins have revealed, unless the move
     // opens another run.
-    const leadIn = leavesRun ? 0 : this.state.leadIn;
+    const leadIn = exit.leftRun ? 0 : this.state.leadIn;
     const choice = this.isAtStart() ? null : this.#state.choice;
     return this.#move({ choice, ...change, leadIn, trail }, move, 1);
   }
@@ -354,8 +387,11 @@ export class QuestionGuide {
     move: () => unknown,
     direction = this.#actor.getSnapshot().context.move?.direction ?? 1,
   ): Promise<void> {
-    const { moment, caption, index, verdict = null } = this.step();
-    const held: GuideStep = { moment, caption, index, verdict, isHeld: true };
+    const { moment, caption, index, verdict = null, ...step } = this.step();
+    const chosen = [change.followUp, change.choice].find((each) => typeof each === 'number');
+    const pendingChoice =
+      direction === 1 ? (step.prediction?.choices[chosen ?? -1] ?? step.pendingChoice) : undefined;
+    const held: GuideStep = { moment, caption, index, verdict, pendingChoice, isHeld: true };
     const earlier = this.#actor.getSnapshot().matches('moving') && this.#moves;
     let moved: unknown;
     const run = (): Promise<unknown> => {

@@ -33,11 +33,17 @@ interface QuestionOpenerDeps {
   refresh(): void;
 }
 
+interface SavedState extends QuestionOpening {
+  readonly guide: GuideState;
+  /** The first screen's `StepSelection`. */
+  readonly step: string | null;
+}
+
 /** Switches the run, the guide and the screen to a question, and remembers the one that it leaves. */
 export class QuestionOpener {
   readonly #deps: QuestionOpenerDeps;
   /** The run, position, and playback rate that each question had when the user left it. */
-  readonly #savedStates = new Map<LessonName, QuestionOpening & { guide: GuideState }>();
+  readonly #savedStates = new Map<LessonName, SavedState>();
 
   constructor(deps: QuestionOpenerDeps) {
     this.#deps = deps;
@@ -79,6 +85,7 @@ export class QuestionOpener {
       );
       this.#activate(lessonScreen(name), question, saved?.sliderSteps);
       this.#applyView(question);
+      if (saved?.step) this.#deps.stepSelection.setState(saved.step);
     });
     if (!saved) await this.#playOpening(opening);
   }
@@ -115,7 +122,14 @@ export class QuestionOpener {
     const [run, at] = [player.run(), player.position()];
     const rateUs = this.#deps.actions.baseRateUs ?? player.rateUs();
     const { lesson, sliderSteps } = store.getState();
-    this.#savedStates.set(lesson, { run, at, rateUs, sliderSteps, guide: this.#deps.guide.state });
+    this.#savedStates.set(lesson, {
+      run,
+      at,
+      rateUs,
+      sliderSteps,
+      guide: this.#deps.guide.state,
+      step: this.#deps.stepSelection.getState(),
+    });
   }
 
   /** Opens a screen on the run that a link or a file has opened. `question` is the screen's, if any. */

@@ -40,7 +40,7 @@ export function isOrderAct(act: Act, kind: 'update' | 'select'): boolean {
   );
 }
 
-function wordIn({ interventions }: Run): string | undefined {
+export function wordIn({ interventions }: Run): string | undefined {
   const update = interventions.find(({ act }) => isOrderAct(act, 'update'));
   const word = update && wordOfAct(update.act);
   return word ? cleanWord(word) : undefined;

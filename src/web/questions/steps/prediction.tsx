@@ -70,11 +70,17 @@ export function Options({ options, mainLabel }: OptionsProps) {
   );
 }
 
+interface VerdictLineProps {
+  readonly verdict: Verdict | null | undefined;
+  readonly pendingChoice?: string | undefined;
+}
+
 /** The element is always present, so that screen readers announce its text. */
-export function VerdictLine({ verdict }: { readonly verdict: Verdict | null | undefined }) {
+export function VerdictLine({ verdict, pendingChoice }: VerdictLineProps) {
+  const text = verdict?.text ?? (pendingChoice && `Your prediction: “${pendingChoice}”`);
   return (
     <p className={styles['verdict']} aria-live="polite" data-verdict={verdict?.kind}>
-      {verdict ? <span key={verdict.text}>{verdict.text}</span> : null}
+      {text ? <span key={text}>{text}</span> : null}
     </p>
   );
 }

@@ -5,9 +5,17 @@ import { fallbackCaption } from '../fallback-caption.ts';
 /** Returns the text and controls of the step that the reader is on. */
 export function shownStep({ guide }: QuestionController) {
   const step = guide.step();
-  const { moment, prediction, verdict, isHeld } = step;
+  const { moment, prediction, verdict, pendingChoice, isHeld } = step;
   const caption = step.caption ?? fallbackCaption(moment);
   const action = actionOf(step, guide.isGuiding());
   const options = isHeld ? undefined : step.caption?.options;
-  return { ...caption, action, options, choices: prediction?.choices, verdict, isHeld };
+  return {
+    ...caption,
+    action,
+    options,
+    choices: prediction?.choices,
+    verdict,
+    pendingChoice,
+    isHeld,
+  };
 }

@@ -1,0 +1,182 @@
+import type { CatchUp } from '../../../analysis/history/healing-history.ts';
+import {
+  currentWriter,
+  isNodeReachable,
+  isNodeRestarting,
+  runningReplicas,
+} from '../../../status/components/nodes.ts';
+import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
+import { partsOf } from '../../../text/subject.ts';
+import { quoteWord } from '../../../text/word.ts';
+import { findWordRead, valueRead } from '../main-path/word-requests.ts';
+import type { QuestionAction, QuestionCaption, QuestionMoment } from '../question.ts';
+import { KILL_ORDER } from '../quorum/failure-periods.ts';
+import {
+  killAction,
+  readAction,
+  restartAction,
+  UNTIL_GOSSIP,
+  untilCommitted,
+  writeAction,
+} from './actions.ts';
+import { progressOf } from './progress.ts';
+
+const nodesDown = (count: number): string => `${capitalize(spellCount(count, 'node'))} down`;
+
+const hostOf = ({ group }: QuestionMoment, segment: string | undefined): string | undefined =>
+  group.segments.find(({ id }) => id === segment)?.host;
+
+function unwritten(moment: QuestionMoment): QuestionCaption {
+  const { down, reachable, nextWord, write } = progressOf(moment);
+  if (down.length > 0 || write)
+    return {
+      id: 'failures.untested',
+      claim: { liveSegments: reachable },
+      headline: `Can a write commit with ${spellCount(reachable, 'node')} up?`,
+      detail: 'The writer is running. Send it a write to find out.',
+      subject: { parts: ['nodes'], label: `${reachable} of 6 nodes up` },
+      action: writeAction(moment),
+    };
+  return {
+    id: 'failures.start',
+    claim: { liveSegments: reachable },
+    headline: 'What if a whole Availability Zone fails?',
+    detail: `This fresh run is about to write ${quoteWord(nextWord)}. First kill zone C, or any node you like.`,
+    subject: { parts: ['zone:C'], label: 'what if this zone fails?', phrase: 'zone C' },
+    action: killAction(moment, { op: 'crash-zone', az: 'C' }, 'Kill zone C'),
+  };
+}
+
+function committed(moment: QuestionMoment): QuestionCaption {
+  const { up, down, reachable, word, writeQuorum } = progressOf(moment);
+  const target = KILL_ORDER.find((id) => up.includes(id)) ?? '';
+  const acks = `${spellNumber(writeQuorum)} acks`;
+  return {
+    id: 'failures.committed',
+    step: 'Commit',
+    claim: { liveSegments: reachable, isCommitted: true, showsDurable: true },
+    headline:
+      down.length > 0
+        ? `${nodesDown(down.length)}: ${quoteWord(word)} still commits.`
+        : `Every node is up, and ${quoteWord(word)} is committed.`,
+    detail: `Any ${acks} will do. Now kill ${down.length > 0 ? 'one more' : 'a'} storage node.`,
+    subject: {
+      parts: ['count', 'client', ...partsOf('record', up)],
+      label: `${down.length} down: still commits`,
+      phrase: acks,
+    },
+    action: killAction(moment, { op: 'crash', target }, `Kill ${target}`),
+  };
+}
+
+/** Prefers the node that failed first on the suggested path, because it has missed the most. */
+function restartOne(moment: QuestionMoment): QuestionAction {
+  const { down } = progressOf(moment);
+  const target = down.find((id) => id.startsWith('C')) ?? down[0] ?? '';
+  return restartAction({ op: 'restore', target }, `Restart ${target}`);
+}
+
+function waiting(moment: QuestionMoment): QuestionCaption {
+  const { up, down, reachable, word, writeQuorum, hasRead, readsOk } = progressOf(moment);
+  const replica = !hasRead && readsOk && runningReplicas(moment.view).find(isNodeReachable);
+  const invitation = replica ? `Can ${replica.id} still read your row?` : 'Restart a node.';
+  const acks = `${spellNumber(writeQuorum)} acks`;
+  return {
+    id: 'failures.waiting',
+    step: 'One more',
+    claim: { liveSegments: reachable, isCommitted: false, canWrite: false },
+    headline: `${nodesDown(down.length)}: a new write waits.`,
+    detail: `${quoteWord(word)} cannot get ${acks}, so the client gets no answer. ${invitation}`,
+    subject: {
+      parts: ['count', 'client', ...partsOf('record', up)],
+      label: 'too few acks: the write waits',
+      phrase: acks,
+    },
+    action: replica ? readAction(replica.id) : restartOne(moment),
+  };
+}
+
+function read(moment: QuestionMoment): QuestionCaption | null {
+  const [value, select] = [valueRead(moment), findWordRead(moment)];
+  if (!value || !select || !progressOf(moment).hasJustRead) return null;
+  const node = hostOf(moment, Object.values(select.fetched ?? {}).at(-1));
+  const source = node ? `It needed only ${node}` : 'It had the page in memory';
+  return {
+    id: 'failures.read',
+    step: 'Read',
+    claim: { valueRead: value, canWrite: false, ...(node && { served: { node } }) },
+    headline: `${select.instance} still reads ${quoteWord(value)}.`,
+    detail: `${source}, and no commit is lost. Now restart a dead node.`,
+    subject: {
+      parts: [`page:${select.instance}`, 'client', ...partsOf('record', node ? [node] : [])],
+      label: 'reads still work',
+      phrase: quoteWord(value),
+    },
+    action: restartOne(moment),
+  };
+}
+
+function catchingUp(moment: QuestionMoment, { segment, filled }: CatchUp): QuestionCaption {
+  const [node = '', peer] = [segment, filled?.peer].map((id) => hostOf(moment, id));
+  if (!peer)
+    return {
+      id: 'failures.behind',
+      step: 'Restart',
+      claim: { up: [node], isCommitted: false },
+      headline: `${node} is back, but its log has a gap.`,
+      detail: 'It missed redo while it was down. Its ack counts only once the gap is filled.',
+      subject: { parts: [`log:${node}`], label: 'back, but missing redo', phrase: 'a gap' },
+      action: { label: 'Let it catch up', until: UNTIL_GOSSIP },
+    };
+  return {
+    id: 'failures.gossip',
+    step: 'Catch up',
+    claim: { gossiped: { from: peer, to: node } },
+    headline: `${node} copies the missing redo from ${peer}.`,
+    detail: 'Storage nodes compare logs and fill each other’s gaps. This is called gossip.',
+    subject: {
+      parts: [`log:${node}`, `log:${peer}`, 'messages:gossip'],
+      label: `catches up from ${peer}`,
+      phrase: 'the missing redo',
+    },
+    action: { label: 'Next step', until: untilCommitted(true) },
+  };
+}
+
+const inFlight = (moment: QuestionMoment): QuestionCaption => ({
+  id: 'failures.in-flight',
+  claim: { liveSegments: progressOf(moment).reachable },
+  headline: `The client is waiting for ${quoteWord(progressOf(moment).word)} to commit.`,
+  detail: 'Enough nodes are up for a write quorum.',
+  subject: { parts: ['count'], label: 'waiting for acks' },
+  action: { label: 'Continue', until: untilCommitted(false) },
+});
+
+const resumed = (moment: QuestionMoment): QuestionCaption => ({
+  id: 'failures.resumed',
+  step: 'Result',
+  claim: { isCommitted: true, canWrite: true, showsDurable: true },
+  headline: `Writes resume: ${quoteWord(progressOf(moment).word)} commits.`,
+  detail:
+    'The fourth ack has arrived. Writes survive two failed nodes, and your data survives three.',
+  subject: {
+    parts: ['count', 'client', ...partsOf('record', progressOf(moment).up)],
+    label: 'fourth ack: writes resume',
+    phrase: 'The fourth ack',
+  },
+  isAnswered: true,
+});
+
+export function failuresCaption(moment: QuestionMoment): QuestionCaption | null {
+  const writer = currentWriter(moment.view);
+  if (!writer || !isNodeReachable(writer) || moment.view.hosts.some(isNodeRestarting)) return null;
+  const { reachable, writeQuorum, isPending, isCommitted, hasWaited, catchUps } =
+    progressOf(moment);
+  const hasQuorum = reachable >= writeQuorum;
+  if (isCommitted && hasQuorum) return hasWaited ? resumed(moment) : committed(moment);
+  if (!isPending) return unwritten(moment);
+  if (!hasQuorum) return read(moment) ?? waiting(moment);
+  const open = catchUps.filter(({ isComplete }) => !isComplete);
+  const catchUp = open.find(({ filled }) => filled) ?? open[0];
+  return catchUp ? catchingUp(moment, catchUp) : inFlight(moment);
+}

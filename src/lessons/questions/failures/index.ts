@@ -1,0 +1,33 @@
+/**
+ * A zone fails, and then one more node (SIGMOD'17 §2.1). A write waits while a read succeeds, until a
+ * restarted node has caught up by gossip (§3.3).
+ */
+import { ADVANCED_MARKS } from '../../../analysis/cluster-model/options.ts';
+import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
+import { findWordRead } from '../main-path/word-requests.ts';
+import { createWordRun, wordIn } from '../main-path/word-run.ts';
+import type { Question, QuestionMoment } from '../question.ts';
+import { actionForOwnAct, RATE_US } from './actions.ts';
+import { failuresCaption } from './captions.ts';
+import { progressOf } from './progress.ts';
+
+function choosePicture(moment: QuestionMoment): ClusterChoice {
+  const { write, hasJustRead, isPending, catchUps } = progressOf(moment);
+  const hide = [...ADVANCED_MARKS, 'replica stream', 'services'] as const;
+  if (hasJustRead)
+    return { follows: 'read', write, select: findWordRead(moment), hide: [...hide, 'count'] };
+  if (!write) return { hide: [...hide, 'count'] };
+  return { follows: 'write', write, hide, catchUps: isPending ? catchUps : [] };
+}
+
+export const question: Question = {
+  steps: ['A zone', 'Commit', 'One more', 'Read', 'Restart', 'Catch up', 'Result'],
+  isGuided: true,
+  wordIn,
+  opening: () => ({ run: createWordRun({}), at: { timeUs: 1_000, n: 0 }, rateUs: RATE_US }),
+  caption(moment) {
+    const caption = failuresCaption(moment);
+    return caption && { ...caption, actionFor: (act) => actionForOwnAct(moment, act) };
+  },
+  createRenderer: (measure) => createQuestionRenderer(measure, choosePicture),
+};

@@ -1,0 +1,40 @@
+/** How far the reader has come in “How many nodes can fail?”, whichever nodes they chose to kill. */
+import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
+import { readHealingHistory } from '../../../analysis/history/healing-history.ts';
+import { writeOutcome } from '../../../analysis/history/write-lifecycle.ts';
+import { memoize } from '../../../sim/engine/memoize.ts';
+import { isNodeReachable } from '../../../status/components/nodes.ts';
+import { wordOfAct } from '../../stepping/word-acts.ts';
+import { findWordWrite, sentUs } from '../main-path/word-requests.ts';
+import { wordAt } from '../main-path/word-run.ts';
+import { isRestartAct, isSelectAct, pastInterventions } from '../prediction/observations.ts';
+import type { QuestionMoment } from '../question.ts';
+
+/** Each write needs a new value, because an UPDATE that changes nothing logs no redo. */
+const LATER_WORDS = ['lemon', 'peach', 'melon'];
+
+export const progressOf = memoize((moment: QuestionMoment) => {
+  const { view, group } = moment;
+  const acts = pastInterventions(moment).map(({ act }) => act);
+  const words = acts.flatMap((act) => wordOfAct(act) ?? []);
+  const write = findWordWrite(moment);
+  const [fromUs = 0, toUs = 0] = [write?.sinceUs, write?.stages.at(-1)?.timeUs];
+  const laterWord = LATER_WORDS.find((each) => !words.slice(-2).includes(each));
+  return {
+    ...groupQuorumStatus(view, group, write),
+    up: view.hosts.filter(isNodeReachable).map(({ id }) => id),
+    down: view.hosts.filter((host) => !isNodeReachable(host)).map(({ id }) => id),
+    write,
+    word: words.at(-1) ?? wordAt(moment),
+    nextWord: (words.length > 0 && laterWord) || wordAt(moment),
+    isCommitted: write !== null && writeOutcome(write) === 'committed',
+    isPending: write?.reply === null && !write.isInterrupted,
+    /** True if the reader restarted a machine while the write was under way. */
+    hasWaited: pastInterventions(moment).some(
+      ({ at, act }) => isRestartAct(act) && at.timeUs > fromUs && at.timeUs < toUs,
+    ),
+    hasRead: sentUs(moment, 'select') !== undefined,
+    hasJustRead: acts.slice(-1).some(isSelectAct),
+    catchUps: readHealingHistory(view, moment.eventsNewestFirst()).catchUps,
+  };
+});

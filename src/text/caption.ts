@@ -158,6 +158,8 @@ export interface RecoveryFacts {
   recoveredVcl: number;
   recoveredVdl: number;
   recoveryKeepsWrite: boolean;
+  /** If the run plays on: what a SELECT of the reader's row returns, and whether the UPDATE is confirmed. */
+  endsWith: { value: string | null; isConfirmed: boolean };
   /** A segment has stored a record above the recovered VDL. */
   cutsLog: boolean;
   epoch: number;

@@ -184,8 +184,14 @@ export interface QuestionMoment {
   eventsBetween(from: Position, to: Position): readonly AuroraEvent[];
   /** Returns the IDs of the invariants that the checker has found violated. It lags behind the playhead. */
   violatedInvariants(): readonly string[];
-  /** Runs a long task for this run and position. Returns undefined until it has finished. */
-  computeInBackground<T>(start: () => Generator<void, T, void>): T | undefined;
+  /**
+   * Runs a long task, and returns undefined until it has finished. It starts again when `inputs`
+   * change, which default to the run and the position.
+   */
+  computeInBackground<T>(
+    start: () => Generator<void, T, void>,
+    inputs?: readonly unknown[],
+  ): T | undefined;
   /** Calls `read` with the current simulation state, for data that `view` does not include. */
   inspect<T>(read: (world: World) => T): T;
 }
@@ -279,6 +285,8 @@ export interface Question {
   editionFor?(run: Run): Question | undefined;
   /** Replaces the usual playback after a click in the picture, if defined. With null, time stands still. */
   pauseAfter?(act: Act): PauseCondition | null | undefined;
+  /** Returns the run to show when the reader moves the picture's slider to `value`. */
+  dragTo?(moment: QuestionMoment, value: number): QuestionOpening;
   /** Returns the reader's word if `run` has written it. */
   wordIn?(run: Run): string | undefined;
   /** Lets a link hold the result of a `looksAhead` action, as the position from which to repeat it. */

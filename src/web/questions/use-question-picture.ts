@@ -16,6 +16,7 @@ import { type PageServices, useAppState, usePage } from '../kit/hooks/page.ts';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { connectZoom, groupIdOf } from './picture-zoom.ts';
 import { hasLayoutMoved, outgoingScene, setOutgoingScene } from './scene-handover.ts';
+import { createSliderControl } from './steps/picture-slider.ts';
 import { watchQuestion } from './use-question-content.ts';
 
 /** Detects a phone in landscape orientation, where the caption goes beside the picture. */
@@ -43,6 +44,7 @@ function createPainter(app: AppServices, host: PictureHost<ClusterTarget>, stage
   let lastSliderSteps: readonly number[] = [];
   let renderer: { readonly question: Question; readonly draw: QuestionRenderer } | null = null;
   const stopZoom = connectZoom(app, stage, host);
+  const showSlider = createSliderControl(stage, (value) => questions.guide.drag(value));
 
   function paint(question: Question, viewport: QuestionViewport): void {
     const moment = questions.moment();
@@ -64,6 +66,7 @@ function createPainter(app: AppServices, host: PictureHost<ClusterTarget>, stage
       const { boxes, hitTargets } = picture;
       if (lastBoxes && hasLayoutMoved(lastBoxes, boxes)) host.animateFrom(host.shownScene());
       lastBoxes = boxes;
+      showSlider(picture.slider);
       return hitTargets.every(isUsable)
         ? picture
         : { ...picture, hitTargets: hitTargets.filter(isUsable) };
@@ -82,6 +85,7 @@ function createPainter(app: AppServices, host: PictureHost<ClusterTarget>, stage
     destroy(): void {
       setOutgoingScene(host.shownScene());
       stopZoom();
+      showSlider(undefined);
     },
   };
 }

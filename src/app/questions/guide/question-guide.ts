@@ -311,6 +311,21 @@ export class QuestionGuide {
     if (startsOver) await runner.runAction({ ...UNDO_OWN_ACTS, startsOver });
   }
 
+  /** Follows the picture's slider. Only the first movement adds a step to return to. */
+  drag(value: number): void {
+    const { player, actions, runner, question } = this.#deps;
+    const opening = question()?.dragTo?.(runner.moment(), value);
+    if (!opening) return;
+    // Other steps are positions in the run that the drag replaces.
+    const trail = this.isAtStart()
+      ? this.#trailToHere(true)
+      : this.#state.trail.filter(({ isAsking, leftRun }) => isAsking || leftRun);
+    player.batch(() => {
+      this.restore({ ...this.#state, choice: null, leadIn: null, trail });
+      actions.openRun(opening, question());
+    });
+  }
+
   /** Returns to the previous step, and undoes the acts that followed it. */
   async back(): Promise<void> {
     const { player } = this.#deps;

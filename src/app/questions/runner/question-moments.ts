@@ -138,10 +138,10 @@ export class QuestionMoments {
       eventsBetween: (from, to) => player.events(from, to),
       violatedInvariants: () =>
         this.#deps.checkerVerdict().violations.map(({ invariant }) => invariant),
-      computeInBackground: (start) =>
-        player.isPlaying()
+      computeInBackground: (start, inputs) =>
+        player.isPlaying() && !inputs
           ? undefined
-          : this.#background.resultOf([player.run(), view], start, this.#deps.refresh),
+          : this.#background.resultOf(inputs ?? [player.run(), view], start, this.#deps.refresh),
       inspect: player.inspect,
     };
     return this.#moment;

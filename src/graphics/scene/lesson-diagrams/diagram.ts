@@ -3,12 +3,25 @@ import type { Rect } from '../drawing/display-list.ts';
 import type { Picture } from '../drawing/picture.ts';
 import type { QuestionViewport } from './question-viewport.ts';
 
+/** A slider that a picture draws. The screen lays a control over it. */
+export interface PictureSlider {
+  readonly box: Rect;
+  readonly label: string;
+  readonly value: number;
+  readonly valueText: string;
+  /** The values that the arrow keys visit, from the minimum to the maximum. */
+  readonly stops: readonly number[];
+  /** Returns the value at a share of the box's width. */
+  valueAt(share: number): number;
+}
+
 /**
  * A picture with the bounding boxes of its entities, by key. Transitions use the boxes to animate
  * entities that two pictures share.
  */
 export interface DiagramPicture extends Picture<ClusterTarget> {
   readonly boxes: Readonly<Record<string, Rect>>;
+  readonly slider?: PictureSlider;
 }
 
 /** Renders one frame. A layer that is returned as the same object as before is not repainted. */

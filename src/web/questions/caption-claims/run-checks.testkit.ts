@@ -1,6 +1,7 @@
 /** Checks each fact that a caption can claim about the run. */
 
 import { annualLossRatesFor } from '../../../lessons/questions/odds/risks.ts';
+import { playToEnding } from '../../../lessons/questions/sooner/ending.testkit.ts';
 import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { Row } from '../../../sim/database/ids.ts';
@@ -254,6 +255,10 @@ const RECOVERY_CHECKS: Checks<RecoveryFacts, RunMoment> = {
   }),
   epoch: (m, epoch) => lastNoteOfType(m, 'epoch-raised')?.epoch === epoch,
   keepsCommits: equals(areAllCommitsPreserved),
+  endsWith(m, { value, isConfirmed }) {
+    const ending = playToEnding(m.run);
+    return ending.value === value && ending.isConfirmed === isConfirmed;
+  },
   lastCommit(m, { segments = {}, isAnnulled, isConfirmed }) {
     const lsn = lastNoteOfType(m, 'commit-queued')?.lsn;
     return (

@@ -1,0 +1,59 @@
+/** The cluster at the instant of the crash, above the strip of endings. */
+import { clamp } from '../../../graphics/scene/drawing/geometry.ts';
+import {
+  type CrashStrip,
+  type Stretch,
+  withCrashStrip,
+} from '../../../graphics/scene/lesson-diagrams/crash-strip.ts';
+import { quoteWord } from '../../../text/word.ts';
+import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
+import { findWordRead, findWordWrite } from '../main-path/word-requests.ts';
+import { wordAt } from '../main-path/word-run.ts';
+import type { Question, QuestionMoment } from '../question.ts';
+import { findBaseline, UPDATE_US } from './crash-run.ts';
+import { crashStateAt, formatMoment } from './crash-state.ts';
+import { stretchesOf, type Trial } from './endings.ts';
+
+function chooseCluster(moment: QuestionMoment): ClusterChoice {
+  const hide = ['services', 'recovery details', 'durable line', 'count'] as const;
+  const [write, select] = [findWordWrite(moment), findWordRead(moment)];
+  return select ? { follows: 'read', write, select, hide } : { follows: 'write', write, hide };
+}
+
+function describeStretch({ fromUs, value, isConfirmed }: Trial, word: string): Stretch {
+  const details = isConfirmed ? ['confirmed'] : ['never confirmed', 'unconfirmed'];
+  if (value === null) return { fromUs, tone: 'plain', titles: ['no answer'], details };
+  const fate = value === word ? 'kept' : 'lost';
+  const quoted = quoteWord(value);
+  const keptTone = isConfirmed ? 'ack' : 'plain';
+  return {
+    fromUs,
+    tone: value === word ? keptTone : 'fail',
+    titles: [`${fate}: SELECT returns ${quoted}`, `${fate}: ${quoted}`, fate],
+    details,
+  };
+}
+
+function stripAt(moment: QuestionMoment, shownUs: number): CrashStrip | null {
+  if (!findBaseline(moment.run)) return null;
+  const { baseline, crashUs, trials = [], trial } = crashStateAt(moment);
+  const { sentUs, committedUs, endUs, instantsUs } = baseline;
+  const handleUs = clamp(shownUs, UPDATE_US, crashUs ?? endUs);
+  return {
+    // To scale, the time before the redo is sent would be too narrow to label or to touch.
+    milestones: [
+      { timeUs: UPDATE_US, share: 0, label: 'UPDATE sent' },
+      { timeUs: sentUs, share: 0.29, label: 'redo sent' },
+      { timeUs: committedUs, share: 0.71, label: 'answer sent' },
+      { timeUs: endUs, share: 1, label: 'simulated' },
+    ],
+    stopsUs: [...instantsUs, endUs],
+    stretches: stretchesOf(trials).map((each) => describeStretch(each, wordAt(moment))),
+    handleUs,
+    handleLabel: crashUs === null ? 'drag the crash' : `crash at ${formatMoment(handleUs)}`,
+    isChosen: trial !== undefined,
+  };
+}
+
+export const createRenderer: Question['createRenderer'] = (measure) =>
+  withCrashStrip(measure, createQuestionRenderer(measure, chooseCluster), stripAt);

@@ -11,7 +11,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   main: [
     'main.ts',
     // Putting these style sheets in one chunk lets the page start with a single CSS file.
-    ...['page', 'button', 'header', 'caption', 'bar', 'step-bar', 'playback-bar'].map(
+    ...['page', 'grid', 'button', 'header', 'caption', 'bar', 'step-bar', 'playback-bar'].map(
       (name) => `web/frame/${name}.module.css`,
     ),
     ...['web/landing/landing.module.css', 'graphics/host/picture.module.css'],

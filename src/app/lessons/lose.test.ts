@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { questionViewportInWindow } from '../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { sceneItems } from '../../graphics/scene/texts.testkit.ts';
 import { openLesson } from './lesson.testkit.ts';
 import RELEASED from './lose-links.json' with { type: 'json' };
 
-const VIEWPORT = createQuestionViewport(1_280, 720);
+const VIEWPORT = questionViewportInWindow(1_280, 720);
 const DISPLAY = { theme: 'light', shownUs: 0, rateUs: 1, reducedMotion: true } as const;
 
 async function open(link = '#q=lose', reducedMotion = true) {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { questionViewportInWindow } from '../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
 import { openLesson } from './lesson.testkit.ts';
 
-const PHONE = createQuestionViewport(390, 844);
+const PHONE = questionViewportInWindow(390, 844);
 const NODES = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 const kill = (...ids: string[]) => ids.map((id) => `Kill ${id}`);
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { questionViewportInWindow } from '../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { sceneItems } from '../../graphics/scene/texts.testkit.ts';
 import { openLesson } from './lesson.testkit.ts';
 
-const VIEWPORTS = [createQuestionViewport(1_280, 720), createQuestionViewport(390, 844)];
+const VIEWPORTS = [questionViewportInWindow(1_280, 720), questionViewportInWindow(390, 844)];
 const DISPLAY = { theme: 'light', shownUs: 0, rateUs: 1, reducedMotion: true } as const;
 
 it.each([

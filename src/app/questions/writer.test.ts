@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { questionViewportInWindow } from '../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { updateRowAction } from '../../lessons/questions/write-acts.ts';
 import { currentWriter } from '../../status/components/nodes.ts';
@@ -101,7 +101,7 @@ it('marks what each rule of recovery is about', async () => {
   const draw = questions.question!.createRenderer(estimateTextWidth);
   const display = { theme: 'light', shownUs: 0, rateUs: 1, reducedMotion: true } as const;
   const labels = [0, 1].map((leadInIndex) =>
-    draw({ ...questions.moment(), leadInIndex }, createQuestionViewport(390, 844), display)
+    draw({ ...questions.moment(), leadInIndex }, questionViewportInWindow(390, 844), display)
       .scene.actors.flatMap((item) => (item.kind === 'text' ? item.text : []))
       .filter((text) => /4th|new V|commit record/.test(text)),
   );

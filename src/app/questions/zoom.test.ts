@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { questionViewportInWindow } from '../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { PRESETS } from '../../scenario/presets.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
@@ -11,7 +11,7 @@ function draw({ question, moment }: QuestionController) {
   if (!question) throw new Error('no question is open');
   const shownUs = moment().view.timeUs;
   const display = { theme: 'light', shownUs, rateUs: 500, reducedMotion: true } as const;
-  const viewport = createQuestionViewport(1_440, 900);
+  const viewport = questionViewportInWindow(1_440, 900);
   return question.createRenderer(estimateTextWidth)(moment(), viewport, display);
 }
 

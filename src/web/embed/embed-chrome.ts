@@ -2,34 +2,7 @@ import type { RunPlayer } from '../../app/run/run-player.ts';
 import { formatRoute } from '../../app/url/route.ts';
 import { createButton, createElement, createIcon } from '../../graphics/host/dom.ts';
 import { buttonClass } from '../frame/button-class.ts';
-import type { PageMargins } from '../landing/page-layout.ts';
 import styles from './embed.module.css';
-import type { EmbedDisplayMode } from './embed-params.ts';
-
-/**
- * The height reserved below the picture for the caption and buttons, by layout and display mode.
- */
-const CAPTION_AREA_PX = {
-  tiny: { picture: 0, sentence: 132, steps: 152, controls: 152 },
-  narrow: { picture: 0, sentence: 132, steps: 216, controls: 216 },
-  short: { picture: 0, sentence: 72, steps: 128, controls: 128 },
-  usual: { picture: 0, sentence: 108, steps: 168, controls: 168 },
-} as const;
-
-/** The height of the link to the full app, and of the pause button. */
-const HEADER_PX = 40;
-
-/** A narrow frame below this height hides the caption's detail. The style sheet has the same limit. */
-const TINY_PX = 460;
-
-/** Returns the space around an embed's picture. */
-export const embedMargins =
-  (show: EmbedDisplayMode): PageMargins =>
-  ({ isNarrow, isShort, heightPx }) => {
-    const narrow = heightPx < TINY_PX ? 'tiny' : 'narrow';
-    const wide = isShort ? 'short' : 'usual';
-    return { top: HEADER_PX, bottom: CAPTION_AREA_PX[isNarrow ? narrow : wide][show] };
-  };
 
 /** Opens the current moment in the Fleet view of the app at `appUrl`, in a new tab. */
 export function openFleetInApp(appUrl: string, player: RunPlayer): void {
@@ -77,6 +50,7 @@ export function createNeedsAppNotice(
  */
 export function createEmbedHeader(problems: readonly string[], getLink: () => string): HTMLElement {
   const header = createElement('header', styles['header'], createOpenInAppLink(getLink));
+  header.dataset['frame'] = 'header';
   if (problems.length > 0) {
     const notice = createElement('div', styles['problems']);
     notice.role = 'alert';

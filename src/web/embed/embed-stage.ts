@@ -6,7 +6,7 @@ import type { RunRoute } from '../../app/url/route.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { LandingPage } from '../landing/landing-page.ts';
 import styles from './embed.module.css';
-import { embedMargins, openFleetInApp } from './embed-chrome.ts';
+import { openFleetInApp } from './embed-chrome.ts';
 import type { EmbedDisplayMode } from './embed-params.ts';
 import { emitEmbedEvent } from './parent-messaging.ts';
 
@@ -27,7 +27,7 @@ export function reportSelections(): (entity: EntityRef) => void {
   return select;
 }
 
-/** Creates the small player with an embed's header and margins. */
+/** Creates the small player with an embed's header. */
 export function createEmbedStage(
   playerHandle: PlayerHandle,
   header: HTMLElement,
@@ -44,7 +44,6 @@ export function createEmbedStage(
     openQuestions: null,
     openMenu: select,
     openFleet: () => openFleetInApp(browserUrl.base(), playerHandle.player),
-    margins: embedMargins(show),
   });
   stage.root.classList.add(styles['embedded'] ?? '');
   stage.root.dataset['show'] = show;

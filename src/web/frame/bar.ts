@@ -1,5 +1,5 @@
 /**
- * The bar below a screen has four places: a round button, the main button, a middle and a way out.
+ * The bar below the caption has a round button, the main button, a way out, and a row above them.
  * `Bar` holds the main button, and `StepBar` or `PlaybackBar` fills the other places. The first
  * screen switches between those two, so its main button keeps the focus.
  */
@@ -12,14 +12,16 @@ export const MAIN_BUTTON_ID = 'main-button';
 
 export const focusMainButton = (): void => document.getElementById(MAIN_BUTTON_ID)?.focus();
 
-/** A `side` button stands in the middle. */
+/** A `side` button stands in the row above the main button. */
 export const barButtonClass = (
   place: 'round' | 'main' | 'side' | 'exit',
   isFilled = false,
-): string => buttonClass(isFilled ? 'filled' : 'line', styles['control'], styles[place]);
-
-export const createMiddle = (...content: readonly Node[]): HTMLElement =>
-  createElement('div', styles['middle'], ...content);
+): string =>
+  buttonClass(
+    isFilled ? 'filled' : place === 'exit' ? 'plain' : 'line',
+    styles['control'],
+    styles[place],
+  );
 
 export interface MainButtonState {
   readonly label: string;

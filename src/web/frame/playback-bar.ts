@@ -1,6 +1,6 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { createElement, createSvg } from '../../graphics/host/dom.ts';
-import { type Bar, barButtonClass, createMiddle } from './bar.ts';
+import { type Bar, barButtonClass } from './bar.ts';
 import styles from './playback-bar.module.css';
 import {
   bindPlayButton,
@@ -9,15 +9,17 @@ import {
   type Timeline,
 } from './playback-controls.ts';
 
-/** The bar of a run that plays freely: Play, the timeline and the clock, then any `sideButtons`. */
+/** The controls of a run that plays freely: Play in the bar, and a strip below the picture. */
 export class PlaybackBar {
+  /** Holds the timeline, the clock and `links`. The caller puts it in the frame. */
+  readonly strip = createElement('section', styles['strip']);
   readonly #timeline: Timeline;
   readonly #updates: readonly (() => void)[];
   readonly #controls: readonly HTMLElement[];
   readonly #marks = createSvg('0 0 1000 24', '', '');
   #marksKey = '';
 
-  constructor(bar: Bar, player: RunPlayer, sideButtons: readonly HTMLElement[] = []) {
+  constructor(bar: Bar, player: RunPlayer, links: readonly HTMLElement[] = []) {
     const playButton = Object.assign(createElement('button', barButtonClass('round')), {
       type: 'button',
     });
@@ -36,10 +38,11 @@ export class PlaybackBar {
     this.#marks.children[1]?.setAttribute('class', styles['committed'] ?? '');
     this.#marks.setAttribute('preserveAspectRatio', 'none');
     const time = createElement('div', styles['time'], this.#marks, slider);
-    const middle = createMiddle(time, clock, ...sideButtons);
-    this.#controls = [playButton, middle];
+    this.strip.append(createElement('div', styles['timeline'], time, clock), ...links);
+    this.strip.ariaLabel = 'Live run';
+    Object.assign(this.strip.dataset, { frame: 'below', playback: '' });
+    this.#controls = [playButton, this.strip];
     bar.root.prepend(playButton);
-    bar.root.append(middle);
     this.render();
   }
 

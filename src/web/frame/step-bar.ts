@@ -1,32 +1,33 @@
 import { createButton, createElement, createIcon, setText } from '../../graphics/host/dom.ts';
 import type { StepListItem } from '../../lessons/stepping/step-list.ts';
-import { type Bar, barButtonClass, createMiddle } from './bar.ts';
+import { type Bar, barButtonClass } from './bar.ts';
 import styles from './step-bar.module.css';
 
+interface StepBarItem extends StepListItem {
+  /** How much of the segment is filled, from 0 to 1, if it stands for several steps. */
+  readonly fraction?: number;
+}
+
 interface StepBarState {
-  readonly items: readonly StepListItem[];
+  readonly items: readonly StepBarItem[];
   readonly canGoBack: boolean;
   /** Null if there is nowhere to go, as in an embedded lesson. */
   readonly exitLabel: string | null;
 }
 
-/** About this many characters fit across a phone. A longer list labels only its current step there. */
-const MAX_LIST_CHARACTERS = 60;
-
-function createItem({ label, state, isCurrent }: StepListItem, along: number): HTMLElement {
+function createItem({ label, state, isCurrent, fraction }: StepBarItem): HTMLElement {
   const item = createElement('li', undefined, createElement('span', undefined, label));
   item.dataset['state'] = state;
-  item.style.setProperty('--along', String(along));
+  if (fraction !== undefined) item.style.setProperty('--filled', `${100 * fraction}%`);
   if (isCurrent) item.ariaCurrent = 'step';
   if (state === 'stuck') item.ariaLabel = `${label} (stuck)`;
   return item;
 }
 
-/** The bar of everything that is stepped: Previous, the named steps and a way out. */
+/** The bar of everything that is stepped: Previous, a segment for each step and a way out. */
 export class StepBar {
   readonly #back: HTMLButtonElement;
   readonly #list = createElement('ol', styles['steps']);
-  readonly #middle = createMiddle(this.#list);
   readonly #exit: HTMLButtonElement;
   #state: StepBarState | null | undefined;
 
@@ -39,7 +40,7 @@ export class StepBar {
     this.#list.ariaLabel = 'Steps';
     this.#exit = createButton(barButtonClass('exit'), actions.exit);
     bar.mainButton.before(this.#back);
-    bar.root.append(this.#middle, this.#exit);
+    bar.root.append(this.#list, this.#exit);
   }
 
   /** Null hides the bar's controls. */
@@ -49,14 +50,9 @@ export class StepBar {
     const { items = [], canGoBack, exitLabel } = state ?? {};
     this.#back.hidden = !state;
     this.#back.ariaDisabled = String(!canGoBack);
-    this.#middle.hidden = !state;
     this.#exit.hidden = !exitLabel;
     setText(this.#exit, exitLabel ?? '');
-    const isLong = items.some(({ label }) => label.length * items.length > MAX_LIST_CHARACTERS);
     this.#list.hidden = items.length === 0;
-    this.#list.toggleAttribute('data-long', isLong);
-    this.#list.replaceChildren(
-      ...items.map((item, i) => createItem(item, (i + 0.5) / items.length)),
-    );
+    this.#list.replaceChildren(...items.map(createItem));
   }
 }

@@ -8,10 +8,12 @@ import {
 import { markGlossaryTerms } from '../../graphics/host/terms.ts';
 import type { CaptionTerm } from '../../text/terms.ts';
 import styles from '../frame/caption.module.css';
+import { formatPlace, resetCaptionScroll, splitAtPhrase } from '../frame/caption.ts';
 import { guardDoubleClicks } from '../frame/double-click.ts';
+import type { Place } from '../frame/header.ts';
 import type { Caption } from './landing-caption.ts';
 
-/** A link shown at the end of the caption's second line. */
+/** A link shown below the caption's text. */
 export type CaptionLink = readonly [label: string, onClick: () => void];
 
 /**
@@ -20,10 +22,13 @@ export type CaptionLink = readonly [label: string, onClick: () => void];
  */
 export class CaptionBox {
   readonly root = createElement('section', styles['caption']);
+  readonly #eyebrow = createElement('p', styles['eyebrow']);
   readonly #headline = createElement('h2', styles['headline']);
   readonly #detail = createElement('span', undefined);
-  readonly #prompt = createElement('span', undefined);
+  readonly #prompt = createElement('span', styles['prompt']);
   readonly #buttons = [0, 1].map((k) => createButton('link', () => this.#links[k]?.[1]()));
+  readonly linkRow = createElement('div', styles['links'], ...this.#buttons);
+  #phrase: string | undefined;
   #links: readonly CaptionLink[] = [];
   #renderedKey = '';
 
@@ -31,12 +36,19 @@ export class CaptionBox {
     this.#headline.ariaLive = 'polite';
     this.#headline.id = 'headline';
     this.#headline.tabIndex = -1;
-    const action = createElement('span', styles['prompt'], this.#prompt, ' ', ...this.#buttons);
+    this.root.dataset['frame'] = 'caption';
     guardDoubleClicks(this.root, () => this.#links.map(([label]) => label).join());
     this.root.append(
+      this.#eyebrow,
       this.#headline,
-      createElement('p', styles['detail'], this.#detail, ' ', action),
+      createElement('p', styles['detail'], this.#detail, ' ', this.#prompt),
+      this.linkRow,
     );
+  }
+
+  setPlace(place: Place): void {
+    this.#eyebrow.toggleAttribute('data-in-header', true);
+    setText(this.#eyebrow, formatPlace(place));
   }
 
   /** During playback, the second line changes too often to be read aloud. */
@@ -49,21 +61,36 @@ export class CaptionBox {
     return getText(this.#headline);
   }
 
-  render({ id, headline, detail, prompt = '' }: Caption, links: readonly CaptionLink[]): void {
+  render(
+    { id, headline, detail, prompt = '', subject }: Caption,
+    links: readonly CaptionLink[],
+  ): void {
     this.#links = links;
-    const key = [id, headline, detail, prompt, ...links.map(([label]) => label)].join('|');
+    const phrase = subject?.phrase;
+    const key = [id, phrase, headline, detail, prompt, ...links.map(([label]) => label)].join('|');
     if (key === this.#renderedKey) return;
     this.#renderedKey = key;
     const focused = this.root.querySelector(':focus');
     const markedTerms = new Set<CaptionTerm>();
     this.#headline.dataset['caption'] = id;
-    setText(this.#headline, headline, markGlossaryTerms(headline, markedTerms));
-    setText(this.#detail, detail, markGlossaryTerms(detail, markedTerms));
+    const mark = (text: string, precedingText?: string) =>
+      splitAtPhrase(text, phrase, precedingText).flatMap((part, k) => {
+        const content = markGlossaryTerms(part, markedTerms);
+        return k === 1 && part ? createElement('mark', undefined, ...content) : content;
+      });
+    const isNew = headline !== this.says;
+    // A line can keep its text while another of its phrases becomes the subject.
+    if (phrase !== this.#phrase)
+      for (const line of [this.#headline, this.#detail]) setText(line, '');
+    this.#phrase = phrase;
+    setText(this.#headline, headline, mark(headline));
+    setText(this.#detail, detail, mark(detail, headline));
     setText(this.#prompt, prompt, prompt ? [createIcon('power'), prompt] : []);
     this.#buttons.forEach((button, k) => {
       setText(button, links[k]?.[0] ?? '');
       button.hidden = !links[k];
     });
+    if (isNew) resetCaptionScroll(this.root);
     if (focused?.matches('[hidden]') || focused?.isConnected === false) this.#headline.focus();
   }
 }

@@ -12,27 +12,22 @@ import type { PlayerHandle } from '../../app/player/create-player.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { PictureHost } from '../../graphics/host/picture-host.ts';
-import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
+import type { ClusterTarget, ClusterViewport } from '../../graphics/scene/cluster/display.ts';
+import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
 import type { Theme } from '../../graphics/scene/theme/palettes.ts';
 import type { LessonName } from '../../lessons/questions/names.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { focusMainButton } from '../frame/bar.ts';
+import gridStyles from '../frame/grid.module.css';
 import { type Header, HOME_PLACE } from '../frame/header.ts';
 import pageStyles from '../frame/page.module.css';
 import { LandingBar } from './bar/landing-bar.ts';
 import { CaptionBox, type CaptionLink } from './caption-box.ts';
 import styles from './landing.module.css';
 import { LandingPresenter } from './landing-presenter.ts';
-import type { LandingScreen } from './landing-screen.ts';
+import { type LandingScreen, offersQuorum } from './landing-screen.ts';
 import type { OpenedChoice, OpenedValue } from './opened-choice.ts';
-import {
-  captionMargins,
-  layoutPage,
-  type PageLayout,
-  type PageMargins,
-  withStatusOnly,
-} from './page-layout.ts';
 import { createScreenPicture } from './picture.ts';
 import { QuorumSelect } from './quorum-select.ts';
 import { TimelineMarks } from './timeline-marks.ts';
@@ -56,8 +51,6 @@ export interface PageShell {
   openMenu(subject: EntityRef): void;
   /** Shows the run in the Fleet view, which lists every storage node. Null if there is no app to open. */
   readonly openFleet: (() => void) | null;
-  /** The space around the picture, if it differs from the full page's. */
-  readonly margins?: PageMargins;
 }
 
 /** Display options that the rest of the app sets on the landing page. */
@@ -69,6 +62,8 @@ export interface PageDisplayOptions {
   readonly opened: OpenedValue;
 }
 
+/** A narrower picture has shorter labels. */
+const NARROW_PX = 600;
 const TOUCH_MEDIA_QUERY = matchMedia('(hover: none)');
 
 /** The landing page: the picture of the cluster, a caption and a playback bar. */
@@ -90,7 +85,7 @@ export class LandingPage {
   /** True once the user has seen the cluster lose its write quorum. */
   #hasSeenWritesStop = false;
   #isShown = false;
-  #layout: PageLayout;
+  #viewport: ClusterViewport;
 
   /** Builds the page's elements. Nothing is painted until `show` is called. */
   constructor(container: HTMLElement, playerHandle: PlayerHandle, shell: PageShell) {
@@ -117,18 +112,22 @@ export class LandingPage {
     // uses the same ones.
     const regions = { header: header.root, stage, playback: this.#bar.root };
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
-    this.root = createElement('div', pageStyles['page'], ...Object.values(regions));
+    const cell = createElement('div', undefined);
+    cell.dataset['frame'] = 'picture';
+    stage.append(cell, this.#captionBox.root);
+    this.root = createElement('div', `${pageStyles['page']} ${gridStyles['grid']}`);
+    this.root.toggleAttribute('data-framed');
+    this.root.append(...Object.values(regions), this.#bar.playback.strip);
     container.append(this.root);
-    this.host = new PictureHost(stage, {
+    this.host = new PictureHost(cell, {
       onInvalidate: () => this.#applyLayout(),
       activate: (target) => this.#onTargetClick(target),
       openMenu,
       reducedMotion: () => playerHandle.reducedMotion(),
       isMoving: () => player.state() !== 'paused',
     });
-    stage.append(this.#quorumSelect.root, this.#captionBox.root);
     this.#picture = createScreenPicture(this.host.viewport.measure);
-    this.#layout = this.#computeLayout();
+    this.#viewport = this.#computeViewport();
   }
 
   setDisplayOptions({ isPresenting, group, opened }: PageDisplayOptions): void {
@@ -163,24 +162,16 @@ export class LandingPage {
     this.#applyLayout();
   }
 
-  #computeLayout(): PageLayout {
-    const { margins = captionMargins } = this.#shell;
+  #computeViewport(): ClusterViewport {
     // The picture fits its area, so it is not magnified again by the style sheet's scaling.
     const isHall = this.root.hasAttribute('data-presenting');
-    const canvas = { ...this.host.viewport, isHall };
-    return layoutPage(canvas, this.#bar.root.hidden ? withStatusOnly(margins) : margins);
+    return clusterViewportIn({ ...this.host.viewport, isHall });
   }
 
-  /** Recomputes the layout, aligns the DOM overlays with the picture, and repaints. */
+  /** Fits the picture to its cell, and repaints. */
   #applyLayout(): void {
-    this.#layout = this.#computeLayout();
-    const { isNarrow, isShort, captionX, captionY } = this.#layout;
-    this.root.toggleAttribute('data-narrow', isNarrow);
-    this.root.toggleAttribute('data-short', isShort);
-    this.root.toggleAttribute('data-sideways', captionX !== null);
-    this.#captionBox.root.style.cssText =
-      captionX === null ? `top:${captionY}px` : `left:${captionX}px`;
-    this.host.setVisibleRange(Math.floor(this.#layout.viewport.area.y), captionY);
+    this.#viewport = this.#computeViewport();
+    const isNarrow = this.#viewport.widthPx < NARROW_PX;
     const isTouch = TOUCH_MEDIA_QUERY.matches;
     this.#presenter.setOptions({ group: this.#group, isNarrow, isTouch });
     this.paint();
@@ -205,12 +196,25 @@ export class LandingPage {
     void this.#presenter.act({ op: 'crash', target });
   }
 
+  /** The steps hide the strip below the picture, so the menu then joins the caption's links. */
+  #renderQuorum(screen: LandingScreen): void {
+    const { root } = this.#quorumSelect;
+    const parent = screen.steps ? this.#captionBox.linkRow : this.#bar.playback.strip;
+    if (root.parentElement !== parent) parent.append(root);
+    root.hidden = !offersQuorum(screen);
+    this.#quorumSelect.render();
+  }
+
   #renderControls(screen: LandingScreen): void {
     // The list of steps hides the timeline.
     if (!screen.steps && this.#marks.refresh())
       this.#bar.playback.renderMarks(this.#marks.faults, this.#marks.commits);
     this.#bar.renderSteps(screen.steps);
-    this.#shell.header.setPlace?.(screen.steps ? { title: screen.steps.title } : HOME_PLACE);
+    if (this.#shell.header.setPlace) {
+      this.#shell.header.setPlace(screen.steps ?? HOME_PLACE);
+      this.#captionBox.setPlace(screen.steps ?? HOME_PLACE);
+    }
+    this.#renderQuorum(screen);
     this.#captionBox.setAnnouncesDetail(screen.steps !== null);
     this.#captionBox.render(screen.caption, this.#captionLinks(screen));
   }
@@ -223,18 +227,13 @@ export class LandingPage {
     if (screen !== this.#renderedScreen) this.#renderControls(screen);
     this.#renderedScreen = screen;
     const { moment } = screen;
-    const { viewport } = this.#layout;
     const time = {
       shownUs: stepper.isSeeking() ? moment.view.timeUs : player.shownUs(),
       rateUs: player.rateUs(),
       isPlaying: player.isPlaying() || player.state() === 'stepping',
       reducedMotion: this.#playerHandle.reducedMotion(),
     };
-    this.host.show(({ theme }) => {
-      const picture = this.#picture(screen, viewport, { ...time, theme });
-      this.#quorumSelect.render(picture.countBox);
-      return picture;
-    });
+    this.host.show(({ theme }) => this.#picture(screen, this.#viewport, { ...time, theme }));
     this.#hasSeenWritesStop ||= !moment.group.writesOk;
     this.#bar.playback.render();
   }
@@ -274,10 +273,7 @@ export class LandingPage {
 
   /** Returns the current picture as a scene, for export. */
   snapshot(theme: Theme): Scene | null {
-    const scene = this.host.snapshot(theme);
-    // Crop off the caption area.
-    const { captionX, captionY } = this.#layout;
-    return scene && { ...scene, width: captionX ?? scene.width, height: captionY };
+    return this.host.snapshot(theme);
   }
 
   /** Returns the items drawn in the last frame, from back to front. */

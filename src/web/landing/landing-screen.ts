@@ -7,6 +7,7 @@ import type { Caption } from './landing-caption.ts';
 
 /** The state of the header and the bar while the user steps. */
 export interface StepControls {
+  readonly section?: string;
   readonly title: string;
   readonly items: readonly StepListItem[];
   readonly action: StepAction['kind'];
@@ -41,3 +42,7 @@ export interface ScreenContent extends Omit<LandingScreen, 'model'> {
 export const hasFailure = ({ view, group }: Pick<ClusterSource, 'view' | 'group'>): boolean =>
   group.healthy < group.copies ||
   view.instances.some((each) => isDownOrDestroyed(each) || each.isolated);
+
+/** While the user steps, the write quorum can be changed only where the picture counts acks. */
+export const offersQuorum = ({ steps, model: { count } }: LandingScreen): boolean =>
+  !steps || (!!count && count.unit !== 'replies');

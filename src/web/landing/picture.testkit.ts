@@ -1,17 +1,27 @@
 import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
 import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
+import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
+import { canvasInWindow } from '../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { loadDetails } from './details/load-details.ts';
 import type { LandingScreen } from './landing-screen.ts';
-import { layoutPage } from './page-layout.ts';
 import { createScreenPicture } from './picture.ts';
 
 await loadDetails();
 
-const DESKTOP = layoutPage({ widthPx: 1_440, heightPx: 900 });
+export const viewportInWindow = (widthPx: number, heightPx: number) =>
+  clusterViewportIn(canvasInWindow(widthPx, heightPx));
+
+/** An embed with all its controls. `e2e/landing/frame.spec.ts` checks the real ones. */
+export const viewportInEmbed = (widthPx: number, heightPx: number) =>
+  widthPx >= 600
+    ? viewportInWindow(widthPx, heightPx - 32)
+    : clusterViewportIn({ widthPx, heightPx: heightPx / 2 });
+
+const DESKTOP = viewportInWindow(1_536, 695);
 
 /** Draws a screen, or a moment as the first screen shows it outside the stepper. */
-export function pictureOf(shown: LandingScreen | ClusterSource, { viewport } = DESKTOP) {
+export function pictureOf(shown: LandingScreen | ClusterSource, viewport = DESKTOP) {
   const screen =
     'model' in shown
       ? shown

@@ -4,15 +4,10 @@ import type {
   ClusterViewport,
 } from '../../graphics/scene/cluster/display.ts';
 import { type ClusterRenderer, createRenderer } from '../../graphics/scene/cluster/painter.ts';
-import type { MeasureText, Rect } from '../../graphics/scene/drawing/display-list.ts';
+import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
 import type { Picture } from '../../graphics/scene/drawing/picture.ts';
 import { loadedDetails } from './details/load-details.ts';
 import type { LandingScreen } from './landing-screen.ts';
-
-export interface LandingPicture extends Picture<ClusterTarget> {
-  /** The bounds of the writer's count of acks, under which the user chooses the write quorum. */
-  readonly countBox: Rect | null;
-}
 
 /** Returns a function that renders a screen's picture. */
 export function createScreenPicture(measure: MeasureText) {
@@ -23,16 +18,15 @@ export function createScreenPicture(measure: MeasureText) {
     { model, steps }: Pick<LandingScreen, 'model' | 'steps'>,
     viewport: ClusterViewport,
     display: ClusterDisplay,
-  ): LandingPicture => {
+  ): Picture<ClusterTarget> => {
     const details = loadedDetails();
     renderAll ??= details?.createClusterRenderer(measure);
     const picture = (renderAll ?? renderOutside)(model, viewport, display);
-    const { hitTargets, boxes } = picture;
+    const { hitTargets } = picture;
     if (cached?.from !== hitTargets) {
       const records = steps && details ? details.latestRecordTargets(model, picture) : [];
       cached = { from: hitTargets, targets: [...hitTargets, ...records] };
     }
-    const countBox = (model.count?.unit !== 'replies' && boxes['group']) || null;
-    return { ...picture, hitTargets: cached.targets, countBox };
+    return { ...picture, hitTargets: cached.targets };
   };
 }

@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { IncidentControls } from '../../app/questions/incident-controls.ts';
 import { openTestQuestion } from '../../app/questions/question-controller.testkit.ts';
 import { changedItems, coveringRegions } from '../../graphics/render/damage.ts';
-import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { questionViewportInWindow } from '../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { sceneItems } from '../../graphics/scene/texts.testkit.ts';
 import type { QuestionPicture } from '../../lessons/questions/question.ts';
 import { replicaLagHistory } from '../../lessons/questions/reader/lag-history.ts';
 import { hasLayoutMoved } from './scene-handover.ts';
 
-const VIEWPORT = createQuestionViewport(1_440, 900);
+const VIEWPORT = questionViewportInWindow(1_440, 900);
 
 type TestQuestion = Awaited<ReturnType<typeof openTestQuestion>>;
 

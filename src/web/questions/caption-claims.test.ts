@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { openTestQuestion } from '../../app/questions/question-controller.testkit.ts';
-import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { questionViewportInWindow } from '../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import type { LessonName } from '../../lessons/questions/names.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -33,9 +33,9 @@ function createRng(seed: number) {
 type TestQuestion = Awaited<ReturnType<typeof openTestQuestion>>;
 
 const VIEWPORTS = [
-  createQuestionViewport(1_440, 900),
-  createQuestionViewport(1_280, 720),
-  createQuestionViewport(390, 844),
+  questionViewportInWindow(1_440, 900),
+  questionViewportInWindow(1_280, 720),
+  questionViewportInWindow(390, 844),
 ];
 /** Playback that lasts longer than this many frames is assumed never to stop. */
 const MAX_FRAMES = 4_000;

@@ -1,10 +1,10 @@
+import styles from '../frame/caption.module.css';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { TermText } from '../kit/term-text.tsx';
 import { Disclosure } from '../screen/disclosure.tsx';
-import styles from './questions.module.css';
 import type { QuestionContent } from './use-question-content.ts';
 
-/** A caption's further detail, assumptions and sources, which open above it. */
+/** A caption's further detail, assumptions and sources. */
 export function CaptionDetails({ content }: { readonly content: QuestionContent }) {
   const split = usePage().questions.question?.splitAtTerms;
   const isPresenting = useAppState((state) => state.presenting);
@@ -18,9 +18,9 @@ export function CaptionDetails({ content }: { readonly content: QuestionContent 
   ].flatMap((text) => text || []);
   if (paragraphs.length === 0) return null;
   return (
-    <Disclosure className={styles['details']} label={assumptions ? 'Assumptions' : 'Details'}>
+    <Disclosure label={assumptions ? 'Assumptions' : 'Details'}>
       {/* The keyboard must be able to scroll a long text. */}
-      <div className="floating-card" role="group" aria-label="Details" tabIndex={0}>
+      <div className={styles['card']} role="group" aria-label="Details" tabIndex={0}>
         {paragraphs.map((text) => (
           <p key={text}>
             <TermText text={text} split={split} />

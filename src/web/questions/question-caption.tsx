@@ -1,14 +1,14 @@
-import type { CSSProperties } from 'react';
 import { type FormEvent, useLayoutEffect } from 'react';
 import { lessonKindOf, questionOf } from '../../lessons/questions/names.ts';
-import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { LoseLink, QuestionLessons } from '../course/question-lessons.tsx';
 import { focusMainButton } from '../frame/bar.ts';
 import captionStyles from '../frame/caption.module.css';
-import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
+import { splitAtPhrase } from '../frame/caption.ts';
+import { usePage } from '../kit/hooks/page.ts';
 import { TermText } from '../kit/term-text.tsx';
 import { useStepBarModel } from '../screen/lesson-bar.tsx';
 import { LinkButton } from '../screen/link-button.tsx';
+import { ScreenCaption } from '../screen/screen-caption.tsx';
 import { useFocusFallback } from '../screen/use-focus-fallback.ts';
 import { CaptionDetails } from './caption-details.tsx';
 import styles from './questions.module.css';
@@ -24,51 +24,39 @@ interface ContentProps {
 }
 
 /** A verdict, a headline, a detail line, and the choices and links. */
-export function Caption({
-  content,
-  isSandbox,
-  topY,
-}: ContentProps & { readonly topY: number | undefined }) {
+export function Caption({ content, isSandbox }: ContentProps) {
   const { questions } = usePage();
-  const { name, chapter, headline, detail, sliders } = content;
-  const isEmbedded = useIsEmbedded();
-  const split = questions.question?.splitAtTerms;
+  const { name, headline, detail, phrase, sliders } = content;
   return (
-    <section
+    <ScreenCaption
       className={styles['caption']}
       data-kind={lessonKindOf(name)}
       data-lesson={name}
-      style={{ '--caption-top': topY && `${topY}px` } as CSSProperties}
+      scrollKey={headline}
     >
       <div className={styles['overline']}>
-        {/* An embed's header does not name the lesson. */}
-        {isEmbedded ? (
-          <p className={styles['title']}>{chapter?.title ?? questionScreenTitle(name)}</p>
-        ) : null}
         {content.warning ? <p className={styles['warning']}>{content.warning}</p> : null}
         <VerdictLine verdict={content.verdict} pendingChoice={content.pendingChoice} />
       </div>
-      <div>
-        <h2
-          id="headline"
-          className={`${captionStyles['headline']} ${styles['headline']}`}
-          style={{ '--headline-length': headline.length }}
-          tabIndex={-1}
-          aria-live="polite"
-          aria-atomic
-          data-caption={content.id}
-          aria-busy={content.isHeld}
-        >
-          <TermText text={headline} split={split} />
-        </h2>
-        <p
-          className={`${captionStyles['detail']} ${styles['detail']}`}
-          aria-live="polite"
-          aria-atomic
-        >
-          <TermText text={detail} precedingText={headline} split={split} />
-        </p>
-      </div>
+      <h2
+        id="headline"
+        className={`${captionStyles['headline']} ${styles['headline']}`}
+        style={{ '--headline-length': headline.length }}
+        tabIndex={-1}
+        aria-live="polite"
+        aria-atomic
+        data-caption={content.id}
+        aria-busy={content.isHeld}
+      >
+        <Line text={headline} phrase={phrase} />
+      </h2>
+      <p
+        className={`${captionStyles['detail']} ${styles['detail']}`}
+        aria-live="polite"
+        aria-atomic
+      >
+        <Line text={detail} precedingText={headline} phrase={phrase} />
+      </p>
       <div className={styles['fields']}>
         {sliders.map(({ label, steps, selectedIndex }, i) => (
           <label key={label}>
@@ -86,7 +74,29 @@ export function Caption({
         ))}
       </div>
       <Actions content={content} isSandbox={isSandbox} />
-    </section>
+    </ScreenCaption>
+  );
+}
+
+interface LineProps {
+  readonly text: string;
+  readonly phrase: string | undefined;
+  readonly precedingText?: string;
+}
+
+/** Marks the glossary terms, and the words that name the step's subject. */
+function Line({ text, phrase, precedingText = '' }: LineProps) {
+  const split = usePage().questions.question?.splitAtTerms;
+  const [before, marked, after] = splitAtPhrase(text, phrase, precedingText);
+  const terms = (part: string, earlier = '') => (
+    <TermText text={part} precedingText={`${precedingText} ${earlier}`} split={split} />
+  );
+  return (
+    <>
+      {terms(before)}
+      {marked ? <mark>{terms(marked, before)}</mark> : null}
+      {terms(after, before + marked)}
+    </>
   );
 }
 
@@ -124,25 +134,27 @@ function Actions({ content, isSandbox }: ContentProps) {
     <form ref={form} className={styles['actions']} onSubmit={submit}>
       {content.choices ? <Choices choices={content.choices} /> : null}
       <Options options={content.options} mainLabel={mainLabel} />
-      {content.moves ? <Moves moves={content.moves} /> : null}
-      {textField ? <TextField key={textField.example} {...textField} /> : null}
-      {actionLabel && hasOwnAction ? (
-        <LinkButton type="submit" data-is="action">
-          {actionLabel}
-        </LinkButton>
-      ) : null}
-      {isSandbox && canUndo ? <LinkButton onClick={questions.undo}>Undo</LinkButton> : null}
-      {content.otherLabels.map((label, i) => (
-        <LinkButton
-          key={label}
-          onClick={() => void questions.guide.next(shownStep(questions).otherActions?.[i])}
-        >
-          {label}
-        </LinkButton>
-      ))}
-      <CaptionDetails key={content.headline} content={content} />
-      {content.choices ? null : <LoseLink from={name} />}
-      {isAnswered ? <QuestionLessons name={questionOf(name)} /> : null}
+      <div className={captionStyles['links']}>
+        {content.moves ? <Moves moves={content.moves} /> : null}
+        {textField ? <TextField key={textField.example} {...textField} /> : null}
+        {actionLabel && hasOwnAction ? (
+          <LinkButton type="submit" data-is="action">
+            {actionLabel}
+          </LinkButton>
+        ) : null}
+        {isSandbox && canUndo ? <LinkButton onClick={questions.undo}>Undo</LinkButton> : null}
+        {content.otherLabels.map((label, i) => (
+          <LinkButton
+            key={label}
+            onClick={() => void questions.guide.next(shownStep(questions).otherActions?.[i])}
+          >
+            {label}
+          </LinkButton>
+        ))}
+        {content.choices ? null : <LoseLink from={name} />}
+        {isAnswered ? <QuestionLessons name={questionOf(name)} /> : null}
+        <CaptionDetails key={content.headline} content={content} />
+      </div>
     </form>
   );
 }

@@ -7,12 +7,11 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { PictureHost } from '../../graphics/host/picture-host.ts';
 import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
-import { SQL_INPUT_PX } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { questionScreenTitle } from '../../lessons/questions/question-text.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { LessonBar, useStepBarModel } from '../screen/lesson-bar.tsx';
 import { lessonPlace } from '../screen/lesson-place.ts';
-import { ScreenFrame, ScreenMain } from '../screen/screen-frame.tsx';
+import { PictureCell, PictureFrame, ScreenMain } from '../screen/screen-frame.tsx';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import { usePreloadNext } from './navigation.ts';
 import { Caption } from './question-caption.tsx';
@@ -22,16 +21,13 @@ import { SandboxSql } from './sandbox-sql.tsx';
 import { useQuestionContent } from './use-question-content.ts';
 import { useQuestionPicture } from './use-question-picture.ts';
 
-/** The gap between the sandbox's SQL input and the picture. */
-const SQL_GAP_PX = 12;
-
 /** `view` takes the place of the question's picture. */
 export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
   const { questions, store } = usePage();
   // A puzzle cannot be solved without the hints and buttons that presentation mode hides.
   const isPresenting = useAppState((state) => state.presenting && state.screen.kind !== 'puzzle');
   const container = useRef<HTMLDivElement>(null);
-  const { host, viewport, isSideways } = useQuestionPicture(container, isPresenting);
+  const host = useQuestionPicture(container, isPresenting);
   const content = useQuestionContent();
   const { name, isAnswered } = content;
   const isSandbox = useStepBarModel() === null && name === 'own';
@@ -41,44 +37,31 @@ export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
     if (isAnswered && name === store.getState().lesson) questions.markFinished();
   }, [isAnswered, name, questions, store]);
   return (
-    <ScreenFrame
+    <PictureFrame
       place={lessonPlace(name, content.chapter?.title)}
       className={styles['page']}
       data-projector={isPresenting || undefined}
-      data-narrow={(host && viewport.narrow) || undefined}
-      data-sideways={isSideways || undefined}
     >
       <ScreenMain>
-        <div
-          ref={container}
-          className={view ? styles['covered'] : undefined}
-          inert={Boolean(view)}
-        />
-        {view ? (
-          <div
-            className={styles['view']}
-            data-lesson-view
-            data-answered={isAnswered || undefined}
-            style={{
-              top: viewport.top,
-              width: viewport.widthPx,
-              height: viewport.captionY - viewport.top,
-            }}
-          >
-            {view}
-          </div>
-        ) : (
-          <PictureExport host={host} says={content.headline} heightPx={viewport.captionY} />
-        )}
-        {name === 'own' ? <SandboxSql bottomY={viewport.top + SQL_INPUT_PX - SQL_GAP_PX} /> : null}
-        <Caption
-          content={content}
-          isSandbox={isSandbox}
-          topY={isSideways ? undefined : viewport.captionY}
-        />
+        <PictureCell className={styles['picture']}>
+          {name === 'own' ? <SandboxSql /> : null}
+          <div ref={container} className={styles['canvas']} inert={Boolean(view)} />
+          {view ? (
+            <div
+              className={styles['view']}
+              data-lesson-view
+              data-answered={isAnswered || undefined}
+            >
+              {view}
+            </div>
+          ) : (
+            <PictureExport host={host} says={content.headline} />
+          )}
+        </PictureCell>
+        <Caption content={content} isSandbox={isSandbox} />
       </ScreenMain>
       {isSandbox ? <SandboxBar isWaiting={content.isWaiting} /> : <LessonBar />}
-    </ScreenFrame>
+    </PictureFrame>
   );
 }
 
@@ -97,18 +80,14 @@ function usePageTitle(title: string | null): void {
 interface PictureExportProps {
   readonly host: PictureHost<ClusterTarget> | undefined;
   readonly says: string;
-  readonly heightPx: number;
 }
 
 /** Offers the picture to Share and to the console API. A view offers its own. */
-function PictureExport({ host, says, heightPx }: PictureExportProps) {
+function PictureExport({ host, says }: PictureExportProps) {
   useScreenExport(() => ({
     says,
     displayList: () => host?.displayList() ?? [],
-    snapshot: (theme) => {
-      const scene = host?.snapshot(theme);
-      return scene ? { ...scene, height: heightPx } : null;
-    },
+    snapshot: (theme) => host?.snapshot(theme) ?? null,
   }));
   return null;
 }

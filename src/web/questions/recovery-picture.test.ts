@@ -7,19 +7,19 @@ import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-pict
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import { center, encloses } from '../../graphics/scene/drawing/geometry.ts';
 import { hitTargetAt } from '../../graphics/scene/drawing/picture.ts';
-import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { questionViewportInWindow } from '../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { findIllegibleTexts, sceneItems } from '../../graphics/scene/texts.testkit.ts';
 
 const VIEWPORTS = [
-  createQuestionViewport(2_560, 1_440),
-  createQuestionViewport(1_440, 900),
-  createQuestionViewport(1_280, 720),
-  createQuestionViewport(1_024, 768),
-  createQuestionViewport(768, 1_024),
-  createQuestionViewport(422, 390, 'beside'),
-  createQuestionViewport(390, 844),
-  createQuestionViewport(375, 667),
+  questionViewportInWindow(2_560, 1_440),
+  questionViewportInWindow(1_440, 900),
+  questionViewportInWindow(1_280, 720),
+  questionViewportInWindow(1_024, 768),
+  questionViewportInWindow(768, 1_024),
+  questionViewportInWindow(734, 343),
+  questionViewportInWindow(390, 844),
+  questionViewportInWindow(375, 667),
 ].map((outer) => clusterViewportIn(outer, outer.top, outer.captionY));
 const DISPLAY = { theme: 'light', shownUs: 0, rateUs: 1, reducedMotion: true } as const;
 

@@ -26,5 +26,10 @@ export function SandboxBar({ isWaiting }: { readonly isWaiting: boolean | undefi
       isDisabled: isWaiting === false,
     });
   }, [bar, isWaiting]);
-  return <Mounted element={bar.root} />;
+  return (
+    <>
+      <Mounted element={bar.root} />
+      <Mounted element={playback.strip} />
+    </>
+  );
 }

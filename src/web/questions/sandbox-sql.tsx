@@ -29,7 +29,7 @@ function summarizeOutcome(outcome: SqlOutcome | undefined): string {
 }
 
 /** The sandbox's one-line SQL input, which shows the last statement's result beside it. */
-export function SandboxSql({ bottomY }: { readonly bottomY: number }) {
+export function SandboxSql() {
   // Unlike the session's draft, this text stays in the field after it has run.
   const [text, setText] = useState(EXAMPLE_SQL);
   const session = useAppState(({ sessions, activeSession }) =>
@@ -40,7 +40,6 @@ export function SandboxSql({ bottomY }: { readonly bottomY: number }) {
   return (
     <SqlForm
       className={styles['sql']}
-      style={{ insetBlockEnd: `calc(100% - ${bottomY}px)` }}
       session={session}
       value={text}
       onChange={setText}

@@ -36,6 +36,7 @@ function readContent({ player, questions, store }: Services) {
     ...{ id, headline, detail, more, assumptions, choices, verdict, isAnswered, isWaiting, isHeld },
     moves: moves && { ...moves, actions: moves.actions.map(({ label }) => ({ label })) },
     pendingChoice: step.pendingChoice,
+    phrase: step.subject?.phrase,
     name: store.getState().lesson,
     chapter: questions.question?.chapter,
     warning: questions.question?.warning?.(player.run()),

@@ -12,15 +12,12 @@ import type {
   QuestionPicture,
   QuestionRenderer,
 } from '../../lessons/questions/question.ts';
-import { type PageServices, useAppState, usePage } from '../kit/hooks/page.ts';
+import { type PageServices, usePage } from '../kit/hooks/page.ts';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { connectZoom, groupIdOf } from './picture-zoom.ts';
 import { hasLayoutMoved, outgoingScene, setOutgoingScene } from './scene-handover.ts';
 import { createSliderControl } from './steps/picture-slider.ts';
 import { watchQuestion } from './use-question-content.ts';
-
-/** Detects a phone in landscape orientation, where the caption goes beside the picture. */
-const LANDSCAPE = { minWidthPx: 600, maxHeightPx: 480 };
 
 /** Only the first screen can step back to the redo record that wrote a row. */
 const isUsable = ({ lsn }: ClusterTarget): boolean => lsn === undefined;
@@ -78,7 +75,6 @@ function createPainter(app: AppServices, host: PictureHost<ClusterTarget>, stage
     start(viewport: QuestionViewport): () => void {
       // A resize is not animated.
       lastBoxes = null;
-      host.setVisibleRange(0, Math.ceil(viewport.captionY));
       host.animateFrom(outgoingScene());
       return watchQuestion(app, (question) => paint(question, viewport));
     },
@@ -90,25 +86,17 @@ function createPainter(app: AppServices, host: PictureHost<ClusterTarget>, stage
   };
 }
 
-/** Shows the open question's picture in `container`, and returns its layout. */
+/** Shows the open question's picture in `container`, and returns its host. */
 export function useQuestionPicture(
   container: RefObject<HTMLElement | null>,
   isPresenting: boolean,
 ) {
   const page = usePage();
   const picture = usePictureHost<ClusterTarget>(container, (target) => activate(page, target));
-  // In the `lose` lesson, each node's row is a checkbox, so the picture needs enough height for six
-  // touch targets.
-  const below = useAppState(({ lesson }) => (lesson === 'lose' ? 'bottom' : 'below'));
-  const layout = useMemo(() => {
+  const viewport = useMemo(() => {
     const { widthPx = 0, heightPx = 0 } = picture?.viewport ?? {};
-    // A sideways picture has only part of its container's width.
-    const fullWidthPx = picture?.host.drawing.parentElement?.clientWidth ?? 0;
-    const isSideways =
-      !isPresenting && fullWidthPx >= LANDSCAPE.minWidthPx && heightPx < LANDSCAPE.maxHeightPx;
-    const placement = isPresenting ? 'projector' : isSideways ? 'beside' : below;
-    return { viewport: createQuestionViewport(widthPx, heightPx, placement), isSideways };
-  }, [picture, isPresenting, below]);
+    return createQuestionViewport(widthPx, heightPx, isPresenting);
+  }, [picture, isPresenting]);
   const host = picture?.host;
   const painter = useRef<ReturnType<typeof createPainter>>(null);
   useLayoutEffect(() => {
@@ -116,6 +104,6 @@ export function useQuestionPicture(
     painter.current = createPainter(page, host, container.current);
     return painter.current.destroy;
   }, [page, host, container]);
-  useLayoutEffect(() => painter.current?.start(layout.viewport), [layout]);
-  return { host, ...layout };
+  useLayoutEffect(() => painter.current?.start(viewport), [viewport]);
+  return host;
 }

@@ -23,7 +23,7 @@ export function ActionBar({ round, main, exit, children, ...rest }: ActionBarPro
     if (button.current) guardDoubleClicks(button.current, () => readLabel());
   }, []);
   return (
-    <ScreenFooter className={styles['bar']} {...rest}>
+    <ScreenFooter className={styles['bar']} data-frame="bar" {...rest}>
       {round}
       <button
         ref={button}

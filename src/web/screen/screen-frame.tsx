@@ -1,5 +1,6 @@
-import type { ComponentProps } from 'react';
-import type { Place } from '../frame/header.ts';
+import { type ComponentProps, createContext } from 'react';
+import gridStyles from '../frame/grid.module.css';
+import { HOME_PLACE, type Place } from '../frame/header.ts';
 import styles from '../frame/page.module.css';
 import { classNames } from '../kit/class-names.ts';
 import { ScreenHeader } from './screen-header.tsx';
@@ -15,6 +16,22 @@ export const ScreenFrame = ({ place, className, children, ...rest }: ScreenFrame
     {children}
   </div>
 );
+
+export const PlaceContext = createContext(HOME_PLACE);
+
+/** A screen whose `ScreenMain` holds a `PictureCell` and a `ScreenCaption`. */
+export const PictureFrame = ({ className, ...rest }: ScreenFrameProps) => (
+  <PlaceContext value={rest.place}>
+    <ScreenFrame data-framed className={classNames(gridStyles['grid'], className)} {...rest} />
+  </PlaceContext>
+);
+
+export const PictureCell = (props: ComponentProps<'div'>) => (
+  <div data-frame="picture" {...props} />
+);
+
+/** A strip that takes its height from the picture, so that height must not change within a lesson. */
+export const BelowPicture = (props: ComponentProps<'div'>) => <div data-frame="below" {...props} />;
 
 export const ScreenMain = (props: ComponentProps<'main'>) => (
   <main id="stage" tabIndex={-1} aria-labelledby="headline" {...props} />

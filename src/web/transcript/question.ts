@@ -17,7 +17,7 @@ import { captionHtml } from './prose-markup.ts';
 import { type QuestionScreen, readQuestion } from './read-question.ts';
 import { sectionHtml } from './section.ts';
 
-const VIEWPORT = { ...createQuestionViewport(FIGURE_WIDTH_PX, 460, 'none'), isReadOnly: true };
+const VIEWPORT = { ...createQuestionViewport(FIGURE_WIDTH_PX, 460), isReadOnly: true };
 
 export const questionAnchor = ({ name }: QuestionRow): string => `q-${name}`;
 

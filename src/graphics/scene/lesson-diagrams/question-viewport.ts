@@ -21,12 +21,8 @@ export interface QuestionViewport {
 }
 
 export const NARROW_WIDTH_PX = 600;
-const SHORT_HEIGHT_PX = 800;
 /** The maximum magnification, so that a picture does not spread out too far on a large screen. */
 const MAX_SCALE = 1.4;
-
-/** The fraction of the height that the caption takes in presentation mode. */
-const PRESENTATION_CAPTION_RATIO = 0.24;
 
 interface DesignBounds {
   readonly w: number;
@@ -37,32 +33,15 @@ interface DesignBounds {
 const WIDE_DESIGN: DesignBounds = { w: 1_440, top: 72, bottom: 628 };
 const PHONE_DESIGN: DesignBounds = { w: 390, top: 60, bottom: 480 };
 
-/**
- * Where the caption goes: below the picture, below it in large type for a projector, or beside
- * it. `bottom` is like `below`, but on a phone it leaves less space for the caption. A figure in
- * an article has `none`, and no header either.
- */
-export type CaptionPlacement = 'below' | 'bottom' | 'projector' | 'beside' | 'none';
-
+/** Takes the size of the canvas, which the picture fills. */
 export function createQuestionViewport(
   widthPx: number,
   heightPx: number,
-  placement: CaptionPlacement = 'below',
+  isHall = false,
 ): QuestionViewport {
   const narrow = widthPx < NARROW_WIDTH_PX;
-  const isShort = heightPx < SHORT_HEIGHT_PX;
   const design = narrow ? PHONE_DESIGN : WIDE_DESIGN;
-  const headerPx = narrow || isShort ? 56 : 72;
-  const top = { below: headerPx, bottom: headerPx, projector: 12, beside: 48, none: 12 }[placement];
-  const defaultCaptionPx = narrow ? 320 : isShort ? 220 : 236;
-  const captionPx = {
-    below: defaultCaptionPx,
-    bottom: narrow ? 276 : defaultCaptionPx,
-    projector: PRESENTATION_CAPTION_RATIO * heightPx,
-    beside: 52,
-    none: 0,
-  }[placement];
-  const captionY = Math.max(top + 120, heightPx - captionPx);
+  const [top, captionY] = [0, Math.max(120, heightPx)];
   const scale = Math.min(
     widthPx / design.w,
     (captionY - 6 - top) / (design.bottom - design.top),
@@ -75,13 +54,10 @@ export function createQuestionViewport(
     widthPx,
     heightPx,
     narrow,
-    isHall: placement === 'projector',
+    isHall,
     scale,
     toScreen: (x, y) => ({ x: left + x * scale, y: offsetY + (y - design.top) * scale }),
     top,
     captionY,
   };
 }
-
-/** The height that the sandbox's SQL input takes above the picture, with the gap below it. */
-export const SQL_INPUT_PX = 48;

@@ -1,4 +1,3 @@
-import { SQL_INPUT_PX } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { currentWriter } from '../../../status/components/nodes.ts';
 import { spellCount } from '../../../text/format.ts';
 import { createQuestionRenderer } from '../cluster-renderer.ts';
@@ -46,5 +45,5 @@ export const sandboxQuestion: Question = {
       moment,
       'Run SQL above, or use the power icons to kill a node, an instance, or an AZ.',
     ),
-  createRenderer: (measure) => createQuestionRenderer(measure, () => ({}), SQL_INPUT_PX),
+  createRenderer: (measure) => createQuestionRenderer(measure),
 };

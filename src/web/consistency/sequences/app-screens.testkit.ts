@@ -15,7 +15,10 @@ import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-p
 import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
 import type { Scene } from '../../../graphics/scene/drawing/display-list.ts';
 import type { Picture } from '../../../graphics/scene/drawing/picture.ts';
-import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import {
+  canvasInWindow,
+  questionViewportInWindow,
+} from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { isRowExpanded, toggleRow } from '../../../lessons/course/expanded-rows.ts';
 import { countLessons } from '../../../lessons/course/outline.ts';
@@ -28,7 +31,7 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import { loadDetails } from '../../landing/details/load-details.ts';
 import { LandingPresenter } from '../../landing/landing-presenter.ts';
 import type { LandingScreen } from '../../landing/landing-screen.ts';
-import { layoutPage } from '../../landing/page-layout.ts';
+import { offersQuorum } from '../../landing/landing-screen.ts';
 import { createScreenPicture } from '../../landing/picture.ts';
 import { shownStep } from '../../questions/steps/shown-step.ts';
 import { powerMenuAction } from '../../workbench/actions/power-action.ts';
@@ -39,8 +42,8 @@ import { renderPractice } from './practice-screen.testkit.ts';
 await loadDetails();
 
 const SIZE = { widthPx: 1_440, heightPx: 760 };
-const LANDING_VIEWPORT = layoutPage(SIZE).viewport;
-const QUESTION_VIEWPORT = createQuestionViewport(SIZE.widthPx, SIZE.heightPx);
+const LANDING_VIEWPORT = clusterViewportIn(canvasInWindow(SIZE.widthPx, SIZE.heightPx));
+const QUESTION_VIEWPORT = questionViewportInWindow(SIZE.widthPx, SIZE.heightPx);
 /** How far ahead of the playhead an incident is recorded, as during playback. */
 const RECORDING_LEAD_US = 2_000_000;
 
@@ -174,7 +177,7 @@ export class AppScreens {
     const picture = this.#drawLanding(screen, LANDING_VIEWPORT, this.#displayOptions());
     for (const { name, opens } of picture.hitTargets)
       if (opens !== undefined) controls.set(name, () => presenter.opened.choose(opens));
-    if (picture.countBox) controls.set('Write quorum', () => {});
+    if (offersQuorum(screen)) controls.set('Write quorum', () => {});
     return {
       kind: 'first screen',
       group: screen.moment.group.id,

@@ -3,7 +3,7 @@ import { createButton } from '../../../graphics/host/dom.ts';
 import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
 import type { LessonName } from '../../../lessons/questions/names.ts';
 import { MAIN_PATH } from '../../../lessons/questions/table.ts';
-import { Bar, barButtonClass, focusMainButton } from '../../frame/bar.ts';
+import { Bar, focusMainButton } from '../../frame/bar.ts';
 import { guardDoubleClicks } from '../../frame/double-click.ts';
 import { PlaybackBar } from '../../frame/playback-bar.ts';
 import { StepBar } from '../../frame/step-bar.ts';
@@ -39,11 +39,10 @@ export class LandingBar {
     this.#actions = actions;
     this.#wordField = createWordField(word, withFocusOnMain(forward));
     this.root.append(this.#wordField);
-    const side = barButtonClass('side');
-    const sideButtons = [createButton(side, withFocusOnMain(showRead), 'Step through a read')];
+    const links = [createButton(undefined, withFocusOnMain(showRead), 'Step through a read')];
     if (openLesson)
-      sideButtons.push(createButton(side, () => openLesson('lose'), 'Try to lose a write'));
-    this.playback = new PlaybackBar(this.#bar, player, sideButtons);
+      links.push(createButton(undefined, () => openLesson('lose'), 'Try to lose a write'));
+    this.playback = new PlaybackBar(this.#bar, player, links);
     this.#stepBar = new StepBar(this.#bar, { back, exit: withFocusOnMain(exit) });
     guardDoubleClicks(this.root, () => this.#steps === null);
     this.root.addEventListener('keydown', (event) => this.#onKeyDown(event));

@@ -38,6 +38,6 @@ export function createWordField(word: PlayerHandle['word'], submit: () => void):
   word.subscribe((value) => {
     if (value !== cleanWord(input.value)) input.value = value;
   });
-  const hint = createElement('span', undefined, `Your word (max ${MAX_WORD_LENGTH})`);
+  const hint = createElement('span', undefined, `Your word (max\u00a0${MAX_WORD_LENGTH})`);
   return createElement('label', styles['word'], hint, input);
 }

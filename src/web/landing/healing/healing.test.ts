@@ -3,8 +3,7 @@ import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.t
 import { LANDING_SIM_US_PER_SECOND } from '../../../scenario/landing-run.ts';
 import { needsManualRecovery } from '../../../status/cluster/classify.ts';
 import type { LandingScreen } from '../landing-screen.ts';
-import { layoutPage } from '../page-layout.ts';
-import { pictureOf } from '../picture.testkit.ts';
+import { pictureOf, viewportInWindow } from '../picture.testkit.ts';
 import { openFirstScreen, reopen } from '../stepping.testkit.ts';
 
 const FRAME_MS = 100;
@@ -70,7 +69,7 @@ describe.each([false, true])('with reduced motion %s, each phase can be read', (
   });
 });
 
-const PHONE = layoutPage({ widthPx: 390, heightPx: 720 });
+const PHONE = viewportInWindow(390, 720);
 
 it.each([
   ['while writes continue', RESTART],

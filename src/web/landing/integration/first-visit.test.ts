@@ -5,8 +5,7 @@ import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.t
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { describeRecordOrigin } from '../details/record-origins.ts';
 import { OpenedChoice } from '../opened-choice.ts';
-import { layoutPage } from '../page-layout.ts';
-import { pictureOf } from '../picture.testkit.ts';
+import { pictureOf, viewportInWindow } from '../picture.testkit.ts';
 import { type FirstScreen, openFirstScreen, reopen } from '../stepping.testkit.ts';
 
 const visit = (): FirstScreen => openFirstScreen(createHomeRun(), HOME_START_POSITION);
@@ -72,7 +71,10 @@ it.each([
   async (widthPx, heightPx) => {
     const screen = visit();
     await screen.press(5);
-    const { hitTargets } = pictureOf(screen.presenter.screen(), layoutPage({ widthPx, heightPx }));
+    const { hitTargets } = pictureOf(
+      screen.presenter.screen(),
+      viewportInWindow(widthPx, heightPx),
+    );
     const [node, record] = ['A1', 'log:A1'].map((id) => hitTargets.find((each) => each.id === id)!);
     expect(contains(record!, center(node!))).toBe(false);
     screen.presenter.showRecordOrigin(record!.id, record!.lsn!);
@@ -85,7 +87,7 @@ it.each([
 
 it('leaves the middle of a node to its kill target at every step on a phone', async () => {
   const screen = visit();
-  const phone = layoutPage({ widthPx: 390, heightPx: 844 });
+  const phone = viewportInWindow(390, 844);
   for (let step = 0; step < 5; step++) {
     await screen.press();
     const { hitTargets } = pictureOf(screen.presenter.screen(), phone);

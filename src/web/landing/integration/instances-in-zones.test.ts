@@ -6,6 +6,8 @@ import { createPlayer } from '../../../app/player/create-player.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
+import type { ClusterViewport } from '../../../graphics/scene/cluster/display.ts';
+import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
 import type { DisplayItem, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import {
   contains,
@@ -20,10 +22,8 @@ import { createLandingRun } from '../../../scenario/landing-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { embedMargins } from '../../embed/embed-chrome.ts';
 import { deriveLandingState } from '../landing-state.ts';
-import { layoutPage, type PageLayout, type PageMargins } from '../page-layout.ts';
-import { pictureOf } from '../picture.testkit.ts';
+import { pictureOf, viewportInEmbed, viewportInWindow } from '../picture.testkit.ts';
 import { openFirstScreen } from '../stepping.testkit.ts';
 
 /** Returns the moment at `ms` in a run with fast failure detection. The acts happen at 2.4 ms. */
@@ -40,12 +40,9 @@ function momentAt(ms: number, acts: readonly Act[] = [], settings: Partial<Clust
   return deriveLandingState(player, new LifecycleTracker(player));
 }
 
-const layoutOf = (widthPx: number, heightPx: number, margins?: PageMargins): PageLayout =>
-  layoutPage({ widthPx, heightPx }, margins);
+const DESKTOP = viewportInWindow(1_440, 900);
 
-const DESKTOP = layoutOf(1_440, 900);
-
-function render(model: ClusterModel, shownUs: number, { viewport } = DESKTOP) {
+function render(model: ClusterModel, shownUs: number, viewport = DESKTOP) {
   const display = { theme: 'light', shownUs, rateUs: 500, reducedMotion: false } as const;
   return createClusterRenderer(estimateTextWidth)(model, viewport, display);
 }
@@ -85,16 +82,18 @@ const EMBEDS = [
   [360, 480],
 ] as const;
 
-type NamedLayout = readonly [name: string, layout: PageLayout];
+type NamedLayout = readonly [name: string, layout: ClusterViewport];
 const LAYOUTS: readonly NamedLayout[] = [
   ...[...WINDOWS, ...SMALL_WINDOWS].map(
-    ([w, h]): NamedLayout => [`a ${w} × ${h} window`, layoutOf(w, h)],
+    ([w, h]): NamedLayout => [`a ${w} × ${h} window`, viewportInWindow(w, h)],
   ),
   ...EMBEDS.flatMap(([w, h]) =>
     (['picture', 'controls'] as const).map(
       (show): NamedLayout => [
         `a ${w} × ${h} embed with ${show}`,
-        layoutOf(w, h, embedMargins(show)),
+        show === 'picture'
+          ? clusterViewportIn({ widthPx: w, heightPx: h - 36 })
+          : viewportInEmbed(w, h),
       ],
     ),
   ),
@@ -120,14 +119,14 @@ const collisions = (boxes: readonly NamedRect[]): readonly string[] =>
       .flatMap((b) => (overlaps(insetRect(a, 0.01), b) ? `${a.id} overlaps ${b.id}` : [])),
   );
 
-function layoutProblems(moment: ClusterSource, layout: PageLayout): readonly string[] {
+function layoutProblems(moment: ClusterSource, layout: ClusterViewport): readonly string[] {
   const { scene, hitTargets, boxes } = render(
     deriveClusterModel(moment),
     moment.view.timeUs,
     layout,
   );
   const texts = scene.actors.flatMap(textBounds);
-  const screen = rect(0, 0, layout.widthPx, layout.captionY);
+  const screen = rect(0, 0, layout.widthPx, layout.heightPx);
   const misplaced = [...moment.view.hosts, ...moment.view.instances].flatMap(({ id, az }) => {
     const [box, band] = [boxes[id], boxes[`zone:${az}`]];
     if (!box || !band) return `${id} is not drawn`;
@@ -186,7 +185,7 @@ it.each([
 });
 
 it('draws no shape of negative size in an iframe of the default size', () => {
-  const { items } = pictureOf(MOMENTS.healthy, layoutOf(300, 150, embedMargins('controls')));
+  const { items } = pictureOf(MOMENTS.healthy, clusterViewportIn({ widthPx: 300, heightPx: 110 }));
   const isNegative = (item: DisplayItem): boolean =>
     Object.entries(item).some(([key, value]) => /^(w|h|r|radius)$/.test(key) && value < 0);
   expect(items.filter(isNegative)).toEqual([]);

@@ -11,8 +11,7 @@ import { createLandingRun } from '../../../scenario/landing-run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
 import { deriveLandingState } from '../landing-state.ts';
-import { layoutPage } from '../page-layout.ts';
-import { pictureOf as draw } from '../picture.testkit.ts';
+import { pictureOf as draw, viewportInWindow } from '../picture.testkit.ts';
 
 const SIZES = [
   [1_440, 900],
@@ -38,7 +37,10 @@ function runAt(timeUs: Micros, acts: readonly Act[] = [], fromMs = 3): RunPlayer
 }
 
 const pictureOf = (player: RunPlayer, [widthPx, heightPx]: readonly [number, number]) =>
-  draw(deriveLandingState(player, new LifecycleTracker(player)), layoutPage({ widthPx, heightPx }));
+  draw(
+    deriveLandingState(player, new LifecycleTracker(player)),
+    viewportInWindow(widthPx, heightPx),
+  );
 
 /** Returns the bounding box of the text and icons with the given IDs. */
 function boundingBox(items: readonly DisplayItem[], ids: readonly string[]): Rect {

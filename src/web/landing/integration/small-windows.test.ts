@@ -2,9 +2,7 @@ import { expect, it } from 'vitest';
 import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
 import { findIllegibleTexts } from '../../../graphics/scene/texts.testkit.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
-import { embedMargins } from '../../embed/embed-chrome.ts';
-import { layoutPage } from '../page-layout.ts';
-import { pictureOf } from '../picture.testkit.ts';
+import { pictureOf, viewportInEmbed, viewportInWindow } from '../picture.testkit.ts';
 
 const HOME = new RunSource(createHomeRun()).to(10_700).source();
 const TWELVE_NODES = RunSource.preset('fallen-behind').source();
@@ -15,7 +13,7 @@ it.each([
   [667, 375],
   [640, 360],
 ])('a window of %i × %i has rows that can be tapped, with their values', (widthPx, heightPx) => {
-  const { hitTargets, texts, scene } = pictureOf(HOME, layoutPage({ widthPx, heightPx }));
+  const { hitTargets, texts, scene } = pictureOf(HOME, viewportInWindow(widthPx, heightPx));
   for (const { host } of HOME.group.segments) {
     expect(hitTargets.find(({ id }) => id === host)?.h).toBeGreaterThanOrEqual(24);
     expect(texts.filter(({ of }) => of === host).map(({ text }) => text)).toEqual(
@@ -28,10 +26,7 @@ it.each([
 it.each([400, 480, 560])('an embed of the published height %i names its nodes', (heightPx) => {
   for (const widthPx of [328, 358, 400, 599, 700, 960])
     for (const source of [HOME, TWELVE_NODES]) {
-      const { texts } = pictureOf(
-        source,
-        layoutPage({ widthPx, heightPx }, embedMargins('controls')),
-      );
+      const { texts } = pictureOf(source, viewportInEmbed(widthPx, heightPx));
       expect(
         texts.map(({ text }) => text),
         `${widthPx}`,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
-import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
 import type { Claim } from '../../../text/caption.ts';
@@ -19,7 +19,7 @@ function findMismatches({ app, caption }: Reader, claim = caption().claim): read
     reducedMotion: true,
   } as const;
   const draw = app.questions.question!.createRenderer(estimateTextWidth);
-  const picture = draw(moment, createQuestionViewport(1_440, 900), display);
+  const picture = draw(moment, questionViewportInWindow(1_440, 900), display);
   return [
     ...findRunMismatches(claim, moment),
     ...findPictureMismatches({ ...caption(), claim }, false, picture, moment),

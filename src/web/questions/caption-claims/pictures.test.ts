@@ -5,7 +5,7 @@ import { openTestQuestion } from '../../../app/questions/question-controller.tes
 import { releasedLink } from '../../../app/questions/released/links.testkit.ts';
 import { encloses } from '../../../graphics/scene/drawing/geometry.ts';
 import { withOutlines } from '../../../graphics/scene/lesson-diagrams/outlines.ts';
-import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import {
   findIllegibleTexts,
@@ -21,13 +21,13 @@ import { QUESTIONS } from '../../../lessons/questions/table.ts';
 type TestQuestion = Awaited<ReturnType<typeof openTestQuestion>>;
 
 const VIEWPORTS = [
-  createQuestionViewport(1_440, 900),
-  createQuestionViewport(1_280, 720),
-  createQuestionViewport(1_280, 590),
-  createQuestionViewport(768, 1_024),
-  createQuestionViewport(390, 844),
-  createQuestionViewport(375, 667),
-  createQuestionViewport(422, 390, 'beside'),
+  questionViewportInWindow(1_440, 900),
+  questionViewportInWindow(1_280, 720),
+  questionViewportInWindow(1_280, 590),
+  questionViewportInWindow(768, 1_024),
+  questionViewportInWindow(390, 844),
+  questionViewportInWindow(375, 667),
+  questionViewportInWindow(734, 343),
 ];
 
 /** Draws the current moment at every size. */

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
-import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
 import { LESSON_NAMES, Reader } from '../steps/reader.testkit.ts';
 import { findPictureMismatches } from './picture.testkit.ts';
 
 const FRAMES = {
-  'a tour at 720p': createQuestionViewport(1_280, 645),
-  'a tour on a slide': createQuestionViewport(960, 605),
-  'a tour in an article': createQuestionViewport(700, 585),
-  'an embed on a phone': createQuestionViewport(400, 720),
-  'a landscape phone': createQuestionViewport(506, 390, 'beside'),
-  '200% zoom': createQuestionViewport(384, 432, 'beside'),
+  'a tour at 720p': questionViewportInWindow(1_280, 645),
+  'a tour on a slide': questionViewportInWindow(960, 605),
+  'a tour in an article': questionViewportInWindow(700, 585),
+  'an embed on a phone': questionViewportInWindow(400, 720),
+  'a landscape phone': questionViewportInWindow(844, 390),
+  '200% zoom': questionViewportInWindow(640, 360),
 };
 const MAX_SCREENS = 30;
 

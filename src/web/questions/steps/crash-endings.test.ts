@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
-import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { findPictureMismatches } from '../caption-claims/picture.testkit.ts';
 import { findRunMismatches } from '../caption-claims/run-checks.testkit.ts';
@@ -29,7 +29,10 @@ function expectCaptionHolds({ app: { questions }, step, text }: Reader): void {
   expect(findRunMismatches(step.claim, moment), text).toEqual([]);
   const draw = questions.question!.createRenderer(estimateTextWidth);
   const display = { theme: 'light', shownUs: 0, rateUs: 1, reducedMotion: true } as const;
-  for (const viewport of [createQuestionViewport(1_280, 720), createQuestionViewport(390, 844)]) {
+  for (const viewport of [
+    questionViewportInWindow(1_280, 720),
+    questionViewportInWindow(390, 844),
+  ]) {
     const picture = draw(moment, viewport, display);
     expect(findPictureMismatches(step, true, picture, moment), text).toEqual([]);
   }

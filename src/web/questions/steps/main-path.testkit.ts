@@ -1,6 +1,6 @@
 import { vi } from 'vitest';
 import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
-import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
 import { DEFAULT_WORD } from '../../../text/word.ts';
@@ -8,9 +8,9 @@ import { findPictureMismatches } from '../caption-claims/picture.testkit.ts';
 import { findRunMismatches } from '../caption-claims/run-checks.testkit.ts';
 
 const VIEWPORTS = [
-  createQuestionViewport(1_440, 900),
-  createQuestionViewport(1_280, 720),
-  createQuestionViewport(390, 844),
+  questionViewportInWindow(1_440, 900),
+  questionViewportInWindow(1_280, 720),
+  questionViewportInWindow(390, 844),
 ];
 const MAX_SCREENS = 60;
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { releasedLink } from '../../../app/questions/released/links.testkit.ts';
-import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
 import { LESSON_NAMES, Reader } from './reader.testkit.ts';
@@ -8,7 +8,7 @@ import { LESSON_NAMES, Reader } from './reader.testkit.ts';
 function draw({ app: { questions } }: Reader, width: number, height: number) {
   const render = questions.question!.createRenderer(estimateTextWidth);
   const display = { theme: 'light', shownUs: 0, rateUs: 1, reducedMotion: true } as const;
-  return render(questions.moment(), createQuestionViewport(width, height), display);
+  return render(questions.moment(), questionViewportInWindow(width, height), display);
 }
 
 /** The right choice in each released question's undisturbed run. */

@@ -1,5 +1,5 @@
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
-import { layoutPage } from '../../landing/page-layout.ts';
+import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
 import type { FrameBuilderOptions, VideoFrameBuilder } from './frame-builder.ts';
 import type { OffscreenPlayer } from './offscreen-player.ts';
 
@@ -13,7 +13,8 @@ export function createLandingFrameBuilder(
 ): VideoFrameBuilder {
   const { size, theme, rateUs, measure } = options;
   const canvas = { widthPx: size.width, heightPx: size.height, isReadOnly: true };
-  const { viewport, captionY } = layoutPage(canvas, () => MARGINS);
+  const captionY = size.height - MARGINS.bottom;
+  const viewport = clusterViewportIn(canvas, MARGINS.top, captionY - 8);
   const render = createClusterRenderer(measure);
   return (shownUs, _timeS, isPlaying) => {
     const { model, caption } = presenter.screen();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findWordWrite } from '../../lessons/questions/main-path/word-requests.ts';
+import { findWordWrite, readWordAct } from '../../lessons/questions/main-path/word-requests.ts';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { findInstanceView } from '../../status/components/nodes.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
@@ -33,7 +33,7 @@ describe('the replica lag question', () => {
     const { openingDurationMs, caption } = await openTestQuestion('reader');
     expect(openingDurationMs).toBeLessThan(5_000);
     expect(caption().id).toBe('reader.ready');
-    expect(caption().isAnswered).toBeUndefined();
+    expect(caption().isAnswered).toBeFalsy();
   });
 
   it.each([114, 1, 2, 3])(
@@ -70,14 +70,51 @@ describe('the replica lag question', () => {
     const { caption, runAction, player, questions } = question;
     await runAction();
     expect(replicaLagUs(question)).toBeGreaterThan(3_000);
-    await runAction();
+    expect(caption().id).toBe('reader.committed');
     await runAction();
     expect(caption().id).toBe('reader.stale');
     expect(findInstanceView(player.view(), 'R1')?.readPoint).toBeLessThan(
       findWordWrite(questions.moment())!.commitLsn!,
     );
     await runAction();
+    expect(caption()).toMatchObject({ id: 'reader.fresh', isAnswered: true });
     expect(replicaLagUs(question)).toBeLessThan(1_500);
+  });
+
+  it('makes the same run whether a press is played, skipped or not animated', async () => {
+    const runs = [];
+    for (const mode of ['played', 'skipped', 'reduced motion']) {
+      const question = await openTestQuestion('reader', mode === 'reduced motion');
+      const { guide } = question.questions;
+      await guide.choose(2);
+      if (mode === 'skipped') await guide.next(guide.mainAction());
+      question.playUntilPaused();
+      expect(guide.step(), mode).toMatchObject({
+        caption: { id: 'reader.committed' },
+        verdict: { kind: 'right' },
+      });
+      runs.push(question.player.run().interventions);
+    }
+    expect(runs.slice(1)).toEqual([runs[0], runs[0]]);
+  });
+
+  it('does not go on to the write if the reader pauses the slowdown', async () => {
+    const { questions, frames, player } = await openTestQuestion('reader');
+    await questions.guide.choose(2);
+    frames.advance(16);
+    player.pause();
+    expect(player.run().interventions.at(-1)?.act.op).toBe('slow');
+  });
+
+  it('returns the word to a reader who only reads again', async () => {
+    const { questions, caption, runAction } = await openTestQuestion('reader', true);
+    await runAction();
+    const ids = [];
+    while (ids.length < 4) {
+      await questions.act(readWordAct('R1'));
+      ids.push(caption().id);
+    }
+    expect([...new Set(ids)]).toEqual(['reader.stale', 'reader.fresh']);
   });
 
   it('keeps writing while a replica is down, and the replica catches up after a restart', async () => {

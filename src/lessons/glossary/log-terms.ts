@@ -35,7 +35,7 @@ export const LOG_TERMS = {
   'read quorum': {
     term: 'Read quorum',
     definition:
-      'Any 3 of the 6 storage nodes, which always include one that has each durable write. Crash recovery and repair need a read quorum, but a normal read asks just one node, because the writer tracks which are up to date.',
+      'Any 3 of the 6 storage nodes, which always include one that has each durable write. Crash recovery and repair need a read quorum, but a normal read needs just one node that is up to date.',
     source: citeSigmod2017('2.1'),
     demoLink: '#q=writer',
   },

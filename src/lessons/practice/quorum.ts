@@ -20,10 +20,10 @@ const CACHED_ROW = 1_000;
 const UNCACHED_ROW = 2_190;
 
 const RULE =
-  'A commit needs a write quorum: any 4 of the 6 segments. A normal read needs one segment, because the writer tracks which segments are up to date. A crash loses that state, so finding every commit takes a read quorum, any 3 of 6. Reopening for writes then takes four.';
+  'A commit needs a write quorum: any 4 of the 6 segments. A normal read needs one up-to-date segment, and a segment that is behind refuses. After a crash, the end of the log is unknown, so finding every commit takes a read quorum, any 3 of 6. Reopening for writes then takes four.';
 
 const NEEDS =
-  'A write takes four nodes. Finding every commit takes three, and reopening for writes takes four. A read takes one, because the writer tracks which nodes are up to date.';
+  'A write takes four nodes. Finding every commit takes three, and reopening for writes takes four. A read takes one node that is up to date.';
 
 /** One operation that the run attempts. */
 interface Trial extends SolutionStep {

@@ -85,6 +85,8 @@ export interface QuestionAction extends LessonAction {
   /** A long task that simulates a copy of the run. The playhead moves only if it returns a position. */
   readonly looksAhead?: () => Generator<void, Position | null, void>;
   readonly until?: PauseCondition;
+  /** Once `until` is met, the same press goes on with the action of the caption there. */
+  readonly continues?: boolean;
 }
 
 /** One of several actions of equal rank. */

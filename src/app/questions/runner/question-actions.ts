@@ -42,7 +42,10 @@ export class QuestionActions {
   }
 
   /** Runs an action suggested by the question, then plays until its result is visible. */
-  async run({ acts = [], opensRun, until, isWriteStep }: QuestionAction): Promise<void> {
+  async run(
+    { acts = [], opensRun, until, isWriteStep, continues }: QuestionAction,
+    isSkipped = false,
+  ): Promise<void> {
     const { player, store } = this.#deps;
     if (isWriteStep)
       return acts.length > 0 ? this.#deps.writeSteps.apply(acts) : this.#deps.writeSteps.forward();
@@ -58,8 +61,18 @@ export class QuestionActions {
     const stopCondition = until ?? opensRun?.until;
     if (!stopCondition) return this.#applyAndPlay(acts);
     for (const act of acts) player.intervene(act);
-    await this.#deps.playback.playUntil(stopCondition);
+    await this.#deps.playback.playUntil(
+      stopCondition,
+      isSkipped,
+      continues ? this.#runNext : undefined,
+    );
   }
+
+  #runNext = async (isSkipped: boolean): Promise<void> => {
+    this.#deps.moments.invalidate();
+    const action = this.#deps.moments.caption()?.action;
+    if (action) await this.run(action, isSkipped);
+  };
 
   /**
    * Applies an act that the user triggered in the diagram. If it matches the suggested action, runs

@@ -13,6 +13,9 @@ interface QuestionPlaybackDeps {
 /** The player abandons a step after twice this many events, so a longer jump takes several steps. */
 const MAX_STEP_EVENTS = 10_000;
 
+/** The rest of a press. `isSkipped` is true if the reader has skipped the playback before it. */
+type Continuation = (isSkipped: boolean) => Promise<void>;
+
 /** Plays the run until a question's pause condition is met. */
 export class QuestionPlayback {
   readonly #deps: QuestionPlaybackDeps;
@@ -26,6 +29,7 @@ export class QuestionPlayback {
   /** True while playing a chain of pause conditions, each of which can set its own rate. */
   isMultiPhase = false;
   #tracker: StopConditionTracker | null = null;
+  #continuation: Continuation | undefined;
   /** The last opening's run, and the time at which it paused. The time is null until then. */
   #opening: { readonly run: Run; endUs: Micros | null } | null = null;
 
@@ -33,6 +37,18 @@ export class QuestionPlayback {
     this.#deps = deps;
     this.#baseRateUs = baseRateUs;
     deps.player.subscribe(() => this.#recordOpeningEnd());
+    deps.player.subscribe(() => this.#continueOnArrival());
+  }
+
+  /** Playback that the reader pauses or leaves before its end does not continue. */
+  #continueOnArrival(): void {
+    const { player } = this.#deps;
+    const continuation = this.#continuation;
+    if (!continuation || player.isWaiting()) return;
+    this.#continuation = undefined;
+    if (player.state() === 'paused' && player.position().timeUs === this.#tracker?.deadlineUs())
+      // The batch hides the pause, at which the guide would show the next caption.
+      player.batch(() => void continuation(false));
   }
 
   /** Plays a question's opening sequence, if it has one. `isSkipped` jumps to its end. */
@@ -58,8 +74,13 @@ export class QuestionPlayback {
   /**
    * Plays until the condition is met or times out. With reduced motion, jumps there immediately.
    */
-  async playUntil(until: PauseCondition, isSkipped = false): Promise<void> {
+  async playUntil(
+    until: PauseCondition,
+    isSkipped = false,
+    continuation?: Continuation,
+  ): Promise<void> {
     const { player, reducedMotion } = this.#deps;
+    this.#continuation = undefined;
     // An act may have triggered a replay that takes longer than one frame, so wait for it.
     if (player.state() === 'seeking' && !(await player.settled())) return;
     // If an earlier condition is still pending, the new condition takes control of the rate.
@@ -72,11 +93,12 @@ export class QuestionPlayback {
     syncRate();
     if (isSkipped || reducedMotion()) {
       if (until.endUs !== undefined) return player.seek(endOfInstant(until.endUs));
-      return this.#jump(tracker);
+      return this.#jump(tracker, continuation);
     }
     this.#tracker = tracker;
     const matches = (event: AuroraEvent): boolean => tracker.shouldStopAt(event);
     player.playUntil({ matches, deadlineUs: tracker.deadlineUs, onTimeout: () => {} });
+    this.#continuation = continuation;
     this.isMultiPhase = until.next !== undefined;
     // Apply each phase's rate between frames, when the player notifies its subscribers.
     this.#stopRateSync = player.subscribe(() => {
@@ -89,13 +111,14 @@ export class QuestionPlayback {
   /** Skips the rest of the playback in progress. */
   async finish(): Promise<void> {
     const { player } = this.#deps;
-    if (player.isWaiting() && this.#tracker) return this.#jump(this.#tracker);
+    if (player.isWaiting() && this.#tracker) return this.#jump(this.#tracker, this.#continuation);
     await player.settled();
     if (player.state() === 'stepping') player.finishStep();
   }
 
-  async #jump(tracker: StopConditionTracker): Promise<void> {
+  async #jump(tracker: StopConditionTracker, continuation?: Continuation): Promise<void> {
     const { player } = this.#deps;
+    this.#continuation = undefined;
     let [hasStopped, count] = [false, 0];
     const endsStep = (event: AuroraEvent): boolean => {
       hasStopped = tracker.shouldStopAt(event) || event.timeUs >= tracker.deadlineUs();
@@ -110,5 +133,7 @@ export class QuestionPlayback {
     const timeUs = tracker.deadlineUs();
     // A step ends at an event, which may be well past the deadline. An idle run has none to step to.
     if (!hasStopped || player.position().timeUs > timeUs) player.seek({ timeUs, n: 0 });
+    if (continuation && (player.state() !== 'seeking' || (await player.settled())))
+      await continuation(true);
   }
 }

@@ -169,7 +169,7 @@ function stoppedCaption(
     step: 'Read',
     claim: { served: { node: host }, ...(value && { valueRead: value }) },
     headline: 'A normal read needs only one up-to-date segment.',
-    detail: `${host} ${result}. Instances track which segments have every commit, so only recovery needs a read quorum.`,
+    detail: `${host} ${result}. A segment that is behind would refuse, so only recovery needs a read quorum.`,
     isAnswered: true,
   };
 }

@@ -1,9 +1,10 @@
 /**
  * Shows how far behind read replicas are (SIGMOD'17 §4.2.4). The user slows down a replica
- * and sees its lag grow while commit latency stays the same.
+ * and writes the word, which commits as fast as before. The replica returns the old value, and then
+ * the new one.
  *
- * `lag-history.ts` derives the lag from recent events. `picture.ts` labels the replica
- * and marks its read point. This file defines the run and the captions.
+ * `lag-history.ts` derives the lag from recent events. This file defines the run and the captions
+ * about the replica's speed, and `word-steps.ts` those about the word.
  */
 
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../../scenario/published.ts';
@@ -17,9 +18,10 @@ import {
   isNodeRestarting,
   isUp,
 } from '../../../status/components/nodes.ts';
-import { createQuestionRenderer } from '../cluster-renderer.ts';
+import { untilResult } from '../main-path/word-requests.ts';
 import {
   createWordRun,
+  isOrderAct,
   isWordRun,
   mainPathQuestion,
   WHOLE_CACHE_PAGES,
@@ -44,7 +46,7 @@ import {
   replicaLagUs,
   UNCHANGED_LATENCY_RATIO,
 } from './lag-history.ts';
-import { chooseReplicaLagPicture } from './picture.ts';
+import { createReleasedRenderer, createRenderer } from './picture.ts';
 import { prediction } from './prediction.ts';
 import { withWordSteps } from './word-steps.ts';
 
@@ -108,7 +110,7 @@ const untilCaughtUp = (id: string): PauseCondition =>
   untilReplicaAdvances(id, (lagUs) => lagUs < LOW_LAG_US, 4);
 
 const restoreSpeedAction = (id: string): QuestionAction => ({
-  label: 'Restore speed',
+  label: 'Let it catch up',
   acts: [{ op: 'slow', target: id, on: false }],
   until: untilCaughtUp(id),
 });
@@ -135,17 +137,23 @@ const formatMedianLatency = (recentCommits: readonly CommitSample[]): string =>
 function slowReplicaCaption(
   { replica, commits }: ReplicaLagHistory,
   sinceUs: number,
+  lag: string,
 ): QuestionCaption {
   const before = commits.filter(({ atUs }) => atUs <= sinceUs);
   const since = commits.filter(({ atUs }) => atUs > sinceUs);
-  const staleText = `${replica.id}’s read point falls behind, so only queries sent to it see stale rows.`;
+  const staleText = `Only queries sent to ${replica.id} see stale rows.`;
   const isLatencyUnchanged =
     since.length > 0 &&
     medianCommitLatencyUs(since) < UNCHANGED_LATENCY_RATIO * medianCommitLatencyUs(before);
   return {
     id: 'reader.lagging',
-    step: 'Slow down',
-    claim: { canWrite: true, showsReadPoint: true, showsText: ['lag'] },
+    step: 'Write',
+    subject: {
+      parts: [`machine:${replica.id}`, 'messages:stream'],
+      label: `lag grows: ${lag}`,
+      phrase: 'Replica lag grows',
+    },
+    claim: { canWrite: true, replica: replica.id },
     headline: 'Replica lag grows, and the writer does not wait.',
     detail: isLatencyUnchanged
       ? `Commits still take ${formatMedianLatency(since)}. ${staleText}`
@@ -164,6 +172,11 @@ function runningReplicaCaption(
   if (!speedChange) {
     return {
       id: 'reader.ready',
+      subject: {
+        parts: [`machine:${id}`, 'messages:stream'],
+        label: 'no storage of its own',
+        phrase: 'shares the writer’s storage',
+      },
       claim: { replica: id },
       headline: `Read replica ${id} shares the writer’s storage.`,
       detail:
@@ -171,13 +184,18 @@ function runningReplicaCaption(
       action: slowDownAction(id),
     };
   }
-  if (speedChange.act.op === 'slow' && speedChange.act.on)
-    return slowReplicaCaption(history, speedChange.at.timeUs);
   const lagUs = replicaLagUs(history, moment.view.timeUs);
+  const lag = formatUsAsMs(lagUs);
+  if (speedChange.act.op === 'slow' && speedChange.act.on)
+    return slowReplicaCaption(history, speedChange.at.timeUs, lag);
   if (lagUs > HIGH_LAG_US) {
     return {
       id: 'reader.catching-up',
-      step: 'Catch up',
+      subject: {
+        parts: [`machine:${id}`, 'messages:stream'],
+        label: `catching up: ${lag} behind`,
+        phrase: 'catching up',
+      },
       claim: { up: [id] },
       headline: `${id} is catching up.`,
       detail: 'The redo records sent while it was slow have yet to arrive.',
@@ -187,9 +205,9 @@ function runningReplicaCaption(
   }
   return {
     id: 'reader.caught-up',
-    step: 'Catch up',
-    claim: { up: [id], showsText: [`lag: ${formatUsAsMs(lagUs)}`] },
-    headline: `${id} has caught up: replica lag is ${formatUsAsMs(lagUs)}.`,
+    subject: { parts: [`machine:${id}`], label: `caught up: ${lag} behind`, phrase: 'caught up' },
+    claim: { up: [id], showsText: [lag] },
+    headline: `${id} has caught up: replica lag is ${lag}.`,
     detail: `AWS measured ${PUBLISHED_REPLICA_LAG_TEXT} on real clusters under load (SIGMOD 2017, Table 4).`,
     isAnswered: true,
   };
@@ -204,9 +222,13 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   const { replica } = history;
   if (isNodeReachable(replica)) {
     const lag = runningReplicaCaption(moment, history);
-    return lag.isAnswered && isWordRun(moment.run) ? withWordSteps(moment, replica, lag) : lag;
+    return isWordRun(moment.run)
+      ? withWordSteps(moment, history, lag, slowDownAction(replica.id))
+      : lag;
   }
   if (isUp(replica)) return null;
+  // A run with the word has its answer only once the replica has returned it.
+  const isAnswered = !isWordRun(moment.run);
   const until = {
     ...untilReplicaAdvances(replica.id, () => true, 3),
     timeoutUs: millis(300),
@@ -215,6 +237,11 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   if (isDownOrDestroyed(replica)) {
     return {
       id: 'reader.down',
+      subject: {
+        parts: ['machine:W', `machine:${replica.id}`],
+        label: `writes continue without ${replica.id}`,
+        phrase: 'Writes continue',
+      },
       claim: { down: [replica.id] },
       headline: `${replica.id} is down. Writes continue.`,
       detail: 'A read replica holds only a cache, so no data is lost.',
@@ -223,26 +250,38 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
         acts: [{ op: 'restore', target: replica.id }],
         until,
       },
-      isAnswered: true,
+      isAnswered,
     };
   }
   return {
     id: 'reader.starting',
+    subject: {
+      parts: [`machine:${replica.id}`],
+      label: 'restarts, with nothing to copy',
+      phrase: 'restarting',
+    },
     claim: { starting: [replica.id] },
     headline: `${replica.id} is restarting.`,
     detail: 'No data has to be copied, because it shares the writer’s storage.',
     action: { label: 'Continue', until },
-    isAnswered: true,
+    isAnswered,
   };
+}
+
+/** After the reader's own kill, the test stops at the slowdown, so that a caption explains the kill. */
+function test(moment: QuestionMoment): QuestionAction {
+  const { id, action } = caption(moment) ?? {};
+  return id === 'reader.ready' && action ? action : slowDownAction('R1');
 }
 
 export const question: Question = mainPathQuestion(
   {
-    steps: ['Predict', 'Slow down', 'Write', 'Read', 'Catch up'],
-    prediction: { ...prediction, test: () => slowDownAction('R1') },
+    steps: ['Predict', 'Write', 'Read', 'Read again'],
+    prediction: { ...prediction, test },
+    pauseAfter: (act) => (isOrderAct(act, 'select') ? untilResult(FAST_RATE_US) : undefined),
     opening,
     caption,
-    createRenderer: (measure) => createQuestionRenderer(measure, chooseReplicaLagPicture),
+    createRenderer,
   },
-  { opening: releasedOpening },
+  { opening: releasedOpening, createRenderer: createReleasedRenderer },
 );

@@ -1,23 +1,60 @@
 import type { LogMarker } from '../../../analysis/cluster-model/model.ts';
+import { ADVANCED_MARKS } from '../../../analysis/cluster-model/options.ts';
+import { enabledAction } from '../../../scenario/acts/act-definition.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
-import type { ClusterChoice } from '../cluster-renderer.ts';
-import { findWordWrite } from '../main-path/word-requests.ts';
-import { isWordRun } from '../main-path/word-run.ts';
-import type { QuestionMoment } from '../question.ts';
+import { type ClusterChoice, createQuestionRenderer } from '../cluster-renderer.ts';
+import { findWordWrite, readWordAct } from '../main-path/word-requests.ts';
+import type { Question, QuestionMoment } from '../question.ts';
 import { formatUsAsMs, HIGH_LAG_US, replicaLagHistory, replicaLagUs } from './lag-history.ts';
 import { latestRead } from './word-steps.ts';
 
-/** At this scale, the read point of a slow replica is still within the logs. */
-const lsnsPerColumn = ({ run }: QuestionMoment): number => (isWordRun(run) ? 3 : 10);
+/** Follows the word. The subject's label states the lag, so the replica has no note. */
+function chooseWordPicture(moment: QuestionMoment): ClusterChoice {
+  const [write, select] = [findWordWrite(moment), latestRead(moment)];
+  return {
+    show: ['replica wires'],
+    hide: [...ADVANCED_MARKS, 'acks', 'count', 'services', 'elapsed time'],
+    notes: { R1: { wordings: [], tone: 'plain' } },
+    // An opened machine shows single records.
+    ...(!moment.opened && { lsnsPerColumn: 3 }),
+    ...(write && { write, select, follows: select ? 'read' : 'write' }),
+  };
+}
 
-/** Labels the replica with its lag, and marks its read point in the logs that it shares. */
-export function chooseReplicaLagPicture(moment: QuestionMoment): ClusterChoice {
+/** True if the word has been sent, and R1 is a running replica with no read of it under way. */
+function canRead(moment: QuestionMoment): boolean {
+  const replica = replicaLagHistory(moment)?.replica;
+  if (replica?.id !== 'R1' || !isNodeReachable(replica)) return false;
+  return Boolean(findWordWrite(moment)?.reply) && latestRead(moment)?.reply !== null;
+}
+
+const READ_NAME = 'Read your row on R1';
+const READ_BUTTON = {
+  id: 'read',
+  name: READ_NAME,
+  entity: null,
+  action: enabledAction(READ_NAME, readWordAct('R1')),
+};
+
+/** Makes the client a button that reads the row, also while the run plays. */
+export const createRenderer: Question['createRenderer'] = (measure) => {
+  const render = createQuestionRenderer(measure, chooseWordPicture);
+  return (moment, viewport, display) => {
+    const picture = render(moment, viewport, display);
+    const { client } = picture.boxes;
+    if (!client || !canRead(moment)) return picture;
+    return { ...picture, hitTargets: [...picture.hitTargets, { ...READ_BUTTON, ...client }] };
+  };
+};
+
+/** A run without the word shows the lag as the replica's read point in the logs. */
+function chooseReadPointPicture(moment: QuestionMoment): ClusterChoice {
   const history = replicaLagHistory(moment);
   const base: ClusterChoice = {
     show: ['axis', 'replica wires'],
     hide: ['acks', 'count'],
-    // An opened machine shows single records.
-    ...(!moment.opened && { lsnsPerColumn: lsnsPerColumn(moment) }),
+    // At this scale, the read point of a slow replica is still within the logs.
+    ...(!moment.opened && { lsnsPerColumn: 10 }),
   };
   if (!history || !isNodeReachable(history.replica)) return base;
   const { id, readPoint } = history.replica;
@@ -30,11 +67,12 @@ export function chooseReplicaLagPicture(moment: QuestionMoment): ClusterChoice {
     tone: 'page',
     isDashed: true,
   };
-  const [write, select] = [findWordWrite(moment), latestRead(moment)];
   return {
     ...base,
-    ...(write && { write, select, follows: select ? 'read' : 'write', hide: ['acks', 'services'] }),
     markers: [marker],
     notes: { [id]: { wordings: [`replica lag: ${lag}`, `lag: ${lag}`], tone } },
   };
 }
+
+export const createReleasedRenderer: Question['createRenderer'] = (measure) =>
+  createQuestionRenderer(measure, chooseReadPointPicture);

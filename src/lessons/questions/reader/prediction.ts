@@ -42,7 +42,12 @@ export const prediction: Prediction = {
     claim: {},
     headline: 'Replica R1 slows down. What happens to commits?',
     detail:
-      'It applies the redo stream to its cached pages. Replica lag is how far it trails the writer.',
+      'A fresh run, same word. The writer streams redo to R1, which updates the pages in its memory.',
+    subject: {
+      parts: ['machine:R1', 'messages:stream'],
+      label: 'what if it slows down?',
+      phrase: 'R1 slows down',
+    },
   },
   choices: Object.values(CHOICES),
   isTemporary: true,

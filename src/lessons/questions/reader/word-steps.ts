@@ -1,6 +1,6 @@
 /** The reader writes the word while the replica is slow, and reads it there before and after it catches up. */
 import { writeOutcome } from '../../../analysis/history/write-lifecycle.ts';
-import type { InstanceView } from '../../../sim/aurora/view/view.ts';
+import { PUBLISHED_REPLICA_LAG_TEXT } from '../../../scenario/published.ts';
 import { quoteWord } from '../../../text/word.ts';
 import { writeWordAct } from '../../stepping/word-acts.ts';
 import {
@@ -14,6 +14,7 @@ import {
 import { ORDER_ID, wordAt } from '../main-path/word-run.ts';
 import { pastInterventions } from '../prediction/observations.ts';
 import type { CaptionText, QuestionAction, QuestionCaption, QuestionMoment } from '../question.ts';
+import { formatUsAsMs, type ReplicaLagHistory, replicaLagUs } from './lag-history.ts';
 
 const readAction = (id: string): QuestionAction => ({
   label: `Read it on ${id}`,
@@ -25,53 +26,86 @@ const readAction = (id: string): QuestionAction => ({
 export const latestRead = (moment: QuestionMoment) =>
   pastInterventions(moment).at(-1)?.act.op === 'sql' ? findWordRead(moment) : null;
 
-function resultText(moment: QuestionMoment, id: string, value: string): CaptionText {
-  const claim = { valueRead: value, replica: id };
-  return value === wordAt(moment)
-    ? {
-        id: 'reader.fresh',
-        step: 'Catch up',
-        claim,
-        headline: `Now ${id} returns ${quoteWord(value)}.`,
-        detail:
-          'Its read point has passed your commit. To be sure of reading your own write at once, ask the writer.',
-      }
-    : {
-        id: 'reader.stale',
-        step: 'Read',
-        claim,
-        headline: `${id} returns the old value, ${quoteWord(value)}.`,
-        detail:
-          'The query ran at a read point before your commit. Sharing storage does not remove replica lag.',
-      };
+const freshText = (id: string, value: string, lag: string): CaptionText => ({
+  id: 'reader.fresh',
+  step: 'Read again',
+  claim: { valueRead: value, replica: id },
+  headline: `Now ${id} returns ${quoteWord(value)}.`,
+  detail: `It is ${lag} behind (simulated). To be sure of reading your own write, ask the writer.`,
+  more: [
+    `AWS measured a replica lag of ${PUBLISHED_REPLICA_LAG_TEXT} on real clusters under load (SIGMOD 2017, Table 4).`,
+  ],
+  subject: {
+    parts: [`page:${id}`, 'client'],
+    label: 'now it has your word',
+    phrase: quoteWord(value),
+  },
+});
+
+/** The replica may apply the write while its reply is on the way. `isBehind` is then false. */
+const staleText = (id: string, value: string, lag: string, isBehind: boolean): CaptionText => ({
+  id: 'reader.stale',
+  step: 'Read',
+  claim: { valueRead: value, replica: id },
+  headline: `${id} still returns the old value, ${quoteWord(value)}.`,
+  detail: isBehind
+    ? `It is ${lag} behind (simulated), and has not applied your write. This is replica lag.`
+    : 'It applied your write just after the query ran. This delay is replica lag.',
+  subject: {
+    parts: isBehind ? [`page:${id}`, 'client'] : ['client'],
+    label: isBehind ? `old value: ${lag} behind` : 'read just too early',
+    phrase: 'the old value',
+  },
+});
+
+const committedText = (id: string, word: string): CaptionText => ({
+  id: 'reader.committed',
+  step: 'Write',
+  claim: { replica: id, showsText: ['committed'] },
+  headline: `${quoteWord(word)} commits without waiting for ${id}.`,
+  detail: `What does ${id} return now? Select “You” to ask it.`,
+  subject: {
+    parts: ['page:W', 'client', 'messages:stream'],
+    label: `committed without waiting for ${id}`,
+    phrase: 'commits without waiting',
+  },
+});
+
+/** Returns null if the write has failed, because no read would then return the word. */
+function writtenCaption(
+  moment: QuestionMoment,
+  history: ReplicaLagHistory,
+  speed: QuestionCaption,
+): QuestionCaption | null {
+  const { id, readPoint } = history.replica;
+  const [word, read] = [wordAt(moment), readAction(id)];
+  const otherActions = [{ ...read, label: 'Read again' }];
+  const lag = formatUsAsMs(replicaLagUs(history, moment.view.timeUs));
+  const value = latestRead(moment) && valueRead(moment);
+  if (value === word) return { ...freshText(id, value, lag), otherActions, isAnswered: true };
+  const write = findWordWrite(moment);
+  if (!write || (write.reply && writeOutcome(write) !== 'committed')) return null;
+  const isBehind = readPoint < (write.commitLsn ?? Infinity);
+  const catchUp = speed.id === 'reader.lagging' && speed.action;
+  const controls = catchUp
+    ? { action: { ...catchUp, continues: true }, otherActions }
+    : { action: read };
+  if (value) return { ...staleText(id, value, lag, isBehind), ...controls };
+  const isUnread = write.reply && isBehind && sentUs(moment, 'select') === undefined;
+  return { ...(isUnread ? committedText(id, word) : speed), action: read };
 }
 
-/** Adds the word's steps to `lag`, the caption about the replica's speed. */
+/** Adds the word's steps to `speed`, the caption about the replica's speed. */
 export function withWordSteps(
   moment: QuestionMoment,
-  replica: InstanceView,
-  lag: QuestionCaption,
-): QuestionCaption {
-  const { id, readPoint } = replica;
-  const unanswered = { ...lag, isAnswered: false };
-  if (sentUs(moment, 'update') === undefined) {
-    const acts = [writeWordAct(ORDER_ID, wordAt(moment), 'W')];
-    return { ...unanswered, action: { label: 'Update your row', acts, until: untilResult(700) } };
-  }
-  const value = latestRead(moment) && valueRead(moment);
-  if (value === wordAt(moment)) return { ...resultText(moment, id, value), isAnswered: true };
-  if (value) return { ...resultText(moment, id, value), action: lag.action ?? readAction(id) };
-  const write = findWordWrite(moment);
-  if (!write || (write.reply && writeOutcome(write) !== 'committed')) return lag;
-  if (sentUs(moment, 'select') !== undefined) return { action: readAction(id), ...unanswered };
-  if (!write.reply || readPoint >= (write.commitLsn ?? 0))
-    return { ...unanswered, action: readAction(id) };
-  return {
-    id: 'reader.committed',
-    step: 'Write',
-    claim: { replica: id, showsDurable: true, showsText: ['committed'] },
-    headline: `${quoteWord(wordAt(moment))} is committed, but ${id} has not applied it.`,
-    detail: `A commit waits for storage nodes, never for a replica. What does a query on ${id} return now?`,
-    action: readAction(id),
-  };
+  history: ReplicaLagHistory,
+  speed: QuestionCaption,
+  slowDown: QuestionAction,
+): QuestionCaption | null {
+  const unanswered = { ...speed, isAnswered: false };
+  if (sentUs(moment, 'update') !== undefined) return writtenCaption(moment, history, unanswered);
+  if (speed.id !== 'reader.lagging')
+    return { ...unanswered, action: { ...slowDown, continues: true } };
+  const acts = [writeWordAct(ORDER_ID, wordAt(moment), 'W')];
+  return { ...unanswered, action: { label: 'Update your row', acts, until: untilResult(1_000) } };
 }
